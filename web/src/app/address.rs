@@ -19,7 +19,7 @@ pub(super) struct Address {
 
 impl App {
     /// Writes the seed and the cluster's options to the address, so that a reload restores them. An example defines its
-    /// own cluster, so its link omits them. `has_changed` says that the cluster no longer matches a linked recording.
+    /// own cluster, so its link omits them. `has_changed` is true if the cluster no longer matches a linked recording.
     pub(super) fn sync_options_to_address(&mut self, host: &ElementScript, has_changed: bool) {
         if has_changed {
             host.setting_changed("state", "");
@@ -43,7 +43,7 @@ impl App {
 
     /// The open example and the position in it, in link syntax. Empty if the cluster is no longer the example's.
     pub(super) fn example_address(&self) -> String {
-        // An answer that is shared while its example starts is meant to open with the first caption.
+        // A link to an answer that is shared while the example is starting must open at the first caption.
         let open = self.drawing.scene.example.as_ref();
         let is_at_stop = open.is_some_and(|open| open.is_at_stop || open.reached == 0 && open.answer.is_some());
         let session = self.session.borrow();

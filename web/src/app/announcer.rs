@@ -13,7 +13,7 @@ pub(crate) struct Announcer {
     /// The content of the live region.
     pub(super) text: AttrValue,
     queue: Vec<String>,
-    /// Runs after each announcement; the next one has to wait until it ends.
+    /// The pause after each announcement. The next announcement waits until it ends.
     pause: Option<Timeout>,
     on_pause_over: Callback<()>,
 }
@@ -54,7 +54,7 @@ impl Announcer {
         self.queue.drain(..too_many);
         let at_once = self.queue.len().min(SENTENCES_PER_ANNOUNCEMENT_MAX);
         let text = self.queue.drain(..at_once).collect::<Vec<_>>().join(" ");
-        // A region that does not change is not read again.
+        // Screen readers do not reread an unchanged region, so a repeated text gets an extra space.
         self.text = if self.text == text { text + "\u{a0}" } else { text }.into();
         let on_pause_over = self.on_pause_over.clone();
         self.pause = Some(Timeout::new(PAUSE_MS, move || on_pause_over.emit(())));

@@ -100,7 +100,7 @@ impl App {
             }
             LessonIntent::ResumeExperiment => {
                 let (id, code, is_playing) = classroom.experiment.take()?;
-                // If that example could not be loaded, the user has opened another one.
+                // If the example with this ID failed to load, the open one is another example that the user chose.
                 open.filter(|open| open.example.id == id)?;
                 self.session.get_mut().leave_example_for(&code);
                 return is_playing.then_some(Navigation::Act(Action::Play));

@@ -1,4 +1,4 @@
-//! Receives each new scene, and decides how much of it to render in this frame.
+//! Receives each new scene and decides how much of it to render in this frame.
 
 use std::cell::Cell;
 use std::rc::Rc;
@@ -20,7 +20,7 @@ pub(super) struct Drawing {
     pub(super) scene: Rc<Scene>,
     /// The servers as rendered, without their moving parts and hidden layers.
     pub(super) servers: Rc<[ServerView]>,
-    /// The layout of the ring. It is brought up to date before each render.
+    /// The layout of the ring, updated before each render.
     pub(super) picture: Picture,
     pub(super) phase: Phase,
     /// The time of the last frame or report; `None` if a different history has started since.
@@ -58,7 +58,7 @@ impl Drawing {
         matches!(self.phase, Phase::Rendering(_))
     }
 
-    /// Whether there has been a seek. Commands round the time up slightly, which doesn't count.
+    /// Whether reaching `us` took a seek. Commands round the time up slightly, which doesn't count as one.
     pub(super) fn has_jumped_to(&self, us: u64) -> bool {
         self.ran_to_us
             .get()
@@ -198,7 +198,7 @@ impl App {
     }
 }
 
-/// Whether the servers differ only in their moving parts.
+/// Whether the two lists of servers are equal apart from their moving parts.
 fn have_same_structure(some: &[ServerView], others: &[ServerView]) -> bool {
     let mut pairs = some.iter().zip(others);
     some.len() == others.len() && pairs.all(|(one, other)| one.differs_in_motion_only(other))

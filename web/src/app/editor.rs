@@ -1,4 +1,4 @@
-//! The program's side of the editor (`web/teaching/editor.js`): plays each draft, and links its lines to the cursor.
+//! The program's side of the editor (`web/teaching/editor.js`): plays each draft and links its lines to the cursor.
 
 use std::rc::Rc;
 
@@ -33,17 +33,17 @@ struct Draft {
 
 pub(crate) enum Msg {
     Show(bool),
-    /// Plays a draft. Given a line, the draft then replaces the cluster, at that line's moment.
+    /// Plays a draft. If a line is given, the draft then replaces the cluster and opens at that line's moment.
     Play(UserScenario, Option<usize>),
     Played(UserScenario, Option<usize>, Result<Box<PlayedExample>, Text>),
     GoToLine(usize),
 }
 
-/// The detail of the notice `played`.
+/// The payload of the `played` notice.
 #[derive(Serialize)]
 #[serde(rename_all = "camelCase")]
 struct Outcome<'a> {
-    /// If not, the cluster is still the last playable draft's.
+    /// If false, the cluster still shows the last playable draft.
     is_playable: bool,
     is_puzzle: bool,
     has_solution: bool,
@@ -51,7 +51,7 @@ struct Outcome<'a> {
 }
 
 impl App {
-    /// Has the script open the editor, on the open example's source or on a script of the cluster.
+    /// Asks the script to open the editor with the example's source, or with a scenario that reproduces the cluster.
     pub(super) fn ask_for_editor(&self, host: &ElementScript, is_example: bool) {
         let open = self.drawing.scene.example.as_ref().filter(|_| is_example);
         // An example with its rule switched back on has no source of its own.

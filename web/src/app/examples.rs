@@ -17,14 +17,14 @@ pub(crate) struct Examples {
     pending: Option<(String, Position)>,
     /// The user's latest scenario, and the language it was played in.
     scenario: Option<(UserScenario, Lang)>,
-    /// What to say about the file that is being opened, once it has been played.
+    /// A note about the file being opened, shown once the file has been played.
     pub(crate) file_note: Option<Text>,
 }
 
 #[derive(Clone, PartialEq)]
 pub(crate) struct UserScenario {
     pub(crate) text: Rc<str>,
-    /// Its name in links. It contains the text, see `scenario.js`.
+    /// The scenario's ID in links, which encodes its whole text; see `scenario.js`.
     pub(crate) id: Rc<str>,
 }
 
@@ -37,7 +37,7 @@ pub(crate) enum Loading {
 }
 
 pub(crate) enum Msg {
-    /// The user has opened the list.
+    /// The user has opened the list of examples.
     Load,
     /// A language's library has loaded, or failed to load.
     Arrived(Lang, Option<Library>),
@@ -54,7 +54,7 @@ pub(crate) enum Msg {
 pub(crate) struct Position {
     /// The index of the stop.
     pub(crate) stop: usize,
-    /// A time between the stops.
+    /// A time between two stops.
     pub(crate) us: Option<u64>,
     /// The code of an attempt at a puzzle.
     pub(crate) proof: Option<String>,
@@ -63,7 +63,7 @@ pub(crate) struct Position {
 }
 
 impl Position {
-    /// Takes the values of a link, where steps count from 1.
+    /// Creates a position from a link's parameters, in which steps count from 1.
     pub(crate) fn new(step: usize, at: Option<f64>, proof: Option<String>) -> Position {
         Position {
             stop: step.saturating_sub(1),
@@ -84,7 +84,7 @@ impl Examples {
         Some(library)
     }
 
-    /// Whether a file has to be loaded now.
+    /// Returns whether the caller should request this language's example file, and if so marks it as loading.
     pub(crate) fn needs_file(&mut self, lang: Lang) -> bool {
         let needs = self.library(lang).is_none() && self.state != Loading::Running;
         if needs {

@@ -1,12 +1,12 @@
-//! Updates the lit clauses in the figure of the rules while it is visible. They are not part of the scene because they
-//! fade over time and should cost nothing while hidden.
+//! Updates the highlighted clauses while the figure of the rules is visible. The highlights are not part of the scene
+//! because they fade over time and should cost nothing while hidden.
 
 use std::rc::Rc;
 
 use super::App;
 
 impl App {
-    /// Returns whether the lights have changed.
+    /// Returns whether the highlights have changed.
     pub(super) fn update_lights(&mut self) -> bool {
         let is_shown = self.appearance.shows_figure(self.panels.tab) && self.drawing.scene.trace.is_none();
         let lights = is_shown.then(|| self.session.get_mut().lights());

@@ -1,7 +1,7 @@
-//! The frame loop. It calls back before every repaint, or before every third one if little is moving.
+//! The frame loop. It calls back before every repaint, or less often if little is moving.
 //!
-//! Dropping it stops it. The first frame after a start reports zero elapsed time, however long the loop was stopped.
-//! The session limits how much time a late frame can catch up.
+//! The loop stops when it is dropped. The first frame after a start reports zero elapsed time, however long the loop
+//! was stopped. The session limits how much time a late frame can catch up.
 
 use std::cell::Cell;
 use std::rc::{Rc, Weak};
@@ -45,15 +45,14 @@ pub(crate) fn after_yew(then: Callback<()>) {
 const REST_MS: u32 = 53;
 const FRAMES_PER_REST: u64 = 4;
 
-/// The real time since the last call of the loop.
+/// The real time since the loop last called back.
 #[derive(Clone, Copy)]
 pub(crate) struct Elapsed {
     pub(crate) us: u64,
-    /// More than one if the loop has rested, so that a rest is not mistaken for a slow frame.
+    /// More than one if the loop has skipped frames, so that skipping is not mistaken for a slow frame.
     pub(crate) frames: u64,
 }
 
-/// A loop with `requestAnimationFrame`.
 pub(crate) struct Frames(Rc<FrameLoop>);
 
 struct FrameLoop {

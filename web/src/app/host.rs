@@ -32,7 +32,7 @@ impl ElementScript {
         self.notify("error", &message);
     }
 
-    /// Makes the script dispatch an event.
+    /// Asks the script to dispatch an event.
     pub(crate) fn notify(&self, event: &str, detail: &impl Serialize) {
         let _ = self.0.call2(&JsValue::NULL, &event.into(), &to_js(detail));
     }
@@ -44,12 +44,12 @@ pub(crate) fn to_js(value: &impl Serialize) -> JsValue {
     value.serialize(&Serializer::json_compatible()).unwrap_or(JsValue::NULL)
 }
 
-/// The detail of the event `change`, which reports what has happened in the cluster.
+/// The payload of the `change` event, which reports what has happened in the cluster.
 #[derive(Serialize)]
 #[serde(rename_all = "camelCase")]
 pub(crate) struct ChangeEvent {
     kind: &'static str,
-    /// `None` if it concerns the cluster as a whole.
+    /// `None` if the change concerns the whole cluster.
     server: Option<u64>,
     at_us: u64,
     text: String,
@@ -82,11 +82,11 @@ impl ChangeEvent {
     }
 }
 
-/// The detail of the notices `shown` and `lang`.
+/// The payload of the `shown` and `lang` notices.
 #[derive(Serialize)]
 pub(super) struct Locale {
     lang: &'static str,
-    /// The page title in that language.
+    /// The page's title, translated.
     title: String,
 }
 

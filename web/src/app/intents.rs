@@ -27,8 +27,9 @@ use crate::ui::{Intent, Tab};
 
 /// Queues an intent for [`App::on_intent`].
 ///
-/// After 16 ms of work, Yew leaves its queue to a later task, even what a click adds in the meantime. If that would be too
-/// late, the whole queue is run now, so that the intent still sees the effect of earlier ones.
+/// After 16 ms of work, Yew defers the rest of its queue to a later task, including anything that a click adds in the
+/// meantime. If the intent cannot wait that long, the whole queue is run now, so that the intent still sees the effects
+/// of earlier ones.
 pub(super) fn send(app: &Scope<App>, intent: Intent) {
     let is_urgent = intent.needs_user_activation();
     app.send_message(intent);
@@ -199,7 +200,7 @@ impl App {
             Action::OpenExample { .. } => Some(Tab::Example),
             Action::CloseExample if self.drawing.scene.is_away => Some(self.panels.home_tab),
             Action::CloseExample | Action::OpenOutage(_) => Some(Tab::Story),
-            // That tab explains how the trace violates the guarantees.
+            // For a trace, the example tab explains which guarantees are violated.
             Action::Select(Selection::Guarantees) if self.drawing.scene.trace.is_some() => Some(Tab::Example),
             _ => None,
         };
@@ -207,7 +208,7 @@ impl App {
         if is_trip && !self.drawing.scene.is_away && self.panels.tab != Tab::Example {
             self.panels.home_tab = self.panels.tab;
         }
-        // The editor opens its draft again after every change.
+        // The editor reopens its draft after every change, which must not add to the browser's history.
         if is_trip && !self.panels.is_editing || matches!(action, Action::CloseExample | Action::Reset { .. }) {
             self.announce_leaving(host);
         }

@@ -24,7 +24,7 @@ enum Focus {
     Server(u64),
     /// A link between two servers in the ring.
     Link(u64, u64),
-    /// An entry of a log: a button in the log table.
+    /// A log entry's button in the log table.
     Entry,
     /// A button or a hyperlink, which handles Enter and Space itself.
     Button,
@@ -37,7 +37,7 @@ enum KeyCommand {
     /// Crashes or restarts the focused server, or cuts or heals the focused link.
     Press(Action),
     FocusServer(u64),
-    /// Moves the focus by this many servers around the ring.
+    /// Moves the focus around the ring by this many servers.
     FocusNextServer(i64),
     /// Moves the focus by this many links.
     FocusNextLink(i64),
@@ -109,7 +109,7 @@ fn command(key: &str, focus: Focus, by_tab: bool) -> Option<KeyCommand> {
         Focus::Link(..) if step != 0 => return Some(KeyCommand::FocusNextLink(step)),
         Focus::Entry if matches!(key, "ArrowLeft" | "ArrowRight") => return Some(KeyCommand::FocusNextEntry(step, 0)),
         Focus::Entry if step != 0 => return Some(KeyCommand::FocusNextEntry(0, step)),
-        // The browser clicks the element.
+        // Let the browser turn the key press into a click.
         Focus::Button | Focus::Entry if key == " " && by_tab => return None,
         Focus::Button | Focus::Entry | Focus::Slider if key == "Enter" => return None,
         // These keys scroll long text.
@@ -125,7 +125,7 @@ fn command(key: &str, focus: Focus, by_tab: bool) -> Option<KeyCommand> {
         .then_some(KeyCommand::FocusServer(server))
 }
 
-/// The event's key as the controls name it, or `None` if the playground should ignore it.
+/// The event's key as `controls.rs` spells it, or `None` if the playground should ignore the key.
 fn key_of(event: &KeyboardEvent) -> Option<String> {
     let (key, ctrl, alt, meta) = (event.key(), event.ctrl_key(), event.alt_key(), event.meta_key());
     if event.is_composing() {
@@ -172,7 +172,7 @@ impl FocusOrigin {
 }
 
 impl KeyCommand {
-    /// Whether it repeats while the key is held.
+    /// Whether the effect repeats while the key is held.
     fn repeats(&self) -> bool {
         match self {
             KeyCommand::Press(_) | KeyCommand::FocusServer(_) => false,
@@ -222,7 +222,7 @@ fn has_open_popover(target: &Element) -> bool {
     dom::find_near(target, ":popover-open").is_some()
 }
 
-/// Whether details are open. If a popover is open too, the browser closes that first.
+/// Whether Escape should close the details. If a popover is open too, the browser closes the popover first.
 fn has_details_to_close(target: &Element, link: &Scope<App>) -> bool {
     let app = link.get_component();
     app.is_some_and(|app| panel_focus::has_panel(app.scene())) && !has_open_popover(target)

@@ -7,7 +7,7 @@ use yew::platform::spawn_local;
 use super::Msg;
 use super::job::JobRunner;
 
-/// A replay of this many steps is too short to notice.
+/// A replay of up to this many steps is too quick to notice.
 const STEPS_AT_ONCE: u64 = 30_000;
 
 pub(crate) struct OpenedLink {

@@ -89,7 +89,7 @@ pub(crate) enum Msg {
     TimeMoved,
     /// After a seek, there is time to render the next part.
     CatchUp,
-    /// The scene is complete, and its next part is due.
+    /// The scene has been built, and its next part should be rendered.
     NextPart,
     /// The script has changed an attribute.
     AttributeChanged(AttributeChange),
@@ -99,7 +99,7 @@ pub(crate) enum Msg {
     /// A web worker is ready to draw the ring's canvas.
     RenderInWorker(CanvasRenderer),
     Connected(bool),
-    /// The live region may announce something again.
+    /// The live region is ready for the next announcement.
     PauseOver,
     /// The playground or its ring has been resized.
     Resized,
@@ -108,7 +108,7 @@ pub(crate) enum Msg {
     Examples(examples::Msg),
     ExampleOpened,
     Editor(editor::Msg),
-    /// Identifies a file from `files.js`.
+    /// Detects the type of a file from `files.js` and opens the file.
     OpenFile(JsValue),
     /// Reads a trace from a `TraceSource` created by `files.js`.
     ReadTrace(JsValue),
@@ -132,9 +132,9 @@ impl From<Intent> for Msg {
 }
 
 pub(crate) enum AttributeChange {
-    /// The session has already applied it.
+    /// The session has already applied the change.
     Applied,
-    /// The session has gone to the time in `at`, or opened the failure table.
+    /// The session has moved to the time in the `at` attribute, or has opened the failure table.
     Moved,
     Lang(Lang),
     Theme(Theme),
@@ -157,7 +157,7 @@ pub(crate) struct App {
     examples: Examples,
     job: Job,
     editor: editor::Editor,
-    /// What could not be read or loaded.
+    /// Error messages about anything that could not be read or loaded.
     problems: Rc<[Text]>,
     is_outdated: bool,
 
@@ -299,7 +299,8 @@ impl Component for App {
     fn rendered(&mut self, ctx: &Context<App>, first: bool) {
         let Some(root) = self.root.element() else { return };
         self.end_render(ctx, &root);
-        // Only after the render: an element that is waiting for an example reveals itself on this notification.
+        // Notify only after the render, because an element that is waiting for an example becomes visible when
+        // notified.
         self.sync_example_to_address(&ctx.props().host);
         self.mark_played_line(&ctx.props().host);
         self.panels.scroll_to_new_content(&root, &self.drawing.scene);
@@ -459,7 +460,7 @@ impl App {
         self.drawing.ran_to_us.take();
     }
 
-    /// Opens the history that a code describes. Given a `scope`, a long history is replayed as a job.
+    /// Opens the history that a code describes. If `scope` is given, a long history is replayed as a job.
     pub(crate) fn open(&self, code: &str, scope: Option<&Scope<App>>) -> links::OpenedLink {
         self.reset_playback();
         self.address.is_overridden.set(true);

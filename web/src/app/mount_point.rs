@@ -1,4 +1,4 @@
-//! The mount point in an element of the page, where one playground runs after another.
+//! The place in an element where playgrounds are mounted, one after another.
 //!
 //! Yew never removes the listeners on an application's root, so the root is kept and reused by the next element.
 

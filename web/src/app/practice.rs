@@ -9,7 +9,7 @@ use serde::Serialize;
 use super::host::ElementScript;
 use crate::ui::solved::Solved;
 
-/// The detail of the event `solved`.
+/// The payload of the `solved` event.
 #[derive(Serialize)]
 struct SolvedEvent<'a> {
     puzzle: &'a str,

@@ -60,12 +60,12 @@ impl App {
             drawing
                 .picture
                 .updated(&drawing.scene, appearance.ring_size, appearance.layers, self.ui.lang);
-        // A tab may have been chosen.
+        // The user may have switched to the figure's tab.
         self.update_lights();
         self.panels.focus.before_render(self.root.element().as_ref());
     }
 
-    /// The log table shows this scene, and has been laid out.
+    /// Called once the log table shows this scene and has been laid out.
     pub(super) fn logs_rendered(&mut self, scene: &Scene) {
         let root = self.root.element();
         if root.is_some_and(|root| self.panels.log_scroll.rendered(&root, &scene.logs)) {

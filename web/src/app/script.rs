@@ -1,4 +1,4 @@
-//! Identifies opened files and plays user-written scenarios.
+//! Detects the type of an opened file and plays user-written scenarios.
 
 use std::rc::Rc;
 
@@ -42,7 +42,8 @@ pub(super) async fn run(
     Ok(Some(Box::new(played)))
 }
 
-/// Identifies a `ShortFile` from `files.js`. Its methods call into the playground, so this must run outside an update.
+/// Detects the type of a `ShortFile` from `files.js`. The file's methods call into the playground, so this must run
+/// outside an update.
 pub(super) async fn identify(file: JsValue, lang: Lang, runner: JobRunner) {
     let file = &file;
     let get = |name: &str| Reflect::get(file, &name.into()).unwrap_or_default();

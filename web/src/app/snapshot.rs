@@ -30,7 +30,7 @@ struct Snapshot {
     /// The server that would receive a write.
     leader: Option<u64>,
     servers: Vec<ServerSnapshot>,
-    /// The directions of links that are cut: from, to.
+    /// The cut links, one `[from, to]` pair per direction.
     cut: Vec<[u64; 2]>,
     rules_off: Vec<&'static str>,
     example: Option<ExampleSnapshot>,
@@ -96,7 +96,7 @@ struct MessageSnapshot {
 #[serde(rename_all = "camelCase")]
 struct ClientSnapshot {
     id: u64,
-    /// The pending request: a write as in `x=8`, or the key that it reads.
+    /// The pending request: `x=8` for a write, or just the key for a read.
     waits_for: Option<String>,
     asked: Option<u64>,
     tries: u64,

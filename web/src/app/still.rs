@@ -19,7 +19,7 @@ pub(crate) enum Purpose {
 }
 
 impl App {
-    /// A clip of what is shown, how the playground looks, and its language.
+    /// Returns a clip of the current history, along with the playground's appearance and language.
     pub(crate) fn clip(&self) -> (Clip, Look, Lang) {
         let lang = self.ui.lang;
         let clip = match self.trace.borrow().as_deref() {

@@ -10,10 +10,10 @@ use wasm_bindgen_futures::JsFuture;
 use super::Msg;
 use super::job::JobRunner;
 
-/// The browser delivers megabytes at a time; this much is parsed in about a millisecond.
+/// The browser delivers megabytes at a time. A piece of this size takes about a millisecond to parse.
 const PIECE_BYTES: usize = 16_384;
 
-/// Reads a `TraceSource` of `files.js`.
+/// Reads a `TraceSource` created by `files.js`.
 pub(super) async fn read(source: JsValue, mut runner: JobRunner) {
     let opened = open(&source, &mut runner).await.transpose();
     // Aborts the download if it is still running.

@@ -38,7 +38,7 @@ impl App {
         }
     }
 
-    /// What the page shows, as a text that [`App::restore_visit`] reads.
+    /// Serializes what the page shows, for [`App::restore_visit`] to read.
     pub(crate) fn visit(&self) -> String {
         let (scene, classroom) = (
             self.player().scene(),
@@ -89,7 +89,7 @@ impl App {
         self.return_to(ctx, classroom, visit)
     }
 
-    /// Shows the cluster or the example of a visit, as the browser's Back and Forward do.
+    /// Returns to an earlier visit's cluster or example, for the browser's Back and Forward buttons.
     pub(super) fn return_to(
         &mut self,
         ctx: &Context<App>,

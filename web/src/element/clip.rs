@@ -30,10 +30,10 @@ impl Playground {
 #[wasm_bindgen]
 pub struct Clip {
     clip: clip::Clip,
-    /// How the playground looks. Options change it.
+    /// The playground's appearance, which a clip's options can override.
     look: Look,
     lang: Lang,
-    /// The latest plan.
+    /// The most recently planned clip.
     film: Option<Film>,
 }
 
@@ -45,7 +45,7 @@ struct Defaults {
     to_us: f64,
     theme: &'static str,
     show: &'static str,
-    /// The layers that are shown, and can be hidden.
+    /// The visible layers that a clip can hide.
     optional: Vec<&'static str>,
 }
 
@@ -82,7 +82,7 @@ impl Clip {
     /// Plans a clip, and returns its width, its height, and the delay of each frame in milliseconds.
     ///
     /// # Errors
-    /// If an option is invalid, or the range is too long.
+    /// Fails if an option is invalid or the range is too long.
     pub fn plan(&mut self, options: &JsValue) -> Result<JsValue, JsError> {
         let planned = self
             .read(options)
@@ -94,15 +94,15 @@ impl Clip {
         Ok(plan)
     }
 
-    /// A frame of the latest plan, as the text of an SVG file.
+    /// Renders a frame of the most recently planned clip as SVG.
     pub fn frame(&mut self, nth: usize) -> Option<String> {
         Some(self.clip.frame(self.film.as_ref()?, nth)?.to_string())
     }
 
-    /// The strip as the text of an SVG file.
+    /// Renders the strip as SVG.
     ///
     /// # Errors
-    /// If an option is invalid, or the range is too long.
+    /// Fails if an option is invalid or the range is too long.
     pub fn strip(&mut self, options: &JsValue) -> Result<String, JsError> {
         let strip = self
             .read(options)
@@ -112,7 +112,7 @@ impl Clip {
             .map_err(|problem| self.error(&problem))
     }
 
-    /// The alternative text of a range that has been planned, and the fragment of the link to its start.
+    /// Returns the alt text for a planned range, and the fragment of a link to the range's start.
     pub fn describe(&mut self, options: &JsValue) -> JsValue {
         let range = self.range(options);
         let fragment = self.clip.link(&range).map(|target| target.to_string());
@@ -124,11 +124,11 @@ impl Clip {
         self.clip.range(us("fromUs"), us("toUs"))
     }
 
-    /// `options.js` has checked the types, and the values of everything but the layers.
+    /// `options.js` has already checked every option's type, and every value except the layer names.
     fn read(&self, options: &JsValue) -> Result<(Range, Look), Text> {
         let text = |name| get(options, name).as_string();
         let mut layers = text("layers").map_or(Ok(self.look.layers), |names| Layers::parse(&names))?;
-        // A picture has no legend for the marks of nextIndex and matchIndex.
+        // A clip has no legend to explain the nextIndex and matchIndex marks, so they are hidden by default.
         for name in text("hide")
             .unwrap_or_else(|| "progress".to_owned())
             .split([' ', ','])

@@ -1,4 +1,4 @@
-//! The API that the script of the custom element calls.
+//! The API that the custom element's script calls.
 
 mod clip;
 mod target;
@@ -59,8 +59,8 @@ pub fn stopped_words(tag: &str) -> Vec<String> {
         .into()
 }
 
-/// Sets the function to call with the message of a panic. All playgrounds of the page share the program, so all of them
-/// stop.
+/// Sets the function that receives a panic's message. All playgrounds on the page share the program, so a panic stops
+/// them all.
 #[wasm_bindgen(js_name = onPanic)]
 pub fn on_panic(stopped: js_sys::Function) {
     ON_PANIC.set(Some(stopped));
@@ -93,8 +93,8 @@ impl Playground {
         }
     }
 
-    /// Starts a playground. `attributes` are those of the element, as text; `notify` is called with the name of an event
-    /// and its detail.
+    /// Starts a playground. `attributes` holds the element's attributes as strings, and `notify` is called with each
+    /// event's name and payload.
     pub fn start(&mut self, attributes: &JsValue, renderer: JsValue, notify: js_sys::Function) {
         let area = self.root.get_bounding_client_rect();
         self.app = mount_point::PlaygroundHandle::default();
@@ -112,7 +112,7 @@ impl Playground {
         });
     }
 
-    /// Frees the playground.
+    /// Stops the playground and frees everything except the mount point.
     pub fn stop(&mut self) {
         self.mount_point.update(mount_point::Props {
             settings: None,
@@ -165,18 +165,18 @@ impl Playground {
         self.act(Action::SeekTo { us: us as u64 });
     }
 
-    /// Crashes a server.
+    /// Crashes the server with this ID.
     pub fn crash(&self, server: f64) {
         self.act(Action::Crash { server: server as u64 });
     }
 
-    /// Restarts a server.
+    /// Restarts a crashed server from its disk.
     pub fn restart(&self, server: f64) {
         self.act(Action::Restart { server: server as u64 });
     }
 
-    /// Makes a client send a write to the leader. Returns whether there is a leader; if not, the client tries one
-    /// server after the other until there is one.
+    /// Makes a client send a write to the leader. Returns whether there is a leader; if not, the client tries each
+    /// server in turn until one is elected.
     pub fn write(&self, key: &str, value: &str) -> bool {
         let has_leader = self.with_app(|app| app.read(|_, scene, _| scene.leader.is_some()));
         self.act(Action::Write {
@@ -189,7 +189,7 @@ impl Playground {
     /// Answers a request in the scenario language; see `phrases.js`.
     ///
     /// # Errors
-    /// If the text cannot be parsed or executed.
+    /// Fails if the text cannot be parsed or executed.
     pub fn phrase(&self, kind: &str, text: &str) -> Result<bool, JsError> {
         let answer = self.with_app(|app| app.answer(kind, text));
         answer
@@ -232,7 +232,7 @@ impl Playground {
         }));
     }
 
-    /// A code for the current state: a playground that opens it shows exactly the same.
+    /// Encodes the current state. A playground that opens the code shows exactly the same moment.
     #[wasm_bindgen(js_name = getState)]
     pub fn state(&self) -> Option<String> {
         self.with_app(|app| app.read(|session, _, _| session.code()))
@@ -241,7 +241,7 @@ impl Playground {
     /// Opens a code. Returns whether the result exactly matches the playground that produced the code.
     ///
     /// # Errors
-    /// If the code is invalid. The playground is then unchanged.
+    /// Fails if the code is invalid, leaving the playground unchanged.
     #[wasm_bindgen(js_name = setState)]
     pub fn open(&self, code: &str) -> Result<bool, JsError> {
         self.open_code(code, false)
@@ -335,7 +335,7 @@ impl Playground {
         }
     }
 
-    /// Identifies a file from `files.js` and calls its method for that type.
+    /// Detects the type of a file from `files.js`, and calls the file's method for that type.
     #[wasm_bindgen(js_name = openFile)]
     pub fn open_file(&self, file: JsValue) {
         self.send(Msg::OpenFile(file));
@@ -395,12 +395,12 @@ impl Playground {
         self.send(Msg::User(LessonIntent::PageReloaded.into()));
     }
 
-    /// What the page shows, for an entry of the browser's history.
+    /// Serializes what the page shows, for an entry in the browser's history.
     pub fn visit(&self) -> String {
         self.with_app(App::visit).unwrap_or_default()
     }
 
-    /// Shows what an earlier call of `visit` described.
+    /// Restores a state that `visit` returned earlier.
     #[wasm_bindgen(js_name = returnTo)]
     pub fn return_to(&self, visit: &str) {
         self.send(Msg::User(LessonIntent::Returned(visit.into()).into()));
@@ -411,7 +411,7 @@ impl Playground {
         self.send(Msg::Outdated);
     }
 
-    /// Sets whether the element is in the document. Outside it, the playground does not run.
+    /// Sets whether the element is in the document. A detached playground does not run.
     pub fn connected(&self, connected: bool) {
         self.send(Msg::Connected(connected));
     }

@@ -13,52 +13,53 @@ use crate::ui::Intent;
 
 #[wasm_bindgen]
 impl Playground {
-    /// Pauses, and sends the notice `class`.
+    /// Pauses playback and sends the `class` notice.
     #[wasm_bindgen(js_name = openClass)]
     pub fn open_class(&self) {
         self.send(Msg::User(Intent::OpenClass));
     }
 
-    /// Makes room for the editor, or takes it back.
+    /// Adds or removes the editor's space in the layout.
     #[wasm_bindgen(js_name = showEditor)]
     pub fn show_editor(&self, is_shown: bool) {
         self.send(Msg::Editor(editor::Msg::Show(is_shown)));
     }
 
-    /// Plays a draft, and sends the notice `played`. Given a line, the draft then opens as the example `id`, at that line.
+    /// Plays a draft and sends the `played` notice. If a line is given, the draft then opens at that line as the
+    /// example `id`.
     #[wasm_bindgen(js_name = playDraft)]
     pub fn play_draft(&self, text: &str, id: &str, line: Option<usize>) {
         let (text, id) = (text.into(), id.into());
         self.send(Msg::Editor(editor::Msg::Play(UserScenario { text, id }, line)));
     }
 
-    /// Goes to the moment of a line of the last playable draft.
+    /// Seeks to the moment at which this line of the last playable draft runs.
     #[wasm_bindgen(js_name = goToLine)]
     pub fn go_to_line(&self, line: usize) {
         self.send(Msg::Editor(editor::Msg::GoToLine(line)));
     }
 }
 
-/// How many characters before the cursor a completion replaces, and the completions.
+/// Returns the number of characters to replace before the cursor, and the possible completions.
 #[wasm_bindgen]
 pub fn completions(text_before_cursor: &str) -> JsValue {
     let found = view::completions(text_before_cursor);
     to_js(&(found.replaces, found.options))
 }
 
-/// A puzzle's text without its solution and hint; nothing if the text is not a puzzle.
+/// Removes the solution and the hint from a puzzle. Returns `None` if the text is not a puzzle.
 #[wasm_bindgen(js_name = withoutSolution)]
 pub fn without_solution(text: &str) -> Option<String> {
     view::without_solution(text)
 }
 
-/// Grades the fragments of links.
+/// Grades the links that students hand in, given their URL fragments.
 #[wasm_bindgen]
 pub struct Grader(lesson::Grader);
 
 #[wasm_bindgen]
 impl Grader {
-    /// `examples` is the file of the examples in that language.
+    /// `examples` holds the contents of the example file for the language `tag`.
     #[wasm_bindgen(constructor)]
     pub fn new(tag: &str, examples: &[u8]) -> Grader {
         let library = Library::from_bytes(examples).unwrap_or_default();
@@ -71,18 +72,18 @@ impl Grader {
         self.0.is_whole(link)
     }
 
-    /// The id and the title of each built-in puzzle.
+    /// The ID and title of each built-in puzzle.
     pub fn puzzles(&self) -> JsValue {
         to_js(&self.0.puzzles())
     }
 
-    /// Judges all links against the puzzle in this one. Returns its title, if it has a puzzle.
+    /// Sets the puzzle that all links are graded against. Returns its title, or `None` if this link has no puzzle.
     #[wasm_bindgen(js_name = setHomework)]
     pub fn set_homework(&mut self, link: &str) -> Option<String> {
         self.0.set_homework(link)
     }
 
-    /// A `Grade` of `web.d.ts`.
+    /// Returns a `Grade`; see `web.d.ts`.
     pub fn grade(&mut self, link: &str) -> JsValue {
         to_js(&self.0.grade(link))
     }

@@ -27,7 +27,7 @@ pub(crate) struct Props {
     pub(crate) details: Option<Rc<Details>>,
     /// Shown in a write's details if the log table is hidden.
     pub(crate) logs: Option<Rc<[LogRow]>>,
-    /// Whether something else was open before.
+    /// Whether there is an earlier selection to go back to.
     pub(crate) can_go_back: bool,
     pub(crate) practice: Option<Rc<Practice>>,
     pub(crate) ui: Ui,
@@ -42,7 +42,7 @@ impl Props {
 
 pub(crate) fn view(props: &Props) -> Html {
     match props.details.as_deref() {
-        // The table is a part of its own.
+        // The failure table is rendered as a separate part.
         None | Some(Details::Failures(_)) => Html::default(),
         Some(Details::Client(details)) => client::view(details, props),
         Some(Details::Entry(details)) => entry::view(details, props),
@@ -54,8 +54,8 @@ pub(crate) fn view(props: &Props) -> Html {
     }
 }
 
-/// Scrolls to a write's next stage (or its last), once `done` stages are rendered as done: a slow browser renders the
-/// details a few frames after their surroundings.
+/// Scrolls to a write's next stage, or to its last. It first waits until `done` stages are rendered as done, because a
+/// slow browser renders the details a few frames after their surroundings.
 pub(crate) fn show_stage(root: &Element, done: usize) {
     const TRIES_MAX: u32 = 20;
     try_to_show_stage(root, done, TRIES_MAX);
@@ -98,7 +98,7 @@ fn try_to_show_stage(root: &Element, done: usize, tries: u32) {
     panel.set_scroll_top(panel.scroll_top() + by as i32);
 }
 
-/// How far to scroll, at least `by`, so that no stage is cut in two at the top.
+/// Rounds the scroll distance `by` up so that no stage is cut off at the top.
 fn whole_stages(panel: &Element, top: f64, by: f64) -> f64 {
     const GAP_PX: f64 = 4.0;
     let Ok(stages) = panel.query_selector_all("li") else {
@@ -125,7 +125,7 @@ pub(crate) fn panel_heading(can_go_back: bool, title: Html, buttons: Html, ui: &
     }
 }
 
-/// An event, with a button that goes to its time.
+/// An event, with a button that seeks to it.
 pub(crate) fn event_item(line: &EventLine, ui: &Ui) -> Html {
     let event = line.event;
     let on_click = ui.click(Action::GoToEvent { event });

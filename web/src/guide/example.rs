@@ -17,9 +17,9 @@ use crate::ui::{Intent, Ui};
 #[derive(PartialEq)]
 pub(crate) struct Props {
     pub(crate) open: OpenExample,
-    /// In the tour: how much of each goal is met.
+    /// The progress toward each of the tour's goals, in percent.
     pub(crate) percents: Vec<u8>,
-    /// What the user chose at the last question.
+    /// The user's guess at the last question.
     pub(crate) guess: Option<usize>,
     /// All examples, if they are loaded.
     pub(crate) library: Option<Rc<Library>>,
@@ -166,7 +166,7 @@ fn outcomes(example: &Example, lang: Lang) -> Html {
     }
 }
 
-/// "Look at S1, S3 and entries 3 and 4 in the logs." Without logs, the entries follow below.
+/// "Look at S1, S3 and entries 3 and 4 in the logs." If the logs are hidden, the entries are shown below this text.
 fn look_at(stop: &Stop, entries: &[u64], has_logs: bool) -> Option<Text> {
     let servers = stop.servers.iter().map(|&server| story::server(server));
     let clients = stop.clients.iter().map(|&client| words::client(client));
@@ -222,7 +222,7 @@ fn buttons(props: &Props) -> Html {
             if let Some(example) = without_rule(props) {
                 <button onclick={ui.click(Action::OpenExample { example, stop: 0 })}>{ words::same_without_rule().text(ui.lang) }</button>
             }
-            // At the end, the name of the next example needs the room.
+            // The counter is hidden at the end to make room for the next example's name.
             if reached < stops { <span>{ words::step_of(reached.max(1) as u64, open.steps() as u64).text(ui.lang) }</span> }
         </div>
     }

@@ -87,8 +87,8 @@ fn warning(table: &FailureTable, ShortTimeout { slowest_us, better_us }: ShortTi
     }
 }
 
-/// The whole row can be clicked. Its button is for the keyboard, and its click bubbles. Its key keeps a pressed row in
-/// place when zones are added or removed.
+/// The whole row is clickable. The button inside is for keyboard users, and its click bubbles up to the row. The key
+/// keeps a pressed row in place when zones are added or removed.
 fn row(nth: usize, row: &FailureRow, zones: &Zones, ui: &Ui) -> Html {
     let (name, server) = match row.outage {
         None => (words::no_failure(), None),

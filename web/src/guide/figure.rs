@@ -111,7 +111,7 @@ fn light_class(light: &Light) -> &'static str {
     if light.act.missing.is_some() { "lacked" } else { "lit" }
 }
 
-/// As in `S2`, `S2 S4`, or `S2 +3`.
+/// Abbreviates the servers' names: `S2`, `S2 S4` or `S2 +3`.
 fn short_names(light: &Light, lang: Lang) -> String {
     let name = |server| story::server(server).text(lang);
     match light.servers[..] {

@@ -19,7 +19,7 @@ use crate::ui::{Intent, Ui};
 #[derive(PartialEq)]
 pub(crate) struct Props {
     heading: Heading,
-    /// For each step that has begun: what to do next, or what it has shown.
+    /// For each step that the user has started: what to do next, or what the step has demonstrated.
     progress: [Option<Text>; 4],
     done: [bool; 4],
     /// Shown instead of the steps, until the user has done something.
@@ -31,10 +31,10 @@ pub(crate) struct Props {
     ui: Ui,
 }
 
-/// A sentence about what the servers are doing, and what follows from it if something is broken.
+/// A sentence about what the servers are doing and, if something is broken, a second one about the consequences.
 type Heading = (Text, Option<Text>);
 
-/// The steps in the order in which they are shown. The invitation is about the first.
+/// The display order of the steps. The invitation refers to the first one.
 const ORDER: [usize; 4] = [1, 0, 2, 3];
 
 impl Props {
@@ -81,7 +81,7 @@ pub(crate) fn view(props: &Props) -> Html {
     }
 }
 
-/// Whether the user has done nothing to this cluster yet.
+/// Whether to show the invitation, which lasts until the user acts on this cluster.
 fn is_inviting(scene: &Scene) -> bool {
     scene.undo.is_none() && scene.branches == 0 && scene.first_steps.iter().all(|step| !step.is_done)
 }
@@ -147,7 +147,7 @@ fn heading(scene: &Scene) -> Heading {
     (heading, Some(next))
 }
 
-/// What to do next in a step that has begun, or what it has `shown` once it is done.
+/// The next instruction for a step in progress, or `shown` once the step is done.
 fn progress(index: usize, FirstStep { is_done, stage }: FirstStep, shown: Text) -> Option<Text> {
     Some(match stage {
         Stage::Heal => words::heal(),
@@ -168,7 +168,7 @@ fn progress(index: usize, FirstStep { is_done, stage }: FirstStep, shown: Text) 
     })
 }
 
-/// What the steps ask for next.
+/// The action that the first steps suggest next.
 pub(crate) fn hint(scene: &Scene) -> Option<Hint> {
     let newest = scene.leaders.first().copied();
     if newest.is_none() && !scene.playing && scene.first_steps.iter().all(|step| !step.is_done) {

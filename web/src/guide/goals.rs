@@ -21,7 +21,7 @@ pub(crate) fn tick(is_met: bool, lang: Lang) -> Html {
     }
 }
 
-/// The goals of a caption, with how much of each is met.
+/// A caption's goals, with the progress toward each.
 pub(crate) fn list(goals: &[Rc<str>], percents: &[u8], lang: Lang) -> Html {
     let goal = |(words, &percent): (&Rc<str>, &u8)| {
         html! {

@@ -69,7 +69,7 @@ fn item(property: &Property, props: &Props) -> Html {
     }
 }
 
-/// Which disabled rules may have caused the violation, and buttons that go to it and explain it.
+/// The disabled rules that may have caused the violation, with buttons that seek to the violation and explain it.
 fn cause(violation: &ViolationView, props: &Props) -> Html {
     let (lang, event) = (props.ui.lang, violation.event);
     html! {

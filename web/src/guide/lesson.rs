@@ -14,7 +14,7 @@ use crate::menus::share::{self, ShareStatus};
 use crate::ui::lesson_intent::LessonIntent;
 use crate::ui::{Intent, Ui};
 
-/// The texts that a class reads, in order.
+/// Selectors for the texts that a class reads, in reading order.
 const TEXTS: [&str; 2] = [".lesson > .words-of-author", ".example > .said"];
 /// Overflow smaller than this is just a margin.
 const UNREAD_PX_MIN: i32 = 12;

@@ -15,13 +15,13 @@ const PANEL: &str = ".body > .panel";
 
 #[derive(Default)]
 pub(crate) struct PanelFocus {
-    /// What had the focus when the panel opened.
+    /// The element that had the focus when the panel opened.
     opener: Option<Element>,
     /// Whether the focus moves into the panel.
     moves_in: Rc<Cell<bool>>,
     /// Whether a panel has just opened or closed.
     has_changed: bool,
-    /// What had the focus before the render, and the part of the page that it was in.
+    /// The element that had the focus before the render, and the part of the page that contained it.
     before: Option<(Element, Option<Element>)>,
 }
 
@@ -35,7 +35,8 @@ pub(crate) fn has_details(scene: &Scene) -> bool {
     scene.details.is_some() || scene.selection == Selection::Guarantees || scene.branch_list.is_some()
 }
 
-/// These panels are opened in order to act, and their buttons are far from the ring.
+/// Whether the open panel should take the focus. The user opens these panels to act, and their buttons are far from the
+/// ring.
 fn takes_focus(scene: &Scene) -> bool {
     matches!(
         scene.details.as_deref(),
@@ -71,10 +72,10 @@ impl PanelFocus {
         focus_without_scrolling(near.as_ref().unwrap_or(root));
     }
 
-    /// Another scene is about to be rendered.
+    /// Called before a new scene is rendered.
     pub(crate) fn before_scene_change(&mut self, root: Option<&Element>, before: &Scene, after: &Scene) {
         let opens = has_panel(after);
-        // A question can directly replace the notice that questions are on.
+        // A question can directly replace the notice that says questions are enabled.
         let is_new_question = after.awaits_guess() && !before.awaits_guess() && has_panel(before);
         let is_new_card = takes_focus(after) && before.selection != after.selection || is_new_question;
         if has_panel(before) == opens && !is_new_card {

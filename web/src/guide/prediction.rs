@@ -25,7 +25,7 @@ pub(crate) fn choices(
     }
 }
 
-/// Whether the guess was right.
+/// Tells the user whether the guess was right.
 pub(crate) fn verdict(all: &[impl AsRef<str>], guess: usize, right: usize, lang: Lang) -> Html {
     let (class, sign, words) = match guess == right {
         true => ("guess right", "✓ ", words::right(all[guess].as_ref())),

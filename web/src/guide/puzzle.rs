@@ -20,9 +20,9 @@ use crate::ui::{Intent, Ui};
 pub(crate) struct Props {
     pub(crate) open: OpenExample,
     pub(crate) attempt: Attempt,
-    /// How much of each goal is met.
+    /// The progress toward each goal, in percent.
     pub(crate) percents: Vec<u8>,
-    /// The latest important event, which says what has happened instead of the goal.
+    /// The latest important event, which tells the user what happened instead of the goal.
     pub(crate) latest: Option<Text>,
     pub(crate) library: Option<Rc<Library>>,
     pub(crate) solved: Solved,
@@ -193,7 +193,7 @@ fn buttons(props: &Props, puzzle: &Puzzle) -> Vec<Html> {
     }
 }
 
-/// The next included puzzle that is not solved, or else simply the next one.
+/// The next unsolved built-in puzzle. If all the others are solved, simply the next puzzle.
 fn next(props: &Props) -> Option<Rc<Example>> {
     let all: Vec<&Rc<Example>> = props.library.as_ref()?.puzzles().collect();
     let index = all.iter().position(|puzzle| puzzle.id == props.open.example.id)?;

@@ -1,4 +1,4 @@
-//! The roles of a server and the transitions between them (figure 4 of the paper), with the last one highlighted.
+//! A server's roles and the transitions between them (figure 4 of the paper), with the last one highlighted.
 
 use playground_text::{Text, controls, ring, server};
 use raft_playground::model::details::{RoleChange, RoleDiagram, RoleState};
@@ -7,7 +7,7 @@ use yew::prelude::*;
 
 use crate::ui::Ui;
 
-// Lengths in the units of the picture.
+// All lengths are in SVG user units.
 
 /// The distance between the centres of two stages.
 const STEP: usize = 124;
@@ -18,7 +18,7 @@ const START: usize = 22;
 const Y: usize = 42;
 const HALF_HEIGHT: usize = 16;
 
-/// The diagram, and a sentence about the last transition.
+/// The diagram, with a sentence about the last transition.
 pub(crate) fn view(diagram: &RoleDiagram, ui: &Ui) -> Html {
     let RoleDiagram { stages, now, last } = diagram;
     let x = |index: usize| START + index * STEP + HALF_WIDTH + 4;

@@ -1,4 +1,4 @@
-//! The list of what happened, latest first. A click on a time goes to that moment.
+//! The list of events, latest first. Clicking a timestamp seeks to that moment.
 
 use std::rc::Rc;
 
@@ -16,8 +16,8 @@ const LINE_HEIGHT_PX_MIN: i32 = 37;
 /// The height assumed for lines that are not rendered.
 const LINE_HEIGHT_PX_TYPICAL: usize = 72;
 
-/// How much of the list is rendered: the lines that fit, and all of them once the user scrolls or focuses the list, so that
-/// the focus is not lost and the End key works.
+/// How much of the list is rendered. At first, only the lines that fit are. Once the user scrolls or focuses the list,
+/// all lines are rendered, so that the focus is not lost and the End key works.
 #[derive(Clone, Copy, PartialEq)]
 pub(crate) struct Viewport {
     fit: usize,
@@ -25,7 +25,7 @@ pub(crate) struct Viewport {
 }
 
 impl Default for Viewport {
-    /// Before anything has been measured.
+    /// The viewport to assume until the list has been measured.
     fn default() -> Viewport {
         Viewport { fit: 12, whole: false }
     }
@@ -49,18 +49,17 @@ impl Viewport {
 pub(crate) struct Props {
     pub(crate) story: Rc<[Story]>,
     pub(crate) quorum: Option<Quorum>,
-    /// How many older lines are no longer in the list.
+    /// The number of older lines that have been dropped from the list.
     pub(crate) before: u64,
     /// How many of the latest lines are rendered.
     pub(crate) lines: usize,
-    /// Whether the cluster has not started yet.
+    /// True until the cluster has started.
     pub(crate) is_new: bool,
-    /// Which element shows which line.
+    /// Maps lines to reusable elements.
     pub(crate) keys: RecycledKeys,
     pub(crate) ui: Ui,
 }
 
-/// The list under “What happened”.
 pub(crate) fn view(props: &Props) -> Html {
     let Props {
         story,
@@ -73,7 +72,7 @@ pub(crate) fn view(props: &Props) -> Html {
     let left_out = story.len() - lines;
     let on_seen = ui.on_some(|event: Event| dom::closest(&event, ".scroller").map(Intent::StoryScrolled));
     let on_focus = on_seen.reform(|event: FocusEvent| event.into());
-    // The latest comes first.
+    // The latest line comes first.
     let end = *before + story.len() as u64;
     let (numbers, last) = ((*before..end).rev(), end.saturating_sub(1));
     // When consecutive lines share a reason, only the latest shows it.
@@ -109,7 +108,7 @@ fn quorum(quorum: Quorum, lang: Lang) -> Html {
 pub(crate) struct ItemProps {
     pub(crate) item: Story,
     pub(crate) shows_reason: bool,
-    /// The arrow keys reach the other lines.
+    /// Only one line is a tab stop; the arrow keys reach the others.
     pub(crate) is_tab_stop: bool,
     pub(crate) ui: Ui,
 }

@@ -16,7 +16,7 @@ pub(crate) struct Props {
     pub(crate) frame: Frame,
     /// The first steps appear on the full page, not in an embed.
     pub(crate) has_first_steps: bool,
-    /// The name of its tab, if an example or a trace is open.
+    /// The tab label for the open example or trace, if any.
     pub(crate) example: Option<Text>,
     /// False for a trace, which does not run our implementation.
     pub(crate) has_rules: bool,
@@ -69,7 +69,7 @@ pub(crate) fn view(props: &Props) -> Html {
     }
 }
 
-/// Whether all guarantees hold: one line that leads to the list.
+/// A one-line verdict on the guarantees, which opens the full list when clicked.
 pub(crate) fn verdict((properties, ui): &(Rc<[Property]>, Ui)) -> Html {
     if properties.is_empty() {
         return Html::default();

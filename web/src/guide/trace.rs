@@ -8,7 +8,6 @@ use yew::prelude::*;
 
 use crate::ui::{Intent, Ui, dom};
 
-/// The row below the ring.
 pub(crate) fn summary((trace, ui): &(TraceHandle, Ui)) -> Html {
     let Some(trace) = trace.open() else {
         return Html::default();
@@ -36,7 +35,7 @@ pub(crate) fn summary((trace, ui): &(TraceHandle, Ui)) -> Html {
     }
 }
 
-/// The first broken guarantee with what led to it, then the others.
+/// The first violated guarantee and its causes, followed by the other violations.
 pub(crate) fn violations((trace, ui): &(TraceHandle, Ui)) -> Html {
     let Some(trace) = trace.open() else {
         return Html::default();
@@ -64,7 +63,7 @@ pub(crate) fn violations((trace, ui): &(TraceHandle, Ui)) -> Html {
     }
 }
 
-/// The other broken guarantees that follow from the first one, or those that do not.
+/// Lists the violations that follow from the first one if `are_consequences` is true, and the unrelated ones otherwise.
 fn other_violations(others: &[TraceViolation], are_consequences: bool, ui: &Ui) -> Html {
     let others: Vec<&TraceViolation> = others
         .iter()
@@ -107,7 +106,7 @@ fn broken(broken: &TraceViolation, ui: &Ui) -> Html {
     }
 }
 
-/// A button that goes to the moment of a cause.
+/// A button that seeks to one of the causes.
 fn step(step: &TraceCause, ui: &Ui) -> Html {
     let (lang, event) = (ui.lang, step.event);
     let [name, rest] = step.what.name_and_rest(lang);

@@ -8,7 +8,7 @@ use web_sys::Element;
 use crate::ui::dom;
 use crate::ui::recycled_keys::RecycledKeys;
 
-/// The element in which the table scrolls.
+/// The selector for the table's scroll container.
 pub(crate) const SCROLLER: &str = ".logs .scroller";
 /// The table has at least this many columns, even if all logs are empty. With more, a phone would show only empty ones.
 const COLUMNS_MIN: u64 = 2;
@@ -17,14 +17,13 @@ const STEP: i32 = 4;
 /// Extra columns rendered at the end. Scrolling back by fewer than this still counts as being at the end.
 const SPARE_AT_END: i32 = 2;
 
-/// The log table's scroll state.
 #[derive(Default)]
 pub(crate) struct LogScroll {
     /// The first and last column as of the last render.
     range: (u64, u64),
     viewport: Viewport,
     keys: Cell<RecycledKeys>,
-    /// How far the table is scrolled while the user is at its end.
+    /// The table's scroll position while the user is at the end.
     end: Option<i32>,
     /// The scrolling element and its last offset, so that reopening the logs restores the position.
     scroller: Option<Element>,
@@ -53,7 +52,7 @@ impl LogScroll {
         self.focused = self.focused.take().or_else(|| root.and_then(FocusedEntry::find));
     }
 
-    /// The focus has moved within the table. It is scrolled into view after the next render.
+    /// Records that the focus has moved within the table, so that the next render scrolls it into view.
     pub(crate) fn focus_moved(&mut self) {
         self.has_focus_moved = true;
     }
@@ -107,7 +106,7 @@ impl LogScroll {
         scroller
     }
 
-    /// The table was rendered. Returns whether it has to be measured again.
+    /// Call this after the table has been rendered. Returns whether it has to be measured again.
     pub(crate) fn rendered(&mut self, root: &Element, logs: &[LogRow]) -> bool {
         if let Some(focused) = self.focused.take() {
             focused.restore(root);
@@ -137,7 +136,7 @@ impl LogScroll {
 struct Viewport {
     /// Whether the user has scrolled to the end. The table then stays at the end when columns are added.
     at_end: bool,
-    /// How many columns are left out before the rendered ones; zero at the end.
+    /// The number of columns skipped before the rendered ones. Zero when the table is scrolled to the end.
     before: u64,
     /// How many columns are rendered.
     count: u64,
@@ -148,7 +147,7 @@ struct Viewport {
 }
 
 impl Default for Viewport {
-    /// Before the table has been measured: enough for a wide screen.
+    /// Until the table has been measured, render enough columns for a wide screen.
     fn default() -> Viewport {
         Viewport {
             at_end: true,
@@ -191,7 +190,7 @@ impl Viewport {
         })
     }
 
-    /// Which of these columns to render. Updates their keys.
+    /// Chooses which columns between `first` and `last` to render, updating their keys.
     fn columns(self, (first, last): (u64, u64), keys: &Cell<RecycledKeys>) -> Columns {
         let most = (last + 1 - first).saturating_sub(self.count);
         let before = if self.at_end { most } else { self.before.min(most) };
@@ -224,13 +223,13 @@ pub(crate) struct Columns {
 }
 
 impl Columns {
-    /// The last index of a log, if that is out of sight on the left.
+    /// The log's last index, if it has scrolled out of sight to the left.
     pub(crate) fn ends_before(&self, row: &LogRow) -> Option<u64> {
         Some(row.last_index()).filter(|&last| last > 0 && last < self.visible_from)
     }
 }
 
-/// The first and the last index with a column.
+/// The first and last log index that have a column.
 fn extent(logs: &[LogRow], spare: bool) -> (u64, u64) {
     // A snapshot takes at least the column of its last index.
     let begins = |row: &LogRow| row.first_index - u64::from(row.snapshot_term.is_some());
@@ -299,7 +298,7 @@ fn move_focus_from_end_button(root: &Element) {
     }
 }
 
-/// The index of the column that an element is in.
+/// The index of the column that contains this element.
 pub(crate) fn index_of(target: &Element) -> Option<u64> {
     let cell = target.closest("[data-index]").ok()??;
     cell.get_attribute("data-index")?.parse().ok()

@@ -24,14 +24,14 @@ const LABEL_LEN_MAX: usize = 4;
 const WIDE_LABEL_LEN_MAX: usize = 19;
 /// Wider labels, in em, get two lines.
 const LABEL_EMS_MAX: f64 = 4.0;
-/// Only this many of the last labels of each log determine the width.
+/// Only this many labels at the end of each log count toward the column width.
 const LABELS_MEASURED: usize = 100;
 /// At most this many key-value pairs of a state machine are shown, and one on a phone, where the logs need the space.
 const PAIRS_MAX: usize = 4;
 const PAIRS_MAX_PHONE: usize = 1;
-/// The greatest total width of the pairs in em.
+/// The maximum total width of the pairs, in em.
 const PAIRS_EMS_MAX: f64 = 13.0;
-/// The gap after a pair, and the width of the number of pairs that are left out.
+/// The gap after a pair, and the width of the count of omitted pairs.
 const GAP_EMS: f64 = 0.8;
 const MORE_EMS: f64 = 2.0;
 
@@ -45,7 +45,7 @@ pub(crate) struct Props {
     pub(crate) marked: Option<u64>,
     /// The index under the pointer or the focus.
     pub(crate) pointed: Option<u64>,
-    /// What the author or a caption points at.
+    /// The servers and entries that the author or a caption highlights.
     pub(crate) highlight: Highlight,
     pub(crate) columns: Columns,
     pub(crate) at_end: bool,
@@ -117,7 +117,7 @@ pub(crate) fn view(props: &Props) -> Html {
     }
 }
 
-/// Takes the space of the columns that are not rendered. One `em` is the width of a column.
+/// A spacer for the columns that are not rendered. One `em` is the width of a column.
 fn left_out(columns: u64) -> Html {
     html! { <td class="left-out"><svg width={format!("{columns}em")} height="1" aria-hidden="true" /></td> }
 }
@@ -127,7 +127,7 @@ fn index_under(event: &Event) -> Option<u64> {
     dom::target(event).as_ref().and_then(index_of)
 }
 
-/// Moves the focus by this many columns and rows, and skips rows without an entry there.
+/// Moves the focus by this many columns and rows, skipping rows that have no entry there.
 pub(crate) fn focus_next(target: &Element, columns: i64, rows: i64) {
     let (Some(index), Ok(Some(mut row))) = (index_of(target), target.closest("tr")) else {
         return;
@@ -170,12 +170,12 @@ pub(crate) struct RowProps {
     title: Option<Text>,
     term: u64,
     columns: Columns,
-    /// The last index of the log, if that is out of sight.
+    /// The log's last index, if it has scrolled out of sight.
     ends_before: Option<u64>,
     selected: bool,
     /// The index whose entry is selected in this row.
     selected_index: Option<u64>,
-    /// The index that the reader points at, in any row.
+    /// The hovered or focused index, which is highlighted in every row.
     lit: Option<u64>,
     highlight: Highlight,
     ui: Ui,
@@ -209,12 +209,12 @@ pub(crate) fn row(props: &RowProps) -> Html {
             </th>
             <td class="left-out"></td>
             { snapshot(props) }
-            // In a fragment of its own, because Yew ignores the keys of a list if one element has none. With keys, the
-            // cells keep their elements when columns are added and removed.
+            // The cells get their own fragment, because Yew ignores a list's keys if any element lacks one. With keys,
+            // the cells keep their elements when columns are added or removed.
             <>{ for (columns.from.max(row.first_index)..=columns.to).map(|index| cell(props, index)) }</>
             <td class="left-out"></td>
             <td class="filler"></td>
-            // The details of the server show the whole state machine.
+            // A click opens the server's details, which show the whole state machine.
             <td class="state" onclick={on_select}>{ state(row, ui.lang) }</td>
         </tr>
     }
@@ -228,7 +228,7 @@ fn progress(row: &LogRow) -> Option<Text> {
     })
 }
 
-/// The cell of an index: the entry and the marks.
+/// The cell for one index, with its entry and marks.
 fn cell(props: &RowProps, index: u64) -> Html {
     let (row, lang) = (&props.row, props.ui.lang);
     let offset = index.checked_sub(row.first_index);
@@ -281,14 +281,14 @@ fn marks(row: &LogRow, index: u64, lang: Lang) -> Option<Html> {
     // Progress is only marked if the follower lags behind the leader.
     let progress = row.lag();
     let applied = index == row.commit_index && index <= row.last_index() && !row.crashed;
-    // The dot is at the right border of the last entry that matches; if none does, before the first entry.
+    // The dot sits on the right border of the last matching entry, or before the first entry if none matches.
     let matches = progress.is_some_and(|progress| progress.match_index == index);
     let matches_none = progress.is_some_and(|progress| progress.match_index == 0) && index == 1;
     let next = progress.is_some_and(|progress| progress.next_index == index);
     if !(applied || matches || matches_none || next) {
         return None;
     }
-    // Screen readers get the same text from the heading of the row.
+    // Screen readers get the same text from the row's heading.
     let title = || self::progress(row).map(|progress| progress.text(lang));
     Some(html! {
         <>
@@ -379,7 +379,7 @@ fn state(row: &LogRow, lang: Lang) -> Html {
     let shown = (1..=PAIRS_MAX).rev().find(fits);
     let is_long = shown.is_none();
     let shown = shown.unwrap_or(1);
-    // There are two of these, one for phones. The style sheet shows one of them.
+    // The count is rendered twice, once for phones and once for wider screens. The style sheet picks one.
     let more = |class: &'static str, shown: usize| {
         let more = row.state.get(shown..).filter(|more| !more.is_empty())?;
         let title = more.iter().map(pair_text).collect::<Vec<_>>().join(", ");
@@ -402,7 +402,7 @@ fn fit(pairs: &[(Rc<str>, Rc<str>)], shown: usize) -> bool {
     pairs.iter().take(shown).map(ems).sum::<f64>() + more <= PAIRS_EMS_MAX
 }
 
-/// A key and its value, highlighted if it differs on the leader.
+/// A key and its value, highlighted if the leader's value is different.
 fn pair(row: &LogRow, (key, value): &(Rc<str>, Rc<str>), text: String, lang: Lang) -> Html {
     let is_different = row.differing_keys.contains(key);
     let differs = is_different.then(|| logs::value_differs().text(lang));

@@ -29,7 +29,7 @@ pub(crate) fn view((state, [presets, more]): &(RowState, [Part; 2])) -> Html {
     html! {
         <div class={classes!("actions", state.is_cut.then_some("cut"))}>
             { for buttons }
-            // Last, so that its appearance doesn't shift the other buttons.
+            // This button comes last, so that the others don't shift when it appears.
             { to_old_leader }
             <div class="rest">
                 if state.practice.as_ref().is_some_and(|it| it.asks_questions) {
@@ -47,7 +47,7 @@ fn button(control: &Control, button: Button, state: &RowState, presets: &Part) -
     let why_not = state.why_not(button.kind);
     let hint = why_not.cloned().unwrap_or_else(|| (button.hint)(state));
     let [name, hint] = [(button.name)(state), hint].map(|words| words.text(state.ui.lang));
-    // The only menu in the row.
+    // This is the only control in the row that opens a menu.
     if let Effect::Open(id) = control.effect {
         let class = why_not.map(|_| "off");
         return popover::with_class(id, class, name.into(), Some(hint), control.shortcut(), presets.html());
@@ -142,7 +142,7 @@ pub(crate) fn presets((state, side): &(RowState, u64)) -> Html {
     limited(state.why_not(RowButton::Partition), state.ui.lang, all)
 }
 
-/// Picks a partition without drawing a line. `side` has one bit per chosen server.
+/// Lets the user pick a partition without drawing a line. `side` has one bit per chosen server.
 fn sides(state: &RowState, side: u64) -> Html {
     let ui = &state.ui;
     let sides: Vec<bool> = (1..=state.servers).map(|server| side >> server & 1 == 1).collect();

@@ -15,20 +15,20 @@ use yew::prelude::*;
 use crate::ui::lesson_intent::LessonIntent;
 use crate::ui::{Intent, Ui};
 
-/// What the buttons below the ring depend on.
+/// The state that the buttons below the ring depend on.
 #[derive(Clone, PartialEq)]
 pub(crate) struct RowState {
     pub(crate) next_write: (Rc<str>, Rc<str>),
     pub(crate) next_read: Rc<str>,
-    /// The leaders, the newest first. During a partition each side can have one.
+    /// The leaders, newest first. During a partition, each side can have one.
     pub(crate) leaders: Rc<[u64]>,
     pub(crate) servers: u64,
-    /// Whether anything is cut.
+    /// Whether any link is cut.
     pub(crate) is_cut: bool,
     /// What [`Action::Undo`] would undo.
     pub(crate) undo: Option<Text>,
     pub(crate) practice: Option<Rc<Practice>>,
-    /// Whether the next line across the ring splits the cluster.
+    /// Whether the user is about to draw a partition line.
     pub(crate) draws_line: bool,
     pub(crate) shows_countdowns: bool,
     /// Where the space-time diagram opens. An article has none.
@@ -56,7 +56,7 @@ pub(crate) struct Button {
 pub(crate) struct Control {
     /// `KeyboardEvent.key` values in lower case.
     pub(crate) keys: &'static [&'static str],
-    /// Whether holding the key repeats it.
+    /// Whether holding the key repeats the action.
     pub(crate) repeats: bool,
     /// The description in the help dialog.
     pub(crate) about: fn() -> Text,
@@ -70,7 +70,7 @@ pub(crate) enum Effect {
     Act(fn() -> Action),
     /// Sends an action for the focused server, or else for the selected one.
     ActOnServer(fn(u64) -> Action),
-    /// Sends a message to the page.
+    /// Sends an intent to the page.
     Send(fn() -> Intent),
     /// Opens the menu of the focused or selected server.
     OpenMenu,

@@ -1,5 +1,5 @@
-//! The header: the name, and the menus. Those that a newcomer doesn't need are opened from the main menu, and get
-//! buttons of their own while they are in use.
+//! The header: the playground's name and its menus. Menus that a newcomer doesn't need open from the main menu, and get
+//! their own buttons only while they are in use.
 
 use playground_text::{Text, cluster, controls, examples, rules, share as words};
 use raft_playground::layout::{regular_polygon, tenths};
@@ -38,7 +38,7 @@ pub(crate) fn view(props: &Props) -> Html {
         <header>
             { logo() }
             if props.full_page { <h1>{ name }</h1> } else { <p class="title">{ name }</p> }
-            // Before the menus, so that its appearance doesn't shift them.
+            // The warning comes before the menus, so that they don't shift when it appears.
             <span class="warning" aria-hidden="true">{ warning }</span>
             { lesson }
             { popover::with_class("rules", rules_class, rules_name, Some(rules::hint().text(ui.lang)), None, rules) }
@@ -60,7 +60,7 @@ pub(crate) fn view(props: &Props) -> Html {
     }
 }
 
-/// Five servers, one of which leads.
+/// The logo shows five servers, one of which is the leader.
 fn logo() -> Html {
     let points = regular_polygon(5, 9.0);
     html! {

@@ -59,7 +59,7 @@ pub(crate) fn dialog((lang, version): &(Lang, Rc<str>)) -> Html {
                 { for ALL.iter().map(|control| key(key_labels(control, lang), (control.about)(), needs_cluster(control).then_some("needs-cluster"))) }
                 { for KEYS.into_iter().map(|(sign, effect)| key(sign.to_owned(), effect(), None)) }
             </dl>
-            // This method makes the browser close the dialog.
+            // Submitting a form with this method closes the dialog.
             <form method="dialog">
                 <button class="primary">{ controls::close().text(lang) }</button>
                 <small>{ help::version(version).text(lang) }</small>
@@ -82,7 +82,7 @@ fn needs_cluster(control: &Control) -> bool {
     }
 }
 
-/// The keys of a control, as they are labelled on a keyboard.
+/// A control's keys, as they are labelled on a keyboard.
 fn key_labels(control: &Control, lang: Lang) -> String {
     let keys = control.keys.iter().filter(|&&key| key != "contextmenu");
     let signs = keys.map(|&key| match key {

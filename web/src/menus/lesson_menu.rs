@@ -148,7 +148,7 @@ fn button(ui: &Ui, class: Option<&'static str>, name: &Text, intent: LessonInten
     html! { <button {class} onclick={ui.click(intent)}>{ name.text(ui.lang) }</button> }
 }
 
-/// A button that leaves the menu for another of the teacher's tools.
+/// A button that closes the menu and opens another of the teacher's tools.
 fn tool(ui: &Ui, name: &Text, intent: Intent) -> Html {
     html! { <button popovertarget="lesson" popovertargetaction="hide" onclick={ui.click(intent)}>{ name.text(ui.lang) }</button> }
 }

@@ -47,7 +47,7 @@ pub(super) fn view(tour_step: usize, is_dark: bool, is_full_page: bool, ui: &Ui)
                 { example(practice::solve_a_puzzle(), NEXT_PUZZLE, 1) }
             </ul>
             <ul>
-                // The header has these two, and the language, unless it is narrow.
+                // Unless the header is narrow, it has its own buttons for these two menus and the language.
                 { submenu("share", "narrow", share::share(), Intent::OpenPopover) }
                 { submenu("settings", "narrow", cluster::settings(), Intent::OpenPopover) }
                 { submenu("rules", "", rules::rules(), Intent::OpenPopover) }
@@ -65,7 +65,7 @@ pub(super) fn view(tour_step: usize, is_dark: bool, is_full_page: bool, ui: &Ui)
     }
 }
 
-/// What the button says that opens the tour at a step.
+/// The label of the button that opens the tour at `step`.
 pub(crate) fn tour_name(step: usize) -> Text {
     match step {
         2..=TOUR_STEPS => examples::go_on_with_tour(step as u64),

@@ -1,6 +1,6 @@
-//! The menu of a server: opened by the secondary button, a long press, a key, or the button in its details.
+//! A server's context menu. It opens with a right click, a long press, a key or the button in the server's details.
 //!
-//! It opens next to the pointer or the element that opened it; its items are those of the marked server.
+//! The menu appears next to the pointer or the element that opened it, and its items apply to the marked server.
 
 use std::rc::Rc;
 
@@ -13,7 +13,7 @@ use yew::prelude::*;
 
 use crate::ui::{Ui, dom, popover};
 
-/// The distance of the menu from the edges of the playground and of the window, in pixels.
+/// The menu's minimum distance from the edges of the playground and the window, in pixels.
 const MARGIN: f64 = 8.0;
 
 /// The marked server's menu, if a server is marked.
@@ -62,7 +62,7 @@ fn item(item: &MenuItem, ui: &Ui) -> Html {
             ui.send(action.clone());
             if let Some(menu) = menu_of(&event) {
                 close(&menu);
-                // As after a click on the server itself.
+                // After a mouse click, take the focus off the server, just as a click on the server itself does.
                 if event.detail() > 0 && dom::find_near(&menu, ".shape:focus").is_some() {
                     dom::find_near(&menu, ".stage").inspect(dom::focus_without_scrolling);
                 }
@@ -79,15 +79,15 @@ fn item(item: &MenuItem, ui: &Ui) -> Html {
     }
 }
 
-/// Focuses the shape of a server, which selects the server. The shape loses the focus first, because it may already
-/// have it while something else is selected.
+/// Focuses a server's shape, which selects the server. The shape is blurred first, because it may already have the
+/// focus while something else is selected.
 pub(crate) fn select(shape: &HtmlElement) {
     let _ = shape.blur();
     let _ = shape.focus();
 }
 
-/// Opens the menu of a server at a point of the window, or at `opener`: the shape of the server or a button. The opener
-/// gets the focus back when the menu closes.
+/// Opens a server's menu at a window position, or else next to `opener`, which is the server's shape or a button. The
+/// opener gets the focus back when the menu closes.
 pub(crate) fn open(opener: &Element, at: Option<(f64, f64)>) {
     let Some(root) = opener.closest(".playground").ok().flatten() else {
         return;

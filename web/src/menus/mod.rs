@@ -1,4 +1,4 @@
-//! Buttons, keys and menus: the header, the row below the ring, and the menu of a server.
+//! Buttons, keys and menus: the header, the row below the ring, and a server's context menu.
 
 pub(crate) mod actions;
 pub(crate) mod controls;

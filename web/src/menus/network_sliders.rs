@@ -21,8 +21,8 @@ pub(crate) fn all(settings: &[Setting], ui: &Ui) -> Html {
     }
 }
 
-/// Sliders for these settings, of the link `on` or of all links. The value takes effect on release, so that one drag is
-/// one action; during the drag only the displayed number changes.
+/// Sliders for these settings, which apply to the link `on` or else to all links. The value takes effect on release, so
+/// that one drag is one action; during the drag only the displayed number changes.
 pub(crate) fn view<'a>(settings: impl Iterator<Item = &'a Setting>, on: Option<(u64, u64)>, ui: &Ui) -> Html {
     html! { <div class="dials">{ for settings.map(|setting| slider_of(setting, on, ui)) }</div> }
 }
@@ -58,7 +58,7 @@ fn slider_of(setting: &Setting, on: Option<(u64, u64)>, ui: &Ui) -> Html {
     }
 }
 
-/// The position of a slider, which is an index into the values of its dial.
+/// A slider's position, which is an index into its dial's values.
 fn stop(slider: &HtmlInputElement) -> usize {
     slider.value().parse().unwrap_or(0)
 }

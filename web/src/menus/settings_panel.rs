@@ -80,7 +80,7 @@ pub(crate) fn settings(props: &Props) -> Html {
     }
 }
 
-/// The usual layouts of zones, the fields for any other, and the way to the failure table.
+/// The preset zone layouts, the fields for a custom layout, and the button that opens the failure table.
 fn zone_choices(cluster: &ClusterSettings, ui: &Ui) -> Html {
     let (name, current) = (zones::zones().text(ui.lang), cluster.zones.layout());
     let button = |layout: &'static str| {
@@ -94,7 +94,7 @@ fn zone_choices(cluster: &ClusterSettings, ui: &Ui) -> Html {
             .map(|edit| ui.click(Action::EditZones(edit)));
         html! { <button aria-pressed={(layout == current).to_string()} onclick={on_click}>{ label }</button> }
     };
-    // The table needs zones, so a cluster without any moves into one.
+    // The table needs zones, so a cluster without zones is placed in a single one.
     let one_zone = ZoneEdit::read(None, &cluster.servers.to_string()).ok();
     let (one_zone, sender) = (one_zone.filter(|_| cluster.zones.is_empty()), ui.clone());
     let open_table = ui.on(move |_: MouseEvent| {
@@ -117,7 +117,7 @@ fn zone_choices(cluster: &ClusterSettings, ui: &Ui) -> Html {
     }
 }
 
-/// One of the two election styles. Only the one that is off can be pressed.
+/// The button for one of the two election styles. Only the inactive one can be pressed.
 fn election_style(name: &Text, on: bool, refused: Option<&Text>, on_click: Callback<MouseEvent>, lang: Lang) -> Html {
     let refused = refused.filter(|_| !on).map(|why| why.text(lang));
     let is_off = refused.is_some();
@@ -130,7 +130,7 @@ fn election_style(name: &Text, on: bool, refused: Option<&Text>, on_click: Callb
     }
 }
 
-/// A switch with its name. `more` is a second sentence, and `refused` is why it cannot be switched now.
+/// A labelled switch. `more` is an extra sentence of explanation, and `refused` says why the switch is disabled.
 fn switch(name: String, more: Option<&str>, on: bool, refused: Option<String>, on_click: Callback<MouseEvent>) -> Html {
     let is_off = refused.is_some();
     let on_click = (!is_off).then_some(on_click);

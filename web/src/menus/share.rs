@@ -16,7 +16,7 @@ pub(crate) struct Props {
     /// In read-only mode, no file may replace the cluster.
     pub(crate) is_readonly: bool,
     pub(crate) can_edit: bool,
-    /// Whether a puzzle is open that comes with a solution or a hint.
+    /// Whether the open puzzle comes with a solution or a hint.
     pub(crate) has_secrets: bool,
     /// Whether links to this moment contain a puzzle's solution: in its script, or as the reader's moves.
     pub(crate) link_has_solution: bool,

@@ -10,7 +10,8 @@ use yew::prelude::*;
 
 use crate::ui::Ui;
 
-/// A reader who can only watch gets just the table's button. In the run of a row, that button returns to the table's cluster.
+/// A read-only playground gets only the failure table's button. While one of the table's outages is playing, that
+/// button returns to the original cluster.
 pub(crate) fn view((zones, is_readonly, is_outage, ui): &(Rc<[ZoneView]>, bool, bool, Ui)) -> Html {
     let group = |(zone, view): (usize, &ZoneView)| {
         let button = |fault, is_on: bool, name: Text, hint: Text| {

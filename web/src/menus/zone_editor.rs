@@ -28,23 +28,26 @@ pub(crate) fn view(zones: &Zones, ui: &Ui) -> Html {
                     <>{ for zones.pairs().enumerate().map(round_trip) }</>
                 </div>
             }
-            // An error belongs to the zones that were shown when it was made.
+            // The key clears an error message when the zones change.
             <>{ for [html! { <p key={zones.to_string()} role="alert" /> }] }</>
         </div>
     }
 }
 
-/// The field of a pair's round trip, or else of the layout. It is a part of its own, because a render resets its text:
-/// the slow render that follows one field's change must not wipe out what the user is already typing into the next.
+/// The field for a pair's round trip, or for the layout if `pair` is `None`. Each field is a separate part because
+/// rendering resets its text: the slow render after one field changes must not erase what the user is already typing
+/// into the next.
 fn field((pair, value, ui): &(Option<usize>, String, Ui)) -> Html {
     let (pair, lang) = (*pair, ui.lang);
-    // A mistake is explained, and stays in its field. It takes `data-accepted` away until the next value is rendered or typed.
+    // Invalid input stays in the field, with an explanation. It removes `data-accepted` until the next value is
+    // rendered or typed.
     let on_change = ui.on_some(move |event: Event| {
         let input = dom::target_as::<HtmlInputElement>(&event)?;
         let edit = ZoneEdit::read(pair, &input.value());
         let problem = edit.as_ref().err().map(|problem| problem.text(lang));
         let _ = input.toggle_attribute_with_force("data-accepted", problem.is_none());
-        // Round trips move to their own fields. Left here, they would overwrite later changes to those.
+        // Round trips typed into the layout move to their own fields. If they stayed here, they would overwrite later
+        // edits to those fields.
         if let Ok(ZoneEdit::Zones(zones)) = &edit {
             input.set_value(&zones.layout());
         }

@@ -8,7 +8,7 @@ use raft_playground::model::example::OpenExample;
 
 use crate::ui::storage::StorageItem;
 
-/// Only the user's edits write here, never a link that the user opens.
+/// This item is written only when the user edits the lesson, never when they open a link.
 const MINE: StorageItem = StorageItem::local("raft-playground-lesson");
 const LAST: StorageItem = StorageItem::local("raft-playground-last-lesson");
 
@@ -27,23 +27,24 @@ pub(crate) struct Classroom {
     pub(crate) last: Option<LessonProgress>,
     pub(crate) hand_in: HandIn,
     pub(crate) is_pointing: bool,
-    /// After a reload: the example being reopened, the code of the user's changes to it, and whether it was playing.
+    /// After a reload: the example being reopened, the code that holds the user's changes, and whether it was playing.
     pub(crate) experiment: Option<(Rc<str>, Rc<str>, bool)>,
-    /// After a reload: whether the attempt at a puzzle that is being opened is the user's own.
+    /// After a reload: whether the puzzle attempt being opened is the user's own.
     pub(crate) awaits_own_attempt: bool,
     /// A reload exits full screen, and browsers only allow re-entering it on a key press.
     pub(crate) lacks_full_screen: bool,
 }
 
 impl Classroom {
-    /// The name and the answer for the open task, to be edited. They replace those of any other task.
+    /// Returns the name and answer for the open task, for editing. Any that belong to another task are discarded.
     pub(crate) fn hand_in_for(&mut self, open: Option<&OpenExample>) -> Option<&mut HandIn> {
         let lesson = self.progress.as_ref().map(LessonProgress::lesson);
         self.hand_in = HandIn::for_task(&self.hand_in, lesson, open)?;
         Some(&mut self.hand_in)
     }
 
-    /// Reads what is stored, because another tab may have changed it. Returns whether the lesson may be overwritten.
+    /// Rereads the stored lesson, because another tab may have changed it. Returns whether the lesson may be
+    /// overwritten.
     pub(crate) fn read_stored(&mut self) -> bool {
         self.last = LAST.read().and_then(|text| LessonProgress::read(&text));
         match MINE.read().map(|code| Lesson::decode(&code)) {

@@ -12,7 +12,8 @@ use yew::platform::spawn_local;
 const LECTURE_LETTER: f64 = 0.018;
 /// The smallest font size in the guide and the buttons, in pixels.
 const SMALLEST_LETTER_PX: f64 = 13.0;
-/// The ring's smallest letters have 11 pixels, so in lecture mode it is laid out for a smaller area and then enlarged.
+/// The ring's smallest text is 11 pixels high, so in lecture mode the ring is laid out for a smaller area and then
+/// enlarged.
 const LECTURE_RING_ZOOM: f64 = SMALLEST_LETTER_PX / 11.0;
 /// Zoomed parts keep at least a phone's width; any less would clip words.
 const LECTURE_WIDTH_PX: f64 = 390.0;
@@ -30,7 +31,7 @@ pub(crate) fn measure(root: &Element, scene: &Scene, is_lecture: bool) -> Frame 
         .max(1.0);
     set(root, "--zoom", zoom);
     set(root, "--lanes", servers as f64);
-    // The element makes room for the logs, see `styles.js`.
+    // The element makes room for the logs; see `styles.js`.
     if let Ok(Some(container)) = root.closest(".sized-box") {
         set(&container, "--rows", servers as f64);
     }

@@ -76,7 +76,7 @@ impl Page<'_> {
         )
     }
 
-    /// Where the editor is, if it is visible.
+    /// The CSS class that positions the editor, if the editor is visible.
     fn editor_class(&self) -> Option<&'static str> {
         match self.panels.tab {
             _ if !self.is_editing() => None,
@@ -168,7 +168,7 @@ impl Page<'_> {
             verdict: parts::verdict(self),
             ui: self.ui.clone(),
         };
-        // The first steps need only the logs in the ring.
+        // The first steps only need the logs that are drawn in the ring.
         let logs = (frame.has_logs && tab != Tab::Start || tab == Tab::Logs).then(|| parts::logs(self));
         html! {
             <>

@@ -1,6 +1,6 @@
-//! Parses the attributes of the element.
+//! Parses the element's attributes.
 //!
-//! An invalid attribute is replaced by its default and reported as a text. It never stops the playground.
+//! An invalid attribute is replaced by its default and reported to the user. It never stops the playground.
 
 use std::rc::Rc;
 
@@ -16,7 +16,6 @@ pub(crate) use raft_playground::session::{parse_nodes, parse_seed, parse_writes}
 /// The element's attributes as a plain object. A missing property is a missing attribute.
 pub(crate) struct Attributes<'a>(pub(crate) &'a JsValue);
 
-/// The parsed attributes.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Options {
     /// The code of a recording. It overrides `seed` and `config`.
@@ -30,23 +29,23 @@ pub(crate) struct Options {
     pub(crate) show: PartSet,
     pub(crate) layers: Layers,
     pub(crate) highlight: Highlight,
-    /// Whether the user can only watch.
+    /// Whether the playground is read-only.
     pub(crate) readonly: bool,
     /// Whether the playground is the whole page, not embedded in another one.
     pub(crate) full_page: bool,
     /// Whether this is the full page and its address has no parameters.
     pub(crate) is_plain_address: bool,
-    /// The step of the tour at which the user left it; 1 if there is none.
+    /// The step at which the user left the tour, or 1 if they have not started it.
     pub(crate) tour_step: usize,
     /// The version and the commit of the build.
     pub(crate) version: Rc<str>,
-    /// A text for each invalid attribute.
+    /// An error message for each invalid attribute.
     pub(crate) problems: Rc<[Text]>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Theme {
-    /// Follows the setting of the browser.
+    /// Follows the browser's setting.
     Auto,
     Light,
     Dark,
@@ -109,7 +108,8 @@ impl Attributes<'_> {
         self.get(name).as_string()
     }
 
-    /// The language of the attribute, or else the first preferred one that the playground supports.
+    /// The language in the `lang` attribute, or else the first of the user's preferred languages that the playground
+    /// supports.
     pub(crate) fn language(&self) -> Lang {
         let preferred = js_sys::Array::from(&self.get("languages"));
         let mut tags = std::iter::once(self.get("lang")).chain(preferred.iter());
@@ -184,7 +184,8 @@ pub(crate) fn parse_speed(text: &str) -> Result<u64, Text> {
     milli.ok_or_else(|| problems::bad_speed(text))
 }
 
-/// Parses a time such as `520 ms` or `1.5 s`, and returns it in microseconds. Without a unit it is in microseconds.
+/// Parses a time such as `520 ms` or `1.5 s` and returns it in microseconds. A number without a unit is already in
+/// microseconds.
 pub(crate) fn parse_time(text: &str) -> Result<u64, Text> {
     let mut units = [("ms", 1_000), ("us", 1), ("s", 1_000_000), ("", 1)].into_iter();
     let found = units.find_map(|(unit, us)| Some((text.trim().strip_suffix(unit)?, us)));
@@ -192,7 +193,7 @@ pub(crate) fn parse_time(text: &str) -> Result<u64, Text> {
     us.map(|milli| milli / 1_000).ok_or_else(|| problems::bad_at(text))
 }
 
-/// Parses a decimal number such as `2.5` in thousandths, and ignores further digits.
+/// Parses a decimal number such as `2.5` and returns it in thousandths. Further digits are ignored.
 fn parse_thousandths(text: &str) -> Option<u64> {
     let (whole, fraction) = text.split_once('.').unwrap_or((text, "0"));
     let all_digits = |digits: &str| !digits.is_empty() && digits.bytes().all(|byte| byte.is_ascii_digit());

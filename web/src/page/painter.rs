@@ -1,10 +1,10 @@
-//! Updates everything that moves, without Yew: the canvas of the ring, the countdowns for screen readers, the clock, the time cursor and the
-//! lanes.
+//! Updates everything that moves, without Yew: the ring's canvas, the countdowns for screen readers, the clock, the
+//! time cursor and the lanes.
 //!
-//! Logs, messages and timers are on a canvas, see [`crate::ring::ring_canvas`]. After each render the painter finds the other
-//! elements by their class, and matches them with the parts of the scene in document order. In each frame it writes
-//! only values that have visibly changed, and never reads from the DOM. Elements that move often are in separate layers
-//! above the others, so that the browser repaints only those.
+//! Logs, messages and timers are on a canvas; see [`crate::ring::ring_canvas`]. After each render the painter finds the
+//! other elements by their class and matches them with the parts of the scene in document order. In each frame it
+//! writes only values that have visibly changed, and never reads from the DOM. Elements that move often are in separate
+//! layers above the others, so that the browser repaints only those.
 
 use std::cell::RefCell;
 use std::fmt::Write as _;
@@ -27,7 +27,8 @@ use crate::ui::dom;
 const TIMERS_EVERY_US: u64 = 60_000;
 /// Below this slowdown, in thousandths, timers and the cursor are fast enough to need every frame.
 const TIMERS_SLOWDOWN_MILLI_MIN: u64 = 10_000;
-/// From this slowdown on, the cursor only moves when the clock does, since the browser composites the page then anyway.
+/// At this slowdown and above, the cursor moves only when the clock does, since the browser composites the page then
+/// anyway.
 const CURSOR_SLOWDOWN_MILLI_MIN: u64 = 20_000;
 const CLOCK_EVERY_US: u64 = 100_000;
 /// How often the time slider's value and the countdowns are updated for screen readers.
@@ -41,7 +42,7 @@ pub(crate) struct Painter {
     canvas: Rc<RefCell<RingCanvas>>,
     parts: Vec<MovingElement>,
     timers: Interval,
-    /// The time since the timers moved.
+    /// The real time since the timers last moved.
     since_timers_us: u64,
     /// The time that the timers show.
     timers_us: u64,
@@ -71,11 +72,11 @@ struct MovingElement {
     kind: MovingKind,
     /// The last value written, to skip redundant writes. `None` forces a write in the next frame.
     value: Option<WrittenValue>,
-    /// Only for the kinds that have [`keyframes`].
+    /// Set only for the kinds that have [`keyframes`].
     animation: Option<ScrubbedAnimation>,
 }
 
-/// An element that moves. A server's elements hold its index in the scene.
+/// The kind of a moving element. A variant that belongs to a server holds the server's index in the scene.
 #[derive(Clone, Copy)]
 enum MovingKind {
     Countdown(usize),
@@ -89,7 +90,7 @@ enum MovingKind {
     Slider,
 }
 
-/// A value, rounded as it is written.
+/// A value, rounded to the precision at which it is written to the DOM.
 #[derive(Clone, Copy, PartialEq)]
 enum WrittenValue {
     Length(Tenths),
@@ -212,7 +213,7 @@ impl Painter {
         self.elapsed_us += elapsed_us;
     }
 
-    /// Whether nothing has to be painted before the next step of the timers.
+    /// Whether painting can wait until the timers next move.
     pub(crate) fn moves_only_timers(&self) -> bool {
         self.scene.slowdown_milli >= TIMERS_SLOWDOWN_MILLI_MIN
             && self.scene.in_flight().next().is_none()
@@ -250,7 +251,7 @@ impl Painter {
         });
     }
 
-    /// `timers` is whether the timers move as well.
+    /// Paints the canvas. The timers advance only if `timers` is true.
     fn paint_canvas(&mut self, now: PaintTime, timers: bool) {
         if timers {
             self.timers_us = now.us;
@@ -344,7 +345,7 @@ impl MovingElement {
             MovingKind::DiagramCursor => {
                 let Some(diagram) = &scene.diagram else { return };
                 let window_us = diagram.from_us..=diagram.to_us;
-                // Outside the window it is moved out of sight.
+                // If the time is outside the diagram's window, the cursor is moved out of sight.
                 let along = if window_us.contains(&now.us) {
                     tenths(share(now.us, diagram.from_us, diagram.to_us) * 100.0)
                 } else {

@@ -275,7 +275,8 @@ pub(super) fn example_or_puzzle(page: &Page) -> Option<Part> {
     let practice = page.scene.practice.as_deref().cloned().unwrap_or_default();
     let can_edit = page.appearance.can_edit();
     let is_homework = page.panels.current_lesson().is_some_and(|it| it.lesson().is_homework());
-    // Homework shows the name and the answer itself. Nobody collects the solutions of a built-in puzzle in an article.
+    // Homework has its own display of the name and answer. Nobody collects solutions to a built-in puzzle in an
+    // article.
     let is_collected = page.appearance.is_full_page || open.example.id.contains('.');
     let asks_for_name = |hand_in: &HandIn| !is_homework && (is_collected || !hand_in.is_empty());
     Some(match practice.attempt {
@@ -331,7 +332,7 @@ fn solved(page: &Page) -> Solved {
     page.library.map_or_else(Solved::default, |_| Solved::read())
 }
 
-/// Whether the cluster has not started yet.
+/// Returns true until the cluster has started.
 fn is_new(scene: &Scene) -> bool {
     let waits = |server: &ServerView| server.term == 0 && server.role == Role::Follower;
     !scene.playing && scene.servers.iter().all(waits)

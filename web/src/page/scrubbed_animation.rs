@@ -19,14 +19,13 @@ pub(crate) struct ScrubbedAnimation(Animation);
 pub(crate) struct AnimationProgress(u32);
 
 impl AnimationProgress {
-    /// Progress is from 0 to 1.
+    /// `progress` ranges from 0 to 1.
     pub(crate) fn at(progress: f64) -> AnimationProgress {
         // At its very end an animation is finished and no longer affects the element.
         AnimationProgress((progress * 100_000.0).clamp(0.0, 99_999.0) as u32)
     }
 }
 
-/// A keyframe of the Web Animations API.
 #[derive(Serialize)]
 pub(crate) struct Keyframe {
     /// From 0 to 1.
@@ -46,7 +45,7 @@ impl ScrubbedAnimation {
         Some(ScrubbedAnimation(animation))
     }
 
-    /// Shows the element as it is at this progress.
+    /// Moves the animation to this point.
     pub(crate) fn seek(&self, AnimationProgress(step): AnimationProgress) {
         self.0.set_current_time(Some(f64::from(step) / 100_000.0 * DURATION_MS));
     }

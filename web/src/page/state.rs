@@ -24,7 +24,7 @@ use crate::time::branches;
 use crate::ui::recycled_keys::RecycledKeys;
 use crate::ui::{Tab, dom};
 
-/// Which parts there are, how they are arranged, and how they look.
+/// Which parts are shown, how they are arranged and how they look.
 #[derive(Clone, Copy, PartialEq)]
 pub(crate) struct Appearance {
     pub(crate) theme: Theme,
@@ -33,7 +33,7 @@ pub(crate) struct Appearance {
     pub(crate) show: PartSet,
     pub(crate) layers: Layers,
     pub(crate) is_full_page: bool,
-    /// Whether the user can only watch.
+    /// Whether the playground is read-only.
     pub(crate) is_readonly: bool,
     pub(crate) is_lecture: bool,
     pub(crate) frame: Frame,
@@ -56,7 +56,7 @@ impl Appearance {
         }
     }
 
-    /// Adapts to the size that the playground has now. Returns whether anything has changed.
+    /// Adapts to the playground's current size. Returns whether anything has changed.
     pub(crate) fn measure(&mut self, root: &Element, scene: &Scene) -> bool {
         let before = *self;
         // Escape exits full screen without a key event.
@@ -111,7 +111,7 @@ pub(crate) struct Panels {
     pub(crate) log_scroll: LogScroll,
     /// The hovered or focused log index.
     pub(crate) pointed: Option<u64>,
-    /// What is lit in the figure of the rules, while that is shown.
+    /// The highlighted clauses, while the figure of the rules is shown.
     pub(crate) lights: Option<Rc<Lights>>,
     /// The figure's hovered or focused clause.
     pub(crate) clause: Option<Clause>,

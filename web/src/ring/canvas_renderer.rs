@@ -26,14 +26,14 @@ impl CanvasRenderer {
         self.post(canvas, &Array::of1(canvas));
     }
 
-    /// Sets the canvas's size and colours, and discards all sprites.
+    /// Sets the canvas's size and colours and discards all sprites.
     pub(crate) fn set_style(&self, style: &CanvasStyle) {
         let message = [style.width, style.height].into_iter().map(JsValue::from);
         let message: Array = message.chain(style.colours.iter().map(JsValue::from)).collect();
         self.post(&message, &Array::new());
     }
 
-    /// Registers the next sprite, given as instructions for drawing it.
+    /// Registers the next sprite. `drawing` holds the instructions for drawing it.
     pub(crate) fn add(&self, drawing: &JsValue) {
         self.post(drawing, &Array::new());
     }

@@ -26,7 +26,7 @@ pub(crate) struct CanvasStyle {
 }
 
 impl CanvasStyle {
-    /// Reads the style of a canvas that covers `picture`. Returns `None` while that has no size.
+    /// Reads the style of a canvas that covers `picture`. Returns `None` while `picture` has no size.
     pub(crate) fn read(canvas: &HtmlElement, picture: &Element, ring: &Ring) -> Option<CanvasStyle> {
         let (window, area) = (web_sys::window()?, area_of(picture));
         let density = window.device_pixel_ratio().max(0.1);
@@ -72,7 +72,7 @@ impl CanvasStyle {
         self.positions[shade.name]
     }
 
-    /// A pen as the renderer takes it: its colour, its width, and the lengths of a dash and a gap.
+    /// A pen in the renderer's format: colour, width, dash length and gap length.
     pub(crate) fn pen(&self, pen: Pen, scale: f64) -> [f64; 4] {
         let [dash, gap] = pen.dashes().unwrap_or_default();
         [

@@ -1,4 +1,4 @@
-//! The clients, as buttons with names for screen readers. The canvas below them draws them.
+//! The clients, as buttons with accessible names. The clients themselves are drawn on the canvas underneath.
 
 use std::rc::Rc;
 
@@ -69,7 +69,7 @@ fn line(client: &ClientView) -> String {
     }
 }
 
-/// Everything about a client, for screen readers.
+/// A client's full description, for screen readers.
 fn name(client: &ClientView, lang: Lang) -> String {
     let line = line(client);
     let whose = if client.is_own {

@@ -1,4 +1,4 @@
-//! The legend of the symbols that have been on screen since it was opened.
+//! The legend, which lists the symbols that have appeared on screen since it was opened.
 
 use std::rc::Rc;
 
@@ -26,7 +26,7 @@ pub(crate) fn view(props: &Props) -> Html {
     }
 }
 
-/// Adds the signs on the screen and those of the `latest` messages. Returns whether there are new ones.
+/// Adds the signs that are on screen and the signs for the `latest` messages. Returns whether any are new.
 pub(crate) fn add(listed: &mut Rc<[Sign]>, scene: &Scene, latest: &[MessageKind]) -> bool {
     let mut new = scene.signs(latest);
     new.retain(|sign| !listed.contains(sign));

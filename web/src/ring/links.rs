@@ -1,5 +1,4 @@
-//! The links of the ring. Each is a button that cuts or heals the link; the secondary button or a long press only
-//! selects it.
+//! The ring's links. Each is a button that cuts or heals the link; a right click or a long press only selects it.
 //!
 //! Links cross each other, and their wide hit areas overlap. A click therefore applies to the nearest link, not to the
 //! topmost element.
@@ -24,7 +23,7 @@ const REACH_PX: f64 = 14.0;
 pub(crate) struct Props {
     pub(crate) links: Rc<[LinkView]>,
     pub(crate) picture: Picture,
-    /// The ends of the selected link, if one is.
+    /// The ends of the selected link, if any.
     pub(crate) selected: Option<(u64, u64)>,
     pub(crate) ui: Ui,
 }
@@ -38,13 +37,13 @@ pub(crate) fn view(props: &Props) -> Html {
                 let ends = (link.a, link.b);
                 self::link(link, props.selected == Some(ends), tab_stop == ends, props)
             }) }
-            // Above all lines.
+            // Barriers are drawn above all the lines.
             { shapes::group("barriers", &props.picture.barriers(&props.links)) }
         </g>
     }
 }
 
-/// The ends of the link nearest to the pointer. `hit` are the ends of the link whose element received the event.
+/// The ends of the link nearest to the pointer. `hit` holds the ends of the link whose element received the event.
 fn nearest(event: &MouseEvent, hit: (u64, u64), ring: &Ring) -> (u64, u64) {
     let Some(layer) = dom::closest(event, ".ring") else {
         return hit;
@@ -111,7 +110,7 @@ fn link(link: &LinkView, selected: bool, tab_stop: bool, props: &Props) -> Html 
         cluster::click_to_cut()
     }
     .text(ui.lang);
-    // On the inner side of the link, because the cards are on the outer side.
+    // Use the link's inner side, because the cards are on its outer side.
     let middle = from.toward(to, 0.5);
     let inward = middle.direction(props.picture.ring.hub());
     let at = middle + Point::new(56.0 * inward.x, 24.0 * inward.y);
@@ -153,7 +152,7 @@ pub(crate) fn ends(element: &Element) -> Option<(u64, u64)> {
     Some((a.parse().ok()?, b.parse().ok()?))
 }
 
-/// Moves the focus by this many links, which selects the link there.
+/// Moves the focus by this many links, which also selects the newly focused link.
 pub(crate) fn focus_next(target: &Element, step: i64) {
     let links = target
         .parent_element()

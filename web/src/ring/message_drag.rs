@@ -1,7 +1,7 @@
-//! Selecting a message by a press, and delaying it by dragging it back towards its sender.
+//! Lets the user press a message to select it, or drag it back toward its sender to delay it.
 //!
 //! Messages are drawn on a canvas, so a press lands on whatever is below them: a link or the ring itself. This module
-//! hit-tests messages before any ring element sees the event, and stops the event on a hit. Only the shapes of servers
+//! hit-tests messages before any ring element sees the event and stops the event on a hit. Only the shapes of servers
 //! and clients take priority.
 
 use std::cell::{Cell, RefCell};
@@ -16,7 +16,7 @@ use web_sys::{Element, Event, EventTarget, MouseEvent, PointerEvent, ShadowRoot}
 use crate::ring::ring_canvas::{HitTarget, RingCanvas};
 use crate::ui::{Ui, dom};
 
-/// A press becomes a drag after this distance, in the units of the ring.
+/// A press becomes a drag after this distance, in ring units.
 const DRAG_DISTANCE_MIN: f64 = 5.0;
 
 const EVENTS: [&str; 9] = [
@@ -31,7 +31,7 @@ const EVENTS: [&str; 9] = [
     "contextmenu",
 ];
 
-/// The pointer events of one playground.
+/// Handles one playground's pointer events.
 pub(crate) struct MessageDrag {
     listener: Closure<dyn FnMut(Event)>,
     root: Cell<Option<EventTarget>>,
@@ -51,7 +51,7 @@ struct PressedMessage {
     /// The message as it was when it was pressed.
     message: MessageView,
     pointer_id: i32,
-    /// Where it was pressed.
+    /// Where the press started.
     from: Point,
     delay_us: u64,
 }
@@ -71,7 +71,8 @@ impl MessageDrag {
         }
     }
 
-    /// Starts listening. Yew handles all events at its mount point, so these listeners must be further out.
+    /// Starts listening. Yew handles all events at its mount point, so these listeners must be on an element outside
+    /// it.
     pub(crate) fn start(&self, root: &Element) {
         let outside: EventTarget = root.get_root_node().into();
         for event in EVENTS {
@@ -153,7 +154,7 @@ impl DragState {
         }
     }
 
-    /// Returns whether the press was for a message.
+    /// Returns whether the press was aimed at a message.
     fn press(&mut self, event: &PointerEvent) -> bool {
         if !event.is_primary() || event.button() != 0 {
             return false;

@@ -1,7 +1,7 @@
 //! The ring, in three layers from bottom to top: the servers and their links, the canvas with everything that moves, and
 //! the labels. When something changes in one layer, the browser does not repaint the others.
 //!
-//! `raft_playground::picture` decides what all of it looks like. These modules add what reacts to the user.
+//! `raft_playground::picture` decides how everything looks. These modules add the interaction.
 
 pub(crate) mod canvas_renderer;
 mod canvas_style;
@@ -35,7 +35,7 @@ pub(crate) struct Props {
     pub(crate) servers: Rc<[ServerView]>,
     pub(crate) links: Rc<[LinkView]>,
     pub(crate) zones: Rc<[ZoneView]>,
-    /// What the author or a caption points at.
+    /// The servers and entries that the author or a caption highlights.
     pub(crate) pointed: Highlight,
     pub(crate) selection: Selection,
     /// The server that shortcuts apply to.
@@ -83,7 +83,8 @@ pub(crate) fn view(props: &Props) -> Html {
 
 /// The canvas (see [`crate::ring::ring_canvas`]), and the labels above it.
 pub(crate) fn upper_layers((picture, servers, zones, ui): &(Picture, Rc<[ServerView]>, Rc<[ZoneView]>, Ui)) -> Html {
-    // Like a server, a zone's name is clicked to crash or restart it. The keyboard has the buttons below the ring.
+    // Clicking a zone's name crashes or restarts the zone, as with a server. Keyboard users have the buttons below the
+    // ring.
     let zone_name = |(zone, view): (usize, &ZoneView)| {
         let on_click = ui.click(Action::ToggleZone {
             zone,
@@ -102,7 +103,7 @@ pub(crate) fn upper_layers((picture, servers, zones, ui): &(Picture, Rc<[ServerV
     }
 }
 
-/// The place of an element in the window.
+/// An element's bounding box, in window coordinates.
 fn area_of(element: &Element) -> Rect {
     let area = element.get_bounding_client_rect();
     Rect::new(area.left(), area.top(), area.width(), area.height())

@@ -15,15 +15,15 @@ use crate::ring::{point_in, shapes};
 use crate::ui::PartitionGesture;
 use crate::ui::dom::{self, closest};
 
-/// A shorter movement is a click. In the units of the ring.
+/// A movement shorter than this, in ring units, is a click.
 const LENGTH_MIN: f64 = 24.0;
 
-/// The line so far, in the units of the ring.
+/// The line drawn so far, in ring units.
 #[derive(Clone, Copy, PartialEq)]
 pub(crate) struct PartitionLine {
     from: Point,
     to: Point,
-    /// Whether it has ever been longer than [`LENGTH_MIN`], which rules out a click.
+    /// Whether the line has ever been longer than [`LENGTH_MIN`], which rules out a click.
     is_line: bool,
 }
 
@@ -38,7 +38,7 @@ pub(crate) struct Partitioning {
 }
 
 impl Partitioning {
-    /// Updates the line. At its end, returns the action that partitions the cluster.
+    /// Updates the line. When the gesture ends, returns the action that partitions the cluster.
     pub(crate) fn update(&mut self, gesture: PartitionGesture, ring: &Ring) -> Option<Action> {
         let current = &mut self.line;
         self.is_drawing_mode &= !(matches!(gesture, PartitionGesture::End | PartitionGesture::Cancel)
@@ -94,7 +94,7 @@ pub(crate) fn on_pointer_move(event: &PointerEvent, ring: &Ring) -> Option<Parti
     ))
 }
 
-/// The position of the pointer in the units of the ring.
+/// The pointer's position, in ring units.
 fn point_of(event: &PointerEvent, ring: &Ring) -> Option<Point> {
     Some(point_in(ring, &closest(event, ".ring")?, dom::client_position(event)))
 }
@@ -118,7 +118,7 @@ pub(crate) fn view(props: &Props) -> Html {
         let names = ids.map(|(id, _)| story::server(id).text(props.lang));
         names.collect::<Vec<_>>().join(" ")
     };
-    // Extended beyond the picture at both ends, because the partition follows the whole straight line.
+    // The line extends past both edges of the picture, because the partition follows the whole straight line.
     let (dx, dy) = (line.to.x - line.from.x, line.to.y - line.from.y);
     let far = 1_000.0 / dx.hypot(dy).max(1.0);
     let stroke = |from: f64, to: f64| {

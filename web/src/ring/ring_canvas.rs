@@ -24,14 +24,13 @@ const REACH_PX: f64 = 10.0;
 const MISS_PX: f64 = 10.0;
 /// The user's reaction time, in real microseconds: a press may be aimed at where a message was this long ago.
 const REACTION_US: u64 = 150_000;
-/// Sprites are drawn at whole pixels, which keeps them sharp and takes a browser half the time. Messages would jerk from
-/// this slowdown on, in thousandths, so they are then drawn at fractions of a pixel.
+/// Sprites are drawn at whole pixels, which keeps them sharp and takes a browser half the time. At this slowdown (in
+/// thousandths) and above, messages would move in jerks, so they are drawn at fractional positions.
 const SMOOTH_SLOWDOWN_MILLI: u64 = 100_000;
 
-/// The canvas of one playground.
 pub(crate) struct RingCanvas {
     surface: Option<Surface>,
-    /// In the page at first, and in a worker once that has started.
+    /// The renderer runs on the main thread until the worker has started.
     renderer: CanvasRenderer,
     /// Read from the style sheet; `None` if it may have changed.
     style: Option<CanvasStyle>,
@@ -226,7 +225,7 @@ impl RingCanvas {
         Some(&self.surface.as_ref()?.picture)
     }
 
-    /// The flight of a message in the moment that is shown, and the time of that moment.
+    /// A message's flight at the displayed moment, and that moment's time.
     pub(crate) fn flight<'a>(&self, message: &'a MessageView) -> Option<(Flight<'a>, u64)> {
         let CanvasMoment { scene, picture, clock } = &self.shown;
         Some((picture.flight(scene, message)?, clock.now_us))

@@ -1,4 +1,4 @@
-//! One server of the ring, as a button with a name for screen readers.
+//! One server in the ring, as a button with an accessible name.
 
 use playground_text::{Lang, Text, ring as words};
 use raft_playground::layout::tenths;
@@ -16,7 +16,7 @@ pub(crate) struct Props {
     pub(crate) picture: Picture,
     pub(crate) server: ServerView,
     pub(crate) selected: bool,
-    /// Whether this server is the tab stop of the ring. The arrow keys reach the others.
+    /// Whether this server is the ring's tab stop. The arrow keys reach the others.
     pub(crate) tab_stop: bool,
     pub(crate) ui: Ui,
 }
@@ -88,7 +88,7 @@ pub(crate) fn words((picture, server, ui): &(Picture, ServerView, Ui)) -> Html {
     }
 }
 
-/// Whether screen readers get the time left on its timer.
+/// Whether screen readers are told how much time is left on this server's timer.
 pub(crate) fn has_countdown(server: &ServerView) -> bool {
     server.timer.is_some() && server.conditions().is_empty() && matches!(server.role, Role::Follower | Role::Leader)
 }
@@ -148,7 +148,7 @@ fn tooltip(server: &ServerView, layers: Layers, lang: Lang) -> String {
     .text(lang)
 }
 
-/// Everything that the layers show of a server, for screen readers.
+/// Describes everything that the visible layers show about a server, for screen readers.
 fn name(server: &ServerView, layers: Layers, lang: Lang) -> String {
     let is_candidate = matches!(server.role, Role::PreCandidate | Role::Candidate);
     let voted_for = server.follower_vote();

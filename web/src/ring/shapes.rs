@@ -1,4 +1,4 @@
-//! Puts the picture's shapes into the document. What they look like is decided in `raft_playground::picture`.
+//! Puts the picture's shapes into the document. `raft_playground::picture` decides how they look.
 
 use raft_playground::layout::{Rect, tenths};
 use raft_playground::picture::Shape;

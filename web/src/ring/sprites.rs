@@ -16,7 +16,7 @@ const SPRITES_MAX: usize = 800;
 #[derive(Clone, Copy)]
 pub(crate) struct Sprite {
     pub(crate) number: usize,
-    /// From its top left corner to its centre, in whole pixels.
+    /// The offset from the sprite's top left corner to its centre, in whole pixels.
     pub(crate) half: Point,
 }
 
@@ -66,7 +66,7 @@ struct Drawing {
 
 #[derive(Serialize)]
 struct Step {
-    /// A path, or a text if there is a font.
+    /// An SVG path, or the text to draw if there is a font.
     content: String,
     font: Option<String>,
     /// A text's centre, baseline and width. A fallback typeface is squeezed to that width.

@@ -44,7 +44,7 @@ pub(crate) fn show_comparison(root: &Element) {
     if let (Some(comparison), Some(panel), Some(heading)) =
         (find(".comparison"), find(".branches"), find(".branches > .heading"))
     {
-        // The heading stays at the top, and would cover the names of the columns.
+        // The heading sticks to the top and would cover the column names.
         let below = comparison.get_bounding_client_rect().top() - heading.get_bounding_client_rect().bottom();
         panel.set_scroll_top(panel.scroll_top() + below as i32);
     }
@@ -134,7 +134,7 @@ fn comparison_table(comparison: &Comparison, lang: Lang) -> Html {
     }
 }
 
-/// The rows of a server; those that differ are highlighted.
+/// A server's rows, with the differences highlighted.
 fn rows(server: &ServerRows, lang: Lang) -> Html {
     html! {
         <tbody key={server.server}>

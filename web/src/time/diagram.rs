@@ -16,7 +16,7 @@ use crate::time::lanes::percent;
 use crate::ui::{Part, Ui, dom};
 
 const ROW_HEIGHT_PX: u64 = 22;
-/// Used when there are many rows, so that all fit.
+/// The row height when there are too many rows to fit otherwise.
 const DENSE_ROW_HEIGHT_PX: u64 = 16;
 /// A click selects an arrow within this distance: half a fingertip.
 const REACH_PX: f64 = 12.0;
@@ -32,7 +32,7 @@ pub(crate) struct Props {
     pub(crate) ui: Ui,
 }
 
-/// The panel above the lanes. The painter moves the cursor, and uncovers the lines of the servers as time passes.
+/// The panel above the lanes. The painter moves the cursor, and uncovers the servers' lines as time passes.
 pub(crate) fn view(props: &Props) -> Html {
     let Props { diagram, selection, ui } = props;
     let lang = ui.lang;
@@ -178,7 +178,7 @@ fn wheel(event: &WheelEvent, from_us: u64, window_us: u64) -> Option<Action> {
     Some(Action::MoveDiagram(Some(from_us)))
 }
 
-/// Goes to the event that is clicked in the picture: a symbol, or the nearest arrow. Ignores the click at the end of a
+/// Seeks to the event that was clicked in the picture: a symbol, or the nearest arrow. Ignores the click that ends a
 /// drag.
 fn on_picture_click(ui: &Ui, diagram: &Rc<Diagram>) -> Callback<MouseEvent> {
     let (ui, on_symbol, diagram) = (ui.clone(), on_event_click(ui), Rc::clone(diagram));
@@ -201,7 +201,7 @@ fn on_picture_click(ui: &Ui, diagram: &Rc<Diagram>) -> Callback<MouseEvent> {
     })
 }
 
-/// Goes to the event that is clicked, and selects it.
+/// Seeks to the clicked event and selects it.
 fn on_event_click(ui: &Ui) -> Callback<MouseEvent> {
     let ui = ui.clone();
     Callback::from(move |click: MouseEvent| {
@@ -222,7 +222,7 @@ fn picture(event: &Event) -> Option<Element> {
     dom::closest(event, ".space-time")
 }
 
-/// Stores where the pointer was pressed, in case it drags.
+/// Stores where the pointer was pressed, in case the press becomes a drag.
 fn press(event: &PointerEvent) {
     if let Some(picture) = picture(event).filter(|_| event.button() == 0) {
         let from = picture.get_attribute("data-from").unwrap_or_default();
@@ -237,7 +237,7 @@ fn release(event: &PointerEvent) {
     }
 }
 
-/// Moves the window with a dragging pointer.
+/// Pans the time window as the pointer is dragged.
 fn drag(event: &PointerEvent, window_us: u64) -> Option<Action> {
     let picture = picture(event).filter(|_| event.buttons() & 1 == 1)?;
     let pressed = picture.get_attribute("data-press")?;
@@ -282,7 +282,7 @@ fn stretch(piece: &VisibleStretch, diagram: &Diagram) -> Html {
     }
 }
 
-/// The horizontal position of a time in the window. Earlier times are left of it, at a negative position.
+/// The horizontal position of a time in the window. Times before the window get negative positions.
 fn x_of(us: u64, diagram: &Diagram) -> String {
     if us < diagram.from_us {
         ["-", &percent(diagram.from_us - us, diagram.window_us())].concat()
@@ -335,7 +335,6 @@ fn arrow(arrow: &Arrow, diagram: &Diagram, selected: Option<u64>, lang: Lang) ->
     })
 }
 
-/// The legend of the symbols.
 fn legend(&lang: &Lang) -> Html {
     let arrows = [
         (MessageKind::Entries(1), Fate::Arrived, time::legend_entries()),
@@ -355,7 +354,7 @@ fn legend(&lang: &Lang) -> Html {
         (PointKind::Answered, time::legend_answer()),
         (PointKind::Violated, time::legend_violated()),
     ];
-    // The symbols of clients are above the line of the server, so in the legend they have to be moved down.
+    // Client symbols are drawn above the server's line, so the legend moves them down.
     let lower = |kind| matches!(kind, PointKind::Requested | PointKind::Answered).then_some("translate(0 10)");
     let point = |kind| html! { <g class="point" transform={lower(kind)}>{ symbol(kind) }</g> };
     let arrow = |kind, fate| html! { <g class="arrow order">{ head(kind, fate, true) }</g> };
@@ -375,7 +374,7 @@ fn legend(&lang: &Lang) -> Html {
     }
 }
 
-/// The head of an arrow: a triangle for requests of a leader, a square for votes, a circle for other replies; hollow if
+/// An arrowhead: a triangle for a leader's requests, a square for votes and a circle for other replies. It is hollow if
 /// the reply is negative.
 fn head(kind: MessageKind, fate: Fate, down: bool) -> Html {
     if matches!(fate, Fate::Lost | Fate::Undeliverable) {

@@ -17,7 +17,7 @@ const LANE_HEIGHT_PX: u64 = 16;
 const COMMIT_HALF_HEIGHT_PX: f64 = 5.5;
 /// There can be hundreds of marks. They are rendered in groups, so that only the last group changes.
 const MARKS_PER_GROUP: usize = 32;
-/// A click within this distance of a mark goes to the mark.
+/// A click within this distance of a mark seeks to that mark.
 const REACH_PX: f64 = 12.0;
 
 #[derive(PartialEq)]
@@ -29,7 +29,7 @@ pub(crate) struct Props {
 }
 
 /// The lanes, which together are the time slider. The last stretch of each lane extends to the right end; the painter
-/// uncovers it as time passes, and moves the cursor. The cover and the cursor are HTML elements, because browsers move
+/// uncovers it as time passes and moves the cursor. The cover and the cursor are HTML elements, because browsers move
 /// those without repainting.
 pub(crate) fn view(props: &Props, [past, all_marks]: &[Part; 2]) -> Html {
     let Props { lanes, marks, ui, .. } = props;
@@ -101,7 +101,7 @@ pub(crate) fn view(props: &Props, [past, all_marks]: &[Part; 2]) -> Html {
     }
 }
 
-/// The slider in which an event happened.
+/// The slider that received the event.
 fn slider(event: &Event) -> Option<Element> {
     dom::closest(event, ".lanes")
 }
@@ -152,7 +152,7 @@ fn time_for_key(slider: &Element, event: &KeyboardEvent, span_us: u64) -> Option
     }
 }
 
-/// What has happened in all lanes.
+/// Draws the history in all lanes.
 pub(crate) fn past(props: &Props) -> Html {
     let part = |(row, it): (u64, &Lane)| Part::new(lane, (it.clone(), row, props.span_us)).keyed(it.server);
     (0..).zip(props.lanes.iter()).map(part).collect()
@@ -195,7 +195,6 @@ fn stretch(Stretch { from_us, role, term }: Stretch, until_us: u64, row: u64, sp
 #[derive(PartialEq)]
 struct MarksProps {
     marks: Rc<[Mark]>,
-    /// The servers' names.
     names: Rc<[Text]>,
     span_us: u64,
     height: u64,
@@ -246,8 +245,8 @@ fn mark(mark: &Mark, key: u64, props: &MarksProps) -> Html {
     let (x, title) = (percent(at_us, span_us), text_of(*mark, names).text(lang));
     let picture = match kind {
         MarkKind::Committed => {
-            // There can be hundreds. A line needs no `svg` element of its own, which would cost the browser time in
-            // every frame.
+            // There can be hundreds of commit marks. A line needs no `svg` element of its own, which would cost the
+            // browser time in every frame.
             let [y1, y2] =
                 [-COMMIT_HALF_HEIGHT_PX, COMMIT_HALF_HEIGHT_PX].map(|half| tenths(y as f64 + half).to_string());
             return html! { <line {key} class="committed" x1={x.clone()} x2={x} {y1} {y2}><title>{ title }</title></line> };

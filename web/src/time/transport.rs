@@ -14,7 +14,7 @@ use crate::ui::{Intent, Part, Ui, dom};
 pub(crate) struct Props {
     pub(crate) playing: bool,
     pub(crate) slowdown_milli: u64,
-    /// Whether playback slows down by itself.
+    /// Whether playback slows down automatically.
     pub(crate) is_paced: bool,
     /// The speed slider's maximum.
     pub(crate) speed_steps: u64,
@@ -29,7 +29,7 @@ pub(crate) struct Props {
     pub(crate) ui: Ui,
     /// An embed has a button that opens the full page instead of the other controls.
     pub(crate) is_in_article: bool,
-    /// What has happened in the lanes, and their marks.
+    /// The lanes' history and their marks.
     pub(crate) history: [Part; 2],
 }
 
@@ -62,7 +62,7 @@ pub(crate) fn view(props: &Props) -> Html {
                     { words::branches(props.branches + 1).text(ui.lang) }
                 </button>
             }
-            // The "More" menu opens it.
+            // The diagram is opened from the "More" menu, so this button only closes it.
             if props.shows_diagram {
                 <button class="opens-diagram" aria-expanded="true" onclick={ui.click(Action::TogglePanel(TimePanel::Diagram))}>
                     { words::space_time().text(ui.lang) }

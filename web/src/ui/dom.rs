@@ -78,7 +78,7 @@ pub(crate) fn reload() {
     let _ = web_sys::window().map(|window| window.location().reload());
 }
 
-/// The text of the input or text area in which an event has happened.
+/// The text in the input or text area that received the event.
 pub(crate) fn typed_text(event: &Event) -> Option<String> {
     js_sys::Reflect::get(&event.target()?.into(), &"value".into())
         .ok()?

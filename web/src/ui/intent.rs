@@ -1,4 +1,4 @@
-//! What the user can ask of the page.
+//! Intents: the requests that the user can make of the page.
 
 use std::rc::Rc;
 
@@ -12,7 +12,7 @@ use super::lesson_intent::LessonIntent;
 /// An action for the session, or something that concerns only the page.
 #[derive(Clone)]
 pub(crate) enum Intent {
-    /// The button of a popover has been pressed.
+    /// A popover's button has been pressed.
     OpenPopover,
     Act(Action),
     NewCluster,
@@ -23,7 +23,7 @@ pub(crate) enum Intent {
     Classroom(LessonIntent),
     Tab(Tab),
     OpenLegend,
-    /// Opens the menu of the server with this shape, optionally at a window position.
+    /// Opens the context menu for the server with this shape, optionally at a window position.
     OpenMenu(Element, Option<(f64, f64)>),
     /// Starts or cancels drawing a partition line.
     DrawLine,
@@ -45,7 +45,7 @@ pub(crate) enum Intent {
     Search(Rc<str>),
     /// Opens the example with this ID at a step, counted from 1.
     OpenExample(&'static str, usize),
-    /// Opens the example with this ID, and answers its question at this index.
+    /// Opens the example with this ID and answers its question at this index.
     OpenAnswer(Rc<str>, usize),
     /// Opens the dialog that checks a class's solutions.
     OpenClass,
@@ -57,13 +57,13 @@ pub(crate) enum Intent {
     /// Cancels the running job.
     Cancel,
     CloseTrace,
-    /// Shares something of this kind, see `share.js`.
+    /// Shares something of this kind; see `share.js`.
     Share(&'static str),
 }
 
 impl Intent {
-    /// Whether it may copy, open a tab, pick or save a file, or fill the screen. Safari allows these only during the
-    /// click or key press.
+    /// Whether the intent may copy to the clipboard, open a tab, pick or save a file, or enter full screen. Safari
+    /// allows these only during the click or key press.
     pub(crate) fn needs_user_activation(&self) -> bool {
         matches!(
             self,
@@ -85,35 +85,34 @@ impl From<Action> for Intent {
 #[derive(Clone)]
 pub(crate) enum PartitionGesture {
     Begin(Point),
-    /// With the ring's element and the pointer's id, because the element captures the pointer once the line is long
+    /// Extends the line. The ring's element and the pointer ID are needed to capture the pointer once the line is long
     /// enough.
     To(Point, Element, i32),
     End,
     Cancel,
 }
 
-/// What the guide shows.
+/// A tab of the guide.
 #[derive(Clone, Copy, Default, PartialEq, Eq)]
 pub(crate) enum Tab {
-    /// What to try first.
+    /// The first steps.
     Start,
     /// The open example, or a trace's violations.
     Example,
-    /// What happened, and why.
+    /// The list of events and their reasons.
     #[default]
     Story,
     /// The logs, if the layout has no room for them.
     Logs,
     /// The space-time diagram, on a phone.
     Time,
-    /// The figure of the rules.
     Rules,
     /// The editor, if the layout has no column for it.
     Script,
 }
 
 impl Tab {
-    /// The tab to show in this layout: one whose content is visible elsewhere falls back to the story.
+    /// The tab to show in this layout. A tab whose content is visible elsewhere falls back to the story.
     pub(crate) fn in_frame(self, frame: Frame) -> Tab {
         match self {
             Tab::Logs if frame.has_logs => Tab::Story,

@@ -6,10 +6,10 @@ use raft_playground::lesson::Edit;
 
 use super::Intent;
 
-/// Moments are given by their index.
+/// Variants refer to a lesson's moments by index.
 #[derive(Clone)]
 pub(crate) enum LessonIntent {
-    /// The keys of a presenter's remote.
+    /// `Forward` and `Backward` come from the two keys of a presenter's remote.
     Forward,
     Backward,
     TogglePointer,
@@ -37,7 +37,7 @@ pub(crate) enum LessonIntent {
     EditName(Rc<str>),
     EditAnswer(Rc<str>),
     Close,
-    /// The example that was open before a reload is open again.
+    /// The example that was open before a reload has been reopened.
     ResumeExperiment,
     /// After a reload: the moves in the open puzzle are the user's own.
     AdoptAttempt,

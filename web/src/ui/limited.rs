@@ -3,7 +3,7 @@
 use playground_text::{Lang, Text};
 use yew::prelude::*;
 
-/// Given a reason, disables the controls and shows the reason above them.
+/// If `why_not` is given, disables the controls and shows the reason above them.
 pub(crate) fn limited(why_not: Option<&Text>, lang: Lang, controls: Html) -> Html {
     match why_not {
         Some(why) => html! { <fieldset class="limited" disabled=true>{ note(why, lang) }{ controls }</fieldset> },

@@ -11,7 +11,7 @@ use crate::ui::dom;
 
 const LONG_PRESS_MS: u32 = 500;
 
-/// A finger that moves further than this, in pixels, drags or scrolls.
+/// A finger that moves more than this many pixels is dragging or scrolling.
 const LONG_PRESS_MOVE_MAX_PX: f64 = 10.0;
 
 /// Detects a long press on a server or a link, because not every browser sends `contextmenu` for it.
@@ -19,7 +19,7 @@ const LONG_PRESS_MOVE_MAX_PX: f64 = 10.0;
 pub(crate) struct LongPress {
     /// The running timer, and the position of the finger when it started.
     pending: RefCell<Option<(Timeout, f64, f64)>>,
-    /// Whether the press was long enough: then lifting the finger is not a click.
+    /// Whether the press has become a long press, in which case lifting the finger is not a click.
     opened: Rc<Cell<bool>>,
 }
 
@@ -56,13 +56,13 @@ impl LongPress {
         }
     }
 
-    /// The browser has started to scroll.
+    /// Called when the browser starts to scroll.
     pub(crate) fn cancel(&self) {
         self.pending.take();
     }
 }
 
-/// Dispatches the event that a click of the secondary button causes.
+/// Dispatches the `contextmenu` event that a right click would cause.
 fn dispatch_contextmenu(shape: &Element, (x, y): (i32, i32)) {
     let init = MouseEventInit::new();
     init.set_client_x(x);

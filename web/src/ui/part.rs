@@ -1,6 +1,4 @@
-//! Parts of the page that are rendered again only when their properties have changed.
-//!
-//! All of them are one component, because each component type adds its own copy of the life cycle code to the download.
+//! Parts of the page that re-render only when their properties change.
 
 use std::any::Any;
 use std::rc::Rc;

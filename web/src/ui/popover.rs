@@ -1,7 +1,7 @@
-//! A button that opens a popover: a menu, or a few sliders.
+//! A button that opens a popover, such as a menu or a few sliders.
 //!
-//! The popover API of the browser opens and closes it, also on Escape and on a click outside, tells screen readers whether it
-//! is open, and shows it above everything else. The style sheet positions it.
+//! The browser's Popover API opens and closes the popover (including on Escape or a click outside), tells screen
+//! readers whether it is open, and shows it above everything else. The style sheet positions it.
 
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement, Node};
@@ -37,14 +37,14 @@ pub(crate) fn with_class(
     }
 }
 
-/// Clicks the button of a popover, which opens or closes it, and moves the focus inside.
+/// Toggles a popover by clicking its button and moves the focus inside.
 pub(crate) fn open(target: &Element, id: &str) {
     let button = dom::find_near(target, &format!("[popovertarget={id}]"));
     if let Some(button) = button.and_then(|button| button.dyn_into::<HtmlElement>().ok()) {
         button.click();
         let content = button.next_element_sibling();
         if let Some(content) = content.filter(|it| it.matches(":popover-open").unwrap_or(false)) {
-            // After Yew has rendered the content, which may not exist yet.
+            // Wait for Yew to render the content, which may not exist yet.
             spawn_local(async move {
                 move_focus(&content, "Home");
             });
@@ -70,7 +70,7 @@ fn move_focus_on_toggle(event: &Event) {
     }
 }
 
-/// Moves the focus from a popover that has closed to its button. Browsers do this themselves, but not in a shadow tree.
+/// Moves the focus from a closed popover back to its button. Browsers do this themselves, except in a shadow tree.
 fn return_focus(closed: &Element) {
     let focused = dom::focused(closed);
     // A hidden element keeps the focus until the next frame.
@@ -97,7 +97,7 @@ fn on_key(event: &KeyboardEvent) {
     }
 }
 
-/// Moves the focus to another button of a list or a menu. Returns whether the key is one that does this.
+/// Moves the focus to another button in a list or menu. Returns whether `key` is a navigation key.
 pub(crate) fn move_focus(list: &Element, key: &str) -> bool {
     let Ok(items) = list.query_selector_all("button") else {
         return false;

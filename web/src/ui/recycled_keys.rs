@@ -4,9 +4,9 @@ use std::cell::Cell;
 
 /// Assigns keys to `count` consecutive items.
 ///
-/// When the list scrolls a little or changes its length, every item keeps its key, and with it its element and the focus.
-/// When the list jumps by half of its length or more, every element stays in place and shows another item, which is
-/// cheaper than creating all of them again.
+/// When the list scrolls a little or changes its length, every item keeps its key, and therefore its element and the
+/// focus. When the list jumps by half its length or more, every element stays in place and shows another item, which is
+/// cheaper than recreating them all.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub(crate) struct RecycledKeys {
     first: u64,
@@ -16,7 +16,7 @@ pub(crate) struct RecycledKeys {
 }
 
 impl RecycledKeys {
-    /// The keys after the list has changed to these items.
+    /// Returns the keys to use once the list shows `count` items starting at `first`.
     pub(crate) fn moved_to(self, first: u64, count: u64) -> RecycledKeys {
         let has_jumped = count == self.count && first.abs_diff(self.first) >= count.div_ceil(2);
         let offset = if has_jumped {
@@ -27,7 +27,7 @@ impl RecycledKeys {
         RecycledKeys { first, count, offset }
     }
 
-    /// Replaces the keys in a cell by those for these items, and returns them.
+    /// Updates the keys in `cell` for these items and returns them.
     pub(crate) fn update(cell: &Cell<RecycledKeys>, first: u64, count: u64) -> RecycledKeys {
         cell.set(cell.get().moved_to(first, count));
         cell.get()

@@ -17,7 +17,7 @@ thread_local! {
 pub(crate) struct Solved(Rc<str>);
 
 impl Solved {
-    /// Read each time, because another tab may have added to it.
+    /// Rereads storage each time, because another tab may have added a solution.
     pub(crate) fn read() -> Solved {
         let stored = STORED.read();
         let unstored = UNSTORED.with_borrow(Solved::clone);

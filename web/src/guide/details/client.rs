@@ -1,4 +1,4 @@
-//! A client: its pending request, and its recent requests and answers, each with a button that goes to its time.
+//! A client's details: its pending request, and its recent requests and answers, each with a button that seeks to it.
 
 use playground_text::{details as words, ring, story};
 use raft_playground::model::details::ClientDetails;

@@ -1,4 +1,4 @@
-//! An entry of a log: which servers have it, and whether it is committed.
+//! A log entry's details: which servers have it, and whether it is committed.
 
 use playground_text::{controls, logs, story, write};
 use raft_playground::model::Selection;

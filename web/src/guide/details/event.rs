@@ -1,4 +1,4 @@
-//! An event and its causes, each with a button that goes to its time.
+//! An event and its causes, each with a button that seeks to it.
 
 use playground_text::{controls, events};
 use raft_playground::model::details::{EventDetails, RootCause};

@@ -68,7 +68,7 @@ fn field(field: &Field, lang: Lang) -> Html {
     }
 }
 
-/// The votes of a candidate, each with a button that explains it.
+/// A candidate's votes, each with a button that explains the vote.
 fn votes(details: &ServerDetails, props: &Props) -> Html {
     let (candidate, lang) = (details.id, props.ui.lang);
     html! {

@@ -1,4 +1,4 @@
-//! The stages of a write, from the request to the answer, each with a button that goes to its time.
+//! The stages of a write, from the request to the answer, each with a button that seeks to it.
 
 use playground_text::{Lang, controls, write};
 use raft_playground::model::Selection;
