@@ -1,8 +1,8 @@
-//! Clients: each makes one call at a time, and retries it on other servers until it gets an answer.
+//! Clients. Each makes one call at a time and retries it on other servers until it gets an answer.
 //!
-//! A client decides here what to do with a reply or a timeout; the world delivers its requests and the replies, which
-//! can be lost like any message. A retried request keeps its number, so that the state machine applies a write only
-//! once (§8).
+//! This module decides what a client does with a reply or a timeout. The world delivers requests and replies, which can
+//! be lost like any other message. A retried request keeps its serial number, so that the state machine applies a write
+//! only once (§8).
 
 use std::collections::VecDeque;
 use std::sync::Arc;
@@ -37,7 +37,7 @@ impl Operation {
         }
     }
 
-    /// Whether its answer must be linearizable: only a local read may be stale.
+    /// Whether the answer must be linearizable. Only a local read may be stale.
     #[must_use]
     pub fn is_linearizable(&self) -> bool {
         !matches!(
@@ -55,7 +55,7 @@ impl Operation {
 pub struct Request {
     /// The sender.
     pub client: ClientId,
-    /// The number of the call: the same in each retry.
+    /// The call's serial number, which stays the same across retries.
     pub serial: Serial,
     /// The receiver.
     pub to: NodeId,
@@ -70,20 +70,20 @@ pub struct Reply {
     pub from: NodeId,
     /// The receiver.
     pub client: ClientId,
-    /// The number of the call.
+    /// The serial number of the call being answered.
     pub serial: Serial,
-    /// The answer, or why the client has to ask again.
+    /// The answer, or why the client has to retry.
     pub result: Result<kv::Answer, RetryReason>,
-    /// How far the server had applied the log.
+    /// The last index that the server had applied.
     pub applied: Index,
 }
 
-/// Why a server tells a client to ask again.
+/// Why a server tells a client to retry.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum RetryReason {
     /// The request had no effect.
     Refused(Refusal),
-    /// The server appended the write, and stopped leading before it was committed. The next leader may still commit it.
+    /// The server appended the write but stepped down before it was committed. The next leader may still commit it.
     OutcomeUnknown {
         /// The new leader, if the server knows it.
         leader: Option<NodeId>,
@@ -91,7 +91,7 @@ pub enum RetryReason {
 }
 
 impl RetryReason {
-    /// The leader that the server names instead of itself.
+    /// The leader that the server redirects the client to, if any.
     #[must_use]
     pub fn leader(self) -> Option<NodeId> {
         match self {
@@ -101,11 +101,11 @@ impl RetryReason {
     }
 }
 
-/// A client.
+/// A simulated client, which makes one call at a time.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Client {
     id: ClientId,
-    /// The number of its latest call.
+    /// The serial number of the client's latest call.
     serial: Serial,
     known_leader: Option<NodeId>,
     call: Option<Call>,
@@ -114,13 +114,13 @@ pub struct Client {
     queue: VecDeque<QueuedCall>,
 }
 
-/// A call that the client makes as soon as the calls before it have returned.
+/// A call that starts as soon as the client's earlier calls have returned.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(crate) struct QueuedCall {
     /// The server to ask first, if the caller named one.
     pub(crate) to: Option<NodeId>,
     pub(crate) operation: Operation,
-    /// The command that asked for the call; `None` for a call of the workload.
+    /// The command that requested the call, or `None` if the workload did.
     pub(crate) cause: Option<EventId>,
 }
 
@@ -129,20 +129,21 @@ pub(crate) struct StartedCall {
     pub(crate) cause: Option<EventId>,
 }
 
-/// The call that a client is waiting for.
+/// The call that a client is waiting on.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Call {
-    /// Its number.
+    /// The call's serial number.
     pub serial: Serial,
     /// What the client asks for.
     pub operation: Operation,
-    /// How often the client has sent the request. A timeout that belongs to an earlier attempt is ignored.
+    /// How many times the client has sent the request. A timeout from an earlier attempt is ignored.
     pub tries: u64,
-    /// The server that it asked last.
+    /// The server that the client asked most recently.
     pub asked: NodeId,
-    /// Whether a former leader has answered that the outcome is unknown.
+    /// Whether a former leader has reported that the outcome is unknown.
     pub(crate) is_in_doubt: bool,
-    /// For a local read: how far any server had applied the log when the call started, and the value of the key there.
+    /// For a local read: the highest index that any server had applied when the call started, and the key's value at
+    /// that index.
     pub(crate) latest: Option<(Index, Option<Arc<str>>)>,
 }
 
@@ -164,13 +165,13 @@ impl Client {
         self.id
     }
 
-    /// The call that the client is waiting for.
+    /// The call that the client is waiting on.
     #[must_use]
     pub fn call(&self) -> Option<&Call> {
         self.call.as_ref()
     }
 
-    /// The number and the operation of the client's last completed call.
+    /// The serial number and operation of the client's last completed call.
     #[must_use]
     pub fn returned(&self) -> Option<&(Serial, Operation)> {
         self.returned.as_ref()
@@ -182,7 +183,7 @@ impl Client {
         self.queue.len()
     }
 
-    /// The server that it believes to be the leader.
+    /// The server that the client believes to be the leader.
     #[must_use]
     pub fn known_leader(&self) -> Option<NodeId> {
         self.known_leader
@@ -193,11 +194,11 @@ impl Client {
 pub(crate) enum ReplyAction {
     /// The call has returned.
     Return(kv::Answer, Call),
-    /// The server named the leader: the client asks it immediately.
+    /// The server named the leader, so the client retries there immediately.
     AskLeader(RetryReason),
     /// The client waits a little before it asks another server.
     Wait(RetryReason),
-    /// Nothing: the reply belongs to an earlier call or attempt.
+    /// The reply belongs to an earlier call or attempt.
     Ignore,
 }
 
@@ -206,8 +207,8 @@ impl Client {
         self.queue.push_back(call);
     }
 
-    /// Starts the next call in the queue, unless the client is still waiting for an answer. It asks the server that the
-    /// caller named, else the one it believes to be the leader, else `fallback`.
+    /// Starts the next call in the queue, unless the client is still waiting for an answer. The request goes to the
+    /// server that the caller named, or else to the known leader, or else to `fallback`.
     ///
     /// Returns `None` if no call started.
     pub(crate) fn start_call(&mut self, fallback: NodeId) -> Option<StartedCall> {
@@ -227,7 +228,7 @@ impl Client {
         Some(StartedCall { cause: next.cause })
     }
 
-    /// Remembers the latest value of the key when a local read started, to tell later whether its answer was stale.
+    /// Records the key's latest value at the start of a local read, so that a stale answer can be detected later.
     pub(crate) fn remember_latest(&mut self, latest: (Index, Option<Arc<str>>)) {
         if let Some(call) = &mut self.call {
             call.latest = Some(latest);
@@ -282,8 +283,8 @@ impl Client {
         }
     }
 
-    /// The current attempt has timed out. The client retries with the server that it believes to be the leader, or with
-    /// `fallback` if that server is the one that did not answer.
+    /// Handles a timeout of the current attempt. The client retries with the server that it believes to be the leader,
+    /// or with `fallback` if that server is the one that did not answer.
     pub(crate) fn handle_timeout(&mut self, fallback: NodeId) {
         let Some(call) = &mut self.call else { return };
         self.known_leader = self.known_leader.filter(|&leader| leader != call.asked);

@@ -1,14 +1,14 @@
-//! A server's clock. It can run fast or slow, and be set forward or back.
+//! A server's clock, which can run fast or slow and can be set forward or back.
 
 use raft_core::Instant;
 
-/// One, in millionths.
+/// The number 1, in parts per million.
 const ONE: i64 = 1_000_000;
 
 /// A server's clock, as a function of the world's time.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Clock {
-    /// The world's time when the clock was last changed.
+    /// The world time at which the clock was last changed.
     set_at: Instant,
     /// The clock's reading at `set_at`.
     set_to: Instant,
@@ -19,13 +19,13 @@ pub struct Clock {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 struct Jump {
-    /// The world's time of the jump. The clock was set back if `to` is before `from`.
+    /// The world time of the jump. The clock was set back if `to` is before `from`.
     at: Instant,
     /// What the clock showed before the jump.
     from: Instant,
     /// What the clock showed after the jump.
     to: Instant,
-    /// The drift before the jump, see [`Clock`].
+    /// The drift before the jump; see [`Clock`].
     drift_ppm: i64,
 }
 
@@ -35,7 +35,7 @@ impl Clock {
     /// The fastest clock runs at ten times the real speed.
     pub const DRIFT_PPM_MAX: i64 = 9_000_000;
 
-    /// What clocks show at the start of the world: late enough that they can be set back.
+    /// The initial reading of every clock. It is large enough that a clock can be set back.
     const START: Instant = Instant(1 << 40);
 
     /// The clock of a new server.
@@ -52,16 +52,16 @@ impl Clock {
         self.drift_ppm
     }
 
-    /// What the clock shows at a time of the world.
+    /// The clock's reading at world time `at`.
     #[must_use]
     pub fn shows_at(&self, at: Instant) -> Instant {
         self.set_to
             .after_us(scale(at.since_us(self.set_at), self.speed(), ONE as u64))
     }
 
-    /// The first time of the world since the clock was last set back at which it shows at least `reading`. For times
-    /// before the last change it is computed with the current drift. Times that the clock jumped over belong to the
-    /// moment of the jump.
+    /// The earliest world time at which the clock shows at least `reading`, counting from when it was last set back.
+    /// Times before the last change are computed with the current drift. A reading that the clock jumped over maps to
+    /// the time of the jump.
     #[must_use]
     pub fn time_of(&self, reading: Instant) -> Instant {
         match reading.0.checked_sub(self.set_to.0) {
@@ -83,8 +83,8 @@ impl Clock {
         }
     }
 
-    /// The last time of the world up to `now` at which the clock showed `reading`. Unlike [`Clock::time_of`], it is
-    /// never in the future, even if the clock was set back since.
+    /// The latest world time up to `now` at which the clock showed `reading`. Unlike [`Clock::time_of`], the result is
+    /// never in the future, even if the clock has since been set back.
     #[must_use]
     pub fn past_time_of(&self, reading: Instant, now: Instant) -> Instant {
         match self.jump {
@@ -99,7 +99,7 @@ impl Clock {
             .is_some_and(|jump| jump.to < jump.from && self.shows_at(now) < jump.from)
     }
 
-    /// Changes the drift at the world's time `at`. The drift is clamped to its limits.
+    /// Changes the drift at world time `at`. The drift is clamped to its limits.
     pub(crate) fn set_drift(&mut self, at: Instant, ppm: i64) {
         *self = Clock {
             set_at: at,
@@ -109,13 +109,13 @@ impl Clock {
         };
     }
 
-    /// Sets the clock forward or back at the world's time `at`.
+    /// Sets the clock forward or back at world time `at`.
     pub(crate) fn set(&mut self, at: Instant, by_us: i64) {
         let reading = self.shows_at(at).0.saturating_add_signed(by_us);
         self.jump_to(at, Instant(reading));
     }
 
-    /// Sets the clock forward to `reading` at the world's time `at`, unless it shows a later time already.
+    /// Advances the clock to `reading` at world time `at`, unless it already shows a later time.
     pub(crate) fn jump(&mut self, at: Instant, reading: Instant) {
         if reading > self.shows_at(at) {
             self.jump_to(at, reading);
@@ -140,7 +140,7 @@ impl Clock {
         };
     }
 
-    /// How many microseconds the clock measures in a second.
+    /// How many microseconds the clock counts per second of world time.
     fn speed(&self) -> u64 {
         speed(self.drift_ppm)
     }
@@ -150,7 +150,7 @@ fn speed(drift_ppm: i64) -> u64 {
     u64::try_from(ONE + drift_ppm).expect("the drift is clamped")
 }
 
-/// The world's time `us` microseconds before `at`, as measured by a clock with this drift.
+/// The world time `us` microseconds before `at`, as measured by a clock with this drift.
 fn before(at: Instant, us: u64, drift_ppm: i64) -> Instant {
     let ago = scale(us, ONE as u64, speed(drift_ppm));
     Instant(at.0.saturating_sub(ago))
@@ -235,7 +235,7 @@ mod tests {
             assert_eq!(clock.time_of(Instant(jumped_over)), Instant(100));
         }
         assert_eq!(clock.time_of(Instant(310)), Instant(110));
-        // Neither another jump at the same time nor another drift changes the past.
+        // Neither a second jump at the same time nor a new drift changes the past.
         clock.jump(Instant(100), Instant(500));
         clock.set_drift(Instant(120), 1_000_000);
         for (reading, at) in [(80, 80), (101, 100), (400, 100), (500, 100), (540, 130)] {

@@ -1,16 +1,17 @@
 //! Codes: a recording encoded as text that fits in a link.
 //!
-//! A code is `v1.` and the base64url of the following bits, starting with the lowest bit of the first byte. Numbers are
-//! variable-length by bits ([`bits`]), with a shortest size that suits each: with whole bytes a typical recording would
-//! become too long.
+//! A code is `v1.` followed by the bits below in base64url, starting with the lowest bit of the first byte. Numbers use
+//! a variable number of bits ([`bits`]), with a minimum size chosen for each field. Rounding them up to whole bytes
+//! would make a typical link too long.
 //!
-//! 1. A zero. (A one: the rest of the byte is zeros, and the bytes after it are all of this, deflated.)
-//! 2. The engine's version; 16 bits of the trace hash; the seed, after 3 bits that say how many bytes it has.
+//! 1. A zero bit. (If it is a one, the rest of the byte is zero, and the remaining bytes hold this whole list,
+//!    deflated.)
+//! 2. The engine version, 16 bits of the trace hash, and the seed, preceded by its length in bytes (3 bits).
 //! 3. The fields of the [configuration](Config) that differ from the usual values.
 //! 4. The number of commands. If there are any, 12 bits for the format of their moments.
-//! 5. Each command: its moment, its tag, its fields. The tags are in [`tags`].
+//! 5. The moment, tag and fields of each command. The tags are in [`tags`].
 //! 6. The moment to show: how many commands come after it, and the moment itself.
-//! 7. Zeros, up to the end of the byte.
+//! 7. Zero bits that pad the last byte.
 //!
 //! Moments are written as differences ([`moments`]).
 //!
@@ -33,10 +34,10 @@ use moments::MomentFormat;
 pub use engine::{Conversion, ENGINE};
 pub use error::{CodeError, CodeProblem, CodeSection};
 
-/// A recording, a moment to show, and what is needed to notice that a replay differs.
+/// A recording and a moment to show, along with the data needed to detect that a replay differs.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Code {
-    /// The recording.
+    /// The history to replay.
     pub recording: Recording,
     /// The moment to show.
     pub moment: Moment,
@@ -47,19 +48,19 @@ pub struct Code {
 }
 
 impl Code {
-    /// The version of the codes that are written. All earlier versions can be read.
+    /// The format version of newly written codes. All earlier versions can be read.
     pub const VERSION: u32 = 1;
 
-    /// The length of the longest code, in bytes of text.
+    /// The maximum length of a code's text, in bytes.
     pub const LEN_MAX: usize = "v1.".len() + (Code::BYTES_MAX * 4).div_ceil(3);
 
-    /// The most bytes that the content of a code can have, also when it is inflated.
+    /// The maximum size of a code's content in bytes, whether deflated or inflated.
     pub const BYTES_MAX: usize = 64 * 1024;
 
-    /// The most commands that a code can have.
+    /// The maximum number of commands in a code.
     pub const COMMANDS_MAX: u64 = 10_000;
 
-    /// The code for a moment of a recording. `hash` is the trace hash at that moment.
+    /// Creates the code for a moment in a recording. `hash` is the trace hash at that moment.
     #[must_use]
     pub fn new(recording: Recording, moment: Moment, hash: TraceHash) -> Code {
         Code {
@@ -70,17 +71,17 @@ impl Code {
         }
     }
 
-    /// Whether a replay has the same history as the original: the trace hash at the moment is the same.
+    /// Whether a replay matches the original history, judging by the trace hash at the code's moment.
     #[must_use]
     pub fn matches(&self, hash: TraceHash) -> bool {
         self.trace == first_bits(hash)
     }
 
-    /// The code as text.
+    /// Encodes the code as text.
     ///
-    /// It can be [decoded](Code::decode) if the configuration and all settings in commands are valid, if the moments of
-    /// the commands are in order and no two have the same number of steps, and if there are at most
-    /// [`Code::COMMANDS_MAX`] commands, 64 items in each list and [`Code::BYTES_MAX`] bytes in all.
+    /// The text can be [decoded](Code::decode) if the configuration and all settings in commands are valid, if the
+    /// commands' moments are in order and have distinct step counts, and if there are at most [`Code::COMMANDS_MAX`]
+    /// commands, 64 items in each list and [`Code::BYTES_MAX`] bytes in all.
     #[must_use]
     pub fn encode(&self) -> String {
         let plain = self.to_bytes();
@@ -89,14 +90,14 @@ impl Code {
         format!("v{}.{}", Code::VERSION, base64url::encode(&shorter))
     }
 
-    /// Reads a code. It takes at most a few megabytes of memory, whatever the text is.
+    /// Decodes a code. This takes at most a few megabytes of memory, whatever the input.
     ///
     /// The length of the history is not checked. A caller that seeks to a moment a million years away should do so step
     /// by step.
     ///
     /// # Errors
     ///
-    /// The first thing that is wrong, and where.
+    /// Returns the first problem found, along with its location.
     pub fn decode(text: &str) -> Result<Code, CodeError> {
         if text.len() > Code::LEN_MAX {
             return Err(CodeError::TooLong { bytes: text.len() });
@@ -238,7 +239,7 @@ fn take_commands(r: &mut Reader<'_>) -> Result<Vec<(Moment, Command)>, CodeError
     for nth in 1..=count {
         let last = moment_before(&commands, commands.len());
         let moment = format.take_moment(last, r);
-        // Each command is a step, so two commands cannot have the same number of steps.
+        // Each command is a step, so two commands cannot have the same step count.
         if nth > 1 && moment.step == last.step {
             r.bits.fail(CodeProblem::OutOfOrder);
         }
@@ -263,7 +264,7 @@ fn take_view_moment(commands: &[(Moment, Command)], r: &mut Reader<'_>) -> Momen
     moment
 }
 
-/// How many commands come before a moment, or at it.
+/// The number of commands at or before a moment.
 fn commands_before(commands: &[(Moment, Command)], moment: Moment) -> usize {
     commands.partition_point(|(command, _)| command.step <= moment.step && command.at <= moment.at)
 }

@@ -16,50 +16,52 @@ pub struct Config {
     pub raft: Settings,
     /// The network between the servers.
     pub network: NetworkConfig,
-    /// The disk of each server.
+    /// The settings of each server's disk.
     pub disk: DiskConfig,
     /// How long a client waits for an answer before it asks another server, in microseconds.
     pub client_timeout_us: u64,
-    /// Clients that make calls by themselves.
+    /// Clients that make calls automatically, if any.
     pub workload: Option<Workload>,
-    /// A server takes a snapshot after this many applied entries; `None` if it only does so on command.
+    /// A server takes a snapshot after applying this many entries. If `None`, it takes snapshots only on command.
     pub snapshot_every: Option<u64>,
-    /// Whether a leader that steps down tells its waiting writers at once to try again. It is off in links from before
-    /// engine 8 and in puzzles, whose stored histories let those clients wait for their timeout.
+    /// Whether a leader that steps down tells its waiting writers to retry immediately. This is off in links from
+    /// before engine 8 and in puzzles, whose stored histories let those clients wait for their timeout.
     pub former_leaders_answer: bool,
-    /// Which entries a server keeps when it takes a snapshot on command. Whoever asks for a snapshot usually wants to see
-    /// it sent, so the default is fewer than for automatic snapshots. Links from before engine 9 and puzzles keep as many.
+    /// Which entries a server keeps when it takes a snapshot on command. Whoever asks for a snapshot usually wants to
+    /// see it sent, so the default is fewer than for automatic snapshots. In puzzles and in links from before engine 9,
+    /// both kinds keep the same number.
     pub manual_retention: Retention,
     /// Whether the host of a server that joins later knows the cluster's initial members. If not, that server takes no
-    /// snapshot until it has learned of the members from the leader.
+    /// snapshot until it has learned the members from the leader.
     pub newcomers_know_initial_members: bool,
     /// What servers find on their disks when the cluster starts. All other servers start with an empty disk.
     pub initial_disks: Vec<InitialDisk>,
-    /// Where the servers are. The latencies between them override those of `network`.
+    /// The zones that the servers are in. The latencies between zones override those in `network`.
     pub zones: Zones,
 }
 
-/// The network. Each message has its own latency, so messages can overtake each other.
+/// Network settings. Each message has its own latency, so messages can overtake each other.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct NetworkConfig {
-    /// The shortest one-way latency, in microseconds.
+    /// The minimum one-way latency, in microseconds.
     pub latency_us_min: u64,
-    /// The longest one-way latency, in microseconds.
+    /// The maximum one-way latency, in microseconds.
     pub latency_us_max: u64,
-    /// How many of a million messages are lost.
+    /// The share of messages that are lost, in parts per million.
     pub loss_ppm: u64,
-    /// How many of a million messages are duplicated.
+    /// The share of messages that are duplicated, in parts per million.
     pub duplication_ppm: u64,
-    /// How many of a million messages are delayed by up to ten times the longest latency, and so arrive out of order.
+    /// The share of messages, in parts per million, that are delayed by up to ten times the maximum latency and so
+    /// arrive out of order.
     pub reordering_ppm: u64,
 }
 
-/// A disk.
+/// How long a disk's writes take.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct DiskConfig {
-    /// The shortest time until a write is durable, in microseconds.
+    /// The minimum time for a write to become durable, in microseconds.
     pub write_us_min: u64,
-    /// The longest time until a write is durable, in microseconds.
+    /// The maximum time for a write to become durable, in microseconds.
     pub write_us_max: u64,
 }
 
@@ -68,20 +70,20 @@ pub struct DiskConfig {
 pub struct Workload {
     /// How many clients there are, from 1 to [`Config::CLIENTS_MAX`]. They are numbered from 1.
     pub clients: u64,
-    /// The time between two calls of a client, in microseconds.
+    /// The time between a client's calls, in microseconds.
     pub interval_us: u64,
     /// How many keys the clients use, from 1 to 8.
     pub keys: u64,
-    /// How many of a hundred calls are reads.
+    /// The percentage of calls that are reads.
     pub reads_percent: u64,
-    /// How many of a hundred calls are compare-and-sets.
+    /// The percentage of calls that are compare-and-sets.
     pub compare_and_sets_percent: u64,
     /// How fresh the reads must be.
     pub read_mode: ReadMode,
 }
 
 impl Workload {
-    /// One client that only puts values.
+    /// A workload with a single client that only writes.
     #[must_use]
     pub fn puts(interval_us: u64) -> Workload {
         Workload {
@@ -107,7 +109,7 @@ impl Config {
 }
 
 impl Default for Config {
-    /// Five servers, a one-way latency of 10–15 ms, and disks that take 2–4 ms for a write.
+    /// Five servers, a one-way latency of 10–15 ms, and disk writes that take 2–4 ms.
     fn default() -> Config {
         Config {
             servers: 5,
@@ -140,25 +142,25 @@ impl Default for Config {
 pub enum ConfigError {
     /// The number of servers is not between 1 and [`Config::SERVERS_MAX`].
     Servers(u64),
-    /// The settings of the nodes are invalid.
+    /// The Raft settings are invalid.
     Raft(SettingsError),
-    /// The shortest latency is longer than the longest.
+    /// The minimum latency exceeds the maximum.
     EmptyLatency,
-    /// More than a million of a million messages would be lost, duplicated or delayed.
+    /// A loss, duplication or reordering rate exceeds a million parts per million.
     Ppm(u64),
-    /// The shortest write takes longer than the longest.
+    /// The minimum write time exceeds the maximum.
     EmptyWriteTime,
-    /// A client timeout or a workload interval of zero would stop the clock.
+    /// The client timeout or the workload interval is zero, which would keep time from advancing.
     NoClientInterval,
     /// The number of clients is not between 1 and [`Config::CLIENTS_MAX`].
     Clients(u64),
     /// The number of keys is not between 1 and 8.
     Keys(u64),
-    /// More than 100 % of the calls would be reads or compare-and-sets.
+    /// Reads and compare-and-sets add up to more than 100% of the calls.
     Percent(u64),
-    /// Reads by lease need servers that use leases.
+    /// The workload uses lease reads, but the servers do not have leases enabled.
     NoLeases,
-    /// A snapshot after every zero entries would never end.
+    /// The snapshot interval is zero, so a server would never stop taking snapshots.
     EmptySnapshots,
     /// An initial disk is invalid, or Raft could not have written it.
     InitialDisk(InitialDiskError),
@@ -193,7 +195,7 @@ impl Config {
     ///
     /// # Errors
     ///
-    /// The first thing that is wrong.
+    /// Returns the first problem found.
     pub fn check(&self) -> Result<(), ConfigError> {
         if !(1..=Config::SERVERS_MAX).contains(&self.servers) {
             return Err(ConfigError::Servers(self.servers));

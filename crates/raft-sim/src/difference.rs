@@ -17,25 +17,25 @@ pub struct Difference {
     pub at: Instant,
     /// The servers that differ at that time.
     pub servers: Vec<ServerDifference>,
-    /// The clients that wait for different answers at that time.
+    /// The clients that are waiting for different answers at that time.
     pub clients: Vec<ClientDifference>,
 }
 
-/// How a client differs.
+/// How a client differs between the two histories.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ClientDifference {
-    /// The client.
+    /// The client's ID.
     pub client: ClientId,
-    /// The operation that the client waits for.
+    /// The operation that the client is waiting for in each history.
     pub waits_for: [Option<Operation>; 2],
 }
 
-/// How a server differs.
+/// How a server differs between the two histories.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ServerDifference {
-    /// The server.
+    /// The server's ID.
     pub server: NodeId,
-    /// The state of the server; `None` if it does not exist in that history.
+    /// The server's state in each history, or `None` where the server does not exist.
     pub look: [Option<ServerSummary>; 2],
     /// The first index at which the logs differ; `None` if they are equal.
     pub log_from: Option<Index>,
@@ -49,34 +49,34 @@ pub type DifferingKey = (Arc<str>, [Option<Arc<str>>; 2]);
 /// A summary of a server's state.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct ServerSummary {
-    /// Its role, or why it has none.
+    /// The server's role, or why it has none.
     pub condition: ServerStatus,
-    /// Its term; the one on disk if it is down.
+    /// The server's current term, or the term on its disk if it is down.
     pub term: Term,
-    /// Its vote in that term.
+    /// The server's vote in that term.
     pub voted_for: Option<NodeId>,
-    /// The leader that it knows.
+    /// The leader, if the server knows one.
     pub leader: Option<NodeId>,
-    /// Its commit index.
+    /// The server's commit index.
     pub commit_index: Index,
-    /// The last entry of its log.
+    /// The last entry in the server's log.
     pub last: Position,
 }
 
-/// The role of a server, or why it has none.
+/// A server's role, or why it has none.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ServerStatus {
     /// The server is down.
     Crashed,
     /// The server is paused.
     Paused,
-    /// A follower.
+    /// The server is a follower.
     Follower,
-    /// A server that asks for pre-votes.
+    /// The server is asking for pre-votes.
     PreCandidate,
-    /// A candidate.
+    /// The server is a candidate.
     Candidate,
-    /// A leader.
+    /// The server is a leader.
     Leader,
 }
 
@@ -124,7 +124,7 @@ impl Replay<'_> {
         }
     }
 
-    /// The next event up to a time.
+    /// Returns the next event, unless it happens after `at`.
     fn next_event(&mut self, at: Instant) -> Option<Event> {
         while self.events.is_empty() {
             self.player.next_step_at(self.recording).filter(|next| *next <= at)?;
@@ -151,7 +151,7 @@ impl ServerDifference {
 }
 
 impl ServerSummary {
-    /// The state of a server as it is now.
+    /// Summarizes a server's current state.
     #[must_use]
     pub fn of(server: &Server) -> ServerSummary {
         let Some(node) = server.node() else {

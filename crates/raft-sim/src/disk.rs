@@ -1,8 +1,8 @@
-//! A server's disk. Writes become durable one after the other; a crash loses those that are not durable yet.
+//! A server's disk. Writes become durable in order, and a crash loses those that are not yet durable.
 //!
-//! A crash can also tear the write in progress. A write has the term and the vote first, then a snapshot, then entries
-//! in their order, so a torn write keeps everything before the entries, and the first half of the entries. A write
-//! without entries is too short to tear, and is lost.
+//! A crash can also tear the write in progress. A write stores the term and vote first, then a snapshot, then the
+//! entries in order. A torn write keeps everything before the entries, plus the first half of them. A write without
+//! entries is too short to tear and is lost entirely.
 
 use std::collections::VecDeque;
 use std::sync::Arc;
@@ -19,11 +19,11 @@ pub struct Disk {
     stable: Stable<kv::Command>,
     /// The latest durable write since the server started.
     durable: Seq,
-    /// Writes in progress, oldest first. A stalled disk can have thousands; they are shared with the checkpoints.
+    /// Writes in progress, oldest first. A stalled disk can have thousands, so they are shared with the checkpoints.
     pending: VecDeque<Arc<PendingWrite>>,
     /// While the disk is stalled: the writes that would have finished by now, oldest first.
     stalled: Option<Vec<Arc<Scheduled>>>,
-    /// Whether the next write that finishes fails.
+    /// Whether the next write to finish will fail.
     fails_next: bool,
 }
 
@@ -85,7 +85,7 @@ impl Disk {
         self.stalled.is_some()
     }
 
-    /// Whether a write of the running server is durable.
+    /// Whether this write, issued since the server last started, is durable.
     pub(crate) fn is_durable(&self, seq: Seq) -> bool {
         seq <= self.durable
     }
@@ -95,7 +95,7 @@ impl Disk {
         self.durable
     }
 
-    /// Starts a write. Returns when it becomes durable: not before the writes ahead of it.
+    /// Starts a write and returns the time at which it becomes durable, which is never before the writes ahead of it.
     pub(crate) fn issue(&mut self, seq: Seq, write: Write<kv::Command>, done_at: Instant) -> Instant {
         let ahead = self.pending.back().map_or(Instant(0), |pending| pending.done_at);
         let done_at = done_at.max(ahead);
@@ -111,12 +111,12 @@ impl Disk {
         self.durable = seq;
     }
 
-    /// Makes the next write that finishes fail.
+    /// Makes the next write to finish fail.
     pub(crate) fn fail_next(&mut self) {
         self.fails_next = true;
     }
 
-    /// Whether the write that finishes now fails.
+    /// Returns whether the write that is finishing now fails, and resets the flag.
     pub(crate) fn take_failure(&mut self) -> bool {
         std::mem::take(&mut self.fails_next)
     }
@@ -160,7 +160,7 @@ impl Disk {
         last
     }
 
-    /// Loses the writes in progress. A restarted node numbers its writes from 1 again.
+    /// Discards the writes in progress. A restarted node numbers its writes from 1 again.
     pub(crate) fn crash(&mut self) {
         self.pending.clear();
         if let Some(stalled) = &mut self.stalled {

@@ -9,30 +9,30 @@ use crate::ids::{EventId, MessageId};
 use crate::kv;
 use crate::violation::Violation;
 
-/// Something that happened.
+/// Something that happened in the simulation.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Event {
-    /// Its number.
+    /// The event's sequence number.
     pub id: EventId,
-    /// When it happened.
+    /// The time of the event.
     pub at: Instant,
-    /// How many steps had been executed after it: seek to this step to see its result.
+    /// The step count just after the event. Seek to this step to see the event's result.
     pub step: u64,
-    /// The event that caused it; `None` if it came from outside, or from the start of the cluster.
+    /// The event that caused this one, or `None` if it came from outside or from the start of the cluster.
     pub cause: Option<EventId>,
-    /// The server's decision that this event carries out: an [`EventKind::Because`] event, whose own reason is itself.
-    /// It is not part of the trace hash.
+    /// The decision that this event carries out. It refers to an [`EventKind::Because`] event, which is its own reason.
+    /// This field is not part of the trace hash.
     pub reason: Option<EventId>,
     /// The switched-off rule that would have prevented or changed this decision, if the observer
     /// [asks](Observer::wants_missing_rules). It is not part of the trace hash.
     pub missing_rule: Option<Rule>,
-    /// The server on which it happened.
+    /// The server on which the event happened.
     pub server: Option<NodeId>,
     /// What happened.
     pub kind: EventKind,
 }
 
-/// What happened.
+/// The kinds of events, with their details.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 #[expect(missing_docs, reason = "most fields are explained by their names")]
 pub enum EventKind {
@@ -69,7 +69,7 @@ pub enum EventKind {
         message: MessageId,
         client: ClientId,
         serial: Serial,
-        /// The answer, or why the client has to ask again.
+        /// The answer, or why the client has to retry.
         result: Result<kv::Answer, RetryReason>,
     },
     /// The server's reply to a client was lost.
@@ -89,14 +89,14 @@ pub enum EventKind {
         /// started.
         stale: bool,
     },
-    /// A server told a client to ask again.
+    /// A server told a client to retry.
     TurnedAway {
         client: ClientId,
         serial: Serial,
         from: NodeId,
         why: RetryReason,
     },
-    /// A client timed out, and asks another server.
+    /// A client timed out and is retrying with another server.
     ClientTimedOut { client: ClientId, serial: Serial },
     /// The server was paused.
     Paused,
@@ -105,61 +105,63 @@ pub enum EventKind {
     /// The network duplicated a message.
     Duplicated {
         message: MessageId,
-        /// The original.
+        /// The original message.
         of: MessageId,
     },
     /// The server started.
     Started {
-        /// The term on its disk.
+        /// The term on the server's disk.
         term: Term,
     },
     /// The server crashed.
     Crashed {
-        /// The last entry in memory that was durable.
+        /// The last entry in memory that was also durable.
         kept: Index,
         /// The last entry in memory.
         had: Index,
-        /// The last entry on disk. Entries after `kept` are old ones whose replacement was not durable: they reappear.
+        /// The last entry on disk. Any entries after `kept` are old ones that reappear because their replacements were
+        /// not durable.
         on_disk: Index,
         /// The term in memory, if the disk has an older one.
         lost_term: Option<Term>,
         /// The vote in that term, if it is not on disk.
         lost_vote: Option<NodeId>,
     },
-    /// A timer of the server expired.
+    /// One of the server's timers expired.
     TimerFired,
     /// The server sent a message.
     Sent { message: MessageId, to: NodeId },
     /// A message arrived at the server.
     Delivered { message: MessageId, from: NodeId },
-    /// A message to the server was lost. The cause is the command that lost it, or else the event in which it was sent.
+    /// A message to the server was lost. The cause is the command that dropped it, or else the event in which it was
+    /// sent.
     Lost { message: MessageId, from: NodeId },
     /// A message arrived while the server was down.
     Undeliverable { message: MessageId, from: NodeId },
     /// The server started a disk write.
     WriteIssued {
-        /// The number of the write since the server started.
+        /// The write's sequence number, counted from the server's last start.
         seq: Seq,
-        /// The first and the last index of its entries, if it has any.
+        /// The first and last index of the write's entries, if it has any.
         entries: Option<(Index, Index)>,
     },
     /// A disk write became durable.
     WriteDurable {
-        /// The number of the write since the server started.
+        /// The write's sequence number, counted from the server's last start.
         seq: Seq,
     },
     /// A disk write failed. The server stops.
     WriteFailed {
-        /// The number of the write since the server started.
+        /// The write's sequence number, counted from the server's last start.
         seq: Seq,
     },
     /// The server applied an entry to its state machine.
     Applied { index: Index, term: Term },
     /// The leader appended a client's command to its log.
     Proposed { index: Index, term: Term },
-    /// The server refused a request. If there is no server, the cluster had no leader.
+    /// The server refused a request. If the event has no server, the cluster had no leader.
     Refused { why: Refusal },
-    /// The server replaced its state machine by a snapshot.
+    /// The server restored its state machine from a snapshot.
     Restored {
         /// The last entry in the snapshot.
         last: Position,
@@ -178,7 +180,7 @@ pub enum EventKind {
     Violated(Violation),
 }
 
-/// Receives the events while they happen.
+/// Receives events as they happen.
 pub trait Observer {
     /// Receives an event right after it has happened.
     fn observe(&mut self, event: Event);

@@ -1,6 +1,6 @@
-//! The event queue of the simulation: message arrivals, finished disk writes and client timeouts, by time.
+//! The simulation's event queue: message arrivals, finished disk writes and client timeouts, ordered by time.
 //!
-//! Raft timers are not in it: the world asks each node for its next deadline.
+//! Raft timers are not queued. Instead, the world asks each node for its next deadline.
 
 use std::cmp::Reverse;
 use std::collections::BinaryHeap;
@@ -11,21 +11,21 @@ use raft_core::{Instant, NodeId, Seq};
 use crate::ids::EventId;
 use crate::packet::InFlight;
 
-/// Events by time. Events of the same microsecond come out in the order in which they were scheduled.
+/// Events ordered by time. Events in the same microsecond come out in the order in which they were scheduled.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct EventQueue {
     /// How many events have ever been scheduled.
     scheduled: u64,
     heap: BinaryHeap<Key>,
-    /// The events. They are large, so the heap moves only their keys.
+    /// Events are large, so they stay here and the heap moves only their keys.
     slots: Vec<Option<Scheduled>>,
     free_slots: Vec<usize>,
 }
 
-/// The time of an event, its number in the order of scheduling, and its slot.
+/// An event's time, its sequence number and its slot.
 type Key = Reverse<(Instant, u64, usize)>;
 
-/// An event that is going to happen.
+/// An event that is scheduled to happen.
 #[derive(Clone, Debug)]
 pub(crate) enum Scheduled {
     /// A message arrives, or the network loses it.
@@ -37,24 +37,24 @@ pub(crate) enum Scheduled {
         seq: Seq,
         issued_by: EventId,
     },
-    /// The node of a server that was paused learns which writes have become durable in the meantime.
+    /// A resumed server's node learns which writes became durable while it was paused.
     WriteNoticed {
         server: NodeId,
         incarnation: u64,
         event: EventId,
     },
-    /// A client of the workload starts its next call.
+    /// A workload client starts its next call.
     WorkloadCall(ClientId),
-    /// A client has waited long enough for an answer.
+    /// A client's request times out.
     RequestTimeout(RequestTimeout),
 }
 
-/// The timeout of one attempt of a client's call.
+/// The timeout for one attempt at a client's call.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct RequestTimeout {
     pub(crate) client: ClientId,
     pub(crate) serial: Serial,
-    /// The number of the attempt, from 1.
+    /// The attempt number, starting at 1.
     pub(crate) attempt: u64,
     /// The event that started the timeout.
     pub(crate) started_by: EventId,

@@ -1,4 +1,4 @@
-//! Collects the calls of all clients and their answers, to check them afterwards.
+//! Collects every client's calls and answers, so that they can be checked afterwards.
 
 use raft_core::Instant;
 
@@ -7,37 +7,37 @@ use crate::kv::Answer;
 use crate::linearizability::{CallId, Linearizability, NotLinearizable};
 use crate::{Config, Event, EventId, EventKind, Observer};
 
-/// All calls of all clients, in the order in which they started. Pass it to a world as its observer.
+/// Every client's calls, in the order in which they started. Pass this to a world as its observer.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct CallHistory {
     calls: Vec<RecordedCall>,
-    /// The checker before the first call.
+    /// The checker's state before the first call.
     start: Linearizability,
 }
 
-/// A call of a client.
+/// A client's call and its outcome.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct RecordedCall {
-    /// Its client and number.
+    /// The call's client and serial number.
     pub id: CallId,
     /// What the client asked for.
     pub operation: Operation,
-    /// When it started.
+    /// When the call started.
     pub called_at: Instant,
-    /// The event in which it started.
+    /// The event in which the call started.
     pub called_by: EventId,
-    /// How it returned, if it did.
+    /// How the call returned, or `None` if it has not.
     pub returned: Option<Returned>,
 }
 
-/// The return of a call.
+/// When and how a call returned.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Returned {
-    /// When it returned.
+    /// When the call returned.
     pub at: Instant,
-    /// The event in which it returned.
+    /// The event in which the call returned.
     pub by: EventId,
-    /// The answer.
+    /// The answer that the client received.
     pub answer: Answer,
 }
 
@@ -57,7 +57,8 @@ pub enum HistoryVerdict {
 }
 
 impl CallHistory {
-    /// An empty history of this cluster. Unlike the default, it allows reads to return values from the initial disks.
+    /// Creates an empty history for this cluster. Unlike the default, it allows reads to return values from the initial
+    /// disks.
     #[must_use]
     pub fn new(config: &Config) -> CallHistory {
         CallHistory {
@@ -72,7 +73,7 @@ impl CallHistory {
         &self.calls
     }
 
-    /// The call with this number. If a client has used the number twice, the later call.
+    /// The call with this ID. If a client has used a serial number twice, returns the later call.
     #[must_use]
     pub fn call(&self, id: CallId) -> Option<&RecordedCall> {
         self.calls.iter().rfind(|call| call.id == id)
@@ -222,7 +223,7 @@ mod tests {
     struct Parameters {
         clients: u64,
         keys: u64,
-        /// How many different values; zero: each write has a new one.
+        /// The number of distinct values. Zero means that every write has a new value.
         values: u64,
         calls: usize,
         /// The percentage of local reads among the calls.

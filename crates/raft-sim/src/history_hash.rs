@@ -3,14 +3,15 @@
 //! The tables in the submodules say which 64-bit words an event adds. A derived `Hash` would not be stable: it writes
 //! lengths in the platform's size, and what it writes may change with the compiler.
 //!
-//! Links contain hashes, so existing table rows never change. To add
+//! Links contain hashes, so existing table rows never change. The tables can grow in two ways:
 //!
-//! - *a variant*, give it a number that no other variant of its enum has. Its position in the enum does not matter.
-//! - *a field*, put it last, as `field unless VALUE`. It is hashed only if it has another value than this one, with which
-//!   everything happens as it did without the field.
+//! - To add *a variant*, give it a number that no other variant of its enum has. Its position in the enum does not
+//!   matter.
+//! - To add *a field*, put it last, as `field unless VALUE`. `VALUE` must be the value that preserves the old behavior,
+//!   and the field is hashed only if it has a different one.
 //!
-//! Then an old link keeps its hash, unless something new happens in its history. That can also be an event that gives a
-//! reason for an old decision.
+//! An old link then keeps its hash, unless something new happens in its history. Even a new event that only explains an
+//! old decision changes the hash.
 
 mod clients;
 mod commands;
@@ -28,7 +29,7 @@ use raft_core::Message;
 use crate::{Event, InitialDisk, kv};
 use table::Hashed;
 
-/// The hash over all events so far.
+/// A hash of all events so far.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct TraceHash(pub u64);
 
@@ -52,7 +53,7 @@ impl TraceHash {
         message.add_to(self);
     }
 
-    /// Adds an initial disk, whose log and vote are in no event.
+    /// Adds an initial disk, because its log and vote do not appear in any event.
     pub(crate) fn initial_disk(&mut self, disk: &InitialDisk) {
         disk.add_to(self);
     }

@@ -1,4 +1,4 @@
-//! How a history is addressed: moments, and the numbers of events and messages.
+//! Ways to refer to parts of a history: moments, event IDs and message IDs.
 
 use raft_core::Instant;
 
@@ -7,14 +7,14 @@ use raft_core::Instant;
 pub struct Moment {
     /// How many steps have been executed.
     pub step: u64,
-    /// The time: not before the last of these steps, and before the next one.
+    /// The time, which is at or after the last of these steps and before the next one.
     pub at: Instant,
 }
 
-/// The number of an event in the history, from 1.
+/// An event's sequence number in the history, starting at 1.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct EventId(pub u64);
 
-/// The number of a message in the history, from 1.
+/// A message's sequence number in the history, starting at 1.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct MessageId(pub u64);

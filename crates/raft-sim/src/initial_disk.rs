@@ -21,25 +21,25 @@ pub(crate) use history::complete;
 /// and `z` in turn, and the value is 100 times the term plus the index: entry 4 from term 2 is `x=204`.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct InitialDisk {
-    /// The server.
+    /// The server that owns the disk.
     pub server: NodeId,
-    /// The terms of its entries, from index 1 on.
+    /// The terms of the log's entries, starting at index 1.
     pub log: Vec<Term>,
-    /// Its current term.
+    /// The server's current term.
     pub term: Term,
-    /// Its vote in that term. If there is none but some log has entries from that term, the server starts with a vote
-    /// for their leader, provided that it could have granted one. Otherwise the term could get a second leader.
+    /// The server's vote in that term. If there is none but some log has entries from that term, the server starts with
+    /// a vote for their leader, provided that it could have granted one. Otherwise the term could get a second leader.
     pub vote: Option<NodeId>,
 }
 
 impl InitialDisk {
-    /// The most entries in a log.
+    /// The maximum number of entries in an initial log.
     pub const ENTRIES_MAX: usize = 32;
 
-    /// The highest term.
+    /// The highest term allowed on an initial disk.
     pub const TERM_MAX: Term = Term(99);
 
-    /// The client that is named in the entries. It does not exist: real clients are numbered from 1.
+    /// The client that the initial entries are attributed to. It does not exist: real clients are numbered from 1.
     pub const CLIENT: ClientId = ClientId(0);
 
     /// A disk with entries from these terms. Its current term is the last entry's, and no vote is given.
@@ -71,7 +71,7 @@ impl InitialDisk {
         })
     }
 
-    /// The writes in its entries.
+    /// The writes that the disk's entries contain.
     pub(crate) fn writes(&self) -> impl Iterator<Item = kv::Write> {
         self.positions().map(write_at)
     }
@@ -80,7 +80,7 @@ impl InitialDisk {
         (1..=self.log.len()).map(|index| self.position(index))
     }
 
-    /// The entry at an index; the position of an empty log for index 0.
+    /// The position of the entry at `index`. Index 0 gives the position of an empty log.
     fn position(&self, index: usize) -> Position {
         Position {
             term: self.log[..index].last().copied().unwrap_or_default(),
@@ -111,7 +111,7 @@ fn write_at(Position { term, index }: Position) -> kv::Write {
 }
 
 impl Config {
-    /// The initial disk of a server; `None` if it starts with an empty disk.
+    /// A server's initial disk; `None` if it starts with an empty disk.
     #[must_use]
     pub fn initial_disk(&self, server: NodeId) -> Option<&InitialDisk> {
         self.initial_disks.iter().find(|disk| disk.server == server)
@@ -138,7 +138,7 @@ impl Config {
         entries.filter(is_committed).max().unwrap_or_default()
     }
 
-    /// How many of the initial servers are a majority.
+    /// The size of a majority of the initial servers.
     fn majority(&self) -> usize {
         self.servers as usize / 2 + 1
     }

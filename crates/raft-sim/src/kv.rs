@@ -8,23 +8,23 @@ use raft_core::session::{ClientId, Outcome, Serial, Sessions};
 
 use crate::sorted_map::SortedMap;
 
-/// The content of a log entry: a client's write with its number. All logs share the same copy.
+/// The content of a log entry: a client's write and its serial number. All logs share the same copy.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Command(Arc<Numbered>);
 
-/// A client's write with its number.
+/// A write, tagged with its client and serial number.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Numbered {
-    /// The client.
+    /// The client that made the call.
     pub client: ClientId,
-    /// The number of the client's call: the same in each retry.
+    /// The call's serial number, which stays the same across retries.
     pub serial: Serial,
-    /// The write.
+    /// The change to make.
     pub write: Write,
 }
 
 impl Command {
-    /// A client's write with its number.
+    /// Creates the command for a client's write.
     #[must_use]
     pub fn new(client: ClientId, serial: Serial, write: Write) -> Command {
         Command(Arc::new(Numbered { client, serial, write }))
@@ -44,14 +44,14 @@ impl Deref for Command {
 pub enum Write {
     /// Sets the value of a key.
     Put {
-        /// The key.
+        /// The key to write.
         key: Arc<str>,
-        /// The value.
+        /// The new value.
         value: Arc<str>,
     },
     /// Sets the value of a key if it has the expected value.
     CompareAndSet {
-        /// The key.
+        /// The key to write.
         key: Arc<str>,
         /// The expected value; `None` if the key must not exist.
         expected: Option<Arc<str>>,
@@ -67,7 +67,7 @@ pub enum Answer {
     Written,
     /// The key did not have the expected value, so nothing was written.
     NotAsExpected,
-    /// The value of the key.
+    /// The value that was read, or `None` if the key does not exist.
     Value(Option<Arc<str>>),
 }
 
@@ -111,7 +111,7 @@ impl raft_core::Command for Command {
     }
 }
 
-/// The state machine of a server: the map, and the latest answer to each client.
+/// A server's state machine: the map, and the latest answer to each client.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Store {
     map: SortedMap<Arc<str>, Arc<str>>,
@@ -132,13 +132,13 @@ impl Store {
         })
     }
 
-    /// The value of a key.
+    /// Returns a key's value.
     #[must_use]
     pub fn get(&self, key: &str) -> Option<&Arc<str>> {
         self.map.get(key)
     }
 
-    /// All keys and values, by key.
+    /// Iterates over the keys and values, in key order.
     pub fn iter(&self) -> impl Iterator<Item = (&Arc<str>, &Arc<str>)> {
         self.map.iter()
     }
@@ -149,9 +149,9 @@ impl Store {
         &self.sessions
     }
 
-    /// Serializes the state machine: the number of keys, each key and its value; then for each client its number, the
-    /// number of its latest write, and whether that write took effect. Numbers have eight bytes, little-endian; texts
-    /// are preceded by their length.
+    /// Serializes the state machine. The number of keys comes first, then each key and its value. Each client follows
+    /// with its ID, the serial number of its latest write, and whether that write took effect. Numbers take eight
+    /// bytes, little-endian, and strings are preceded by their length.
     #[must_use]
     pub fn snapshot(&self) -> Vec<u8> {
         let mut bytes = Vec::new();
@@ -168,7 +168,7 @@ impl Store {
         bytes
     }
 
-    /// Reads a snapshot. If the bytes are damaged, the rest is ignored.
+    /// Restores a state machine from a snapshot. If the bytes are damaged, the rest of them are ignored.
     #[must_use]
     pub fn restore(mut bytes: &[u8]) -> Store {
         let mut state = Store::default();

@@ -1,27 +1,28 @@
-//! Checks that the answers to clients are linearizable (Herlihy and Wing, 1990; dissertation, §6.3): each call seems to
-//! take effect at one instant between its start and its return.
+//! Checks that the answers to clients are linearizable (Herlihy and Wing, 1990; dissertation, §6.3): each call appears
+//! to take effect at one instant between its start and its return.
 //!
-//! The checker receives calls and answers as they happen. It knows neither servers nor logs, so it is a second opinion
-//! on the cluster from outside. Local reads may be stale and are ignored.
+//! The checker receives calls and answers as they happen. It knows neither servers nor logs, so it gives an independent
+//! check of the cluster from outside. Local reads may be stale and are ignored.
 //!
 //! **Method.** Linearizability is local: each key is checked on its own, as one register. For each key the checker
 //! keeps all *explanations* of the answers so far (just-in-time linearization: Wing and Gong, 1993; Lowe, 2017): the
 //! current value, and for each open call whether it has taken effect. When a call returns, each explanation is extended
 //! until the call has taken effect with the answer that it returned. If no explanation is left, the history is not
-//! linearizable. Extensions are as short as possible, because whatever an open call does later, it can still do later.
+//! linearizable. Extensions are kept as short as possible, which loses nothing: any other open call can still take
+//! effect later.
 //!
-//! **Why few explanations suffice.** Any of sixteen open puts can have been overwritten before another client read the
-//! value. To keep each combination would take 2¹⁶ explanations. But a call that is open when a put takes effect can
-//! have taken effect just before it, unseen. So an explanation only notes for each open call that there was such a
+//! **Why few explanations suffice.** Any of sixteen open puts may have been overwritten before another client read the
+//! value. Keeping every combination would take 2¹⁶ explanations. But a call that is open when a put takes effect may
+//! have taken effect just before it, unobserved. So an explanation only notes for each open call that there was such a
 //! *gap*, and decides in hindsight, when an answer requires it. Only successful compare-and-sets must be guessed in
 //! advance, because they need the value that they replace. Sixteen clients that wait on one key while there is no
 //! leader leave a few hundred explanations. Sixteen that never pause, or that compare and set two values back and
-//! forth, could leave thousands; that is what the bounds are for: [`Linearizability::EXPLANATIONS_MAX`],
+//! forth, could leave thousands; the search is therefore bounded by [`Linearizability::EXPLANATIONS_MAX`],
 //! [`Linearizability::VALUES_MAX`] and [`Linearizability::STEPS_MAX`].
 //!
 //! **After giving up.** A key with a violation, or with too many explanations, is not checked again until a call on it
-//! has run without any other open call: its answer tells the value, and a new history starts there. The answers in
-//! between are counted: [`Linearizability::unjudged`].
+//! has run with no other call open. That call's answer reveals the value, and a new history starts there. The answers
+//! in between are counted in [`Linearizability::unjudged`].
 
 mod answers;
 mod explanation;
@@ -39,50 +40,52 @@ use crate::kv::Answer;
 use crate::{Config, InitialDisk};
 use register::{CheckResult, OpenCall, Register};
 
-/// A call of a client.
+/// Identifies a client's call.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct CallId {
-    /// The client.
+    /// The client that made the call.
     pub client: ClientId,
-    /// The number of the client's call: the same in each retry.
+    /// The call's serial number, which stays the same across retries.
     pub serial: Serial,
 }
 
-/// The history is not linearizable: no order of the calls explains the answers.
+/// Evidence that a history is not linearizable: no order of the calls explains the answers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct NotLinearizable {
-    /// The call whose answer cannot be explained. All earlier answers could.
+    /// The call whose answer cannot be explained. All earlier answers could be.
     pub call: CallId,
-    /// What its answer contradicts.
+    /// What that call's answer contradicts.
     pub against: Against,
 }
 
-/// What an answer contradicts. This is the fact that a person understands most easily; the proof can need more calls.
+/// What an answer contradicts. This is the fact that is easiest for a person to understand; a full proof may involve
+/// more calls.
 ///
 /// A put never contradicts anything, because it can take effect at the moment when it returns. All other answers say
 /// something about the value of the key at some moment while the call was open: it was this value (a read, or a
 /// compare-and-set that succeeded), or it was not the expected value (a compare-and-set that failed).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Against {
-    /// The latest contradicting answer that was given before the call started. The answer to a write tells the value
-    /// after it.
+    /// The latest contradicting answer that was given before the call started. The answer to a write reveals the value
+    /// after that write.
     ///
-    /// "2 read y=1, although 1 had been told before that y=2 is written."
+    /// Example: "Client 2 read y=1, although client 1 had already been told that y=2 was written."
     Told(CallId),
-    /// A compare-and-set that replaced the same value while this one was open. Only one of them can have found it. The
-    /// other call can still be open, if another client's answer shows that it succeeded.
+    /// A compare-and-set that replaced the same value while this one was open. Only one of them can have seen that
+    /// value. The other call can still be open, if another client's answer shows that it succeeded.
     ///
-    /// "Both 1 and 2 replaced *free* by their name."
+    /// Example: "Clients 1 and 2 both replaced *free* with their own name."
     Rival(CallId),
-    /// An answer that was given while this compare-and-set was open and shows the value that it writes. So it
-    /// succeeded, although its client was told that it failed.
+    /// An answer that was given while this compare-and-set was open and shows the value that it writes. The
+    /// compare-and-set therefore succeeded, although its client was told that it failed.
     ///
-    /// "1 was told that *free* was not there, although 2 read 1's name, which only 1 can have written."
+    /// Example: "Client 1 was told that the value was not *free*, although client 2 read 1's name, which only client 1
+    /// could have written."
     Seen(CallId),
-    /// No single answer. Either no write explains the value (a key has none at first), or the answer does not fit the
-    /// kind of call.
+    /// No single answer is contradicted. Either no write explains the value (a key starts without one), or the answer
+    /// does not fit the kind of call.
     ///
-    /// "1 read y=7, which no client has written."
+    /// Example: "Client 1 read y=7, which no client has written."
     Start,
 }
 
@@ -97,23 +100,24 @@ impl Against {
     }
 }
 
-/// Checks a history while it happens.
+/// Checks a history for linearizability as it happens.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Linearizability {
-    /// One for each key, by key.
+    /// One register per key, sorted by key.
     registers: Vec<Register>,
     unjudged: u64,
 }
 
 impl Linearizability {
-    /// The most explanations for a key. With more the key is not checked, which bounds the memory.
+    /// The maximum number of explanations per key, which bounds memory use. A key that exceeds it is not checked.
     pub const EXPLANATIONS_MAX: usize = 512;
 
-    /// The most different values that a key can have while a read is open. With more the key is not checked.
+    /// The maximum number of distinct values that a key can have while a read is open. A key that exceeds it is not
+    /// checked.
     pub const VALUES_MAX: usize = 1_024;
 
-    /// The most explanations that are examined for one answer. With more the key is not checked, which bounds the time.
-    /// If open reads have seen many values, the limit is lower.
+    /// The maximum number of explanations examined for one answer, which bounds the running time. A key that exceeds it
+    /// is not checked. The limit is lower if open reads have seen many values.
     pub const STEPS_MAX: usize = 2_048;
 
     /// A checker for this cluster. A key can start without a value or with any value on the initial disks: clients
@@ -127,7 +131,7 @@ impl Linearizability {
         checker
     }
 
-    /// A client starts a call. Local reads are ignored.
+    /// Records that a client has started a call. Local reads are ignored.
     pub fn called(&mut self, client: ClientId, serial: Serial, operation: &Operation) {
         if !operation.is_linearizable() {
             return;
@@ -136,7 +140,7 @@ impl Linearizability {
             .called(CallId { client, serial }, operation);
     }
 
-    /// The register of a key. It is added if the key is new.
+    /// The register for a key, which is created if the key is new.
     fn register(&mut self, key: &Arc<str>) -> &mut Register {
         let pos = match self.registers.binary_search_by(|register| register.key.cmp(key)) {
             Ok(pos) => pos,
@@ -148,12 +152,12 @@ impl Linearizability {
         &mut self.registers[pos]
     }
 
-    /// A call returns. Answers to unknown calls are ignored: they belong to local reads.
+    /// Records that a call has returned. Answers to unknown calls are ignored, because they belong to local reads.
     ///
     /// # Errors
     ///
-    /// No order of the calls explains the answers on this key. The error is returned once; the module's documentation
-    /// says how the check continues.
+    /// Fails if no order of the calls explains the answers on this key. The error is returned once; the module's
+    /// documentation says how the check continues.
     pub fn returned(&mut self, client: ClientId, serial: Serial, answer: &Answer) -> Result<(), NotLinearizable> {
         let id = CallId { client, serial };
         let is_it = |call: &OpenCall| call.id == id;
@@ -171,14 +175,14 @@ impl Linearizability {
     }
 
     /// How many answers could not be checked, because there were too many explanations, or because of an earlier
-    /// violation on the same key. If there are none and no violation, the history is linearizable; else it is
+    /// violation on the same key. If there are none and no violation, the history is linearizable; otherwise it is
     /// undecided.
     #[must_use]
     pub fn unjudged(&self) -> u64 {
         self.unjudged
     }
 
-    /// The number of explanations of all keys: a measure of memory.
+    /// The total number of explanations over all keys, as a measure of memory use.
     #[must_use]
     pub fn explanations(&self) -> usize {
         self.registers.iter().map(|register| register.explanations.len()).sum()

@@ -14,7 +14,7 @@ type Link = (NodeId, NodeId);
 /// The network between the servers.
 #[derive(Clone, Debug)]
 pub struct Network {
-    /// The settings of all links that have none of their own.
+    /// The settings for links that have none of their own.
     all: NetworkConfig,
     /// The links that have settings of their own.
     own: SortedMap<Link, NetworkConfig>,
@@ -26,19 +26,19 @@ pub struct Network {
 
 /// What happens to a message.
 pub(crate) struct Delivery {
-    /// How long it takes, in microseconds.
+    /// The message's latency, in microseconds.
     pub(crate) takes_us: u64,
-    /// Whether it is lost.
+    /// Whether the message is lost.
     pub(crate) lost: bool,
-    /// What happens to its duplicate, if there is one.
+    /// What happens to the message's duplicate, if there is one.
     pub(crate) duplicate: Option<Duplicate>,
 }
 
-/// What happens to the duplicate of a message.
+/// What happens to a message's duplicate.
 pub(crate) struct Duplicate {
-    /// How long it takes, in microseconds.
+    /// The duplicate's latency, in microseconds.
     pub(crate) takes_us: u64,
-    /// Whether it is lost.
+    /// Whether the duplicate is lost.
     pub(crate) lost: bool,
 }
 
@@ -68,7 +68,7 @@ impl Network {
         self.own.get(&(from, to)).unwrap_or(&self.all)
     }
 
-    /// The settings of all links that have none of their own, and of the links to clients.
+    /// The settings for links that have none of their own, including the links to clients.
     #[must_use]
     pub fn all(&self) -> &NetworkConfig {
         &self.all
@@ -80,7 +80,7 @@ impl Network {
         self.cut.binary_search(&(from, to)).is_ok()
     }
 
-    /// The links that are cut, each as sender and receiver.
+    /// The cut links, as `(sender, receiver)` pairs.
     pub fn cuts(&self) -> impl Iterator<Item = (NodeId, NodeId)> {
         self.cut.iter().copied()
     }
@@ -97,14 +97,13 @@ impl Network {
         }
     }
 
-    /// Whether no link between these servers is cut, loses messages or delivers them out of order.
+    /// Whether every link between these servers works, without cuts, loss or reordering.
     pub(crate) fn is_intact(&self, between: &[NodeId]) -> bool {
         let is_reliable = |link: &NetworkConfig| link.loss_ppm == 0 && link.reordering_ppm == 0;
         !self.cut.iter().any(|link| is_between(*link, between)) && self.links(between).all(is_reliable)
     }
 
-    /// The longest latency between these servers, in microseconds, without the delays of messages that arrive out of
-    /// order.
+    /// The maximum latency between these servers in microseconds, not counting the extra delay of reordered messages.
     pub(crate) fn latency_us_max(&self, between: &[NodeId]) -> u64 {
         let latencies = self.links(between).map(|link| link.latency_us_max);
         latencies.max().unwrap_or(0)
@@ -116,12 +115,13 @@ impl Network {
         own.map(|(_, link)| link).chain([&self.all])
     }
 
-    /// Sets the groups of a partition, or ends it. The caller cuts and restores the links.
+    /// Sets the partition's groups, or ends the partition if `groups` is `None`. The caller cuts and restores the
+    /// links.
     pub(crate) fn set_groups(&mut self, groups: Option<&[Vec<NodeId>]>) {
         self.groups = groups.map(Arc::from);
     }
 
-    /// Whether the current partition separates two servers. A server that is in no group is alone.
+    /// Whether the current partition separates two servers. A server that is in no group is isolated.
     pub(crate) fn are_partitioned(&self, one: NodeId, other: NodeId) -> bool {
         self.groups.as_ref().is_some_and(|groups| {
             let group = |id: NodeId| groups.iter().position(|group| group.contains(&id));
@@ -160,7 +160,7 @@ impl Network {
         }
     }
 
-    /// Draws what happens to a message. A probability of zero draws no random number.
+    /// Decides at random what happens to a message. A probability of zero consumes no random number.
     pub(crate) fn draw_delivery(link: &NetworkConfig, random: &mut Random) -> Delivery {
         let takes_us = draw_latency(link, random);
         Delivery {
@@ -178,7 +178,7 @@ fn is_between((from, to): Link, servers: &[NodeId]) -> bool {
     servers.contains(&from) && servers.contains(&to)
 }
 
-/// The latency of a message, with an extra delay if it is to arrive out of order.
+/// Draws a message's latency, with an extra delay if the message is to arrive out of order.
 pub(crate) fn draw_latency(link: &NetworkConfig, random: &mut Random) -> u64 {
     let latency_us = random.between(link.latency_us_min, link.latency_us_max);
     if happens(link.reordering_ppm, random) {

@@ -6,43 +6,44 @@ use crate::client::{Reply, Request};
 use crate::ids::{EventId, MessageId};
 use crate::kv;
 
-/// The content of a message, with its sender and its receiver.
+/// A message's content, including its sender and receiver.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Packet {
-    /// From server to server.
+    /// A message between servers.
     Raft(Message<kv::Command>),
-    /// From a client to a server.
+    /// A request from a client to a server.
     Request(Request),
-    /// From a server to a client.
+    /// A reply from a server to a client.
     Reply(Reply),
 }
 
 /// A message that has been sent and has not arrived yet.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct InFlight {
-    /// Its number.
+    /// The message's ID.
     pub id: MessageId,
-    /// The number of the original message, if this is a duplicate (or the duplicate of one); else its own number.
+    /// The ID of the original message if this is a duplicate (or a duplicate of a duplicate), and otherwise the same as
+    /// `id`.
     pub origin: MessageId,
-    /// Its content.
+    /// The message's content.
     pub packet: Packet,
-    /// When it was sent.
+    /// When the message was sent.
     pub sent_at: Instant,
-    /// When it arrives, or would arrive if the network did not lose it.
+    /// When the message arrives, or would arrive if it were not lost.
     pub arrives_at: Instant,
-    /// Whether the network loses it, halfway.
+    /// Whether the network drops the message halfway.
     pub lost: bool,
     pub(crate) sent_by: EventId,
 }
 
 impl InFlight {
-    /// The event in which it was sent.
+    /// The event in which the message was sent.
     #[must_use]
     pub fn sent_by(&self) -> EventId {
         self.sent_by
     }
 
-    /// When it leaves the network: at its arrival, or halfway if it is lost.
+    /// When the message leaves the network: on arrival, or halfway if it is lost.
     #[must_use]
     pub fn ends_at(&self) -> Instant {
         if self.lost {

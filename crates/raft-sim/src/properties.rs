@@ -1,7 +1,7 @@
-//! Checks the properties of a history from outside, while it happens.
+//! Checks a history's properties from outside the nodes, as the history unfolds.
 //!
-//! Each check runs after the events that could violate its property, and compares the servers themselves. Only what
-//! servers may forget is remembered here: the leaders, the committed entries, and the answers to clients.
+//! Each check runs after the events that could violate its property, and inspects the servers directly. The checker
+//! stores only what servers may forget: the leaders, the committed entries, and the answers to clients.
 
 mod liveness;
 
@@ -13,18 +13,19 @@ use crate::linearizability::{CallId, Linearizability, NotLinearizable};
 use crate::{Config, EventId, Fact, Property, PropertyKind, Server, Violation, kv};
 use liveness::LivenessWatch;
 
-/// Checks the properties while a history happens, and remembers the violations.
+/// Checks the properties as a history unfolds and records any violations.
 #[derive(Clone, Debug, Default)]
 pub struct Properties {
-    /// The first leader of each term, by term.
+    /// The first leader of each term, sorted by term.
     leaders: Vec<(Term, NodeId)>,
     /// Every entry that any server has applied.
     committed: Log<kv::Command>,
     /// The last entry of the initial disks that every leader must have, even before any server has applied it.
     committed_at_start: Position,
-    /// Which server was the first to apply an entry, and in which term: from this index on, until the next item.
+    /// The server that first applied each entry, and its term at the time. An item covers the indexes up to the next
+    /// item.
     first_applied: Vec<(Index, NodeId, Term)>,
-    /// The last acknowledged write. A log that has it has all earlier ones.
+    /// The last acknowledged write. A log that contains it also contains all earlier ones.
     acknowledged: Option<(Index, ClientId, Serial)>,
     linearizability: Linearizability,
     /// Set while the cluster is healthy but has not agreed yet.
@@ -69,7 +70,7 @@ impl Properties {
         &self.committed
     }
 
-    /// Remembers a violation. Returns whether it is the first one of its property.
+    /// Records a violation. Returns whether it is the first violation of its property.
     pub(crate) fn record_violation(&mut self, violation: Violation) -> bool {
         let slot = &mut self.violations[violation.property as usize];
         let is_first = slot.is_none();
@@ -192,7 +193,7 @@ impl Properties {
         self.record_seen(Property::SnapshotInstalled, event);
     }
 
-    /// The first leader of a term: `server`, if there has been none.
+    /// The first leader of `term`. If the term has had no leader, records `server` as its leader.
     fn first_leader(&mut self, term: Term, server: NodeId) -> NodeId {
         match self.leaders.binary_search_by_key(&term, |&(term, _)| term) {
             Ok(position) => self.leaders[position].1,
@@ -230,7 +231,7 @@ impl Properties {
         Some((server, term))
     }
 
-    /// Checks Leader Append-Only. The leader has written entries from `first` on; before the call its log ended at
+    /// Checks Leader Append-Only. The leader has written entries from `first` on; before that, its log ended at
     /// `last_index`.
     pub(crate) fn leader_wrote(server: &Server, first: Index, last_index: Index, found: &mut Vec<Contradiction>) {
         let Some(node) = server.node() else { return };
@@ -252,7 +253,7 @@ impl Properties {
     /// Checks Log Matching after a server's log has changed from `first` on.
     ///
     /// Entries before `first` were compared when they changed. So each new entry only needs to equal the other logs'
-    /// entries of the same index and term, and to follow an entry of the same term.
+    /// entries with the same index and term, and to follow an entry from the same term as they do.
     pub(crate) fn log_changed(servers: &[Server], changed: usize, first: Index, found: &mut Vec<Contradiction>) {
         let mine = servers[changed].log();
         for (position, other) in servers.iter().enumerate() {
@@ -278,7 +279,7 @@ impl Properties {
         }
     }
 
-    /// Checks State Machine Safety; and Leader Completeness for servers that lead already.
+    /// Checks State Machine Safety, and also Leader Completeness for servers that are already leaders.
     pub(crate) fn entry_applied(
         &mut self,
         servers: &[Server],
@@ -327,15 +328,15 @@ impl Properties {
 
 #[cfg(test)]
 mod tests {
-    //! Mixes servers of different worlds into one cluster. They contradict each other in every way, and each check must
-    //! notice.
+    //! Mixes servers from different worlds into one cluster. They contradict each other in every way, and each check
+    //! must notice.
 
     use raft_core::Instant;
 
     use super::*;
     use crate::{Command, World};
 
-    /// Three servers of a world in which clients wrote `value`, after six seconds.
+    /// The three servers of a six-second history in which a client writes `value`.
     fn servers(seed: u64, value: &str) -> Vec<Server> {
         let config = Config {
             servers: 3,
@@ -356,7 +357,7 @@ mod tests {
         servers.iter().position(is_leader).unwrap()
     }
 
-    /// Two worlds that have leaders of the same term on different servers, and different logs.
+    /// Two worlds with different logs, and with different leaders in the same term.
     fn two_worlds() -> (Vec<Server>, Vec<Server>) {
         let one = servers(1, "1");
         let term = |servers: &[Server]| servers[leader(servers)].node().unwrap().current_term();
@@ -455,7 +456,7 @@ mod tests {
             found(|found| properties.leader_elected(&later[leader(later)], EventId(1), found)),
             expected
         );
-        // The other way round: the leader is there first, and then an entry is committed in an earlier term.
+        // Now in the opposite order: the leader is elected first, and then an entry is committed in an earlier term.
         let mut mixed = later.to_vec();
         let follower = (0..3).find(|&position| position != leader(later)).unwrap();
         mixed[follower] = one[follower].clone();

@@ -1,4 +1,4 @@
-//! The properties that are checked: those of the paper's figure 3, and some more.
+//! The properties that the simulator checks: those in the paper's figure 3, and a few more.
 
 macro_rules! properties {
     ($(
@@ -13,12 +13,12 @@ macro_rules! properties {
         }
 
         impl Property {
-            /// All properties; those of the paper's figure 3 come first, in its order.
+            /// All properties, starting with those in the paper's figure 3, in the same order.
             pub const ALL: &[Property] = &[$($(#[cfg($cfg)])? Property::$name,)*];
 
             pub(crate) const COUNT: usize = Property::ALL.len();
 
-            /// Its name in tables and texts. It never changes.
+            /// The property's name in tables and texts. It never changes.
             #[must_use]
             pub const fn id(self) -> &'static str {
                 match self {
@@ -26,14 +26,14 @@ macro_rules! properties {
                 }
             }
 
-            /// Its number in the trace hash. It never changes.
+            /// The property's number in the trace hash. It never changes.
             pub(crate) const fn number(self) -> u64 {
                 match self {
                     $($(#[cfg($cfg)])? Property::$name => $number,)*
                 }
             }
 
-            /// Whether it is about safety, liveness or coverage.
+            /// Whether the property concerns safety, liveness or coverage.
             #[must_use]
             pub const fn kind(self) -> PropertyKind {
                 match self {
@@ -42,7 +42,7 @@ macro_rules! properties {
             }
         }
 
-        /// Does not compile if two properties have the same number.
+        /// Fails to compile if two properties have the same number.
         const _: () = {
             #[expect(dead_code, reason = "only the compiler reads it")]
             enum Numbers {
@@ -55,17 +55,18 @@ macro_rules! properties {
 /// What a property says about a history.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum PropertyKind {
-    /// Safety: it holds after every event.
+    /// Safety: the property holds after every event.
     Always,
-    /// Liveness: it becomes true within [a bounded time](crate::World::liveness_timeout_us) in which everything works.
+    /// Liveness: the property becomes true within [a bounded time](crate::World::liveness_timeout_us) while the cluster
+    /// is healthy.
     Eventually,
-    /// Coverage: it happens in some histories. Tests that never see it do not test much.
+    /// Coverage: the property holds in some histories. Tests that never reach it are not testing much.
     Sometimes,
 }
 
 // A new property gets the next free number, wherever it is in the list.
 properties! {
-    /// Exists only in this crate's own tests: they show that an additional property changes no hash.
+    /// Exists only in this crate's tests, which show that adding a property changes no hash.
     #[cfg(test)]
     AddedLater = 1_000, "added-later", Sometimes;
     /// "At most one leader can be elected in a given term" (§5.2).
@@ -86,9 +87,9 @@ properties! {
     Linearizability = 5, "linearizability", Always;
     /// A write that has been acknowledged to a client is in the log of every later leader.
     Durability = 6, "durability", Always;
-    /// If everything works, the cluster elects a leader and all members follow it.
+    /// A healthy cluster elects a leader and all members follow it.
     LeaderEmerges = 7, "leader-emerges", Eventually;
-    /// If everything works, all members apply the entries that the leader's log had when they all began to follow it.
+    /// In a healthy cluster, all members apply the entries that the leader's log had when they all began to follow it.
     LogsAgree = 8, "logs-agree", Eventually;
     /// A leader is elected.
     LeaderElected = 9, "leader-elected", Sometimes;

@@ -1,13 +1,13 @@
-//! Recordings: everything that is needed to replay a history.
+//! Recordings: everything needed to replay a history.
 
 use crate::{Command, Config, Moment};
 
-/// Everything that determines a history. Replaying a recording gives the same history, bit by bit.
+/// Everything that determines a history. Replaying a recording gives the same history, bit for bit.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Recording {
-    /// The configuration of the cluster.
+    /// The cluster's configuration.
     pub config: Config,
-    /// The seed of all random choices.
+    /// The seed for all random choices.
     pub seed: u64,
     /// The commands in order, each with its moment. A command is carried out right after the last step of its moment.
     pub commands: Vec<(Moment, Command)>,

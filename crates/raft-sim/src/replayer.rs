@@ -4,7 +4,7 @@ use raft_core::Instant;
 
 use crate::{Command, Moment, Observer, Recording, World};
 
-/// A world, and how much of its recording it has replayed.
+/// A world and its position in the recording that it replays.
 #[derive(Clone, Debug)]
 pub struct Replayer {
     /// The cluster after the steps so far.
@@ -20,7 +20,7 @@ impl Replayer {
         Replayer::with_observer(recording, &mut ())
     }
 
-    /// Like [`Replayer::new`], and shows the first events to an observer.
+    /// Like [`Replayer::new`], but passes the initial events to an observer.
     pub fn with_observer(recording: &Recording, observer: &mut impl Observer) -> Replayer {
         Replayer {
             world: World::with_observer(recording.config.clone(), recording.seed, observer),
@@ -55,7 +55,7 @@ impl Replayer {
         }
     }
 
-    /// Executes all steps up to a time, and moves the clock there.
+    /// Executes all steps up to `at` and advances the clock to that time.
     pub fn advance_to(&mut self, at: Instant, recording: &Recording, observer: &mut impl Observer) {
         while self.next_step_at(recording).is_some_and(|next| next <= at) {
             self.step(recording, observer);

@@ -1,6 +1,7 @@
-//! Writes a history as a trace: the format in `docs/traces.md`, which any implementation of Raft can write.
+//! Writes a history as a trace, in the format of `docs/traces.md`, which any implementation of Raft can write.
 //!
-//! Each line describes what changed on one server. Messages carry their number, so that a reader can match arrivals.
+//! Each line describes what changed on one server. Messages carry their ID, so that a reader can match each arrival to
+//! its send.
 
 use std::fmt::Write as _;
 
@@ -10,8 +11,8 @@ use crate::Replayer;
 use crate::{Event, EventKind, InitialDisk, MessageId, Moment, Packet, Recording, Server, World, kv};
 
 impl Recording {
-    /// Writes the history up to a moment as a trace. `write` receives the lines of each step, which can be none, and the
-    /// world after it.
+    /// Writes the history up to a moment as a trace. After each step, `write` receives the world and that step's lines,
+    /// which may be empty.
     pub fn write_trace(&self, end: Moment, mut write: impl FnMut(&World, &str)) {
         let mut events = Vec::new();
         let mut player = Replayer::with_observer(self, &mut events);
@@ -38,11 +39,11 @@ struct TracedState {
     snapshot: Index,
     log: Log<kv::Command>,
     members: Option<Configuration>,
-    /// The servers that its messages do not reach.
+    /// The servers that this server's messages cannot reach.
     cut: Vec<NodeId>,
 }
 
-/// The lines of one step.
+/// The trace lines for one step.
 fn lines(world: &World, events: &[Event], traced: &mut Vec<TracedState>) -> String {
     traced.resize(world.servers().len(), TracedState::default());
     let mut lines: Vec<(NodeId, String)> = Vec::new();
@@ -116,7 +117,7 @@ fn new_cuts(world: &World, traced: &mut [TracedState]) -> Vec<(NodeId, String)> 
     lines.collect()
 }
 
-/// The fields of a server that have changed.
+/// The server's fields that have changed.
 fn changes(server: &Server, writes: bool, traced: &mut TracedState) -> String {
     let mut line = String::new();
     if let Some(node) = server.node() {
@@ -190,8 +191,8 @@ fn log_changes(log: &Log<kv::Command>, traced: &mut TracedState) -> String {
     line
 }
 
-/// The entry as text. It distinguishes entries of the same term, because without some rules a term can have two
-/// leaders.
+/// Describes an entry as text. The text distinguishes entries from the same term, because a term can have two leaders
+/// if rules are switched off.
 fn value(entry: &Entry<kv::Command>) -> String {
     let text = match &entry.payload {
         Payload::NoOp => "no-op".to_string(),
@@ -241,7 +242,7 @@ fn servers(ids: &[NodeId]) -> String {
     format!("[{}]", names.join(","))
 }
 
-/// A message that has just been sent.
+/// Describes a message that has just been sent.
 fn send(world: &World, id: MessageId) -> Option<String> {
     let in_flight = world.in_flight().find(|in_flight| in_flight.id == id)?;
     let Packet::Raft(Message { to, term, body, .. }) = &in_flight.packet else {
@@ -270,7 +271,7 @@ fn send(world: &World, id: MessageId) -> Option<String> {
         Body::AppendEntriesRejected { hint, .. } => {
             ("AppendEntriesReply", format!(r#","ok":false,"index":{}"#, hint.index))
         }
-        // It answers a vote request, and its sender need not lead.
+        // This message answers a vote request, and its sender need not be the leader.
         Body::InstallSnapshot(report) if report.reports_removal() => ("RequestVoteReply", r#","ok":false"#.to_owned()),
         Body::InstallSnapshot(snapshot) => ("InstallSnapshot", position(&snapshot.last)),
         Body::InstallSnapshotReply { last_index, .. } => ("InstallSnapshotReply", format!(r#","index":{last_index}"#)),

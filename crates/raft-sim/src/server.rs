@@ -1,4 +1,4 @@
-//! A server: its disk and its clock survive a crash, everything else is lost.
+//! A simulated server. Its disk and clock survive a crash, and everything else is lost.
 
 use std::sync::Arc;
 
@@ -8,7 +8,7 @@ use raft_core::{Configuration, Index, Instant, Log, Message, Node, NodeId, Paylo
 use crate::event_queue::Scheduled;
 use crate::{Clock, Disk, DiskConfig, EventId, kv};
 
-/// A server of the cluster.
+/// A server in the simulated cluster.
 #[derive(Clone, Debug)]
 pub struct Server {
     id: NodeId,
@@ -18,26 +18,26 @@ pub struct Server {
     pub(crate) settings: Option<Arc<Settings>>,
     pub(crate) running: Option<Running>,
     crash: Option<Crash>,
-    /// How often the server has been started. An event that was scheduled for an earlier incarnation is ignored.
+    /// How many times the server has been started. An event that was scheduled for an earlier incarnation is ignored.
     pub(crate) incarnation: u64,
 }
 
-/// What is only in memory, and lost in a crash.
+/// The state that exists only in memory and is lost in a crash.
 #[derive(Clone, Debug)]
 pub(crate) struct Running {
     pub(crate) node: Node<kv::Command>,
     pub(crate) state: kv::Store,
-    /// Messages that must not leave before a write is durable, with their reasons, oldest first. A stalled disk can hold
-    /// thousands; they are shared with the checkpoints.
+    /// Messages that cannot be sent until a write is durable, with their reasons, oldest first. A stalled disk can hold
+    /// back thousands, so they are shared with the checkpoints.
     pub(crate) held: Vec<(Seq, Option<EventId>, Arc<Message<kv::Command>>)>,
-    /// When the node must be called next, in the world's time, and the event that set the timer.
+    /// When the node must be called next, in world time, and the event that set the timer.
     pub(crate) timer: Option<(Instant, EventId)>,
     /// Clients' writes that have been proposed and not applied yet, oldest first.
     pub(crate) writes: Vec<WaitingWrite>,
     /// Clients' reads that the node has not confirmed yet, oldest first.
     pub(crate) reads: Vec<WaitingRead>,
-    /// While the server is paused: what has arrived, oldest first. It can be thousands; they are shared with the
-    /// checkpoints.
+    /// While the server is paused: everything that has arrived, oldest first. There can be thousands of items, so they
+    /// are shared with the checkpoints.
     pub(crate) backlog: Option<Vec<Arc<Scheduled>>>,
 }
 
@@ -58,16 +58,17 @@ pub(crate) struct WaitingRead {
     pub(crate) serial: Serial,
 }
 
-/// What a crash destroyed.
+/// What a server lost in a crash.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Crash {
     /// When the server crashed.
     pub at: Instant,
-    /// The last entry in memory that was durable.
+    /// The last entry in memory that was also durable.
     pub kept: Index,
     /// The last entry in memory.
     pub had: Index,
-    /// The last entry on disk. Entries after `kept` are old ones whose replacement was not durable: they reappear.
+    /// The last entry on disk. Any entries after `kept` are old ones that reappear because their replacements were not
+    /// durable.
     pub on_disk: Index,
     /// The term in memory, if the disk has an older one.
     pub lost_term: Option<Term>,
@@ -104,7 +105,7 @@ impl Server {
         });
     }
 
-    /// Crashes the server, perhaps in the middle of a disk write.
+    /// Crashes the server, in the middle of a disk write if `tears_write` is true.
     pub(crate) fn stop(&mut self, at: Instant, tears_write: bool) -> Crash {
         let running = self.running.take().expect("only a running server can crash");
         let torn = if tears_write { self.disk.tear_write() } else { None };
@@ -142,7 +143,7 @@ impl Server {
         self.running.as_ref().map(|running| &running.node)
     }
 
-    /// The configuration that it uses, or will use after a restart.
+    /// The configuration that the server is using, or will use after a restart.
     #[must_use]
     pub fn configuration(&self) -> Configuration {
         if let Some(node) = self.node() {
@@ -163,7 +164,7 @@ impl Server {
         &self.disk
     }
 
-    /// Its log: the one in memory, or the one on disk while the server is down.
+    /// The server's log in memory, or its log on disk while it is down.
     #[must_use]
     pub fn log(&self) -> &Log<kv::Command> {
         match self.node() {
@@ -185,39 +186,39 @@ impl Server {
         &self.clock
     }
 
-    /// Its state machine; `None` while the server is down.
+    /// The server's state machine; `None` while the server is down.
     #[must_use]
     pub fn state(&self) -> Option<&kv::Store> {
         self.running.as_ref().map(|running| &running.state)
     }
 
-    /// Its last crash, while the server is down.
+    /// The server's last crash, if it is still down.
     #[must_use]
     pub fn crash(&self) -> Option<&Crash> {
         self.crash.as_ref()
     }
 
-    /// Whether it is paused.
+    /// Whether the server is paused.
     #[must_use]
     pub fn is_paused(&self) -> bool {
         self.running.as_ref().is_some_and(|running| running.backlog.is_some())
     }
 
-    /// How many messages and finished writes wait until a paused server resumes.
+    /// The number of messages and finished writes that are waiting for a paused server to resume.
     #[must_use]
     pub fn backlog(&self) -> usize {
         let backlog = self.running.as_ref().and_then(|running| running.backlog.as_ref());
         backlog.map_or(0, Vec::len)
     }
 
-    /// Whether it is up and not paused.
+    /// Whether the server is up and not paused.
     #[must_use]
     pub fn is_active(&self) -> bool {
         self.running.as_ref().is_some_and(|running| running.backlog.is_none())
     }
 }
 
-/// The term and the vote of a node that are not on its disk.
+/// The node's term and vote, where they are not yet on disk.
 fn volatile_state(node: &Node<kv::Command>, disk: &Disk) -> (Option<Term>, Option<NodeId>) {
     let (term, vote) = (node.current_term(), node.voted_for());
     let durable = disk.stable().hard_state;

@@ -2,8 +2,7 @@
 
 use std::borrow::Borrow;
 
-/// The maps of a cluster are small, so a sorted list is faster than a tree, is cloned in one piece, and needs less
-/// code.
+/// A cluster's maps are small, so a sorted list is faster than a tree and can be cloned in one piece.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(crate) struct SortedMap<K, V> {
     list: Vec<(K, V)>,
@@ -16,7 +15,7 @@ impl<K, V> Default for SortedMap<K, V> {
 }
 
 impl<K: Ord, V> SortedMap<K, V> {
-    /// Where a key is, or where it would be.
+    /// The key's position, or the position at which it would be inserted.
     fn find<Q: Ord + ?Sized>(&self, key: &Q) -> Result<usize, usize>
     where
         K: Borrow<Q>,
@@ -31,7 +30,7 @@ impl<K: Ord, V> SortedMap<K, V> {
         self.find(key).ok().map(|position| &self.list[position].1)
     }
 
-    /// The value of a key, which is inserted if there is none.
+    /// The value for `key`, which is first inserted if it is missing.
     pub(crate) fn get_or_insert_with(&mut self, key: K, value: impl FnOnce() -> V) -> &mut V {
         let position = self.find(&key).unwrap_or_else(|position| {
             self.list.insert(position, (key, value()));
@@ -52,12 +51,12 @@ impl<K: Ord, V> SortedMap<K, V> {
         self.list.len()
     }
 
-    /// In the order of the keys.
+    /// Iterates in key order.
     pub(crate) fn iter(&self) -> impl Iterator<Item = (&K, &V)> {
         self.list.iter().map(|(key, value)| (key, value))
     }
 
-    /// Changes each value, and removes those for which `keep` returns false.
+    /// Lets `keep` modify each value and removes those for which it returns false.
     pub(crate) fn retain(&mut self, mut keep: impl FnMut(&mut V) -> bool) {
         self.list.retain_mut(|(_, value)| keep(value));
     }

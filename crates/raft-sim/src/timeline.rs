@@ -1,4 +1,4 @@
-//! The history of a cluster: go to any moment of it, and change something there.
+//! A cluster's history, in which you can seek to any moment and make a change.
 //!
 //! A timeline has a [`Recording`], the [`World`] at the cursor, and checkpoints: clones of earlier worlds to replay
 //! from. The history follows from the recording alone, so everything else can be recomputed.
@@ -39,14 +39,14 @@ pub struct Timeline {
     player: Replayer,
     /// The latest moment that has been reached.
     end: Moment,
-    /// Oldest first. The first one is the start of the cluster.
+    /// The checkpoints, oldest first. The first one is the start of the cluster.
     checkpoints: Vec<Replayer>,
     journal: Journal,
-    /// The abandoned branches, least recently left first.
+    /// The abandoned branches, in the order in which they were left.
     branches: Vec<Branch>,
     /// The number of the current branch.
     branch_number: u64,
-    /// How many branches there have been.
+    /// The number of branches ever created.
     branches_begun: u64,
 }
 
@@ -55,7 +55,7 @@ impl Timeline {
     ///
     /// # Panics
     ///
-    /// If `config` does not pass [`Config::check`].
+    /// Panics if `config` does not pass [`Config::check`].
     #[must_use]
     pub fn new(config: Config, seed: u64) -> Timeline {
         let recording = Recording::new(config, seed);
@@ -76,7 +76,7 @@ impl Timeline {
     ///
     /// # Panics
     ///
-    /// If its configuration does not pass [`Config::check`].
+    /// Panics if the recording's configuration does not pass [`Config::check`].
     #[must_use]
     pub fn replay(recording: Recording) -> Timeline {
         let mut timeline = Timeline::new(recording.config.clone(), recording.seed);
@@ -90,7 +90,7 @@ impl Timeline {
         &self.player.world
     }
 
-    /// The moment of the cursor.
+    /// The moment at the cursor.
     #[must_use]
     pub fn moment(&self) -> Moment {
         self.player.world.moment()
@@ -108,21 +108,21 @@ impl Timeline {
         &self.recording
     }
 
-    /// The latest events before the cursor, oldest first: at least those of the last second, or of the last two
-    /// thousand steps if a second has more.
+    /// The latest events before the cursor, oldest first. They cover at least the last second, or the last 2,000 steps
+    /// if that second had more.
     #[must_use]
     pub fn events(&self) -> &[Event] {
         &self.journal.events
     }
 
-    /// The milestones of the current branch as far as it has been reached, oldest first.
+    /// The milestones reached so far on the current branch, oldest first.
     #[must_use]
     pub fn milestones(&self) -> &[Milestone] {
         &self.journal.milestones
     }
 }
 
-/// Moving the cursor.
+/// Methods that move the cursor.
 impl Timeline {
     /// Moves the cursor forward to a time. Recorded commands are carried out again on the way.
     pub fn advance_to(&mut self, at: Instant) {
@@ -141,13 +141,14 @@ impl Timeline {
         self.extend_end();
     }
 
-    /// Moves the cursor to a time, forward or back: after everything that happens up to that time.
+    /// Moves the cursor forward or back to a time, after everything that happens up to that time.
     pub fn seek_to(&mut self, at: Instant) {
         self.jump(at < self.player.world.now(), at, |world| world.now() <= at);
         self.advance_to(at);
     }
 
-    /// Moves the cursor to a moment, forward or back. If the history has fewer steps at that time, to that time.
+    /// Moves the cursor forward or back to a moment. If the history has fewer steps at that moment's time, the cursor
+    /// stops at that time.
     pub fn seek(&mut self, moment: Moment) {
         let back = moment < self.player.world.moment();
         self.jump(back, moment.at, |world| world.moment() <= moment);
@@ -164,16 +165,16 @@ impl Timeline {
     }
 
     /// Moves the cursor to a checkpoint some time before a moment that has been reached, or to the start. The caller
-    /// can then show step by step what leads to the moment. A moment with more steps than the history has at its time
-    /// stands for everything that happens up to that time.
+    /// can then replay the steps that lead up to the moment. If the moment has more steps than the history has at that
+    /// time, it refers to everything that happens up to that time.
     pub fn seek_before(&mut self, moment: Moment) {
         self.jump(true, moment.at, |world| {
             world.steps() <= moment.step && world.now() <= moment.at
         });
     }
 
-    /// Moves the cursor right after the step of an event, forward or back. If the current branch has no such event so
-    /// far, the cursor moves forward until the event happens or nothing is left to do.
+    /// Moves the cursor forward or back to just after an event's step. If the current branch has no such event so far,
+    /// the cursor moves forward until the event happens or nothing is left to do.
     pub fn seek_to_event(&mut self, event: EventId) {
         let back = event.0 <= self.player.world.events();
         // The time of the event is not known. Zero makes the replay start one checkpoint earlier than necessary.
@@ -206,8 +207,9 @@ impl Timeline {
         self.player.next_step_at(&self.recording)
     }
 
-    /// The first moment after the cursor, up to a time, at which `predicate` returns true. It is called after each
-    /// step, with the world and all events since those that the timeline remembers. The cursor does not move.
+    /// Finds the first moment between the cursor and `until` at which `predicate` returns true, without moving the
+    /// cursor. The predicate is called after each step with the world and the events so far, starting with those that
+    /// the timeline remembers.
     #[must_use]
     pub fn find_ahead(&self, until: Instant, mut predicate: impl FnMut(&World, &[Event]) -> bool) -> Option<Moment> {
         let mut player = self.player.clone();
@@ -239,11 +241,11 @@ impl Timeline {
         }
     }
 
-    /// Restores a checkpoint that `is_before` the target, if the target lies `back` or the checkpoint is ahead of the
-    /// cursor.
+    /// Restores a checkpoint that `is_before` the target, if the target is behind the cursor (`back`) or the checkpoint
+    /// is ahead of it.
     ///
-    /// It is the last such checkpoint if that lies at least [`REMEMBERED_US`] before `at`, the time of the target.
-    /// Otherwise it is the one before, so that the events just before the target are seen again on the way.
+    /// The last such checkpoint is used if it is at least [`REMEMBERED_US`] before the target time `at`. Otherwise the
+    /// previous one is used, so that the events just before the target are replayed on the way.
     fn jump(&mut self, back: bool, at: Instant, is_before: impl Fn(&World) -> bool) {
         let count = |is_counted: &dyn Fn(&World) -> bool| {
             self.checkpoints
@@ -264,14 +266,14 @@ impl Timeline {
     }
 }
 
-/// Changing the history.
+/// Methods that change the history.
 impl Timeline {
     /// Carries out a command at the cursor. If the cursor is in the past, this starts a new branch. The old one is kept
-    /// if it has a later command, or if it went on for some time; at most [`Timeline::BRANCHES_MAX`] are kept.
+    /// if it has a later command, or if it lasted long enough; at most [`Timeline::BRANCHES_MAX`] are kept.
     pub fn record(&mut self, command: Command) {
         self.round_time();
         let moment = self.player.world.moment();
-        // A recording that was opened at a moment can go on after its end.
+        // A recording that was opened at some moment can have commands after that moment.
         let has_more = self.player.commands_done < self.recording.commands.len();
         if moment < self.end || has_more {
             if self.is_future_worth_keeping() {
@@ -286,14 +288,14 @@ impl Timeline {
         self.extend_end();
     }
 
-    /// Drops the recorded commands after the cursor, so that the history goes on without them.
+    /// Drops the recorded commands after the cursor, so that the history continues without them.
     pub fn forget_commands_to_come(&mut self) {
         if self.player.commands_done < self.recording.commands.len() {
             self.forget_future();
         }
     }
 
-    /// Moves the cursor to the next multiple of [`ROUND_US`], if nothing happens until then.
+    /// Moves the cursor to the next multiple of [`ROUND_US`], if nothing happens before then.
     fn round_time(&mut self) {
         let round = Instant(self.player.world.now().0.next_multiple_of(ROUND_US));
         if self.next_step_at().is_none_or(|next| next > round) {

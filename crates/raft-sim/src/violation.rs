@@ -1,4 +1,4 @@
-//! What a violation of a property says: two facts that contradict each other.
+//! Property violations, each described by two facts that contradict each other.
 
 use raft_core::session::{ClientId, Serial};
 use raft_core::{Index, Instant, NodeId, Term};
@@ -14,7 +14,7 @@ pub struct Violation {
     pub property: Property,
     /// The event after which the property no longer held.
     pub event: EventId,
-    /// When.
+    /// When the property was violated.
     pub at: Instant,
     /// Two facts that contradict each other.
     pub facts: [Fact; 2],
@@ -33,54 +33,55 @@ impl Violation {
 pub enum Fact {
     /// The server was elected leader of the term.
     Leads {
-        /// The server.
+        /// The elected server.
         server: NodeId,
-        /// The term.
+        /// The term in which the server was elected.
         term: Term,
     },
-    /// A leader replaced entries of its own log.
+    /// A leader overwrote entries in its own log.
     Rewrote {
         /// The leader.
         server: NodeId,
-        /// Its term.
+        /// The leader's term.
         term: Term,
-        /// The first index that it wrote.
+        /// The first index that the leader wrote.
         index: Index,
-        /// The last index of its log before.
+        /// The last index in the leader's log before the write.
         last_index: Index,
     },
     /// The server's log has this entry.
     Has {
-        /// The server.
+        /// The server that has the entry.
         server: NodeId,
         /// The entry's index.
         index: Index,
         /// The entry's term.
         term: Term,
-        /// The term of the entry before it.
+        /// The term of the preceding entry.
         previous_term: Term,
     },
     /// The entry was committed.
     Committed {
-        /// Its index.
+        /// The entry's index.
         index: Index,
-        /// Its term.
+        /// The entry's term.
         term: Term,
-        /// The term of the server that applied it first; the entry's own term if it was committed before the start.
+        /// The term of the server that applied the entry first, or the entry's own term if it was committed before the
+        /// start.
         in_term: Term,
     },
-    /// The leader lacks a committed entry: it has another one at the index, or none.
+    /// The leader lacks a committed entry: it has a different entry at that index, or none.
     Lacks {
         /// The leader.
         server: NodeId,
         /// The leader's term.
         leads_term: Term,
-        /// The index.
+        /// The index of the missing entry.
         index: Index,
     },
     /// The server applied this entry to its state machine.
     Applied {
-        /// The server.
+        /// The server that applied the entry.
         server: NodeId,
         /// The entry's index.
         index: Index,
@@ -89,46 +90,46 @@ pub enum Fact {
     },
     /// The client's write was acknowledged.
     Told {
-        /// The client.
+        /// The client that made the write.
         client: ClientId,
-        /// The number of the call.
+        /// The call's serial number.
         serial: Serial,
-        /// The index of the write.
+        /// The write's index in the log.
         index: Index,
     },
     /// The client's call returned this answer.
     Returned {
-        /// The client.
+        /// The client that made the call.
         client: ClientId,
-        /// The number of the call.
+        /// The call's serial number.
         serial: Serial,
         /// The server that answered.
         from: NodeId,
     },
     /// An earlier answer to this client contradicts the other fact.
     ToldBefore {
-        /// The client.
+        /// The client that received the earlier answer.
         client: ClientId,
-        /// The number of the call.
+        /// The call's serial number.
         serial: Serial,
     },
-    /// The compare-and-set of this client replaced the same value.
+    /// This client's compare-and-set replaced the same value.
     Rival {
-        /// The client.
+        /// The client that made the compare-and-set.
         client: ClientId,
-        /// The number of the call.
+        /// The call's serial number.
         serial: Serial,
     },
-    /// This client saw the value that the compare-and-set is said not to have written.
+    /// This client saw the value that the supposedly failed compare-and-set would have written.
     Saw {
-        /// The client.
+        /// The client that saw the value.
         client: ClientId,
-        /// The number of the call.
+        /// The call's serial number.
         serial: Serial,
     },
     /// No write explains the answer.
     NeverSo,
-    /// Everything has worked since then.
+    /// The cluster has been healthy since this time.
     Works {
         /// When the last fault ended.
         since: Instant,
@@ -137,9 +138,9 @@ pub enum Fact {
     NobodyLeads,
     /// The server has not applied all entries that the leader's log had.
     Behind {
-        /// The server.
+        /// The lagging server.
         server: NodeId,
-        /// The last index that it has applied.
+        /// The last index that the server has applied.
         applied: Index,
         /// The last index of the leader's log when all members had begun to follow.
         of: Index,
@@ -147,7 +148,7 @@ pub enum Fact {
 }
 
 impl Fact {
-    /// The server that the fact is about, if it is about one.
+    /// The server that this fact concerns, if any.
     #[must_use]
     pub fn server(&self) -> Option<NodeId> {
         match *self {
@@ -169,7 +170,7 @@ impl Fact {
         }
     }
 
-    /// The client's call that the fact is about, if it is about one.
+    /// The client call that this fact concerns, if any.
     #[must_use]
     pub fn call(&self) -> Option<(ClientId, Serial)> {
         match *self {

@@ -1,9 +1,9 @@
 //! The simulated cluster at one moment.
 //!
-//! This file owns the state, the clock and the step loop. The other parts of [`World`] are in the submodules:
-//! `nodes` calls the Raft nodes, `effects` carries out what they ask for, `messages` is the network, `disks` finishes
-//! writes, `clients`, `requests` and `workload` are the clients and how servers answer them, `commands` changes the
-//! cluster from outside, `health` decides when liveness is owed, and `inspect` has the getters.
+//! This file owns the state, the clock and the step loop. The other parts of [`World`] are in the submodules: `nodes`
+//! calls the Raft nodes, `effects` carries out what they ask for, `messages` is the network, `disks` finishes writes,
+//! `clients`, `requests` and `workload` are the clients and how servers answer them, `commands` changes the cluster
+//! from outside, `health` decides when the cluster must make progress, and `inspect` has the getters.
 
 mod clients;
 mod commands;
@@ -37,7 +37,7 @@ use crate::{
 #[derive(Clone, Debug)]
 pub struct World {
     config: Arc<Config>,
-    /// The settings of all servers that have none of their own. They start as configured.
+    /// The settings for servers that have none of their own. Their initial value comes from the configuration.
     settings: Arc<Settings>,
     random: Random,
     now: Instant,
@@ -46,9 +46,9 @@ pub struct World {
     events: u64,
     /// How many messages have been sent.
     messages: u64,
-    /// How many reads servers have received.
+    /// The number of reads that the servers have received.
     reads: u64,
-    /// How many calls the workload has made. Each writes another value.
+    /// The number of calls that the workload has made, which gives each write a different value.
     workload_calls: u64,
     is_workload_stopped: bool,
     /// The highest index that any server has ever applied.
@@ -59,7 +59,7 @@ pub struct World {
     committed_configuration: Configuration,
     trace_hash: TraceHash,
     network: Network,
-    /// The disk of servers that are added later.
+    /// The disk settings for servers that are added later.
     disk_config: DiskConfig,
     /// Sorted by ID.
     servers: Vec<Server>,
@@ -80,7 +80,7 @@ pub struct World {
 #[derive(Clone, Copy)]
 struct InputCause {
     event: EventId,
-    /// The client's request that the node is to handle, if it is one.
+    /// The client request that the node is handling, if any.
     request: Option<(ClientId, Serial)>,
 }
 
@@ -95,17 +95,17 @@ impl World {
     ///
     /// # Panics
     ///
-    /// If `config` does not pass [`Config::check`].
+    /// Panics if `config` does not pass [`Config::check`].
     #[must_use]
     pub fn new(config: Config, seed: u64) -> World {
         World::with_observer(config, seed, &mut ())
     }
 
-    /// Like [`World::new`], and shows the first events to an observer.
+    /// Like [`World::new`], but passes the initial events to an observer.
     ///
     /// # Panics
     ///
-    /// If `config` does not pass [`Config::check`].
+    /// Panics if `config` does not pass [`Config::check`].
     #[must_use]
     pub fn with_observer(config: Config, seed: u64, observer: &mut dyn Observer) -> World {
         World::start(config, seed, true, observer)
@@ -115,7 +115,7 @@ impl World {
     ///
     /// # Panics
     ///
-    /// If `config` does not pass [`Config::check`].
+    /// Panics if `config` does not pass [`Config::check`].
     #[must_use]
     pub fn without_properties(config: Config, seed: u64) -> World {
         World::start(config, seed, false, &mut ())
@@ -175,11 +175,11 @@ impl World {
         self.next_step().map(|(at, _)| at)
     }
 
-    /// The time of the next step. If it is a Raft timer, also the position of its server.
+    /// The time of the next step and, if that step is a Raft timer, the position of its server.
     fn next_step(&self) -> Option<(Instant, Option<usize>)> {
         match (self.queue.next_at(), self.next_timer()) {
-            // At the same time the event queue goes first, so that a heartbeat which arrives exactly at the election
-            // timeout still counts. A timer that expired while its server was paused counts as expiring now.
+            // On a tie the event queue goes first, so that a heartbeat which arrives exactly at the election timeout
+            // still counts. A timer that expired while its server was paused counts as expiring now.
             (Some(at), timer) if timer.is_none_or(|(timer_at, _)| at <= timer_at.max(self.now)) => Some((at, None)),
             (_, timer) => timer.map(|(at, pos)| (at, Some(pos))),
         }
@@ -207,13 +207,13 @@ impl World {
         true
     }
 
-    /// Executes all steps up to a time, that time included, and moves the clock there.
+    /// Executes all steps up to and including `at` and advances the clock to that time.
     pub fn advance_to(&mut self, at: Instant, observer: &mut dyn Observer) {
         while self.step_until(at, observer) {}
         self.idle_until(at);
     }
 
-    /// Moves the clock forward. No step may be due until then.
+    /// Advances the clock to `at`. No step may be due before then.
     pub fn idle_until(&mut self, at: Instant) {
         debug_assert!(
             self.next_step_at().is_none_or(|next| next > at || next <= self.now),
@@ -242,9 +242,9 @@ impl World {
     }
 }
 
-/// What every part of the world uses.
+/// Helpers shared by the submodules.
 impl World {
-    /// Numbers an event, adds it to the trace hash and shows it to the observer.
+    /// Numbers an event, adds it to the trace hash and passes it to the observer.
     fn emit(
         &mut self,
         cause: Option<EventId>,
@@ -268,7 +268,7 @@ impl World {
         EventId(self.events)
     }
 
-    /// Runs a check of the properties after an event, and emits the violations that it finds.
+    /// Runs a property check after an event and emits any violations that it finds.
     fn check_properties(
         &mut self,
         event: EventId,
@@ -295,7 +295,7 @@ impl World {
         }
     }
 
-    /// The position of a server in `servers`.
+    /// A server's position in `servers`.
     fn position(&self, id: NodeId) -> Option<usize> {
         self.servers.binary_search_by_key(&id, Server::id).ok()
     }

@@ -1,6 +1,7 @@
 //! Zones: groups of servers that are close together, such as those of one data center.
 //!
-//! A zone only sets the latencies of links and says who starts as a learner. It fails through ordinary commands.
+//! A zone only sets the latencies of links and says who starts as a learner. A zone outage is simulated with ordinary
+//! commands.
 
 mod text;
 
@@ -12,37 +13,37 @@ use crate::Config;
 
 pub use text::ZonesError;
 
-/// Where the initial servers are. The default is a cluster without zones.
+/// The zones that the initial servers are in. The default is a cluster without zones.
 ///
-/// Its text form is `east: 2 + west: 2/1L + cloud: 1 @ 2, 30, 30 ms`. Names and round trips are optional, and `1L` is
+/// The text form is `east: 2 + west: 2/1L + cloud: 1 @ 2, 30, 30 ms`. Names and round trips are optional, and `1L` is
 /// one learner.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Zones {
-    /// Servers are numbered zone by zone, voters before learners.
+    /// The zones. Servers are numbered zone by zone, with voters before learners.
     pub list: Vec<Zone>,
     /// The round-trip time of each of the [pairs](Zones::pairs), in microseconds.
     pub round_trips_us: Vec<u64>,
 }
 
-/// A zone.
+/// A group of servers that are close together.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Zone {
-    /// What the page and scenarios call it.
+    /// The zone's name on the page and in scenarios.
     pub name: Arc<str>,
-    /// How many of its servers start as voters.
+    /// The number of servers that start as voters.
     pub voters: u64,
-    /// How many of its servers start as learners.
+    /// The number of servers that start as learners.
     pub learners: u64,
 }
 
 impl Zones {
-    /// The most zones: a table with a column for each must fit on a phone.
+    /// The maximum number of zones. A table with a column for each must fit on a phone.
     pub const ZONES_MAX: usize = 5;
-    /// The longest name, in characters.
+    /// The maximum length of a zone's name, in characters.
     pub const NAME_CHARS_MAX: usize = 20;
-    /// The longest round trip between two zones, in microseconds.
+    /// The maximum round-trip time between two zones, in microseconds.
     pub const ROUND_TRIP_US_MAX: u64 = 1_000_000;
-    /// The round trip between two servers of one zone, in microseconds. Links depend on it, so it never changes.
+    /// The round-trip time within a zone, in microseconds. Shared links depend on it, so it never changes.
     pub const INNER_ROUND_TRIP_US: u64 = 500;
 
     /// Whether the cluster has no zones.
@@ -67,13 +68,13 @@ impl Zones {
         self.servers_of(zone).take(self.list[zone].voters as usize)
     }
 
-    /// The position of a server's zone. A server that was added later is in none.
+    /// The position of a server's zone. A server that was added later has no zone.
     #[must_use]
     pub fn zone_of(&self, server: NodeId) -> Option<usize> {
         (0..self.list.len()).find(|&zone| self.servers_of(zone).any(|other| other == server))
     }
 
-    /// The position of the zone with this name, in upper or lower case.
+    /// The position of the zone with this name, ignoring case.
     #[must_use]
     pub fn named(&self, name: &str) -> Option<usize> {
         self.list.iter().position(|zone| zone.name.eq_ignore_ascii_case(name))
@@ -124,7 +125,8 @@ impl Zones {
 }
 
 impl Config {
-    /// Places the servers in zones, which also sets their number. Without zones, the number stays.
+    /// Places the servers in zones, which also sets the number of servers. If `zones` is empty, that number is
+    /// unchanged.
     pub fn set_zones(&mut self, zones: Zones) {
         if !zones.is_empty() {
             self.servers = zones.servers();

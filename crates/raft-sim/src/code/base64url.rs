@@ -12,7 +12,7 @@ pub(super) fn encode(bytes: &[u8]) -> String {
         let mut word = [0; 4];
         word[1..=three.len()].copy_from_slice(three);
         let word = u32::from_be_bytes(word);
-        // A letter has six bits: three bytes need four letters, two need three, one needs two.
+        // Each letter encodes six bits, so three bytes need four letters, two need three and one needs two.
         for letter in 0..=three.len() {
             letters.push(char::from(LETTERS[(word >> (18 - 6 * letter) & 63) as usize]));
         }
@@ -20,7 +20,7 @@ pub(super) fn encode(bytes: &[u8]) -> String {
     letters
 }
 
-/// Decodes letters. `nth` is the position of the first one in the whole code, for errors.
+/// Decodes `letters`. `nth` is the position of the first letter in the whole code, and is used in errors.
 pub(super) fn decode(letters: &str, nth: usize) -> Result<Vec<u8>, CodeError> {
     let mut bytes = Vec::with_capacity(letters.len() / 4 * 3 + 2);
     let (mut word, mut bits) = (0u32, 0);

@@ -1,6 +1,6 @@
-//! Reads and writes single bits, and numbers that are short if they are small.
+//! Reads and writes single bits and variable-length numbers.
 //!
-//! The first bit is the lowest one of the first byte, as in deflate, which uses the same writer.
+//! Bits are written starting with the lowest bit of the first byte, as in deflate, which uses the same writer.
 
 use super::CodeProblem;
 
@@ -29,11 +29,11 @@ impl BitWriter {
         }
     }
 
-    /// Writes a number as an exponential-Golomb code. The 2^`first` smallest numbers have `first` bits; each next size
-    /// has one bit more, for twice as many numbers. The size comes first, in unary: a one for each size that is
-    /// skipped, and a zero.
+    /// Writes a number as an exponential-Golomb code. The smallest 2^`first` numbers take `first` bits, and each
+    /// following size adds one bit and covers twice as many numbers. The size is written first, in unary: a one for
+    /// each size skipped, then a zero.
     ///
-    /// Each number has exactly one form. With a suitable `first` it takes hardly more bits than it has.
+    /// Each number has exactly one encoding. With a suitable `first`, that is barely longer than its binary form.
     pub(super) fn number(&mut self, value: u64, first: u32) {
         let (size, offset) = size_and_offset(value, first);
         for _ in first..size {
@@ -43,7 +43,7 @@ impl BitWriter {
         self.bits(offset, size);
     }
 
-    /// The bytes. Unused bits of the last one are zeros.
+    /// Returns the bytes written. The last byte is padded with zeros.
     pub(super) fn into_bytes(self) -> Vec<u8> {
         self.bytes
     }
@@ -91,7 +91,7 @@ impl BitReader<'_> {
         self.problem.get_or_insert(problem);
     }
 
-    /// Returns the first problem, if there was one.
+    /// Returns the first problem, if any.
     pub(super) fn check(&self) -> Result<(), CodeProblem> {
         self.problem.map_or(Ok(()), Err)
     }
@@ -129,7 +129,7 @@ impl BitReader<'_> {
         self.or_too_large(number)
     }
 
-    /// Unwraps a number. `None` is recorded as a number that is too large.
+    /// Unwraps a number, recording a "too large" problem if it is `None`.
     pub(super) fn or_too_large(&mut self, number: Option<u64>) -> u64 {
         if number.is_none() {
             self.fail(CodeProblem::NumberTooLarge);

@@ -8,7 +8,7 @@ use super::bits::{BitReader, BitWriter};
 use super::texts::TextContext;
 use crate::MessageId;
 
-/// The longest list: of groups, of the members of one, of initial disks, and of the entries on one.
+/// The maximum length of any list: a partition's groups, a group's members, the initial disks or a disk's entries.
 const LIST_MAX: u64 = 64;
 
 #[derive(Default)]
@@ -122,7 +122,7 @@ impl Codec for usize {
         (*self as u64).put(w);
     }
 
-    /// A number that is too large for this machine is an error.
+    /// Fails if the number is too large for this machine.
     fn take(r: &mut Reader<'_>) -> usize {
         let number = u64::take(r);
         usize::try_from(number).unwrap_or_else(|_| {
@@ -132,7 +132,7 @@ impl Codec for usize {
     }
 }
 
-/// The sign and the absolute value.
+/// Encoded as a sign and an absolute value.
 impl Codec for i64 {
     fn put(&self, w: &mut Writer) {
         (*self < 0).put(w);
@@ -192,13 +192,13 @@ impl<P: Codec> Codec for Vec<P> {
     }
 }
 
-/// Maps a difference to a number that is small if the difference is small, whether it is positive or negative.
+/// Maps a signed difference to an unsigned number, which is small if the difference is close to zero.
 pub(super) fn zigzag(difference: u64) -> u64 {
     let difference = difference.cast_signed();
     (difference << 1 ^ difference >> 63).cast_unsigned()
 }
 
-/// The reverse of [`zigzag`].
+/// The inverse of [`zigzag`].
 pub(super) fn unzigzag(number: u64) -> u64 {
     number >> 1 ^ (number & 1).wrapping_neg()
 }

@@ -1,8 +1,8 @@
 //! Deflate (RFC 1951), for codes and links.
 //!
-//! `miniz_oxide` inflates, because browsers also write links and can use any kind of block. The encoder is our own and
-//! writes one block with the fixed Huffman codes: a recording must always get the same code, and a library's output can
-//! change between versions.
+//! Inflating is left to `miniz_oxide`, because browsers also write links and can use any kind of block. The encoder is
+//! our own and writes one block with the fixed Huffman codes: a recording must always get the same code, and a
+//! library's output can change between versions.
 
 use miniz_oxide::inflate::TINFLStatus;
 use miniz_oxide::inflate::core::inflate_flags::TINFL_FLAG_USING_NON_WRAPPING_OUTPUT_BUF;
@@ -14,7 +14,7 @@ use super::bits::BitWriter;
 /// The symbol for the end of a block.
 const END: u16 = 256;
 
-/// The first symbol for the length of a match.
+/// The first of the symbols that encode a match length.
 const LENGTHS: u16 = 257;
 
 const LENGTH_MAX: usize = 258;
@@ -23,7 +23,7 @@ const DISTANCE_MAX: usize = 32 * 1024;
 
 pub(super) fn deflate(bytes: &[u8]) -> Vec<u8> {
     let mut writer = BitWriter::default();
-    // The last block, with fixed codes.
+    // The header of a final block with fixed codes.
     writer.bits(0b011, 3);
     let mut table = MatchTable(vec![0; 1 << 12]);
     let mut at = 0;
@@ -58,7 +58,7 @@ impl MatchTable {
         }
     }
 
-    /// The length and the distance of a match at this position. The length is zero if there is no match.
+    /// The length and distance of the match at this position. The length is zero if there is no match.
     fn longest_match(&mut self, bytes: &[u8], at: usize) -> (usize, usize) {
         let before = self.slot(bytes, at).and_then(|slot| slot.checked_sub(1));
         let Some(before) = before.filter(|before| at - before <= DISTANCE_MAX) else {
@@ -80,13 +80,13 @@ fn put_match(writer: &mut BitWriter, length: usize, distance: usize) {
     writer.bits((distance - from) as u64, extra);
 }
 
-/// The last symbol whose range does not start above the value.
+/// The last symbol whose range starts at or below `value`.
 fn last_below(symbols: u16, value: usize, from: fn(u16) -> (usize, u32)) -> u16 {
     let above = (1..symbols).find(|&symbol| from(symbol).0 > value);
     above.unwrap_or(symbols) - 1
 }
 
-/// The shortest length of a symbol, and the number of extra bits (RFC 1951, section 3.2.5).
+/// The base length of a length symbol, and its number of extra bits (RFC 1951, section 3.2.5).
 fn length_from(symbol: u16) -> (usize, u32) {
     let (quarter, extra) = (usize::from(symbol % 4), (u32::from(symbol) / 4).saturating_sub(1));
     match symbol {
@@ -96,7 +96,7 @@ fn length_from(symbol: u16) -> (usize, u32) {
     }
 }
 
-/// The shortest distance of a symbol, and the number of extra bits.
+/// The base distance of a distance symbol, and its number of extra bits.
 fn distance_from(symbol: u16) -> (usize, u32) {
     let (half, extra) = (usize::from(symbol % 2), (u32::from(symbol) / 2).saturating_sub(1));
     match symbol {
@@ -128,7 +128,7 @@ pub(super) fn inflate(mut deflated: &[u8], max: usize) -> Result<Vec<u8>, CodeEr
     let mut bytes = Vec::new();
     loop {
         let len = bytes.len();
-        // One byte beyond the limit shows that there is too much.
+        // Allow one byte more than the limit, to detect output that exceeds it.
         bytes.resize((2 * len).max(4096).min(max.saturating_add(1)), 0);
         let flags = TINFL_FLAG_USING_NON_WRAPPING_OUTPUT_BUF;
         let (status, read, written) = decompress(&mut inflater, deflated, &mut bytes, len, flags);
@@ -190,7 +190,7 @@ mod tests {
         assert_eq!(inflate(&fine[..fine.len() - 1], 99), Err(CodeError::Damaged));
         let longer = [fine.as_slice(), &[0]].concat();
         assert_eq!(inflate(&longer, 99), Err(CodeError::Damaged));
-        // A match before the first byte; a stored block without its length; no bytes.
+        // Three invalid streams: a match before the first byte, a stored block without a length, and an empty input.
         let mut writer = BitWriter::default();
         writer.bits(0b011, 3);
         put_match(&mut writer, 3, 1);

@@ -1,7 +1,7 @@
-//! Codes of other versions of the engine.
+//! Converts codes that were written by other versions of the engine.
 //!
-//! A [`Moment`] counts steps, and a corrected rule changes how many steps a history has. So the commands of such a code
-//! are recorded again, at the same times.
+//! A [`Moment`] counts steps, and fixing a rule changes how many steps a history has. The commands in such a code are
+//! therefore recorded again at their original times.
 
 use super::Code;
 use crate::Replayer;
@@ -12,8 +12,8 @@ use crate::{Moment, Recording};
 pub const ENGINE: u32 = 9;
 
 impl Code {
-    /// Converts a code of another version of the engine: the same commands at the same times, and the closest moment.
-    /// Does not look further than `end`.
+    /// Converts a code from another version of the engine. The result has the same commands at the same times, and the
+    /// closest matching moment. The conversion does not look beyond `end`.
     ///
     /// [`Code::matches`] still tells whether the reader sees the same history as the author.
     #[must_use]
@@ -32,7 +32,7 @@ impl Code {
 pub struct Conversion {
     code: Code,
     end: Moment,
-    /// The commands so far, with the steps of this engine. Those after `end` are left out.
+    /// The commands converted so far, with this engine's step counts. Commands after `end` are left out.
     converted: Recording,
     /// Whether all commands have been recorded again. The player then searches for the moment to show.
     is_recorded: bool,
@@ -40,7 +40,7 @@ pub struct Conversion {
 }
 
 impl Conversion {
-    /// Begins to convert a code.
+    /// Starts converting a code.
     #[must_use]
     pub fn new(code: Code, end: Moment) -> Conversion {
         let converted = Recording::new(code.recording.config.clone(), code.recording.seed);
@@ -92,8 +92,8 @@ impl Conversion {
     }
 }
 
-/// Replays up to a moment of another history: everything before its time, and at its time until the number of steps is
-/// the same. Returns the moment reached, or `None` if the replay reaches step `pause` first.
+/// Replays up to a moment from another history: all steps before the moment's time, then steps at that time until the
+/// step counts match. Returns the moment reached, or `None` if the replay reaches step `pause` first.
 fn replay_until(
     player: &mut Replayer,
     moment: Moment,

@@ -1,4 +1,4 @@
-//! Errors of [`Code::decode`].
+//! The errors that [`Code::decode`] returns.
 
 use std::fmt;
 
@@ -6,29 +6,29 @@ use raft_core::SettingsError;
 
 use crate::{Code, ConfigError};
 
-/// Why a text is not a code.
+/// Why a string could not be decoded as a code.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum CodeError {
-    /// The text does not start with a version, like `v1.`
+    /// The text does not start with a version prefix such as `v1.`
     NoVersion,
     /// The code has an unknown version.
     UnknownVersion {
-        /// The version.
+        /// The version that was found.
         version: u32,
     },
     /// The text is longer than any code.
     TooLong {
-        /// Its length in bytes.
+        /// The text's length in bytes.
         bytes: usize,
     },
     /// The text has a character that is not part of base64url.
     NotALetter {
-        /// Its position in the whole text, from 1.
+        /// The character's position in the whole text, starting at 1.
         nth: usize,
-        /// The character.
+        /// The invalid character.
         found: char,
     },
-    /// The text does not end at the end of a byte: characters are missing, or there are too many.
+    /// The text does not end on a byte boundary, so characters are missing or there are too many.
     Torn,
     /// The content cannot be inflated.
     Damaged,
@@ -46,20 +46,20 @@ pub enum CodeError {
 /// A section of a code.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum CodeSection {
-    /// The beginning: the engine's version, the trace hash and the seed.
+    /// The header: the engine version, the trace hash and the seed.
     Head,
-    /// The configuration of the cluster.
+    /// The cluster's configuration.
     Config,
     /// The number of commands, and the format of their moments.
     Commands,
     /// A command, with its moment.
     Command {
-        /// The position of the command, from 1.
+        /// The command's position, starting at 1.
         nth: u64,
     },
     /// The moment to show.
     Moment,
-    /// After the last section.
+    /// Whatever follows the last section.
     End,
 }
 
@@ -68,25 +68,25 @@ pub enum CodeSection {
 pub enum CodeProblem {
     /// The code ends in the middle of the section.
     EndsEarly,
-    /// The code has more bits than it should.
+    /// The code has extra bits at the end.
     GoesOn,
     /// A number is too large.
     NumberTooLarge,
     /// A tag is unknown.
     Unknown {
-        /// What the tag should stand for.
+        /// The kind of item that the tag should identify.
         what: &'static str,
-        /// The tag.
+        /// The unknown tag.
         tag: u64,
     },
     /// There are too many items.
     TooMany {
-        /// How many.
+        /// The number of items.
         count: u64,
-        /// The maximum.
+        /// The maximum allowed.
         max: u64,
     },
-    /// A text is not UTF-8.
+    /// A string is not valid UTF-8.
     NotUtf8,
     /// A number is encoded as a word instead of as a number.
     NumberAsText,

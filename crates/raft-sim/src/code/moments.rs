@@ -1,8 +1,8 @@
-//! How moments are written: as the difference from the moment before.
+//! Encodes each moment as the difference from the previous one.
 //!
 //! The time is counted in ticks of 1, 10, 100 or 1,000 µs. If a tick is longer than 1 µs, a bit says whether the moment
 //! has an offset from its tick, and the offset follows. The number of steps is written as the difference from the
-//! number predicted by the history's average rate so far. The length of a tick and the shortest sizes of both numbers
+//! number predicted by the history's average rate so far. The length of a tick and the minimum sizes of both numbers
 //! are chosen so that all moments together are as short as possible.
 
 use std::iter;
@@ -14,26 +14,26 @@ use super::bits::number_len;
 use super::codec::{Reader, Writer, unzigzag, zigzag};
 use crate::{Command, Moment};
 
-/// How moments are written.
+/// The parameters for encoding moments.
 #[derive(Clone, Copy)]
 pub(super) struct MomentFormat {
-    /// A tick has 10^`tick` microseconds.
+    /// A tick lasts 10^`tick` microseconds.
     tick: u32,
-    /// The shortest size of a time.
+    /// The minimum size of a time, in bits.
     time_bits: u32,
-    /// The shortest size of a number of steps.
+    /// The minimum size of a step count, in bits.
     step_bits: u32,
 }
 
 impl MomentFormat {
-    /// The format of the moment to show. A choice would cost more bits than it saves.
+    /// The fixed format of the moment to show. Storing a format for it would cost more bits than it saves.
     pub(super) const VIEW: MomentFormat = MomentFormat {
         tick: 0,
         time_bits: 20,
         step_bits: 6,
     };
 
-    /// The format in which all moments together are shortest.
+    /// Finds the format that encodes all the moments in the fewest bits.
     pub(super) fn shortest(commands: &[(Moment, Command)]) -> MomentFormat {
         let moments = commands.iter().map(|(moment, _)| *moment);
         let lasts = iter::once(Moment::default()).chain(moments.clone());
@@ -120,7 +120,7 @@ impl MomentFormat {
         number_len(zigzag(extra_steps(last, moment)), self.step_bits)
     }
 
-    /// How many ticks lie between two moments.
+    /// The number of ticks between two moments.
     fn ticks_between(&self, last: Moment, moment: Moment) -> u64 {
         let [last, next] = [last, moment].map(|moment| moment.at.0 / self.us_per_tick());
         next.wrapping_sub(last)
@@ -130,19 +130,19 @@ impl MomentFormat {
         10u64.pow(self.tick)
     }
 
-    /// How many bits the offset of a moment from its tick has.
+    /// The number of bits in a moment's offset from its tick.
     fn offset_bits(&self) -> u32 {
         u64::BITS - (self.us_per_tick() - 1).leading_zeros()
     }
 }
 
-/// How many more steps than expected lie between two moments; negative numbers wrap around.
+/// The number of steps between two moments, minus the expected number. Negative results wrap around.
 fn extra_steps(last: Moment, moment: Moment) -> u64 {
     let steps = moment.step.wrapping_sub(last.step);
     steps.wrapping_sub(expected_steps(last, moment.at))
 }
 
-/// The number of steps at the average rate so far; at the start, one step in 4 ms.
+/// The number of steps expected at the average rate so far. The initial rate is one step per 4 ms.
 fn expected_steps(last: Moment, at: Instant) -> u64 {
     let (steps, us) = (u128::from(last.step) + 1, u128::from(last.at.0) + 4_000);
     let more_us = u128::from(at.0.wrapping_sub(last.at.0));

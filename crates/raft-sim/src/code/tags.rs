@@ -1,10 +1,10 @@
-//! The tags: the numbers that stand for commands, fields and rules in a code.
+//! Tags: the numbers that identify commands, fields and rules in a code.
 //!
-//! They never change, because people have links that contain them. Something new gets the next number; a new command,
-//! field or rule does not compile without one.
+//! Tags never change, because existing links contain them. A new command, field or rule gets the next free number, and
+//! does not compile without one.
 //!
-//! Usual values are short: a struct contains only the fields that differ from the *usual values in this file*. These
-//! are frozen, unlike the defaults, which can change.
+//! To keep codes short, a struct stores only the fields that differ from the *usual values in this file*. Unlike the
+//! defaults, the usual values never change.
 
 use std::sync::Arc;
 
@@ -17,8 +17,8 @@ use crate::command::Links;
 use crate::config::{DiskConfig, NetworkConfig};
 use crate::{Command, Config, InitialDisk, Workload, Zone, Zones, kv};
 
-/// Implements [`Codec`] for an enum, by the tags of its variants: first those with named fields, then those with a
-/// single unnamed one. Tags below 2^`$first` are the shortest.
+/// Implements [`Codec`] for an enum, given a tag for each variant. List the variants with named fields first, then
+/// those with a single unnamed field. Tags below 2^`$first` have the shortest encoding.
 macro_rules! by_tag {
     ($type:ident, $what:literal, $first:literal,
      { $($tag:literal = $variant:ident { $($field:ident),* },)* }
@@ -43,7 +43,7 @@ macro_rules! by_tag {
                     $($tuple_tag => $type::$tuple(Codec::take(r)),)*
                     tag => {
                         r.bits.fail(CodeProblem::Unknown { what: $what, tag });
-                        // Tag zero always exists, and the reader returns zeros now.
+                        // Tag zero always exists, and a reader that has failed returns only zeros.
                         Self::take(r)
                     }
                 }
@@ -52,8 +52,9 @@ macro_rules! by_tag {
     };
 }
 
-/// Implements [`Codec`] for a struct, by the tags of its fields. Only the fields that differ from their usual value are
-/// written, in ascending order: each as the difference from the tag before, with a zero at the end.
+/// Implements [`Codec`] for a struct, given a tag for each field. Only the fields that differ from their usual value
+/// are written, in ascending tag order. Each tag is written as the difference from the previous one, and a zero ends
+/// the list.
 macro_rules! by_field {
     ($type:ident, $what:literal, $usual:expr, { $($tag:literal = $field:ident,)* }) => {
         impl Codec for $type {
@@ -236,7 +237,7 @@ by_field!(Settings, "setting", usual_settings(), {
     14 = snapshot_chunk_bytes,
 });
 
-/// The default configuration at the time of the first code.
+/// The default configuration as it was when codes were introduced.
 fn usual_config() -> Config {
     Config {
         servers: 5,
@@ -293,7 +294,7 @@ fn usual_settings() -> Settings {
     }
 }
 
-/// The tag of a rule. It is not the position in the enum, which may change.
+/// A rule's tag. It is independent of the rule's position in the enum, which may change.
 fn rule_number(rule: Rule) -> u64 {
     match rule {
         Rule::OneVotePerTerm => 0,
@@ -350,7 +351,7 @@ impl Codec for Rule {
     }
 }
 
-/// The tags of the rules that are switched off.
+/// Encoded as the tags of the rules that are switched off.
 impl Codec for Rules {
     fn put(&self, w: &mut Writer) {
         let rules = (0..Rule::ALL.len() as u64).filter_map(rule_of);
@@ -363,7 +364,7 @@ impl Codec for Rules {
     }
 }
 
-/// Commands must not have invalid settings.
+/// Decoding rejects invalid settings, so that no command can contain them.
 impl Codec for Arc<Settings> {
     fn put(&self, w: &mut Writer) {
         Settings::put(self, w);
@@ -426,7 +427,7 @@ mod tests {
             server_bits: server_bits(5),
             ..Writer::default()
         };
-        // Eight parts, so that the number of bytes is the number of bits of one part.
+        // Write the part eight times, so that the total in bytes equals the size of one part in bits.
         for _ in 0..8 {
             part.put(&mut writer);
         }

@@ -10,21 +10,21 @@ use super::codec::{Codec, Reader, Writer, unzigzag, zigzag};
 use crate::client::Operation;
 use crate::{Command, kv};
 
-/// What the recording has mentioned before: the keys repeat, and the values that the page's write button writes count
+/// What has already appeared in the recording. Keys tend to repeat, and the values from the page's write button count
 /// up.
 pub(super) struct TextContext {
-    /// All texts that are not numbers, in the order of their first appearance.
+    /// All non-numeric strings, in order of first appearance.
     words: Vec<Arc<str>>,
-    /// The last text that is a number.
+    /// The most recent numeric string.
     number: u64,
-    /// The client of the last put, the server that it asked, and the key.
+    /// The client, server and key of the last put.
     client: ClientId,
     to: Option<NodeId>,
     key: Arc<str>,
 }
 
 impl Default for TextContext {
-    /// As if the write button had just written a zero.
+    /// Starts as if the write button had just written a zero.
     fn default() -> TextContext {
         TextContext {
             words: Vec::new(),
@@ -37,7 +37,7 @@ impl Default for TextContext {
 }
 
 impl TextContext {
-    /// The last put again, with the next number as its value. This is what the write button does.
+    /// The command that the write button would issue next: the last put, with the next number as its value.
     fn next_write(&self) -> Command {
         let (key, value) = (self.key.clone(), self.number.wrapping_add(1).to_string().into());
         Command::Ask {
@@ -56,7 +56,7 @@ impl TextContext {
     }
 }
 
-/// Writes a command. The next write of the write button takes a single bit.
+/// Writes a command. If it is the write button's next write, it takes a single bit.
 pub(super) fn put_command(command: &Command, w: &mut Writer) {
     let is_next_write = *command == w.context.next_write();
     is_next_write.put(w);
@@ -79,8 +79,9 @@ pub(super) fn take_command(r: &mut Reader<'_>) -> Command {
     command
 }
 
-/// A numeric text is written as its difference from the previous number plus one, which is zero if the values count up.
-/// A known word is written as its position in the list; a new word as the length of the list, followed by its bytes.
+/// A numeric string is written as its difference from the previous number plus one, which is zero if the values count
+/// up. A known word is written as its position in the list; a new word as the length of the list, followed by its
+/// bytes.
 impl Codec for Arc<str> {
     fn put(&self, w: &mut Writer) {
         let number = as_number(self);
@@ -122,7 +123,7 @@ impl Codec for Arc<str> {
     }
 }
 
-/// Reads a text that has not appeared before.
+/// Reads a string that has not appeared before.
 fn take_word(r: &mut Reader<'_>) -> Arc<str> {
     let mut bytes = Vec::new();
     for _ in 0..r.bits.number(2) {
@@ -141,7 +142,7 @@ fn take_word(r: &mut Reader<'_>) -> Arc<str> {
     word.into()
 }
 
-/// The number that a text stands for, if the number would be written in the same way.
+/// Parses a string as a number, provided that formatting the number gives the same string back.
 fn as_number(text: &str) -> Option<u64> {
     text.parse().ok().filter(|number: &u64| number.to_string() == text)
 }

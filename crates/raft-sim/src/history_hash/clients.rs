@@ -1,4 +1,4 @@
-//! What clients ask, and the answers.
+//! How clients' requests and their answers are hashed.
 
 use raft_core::ReadMode;
 
@@ -7,7 +7,7 @@ use super::table::{Hashed, variants};
 use crate::kv::{Answer, Write};
 use crate::{Operation, RetryReason};
 
-/// The numbers of the reads and of the [writes](Write) must differ.
+/// Reads and [writes](Write) must have distinct numbers.
 impl Hashed for Operation {
     fn add_to(&self, hash: &mut TraceHash) {
         match self {
@@ -46,7 +46,7 @@ variants!(ReadMode {
     2 = Local,
 });
 
-/// The number of an unknown outcome must differ from those of the refusals.
+/// An unknown outcome must not share its number with any refusal.
 impl Hashed for RetryReason {
     fn add_to(&self, hash: &mut TraceHash) {
         match self {

@@ -1,4 +1,4 @@
-//! Commands.
+//! How commands are hashed.
 
 use raft_core::{Change, Rule};
 

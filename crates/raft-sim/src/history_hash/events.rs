@@ -1,4 +1,4 @@
-//! Events.
+//! How events are hashed.
 
 use raft_core::Index;
 
@@ -41,7 +41,7 @@ variants!(EventKind {
     32 = WriteFailed { seq },
 });
 
-/// The first and the last index of the entries in a write. Zeros: it has none.
+/// The first and last index of a write's entries, or zeros if it has none.
 impl Hashed for Option<(Index, Index)> {
     fn add_to(&self, hash: &mut TraceHash) {
         let (first, last) = self.unwrap_or_default();

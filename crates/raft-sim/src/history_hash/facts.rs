@@ -1,10 +1,10 @@
-//! Violations of properties.
+//! How property violations are hashed.
 
 use super::TraceHash;
 use super::table::{Hashed, fields, variants};
 use crate::{Fact, Property, Violation};
 
-// The event of the violation says where and when it was.
+// The violation's event already says where and when it happened.
 fields!(Violation { property, facts; event, at });
 
 impl Hashed for Property {
@@ -27,7 +27,7 @@ variants!(Fact {
     5 = Lacks { server, leads_term, index },
     6 = Applied { server, index, term },
     7 = Told { client, serial, index },
-    // The event before says who answered.
+    // The preceding event already says which server answered.
     8 = Returned { client, serial; from },
     9 = Works { since },
     10 = NobodyLeads,

@@ -1,4 +1,4 @@
-//! Messages between servers, with their entries.
+//! How messages between servers, and their entries, are hashed.
 
 use raft_core::{AppendEntries, Configuration, Entry, InstallSnapshot, Payload, Position};
 
@@ -58,7 +58,7 @@ impl Hashed for Vec<u8> {
     }
 }
 
-/// The number of the payload comes before the term.
+/// The payload's variant number is hashed before the term.
 impl Hashed for Entry<kv::Command> {
     fn add_to(&self, hash: &mut TraceHash) {
         let Entry { term, payload } = self;

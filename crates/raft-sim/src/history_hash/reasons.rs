@@ -1,4 +1,4 @@
-//! Reasons of the nodes.
+//! How the nodes' reasons are hashed.
 
 use raft_core::{EntriesRejection, IgnoreReason, Reason, Refusal, VoteDenial};
 

@@ -1,4 +1,4 @@
-//! The settings of the nodes, and their initial disks.
+//! How the nodes' settings and initial disks are hashed.
 
 use raft_core::{ElectionStyle, Rule, Rules, Settings};
 
@@ -48,7 +48,7 @@ impl Hashed for Rules {
 impl TraceHash {
     /// Adds the number of each rule, and whether it is on. The order does not matter.
     ///
-    /// The rules that existed when the first link was made are always hashed; a later one only if it is off.
+    /// The rules that existed when the first link was made are always hashed. A newer rule is hashed only if it is off.
     pub(super) fn rules(&mut self, rules: impl Iterator<Item = (u64, bool)>) {
         const FIRST: u64 = 32;
         let off = rules

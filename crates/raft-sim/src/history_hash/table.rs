@@ -1,4 +1,4 @@
-//! The macros for the tables, and how numbers, texts and lists are hashed.
+//! The macros that define the tables, and the hashing of numbers, strings and lists.
 
 use std::sync::Arc;
 
@@ -8,7 +8,7 @@ use raft_core::{Index, Instant, NodeId, ReadId, Round, Seq, Term};
 use super::TraceHash;
 use crate::{EventId, MessageId};
 
-/// Part of a history.
+/// A value that contributes to the trace hash.
 pub(super) trait Hashed {
     fn add_to(&self, hash: &mut TraceHash);
 }
@@ -32,7 +32,7 @@ macro_rules! variants {
             }
         }
 
-        /// Does not compile if two variants have the same number.
+        /// Fails to compile if two variants have the same number.
         const _: () = {
             #[repr(u64)]
             #[expect(dead_code, reason = "only the compiler reads it")]
@@ -43,8 +43,8 @@ macro_rules! variants {
     };
 }
 
-/// Implements [`Hashed`] for a struct: its fields in this order. Those after a semicolon are left out, because they
-/// follow from the rest of the history.
+/// Implements [`Hashed`] for a struct by hashing its fields in the given order. Fields after a semicolon are left out,
+/// because they follow from the rest of the history.
 macro_rules! fields {
     ($type:ident { $($field:ident $(unless $before:expr)?),* $(; $($omitted:ident),*)? }) => {
         impl $crate::history_hash::table::Hashed for $type {
@@ -60,7 +60,7 @@ macro_rules! field {
     ($hash:ident, $field:ident) => {
         $crate::history_hash::table::Hashed::add_to($field, $hash)
     };
-    // With its name, so that two such fields cannot be confused.
+    // The field's name is hashed too, so that two such fields cannot be confused.
     ($hash:ident, $field:ident, $before:expr) => {
         if *$field != $before {
             $crate::history_hash::table::Hashed::add_to(stringify!($field), $hash);
@@ -132,14 +132,14 @@ impl<T: Hashed> Hashed for Vec<T> {
     }
 }
 
-/// Zero: none. Servers are numbered from 1.
+/// `None` is hashed as zero, since servers are numbered from 1.
 impl Hashed for Option<NodeId> {
     fn add_to(&self, hash: &mut TraceHash) {
         hash.word(self.map_or(0, |id| id.0));
     }
 }
 
-/// Zero: none. Events are numbered from 1.
+/// `None` is hashed as zero, since events are numbered from 1.
 impl Hashed for Option<EventId> {
     fn add_to(&self, hash: &mut TraceHash) {
         hash.word(self.map_or(0, |id| id.0));

@@ -11,7 +11,7 @@ use super::InitialDisk;
 pub struct InitialDiskError {
     /// The server whose disk is at fault. If two logs contradict each other, it is the one that is listed later.
     pub server: NodeId,
-    /// What is wrong.
+    /// What is wrong with the disk.
     pub problem: InitialDiskProblem,
 }
 
@@ -49,9 +49,9 @@ pub enum InitialDiskProblem {
     /// The log has entries from a term that too few servers have `reached` to elect a leader.
     TermNotReached { term: Term, reached: usize, needed: usize },
     /// The log has entries from a term whose leader was too far behind to win. `voter` is one of the servers that would
-    /// have refused their vote, because of this `entry`.
+    /// have refused their vote, because it has `entry`.
     LeaderBehind { term: Term, voter: NodeId, entry: Position },
-    /// The vote is one of those that leave no possible leader of a term that has entries.
+    /// This vote, together with others, means that no server could have been elected in a term that has entries.
     VotesContradict { term: Term, candidate: NodeId },
 }
 

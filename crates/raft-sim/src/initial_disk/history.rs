@@ -4,7 +4,7 @@
 //! term that has entries can get another leader. It examines each term's election separately, so it accepts some states
 //! in which the elections are possible one by one but not together.
 //!
-//! The disks show less than one might expect. A leader can send an entry and crash before writing it. A candidate can
+//! The disks reveal less than one might expect. A leader can send an entry and crash before writing it. A candidate can
 //! collect votes and crash before writing its term. A leader can replicate older entries and leave none of its own.
 
 use raft_core::{NodeId, Position, Term};
@@ -12,7 +12,7 @@ use raft_core::{NodeId, Position, Term};
 use super::{InitialDisk, InitialDiskError, InitialDiskProblem as Problem};
 use crate::Config;
 
-/// Checks the initial disks, and returns them with the votes that their entries imply.
+/// Checks the initial disks and returns them with the votes that their entries imply.
 pub(crate) fn complete(config: &Config) -> Result<Vec<InitialDisk>, InitialDiskError> {
     let mut disks = config.initial_disks.clone();
     for (nth, disk) in disks.iter().enumerate() {
@@ -126,10 +126,10 @@ struct Election<'a> {
 }
 
 impl Election<'_> {
-    /// `None` if no log has an entry from this term.
+    /// Returns `None` if no log has an entry from this term.
     fn of(config: &Config, term: Term) -> Option<Election<'_>> {
         let holders = config.initial_disks.iter().filter(|disk| disk.log.contains(&term));
-        // Of equal disks, the one with the lowest number.
+        // Ties go to the server with the lowest ID.
         let rank = |disk: &&InitialDisk| (disk.last_before(term.next()), std::cmp::Reverse(disk.server));
         let witness = holders.max_by_key(rank)?;
         Some(Election {
@@ -140,7 +140,7 @@ impl Election<'_> {
         })
     }
 
-    /// A server that could have won.
+    /// Finds a server that could have won the election.
     fn winner(&self) -> Result<NodeId, InitialDiskError> {
         let (term, needed) = (self.term, self.config.majority());
         let present = || in_term(self.config, term);
@@ -169,8 +169,8 @@ impl Election<'_> {
         })
     }
 
-    /// No voter had an older entry that beats the winner's log. If a server in a later term has such an entry, another
-    /// server must have kept it without voting, and each server can keep only one branch of the log.
+    /// Checks that no voter had an older entry that beats the winner's log. If a server in a later term has such an
+    /// entry, another server must have kept it without voting, and each server can keep only one branch of the log.
     fn check_survivors(&self) -> Result<(), InitialDiskError> {
         let term = self.term;
         let (later, same): (Vec<_>, Vec<_>) = in_term(self.config, term).partition(|disk| disk.term > term);

@@ -1,4 +1,4 @@
-//! Chooses current terms for servers of which only the logs are given, as in exam questions.
+//! Chooses current terms when only the servers' logs are given, as in exam questions.
 
 use raft_core::{NodeId, Term};
 
@@ -12,7 +12,7 @@ impl Config {
     ///
     /// # Errors
     ///
-    /// If no terms explain the logs.
+    /// Fails if no choice of terms explains the logs.
     pub fn choose_initial_terms(&mut self, open: &[NodeId]) -> Result<(), InitialDiskError> {
         let least = |config: &Config, server| config.initial_disk(server).map_or(Term(0), |disk| disk.last().term);
         let last = self.initial_disks.iter().map(|disk| disk.last().term).max();
@@ -31,7 +31,7 @@ impl Config {
         open.sort_by_key(|&server| least(self, server));
         for server in open {
             let terms: Vec<Term> = (least(self, server).0..=highest.0).map(Term).collect();
-            // A higher term never explains less.
+            // If a term explains the logs, so does every higher term, which allows a binary search.
             let lowest = terms.partition_point(|&term| {
                 self.set_initial_term(server, term);
                 check_strictly(self).is_err()

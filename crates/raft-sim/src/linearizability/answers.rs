@@ -1,4 +1,4 @@
-//! What answers say about the value of a key.
+//! What answers reveal about a key's value.
 
 use std::sync::Arc;
 
@@ -6,7 +6,7 @@ use super::CallId;
 use crate::client::Operation;
 use crate::kv::{Answer, Write};
 
-/// The value of a key.
+/// A key's value, or `None` if the key does not exist.
 pub(super) type Value = Option<Arc<str>>;
 
 /// What an answer says about the value of the key.
@@ -57,8 +57,8 @@ impl Operation {
     }
 }
 
-/// What the latest answers say, latest first: at most two values that the key had, and one that it did not have. Two
-/// different values are enough: at least one of them contradicts any other answer.
+/// The constraints from the latest answers, latest first: at most two values that the key had, and one that it did not
+/// have. Two different values are enough: at least one of them contradicts any other answer.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) struct AnswerConstraints(Vec<(CallId, Constraint)>);
 
@@ -77,7 +77,7 @@ impl AnswerConstraints {
         });
     }
 
-    /// The latest call whose answer contradicts this.
+    /// The latest call whose answer contradicts `constraint`.
     pub(super) fn against(&self, constraint: &Constraint) -> Option<CallId> {
         let mut answers = self.0.iter();
         answers

@@ -8,9 +8,9 @@ use crate::kv::Write;
 /// One possible explanation of all answers so far.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) struct Explanation {
-    /// The current value.
+    /// The key's current value.
     pub(super) now: Value,
-    /// What each open call has done, in their order.
+    /// What each open call has done, in the same order as the open calls.
     pub(super) calls: Vec<CallState>,
 }
 
@@ -19,8 +19,8 @@ pub(super) struct Explanation {
 pub(super) struct CallState {
     /// Whether a write has taken effect. A compare-and-set takes effect if it succeeds.
     pub(super) done: bool,
-    /// Whether there was a gap since the call started: a put took effect, and the call can have taken effect just
-    /// before it, unseen.
+    /// Whether there has been a gap since the call started. A gap means that a put took effect, and that this call may
+    /// have taken effect just before it, unobserved.
     pub(super) gap: bool,
     /// For a read: the values of the key since the call started, in order. For a compare-and-set: the expected value
     /// and one other, if the key has had them. Empty for a put.
@@ -28,13 +28,13 @@ pub(super) struct CallState {
 }
 
 impl Explanation {
-    /// The key has this value, and no call is open.
+    /// The explanation in which the key has this value and no call is open.
     pub(super) fn of(now: Value) -> Explanation {
         let calls = Vec::new();
         Explanation { now, calls }
     }
 
-    /// An open write takes effect now.
+    /// Extends the explanation by letting an open write take effect now.
     pub(super) fn apply(&self, open: &[OpenCall], pos: usize) -> Explanation {
         let mut next = self.clone();
         let Operation::Write(write) = &open[pos].operation else {
@@ -49,9 +49,9 @@ impl Explanation {
         next
     }
 
-    /// An open put has taken effect in the latest gap, and the calls that were open then can have seen its value.
-    /// Earlier gaps would explain nothing more: the calls that were open then and still are were open in the latest
-    /// gap, too.
+    /// Extends the explanation by letting an open put take effect in the latest gap, where the calls that were open at
+    /// the time may have seen its value. Earlier gaps would explain nothing more, because any call that was open then
+    /// and is still open was also open in the latest gap.
     pub(super) fn apply_in_gap(&self, open: &[OpenCall], pos: usize) -> Explanation {
         let mut next = self.clone();
         let Operation::Write(Write::Put { value, .. }) = &open[pos].operation else {
@@ -75,7 +75,7 @@ impl Explanation {
 }
 
 impl CallState {
-    /// The key has this value while the call is open.
+    /// Records that the key had this value while the call was open.
     pub(super) fn see(&mut self, operation: &Operation, value: &Value) {
         let counts_as = |seen: &Value| match operation {
             Operation::Read { .. } => seen == value,
@@ -89,7 +89,8 @@ impl CallState {
         self.seen_values.insert(pos, value.clone());
     }
 
-    /// A put that can have taken effect in a gap covers one that has: it still can, in hindsight.
+    /// A put that could have taken effect in a gap covers one that has taken effect, because the first can still be
+    /// applied in hindsight.
     pub(super) fn covers(&self, other: &CallState) -> bool {
         let is_put = self.seen_values.is_empty();
         let done = self.done == other.done || (is_put && !self.done && self.gap);
@@ -105,8 +106,7 @@ pub(super) fn is_subset(these: &[Value], those: &[Value]) -> bool {
 
 /// Removes the explanations that others cover, and sorts the rest.
 pub(super) fn remove_covered(explanations: Vec<Explanation>) -> Vec<Explanation> {
-    // Insertion sort: there are only a few, and another instance of the library's sort would enlarge the WebAssembly
-    // program.
+    // An insertion sort is enough, because there are only a few explanations.
     let mut sorted = Vec::new();
     for explanation in explanations {
         if let Err(position) = sorted.binary_search(&explanation) {

@@ -1,4 +1,4 @@
-//! One key: its open calls, and the explanations of the answers so far.
+//! The checker's state for one key: its open calls, and the explanations of the answers so far.
 
 use std::sync::Arc;
 
@@ -38,11 +38,12 @@ pub(super) struct Register {
 pub(super) struct OpenCall {
     pub(super) id: CallId,
     pub(super) operation: Operation,
-    /// What the answers before its start say about the value.
+    /// What the answers given before this call started say about the value.
     pub(super) answers: AnswerConstraints,
-    /// The latest compare-and-set that has returned since, and that replaced the value which this one expects.
+    /// The latest compare-and-set that has returned since this call started and replaced the value that this call
+    /// expects.
     pub(super) rival: Option<CallId>,
-    /// The latest call that has returned since, and that saw the value which this one writes.
+    /// The latest call that has returned since this call started and saw the value that this call writes.
     pub(super) seen: Option<CallId>,
 }
 
@@ -96,7 +97,7 @@ impl Register {
         let Some(constraint) = call.operation.constraint_after(answer) else {
             return check;
         };
-        // The call ran without any other open call, so its answer tells the current value.
+        // No other call was open during this one, so its answer reveals the current value.
         if let (Constraint::Is(now), false, true) = (&constraint, was_checked, self.alone && self.open.is_empty()) {
             self.explanations = vec![Explanation::of(now.clone())];
         }
@@ -161,7 +162,7 @@ impl Register {
         self.open[pos].seen.filter(|_| is_done)
     }
 
-    /// Notes an answer in the open compare-and-sets that it can contradict.
+    /// Records an answer in each open compare-and-set that it could contradict.
     fn record_in_open_calls(&mut self, call: &OpenCall, answer: &Answer) {
         let constraint = call.operation.constraint_before(answer);
         let changes = constraint != call.operation.constraint_after(answer);

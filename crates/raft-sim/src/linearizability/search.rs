@@ -7,16 +7,16 @@ use super::register::OpenCall;
 use crate::client::Operation;
 use crate::kv::{Answer, Write};
 
-/// This many values seen by open calls cost as much time as one more explanation.
+/// Examining this many values seen by open calls takes as long as examining one more explanation.
 const VALUES_PER_STEP: usize = 16;
 
-/// There are too many explanations.
+/// The search has exceeded one of its limits.
 pub(super) struct TooManyExplanations;
 
 /// Searches for all explanations in which a call returns a given answer.
 pub(super) struct ExplanationSearch<'a> {
     pub(super) open: &'a [OpenCall],
-    /// The position of the call that returns.
+    /// The position of the returning call among the open calls.
     pub(super) pos: usize,
     /// How many explanations have been examined.
     pub(super) steps: usize,
@@ -46,7 +46,7 @@ impl ExplanationSearch<'_> {
         }
     }
 
-    /// Finds extensions in which the call has seen a value that `fits`, and has not changed it.
+    /// Finds extensions in which the call has seen a value that `fits` and left it unchanged.
     fn see_value(&mut self, from: &Explanation, fits: &dyn Fn(&Value) -> bool) -> Result<(), TooManyExplanations> {
         let state = &from.calls[self.pos];
         if state.done {
@@ -72,13 +72,13 @@ impl ExplanationSearch<'_> {
         })
     }
 
-    /// Lets open writes take effect, in all orders that make a difference, until `is_goal` is true.
+    /// Lets open writes take effect, in every order that makes a difference, until `is_goal` is true.
     fn apply_until(
         &mut self,
         from: &Explanation,
         is_goal: &dyn Fn(&Explanation) -> bool,
     ) -> Result<(), TooManyExplanations> {
-        // Sorted. There are usually only a few, and never more than `STEPS_MAX`.
+        // This list is kept sorted. It is usually short, and never longer than `STEPS_MAX`.
         let mut reached = Vec::new();
         let mut unexplored = vec![from.clone()];
         while let Some(explanation) = unexplored.pop() {
@@ -97,8 +97,8 @@ impl ExplanationSearch<'_> {
         Ok(())
     }
 
-    /// The explanations after one more open write. A put is better applied in hindsight. So it is only considered if it
-    /// reaches the goal, or if a compare-and-set that needs its value follows immediately.
+    /// The explanations that result from one more open write. Puts are better applied in hindsight, so a put is
+    /// considered only if it reaches the goal, or if a compare-and-set that needs its value follows immediately.
     fn successors(&self, from: &Explanation, is_goal: &dyn Fn(&Explanation) -> bool) -> Vec<Explanation> {
         let mut all = Vec::new();
         let is_done = |pos: usize| from.calls[pos].done;
@@ -129,7 +129,7 @@ impl ExplanationSearch<'_> {
         Ok(())
     }
 
-    /// Counts an explanation that is examined. One in which the calls have seen many values counts more.
+    /// Counts an explanation toward the step limit. It costs more if its calls have seen many values.
     fn count(&mut self, explanation: &Explanation) -> Result<(), TooManyExplanations> {
         let seen: usize = explanation.calls.iter().map(|state| state.seen_values.len()).sum();
         self.steps += 1 + seen / VALUES_PER_STEP;

@@ -1,6 +1,6 @@
-//! Each line is a client and what it does: `put x 1`, `cas x 1 2` (compare and set), `read x`, `local x` (a local
-//! read); or the answer that it gets: `done`, `failed`, `got 1`. A minus stands for no value. Random histories are
-//! tested in [`history`](crate::history).
+//! Each line of a script names a client, followed by a call or an answer. The calls are `put x 1`, `cas x 1 2`
+//! (compare-and-set), `read x` and `local x` (a local read). The answers are `done`, `failed` and `got 1`. A minus sign
+//! means no value. Random histories are tested in [`history`](crate::history).
 
 use std::sync::Arc;
 
@@ -123,7 +123,7 @@ fn concurrent_read_sees_either_value() {
 fn a_later_read_cannot_miss_a_write_that_was_already_read() {
     let seen = ["1 put x 1", "2 read x", "2 got 1", "3 read x", "3 got -"];
     check(&seen, &["3.1 contradicts 2.1"]);
-    // The two reads overlap, so they can have taken effect in the other order.
+    // The two reads overlap, so they may have taken effect in the other order.
     let seen = ["1 put x 1", "2 read x", "3 read x", "2 got 1", "3 got -"];
     check(&seen, &[]);
 }
@@ -140,14 +140,14 @@ fn abandoned_write_can_take_effect_later() {
         "3 got 1",
     ];
     check(&begin, &[]);
-    // But only once.
+    // The put can take effect only once.
     let twice = ["3 put x 3", "3 done", "4 read x", "4 got 1"];
     check(&[&begin[..], &twice].concat(), &["4.1 contradicts 3.2"]);
 }
 
 #[test]
 fn overwritten_before_it_was_read() {
-    // The put of 1 returns last and was overwritten immediately; the concurrent read can have seen it.
+    // The put of 1 returns last and was overwritten immediately; the concurrent read may have seen it.
     let begin = [
         "1 put x 1",
         "2 read x",
@@ -158,7 +158,7 @@ fn overwritten_before_it_was_read() {
         "1 done",
     ];
     check(&[&begin[..], &["4 read x", "4 got 3", "2 got 1"]].concat(), &[]);
-    // But not both: if 1 came before 3, it cannot be the value now.
+    // The two cannot both be true: if 1 came before 3, then 1 cannot be the value now.
     let both = ["2 got 1", "4 read x", "4 got 1", "4 read x", "4 got 3"];
     check(&[&begin[..], &both].concat(), &["4.3 contradicts 4.2"]);
 }
@@ -205,7 +205,7 @@ fn two_clients_cannot_both_take_a_lock() {
     let begin = ["1 cas lock - 1", "2 cas lock - 2", "1 done"];
     check(&[&begin[..], &["2 failed"]].concat(), &[]);
     check(&[&begin[..], &["2 done"]].concat(), &["2.1 contradicts its rival 1.1"]);
-    // The same, but only a third client's answer shows that the first one has the lock.
+    // As above, but only a third client's answer shows that the first client holds the lock.
     let begin = ["1 cas lock - 1", "2 cas lock - 2", "3 read lock", "3 got 1"];
     check(&[&begin[..], &["2 done"]].concat(), &["2.1 contradicts its rival 1.1"]);
 }

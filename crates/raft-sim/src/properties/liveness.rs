@@ -1,17 +1,18 @@
-//! Checks liveness: a cluster in which everything works elects a leader, and its members agree.
+//! Checks liveness: a healthy cluster elects a leader, and its members agree.
 
 use raft_core::{Index, Instant, Node, NodeId, Role, Term};
 
 use super::{Contradiction, Properties};
 use crate::{Fact, Property, Server, kv};
 
-/// The progress of a cluster in which everything works.
+/// Tracks the progress of a healthy cluster.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct LivenessWatch {
     since: Instant,
-    /// When the members last came closer to agreement: a long log takes time to replicate.
+    /// When the members last came closer to agreement. The deadline counts from here, because a long log takes time to
+    /// replicate.
     closer_at: Instant,
-    /// How close they were then: see [`agreement`].
+    /// How close the members were at that time; see [`agreement`].
     agreement: (u64, u64),
     /// The members that `agreement` counts, one bit for each.
     members: u64,
@@ -20,7 +21,7 @@ pub(super) struct LivenessWatch {
 }
 
 impl Properties {
-    /// Restarts the time in which the cluster must make progress, or stops it if something does not work.
+    /// Restarts the deadline for making progress, or cancels it if the cluster is unhealthy.
     pub(crate) fn restart_liveness(&mut self, is_healthy: bool, now: Instant) {
         self.progress = is_healthy.then_some(LivenessWatch {
             since: now,
@@ -31,13 +32,13 @@ impl Properties {
         });
     }
 
-    /// Whether everything works and the cluster has not agreed yet.
+    /// Whether the cluster is healthy but has not agreed yet.
     #[must_use]
     pub fn awaits_liveness(&self) -> bool {
         self.progress.is_some()
     }
 
-    /// Checks that the cluster elects a leader and agrees. It is a violation if the members come no closer for
+    /// Checks that the cluster elects a leader and agrees. Reports a violation if the members make no progress for
     /// `timeout_us`.
     pub(crate) fn check_liveness(
         &mut self,
@@ -56,7 +57,8 @@ impl Properties {
             if agreement > progress.agreement {
                 (progress.agreement, progress.closer_at) = (agreement, now);
             }
-            // Fewer members have applied fewer entries together, so their progress counts from here.
+            // A smaller set of members has a smaller total of applied entries, so progress is measured afresh when the
+            // members change.
             let members = members(servers, id).fold(0, |bits, node| bits | 1 << node.id().0);
             if std::mem::replace(&mut progress.members, members) != members {
                 progress.agreement = agreement;
@@ -89,8 +91,8 @@ fn leader_of_all(servers: &[Server]) -> Option<(NodeId, Term, Index)> {
         .then(|| (id, term, leader.log().last_index()))
 }
 
-/// How many entries up to `end` all members have applied together, and how many bytes of snapshots they are still
-/// receiving.
+/// The total number of entries up to `end` that the members have applied, and the number of snapshot bytes that they
+/// are still receiving.
 fn agreement(servers: &[Server], leader: NodeId, end: Index) -> (u64, u64) {
     let applied = members(servers, leader)
         .map(|node| node.commit_index().min(end).0)

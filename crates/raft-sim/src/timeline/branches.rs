@@ -11,24 +11,24 @@ use crate::{Moment, Recording};
 /// little before each command would fill the list with useless branches.
 const BRANCH_US_MIN: u64 = 100_000;
 
-/// A branch that was left, because a command in its past started another one.
+/// A branch that was abandoned when a command in its past started a new one.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Branch {
-    /// Its number, in the order in which the branches started, from 1.
+    /// The branch's number. Branches are numbered from 1 in the order in which they started.
     pub number: u64,
-    /// Its whole history, from the start of the cluster.
+    /// The branch's whole history, from the start of the cluster.
     pub recording: Recording,
     /// The latest moment that had been reached.
     pub end: Moment,
-    /// The leader at its end, and the leader's term.
+    /// The leader at the end of the branch, and its term.
     pub leader: Option<(NodeId, Term)>,
 }
 
 impl Timeline {
-    /// How many branches are kept. The one left longest ago is dropped first.
+    /// The maximum number of branches kept. The one that was abandoned first is dropped first.
     pub const BRANCHES_MAX: usize = 20;
 
-    /// The abandoned branches, least recently left first.
+    /// The abandoned branches, in the order in which they were left.
     #[must_use]
     pub fn branches(&self) -> &[Branch] {
         &self.branches
@@ -40,8 +40,8 @@ impl Timeline {
         self.branch_number
     }
 
-    /// Switches to a branch that was left, by its position in [`Timeline::branches`], and leaves the current one. The
-    /// cursor moves to the end of the branch. Returns whether there is such a branch.
+    /// Switches to an abandoned branch, given its position in [`Timeline::branches`], and moves the cursor to its end.
+    /// The current branch is abandoned in turn. Returns whether there is such a branch.
     pub fn switch_branch(&mut self, branch: usize) -> bool {
         if branch >= self.branches.len() {
             return false;
@@ -54,7 +54,7 @@ impl Timeline {
     /// Restores an earlier state of the history, given by its recording and its end, for example before a command. The
     /// cursor moves to that end. The current branch is kept, unless another one contains all of it.
     ///
-    /// The recording must be one that this timeline had.
+    /// The recording must have come from this timeline.
     pub fn restore(&mut self, recording: Recording, end: Moment) {
         let contains_all = |branch: &Branch| {
             let (all, own) = (&branch.recording.commands, &self.recording.commands);
@@ -74,7 +74,7 @@ impl Timeline {
         }
     }
 
-    /// Goes to the end of another branch, and keeps the current one if `keep_current`.
+    /// Moves to the end of another branch. The current branch is kept if `keep_current` is true.
     fn switch_to(&mut self, number: u64, recording: Recording, end: Moment, keep_current: bool) {
         let fork = self.recording.diverges_at(&recording).unwrap_or(self.end.min(end));
         self.seek(fork);
@@ -87,7 +87,8 @@ impl Timeline {
         self.seek(end);
     }
 
-    /// Compares a branch that was left with the current one, at the cursor's time. `None` if there is no such branch.
+    /// Compares an abandoned branch with the current one, at the cursor's time. Returns `None` if there is no such
+    /// branch.
     #[must_use]
     pub fn difference(&self, branch: usize) -> Option<Difference> {
         let other = &self.branches.get(branch)?.recording;

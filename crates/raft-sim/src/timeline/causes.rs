@@ -1,4 +1,4 @@
-//! Why something happened: the events that led to an event, and the decisions of the node.
+//! Why something happened: the events that led to an event, and the node's decisions.
 
 use std::borrow::Cow;
 
@@ -10,13 +10,13 @@ use crate::Replayer;
 use crate::{Event, EventId, EventKind};
 
 impl Timeline {
-    /// An event of the current branch, as far as it has been reached.
+    /// Looks up an event that has already happened on the current branch.
     #[must_use]
     pub fn event(&self, id: EventId) -> Option<Event> {
         self.causes(id, 1).pop()
     }
 
-    /// An event, its cause, the cause of that, and so on: at most `max` events.
+    /// Returns an event followed by its chain of causes, up to `max` events in all.
     #[must_use]
     pub fn causes(&self, id: EventId, max: usize) -> Vec<Event> {
         self.chain(id, max, |event, _| event.cause)
@@ -24,11 +24,11 @@ impl Timeline {
 
     /// Like [`Timeline::causes`], but skips repetitions, as a person explaining the event would:
     ///
-    /// - A timer that restarts itself leads to the [milestone](Milestone) since which it does so: a leader's heartbeat
-    ///   timer to the election of the leader, and a candidate's election timer to the first of its candidacies in a
-    ///   row.
-    /// - An election timeout after a message from the leader leads to the election of that leader, and not to what the
-    ///   message was about.
+    /// - A timer that keeps restarting itself is traced to the [milestone](Milestone) that first started it. For a
+    ///   leader's heartbeat timer, that is the leader's election. For a candidate's election timer, it is the first of
+    ///   its consecutive candidacies.
+    /// - An election timeout after a message from the leader is traced to that leader's election, not to the message's
+    ///   own cause.
     #[must_use]
     pub fn abridged_causes(&self, id: EventId, max: usize) -> Vec<Event> {
         self.chain(id, max, |event, effect| {
@@ -48,13 +48,13 @@ impl Timeline {
         })
     }
 
-    /// The election of a server that leads before an event.
+    /// The event in which `leader` was elected, if it is still the leader just before the event `before`.
     fn election_of(&self, leader: NodeId, before: EventId) -> Option<EventId> {
         let last = self.role_changes_before(Some(leader), before).next()?;
         matches!(last.kind, MilestoneKind::Elected(_)).then_some(last.event)
     }
 
-    /// The milestone since which an event's server has had the role that it had before the event. Candidacies in a row
+    /// The milestone at which the event's server took on the role that it had before the event. Consecutive candidacies
     /// count as one role.
     fn role_since(&self, event: &Event) -> Option<EventId> {
         let mut changes = self.role_changes_before(event.server, event.id);
@@ -66,15 +66,15 @@ impl Timeline {
         Some(first.unwrap_or(last).event)
     }
 
-    /// The role changes of a server before an event, latest first.
+    /// A server's role changes before an event, latest first.
     fn role_changes_before(&self, server: Option<NodeId>, event: EventId) -> impl Iterator<Item = &Milestone> {
         let before = self.journal.milestones.partition_point(|it| it.event < event);
         let latest_first = self.journal.milestones[..before].iter().rev();
         latest_first.filter(move |it| it.server == server && it.kind.changes_role())
     }
 
-    /// An event and those before it in a chain. `previous` is given an event and the one that it led to, and returns
-    /// the next event of the chain.
+    /// Follows a chain of events backward. `previous` receives an event and the one that it led to, and returns the
+    /// next event in the chain.
     fn chain(
         &self,
         id: EventId,
@@ -83,7 +83,7 @@ impl Timeline {
     ) -> Vec<Event> {
         let mut chain: Vec<Event> = Vec::new();
         let mut id = Some(id);
-        // Consecutive events that were replayed because the journal does not have them any more.
+        // Consecutive events that were replayed because they are no longer in the journal.
         let mut replayed: Vec<Event> = Vec::new();
         while let Some(wanted) = id.filter(|_| chain.len() < max) {
             let known = find(&self.journal.events, wanted).or_else(|| find(&replayed, wanted));
@@ -110,7 +110,7 @@ impl Timeline {
         }
     }
 
-    /// The decisions of a server in the step of an event, from that event on.
+    /// The decisions that a server makes from this event to the end of its step.
     #[must_use]
     pub fn decisions(&self, id: EventId) -> Vec<Reason> {
         let events = self.events_around(id);
@@ -128,8 +128,8 @@ impl Timeline {
         .collect()
     }
 
-    /// Consecutive events from some step before an event to the end of its step. They are replayed if the journal does
-    /// not have them any more.
+    /// Consecutive events from some step before an event to the end of its step. They are replayed if they are no
+    /// longer in the journal.
     fn events_around(&self, id: EventId) -> Cow<'_, [Event]> {
         match find(&self.journal.events, id) {
             Some(_) => Cow::Borrowed(&self.journal.events),

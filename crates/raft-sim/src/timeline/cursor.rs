@@ -1,4 +1,4 @@
-//! A second cursor, to look at a part of the history while the timeline's own cursor stays where it is.
+//! A second cursor, for inspecting part of the history without moving the timeline's own cursor.
 
 use raft_core::Instant;
 
@@ -6,7 +6,7 @@ use super::Timeline;
 use crate::Replayer;
 use crate::{Event, World};
 
-/// A second cursor of a [`Timeline`].
+/// A second cursor into a [`Timeline`].
 #[derive(Clone, Debug)]
 pub struct Cursor(Replayer);
 
@@ -19,7 +19,7 @@ impl Cursor {
 }
 
 impl Timeline {
-    /// A second cursor, somewhere before a time.
+    /// Creates a second cursor at some point before `at`.
     #[must_use]
     pub fn cursor_before(&self, at: Instant) -> Cursor {
         let passed = self
@@ -28,8 +28,8 @@ impl Timeline {
         Cursor(self.checkpoints[passed.saturating_sub(1)].clone())
     }
 
-    /// Moves a second cursor forward to a time, but not beyond the end of the timeline. Shows each event, with the
-    /// world right after its step.
+    /// Moves a second cursor forward to a time, but not beyond the end of the timeline. Calls `observe` with each event
+    /// and the world right after that event's step.
     ///
     /// The cursor must come from this timeline, and the history before it must not have changed since.
     pub fn advance_cursor(&self, cursor: &mut Cursor, until: Instant, mut observe: impl FnMut(&World, &Event)) {

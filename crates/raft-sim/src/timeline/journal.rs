@@ -8,14 +8,14 @@ use crate::{Event, Observer};
 pub(super) struct Journal {
     /// All events from some step before the cursor up to the cursor, oldest first.
     pub(super) events: Vec<Event>,
-    /// The milestones of the branch as far as it has been reached, oldest first.
+    /// The milestones reached so far on this branch, oldest first.
     pub(super) milestones: Vec<Milestone>,
-    /// The last event that has been searched for a milestone. Replayed events are not searched again.
+    /// The last event that has been checked for a milestone. Replayed events are not checked again.
     searched: u64,
 }
 
 impl Journal {
-    /// A journal that ignores the milestones of the first events.
+    /// Creates a journal that ignores milestones among the first `events` events.
     pub(super) fn starting_after(events: u64) -> Journal {
         Journal {
             searched: events,

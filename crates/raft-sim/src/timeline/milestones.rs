@@ -1,4 +1,4 @@
-//! Milestones: the few events that summarize a history. They are remembered for all of it.
+//! Milestones: the few events that summarize a history. Unlike other events, they are kept for the whole history.
 
 use raft_core::aliases::TimeoutNowReceived;
 use raft_core::{Index, NodeId, Reason, Term};
@@ -8,11 +8,11 @@ use crate::{Event, EventId, EventKind, Moment};
 /// A change of role, a commit, a crash, a start or a violation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Milestone {
-    /// The event.
+    /// The event that this milestone marks.
     pub event: EventId,
-    /// When it happened.
+    /// When the event happened.
     pub moment: Moment,
-    /// The server; `None` for the whole cluster.
+    /// The server concerned, or `None` for the whole cluster.
     pub server: Option<NodeId>,
     /// What happened.
     pub kind: MilestoneKind,
@@ -40,7 +40,7 @@ pub enum MilestoneKind {
 }
 
 impl MilestoneKind {
-    /// Whether the server changes its role, or keeps it in another term.
+    /// Whether the server changes its role, or starts a new term in the same role.
     pub(super) fn changes_role(self) -> bool {
         !matches!(self, MilestoneKind::Committed(_) | MilestoneKind::Violated)
     }
@@ -51,7 +51,7 @@ impl MilestoneKind {
 }
 
 impl Milestone {
-    /// The milestone that an event is, if it is one.
+    /// Returns the milestone for an event, if the event is one.
     pub(super) fn of(event: &Event) -> Option<Milestone> {
         let kind = match &event.kind {
             EventKind::Started { term } => MilestoneKind::Started(*term),
@@ -89,7 +89,7 @@ impl Milestone {
     }
 }
 
-/// The leader after these milestones, and its term. Of several, the one of the highest term.
+/// The leader after these milestones, and its term. If there are several, returns the one with the highest term.
 pub(super) fn leader_after(milestones: &[Milestone]) -> Option<(NodeId, Term)> {
     let mut leaders: Vec<(NodeId, Term)> = Vec::new();
     for Milestone { server, kind, .. } in milestones {

@@ -13,7 +13,7 @@ impl Timeline {
         self.advance_cursor(&mut self.cursor_before(from), until, |_, event| observe(event));
     }
 
-    /// A message that was sent in an event.
+    /// Looks up a message that was sent in the event `with`.
     #[must_use]
     pub fn message_sent(&self, with: &Event, message: MessageId) -> Option<InFlight> {
         right_after(self, with, |world| {
@@ -21,7 +21,7 @@ impl Timeline {
         })
     }
 
-    /// A disk write that began in an event.
+    /// Looks up a disk write that was issued in the event `with`.
     #[must_use]
     pub fn write_issued(&self, with: &Event, seq: Seq) -> Option<Write<kv::Command>> {
         right_after(self, with, |world| {
@@ -30,7 +30,7 @@ impl Timeline {
         })
     }
 
-    /// The configuration of a server and the rules right after an event.
+    /// A server's configuration and the rules in effect, right after an event.
     #[must_use]
     pub fn configuration_after(&self, event: &Event, server: NodeId) -> Option<(Configuration, Rules)> {
         right_after(self, event, |world| {
@@ -38,14 +38,14 @@ impl Timeline {
         })
     }
 
-    /// Whether a client belongs to the user, and not to the automatic workload.
+    /// Whether a client belongs to the user rather than to the automatic workload.
     #[must_use]
     pub fn is_own(&self, client: ClientId) -> bool {
         let workload = self.recording().config.workload.as_ref();
         workload.is_none_or(|workload| client.0 > workload.clients)
     }
 
-    /// The settings before the command that set these.
+    /// The settings that were in effect before the command that set `settings`.
     #[must_use]
     pub fn settings_before(&self, settings: &Arc<Settings>) -> &Settings {
         let recording = self.recording();
@@ -61,7 +61,7 @@ impl Timeline {
     }
 }
 
-/// Reads something from the cluster right after an event, by replaying it.
+/// Replays the history to just after an event and runs `query` on the world.
 fn right_after<T>(timeline: &Timeline, event: &Event, query: impl Fn(&World) -> Option<T>) -> Option<T> {
     let mut result = None;
     timeline.advance_cursor(&mut timeline.cursor_before(event.at), event.at, |world, passed| {

@@ -1,4 +1,4 @@
-//! The clients' side of a call: sends requests, and passes replies and timeouts to the [`Client`].
+//! The clients' side of a call: sends requests and passes replies and timeouts to the [`Client`].
 
 use std::sync::Arc;
 
@@ -12,7 +12,7 @@ use crate::event_queue::{RequestTimeout, Scheduled};
 use crate::{Config, EventId, EventKind, InFlight, Observer, Packet, Server, kv};
 
 impl World {
-    /// The position of a client in `clients`. It is added if it has not made a call before.
+    /// A client's position in `clients`. A client that has not made a call before is added.
     pub(super) fn client_position(&mut self, id: ClientId) -> usize {
         self.clients
             .binary_search_by_key(&id, Client::id)
@@ -22,7 +22,7 @@ impl World {
             })
     }
 
-    /// Lets a client make a call, as soon as its earlier calls have returned.
+    /// Queues a call, which starts as soon as the client's earlier calls have returned.
     pub(super) fn enqueue_call(&mut self, client: ClientId, call: QueuedCall, observer: &mut dyn Observer) {
         if !(1..=Config::CLIENTS_MAX).contains(&client.0) {
             return;
@@ -32,7 +32,7 @@ impl World {
         self.start_next_call(pos, observer);
     }
 
-    /// Starts the next call of a client, unless it is still waiting for an answer.
+    /// Starts a client's next call, unless the client is still waiting for an answer.
     fn start_next_call(&mut self, pos: usize, observer: &mut dyn Observer) {
         if self.clients[pos].call().is_some() || self.clients[pos].queued() == 0 {
             return;
@@ -63,7 +63,7 @@ impl World {
         self.send_request(pos, called, observer);
     }
 
-    /// The highest index that any server has applied, and the value of a key there.
+    /// The highest index that any server has applied, and the key's value at that index.
     fn latest(&self, key: &str) -> (Index, Option<Arc<str>>) {
         (self.applied_max, self.latest_values.get(key).cloned())
     }
@@ -112,7 +112,7 @@ impl World {
         }
         let asked = call.map(|call| call.asked);
         let mut fallback = self.random_server();
-        // Not the server that has just failed to answer, if there is another one.
+        // If possible, avoid the server that has just failed to answer.
         if Some(fallback) == asked && self.servers.len() > 1 {
             let next = self.servers.iter().map(Server::id).find(|&id| id > fallback);
             fallback = next.unwrap_or(self.servers[0].id());
@@ -123,7 +123,7 @@ impl World {
         self.send_request(pos, timed_out, observer);
     }
 
-    /// A reply arrives at its client, or is lost.
+    /// Delivers a reply to its client, unless the reply is lost.
     pub(super) fn deliver_reply(&mut self, in_flight: InFlight, observer: &mut dyn Observer) {
         let InFlight {
             id: message,
@@ -189,7 +189,7 @@ impl World {
                     started_by: refused,
                 };
                 let mut pause_us = self.config.client_timeout_us / 4 + 1;
-                // However patient the client is, the next leader is due within an election timeout.
+                // However long the client's own timeout is, a new leader is expected within an election timeout.
                 if self.clients[pos].call().is_some_and(|call| call.is_in_doubt) {
                     pause_us = pause_us.min(self.settings.election_timeout_us_max);
                 }

@@ -17,7 +17,7 @@ use crate::{
 };
 
 impl World {
-    /// Carries out a command, now. It counts as a step.
+    /// Carries out a command immediately. This counts as a step.
     pub fn command(&mut self, command: &Command, observer: &mut dyn Observer) {
         self.begin_step(self.now);
         let cause = self.emit(None, command.server(), EventKind::Commanded(command.clone()), observer);
@@ -102,7 +102,7 @@ impl World {
         self.check_liveness(observer);
     }
 
-    /// Crashes a server, perhaps in the middle of a disk write.
+    /// Crashes a server, in the middle of a disk write if `tears_write` is true.
     pub(super) fn crash(&mut self, server: NodeId, tears_write: bool, cause: EventId, observer: &mut dyn Observer) {
         let Some(pos) = self.position(server) else { return };
         if let Some(running) = &mut self.servers[pos].running {
@@ -116,7 +116,7 @@ impl World {
                 lost_vote: crash.lost_vote,
             };
             let crashed = self.emit(Some(cause), Some(server), kind, observer);
-            // The messages that had arrived while the server was paused find it down.
+            // Messages that arrived while the server was paused can no longer be delivered.
             for event in backlog {
                 if let Scheduled::Arrival(message) = Arc::unwrap_or_clone(event) {
                     let sent_by = crashed;
@@ -126,7 +126,8 @@ impl World {
         }
     }
 
-    /// An initial server gets the initial members again, as it would from its configuration file.
+    /// Erases a server's disk. An initial server gets the initial members again, as it would from its configuration
+    /// file.
     fn erase_disk(&mut self, server: NodeId, cause: EventId, observer: &mut dyn Observer) {
         self.crash(server, false, cause, observer);
         if let Some(pos) = self.position(server) {
@@ -156,7 +157,7 @@ impl World {
         }
     }
 
-    /// The server first handles its backlog, in order, and then the timers that have expired.
+    /// Resumes a paused server. It first handles its backlog in order, and then any timers that have expired.
     fn resume(&mut self, server: NodeId, cause: EventId, observer: &mut dyn Observer) {
         let Some(pos) = self.position(server) else { return };
         let running = self.servers[pos].running.as_mut();
@@ -178,7 +179,7 @@ impl World {
         let Some(pos) = self.position(server) else { return };
         let server = &mut self.servers[pos];
         let deadline = server.node().and_then(|node| match node.role() {
-            // A candidate's next deadline may only be the one for repeating its requests.
+            // A candidate's next deadline may be just a retransmission, so use its election timer instead.
             Role::PreCandidate(PreCandidate { election_timer, .. })
             | Role::Candidate(Candidate { election_timer, .. }) => Some(election_timer.deadline),
             Role::Follower(_) | Role::Leader(_) => node.next_deadline(),
@@ -210,7 +211,7 @@ impl World {
         }
     }
 
-    /// Cuts links. The messages on them are lost.
+    /// Cuts links and drops the messages in flight on them.
     fn cut(&mut self, links: impl IntoIterator<Item = (NodeId, NodeId)>, cause: EventId, observer: &mut dyn Observer) {
         for (from, to) in links {
             if is_link(from, to) {
@@ -243,7 +244,7 @@ impl World {
         }
     }
 
-    /// Loses the messages in flight that match, now.
+    /// Immediately drops every message in flight that `matches`.
     fn drop_in_flight(&mut self, matches: impl Fn(&InFlight) -> bool, cause: EventId, observer: &mut dyn Observer) {
         for lost in self.queue.remove_in_flight(matches) {
             self.handle_arrival(
@@ -275,8 +276,9 @@ impl World {
         self.duplicate(&of, takes_us, is_cut, cause, observer);
     }
 
-    /// Adds the servers that the change names for the first time, and those with lower numbers, so that there is no
-    /// gap. They start with an empty disk and wait for a leader. `at` is the server to ask, or `None` for the leader.
+    /// Requests a membership change. Any new servers that it names are created, along with those with lower IDs, so
+    /// that there are no gaps. They start with an empty disk and wait for a leader. `at` is the server to ask, or
+    /// `None` for the leader.
     fn change_members(&mut self, at: Option<NodeId>, change: &Change, cause: EventId, observer: &mut dyn Observer) {
         let named: Vec<NodeId> = match change {
             Change::AddVoter(id) | Change::AddLearner(id) | Change::Remove(id) => vec![*id],
@@ -363,7 +365,7 @@ impl World {
 
     /// Changes the common settings. Servers that have their own keep them, except for the rules.
     fn change_settings(&mut self, settings: &Settings) {
-        // Messages and log entries that were made without a rule remain when it is switched on again.
+        // Messages and log entries that were created while a rule was off remain after it is switched back on.
         let is_broken = [self.settings.rules, settings.rules]
             .iter()
             .any(|rules| !rules.keep_messages_sound());
@@ -395,7 +397,7 @@ impl World {
     }
 }
 
-/// Whether two servers can have a link. They may not have been added yet.
+/// Whether a link between these IDs is possible, even if the servers have not been added yet.
 fn is_link(from: NodeId, to: NodeId) -> bool {
     let can_exist = |id: NodeId| (1..=Config::SERVERS_MAX).contains(&id.0);
     from != to && can_exist(from) && can_exist(to)

@@ -1,4 +1,4 @@
-//! Finishes disk writes, and tells the nodes.
+//! Finishes disk writes and notifies the nodes.
 
 use std::sync::Arc;
 
@@ -9,7 +9,8 @@ use crate::event_queue::Scheduled;
 use crate::{EventId, EventKind, Observer};
 
 impl World {
-    /// A write has taken its time. It becomes durable now, unless the disk is stalled or the server has crashed since.
+    /// Finishes a write whose time is up. It becomes durable unless the disk is stalled or the server has crashed
+    /// since.
     pub(super) fn finish_write(&mut self, done: Scheduled, observer: &mut dyn Observer) {
         let Scheduled::WriteDone {
             server: id,
@@ -46,7 +47,7 @@ impl World {
         }
     }
 
-    /// Tells a node up to which write its disk is durable, and sends the messages that waited for that.
+    /// Tells a node which of its writes are durable, and sends the messages that were waiting for them.
     pub(super) fn notify_persisted(
         &mut self,
         server: NodeId,

@@ -165,7 +165,7 @@ impl World {
         self.answer_write(pos, index, term, answer.as_ref(), applied, observer);
     }
 
-    /// Replaces the state machine by a snapshot.
+    /// Restores the state machine from a snapshot.
     fn restore(&mut self, pos: usize, snapshot: &Snapshot, cause: EventId, observer: &mut dyn Observer) {
         let id = self.servers[pos].id();
         let running = self.servers[pos]
@@ -174,7 +174,7 @@ impl World {
             .expect("only a running node restores");
         running.state = kv::Store::restore(&snapshot.data);
         let last = snapshot.last;
-        // A snapshot does not say whether these writes were applied. In an old link their clients time out and ask again.
+        // A snapshot does not say whether these writes were applied. In old links, their clients time out and retry.
         if !self.config.former_leaders_answer {
             running.writes.retain(|write| write.index > last.index);
         }

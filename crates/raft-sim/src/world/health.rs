@@ -6,12 +6,13 @@ use super::World;
 use crate::{EventId, Observer, Properties, Server};
 
 impl World {
-    /// Whether everything works, so that the cluster must elect a leader and agree within
+    /// Whether the cluster is healthy, in which case it must elect a leader and agree within
     /// [`World::liveness_timeout_us`].
     ///
-    /// All members run, no link between them is cut, loses or reorders messages, and latencies, disks and clocks keep
-    /// to the timing requirement (§5.6): a broadcast takes less than half an election timeout and less than the
-    /// timeouts differ, and heartbeats of the slowest clock arrive in time for the fastest one.
+    /// In a healthy cluster, all members are running, and no link between them is cut, loses messages or reorders them.
+    /// Latencies, disks and clocks also meet the timing requirement (§5.6): a broadcast takes less than half an
+    /// election timeout and less than the spread of the timeouts, and heartbeats sent by the slowest clock arrive in
+    /// time for the fastest one.
     #[must_use]
     pub fn is_healthy(&self) -> bool {
         self.is_healthy_among(&self.members())
@@ -46,8 +47,8 @@ impl World {
             && heartbeat_us.saturating_add(latency_us) < timeout_us
     }
 
-    /// The members of the last configuration that any server has applied, and those of the configurations that these
-    /// members use now, in order. A removed server is not one of them.
+    /// The members of the last configuration that any server has applied, plus the members of the configurations that
+    /// those servers now use, sorted by ID. Removed servers are not included.
     #[must_use]
     pub fn members(&self) -> Vec<NodeId> {
         let committed = self.committed_configuration.members();
@@ -64,13 +65,14 @@ impl World {
         members
     }
 
-    /// How long a healthy cluster may take until it has a leader and all members agree: 20 maximum election timeouts.
+    /// How long a healthy cluster may take to elect a leader and reach agreement: 20 times the maximum election
+    /// timeout.
     ///
-    /// Two-stage elections take longer, with a longer tail: if only one server has a log that can win, but another one
-    /// becomes a candidate first, the same is likely in the next term too, because all wait about equally long.
-    /// Measured with 2 to 5 servers and default times: a median of 1.2 s, 12 s for the slowest hundredth, and ten times
-    /// rarer with every 6 s more. So they are given 60 attempts, each a heartbeat timeout, a delay and a campaign
-    /// without result.
+    /// Two-stage elections take longer and have a longer tail. If only one server's log can win but another server
+    /// becomes a candidate first, the same thing is likely to happen in the next term, because all servers wait about
+    /// equally long. With 2 to 5 servers and default timing, the measured median is 1.2 s and the 99th percentile is 12
+    /// s, and every further 6 s is ten times rarer. Two-stage elections therefore get 60 attempts, each consisting of a
+    /// heartbeat timeout, a delay and a failed campaign.
     #[must_use]
     pub fn liveness_timeout_us(&self) -> u64 {
         let timeout_us_max = self.settings.election_timeout_us_max;
@@ -83,7 +85,7 @@ impl World {
         }
     }
 
-    /// Restarts the time in which the cluster must make progress, or stops it if something does not work.
+    /// Restarts the deadline for making progress, or cancels it if the cluster is unhealthy.
     pub(super) fn restart_liveness(&mut self) {
         let is_healthy = self.is_healthy();
         if let Some(properties) = &mut self.properties {

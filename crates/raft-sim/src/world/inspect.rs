@@ -35,13 +35,13 @@ impl World {
         self.events
     }
 
-    /// How many messages have been sent. The last one has this number.
+    /// The number of messages sent so far, which is also the ID of the latest one.
     #[must_use]
     pub fn messages(&self) -> u64 {
         self.messages
     }
 
-    /// The hash over all events so far.
+    /// A hash of all events so far.
     #[must_use]
     pub fn trace_hash(&self) -> TraceHash {
         self.trace_hash
@@ -62,7 +62,7 @@ impl World {
         &self.config
     }
 
-    /// The disk that servers have unless they were given their own.
+    /// The disk settings for servers that have none of their own.
     #[must_use]
     pub fn disk_config(&self) -> &crate::DiskConfig {
         &self.disk_config
@@ -100,7 +100,7 @@ impl World {
 
 /// Servers, clients and the network.
 impl World {
-    /// All servers, by number.
+    /// All servers, sorted by ID.
     #[must_use]
     pub fn servers(&self) -> &[Server] {
         &self.servers
@@ -112,7 +112,7 @@ impl World {
         self.position(id).map(|pos| &self.servers[pos])
     }
 
-    /// The Raft node of a server; `None` if the server is down or does not exist.
+    /// A server's Raft node; `None` if the server is down or does not exist.
     #[must_use]
     pub fn node_of(&self, id: NodeId) -> Option<&Node<kv::Command>> {
         self.server(id)?.node()
@@ -129,8 +129,8 @@ impl World {
         self.clients.iter().find(|client| client.id() == id)
     }
 
-    /// The leader. If several servers believe that they lead, the one of the highest term: the others have been deposed
-    /// and do not know it yet.
+    /// The current leader. If several servers believe that they are the leader, returns the one with the highest term;
+    /// the others have been deposed and do not know it yet.
     #[must_use]
     pub fn leader(&self) -> Option<NodeId> {
         let nodes = self.running_nodes();
@@ -145,7 +145,7 @@ impl World {
         held.iter().map(|(.., message)| &**message)
     }
 
-    /// All clients that have made a call, by number.
+    /// All clients that have made a call, sorted by ID.
     #[must_use]
     pub fn clients(&self) -> &[Client] {
         &self.clients

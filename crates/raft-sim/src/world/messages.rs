@@ -9,9 +9,9 @@ use crate::event_queue::Scheduled;
 use crate::network::Network;
 use crate::{EventId, EventKind, InFlight, MessageId, Observer, Packet, kv};
 
-/// Sending.
+/// Sending messages.
 impl World {
-    /// Sends a message from server to server.
+    /// Sends a message from one server to another.
     pub(super) fn send(&mut self, message: Message<kv::Command>, cause: EventId, observer: &mut dyn Observer) {
         self.trace_hash.message(&message);
         let (from, to) = (message.from, message.to);
@@ -73,15 +73,15 @@ impl World {
     }
 
     pub(super) fn schedule_arrival(&mut self, in_flight: InFlight) {
-        // A delayed message that is lost may already have passed the halfway point: then it is lost now.
+        // If a delayed message that is to be lost has already passed the halfway point, it is lost now.
         let at = in_flight.ends_at().max(self.now);
         self.queue.schedule(at, Scheduled::Arrival(in_flight));
     }
 }
 
-/// Receiving.
+/// Receiving messages.
 impl World {
-    /// A message arrives at its receiver, or is lost.
+    /// Delivers a message to its receiver, unless the message is lost.
     pub(super) fn handle_arrival(&mut self, in_flight: InFlight, observer: &mut dyn Observer) {
         let to = match &in_flight.packet {
             Packet::Raft(message) => message.to,

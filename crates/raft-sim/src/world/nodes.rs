@@ -1,4 +1,4 @@
-//! Calls the Raft nodes: at their start, with an input, or because a timer has expired.
+//! Calls the Raft nodes: on startup, with an input, or when a timer expires.
 
 use raft_core::{Effects, Index, Input, Instant, MissingRules, Node, Retention, Role, Term};
 
@@ -50,7 +50,7 @@ impl World {
         self.maybe_take_snapshot(pos, cause.event, observer);
     }
 
-    /// Makes one call to a node, and carries out the effects.
+    /// Makes one call to a node and carries out the effects.
     fn run_node(
         &mut self,
         pos: usize,
@@ -134,8 +134,8 @@ impl World {
         );
     }
 
-    /// Asks a node for its next deadline. `cause` is remembered as the event that set the timer, if the deadline has
-    /// changed.
+    /// Asks a node for its next deadline. If the deadline has changed, `cause` is recorded as the event that set the
+    /// timer.
     pub(super) fn update_timer(&mut self, pos: usize, cause: EventId) {
         let server = &mut self.servers[pos];
         if let Some(running) = &mut server.running {
@@ -147,7 +147,7 @@ impl World {
     }
 }
 
-/// The term of a leader and the last index of its log; `None` for other roles.
+/// A leader's term and last log index; `None` for other roles.
 pub(super) fn leadership(node: &Node<kv::Command>) -> Option<(Term, Index)> {
     matches!(node.role(), Role::Leader(_)).then(|| (node.current_term(), node.log().last_index()))
 }

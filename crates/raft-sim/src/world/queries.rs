@@ -1,4 +1,4 @@
-//! Questions about one server or client, by its ID, for code that explains what happened.
+//! Queries about a single server or client, for code that explains what happened.
 
 use raft_core::{Configuration, Entry, Index, Node, NodeId, Role, Term};
 
@@ -14,23 +14,24 @@ impl World {
         violations.any(|violation| violation.event == id)
     }
 
-    /// An entry in the log of a server; `None` if the server is down.
+    /// An entry in a server's log; `None` if the server is down.
     #[must_use]
     pub fn entry(&self, server: NodeId, index: Index) -> Option<&Entry<kv::Command>> {
         self.node_of(server)?.log().get(index)
     }
 
-    /// The term of an entry, also if it is the last one in the snapshot.
+    /// An entry's term. This also works for the last entry in the snapshot.
     #[must_use]
     pub fn term_at(&self, server: NodeId, index: Index) -> Option<Term> {
         self.node_of(server)?.log().term_at(index)
     }
 
-    /// An entry on a server's disk: right after the server has replaced it in memory, that is still the old one.
+    /// An entry on a server's disk. Right after the server has replaced an entry in memory, the disk still has the old
+    /// one.
     #[must_use]
     pub fn entry_on_disk(&self, server: NodeId, index: Index) -> Option<&Entry<kv::Command>> {
         let disk = self.server(server)?.disk();
-        // With an earlier write under way, the disk is further behind.
+        // If an earlier write is still in progress, the disk is further behind.
         let mut writes = disk
             .writes()
             .filter(|(_, write, _)| write.suffix.as_ref().is_some_and(|it| it.first_index <= index));
@@ -66,7 +67,7 @@ impl World {
         }
     }
 
-    /// The voters that have an entry on disk, as far as the leader knows, by ascending number.
+    /// The voters that have an entry on disk, as far as the leader knows, sorted by ID.
     #[must_use]
     pub fn stored_on(&self, leader: NodeId, index: Index) -> Vec<NodeId> {
         let Some(node) = self.node_of(leader) else {
@@ -88,14 +89,14 @@ impl World {
         servers
     }
 
-    /// By how many millionths a server's clock runs fast; negative if it runs slow.
+    /// The drift of a server's clock in parts per million: positive is fast, negative is slow.
     #[must_use]
     pub fn drift_ppm(&self, server: NodeId) -> i64 {
         let server = self.server(server);
         server.map_or(0, |server| server.clock().drift_ppm())
     }
 
-    /// The requests that clients wait for.
+    /// The requests that clients are waiting on.
     pub fn calls(&self) -> impl Iterator<Item = (ClientId, Serial, &Operation)> {
         let clients = self.clients().iter();
         clients.filter_map(|client| {
@@ -110,7 +111,8 @@ impl World {
         self.client(client).is_some_and(|client| client.queued() > 0)
     }
 
-    /// Whether Raft's promises can be relied on: no rule for safety has been off, and no guarantee is violated.
+    /// Whether Raft's guarantees can be relied on: no safety rule has ever been off, and no guarantee has been
+    /// violated.
     #[must_use]
     pub fn is_sound(&self) -> bool {
         self.rules().keep_messages_sound() && self.properties().is_none_or(|it| it.violations().next().is_none())

@@ -1,4 +1,4 @@
-//! The servers' side of a call: passes requests to the node, and replies when it has a result.
+//! The servers' side of a call: passes requests to the node and replies when it has a result.
 
 use raft_core::session::{ClientId, Serial};
 use raft_core::{Index, Input, Node, ReadId, Refusal, Term};
@@ -44,7 +44,7 @@ impl World {
         self.call_node(pos, Some(input), cause, observer);
     }
 
-    /// Remembers that a client waits for the entry at this index to be applied.
+    /// Records that a client is waiting for the entry at this index to be applied.
     pub(super) fn await_write(&mut self, pos: usize, index: Index, term: Term, request: Option<(ClientId, Serial)>) {
         let running = self.servers[pos].running.as_mut().expect("the server is running");
         if let Some((client, serial)) = request {
@@ -57,8 +57,8 @@ impl World {
         }
     }
 
-    /// The entry at `index` has been applied. Answers the client that waits for it; if the entry is of another term,
-    /// the client's write has been lost, and the client is told to ask the leader.
+    /// Answers the client that is waiting for the entry just applied at `index`. If the entry is from a different term,
+    /// the client's write was lost, and the client is told to retry with the leader.
     pub(super) fn answer_write(
         &mut self,
         pos: usize,
@@ -92,7 +92,7 @@ impl World {
         }
     }
 
-    /// A server that no longer leads tells the clients that wait for its entries to try again.
+    /// After a leader steps down, tells the clients that are waiting for its entries to retry.
     pub(super) fn release_writers(&mut self, pos: usize, cause: EventId, observer: &mut dyn Observer) {
         let running = self.servers[pos].running.as_mut().expect("the server is running");
         if running.node.leader_state().is_some() || !self.config.former_leaders_answer {
@@ -105,7 +105,7 @@ impl World {
         }
     }
 
-    /// The node has confirmed or refused a read.
+    /// Answers a read that the node has confirmed or refused.
     pub(super) fn answer_read(
         &mut self,
         pos: usize,

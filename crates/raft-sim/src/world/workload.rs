@@ -1,4 +1,4 @@
-//! The workload: clients that start calls by themselves, at regular intervals.
+//! The workload: clients that make calls automatically, at regular intervals.
 
 use raft_core::NodeId;
 use raft_core::session::ClientId;
@@ -12,7 +12,7 @@ use crate::{Observer, Server, Workload, kv};
 const KEYS: [&str; 8] = ["a", "b", "c", "d", "e", "f", "g", "h"];
 
 impl World {
-    /// Schedules the first call of each client. They are spread over one interval.
+    /// Schedules each client's first call, spreading the calls over one interval.
     pub(super) fn start_workload(&mut self) {
         let Some(workload) = &self.config.workload else { return };
         let (clients, interval_us) = (workload.clients, workload.interval_us);
@@ -62,7 +62,7 @@ impl World {
             let mode = workload.read_mode;
             Operation::Read { key, mode }
         } else if percent < workload.reads_percent + workload.compare_and_sets_percent {
-            // The value on some server, so that the comparison often succeeds.
+            // Expect the value that some server currently has, so that the comparison often succeeds.
             let server = self.random_server();
             let state = self.server(server).and_then(Server::state);
             let expected = state.and_then(|state| state.get(&key)).cloned();

@@ -6,12 +6,12 @@ use std::str::FromStr;
 use super::{Zone, Zones};
 use crate::Config;
 
-/// The names of zones that are given none.
+/// The default names for unnamed zones.
 const LETTERS: [&str; Zones::ZONES_MAX] = ["A", "B", "C", "D", "E"];
-/// The round trip between zones if none is given. Addresses depend on it, so it never changes.
+/// The default round-trip time between zones. URLs depend on it, so it never changes.
 const ROUND_TRIP_US_DEFAULT: u64 = 10_000;
 
-/// Why zones are invalid. Zones are counted from 1.
+/// Why a zone layout is invalid. Zones are numbered from 1.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[expect(missing_docs, reason = "the fields are explained by their names")]
 pub enum ZonesError {
@@ -21,7 +21,7 @@ pub enum ZonesError {
     Name { nth: u64 },
     /// A zone has no servers, or their number cannot be read.
     Size { nth: u64 },
-    /// A server is called a witness, which the simulator does not have.
+    /// The layout mentions a witness, which the simulator does not support.
     Witness,
     /// There are too many servers, or no voters.
     Total,
@@ -36,7 +36,7 @@ pub enum ZonesError {
 impl FromStr for Zones {
     type Err = ZonesError;
 
-    /// An empty text is a cluster without zones.
+    /// An empty string means a cluster without zones.
     fn from_str(text: &str) -> Result<Zones, ZonesError> {
         let text: String = text.chars().map(half_width).collect();
         let mut zones = Zones::default();
@@ -73,7 +73,8 @@ fn read_list(mut text: &str) -> Result<Vec<Zone>, ZonesError> {
     Ok(list)
 }
 
-/// Adds the usual signs to `2-2-1`, `2/2/1`, `5 nodes`, `dc1 3 + dc2 2` or `北京2 上海2`. `None` for any other form.
+/// Rewrites informal layouts such as `2-2-1`, `2/2/1`, `5 nodes`, `dc1 3 + dc2 2` or `北京2 上海2` in the standard syntax.
+/// Returns `None` for any other form.
 fn with_signs(text: &str) -> Option<String> {
     let sizes: Option<Vec<String>> = text.split(['-', '/', '+']).map(size_without_unit).collect();
     if let Some(sizes) = sizes {
@@ -122,7 +123,7 @@ fn has_witness(text: &str) -> bool {
         .any(|word| text.contains(word))
 }
 
-/// Reads a zone, and returns it with the text after it.
+/// Parses one zone and returns it along with the remaining text.
 fn read_zone<'a>(text: &'a str, default_name: &str) -> Option<(Zone, &'a str)> {
     let (name, text) = match read_size(first_word(text)) {
         Some(_) => (default_name, text),
@@ -133,7 +134,7 @@ fn read_zone<'a>(text: &'a str, default_name: &str) -> Option<(Zone, &'a str)> {
     Some((Zone { name, voters, learners }, &text.trim_start()[word.len()..]))
 }
 
-/// The voters and learners of `3`, `2L` or `2/1L`.
+/// Parses `3`, `2L` or `2/1L` into the numbers of voters and learners.
 fn read_size(word: &str) -> Option<(u64, u64)> {
     let (voters, learners) = match word.strip_suffix(['L', 'l']) {
         Some(counts) => counts.split_once('/').unwrap_or(("0", counts)),
@@ -154,12 +155,12 @@ fn first_word(text: &str) -> &str {
     text.split(is_separator).next().unwrap_or_default()
 }
 
-/// In an address, a plus sign turns into a space.
+/// Whitespace separates zones too, because a plus sign turns into a space in a URL.
 fn is_separator(letter: char) -> bool {
     matches!(letter, '+' | ',' | '、') || letter.is_whitespace()
 }
 
-/// Chinese keyboards type the full-width forms, which have the order of ASCII.
+/// Converts a full-width character, as typed on a Chinese keyboard, to ASCII. The two ranges are in the same order.
 fn half_width(letter: char) -> char {
     match letter {
         '\u{ff01}'..='\u{ff5e}' => char::from_u32(letter as u32 - 0xfee0).unwrap_or(letter),
@@ -189,7 +190,7 @@ impl Zones {
         (us <= Zones::ROUND_TRIP_US_MAX).then_some(us)
     }
 
-    /// The reverse of [`Zones::read_round_trip`].
+    /// The inverse of [`Zones::read_round_trip`].
     #[must_use]
     pub fn write_round_trip(us: u64) -> String {
         let text = format!("{}.{:03}", us / 1_000, us % 1_000);
