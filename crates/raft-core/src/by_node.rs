@@ -4,8 +4,8 @@ use alloc::vec::Vec;
 
 use crate::NodeId;
 
-/// A map from server IDs to values, in ascending order of the IDs. A cluster is small, so one sorted list is faster
-/// than a tree and is cloned in one piece.
+/// A map from server IDs to values, sorted by ID. A cluster is small, so one sorted list is faster than a tree and can
+/// be cloned in one piece.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct ByNode<V> {
     list: Vec<(NodeId, V)>,
@@ -18,19 +18,19 @@ impl<V> Default for ByNode<V> {
 }
 
 impl<V> ByNode<V> {
-    /// An empty map.
+    /// Creates an empty map.
     #[must_use]
     pub fn new() -> ByNode<V> {
         ByNode::default()
     }
 
-    /// The value of a server.
+    /// Returns a server's value.
     #[must_use]
     pub fn get(&self, id: NodeId) -> Option<&V> {
         self.slot(id).map(|slot| &self.list[slot].1)
     }
 
-    /// The value of a server, mutably.
+    /// Returns a mutable reference to a server's value.
     #[must_use]
     pub fn get_mut(&mut self, id: NodeId) -> Option<&mut V> {
         self.slot(id).map(|slot| &mut self.list[slot].1)
@@ -52,7 +52,7 @@ impl<V> ByNode<V> {
         self.get(id).is_some()
     }
 
-    /// Inserts a value unless the server has one. Returns whether it was inserted.
+    /// Inserts a value unless the server already has one. Returns whether it was inserted.
     pub fn insert_if_new(&mut self, id: NodeId, value: V) -> bool {
         let slot = self.list.partition_point(|(other, _)| *other < id);
         let is_new = self.list.get(slot).is_none_or(|(other, _)| *other != id);
@@ -90,22 +90,22 @@ impl<V> ByNode<V> {
         self.list.iter().map(|(other, _)| *other).find(|other| *other > id)
     }
 
-    /// The servers and their values, in ascending order of the IDs.
+    /// Iterates over the servers and their values, in ID order.
     pub fn iter(&self) -> impl Iterator<Item = (NodeId, &V)> {
         self.list.iter().map(|(id, value)| (*id, value))
     }
 
-    /// The servers and their values, mutably, in ascending order of the IDs.
+    /// Iterates over the servers and mutable references to their values, in ID order.
     pub fn iter_mut(&mut self) -> impl Iterator<Item = (NodeId, &mut V)> {
         self.list.iter_mut().map(|(id, value)| (*id, value))
     }
 
-    /// The values, in ascending order of the servers' IDs.
+    /// Iterates over the values, in ID order.
     pub fn values(&self) -> impl Iterator<Item = &V> {
         self.list.iter().map(|(_, value)| value)
     }
 
-    /// The values, mutably, in ascending order of the servers' IDs.
+    /// Iterates over mutable references to the values, in ID order.
     pub fn values_mut(&mut self) -> impl Iterator<Item = &mut V> {
         self.list.iter_mut().map(|(_, value)| value)
     }

@@ -1,4 +1,4 @@
-//! Which writes have been issued, which are durable, and up to where that makes the log durable.
+//! Tracks which writes have been issued, which are durable, and how much of the log is therefore durable.
 
 use alloc::collections::VecDeque;
 
@@ -15,13 +15,13 @@ pub(crate) struct Durability {
     hard_state: Seq,
     /// The highest index whose latest write, and every write before it, is durable.
     durable_index: Index,
-    /// The writes of entries that are not durable yet, oldest first, each with the highest index of which it is the
-    /// latest write. A later write that begins at a lower index takes over the rest, so these indexes never decrease.
+    /// The pending writes of entries, oldest first. Each is paired with the highest index for which it is the latest
+    /// write. A later write that starts at a lower index supersedes the rest, so these indexes never decrease.
     pending_entries: VecDeque<(Seq, Index)>,
 }
 
 impl Durability {
-    /// After a start, everything read from the disk is durable.
+    /// On startup, everything that was read from the disk is durable.
     pub(crate) fn new(last_index: Index) -> Durability {
         Durability {
             issued: Seq(0),
@@ -54,8 +54,8 @@ impl Durability {
         }
     }
 
-    /// A snapshot replaces the whole log. Nothing is certain to survive a crash until the write that brings it, which
-    /// is the next one issued, is durable.
+    /// Records that a snapshot has replaced the whole log. Nothing is certain to survive a crash until the snapshot's
+    /// write, which is the next one issued, is durable.
     pub(crate) fn log_replaced(&mut self, last_index: Index) {
         self.durable_index = Index(0);
         self.pending_entries.clear();
@@ -81,7 +81,7 @@ impl Durability {
         }
     }
 
-    /// Numbers the writes from the last durable one, and returns the number subtracted.
+    /// Renumbers the writes relative to the last durable one and returns the amount subtracted.
     pub(crate) fn renumber(&mut self) -> Seq {
         let subtracted = core::mem::take(&mut self.durable);
         self.issued.0 -= subtracted.0;

@@ -1,4 +1,4 @@
-//! The inputs of a node and its effects.
+//! A node's inputs and effects.
 
 use alloc::sync::Arc;
 use alloc::vec::Vec;
@@ -14,7 +14,7 @@ pub enum Input<C> {
     Message(Message<C>),
     /// The write with this number and all writes before it are durable.
     Persisted {
-        /// The number of the write.
+        /// The write's sequence number.
         seq: Seq,
     },
     /// A client proposes a command. The node answers with [`Effect::Proposed`] or [`Effect::Refused`].
@@ -22,22 +22,22 @@ pub enum Input<C> {
     /// A client wants to read the state machine. The node answers with [`Effect::ReadReady`] or
     /// [`Effect::ReadRefused`], now or later.
     Read {
-        /// The host's ID of the read.
+        /// An ID that the host chooses for the read.
         id: ReadId,
         /// How fresh the result must be.
         mode: ReadMode,
     },
-    /// Change the members of the cluster (§6). The node answers with [`Effect::Proposed`] or [`Effect::Refused`].
+    /// Change the cluster's membership (§6). The node answers with [`Effect::Proposed`] or [`Effect::Refused`].
     ChangeMembers(Change),
-    /// Transfer the leadership to another server (dissertation, §3.10). The node answers with [`Effect::Refused`], or
-    /// tries for an election timeout.
+    /// Transfer leadership to another server (dissertation, §3.10). The node either answers with [`Effect::Refused`] or
+    /// attempts the transfer for up to one election timeout.
     TransferLeadership {
         /// The successor.
         to: NodeId,
     },
-    /// The host has written a snapshot of the state machine after `index`, so the node may compact its log up to there
-    /// (§7). The node ignores it if it has a later snapshot, or does not
-    /// [know the members](crate::Node::knows_members_at) at that index.
+    /// The host has written a snapshot of the state machine as of `index`, so the node may compact its log up to that
+    /// index (§7). The node ignores this input if it has a later snapshot, or does not [know the
+    /// members](crate::Node::knows_members_at) at that index.
     Compact {
         /// The last entry in the snapshot. The state machine must have applied it.
         index: Index,
@@ -52,28 +52,28 @@ pub enum Input<C> {
 pub enum ReadMode {
     /// Linearizable: the leader first confirms with a majority that it is still the leader (§8; dissertation, §6.4).
     ReadIndex,
-    /// Linearizable if no clock drifts more than the settings allow: the leader answers at once while it holds a lease
-    /// (dissertation, §6.4.1), and otherwise as for `ReadIndex`.
+    /// Linearizable if no clock drifts more than the settings allow: the leader answers immediately while it holds a
+    /// lease (dissertation, §6.4.1), and otherwise falls back to `ReadIndex`.
     Lease,
-    /// The state of this server, which may be stale. Any server can answer.
+    /// Reads this server's own state, which may be stale. Any server can answer.
     Local,
 }
 
-/// A change of the members.
+/// A membership change.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub enum Change {
-    /// Add a voter, or make a learner a voter.
+    /// Add a voter, or promote a learner to a voter.
     AddVoter(NodeId),
-    /// Add a learner, or make a voter a learner.
+    /// Add a learner, or demote a voter to a learner.
     AddLearner(NodeId),
     /// Remove a server.
     Remove(NodeId),
-    /// Replace all members by another configuration, by joint consensus (§6).
+    /// Replace the whole configuration, using joint consensus (§6).
     Replace(Configuration),
 }
 
-/// For logs: "add server 4 as a voter".
+/// Formats the change for logs, as in "add server 4 as a voter".
 impl fmt::Display for Change {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
@@ -90,59 +90,60 @@ impl fmt::Display for Change {
 pub enum Effect<C> {
     /// Write this to stable storage, after all writes before it. Then pass in [`Input::Persisted`].
     Persist {
-        /// The number of the write.
+        /// The write's sequence number.
         seq: Seq,
         /// The changes to write.
         write: Write<C>,
     },
-    /// Send this message when the write `after` is durable; at once if `after` is zero.
+    /// Send this message once the write `after` is durable, or immediately if `after` is zero.
     Send {
-        /// The message.
+        /// The message to send.
         message: Message<C>,
         /// The write that the message depends on.
         after: Seq,
     },
-    /// Apply this committed entry to the state machine. Entries come in the order of the log, each once.
+    /// Apply this committed entry to the state machine. Each entry is delivered once, in log order.
     Apply {
-        /// The index of the entry.
+        /// The entry's index.
         index: Index,
-        /// The entry.
+        /// The entry to apply.
         entry: Entry<C>,
     },
-    /// Replace the state machine by this snapshot. The next entry to apply comes after it. For proposals up to its
-    /// index the host does not learn whether they were committed, so their clients must retry.
+    /// Replace the state machine with this snapshot. The next entry to apply follows the snapshot. The host does not
+    /// learn whether proposals up to the snapshot's index were committed, so their clients must retry.
     Restore {
-        /// The snapshot.
+        /// The snapshot to restore.
         snapshot: Arc<Snapshot>,
     },
-    /// The leader has appended the proposal to its log. It is committed when an entry of this term is applied at this
-    /// index, and lost if an entry of another term is. If a snapshot is restored beyond the index, it may be either.
+    /// The leader has appended the proposal to its log. The proposal is committed if the entry applied at this index is
+    /// from this term, and lost if that entry is from another term. If a snapshot is restored past the index, the
+    /// outcome is unknown.
     Proposed {
-        /// The index of the entry.
+        /// The new entry's index.
         index: Index,
-        /// The term of the entry.
+        /// The new entry's term.
         term: Term,
     },
-    /// The node refuses the proposal, the change of members or the leadership transfer. Nothing has changed.
+    /// The node refuses the proposal, the membership change or the leadership transfer. Nothing has changed.
     Refused {
-        /// Why.
+        /// Why the request was refused.
         why: Refusal,
     },
     /// The host may read the state machine now. It has applied every entry that the read must see.
     ReadReady {
-        /// The read.
+        /// The ID from [`Input::Read`].
         id: ReadId,
         /// The index up to which the read must see all entries.
         index: Index,
     },
     /// The node refuses the read, or can no longer answer it.
     ReadRefused {
-        /// The read.
+        /// The ID from [`Input::Read`].
         id: ReadId,
-        /// Why.
+        /// Why the read was refused.
         why: Refusal,
     },
-    /// The reason for the effects around this one. The host may log or ignore it.
+    /// The reason for the neighboring effects. The host may log or ignore it.
     Because(Reason),
 }
 
@@ -157,7 +158,7 @@ pub enum Refusal {
     },
     /// The leader is transferring its leadership (dissertation, §3.10).
     Transferring {
-        /// The successor to ask instead, in a moment.
+        /// The successor, which the client should ask shortly.
         to: NodeId,
     },
     /// Too many bytes are waiting to be committed. Try again later.
@@ -167,12 +168,12 @@ pub enum Refusal {
     },
     /// The settings do not enable lease reads.
     NoLeases,
-    /// The previous change of members is not finished yet (§6).
+    /// The previous membership change has not finished yet (§6).
     ChangeUnderWay {
-        /// The index of its entry.
+        /// The index of that change's entry.
         index: Index,
     },
-    /// The leader has not committed an entry of its term yet (dissertation, §4.1 as corrected).
+    /// The leader has not committed an entry from its current term yet (dissertation, §4.1 as corrected).
     NothingCommittedInTerm,
     /// The cluster already has these members.
     NoChange,
@@ -182,7 +183,7 @@ pub enum Refusal {
     NotAVoter,
 }
 
-/// For clients and logs: what is wrong and, if anything helps, what to do.
+/// Tells a client or a log what is wrong and, where possible, what to do about it.
 impl fmt::Display for Refusal {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
@@ -220,7 +221,7 @@ impl core::error::Error for Refusal {}
 
 /// The effects of one call, in the order in which the host must carry them out.
 ///
-/// A host keeps one of these, passes it to each call, and [drains](Effects::drain) it afterwards.
+/// A host keeps one of these, passes it to each call and [drains](Effects::drain) it afterwards.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 #[must_use = "the host must carry out the effects"]
 pub struct Effects<C> {
@@ -238,12 +239,12 @@ impl<C> Default for Effects<C> {
 }
 
 impl<C> Effects<C> {
-    /// An empty list.
+    /// Creates an empty list.
     pub fn new() -> Effects<C> {
         Effects::default()
     }
 
-    /// An empty list that leaves out [`Effect::Because`], for a host that does not log reasons.
+    /// Creates an empty list that omits [`Effect::Because`], for a host that does not log reasons.
     pub fn without_reasons() -> Effects<C> {
         Effects {
             has_reasons: false,
@@ -251,12 +252,12 @@ impl<C> Effects<C> {
         }
     }
 
-    /// Removes the effects, first to last.
+    /// Removes and returns the effects in order.
     pub fn drain(&mut self) -> impl Iterator<Item = Effect<C>> + '_ {
         self.list.drain(..)
     }
 
-    /// Iterates over the effects, first to last.
+    /// Iterates over the effects in order.
     pub fn iter(&self) -> impl Iterator<Item = &Effect<C>> {
         self.list.iter()
     }

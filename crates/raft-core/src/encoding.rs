@@ -1,7 +1,7 @@
-//! The feature `serde`, for types whose invariants a derived implementation would not check.
+//! Support for the `serde` feature, for types whose invariants a derived implementation would not check.
 //!
-//! Input may come from a damaged file or from another server. Deserializing checks everything that the types promise,
-//! so that it creates no value that the rest of the crate could not have created.
+//! Input may come from a damaged file or from another server. Deserializing checks every invariant, so it can only
+//! produce values that the rest of the crate could have created.
 
 use alloc::sync::Arc;
 use alloc::vec::Vec;
@@ -98,7 +98,7 @@ impl<'de, C: Clone + Deserialize<'de>> Deserialize<'de> for Log<C> {
     }
 }
 
-/// The encoding of stable storage, before it is known that the snapshot and the log fit together.
+/// The encoding of stable storage, before checking that the snapshot and the log are consistent.
 #[derive(serde::Deserialize)]
 #[serde(rename = "Stable", bound = "C: Clone + Deserialize<'de>")]
 pub(crate) struct StableParts<C> {
@@ -152,7 +152,7 @@ impl fmt::Display for SnapshotOutsideLog {
 
 impl<A: Serialize> Serialize for Sessions<A> {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        // As a list, because the keys of a JSON map can only be strings.
+        // Serialize as a list, because JSON map keys must be strings.
         serializer.collect_seq(self.iter())
     }
 }
@@ -171,7 +171,7 @@ impl<'de, A: Deserialize<'de>> Deserialize<'de> for Sessions<A> {
     }
 }
 
-/// The data of a snapshot as bytes. Many formats encode bytes smaller and faster than the sequence of numbers that is
+/// Serializes a snapshot's data as bytes. In many formats, that is smaller and faster than the sequence of numbers
 /// derived for a `Vec<u8>`.
 pub(crate) mod bytes {
     use alloc::vec::Vec;
@@ -207,7 +207,7 @@ pub(crate) mod bytes {
 
         /// Text formats have no bytes, only lists of numbers.
         fn visit_seq<S: SeqAccess<'de>>(self, mut numbers: S) -> Result<Vec<u8>, S::Error> {
-            // Ignore the announced length, which may be wrong: allocate memory as bytes arrive.
+            // The announced length may be wrong, so allocate memory only as the bytes arrive.
             let mut bytes = Vec::new();
             while let Some(byte) = numbers.next_element()? {
                 bytes.push(byte);

@@ -10,10 +10,10 @@ use core::slice;
 
 use crate::{Entry, Log};
 
-/// Consecutive log entries. It dereferences to a slice.
+/// A list of consecutive log entries, which dereferences to a slice.
 ///
-/// Most messages carry one entry, because the leader sends each proposal at once, or none, as a heartbeat. Neither
-/// needs an allocation.
+/// Most messages carry either one entry, because the leader sends each proposal immediately, or none, as in a
+/// heartbeat. Neither case needs an allocation.
 #[derive(Clone, Debug)]
 pub struct Entries<C> {
     list: List<C>,
@@ -27,13 +27,13 @@ enum List<C> {
 }
 
 impl<C> Entries<C> {
-    /// No entries.
+    /// Creates an empty list.
     #[must_use]
     pub fn new() -> Entries<C> {
         Entries { list: List::Empty }
     }
 
-    /// The entries without the first `count`.
+    /// Returns the entries after the first `count`.
     #[must_use]
     pub fn skip(self, count: usize) -> Entries<C> {
         match self.list {
@@ -99,7 +99,7 @@ impl<C> Deref for Entries<C> {
     }
 }
 
-// Equality and hash do not depend on the variant.
+// Equality and hashing do not depend on the variant.
 impl<C: PartialEq> PartialEq for Entries<C> {
     fn eq(&self, other: &Self) -> bool {
         **self == **other

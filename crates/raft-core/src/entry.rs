@@ -7,9 +7,9 @@ use core::hash::Hash;
 
 use crate::{Configuration, Term};
 
-/// A command of the replicated state machine (§2). The core stores and orders commands but never looks inside them.
+/// A command for the replicated state machine (§2). The core stores and orders commands but never looks inside them.
 pub trait Command: Clone + Eq + Hash + Debug {
-    /// The size of the command in a message, in bytes. It limits the size of batches.
+    /// The command's size in a message, in bytes. It is used to limit the size of batches.
     fn size_bytes(&self) -> u64;
 }
 
@@ -37,7 +37,7 @@ impl Command for String {
 pub struct Entry<C> {
     /// The term in which a leader created the entry. Term and index together identify an entry (Log Matching).
     pub term: Term,
-    /// The content.
+    /// The entry's content.
     pub payload: Payload<C>,
 }
 
@@ -45,17 +45,18 @@ pub struct Entry<C> {
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub enum Payload<C> {
-    /// Nothing. A new leader appends this as its first entry, and commits the entries of earlier terms with it (§8).
+    /// An empty entry. A new leader appends one first, and committing it also commits the entries from earlier terms
+    /// (§8).
     NoOp,
     /// A command for the state machine.
     Command(C),
-    /// The members of the cluster from this entry on (§6). A configuration is in force as soon as it is in the log,
-    /// committed or not.
+    /// The cluster's members from this entry on (§6). A configuration takes effect as soon as it is in the log, whether
+    /// or not it is committed.
     Configuration(Configuration),
 }
 
 impl<C: Command> Entry<C> {
-    /// The size of the entry in a message, in bytes: its term, and its content.
+    /// The entry's size in a message, in bytes, including its term.
     #[must_use]
     #[inline]
     pub fn size_bytes(&self) -> u64 {
@@ -70,13 +71,13 @@ impl<C: Command> Entry<C> {
 
 /// The term and index of an entry, which suffice to compare how up-to-date two logs are (§5.4.1).
 ///
-/// Positions are ordered as the paper compares logs: the later last term wins, and with equal terms the longer log.
-/// Therefore `term` is the first field.
+/// Positions are ordered the way the paper compares logs: the later last term wins, and if the terms are equal, the
+/// longer log wins. This is why `term` is the first field.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Position {
-    /// The term of the entry; zero where there is none.
+    /// The entry's term, or zero if there is no entry.
     pub term: Term,
-    /// The index of the entry; zero where there is none.
+    /// The entry's index, or zero if there is no entry.
     pub index: crate::Index,
 }

@@ -1,4 +1,4 @@
-//! The numbers of Raft, each with a type of its own so that they cannot be confused.
+//! Raft's IDs and counters. Each has its own type, so that they cannot be confused.
 
 use core::fmt;
 
@@ -18,7 +18,7 @@ macro_rules! number {
 }
 
 number! {
-    /// The ID of a server. It can be any number that is unique in the cluster and never reused.
+    /// A server's ID, which can be any number that is unique in the cluster and never reused.
     NodeId
 }
 
@@ -33,25 +33,25 @@ number! {
 }
 
 number! {
-    /// The number of a write, in the order in which the node issues them. The first write after a start has number 1;
-    /// zero means that there is no write to wait for.
+    /// A write's sequence number, in the order in which the node issues writes. The first write after startup is number
+    /// 1, and zero means that there is no write to wait for.
     Seq
 }
 
 number! {
-    /// The number of a round of heartbeats, with which a leader confirms that it is still the leader. Each message of a
-    /// leader that needs a reply carries the latest round, and the reply repeats it.
+    /// The number of a heartbeat round, which a leader uses to confirm that it is still the leader. Every message from
+    /// the leader that needs a reply carries the latest round, and the reply echoes it.
     Round
 }
 
 number! {
-    /// The host's ID of a read, which the answer repeats.
+    /// An ID that the host chooses for a read, and that the answer echoes.
     ReadId
 }
 
 impl NodeId {
-    /// The position of this ID in a list with ascending IDs. The position is at most the distance from the first ID, so
-    /// the search goes backwards from there: with consecutive IDs it takes one step.
+    /// Finds this ID in a list sorted by ID. Its position is at most its distance from the first ID, so the search runs
+    /// backward from there, and takes a single step if the IDs are consecutive.
     #[inline]
     pub(crate) fn find_in<T>(self, list: &[T], id_of: impl Fn(&T) -> NodeId) -> Option<usize> {
         let distance = self.0.wrapping_sub(id_of(list.first()?).0);
@@ -64,17 +64,17 @@ impl NodeId {
 }
 
 impl Term {
-    /// The highest term that a server accepts from another one. At a million elections a second it takes 146,000 years
-    /// to get here, so a higher term can only come from a damaged message, and could leave no later term to elect a
-    /// leader in.
+    /// The highest term that a server accepts from a peer. At a million elections a second it takes 146,000 years to
+    /// get here, so a higher term can only come from a damaged message, and could leave no later term in which to elect
+    /// a leader.
     pub const VALID_MAX: Term = Term(1 << 62);
 
     /// The same as [`VALID_MAX`](Term::VALID_MAX).
     #[deprecated(note = "use `VALID_MAX`")]
     pub const BELIEVABLE_MAX: Term = Term::VALID_MAX;
 
-    /// How far above its own term a server accepts another one. At ten elections a second it takes 13 years to get that
-    /// far. A damaged message may waste as many terms, but enough remain.
+    /// The furthest above its own term that a server accepts a peer's term. At ten elections a second, it takes 13
+    /// years to get that far ahead. A damaged message can waste this many terms, but plenty remain.
     pub const JUMP_MAX: u64 = 1 << 32;
 
     /// Whether a server in term `current` accepts this term from another server.
@@ -98,20 +98,20 @@ impl Term {
 }
 
 impl Index {
-    /// The highest index that a server accepts from another one, so that it can safely count on from there.
+    /// The highest index that a server accepts from a peer, which leaves room to increment it safely.
     pub const VALID_MAX: Index = Index(1 << 62);
 
     /// The same as [`VALID_MAX`](Index::VALID_MAX).
     #[deprecated(note = "use `VALID_MAX`")]
     pub const BELIEVABLE_MAX: Index = Index::VALID_MAX;
 
-    /// The next index; the highest index has no next one and returns itself.
+    /// The next index, saturating at the maximum.
     #[must_use]
     pub fn next(self) -> Index {
         Index(self.0.saturating_add(1))
     }
 
-    /// The previous index; zero stays zero.
+    /// The previous index, saturating at zero.
     #[must_use]
     pub fn previous(self) -> Index {
         Index(self.0.saturating_sub(1))
@@ -119,7 +119,8 @@ impl Index {
 }
 
 impl Round {
-    /// Before all rounds. A request with it needs no reply, and a reply with it confirms no leadership.
+    /// The value that precedes all rounds. A request that carries it needs no reply, and a reply that carries it does
+    /// not confirm leadership.
     pub const NONE: Round = Round(0);
 
     /// The next round.
@@ -130,7 +131,7 @@ impl Round {
 }
 
 impl Seq {
-    /// The number of the next write.
+    /// The next write's sequence number.
     #[must_use]
     pub fn next(self) -> Seq {
         Seq(self.0 + 1)

@@ -1,11 +1,11 @@
-//! The log in memory. It is cheap to clone, to truncate and to append to.
+//! The in-memory log, which is cheap to clone, truncate and append to.
 
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 
 use crate::{Command, Entries, Entry, Index, Position, Term};
 
-/// The number of entries in a block. A clone of a log copies its last block, and one pointer for each of the others.
+/// The number of entries in a block. Cloning a log copies its last block and one pointer for each of the others.
 const BLOCK_LEN: u64 = 32;
 
 /// The log of one server (§5.3). It begins after its base, the last entry that has been compacted (§7).
@@ -13,15 +13,16 @@ const BLOCK_LEN: u64 = 32;
 /// Clones share memory: a thousand clones of a long log cost little more than one.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Log<C> {
-    /// The last entry that has been compacted; zeros if none has.
+    /// The last compacted entry, or zeros if nothing has been compacted.
     base: Position,
     /// The last entry, cached because most callers need it; the base if the log is empty.
     last: Position,
-    /// All blocks but the last. Block n of the whole history holds the indexes from n * `BLOCK_LEN` + 1 on, and `blocks`
-    /// begins with the block of the first entry. None is empty, and all are complete except for compacted entries at the
-    /// beginning. So equal logs have equal blocks.
+    /// All blocks except the last. Block n of the whole history starts at index n * `BLOCK_LEN` + 1, and `blocks`
+    /// starts with the block that holds the first entry. No block is empty, and every block is full apart from
+    /// compacted entries at the start, so equal logs have equal blocks.
     blocks: Vec<Arc<Vec<Entry<C>>>>,
-    /// The block of the last entry; empty only if the log is. It is not shared, so appending needs no atomic operation.
+    /// The block that holds the last entry. It is empty only if the log is. It is not shared, so appending needs no
+    /// atomic operation.
     tail: Vec<Entry<C>>,
 }
 
@@ -37,13 +38,13 @@ impl<C> Default for Log<C> {
 }
 
 impl<C> Log<C> {
-    /// An empty log.
+    /// Creates an empty log.
     #[must_use]
     pub fn new() -> Log<C> {
         Log::default()
     }
 
-    /// The last entry that has been compacted; zeros if none has.
+    /// The last compacted entry, or zeros if nothing has been compacted.
     #[must_use]
     pub fn base(&self) -> Position {
         self.base
@@ -73,7 +74,7 @@ impl<C> Log<C> {
         self.last.index.0 - self.tail.len() as u64
     }
 
-    /// The entries from `index` to the end of its block; `None` if `index` is not in the log.
+    /// The entries from `index` to the end of its block. The slice is empty if `index` is not in the log.
     #[cfg_attr(target_pointer_width = "64", inline(always))]
     fn rest_of_block(&self, index: Index) -> &[Entry<C>] {
         let (block, after) = match self.last.index.0.checked_sub(index.0) {
@@ -126,7 +127,7 @@ impl<C> Log<C> {
         entries.map(|(entry, index)| (Index(index), entry))
     }
 
-    /// The entries that the log has from `first` to `last`, block by block.
+    /// The log's entries from `first` to `last`, one slice per block.
     #[inline]
     pub(crate) fn slices(&self, first: Index, last: Index) -> impl Iterator<Item = &[Entry<C>]> {
         let mut done = first.previous().max(self.base.index).0;
@@ -141,14 +142,14 @@ impl<C> Log<C> {
         })
     }
 
-    /// The last index, not beyond `limit`, whose term is at most `term`.
+    /// The last index at or before `limit` whose term is at most `term`.
     ///
     /// When the consistency check fails, both sides use this to skip a whole term at once (end of §5.3): a log that has
     /// `term` at `limit` cannot contain the entries after the returned index.
     #[must_use]
     pub fn last_with_term_at_most(&self, term: Term, limit: Index) -> Index {
         let mut index = limit.min(self.last_index());
-        // Compacted entries are committed and so the same in all logs: there is no need to go further back.
+        // Compacted entries are committed and therefore the same in all logs, so the search can stop there.
         while index > self.base.index && self.term_at(index).is_some_and(|mine| mine > term) {
             index = index.previous();
         }
@@ -281,7 +282,7 @@ fn in_memory(count: u64) -> usize {
 }
 
 impl<C: Command> Log<C> {
-    /// Copies entries from `first` on: as many as fit into `bytes_max`, but at least one if there is one.
+    /// Copies as many entries starting at `first` as fit in `bytes_max`, but at least one if there are any.
     #[must_use]
     #[cfg_attr(target_pointer_width = "64", inline(always))]
     pub fn batch(&self, first: Index, bytes_max: u64) -> Entries<C> {
@@ -294,7 +295,7 @@ impl<C: Command> Log<C> {
 
     #[inline(never)]
     fn long_batch(&self, first: Index, bytes_max: u64) -> Vec<Entry<C>> {
-        // Count first: a growing vector would copy a long batch again and again.
+        // Count the entries first, because a growing vector would copy a long batch repeatedly.
         let (mut count, mut room) = (0, Some(bytes_max));
         for entries in self.slices(first, self.last.index) {
             let fits = |entry: &&Entry<C>| {

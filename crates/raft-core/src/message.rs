@@ -1,5 +1,5 @@
-//! The messages between servers: the remote procedure calls of the paper and the dissertation. Request and reply are
-//! messages of their own, because the network may lose, delay, duplicate and reorder either.
+//! The messages between servers: the RPCs from the paper and the dissertation. Requests and replies are separate
+//! messages, because the network may lose, delay, duplicate or reorder either one.
 
 use alloc::vec::Vec;
 
@@ -26,14 +26,14 @@ pub enum Body<C> {
     /// A server asks whether it would get a vote. The answer only decides whether the sender starts an election
     /// (PreVote: dissertation, §9.6).
     RequestPreVote {
-        /// The term of that election.
+        /// The term in which that election would be held.
         next_term: Term,
         /// The last entry in the sender's durable log.
         last: Position,
     },
     /// The reply to `RequestPreVote`.
     RequestPreVoteReply {
-        /// The `next_term` of the request.
+        /// The request's `next_term`.
         next_term: Term,
         /// Whether the sender would grant its vote.
         granted: bool,
@@ -42,34 +42,33 @@ pub enum Body<C> {
     RequestVote {
         /// The last entry in the candidate's durable log, which the voter compares with its own (§5.4.1).
         last: Position,
-        /// Whether the leader started this election with TimeoutNow. Voters then do not ignore the request although
+        /// Whether the leader started this election with TimeoutNow. If so, voters consider the request even though
         /// they have just heard from the leader (dissertation, §3.10).
         transfer: bool,
     },
-    /// The reply to `RequestVote`. A granted vote carries the term of the request. A denial carries the voter's own
-    /// term, from which a candidate with a lower term learns of it (§5.1).
+    /// The reply to `RequestVote`. A granted vote carries the request's term. A denial carries the voter's own term, so
+    /// that a candidate with a lower term learns of it (§5.1).
     RequestVoteReply {
         /// Whether the sender grants its vote in this term.
         granted: bool,
     },
     /// The leader replicates entries, or sends a heartbeat (§5.2, §5.3).
     AppendEntries(AppendEntries<C>),
-    /// The follower has all entries up to `match_index`, durably.
+    /// The follower has durably stored all entries up to `match_index`.
     AppendEntriesReply {
         /// The index of the last entry that the request covered.
         match_index: Index,
-        /// The round of the request.
+        /// The request's round.
         round: Round,
     },
-    /// The follower lacks the entry `previous` or has a different one in its place, or it knows a higher term.
+    /// The follower lacks the entry `previous`, has a different entry at that index, or has seen a higher term.
     AppendEntriesRejected {
-        /// The `previous.index` of the request.
+        /// The request's `previous.index`.
         previous_index: Index,
-        /// The last entry, not beyond `previous`, where the logs may match: all later entries of the follower have
+        /// The last entry at or before `previous` where the logs may match. All of the follower's later entries have
         /// higher terms than `previous`. The leader continues from here (end of §5.3).
         hint: Position,
-        /// The round of the request; zero if the request had a lower term, because each term restarts the round
-        /// numbers.
+        /// The request's round, or zero if the request had a lower term, because round numbers restart in each term.
         round: Round,
     },
     /// The leader sends a chunk of its snapshot to a follower that needs compacted entries (§7).
@@ -79,12 +78,12 @@ pub enum Body<C> {
     InstallSnapshotReply {
         /// The index of the last entry in the snapshot.
         last_index: Index,
-        /// The offset of the next chunk.
+        /// The offset of the next chunk that the follower needs.
         next_offset: u64,
-        /// The round of the request; zero if the request had a lower term.
+        /// The request's round, or zero if the request had a lower term.
         round: Round,
     },
-    /// The leader tells its successor to start an election at once (dissertation, §3.10).
+    /// The leader tells its successor to start an election immediately (dissertation, §3.10).
     TimeoutNow,
 }
 
@@ -98,7 +97,7 @@ pub struct AppendEntries<C> {
     pub entries: Entries<C>,
     /// The leader's `commit_index`.
     pub commit: Index,
-    /// The latest round of heartbeats, which the reply repeats; zero if no reply is needed.
+    /// The latest heartbeat round, which the reply echoes; zero if no reply is needed.
     pub round: Round,
 }
 
@@ -108,23 +107,23 @@ pub struct AppendEntries<C> {
 pub struct InstallSnapshot {
     /// The last entry in the snapshot.
     pub last: Position,
-    /// The configuration in force at that entry.
+    /// The configuration in effect at that entry.
     pub configuration: Configuration,
-    /// The position of the chunk in the snapshot, in bytes.
+    /// The chunk's offset in the snapshot, in bytes.
     pub offset: u64,
-    /// The bytes of the chunk.
+    /// The chunk's bytes.
     #[cfg_attr(feature = "serde", serde(with = "crate::encoding::bytes"))]
     pub data: Vec<u8>,
     /// Whether this is the last chunk.
     pub done: bool,
-    /// The latest round of heartbeats, which the reply repeats; zero if this only [reports a
+    /// The latest heartbeat round, which the reply echoes; zero if this only [reports a
     /// removal](InstallSnapshot::reports_removal).
     pub round: Round,
 }
 
 impl InstallSnapshot {
-    /// Whether the sender need not be the leader and sends no snapshot, but only tells a removed server which
-    /// configuration is committed (dissertation, §4.2.3).
+    /// Whether this message carries no snapshot and only tells a removed server which configuration is committed
+    /// (dissertation, §4.2.3). The sender of such a report need not be the leader.
     #[must_use]
     pub fn reports_removal(&self) -> bool {
         self.round == Round::NONE
@@ -132,8 +131,8 @@ impl InstallSnapshot {
 }
 
 impl<C> Body<C> {
-    /// Whether the reply carries no information but its term, because it rejects a request from an earlier term, or one
-    /// that needed no reply.
+    /// Whether the reply carries no information except its term. That is the case if it rejects a request from an
+    /// earlier term, or a request that needed no reply.
     #[must_use]
     pub fn carries_only_term(&self) -> bool {
         matches!(
@@ -150,13 +149,13 @@ impl<C> Body<C> {
         self.carries_only_term()
     }
 
-    /// Whether the sender wants to win an election.
+    /// Whether this is a request for a vote or a pre-vote.
     pub(crate) fn is_vote_request(&self) -> bool {
         matches!(self, Body::RequestPreVote { .. } | Body::RequestVote { .. })
     }
 
-    /// Whether this is a request. A server answers a request of an earlier term, so that the sender learns of the later
-    /// one, but ignores a reply of an earlier term (§5.1).
+    /// Whether this is a request. A server answers a request from an earlier term, so that the sender learns of the
+    /// later one, but ignores a reply from an earlier term (§5.1).
     #[must_use]
     pub fn is_request(&self) -> bool {
         match self {
@@ -214,7 +213,7 @@ impl<C> Message<C> {
         self.is_in_range()
     }
 
-    /// Whether terms and indexes are low enough to count on from. This must hold even if a rule is off.
+    /// Whether the terms and indexes are low enough to be incremented safely. This must hold even if a rule is off.
     #[must_use]
     #[cfg_attr(target_pointer_width = "64", inline(always))]
     pub fn is_in_range(&self) -> bool {
@@ -243,8 +242,8 @@ impl<C> Message<C> {
 }
 
 impl<C> AppendEntries<C> {
-    /// Whether the follower must reply: it acknowledges entries and answers rounds. It replies to a message that only
-    /// carries a new commit index only to reject it.
+    /// Whether the follower must reply, which it does to acknowledge entries and to answer rounds. A message that only
+    /// carries a new commit index gets a reply only if it is rejected.
     #[must_use]
     pub fn expects_reply(&self) -> bool {
         !self.entries.is_empty() || self.round > Round::NONE
@@ -257,7 +256,7 @@ impl<C> AppendEntries<C> {
         self.expects_reply()
     }
 
-    /// The terms of the entries never decrease, and none is higher than the leader's.
+    /// Checks that the entries' terms never decrease and never exceed the leader's.
     #[cfg_attr(target_pointer_width = "64", inline(always))]
     fn is_valid(&self, leader_term: Term) -> bool {
         let mut before = self.previous.term;
@@ -272,7 +271,7 @@ impl<C> AppendEntries<C> {
 }
 
 impl Position {
-    /// Index zero and term zero belong together: both mean that there is no entry.
+    /// The index and the term must be zero together, because each means that there is no entry.
     fn is_valid(&self) -> bool {
         (self.index == Index(0)) == (self.term == Term(0))
     }

@@ -2,13 +2,13 @@
 //!
 //! This file holds the state of the paper's figure 2 and dispatches each input, message and timeout to its handler.
 //!
-//! - Elections: `election` is the candidate's side, `voting` the voter's, and `timers` has the election timer.
-//! - The log: `replication` is the leader's side, with its messages in `replicator`, and `follower` the follower's.
-//!   `persistence` issues writes.
-//! - One capability each: `check_quorum`, `reads`, `membership`, `snapshots` and `transfer`.
+//! - Elections: `election` is the candidate's side, `voting` is the voter's side, and `timers` has the election timer.
+//! - The log: `replication` is the leader's side, `replicator` builds its messages, and `follower` is the follower's
+//!   side. `persistence` issues writes.
+//! - Further features: `check_quorum`, `reads`, `membership`, `snapshots` and `transfer`.
 //! - Beyond the paper: `absent_followers`, `backpressure`, `window` and `lost_entries`, with their state in `tracking`,
 //!   and `initial_members`, `removed_learners` and `reserve`.
-//! - `status` has what can be read from outside.
+//! - `status` has the public getters.
 
 mod absent_followers;
 mod backpressure;
@@ -44,7 +44,7 @@ use crate::{
     Payload, Random, Reason, Retention, Rule, Seq, Settings, SettingsError, Sink, Snapshot, Stable, Term, Timer, Write,
 };
 
-/// One server of a cluster.
+/// A single server in a Raft cluster.
 ///
 /// A clone is a checkpoint: given the same calls it has exactly the same effects as the original.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -67,34 +67,34 @@ pub struct Node<C> {
 
     /// The configurations in the snapshot and in the log, each with the index of its entry, oldest first. Never empty.
     configurations: Vec<(Index, Configuration)>,
-    /// Whether the disk had not written the current term and vote when the election timer last expired.
+    /// Whether the current term and vote were still not durable when the election timer last expired.
     had_unwritten_vote: bool,
-    /// The removal of this server, if it knows of it from another server only.
+    /// This server's removal, if it has only learned of it from another server's report.
     reported_removal: Option<membership::ReportedRemoval>,
-    /// Removed learners whose last configuration was compacted a moment ago.
+    /// Removed learners whose last configuration was compacted recently.
     former_learners: removed_learners::FormerLearners,
-    /// What a leader remembers besides the state in its role.
+    /// The leader's bookkeeping beyond the state in its role.
     tracking: tracking::LeaderTracking,
-    /// A snapshot of which the leader has sent the first chunks.
+    /// The snapshot being received from the leader, if any.
     incoming_snapshot: Option<snapshots::IncomingSnapshot>,
-    /// Entries that were compacted a moment ago.
+    /// Recently compacted entries.
     reserve: Option<reserve::Reserve<C>>,
     /// Which writes are durable.
     durability: Durability,
-    /// Changes of the persistent state since the last write was issued. Empty between calls.
+    /// Changes to the persistent state since the last write was issued. Empty between calls.
     pending_write: Write<C>,
 }
 
 impl<C: Command> Node<C> {
-    /// Starts a server. The first start and every restart are the same call.
+    /// Starts a server. Use this both for the first start and for every restart.
     ///
-    /// The host has restored the state machine from the snapshot in `stable`; the node applies the entries after it.
-    /// Call [`tick`](Node::tick) at once: only a call tells the node the time, so
+    /// The host must first restore the state machine from the snapshot in `stable`, and the node then applies the
+    /// entries after it. Call [`tick`](Node::tick) immediately: the node learns the time only through calls, so
     /// [`next_deadline`](Node::next_deadline) is `Instant(0)` until then.
     ///
     /// # Panics
     ///
-    /// If [`Settings::check`] rejects `settings`.
+    /// Panics if [`Settings::check`] rejects `settings`.
     #[must_use]
     pub fn new(id: NodeId, settings: Settings, stable: Stable<C>, seed: u64) -> Node<C> {
         if let Err(error) = settings.check() {
@@ -129,22 +129,22 @@ impl<C: Command> Node<C> {
     }
 
     /// Starts the election timer of a server that has just started. The first [`tick`](Node::tick) or
-    /// [`step`](Node::step) does the same, so only a host that wants to know the deadline before has to call this.
+    /// [`step`](Node::step) does the same, so a host needs this only if it wants to know the deadline before then.
     pub fn start_timer(&mut self, now: Instant) {
         self.ensure_election_timer(now);
     }
 
-    /// Handles one input and adds what the host must do to `effects`.
+    /// Handles one input and appends the resulting effects to `effects`.
     ///
     /// # Panics
     ///
-    /// If the host confirms a write that this node has not issued, or compacts entries that have not been applied. No
-    /// message can make it panic.
+    /// Panics if the host confirms a write that this node has not issued, or compacts entries that have not been
+    /// applied. No message can cause a panic.
     pub fn step(&mut self, now: Instant, input: Input<C>, effects: &mut Effects<C>) {
         self.step_into(now, input, effects);
     }
 
-    /// Like [`step`](Node::step), for a host with a [`Sink`] of its own.
+    /// Like [`step`](Node::step), for a host with its own [`Sink`].
     #[inline(always)] // Most callers know the kind of input, and then nothing remains of the match.
     pub fn step_into(&mut self, now: Instant, input: Input<C>, effects: &mut impl Sink<C>) {
         self.ensure_election_timer(now);
@@ -160,13 +160,13 @@ impl<C: Command> Node<C> {
         self.check_invariants();
     }
 
-    /// Handles every timer that has expired: starts an election, repeats vote requests, sends heartbeats, steps down or
-    /// gives up a leadership transfer.
+    /// Handles every expired timer, which may start an election, retry vote requests, send heartbeats, step down or
+    /// abandon a leadership transfer.
     pub fn tick(&mut self, now: Instant, effects: &mut Effects<C>) {
         self.tick_into(now, effects);
     }
 
-    /// Like [`tick`](Node::tick), for a host with a [`Sink`] of its own.
+    /// Like [`tick`](Node::tick), for a host with its own [`Sink`].
     #[inline]
     pub fn tick_into(&mut self, now: Instant, effects: &mut impl Sink<C>) {
         if self.next_deadline().is_some_and(|deadline| deadline <= now) {
@@ -216,11 +216,11 @@ impl<C: Command> Node<C> {
     }
 
     /// Replaces the settings. Running timers keep their deadlines, but a lease obtained under the old settings ends.
-    /// All servers of a cluster should have the same settings.
+    /// All servers in a cluster should have the same settings.
     ///
     /// # Errors
     ///
-    /// If [`Settings::check`] rejects the settings. The node then keeps its old ones.
+    /// Fails if [`Settings::check`] rejects the settings, in which case the node keeps its old ones.
     pub fn change_settings(&mut self, now: Instant, settings: Settings) -> Result<(), SettingsError> {
         settings.check()?;
         self.settings = settings;
@@ -237,7 +237,8 @@ impl<C: Command> Node<C> {
     }
 
     /// When the next timer expires, which is when the host must call [`tick`](Node::tick). An input may change the
-    /// deadline. [`step`](Node::step) handles no expired timer, so call `tick` then even if inputs are waiting.
+    /// deadline. [`step`](Node::step) does not handle expired timers, so call `tick` at the deadline even if inputs are
+    /// waiting.
     #[must_use]
     #[inline]
     pub fn next_deadline(&self) -> Option<Instant> {
@@ -283,8 +284,8 @@ impl<C: Command> Node<C> {
         self.check_invariants();
     }
 
-    /// Whether this is valid replication in the current term, as almost all messages are. [`admit`](Node::admit) has
-    /// nothing to do for them.
+    /// Whether this is a valid replication message from the current term, as almost all messages are. Such messages can
+    /// skip [`admit`](Node::admit).
     #[inline(always)]
     fn is_routine(&self, message: &Message<C>, is_from_follower: bool) -> bool {
         (message.to == self.id && message.term == self.current_term())
@@ -297,7 +298,8 @@ impl<C: Command> Node<C> {
             }
     }
 
-    /// Figure 2, "Rules for Servers": adopts a higher term. Returns whether the message goes on to its handler.
+    /// Adopts a higher term (figure 2, "Rules for Servers"). Returns whether the message should be passed to its
+    /// handler.
     #[cold]
     fn admit(&mut self, now: Instant, message: &Message<C>, effects: &mut impl Sink<C>) -> bool {
         self.ensure_election_timer(now);
@@ -320,7 +322,7 @@ impl<C: Command> Node<C> {
         {
             self.adopt_term(now, from, term, effects);
             if !body.is_request() {
-                // A reply from a higher term answers no request of the term that this server has just adopted.
+                // A reply from a higher term cannot answer any request from the term that this server has just adopted.
                 self.persist_changes(effects);
                 return false;
             }
@@ -328,7 +330,7 @@ impl<C: Command> Node<C> {
         true
     }
 
-    /// A separate function, so that the code for replication stays small.
+    /// Handles the less common messages separately, so that the hot path for replication stays small.
     #[inline(never)]
     fn handle_rare_message(
         &mut self,
@@ -383,8 +385,8 @@ impl<C: Command> Node<C> {
         if *from == self.id || !body.is_request() && !self.expects_reply_from(*from, *term) {
             return Some(IgnoreReason::UnknownServer);
         }
-        // This reply belongs to a request of an earlier term and tells only that a later term has begun (§5.1). It says
-        // nothing to the current leader about reads, leases or the log.
+        // This reply answers a request from an earlier term, and only shows that a later term has begun (§5.1). It
+        // tells the current leader nothing about reads, leases or the log.
         if *term == self.current_term() && body.carries_only_term() {
             return Some(IgnoreReason::NoLongerAsked);
         }
@@ -420,8 +422,8 @@ impl<C: Command> Node<C> {
         None
     }
 
-    /// Whether a message from an earlier term is handled. Requests are, because the reply tells their senders of the
-    /// later term.
+    /// Whether to handle a message from an earlier term. Requests are handled, because the reply tells the sender about
+    /// the later term.
     fn accepts_old_term(&self, body: &Body<C>) -> bool {
         match body {
             Body::RequestVoteReply { .. } => !self.rule(Rule::MatchVoteTerm),
@@ -492,8 +494,8 @@ impl<C: Command> Node<C> {
         self.settings.rules.has(rule)
     }
 
-    /// Checks invariants after every call. The last two hold only while the rules keep all messages valid; what breaks
-    /// without such a rule, the simulation finds from outside.
+    /// Checks the invariants after every call. The last two hold only while the rules keep all messages valid. If such
+    /// a rule is off, it is left to the simulator to find out what breaks.
     fn check_invariants(&self) {
         debug_assert!(self.pending_write.is_empty(), "a change was not written");
         debug_assert!(!self.configurations.is_empty(), "there is no configuration");
@@ -531,11 +533,12 @@ impl<C: Command> Node<C> {
 }
 
 impl<C> Node<C> {
-    /// Removes differences that no later decision depends on, so that a model checker can compare nodes: resets the
-    /// random number generator, and numbers writes from the last durable one. The node then behaves as before, except
-    /// for the lengths of its timeouts and the numbers of its writes.
+    /// Removes differences that no later decision depends on, so that a model checker can compare nodes. It resets the
+    /// random number generator and renumbers the writes relative to the last durable one. The node then behaves as
+    /// before, except for the lengths of its timeouts and the numbers of its writes.
     ///
-    /// Returns the number subtracted from every write's number. The host must subtract it from the numbers it knows.
+    /// Returns the amount subtracted from every write's sequence number. The host must subtract it from the numbers
+    /// that it holds too.
     pub fn normalize(&mut self) -> Seq {
         self.random = Random::new(0);
         let subtracted = self.durability.renumber();

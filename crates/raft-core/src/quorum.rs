@@ -1,4 +1,4 @@
-//! The members of a cluster, and which of them make a majority. Pure arithmetic, without roles and logs.
+//! A cluster's members and its majorities. This is pure arithmetic, independent of roles and logs.
 
 use alloc::sync::Arc;
 use alloc::vec::Vec;
@@ -36,7 +36,7 @@ struct Sides {
     learners: Members,
 }
 
-/// A sorted set of servers. The order is visible in the order of messages.
+/// A sorted set of servers. The order matters, because it determines the order of messages.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 struct Members(Vec<NodeId>);
 
@@ -66,7 +66,7 @@ impl Members {
 }
 
 impl Configuration {
-    /// A configuration with these voters, in any order; duplicates count once.
+    /// Creates a configuration with these voters. Order and duplicates do not matter.
     #[must_use]
     pub fn new(voters: impl IntoIterator<Item = NodeId>) -> Configuration {
         Configuration::of(Sides {
@@ -75,15 +75,15 @@ impl Configuration {
         })
     }
 
-    /// Whether this is the default configuration, which a server has until it learns of the members. Every real
+    /// Whether this is the default configuration, which a server has until it learns the members. Every real
     /// configuration has a voter.
     #[inline]
     pub(crate) fn is_unknown(&self) -> bool {
         self.voters().is_empty()
     }
 
-    /// This configuration with these learners instead of its own. Learners receive the log but do not vote
-    /// (dissertation, §4.2.1). Voters in the list are left out.
+    /// Returns this configuration with its learners replaced. Learners receive the log but do not vote (dissertation,
+    /// §4.2.1). Any voters in `learners` are ignored.
     #[must_use]
     pub fn with_learners(self, learners: impl IntoIterator<Item = NodeId>) -> Configuration {
         let learners = learners.into_iter().filter(|&id| !self.is_voter(id));
@@ -99,7 +99,7 @@ impl Configuration {
         Configuration::of(Sides {
             voters: next.sides.voters.clone(),
             outgoing: self.sides.voters.clone(),
-            // A voter that is to become a learner is already one here, but still votes among the old voters.
+            // A voter that is being demoted is already a learner here, but still votes among the old voters.
             learners: next.sides.learners.clone(),
         })
     }
@@ -113,7 +113,7 @@ impl Configuration {
         })
     }
 
-    /// This configuration with one more voter. If `id` is a learner, it becomes a voter.
+    /// Returns this configuration with `id` added as a voter. A learner is promoted.
     #[must_use]
     pub fn with_voter(&self, id: NodeId) -> Configuration {
         Configuration::of(Sides {
@@ -123,7 +123,7 @@ impl Configuration {
         })
     }
 
-    /// This configuration with one more learner. If `id` is a voter, it becomes a learner.
+    /// Returns this configuration with `id` added as a learner. A voter is demoted.
     #[must_use]
     pub fn with_learner(&self, id: NodeId) -> Configuration {
         Configuration::of(Sides {
@@ -133,7 +133,7 @@ impl Configuration {
         })
     }
 
-    /// This configuration without `id`.
+    /// Returns this configuration without `id`.
     #[must_use]
     pub fn without(&self, id: NodeId) -> Configuration {
         Configuration::of(Sides {
@@ -143,7 +143,7 @@ impl Configuration {
         })
     }
 
-    /// The voters in ascending order; in a joint configuration, the new ones.
+    /// The voters in ascending order. In a joint configuration, these are the new voters.
     #[must_use]
     pub fn voters(&self) -> &[NodeId] {
         &self.sides.voters.0
@@ -203,8 +203,8 @@ impl Configuration {
         majority(self.voters().len(), rules)
     }
 
-    /// Whether the servers for which `agrees` is true are a majority; in a joint configuration, of the old and of the
-    /// new voters (§6).
+    /// Whether the servers for which `agrees` is true form a majority. A joint configuration needs majorities of both
+    /// the old and the new voters (§6).
     #[must_use]
     pub fn is_quorum(&self, rules: Rules, agrees: impl Fn(NodeId) -> bool) -> bool {
         let agreeing = |members: &[NodeId]| members.iter().filter(|&&id| agrees(id)).count();
@@ -213,7 +213,8 @@ impl Configuration {
         new_side && (!self.needs_both_sides(rules) || agreeing(outgoing) >= majority(outgoing.len(), rules))
     }
 
-    /// Only voters count (dissertation, §4.2.1).
+    /// The learners that count toward a majority. With the rule on there are none, because only voters count
+    /// (dissertation, §4.2.1).
     fn learners_that_count(&self, rules: Rules) -> &[NodeId] {
         if rules.has(Rule::OnlyVotersCount) {
             &[]
@@ -227,8 +228,8 @@ impl Configuration {
         self.is_joint() && rules.has(Rule::OverlappingMajorities)
     }
 
-    /// How many voters agree, and how many must. In a joint configuration both numbers are those of the side that lacks
-    /// more.
+    /// How many voters agree, and how many are needed. In a joint configuration, both numbers refer to the side that is
+    /// further from a majority.
     #[must_use]
     pub fn tally(&self, rules: Rules, agrees: impl Fn(NodeId) -> bool) -> (u64, u64) {
         let side = |members: &[NodeId]| {
@@ -246,8 +247,8 @@ impl Configuration {
         }
     }
 
-    /// The highest value that a majority has reached (§5.3, §5.4): the highest N such that a majority of values ≥ N.
-    /// Without voters, the default value.
+    /// The highest value that a majority has reached (§5.3, §5.4): the highest N such that a majority of the values are
+    /// ≥ N. Returns the default value if there are no voters.
     #[must_use]
     pub fn quorum_value<T: Ord + Copy + Default>(&self, rules: Rules, value: impl Fn(NodeId) -> T) -> T {
         let learners = self.learners_that_count(rules);
@@ -268,7 +269,8 @@ impl Configuration {
     }
 }
 
-/// For logs: "voters 1, 2, 3; learners 4". A joint configuration also names its old voters.
+/// Formats the configuration for logs, as in "voters 1, 2, 3; learners 4". A joint configuration also lists its old
+/// voters.
 impl fmt::Display for Configuration {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let sides = [
@@ -290,7 +292,7 @@ impl fmt::Display for Configuration {
     }
 }
 
-/// The highest value that a majority of the members has reached: the one in the middle of their sorted values.
+/// The highest value that a majority of the members has reached, which is the median of their values.
 fn reached_by_majority<T: Ord + Copy + Default>(members: &[NodeId], rules: Rules, value: &impl Fn(NodeId) -> T) -> T {
     // Larger clusters need an allocation.
     let (mut few, mut many) = ([T::default(); 9], Vec::new());
@@ -399,7 +401,7 @@ mod tests {
     }
 
     proptest! {
-        /// The naive reference model counts down until enough values are as high.
+        /// The naive reference model counts down until enough values are at least that high.
         #[test]
         fn quorum_value_agrees_with_a_naive_model(
             new in prop::collection::vec(0u64..20, 1..12),

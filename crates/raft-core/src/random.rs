@@ -1,14 +1,14 @@
 //! The node's own random number generator. A clone of the node draws the same numbers.
 
-/// SplitMix64 (Steele, Lea and Flood, 2014): eight bytes of state, and every seed is equally good. It only spreads
-/// election timeouts and is not cryptographically secure.
+/// SplitMix64 (Steele, Lea and Flood, 2014), which has eight bytes of state and works equally well with any seed. It is
+/// meant for spreading election timeouts and is not cryptographically secure.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Random {
     state: u64,
 }
 
 impl Random {
-    /// A generator whose numbers depend on nothing but the seed.
+    /// Creates a generator whose output depends only on the seed.
     #[must_use]
     pub fn new(seed: u64) -> Random {
         Random { state: seed }
@@ -23,7 +23,7 @@ impl Random {
         z ^ (z >> 31)
     }
 
-    /// A uniform number from `min` to `max`, both included; `min` if the range is empty.
+    /// A uniformly distributed number from `min` to `max` inclusive, or `min` if the range is empty.
     pub fn between(&mut self, min: u64, max: u64) -> u64 {
         let Some(span) = max.checked_sub(min).and_then(|width| width.checked_add(1)) else {
             return if min <= max { self.next_u64() } else { min };

@@ -1,12 +1,12 @@
-//! Why a node did something: each decision as data, with its numbers. Hosts turn it into text.
+//! Why a node did something. Each decision is plain data, which hosts can turn into text.
 
 use crate::{Index, NodeId, Position, ReadId, Round, Term};
 
-/// A decision of a node, and what it rests on. Later releases can add variants, so a `match` needs a wildcard arm.
+/// A node's decision and the facts behind it. Later releases can add variants, so a `match` needs a wildcard arm.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Reason {
-    /// The election timeout passed without a leader or an election result: the server starts an election in a new term
-    /// (§5.2).
+    /// The election timeout passed without a leader or an election result, so the server starts an election in a new
+    /// term (§5.2).
     ElectionTimedOut {
         /// The new term.
         term: Term,
@@ -16,7 +16,7 @@ pub enum Reason {
     /// PreVote: the election timeout passed without a leader, and the server asks whether it could win an election
     /// (dissertation, §9.6).
     PreVoteBegan {
-        /// The term of that election.
+        /// The term in which that election would be held.
         next_term: Term,
         /// How long the server had waited, in microseconds.
         waited_us: u64,
@@ -32,22 +32,23 @@ pub enum Reason {
     PreVoteDenied {
         /// The server that asked.
         to: NodeId,
-        /// The reason.
+        /// Why the pre-vote was denied.
         by: VoteDenial,
     },
     /// PreVote: a reply arrived.
     PreVoteCounted {
         /// The voter.
         from: NodeId,
-        /// Whether it would grant its vote.
+        /// Whether the voter would grant its vote.
         granted: bool,
         /// How many servers would grant their votes so far, this one included.
         votes: u64,
-        /// How many make a majority. In a joint configuration both numbers are those of the side that lacks more votes.
+        /// How many votes make a majority. In a joint configuration, both numbers refer to the side that is further
+        /// from a majority.
         needed: u64,
     },
-    /// Two-stage election: no heartbeat arrived within the heartbeat timeout. The server incremented its term and waits
-    /// for the election delay.
+    /// Two-stage election: no heartbeat arrived within the heartbeat timeout. The server incremented its term and is
+    /// waiting out the election delay.
     HeartbeatTimedOut {
         /// The new term.
         term: Term,
@@ -60,10 +61,10 @@ pub enum Reason {
     ElectionDelayEnded {
         /// The current term.
         term: Term,
-        /// Whether it votes for itself, because it has not voted for another candidate in this term.
+        /// Whether the server votes for itself, which it does unless it has voted for another candidate in this term.
         own_vote: bool,
     },
-    /// The leader sent TimeoutNow, and the server started an election at once (dissertation, §3.10).
+    /// The leader sent TimeoutNow, and the server started an election immediately (dissertation, §3.10).
     #[doc(alias = "TimeoutNowReceived")]
     ToldToStand {
         /// The leader.
@@ -73,7 +74,7 @@ pub enum Reason {
     },
     /// A candidate repeated its request to the voters that have not answered (§5.1: "servers retry RPCs").
     VotesAskedAgain {
-        /// How many voters.
+        /// How many voters were asked again.
         servers: u64,
     },
     /// The server learned of a higher term and adopted it (§5.1).
@@ -96,36 +97,38 @@ pub enum Reason {
     VoteDenied {
         /// The candidate.
         to: NodeId,
-        /// The reason.
+        /// Why the vote was denied.
         by: VoteDenial,
     },
     /// A candidate counted a reply to its vote request, or its own vote.
     VoteCounted {
         /// The voter.
         from: NodeId,
-        /// Whether it granted its vote.
+        /// Whether the voter granted its vote.
         granted: bool,
         /// How many votes the candidate has now, its own included.
         votes: u64,
-        /// How many make a majority. In a joint configuration both numbers are those of the side that lacks more votes.
+        /// How many votes make a majority. In a joint configuration, both numbers refer to the side that is further
+        /// from a majority.
         needed: u64,
     },
     /// A majority voted for the candidate, and it became the leader (§5.2).
     Elected {
         /// The leader's term.
         term: Term,
-        /// How many votes it received.
+        /// How many votes the leader received.
         votes: u64,
-        /// How many make a majority. In a joint configuration both numbers are those of the side that lacks more votes.
+        /// How many votes make a majority. In a joint configuration, both numbers refer to the side that is further
+        /// from a majority.
         needed: u64,
     },
-    /// The server heard from the leader of its term for the first time and follows it (§5.2).
+    /// The server heard from the leader of its term for the first time and now follows it (§5.2).
     LeaderHeard {
         /// The leader.
         leader: NodeId,
         /// The current term.
         term: Term,
-        /// Whether the server was a candidate or pre-candidate, and gave up.
+        /// Whether the server abandoned a campaign as a candidate or pre-candidate.
         was_candidate: bool,
     },
     /// The heartbeat interval has passed, and the leader sends heartbeats (§5.2).
@@ -142,27 +145,28 @@ pub enum Reason {
         /// The leader's term.
         term: Term,
     },
-    /// Another configuration is in force (§6).
+    /// A different configuration has taken effect (§6).
     ConfigurationInForce {
-        /// The index of its entry. If a newer configuration was removed from the log, an earlier one is in force again.
+        /// The index of the configuration's entry. If a newer configuration was removed from the log, an earlier one
+        /// takes effect again.
         index: Index,
         /// The number of voters.
         voters: u64,
         /// The number of learners.
         learners: u64,
-        /// Whether it is a joint configuration, in which two sets of voters must agree.
+        /// Whether this is a joint configuration, in which two sets of voters must agree.
         joint: bool,
     },
-    /// Another server reported a committed configuration without this one, which starts no more elections (dissertation,
-    /// §4.2.3).
+    /// Another server reported a committed configuration that excludes this server, which therefore stops starting
+    /// elections (dissertation, §4.2.3).
     RemovalReported {
-        /// The server that reported it.
+        /// The server that sent the report.
         from: NodeId,
         /// The index up to which that configuration is committed.
         index: Index,
     },
-    /// The election timeout passed for the second time before the disk had written the server's term and vote. The
-    /// server could not record its own vote in a new term, and waits for the disk.
+    /// The election timeout passed a second time while the server's term and vote were still not durable. The server
+    /// could not record its own vote in a new term, so it waits for the disk.
     ElectionPostponed,
     /// The leader began a leadership transfer (dissertation, §3.10).
     TransferBegan {
@@ -175,12 +179,12 @@ pub enum Reason {
         /// The successor.
         to: NodeId,
     },
-    /// The successor was not elected within an election timeout, and the leader gave up the transfer.
+    /// The successor was not elected within an election timeout, and the leader abandoned the transfer.
     TransferAbandoned {
         /// The successor.
         to: NodeId,
     },
-    /// The leader has compacted entries that a follower needs, and begins to send a snapshot (§7).
+    /// The leader has compacted entries that a follower needs, so it starts sending a snapshot (§7).
     SnapshotNeeded {
         /// The follower.
         to: NodeId,
@@ -201,7 +205,7 @@ pub enum Reason {
     SnapshotInstalled {
         /// The last entry in the snapshot.
         last: Position,
-        /// How many entries after it the server kept in its log.
+        /// How many entries after the snapshot the server kept in its log.
         kept: u64,
     },
     /// The server compacted its log (§7).
@@ -211,29 +215,29 @@ pub enum Reason {
         /// The first entry that is still in the log.
         first_index: Index,
     },
-    /// A read waits until the leader has committed an entry of its term (§8).
+    /// A read waits until the leader has committed an entry from its own term (§8).
     ReadWaitsForCommit {
-        /// The read.
+        /// The read's ID.
         id: ReadId,
     },
     /// The leader started a round of heartbeats to confirm its leadership for a read (§8).
     #[doc(alias = "ReadIndexStarted")]
     ReadAsks {
-        /// The read.
+        /// The read's ID.
         id: ReadId,
-        /// The round.
+        /// The round that a majority must answer.
         round: Round,
     },
-    /// A majority answered the round of a read (§8).
+    /// A majority answered the heartbeat round that a read was waiting for (§8).
     ReadConfirmed {
-        /// The read.
+        /// The read's ID.
         id: ReadId,
-        /// The round.
+        /// The round that was answered.
         round: Round,
     },
     /// The leader holds a lease, so a read needs no round of heartbeats (dissertation, §6.4.1).
     LeaseHolds {
-        /// The read.
+        /// The read's ID.
         id: ReadId,
         /// How much longer the lease lasts, in microseconds.
         left_us: u64,
@@ -246,14 +250,14 @@ pub enum Reason {
         matched: Index,
         /// How many entries the follower appended.
         appended: u64,
-        /// How many conflicting entries it removed.
+        /// How many conflicting entries the follower removed.
         truncated: u64,
     },
     /// A server rejected entries or a heartbeat.
     EntriesRejected {
         /// The sender.
         from: NodeId,
-        /// The reason.
+        /// Why the entries were rejected.
         by: EntriesRejection,
     },
     /// A follower rejected entries because its log differs, and the leader decreased its `next_index` (§5.3).
@@ -271,23 +275,23 @@ pub enum Reason {
         /// The new `match_index`.
         matched: Index,
     },
-    /// A majority has an entry of an earlier term, which is not enough to commit it (§5.4.2).
+    /// A majority has an entry from an earlier term, which is not enough to commit it (§5.4.2).
     CommitHeld {
-        /// The index of the entry.
+        /// The entry's index.
         index: Index,
-        /// The term of the entry.
+        /// The entry's term.
         entry_term: Term,
         /// The leader's term.
         current_term: Term,
     },
-    /// A majority has an entry of the leader's own term, which commits it and all entries before it (§5.3, §5.4.2).
+    /// A majority has an entry from the leader's own term, which commits it and all entries before it (§5.3, §5.4.2).
     MajorityMatched {
-        /// The index of the entry.
+        /// The entry's index.
         index: Index,
-        /// On how many servers it is durable.
+        /// The number of servers on which the entry is durable.
         servers: u64,
-        /// How many make a majority. In a joint configuration both numbers are those of the side that lacks more
-        /// servers.
+        /// How many servers make a majority. In a joint configuration, both numbers refer to the side that is further
+        /// from a majority.
         needed: u64,
     },
     /// A follower learned from the leader that more entries are committed (§5.3).
@@ -297,18 +301,18 @@ pub enum Reason {
         /// The follower's new commit index.
         index: Index,
     },
-    /// The leader appended an entry to its log (§5.3; a no-op: §8).
+    /// The leader appended an entry to its log (§5.3; for a no-op, §8).
     Appended {
-        /// The index of the entry.
+        /// The entry's index.
         index: Index,
-        /// The term of the entry.
+        /// The entry's term.
         term: Term,
     },
     /// The server ignored a message.
     Ignored {
         /// The sender.
         from: NodeId,
-        /// The reason.
+        /// Why the message was ignored.
         by: IgnoreReason,
     },
     /// A follower no longer has entries that it acknowledged, so it must have lost its disk. The leader resets its
@@ -316,7 +320,7 @@ pub enum Reason {
     FollowerLostEntries {
         /// The follower.
         from: NodeId,
-        /// Its `match_index` until now.
+        /// The follower's `match_index` before the reset.
         matched: Index,
     },
 }
@@ -353,7 +357,7 @@ pub enum VoteDenial {
 /// Why a server rejects entries.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum EntriesRejection {
-    /// The sender's term is lower than the server's: it is no longer the leader (§5.1).
+    /// The sender's term is lower than the server's, so the sender is no longer the leader (§5.1).
     LowerTerm {
         /// The server's term.
         mine: Term,
@@ -367,7 +371,7 @@ pub enum EntriesRejection {
         /// The entry before the new ones.
         previous: Position,
     },
-    /// The follower has an entry of another term in the place before the new ones (§5.3).
+    /// The follower's entry just before the new ones is from a different term (§5.3).
     PreviousDiffers {
         /// The term of the follower's entry.
         mine: Term,
@@ -383,7 +387,7 @@ pub enum IgnoreReason {
     NotForMe,
     /// The sender is not a member of the cluster.
     UnknownServer,
-    /// No correct server sends this message: it is damaged or forged.
+    /// No correct server sends such a message, so it is damaged or forged.
     #[doc(alias = "InvalidMessage")]
     NotBelievable,
     /// The message is from an earlier term (§5.1).
@@ -398,17 +402,17 @@ pub enum IgnoreReason {
     },
     /// The leader sent TimeoutNow, but this server is not a voter.
     NotAVoter,
-    /// The chunk of a snapshot does not follow the last one.
+    /// The snapshot chunk does not follow the previous one.
     #[doc(alias = "ChunkOutOfOrder")]
     OutOfPlace {
         /// The offset of the chunk that the server needs next.
         next_offset: u64,
     },
-    /// The message answers a request that no longer matters, or tells a server to campaign that already does.
+    /// The message answers a request that no longer matters, or tells a server to campaign when it already is.
     #[doc(alias = "StaleMessage")]
     NoLongerAsked,
-    /// The sender claims to lead a term that has another leader. One of them was elected wrongly, and neither may
-    /// overwrite the other's entries.
+    /// The sender claims to be the leader of a term that already has one. One of them was elected wrongly, and neither
+    /// may overwrite the other's entries.
     SecondLeader,
     /// The request would remove committed entries.
     #[doc(alias = "TruncatesCommitted")]
@@ -418,8 +422,8 @@ pub enum IgnoreReason {
     },
 }
 
-/// Variants of [`Reason`] and [`IgnoreReason`] by the names that the paper and other implementations use. They work in
-/// patterns and in expressions:
+/// Aliases for variants of [`Reason`] and [`IgnoreReason`], with the names that the paper and other implementations
+/// use. They work in patterns and in expressions:
 ///
 /// ```
 /// use raft_core::{Index, NodeId, Reason, aliases::NextIndexDecreased};

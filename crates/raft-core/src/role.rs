@@ -1,21 +1,21 @@
-//! The role of a server, with the state that only this role has.
+//! A server's role, with the state that is specific to it.
 
 use alloc::collections::VecDeque;
 use alloc::vec::Vec;
 
 use crate::{ByNode, Index, Instant, NodeId, Progress, ReadId, Round, Seq, Timer};
 
-/// The role of a server (§5.1, figure 4).
+/// A server's role (§5.1, figure 4).
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 #[repr(u8)] // A tag of its own is faster to read than one hidden in a field.
 pub enum Role {
-    /// Answers requests, and waits to hear from a leader.
+    /// Answers requests and waits to hear from a leader.
     Follower(Follower),
     /// Asks the voters whether it could win an election (PreVote: dissertation, §9.6).
     PreCandidate(PreCandidate),
     /// Requests votes for the current term.
     Candidate(Candidate),
-    /// Replicates its log to the followers, and commits entries.
+    /// Replicates its log to the followers and commits entries.
     Leader(Leader),
 }
 
@@ -24,14 +24,14 @@ pub enum Role {
 pub struct Follower {
     /// The leader of the current term, once the follower has heard from it.
     pub leader: Option<NodeId>,
-    /// Expires when the follower has not heard from a leader for too long. `None` from a start to the first call, which
-    /// tells the node the time.
+    /// Expires when the follower has not heard from a leader for too long. `None` between startup and the first call,
+    /// which tells the node the time.
     pub election_timer: Option<Timer>,
     /// Two-stage election: the follower has incremented its term, and `election_timer` holds the election delay.
     #[doc(alias = "waits_to_campaign")]
     pub waits_to_stand: bool,
-    /// When the follower last heard from a leader. With lease reads enabled, initially the time of the start: the server
-    /// may have heard from a leader just before it.
+    /// When the follower last heard from a leader. With lease reads enabled, this is initially the startup time,
+    /// because the server may have heard from a leader just before it restarted.
     pub heard: Option<Instant>,
 }
 
@@ -40,30 +40,30 @@ pub struct Follower {
 pub struct PreCandidate {
     /// When the server began to wait for a leader, as a follower.
     pub waits_since: Instant,
-    /// Expires when the pre-vote has had no result for too long. The server then starts another one.
+    /// Expires when the pre-vote has gone on too long without a result. The server then starts another one.
     pub election_timer: Timer,
-    /// Expires when it is time to ask the voters again that have not answered.
+    /// Expires when it is time to retry the voters that have not answered.
     pub retry_timer: Timer,
-    /// The answer of each voter so far, including the server's own.
+    /// Each voter's answer so far, including the server's own.
     pub votes: ByNode<bool>,
 }
 
 /// The state of a candidate.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Candidate {
-    /// Expires when the election has had no result for too long. The candidate then starts another one in a new term
-    /// (§5.2).
+    /// Expires when the election has gone on too long without a result. The candidate then starts another one in a new
+    /// term (§5.2).
     pub election_timer: Timer,
-    /// Expires when it is time to ask the voters again that have not answered.
+    /// Expires when it is time to retry the voters that have not answered.
     pub retry_timer: Timer,
-    /// The answer of each voter so far. The candidate's own vote appears once it is durable.
+    /// Each voter's answer so far. The candidate's own vote appears once it is durable.
     pub votes: ByNode<bool>,
-    /// How many replies granted a vote, including repeated replies of the same voter.
+    /// How many replies granted a vote, including repeated replies from the same voter.
     pub grants: u64,
-    /// The write that holds the candidate's term and its own vote. The candidate cannot become leader before it is
-    /// durable.
+    /// The write that holds the candidate's term and its own vote. The candidate cannot become leader until this write
+    /// is durable.
     pub standing: Seq,
-    /// Whether the candidate votes for itself. In a two-stage election it may have voted for another candidate before.
+    /// Whether the candidate votes for itself. In a two-stage election it may already have voted for another candidate.
     pub own_vote: bool,
     /// Whether the leader started this election with TimeoutNow.
     pub transfer: bool,
@@ -80,7 +80,7 @@ pub struct Leader {
     pub progress: ByNode<Progress>,
     /// The size of the commands that are not committed yet, in bytes.
     pub uncommitted_bytes: u64,
-    /// The latest round of heartbeats, from 1. Replies to messages that expect none carry zero.
+    /// The latest heartbeat round, starting at 1. Replies to messages that expect no reply carry zero.
     pub round: Round,
     /// Lease reads: the rounds that no majority has answered yet and when each began, oldest first.
     pub open_rounds: VecDeque<(Round, Instant)>,
@@ -88,18 +88,18 @@ pub struct Leader {
     pub lease: Option<Timer>,
     /// Whether the leader has sent TimeoutNow. It gets no more leases in this term.
     pub lease_is_over: bool,
-    /// Reads that wait until a majority has answered their round, oldest first.
+    /// Reads that are waiting for a majority to answer their round, oldest first.
     pub reads: VecDeque<PendingRead>,
-    /// Reads that wait for the leader's first commit of its term, oldest first.
+    /// Reads that are waiting for the leader's first commit in its term, oldest first.
     pub early_reads: Vec<ReadId>,
     /// The leadership transfer in progress.
     pub transfer: Option<Transfer>,
 }
 
-/// A read that waits until a majority has confirmed the leader.
+/// A read that is waiting for a majority to confirm the leader.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct PendingRead {
-    /// The host's ID of the read.
+    /// The ID that the host chose for the read.
     pub id: ReadId,
     /// The round that a majority must answer.
     pub round: Round,
@@ -112,7 +112,7 @@ pub struct PendingRead {
 pub struct Transfer {
     /// The successor.
     pub to: NodeId,
-    /// Expires when the leader gives up the transfer.
+    /// Expires when the leader abandons the transfer.
     pub timer: Timer,
     /// Whether the leader has sent TimeoutNow to the successor.
     pub told: bool,

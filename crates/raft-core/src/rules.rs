@@ -1,7 +1,7 @@
 //! The rules of Raft that can be switched off, to show what each one is for.
 //!
-//! The code reads each rule at one line, where it matters. With all rules on this is Raft; switching one off adds a bug
-//! on purpose.
+//! The code checks each rule on exactly one line, where it matters. With all rules on, the node implements Raft;
+//! switching one off deliberately introduces a bug.
 
 macro_rules! rules {
     ($($(#[$doc:meta])* $name:ident = $number:literal, $id:literal;)*) => {
@@ -15,7 +15,7 @@ macro_rules! rules {
             /// All rules, roughly in the order of the paper.
             pub const ALL: &[Rule] = &[$(Rule::$name,)*];
 
-            /// The ID in links, texts and scenarios. It never changes.
+            /// The rule's ID in links, texts and scenarios. It never changes.
             #[must_use]
             pub const fn id(self) -> &'static str {
                 match self {
@@ -23,7 +23,7 @@ macro_rules! rules {
                 }
             }
 
-            /// The number in links and in hashes of histories. It never changes.
+            /// The rule's number in links and trace hashes. It never changes.
             #[must_use]
             pub const fn number(self) -> u64 {
                 match self {
@@ -112,24 +112,24 @@ rules! {
 }
 
 impl Rule {
-    /// The rule with this ID.
+    /// Looks up a rule by its ID.
     #[must_use]
     pub fn from_id(id: &str) -> Option<Rule> {
         Rule::ALL.iter().copied().find(|rule| rule.id() == id)
     }
 }
 
-/// The set of rules in force.
+/// The set of rules that are switched on.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Rules {
     /// One bit for each rule that is off, and [`BROKEN`].
     off: u64,
 }
 
-/// Set if a rule has been off: logs and messages may still contain what it led to.
+/// Set if a rule has ever been off, because logs and messages may still show the consequences.
 const BROKEN: u64 = 1 << 63;
 
-/// The rules about reads, retries and liveness. Without them, servers still send only messages that Raft allows.
+/// The rules that concern reads, retries and liveness. Without them, servers still send only messages that Raft allows.
 const QUIET: u64 = {
     use Rule::{
         AnswerStaleLeaders, ConfirmLeadershipForReads, DeduplicateRetries, EqualLogsMayWin, KeepTimerOnDeniedVote,
@@ -147,10 +147,10 @@ const QUIET: u64 = {
 };
 
 impl Rules {
-    /// All rules: Raft.
+    /// All rules switched on, which is correct Raft.
     pub const ALL: Rules = Rules { off: 0 };
 
-    /// These rules with `rule` switched off.
+    /// Returns these rules with `rule` switched off.
     #[must_use]
     pub const fn without(self, rule: Rule) -> Rules {
         Rules {
@@ -158,7 +158,7 @@ impl Rules {
         }
     }
 
-    /// These rules with `rule` switched on.
+    /// Returns these rules with `rule` switched on.
     #[must_use]
     pub const fn with(self, rule: Rule) -> Rules {
         Rules {
@@ -166,23 +166,23 @@ impl Rules {
         }
     }
 
-    /// These rules in a cluster in which a rule has been off. Its logs and messages may still contain what Raft never
-    /// produces, so the nodes assert nothing about them.
+    /// Marks these rules as belonging to a cluster in which a rule has been off. Its logs and messages may still
+    /// contain things that Raft never produces, so the nodes assert nothing about them.
     #[must_use]
     pub const fn in_a_broken_cluster(self) -> Rules {
         Rules { off: self.off | BROKEN }
     }
 
-    /// Whether a rule is in force.
+    /// Whether a rule is switched on.
     #[must_use]
     pub const fn has(self, rule: Rule) -> bool {
         self.off & (1 << rule as u64) == 0
     }
 
     /// Whether servers under these rules send, and always have sent, only messages that Raft allows. A node then
-    /// ignores all others, because they are damaged or forged. If any other rule is off, a correct server may meet a
-    /// second leader of its term, or a log that contradicts committed entries. It must accept their messages, or the
-    /// bug would stay hidden.
+    /// ignores all others, because they are damaged or forged. Otherwise, a correct server may encounter a second
+    /// leader in its term, or a log that contradicts committed entries. It must accept their messages, or the bug would
+    /// stay hidden.
     #[must_use]
     pub const fn keep_messages_sound(self) -> bool {
         self.off & !QUIET == 0

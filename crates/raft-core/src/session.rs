@@ -1,8 +1,8 @@
-//! Client sessions (§8; dissertation, §6.3): a repeated write is applied only once.
+//! Client sessions (§8; dissertation, §6.3): a retried write is applied only once.
 //!
-//! A client numbers its writes, each one higher than the last, and repeats a write under the same number until it gets
-//! an answer. The state machine on every server remembers the latest number and answer of each client. These sessions
-//! are part of the state machine and belong in its snapshots.
+//! A client gives its writes increasing serial numbers, and retries a write with the same number until it gets an
+//! answer. The state machine on every server remembers each client's latest number and answer. These sessions are part
+//! of the state machine and belong in its snapshots.
 
 use alloc::vec::Vec;
 
@@ -13,26 +13,26 @@ use crate::{Rule, Rules};
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct ClientId(pub u64);
 
-/// The number of a client's write, starting at 1.
+/// The serial number of a client's write, starting at 1.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Serial(pub u64);
 
-/// The latest write of each client, with its answer.
+/// Each client's latest write and its answer.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Sessions<A> {
-    /// In the order of the clients: one list is cloned faster than a tree.
+    /// Sorted by client. A list is faster to clone than a tree.
     latest: Vec<(ClientId, Serial, A)>,
 }
 
 /// The result of a client's write.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Outcome<A> {
-    /// The write has been applied now. This is its answer.
+    /// The write has just been applied, with this answer.
     Done(A),
-    /// The write had been applied before. This is the answer from then.
+    /// The write had already been applied, with this answer.
     Repeated(A),
-    /// A later write of this client has been applied, so the client no longer waits for this one.
+    /// A later write from this client has been applied, so the client is no longer waiting for this one.
     Stale,
 }
 
@@ -43,7 +43,7 @@ impl<A> Default for Sessions<A> {
 }
 
 impl<A: Clone> Sessions<A> {
-    /// Applies a client's write with `apply`, unless it has been applied before. Call this in the order of the log.
+    /// Applies a client's write with `apply`, unless it has been applied before. Call this in log order.
     ///
     /// ```
     /// use raft_core::Rules;
@@ -80,7 +80,7 @@ impl<A: Clone> Sessions<A> {
 }
 
 impl<A> Sessions<A> {
-    /// Where a client is, or where it would be.
+    /// The client's position, or the position at which it would be inserted.
     fn find(&self, client: ClientId) -> Result<usize, usize> {
         self.latest.binary_search_by_key(&client, |(client, ..)| *client)
     }
@@ -93,7 +93,7 @@ impl<A> Sessions<A> {
         }
     }
 
-    /// The latest write of a client, with its answer.
+    /// A client's latest write and its answer.
     #[must_use]
     pub fn latest(&self, client: ClientId) -> Option<(Serial, &A)> {
         let (_, serial, answer) = &self.latest[self.find(client).ok()?];
@@ -101,7 +101,7 @@ impl<A> Sessions<A> {
     }
 
     /// All clients in ascending order, each with its latest write and the answer. A snapshot of the state machine must
-    /// contain them. Collecting the same items gives equal sessions.
+    /// contain them. Collect the items to rebuild the sessions.
     ///
     /// ```
     /// use raft_core::Rules;
@@ -120,7 +120,7 @@ impl<A> Sessions<A> {
             .map(|(client, serial, answer)| (*client, *serial, answer))
     }
 
-    /// Removes a client that will repeat no write. Every server must do this at the same log entry.
+    /// Removes a client that will not retry any more writes. Every server must do this at the same log entry.
     pub fn forget(&mut self, client: ClientId) {
         self.latest.retain(|(other, ..)| *other != client);
     }
@@ -136,7 +136,7 @@ impl<A> FromIterator<(ClientId, Serial, A)> for Sessions<A> {
 }
 
 impl<A> Extend<(ClientId, Serial, A)> for Sessions<A> {
-    /// Adds clients, each with its latest write and the answer. If a client has two, the later write stays.
+    /// Adds clients, each with its latest write and the answer. If a client appears twice, its later write is kept.
     fn extend<I: IntoIterator<Item = (ClientId, Serial, A)>>(&mut self, sessions: I) {
         for (client, serial, answer) in sessions {
             if self.latest(client).is_none_or(|(latest, _)| latest <= serial) {

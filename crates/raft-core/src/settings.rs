@@ -7,9 +7,9 @@ use crate::Rules;
 /// Declares each setting once, with its default, so that the documentation and the code cannot disagree.
 macro_rules! settings {
     ($($(#[$doc:meta])* $name:ident: $type:ty = $default:expr,)*) => {
-        /// The settings of a node. All servers of a cluster should have the same.
+        /// A node's settings. All servers in a cluster should use the same ones.
         ///
-        /// [`Settings::default`] is Raft as in the paper, without options. Real servers start from
+        /// [`Settings::default`] is Raft as described in the paper, with no extensions. Real servers should start from
         /// [`Settings::production`].
         #[derive(Clone, Debug, PartialEq, Eq, Hash)]
         pub struct Settings {
@@ -22,7 +22,8 @@ macro_rules! settings {
         }
 
         impl Default for Settings {
-            /// The paper's election timeouts of 150–300 ms (§9.3), and a heartbeat every 75 ms. No options, all rules.
+            /// The paper's election timeouts of 150–300 ms (§9.3), and a heartbeat every 75 ms. All options are off and
+            /// all rules are on.
             fn default() -> Settings {
                 Settings { $($name: $default,)* }
             }
@@ -31,15 +32,15 @@ macro_rules! settings {
 }
 
 settings! {
-    /// The shortest election timeout, in microseconds. It must be well above the time in which a message reaches all
-    /// servers and their replies return, including disk writes (§5.6).
+    /// The minimum election timeout, in microseconds. It must be well above the time that it takes to send a message to
+    /// all servers and receive their replies, including disk writes (§5.6).
     election_timeout_us_min: u64 = 150_000,
 
-    /// The longest election timeout, in microseconds. The wider the range, the rarer are split votes (§9.3).
+    /// The maximum election timeout, in microseconds. The wider the range, the rarer split votes are (§9.3).
     election_timeout_us_max: u64 = 300_000,
 
     /// How often a leader sends heartbeats, and a candidate repeats its requests to voters that have not answered, in
-    /// microseconds. It must be below the shortest election timeout (§5.2).
+    /// microseconds. It must be below the minimum election timeout (§5.2).
     heartbeat_interval_us: u64 = 75_000,
 
     /// How a follower becomes a candidate.
@@ -47,26 +48,27 @@ settings! {
 
     /// PreVote (dissertation, §9.6): before a server increments its term, it asks whether it could win the election.
     ///
-    /// Without PreVote and CheckQuorum, a server whose own messages arrive, but that does not hear from the leader,
-    /// deposes leaders again and again. The others elect a new leader each time, and writes commit.
+    /// Without PreVote and CheckQuorum, a server that can send messages but cannot hear the leader deposes one leader
+    /// after another. The others elect a new leader each time, so writes still commit.
     ///
     /// Use PreVote together with [`check_quorum`](Settings::check_quorum). PreVote alone can leave a cluster without a
-    /// leader that commits: if the only server that connects both sides of a broken network still hears from the old
+    /// leader that can commit: if the only server that connects both sides of a broken network still hears from the old
     /// leader, it denies every pre-vote, and nothing replaces that leader.
     pre_vote: bool = false,
 
     /// CheckQuorum: a leader that does not hear from a majority for an election timeout steps down (dissertation,
     /// §6.2), and a server that hears from a leader ignores vote requests (dissertation, §4.2.3).
     ///
-    /// Without CheckQuorum, a leader that receives no messages, but whose heartbeats arrive, keeps its followers from
-    /// starting an election and commits nothing. The cluster is stuck until somebody restarts that leader.
+    /// Without CheckQuorum, a leader that can send heartbeats but receives nothing keeps its followers from starting an
+    /// election, yet commits nothing. The cluster is stuck until someone restarts that leader.
     ///
-    /// CheckQuorum looks at messages, not at disks. A leader stays as long as a majority answers it, even if stalled disks
-    /// in that majority, its own included, keep it from committing. A host should stop a server whose disk has stalled.
+    /// CheckQuorum looks at messages, not at disks. A leader remains in office as long as a majority answers it, even
+    /// if stalled disks in that majority, its own included, keep it from committing. A host should stop a server whose
+    /// disk has stalled.
     check_quorum: bool = false,
 
     /// Lease reads (dissertation, §6.4.1): a leader answers reads without asking a majority while it holds a lease. The
-    /// value is the greatest drift of any server's clock, fast or slow, in parts per million. Needs `check_quorum`.
+    /// value is the maximum drift of any server's clock, fast or slow, in parts per million. Requires `check_quorum`.
     lease_drift_ppm_max: Option<u64> = None,
 
     /// The maximum size of the entries in one AppendEntries, in bytes. A single larger entry is still sent.
@@ -75,9 +77,9 @@ settings! {
     /// How many AppendEntries with entries may be in flight to one follower before the leader waits for a reply.
     in_flight_max: usize = 16,
 
-    /// The maximum size of uncommitted commands, in bytes. Beyond it the leader refuses proposals. It may exceed the limit
-    /// by one command, so that small commands cannot starve a large one. When it compacts its log, it also keeps as much for
-    /// followers that answer but are behind.
+    /// The maximum size of uncommitted commands, in bytes. Beyond it the leader refuses proposals. It may exceed the
+    /// limit by one command, so that small commands cannot starve a large one. When it compacts its log, it also keeps
+    /// up to this many bytes for followers that are responsive but behind.
     uncommitted_bytes_max: u64 = 64 * 1024 * 1024,
 
     /// How many entries before a snapshot stay in the log, for followers that are only a little behind.
@@ -86,12 +88,12 @@ settings! {
     /// The size of a snapshot chunk, in bytes. The leader sends the next chunk when the follower has answered.
     snapshot_chunk_bytes: usize = 64 * 1024,
 
-    /// Whether the leader announces a new commit index at once, instead of with the next entries or heartbeat.
-    /// Followers then apply entries sooner, at the cost of one more message to each, which needs no reply. A follower
+    /// Whether the leader announces a new commit index immediately, rather than with the next entries or heartbeat.
+    /// Followers then apply entries sooner, at the cost of one extra message each, which needs no reply. A follower
     /// that still has to acknowledge entries gets it after its reply.
     announce_commit: bool = false,
 
-    /// The rules in force. With all of them this is Raft.
+    /// The rules that are switched on. Correct Raft needs all of them.
     rules: Rules = Rules::ALL,
 }
 
@@ -101,14 +103,14 @@ pub enum ElectionStyle {
     /// As in the paper: after a random election timeout a follower increments its term and becomes a candidate (§5.2).
     #[default]
     Standard,
-    /// As in many lectures: after a fixed heartbeat timeout a follower increments its term. Then it waits a random
-    /// election delay, in which it may still vote for another server, before it becomes a candidate.
+    /// As in many lectures: after a fixed heartbeat timeout a follower increments its term. Before becoming a
+    /// candidate, it then waits for a random election delay, during which it may still vote for another server.
     ///
     /// Elections can take longer than in the paper: a server that cannot win, because it receives no messages or its
     /// log is behind, may be the first to campaign in several terms in a row. Writes then wait for seconds.
     TwoStage {
-        /// The heartbeat timeout, in microseconds, equal on all servers. The election delay is drawn from the range of
-        /// the election timeout. A candidacy lasts for the longest election timeout.
+        /// The heartbeat timeout in microseconds, which is the same on all servers. The election delay is drawn from
+        /// the election timeout's range, and a candidacy lasts for the maximum election timeout.
         heartbeat_timeout_us: u64,
     },
 }
@@ -127,21 +129,21 @@ pub enum SettingsError {
     EmptyElectionTimeout,
     /// `heartbeat_interval_us` is zero: the leader would send heartbeats without a pause.
     NoHeartbeatInterval,
-    /// `heartbeat_interval_us` is not below `election_timeout_us_min`: followers would start elections although the
-    /// leader works.
+    /// `heartbeat_interval_us` is not below `election_timeout_us_min`: followers would start elections even though the
+    /// leader is healthy.
     HeartbeatTooSlow,
-    /// `in_flight_max` is zero: the leader could send no entries.
+    /// `in_flight_max` is zero: the leader could not send any entries.
     NothingInFlight,
     /// `snapshot_chunk_bytes` is zero: a snapshot would never arrive.
     EmptyChunks,
     /// `heartbeat_interval_us` is not below the heartbeat timeout of the two-stage election.
     HeartbeatTimeoutTooShort,
-    /// PreVote with the two-stage election: PreVote keeps the term until the server can win, but the two-stage election
-    /// increments it first.
+    /// PreVote is combined with the two-stage election. PreVote keeps the term until the server can win, whereas the
+    /// two-stage election increments it first.
     PreVoteInTwoStages,
-    /// `lease_drift_ppm_max` without `check_quorum`: voters could elect another leader during a lease.
+    /// `lease_drift_ppm_max` is set without `check_quorum`, so voters could elect another leader during a lease.
     LeaseWithoutCheckQuorum,
-    /// `lease_drift_ppm_max` is a million or more: such a clock may stand still.
+    /// `lease_drift_ppm_max` is a million or more, which would allow a clock to stop.
     LeaseDrift,
 }
 
@@ -164,7 +166,8 @@ impl fmt::Display for SettingsError {
 impl core::error::Error for SettingsError {}
 
 impl Settings {
-    /// Settings for servers in one data centre that write to disk before they answer. Measure, then adjust them.
+    /// Settings for servers in one data centre that write to disk before they answer. Use them as a starting point, and
+    /// adjust them after measuring.
     ///
     /// ```
     /// use raft_core::Settings;
@@ -211,7 +214,7 @@ impl Settings {
     ///
     /// # Errors
     ///
-    /// The first problem found.
+    /// Returns the first problem found.
     pub fn check(&self) -> Result<(), SettingsError> {
         if self.election_timeout_us_min > self.election_timeout_us_max {
             return Err(SettingsError::EmptyElectionTimeout);
@@ -243,8 +246,8 @@ impl Settings {
         }
     }
 
-    /// How long a server that has heard from a leader grants no vote, by its own clock, in microseconds: the minimum
-    /// election timeout, or the heartbeat timeout of the two-stage election.
+    /// How long a server withholds its vote after hearing from a leader, in microseconds by its own clock. This is the
+    /// minimum election timeout, or the heartbeat timeout in the two-stage election.
     #[must_use]
     pub fn leader_stickiness_us(&self) -> u64 {
         match self.election_style {
@@ -260,8 +263,8 @@ impl Settings {
         self.leader_stickiness_us()
     }
 
-    /// How long a lease lasts by the leader's clock, in microseconds. Even if the leader's clock is as slow and the
-    /// voters' clocks are as fast as allowed, the lease ends before any of them grants a vote.
+    /// How long a lease lasts by the leader's clock, in microseconds. The lease ends before any voter grants a vote,
+    /// even if the leader's clock runs as slow as allowed and the voters' clocks run as fast as allowed.
     #[must_use]
     pub fn lease_us(&self) -> Option<u64> {
         let drift = u128::from(self.lease_drift_ppm_max?);
@@ -325,7 +328,7 @@ mod tests {
             ..Settings::default()
         };
         let lease_us = settings.lease_us().unwrap();
-        // Real time: the leader's clock at 0.9 of it, a voter's at 1.1.
+        // The leader's clock runs at 0.9 times real time, and a voter's at 1.1 times.
         assert!(lease_us * 11 <= settings.leader_stickiness_us() * 9);
         assert_eq!(lease_us, 122_727);
         assert_eq!(Settings::default().lease_us(), None);

@@ -2,11 +2,11 @@
 
 use crate::{Effect, Entry, Index, Message, Reason, Seq, Write};
 
-/// Takes a node's effects as they arise, in the order in which the host must carry them out.
+/// Receives a node's effects as they are produced, in the order in which the host must carry them out.
 ///
-/// [`Effects`](crate::Effects) is the sink that collects them in a list. A host that passes a sink of its own to
-/// [`Node::step_into`](crate::Node::step_into) saves that list, and a copy of each entry that it applies. Only
-/// [`push`](Sink::push) is required: the other methods call it unless the host replaces them.
+/// [`Effects`](crate::Effects) is the sink that collects them in a list. A host that passes its own sink to
+/// [`Node::step_into`](crate::Node::step_into) avoids that list, as well as a copy of each entry that it applies. Only
+/// [`push`](Sink::push) is required: the other methods call it unless the host overrides them.
 ///
 /// ```
 /// use raft_core::*;
@@ -46,25 +46,25 @@ use crate::{Effect, Entry, Index, Message, Reason, Seq, Write};
 /// assert_eq!(host.sum, 42);
 /// ```
 pub trait Sink<C: Clone> {
-    /// Takes an effect that no other method has taken.
+    /// Handles any effect that no other method has handled.
     fn push(&mut self, effect: Effect<C>);
 
-    /// Takes [`Effect::Persist`].
+    /// Handles [`Effect::Persist`].
     fn persist(&mut self, seq: Seq, write: Write<C>) {
         self.push(Effect::Persist { seq, write });
     }
 
-    /// Takes [`Effect::Send`]. The message must not leave before the write `after` is durable.
+    /// Handles [`Effect::Send`]. The message must not be sent until the write `after` is durable.
     ///
-    /// `message` is a function so that a queue can make room first and have the message built there, with
-    /// `queue.extend(iter::once_with(message))`: copying a new message takes as long as handling a heartbeat. A
-    /// message that is never built is lost, like any other that does not arrive.
+    /// `message` is a function so that a queue can make room first and build the message in place, with
+    /// `queue.extend(iter::once_with(message))`: copying a new message takes as long as handling a heartbeat. A message
+    /// that is never built is lost, like any other that does not arrive.
     fn send(&mut self, after: Seq, message: impl FnOnce() -> Message<C>) {
         let message = message();
         self.push(Effect::Send { message, after });
     }
 
-    /// Takes [`Effect::Apply`].
+    /// Handles [`Effect::Apply`].
     fn apply(&mut self, index: Index, entry: &Entry<C>) {
         let entry = entry.clone();
         self.push(Effect::Apply { index, entry });
@@ -75,7 +75,7 @@ pub trait Sink<C: Clone> {
         true
     }
 
-    /// Takes [`Effect::Because`].
+    /// Handles [`Effect::Because`].
     fn because(&mut self, reason: Reason) {
         if self.wants_reasons() {
             self.push(Effect::Because(reason));

@@ -1,34 +1,34 @@
-//! Snapshots (§7): the state machine at one index, which replaces all entries up to there.
+//! Snapshots (§7): the state machine as of one index, which replaces all entries up to that index.
 
 use alloc::vec::Vec;
 
 use crate::{Configuration, Position};
 
-/// The state machine after one entry, and the configuration in force there.
+/// The state machine as of one entry, and the configuration in effect at that entry.
 ///
-/// A new cluster begins with a snapshot too: empty, at index zero, with the first configuration.
+/// A new cluster also starts with a snapshot: an empty one at index zero, which holds the initial configuration.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Snapshot {
     /// The last entry that the snapshot covers.
     pub last: Position,
-    /// The configuration in force at that entry.
+    /// The configuration in effect at that entry.
     pub configuration: Configuration,
     /// The state machine in the host's encoding. The core never looks inside.
     #[cfg_attr(feature = "serde", serde(with = "crate::encoding::bytes"))]
     pub data: Vec<u8>,
 }
 
-/// Which of the entries in a new snapshot a server keeps, besides
+/// Which of the entries covered by a new snapshot a server keeps, besides
 /// [`compaction_keeps`](crate::Settings::compaction_keeps) and those that are not durable yet. The fewer it keeps, the
 /// sooner a follower needs the snapshot.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Retention {
-    /// None.
+    /// Keep no further entries.
     Nothing,
-    /// On a leader, those that its responsive followers lack.
+    /// On a leader, keep the entries that its responsive followers lack.
     ForFollowers,
-    /// Also, on any server and for two election timeouts, those that the followers of the next leader may lack. This is
-    /// what [`Input::Compact`](crate::Input::Compact) keeps.
+    /// In addition, every server keeps the entries that the next leader's followers may lack, for two election
+    /// timeouts. This is what [`Input::Compact`](crate::Input::Compact) keeps.
     ForNextLeader,
 }

@@ -1,11 +1,11 @@
-//! The persistent state of a server, and the writes that change it.
+//! A server's persistent state, and the writes that change it.
 
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 
 use crate::{Configuration, Entries, Index, Log, NodeId, Position, Snapshot, Term};
 
-/// The stable storage of a server: the "persistent state" of the paper's figure 2, and the latest snapshot.
+/// A server's stable storage: the "persistent state" of the paper's figure 2, and the latest snapshot.
 ///
 /// The host stores one for each server, applies each [`Write`] to it in order, and passes it to
 /// [`Node::new`](crate::Node::new) at every start.
@@ -25,7 +25,7 @@ pub struct Stable<C> {
     pub log: Log<C>,
 }
 
-/// The current term and the vote of a server, which are written together because a vote belongs to its term (§5.2).
+/// A server's current term and vote, which are written together because a vote belongs to its term (§5.2).
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct HardState {
@@ -35,7 +35,7 @@ pub struct HardState {
     pub voted_for: Option<NodeId>,
 }
 
-/// One write to stable storage. The host must write it completely or not at all.
+/// One write to stable storage, which the host must perform atomically.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Write<C> {
@@ -43,7 +43,7 @@ pub struct Write<C> {
     pub hard_state: Option<HardState>,
     /// The new snapshot, if there is one. It is written before the entries.
     pub snapshot: Option<SnapshotWrite>,
-    /// The new entries at the end of the log, if it changed.
+    /// The new entries at the end of the log, if the log has changed.
     pub suffix: Option<Suffix<C>>,
 }
 
@@ -70,7 +70,7 @@ impl<C> Write<C> {
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct SnapshotWrite {
-    /// The snapshot.
+    /// The snapshot to store.
     pub snapshot: Arc<Snapshot>,
     /// The new base of the log: the entries after it are kept. `None` removes all entries; the log then begins after
     /// the snapshot.
@@ -88,8 +88,8 @@ pub struct Suffix<C> {
 }
 
 impl<C> Stable<C> {
-    /// The storage of a server that has never run, in a cluster with this configuration. A server that joins a running
-    /// cluster starts with the default configuration, which has no members.
+    /// Creates the storage for a server that has never run, in a cluster with this configuration. A server that joins a
+    /// running cluster starts with the default configuration, which has no members.
     #[must_use]
     pub fn new(configuration: Configuration) -> Stable<C> {
         Stable {

@@ -1,13 +1,13 @@
-//! Time as the host passes it in: integers, no clock.
+//! Time as the host passes it in. The crate has no clock of its own, so times are plain integers.
 
-/// A time on the server's own clock, in microseconds since a start that the host chooses.
+/// A time on the server's own clock, in microseconds since an origin that the host chooses.
 ///
 /// Only differences matter, and only on one node: Raft never compares the clocks of two servers.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Instant(pub u64);
 
 impl Instant {
-    /// The time `us` microseconds later, or the highest possible time.
+    /// The time `us` microseconds later, saturating at the maximum.
     #[must_use]
     pub fn after_us(self, us: u64) -> Instant {
         Instant(self.0.saturating_add(us))
@@ -20,7 +20,7 @@ impl Instant {
     }
 }
 
-/// A deadline, with the time at which it was set, so that a program can show the progress.
+/// A deadline and the time at which it was set, so that a program can display the timer's progress.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Timer {
     /// When the timer was set.

@@ -1,8 +1,8 @@
 //! Back-pressure: the leader refuses commands while too many bytes are waiting to be committed.
 //!
 //! At first it accepts a command only if it fits under the limit. But a steady stream of small commands may never leave
-//! room for a large one. So once a small command has overtaken a refused one, the leader stops looking at sizes: it accepts
-//! any command while the waiting bytes are below the limit. It then exceeds the limit by at most one command.
+//! room for a large one. Once a small command has overtaken a refused one, the leader stops looking at sizes: it
+//! accepts any command while the waiting bytes are below the limit. It then exceeds the limit by at most one command.
 
 use super::Node;
 use crate::{Command, Entry, Index, Payload, Refusal};
@@ -12,10 +12,10 @@ use crate::{Command, Entry, Index, Payload, Refusal};
 pub(super) enum Admission {
     /// A command must fit under the limit.
     IfItFits {
-        /// The size of the largest command refused since one of that size was accepted; zero if there is none.
+        /// The size of the largest command refused since a command that large was last accepted; zero if there is none.
         refused_bytes: u64,
     },
-    /// Commands of all sizes have the same chance.
+    /// Any command is accepted while the waiting bytes are below the limit, whatever its size.
     BelowLimit,
 }
 
@@ -26,8 +26,8 @@ impl Default for Admission {
 }
 
 impl<C: Command> Node<C> {
-    /// Decides on a command of this size. Only commands count: a change of members may be what helps a cluster that
-    /// cannot keep up.
+    /// Decides whether to refuse a command of this size. Only commands are limited, because a membership change may be
+    /// just what helps a cluster that cannot keep up.
     #[inline]
     pub(super) fn backpressure_refusal(&mut self, bytes: u64) -> Option<Refusal> {
         let (waiting, limit) = (

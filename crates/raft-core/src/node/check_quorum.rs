@@ -5,7 +5,7 @@ use crate::role::Role;
 use crate::{Command, IgnoreReason, Instant, NodeId, Reason, Round, Sink, Timer};
 
 impl<C: Command> Node<C> {
-    /// Starts the timer at which the leader steps down: one election timeout after it last heard from a majority.
+    /// Starts the timer that makes the leader step down one election timeout after it last heard from a majority.
     pub(super) fn start_quorum_timer(&self, heard: Instant) -> Option<Timer> {
         let timeout_us = self.settings.election_timeout_us_max;
         self.settings.check_quorum.then(|| Timer::start(heard, timeout_us))
@@ -32,8 +32,9 @@ impl<C: Command> Node<C> {
         false
     }
 
-    /// Records that a follower has answered a message of `round`: it still followed this leader when the round began.
-    /// Returns whether this is its first answer to that round; `None` if the answer is from before the follower joined.
+    /// Records that a follower has answered a message from `round`, which shows that it still followed this leader when
+    /// the round began. Returns whether this is its first answer to that round, or `None` if the answer is from before
+    /// the follower joined.
     #[cfg_attr(target_pointer_width = "64", inline(always))]
     pub(super) fn record_response(
         &mut self,

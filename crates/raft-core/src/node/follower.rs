@@ -71,7 +71,8 @@ impl<C: Command> Node<C> {
         }
     }
 
-    /// Rejects the entries of a deposed leader, unless this server has been removed and needs them to learn of that.
+    /// Rejects the entries of a deposed leader, unless this server has been removed and needs them to learn of its
+    /// removal.
     #[cold]
     fn handle_stale_entries(
         &mut self,
@@ -90,18 +91,18 @@ impl<C: Command> Node<C> {
         };
         effects.because(Reason::EntriesRejected { from, by });
         if self.answers_stale_leaders() {
-            // The reply carries no round: if the old leader is elected again in this very term, it must not count
-            // as an answer to a heartbeat of that term.
+            // The reply carries no round. If the old leader is re-elected in this very term, the reply must not count
+            // as an answer to one of that term's heartbeats.
             let hint = self.conflict_hint(request.previous);
             self.reject_entries(from, request.previous.index, hint, Round::NONE, effects);
         }
     }
 
-    /// Tells the leader that this log matches its own up to `matched`.
+    /// Tells the leader that the two logs match up to `matched`.
     ///
     /// Everything acknowledged must be durable (figure 2). If the request brought new entries, the reply waits for
-    /// their write. If not, it leaves at once and covers only what is durable: otherwise a slow write, such as that of
-    /// a snapshot, would silence a working follower until the leader steps down.
+    /// their write. If not, the reply is sent immediately and covers only what is durable. Otherwise a slow write, such
+    /// as a snapshot, would silence a working follower until the leader steps down.
     #[cfg_attr(target_pointer_width = "64", inline(always))]
     pub(super) fn acknowledge(&mut self, to: NodeId, matched: Index, round: Round, effects: &mut impl Sink<C>) {
         let has_new_entries = self.pending_write.suffix.is_some() || self.pending_write.snapshot.is_some();
@@ -123,15 +124,15 @@ impl<C: Command> Node<C> {
         heard_us_ago.is_none_or(|us| us >= self.settings.heartbeat_interval_us / 2)
     }
 
-    /// Answers at once, with what is durable, if the leader has repeated entries that are still being written and added
-    /// new ones. While the leader probes, it does so with every heartbeat. If each answer waited for a slow disk,
+    /// Immediately acknowledges what is already durable if the leader has repeated entries that are still being written
+    /// and added new ones. A probing leader does that with every heartbeat. If each answer waited for a slow disk,
     /// CheckQuorum would count this follower as silent.
     #[cold]
     fn maybe_answer_before_write(&self, to: NodeId, round: Round, effects: &mut impl Sink<C>) {
         let match_index = self.durable_index();
         let new_entries = self.pending_write.suffix.as_ref();
         let is_still_writing = new_entries.is_some_and(|suffix| match_index < suffix.first_index.previous());
-        // A new term has no write yet for which the answer could wait.
+        // If the term is new, its write has not been issued yet, so the answer cannot wait for it.
         let knows_term = self.pending_write.hard_state.is_none();
         if self.settings.check_quorum && is_still_writing && knows_term && !self.acknowledges_early() {
             let reply = || Body::AppendEntriesReply { match_index, round };
@@ -139,7 +140,7 @@ impl<C: Command> Node<C> {
         }
     }
 
-    /// The last entry, not beyond `previous`, where the logs may match. The leader goes on from there.
+    /// The last entry at or before `previous` where the logs may match. The leader continues from there.
     #[cold]
     fn conflict_hint(&self, previous: Position) -> Position {
         let agreeing = self.log.last_with_term_at_most(previous.term, previous.index);
@@ -156,7 +157,7 @@ impl<C: Command> Node<C> {
         self.rule(Rule::AnswerStaleLeaders)
     }
 
-    /// Follows the sender of an AppendEntries or InstallSnapshot of this term, which must be the leader: "if
+    /// Follows the sender of an AppendEntries or InstallSnapshot from the current term, which must be the leader: "if
     /// AppendEntries RPC received from new leader: convert to follower" (§5.2). Restarts the election timer. Returns
     /// whether this server follows the sender.
     #[cfg_attr(target_pointer_width = "64", inline(always))]
@@ -178,8 +179,8 @@ impl<C: Command> Node<C> {
         true
     }
 
-    /// Hears from the leader of this term for the first time, and becomes its follower. Returns `false` if the term has
-    /// another leader.
+    /// Becomes a follower on first hearing from this term's leader. Returns `false` if the term already has a different
+    /// leader.
     #[cold]
     fn accept_leader(&mut self, now: Instant, leader: NodeId, effects: &mut impl Sink<C>) -> bool {
         // A term has at most one leader (Election Safety). With a rule off there can be two, and followers accept both.
@@ -198,8 +199,8 @@ impl<C: Command> Node<C> {
         true
     }
 
-    /// The consistency check of AppendEntries (§5.3): returns what is wrong with the entry before the new ones, if
-    /// anything is.
+    /// The AppendEntries consistency check (§5.3). Returns the problem with the entry that precedes the new ones, if
+    /// there is one.
     #[cfg_attr(target_pointer_width = "64", inline(always))]
     pub(super) fn check_consistency(&self, previous: Position) -> Option<EntriesRejection> {
         // Compacted entries were committed, so they are the same on every server (Leader Completeness).
@@ -313,13 +314,13 @@ impl<C: Command> Node<C> {
         known.take_while(|(entry, index)| is_known(*index, entry.term)).count()
     }
 
-    /// Whether matching entries are removed too, which must never happen in Raft: "if an existing entry conflicts"
-    /// (§5.3).
+    /// Whether matching entries are removed too. Raft removes entries only "if an existing entry conflicts" (§5.3), so
+    /// this is true only with a rule off.
     fn truncates_always(&self) -> bool {
         !self.rule(Rule::TruncateOnlyOnConflict)
     }
 
-    /// Rejects an AppendEntries. A rejection promises nothing, so it leaves at once, but a new term must still be
+    /// Rejects an AppendEntries. A rejection promises nothing, so it is sent immediately, but a new term must still be
     /// written.
     #[cold]
     fn reject_entries(

@@ -1,18 +1,19 @@
 //! Servers that do not know the cluster's initial members.
 //!
-//! The initial configuration is in no log entry, so a server that joins with an empty disk and receives the log from the
-//! start knows no members before the first configuration entry. It takes no snapshot there and reports no removal.
+//! The initial configuration is not in any log entry. A server that joins with an empty disk and receives the log from
+//! the start therefore knows no members until the first configuration entry. Until then, it takes no snapshots and
+//! reports no removals.
 //!
 //! Earlier releases did take such snapshots, and hosts may still have them. A snapshot without members covers no
-//! configuration entry, so it stands for the initial members. A server that installs one keeps the members that it
-//! knows, and a server that has one asks its leader.
+//! configuration entry, so it implies the initial members. A server that installs one keeps the members that it knows,
+//! and a server that has one asks its leader.
 
 use alloc::sync::Arc;
 
 use super::Node;
 use crate::{Body, Command, Configuration, Index, InstallSnapshot, NodeId, Round, Seq, Sink, Snapshot, SnapshotWrite};
 
-/// A reply about the snapshot at this index asks for the members. No leader sends that snapshot.
+/// A snapshot reply with this index is a request for the members. No leader ever sends a snapshot at this index.
 pub(super) const INITIAL_SNAPSHOT: Index = Index(0);
 
 impl<C: Command> Node<C> {
@@ -23,9 +24,9 @@ impl<C: Command> Node<C> {
         !self.configuration_at(index).is_unknown()
     }
 
-    /// Tells a server that has joined later which configuration the cluster started with, so that it can compact its log
-    /// at any index. If its snapshot names no members, the node writes it again with these. Any other server ignores
-    /// the call.
+    /// Tells a server that joined later which configuration the cluster started with, so that it can compact its log at
+    /// any index. If its snapshot names no members, the node rewrites it with this configuration. Any other server
+    /// ignores the call.
     pub fn set_initial_configuration(&mut self, configuration: Configuration, effects: &mut impl Sink<C>) {
         if !self.snapshot.configuration.is_unknown() || configuration.is_unknown() {
             return;
@@ -44,7 +45,7 @@ impl<C: Command> Node<C> {
         }
     }
 
-    /// The configuration of a snapshot that this server installs, given the one that the leader named.
+    /// The configuration to install with a snapshot, given the one that the leader sent.
     pub(super) fn configuration_to_install(&self, named: Configuration) -> Configuration {
         if named.is_unknown() {
             self.snapshot.configuration.clone()
@@ -61,8 +62,8 @@ impl<C: Command> Node<C> {
             && !self.knows_members_at(self.commit_index)
     }
 
-    /// Asks the leader for the members, in reply to its message of `round`. Leaders of earlier releases ignore the
-    /// question.
+    /// Asks the leader for the members, in reply to its message from `round`. Leaders running earlier releases ignore
+    /// the request.
     #[cold]
     pub(super) fn ask_for_initial_members(&self, leader: NodeId, round: Round, effects: &mut impl Sink<C>) {
         let question = || Body::InstallSnapshotReply {
@@ -73,15 +74,15 @@ impl<C: Command> Node<C> {
         self.send(leader, question, Seq(0), effects);
     }
 
-    /// The leader's side: answers with its committed configuration.
+    /// Answers a follower's request for the members with the leader's committed configuration.
     pub(super) fn report_members(&self, to: NodeId, effects: &mut impl Sink<C>) {
         if let Some(report) = self.configuration_report() {
             self.send(to, || Body::InstallSnapshot(report), Seq(0), effects);
         }
     }
 
-    /// Whether a report names the initial members that this server has lost: it is about an entry that this server has,
-    /// with no configuration entry up to there.
+    /// Whether a report names the initial members that this server has lost. It does if this server has the reported
+    /// entry and no configuration entry up to that point.
     pub(super) fn names_lost_members(&self, report: &InstallSnapshot) -> bool {
         let last = report.last;
         let has_entry = last.index <= self.commit_index || self.log.position_at(last.index) == Some(last);

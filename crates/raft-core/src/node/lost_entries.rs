@@ -1,14 +1,14 @@
-//! A follower that has lost entries after acknowledging them, because its disk was erased.
+//! Detects a follower that has lost entries after acknowledging them, because its disk was erased.
 //!
-//! Raft assumes that this never happens, so `match_index` only rises (figure 2). A rejection of an entry at or below it is
-//! usually just late: the follower sent it before it had the entry. To tell the two cases apart, the leader notes its
-//! current round at the first such rejection. Messages of later rounds leave after it knew of the acknowledgement, so
-//! rejecting one of them proves the loss.
+//! Raft assumes that this never happens, so `match_index` only increases (figure 2). A rejection of an entry at or
+//! below it is usually just late: the follower sent it before it had the entry. To tell the two cases apart, the leader
+//! notes its current round at the first such rejection. Messages from later rounds are sent after the acknowledgement
+//! arrived, so a rejection of one of them proves the loss.
 
 use super::Node;
 use crate::{Command, Index, Instant, NodeId, Progress, Reason, Round, Sink};
 
-/// The leader knew in this round that a follower had acknowledged the entries up to `matched`.
+/// Records that, as of this round, the leader knew that a follower had acknowledged the entries up to `matched`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(super) struct Suspicion {
     matched: Index,
@@ -16,8 +16,8 @@ pub(super) struct Suspicion {
 }
 
 impl<C: Command> Node<C> {
-    /// Whether a follower that lacked the entry at `previous` in this round has lost it. If that is possible but not
-    /// proven, notes the suspicion.
+    /// Whether a follower that rejected the entry at `previous` in this round has lost it. If that is possible but not
+    /// yet proven, records a suspicion.
     pub(super) fn has_lost_entries(&mut self, from: NodeId, previous: Index, round: Round) -> bool {
         let Some(leader) = self.leader_state() else {
             return false;

@@ -1,4 +1,4 @@
-//! Finds the decisions that a node makes only because a rule is off: it tries the same input with the rule on.
+//! Finds the decisions that a node makes only because a rule is off, by retrying the same input with the rule on.
 
 use alloc::vec::Vec;
 
@@ -6,12 +6,12 @@ use super::Node;
 use crate::aliases::{NextIndexDecreased, ReadIndexStarted, TimeoutNowReceived};
 use crate::{Command, Effect, Effects, Input, Instant, Reason, Role, Rule, Rules};
 
-/// Which effects of a call are due to rules that are off: see [`Node::missing_rules`].
+/// The effects of a call that are due to rules being off; see [`Node::missing_rules`].
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct MissingRules<C>(Vec<(Effect<C>, Rule)>);
 
 impl<C: Command> MissingRules<C> {
-    /// No effect is due to a missing rule.
+    /// The result when no effect is due to a missing rule.
     pub const NONE: Self = MissingRules(Vec::new());
 
     /// The rule that would prevent or change an effect.
@@ -25,29 +25,29 @@ impl<C: Command> MissingRules<C> {
 #[derive(PartialEq)]
 struct Trial<C> {
     effects: Effects<C>,
-    /// The node after the call, for its timers and its followers' progress.
+    /// The node's role after the call, which holds its timers and its followers' progress.
     role: Role,
 }
 
 /// How a missing rule can affect a decision.
 enum Influence {
-    /// With the rule, the server may decide otherwise.
+    /// With the rule, the server might decide differently.
     Decides,
-    /// With the rule, the same decision may come with other writes, messages or timers.
+    /// With the rule, the same decision may come with different writes, messages or timers.
     Accompanies,
     /// The missing rule has shaped the state that the decision is based on.
     Earlier,
 }
 
 impl<C: Command> Node<C> {
-    /// The effects of the next call that a switched-off rule would prevent or change, each with that rule. Call it before
-    /// [`step`](Node::step) with the same input, or before [`tick`](Node::tick) with none.
+    /// The effects of the next call that a switched-off rule would prevent or change, each with that rule. Call this
+    /// before [`step`](Node::step) with the same input, or before [`tick`](Node::tick) with `None`.
     ///
-    /// It does nothing while all rules are on. Otherwise it runs the call on copies of the node.
+    /// This does nothing while all rules are on. Otherwise it runs the call on copies of the node.
     ///
     /// # Panics
     ///
-    /// If [`step`](Node::step) would panic.
+    /// Panics if [`step`](Node::step) would.
     #[must_use]
     pub fn missing_rules(&self, now: Instant, input: Option<&Input<C>>) -> MissingRules<C> {
         let (mut found, mut rules) = (Vec::new(), self.settings.rules);
@@ -60,12 +60,12 @@ impl<C: Command> Node<C> {
             if actual.effects.iter().all(|it| self.influence(rule, it).is_none()) {
                 continue;
             }
-            // Each rule stays on for the next trial, because two that are off can hide each other.
+            // Each rule stays on for the next trial, because two disabled rules can mask each other.
             rules = rules.with(rule).in_a_broken_cluster();
             let (without, with) = (last.as_ref().unwrap_or(&actual), self.trial(rules, now, input));
             for effect in actual.effects.iter() {
                 match self.influence(rule, effect) {
-                    // First, because it explains the most.
+                    // This case comes first, because it explains the most.
                     Some(Influence::Decides) if without.has(effect) && !with.has(effect) => {
                         found.insert(0, (effect.clone(), rule));
                     }

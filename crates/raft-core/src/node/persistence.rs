@@ -1,5 +1,4 @@
-//! Changes of the persistent state, the writes that carry them to stable storage, and what becomes possible when a
-//! write is durable.
+//! Changes to the persistent state, the writes that store them, and what happens once a write is durable.
 
 use super::Node;
 use crate::role::Role;
@@ -7,7 +6,8 @@ use crate::{Command, Entries, HardState, Index, Instant, NodeId, Payload, Rule, 
 
 impl<C: Command> Node<C> {
     pub(super) fn set_hard_state(&mut self, hard_state: HardState) {
-        // The leader of another term sends another snapshot, except to a removed server, which accepts it from any term.
+        // A new term's leader sends a different snapshot, so discard the incoming one. A removed server keeps it,
+        // because it accepts snapshots from any term.
         if hard_state.current_term != self.hard_state.current_term && !self.accepts_removal() {
             self.incoming_snapshot = None;
         }
@@ -20,8 +20,8 @@ impl<C: Command> Node<C> {
         });
     }
 
-    /// Replaces everything after `last` by these entries. If that removes a configuration, the one before it is in
-    /// force again (§6).
+    /// Replaces everything after `last` with these entries. If that removes a configuration, the previous one takes
+    /// effect again (§6).
     #[cfg_attr(target_pointer_width = "64", inline(always))]
     pub(super) fn replace_log_after(&mut self, last: Index, entries: Entries<C>) {
         assert!(
@@ -76,11 +76,11 @@ impl<C: Command> Node<C> {
         seq
     }
 
-    /// Issues the pending changes, and returns the write to wait for.
+    /// Issues the pending changes and returns the write to wait for.
     #[cold]
     fn issue_changes(&mut self, effects: &mut impl Sink<C>) -> Seq {
         // One write holds the term and the entries that came with it. If a crash could separate them, a server might
-        // restart with entries of a term that it does not know (figure 2: "updated on stable storage before
+        // restart with entries from a term that it has not seen (figure 2: "updated on stable storage before
         // responding").
         if !self.rule(Rule::WriteTermWithEntries) && self.pending_write.suffix.is_some() {
             let late = self.pending_write.hard_state.take();
@@ -106,7 +106,8 @@ impl<C: Command> Node<C> {
         seq
     }
 
-    /// A write is durable: a candidate may now count its own vote, and a leader its own copy of an entry.
+    /// Handles a write that has become durable. A candidate may now count its own vote, and a leader its own copy of an
+    /// entry.
     #[inline]
     pub(super) fn handle_persisted(&mut self, now: Instant, seq: Seq, effects: &mut impl Sink<C>) {
         assert!(
@@ -122,7 +123,7 @@ impl<C: Command> Node<C> {
         }
     }
 
-    /// Raises the commit index and passes the newly committed entries to the state machine, in order (§5.3).
+    /// Advances the commit index and passes the newly committed entries to the state machine, in order (§5.3).
     pub(super) fn commit_to(&mut self, index: Index, effects: &mut impl Sink<C>) {
         assert!(self.commit_index < index, "the commit index must rise");
         assert!(

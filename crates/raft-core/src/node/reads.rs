@@ -1,12 +1,12 @@
 //! Linearizable reads (§8; dissertation, §6.4).
 //!
-//! A leader may have been deposed without knowing it. So it records its commit index, starts a new round of heartbeats,
-//! and answers the read when a majority has answered that round: no other leader can have committed anything before the
-//! round began.
+//! A leader may have been deposed without knowing it. It therefore records its commit index, starts a new round of
+//! heartbeats, and answers the read when a majority has answered that round: no other leader can have committed
+//! anything before the round began.
 //!
-//! The followers that answered grant no vote for a minimum election timeout after they received the heartbeat. Until
-//! then no other leader can be elected. That is the leader's lease, and it counts from when the leader *sent* the
-//! round.
+//! The followers that answered grant no votes for the minimum election timeout after receiving the heartbeat, so no
+//! other leader can be elected during that time. This is the leader's lease, and it is measured from when the leader
+//! *sent* the round.
 
 use super::Node;
 use crate::aliases::ReadIndexStarted;
@@ -29,7 +29,7 @@ impl<C: Command> Node<C> {
             let why = Refusal::NotLeader { leader };
             return effects.push(Effect::ReadRefused { id, why });
         };
-        // Only an entry of its own term tells the leader which entries are committed (§8).
+        // The leader knows which entries are committed only once it has committed an entry from its own term (§8).
         if !has_committed {
             leader_state.early_reads.push(id);
             return effects.because(Reason::ReadWaitsForCommit { id });
@@ -45,8 +45,7 @@ impl<C: Command> Node<C> {
         self.start_read(now, id, effects);
     }
 
-    /// Starts a round of heartbeats for a read: the leader answers it when a majority has confirmed its leadership
-    /// (§8).
+    /// Starts a heartbeat round for a read, which the leader answers once a majority has confirmed its leadership (§8).
     fn start_read(&mut self, now: Instant, id: ReadId, effects: &mut impl Sink<C>) {
         let index = self.commit_index;
         if !self.rule(Rule::ConfirmLeadershipForReads) {
@@ -60,7 +59,7 @@ impl<C: Command> Node<C> {
         self.broadcast_heartbeat(now, effects);
     }
 
-    /// Starts the reads that had to wait for the leader's first commit of its term.
+    /// Starts the reads that were waiting for the leader's first commit in its term.
     pub(super) fn start_waiting_reads(&mut self, now: Instant, effects: &mut impl Sink<C>) {
         if !self.expect_leader().early_reads.is_empty() && self.has_committed_in_term() {
             for id in core::mem::take(&mut self.expect_leader_mut().early_reads) {
@@ -81,7 +80,7 @@ impl<C: Command> Node<C> {
         self.maybe_confirm_round(now, effects);
     }
 
-    /// Starts a new round, whose number all messages carry from now on. Only leases need to know when it began.
+    /// Starts a new round, whose number all messages carry from now on. The start time is needed only for leases.
     pub(super) fn start_round(&mut self, now: Instant) {
         let has_leases = self.settings.lease_us().is_some();
         let leader = self.expect_leader_mut();
@@ -124,8 +123,8 @@ impl<C: Command> Node<C> {
         }
     }
 
-    /// Renews the lease from when the latest confirmed round was sent. The majority that answered it grants no vote
-    /// until a minimum election timeout after that.
+    /// Renews the lease from when the latest confirmed round was sent. The majority that answered it grants no votes
+    /// for at least the minimum election timeout after that.
     fn renew_lease(&mut self, now: Instant, confirmed: Round) {
         let lease_us = self.settings.lease_us();
         let full_us = self.settings.leader_stickiness_us();
@@ -162,7 +161,7 @@ impl Leader {
     }
 }
 
-/// A server that is no longer the leader refuses all reads that are still waiting.
+/// Refuses all waiting reads after the leader has stepped down.
 pub(super) fn refuse_pending_reads<C: Command>(gone: Leader, leader: Option<NodeId>, effects: &mut impl Sink<C>) {
     let waiting = gone.reads.into_iter().map(|read| read.id);
     for id in waiting.chain(gone.early_reads) {

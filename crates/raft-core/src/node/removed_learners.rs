@@ -5,20 +5,21 @@ use alloc::vec::Vec;
 use super::Node;
 use crate::{ByNode, Command, Configuration, Index, Instant, NodeId, Progress, Timer};
 
-/// Learners that are in no configuration any more, each with the time for which a leader still tries to reach it.
+/// Learners that are no longer in any configuration, each with a timer for how long a leader keeps trying to reach it.
 pub(super) type FormerLearners = ByNode<Timer>;
 
-/// For how many election timeouts a learner is remembered after its last configuration has been compacted. A distant
-/// learner can need several to answer.
+/// The number of election timeouts for which a learner is remembered after its last configuration has been compacted. A
+/// distant learner may need several to answer.
 const REMEMBERED_TIMEOUTS: u64 = 10;
 
 impl<C: Command> Node<C> {
-    /// A new leader cannot know whether a removed learner has learned of its removal. So it tells each one that is still
-    /// in a configuration of its log or snapshot, or was until a moment ago.
+    /// A new leader cannot know whether a removed learner has heard about its removal, so it notifies each one that is,
+    /// or recently was, in a configuration in its log or snapshot.
     pub(super) fn track_removed_learners(&mut self, now: Instant) {
         let progress = Progress::new(self.log.last_index(), now);
         for id in self.learners(now) {
-            // It needs nothing after the configuration that removed it, if that is committed.
+            // The learner needs no entries after the configuration that removed it, provided that this configuration is
+            // committed.
             let later = self
                 .configurations
                 .iter()
@@ -31,7 +32,7 @@ impl<C: Command> Node<C> {
         }
     }
 
-    /// Remembers the learners that will be in no configuration once the log is compacted up to `index`.
+    /// Remembers the learners that will no longer be in any configuration once the log is compacted up to `index`.
     pub(super) fn remember_removed_learners(&mut self, now: Instant, index: Index) {
         let duration_us = self
             .settings
@@ -57,7 +58,7 @@ impl<C: Command> Node<C> {
                 .map_or_else(is_remembered, |is_voter| !is_voter)
     }
 
-    /// The other servers that are learners, or were when they were removed. A server can occur more than once.
+    /// The other servers that are learners, or were when they were removed. A server can appear more than once.
     fn learners(&self, now: Instant) -> Vec<NodeId> {
         let configurations = self.configurations.iter().map(|(_, configuration)| configuration);
         let named = configurations.flat_map(Configuration::learners).copied();

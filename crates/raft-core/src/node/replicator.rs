@@ -22,7 +22,7 @@ pub(super) struct Replicator<'a, C> {
     reserve: &'a Option<Reserve<C>>,
     pub(super) snapshot: &'a Arc<Snapshot>,
     pub(super) settings: &'a Settings,
-    /// `None` while all windows have their full size, so that a loop over the followers looks nothing up.
+    /// `None` while all windows are at full size, so that a loop over the followers needs no lookups.
     narrow_windows: Option<&'a ByNode<Window>>,
     pub(super) chunk_rounds: &'a mut ByNode<Round>,
 }
@@ -58,7 +58,7 @@ impl<'a, C: Command> Replicator<'a, C> {
     /// (§5.3), as long as the window of batches in flight has room.
     ///
     /// The leader may send entries before its own write is durable, because AppendEntries promises nothing. Its own
-    /// copy counts for the commit only once it is durable (dissertation, §10.2.1).
+    /// copy counts toward a majority only once it is durable (dissertation, §10.2.1).
     #[cfg_attr(target_pointer_width = "64", inline(always))]
     pub(super) fn replicate(&mut self, to: NodeId, peer: &mut Progress, effects: &mut impl Sink<C>) {
         while peer.next_index <= self.log.last_index() && peer.may_send(self.window_to(to)) {
@@ -66,7 +66,7 @@ impl<'a, C: Command> Replicator<'a, C> {
         }
     }
 
-    /// The log, or the reserve if only that has the entry at `next_index`.
+    /// The log to send from: the reserve if only the reserve has the entry at `next_index`, and otherwise the main log.
     #[inline]
     fn log_for(&self, peer: &Progress, next_index: Index) -> &'a Log<C> {
         match self.reserve {
@@ -105,7 +105,7 @@ impl<'a, C: Command> Replicator<'a, C> {
         self.send_append_entries(to, peer, next_index, Entries::new, self.round, effects);
     }
 
-    /// Sends entries from `next_index` on, or the next chunk of a snapshot if they have been compacted.
+    /// Sends entries starting at `next_index`, or the next chunk of a snapshot if they have been compacted.
     #[cfg_attr(target_pointer_width = "64", inline(always))]
     pub(super) fn send_batch(&mut self, to: NodeId, peer: &mut Progress, effects: &mut impl Sink<C>) {
         let (next_index, log) = (peer.next_index, self.log_for(peer, peer.next_index));
@@ -128,8 +128,8 @@ impl<'a, C: Command> Replicator<'a, C> {
         }
     }
 
-    /// Sends the commit index and names the entry before `next_index`. Round zero expects no reply: a reply would only
-    /// repeat the last one.
+    /// Sends the commit index and names the entry before `next_index`. It uses round zero, which expects no reply,
+    /// because a reply would only repeat the last one.
     pub(super) fn send_commit_index(
         &mut self,
         to: NodeId,
@@ -166,13 +166,13 @@ impl<'a, C: Command> Replicator<'a, C> {
             })
         };
         self.send(to, request, effects);
-        // A message that the sink has dropped without building it counts as sent and lost.
+        // If the sink drops a message without building it, the message counts as sent and lost.
         let count = count.unwrap_or_else(|| entries().len());
         peer.sent(Index(previous.index.0 + count as u64));
         peer.told_commit = self.commit_index;
     }
 
-    /// Sends a message that promises nothing, and so waits for no write.
+    /// Sends a message that promises nothing and so need not wait for a write.
     pub(super) fn send(&self, to: NodeId, body: impl FnOnce() -> Body<C>, effects: &mut impl Sink<C>) {
         let (from, term) = (self.id, self.term);
         effects.send(Seq(0), || {

@@ -1,8 +1,9 @@
-//! The reserve: entries that were compacted a moment ago, kept in memory for a change of leader.
+//! The reserve: recently compacted entries, kept in memory in case the leader changes.
 //!
-//! A leader keeps the entries that its followers lack. But a follower does not know how far the others are, and neither
-//! does a new leader until they have answered. Without the reserve, it would send a snapshot to a distant or slow follower
-//! that was never away. The reserve holds only committed entries, and is not part of the log or of any write.
+//! A leader keeps the entries that its followers lack. But a follower does not know how far along the others are, and
+//! neither does a new leader until they have answered. Without the reserve, a new leader would send a snapshot to a
+//! follower that is merely slow or distant. The reserve holds only committed entries, and is not part of the log or of
+//! any write.
 
 use alloc::collections::VecDeque;
 
@@ -11,9 +12,9 @@ use crate::{Command, Index, Instant, Log, NodeId, Progress, ProgressState, Term,
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) struct Reserve<C> {
-    /// It ends where the node's log begins.
+    /// The reserved entries, which end where the node's log begins.
     pub(super) log: Log<C>,
-    /// One for each compaction, oldest first.
+    /// One part per compaction, oldest first.
     parts: VecDeque<ReservePart>,
 }
 
@@ -63,13 +64,14 @@ impl<C: Command> Node<C> {
         self.maybe_trim_reserve(now);
     }
 
-    /// Continues the search for the last entry of at most `term`, if it has reached the start of the log.
+    /// If the search for the last entry with a term of at most `term` has reached the start of the log, continues it in
+    /// the reserve.
     pub(super) fn skip_terms_in_reserve(&self, term: Term, reached: Index) -> Index {
         let reserve = self.reserve.as_ref().filter(|_| reached <= self.log.base().index);
         reserve.map_or(reached, |reserve| reserve.log.last_with_term_at_most(term, reached))
     }
 
-    /// Frees what no server should need any more.
+    /// Frees the entries that no server should still need.
     #[inline]
     pub(super) fn maybe_trim_reserve(&mut self, now: Instant) {
         if self.reserve.is_some() {
@@ -91,8 +93,8 @@ impl<C: Command> Node<C> {
         }
     }
 
-    /// Whether a follower of this leader may need the reserve: it is not away, and has either acknowledged nothing since
-    /// the election or is still catching up from the reserve.
+    /// Whether any of this leader's followers may need the reserve. That is true of a follower that is not absent, and
+    /// has either acknowledged nothing since the election or is still catching up from the reserve.
     fn is_reserve_needed(&self, now: Instant) -> bool {
         let needs = |(id, peer): (NodeId, &Progress)| {
             let is_behind = match peer.match_index {
@@ -105,7 +107,8 @@ impl<C: Command> Node<C> {
         self.expect_leader().progress.iter().any(needs)
     }
 
-    /// Two election timeouts, because a distant follower can need more than one for a round trip and a write.
+    /// The timer runs for two election timeouts, because a distant follower can need more than one for a round trip and
+    /// a write.
     fn start_reserve_timer(&self, start: Instant) -> Timer {
         Timer::start(start, self.settings.election_timeout_us_max.saturating_mul(2))
     }

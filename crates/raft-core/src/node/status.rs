@@ -1,29 +1,29 @@
-//! What a host, a test or a user interface can read from a node.
+//! The getters through which a host, a test or a user interface inspects a node.
 
 use super::Node;
 use crate::role::{Candidate, Leader, Role};
 use crate::{Configuration, Index, Log, NodeId, Position, Rule, Seq, Settings, Snapshot, Term};
 
 impl<C> Node<C> {
-    /// The ID of this server.
+    /// This server's ID.
     #[must_use]
     pub fn id(&self) -> NodeId {
         self.id
     }
 
-    /// The settings in force.
+    /// The current settings.
     #[must_use]
     pub fn settings(&self) -> &Settings {
         &self.settings
     }
 
-    /// The configuration in force: the latest one in the log, committed or not (§6).
+    /// The current configuration, which is the latest one in the log, whether or not it is committed (§6).
     #[must_use]
     pub fn configuration(&self) -> &Configuration {
         &self.configuration_entry().1
     }
 
-    /// The configuration in force and the index of its entry; the snapshot's index if the log holds no configuration.
+    /// The current configuration and the index of its entry, or the snapshot's index if the log holds no configuration.
     pub(super) fn configuration_entry(&self) -> &(Index, Configuration) {
         match self.configurations.last() {
             Some(latest) if self.settings.rules.has(Rule::ConfigurationWhenAppended) => latest,
@@ -40,7 +40,7 @@ impl<C> Node<C> {
         committed.unwrap_or(&self.configurations[0])
     }
 
-    /// The configuration in force at the entry at `index`; the snapshot's for an earlier entry.
+    /// The configuration in effect at `index`. For an index before the snapshot, this is the snapshot's configuration.
     pub(super) fn configuration_at(&self, index: Index) -> &Configuration {
         let in_force = self.configurations.partition_point(|&(at, _)| at <= index);
         &self.configurations[in_force.saturating_sub(1)].1
@@ -70,7 +70,7 @@ impl<C> Node<C> {
         &self.snapshot
     }
 
-    /// How many bytes have arrived of a snapshot that the leader is still sending; zero if it sends none.
+    /// The number of bytes received of a snapshot that the leader is still sending, or zero if there is none.
     #[must_use]
     pub fn snapshot_bytes_received(&self) -> u64 {
         let incoming = self.incoming_snapshot.as_ref();
@@ -162,7 +162,8 @@ impl<C> Node<C> {
         }
     }
 
-    /// Whether the leader has committed an entry of its own term. Only then does it know which entries are committed (§8).
+    /// Whether the leader has committed an entry from its own term. Only then does it know which entries are committed
+    /// (§8).
     pub(super) fn has_committed_in_term(&self) -> bool {
         self.log.term_at(self.commit_index) == Some(self.current_term())
     }

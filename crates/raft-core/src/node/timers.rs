@@ -25,7 +25,7 @@ impl<C: Command> Node<C> {
         Timer::start(now, self.random.between(min, max))
     }
 
-    /// Starts the election timer at the first call after a start, which is the first to tell the node the time.
+    /// Starts the election timer on the first call after startup, which is when the node first learns the time.
     #[inline]
     pub(super) fn ensure_election_timer(&mut self, now: Instant) {
         if let Role::Follower(Follower {
@@ -39,8 +39,8 @@ impl<C: Command> Node<C> {
     #[cold]
     fn start_first_timer(&mut self, now: Instant) {
         let election_timer = Some(self.new_follower_timer(now));
-        // Before a crash the server may have answered a leader that now relies on its lease. So it grants no vote for one
-        // minimum election timeout after a restart (dissertation, §6.4.1).
+        // Before a crash the server may have answered a leader that now relies on its lease, so it grants no votes for
+        // the minimum election timeout after a restart (dissertation, §6.4.1).
         let heard = self.settings.lease_drift_ppm_max.map(|_| now);
         self.role = Role::Follower(Follower {
             election_timer,

@@ -7,7 +7,7 @@ use crate::{ByNode, Index, Round};
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub(super) struct LeaderTracking {
-    /// The round in which each server joined, or was found to have lost entries. Answers to earlier rounds may
+    /// The round in which each server joined, or was found to have lost its entries. Answers to earlier rounds may
     /// acknowledge entries that it no longer has.
     pub(super) joined: ByNode<Round>,
     /// The index that each removed server must have before the leader stops sending to it.
@@ -15,7 +15,7 @@ pub(super) struct LeaderTracking {
     /// The round in which the leader last sent each follower a chunk of a snapshot; zero while the snapshot is
     /// postponed.
     pub(super) chunk_rounds: ByNode<Round>,
-    /// The followers that get fewer messages at once, because the messages arrive out of order.
+    /// The followers that get fewer messages at a time, because messages reach them out of order.
     pub(super) narrow_windows: ByNode<Window>,
     /// The followers that may have lost entries.
     pub(super) suspects: ByNode<Suspicion>,

@@ -7,14 +7,14 @@ use crate::role::{Role, Transfer};
 use crate::{Body, Command, Effect, IgnoreReason, Instant, NodeId, Progress, Reason, Refusal, Seq, Sink, Timer};
 
 impl<C: Command> Node<C> {
-    /// Starts a transfer to another voter. The leader refuses proposals until the transfer succeeds or is given up.
+    /// Starts a transfer to another voter. The leader refuses proposals until the transfer succeeds or is abandoned.
     pub(super) fn transfer_leadership(&mut self, now: Instant, to: NodeId, effects: &mut impl Sink<C>) {
         let refusal = self.refusal();
         let is_other_voter = to != self.id && self.configuration().voters().contains(&to);
         if let Some(why) = refusal.or((!is_other_voter).then_some(Refusal::NotAVoter)) {
             return effects.push(Effect::Refused { why });
         }
-        // The leader gives up a transfer that takes longer than an election timeout.
+        // The leader abandons a transfer that takes longer than an election timeout.
         let timer = Timer::start(now, self.settings.election_timeout_us_max);
         self.expect_leader_mut().transfer = Some(Transfer { to, timer, told: false });
         effects.because(Reason::TransferBegan { to });
@@ -27,7 +27,8 @@ impl<C: Command> Node<C> {
     pub(super) fn maybe_send_timeout_now(&mut self, now: Instant, from: NodeId, effects: &mut impl Sink<C>) {
         let last_index = self.log.last_index();
         let election_timeout_us = self.settings.election_timeout_us_max;
-        // TimeoutNow ends the lease for the rest of the term, so a leader with leases waits for a silent successor.
+        // TimeoutNow ends the lease for the rest of the term, so a leader that uses leases waits until a silent
+        // successor responds.
         let peer = self.expect_leader().progress.get(from);
         if self.settings.lease_us().is_some() && peer.is_some_and(|peer| peer.is_silent(now, &self.settings)) {
             return;
@@ -48,7 +49,8 @@ impl<C: Command> Node<C> {
         }
     }
 
-    /// Repeats TimeoutNow with each heartbeat, because the first one may have been lost or the successor was silent.
+    /// Repeats TimeoutNow with each heartbeat, because the first one may have been lost or the successor may have been
+    /// silent.
     pub(super) fn resend_timeout_now(&mut self, now: Instant, effects: &mut impl Sink<C>) {
         match self.expect_leader().transfer {
             Some(Transfer { to, told: true, .. }) => self.send(to, || Body::TimeoutNow, Seq(0), effects),
@@ -57,8 +59,8 @@ impl<C: Command> Node<C> {
         }
     }
 
-    /// The successor was not elected in time: this leader accepts proposals again, and finishes a change of members
-    /// that has waited.
+    /// Abandons a transfer whose successor was not elected in time. This leader accepts proposals again and finishes
+    /// any membership change that was waiting.
     pub(super) fn abandon_transfer(&mut self, now: Instant, effects: &mut impl Sink<C>) {
         if let Some(Transfer { to, .. }) = self.expect_leader_mut().transfer.take() {
             effects.because(Reason::TransferAbandoned { to });

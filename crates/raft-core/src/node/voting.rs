@@ -1,4 +1,4 @@
-//! The voter's side of elections (§5.2, §5.4.1): which candidate gets this server's vote, and which pre-vote.
+//! The voter's side of elections (§5.2, §5.4.1): deciding whether to grant a vote or a pre-vote.
 
 use core::cmp::Ordering;
 
@@ -30,7 +30,7 @@ impl<C: Command> Node<C> {
             }
         }
         // A granted vote must be durable before the candidate may count it (figure 2: "updated on stable storage before
-        // responding to RPCs"). A denial promises nothing and leaves at once.
+        // responding to RPCs"). A denial promises nothing and is sent immediately.
         let written = self.persist_changes(effects);
         let granted = denial.is_none();
         let (after, in_term) = if granted {
@@ -86,8 +86,8 @@ impl<C: Command> Node<C> {
     /// Records the vote and restarts the election timer, so that the candidate has time to win (§5.2). A pre-candidate
     /// becomes a follower: a late pre-vote could otherwise make it depose the candidate that it has just voted for.
     ///
-    /// Only the first request restarts the timer. A candidate that repeats its request may be one that receives no
-    /// replies: it can never win, and must not keep other servers from campaigning.
+    /// Only the first request restarts the timer. A candidate that repeats its request may not be receiving any
+    /// replies. It can then never win, and must not keep other servers from campaigning.
     fn grant_vote(&mut self, now: Instant, candidate: NodeId, effects: &mut impl Sink<C>) {
         if self.voted_for() == Some(candidate) {
             return;

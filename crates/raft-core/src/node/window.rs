@@ -1,8 +1,8 @@
 //! How many AppendEntries may be in flight to a follower on a network that reorders them.
 //!
-//! A follower rejects entries that overtake earlier ones, and the leader sends them again. With a full window that would
-//! repeat with most messages. So the leader halves the window when a follower rejects entries again before it has caught up
-//! with what was sent, and doubles it when the follower has.
+//! A follower rejects entries that overtake earlier ones, and the leader sends them again. With a full window, this
+//! would happen to most messages. The leader therefore halves the window if a follower rejects entries again before
+//! catching up with what was sent, and doubles it once the follower has caught up.
 
 use super::Node;
 use crate::{Command, Index, NodeId, Round};
@@ -19,8 +19,8 @@ pub(super) struct Window {
 }
 
 impl<C: Command> Node<C> {
-    /// A follower has rejected entries, and `sent` is the last entry sent to it. The first rejection does not shrink
-    /// the window, because a message may simply have been lost.
+    /// Shrinks a follower's window after a rejection. `sent` is the last entry sent to it. The first rejection does not
+    /// shrink the window, because a message may simply have been lost.
     pub(super) fn narrow_window(&mut self, id: NodeId, sent: Index) {
         let known = self.tracking.narrow_windows.get(id);
         let size = known.map_or(self.settings.in_flight_max, |window| (window.size / 2).max(1));
@@ -29,13 +29,13 @@ impl<C: Command> Node<C> {
     }
 
     /// Whether the leader has gone back to earlier entries since it sent this round. A server that was paused sends
-    /// many such replies at once, and they must not each cause a message. Round zero does not answer a heartbeat.
+    /// many such replies at once, and they must not each trigger a new message. Round zero does not answer a heartbeat.
     pub(super) fn has_gone_back_since(&self, id: NodeId, round: Round) -> bool {
         let window = self.tracking.narrow_windows.get(id).filter(|_| round > Round::NONE);
         window.is_some_and(|window| round < window.round)
     }
 
-    /// A follower has all entries up to `matched`.
+    /// Doubles a follower's window if `matched` shows that it has caught up with what was sent.
     #[inline]
     pub(super) fn widen_window(&mut self, id: NodeId, matched: Index) {
         let Some(window) = self
