@@ -1,4 +1,4 @@
-// Parses links, and saves the full page's state for the next visit in the URL or in local storage.
+// Parses links and saves the full page's state for the next visit in the URL or in local storage.
 
 // The reader's preferences that are saved in local storage.
 export const REMEMBERED = ["theme", "lang"];
@@ -6,7 +6,7 @@ export const REMEMBERED = ["theme", "lang"];
 export const TOUR = "tour";
 
 /**
- * Undoes how mail and chat programs mangle a link: percent-encoding, `&amp;`, spaces and capital letters.
+ * Repairs a link that a mail or chat program has mangled with percent-encoding, `&amp;`, spaces or capital letters.
  * @param {string} text
  */
 export function restored(text) {
@@ -85,7 +85,7 @@ function targetIn(id, link) {
 }
 
 /**
- * The key for a target in a link. Only examples have steps.
+ * The parameter name for a target in a link. Only examples have steps.
  * @param {string} target
  */
 export const kindOf = (target) => (target.includes("&step=") ? "example" : "puzzle");
@@ -107,7 +107,7 @@ export function keep([name, value]) {
 
 /**
  * @param {string} name
- * @param {string} value empty to remove it
+ * @param {string} value An empty value removes the parameter.
  */
 function keepInAddress(name, value) {
   if (name === "state" && !linked()) return;

@@ -21,7 +21,7 @@ const ASKED = [
 
 /**
  * @param {HTMLElement} element
- * @param {string} seed used if the author gives none
+ * @param {string} seed Used if the author gives none.
  */
 export function readAttributes(element, seed) {
   const fullPage = element.hasAttribute("full-page");
@@ -63,7 +63,7 @@ export function asked(element) {
 }
 
 /**
- * Strips the indentation that a text only has to line up with the surrounding HTML.
+ * Strips the indentation that only serves to line a text up with the surrounding HTML.
  * @param {string} text
  */
 function unindented(text) {

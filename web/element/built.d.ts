@@ -1,7 +1,7 @@
 // The module that `web/build.mjs` generates for each bundle.
 
 export const VERSION: string;
-/** Empty if the page was not built in a repository. */
+/** Empty if the page was not built from a Git repository. */
 export const COMMIT: string;
 /** The script that a page includes. Its name has no hash. */
 export const ENTRY: string;

@@ -9,7 +9,7 @@ const renderer = new CanvasRenderer();
  */
 let queued = [];
 /**
- * A slow worker draws only the latest marks.
+ * The marks to draw next. A slow worker skips all but the latest.
  * @type {Float32Array | undefined}
  */
 let marks;

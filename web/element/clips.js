@@ -12,7 +12,7 @@ const dialogs = new WeakMap();
 /**
  * @param {Lifecycle} instance
  * @param {"clip" | "strip"} kind
- * @param {boolean} wasPlaying whether to resume when the dialog closes
+ * @param {boolean} wasPlaying Whether to resume when the dialog closes.
  */
 export async function openClipDialog(instance, kind, wasPlaying) {
   const { element, opener } = instance;
@@ -29,7 +29,7 @@ export async function openClipDialog(instance, kind, wasPlaying) {
 }
 
 /**
- * The element's `toGIF` and `toStrip`.
+ * Implements the element's `toGIF` and `toStrip` methods.
  * @param {Lifecycle} instance
  * @param {"toGIF" | "toStrip"} method
  * @param {unknown} options
@@ -37,7 +37,7 @@ export async function openClipDialog(instance, kind, wasPlaying) {
  */
 export async function makeFile(instance, method, options) {
   await instance.element.ready;
-  // Copied first, because the cluster plays on while the script loads.
+  // Copy the history first, because the cluster keeps playing while the script loads.
   const clip = instance.running().clip();
   try {
     return await (await loadScript("clip.js"))[method](clip, options);

@@ -1,4 +1,4 @@
-// The commands of buttons and links, such as `--crash-leader` or `--partition=1,2/3,4,5 --write=x=1`.
+// The commands that buttons and links can issue, such as `--crash-leader` or `--partition=1,2/3,4,5 --write=x=1`.
 
 import { BadPhrase, ask, playUntil } from "./phrases.js";
 import { RULES } from "./rules.js";
@@ -81,14 +81,14 @@ class NoRule extends RangeError {
 // Waits for a jump's events, which would hide anything else that happens at the same time.
 const afterEvents = () => new Promise((done) => setTimeout(done));
 
-/** @param {string} list As in `1,2` or `S1,S2`. */
+/** @param {string} list For example, `1,2` or `S1,S2`. */
 const numbers = (list) => list.split(",").map((server) => Number(server.trim().replace(/^s/i, "")));
 /** @param {Element} element */
 const servers = (element) => element.snapshot().servers.map(({ id }) => id);
 
 /**
  * Throws if any rule is unknown, so that either all of them change or none does.
- * @param {string} list As in `majority,persist-vote`.
+ * @param {string} list For example, `majority,persist-vote`.
  */
 function rules(list) {
   const ids = list.split(",").map((id) => id.trim());
@@ -125,7 +125,7 @@ async function wait(instance, goal) {
 }
 
 /**
- * Aborts the previous call's commands, and returns the abort signal for this call.
+ * Aborts the previous call's commands and returns the abort signal for this call.
  * @param {Lifecycle} instance
  */
 function takeOver(instance) {

@@ -1,5 +1,5 @@
 /**
- * Has the browser save a file.
+ * Asks the browser to save a file.
  * @param {BlobPart} content
  * @param {string} type
  * @param {string} name

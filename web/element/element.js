@@ -130,7 +130,7 @@ export class RaftPlayground extends (globalThis.HTMLElement ?? Object) {
   /** Restarts from the state that the attributes describe. */
   reset() { this.#lifecycle.do((playground) => this.#lifecycle.opener.reset(playground)); }
   /**
-   * Does what a button with this `command` does.
+   * Runs commands, as a button with this `command` attribute would.
    * @param {string} words
    */
   async command(words) {
@@ -152,7 +152,7 @@ export class RaftPlayground extends (globalThis.HTMLElement ?? Object) {
     if (!this.#lifecycle.detachedState) this.#lifecycle.running();
     return link(this, "", this.#lifecycle.opener.traceAddress());
   }
-  /** The picture of this moment, with the logs. */
+  /** An SVG image of this moment, including the logs. */
   async toSVG() {
     await this.ready;
     return this.#lifecycle.running().svg(false);
@@ -163,7 +163,7 @@ export class RaftPlayground extends (globalThis.HTMLElement ?? Object) {
    */
   toGIF(options) { return makeFile(this.#lifecycle, "toGIF", options); }
   /**
-   * The same stretch as numbered stills.
+   * The same stretch of history as `toGIF`, as numbered stills.
    * @param {import("./web.js").ClipOptions} [options]
    */
   toStrip(options) { return makeFile(this.#lifecycle, "toStrip", options); }

@@ -3,7 +3,7 @@
 import { fetchWasm } from "./loader.js";
 
 /**
- * The label of the likeliest encoding. Empty if the file needs no guess, or if the detector cannot be loaded.
+ * Returns the label of the most likely encoding. Empty if the file needs no guess, or if the detector cannot be loaded.
  * @param {Uint8Array} bytes
  */
 export async function guessEncoding(bytes) {
@@ -14,7 +14,7 @@ export async function guessEncoding(bytes) {
   const { exports } = (await WebAssembly.instantiate(program)).instance;
   const { buffer, guess, memory } = /** @type {{ buffer(length: number): number, guess(): number, memory: WebAssembly.Memory }} */ (exports);
   const view = (/** @type {number} */ length) => {
-    // Resizing can replace the memory's buffer, so it comes first.
+    // Resizing can replace the memory's buffer, so do it before creating the view.
     const address = buffer(length);
     return new Uint8Array(memory.buffer, address, length);
   };

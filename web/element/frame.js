@@ -51,7 +51,7 @@ export function connect(frame) {
  * Asks the frame for a message port and waits for it. The frame announces when it has loaded, and is then asked again.
  * @param {HTMLIFrameElement} frame
  * @param {(message: MessageEvent) => void} onMessage
- * @param {(port: Promise<MessagePort>) => void} onNext called for each later document in the frame
+ * @param {(port: Promise<MessagePort>) => void} onNext Called for each document that the frame loads later.
  * @returns {Promise<MessagePort>}
  */
 function handshake(frame, onMessage, onNext) {

@@ -4,7 +4,7 @@
 /** @param {ShadowRoot} root */
 export function holdChangeUntilRelease(root) {
   /**
-   * The fields that have changed during the current press, if there is one.
+   * The fields that have changed during the current mouse press, if a press is in progress.
    * @type {Element[] | undefined}
    */
   let held;

@@ -1,8 +1,8 @@
 // Gives the full page an entry in the browser's history for each cluster and example that the reader opens, so that Back
 // and Forward return to them. `visits.rs` is the other end.
 //
-// An entry's state only names it. What it showed is stored apart, because by the time the page learns that the reader has
-// left an entry, it can no longer change that entry's state.
+// An entry's state holds only its name. What the entry showed is stored separately, because by the time the page learns
+// that the reader has left an entry, it can no longer change that entry's state.
 
 /** @typedef {import("./lifecycle.js").Lifecycle} Lifecycle */
 
@@ -10,7 +10,7 @@ const STORED = "raft-playground-history";
 // Browsers keep about this many entries.
 const ENTRIES_MAX = 50;
 
-// The name of the entry that is shown.
+// The name of the current history entry.
 let current = "";
 // Whether the reader has acted since the last navigation. Only the reader adds entries: a link or a script must not.
 let hasActed = false;
@@ -78,7 +78,7 @@ export function followHistory(instance) {
 /**
  * Adds an entry for what the reader is about to open.
  * @param {Lifecycle} instance
- * @param {string} visit what was shown until now
+ * @param {string} visit What the page has shown until now.
  */
 export function addEntry(instance, visit = visitOf(instance)) {
   if (!instance.isPage || !hasActed) return;

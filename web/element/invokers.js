@@ -1,5 +1,5 @@
-// Buttons and links of the page that name a playground and a command: `<button commandfor="one" command="--heal">`, and
-// `<a href="#one--heal">`.
+// Handles the page's buttons and links that name a playground and a command, such as `<button commandfor="one"
+// command="--heal">` and `<a href="#one--heal">`.
 
 /**
  * Handles clicks on all such buttons and links.
@@ -19,7 +19,7 @@ export function listenToInvokers(playgroundOf) {
     // Some routers ignore `defaultPrevented`.
     if (invoker instanceof HTMLAnchorElement) event.stopImmediatePropagation();
     target.scrollIntoView({ block: "nearest" });
-    // The playground shows what went wrong.
+    // The playground shows the error itself.
     playground.command(words).catch(() => {});
   }, true);
 }

@@ -1,4 +1,5 @@
-// The stages of one <raft-playground>: it loads the program, starts it, becomes ready or fails, and is freed again.
+// The life cycle of one <raft-playground>: it loads the program, starts it, becomes ready or fails, and is finally
+// freed.
 
 import { linkedExample, linkedFigure } from "./address.js";
 import { readAttributes } from "./attributes.js";
@@ -42,7 +43,7 @@ export class Lifecycle {
    * - `idle`: the element shows its fallback.
    * - `loading`: the files are being fetched.
    * - `starting`: the program runs, but has not drawn its first frame.
-   * - `opening`: it has drawn, but the requested example, trace or recording is not open yet.
+   * - `opening`: the program has drawn a frame, but the requested example, trace or recording is not open yet.
    * - `ready`: the element's methods work.
    * - `failed`: the program could not be loaded, or has stopped.
    * @type {"idle" | "loading" | "starting" | "opening" | "ready" | "failed"}
@@ -67,13 +68,13 @@ export class Lifecycle {
   ready = this.#promise();
 
   #shadow;
-  /** Whether a script wants it started as soon as it is in a document. */
+  /** Whether a script wants the playground to start as soon as it is in a document. */
   #isWanted = false;
   /** Whether `ready` has to wait for an example, a trace or a recording. */
   #waits = false;
   #failedAt = 0;
   /**
-   * Removes the listeners on the host page.
+   * The controller that removes the listeners from the host page.
    * @type {AbortController | undefined}
    */
   #listening;
@@ -107,7 +108,7 @@ export class Lifecycle {
     else near.observe(this.element);
   }
 
-  /** The element has moved to another document, such as an iframe's or a popup's. */
+  /** Called when the element has moved to another document, such as an iframe's or a popup's. */
   adopted() {
     this.#shadow.adoptStyles();
     if (this.#listening) this.#listenToPage();
@@ -177,7 +178,7 @@ export class Lifecycle {
     this.#waits = this.opener.begin();
   }
 
-  /** The program has drawn its first frame. */
+  /** Called when the program has drawn its first frame. */
   drawn() {
     if (this.#stage !== "starting") return;
     this.#stage = "opening";
@@ -185,14 +186,14 @@ export class Lifecycle {
     if (!this.#waits) this.opened();
   }
 
-  /** A slow operation has started. Until the element is ready, only its progress is shown. */
+  /** Called when a slow operation starts. Until the element is ready, only the operation's progress is shown. */
   busy() {
     this.#waits ||= this.#stage === "starting";
     this.mount?.classList.toggle("opening", this.#waits);
     if (this.#stage === "opening") this.#reveal();
   }
 
-  /** The requested content has opened, or has failed to open. */
+  /** Called when the requested content has opened, or has failed to open. */
   opened() {
     this.#waits = false;
     this.mount?.classList.remove("opening");
@@ -220,7 +221,7 @@ export class Lifecycle {
     followTheme(this, this.#listening.signal);
   }
 
-  /** Frees a removed element's resources, and saves its state as a code. */
+  /** Frees a removed element's resources and saves its state as a code. */
   #release() {
     const { element, playground, mount, opener } = this;
     if (element.isConnected || !this.isReady || !playground || !mount || this.isPage) return;
@@ -261,7 +262,7 @@ export class Lifecycle {
   }
 
   /**
-   * The program has crashed and cannot be restarted.
+   * Called when the program has crashed. It cannot be restarted.
    * @param {string} reason
    */
   stopped(reason) {

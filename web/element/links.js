@@ -19,7 +19,7 @@ export const pageAddress = () => namedFolder() ?? (GIVEN_PAGE.startsWith("<") ? 
  * page to link to, it points to the element itself.
  * @param {Element} element
  * @param {string} example
- * @param {string} [trace] the trace's URL
+ * @param {string} [trace] The trace's URL.
  */
 export function link(element, example, trace) {
   const [page, here] = [pageAddress(), location.href.split("#")[0]];
@@ -53,7 +53,7 @@ export const fragmentLink = (fragment) => `${pageAddress() ?? location.href.spli
 /**
  * The link to the failure table. It spells out the cluster, so that people can read and edit it.
  * @param {Element} element
- * @param {string} options the cluster's options, as an unescaped query string; empty if only a recording can hold them
+ * @param {string} options The cluster's options, as an unescaped query string. Empty if only a recording can hold them.
  */
 function tableLink(element, options) {
   return pageAddress() && options ? `${pageAddress()}?${encodeURI(options)}` : link(element, "");

@@ -4,13 +4,13 @@ import { namedFolder } from "./address.js";
 import { ENTRY, IMPORTS, NAMES } from "./built.js";
 
 /**
- * Where the files are. A bundle has no folder. `findFolder` sets it.
+ * The folder that holds the files, as set by `findFolder`. A bundle has none.
  * @type {string | undefined}
  */
 export let folder;
 
 /**
- * How often each script has failed to load.
+ * How many times each script has failed to load.
  * @type {Record<string, number>}
  */
 const failures = {};
@@ -19,7 +19,7 @@ export class LoadError extends Error {
   /**
    * @param {string} file
    * @param {unknown} reason
-   * @param {boolean} isOutdated whether another build has replaced this one
+   * @param {boolean} isOutdated Whether another build has replaced this one.
    */
   constructor(file, reason, isOutdated) {
     const remedy = isOutdated
@@ -36,7 +36,7 @@ export async function findFolder() {
 }
 
 /**
- * @param {string} name without its hash
+ * @param {string} name The file's name, without its hash.
  * @returns {Promise<any>}
  */
 export async function loadScript(name) {
@@ -56,7 +56,7 @@ export async function loadScript(name) {
 
 /**
  * Bundlers do not agree on how to copy a WebAssembly file, so a bundle has it packed into a script.
- * @param {string} name without its hash
+ * @param {string} name The file's name, without its hash.
  */
 export async function fetchWasm(name) {
   if (!(await findFolder())) {
@@ -77,8 +77,8 @@ export async function fetchWasm(name) {
 
 /**
  * Starts a worker. Throws if the page's policy forbids that, or if the script comes from another origin or a bundle.
- * @param {string} name the script's name, without its hash
- * @param {string} policy the Trusted Types policy name
+ * @param {string} name The script's name, without its hash.
+ * @param {string} policy The name of the Trusted Types policy.
  */
 export function startWorker(name, policy) {
   if (!folder) throw new Error("A bundled build has no worker script.");

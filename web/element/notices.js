@@ -92,7 +92,7 @@ async function loadExamples(instance, lang) {
 /**
  * Offers a reload if a file is missing because a newer build has been published.
  * @param {Lifecycle} instance
- * @param {unknown} reason why a file could not be loaded
+ * @param {unknown} reason Why a file could not be loaded.
  */
 export function offerReload({ playground }, reason) {
   if (reason instanceof LoadError && reason.isOutdated) playground?.outdated();

@@ -1,9 +1,9 @@
 // Saves the playground's files in the browser, so that the tutorial, the editor and clips work offline after a visit.
 
-/** Lets the page load first. */
+/** Saving is delayed so that the page can load first. */
 const SAVE_AFTER_MS = 3_000;
 
-/** Lets a service worker save the files next to the page. Returns whether it has. */
+/** Has a service worker cache the files next to the page. Returns whether that succeeded. */
 export async function keepOffline() {
   await new Promise((later) => setTimeout(later, SAVE_AFTER_MS));
   const script = new URL("learn-worker.js", location.href).href;

@@ -17,7 +17,7 @@ export class Opener {
    * @type {string | undefined}
    */
   traceCode;
-  // Resolves when `reset` has finished opening its content, to false if that failed.
+  // Resolves when `reset` has finished opening its content. The result is false if opening failed.
   done = Promise.resolve(true);
   /** @type {((isOpen: boolean) => void) | undefined} */
   #onDone;
@@ -70,7 +70,7 @@ export class Opener {
   }
 
   /**
-   * Called when opening has finished. No `kind` means that it failed.
+   * Called when opening has finished. `kind` is missing if it failed.
    * @param {"example" | "trace" | "recording"} [kind]
    */
   opened(kind) {
@@ -91,13 +91,13 @@ export class Opener {
     onDone?.(Boolean(kind));
   }
 
-  /** Seeks to the time in the `at` attribute, and opens the failure table if that is asked for. */
+  /** Seeks to the time in the `at` attribute, and opens the failure table if requested. */
   goToStart() {
     const { element, playground, isPage } = this.#instance;
     const isLinked = isPage && (location.hash ? linksToTable() : query().has("zones"));
     if (isLinked || element.hasAttribute("failure-table")) playground?.change("failure-table", "true");
     const at = element.getAttribute("at");
-    // Otherwise an example would play on to its next caption.
+    // Otherwise an example would keep playing to its next caption.
     if (at && playground?.change("at", at) && !element.hasAttribute("autoplay")) playground.pause();
   }
 
@@ -124,7 +124,7 @@ export class Opener {
     if (example) this.goTo(example);
     else if (code) {
       addEntry(this.#instance);
-      // The address that was open before would replace the recording after a reload.
+      // Otherwise a reload would replace the recording with whatever the URL pointed to before.
       if (this.#instance.isPage) keep(["recording", code]);
       this.code(code, /[?&]failure-table/.test(restored(text)));
     }
@@ -142,7 +142,7 @@ export class Opener {
   }
 
   /**
-   * Opens a text as a class list if it has several links, or the same link on several lines. Returns whether it has.
+   * Opens a text as a class list if it has several links, or the same link on several lines. Returns whether it did.
    * @param {import("./web.js").ClassFile} file
    */
   classList(file) {
@@ -161,7 +161,7 @@ export class Opener {
     });
   }
 
-  /** A short recording opens at once, and a long one only after its replay, so both call this. */
+  /** A short recording opens immediately and a long one only after its replay, so both paths call this. */
   #openLinkedTable() {
     if (this.#opensTable) this.#instance.playground?.change("failure-table", "true");
   }

@@ -16,14 +16,14 @@ export function ask(instance, kind, text) {
   }
 }
 
-/** The playground has already shown the reason. */
+/** An invalid phrase. The playground has already shown the reason. */
 export class BadPhrase extends Error {}
 
 /**
  * Plays until a goal is met, and pauses at exactly that moment.
  * @param {Lifecycle} instance
  * @param {string} goal
- * @param {AbortSignal} signal ends the wait
+ * @param {AbortSignal} signal Ends the wait.
  */
 export async function playUntil(instance, goal, signal) {
   ask(instance, "until", goal);

@@ -15,7 +15,7 @@ export function listenToPrinting() {
 }
 
 /**
- * Adds an element's picture.
+ * Adds the picture that replaces an element in print.
  * @param {import("./lifecycle.js").Lifecycle} instance
  */
 function addSheet({ isReady, playground, mount }) {

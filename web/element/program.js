@@ -1,4 +1,4 @@
-// Loads and starts the program, once for all elements of the page.
+// Loads and starts the program, once for all elements on the page.
 
 import { fetchWasm, loadScript } from "./loader.js";
 import { instances, setRules } from "./styles.js";
@@ -20,7 +20,7 @@ export const stoppedWords = {};
 
 export function loadProgram() {
   program ??= start();
-  // The next call tries again.
+  // After a failure, the next call tries again.
   program.catch(() => (program = undefined));
   return program;
 }
@@ -28,7 +28,7 @@ export function loadProgram() {
 async function start() {
   /** @type {[Web, Response, { default: string }]} */
   const [web, wasm, styles] = await Promise.all([loadScript("bindings.js"), fetchWasm("web_bg.wasm"), loadScript("styles.js")]);
-  // The browser parses the rules while the program is still arriving.
+  // Set the style rules now, so that the browser parses them while the program is still downloading.
   setRules(styles.default);
   await web.default({ module_or_path: wasm });
   // All elements share the memory, which a panic leaves inconsistent.

@@ -1,5 +1,5 @@
-// Defines the custom element. The build joins this file and what it imports into one script, which works as a module and as
-// a classic script: `import()` is relative to it in both.
+// Defines the custom element. The build bundles this file and its imports into one script, which works both as a module
+// and as a classic script. In either case, `import()` resolves relative to the script.
 
 import { defineProperties } from "./attributes.js";
 import { RaftPlayground } from "./element.js";

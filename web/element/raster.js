@@ -1,11 +1,11 @@
-// Turns the text of an SVG image into pixels.
+// Rasterizes an SVG image.
 
 // Safari refuses a canvas with more pixels than this.
 const PIXELS_MAX = 16_000_000;
 // PNG pixels per SVG pixel: enough for a slide.
 const PNG_SCALE = 3;
 
-/** The page's Content Security Policy allows no image that a script has made. */
+/** Thrown if the page's Content Security Policy blocks images that a script has generated. */
 export class ImagesBlocked extends Error {
   static NEEDED = "img-src data:";
 
@@ -15,7 +15,7 @@ export class ImagesBlocked extends Error {
 }
 
 /**
- * Unlike `decode()`, the `load` event also comes in a hidden tab.
+ * Unlike `decode()`, the `load` event also fires in a hidden tab.
  * @param {string} src
  * @returns {Promise<HTMLImageElement>}
  */

@@ -8,8 +8,8 @@ import { saved, unpack } from "./scenario.js";
 /**
  * @param {import("./lifecycle.js").Lifecycle} instance
  * @param {string} kind
- * @param {string} link to this moment
- * @param {string} example the open example's step, if exactly that step is shown; for the kind `trace`, the trace
+ * @param {string} link The link to this moment.
+ * @param {string} example The open example's step, if exactly that step is shown. For the kind `trace`, the trace.
  */
 export async function save(instance, kind, link, example) {
   const [element, playground] = [instance.element, instance.running()];
@@ -33,7 +33,7 @@ export async function save(instance, kind, link, example) {
 }
 
 /**
- * The scenario of an example, if it has one.
+ * An example's scenario source, if it has one.
  * @param {string} id
  * @returns {Promise<string | undefined>}
  */

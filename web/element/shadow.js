@@ -49,7 +49,7 @@ export class Shadow {
   }
 
   /**
-   * Gives the playground its size. It stays hidden behind the fallback until `reveal`.
+   * Gives the playground its size. It stays hidden behind the fallback until `reveal` is called.
    * @param {HTMLElement} mount
    */
   prepare(mount) {

@@ -10,9 +10,9 @@ import { copyLater, homeworkLink } from "./teaching.js";
 /**
  * @param {import("./lifecycle.js").Lifecycle} instance
  * @param {string} kind
- * @param {string} example the open example's step, if exactly that step is shown; for the kind `trace`, the trace; for a
- *   lesson, the end of its link; for homework, the puzzle's ID; for the failure table, the cluster's options; for a clip or a
- *   strip, `playing` if the cluster was
+ * @param {string} example Depends on the kind. It is usually the open example's step, if exactly that step is shown.
+ *   For `trace` it is the trace, for a lesson the end of its link, for homework the puzzle's ID, and for the failure
+ *   table the cluster's options. For a clip or a strip, it is `playing` if the cluster was playing.
  */
 export async function share(instance, kind, example) {
   const { element, playground, mount, opener } = instance;

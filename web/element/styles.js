@@ -64,7 +64,6 @@ export const FRAME = `
  * @type {Set<import("./lifecycle.js").Lifecycle>}
  */
 export const instances = new Set();
-/** The style rules of the program. */
 let rules = "";
 /** @type {WeakMap<Document, { sheets: CSSStyleSheet[], rules: string }>} */
 const styles = new WeakMap();

@@ -13,7 +13,7 @@ function noticeTab({ key }) {
 /**
  * @param {HTMLElement} element
  * @param {HTMLElement} mount
- * @param {AbortSignal} signal removes the listeners
+ * @param {AbortSignal} signal Removes the listeners.
  */
 export function beOneTabStop(element, mount, signal) {
   // Adding the same listener twice has no effect.
@@ -22,7 +22,7 @@ export function beOneTabStop(element, mount, signal) {
   mount.after(end);
   const root = () => /** @type {HTMLElement | null} */ (mount.querySelector(".playground"));
   const enter = () => {
-    // The first control that takes the focus: hidden and disabled ones refuse it.
+    // Focus the first control that accepts the focus. Hidden and disabled ones refuse it.
     for (const control of mount.querySelectorAll(".playground :is(button, [href], input, [tabindex='0'])")) {
       /** @type {HTMLElement} */ (control).focus();
       if (element.shadowRoot?.activeElement === control) return;

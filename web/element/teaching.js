@@ -8,11 +8,11 @@ import { pack } from "./scenario.js";
 
 /** @typedef {import("./lifecycle.js").Lifecycle} Lifecycle */
 
-/** While the editor is open, this key of the tab's storage holds its text, so that a reload can reopen it. */
+/** The session storage key that holds the editor's text while it is open, so that a reload can reopen it. */
 export const OPEN_DRAFT = "raft-playground-open-draft";
 
 /**
- * By the element that each of them fills.
+ * The loaded tools, keyed by the element that each one fills.
  * @type {WeakMap<Element, any>}
  */
 const tools = new WeakMap();
@@ -43,7 +43,7 @@ export async function openEditor(instance, { example, script }) {
 
 /**
  * @param {Lifecycle} instance
- * @param {import("./web.js").ClassFile} [file] the links to grade
+ * @param {import("./web.js").ClassFile} [file] The links to grade.
  */
 export async function openClass(instance, file) {
   await withTool(instance, "dialog.class", async (box) => {
@@ -57,7 +57,7 @@ export async function openClass(instance, file) {
 
 /**
  * @param {Lifecycle} instance
- * @param {string} selector the element that the tool fills
+ * @param {string} selector Selects the element that the tool fills.
  * @param {(box: Element, playground: import("./web.js").Playground) => Promise<void>} open
  */
 export async function withTool({ mount, playground }, selector, open) {
@@ -84,7 +84,8 @@ export async function homeworkLink(source) {
 }
 
 /**
- * Copies a text that is not ready yet, and returns whether that worked. Safari only allows copying during the click.
+ * Copies text that is still being generated to the clipboard, and returns whether that worked. Safari only allows
+ * copying during the click.
  * @param {Promise<string>} text
  */
 export async function copyLater(text) {

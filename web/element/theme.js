@@ -3,7 +3,8 @@
 /** @typedef {import("./lifecycle.js").Lifecycle} Lifecycle */
 
 const PREFERS_DARK = "(prefers-color-scheme: dark)";
-// Pages switch themes with an attribute on their root, and some animate the change.
+// Pages switch themes with an attribute on their root, and some animate the change, so the theme is checked again after
+// this long.
 const FADED_MS = 600;
 
 /** @param {HTMLElement} element */
@@ -20,9 +21,9 @@ export function updateTheme({ element, playground }) {
 }
 
 /**
- * Follows the theme of the page from now on.
+ * Keeps the playground's theme in sync with the page's.
  * @param {Lifecycle} instance
- * @param {AbortSignal} signal stops following
+ * @param {AbortSignal} signal Stops the syncing.
  */
 export function followTheme(instance, signal) {
   const { element } = instance;
@@ -57,7 +58,7 @@ function lightness(colour) {
 }
 
 /**
- * Uses a canvas, which can parse every CSS colour notation.
+ * Measures a colour's lightness with a canvas, which can parse every CSS colour notation.
  * @param {string} colour
  */
 function measuredLightness(colour) {

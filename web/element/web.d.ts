@@ -14,7 +14,7 @@ export function stoppedWords(lang: string): string[];
 
 export function onPanic(stopped: (reason: string) => void): void;
 
-/** How many characters before the cursor a completion replaces, and the completions. */
+/** Returns the number of characters to replace before the cursor, and the possible completions. */
 export function completions(textBeforeCursor: string): [replaces: number, options: string[]];
 
 /** A puzzle's text without its solution and hint; undefined if the text is not a puzzle. */
@@ -25,9 +25,8 @@ export class Grader {
   constructor(lang: string, examples: Uint8Array);
   /** Whether every part of the link can be decoded. */
   isWhole(link: string): boolean;
-  /** The built-in puzzles. */
   puzzles(): [id: string, title: string][];
-  /** Judges all links against the puzzle in this one. Returns its title, if it has a puzzle. */
+  /** Sets the puzzle that all links are graded against. Returns its title, or undefined if this link has no puzzle. */
   setHomework(link: string): string | undefined;
   grade(link: string): Grade;
   free(): void;
@@ -75,9 +74,9 @@ export class Playground {
   svg(isSlide: boolean): string;
   /** The current moment as an SVG element for printing. */
   sheet(): Element | undefined;
-  /** Answers the notice `texts`. */
+  /** Answers the `texts` notice. */
   textsArrived(arrived: boolean): void;
-  /** Answers the notice `examples`. */
+  /** Answers the `examples` notice. */
   examplesArrived(lang: string, file: Uint8Array | undefined): void;
   openExample(target: Target): void;
   /** Plays a scenario as an example. `text` is undefined if the link was corrupt. */
@@ -91,14 +90,16 @@ export class Playground {
   openLesson(link: string): void;
   openClass(): void;
   showEditor(isShown: boolean): void;
-  /** Answered by the notice `played`. Given a line, the draft opens as the example `id`, at that line's moment. */
+  /**
+   * Plays a draft and sends the `played` notice. If a line is given, the draft opens at that line as the example `id`.
+   */
   playDraft(text: string, id: string, line?: number): void;
   goToLine(line: number): void;
   storeVisit(): void;
   restoreVisit(): void;
   /** A copy of the history for making clips. The caller frees it. */
   clip(): Clip;
-  /** What the page shows, as a text for `returnTo`. */
+  /** Serializes what the page shows, for `returnTo`. */
   visit(): string;
   returnTo(visit: string): void;
   /** Offers to reload the page. */
@@ -109,7 +110,7 @@ export class Playground {
 /** The element's attributes by name, plus facts about its page. */
 export interface Attributes {
   [name: string]: unknown;
-  /** The reader's languages, the preferred one first. */
+  /** The reader's languages, in order of preference. */
   languages: string[];
   autoplay: boolean;
   readonly: boolean;
@@ -122,7 +123,7 @@ export type PhraseKind = "do" | "holds" | "until" | "forget";
 /** A trace file. The program never overlaps calls to its methods. */
 export interface TraceSource {
   name: string;
-  /** Whether it is on another origin, which is not allowed. */
+  /** Whether the file is on another origin, which is not allowed. */
   isElsewhere?: boolean;
   /** Resolves to the length in bytes, if known. */
   open(): Promise<number | undefined>;
@@ -137,7 +138,7 @@ export interface TraceSource {
 /** A file whose type the program has to detect. */
 export interface ShortFile {
   bytes: Uint8Array;
-  /** The label of its likeliest encoding, if it is not Unicode. */
+  /** The label of the file's most likely encoding, if it is not Unicode. */
   guess: string;
   /** Decodes the file. Throws if it is not valid in that encoding. */
   decode(label: string): string;
@@ -163,7 +164,7 @@ export type Notice =
   | ["opened", "example" | "trace" | "recording"]
   // A slow, cancellable operation has started.
   | ["busy", null]
-  // The user wants to edit an example, or else this script of the cluster.
+  // The user wants to edit an example, or else this script, which reproduces the cluster.
   | ["edit", [example: string, script: string]]
   | ["played", DraftOutcome]
   // The draft's line that is being played, or 0.
@@ -185,7 +186,7 @@ export interface DraftOutcome {
   remarks: { line: number; column: number; message: string }[];
 }
 
-/** What the element tells `web/teaching/editor.js`. */
+/** The methods that the element calls on `web/teaching/editor.js`. */
 export interface Editor {
   translate(lang: string): void;
   showOutcome(outcome: DraftOutcome): void;
@@ -195,7 +196,7 @@ export interface Editor {
 /** An attribute that the reader has set on the page, and its value. */
 export type Choice = [name: string, value: string];
 
-/** `web/src/app/snapshot.rs` has all fields. */
+/** Only some of the fields; see `web/src/app/snapshot.rs` for the rest. */
 export interface Snapshot {
   [field: string]: unknown;
   nowUs: number;
@@ -219,7 +220,7 @@ export interface ServerSnapshot {
 /** An example or a puzzle, and where to open it. */
 export interface Target {
   id: string;
-  /** Counted from 1. */
+  /** The step, starting at 1. */
   step: number;
   /** A time after that step, in microseconds. */
   at?: number;
@@ -247,7 +248,7 @@ export interface ClipDefaults {
   toUs: number;
   theme: "light" | "dark";
   show: "ring" | "logs";
-  /** The layers that are shown, and can be hidden. */
+  /** The visible layers that a clip can hide. */
   optional: string[];
 }
 
@@ -257,7 +258,7 @@ export interface Clip {
   choices(): [us: number, caption: string][];
   /** Throws if the range is too long. */
   plan(options: ClipOptions): [width: number, height: number, delaysMs: number[]];
-  /** A frame of the latest plan, as the text of an SVG file. */
+  /** Renders a frame of the most recently planned clip as SVG. */
   frame(nth: number): string;
   /** Throws if the range is too long. */
   strip(options: ClipOptions): string;
