@@ -1,4 +1,4 @@
-//! A distribution of times, measured here or published.
+//! Distributions of times, either measured here or taken from the paper.
 
 /// A cumulative distribution of times.
 #[derive(Clone, Debug, PartialEq)]
@@ -9,11 +9,11 @@ pub struct Curve {
 }
 
 impl Curve {
-    /// The curve through these pairs of milliseconds and cumulative probability.
+    /// Creates a curve through these pairs of milliseconds and cumulative probability.
     ///
     /// # Panics
     ///
-    /// If there are none, or they are not in ascending order.
+    /// Panics if `points` is empty or not in ascending order.
     pub fn new(points: Vec<(f64, f64)>) -> Curve {
         assert!(!points.is_empty(), "a curve without points says nothing");
         let rises = |pair: &[(f64, f64)]| pair[0].0 <= pair[1].0 && pair[0].1 < pair[1].1;
@@ -21,17 +21,17 @@ impl Curve {
         Curve { points }
     }
 
-    /// The curve of these trials, in microseconds. `None` if the trial had no result in time.
+    /// Creates a curve from these trial times, in microseconds. `None` is a trial that timed out without a result.
     ///
     /// # Panics
     ///
-    /// If there are none.
+    /// Panics if `trials` is empty.
     pub fn of_trials(trials: Vec<Option<u64>>) -> Curve {
         let count = trials.len() as f64;
         let in_ms = |us: Option<u64>| us.map_or(f64::INFINITY, |us| us as f64 / 1e3);
         let mut times: Vec<f64> = trials.into_iter().map(in_ms).collect();
         times.sort_unstable_by(f64::total_cmp);
-        // The published curves also have each trial in the middle of its step.
+        // Each trial goes in the middle of its step, as in the published curves.
         let shares = (0..times.len()).map(|position| (position as f64 + 0.5) / count);
         Curve::new(times.iter().copied().zip(shares).collect())
     }
@@ -54,7 +54,7 @@ impl Curve {
 
     /// The mean, in milliseconds.
     pub fn mean(&self) -> f64 {
-        // Each point stands for all trials around it, because points of the published figure can be merged.
+        // Each point represents all the trials around it, because the published figure can merge points.
         let between = self.points.windows(2).map(|pair| (pair[0].1 + pair[1].1) / 2.0);
         let ends: Vec<f64> = between.chain([1.0]).collect();
         let starts = [0.0].into_iter().chain(ends.iter().copied());
@@ -62,7 +62,7 @@ impl Curve {
         steps.map(|(&(ms, _), (start, end))| ms * (end - start)).sum()
     }
 
-    /// The share of the trials that took longer.
+    /// The share of trials that took longer than `ms`.
     pub fn share_over(&self, ms: f64) -> f64 {
         let over = self.points.partition_point(|&(time, _)| time <= ms);
         let before = over.checked_sub(1).map_or(0.0, |last| self.points[last].1);
@@ -102,7 +102,7 @@ mod tests {
 
     #[test]
     fn a_point_represents_nearby_trials() {
-        // Four trials. The figure has only one point for the two in the middle.
+        // There are four trials, but the figure has only one point for the two in the middle.
         let curve = Curve::new(vec![(1.0, 0.125), (2.0, 0.5), (5.0, 0.875)]);
         let expected = 1.0 * 0.3125 + 2.0 * 0.375 + 5.0 * 0.3125;
         assert!((curve.mean() - expected).abs() < 1e-9);

@@ -1,7 +1,7 @@
-//! How long a cluster has no leader after a crash: the experiment of the paper's figure 16 (dissertation, §9.3).
+//! How long a cluster is without a leader after a crash: the experiment in the paper's figure 16 (dissertation, §9.3).
 //!
-//! A trial crashes the leader of a new cluster, and measures the time until all other servers follow another one.
-//! `setup` brings the cluster into the worst case of the paper first.
+//! A trial crashes a new cluster's leader and measures the time until all other servers follow a new one. Beforehand,
+//! `setup` brings the cluster into the paper's worst case.
 
 mod setup;
 
@@ -10,27 +10,27 @@ use raft_sim::{Code, Instant, Term, World};
 
 use crate::recorder::Recorder;
 
-/// The longest time that a trial can wait for a new leader, in microseconds: longer than the longest published trial.
+/// The maximum time that a trial can wait for a new leader, in microseconds. It exceeds the longest published trial.
 pub const WAIT_US_MAX: u64 = 600_000_000;
 
 /// The published curves, digitized from the figure. The first line names their author and licence.
 pub const PUBLISHED_CSV: &str = include_str!("../data/fig16_randomness.csv");
 
-/// The cluster of a trial.
+/// The settings of a trial's cluster.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct DowntimeSettings {
-    /// The shortest election timeout, at least 2. Heartbeats come twice as often.
+    /// The minimum election timeout, which must be at least 2. The heartbeat interval is half of it.
     pub timeout_us_min: u64,
-    /// The longest election timeout, not below the shortest.
+    /// The maximum election timeout, which must be at least the minimum.
     pub timeout_us_max: u64,
-    /// The mean one-way latency. A message takes up to 80 % more or less.
+    /// The mean one-way latency. Each message's latency varies by up to 80% in either direction.
     pub latency_us: u64,
-    /// From 3 to 9.
+    /// The number of servers, from 3 to 9.
     pub servers: u64,
 }
 
 impl DowntimeSettings {
-    /// As in the paper: five servers, and a broadcast of about 15 ms.
+    /// The paper's settings: five servers, and a broadcast time of about 15 ms.
     pub const PAPER: DowntimeSettings = DowntimeSettings {
         timeout_us_min: 150_000,
         timeout_us_max: 300_000,
@@ -39,11 +39,11 @@ impl DowntimeSettings {
     };
 }
 
-/// What a trial has measured.
+/// The result of a trial.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Downtime {
-    /// From the crash until all other servers have received the new leader's first heartbeat. None: longer than the
-    /// trial has waited.
+    /// The time from the crash until all other servers have received the new leader's first heartbeat, or `None` if the
+    /// trial stopped waiting first.
     pub downtime_us: Option<u64>,
     /// How many terms have begun since the crash.
     pub terms: u64,
@@ -63,7 +63,7 @@ impl CrashTrial {
     ///
     /// # Panics
     ///
-    /// If the settings are outside their ranges.
+    /// Panics if the settings are out of range.
     pub fn new(settings: DowntimeSettings, seed: u64, wait_us: u64) -> CrashTrial {
         let cluster = setup::crash_leader(settings, seed);
         let crashed_at = cluster.world().now();
@@ -80,7 +80,7 @@ impl CrashTrial {
     ///
     /// # Panics
     ///
-    /// If a property is violated. The message has the seed.
+    /// Panics if a property is violated. The message includes the seed.
     pub fn advance(&mut self, steps: u64) -> Option<Downtime> {
         for _ in 0..steps {
             let has_leader = everybody_follows(self.cluster.world());
@@ -100,18 +100,18 @@ impl CrashTrial {
     ///
     /// # Panics
     ///
-    /// As [`CrashTrial::advance`].
+    /// Panics in the same cases as [`CrashTrial::advance`].
     pub fn finish(&mut self) -> Downtime {
         self.advance(u64::MAX).expect("a trial has a deadline")
     }
 
-    /// The recording of the trial. It opens shortly before the crash.
+    /// The trial's recording, which opens shortly before the crash.
     pub fn code(&self) -> Code {
         self.cluster.code()
     }
 }
 
-/// Whether all running servers follow the leader of the highest term.
+/// Whether all running servers follow the leader with the highest term.
 fn everybody_follows(world: &World) -> bool {
     let Some(leader) = world.leader().and_then(|id| world.node_of(id)) else {
         return false;
@@ -143,7 +143,7 @@ mod tests {
         assert_eq!((outcome.downtime_us, outcome.terms), (None, 100));
     }
 
-    /// The extremes of the element's settings, including timeouts far below the latency.
+    /// Covers the extremes of the element's settings, including timeouts far below the latency.
     #[test]
     fn every_trial_ends_and_its_code_replays_it() {
         let timeouts_ms = [(10, 10), (10, 20), (150, 300), (1_000, 2_000)];

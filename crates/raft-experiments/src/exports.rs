@@ -1,6 +1,6 @@
-//! The functions of `experiments.wasm`, which `web/experiments/program.js` calls. An instance makes one run.
+//! The functions of `experiments.wasm`, which `web/experiments/program.js` calls. Each instance performs one run.
 //!
-//! They take only numbers and return one text, so the program needs no generated bindings and no imports.
+//! They take only numbers and return a single string, so the program needs no generated bindings and no imports.
 
 // An exported name counts as unsafe, because it could clash with another one.
 #![allow(unsafe_code)]
@@ -43,7 +43,7 @@ extern "C" fn advance_run() -> bool {
     RUN.with_borrow_mut(|run| run.as_mut().is_some_and(|run| run.advance()))
 }
 
-/// Writes the next [report](SlicedRun::report) into memory, and returns its length in bytes.
+/// Writes the next [report](SlicedRun::report) into memory and returns its length in bytes.
 #[unsafe(no_mangle)]
 extern "C" fn write_report() -> usize {
     REPORT.set(RUN.with_borrow_mut(|run| run.as_mut().map(|run| run.report()).unwrap_or_default()));

@@ -1,8 +1,8 @@
-//! Experiments on simulated clusters: many trials, each with a seed of its own and a recording that replays it.
+//! Experiments on simulated clusters: many trials, each with its own seed and a recording that replays it.
 //!
-//! [`downtime`] measures how long a cluster has no leader after a crash, and [`throughput`] how many writes it commits
-//! while messages are lost. `cargo xtask figure16` runs the first natively. `<raft-experiment>` runs both in a browser:
-//! `run` divides them into short slices, and `exports` is what its scripts call.
+//! [`downtime`] measures how long a cluster is without a leader after a crash, and [`throughput`] measures how many
+//! writes it commits while messages are lost. `cargo xtask figure16` runs the first natively. `<raft-experiment>` runs
+//! both in a browser: `run` divides them into short slices, and `exports` holds the functions that its scripts call.
 
 mod curve;
 pub mod downtime;

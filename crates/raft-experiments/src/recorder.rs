@@ -1,12 +1,12 @@
-//! The cluster of one trial, with the recording that replays it on the page.
+//! A trial's cluster, together with the recording that replays it on the page.
 
 use raft_sim::{Code, Command, Config, Instant, Moment, Observer, Recording, TraceHash, World};
 
-/// A world that remembers its commands. Unlike a `Timeline` it keeps no events or checkpoints, so it is faster.
+/// A world that records its commands. Unlike a `Timeline`, it keeps no events or checkpoints, so it is faster.
 pub(crate) struct Recorder {
     world: World,
     recording: Recording,
-    /// The time at which the recording is to open, until the world has reached it.
+    /// The time at which the recording should open. Cleared once the world reaches it.
     opens_at: Option<Instant>,
     opening: (Moment, TraceHash),
 }
@@ -57,14 +57,14 @@ impl Recorder {
 
     /// # Panics
     ///
-    /// If one of Raft's guarantees was violated: the trial has measured a bug.
+    /// Panics if one of Raft's guarantees was violated, because the trial would then have measured a bug.
     pub(crate) fn assert_correct(&self, seed: u64) {
         let properties = self.world.properties().expect("trials are watched");
         let violation = properties.violations().next();
         assert!(violation.is_none(), "seed {seed}: {violation:?}");
     }
 
-    /// Opens the code as the page does, and checks that it leads to this very world. Returns its opening time.
+    /// Opens the code as the page does, and checks that it leads to exactly this world. Returns its opening time.
     #[cfg(test)]
     pub(crate) fn assert_replays(&self) -> Instant {
         let code = Code::decode(&self.code().encode()).expect("a valid code");

@@ -8,27 +8,27 @@ use crate::{Curve, downtime, throughput};
 /// How long a trial waits for a leader, in microseconds. Only clusters that hardly ever elect one need longer.
 const WAIT_US: u64 = 60_000_000;
 
-/// A run ends early if this many trials find no leader, and none finds one: such trials take the longest.
+/// A run ends early if this many trials elect no leader and none has elected one, because such trials take the longest.
 const HOPELESS_TRIALS: usize = 20;
 
-/// The shares of lost messages that a run tries, in percent.
+/// The message loss rates that a run tries, in percent.
 const LOSSES_PERCENT: [u64; 15] = [0, 5, 10, 15, 20, 25, 30, 35, 40, 45, 50, 55, 60, 65, 70];
 
-/// How many trials a run makes for each loss rate.
+/// The number of trials for each loss rate.
 const TRIALS_PER_LOSS: usize = 5;
 
-/// The most steps in a slice: about a millisecond.
+/// The maximum number of steps in a slice, which takes about a millisecond.
 const SLICE_STEPS: u64 = 2_000;
 
 pub(crate) trait SlicedRun {
-    /// Works for one slice. Returns whether there is more to do.
+    /// Runs one slice. Returns whether there is more to do.
     fn advance(&mut self) -> bool;
 
-    /// The trials that have ended since the last report, and the figures of all trials so far.
+    /// Reports the trials that have ended since the last report, and the statistics for all trials so far.
     fn report(&mut self) -> String;
 }
 
-/// Crashes with the seeds 0, 1, 2, and so on.
+/// A run of crash trials, with the seeds 0, 1, 2 and so on.
 pub(crate) struct Downtime {
     settings: downtime::DowntimeSettings,
     crashes: usize,
@@ -77,7 +77,8 @@ impl SlicedRun for Downtime {
     }
 }
 
-/// Rounds of one trial for each loss, so that the whole curve appears early. Each trial has the next seed.
+/// A run of load trials. Each round has one trial per loss rate, so that the whole curve appears early. Each trial uses
+/// the next seed.
 pub(crate) struct Throughput {
     settings: throughput::ThroughputSettings,
     trial: Option<throughput::LoadTrial>,

@@ -1,7 +1,7 @@
 //! How many writes a cluster commits while its network loses messages.
 //!
-//! Each client of a trial sends its next write as soon as the last one is answered. When all clients have found the
-//! leader, the network begins to lose messages, and the trial counts the answers that the clients receive.
+//! Each client in a trial sends its next write as soon as the last one is answered. When all clients have found the
+//! leader, the network starts losing messages, and the trial counts the answers that the clients receive.
 
 use raft_sim::{
     Code, Command, Config, Event, EventKind, Instant, Links, NetworkConfig, NodeId, Observer, Workload, World,
@@ -9,34 +9,34 @@ use raft_sim::{
 
 use crate::recorder::Recorder;
 
-/// How long a trial counts, in microseconds.
+/// How long a trial measures for, in microseconds.
 pub const TRIAL_US: u64 = 10_000_000;
 
 /// How often an idle client starts a write, in microseconds: far more often than a write can be committed.
 const CALL_INTERVAL_US: u64 = 1_000;
 
-/// The longest time in which the clients look for the first leader, in microseconds.
+/// The maximum time that the clients spend looking for the first leader, in microseconds.
 const WARM_UP_US_MAX: u64 = 10_000_000;
 
-/// The cluster of a trial. Its timeouts and disks are those of the page.
+/// The settings of a trial's cluster. Timeouts and disks are the same as on the page.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct ThroughputSettings {
-    /// From 1 to 16.
+    /// The number of clients, from 1 to 16.
     pub clients: u64,
-    /// From 1 to 9.
+    /// The number of servers, from 1 to 9.
     pub servers: u64,
-    /// The mean one-way latency. A message takes up to 20 % more or less.
+    /// The mean one-way latency. Each message's latency varies by up to 20% in either direction.
     pub latency_us: u64,
-    /// Whether requests and answers of clients are lost too, and not only the messages between servers.
+    /// Whether clients' requests and answers can be lost too, in addition to the messages between servers.
     pub clients_lose: bool,
 }
 
-/// What a trial has measured in [`TRIAL_US`].
+/// The result of a trial, measured over [`TRIAL_US`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Throughput {
     /// How many writes were answered.
     pub writes: u64,
-    /// How many terms have begun: lost heartbeats cause elections.
+    /// How many new terms began. Lost heartbeats cause elections.
     pub terms: u64,
 }
 
@@ -50,11 +50,11 @@ pub struct LoadTrial {
 }
 
 impl LoadTrial {
-    /// Starts a cluster, and makes its network lose `loss_percent` of the messages.
+    /// Starts a cluster and makes its network lose `loss_percent` of the messages.
     ///
     /// # Panics
     ///
-    /// If the settings are outside their ranges.
+    /// Panics if the settings are out of range.
     pub fn new(settings: ThroughputSettings, loss_percent: u64, seed: u64) -> LoadTrial {
         let mut cluster = Recorder::new(config(settings), seed);
         let is_warm = |world: &World| {
@@ -82,7 +82,7 @@ impl LoadTrial {
     ///
     /// # Panics
     ///
-    /// If a property is violated. The message has the seed.
+    /// Panics if a property is violated. The message includes the seed.
     pub fn advance(&mut self, steps: u64) -> Option<Throughput> {
         if (0..steps).all(|_| self.cluster.step_until(self.deadline, &mut self.answers)) {
             return None;
@@ -94,7 +94,7 @@ impl LoadTrial {
         })
     }
 
-    /// The recording of the trial. It opens when the loss begins.
+    /// The trial's recording, which opens when the loss begins.
     pub fn code(&self) -> Code {
         self.cluster.code()
     }

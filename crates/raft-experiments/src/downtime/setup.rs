@@ -1,14 +1,14 @@
-//! Brings a new cluster into the worst case of the paper, and crashes its leader.
+//! Brings a new cluster into the paper's worst case and crashes its leader.
 //!
 //! The setup uses only commands, so the page can replay it:
 //!
 //! 1. A leader is elected with the paper's timeouts of 150–300 ms, or with a multiple of them if the next step needs it.
-//! 2. After a heartbeat the leader no longer receives replies, so it cannot repair any log. Clients write, and each time
-//!    one more follower receives nothing. So all logs have different lengths. Among five servers, the follower with the
-//!    shortest log gets only its own vote, the next one too few, and the two others can win. All this takes less than
-//!    a heartbeat interval, so no server times out.
-//! 3. All servers get the timeouts of the trial. The next heartbeat has the mean latency, and arrives at all servers in
-//!    the same microsecond. Servers with shorter logs reject it, but it restarts their timers, too (§5.2).
+//! 2. After a heartbeat the leader no longer receives replies, so it cannot repair any log. Clients then write, and
+//!    each write reaches one follower fewer than the last, so all logs end up with different lengths. With five
+//!    servers, the follower with the shortest log gets only its own vote, the next one gets too few, and the other two
+//!    can win. All this takes less than a heartbeat interval, so no server times out.
+//! 3. All servers get the trial's timeouts. The next heartbeat has the mean latency and arrives at all servers in the
+//!    same microsecond. Servers with shorter logs reject it, but it still restarts their timers (§5.2).
 //! 4. The leader crashes at a random time before its next heartbeat.
 
 use std::sync::Arc;
@@ -19,16 +19,16 @@ use raft_sim::{ClientId, Command, Config, DiskConfig, Index, Instant, Links, Net
 use super::{DowntimeSettings, WAIT_US_MAX, everybody_follows};
 use crate::recorder::Recorder;
 
-/// The time of a disk write, in microseconds.
+/// The duration of a disk write, in microseconds.
 const WRITE_US: u64 = 3_000;
 
-/// The longest setup, in microseconds. It is much longer than electing the first leader takes.
+/// The time limit for the setup, in microseconds. Electing the first leader takes far less.
 const SET_UP_US_MAX: u64 = 600_000_000;
 
 /// How long before the crash the recording opens, in microseconds.
 pub(super) const LEAD_US: u64 = 20_000;
 
-/// The cluster right after the crash.
+/// Runs the setup and returns the cluster right after the crash.
 pub(super) fn crash_leader(settings: DowntimeSettings, seed: u64) -> Recorder {
     let mut random = Random::new(seed);
     let mut setup = Setup::elect_leader(settings, seed, &mut random);
@@ -47,16 +47,17 @@ impl DowntimeSettings {
         self.timeout_us_min / 2
     }
 
-    /// The shortest and the longest latency.
+    /// The minimum and maximum latency.
     fn latencies_us(self) -> (u64, u64) {
         (self.latency_us / 5, self.latency_us * 9 / 5)
     }
 
-    /// The cluster before it gets the timeouts of the trial.
+    /// The cluster's configuration before it gets the trial's timeouts.
     fn config(self) -> Config {
         let (latency_us_min, latency_us_max) = self.latencies_us();
         let usual = raft_core::Settings::default();
-        // A heartbeat arrives. Then each write goes from its client to the leader, and on to the followers' disks.
+        // Allow time for a heartbeat to arrive, and then for each write to go from its client to the leader and on to
+        // the followers' disks.
         let writes = self.servers - 2;
         let needed_us = latency_us_max + writes * (2 * latency_us_max + WRITE_US);
         let factor = needed_us / usual.heartbeat_interval_us + 1;
@@ -79,7 +80,7 @@ impl DowntimeSettings {
                 write_us_min: WRITE_US,
                 write_us_max: WRITE_US,
             },
-            // The clients that make the logs different get no answer. They must not retry after the crash.
+            // The clients whose writes make the logs differ get no answer, and must not retry after the crash.
             client_timeout_us: SET_UP_US_MAX + 2 * WAIT_US_MAX,
             ..Config::default()
         }
@@ -92,7 +93,7 @@ struct Setup {
     seed: u64,
     /// The server that will crash.
     leader: NodeId,
-    /// The other servers, by the length that their logs will have. The order is random.
+    /// The other servers in random order, which also determines how long each one's log will be.
     followers: Vec<NodeId>,
 }
 
@@ -137,7 +138,8 @@ impl Setup {
         }
     }
 
-    /// Gives the leader's next heartbeat the same latency to all servers. It starts the first timers of the trial.
+    /// Makes the leader's next heartbeat reach all servers at the same time. That heartbeat starts the trial's first
+    /// timers.
     fn synchronize_heartbeat(&mut self) {
         let heartbeat_at = self.next_heartbeat_at();
         let is_in_time = self.cluster.world().now() < heartbeat_at;
@@ -183,7 +185,7 @@ fn everybody_agrees(world: &World) -> bool {
             .all(|node| node.commit_index() == node.log().last_index())
 }
 
-/// The time at which the clock of a server shows `reading`.
+/// The world time at which a server's clock shows `reading`.
 fn time_of(world: &World, id: NodeId, reading: Instant) -> Instant {
     world.server(id).expect("it exists").clock().time_of(reading)
 }
@@ -192,7 +194,7 @@ fn last_index(world: &World, id: NodeId) -> Index {
     world.node_of(id).map_or(Index(0), |node| node.log().last_index())
 }
 
-/// Fisher–Yates.
+/// A Fisher–Yates shuffle.
 fn shuffle<T>(items: &mut [T], random: &mut Random) {
     for last in (1..items.len()).rev() {
         let other = random.between(0, last as u64);
@@ -204,7 +206,7 @@ fn shuffle<T>(items: &mut [T], random: &mut Random) {
 mod tests {
     use super::*;
 
-    /// Checks what the module's documentation says, when the last heartbeat has arrived.
+    /// Checks that the state after the last heartbeat matches the module's documentation.
     #[test]
     fn logs_have_different_lengths_and_timers_start_together() {
         for seed in 0..140 {
