@@ -31,7 +31,7 @@ const FRAME_US: u64 = 100_000;
 /// Limits how long a command can keep a reader waiting for the answer.
 const FRAMES_MAX: usize = 300;
 
-/// The name and the content of each picture.
+/// The name and content of each picture.
 pub(crate) fn all() -> impl Iterator<Item = Result<(String, String), String>> {
     PAGES.into_iter().flat_map(|(file, lang, html)| {
         markup::figures(html).map(move |figure| {
@@ -130,7 +130,7 @@ fn play(figure: &Figure, commands: Option<&str>, lang: Lang) -> Result<Session, 
 mod tests {
     use super::*;
 
-    /// Only Chinese courses teach the election in two stages.
+    /// Only Chinese courses teach the two-stage election.
     const CHINESE_ONLY: &str = "stages";
 
     fn figures(html: &str) -> Vec<Figure> {
@@ -146,7 +146,7 @@ mod tests {
         shared.map(without_title).collect()
     }
 
-    /// The values of an attribute, in the whole page except the Chinese-only scene.
+    /// All values of an attribute on the page, except in the Chinese-only scene.
     fn values<'a>(html: &'a str, attribute: &str) -> Vec<&'a str> {
         let scenes = html
             .split("</section>")

@@ -1,4 +1,4 @@
-//! Finds the figures in the tutorial. It reads our own markup, not all of HTML.
+//! Finds the figures in the tutorial. This parser understands only our own markup, not HTML in general.
 
 /// A `<raft-playground>`, and the exercise that follows it in its scene.
 #[derive(Debug, PartialEq)]
@@ -10,11 +10,11 @@ pub(crate) struct Figure {
     pub(crate) parts: String,
     pub(crate) layers: String,
     pub(crate) highlight: String,
-    /// The commands that lead to the moment of the picture.
+    /// The commands that lead to the moment shown in the picture.
     pub(crate) picture: Option<String>,
     /// The commands that answer the question.
     pub(crate) exercise: Option<String>,
-    /// The condition of each choice.
+    /// The condition under which each choice is right.
     pub(crate) choices: Vec<String>,
     /// The commands of each command button that acts on the figure.
     pub(crate) button_commands: Vec<String>,
