@@ -1,4 +1,4 @@
-// What `web/build.mjs` puts into the bundles of this folder.
+// The modules that `web/build.mjs` generates for this folder's bundles.
 
 declare module "*.css" {
   const minified: string;
@@ -15,7 +15,7 @@ declare module "*.raft" {
   export default text;
 }
 
-/** The templates of the topics `editor`, `class` and `clip` in `crates/playground-text`, by language and name. */
+/** The templates for the `editor`, `class` and `clip` topics in `crates/playground-text`, by language and name. */
 declare module "assets:teaching-texts" {
   const templates: Record<string, Record<string, string>>;
   export default templates;

@@ -17,7 +17,7 @@ import { wordsOf } from "./words.js";
 
 /** How long checking may block the page. */
 const SLICE_MS = 12;
-/** Laying out a table takes time, so a long one is shown in portions. */
+/** Laying out a table takes time, so a long one is shown in batches. */
 const ROWS_PER_PORTION = 150;
 /** A cell with more characters than this may wrap. */
 const SHORT_CELL = 24;
@@ -39,27 +39,27 @@ export class ClassDialog {
   #checking;
 
   /**
-   * @param {HTMLDialogElement} dialog empty, inside the playground
-   * @param {(source: string) => Promise<string>} homeworkLink makes the link to a puzzle without its solution
+   * @param {HTMLDialogElement} dialog An empty dialog inside the playground.
+   * @param {(source: string) => Promise<string>} homeworkLink Creates the link to a puzzle without its solution.
    */
   constructor(dialog, homeworkLink) {
     this.#dialog = dialog;
     this.#homeworkLink = homeworkLink;
     adoptSheet(dialog, css);
     this.#field.addEventListener("input", () => {
-      // The text is no longer the file's, so another encoding would undo the edit.
+      // The text no longer matches the file, so choosing another encoding would undo the edit.
       this.#encoding.replaceChildren();
       this.#check();
     });
     this.#homework.addEventListener("input", () => this.#check());
-    // Show the names again, rather than the end of the last link.
+    // Scroll back to the names, instead of staying at the end of the last link.
     this.#field.addEventListener("paste", () => requestAnimationFrame(() => this.#field.scrollTo({ left: 0 })));
   }
 
   /**
    * @param {string} lang
-   * @param {Grader} grader for that language
-   * @param {import("../element/web.js").ClassFile} [file] replaces the last list
+   * @param {Grader} grader The grader for that language.
+   * @param {import("../element/web.js").ClassFile} [file] Replaces the previous list.
    */
   open(lang, grader, file) {
     const words = (this.#words = wordsOf(lang, "class"));
@@ -86,7 +86,7 @@ export class ClassDialog {
     this.#check();
   }
 
-  /** Checks the list in slices. The next edit aborts that. */
+  /** Checks the list in slices. The next edit aborts the check. */
   async #check() {
     this.#checking?.abort();
     const { signal } = (this.#checking = new AbortController());

@@ -1,5 +1,5 @@
-// The scenario editor. The program plays each draft (`web/src/app/editor.rs`), and reports its problems and the line that is being
-// played.
+// The scenario editor. The program plays each draft (`web/src/app/editor.rs`) and reports its problems and the line
+// that is being played.
 
 import { acceptCompletion } from "@codemirror/autocomplete";
 import { defaultKeymap, history, historyKeymap } from "@codemirror/commands";
@@ -29,13 +29,13 @@ import { wordsOf } from "./words.js";
  * @property {import("../element/web.js").Playground} playground
  * @property {typeof import("../element/web.js").completions} completions
  * @property {(source: string) => Promise<boolean>} copyHomework
- * @property {boolean} isInFolder whether the page is served from the playground's own folder
- * @property {string} storageKey where the tab keeps the open draft
+ * @property {boolean} isInFolder Whether the page is served from the playground's own folder.
+ * @property {string} storageKey The key under which the tab stores the open draft.
  */
 
 /** A draft is played once the user has stopped typing for this long. */
 const PAUSE_MS = 300;
-/** In English and in Chinese, by the name of their label. */
+/** The English and Chinese templates, keyed by the name of their label. */
 const TEMPLATES = new Map([["new_example", [exampleEn, exampleZh]], ["new_puzzle", [puzzleEn, puzzleZh]]]);
 
 export class Editor {
@@ -43,13 +43,13 @@ export class Editor {
   #page;
   #view;
   #tools = html("div", { class: "tools" });
-  /** Below the script: the cheat sheet, or the templates and drafts. */
+  /** The panel below the script, which shows the cheat sheet or the templates and drafts. */
   #panel = html("div", { class: "syntax scroller", hidden: "" });
   #status = html("div", { class: "status scroller", role: "status" });
   #lang = "en";
   #words = wordsOf("en", "editor");
   /**
-   * None while the editor is closed.
+   * The open draft; undefined while the editor is closed.
    * @type {Draft | undefined}
    */
   #draft;
@@ -59,7 +59,7 @@ export class Editor {
   #pause = 0;
 
   /**
-   * @param {HTMLElement} box empty, inside the playground
+   * @param {HTMLElement} box An empty element inside the playground.
    * @param {Page} page
    */
   constructor(box, page) {
@@ -73,11 +73,11 @@ export class Editor {
 
   /**
    * @param {string} lang
-   * @param {string} [source] the script of what the page shows; without it, the draft from before a reload
+   * @param {string} [source] The script for what the page shows. If missing, the draft from before a reload opens.
    */
   open(lang, source) {
     const text = source && opened(source).text.replace(/\r\n?/g, "\n");
-    // A draft that ended in a mistake is picked up where it was left.
+    // If a draft of this script was left with a mistake in it, resume that draft.
     const draft = text ? (storedDrafts().find(({ playable }) => playable === text) ?? newDraft(text)) : openDraft(this.#page.storageKey);
     if (!draft) return;
     this.#lang = lang;
@@ -104,7 +104,7 @@ export class Editor {
   /** @param {import("../element/web.js").DraftOutcome} outcome */
   showOutcome(outcome) {
     const [draft, words] = [this.#draft, this.#words];
-    // The user has gone on typing, so another outcome will follow.
+    // The user has kept typing, so another outcome will follow.
     if (!draft || draft.text !== this.#playedText) return;
     if (outcome.isPlayable && draft.playable !== draft.text) this.#store({ playable: draft.text });
     markRemarks(this.#view, outcome);
@@ -149,7 +149,7 @@ export class Editor {
       history(),
       language(this.#page.completions),
       playedLine,
-      // Tab moves the focus on, unless it accepts a completion.
+      // Tab accepts a completion if there is one, and otherwise moves the focus.
       keymap.of([{ key: "Tab", run: acceptCompletion }, ...defaultKeymap, ...historyKeymap]),
       EditorView.lineWrapping,
       EditorView.domEventHandlers({ beforeinput: replaceSelection }),
@@ -157,7 +157,7 @@ export class Editor {
       EditorState.phrases.of({ Completions: words("completions") }),
       EditorView.updateListener.of((update) => this.#onUpdate(update)),
     ];
-    // The same text keeps its cursor and its undo history.
+    // If the text is unchanged, keep the cursor and the undo history.
     if (draft.text === this.#view.state.doc.toString()) this.#view.dispatch({ effects: StateEffect.reconfigure.of(extensions) });
     else this.#view.setState(EditorState.create({ doc: draft.text, extensions }));
     this.#box.ariaLabel = words("script");
@@ -225,7 +225,7 @@ export class Editor {
       clearTimeout(this.#pause);
       this.#pause = window.setTimeout(() => this.#play(lineOf(this.#view.state)), PAUSE_MS);
     } else if (selectionSet && state.selection.main.empty && this.#draft?.text === this.#draft?.playable) {
-      // With a mistake in the script, its lines are no longer those of the cluster that is shown.
+      // If the script has a mistake, its lines no longer correspond to the cluster that is shown.
       const isClick = transactions.some((transaction) => transaction.isUserEvent("select.pointer"));
       if (isClick || lineOf(state) !== lineOf(startState)) this.#page.playground.goToLine(lineOf(state));
     }
@@ -257,7 +257,8 @@ export class Editor {
 }
 
 /**
- * Types over a selection. Chromium would do that with a `style` attribute, which a strict Content Security Policy reports.
+ * Replaces the selection with the typed text. Chromium would do that using a `style` attribute, which violates a strict
+ * Content Security Policy.
  * @param {InputEvent} event
  * @param {EditorView} view
  */

@@ -1,6 +1,6 @@
 /**
- * Adds a style sheet to the shadow root around an element. Unlike a `<style>` element, this needs no permission from a Content
- * Security Policy.
+ * Adds a style sheet to the shadow root that contains an element. Unlike a `<style>` element, this needs no permission
+ * from a Content Security Policy.
  * @param {Element} element
  * @param {string} css
  */

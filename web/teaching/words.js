@@ -5,7 +5,7 @@ import templates from "assets:teaching-texts";
 /** @typedef {(name: string, ...args: (string | number)[]) => string} Words */
 
 /**
- * @param {string} lang a language tag, such as `zh-CN`
+ * @param {string} lang A language tag, such as `zh-CN`.
  * @param {"editor" | "class" | "clip"} topic
  * @returns {Words}
  */

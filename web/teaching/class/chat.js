@@ -1,5 +1,5 @@
-// Reads a list that comes from a chat or from mails, or that has a name beside or above each link. A link whose sender is not
-// named in one of these ways is marked as unclear, and goes to the name in the link.
+// Reads a list that was copied from a chat or from emails, or that has a name beside or above each link. If a link's
+// sender is not named in one of these ways, the link is marked as unclear and credited to the name inside it.
 
 import { ADDRESS, linksIn } from "./links.js";
 import { mayBeName } from "./names.js";
@@ -7,19 +7,19 @@ import { mayBeName } from "./names.js";
 /** @typedef {import("./list.js").Row} Row */
 /**
  * @typedef {object} Line
- * @property {string} text with `LINK` in place of each link, and without the marks of a quotation
- * @property {number} depth how often it is quoted
+ * @property {string} text The line without quote markers, and with `LINK` in place of each link.
+ * @property {number} depth The line's quote level.
  * @property {string[]} addresses
  */
 
-/** Stands in for a link while a line is read. */
+/** A placeholder for a link while a line is parsed. */
 const LINK = "\uFFFC";
 const WEEKDAY = String.raw`(?:today|yesterday|今天|昨天|(?:星期|周)[一二三四五六日天]|(?:mon|tues?|wed(?:nes)?|thu(?:rs)?|fri|sat(?:ur)?|sun)(?:day)?\b)`;
 const DATE = String.raw`(?:(?:\d{1,4}[/.年-])?\d{1,2}[/.月-]\d{1,4}日?|(?:jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec)[a-z]* \d{1,2}(?:, \d{4})?)`;
 const CLOCK = String.raw`(?:[上下中]午|晚上|早上|凌晨)? ?\d{1,2}:\d\d(?::\d\d)?(?:\s?[ap]\.?m\b\.?)?`;
 const ZONE = String.raw`(?:[+-]\d{4}|(?:[ECMP][SD]T|CES?T|BST|UTC|GMT)(?:[+-]\d+)?)`;
 const TIME = String.raw`[[(]?(?:${WEEKDAY},? ?)?(?:${DATE},? ?)?(?:at )?${CLOCK}[\])]?`;
-/** How programs name a sender. Some put the message on the same line. */
+/** The ways in which chat and mail programs name a sender. Some put the message on the same line. */
 const HEADERS = [
   // Mail programs and forms.
   String.raw`^(?:from|name|发件人|姓名)\s*[:：]\s*(?<name>[^${LINK}]+?)(?:[\s,，]+(?<message>[^\s,，]+[:：].*|${LINK}.*))?$`,
@@ -29,7 +29,7 @@ const HEADERS = [
   // WeChat, Slack and Discord.
   String.raw`^(?<name>[^:：${LINK}]+?)(?<! (?:at|by|around|before|after|until|since))[\s,:：—-]+(?!at )${TIME}\s*(?:[:：](?<message>.*))?$`,
 ].map((pattern) => new RegExp(pattern, "i"));
-/** How a reply names the author of the mail that it quotes. */
+/** The ways in which a reply names the author of the email that it quotes. */
 const ATTRIBUTIONS = [
   String.raw`^(?:On |Le |El |在).*?${CLOCK}(?: ${ZONE})?[,， ]+(?<name>.+?)[, ]*(?:wrote|a écrit ?|escribió|写道)[:：]$`,
   String.raw`^Am .*\d.* schrieb (?<name>.+?):$`,
@@ -39,14 +39,14 @@ const ATTRIBUTIONS = [
 /** Mail programs wrap a long attribution. */
 const WRAPPED_ATTRIBUTION = /^([> ]*On .*\d.*(?<!wrote: *))\n[> ]*((?!On ).*wrote: *)$/gm;
 const ONLY_TIME = new RegExp(String.raw`^${TIME}(?: \(.*\))?$`, "i");
-/** The other fields of a mail or a form. */
+/** The other fields of an email or a form. */
 const FIELD = /^(sent|date|to|cc|subject|link|url|class|answer|(student )?id|时间|发送时间|日期|收件人|抄送|主题|链接|班级|学号|答案)\s*[:：]/i;
 const NAME_AND_COLON = new RegExp(String.raw`^(?<name>[^:：${LINK}]+)[:：](?!\d\d)(?<message>.*)$`);
 const LIST_NUMBER = /^(?:\d{1,3}[.、)）]|[-*•] )\s*/;
 
 /**
  * @param {string} text
- * @returns {Row[]} each with a name and a link as its cells
+ * @returns {Row[]} Rows whose two cells are a name and a link.
  */
 export function readChat(text) {
   const lines = text.replace(WRAPPED_ATTRIBUTION, "$1 $2").split("\n").map(lineOf);
@@ -56,7 +56,7 @@ export function readChat(text) {
   const chat = new Chat();
   for (const line of hasNamesBelow ? lines.toReversed() : lines) chat.read(line);
   chat.endMessage();
-  // Somebody who has sent a link may also have just talked.
+  // Someone who has sent a link may also have sent messages without one.
   const listed = new Set(chat.rows.filter(({ links }) => links.length > 0).map(({ student }) => student));
   const rows = chat.rows.filter(({ links, student }) => links.length > 0 || (!listed.has(student) && listed.add(student)));
   return hasNamesBelow ? rows.toReversed() : rows;
@@ -78,12 +78,13 @@ class Chat {
   /** @type {Row[]} */
   rows = [];
   /**
-   * Who sent the current message, and how the text says so: by a program's header, or by a name and a colon on a line of their own.
+   * Who sent the current message, and how the text indicates it: with a program's header, or with a name and a colon on
+   * a line of their own.
    * @type {{ name: string, by: "header" | "colon", hasSentLink?: boolean, isQuoted?: boolean } | undefined}
    */
   #sender;
   /**
-   * The authors of quoted mails, by their depth.
+   * The authors of quoted emails, by quote level.
    * @type {string[]}
    */
   #quoted = [];
@@ -102,7 +103,7 @@ class Chat {
   read(line) {
     const { text, depth, addresses } = line;
     const author = nameIn(text, ATTRIBUTIONS)?.name;
-    // A mail that is copied from a browser has lost the marks of its quotation, and Apple Mail quotes the attribution too.
+    // An email copied from a browser loses its quote markers, and Apple Mail quotes the attribution too.
     if (text && !author && this.#attributionDepth === depth) {
       if (depth === 0) this.#begin(this.#quoted[1], "header", true);
       else this.#quoted[depth] = this.#quoted[depth + 1];
@@ -114,7 +115,7 @@ class Chat {
     else this.#readMessage(FIELD.test(text) ? LINK.repeat(addresses.length) : this.#withoutSender(text), addresses);
   }
 
-  /** Notes who has handed in nothing: the sender, or the names in a plain list. */
+  /** Records who has not handed anything in: the sender, or the names in a plain list. */
   endMessage() {
     const sender = this.#sender;
     const names = sender ? [sender.name].filter(() => !sender.hasSentLink) : this.#namesAbove();
@@ -129,7 +130,7 @@ class Chat {
     this.#addRows(addresses.filter((address) => isWork(address) && !isListed(address)), student);
   }
 
-  /** A time on a line of its own follows a sender's name, or else separates two messages of one sender. */
+  /** A time on a line of its own follows a sender's name, or else separates two messages from the same sender. */
   #readTime() {
     const name = this.#above.at(-1);
     const isFirstMessage = this.#sender && !this.#sender.hasSentLink && this.#above.length === 1;
@@ -199,9 +200,9 @@ class Chat {
 
   /**
    * @param {string[]} addresses
-   * @param {string} student empty if the sender is unclear
+   * @param {string} student Empty if the sender is unclear.
    * @param {boolean} isGuess
-   * @param {string[]} clues shown in place of an unclear sender
+   * @param {string[]} clues Shown in place of an unclear sender.
    */
   #addRows(addresses, student, isGuess = false, clues = []) {
     const name = student || clues.filter(Boolean).join(" / ");
@@ -213,20 +214,20 @@ class Chat {
 }
 
 /**
- * In a quotation, a puzzle without moves is the assignment that is being answered.
+ * Whether a quoted link is a student's work. A puzzle without moves is just the assignment being replied to.
  * @param {string} address
  */
 const isWork = (address) => linksIn(address).some((link) => /(^|&)v\d+\./.test(link));
 
 /**
- * The name and the message that the first fitting pattern finds.
+ * The name and message found by the first matching pattern.
  * @param {string} text
  * @param {RegExp[]} patterns
  */
 const nameIn = (text, patterns) => patterns.map((pattern) => pattern.exec(text)?.groups).find(Boolean);
 
 /**
- * The words of a line up to a colon, without the number of a list.
+ * The words of a line up to a colon, without any list number.
  * @param {string} text
  */
 function labelOf(text) {
@@ -236,7 +237,7 @@ function labelOf(text) {
 }
 
 /**
- * Removes the signs that separate a name from what is next to it.
+ * Removes the punctuation that separates a name from the text next to it.
  * @param {string} text
  */
 const trimmed = (text) => text.replace(/^(?:[\s,，:：;；|—]|- )+|[\s,，:：;；|—-]+$/g, "");

@@ -1,11 +1,11 @@
-// The fields around the list: the homework that was set, and the encoding of a dropped file.
+// The fields around the list: the assigned homework, and the encoding of a dropped file.
 
 import { html } from "../../experiments/dom.js";
 import { storedDrafts, titleOf } from "../editor/drafts.js";
 
 /** @typedef {import("../words.js").Words} Words */
 
-/** What spreadsheets save in, depending on the system's language. */
+/** The encodings that spreadsheets use, depending on the system's language. */
 const ENCODINGS = ["GBK", "Big5", "Shift_JIS", "EUC-KR", "windows-874", ...[0, 1, 2, 3, 4, 5, 6, 7, 8].map((digit) => `windows-125${digit}`), "macintosh"];
 
 /**
@@ -31,7 +31,7 @@ export function homeworkMenu(grader, lang, words, homeworkLink, onPick) {
 }
 
 /**
- * Says that a file's encoding is a guess, and offers the others.
+ * Says that a file's encoding was guessed, and offers the alternatives.
  * @param {{ bytes: Uint8Array, encoding: string }} file
  * @param {Words} words
  * @param {(text: string) => void} onDecoded

@@ -29,7 +29,7 @@ export function linksIn(text) {
  * only if more of the link can be decoded with it than without it.
  * @param {string} text
  * @param {IsWhole} isWhole
- * @param {() => Promise<void>} checkpoint lets the page respond
+ * @param {() => Promise<void>} checkpoint Yields so that the page stays responsive.
  */
 export async function withLinksJoined(text, isWhole, checkpoint) {
   let [joined, done] = ["", 0];
@@ -44,7 +44,7 @@ export async function withLinksJoined(text, isWhole, checkpoint) {
 }
 
 /**
- * An address with the pieces that belong to it, and where the last of them ends.
+ * Returns a URL joined with its continuation pieces, and the position where the last piece ends.
  * @param {string} text
  * @param {string} address
  * @param {number} end
@@ -61,7 +61,7 @@ function completed(text, address, end, isWhole) {
   for (let count = 0; count < PIECES_MAX; count++) {
     const piece = PIECE.exec(text)?.[1];
     if (!piece || /^(https?|file):/i.test(piece)) break;
-    // Only another field can continue a link that is whole.
+    // A link that is already complete can only be continued by another field.
     if (best.fields > 0 && candidate === best.whole && !/&[a-z]*\d?;?$/.test(candidate) && !piece.startsWith("&")) break;
     const pieceEnd = PIECE.lastIndex;
     candidate += piece;

@@ -1,4 +1,4 @@
-// Reads what a teacher pastes into one row for each student or link.
+// Parses the text that a teacher pastes into rows, one for each student or link.
 
 import { readChat } from "./chat.js";
 import { withLinksJoined } from "./links.js";
@@ -6,24 +6,25 @@ import { readTable } from "./table.js";
 
 /**
  * @typedef {object} Row
- * @property {string[]} cells as they were pasted
- * @property {string[]} links the fragment of each link
- * @property {string} student the same for all rows of one student; empty if unknown
- * @property {boolean} [isLaterLink] whether it follows another link under the same header, so that a header may have been missed
- * @property {boolean} [isSenderUnclear] whether the chat leaves open who sent the link
- * @property {boolean} [isGuess] whether the student is only what stands next to the link
- * @property {boolean} [isRemark] whether the row is no student's, like a grade book's row of points
+ * @property {string[]} cells The cells as they were pasted.
+ * @property {string[]} links The fragment of each link.
+ * @property {string} student Identifies the student across rows. Empty if unknown.
+ * @property {boolean} [isLaterLink] Whether the link follows another one under the same header, in which case a header
+ *   may have been missed.
+ * @property {boolean} [isSenderUnclear] Whether the chat does not show who sent the link.
+ * @property {boolean} [isGuess] Whether the student's name was only guessed from the text next to the link.
+ * @property {boolean} [isRemark] Whether the row belongs to no student, like a grade book's row of points.
  *
  * @typedef {object} List
- * @property {string[] | undefined} headings the table's own header, if it has one
- * @property {boolean} [isChat] whether each row has two cells: a name and a link
+ * @property {string[] | undefined} headings The table's own header, if it has one.
+ * @property {boolean} [isChat] Whether each row has two cells: a name and a link.
  * @property {Row[]} rows
  */
 
 /**
  * @param {string} pasted
  * @param {import("./links.js").IsWhole} isWhole
- * @param {() => Promise<void>} checkpoint lets the page respond
+ * @param {() => Promise<void>} checkpoint Yields so that the page stays responsive.
  * @returns {Promise<List>}
  */
 export async function readList(pasted, isWhole, checkpoint = async () => {}) {

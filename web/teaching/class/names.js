@@ -1,11 +1,11 @@
-// What can be said about names without knowing any: whether a text has a name's shape, and whether two names agree.
+// Heuristics for names: whether a text looks like a name, and whether two names could be the same person's.
 
 const WORDS_MAX = 5;
-/** Lowercase words that can stand between capitalized ones. */
+/** Lowercase words that can appear between the capitalized parts of a name. */
 const PARTICLE = /^(van|von|der|den|de|da|di|del|la|al|bin)$/;
 
 /**
- * Whether a text is short, and has neither the punctuation nor the capitalization of a sentence.
+ * Whether a text could be a name: it is short, and has neither the punctuation nor the capitalization of a sentence.
  * @param {string} text
  */
 export function mayBeName(text) {
@@ -15,13 +15,15 @@ export function mayBeName(text) {
 }
 
 /**
- * Whether characters were lost: to a wrong encoding, or to a program that saves `?` for what it cannot encode.
+ * Whether a name has lost characters to a wrong encoding, or to a program that writes `?` for anything it cannot
+ * encode.
  * @param {string} name
  */
 export const isDamaged = (name) => /[\ufffd?]/.test(name);
 
 /**
- * Whether two names cannot be one person's. Order, case, accents, initials, IDs, addresses and a missing part make no difference.
+ * Whether two names cannot belong to the same person. Order, case, accents, initials, IDs, addresses and missing parts
+ * are ignored.
  * @param {string} one
  * @param {string} other
  */

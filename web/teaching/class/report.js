@@ -1,4 +1,4 @@
-// Words the results: the totals, and the table that goes back to a spreadsheet.
+// Formats the results: the totals, and the table that goes back into a spreadsheet.
 
 import Papa from "papaparse";
 
@@ -8,13 +8,13 @@ import { puzzlesIn } from "./results.js";
 /** @typedef {import("./results.js").Result} Result */
 /** @typedef {import("../words.js").Words} Words */
 
-/** Spreadsheets would run a cell that begins like this as a formula. */
+/** Spreadsheets treat a cell that begins like this as a formula. */
 const FORMULA = /^\s*[=+\-@＝＋－＠]/;
-/** How many students with the same run a note names. */
+/** The maximum number of students that a note lists as having the same run. */
 const TWINS_NAMED_MAX = 3;
 
 /**
- * The totals. Without homework, a line follows for each of several puzzles.
+ * The totals. If no homework is set and there are several puzzles, a line follows for each puzzle.
  * @param {Result[]} results
  * @param {boolean} hasHomework
  * @param {Words} words

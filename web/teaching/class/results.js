@@ -1,4 +1,4 @@
-// Puts a list and the grades of its links together: who counts once, and which links are alike.
+// Combines a list with the grades of its links, counting each student once and finding links that are alike.
 
 import { differ, isDamaged } from "./names.js";
 
@@ -7,22 +7,22 @@ import { differ, isDamaged } from "./names.js";
 /**
  * @typedef {object} Result
  * @property {Row} row
- * @property {Grade | undefined} grade the grade of the row's best link
- * @property {string} [link] that link
- * @property {string} name the row's student, or else the name in the link
- * @property {"counted" | "repeat" | "unclear" | "remark"} status only a student's best row is counted
- * @property {number} submissions how many rows its student has
- * @property {boolean} hasOtherName whether the name in the link is not the row's
- * @property {Result[]} twins one row of each other student who has handed in the same run
+ * @property {Grade | undefined} grade The grade of the row's best link.
+ * @property {string} [link] The row's best link.
+ * @property {string} name The row's student, or else the name in the link.
+ * @property {"counted" | "repeat" | "unclear" | "remark"} status Only a student's best row is counted.
+ * @property {number} submissions The number of rows from this student.
+ * @property {boolean} hasOtherName Whether the name in the link differs from the row's.
+ * @property {Result[]} twins One row for each other student who handed in the same run.
  */
 
-/** From the worst to the best. */
+/** Ordered from worst to best. */
 const VERDICTS = [undefined, "invalid", "different", "unsolved", "ungraded", "unconfirmed", "solved"];
 
 /**
  * @param {Row[]} rows
- * @param {Map<string, Grade>} grades by link
- * @param {boolean} hasHomework without it, a student counts once for each puzzle
+ * @param {Map<string, Grade>} grades The grades, keyed by link.
+ * @param {boolean} hasHomework If false, a student counts once for each puzzle.
  * @returns {Result[]}
  */
 export function resultsOf(rows, grades, hasHomework) {
@@ -51,7 +51,7 @@ export function resultsOf(rows, grades, hasHomework) {
 }
 
 /**
- * The title of each puzzle, with the results for it.
+ * Each puzzle's title, with its results.
  * @param {Result[]} results
  * @returns {[title: string, results: Result[]][]}
  */
@@ -75,7 +75,7 @@ function resultOf(row, grades) {
 }
 
 /**
- * Gives a row of a chat the name in its link.
+ * Credits a chat row to the name in its link.
  * @param {Result} result
  */
 function creditToSigner(result) {
@@ -84,13 +84,13 @@ function creditToSigner(result) {
 }
 
 /**
- * What all rows of one student have in common. Empty for a row that must not be merged with any other.
+ * The key that all of a student's rows share. Empty for a row that must not be merged with any other.
  * @param {Result} result
  */
 function studentOf({ row, grade, name, hasOtherName }) {
   // A guessed name may be a greeting that several students have used.
   const names = row.isGuess && hasOtherName ? `${name}/${grade?.name}` : name;
-  // Only ASCII is folded: in a wrong encoding, the other letters' cases tell names apart.
+  // Fold only ASCII case, because in a wrong encoding the case of other letters can distinguish names.
   return isDamaged(names) ? "" : names.normalize().replace(/[ \t\n\u3000]/g, "").replace(/[A-Z]/g, (letter) => letter.toLowerCase());
 }
 

@@ -7,7 +7,7 @@ import { ADDRESS, linksIn } from "./links.js";
 /** @typedef {import("./list.js").List} List */
 
 const DELIMITERS = ["\t", ",", ";", "|", "，"];
-/** The headings of columns that say who a student is. */
+/** The headings of columns that identify a student. */
 const IDENTIFYING = /姓名|名字|昵称|提交[者人]|学号|學號|工号|邮箱|^学生$|\b(\w*name|e-?mail|id|matriculation)\b|^student( n(o|umber))?$/i;
 const HEADING = new RegExp(`${IDENTIFYING.source}|链接|序号|\\b(link|url)\\b`, "i");
 /** What teachers write where a link is missing. */
@@ -19,7 +19,7 @@ const TIME = /\d[:/.年-]\d{1,2}[:/.月 -]|^\d{1,2}[:/]\d\d?$/;
 
 /**
  * @param {string} text
- * @returns {List | undefined} nothing if the text is not a table
+ * @returns {List | undefined} Undefined if the text is not a table.
  */
 export function readTable(text) {
   for (const delimiter of DELIMITERS.filter((it) => text.includes(it))) {
@@ -58,7 +58,7 @@ function cellsOf(text, delimiter) {
     const inner = data.map((cells) => cells.slice(cells[0].trim() ? 0 : 1, cells.at(-1)?.trim() ? undefined : -1));
     return inner.map((cells) => cells.map((cell) => cell.trim())).filter((cells) => !cells.every((cell) => /^:?-+:?$/.test(cell)));
   }
-  // Rows that somebody has added by hand, with Chinese commas.
+  // Split rows that someone has added by hand with Chinese commas.
   return data.map((cells) => (delimiter === "," && cells.length === 1 && hasLink(cells) ? cells[0].split("，") : cells));
 }
 
@@ -72,7 +72,8 @@ const hasLink = (cells) => cells.some(isLinked);
 const isRemark = (cells) => !hasLink(cells) && REMARK.test(cells.find((cell) => cell.trim())?.trim() ?? "");
 
 /**
- * Chat messages have commas too. But they have no header, and their links rarely have a cell to themselves.
+ * Whether the lines form a table. Chat messages have commas too, but they have no header, and their links rarely have a
+ * cell to themselves.
  * @param {string[][]} lines
  * @param {string} delimiter
  */
@@ -98,8 +99,8 @@ function isHeader(cells, linkColumn) {
 }
 
 /**
- * The columns in which two rows must agree to be of the same student. With too many, a duplicate goes unnoticed; with too few, two
- * students would share a grade.
+ * The columns in which two rows must agree to belong to the same student. With too many, a duplicate goes unnoticed;
+ * with too few, two students would share a grade.
  * @param {string[][]} rows
  * @param {string[] | undefined} headings
  * @param {number} linkColumn

@@ -4,7 +4,7 @@
  * @typedef {object} Draft
  * @property {string} id
  * @property {string} text
- * @property {string} playable its last version that could be played, which is what the page shows
+ * @property {string} playable The last version that could be played, which is what the page shows.
  */
 
 const KEY = "raft-playground-drafts";
@@ -14,7 +14,7 @@ const DRAFTS_MAX = 20;
 export const newDraft = (text) => ({ id: crypto.getRandomValues(new Uint32Array(2)).join("-"), text, playable: text });
 
 /**
- * The latest first. Other tabs write to the same list.
+ * Returns the drafts, latest first. Other tabs write to the same list.
  * @returns {Draft[]}
  */
 export function storedDrafts() {
@@ -23,7 +23,7 @@ export function storedDrafts() {
 }
 
 /**
- * Stores the next version of a draft. If another tab has changed that draft meanwhile, both are kept.
+ * Stores the next version of a draft. If another tab has changed that draft in the meantime, both versions are kept.
  * @param {Draft} before
  * @param {Partial<Draft>} changes
  */

@@ -1,5 +1,5 @@
-// What CodeMirror knows about scenarios. The only parser is the one in Rust, which supplies the completions; the colors here just
-// tell comments, prose and the beginnings of steps from the rest.
+// CodeMirror's language support for scenarios. The only real parser is the one in Rust, which supplies the completions.
+// The highlighting here just distinguishes comments, prose and the beginnings of steps from everything else.
 
 import { autocompletion } from "@codemirror/autocomplete";
 import { HighlightStyle, StreamLanguage, indentService, indentUnit, syntaxHighlighting } from "@codemirror/language";

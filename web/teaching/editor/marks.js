@@ -1,4 +1,4 @@
-// The marks on a script's lines: the one that is being played, and those with a problem.
+// Marks lines in a script: the one being played, and those with a problem.
 
 import { setDiagnostics } from "@codemirror/lint";
 import { StateEffect, StateField } from "@codemirror/state";
@@ -22,7 +22,7 @@ export const playedLine = StateField.define({
 
 /**
  * @param {EditorView} view
- * @param {number} line from 1; 0 removes the mark
+ * @param {number} line The line number, starting at 1. Zero removes the mark.
  */
 export function markPlayedLine(view, line) {
   // Follow playback, but never scroll away from where the user is typing.
@@ -44,7 +44,7 @@ export function markRemarks(view, { remarks, isPlayable }) {
 }
 
 /**
- * The word that a remark is about, or else its line.
+ * The range of the word that a remark refers to, or else of its whole line.
  * @param {EditorView} view
  * @param {DraftOutcome["remarks"][number]} remark
  */

@@ -7,7 +7,7 @@ import sheet from "./syntax.txt";
 /** @typedef {import("@codemirror/view").EditorView} EditorView */
 
 /**
- * @param {EditorView} view receives the lines that the user clicks
+ * @param {EditorView} view Receives the lines that the user clicks.
  * @param {boolean} isChinese
  */
 export function cheatSheet(view, isChinese) {
@@ -38,7 +38,8 @@ function insert(view, text, kind) {
 }
 
 /**
- * Adds a line to the end of the head, or else below the cursor's line. If that line is in the head, it goes to the end of the script.
+ * Adds a header line to the end of the header, and any other line below the cursor. If the cursor is in the header,
+ * such a line goes to the end of the script instead.
  * @param {import("@codemirror/state").EditorState} state
  * @param {string} text
  * @param {boolean} isForHead
