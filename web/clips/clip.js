@@ -17,10 +17,11 @@ export { toGIF, toStrip };
 /**
  * @typedef {object} Subject
  * @property {"clip" | "strip"} kind
- * @property {import("../element/web.js").Clip} clip which the dialog frees
+ * @property {import("../element/web.js").Clip} clip The dialog frees it when it closes.
  * @property {string} lang
  * @property {(fragment: string) => string} linkTo
- * @property {boolean} isInFolder whether the page is in the playground's own folder, which can be kept for offline use
+ * @property {boolean} isInFolder Whether the page is in the playground's own folder, which can be cached for offline
+ *   use.
  */
 
 export class ClipDialog {
@@ -46,7 +47,7 @@ export class ClipDialog {
   }
 }
 
-/** What the dialog holds from opening to closing. */
+/** The dialog's content, which lives from opening to closing. */
 class Content {
   #subject;
   #words;
@@ -167,7 +168,7 @@ class Content {
     }
   }
 
-  /** The name, the alternative text and the link of the file that the current choices make. */
+  /** The file name, alt text and link for the current choices. */
   #file() {
     const { clip, lang, linkTo } = this.#subject;
     const options = this.#choices.options();

@@ -1,4 +1,4 @@
-// Makes the files: the element's `toGIF` and `toStrip`, which the dialog uses too.
+// Creates the files for the element's `toGIF` and `toStrip` methods, which the dialog uses too.
 
 import { pngOf } from "../element/raster.js";
 import { encode } from "./gif.js";
@@ -27,7 +27,7 @@ export async function toStrip(clip, options) {
 }
 
 /**
- * The program throws plain errors, all of them about values.
+ * Rethrows the program's errors as range errors. It throws plain errors, all of which are about invalid values.
  * @template T
  * @param {() => T} call
  */

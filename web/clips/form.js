@@ -36,7 +36,7 @@ export class Choices {
         row.querySelector("small")?.replaceChildren(html("b", {}, time), " ", caption);
       }
     };
-    // Each end pushes the other one along.
+    // Moving one end past the other pushes that one along.
     start.addEventListener("input", () => (end.valueAsNumber = Math.max(start.valueAsNumber, end.valueAsNumber)));
     end.addEventListener("input", () => (start.valueAsNumber = Math.min(start.valueAsNumber, end.valueAsNumber)));
     this.element.addEventListener("input", label);
@@ -77,7 +77,7 @@ const slider = (name, input) => html("div", { class: "end" }, html("label", {}, 
  * @param {string} legend
  * @param {"radio" | "checkbox"} type
  * @param {string} name
- * @param {string[][]} choices each with its value and its label
+ * @param {string[][]} choices The value and label of each choice.
  * @param {string[]} chosen
  */
 function group(legend, type, name, choices, chosen) {

@@ -5,19 +5,19 @@ import { GIFEncoder, nearestColorIndex, quantize } from "gifenc/dist/gifenc.esm.
 
 import { imageOf } from "../element/raster.js";
 
-// The palette's last entry means "as in the frame before".
+// The palette's last entry means "same as in the previous frame".
 const UNCHANGED = 255;
 const KEEP_FRAME = 1;
-// The palette is made from this many evenly spaced frames, and from the ones that stay longest.
+// The palette is made from this many evenly spaced frames, and from the frames that are shown longest.
 const SAMPLES = 12;
-// This many of the most common colours are kept exactly: grounds, fills and text. The rest are blends at the edges.
+// This many of the most common colours are kept exactly: backgrounds, fills and text. The rest are blends at the edges.
 const EXACT_COLOURS = 40;
 // A blend is not repainted if no channel would change by more than this.
 const TOLERANCE = 8;
 
 /**
  * @param {import("../element/web.js").Clip} clip
- * @param {ReturnType<import("../element/web.js").Clip["plan"]>} plan the clip's latest plan
+ * @param {ReturnType<import("../element/web.js").Clip["plan"]>} plan The clip's latest plan.
  * @param {{ signal?: AbortSignal, onProgress?: (share: number) => void }} [job]
  */
 export async function encode(clip, [width, height, delays], { signal, onProgress } = {}) {
@@ -26,7 +26,7 @@ export async function encode(clip, [width, height, delays], { signal, onProgress
   const samples = sampled(delays);
   let drawn = 0;
   const pixelsOf = async (/** @type {number} */ frame) => {
-    // A loaded image can arrive without a break in which the browser would handle input.
+    // Yield explicitly, because an image can load without giving the browser a chance to handle input.
     await nextTask();
     signal?.throwIfAborted();
     context.drawImage(await imageOf(clip.frame(frame)), 0, 0, width, height);
@@ -54,7 +54,8 @@ export async function encode(clip, [width, height, delays], { signal, onProgress
     }
     before = pixels;
     const options = { delay, transparent: frame > 0, transparentIndex: UNCHANGED, dispose: KEEP_FRAME };
-    // A palette in any later frame would be that frame's own. The file's must reach the transparent entry.
+    // Only the first frame's palette is global; a later one would be local to its frame. The global palette must be
+    // long enough to include the transparent entry.
     gif.writeFrame(changes, width, height, frame > 0 ? options : { ...options, palette: padded(palette) });
   }
   signal?.throwIfAborted();
@@ -70,7 +71,7 @@ const nextTask = () => new Promise((resolve) => {
 });
 
 /**
- * The numbers of the frames that the palette is made from, in order.
+ * The indexes of the frames that the palette is made from, in order.
  * @param {number[]} delays
  */
 function sampled(delays) {
@@ -81,7 +82,7 @@ function sampled(delays) {
 
 /**
  * @param {Uint32Array} pixels
- * @param {Map<number, number>} counts how often each colour occurs
+ * @param {Map<number, number>} counts How often each colour occurs.
  */
 function count(pixels, counts) {
   for (let start = 0, end = 0; start < pixels.length; start = end) {
@@ -99,7 +100,7 @@ const distance = (one, other) => Math.max(Math.abs(one[0] - other[0]), Math.abs(
 /** @param {Map<number, number>} counts */
 function paletteOf(counts) {
   const colours = [...counts].sort(([, one], [, other]) => other - one);
-  // A wrong tint shows in an area, such as a fading halo, and hardly in the few pixels of an edge.
+  // A wrong tint is noticeable in an area, such as a fading halo, but hardly in the few pixels of an edge.
   const weighted = colours.slice(EXACT_COLOURS).flatMap(([colour, count]) => Array(Math.ceil(Math.sqrt(count))).fill(colour));
   const blends = weighted.length ? quantize(new Uint8Array(Uint32Array.from(weighted).buffer), UNCHANGED - EXACT_COLOURS) : [];
   return [...colours.slice(0, EXACT_COLOURS).map(([colour]) => channels(colour)), ...blends];

@@ -1,10 +1,10 @@
-// Names a saved picture, and writes the Markdown that shows it.
+// Names a saved picture and writes the Markdown that shows it.
 
 /**
- * The same choices always give the same name, and other choices give another one, so that the browser does not rename a
- * second file behind the Markdown's back.
- * @param {string} fragment of the link to the picture's start
- * @param {unknown} choices everything else that makes the picture what it is
+ * The same choices always give the same name, and different choices give a different one. Otherwise the browser would
+ * rename a second file, and the Markdown would no longer match it.
+ * @param {string} fragment The fragment of the link to the picture's start.
+ * @param {unknown} choices Everything else that determines the picture.
  * @param {string} extension
  */
 export function fileName(fragment, choices, extension) {
@@ -15,9 +15,9 @@ export function fileName(fragment, choices, extension) {
 }
 
 /**
- * @param {string} alternative may contain anything that a user has typed
+ * @param {string} alternative The alt text, which may contain anything that a user has typed.
  * @param {string} name
- * @param {string} link empty for none
+ * @param {string} link Empty if there is no link.
  */
 export function markdown(alternative, name, link) {
   const text = alternative.replace(/\s+/g, " ").replace(/[\\`*_[\]<>&~|$]/g, "\\$&");
@@ -28,7 +28,7 @@ export function markdown(alternative, name, link) {
 /**
  * The link under a Chinese clip opens in Chinese. English is the default, so the link under an English one leaves the choice to
  * the reader's browser.
- * @param {string} link empty for none
+ * @param {string} link Empty if there is no link.
  * @param {string} lang
  */
 export function inLanguage(link, lang) {

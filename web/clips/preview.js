@@ -1,4 +1,4 @@
-// Shows a strip, or plays a planned clip in a loop. It skips frames if it falls behind.
+// Shows a strip or plays a planned clip in a loop. It skips frames if it falls behind.
 
 import { imageOf } from "../element/raster.js";
 import { html } from "../experiments/dom.js";
@@ -25,7 +25,7 @@ export class Preview {
 
   /**
    * @param {import("../element/web.js").Clip} clip
-   * @param {number[]} delays of the clip's latest plan
+   * @param {number[]} delays The frame delays from the clip's latest plan.
    */
   play(clip, delays) {
     this.#loop(clip, delays, this.#begin()).catch(this.#onError);
