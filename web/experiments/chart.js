@@ -4,7 +4,7 @@ import { FONT_PX, LINE_PX, layOutLabels } from "./labels.js";
 
 /** @import { Axis, Pair, Plot, Series, Shape } from "./types.js" */
 
-// One per run. Mixed with 30% of the page's text colour, each is legible on light and dark backgrounds.
+// One hue per run. Mixed with 30% of the page's text colour, each is legible on light and dark backgrounds.
 export const HUES = ["#2f86dd", "#e0661a", "#1f9d5f", "#b85bcb"];
 
 // Below this width a plot has fewer labels.
@@ -28,7 +28,7 @@ export class Chart {
   }
 
   /**
-   * Where a pair of values is drawn.
+   * Converts a pair of values to pixels.
    * @param {Pair} values
    * @returns {Pair}
    */
@@ -38,7 +38,7 @@ export class Chart {
   }
 
   /**
-   * @param {Map<string, number>} labelChoices the previous label positions; updated in place
+   * @param {Map<string, number>} labelChoices The previous label positions, which are updated in place.
    * @returns {Shape[]}
    */
   shapes(labelChoices = new Map()) {
@@ -117,7 +117,7 @@ export class Chart {
 }
 
 /**
- * @param {Series} curve in pixels
+ * @param {Series} curve The curve, in pixels.
  * @param {import("./labels.js").LabelBox | undefined} labelBox
  * @returns {Shape}
  */

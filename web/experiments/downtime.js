@@ -5,7 +5,7 @@ import { count, time } from "./texts.js";
 
 /** @import { Axis, Experiment, Pair, Point, Published, Run, Series, Settings, Texts } from "./types.js" */
 
-// The cluster of the published curves.
+// The settings behind the published curves.
 const PAPER = { latency: 3, servers: 5 };
 // The other two curves nearly overlap 150–300 ms, so they are only drawn if the reader picks their timeouts.
 const ALWAYS_PUBLISHED = [150, 151, 155, 300];
@@ -74,7 +74,7 @@ export const downtime = {
     return (us === null ? words.notElected : words.elected)(count(seed + 1), time((us ?? run.trialUsMax) / 1_000), count(terms));
   },
 
-  // About ten seconds for the whole trial, but never so fast that the elections blur.
+  // Aim for about ten seconds for the whole trial, but never play so fast that the elections blur.
   slowdown: ({ at: [ms] }, { settings }) => Math.round(Math.min(Math.max(10_000 / ms, 1_500 / settings.timeoutMin), 200)),
 
   table: (runs, texts, published) => [
@@ -119,7 +119,7 @@ function particulars({ settings: { servers, latency } }, runs, texts) {
 }
 
 /**
- * The published curve of the same cluster, if there is one.
+ * The published curve with the same settings, if there is one.
  * @param {Run} run
  * @param {Published[]} published
  */
@@ -139,7 +139,7 @@ function figure(run, name, texts) {
 }
 
 /**
- * Sorted by duration. Trials that elected no leader come last and do not raise the curve.
+ * A run's points, sorted by duration. Trials that elected no leader come last and do not raise the curve.
  * @param {Run} run
  * @returns {Point[]}
  */
@@ -153,7 +153,7 @@ function points({ trials, trialUsMax }) {
 }
 
 /**
- * The curve rises at each trial.
+ * A run's step curve, which rises at each trial.
  * @param {Run} run
  */
 function steps(run) {

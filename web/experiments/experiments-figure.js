@@ -15,7 +15,7 @@ import { Viewer } from "./viewer.js";
 
 /** @import { Published, Run } from "./types.js" */
 
-// How often a growing curve is drawn.
+// How often a growing curve is redrawn.
 const REDRAW_MS = 80;
 
 export class Figure {
@@ -47,7 +47,7 @@ export class Figure {
 
   /**
    * @param {HTMLElement} host
-   * @param {HTMLElement} container in its shadow root, with a fixed height
+   * @param {HTMLElement} container A fixed-height container in the element's shadow root.
    * @param {"en" | "zh"} lang
    * @param {Published[]} published
    */

@@ -1,4 +1,5 @@
-// Defines <raft-experiment>. This script only reserves each element's space, and loads the rest when the reader scrolls near.
+// Defines <raft-experiment>. This script only reserves each element's space and loads the rest when the reader scrolls
+// near.
 
 import { LoadError, loadScript } from "../element/loader.js";
 

@@ -1,4 +1,4 @@
-// Finds a place for the label of each curve: close to it, and clear of all curves and other labels.
+// Positions each curve's label close to the curve, and clear of all curves and other labels.
 
 /** @import { Pair, Series } from "./types.js" */
 /** @typedef {{ left: number, right: number, top: number, bottom: number }} Box */
@@ -23,9 +23,10 @@ const COSTS = { curveBelow: 300, labelBelow: 10, outside: 10, pointerCrosses: 30
 const MOVE_COST = 20;
 
 /**
- * @param {Series[]} curves in pixels
+ * @param {Series[]} curves The curves, in pixels.
  * @param {Box} area
- * @param {Map<string, number>} chosen the last choice for each curve: it is kept while it is nearly as good as the best
+ * @param {Map<string, number>} chosen The last choice for each curve, which is kept while it is nearly as good as the
+ *   best.
  * @returns {(LabelBox | undefined)[]}
  */
 export function layOutLabels(curves, area, chosen) {
@@ -76,7 +77,7 @@ export function layOutLabels(curves, area, chosen) {
 /**
  * @param {Pair[]} points
  * @param {string[]} label
- * @param {number} cost the label's base cost, regardless of position
+ * @param {number} cost The label's base cost, regardless of position.
  */
 function candidates(points, label, cost) {
   const [width, height] = [Math.max(...label.map(textWidth)), label.length * LINE_PX];

@@ -1,4 +1,4 @@
-// The interactive chart: fills its container, and lets the reader pick a trial with the pointer or the keyboard.
+// The interactive chart: fills its container and lets the reader pick a trial with the pointer or the keyboard.
 
 import { Chart, NARROW_PX } from "./chart.js";
 import { html, svg } from "./dom.js";
@@ -7,7 +7,7 @@ import { html, svg } from "./dom.js";
 /** @typedef {{ run: Run, points: Point[] }} Curve */
 /** @typedef {{ run: Run, point: Point }} Choice */
 
-// How near a pointer must come to a point.
+// How close the pointer must be to a point to select it.
 const REACH_PX = 40;
 
 export class Picker {
@@ -94,7 +94,7 @@ export class Picker {
   }
 
   /**
-   * Selects the nearest point within reach, and returns whether there is one.
+   * Selects the nearest point within reach and returns whether there is one.
    * @param {MouseEvent} event
    * @param {number} reachPx
    */

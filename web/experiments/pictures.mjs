@@ -1,4 +1,4 @@
-// Runs each experiment, and draws its chart as an SVG file for readers without JavaScript.
+// Runs each experiment and draws its chart as an SVG file for readers without JavaScript.
 
 import { Chart, HUES } from "./chart.js";
 import { downtime } from "./downtime.js";
@@ -19,7 +19,7 @@ const PICTURES = [
   [throughput, [{}, { clientsLose: 1 }]],
 ];
 
-// Small, so that the words can still be read on a phone.
+// The picture is small, so that its text is still legible on a phone.
 const [WIDTH, CHART_HEIGHT, PADDING, LEGEND_LINE] = [440, 300, 10, 18];
 const ZOOM = 1.25;
 
@@ -28,7 +28,7 @@ const LIGHT = { paper: "#ffffff", ink: "#1a1d24" };
 const DARK = { paper: "#1b1e24", ink: "#eceff3" };
 
 /**
- * Yields the name and the content of each file.
+ * Yields the name and content of each file.
  * @param {WebAssembly.Module} program
  * @param {Published[]} published
  */

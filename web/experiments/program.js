@@ -1,4 +1,4 @@
-// Calls the program, `crates/raft-experiments/src/exports.rs`: in a worker, in the page, or in the build.
+// Calls the program (`crates/raft-experiments/src/exports.rs`) from a worker, from the page or during the build.
 
 /** @import { Job, Report } from "./types.js" */
 
@@ -6,7 +6,7 @@
  * Executes one run. It only makes progress while the caller awaits the next report.
  * @param {WebAssembly.Module} program
  * @param {Job} job
- * @param {number} sliceMs how long to compute between reports
+ * @param {number} sliceMs How long to compute between reports.
  * @returns {AsyncGenerator<Report>}
  */
 export async function* reports(program, [start, ...values], sliceMs) {

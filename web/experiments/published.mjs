@@ -1,4 +1,4 @@
-// Reads the published curves of figure 16, and keeps as many points as a chart can show.
+// Reads the published curves of figure 16, and keeps only as many points as a chart can show.
 
 import { readFileSync } from "node:fs";
 

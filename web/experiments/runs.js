@@ -1,4 +1,4 @@
-// The list of runs: collects each run's reports, and finds the settings that distinguish the runs.
+// The list of runs: collects each run's reports and finds the settings that distinguish the runs.
 
 /** @import { Report, Run, Settings } from "./types.js" */
 

@@ -118,7 +118,7 @@ function means({ trials, trialUsMax }) {
 const halvedAt = (line) => line.find(([, writes]) => writes < line[0][1] / 2)?.[0] ?? null;
 
 /**
- * From zero to a round number, in at most six steps.
+ * An axis from zero to a round number, in at most six steps.
  * @param {number} highest
  * @param {Texts} texts
  * @returns {Axis}

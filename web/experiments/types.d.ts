@@ -7,10 +7,10 @@ export type Texts = typeof en;
 /** Keyed by the names used in `raft-result`. Times are in milliseconds; a switch is 0 or 1. */
 export type Settings = Record<string, number>;
 
-/** A function of the program that starts a run, and its arguments. */
+/** The name of the program's function that starts a run, and its arguments. */
 export type Job = [start: string, ...values: number[]];
 
-/** As `crates/raft-experiments/src/run.rs` reports it. Each experiment has only its own fields. */
+/** A trial, as `crates/raft-experiments/src/run.rs` reports it. Each experiment has only its own fields. */
 export interface Trial {
   seed: number;
   terms: number;
@@ -35,7 +35,7 @@ export interface Run extends Omit<Report, "isLast"> {
   state: "running" | "stopped" | "complete";
 }
 
-/** A curve of figure 16: milliseconds and the share of the crashes. */
+/** A curve from figure 16, as pairs of milliseconds and the share of crashes. */
 export interface Published {
   timeoutMin: number;
   timeoutMax: number;
@@ -67,11 +67,11 @@ export interface Series {
   dots?: Pair[];
   /** The marker's position after a run. Labels keep clear of it. */
   marked?: Pair;
-  /** Grey if absent. */
+  /** The series is grey if this is absent. */
   colour?: number;
   isDashed?: boolean;
   label: string[];
-  /** One more line of the label, if there is room. */
+  /** An extra line for the label, shown if there is room. */
   note?: string;
 }
 
@@ -90,7 +90,7 @@ export interface Control {
   initial: number;
   /** The slider's values, ascending; an attribute can also set any whole number in between. Absent for a switch. */
   stops?(settings: Settings): number[];
-  /** Another setting, whose changes this one follows. */
+  /** The name of another setting whose changes this one follows. */
   follows?: string;
   isMs?: boolean;
 }
@@ -100,7 +100,7 @@ export interface Experiment {
   controls: Control[];
   job(settings: Settings): Job;
   plot(runs: Run[], view: { texts: Texts; isNarrow: boolean; settings: Settings; published: Published[] }): Plot;
-  /** In the order that the arrow keys visit them. */
+  /** A run's points, in the order in which the arrow keys visit them. */
   points(run: Run): Point[];
   /** The point that is chosen when a run ends. */
   typical(points: Point[]): Point;

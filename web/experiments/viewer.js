@@ -13,7 +13,7 @@ export class Viewer {
   #host;
   #texts;
   /**
-   * Gets the focus back when the cluster is closed.
+   * The element that gets the focus back when the cluster is closed.
    * @type {HTMLElement | undefined}
    */
   #opener;
@@ -68,7 +68,7 @@ export class Viewer {
 }
 
 /**
- * Waits until the playground is visible: calling `play` off screen would stop it from ever waiting for its reader.
+ * Plays once the playground is visible. Calling `play` off screen would make it run without waiting for its reader.
  * @param {HTMLElement} element
  */
 function playInSight(element) {
