@@ -50,7 +50,7 @@ impl App {
         match &*self.address.example {
             "" => String::new(),
             address if let Some(proof) = session.proof() => {
-                [address.split('&').next().unwrap_or(address), "&", &proof].concat()
+                format!("{}&{proof}", address.split('&').next().unwrap_or(address))
             }
             step if is_at_stop => step.to_owned(),
             step if session.shows_example() => format!("{step}&at={}", session.now_us()),

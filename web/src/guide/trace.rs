@@ -98,7 +98,7 @@ fn broken(broken: &TraceViolation, ui: &Ui) -> Html {
                     if let Some((rule, example)) = &broken.rule {
                         <br />{ words::see_rule().text(lang) }
                         // Opens in a new tab, so that the trace stays open.
-                        <a href={["./#example=", example].concat()} target="_blank">{ rule.text(lang) }</a>
+                        <a href={format!("./#example={example}")} target="_blank">{ rule.text(lang) }</a>
                     }
                 </p>
             }

@@ -195,11 +195,11 @@ pub(crate) fn row(props: &RowProps) -> Html {
         .unwrap_or_default();
     let mut label = facts.text(ui.lang);
     if let Some(progress) = progress(row) {
-        label = [&*label, ". ", &progress.text(ui.lang)].concat();
+        label = format!("{label}. {}", progress.text(ui.lang));
     }
     html! {
         <tr {class}>
-            <th class={classes!("who", term_class(props.term))} scope="row" aria-label={[&*name, " ", &title].concat()} aria-description={label} onclick={on_select.clone()}>
+            <th class={classes!("who", term_class(props.term))} scope="row" aria-label={format!("{name} {title}")} aria-description={label} onclick={on_select.clone()}>
                 <span class={classes!("name", props.highlight.has(Target::Server(server)).then_some("spot"))}>{ name }</span>
                 <span class="role">{ title }</span>
                 // Otherwise the row would look empty.
@@ -407,7 +407,7 @@ fn pair(row: &LogRow, (key, value): &(Rc<str>, Rc<str>), text: String, lang: Lan
     let is_different = row.differing_keys.contains(key);
     let differs = is_different.then(|| logs::value_differs().text(lang));
     let title = match &differs {
-        Some(differs) => [&text, ": ", differs].concat(),
+        Some(differs) => format!("{text}: {differs}"),
         None => text,
     };
     html! {

@@ -61,10 +61,10 @@ fn item(client: &ClientView, place: Rect, props: &Props) -> Html {
 /// A client's request or answer: `x=3 …` while it waits, then `✓ x=3` after a write or `x → 3` after a read.
 fn line(client: &ClientView) -> String {
     match (&client.call, &client.answer) {
-        (Some(call), _) => [&*call.label, " …"].concat(),
-        (None, Some(AnswerView::Written(label))) => ["✓ ", label].concat(),
-        (None, Some(AnswerView::NotWritten(label))) => ["✗ ", label].concat(),
-        (None, Some(AnswerView::Value { key, value })) => [key, " → ", value.as_deref().unwrap_or("∅")].concat(),
+        (Some(call), _) => format!("{} …", call.label),
+        (None, Some(AnswerView::Written(label))) => format!("✓ {label}"),
+        (None, Some(AnswerView::NotWritten(label))) => format!("✗ {label}"),
+        (None, Some(AnswerView::Value { key, value })) => format!("{key} → {}", value.as_deref().unwrap_or("∅")),
         (None, None) => String::new(),
     }
 }

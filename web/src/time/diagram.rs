@@ -226,7 +226,7 @@ fn picture(event: &Event) -> Option<Element> {
 fn press(event: &PointerEvent) {
     if let Some(picture) = picture(event).filter(|_| event.button() == 0) {
         let from = picture.get_attribute("data-from").unwrap_or_default();
-        let _ = picture.set_attribute("data-press", &[&event.client_x().to_string(), " ", &from].concat());
+        let _ = picture.set_attribute("data-press", &format!("{} {from}", event.client_x()));
         let _ = picture.remove_attribute("data-dragged");
     }
 }
@@ -285,7 +285,7 @@ fn stretch(piece: &VisibleStretch, diagram: &Diagram) -> Html {
 /// The horizontal position of a time in the window. Times before the window get negative positions.
 fn x_of(us: u64, diagram: &Diagram) -> String {
     if us < diagram.from_us {
-        ["-", &percent(diagram.from_us - us, diagram.window_us())].concat()
+        format!("-{}", percent(diagram.from_us - us, diagram.window_us()))
     } else {
         percent(us - diagram.from_us, diagram.window_us())
     }

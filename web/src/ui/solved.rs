@@ -21,7 +21,7 @@ impl Solved {
     pub(crate) fn read() -> Solved {
         let stored = STORED.read();
         let unstored = UNSTORED.with_borrow(Solved::clone);
-        Solved([&stored.unwrap_or_default(), " ", &*unstored.0].concat().into())
+        Solved(format!("{} {}", stored.unwrap_or_default(), unstored.0).into())
     }
 
     pub(crate) fn moves(&self, puzzle: &str) -> Option<u64> {

@@ -39,16 +39,16 @@ fn set(members: &[NodeId]) -> String {
             few.join(",")
         }
     });
-    ["{", &runs.collect::<Vec<_>>().join(","), "}"].concat()
+    format!("{{{}}}", runs.collect::<Vec<_>>().join(","))
 }
 
 /// `x=3`, or `x=2→3` for a compare-and-set.
 pub(crate) fn write(write: &kv::Write) -> Rc<str> {
     match write {
-        kv::Write::Put { key, value } => [key, "=", value].concat().into(),
+        kv::Write::Put { key, value } => format!("{key}={value}").into(),
         kv::Write::CompareAndSet { key, expected, value } => {
             let expected = expected.as_deref().unwrap_or("∅");
-            [key, "=", expected, "→", value].concat().into()
+            format!("{key}={expected}→{value}").into()
         }
     }
 }

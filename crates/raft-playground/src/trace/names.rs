@@ -11,7 +11,7 @@ const EMS_MAX: f64 = 7.5;
 /// omitted.
 pub(super) fn short(names: &[String]) -> Vec<Rc<str>> {
     if names.iter().all(|name| name.bytes().all(|byte| byte.is_ascii_digit())) {
-        return names.iter().map(|name| ["S", name].concat().into()).collect();
+        return names.iter().map(|name| format!("S{name}").into()).collect();
     }
     let common = common(names);
     let own = |name| str::get(name, common.0..name.len() - common.1).unwrap_or(name);
@@ -19,7 +19,7 @@ pub(super) fn short(names: &[String]) -> Vec<Rc<str>> {
     let same = same_start(&own);
     // Shorten a long name at its end, or else at its start, or else at both.
     let ways: [&dyn Fn(&str) -> String; 3] = [&|name| start_of(name), &|name| end_of(name), &|name| {
-        start_of(&["…", &name[same..]].concat())
+        start_of(&format!("…{}", &name[same..]))
     }];
     let different = ways.iter().find_map(|cut| {
         let is_long = |name: &str| ems(name) > EMS_MAX;
@@ -32,7 +32,7 @@ pub(super) fn short(names: &[String]) -> Vec<Rc<str>> {
     });
     let numbered = (1..)
         .zip(&own)
-        .map(|(index, name)| [&start_of(name), "~", &index.to_string()].concat());
+        .map(|(index, name)| format!("{}~{index}", start_of(name)));
     let short = different.unwrap_or_else(|| numbered.collect());
     short.into_iter().map(Rc::from).collect()
 }
@@ -42,7 +42,7 @@ fn start_of(name: &str) -> String {
 }
 
 fn end_of(name: &str) -> String {
-    let mut ends = name.char_indices().map(|(at, _)| ["…", &name[at..]].concat());
+    let mut ends = name.char_indices().map(|(at, _)| format!("…{}", &name[at..]));
     ends.find(|end| ems(end) <= EMS_MAX).unwrap_or_default()
 }
 

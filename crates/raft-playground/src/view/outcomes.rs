@@ -50,7 +50,7 @@ fn merge(rows: Vec<ComparedRow>) -> Vec<ComparedRow> {
     let mut merged: Vec<ComparedRow> = Vec::new();
     for [name, off, on] in rows {
         match merged.iter_mut().find(|row| row[1..] == [off.clone(), on.clone()]) {
-            Some(same) => same[0] = [&same[0], ", ", &name].concat().into(),
+            Some(same) => same[0] = format!("{}, {name}", same[0]).into(),
             None => merged.push([name, off, on]),
         }
     }

@@ -105,16 +105,11 @@ pub(super) fn is_subset(these: &[Value], those: &[Value]) -> bool {
 }
 
 /// Removes the explanations that others cover, and sorts the rest.
-pub(super) fn remove_covered(explanations: Vec<Explanation>) -> Vec<Explanation> {
-    // An insertion sort is enough, because there are only a few explanations.
-    let mut sorted = Vec::new();
-    for explanation in explanations {
-        if let Err(position) = sorted.binary_search(&explanation) {
-            sorted.insert(position, explanation);
-        }
-    }
+pub(super) fn remove_covered(mut explanations: Vec<Explanation>) -> Vec<Explanation> {
+    explanations.sort_unstable();
+    explanations.dedup();
     let mut needed = Vec::new();
-    for group in sorted.chunk_by(|one, next| one.now == next.now) {
+    for group in explanations.chunk_by(|one, next| one.now == next.now) {
         let is_needed = |this: &&Explanation| {
             let mut others = group.iter().filter(|other| !std::ptr::eq(*other, *this));
             !others.any(|other| other.covers(this))

@@ -40,7 +40,7 @@ pub(super) fn view(details: &MessageDetails, props: &Props) -> Html {
         let (name, value) = moment(word, copy.ends_us());
         let id = copy.id;
         let on_click = props.ui.click(Action::Select(Selection::Message(id)));
-        html! { <span key={id}>{ &name }<button class="ask" aria-label={[&name, " ", &value].concat()} onclick={on_click}>{ value }</button></span> }
+        html! { <span key={id}>{ &name }<button class="ask" aria-label={format!("{name} {value}")} onclick={on_click}>{ value }</button></span> }
     };
     let fact = |(name, value): (String, String), class: Option<&'static str>| html! { <div {class}><dt>{ name }</dt><dd>{ value }</dd></div> };
     html! {

@@ -117,7 +117,7 @@ impl MessageFields {
                     .map(|entry| format!("{} ({})", label::entry(entry), entry.term.0))
                     .collect();
                 entries.extend((request.entries.len() > ENTRIES_NAMED_MAX).then(|| "…".to_owned()));
-                self.add("entries[]", ["[", &entries.join(", "), "]"].concat());
+                self.add("entries[]", format!("[{}]", entries.join(", ")));
                 self.number("leaderCommit", request.commit.0);
                 self.number("round", request.round.0);
                 "AppendEntries"
