@@ -1,7 +1,6 @@
 //! Advice for wordings that people try but the language does not have: the one wording that works, or the fact that
 //! the simulator cannot do it.
 
-use crate::collect::Collect;
 use crate::spelling::is_keyword;
 
 /// Phrases and their advice. `#` stands for a number.
@@ -119,6 +118,7 @@ const ADVICE: &[(&[&str], &str)] = &[
     ),
     (&["at most one"], "write \"not two servers lead\""),
     // Settings.
+    (&["S# # #"], "to give a server a log, write \"log of S1: 1 1 2\""),
     (
         &["learners"],
         "start with learners by writing \"zones: 2/1L\", or add one in a step, like \"then: add learner S4\"",
@@ -140,7 +140,7 @@ const ADVICE: &[(&[&str], &str)] = &[
 /// The advice for an error between these two parts of a line, if the word at the error belongs to a known phrase.
 pub(crate) fn advice(before: &str, after: &str) -> Option<&'static str> {
     let surrounds = |phrase: &&str| {
-        let phrase: Vec<&str> = phrase.split(' ').collect_vec();
+        let phrase: Vec<&str> = phrase.split(' ').collect();
         (0..phrase.len()).any(|split| {
             let (mut earlier, mut later) = (words(before).rev(), words(after));
             phrase[..split].iter().rev().all(|word| fits(earlier.next(), word))

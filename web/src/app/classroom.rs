@@ -73,7 +73,10 @@ impl App {
                 return Some(Navigation::to(classroom.mine.moments.get(nth)?.target.clone(), open));
             }
             LessonIntent::CopyLink => share("lesson", &classroom.mine),
-            LessonIntent::CopyHomework(nth) => share("lesson", &classroom.mine.homework(nth)?),
+            LessonIntent::CopyHomework(nth) => {
+                let library = self.examples.library(lang).map(|library| &**library);
+                share("lesson", &classroom.mine.homework(nth, library)?);
+            }
             LessonIntent::Save => share("lesson-file", &classroom.mine),
             LessonIntent::Teach(source) => {
                 let mut progress = self.lesson_of(classroom, source)?;
@@ -97,7 +100,7 @@ impl App {
             }
             LessonIntent::ResumeExperiment => {
                 let (id, code, is_playing) = classroom.experiment.take()?;
-                // If that example could not be loaded, the user has opened another one.
+                // If the example with this ID failed to load, the open one is another example that the user chose.
                 open.filter(|open| open.example.id == id)?;
                 self.session.get_mut().leave_example_for(&code);
                 return is_playing.then_some(Navigation::Act(Action::Play));

@@ -3,7 +3,6 @@
 use std::rc::Rc;
 
 use playground_text::{Lang, Text, examples as words, lesson, practice, story};
-use raft_playground::collect::Collect;
 use raft_playground::model::LogRow;
 use raft_playground::model::example::{Example, ExampleKind, Library, OpenExample, Stop, TOUR};
 use raft_playground::model::practice::{ExerciseInput, Subject};
@@ -18,9 +17,9 @@ use crate::ui::{Intent, Ui};
 #[derive(PartialEq)]
 pub(crate) struct Props {
     pub(crate) open: OpenExample,
-    /// In the tour: how much of each goal is met.
+    /// The progress toward each of the tour's goals, in percent.
     pub(crate) percents: Vec<u8>,
-    /// What the user chose at the last question.
+    /// The user's guess at the last question.
     pub(crate) guess: Option<usize>,
     /// All examples, if they are loaded.
     pub(crate) library: Option<Rc<Library>>,
@@ -167,7 +166,7 @@ fn outcomes(example: &Example, lang: Lang) -> Html {
     }
 }
 
-/// "Look at S1, S3 and entries 3 and 4 in the logs." Without logs, the entries follow below.
+/// "Look at S1, S3 and entries 3 and 4 in the logs." If the logs are hidden, the entries are shown below this text.
 fn look_at(stop: &Stop, entries: &[u64], has_logs: bool) -> Option<Text> {
     let servers = stop.servers.iter().map(|&server| story::server(server));
     let clients = stop.clients.iter().map(|&client| words::client(client));
@@ -176,7 +175,7 @@ fn look_at(stop: &Stop, entries: &[u64], has_logs: bool) -> Option<Text> {
         [index] if has_logs => Some(words::entry(index)),
         [index] => Some(words::entry_below(index)),
         _ => {
-            let indices = entries.iter().map(|&index| words::index(index)).collect_vec();
+            let indices: Vec<_> = entries.iter().map(|&index| words::index(index)).collect();
             Some(if has_logs {
                 words::entries(indices)
             } else {
@@ -184,7 +183,7 @@ fn look_at(stop: &Stop, entries: &[u64], has_logs: bool) -> Option<Text> {
             })
         }
     };
-    let what: Vec<Text> = servers.chain(clients).chain(entries).collect_vec();
+    let what: Vec<Text> = servers.chain(clients).chain(entries).collect();
     (!what.is_empty()).then(|| words::look_at(what))
 }
 
@@ -223,7 +222,7 @@ fn buttons(props: &Props) -> Html {
             if let Some(example) = without_rule(props) {
                 <button onclick={ui.click(Action::OpenExample { example, stop: 0 })}>{ words::same_without_rule().text(ui.lang) }</button>
             }
-            // At the end, the name of the next example needs the room.
+            // The counter is hidden at the end to make room for the next example's name.
             if reached < stops { <span>{ words::step_of(reached.max(1) as u64, open.steps() as u64).text(ui.lang) }</span> }
         </div>
     }
@@ -243,7 +242,7 @@ fn suggested_next(props: &Props) -> Vec<(String, Rc<Example>)> {
         let rules = library
             .first_with_rule()
             .map(|rule| (words::what_breaks_next().text(lang), rule));
-        return tour.into_iter().chain(rules).collect_vec();
+        return tour.into_iter().chain(rules).collect();
     }
     let next = library.after(&example.id);
     Vec::from_iter(next.map(|next| (words::next_example(&next.title).text(lang), next)))

@@ -1,7 +1,6 @@
 //! A trace's summary below the ring, and the panel with the guarantees that it violates.
 
 use playground_text::{controls, trace as words};
-use raft_playground::collect::Collect;
 use raft_playground::model::trace::{TraceCause, TraceHandle, TraceViolation};
 use raft_playground::session::Action;
 use web_sys::HtmlSelectElement;
@@ -9,7 +8,6 @@ use yew::prelude::*;
 
 use crate::ui::{Intent, Ui, dom};
 
-/// The row below the ring.
 pub(crate) fn summary((trace, ui): &(TraceHandle, Ui)) -> Html {
     let Some(trace) = trace.open() else {
         return Html::default();
@@ -37,7 +35,7 @@ pub(crate) fn summary((trace, ui): &(TraceHandle, Ui)) -> Html {
     }
 }
 
-/// The first broken guarantee with what led to it, then the others.
+/// The first violated guarantee and its causes, followed by the other violations.
 pub(crate) fn violations((trace, ui): &(TraceHandle, Ui)) -> Html {
     let Some(trace) = trace.open() else {
         return Html::default();
@@ -65,12 +63,12 @@ pub(crate) fn violations((trace, ui): &(TraceHandle, Ui)) -> Html {
     }
 }
 
-/// The other broken guarantees that follow from the first one, or those that do not.
+/// Lists the violations that follow from the first one if `are_consequences` is true, and the unrelated ones otherwise.
 fn other_violations(others: &[TraceViolation], are_consequences: bool, ui: &Ui) -> Html {
     let others: Vec<&TraceViolation> = others
         .iter()
         .filter(|it| it.is_consequence == are_consequences)
-        .collect_vec();
+        .collect();
     let heading = if are_consequences {
         words::consequences()
     } else {
@@ -100,7 +98,7 @@ fn broken(broken: &TraceViolation, ui: &Ui) -> Html {
                     if let Some((rule, example)) = &broken.rule {
                         <br />{ words::see_rule().text(lang) }
                         // Opens in a new tab, so that the trace stays open.
-                        <a href={["./#example=", example].concat()} target="_blank">{ rule.text(lang) }</a>
+                        <a href={format!("./#example={example}")} target="_blank">{ rule.text(lang) }</a>
                     }
                 </p>
             }
@@ -108,7 +106,7 @@ fn broken(broken: &TraceViolation, ui: &Ui) -> Html {
     }
 }
 
-/// A button that goes to the moment of a cause.
+/// A button that seeks to one of the causes.
 fn step(step: &TraceCause, ui: &Ui) -> Html {
     let (lang, event) = (ui.lang, step.event);
     let [name, rest] = step.what.name_and_rest(lang);

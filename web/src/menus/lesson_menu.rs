@@ -59,7 +59,7 @@ fn menu(props: &Props, mine: &Lesson) -> Html {
                 { button(ui, None, &words::save(), LessonIntent::Save) }
                 { button(ui, Some("plain"), &words::clear(), LessonIntent::Edit(Edit::Clear)) }
             </div>
-            <p class="hint" hidden={!mine.has_solution()}>{ words::has_solution().text(ui.lang) }</p>
+            <p class="hint" hidden={!mine.has_solution(props.library.as_deref())}>{ words::has_solution().text(ui.lang) }</p>
             <div class="shared lesson-status" role="status">{ status(props) }</div>
             { others(props) }
             <div class="ways">
@@ -148,7 +148,7 @@ fn button(ui: &Ui, class: Option<&'static str>, name: &Text, intent: LessonInten
     html! { <button {class} onclick={ui.click(intent)}>{ name.text(ui.lang) }</button> }
 }
 
-/// A button that leaves the menu for another of the teacher's tools.
+/// A button that closes the menu and opens another of the teacher's tools.
 fn tool(ui: &Ui, name: &Text, intent: Intent) -> Html {
     html! { <button popovertarget="lesson" popovertargetaction="hide" onclick={ui.click(intent)}>{ name.text(ui.lang) }</button> }
 }

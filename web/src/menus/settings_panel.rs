@@ -3,7 +3,6 @@
 use std::rc::Rc;
 
 use playground_text::{Lang, Text, cluster as words, examples as example_words, figure, rules, zones};
-use raft_playground::collect::Collect;
 use raft_playground::layout::SERVERS_MAX;
 use raft_playground::model::Selection;
 use raft_playground::model::cluster::{ClusterSettings, ELECTION_TIMEOUTS_MS, SNAPSHOTS, Switch, WRITES};
@@ -48,7 +47,7 @@ pub(crate) fn settings(props: &Props) -> Html {
             </div>
         }
     };
-    let servers: Vec<u64> = (1..=SERVERS_MAX as u64).collect_vec();
+    let servers: Vec<u64> = (1..=SERVERS_MAX as u64).collect();
     let practice = props.practice.as_deref();
     let options = html! {
         <>
@@ -72,7 +71,7 @@ pub(crate) fn settings(props: &Props) -> Html {
     };
     // With zones, the round trips take the place of the latency.
     let is_offered = |it: &Setting| cluster.zones.is_empty() || !matches!(it.dial, Dial::LatencyMin | Dial::LatencyMax);
-    let dials = props.settings.iter().copied().filter(is_offered).collect_vec();
+    let dials: Vec<_> = props.settings.iter().copied().filter(is_offered).collect();
     html! {
         <div class="settings">
             { limited(practice.and_then(|it| it.no_switches.as_ref()), lang, options) }
@@ -81,7 +80,7 @@ pub(crate) fn settings(props: &Props) -> Html {
     }
 }
 
-/// The usual layouts of zones, the fields for any other, and the way to the failure table.
+/// The preset zone layouts, the fields for a custom layout, and the button that opens the failure table.
 fn zone_choices(cluster: &ClusterSettings, ui: &Ui) -> Html {
     let (name, current) = (zones::zones().text(ui.lang), cluster.zones.layout());
     let button = |layout: &'static str| {
@@ -95,7 +94,7 @@ fn zone_choices(cluster: &ClusterSettings, ui: &Ui) -> Html {
             .map(|edit| ui.click(Action::EditZones(edit)));
         html! { <button aria-pressed={(layout == current).to_string()} onclick={on_click}>{ label }</button> }
     };
-    // The table needs zones, so a cluster without any moves into one.
+    // The table needs zones, so a cluster without zones is placed in a single one.
     let one_zone = ZoneEdit::read(None, &cluster.servers.to_string()).ok();
     let (one_zone, sender) = (one_zone.filter(|_| cluster.zones.is_empty()), ui.clone());
     let open_table = ui.on(move |_: MouseEvent| {
@@ -118,7 +117,7 @@ fn zone_choices(cluster: &ClusterSettings, ui: &Ui) -> Html {
     }
 }
 
-/// One of the two election styles. Only the one that is off can be pressed.
+/// The button for one of the two election styles. Only the inactive one can be pressed.
 fn election_style(name: &Text, on: bool, refused: Option<&Text>, on_click: Callback<MouseEvent>, lang: Lang) -> Html {
     let refused = refused.filter(|_| !on).map(|why| why.text(lang));
     let is_off = refused.is_some();
@@ -131,7 +130,7 @@ fn election_style(name: &Text, on: bool, refused: Option<&Text>, on_click: Callb
     }
 }
 
-/// A switch with its name. `more` is a second sentence, and `refused` is why it cannot be switched now.
+/// A labelled switch. `more` is an extra sentence of explanation, and `refused` says why the switch is disabled.
 fn switch(name: String, more: Option<&str>, on: bool, refused: Option<String>, on_click: Callback<MouseEvent>) -> Html {
     let is_off = refused.is_some();
     let on_click = (!is_off).then_some(on_click);

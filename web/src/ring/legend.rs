@@ -1,9 +1,8 @@
-//! The legend of the symbols that have been on screen since it was opened.
+//! The legend, which lists the symbols that have appeared on screen since it was opened.
 
 use std::rc::Rc;
 
 use playground_text::Lang;
-use raft_playground::collect::Collect;
 use raft_playground::layout::tenths;
 use raft_playground::model::{MessageKind, Scene, Sign};
 use raft_playground::picture::{Sample, sample};
@@ -27,12 +26,12 @@ pub(crate) fn view(props: &Props) -> Html {
     }
 }
 
-/// Adds the signs on the screen and those of the `latest` messages. Returns whether there are new ones.
+/// Adds the signs that are on screen and the signs for the `latest` messages. Returns whether any are new.
 pub(crate) fn add(listed: &mut Rc<[Sign]>, scene: &Scene, latest: &[MessageKind]) -> bool {
     let mut new = scene.signs(latest);
     new.retain(|sign| !listed.contains(sign));
     if !new.is_empty() {
-        *listed = listed.iter().copied().chain(new.iter().copied()).collect_rc();
+        *listed = listed.iter().copied().chain(new.iter().copied()).collect();
     }
     !new.is_empty()
 }

@@ -7,7 +7,6 @@
 use std::cell::RefCell;
 use std::rc::{Rc, Weak};
 
-use raft_playground::collect::Collect;
 use raft_playground::layout::Point;
 use raft_playground::model::{MessageView, Scene};
 use raft_playground::picture::{Clock, Flight, Mark, Picture};
@@ -25,14 +24,13 @@ const REACH_PX: f64 = 10.0;
 const MISS_PX: f64 = 10.0;
 /// The user's reaction time, in real microseconds: a press may be aimed at where a message was this long ago.
 const REACTION_US: u64 = 150_000;
-/// Sprites are drawn at whole pixels, which keeps them sharp and takes a browser half the time. Messages would jerk from
-/// this slowdown on, in thousandths, so they are then drawn at fractions of a pixel.
+/// Sprites are drawn at whole pixels, which keeps them sharp and takes a browser half the time. At this slowdown (in
+/// thousandths) and above, messages would move in jerks, so they are drawn at fractional positions.
 const SMOOTH_SLOWDOWN_MILLI: u64 = 100_000;
 
-/// The canvas of one playground.
 pub(crate) struct RingCanvas {
     surface: Option<Surface>,
-    /// In the page at first, and in a worker once that has started.
+    /// The renderer runs on the main thread until the worker has started.
     renderer: CanvasRenderer,
     /// Read from the style sheet; `None` if it may have changed.
     style: Option<CanvasStyle>,
@@ -227,7 +225,7 @@ impl RingCanvas {
         Some(&self.surface.as_ref()?.picture)
     }
 
-    /// The flight of a message in the moment that is shown, and the time of that moment.
+    /// A message's flight at the displayed moment, and that moment's time.
     pub(crate) fn flight<'a>(&self, message: &'a MessageView) -> Option<(Flight<'a>, u64)> {
         let CanvasMoment { scene, picture, clock } = &self.shown;
         Some((picture.flight(scene, message)?, clock.now_us))
@@ -282,7 +280,7 @@ impl Surface {
     fn resize(&self, style: &CanvasStyle) {
         let css = self.canvas.style();
         for (name, pixels) in [("width", style.width), ("height", style.height)] {
-            let _ = css.set_property(name, &crate::ui::numbers::px(pixels / style.density / style.zoom));
+            let _ = css.set_property(name, &format!("{}px", pixels / style.density / style.zoom));
         }
     }
 }
@@ -328,7 +326,7 @@ impl Observer {
         let window = web_sys::window()?;
         let themes = ["(prefers-color-scheme: dark)", "(forced-colors: active)"];
         let themes = themes.iter().filter_map(|query| window.match_media(query).ok()?);
-        let mut sources: Vec<web_sys::EventTarget> = themes.map(JsCast::unchecked_into).collect_vec();
+        let mut sources: Vec<web_sys::EventTarget> = themes.map(JsCast::unchecked_into).collect();
         for theme in &sources {
             theme.add_event_listener_with_callback("change", callback).ok()?;
         }

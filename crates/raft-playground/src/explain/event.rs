@@ -1,4 +1,4 @@
-//! An event: what happened, why, and what led to it, back to the root cause.
+//! Explains an event: what happened, why, and what led to it, back to the root cause.
 
 mod causes;
 mod retry;
@@ -13,11 +13,10 @@ pub(crate) use self::words::{durable, generic_text};
 use super::reason;
 use super::rule_off::rule_is_off;
 use super::story::Narrator;
-use crate::collect::Collect;
 use crate::model::details::EventDetails;
 
 impl EventDetails {
-    /// The details of any event of the current branch, also after the cursor.
+    /// The details of any event on the current branch, even one after the cursor.
     pub(crate) fn of(timeline: &Timeline, narrator: &Narrator, id: u64) -> Option<EventDetails> {
         let chain = chain(timeline, narrator, EventId(id));
         let (event, before) = chain.split_first()?;
@@ -41,7 +40,7 @@ impl EventDetails {
             },
             why,
             section,
-            causes: causes.into_iter().map(EventCause::line).collect_rc(),
+            causes: causes.into_iter().map(EventCause::line).collect(),
             root,
         })
     }

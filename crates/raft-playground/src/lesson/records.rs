@@ -1,7 +1,5 @@
-//! Texts as records: one per line, with a tab between two fields. In a field, `\t`, `\n` and `\\` stand for a tab, a line
-//! break and a backslash.
-
-use crate::collect::Collect;
+//! A text format with one record per line and tabs between the fields. Within a field, `\t`, `\n` and `\\` stand for a
+//! tab, a line break and a backslash.
 
 pub(super) fn write(text: &mut String, fields: &[&str]) {
     for (nth, field) in fields.iter().enumerate() {
@@ -22,7 +20,7 @@ pub(super) fn write(text: &mut String, fields: &[&str]) {
 
 pub(super) fn read(text: &str) -> impl Iterator<Item = Vec<String>> {
     text.split_terminator('\n')
-        .map(|record| record.split('\t').map(unescaped).collect_vec())
+        .map(|record| record.split('\t').map(unescaped).collect())
 }
 
 fn unescaped(field: &str) -> String {
@@ -40,11 +38,11 @@ fn unescaped(field: &str) -> String {
     std::iter::from_fn(next).collect()
 }
 
-/// One digit per flag.
+/// Writes one digit per flag.
 pub(super) fn write_flags(flags: &[bool]) -> String {
     flags.iter().map(|&is_set| if is_set { '1' } else { '0' }).collect()
 }
 
 pub(super) fn read_flags(field: &str) -> Vec<bool> {
-    field.bytes().map(|digit| digit == b'1').collect_vec()
+    field.bytes().map(|digit| digit == b'1').collect()
 }

@@ -1,11 +1,10 @@
-//! The space-time diagram of a trace.
+//! A trace's space-time diagram.
 
 use raft_trace::{Flight, MessageId};
 
 use super::messages::{is_lost, kind, text};
 use super::overview::{Note, NoteKind};
 use super::{PreparedRun, event_id};
-use crate::collect::Collect;
 use crate::model::diagram::{Arrow, Diagram, Fate, Point, PointKind};
 use crate::view::diagram::{Window, row, thin_out, thin_out_points};
 
@@ -14,7 +13,7 @@ const INITIAL_ITEMS: u64 = 60;
 /// If there are more messages than this, they are sampled.
 const MESSAGES_MAX: usize = 4_000;
 
-/// The window in which the diagram begins.
+/// The diagram's initial window.
 pub(super) fn window(run: &PreparedRun) -> Window {
     let items = (run.history.messages().len() + run.overview.notes.len()) as u64;
     Window::up_to(run.end_us(), run.end_us() * INITIAL_ITEMS / items.max(INITIAL_ITEMS))
@@ -26,7 +25,7 @@ pub(super) fn diagram(run: &PreparedRun, window: &Window, now_us: u64, selected:
     let at_us = |event: u32| events.get(event as usize).map_or(u64::MAX, |event| event.at_us);
 
     let flights = run.history.messages();
-    // Those that were sent a little earlier can still be on their way.
+    // Messages that were sent a little before the window can still be in flight.
     let since_us = from_us.saturating_sub((to_us - from_us) / 2);
     let index = |us: u64| flights.partition_point(|flight| at_us(flight.sent.unwrap_or(flight.ended)) < us);
     let sent = index(since_us)..index(to_us);
@@ -36,7 +35,7 @@ pub(super) fn diagram(run: &PreparedRun, window: &Window, now_us: u64, selected:
         let arrow = arrow(run, MessageId(index as u32), &flights[index])?;
         (arrow.end_us >= from_us).then_some(arrow)
     });
-    let mut arrows: Vec<Arrow> = arrows.collect_vec();
+    let mut arrows: Vec<Arrow> = arrows.collect();
     let mut hidden = if every > 1 { all - all / every } else { 0 } + arrows.len();
     thin_out(&mut arrows, from_us, to_us);
     hidden -= arrows.len();
@@ -52,7 +51,7 @@ pub(super) fn diagram(run: &PreparedRun, window: &Window, now_us: u64, selected:
         ..point_at(run, violation.event)
     });
     let violated = violated.filter(|point| (from_us..to_us).contains(&point.at_us));
-    let mut points: Vec<Point> = points.chain(violated).collect_vec();
+    let mut points: Vec<Point> = points.chain(violated).collect();
     hidden += points.len();
     thin_out_points(&mut points, from_us, to_us);
     hidden -= points.len();
@@ -69,7 +68,7 @@ pub(super) fn diagram(run: &PreparedRun, window: &Window, now_us: u64, selected:
             .lanes
             .iter()
             .map(|lane| row(lane, from_us, to_us))
-            .collect_rc(),
+            .collect(),
         arrows: arrows.into(),
         points: points.into(),
         hidden: hidden as u64,

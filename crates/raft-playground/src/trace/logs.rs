@@ -1,4 +1,4 @@
-//! The log table of a trace.
+//! A trace's log table.
 
 use std::rc::Rc;
 
@@ -7,11 +7,10 @@ use raft_trace::{Entry, EntryId, History, Log, Server, State};
 
 use super::PreparedRun;
 use super::ring::leaders;
-use crate::collect::Collect;
 use crate::layout::shortened;
 use crate::model::{LogEntries, LogEntry, LogRow, RecordedLog};
 
-/// A longer content is shortened. The tooltip has all of it.
+/// Longer labels are shortened. The tooltip shows the full content.
 const LABEL_EMS_MAX: f64 = 8.0;
 /// How many entries at the end of each log are compared with the leader's.
 const COMPARED: u64 = 2_000;
@@ -30,7 +29,7 @@ impl SharedLogs {
     pub(super) fn rows(&mut self, run: &PreparedRun, state: &State) -> Vec<LogRow> {
         let leader = leaders(state).first().map(|id| &state.servers()[*id as usize - 1].log);
         let rows = (1..).zip(state.servers());
-        rows.map(|(id, server)| self.row(run, id, server, leader)).collect_vec()
+        rows.map(|(id, server)| self.row(run, id, server, leader)).collect()
     }
 
     fn row(&mut self, run: &PreparedRun, id: u64, server: &Server, leader: Option<&Log>) -> LogRow {
@@ -71,12 +70,12 @@ impl SharedLogs {
     }
 }
 
-/// Empty if the trace does not report the entry's content.
+/// An entry's label, which is empty if the trace does not report the entry's content.
 pub(super) fn label(entry: &Entry) -> Rc<str> {
     shortened(&entry.value, LABEL_EMS_MAX).into()
 }
 
-/// The indexes at which the leader has another entry.
+/// The indexes at which the leader has a different entry.
 fn differing(run: &PreparedRun, log: &Log, leader: &Log) -> Rc<[u64]> {
     let last = log.last_index().min(leader.last_index());
     let both = log.iter_from(last.saturating_sub(COMPARED));
@@ -84,7 +83,7 @@ fn differing(run: &PreparedRun, log: &Log, leader: &Log) -> Rc<[u64]> {
         let theirs = leader.get(index)?;
         (!run.history.are_same(mine, theirs)).then_some(index)
     };
-    both.filter_map(differs).collect_rc()
+    both.filter_map(differs).collect()
 }
 
 impl RecordedLog for TraceEntries {

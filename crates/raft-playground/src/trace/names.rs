@@ -1,41 +1,40 @@
-//! Short names for servers: a trace can call them anything.
+//! Shortens server names, because a trace can use names of any length.
 
 use std::rc::Rc;
 
-use crate::collect::Collect;
 use crate::layout::{ems, shortened};
 
 /// A longer name does not fit beside a server.
 const EMS_MAX: f64 = 7.5;
 
-/// The names to show, in the order of the servers. Numbers become `S1`, and what all long names have in common is left
-/// out.
+/// The names to show, in server order. Numbers become names like `S1`, and any part that all long names share is
+/// omitted.
 pub(super) fn short(names: &[String]) -> Vec<Rc<str>> {
     if names.iter().all(|name| name.bytes().all(|byte| byte.is_ascii_digit())) {
-        return names.iter().map(|name| ["S", name].concat().into()).collect_vec();
+        return names.iter().map(|name| format!("S{name}").into()).collect();
     }
     let common = common(names);
     let own = |name| str::get(name, common.0..name.len() - common.1).unwrap_or(name);
-    let own: Vec<&str> = names.iter().map(|name| own(name)).collect_vec();
+    let own: Vec<&str> = names.iter().map(|name| own(name)).collect();
     let same = same_start(&own);
     // Shorten a long name at its end, or else at its start, or else at both.
     let ways: [&dyn Fn(&str) -> String; 3] = [&|name| start_of(name), &|name| end_of(name), &|name| {
-        start_of(&["…", &name[same..]].concat())
+        start_of(&format!("…{}", &name[same..]))
     }];
     let different = ways.iter().find_map(|cut| {
         let is_long = |name: &str| ems(name) > EMS_MAX;
         let short = own
             .iter()
             .map(|name| if is_long(name) { cut(name) } else { name.to_string() });
-        let short: Vec<String> = short.collect_vec();
+        let short: Vec<String> = short.collect();
         let is_unique = |(nth, name)| !short[..nth].contains(name);
         short.iter().enumerate().all(is_unique).then_some(short)
     });
     let numbered = (1..)
         .zip(&own)
-        .map(|(index, name)| [&start_of(name), "~", &index.to_string()].concat());
-    let short = different.unwrap_or_else(|| numbered.collect_vec());
-    short.into_iter().map(Rc::from).collect_vec()
+        .map(|(index, name)| format!("{}~{index}", start_of(name)));
+    let short = different.unwrap_or_else(|| numbered.collect());
+    short.into_iter().map(Rc::from).collect()
 }
 
 fn start_of(name: &str) -> String {
@@ -43,13 +42,13 @@ fn start_of(name: &str) -> String {
 }
 
 fn end_of(name: &str) -> String {
-    let mut ends = name.char_indices().map(|(at, _)| ["…", &name[at..]].concat());
+    let mut ends = name.char_indices().map(|(at, _)| format!("…{}", &name[at..]));
     ends.find(|end| ems(end) <= EMS_MAX).unwrap_or_default()
 }
 
-/// How many bytes all names that are too long have in common at their start.
+/// The length in bytes of the prefix shared by all names that are too long.
 fn same_start(names: &[&str]) -> usize {
-    let long: Vec<&&str> = names.iter().filter(|name| ems(name) > EMS_MAX).collect_vec();
+    let long: Vec<&&str> = names.iter().filter(|name| ems(name) > EMS_MAX).collect();
     let Some(first) = long.first() else { return 0 };
     let is_same = |&(at, letter): &(usize, char)| {
         let starts_so = |name: &&&str| name.get(at..).is_some_and(|rest| rest.starts_with(letter));
@@ -72,7 +71,7 @@ fn common(names: &[String]) -> (usize, usize) {
     if fit(0, 0) {
         return (0, 0);
     }
-    // The suffix, such as a domain, is the least informative part.
+    // Trim the suffix first: it is often a domain, which is the least informative part.
     let all = ends
         .iter()
         .rev()

@@ -1,4 +1,4 @@
-//! What a run looks like as a whole: the lanes and the marks of the slider, and everything that is worth a line.
+//! An overview of a whole run: the slider's lanes and marks, and the events that deserve a line in the story.
 
 use std::collections::HashMap;
 use std::rc::Rc;
@@ -7,11 +7,10 @@ use playground_text::{Text, trace as words};
 use raft_trace::{Change, Event, History, Role as TracedRole, State, describe};
 
 use super::role;
-use crate::collect::Collect;
 use crate::model::{Lane, Mark, MarkKind, StoryKind, Stretch};
 use crate::view::lanes::thinned;
 
-/// More marks of one kind than this cannot be told apart in a lane.
+/// A lane can show at most this many distinguishable marks of one kind.
 const MARKS_MAX: u64 = 150;
 
 /// Builds an [`Overview`] incrementally.
@@ -21,21 +20,21 @@ pub(super) struct OverviewBuilder {
     stretches: Vec<Vec<Stretch>>,
     notes: Vec<Note>,
     marks: Vec<Mark>,
-    /// Until when another mark of this kind would touch the last one.
+    /// For each server and kind of mark, the time until which a new mark would touch the previous one.
     taken_until: HashMap<(u64, MarkKind), u64>,
     mark_us: u64,
 }
 
 pub(super) struct Overview {
     pub(super) lanes: Vec<Lane>,
-    /// The lanes without stretches that are too short to see on the slider.
+    /// The lanes without the stretches that are too short to see on the slider.
     pub(super) thin_lanes: Rc<[Lane]>,
     pub(super) marks: Vec<Mark>,
-    /// In the order of their events.
+    /// In event order.
     pub(super) notes: Vec<Note>,
 }
 
-/// Something that is worth a line.
+/// An event that deserves a line in the story.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(super) struct Note {
     pub(super) event: u32,
@@ -54,7 +53,7 @@ pub(super) enum NoteKind {
     Stopped,
     /// A leader committed entries up to this index.
     Committed(u64),
-    /// Entries that were in the log: the first and the last one.
+    /// The first and last index of the entries that were removed from the log.
     Removed(u64, u64),
     Snapshot(u64),
     Members(u32),
@@ -171,7 +170,7 @@ impl OverviewBuilder {
             name: words::name(name),
             stretches: stretches.into(),
         });
-        let lanes: Vec<Lane> = lanes.collect_vec();
+        let lanes: Vec<Lane> = lanes.collect();
         Overview {
             thin_lanes: thinned(lanes.clone(), &[], end_us).into(),
             lanes,
@@ -199,7 +198,7 @@ impl NoteKind {
             NoteKind::Snapshot(index) => words::took_snapshot(server, index),
             NoteKind::Members(members) => {
                 let voters = &history.members()[members as usize].voters;
-                let voters: Vec<&str> = voters.iter().map(|id| &*names[usize::from(id.0)]).collect_vec();
+                let voters: Vec<&str> = voters.iter().map(|id| &*names[usize::from(id.0)]).collect();
                 words::switched_members(server, &voters.join(", "))
             }
             NoteKind::Noted(note) => words::noted(server, &describe::plain(history.note(note))),

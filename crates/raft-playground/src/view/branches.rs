@@ -1,4 +1,4 @@
-//! The list of branches, and the comparison of two.
+//! Builds the list of branches, and the comparison between two of them.
 
 use std::rc::Rc;
 use std::sync::Arc;
@@ -9,7 +9,6 @@ use raft_sim::{
     ClientDifference, Command, Difference, DifferingKey, Event, EventKind, ServerStatus, ServerSummary, Timeline,
 };
 
-use crate::collect::Collect;
 use crate::explain::event::generic_text;
 use crate::model::branches::{Branch, Branches, Comparison, ServerRows, Values};
 use crate::model::label;
@@ -21,7 +20,7 @@ impl Branches {
         let leader = leader_node(world);
         let mut others: Vec<Branch> = (0..timeline.branches().len())
             .map(|index| branch(timeline, index))
-            .collect_vec();
+            .collect();
         others.reverse();
         Branches {
             number: timeline.branch_number(),
@@ -56,7 +55,6 @@ fn branch(timeline: &Timeline, index: usize) -> Branch {
     }
 }
 
-/// A short description of a command.
 fn describe_command(command: &Command) -> Text {
     match command {
         Command::Ask { client, operation, .. } => time::client_request(client.0, &label::operation(operation)),
@@ -90,7 +88,7 @@ fn describe_event(event: &Event) -> Text {
 }
 
 impl Comparison {
-    /// Compares the current branch with another one at the time of the cursor. `None` if there is no such branch.
+    /// Compares the current branch with another one at the cursor's time. Returns `None` if there is no such branch.
     pub(crate) fn of(timeline: &Timeline, index: usize) -> Option<Comparison> {
         let Difference {
             first,
@@ -110,8 +108,8 @@ impl Comparison {
             at_us: at.0,
             left_us: Some(left.0).filter(|&left| left < at.0),
             first: first.map(|event| event.map(|event| (event.at.0, describe_event(&event)))),
-            servers: servers.iter().map(server).collect_rc(),
-            clients: clients.iter().map(client).collect_rc(),
+            servers: servers.iter().map(server).collect(),
+            clients: clients.iter().map(client).collect(),
         })
     }
 }
@@ -139,7 +137,7 @@ fn server(difference: &raft_sim::ServerDifference) -> ServerRows {
         ]
         .into(),
         log_from: difference.log_from.map(|index| index.0),
-        keys: difference.keys.iter().map(key).collect_rc(),
+        keys: difference.keys.iter().map(key).collect(),
     }
 }
 

@@ -1,7 +1,7 @@
 //! Finds where a server's log and state machine differ from the leader's.
 //!
-//! Logs can be long, and an event changes little in them. So two logs are compared only from where one of them has changed,
-//! or from their first known difference.
+//! Logs can be long, and an event changes very little in them, so the comparison starts where one of the two logs has
+//! changed or at their first known difference.
 
 use std::rc::Rc;
 
@@ -9,11 +9,10 @@ use raft_core::{Index, Log};
 use raft_sim::kv;
 
 use super::shared::shared_or_new;
-use crate::collect::Collect;
 use crate::model::LogRow;
 
-/// Sets in each row what differs from the leader's row. `last` are the rows of the last scene, if they were compared
-/// with the same leader.
+/// Records in each row how it differs from the leader's row. `last` holds the previous scene's rows, if they were
+/// compared with the same leader.
 pub(super) fn mark_differences(rows: &mut [LogRow], leader: u64, last: Option<&[LogRow]>) {
     let Some(of_leader) = rows.iter().find(|row| row.server == leader).cloned() else {
         return;
@@ -34,12 +33,7 @@ pub(super) fn mark_differences(rows: &mut [LogRow], leader: u64, last: Option<&[
         let indexes = differing(log, leader_log, agreed_until);
         row.differing = shared_or_new(before.map(|row| &row.differing), indexes);
         let is_other = |pair: &&(Rc<str>, Rc<str>)| of_leader.state.binary_search(pair).is_err();
-        let keys = row
-            .state
-            .iter()
-            .filter(is_other)
-            .map(|(key, _)| key.clone())
-            .collect_vec();
+        let keys: Vec<_> = row.state.iter().filter(is_other).map(|(key, _)| key.clone()).collect();
         row.differing_keys = shared_or_new(before.map(|row| &row.differing_keys), keys);
     }
 }
@@ -50,13 +44,13 @@ fn agreed_until(row: &LogRow, leader: &LogRow) -> Index {
     row.differing.first().map_or(last, |&first| Index(first - 1))
 }
 
-/// The indexes at which two logs differ, given how far they agree. Every entry is compared: Log Matching does not hold
-/// while rules are switched off.
+/// The indexes after `agreed_until` at which two logs differ. Every entry is compared, because Log Matching may not
+/// hold while rules are switched off.
 fn differing(log: &Log<kv::Command>, leader: &Log<kv::Command>, agreed_until: Index) -> Vec<u64> {
     let from = agreed_until.max(log.base().index).max(leader.base().index).next();
     let both = log.iter_from(from).zip(leader.iter_from(from));
     let differing = both.filter(|((_, mine), (_, theirs))| mine != theirs);
-    differing.map(|((index, _), _)| index.0).collect_vec()
+    differing.map(|((index, _), _)| index.0).collect()
 }
 
 #[cfg(test)]
@@ -86,7 +80,7 @@ mod tests {
         }
     }
 
-    /// Compared with a reference that looks at every entry each time.
+    /// The reference compares every entry each time.
     #[test]
     fn incremental_comparison_matches_a_full_comparison() {
         let mut random = Random::new(5);

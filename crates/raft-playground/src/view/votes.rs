@@ -1,9 +1,8 @@
-//! The votes of a candidate, voter by voter.
+//! A candidate's votes, one per voter.
 
 use raft_core::{Body, ByNode, Node, NodeId};
 use raft_sim::{World, kv};
 
-use crate::collect::Collect;
 use crate::explain::flight::between_servers;
 use crate::model::{VoteMark, VoteState};
 
@@ -21,10 +20,10 @@ pub(super) fn votes(world: &World, node: &Node<kv::Command>, known: &ByNode<bool
             None => VoteState::Missing,
         },
     };
-    voters.map(mark).collect_vec()
+    voters.map(mark).collect()
 }
 
-/// Whether a vote request or its reply is in flight, or the reply waits until the vote is durable.
+/// Whether a vote request or its reply is in flight, or the reply is held until the vote is durable.
 fn is_pending(world: &World, node: &Node<kv::Command>, voter: NodeId) -> bool {
     let in_flight = world
         .in_flight()

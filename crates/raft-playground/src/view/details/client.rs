@@ -3,7 +3,6 @@
 use playground_text::{events, story};
 use raft_sim::{ClientId, Event, EventKind, Timeline};
 
-use crate::collect::Collect;
 use crate::model::details::{ClientDetails, EventLine};
 use crate::model::label;
 use crate::view::clients::{answer_to, clients, operation};
@@ -23,12 +22,12 @@ impl ClientDetails {
         Some(ClientDetails {
             client,
             known_leader: known_leader.map(|server| server.0),
-            history: lines.take(LINES_MAX).collect_rc(),
+            history: lines.take(LINES_MAX).collect(),
         })
     }
 }
 
-/// An answer that a client received.
+/// The line for an event in which a client received an answer.
 pub(crate) fn answer(timeline: &Timeline, event: &Event) -> Option<EventLine> {
     match event.kind {
         EventKind::Returned { client, .. } => line(timeline, client.0, event),
@@ -36,7 +35,7 @@ pub(crate) fn answer(timeline: &Timeline, event: &Event) -> Option<EventLine> {
     }
 }
 
-/// The line of an event in the history of a client, if it is about that client.
+/// An event's line in a client's history; `None` if the event is not about that client.
 fn line(timeline: &Timeline, id: u64, event: &Event) -> Option<EventLine> {
     let (client, what) = match &event.kind {
         EventKind::Asked { client, serial, to, .. } => {

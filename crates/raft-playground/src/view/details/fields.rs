@@ -3,14 +3,13 @@
 use playground_text::{Text, server as words, story};
 use raft_core::NodeId;
 
-use crate::collect::Collect;
 use crate::model::details::{Field, FieldName, FieldSection};
 
 #[derive(Default)]
 pub(super) struct FieldList(Vec<Field>);
 
 impl FieldList {
-    /// Adds a field under its name in the paper.
+    /// Adds a field with its name from the paper.
     pub(super) fn paper(&mut self, name: &'static str, value: Text) {
         let name = FieldName::Paper(name);
         self.0.push(Field {
@@ -42,7 +41,7 @@ impl FieldList {
         }
     }
 
-    /// The section under its heading, unless it is empty.
+    /// Turns the fields into a section with a heading; `None` if there are no fields.
     pub(super) fn headed(self, name: Text, is_open: bool) -> Option<FieldSection> {
         (!self.0.is_empty()).then_some(FieldSection {
             name,
@@ -53,7 +52,7 @@ impl FieldList {
 }
 
 pub(super) fn servers(servers: impl IntoIterator<Item = NodeId>) -> Text {
-    let names: Vec<Text> = servers.into_iter().map(|server| story::server(server.0)).collect_vec();
+    let names: Vec<Text> = servers.into_iter().map(|server| story::server(server.0)).collect();
     match names.is_empty() {
         true => words::none(),
         false => words::servers(names),

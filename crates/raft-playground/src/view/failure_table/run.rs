@@ -3,7 +3,6 @@
 use raft_core::{Node, NodeId};
 use raft_sim::{Client, ClientId, Command, Config, Moment, Recording, World};
 
-use crate::collect::Collect;
 use crate::model::zones::{Outage, ZoneFault};
 
 /// A fixed seed gives everybody who opens a link the same table.
@@ -13,14 +12,14 @@ const CLIENT: ClientId = ClientId(1);
 const TIMED_WRITES: usize = 15;
 /// How long the cluster runs between its first write and the outage.
 const CALM_US: u64 = 100_000;
-/// How many elections and retries a run waits for until it gives up on a write.
+/// How many elections and retries a run waits for before it gives up on a write.
 const ATTEMPTS: u64 = 30;
-/// After this many of them, the reader has seen that a write is stuck.
+/// This many attempts are enough for the reader to see that a write is stuck.
 const ATTEMPTS_SHOWN: u64 = 2;
-/// A link can have a heartbeat interval of a microsecond, which must not freeze the page.
+/// A shared link can set the heartbeat interval to one microsecond. This limit keeps such a run from freezing the page.
 const STEPS_MAX: u64 = 50_000;
 
-/// Which voters an outage of servers takes down. Those nearest to the leader go first, which is the worst case.
+/// Which voters a server outage takes down. Those nearest to the leader fail first, which is the worst case.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Victims {
     LeaderFirst,
@@ -33,7 +32,7 @@ pub(super) struct Run {
 }
 
 impl Run {
-    /// Runs a cluster with this first leader up to the outage.
+    /// Runs a cluster up to the outage, with `leader` as its first leader.
     pub(super) fn until(outage: Option<Outage>, config: &Config, leader: NodeId, victims: Victims) -> Run {
         let mut run = Run {
             world: World::without_properties(config.clone(), SEED),
@@ -65,8 +64,8 @@ impl Run {
     fn fail_zone(&mut self, zone: usize, fault: ZoneFault, server: Option<u64>) {
         let config = self.world.config();
         let ids = (1..=config.servers).map(NodeId);
-        let outside = ids.filter(|&id| config.zones.zone_of(id) != Some(zone)).collect_vec();
-        let inside = config.zones.servers_of(zone).collect_vec();
+        let outside: Vec<_> = ids.filter(|&id| config.zones.zone_of(id) != Some(zone)).collect();
+        let inside: Vec<_> = config.zones.servers_of(zone).collect();
         match fault {
             ZoneFault::Down => inside
                 .into_iter()
@@ -80,7 +79,8 @@ impl Run {
         }
     }
 
-    /// Returns the leader that confirmed a write, if one did, and the moment at which the outcome shows.
+    /// Attempts a write. Returns the leader that confirmed it, if any, and the moment at which the outcome becomes
+    /// visible.
     pub(super) fn try_to_write(&mut self) -> (Option<NodeId>, Moment) {
         self.command(Command::put(CLIENT, "x", "2"));
         self.wait(self.attempts_us(ATTEMPTS_SHOWN), &is_answered);
@@ -94,7 +94,8 @@ impl Run {
         }
     }
 
-    /// How long this server takes from appending a write to committing it. `None` if it cannot commit as the leader.
+    /// The median time that this server takes from appending a write to committing it. Returns `None` if it cannot
+    /// commit as the leader.
     pub(super) fn median_write_us(mut self, leader: NodeId) -> Option<u64> {
         let term = self
             .world
@@ -119,7 +120,7 @@ impl Run {
             self.wait(patience_us, &|world| holds(world, &|node| node.commit_index() >= index))?;
             times_us.push(self.world.now().since_us(appended));
         }
-        times_us.sort_by_cached_key(|&us| us);
+        times_us.sort_unstable();
         Some(times_us[TIMED_WRITES / 2])
     }
 
@@ -137,7 +138,7 @@ impl Run {
         self.recording.commands.push((moment, command));
     }
 
-    /// Runs until the goal is reached. `None` if that takes longer than `us`.
+    /// Runs until the goal is reached. Returns `None` if that takes longer than `us`.
     fn wait(&mut self, us: u64, is_reached: &dyn Fn(&World) -> bool) -> Option<()> {
         let deadline = self.world.now().after_us(us);
         while !is_reached(&self.world) {
