@@ -8,6 +8,7 @@
 //! The guesses serve the picture and the causes.
 
 mod build;
+mod conventions;
 mod deadlock;
 mod harm;
 mod package;

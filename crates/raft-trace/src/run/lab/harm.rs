@@ -2,6 +2,7 @@
 
 use serde::Deserialize;
 
+use super::conventions;
 use super::protocol::LabRun;
 use crate::describe::plain;
 use crate::language::{Phrase, pick};
@@ -170,7 +171,8 @@ pub(super) fn describe(harm: &Harm, run: &LabRun, earlier: Option<String>) -> St
                 listed(&[WRONG_SNAPSHOT], false)
             );
         }
-        _ => crash_headline(&harm.kind, &server, &text),
+        kind => conventions::headline(kind, &server, &plain(&harm.text))
+            .unwrap_or_else(|| crash_headline(kind, &server, &text)),
     };
     let earlier = earlier.map(|cause| {
         localized!(

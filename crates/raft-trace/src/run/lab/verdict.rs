@@ -3,7 +3,7 @@
 use raft_core::Rule;
 
 use super::protocol::{LabRun, Note};
-use super::{deadlock, harm};
+use super::{conventions, deadlock, harm};
 use crate::describe::plain;
 use crate::language::Phrase;
 use crate::mistake::Scope;
@@ -168,7 +168,11 @@ fn earlier_cause(history: &History, violations: &[Violation], is_tinykv: bool) -
 }
 
 fn describe_stuck(played: &PlayedRun, run: &LabRun, history: &History, stuck: &Stuck) -> String {
-    let noted = run.summary.warnings.first();
+    let noted = run
+        .summary
+        .warnings
+        .iter()
+        .find(|note| ["promise", "unexported"].contains(&&*note.kind));
     let noted = noted.map(|note| localized!("  The usual cause: {}", "  常见原因：{}", warning(note).text));
     let last_resort = || match stuck.has_leader && !run.has_clients {
         true => blame::checklist(&[KEEPS_TERM]),
@@ -184,6 +188,10 @@ fn describe_stuck(played: &PlayedRun, run: &LabRun, history: &History, stuck: &S
 
 fn warning(note: &Note) -> Warning {
     let text = plain(&note.text);
+    if let Some(text) = conventions::warning(&note.kind, &text) {
+        let kind = note.kind.clone();
+        return Warning { kind, text };
+    }
     Warning {
         kind: note.kind.clone(),
         text: match text.split_once(' ') {
