@@ -22,7 +22,7 @@ fn page() -> String {
     })
 }
 
-/// The elements of an array with the name and the text of each file below a folder of `lab/`.
+/// The elements of an array with the name and the text of each file below a folder of `lab/`, without tests.
 fn lab_sources(folder: &str) -> String {
     let entries = fs::read_dir(Path::new("lab").join(folder)).expect("lab/ is part of the crate");
     let mut names: Vec<_> = entries.flatten().map(|entry| entry.file_name()).collect();
@@ -30,6 +30,9 @@ fn lab_sources(folder: &str) -> String {
     names.iter().fold(String::new(), |mut elements, name| {
         let name = format!("{folder}{}", name.display());
         let file = Path::new("lab").join(&name);
+        if name.ends_with("_test.go") || name.ends_with("testdata") {
+            return elements;
+        }
         if file.is_dir() {
             elements += &lab_sources(&format!("{name}/"));
         } else if file.extension().is_some_and(|it| it == "go" || it == "mod") {

@@ -10,10 +10,12 @@ import (
 	"go/token"
 	"go/types"
 	"io"
+	"io/fs"
 	"os"
 	"path"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strconv"
 	"strings"
 )
@@ -24,6 +26,8 @@ type solution struct {
 	// home is the Raft package's folder, and folder is where the new module is written.
 	home, folder string
 	debug        bool
+	// kitFiles is the folder of this module.
+	kitFiles fs.FS
 	// packages come after those that they import.
 	packages                    []*pkg
 	byFolder                    map[string]*pkg
@@ -40,6 +44,8 @@ type pkg struct {
 	// path is its import path in the new module.
 	path  string
 	files []*file
+	// types is nil until the package has been checked.
+	types *types.Package
 }
 
 type file struct {
@@ -49,14 +55,16 @@ type file struct {
 }
 
 var (
-	standInPattern    = regexp.MustCompile(`(?:^|/)(?:(labrpc|labgob)|(tester)1|go-(deadlock)|(?:golang|gogo)/protobuf/(proto))$`)
-	constraintPattern = regexp.MustCompile(`(?m)^//(go:build| \+build) .*$`)
-	debugPattern      = regexp.MustCompile(`(?m)^(\s*(?:const\s+|var\s+)?(?i:debug)(?:\s+\w+)?\s*=\s*)(false|0)\b`)
+	standInPattern = regexp.MustCompile(`(?:^|/)(?:(labrpc|labgob)|(tester)1|go-(deadlock)|(?:golang|gogo)/protobuf/(proto))$`)
+	debugPattern   = regexp.MustCompile(`(?m)^(\s*(?:const\s+|var\s+)?(?i:debug)(?:\s+\w+)?\s*=\s*)(false|0)\b`)
 )
+
+// The compiler or package time needs these.
+var keptBlankImports = []string{"embed", "time/tzdata", "unsafe"}
 
 func newSolution(home, folder string, debug bool) *solution {
 	return &solution{
-		module: findModule(home), home: home, folder: folder, debug: debug,
+		module: findModule(home), home: home, folder: folder, debug: debug, kitFiles: os.DirFS("."),
 		selected: map[string]bool{}, positions: token.NewFileSet(),
 		info: &types.Info{Types: map[ast.Expr]types.TypeAndValue{}, Uses: map[*ast.Ident]types.Object{}},
 	}
@@ -109,7 +117,7 @@ func (s *solution) readFiles(p *pkg) error {
 		if err != nil {
 			return err
 		}
-		text := constraintPattern.ReplaceAllString(strings.TrimPrefix(string(bytes), "\ufeff"), "")
+		text := strings.TrimPrefix(string(bytes), "\ufeff")
 		if s.debug {
 			text = debugPattern.ReplaceAllStringFunc(text, func(declaration string) string {
 				parts := debugPattern.FindStringSubmatch(declaration)
@@ -139,14 +147,32 @@ func (s *solution) offset(position token.Pos) int {
 	return s.positions.PositionFor(position, false).Offset
 }
 
+// lineOf returns a text such as raft.go:12.
+func (s *solution) lineOf(position token.Pos) string {
+	at := s.positions.PositionFor(position, false)
+	return fmt.Sprintf("%s:%d", at.Filename, at.Line)
+}
+
+// inspect visits the nodes of all packages in the order of their files.
+func (s *solution) inspect(visit func(ast.Node)) {
+	for _, p := range s.packages {
+		for _, f := range p.files {
+			ast.Inspect(f.syntax, func(node ast.Node) bool {
+				visit(node)
+				return true
+			})
+		}
+	}
+}
+
 func (s *solution) redirectImports(p *pkg, f *file) error {
 	text := f.text
 	for i := len(f.syntax.Imports) - 1; i >= 0; i-- {
 		spec := f.syntax.Imports[i]
+		imported, _ := strconv.Unquote(spec.Path.Value)
 		// A blank import is there for its side effects, such as a profiler. Another harmless one takes its place.
 		target := "errors"
-		if spec.Name == nil || spec.Name.Name != "_" {
-			imported, _ := strconv.Unquote(spec.Path.Value)
+		if spec.Name == nil || spec.Name.Name != "_" || slices.Contains(keptBlankImports, imported) {
 			var err error
 			if target, err = s.resolve(p, imported); err != nil {
 				return err
@@ -228,7 +254,8 @@ func (s *solution) checkTypes() error {
 	checked := map[string]*types.Package{}
 	var problems []error
 	config := types.Config{
-		Error: func(problem error) { problems = append(problems, problem) },
+		GoVersion: fmt.Sprint("go1.", s.module.goVersion),
+		Error:     func(problem error) { problems = append(problems, problem) },
 		Importer: importFunc(func(path string) (*types.Package, error) {
 			if own := checked[path]; own != nil {
 				return own, nil
@@ -241,16 +268,21 @@ func (s *solution) checkTypes() error {
 		for _, f := range p.files {
 			syntax = append(syntax, f.syntax)
 		}
-		checked[p.path], _ = config.Check(p.path, s.positions, syntax, s.info)
+		p.types, _ = config.Check(p.path, s.positions, syntax, s.info)
+		checked[p.path] = p.types
 	}
 	return errors.Join(problems[:min(len(problems), 10)]...)
 }
 
 func (s *solution) writePackages() error {
 	for _, p := range s.packages {
+		folder := strings.TrimPrefix(p.path, s.module.name)
+		// A pattern can match source files too, so the rewritten ones come second.
+		if err := s.copyEmbedded(p, folder); err != nil {
+			return err
+		}
 		for _, f := range p.files {
-			name := filepath.Join(strings.TrimPrefix(p.path, s.module.name), path.Base(f.name))
-			if err := s.write(name, s.rewriteFile(f)); err != nil {
+			if err := s.write(filepath.Join(folder, path.Base(f.name)), s.rewriteFile(f)); err != nil {
 				return err
 			}
 		}

@@ -6,24 +6,36 @@ package main
 
 import (
 	"encoding/json"
+	"errors"
 	"flag"
 	"fmt"
 	"go/ast"
+	"go/types"
 	"os"
 	"os/exec"
 	"path/filepath"
+	"strconv"
 	"strings"
 )
 
 // description mirrors Description in src/run/lab/build.rs.
 type description struct {
-	IsTinyKV       bool `json:"is_tinykv"`
-	GoVersion      int  `json:"go_version"`
-	IgnoresRepeats bool `json:"ignores_repeats"`
-	HasSnapshots   bool `json:"has_snapshots"`
-	// NeedsNewerGo is set, and nothing is built, if the installed Go would give the solution another meaning.
-	NeedsNewerGo bool `json:"needs_newer_go"`
+	IsTinyKV     bool    `json:"is_tinykv"`
+	HasSnapshots bool    `json:"has_snapshots"`
+	Project      project `json:"project"`
+	// Limit is set if nothing could be built, although the solution is valid Go.
+	Limit *limit `json:"limit"`
 }
+
+// limit mirrors Limit in src/run/lab/limit.rs.
+type limit struct {
+	// Kind is version, unsupported, signature or rewriting.
+	Kind string `json:"kind"`
+	Text string `json:"text"`
+	At   string `json:"at"`
+}
+
+func (l *limit) Error() string { return fmt.Sprintf("%s: %s %s", l.Kind, l.Text, l.At) }
 
 func main() {
 	from := flag.String("from", "", "the folder of the solution's raft package")
@@ -31,7 +43,10 @@ func main() {
 	program := flag.String("program", "", "the program to write")
 	debug := flag.Bool("debug", false, "switch the solution's Debug constant on")
 	flag.Parse()
-	result, err := buildProgram(*from, *to, *program, *debug)
+	result, err := buildProgram(newSolution(*from, *to, *debug), *program)
+	if errors.As(err, &result.Limit) {
+		err = nil
+	}
 	if err == nil {
 		err = json.NewEncoder(os.Stdout).Encode(result)
 	}
@@ -41,39 +56,91 @@ func main() {
 	}
 }
 
-func buildProgram(from, to, program string, debug bool) (*description, error) {
-	s := newSolution(from, to, debug)
+func buildProgram(s *solution, program string) (result description, err error) {
 	if m := s.module; m.goVersion < loopVariableVersion && m.wantedVersion >= loopVariableVersion {
-		return &description{GoVersion: m.wantedVersion, NeedsNewerGo: true}, nil
+		return result, &limit{Kind: "version", Text: fmt.Sprint("1.", m.wantedVersion)}
 	}
 	raft, err := s.loadAll()
 	if err != nil {
-		return nil, err
+		return result, err
 	}
-	result := &description{IsTinyKV: raft.isWritten("NewRawNode"), GoVersion: s.module.wantedVersion}
-	main := fmt.Sprintf("import (raft %q; %q)\n\nfunc main() { mit.Main(raft.Make) }", raft.path, s.kit("mit"))
-	folders, imports := []string{"sim", "host", "standins", "mit"}, []string{kitModule + "/", s.kit("")}
+	result = description{IsTinyKV: raft.isWritten("NewRawNode"), Project: s.project()}
+	adapter := harness{
+		folders: []string{"mit"}, imports: fmt.Sprintf("raft %q; %q", raft.path, s.kit("mit")), call: "mit.Main(raft.Make)",
+	}
 	if result.IsTinyKV {
-		result.HasSnapshots = raft.isWritten("handleSnapshot")
-		main = fmt.Sprintf("import %q\n\nfunc main() { tinykv.Main() }", s.kit("tinykv"))
-		folders[3] = "tinykv"
-		imports = append(imports, tinyKV+"/raft", raft.path, tinyKV+"/proto/pkg/eraftpb", s.pathOf("eraftpb"))
-	} else {
-		result.HasSnapshots = raft.isWritten("Snapshot")
-		tester, _ := os.ReadFile(filepath.Join(from, "config.go"))
-		result.IgnoresRepeats = strings.Contains(string(tester), "applierSnap") && !strings.Contains(string(tester), "ingestSnap")
-	}
-	for _, write := range []func() error{
-		func() error { return s.copyKit(folders, strings.NewReplacer(imports...)) },
-		func() error { return s.write("main.go", "package main\n\n"+main+"\n") },
-		s.writeModule, s.checkTypes, s.writePackages,
-	} {
-		if err := write(); err != nil {
-			return nil, err
+		adapter = harness{
+			folders: []string{"tinykv"}, imports: strconv.Quote(s.kit("tinykv")), call: "tinykv.Main()",
+			renames: []string{tinyKV + "/raft", raft.path, tinyKV + "/proto/pkg/eraftpb", s.pathOf("eraftpb")},
 		}
 	}
-	_, err = s.goCommand("build", "-ldflags=-s -w", "-o", program, ".")
-	return result, err
+	if err := s.prepare(adapter); err != nil {
+		return result, err
+	}
+	if result.IsTinyKV {
+		result.HasSnapshots, result.Project.PeersReadAt = raft.isWritten("handleSnapshot"), s.peersReadAt(raft)
+	} else {
+		result.HasSnapshots, result.Project.TesterYear = raft.isWritten("Snapshot"), testerYear(s.home)
+		if err := s.checkConstructor(raft); err != nil {
+			return result, err
+		}
+	}
+	return result, s.compile(program)
+}
+
+// harness is the part of the program that calls the solution.
+type harness struct {
+	// folders names its packages in this module.
+	folders []string
+	// renames holds pairs of an import path in those packages and its replacement.
+	renames []string
+	// imports and call make up the main function.
+	imports, call string
+}
+
+// prepare writes everything but the solution, and checks the solution.
+func (s *solution) prepare(h harness) error {
+	renames := strings.NewReplacer(append([]string{kitModule + "/", s.kit("")}, h.renames...)...)
+	main := fmt.Sprintf("package main\n\nimport (%q; %s)\n\nfunc main() { defer sim.GiveUpOnPanic(); %s }\n", s.kit("sim"), h.imports, h.call)
+	for _, step := range []func() error{
+		func() error { return s.copyKit(append([]string{"sim", "host", "standins"}, h.folders...), renames) },
+		func() error { return s.write("main.go", main) },
+		s.writeModule, s.checkImports, s.checkTypes, s.checkNames,
+	} {
+		if err := step(); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func (s *solution) compile(program string) error {
+	if err := s.writePackages(); err != nil {
+		return err
+	}
+	// The original has passed the type checker, so whatever the compiler rejects now is our doing.
+	if _, err := s.goCommand("build", "-ldflags=-s -w", "-o", program, "."); err != nil {
+		return &limit{Kind: "rewriting", Text: err.Error()}
+	}
+	return nil
+}
+
+// checkConstructor refuses a Make that the course's tester could not call either.
+func (s *solution) checkConstructor(raft *pkg) error {
+	constructor := raft.types.Scope().Lookup("Make")
+	if constructor == nil {
+		return &limit{Kind: "signature"}
+	}
+	if signature, isFunction := constructor.Type().Underlying().(*types.Signature); isFunction {
+		required := signature.Params().Len()
+		if signature.Variadic() {
+			required--
+		}
+		if required == 4 && signature.Results().Len() == 1 {
+			return nil
+		}
+	}
+	return &limit{Kind: "signature", At: s.lineOf(constructor.Pos())}
 }
 
 // isWritten tells whether the package has a function or a method of this name with at least one statement.

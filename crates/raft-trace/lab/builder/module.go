@@ -2,6 +2,7 @@ package main
 
 import (
 	"fmt"
+	"go/ast"
 	"go/build"
 	"io/fs"
 	"os"
@@ -20,10 +21,13 @@ const (
 	loopVariableVersion = 22
 )
 
+// There is one tag for each release up to the installed one.
+var installedVersion = len(build.Default.ReleaseTags)
+
 // module is the solution's Go module. Solutions of 2020 have none.
 type module struct {
 	folder, name, text string
-	// goVersion is a minor version. It decides whether a loop has one variable or one per round, and how timers behave.
+	// goVersion is a minor version. It decides whether a loop has one variable or one per round.
 	// wantedVersion is higher if go.mod asks for a newer Go than the installed one.
 	goVersion, wantedVersion int
 }
@@ -47,10 +51,17 @@ func findModule(folder string) module {
 	if version := goPattern.FindStringSubmatch(found.text); version != nil {
 		wanted, _ := strconv.Atoi(version[1])
 		found.wantedVersion = max(wanted, goVersionMin)
-		// There is one tag for each release up to the installed one.
-		found.goVersion = min(found.wantedVersion, len(build.Default.ReleaseTags))
+		found.goVersion = min(found.wantedVersion, installedVersion)
 	}
 	return found
+}
+
+// versionOf returns the version of a file's language, which a build constraint can change.
+func (m module) versionOf(file *ast.File) int {
+	if own, err := strconv.Atoi(strings.TrimPrefix(file.GoVersion, "go1.")); err == nil {
+		return min(max(own, goVersionMin), installedVersion)
+	}
+	return m.goVersion
 }
 
 // writeModule keeps the solution's requirements only if its Raft imports any, so that most builds need no network.
@@ -64,7 +75,7 @@ func (s *solution) writeModule() error {
 	})
 	if _, err := os.Stat(filepath.Join(m.folder, "vendor", "modules.txt")); err == nil {
 		s.isVendored, text = true, m.text
-		if err := s.copyFolder(filepath.Join(m.folder, "vendor"), "vendor", func(text string) string { return text }); err != nil {
+		if err := s.copyFiles(os.DirFS(m.folder), "vendor", "", unchanged); err != nil {
 			return err
 		}
 	}
@@ -80,7 +91,7 @@ func (s *solution) kit(name string) string { return s.module.name + "/kit/" + na
 
 func (s *solution) copyKit(folders []string, imports *strings.Replacer) error {
 	for _, folder := range folders {
-		err := s.copyFolder(folder, filepath.Join("kit", folder), func(text string) string {
+		err := s.copyFiles(s.kitFiles, folder, "kit", func(text string) string {
 			if !strings.HasPrefix(text, "//go:build") {
 				text = fmt.Sprintf("//go:build go1.%d\n\n%s", goVersionMin, text)
 			}
@@ -93,12 +104,15 @@ func (s *solution) copyKit(folders []string, imports *strings.Replacer) error {
 	return nil
 }
 
-func (s *solution) copyFolder(from, to string, change func(string) string) error {
-	return fs.WalkDir(os.DirFS(from), ".", func(name string, entry fs.DirEntry, err error) error {
+func unchanged(text string) string { return text }
+
+// copyFiles copies a file or a folder to the same path below a folder of the new module.
+func (s *solution) copyFiles(from fs.FS, root, to string, change func(string) string) error {
+	return fs.WalkDir(from, root, func(name string, entry fs.DirEntry, err error) error {
 		if err != nil || entry.IsDir() {
 			return err
 		}
-		text, err := os.ReadFile(filepath.Join(from, name))
+		text, err := fs.ReadFile(from, name)
 		if err != nil {
 			return err
 		}

@@ -123,12 +123,15 @@ func declaredNames(declaration ast.Decl) (names []string) {
 // blankOut replaces the unused declarations with spaces, and turns the imports that only they needed into blank ones.
 func (s *solution) blankOut(p *pkg, f *file, unused []ast.Decl) string {
 	text, used := []byte(f.text), map[string]bool{}
+	end := f.syntax.Name.End()
 	for _, declaration := range f.syntax.Decls {
-		if !slices.Contains(unused, declaration) {
+		// What precedes a declaration goes with it, because a directive such as go:embed must not stay behind.
+		start := end
+		if end = declaration.End(); !slices.Contains(unused, declaration) {
 			s.addNames(used, declaration, f.syntax)
 			continue
 		}
-		for i := s.offset(declaration.Pos()); i < s.offset(declaration.End()); i++ {
+		for i := s.offset(start); i < s.offset(end); i++ {
 			if text[i] != '\n' {
 				text[i] = ' '
 			}

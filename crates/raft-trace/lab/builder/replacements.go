@@ -1,57 +1,117 @@
 package main
 
 import (
+	"go/ast"
 	"go/types"
 	"slices"
+	"strconv"
 	"strings"
 )
 
 // replaced lists the names in the standard library that package sim has a stand-in for. After an equals sign comes the
 // stand-in's name, if it is a different one.
 var replaced = map[string]string{
-	"context":     "WithCancel WithCancelCause WithDeadline WithTimeout",
-	"crypto/rand": "Reader Read=Reader.Read",
-	"io/ioutil":   "WriteFile",
-	"log":         "Fatal Fatalf Fatalln=Fatal",
-	"net/http":    "ListenAndServe",
-	"os":          "Create Exit Mkdir MkdirAll=Mkdir OpenFile Remove RemoveAll=Remove Rename Truncate WriteFile",
-	"runtime":     "Gosched=Yield",
-	"sync":        "Cond Map Mutex NewCond Once RWMutex WaitGroup",
-	"time":        "After AfterFunc NewTicker NewTimer Now Since Sleep Tick Ticker Timer Until",
+	"context": "AfterFunc=AfterContext Cause WithCancel WithCancelCause WithDeadline WithDeadlineCause WithTimeout " +
+		"WithTimeoutCause",
+	"crypto/rand":  "Reader Read=Reader.Read",
+	"io/ioutil":    "ReadFile WriteFile",
+	"log":          "Fatal Fatalf Fatalln=Fatal",
+	"maps":         "All=MapsAll DeleteFunc=MapsDeleteFunc EqualFunc=MapsEqualFunc Keys=MapsKeys Values=MapsValues",
+	"math/rand":    "Seed",
+	"math/rand/v2": "N",
+	"net/http":     "ListenAndServe",
+	"os":           "Create Exit Mkdir MkdirAll=Mkdir Open OpenFile ReadFile Remove RemoveAll=Remove Rename Stat Truncate WriteFile",
+	"runtime":      "Gosched=Yield",
+	"sync":         "Cond Map Mutex NewCond Once OnceFunc OnceValue OnceValues Pool RWMutex WaitGroup",
+	"time":         "After AfterFunc NewTicker NewTimer Now Since Sleep Tick Ticker Timer Until",
+}
+
+// generators replace the functions of these packages with their methods of the same name.
+var generators = map[string]string{"math/rand": "_sim.Rand()", "math/rand/v2": "_sim.RandV2()"}
+
+// kept lists the names that neither block nor depend on the clock or on chance, apart from constants. In these packages,
+// any other name without a stand-in is refused, so that what a later Go adds cannot slip past the scheduler.
+var kept = map[string]string{
+	"context": "Background CancelCauseFunc CancelFunc Canceled Context DeadlineExceeded TODO WithValue WithoutCancel",
+	"maps":    "Clone Collect Copy Equal Insert",
+	// A generator that the solution creates itself depends only on its seed.
+	"math/rand":    "New NewSource NewZipf Rand Source Source64 Zipf",
+	"math/rand/v2": "ChaCha8 New NewChaCha8 NewPCG NewZipf PCG Rand Source Zipf",
+	"sync":         "Locker",
+	"time": "Date Duration FixedZone LoadLocation LoadLocationFromTZData Local Location Month Parse ParseDuration " +
+		"ParseError ParseInLocation Time UTC Unix UnixMicro UnixMilli Weekday",
+}
+
+// refused lists the functions of other packages that use real channels or call the solution from a real goroutine.
+var refused = []string{
+	"os/signal.NotifyContext", "reflect.Select", "runtime.AddCleanup", "runtime.SetFinalizer",
+	"(reflect.Value).Close", "(reflect.Value).Recv", "(reflect.Value).Send", "(reflect.Value).TryRecv", "(reflect.Value).TrySend",
+}
+
+// refusedModules exist to start goroutines or to wait, and libraries are not rewritten.
+var refusedModules = []string{
+	"github.com/panjf2000/ants", "github.com/sourcegraph/conc", "golang.org/x/sync", "golang.org/x/time",
 }
 
 // replacement returns an empty text for a name that stays.
 func replacement(object types.Object) string {
-	if object == nil || object.Pkg() == nil || object.Parent() != object.Pkg().Scope() {
+	if !isPackageLevel(object) {
 		return ""
 	}
 	from, name := object.Pkg().Path(), object.Name()
-	// A generator that the solution creates itself depends only on its seed.
-	if _, isFunction := object.(*types.Func); isFunction && !strings.HasPrefix(name, "New") {
-		switch {
-		case from == "math/rand":
-			return "_sim.Rand()." + name
-		case from == "math/rand/v2" && name == "N":
-			return "_sim.N"
-		case from == "math/rand/v2":
-			return "_sim.RandV2()." + name
+	for _, entry := range strings.Fields(replaced[from]) {
+		if entry == name || strings.HasPrefix(entry, name+"=") {
+			return "_sim." + strings.TrimPrefix(entry, name+"=")
 		}
 	}
-	entries := strings.Fields(replaced[from])
-	slot := slices.IndexFunc(entries, func(entry string) bool { return entry == name || strings.HasPrefix(entry, name+"=") })
-	if slot < 0 {
-		return ""
+	if _, isFunction := object.(*types.Func); isFunction && generators[from] != "" {
+		generator := object.Pkg().Scope().Lookup("Rand").Type()
+		if method, _, _ := types.LookupFieldOrMethod(generator, true, nil, name); method != nil {
+			return generators[from] + "." + name
+		}
 	}
-	return "_sim." + strings.TrimPrefix(entries[slot], name+"=")
+	return ""
 }
 
-// keepUsed returns a declaration that mentions a replaced name, so that its import is still used.
-func keepUsed(object types.Object, qualified string) string {
-	if _, isType := object.(*types.TypeName); isType {
-		return "var _ *" + qualified
+func isPackageLevel(object types.Object) bool {
+	return object != nil && object.Pkg() != nil && object.Parent() == object.Pkg().Scope()
+}
+
+// refusal returns the full name of something that cannot be simulated, and an empty text for everything else.
+func refusal(object types.Object) string {
+	if function, isFunction := object.(*types.Func); isFunction && slices.Contains(refused, function.FullName()) {
+		return function.FullName()
 	}
-	if object.Name() == "N" {
-		return "var _ = " + qualified + "[int]"
+	if _, isConstant := object.(*types.Const); isConstant || !isPackageLevel(object) || replacement(object) != "" {
+		return ""
 	}
-	return "var _ = " + qualified
+	if names, isReviewed := kept[object.Pkg().Path()]; isReviewed && !slices.Contains(strings.Fields(names), object.Name()) {
+		return object.Pkg().Path() + "." + object.Name()
+	}
+	return ""
+}
+
+// checkNames refuses the first use of something that cannot be simulated.
+func (s *solution) checkNames() (err error) {
+	s.inspect(func(node ast.Node) {
+		if name, isName := node.(*ast.Ident); isName && err == nil {
+			if refused := refusal(s.info.Uses[name]); refused != "" {
+				err = &limit{Kind: "unsupported", Text: refused, At: s.lineOf(name.Pos())}
+			}
+		}
+	})
+	return err
+}
+
+// checkImports needs no types, so it can refuse a library before Go tries to download it.
+func (s *solution) checkImports() (err error) {
+	s.inspect(func(node ast.Node) {
+		if spec, isImport := node.(*ast.ImportSpec); isImport && err == nil {
+			imported, _ := strconv.Unquote(spec.Path.Value)
+			if slices.ContainsFunc(refusedModules, func(module string) bool { return strings.HasPrefix(imported+"/", module+"/") }) {
+				err = &limit{Kind: "unsupported", Text: imported, At: s.lineOf(spec.Pos())}
+			}
+		}
+	})
+	return err
 }

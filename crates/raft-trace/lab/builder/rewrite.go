@@ -7,6 +7,7 @@ import (
 	"go/types"
 	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 )
 
@@ -16,21 +17,18 @@ const marker = "@solution/"
 var markerPattern = regexp.MustCompile(`\S*` + marker)
 
 // rewriter turns one file's goroutines, channels, loops and uses of the standard library into calls to package sim. It
-// copies the text around them, so everything else stays as it was written.
+// copies the text around them, so everything else stays as it was written. The names that it adds begin with _sim, so that they
+// hide none of the solution's.
 type rewriter struct {
 	*solution
 	file *file
-	// mentions keep the imports used.
-	mentions []string
 }
 
 func (s *solution) rewriteFile(f *file) string {
 	r := &rewriter{solution: s, file: f}
 	body := r.between(f.syntax, s.offset(f.syntax.Name.End()), len(f.text))
-	slices.Sort(r.mentions)
-	return fmt.Sprintf("//go:build go1.%d\n\npackage %s; import _sim %q%s%s\nvar _ = _sim.Go\n%s\n",
-		s.module.goVersion, f.syntax.Name.Name, s.kit("sim"), r.line(f.syntax.Name.End()), body,
-		strings.Join(slices.Compact(r.mentions), "\n"))
+	return fmt.Sprintf("//go:build go1.%d\n\npackage %s; import _sim %q%s%s\nvar _ = _sim.Go\n",
+		s.module.versionOf(f.syntax), f.syntax.Name.Name, s.kit("sim"), r.line(f.syntax.Name.End()), body)
 }
 
 func (r *rewriter) line(position token.Pos) string {
@@ -70,13 +68,18 @@ func (r *rewriter) between(root ast.Node, from, to int) string {
 // replace returns an empty text for a node that stays, although its children may change.
 func (r *rewriter) replace(node ast.Node) string {
 	switch node := node.(type) {
-	case *ast.SelectorExpr:
-		object := r.info.Uses[node.Sel]
-		standIn := replacement(object)
-		if standIn != "" {
-			r.mentions = append(r.mentions, keepUsed(object, types.ExprString(node)))
+	case *ast.ImportSpec:
+		if r.isOnlyReplaced(node) {
+			return "_ " + node.Path.Value
 		}
-		return standIn
+	case *ast.Ident:
+		// After `import . "time"`, a name needs no qualifier.
+		return replacement(r.info.Uses[node])
+	case *ast.SelectorExpr:
+		if r.isSharedOnce(node) {
+			return r.show(node.X) + ".DoShared"
+		}
+		return replacement(r.info.Uses[node.Sel])
 	case *ast.SendStmt:
 		return "_sim.Send(" + r.show(node.Chan) + ")(" + r.show(node.Value) + ")"
 	case *ast.UnaryExpr:
@@ -86,7 +89,7 @@ func (r *rewriter) replace(node ast.Node) string {
 	case *ast.GoStmt:
 		return r.goStatement(node.Call)
 	case *ast.ForStmt:
-		return r.between(node, r.offset(node.Pos()), r.offset(node.Body.Pos())) + "{_sim.Loop();" + r.block(node.Body) + "}"
+		return r.forStatement(node)
 	case *ast.BranchStmt:
 		if node.Tok == token.GOTO {
 			return "{_sim.Loop(); goto " + node.Label.Name + "}"
@@ -97,6 +100,54 @@ func (r *rewriter) replace(node ast.Node) string {
 		return r.selectStatement(node)
 	}
 	return ""
+}
+
+// isOnlyReplaced tells whether an import would be unused after the rewriting.
+func (r *rewriter) isOnlyReplaced(spec *ast.ImportSpec) bool {
+	path, _ := strconv.Unquote(spec.Path.Value)
+	replacedUses, keptUses := 0, 0
+	count := func(object types.Object) {
+		if replacement(object) != "" {
+			replacedUses++
+		} else {
+			keptUses++
+		}
+	}
+	ast.Inspect(r.file.syntax, func(node ast.Node) bool {
+		switch node := node.(type) {
+		case *ast.SelectorExpr:
+			qualifier, _ := node.X.(*ast.Ident)
+			if imported, isQualified := r.info.Uses[qualifier].(*types.PkgName); isQualified {
+				if imported.Pos() == spec.Pos() {
+					count(r.info.Uses[node.Sel])
+				}
+				return false
+			}
+		case *ast.Ident:
+			isDotImport := spec.Name != nil && spec.Name.Name == "."
+			if object := r.info.Uses[node]; isDotImport && isPackageLevel(object) && object.Pkg().Path() == path {
+				count(object)
+			}
+		}
+		return true
+	})
+	return replacedUses > 0 && keptUses == 0
+}
+
+// isSharedOnce recognizes the method Do of a sync.Once in a package variable.
+func (r *rewriter) isSharedOnce(selector *ast.SelectorExpr) bool {
+	method, isMethod := r.info.Uses[selector.Sel].(*types.Func)
+	variable, _ := selector.X.(*ast.Ident)
+	return isMethod && method.FullName() == "(*sync.Once).Do" && isPackageLevel(r.info.Uses[variable])
+}
+
+func (r *rewriter) forStatement(loop *ast.ForStmt) string {
+	call := "_sim.Loop()"
+	comparison, _ := loop.Cond.(*ast.BinaryExpr)
+	if loop.Post != nil && comparison != nil && slices.Contains([]token.Token{token.LSS, token.LEQ, token.GTR, token.GEQ}, comparison.Op) {
+		call = "_sim.Count()"
+	}
+	return r.between(loop, r.offset(loop.Pos()), r.offset(loop.Body.Pos())) + "{" + call + ";" + r.block(loop.Body) + "}"
 }
 
 func (r *rewriter) block(body *ast.BlockStmt) string { return r.line(body.Pos()) + r.inside(body) }
@@ -115,7 +166,7 @@ func (r *rewriter) builtinCall(call *ast.CallExpr) string {
 	switch name := r.builtin(call); {
 	case name == "close":
 		return "_sim.Close(" + r.show(call.Args[0]) + ")"
-	case name == "len" && is[*types.Chan](r.info, call.Args[0]):
+	case name == "len" && canBe[*types.Chan](r.info.TypeOf(call.Args[0])):
 		return "_sim.Len(" + r.show(call.Args[0]) + ")"
 	// A TinyKV sends a message by appending it to this field.
 	case name == "append" && strings.HasSuffix(types.ExprString(call.Args[0]), ".msgs"):
@@ -125,7 +176,7 @@ func (r *rewriter) builtinCall(call *ast.CallExpr) string {
 }
 
 func (r *rewriter) builtin(call *ast.CallExpr) string {
-	if name, ok := call.Fun.(*ast.Ident); ok {
+	if name, ok := withoutParentheses(call.Fun).(*ast.Ident); ok {
 		if _, isBuiltin := r.info.Uses[name].(*types.Builtin); isBuiltin {
 			return name.Name
 		}
@@ -133,9 +184,34 @@ func (r *rewriter) builtin(call *ast.CallExpr) string {
 	return ""
 }
 
-func is[T types.Type](info *types.Info, expression ast.Expr) bool {
-	_, ok := info.TypeOf(expression).Underlying().(T)
-	return ok
+func withoutParentheses(expression ast.Expr) ast.Expr {
+	if parenthesized, ok := expression.(*ast.ParenExpr); ok {
+		return withoutParentheses(parenthesized.X)
+	}
+	return expression
+}
+
+// canBe tells whether a type is of a kind. For a type parameter, it tells whether the constraint allows that kind.
+func canBe[T types.Type](t types.Type) bool {
+	if _, isOfKind := t.Underlying().(T); isOfKind {
+		return true
+	}
+	// The underlying type of a type parameter is its constraint.
+	switch t := t.Underlying().(type) {
+	case *types.Interface:
+		for i := 0; i < t.NumEmbeddeds(); i++ {
+			if canBe[T](t.EmbeddedType(i)) {
+				return true
+			}
+		}
+	case *types.Union:
+		for i := 0; i < t.Len(); i++ {
+			if canBe[T](t.Term(i).Type()) {
+				return true
+			}
+		}
+	}
+	return false
 }
 
 // goStatement evaluates the function and its arguments at once, as the go statement does.
@@ -144,7 +220,7 @@ func (r *rewriter) goStatement(call *ast.CallExpr) string {
 	if r.builtin(call) == "close" {
 		function = "_sim.Close"
 	} else if r.builtin(call) == "" && !r.isGeneric(call.Fun) {
-		text, function = "{_f := "+function+";", "_f"
+		text, function = "{_simFunction := "+function+";", "_simFunction"
 	}
 	var args []string
 	for _, arg := range call.Args {
@@ -158,9 +234,15 @@ func (r *rewriter) goStatement(call *ast.CallExpr) string {
 			count = results.Len()
 		}
 		for len(args) < first+count {
-			args = append(args, fmt.Sprint("_a", len(args)))
+			args = append(args, fmt.Sprint("_simArgument", len(args)))
 		}
-		text += strings.Join(args[first:], ",") + " := " + r.show(arg) + ";"
+		value := r.show(arg)
+		// Nor does 1<<n, which takes the parameter's type.
+		_, isOperation := withoutParentheses(arg).(*ast.BinaryExpr)
+		if basic, isBasic := known.Type.(*types.Basic); isOperation && isBasic && basic.Info()&types.IsInteger != 0 {
+			value = basic.Name() + "(" + value + ")"
+		}
+		text += strings.Join(args[first:], ",") + " := " + value + ";"
 	}
 	if call.Ellipsis.IsValid() {
 		args[len(args)-1] += "..."
@@ -169,8 +251,15 @@ func (r *rewriter) goStatement(call *ast.CallExpr) string {
 }
 
 func (r *rewriter) isGeneric(function ast.Expr) bool {
-	if selector, isQualified := function.(*ast.SelectorExpr); isQualified {
-		function = selector.Sel
+	switch function := function.(type) {
+	case *ast.ParenExpr:
+		return r.isGeneric(function.X)
+	case *ast.IndexExpr:
+		return r.isGeneric(function.X)
+	case *ast.IndexListExpr:
+		return r.isGeneric(function.X)
+	case *ast.SelectorExpr:
+		return r.isGeneric(function.Sel)
 	}
 	name, _ := function.(*ast.Ident)
 	declared, isDeclared := r.info.Uses[name].(*types.Func)
@@ -181,12 +270,12 @@ func (r *rewriter) isGeneric(function ast.Expr) bool {
 // exactly as in the original.
 func (r *rewriter) rangeStatement(loop *ast.RangeStmt) string {
 	targets, start := []ast.Expr{loop.Key, loop.Value}, "_sim.RangeMap"
-	if is[*types.Chan](r.info, loop.X) {
+	if canBe[*types.Chan](r.info.TypeOf(loop.X)) {
 		targets, start = targets[:1], "_sim.RangeChannel"
-	} else if !is[*types.Map](r.info, loop.X) {
+	} else if !canBe[*types.Map](r.info.TypeOf(loop.X)) {
 		return ""
 	}
-	names, assignments := []string{"_k", "_v"}[:len(targets)], ""
+	names, assignments := []string{"_simKey", "_simValue"}[:len(targets)], ""
 	for i, target := range targets {
 		switch {
 		case target == nil || r.show(target) == "_":
@@ -196,7 +285,7 @@ func (r *rewriter) rangeStatement(loop *ast.RangeStmt) string {
 			assignments += r.show(target) + " = " + names[i] + ";"
 		}
 	}
-	return fmt.Sprintf("for _r, %s := %s(%s); _r.Next(&%s); {%s%s}",
+	return fmt.Sprintf("for _simRange, %s := %s(%s); _simRange.Next(&%s); {%s%s}",
 		strings.Join(names, ","), start, r.show(loop.X), strings.Join(names, ",&"), assignments, r.block(loop.Body))
 }
 
@@ -206,7 +295,7 @@ func (r *rewriter) selectStatement(statement *ast.SelectStmt) string {
 	cases, hasDefault := "", false
 	for _, clause := range statement.Body.List {
 		clause := clause.(*ast.CommClause)
-		name, head := fmt.Sprint("_c", len(names)), fmt.Sprintf("case %d:", len(names))
+		name, head := fmt.Sprint("_simCase", len(names)), fmt.Sprintf("case %d:", len(names))
 		switch communication := clause.Comm.(type) {
 		case nil:
 			head, hasDefault = "default:", true
@@ -248,8 +337,5 @@ func (r *rewriter) receiveCase(statement ast.Stmt, name string) (operation, assi
 	} else {
 		received = statement.(*ast.ExprStmt).X
 	}
-	for parenthesized, ok := received.(*ast.ParenExpr); ok; parenthesized, ok = received.(*ast.ParenExpr) {
-		received = parenthesized.X
-	}
-	return "_sim.ReceiveCase(" + r.show(received.(*ast.UnaryExpr).X) + ")", assignment
+	return "_sim.ReceiveCase(" + r.show(withoutParentheses(received).(*ast.UnaryExpr).X) + ")", assignment
 }

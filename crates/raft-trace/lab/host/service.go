@@ -85,8 +85,8 @@ func (s *Server) Apply(index int, command any, sent sim.Sent) {
 		Report(*misdelivery("disagreement", this, first))
 	case index <= last.Index:
 		// Some solutions begin with their placeholder, which the course's tests overlook.
-		if !sim.Settings.IgnoresRepeats && last.Index > 0 {
-			Report(*misdelivery("repeat", this, last))
+		if last.Index > 0 {
+			judgeRepeat(this, last)
 		}
 	default:
 		if s.last = this; !isKnown {
@@ -96,6 +96,18 @@ func (s *Server) Apply(index int, command any, sent sim.Sent) {
 			Warn("promise", fmt.Sprintf("%d %d", this.Promised, index))
 		}
 		s.countProgress(index, command)
+	}
+}
+
+// judgeRepeat follows the course's tester. That of 6.5840 has rejected a repeated entry only since 2022, and only in the
+// tests that take snapshots.
+func judgeRepeat(this, last Delivery) {
+	switch year := sim.Settings.Project.TesterYear; {
+	case year == 2020 || year == 2021:
+	case year >= 2022 && sim.Settings.SnapshotInterval == 0:
+		Warn("repeat", fmt.Sprint(this.Index, " ", sim.Innermost(this.At)))
+	default:
+		Report(*misdelivery("repeat", this, last))
 	}
 }
 

@@ -61,11 +61,17 @@ func (a *adapter) Start(server *host.Server, clusterSize int) host.Node {
 	applyCh := reflect.MakeChan(reflect.ChanOf(reflect.BothDir, signature.In(3).Elem()), 0)
 	receive := sim.Watch(applyCh.Interface())
 	n.restore()
+	// Only the tester of 2020 reads applyCh before Make has returned.
+	servesEarly := sim.Settings.Project.TesterYear == 2020
+	if servesEarly {
+		server.Go("", func() { n.serve(receive) })
+	}
 	server.Go("Make", func() {
 		args := []reflect.Value{reflect.ValueOf(peers), reflect.ValueOf(server.Index), reflect.ValueOf(n.disk), applyCh}
 		n.raft = a.make.Call(args)[0].Interface().(raft)
-		// As in the course's tester, nobody reads applyCh before Make has returned.
-		server.Go("", func() { n.serve(receive) })
+		if !servesEarly {
+			server.Go("", func() { n.serve(receive) })
+		}
 	})
 	return n
 }

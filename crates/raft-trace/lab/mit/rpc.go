@@ -8,15 +8,18 @@ import (
 
 	"rafttrace/lab/host"
 	"rafttrace/lab/sim"
+	"rafttrace/lab/standins/labgob"
 )
 
 // call is one RPC. It ends when its reply arrives, or when the command says that a message was lost.
 type call struct {
-	caller  *node
-	task    *sim.Task
-	method  string
-	args    any
-	request *host.Message
+	caller *node
+	task   *sim.Task
+	// target is the name that the caller has given, such as Raft.RequestVote, and method is its last part.
+	target, method string
+	site           sim.Site
+	args           any
+	request        *host.Message
 	// reply is invalid if the call has failed.
 	reply   reflect.Value
 	isEnded bool
@@ -29,12 +32,16 @@ type handler struct {
 
 var handlers = map[string]handler{}
 
+func init() {
+	labgob.OnReuse = func(field string) { host.Warn("reused", field+" "+sim.Here()) }
+}
+
 func (n *node) call(to int, method string, args, reply any) bool {
 	sim.Yield()
-	c := &call{caller: n, task: sim.Current(), method: method[strings.LastIndex(method, ".")+1:]}
+	c := &call{caller: n, task: sim.Current(), site: sim.Caller(2), target: method, method: method[strings.LastIndex(method, ".")+1:]}
 	c.args = mustCopy(c.method, args).Interface()
 	c.request = n.describeRequest(c.method, c.args)
-	c.request.Source = strings.Join(sim.Caller(2).Lines(), " ← ")
+	c.request.Source = strings.Join(c.site.Lines(), " ← ")
 	n.server.Send(to, c.request, host.Parcel{Fail: c.fail, Arrive: func(receiver host.Node) { receiver.(*node).handle(c) }})
 	sim.Park("call")
 	if !c.reply.IsValid() {
@@ -51,13 +58,16 @@ func (n *node) handle(c *call) {
 		c.fail(n.server.Clock())
 		return
 	}
+	found, isAccepted := n.handlerOf(c)
+	if !isAccepted {
+		return
+	}
 	n.handling = append(n.handling, c)
 	n.server.Go(c.method, func() {
 		sim.Yield()
-		found := n.handler(c.method)
 		reply := reflect.New(found.function.Type().In(2).Elem())
 		// A request that arrives twice must not share memory with its twin.
-		found.function.Call([]reflect.Value{reflect.ValueOf(n.raft), mustCopy(c.method, c.args), reply})
+		found.function.Call([]reflect.Value{reflect.ValueOf(n.raft), c.argsFor(found), reply})
 		slot := slices.Index(n.handling, c)
 		n.handling = slices.Delete(n.handling, slot, slot+1)
 		reply = mustCopy(c.method, reply.Interface())
@@ -67,15 +77,42 @@ func (n *node) handle(c *call) {
 	})
 }
 
-func (n *node) handler(name string) handler {
-	if _, isKnown := handlers[name]; !isKnown {
-		method, exists := reflect.TypeOf(n.raft).MethodByName(name)
-		if !exists || method.Type.NumIn() != 3 || method.Type.NumOut() != 0 || method.Type.In(2).Kind() != reflect.Pointer {
-			sim.Fail("handler", name)
-		}
-		handlers[name] = handler{method.Func, sim.Position(method.Func.Pointer())}
+// handlerOf reports a call that labrpc would reject, at the caller's line.
+func (n *node) handlerOf(c *call) (found handler, isAccepted bool) {
+	reject := func(kind, text string) (handler, bool) {
+		host.Report(host.Harm{Kind: kind, Server: c.caller.server.Index, Text: text, At: c.site.Lines()})
+		return handler{}, false
 	}
-	return handlers[name]
+	found, isKnown := handlers[c.target]
+	if !isKnown {
+		method, exists := reflect.TypeOf(n.raft).MethodByName(c.method)
+		if !exists || method.Type.NumIn() != 3 || method.Type.NumOut() != 0 || method.Type.In(2).Kind() != reflect.Pointer {
+			return reject("handler", c.method)
+		}
+		if expected := bareType(reflect.TypeOf(n.raft)).Name() + "." + c.method; c.target != expected {
+			return reject("service", c.target+"|"+expected)
+		}
+		found = handler{method.Func, sim.Position(method.Func.Pointer())}
+		handlers[c.target] = found
+	}
+	// Since 2026, labrpc decodes the arguments into whatever type the handler takes.
+	passed, taken := reflect.TypeOf(c.args), found.function.Type().In(1)
+	if !passed.AssignableTo(taken) && sim.Settings.Project.TesterYear < 2026 {
+		return reject("arguments", fmt.Sprintf("%s|%v|%v", c.method, passed, taken))
+	}
+	return found, true
+}
+
+func (c *call) argsFor(h handler) reflect.Value {
+	taken := h.function.Type().In(1)
+	if reflect.TypeOf(c.args).AssignableTo(taken) {
+		return mustCopy(c.method, c.args)
+	}
+	args := reflect.New(taken)
+	if err := host.Transfer(c.args, args.Interface()); err != nil {
+		sim.Fail("rpc", fmt.Sprintf("%s: %v", c.method, err))
+	}
+	return args.Elem()
 }
 
 func (c *call) fail(at int64) { c.caller.server.At(at, func() { c.end(reflect.Value{}) }) }

@@ -58,7 +58,7 @@ func (n *node) install(term, index int, snapshot []byte, sent sim.Sent) {
 	case isKnown && actual == index:
 		n.server.Restore("snapshot", index, sent)
 	// The tester of 2021 skips an empty snapshot.
-	case len(snapshot) > 0 || !sim.Settings.IgnoresRepeats:
+	case len(snapshot) > 0 || sim.Settings.Project.TesterYear != 2021:
 		this, other := host.Delivery{Kind: "snapshot", Index: index}, host.Delivery{Kind: "snapshot", Index: actual}
 		host.Report(host.Harm{Kind: "snapshot", Server: n.server.Index, At: sent.Site.Lines(), This: &this, Other: &other})
 	}

@@ -14,6 +14,8 @@ type channel struct {
 	waiting  []*Operation
 	// isWatched wraps each value in a Sent.
 	isWatched bool
+	// alarm is set for the channel of a timer or a ticker.
+	alarm *alarm
 }
 
 // Operation is a send or a receive, alone or as a case of a select.
@@ -40,6 +42,12 @@ type Sent struct {
 	Site  Site
 }
 
+// runtimeError is a runtime.Error, like the value with which a real channel panics.
+type runtimeError string
+
+func (e runtimeError) Error() string { return string(e) }
+func (e runtimeError) RuntimeError() {}
+
 var channels = map[unsafe.Pointer]*channel{}
 
 // channelOf returns nil for a nil channel.
@@ -61,6 +69,9 @@ func Select(hasDefault bool, operations ...*Operation) int {
 	Yield()
 	var possible []int
 	for position, operation := range operations {
+		if c := operation.channel; c != nil {
+			c.alarm.ringIfDue()
+		}
 		if operation.isPossible() {
 			possible = append(possible, position)
 		}
@@ -81,7 +92,7 @@ func Select(hasDefault bool, operations ...*Operation) int {
 	}
 	Park(waitName(operations))
 	if parked.chosen.isSend && !parked.chosen.OK {
-		panic("send on closed channel")
+		panic(runtimeError("send on closed channel"))
 	}
 	return slices.Index(operations, parked.chosen)
 }
@@ -125,7 +136,7 @@ func (o *Operation) perform() {
 	c, partner := o.channel, o.partner()
 	switch {
 	case o.isSend && c.isClosed:
-		panic("send on closed channel")
+		panic(runtimeError("send on closed channel"))
 	case o.isSend && partner != nil:
 		partner.value = o.value
 	case o.isSend:
@@ -235,10 +246,15 @@ func (r ChannelRange[T]) Next(value *T) bool {
 	return ok
 }
 
-// Len replaces len for channels.
+// Len replaces len for channels, and for type parameters that can be channels.
 func Len(real any) int {
+	if value := reflect.Indirect(reflect.ValueOf(real)); value.Kind() != reflect.Chan {
+		return value.Len()
+	}
 	if c := channelOf(real); c != nil {
-		return len(c.buffer)
+		c.alarm.ringIfDue()
+		// A synchronous timer hides its buffer.
+		return min(len(c.buffer), reflect.ValueOf(real).Cap())
 	}
 	return 0
 }
@@ -247,10 +263,10 @@ func Len(real any) int {
 func Close(real any) {
 	c := channelOf(real)
 	if c == nil {
-		panic("close of nil channel")
+		panic(runtimeError("close of nil channel"))
 	}
 	if c.isClosed {
-		panic("close of closed channel")
+		panic(runtimeError("close of closed channel"))
 	}
 	c.close()
 }

@@ -2,66 +2,166 @@ package sim
 
 import (
 	"context"
+	"fmt"
+	"slices"
 	"time"
 )
 
-// Contexts are real ones, but tasks wait on our copy of their Done channel. These have not been canceled yet.
-var openContexts []context.Context
-
-// WithCancelCause replaces context.WithCancelCause.
-func WithCancelCause(parent context.Context) (context.Context, context.CancelCauseFunc) {
-	ctx, cancel := context.WithCancelCause(parent)
-	openContexts = append(openContexts, ctx)
-	closeCanceled()
-	return ctx, func(cause error) {
-		cancel(cause)
-		closeCanceled()
-	}
+// cancelContext replaces the contexts that can end. The real ones use real timers, locks and goroutines.
+type cancelContext struct {
+	// Context is the parent.
+	context.Context
+	done       chan struct{}
+	err, cause error
+	deadline   *time.Time
+	// callbacks run when the context ends, oldest first.
+	callbacks []*func()
 }
+
+// cancelContextKey makes Value return the nearest cancelContext.
+type cancelContextKey struct{}
 
 // WithCancel replaces context.WithCancel.
 func WithCancel(parent context.Context) (context.Context, context.CancelFunc) {
-	ctx, cancel := WithCancelCause(parent)
-	return ctx, func() { cancel(nil) }
+	c := newCancelContext(parent)
+	return c, func() { c.cancel(context.Canceled, nil) }
+}
+
+// WithCancelCause replaces context.WithCancelCause.
+func WithCancelCause(parent context.Context) (context.Context, context.CancelCauseFunc) {
+	c := newCancelContext(parent)
+	return c, func(cause error) { c.cancel(context.Canceled, cause) }
 }
 
 // WithTimeout replaces context.WithTimeout.
 func WithTimeout(parent context.Context, d time.Duration) (context.Context, context.CancelFunc) {
-	return WithDeadline(parent, Now().Add(d))
+	return WithDeadlineCause(parent, Now().Add(d), nil)
+}
+
+// WithTimeoutCause replaces context.WithTimeoutCause.
+func WithTimeoutCause(parent context.Context, d time.Duration, cause error) (context.Context, context.CancelFunc) {
+	return WithDeadlineCause(parent, Now().Add(d), cause)
 }
 
 // WithDeadline replaces context.WithDeadline.
 func WithDeadline(parent context.Context, deadline time.Time) (context.Context, context.CancelFunc) {
-	ctx, cancel := WithCancelCause(parent)
-	expiry := after(int64(Until(deadline)), func() { cancel(context.DeadlineExceeded) })
-	return deadlineContext{ctx, deadline}, func() {
-		expiry.stop()
-		cancel(nil)
-	}
+	return WithDeadlineCause(parent, deadline, nil)
 }
 
-func closeCanceled() {
-	open := openContexts[:0]
-	for _, ctx := range openContexts {
-		if ctx.Err() == nil {
-			open = append(open, ctx)
+// WithDeadlineCause replaces context.WithDeadlineCause.
+func WithDeadlineCause(parent context.Context, deadline time.Time, cause error) (context.Context, context.CancelFunc) {
+	c := newCancelContext(parent)
+	if inherited, exists := parent.Deadline(); !exists || !inherited.Before(deadline) {
+		c.deadline = &deadline
+		expire := func() { c.cancel(context.DeadlineExceeded, cause) }
+		if left := Until(deadline); left <= 0 {
+			expire()
 		} else {
-			channelOf(ctx.Done()).close()
+			expiry := after(int64(left), expire)
+			whenDone(c, func() { expiry.stop() })
 		}
 	}
-	openContexts = open
+	return c, func() { c.cancel(context.Canceled, nil) }
 }
 
-type deadlineContext struct {
-	context.Context
-	deadline time.Time
-}
-
-func (c deadlineContext) Deadline() (time.Time, bool) { return c.deadline, true }
-
-func (c deadlineContext) Err() error {
-	if context.Cause(c.Context) == context.DeadlineExceeded {
-		return context.DeadlineExceeded
+// Cause replaces context.Cause.
+func Cause(ctx context.Context) error {
+	if c, exists := ctx.Value(cancelContextKey{}).(*cancelContext); exists && ctx.Err() != nil && c.cause != nil {
+		return c.cause
 	}
-	return c.Context.Err()
+	return ctx.Err()
+}
+
+// AfterContext replaces context.AfterFunc.
+func AfterContext(ctx context.Context, f func()) (stop func() bool) {
+	return whenDone(ctx, func() { Go(f) })
+}
+
+func newCancelContext(parent context.Context) *cancelContext {
+	if parent == nil {
+		panic("cannot create context from nil parent")
+	}
+	c := &cancelContext{Context: parent, done: make(chan struct{})}
+	detach := whenDone(parent, func() { c.cancel(parent.Err(), Cause(parent)) })
+	whenDone(c, func() { detach() })
+	return c
+}
+
+// whenDone calls a function that must not block. Stopping reports whether it has prevented the call.
+func whenDone(ctx context.Context, f func()) (stop func() bool) {
+	isPending := true
+	callback := func() {
+		if isPending {
+			isPending = false
+			f()
+		}
+	}
+	forget := func() {}
+	switch c, exists := ctx.Value(cancelContextKey{}).(*cancelContext); {
+	case ctx.Done() == nil:
+	case ctx.Err() != nil:
+		callback()
+	case exists && c.Done() == ctx.Done():
+		c.callbacks = append(c.callbacks, &callback)
+		forget = func() {
+			c.callbacks = slices.DeleteFunc(c.callbacks, func(other *func()) bool { return other == &callback })
+		}
+	default:
+		// The solution has a kind of context of its own, so only its channel tells when it ends.
+		stopped := make(chan struct{})
+		Go(func() {
+			Select(false, ReceiveCase(ctx.Done()).Operation, ReceiveCase(stopped).Operation)
+			callback()
+		})
+		forget = func() { Close(stopped) }
+	}
+	return func() bool {
+		wasPending := isPending
+		if isPending = false; wasPending {
+			forget()
+		}
+		return wasPending
+	}
+}
+
+func (c *cancelContext) cancel(err, cause error) {
+	if c.err != nil {
+		return
+	}
+	if cause == nil {
+		cause = err
+	}
+	c.err, c.cause = err, cause
+	Close(c.done)
+	// A library sees only the real channel.
+	close(c.done)
+	callbacks := c.callbacks
+	c.callbacks = nil
+	for _, callback := range callbacks {
+		(*callback)()
+	}
+}
+
+func (c *cancelContext) Done() <-chan struct{} { return c.done }
+func (c *cancelContext) Err() error            { return c.err }
+
+func (c *cancelContext) Deadline() (time.Time, bool) {
+	if c.deadline == nil {
+		return c.Context.Deadline()
+	}
+	return *c.deadline, true
+}
+
+func (c *cancelContext) Value(key any) any {
+	if key == (cancelContextKey{}) {
+		return c
+	}
+	return c.Context.Value(key)
+}
+
+func (c *cancelContext) String() string {
+	if c.deadline == nil {
+		return fmt.Sprint(c.Context, ".WithCancel")
+	}
+	return fmt.Sprintf("%v.WithDeadline(%v [%v])", c.Context, *c.deadline, Until(*c.deadline))
 }

@@ -35,6 +35,28 @@ func (r *MapRange[K, V]) Next(key *K, value *V) bool {
 	return false
 }
 
+// MapsDeleteFunc replaces maps.DeleteFunc.
+func MapsDeleteFunc[M ~map[K]V, K comparable, V any](entries M, isDeleted func(K, V) bool) {
+	for loop, key, value := RangeMap(entries); loop.Next(&key, &value); {
+		if isDeleted(key, value) {
+			delete(entries, key)
+		}
+	}
+}
+
+// MapsEqualFunc replaces maps.EqualFunc.
+func MapsEqualFunc[M1 ~map[K]V1, M2 ~map[K]V2, K comparable, V1, V2 any](first M1, second M2, isEqual func(V1, V2) bool) bool {
+	if len(first) != len(second) {
+		return false
+	}
+	for loop, key, value := RangeMap(first); loop.Next(&key, &value); {
+		if other, exists := second[key]; !exists || !isEqual(value, other) {
+			return false
+		}
+	}
+	return true
+}
+
 // Map replaces sync.Map.
 type Map struct{ sync.Map }
 

@@ -20,15 +20,38 @@ func (s *splitMix) Uint64() uint64 {
 
 func (s *splitMix) Int63() int64 { return int64(s.Uint64() >> 1) }
 
-// Seed ignores the solution's seed, which would give every run the same numbers.
-func (s *splitMix) Seed(int64) {}
+func (s *splitMix) Seed(seed int64) { *s = splitMix(seed) }
+
+// A seed from this size on is taken to come from the clock.
+const clockSeedMin = 1_000_000_000
+
+// seeded is set while the solution has asked for one particular sequence. As in the course, all servers share it.
+var seeded *rand.Rand
 
 // Rand replaces the functions of math/rand with its methods.
-func Rand() *rand.Rand { return current.server.random }
+func Rand() *rand.Rand {
+	if seeded != nil {
+		return seeded
+	}
+	return current.server.random
+}
+
+// Seed replaces rand.Seed. A seed from the clock gives each server a sequence of its own. Our servers start at the same
+// moment, and would otherwise draw the same timeouts far more often than real ones do.
+func Seed(seed int64) {
+	switch server := current.server; {
+	case Settings.Project.IgnoresRandSeed:
+	case -clockSeedMin < seed && seed < clockSeedMin:
+		seeded = rand.New(rand.NewSource(seed))
+	default:
+		seeded = nil
+		server.random.Seed(seed ^ int64(server.seed))
+	}
+}
 
 // Reader replaces the Reader of crypto/rand.
 var Reader io.Reader = randomReader{}
 
 type randomReader struct{}
 
-func (randomReader) Read(bytes []byte) (int, error) { return Rand().Read(bytes) }
+func (randomReader) Read(bytes []byte) (int, error) { return current.server.random.Read(bytes) }

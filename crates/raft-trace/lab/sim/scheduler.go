@@ -16,10 +16,15 @@ const (
 	spinsMax = 1_000
 	// The same goes for tasks that keep waking each other.
 	stepsMax = 5_000
-	// A task that spins with a lock keeps everyone else out. It is given up after this many rounds.
+	// A task that spins with a lock keeps everyone else out. It may just be computing, so time passes only after this
+	// many rounds, in case it waits for the clock or for another task.
+	lockedSpinsFree = 1_000_000
+	// It is given up after this many rounds, which take two seconds.
 	lockedSpinsMax = 3_000_000
-	stallsPerMille = 20
-	stallMax       = 20_000_000
+	// A loop that counts up to a limit computes rather than waits, so this many of its rounds take no time.
+	countedRoundsFree = 1_000_000
+	stallsPerMille    = 20
+	stallMax          = 20_000_000
 )
 
 // Server is one life of a server, from a start to the next crash. Times are in nanoseconds.
@@ -37,6 +42,7 @@ type Server struct {
 	marks  []Site
 	// The solution has its own generator, so that its use of random numbers does not change the schedule.
 	schedule, random *rand.Rand
+	seed             uint64
 }
 
 // Task is one goroutine.
@@ -49,6 +55,7 @@ type Task struct {
 	resume  chan struct{}
 	isDone  bool
 	spins   int
+	rounds  int
 	locks   int
 	waiting *wait
 }
@@ -74,11 +81,14 @@ var (
 	idle []chan struct{}
 )
 
-func init() { debug.SetMaxStack(64 << 20) }
+func init() {
+	debug.SetMaxStack(64 << 20)
+	go watchForHangs()
+}
 
 // NewServer returns a server without tasks.
 func NewServer(index int, seed uint64, now int64) *Server {
-	return &Server{Index: index, clock: now, schedule: newRandom(seed), random: newRandom(^seed)}
+	return &Server{Index: index, clock: now, seed: seed, schedule: newRandom(seed), random: newRandom(^seed)}
 }
 
 // Crash stops the server's tasks and timers for good.
@@ -156,6 +166,15 @@ func Loop() {
 		task.spins = min(task.spins, spinsMax-4)
 	case task.spins > lockedSpinsMax:
 		Fail("loop", "")
+	case task.spins > lockedSpinsFree && task.spins%spinsMax == 0:
+		pause(timerMin)
+	}
+}
+
+// Count takes the place of Loop in a loop that counts up or down to a limit.
+func Count() {
+	if current.rounds++; current.rounds > countedRoundsFree {
+		Loop()
 	}
 }
 

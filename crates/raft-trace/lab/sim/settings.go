@@ -14,15 +14,25 @@ type RunSettings struct {
 	Stalls bool
 	// SnapshotInterval is the number of entries between two snapshots, or 0 for none.
 	SnapshotInterval int `json:"snapshot_interval"`
-	// GoVersion is the minor version in the solution's go.mod.
-	GoVersion int `json:"go_version"`
-	// IgnoresRepeats is set for the tester of 2021, which skips entries that it has seen before.
-	IgnoresRepeats bool `json:"ignores_repeats"`
+	Project          Project
 	// OutputFile collects what the solution prints or logs, if the user wants to see it.
 	OutputFile string `json:"output_file"`
 	// Fields are the user's corrections, and Guess is the result of the survey. The survey itself has no Guess.
 	Fields map[string]string
 	Guess  json.RawMessage
+}
+
+// Project is what the builder has found out. It mirrors project in builder/project.go.
+type Project struct {
+	// Folder is the Raft package's folder, in which the course's tests run.
+	Folder string
+	// HasSynchronousTimers is set if Stop and Reset discard an unread tick.
+	HasSynchronousTimers bool
+	IgnoresRandSeed      bool
+	// TesterYear is the first year of the course whose tester behaves like the solution's, or 0 for TinyKV.
+	TesterYear int
+	// PeersReadAt is the line at which a TinyKV reads Config.peers.
+	PeersReadAt string
 }
 
 func readSettings() (settings RunSettings) {

@@ -1,35 +1,49 @@
 package sim
 
-import (
-	"slices"
-	"sync"
-)
+import "sync"
 
-// lockState serves both kinds of mutexes.
+// lockState serves both kinds of mutexes. Like the real ones, it can be compared, and a copy is independent of the
+// original. That is why it has linked lists instead of slices.
 type lockState struct {
-	// holds has one writer, or any number of readers.
-	holds          []hold
+	// holds has one writer, or any number of readers, oldest first.
+	holds          *hold
 	isWriteLocked  bool
 	writersWaiting int
 	waiting        waitList
 }
 
+// A hold never changes, because copies of a mutex can share it.
 type hold struct {
 	task  *Task
 	since int64
 	site  Site
+	next  *hold
+}
+
+func (h *hold) with(added *hold) *hold {
+	if h == nil {
+		return added
+	}
+	return &hold{h.task, h.since, h.site, h.next.with(added)}
+}
+
+func (h *hold) without(removed *hold) *hold {
+	if h == removed {
+		return h.next
+	}
+	return &hold{h.task, h.since, h.site, h.next.without(removed)}
 }
 
 func (l *lockState) isFree(toWrite bool) bool {
 	if toWrite {
-		return len(l.holds) == 0
+		return l.holds == nil
 	}
 	// As in Go, a waiting writer keeps new readers out.
 	return !l.isWriteLocked && l.writersWaiting == 0
 }
 
 func (l *lockState) isHeldSince(before int64) bool {
-	return len(l.holds) > 0 && l.holds[0].since <= before
+	return l.holds != nil && l.holds.since <= before
 }
 
 func (l *lockState) lock(toWrite bool) {
@@ -38,7 +52,7 @@ func (l *lockState) lock(toWrite bool) {
 		l.writersWaiting++
 	}
 	for !l.isFree(toWrite) {
-		l.waiting = append(l.waiting, current)
+		l.waiting.add(current)
 		park("lock", l)
 	}
 	if toWrite {
@@ -57,18 +71,24 @@ func (l *lockState) tryLock(toWrite bool) bool {
 }
 
 func (l *lockState) take(toWrite bool) {
-	l.holds, l.isWriteLocked = append(l.holds, hold{current, current.server.clock, Caller(2)}), toWrite
+	l.holds, l.isWriteLocked = l.holds.with(&hold{task: current, since: current.server.clock, site: Caller(2)}), toWrite
 	current.locks++
 }
 
 func (l *lockState) unlock(toWrite bool) {
-	if len(l.holds) == 0 || l.isWriteLocked != toWrite {
+	if l.holds == nil || l.isWriteLocked != toWrite {
 		Fail("panic", "sync: unlock of unlocked mutex")
 	}
+	released := l.holds
+	for released != nil && released.task != current {
+		released = released.next
+	}
 	// Go allows a goroutine to release a lock that another one has taken.
-	slot := max(0, slices.IndexFunc(l.holds, func(h hold) bool { return h.task == current }))
-	l.holds[slot].task.locks--
-	l.holds, l.isWriteLocked = slices.Delete(l.holds, slot, slot+1), false
+	if released == nil {
+		released = l.holds
+	}
+	released.task.locks = max(released.task.locks-1, 0)
+	l.holds, l.isWriteLocked = l.holds.without(released), false
 	l.waiting.wakeAll()
 }
 
@@ -105,19 +125,17 @@ type Cond struct {
 func NewCond(l sync.Locker) *Cond { return &Cond{L: l} }
 
 func (c *Cond) Wait() {
-	c.waiting = append(c.waiting, current)
-	c.L.Unlock()
-	Park("condition")
+	waiter := &waiter{}
+	c.waiting.push(waiter)
+	// The solution's own kind of Locker can let other tasks run here, and one of them can already signal.
+	if c.L.Unlock(); !waiter.isWoken {
+		waiter.task = current
+		Park("condition")
+	}
 	c.L.Lock()
 }
 
-func (c *Cond) Signal() {
-	if len(c.waiting) > 0 {
-		c.waiting[0].Wake()
-		c.waiting = c.waiting[1:]
-	}
-}
-
+func (c *Cond) Signal()    { c.waiting.wakeOne() }
 func (c *Cond) Broadcast() { c.waiting.wakeAll() }
 
 // WaitGroup replaces sync.WaitGroup.
@@ -147,25 +165,28 @@ func (g *WaitGroup) Go(f func()) {
 
 func (g *WaitGroup) Wait() {
 	if Yield(); g.count > 0 {
-		g.waiting = append(g.waiting, current)
+		g.waiting.add(current)
 		Park("group")
 	}
 }
 
-// Once replaces sync.Once.
-type Once struct {
-	mutex  Mutex
-	isDone bool
+// Pool replaces sync.Pool, whose contents depend on the garbage collector. This one forgets nothing.
+type Pool struct {
+	New   func() any
+	items []any
 }
 
-func (o *Once) Do(f func()) {
-	if o.isDone {
-		return
+func (p *Pool) Put(item any) {
+	if item != nil {
+		p.items = append(p.items, item)
 	}
-	o.mutex.Lock()
-	defer o.mutex.Unlock()
-	if !o.isDone {
-		defer func() { o.isDone = true }()
-		f()
+}
+
+func (p *Pool) Get() (item any) {
+	if last := len(p.items) - 1; last >= 0 {
+		item, p.items = p.items[last], p.items[:last]
+	} else if p.New != nil {
+		item = p.New()
 	}
+	return item
 }

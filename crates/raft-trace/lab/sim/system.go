@@ -5,6 +5,7 @@ import (
 	"io"
 	"log"
 	"os"
+	"path/filepath"
 )
 
 // Answers is the real standard output. What the solution prints must not end up there.
@@ -42,12 +43,29 @@ func NewOutput() string {
 func OpenFile(name string, flag int, _ os.FileMode) (*os.File, error) {
 	switch {
 	case flag == os.O_RDONLY:
-		return os.Open(name)
+		return Open(name)
 	case Settings.OutputFile == "":
 		return os.OpenFile(os.DevNull, os.O_RDWR, 0)
 	default:
 		return os.OpenFile(Settings.OutputFile, os.O_RDWR|os.O_CREATE|os.O_APPEND, 0o600)
 	}
+}
+
+// Open replaces os.Open.
+func Open(name string) (*os.File, error) { return os.Open(inProject(name)) }
+
+// ReadFile replaces os.ReadFile.
+func ReadFile(name string) ([]byte, error) { return os.ReadFile(inProject(name)) }
+
+// Stat replaces os.Stat.
+func Stat(name string) (os.FileInfo, error) { return os.Stat(inProject(name)) }
+
+// inProject lets a solution read the files beside it, although this program runs in another folder.
+func inProject(name string) string {
+	if filepath.IsAbs(name) {
+		return name
+	}
+	return filepath.Join(Settings.Project.Folder, name)
 }
 
 // Create replaces os.Create.

@@ -5,6 +5,9 @@ import "time"
 // Solutions often seed their random numbers with the time, so each run has its own date.
 var epoch = time.Unix(1_700_000_000, 0).UTC().Add(time.Duration(newRandom(Settings.Seed).Int63n(1e16)))
 
+// The machine's time zone must not change a run.
+func init() { time.Local = time.UTC }
+
 // Now replaces time.Now. The servers' clocks differ by a few nanoseconds, so that they do not draw the same numbers.
 func Now() time.Time {
 	return epoch.Add(time.Duration(current.server.clock + 131*int64(current.server.Index)))
@@ -18,8 +21,10 @@ func Until(t time.Time) time.Duration { return t.Sub(Now()) }
 
 // Sleep replaces time.Sleep.
 func Sleep(d time.Duration) {
-	if current != driver {
-		current.spins = 0
+	if d <= 0 {
+		Yield()
+	} else if current != driver {
+		current.spins, current.rounds = 0, 0
 		pause(int64(d))
 	}
 }
@@ -37,77 +42,126 @@ func Tick(d time.Duration) <-chan time.Time {
 
 // Timer replaces time.Timer.
 type Timer struct {
-	C       <-chan time.Time
-	pending *timer
-	fire    func()
+	C     <-chan time.Time
+	alarm *alarm
 }
 
 // NewTimer replaces time.NewTimer.
 func NewTimer(d time.Duration) *Timer {
-	ticks := make(chan time.Time, 1)
-	fire := func() { offer(ticks, Now()) }
-	return &Timer{C: ticks, fire: fire, pending: after(int64(d), fire)}
+	a := newChannelAlarm()
+	a.set(d)
+	return &Timer{C: a.ticks, alarm: a}
 }
 
 // AfterFunc replaces time.AfterFunc.
 func AfterFunc(d time.Duration, f func()) *Timer {
-	fire := func() { Go(f) }
-	return &Timer{fire: fire, pending: after(int64(d), fire)}
+	a := &alarm{action: func() { Go(f) }}
+	a.set(d)
+	return &Timer{alarm: a}
 }
 
-// Stop leaves an unread tick in the channel, unless the solution's go.mod asks for the timers of Go 1.23.
 func (t *Timer) Stop() bool {
-	if t.fire == nil {
-		panic("time: Stop or Reset called on uninitialized Timer")
+	if t.alarm == nil {
+		panic("time: Stop called on uninitialized Timer")
 	}
-	hadTick := discardTick(t.C)
-	return t.pending.stop() || hadTick
+	return t.alarm.stop()
 }
 
-// Reset is like that of time.Timer.
 func (t *Timer) Reset(d time.Duration) bool {
-	wasPending := t.Stop()
-	t.pending = after(int64(d), t.fire)
-	return wasPending
+	if t.alarm == nil {
+		panic("time: Reset called on uninitialized Timer")
+	}
+	return t.alarm.set(d)
 }
 
 // Ticker replaces time.Ticker.
 type Ticker struct {
-	C       <-chan time.Time
-	pending *timer
+	C     <-chan time.Time
+	alarm *alarm
 }
 
 // NewTicker replaces time.NewTicker.
 func NewTicker(d time.Duration) *Ticker {
-	ticker := &Ticker{C: make(chan time.Time, 1)}
+	if d <= 0 {
+		panic("non-positive interval for NewTicker")
+	}
+	a := newChannelAlarm()
+	ticker := &Ticker{C: a.ticks, alarm: a}
 	ticker.Reset(d)
 	return ticker
 }
 
-// Stop is like that of time.Ticker.
 func (t *Ticker) Stop() {
-	t.pending.stop()
-	discardTick(t.C)
+	if t.alarm != nil {
+		t.alarm.stop()
+	}
 }
 
-// Reset is like that of time.Ticker.
 func (t *Ticker) Reset(d time.Duration) {
 	if d <= 0 {
-		panic("non-positive interval for a Ticker")
+		panic("non-positive interval for Ticker.Reset")
 	}
-	t.Stop()
-	var tick func()
-	tick = func() {
-		offer(t.C, Now())
-		t.pending = after(int64(d), tick)
+	if t.alarm == nil {
+		panic("time: Reset called on uninitialized Ticker")
 	}
-	t.pending = after(int64(d), tick)
+	t.alarm.period = int64(min(d, delayMax))
+	t.alarm.set(d)
 }
 
-func discardTick(ticks <-chan time.Time) (hadTick bool) {
-	if Settings.GoVersion < 23 || Len(ticks) == 0 {
-		return false
+// alarm is what a Timer and a Ticker have in common.
+type alarm struct {
+	action func()
+	// ticks is nil for AfterFunc.
+	ticks chan time.Time
+	// period is 0 for a Timer.
+	period int64
+	// due is the exact time, and pending fires a little later.
+	due     int64
+	pending *timer
+}
+
+func newChannelAlarm() *alarm {
+	a := &alarm{ticks: make(chan time.Time, 1)}
+	if Settings.Project.HasSynchronousTimers {
+		// As in Go, the channel only looks unbuffered.
+		a.ticks = make(chan time.Time)
 	}
-	channelOf(ticks).buffer = nil
-	return true
+	a.action = func() { offer(a.ticks, Now()) }
+	c := channelOf(a.ticks)
+	c.capacity, c.alarm = 1, a
+	return a
+}
+
+func (a *alarm) set(d time.Duration) (wasPending bool) {
+	wasPending = a.stop()
+	delay := int64(min(max(d, 0), delayMax))
+	a.due, a.pending = current.server.clock+delay, after(delay, a.ring)
+	return wasPending
+}
+
+// stop leaves an unread tick in the channel, unless timers are synchronous.
+func (a *alarm) stop() (wasPending bool) {
+	a.ringIfDue()
+	wasPending = a.pending.stop()
+	if c := channelOf(a.ticks); c != nil && Settings.Project.HasSynchronousTimers && len(c.buffer) > 0 {
+		c.buffer, wasPending = nil, true
+	}
+	return wasPending
+}
+
+func (a *alarm) ring() {
+	a.action()
+	if a.period > 0 {
+		// A late tick does not delay the next one, and ticks that were missed are dropped.
+		now := current.server.clock
+		a.due += a.period * (1 + (now-a.due)/a.period)
+		a.pending = after(a.due-now, a.ring)
+	}
+}
+
+// ringIfDue makes sure that nobody finds a timer pending after its exact time. The alarm can be nil.
+func (a *alarm) ringIfDue() {
+	if a != nil && a.pending != nil && a.pending.server == current.server && a.due <= current.server.clock && a.pending.stop() {
+		a.ring()
+	}
 }

@@ -6,6 +6,8 @@ const (
 	// Real timers are hardly finer than this, and finer polling would only cost time.
 	timerMin    = 1_000_000
 	latenessMax = 200_000
+	// Some solutions stop a timer by setting it to the longest duration, which would overflow.
+	delayMax = 1 << 61
 )
 
 type timer struct {
@@ -48,8 +50,7 @@ func (s *Server) addTimer(at int64, fire func()) *timer {
 // after is always a little late, like a real timer.
 func after(delay int64, fire func()) *timer {
 	server := current.server
-	// Some solutions stop a timer by setting it to the longest duration.
-	delay = min(max(delay, timerMin), 1<<61)
+	delay = min(max(delay, timerMin), delayMax)
 	return server.addTimer(server.clock+delay+1+server.schedule.Int63n(latenessMax), fire)
 }
 

@@ -25,14 +25,14 @@ type Wait struct {
 
 // Park blocks the running task until something wakes it.
 func Park(what string) {
-	current.spins = 0
+	current.spins, current.rounds = 0, 0
 	park(what, nil)
 }
 
 func park(what string, lock *lockState) {
 	task := current
 	if task == driver {
-		panic("a package initializer waits for another goroutine, which `raft-trace lab` does not support")
+		giveUp("initializer", "", Here())
 	}
 	reason := wait{what: what, since: task.server.clock, lock: lock}
 	task.waiting = &reason
@@ -69,8 +69,8 @@ func (t *Task) describe(seen map[*Task]bool) Wait {
 	Settle()
 	described.What, described.At = reason.what, reason.at
 	seen[t] = true
-	if reason.lock != nil && len(reason.lock.holds) > 0 {
-		hold := reason.lock.holds[0]
+	if reason.lock != nil && reason.lock.holds != nil {
+		hold := reason.lock.holds
 		described.LockedAt, described.IsSelf = hold.site.Lines(), hold.task == t
 		if !seen[hold.task] {
 			holder := hold.task.describe(seen)
@@ -81,11 +81,44 @@ func (t *Task) describe(seen map[*Task]bool) Wait {
 }
 
 // waitList is a queue of parked tasks.
-type waitList []*Task
+type waitList struct{ first, last *waiter }
+
+type waiter struct {
+	// task is nil until it parks.
+	task    *Task
+	isWoken bool
+	next    *waiter
+}
+
+func (l *waitList) add(task *Task) { l.push(&waiter{task: task}) }
+
+func (l *waitList) push(added *waiter) {
+	if l.first == nil {
+		l.first = added
+	} else {
+		l.last.next = added
+	}
+	l.last = added
+}
+
+func (l *waitList) wakeOne() {
+	for l.first != nil {
+		oldest := l.first
+		if l.first = oldest.next; l.first == nil {
+			l.last = nil
+		}
+		// A copy of the list may have woken it.
+		if !oldest.isWoken {
+			if oldest.isWoken = true; oldest.task != nil {
+				oldest.task.Wake()
+			}
+			return
+		}
+	}
+}
 
 func (l *waitList) wakeAll() {
-	for _, task := range *l {
-		task.Wake()
+	for l.first != nil {
+		l.wakeOne()
 	}
-	*l = (*l)[:0]
 }

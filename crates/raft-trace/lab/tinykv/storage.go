@@ -12,8 +12,10 @@ import (
 
 // storage is a disk. Like the raftstore's, it hands out copies, and needs a moment to produce a snapshot.
 type storage struct {
-	peers     []uint64
-	hardState pb.HardState
+	peers []uint64
+	// hasConfState makes InitialState name the peers.
+	hasConfState bool
+	hardState    pb.HardState
 	// truncated has the index and the term of the last entry that is no longer in entries.
 	truncated pb.Entry
 	entries   []pb.Entry
@@ -23,6 +25,9 @@ type storage struct {
 }
 
 func (s *storage) InitialState() (pb.HardState, pb.ConfState, error) {
+	if s.hasConfState {
+		return s.hardState, pb.ConfState{Nodes: slices.Clone(s.peers)}, nil
+	}
 	return s.hardState, pb.ConfState{}, nil
 }
 

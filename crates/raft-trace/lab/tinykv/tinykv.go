@@ -5,11 +5,9 @@
 package tinykv
 
 import (
-	"reflect"
 	"strconv"
 	"strings"
 	"time"
-	"unsafe"
 
 	pb "github.com/pingcap-incubator/tinykv/proto/pkg/eraftpb"
 	"github.com/pingcap-incubator/tinykv/raft"
@@ -28,9 +26,14 @@ const (
 // A RawNode that has this many Readys in a row does not forget what it has handed out.
 const readysMax = 100
 
-type adapter struct{ disks map[int]*storage }
+type adapter struct {
+	disks map[int]*storage
+	// readsConfState is known once the first node has checked it.
+	isChecked, readsConfState bool
+}
 
 type node struct {
+	*adapter
 	server  *host.Server
 	storage *storage
 	raw     *raft.RawNode
@@ -47,7 +50,7 @@ func (a *adapter) Summarize(summary *host.Summary) {
 }
 
 func (a *adapter) Start(server *host.Server, clusterSize int) host.Node {
-	n := &node{server: server, inbox: make(chan func(), 4096), isBusy: true}
+	n := &node{adapter: a, server: server, inbox: make(chan func(), 4096), isBusy: true}
 	for id := 1; id <= clusterSize; id++ {
 		n.peers = append(n.peers, uint64(id))
 	}
@@ -67,13 +70,12 @@ func (a *adapter) Start(server *host.Server, clusterSize int) host.Node {
 }
 
 func (n *node) run() {
-	config := &raft.Config{
-		ID: uint64(n.server.Index + 1), ElectionTick: electionTick, HeartbeatTick: heartbeatTick,
-		Storage: n.storage, Applied: n.storage.applied,
+	if !n.isChecked {
+		n.isChecked = true
+		n.readsConfState = checkConfState(n.server.Index, n.peers)
 	}
-	// The tests of project 2A name the peers in an unexported field.
-	*(*[]uint64)(unsafe.Pointer(reflect.ValueOf(config).Elem().FieldByName("peers").UnsafeAddr())) = n.peers
-	raw, err := raft.NewRawNode(config)
+	n.storage.hasConfState = n.readsConfState && !raft.IsEmptyHardState(n.storage.hardState)
+	raw, err := newRawNode(uint64(n.server.Index+1), n.storage)
 	if err != nil {
 		panic(err)
 	}

@@ -11,6 +11,7 @@ mod build;
 mod conventions;
 mod deadlock;
 mod harm;
+mod limit;
 mod package;
 pub(super) mod protocol;
 mod replay;

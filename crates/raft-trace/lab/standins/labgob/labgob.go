@@ -16,6 +16,9 @@ type LabDecoder struct{ *gob.Decoder }
 // Unexported lists the fields that gob has skipped because their names begin with a lowercase letter.
 var Unexported []string
 
+// OnReuse is called with the name of a field that is already set when a value is decoded into it.
+var OnReuse = func(field string) {}
+
 var checked = map[reflect.Type]bool{}
 
 func NewEncoder(w io.Writer) *LabEncoder  { return &LabEncoder{gob.NewEncoder(w)} }
@@ -27,6 +30,31 @@ func RegisterName(name string, value any) { gob.RegisterName(name, value) }
 func (e *LabEncoder) Encode(value any) error {
 	check(reflect.TypeOf(value))
 	return e.Encoder.Encode(value)
+}
+
+// Decode also notes fields that are already set.
+func (d *LabDecoder) Decode(pointer any) error {
+	if field := setField(reflect.ValueOf(pointer)); field != "" {
+		OnReuse(field)
+	}
+	return d.Decoder.Decode(pointer)
+}
+
+// setField returns the first number, string or bool in a struct that is not zero. The course also warns about such a
+// value outside a struct, but gob always overwrites that one.
+func setField(pointer reflect.Value) string {
+	target := reflect.Indirect(pointer)
+	if target.Kind() != reflect.Struct {
+		return ""
+	}
+	for i := 0; i < target.NumField(); i++ {
+		field := target.Field(i)
+		isScalar := field.CanInt() || field.CanUint() || field.CanFloat() || field.Kind() == reflect.Bool || field.Kind() == reflect.String
+		if isScalar && !field.IsZero() && field.CanInterface() {
+			return target.Type().Name() + "." + target.Type().Field(i).Name
+		}
+	}
+	return ""
 }
 
 func check(t reflect.Type) {

@@ -5,7 +5,9 @@ use std::process::{Command, Stdio};
 use std::{env, fs, io};
 
 use serde::Deserialize;
+use serde_json::Value;
 
+use super::limit::{Limit, indented};
 use super::work_folder::WorkFolder;
 use crate::describe::plain;
 use crate::language::pick;
@@ -29,11 +31,11 @@ pub(super) struct Built {
 #[derive(Deserialize)]
 pub(super) struct Description {
     pub(super) is_tinykv: bool,
-    pub(super) go_version: u32,
-    pub(super) ignores_repeats: bool,
+    /// Only the program reads it: `Project` in `lab/sim/settings.go`.
+    pub(super) project: Value,
     /// Whether the skeleton's function for snapshots has been filled in.
     pub(super) has_snapshots: bool,
-    needs_newer_go: bool,
+    limit: Option<Limit>,
 }
 
 pub(super) fn build(package: &Path, debug: bool) -> Result<Built, Error> {
@@ -58,10 +60,7 @@ pub(super) fn build(package: &Path, debug: bool) -> Result<Built, Error> {
     let output = builder.output().map_err(|error| no_go(&error))?;
     let description: Description = serde_json::from_slice(&output.stdout).map_err(|_| {
         let problems = String::from_utf8_lossy(&output.stderr);
-        let lines = problems.lines().filter(|line| !line.starts_with("exit status "));
-        let mut lines: Vec<String> = lines.map(|line| format!("\n  {}", plain(line.trim()))).collect();
-        lines.dedup();
-        let lines = lines.concat();
+        let lines = indented(&problems);
         let is_download = problems.contains("GOPROXY") || problems.contains("dial tcp");
         let advice = match is_download {
             true => pick(
@@ -72,13 +71,8 @@ pub(super) fn build(package: &Path, debug: bool) -> Result<Built, Error> {
         };
         Error(localized!("The solution does not build:{lines}{advice}", "你的代码无法编译：{lines}{advice}"))
     })?;
-    if description.needs_newer_go {
-        let minor = description.go_version;
-        return Err(Error(localized!(
-            "The solution's go.mod asks for Go 1.{minor}, and its loops would mean something else in the older Go that is \
-             installed. See https://go.dev/dl/",
-            "go.mod 要求 Go 1.{minor}，而已安装的 Go 较旧，循环变量的语义不同。下载地址：https://go.dev/dl/"
-        )));
+    if let Some(limit) = &description.limit {
+        return Err(Error(limit.describe()));
     }
     Ok(Built {
         folder,

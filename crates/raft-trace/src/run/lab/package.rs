@@ -30,14 +30,29 @@ pub fn find_package(folder: &Path) -> Result<PathBuf, Error> {
             shown(folder)
         ))
     })?;
-    let mut found = Vec::new();
-    search(&absolute, DEPTH_MAX, &mut found);
-    if found.is_empty()
+    let mut constructors = Vec::new();
+    search(&absolute, DEPTH_MAX, &mut constructors);
+    if !constructors.iter().any(Constructor::has_right_name)
         && let Some(module) = absolute.ancestors().skip(1).find(|it| it.join("go.mod").is_file())
     {
-        search(module, DEPTH_MAX, &mut found);
+        search(module, DEPTH_MAX, &mut constructors);
     }
-    found.sort();
+    constructors.sort();
+    let usable = constructors.iter().filter(|it| it.has_right_name());
+    let mut found: Vec<PathBuf> = usable.filter_map(|it| Some(it.file.parent()?.to_owned())).collect();
+    found.dedup();
+    if let ([], Some(renamed)) = (&found[..], constructors.first()) {
+        let Constructor {
+            name, expected, line, ..
+        } = renamed;
+        return Err(Error(localized!(
+            "The course's tests create a Raft by calling `{expected}`, but the solution has named that function `{}` \
+             ({}:{line}). Rename it to `{expected}`.",
+            "课程的测试通过调用 `{expected}` 来创建 Raft，但代码里这个函数叫 `{}`（{}:{line}）。请把它改名为 `{expected}`。",
+            plain(name),
+            shown(renamed.file.strip_prefix(&absolute).unwrap_or(&renamed.file))
+        )));
+    }
     match &found[..] {
         [package] => Ok(package.clone()),
         [] => Err(Error(localized!(
@@ -62,10 +77,27 @@ pub fn find_package(folder: &Path) -> Result<PathBuf, Error> {
     }
 }
 
-fn search(folder: &Path, depth: usize, found: &mut Vec<PathBuf>) {
+/// A function that looks like the one with which the course's tests create a Raft.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+struct Constructor {
+    file: PathBuf,
+    line: usize,
+    name: String,
+    expected: &'static str,
+}
+
+impl Constructor {
+    fn has_right_name(&self) -> bool {
+        self.name == self.expected
+    }
+}
+
+fn search(folder: &Path, depth: usize, found: &mut Vec<Constructor>) {
     let entries: Vec<_> = fs::read_dir(folder).into_iter().flatten().flatten().collect();
-    if entries.iter().any(|entry| creates_raft(&entry.path())) {
-        found.push(folder.to_owned());
+    let here: Vec<Constructor> = entries.iter().flat_map(|entry| constructors(&entry.path())).collect();
+    let is_package = here.iter().any(Constructor::has_right_name);
+    found.extend(here);
+    if is_package {
         return;
     }
     for entry in entries.iter().filter(|_| depth > 0) {
@@ -78,12 +110,36 @@ fn search(folder: &Path, depth: usize, found: &mut Vec<PathBuf>) {
     }
 }
 
-fn creates_raft(file: &Path) -> bool {
+fn constructors(file: &Path) -> Vec<Constructor> {
     let is_source = file.extension().is_some_and(|it| it == "go") && !file.to_string_lossy().ends_with("_test.go");
-    let has_constructor = |bytes: Vec<u8>| {
-        let text = String::from_utf8_lossy(&bytes);
-        // Paxos, in the course's earlier labs, has a `Make` too.
-        text.contains("\nfunc Make(") && text.contains("ApplyMsg") || text.contains("\nfunc NewRawNode(")
+    let bytes = if is_source {
+        fs::read(file).unwrap_or_default()
+    } else {
+        Vec::new()
     };
-    is_source && fs::read(file).is_ok_and(has_constructor)
+    let text = String::from_utf8_lossy(&bytes);
+    let constructor = |(start, keyword): (usize, &str)| {
+        let declaration = &text[start + keyword.len()..];
+        let name = declaration
+            .split(|it: char| !it.is_alphanumeric() && it != '_')
+            .next()?;
+        let signature = declaration.split('{').next()?;
+        let is_function = keyword.contains("func") && !name.is_empty();
+        let expected = match name {
+            // Paxos, in the course's earlier labs, has a `Make` too.
+            "Make" if text.contains("ApplyMsg") => "Make",
+            "NewRawNode" => "NewRawNode",
+            _ if is_function && signature.contains("ClientEnd") && signature.contains("ApplyMsg") => "Make",
+            _ if is_function && signature.contains("*Config) (*RawNode, error)") => "NewRawNode",
+            _ => return None,
+        };
+        Some(Constructor {
+            file: file.to_owned(),
+            line: text[..=start].matches('\n').count() + 1,
+            name: name.to_owned(),
+            expected,
+        })
+    };
+    let declarations = text.match_indices("\nfunc ").chain(text.match_indices("\nvar "));
+    declarations.filter_map(constructor).collect()
 }

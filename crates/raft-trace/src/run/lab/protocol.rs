@@ -21,6 +21,7 @@ use serde_json::{Value, json};
 use super::Lab;
 use super::deadlock::Wait;
 use super::harm::Harm;
+use super::limit::Limit;
 use super::survey::Guess;
 use crate::run::process::Process;
 use crate::run::script::{FaultScript, Group};
@@ -89,8 +90,7 @@ struct Settings<'a> {
     seed: u64,
     stalls: bool,
     snapshot_interval: u64,
-    go_version: u32,
-    ignores_repeats: bool,
+    project: &'a Value,
     output_file: &'a str,
     fields: &'a BTreeMap<String, String>,
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -137,8 +137,7 @@ impl LabProcess {
             seed: script.seed,
             stalls: conditions.stalls,
             snapshot_interval: conditions.snapshot_interval,
-            go_version: built.description.go_version,
-            ignores_repeats: built.description.ignores_repeats,
+            project: &built.description.project,
             output_file: if lab.settings.debug { "output.txt" } else { "" },
             fields: &lab.settings.fields,
             guess: lab.survey.guess.as_ref(),
@@ -222,6 +221,9 @@ impl LabProcess {
             )
         });
         let reply = line.and_then(|line| {
+            if let Some(limit) = Limit::in_answer(&line) {
+                return Err(Failure::Unusable(limit.describe()));
+            }
             serde_json::from_slice(&line).map_err(|error| {
                 Failure::Unusable(localized!("gave an invalid answer: {error}.", "的应答无效：{error}。"))
             })

@@ -18,7 +18,7 @@ const ALIASES: &str = "package raft\n\nimport (\n\t\"course/raftapi\"\n\t\"cours
 pub(super) enum Style {
     /// 2020: no module, and relative imports.
     Polling,
-    /// 2021 to 2024, with a package of its own that has a dependency and writes a log file.
+    /// 2022 to 2024, with a package of its own that has a dependency and writes a log file.
     Conditions,
     /// 2025 and 2026.
     Channels,
@@ -43,6 +43,7 @@ impl Project {
             Style::Conditions => {
                 let requires = "require example.com/prefix v1.0.0\n\nreplace example.com/prefix => ../prefix\n";
                 project.write("../go.mod", &format!("module course\n\ngo 1.15\n\n{requires}"));
+                project.write("config.go", &format!("{TESTER}\nfunc (*config) ingestSnap() {{}}\n"));
                 project.write("../logger/logger.go", &fixture("common/logger.go"));
                 project.write("../../prefix/go.mod", "module example.com/prefix\n");
                 project.write("../../prefix/prefix.go", "package prefix\n\nconst Text = \"raft: \"\n");
@@ -123,8 +124,8 @@ impl Project {
     }
 }
 
-/// Runs `gofmt` and `go vet` on our Go sources and on the solutions. The adapter for TinyKV compiles only next to a
-/// solution, and the solutions only next to our stand-ins.
+/// Runs `go vet` where `cargo xtask check` cannot: the adapter for TinyKV compiles only next to a solution, and the
+/// solutions only next to our stand-ins.
 pub(super) fn lint() {
     let project = Project::tinykv("lint");
     let lab = Path::new(CRATE).join("lab");
@@ -142,12 +143,7 @@ pub(super) fn lint() {
         }
     }
     for style in ["polling", "conditions", "channels"] {
-        for file in [
-            "common/raft.go",
-            "common/types.go",
-            "common/language.go",
-            &format!("{style}/style.go"),
-        ] {
+        for file in ["common/raft.go", "common/types.go", &format!("{style}/style.go")] {
             copy(
                 &Path::new(style).join(Path::new(file).file_name().unwrap()),
                 &fixture(file),
@@ -160,20 +156,6 @@ pub(super) fn lint() {
         "package prefix\n\nconst Text = \"\"\n",
     );
     toolchains::run(&project.root, &["go", "vet", "./..."]);
-
-    // The replacements above can change the order of the imports, so this needs the originals.
-    let originals = Project::empty("format", "");
-    let sources = files(&lab)
-        .into_iter()
-        .chain(files(&Path::new(CRATE).join("tests/labs")));
-    for (file, text) in sources {
-        originals.write(&file.strip_prefix(CRATE).unwrap().to_string_lossy(), &text);
-    }
-    assert_eq!(
-        toolchains::run(&originals.root, &["gofmt", "-l", "."]),
-        "",
-        "not formatted"
-    );
 }
 
 fn fixture(name: &str) -> String {

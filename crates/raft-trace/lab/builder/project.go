@@ -1,0 +1,95 @@
+package main
+
+import (
+	"go/ast"
+	"go/types"
+	"os"
+	"path/filepath"
+	"regexp"
+	"strconv"
+	"strings"
+)
+
+// project is what the program must know about the solution's surroundings to treat it as the course does. It mirrors
+// Project in sim/settings.go.
+type project struct {
+	Folder               string
+	HasSynchronousTimers bool
+	IgnoresRandSeed      bool
+	TesterYear           int
+	PeersReadAt          string
+}
+
+func (s *solution) project() project {
+	return project{
+		Folder:               s.home,
+		HasSynchronousTimers: s.module.hasSynchronousTimers(installedVersion),
+		IgnoresRandSeed:      s.module.ignoresRandSeed(installedVersion),
+	}
+}
+
+// hasSynchronousTimers follows https://go.dev/doc/godebug. Go 1.27 has dropped the old timers, whatever go.mod says.
+func (m module) hasSynchronousTimers(installed int) bool {
+	return max(installed, m.wantedVersion) >= 27 || m.hasNewBehavior(23, installed, "asynctimerchan", "0")
+}
+
+func (m module) ignoresRandSeed(installed int) bool {
+	return m.hasNewBehavior(24, installed, "randseednop", "1")
+}
+
+// hasNewBehavior tells whether a change that came with a version of Go applies. The version in go.mod decides, unless a
+// godebug line gives the change's setting a value.
+func (m module) hasNewBehavior(version, installed int, setting, newValue string) bool {
+	// The student's go command fetches the version that go.mod asks for.
+	if max(installed, m.wantedVersion) < version {
+		return false
+	}
+	if value := m.godebug(setting); value != "" {
+		return value == newValue
+	}
+	if defaults, err := strconv.Atoi(strings.TrimPrefix(m.godebug("default"), "go1.")); err == nil {
+		return defaults >= version
+	}
+	return m.wantedVersion >= version
+}
+
+func (m module) godebug(setting string) string {
+	if found := regexp.MustCompile(`(?m)^\s*(?:godebug\s+)?` + setting + `=(\S+)`).FindStringSubmatch(m.text); found != nil {
+		return found[1]
+	}
+	return ""
+}
+
+// testerYear recognizes the changes to 6.5840's tester that matter to a Raft. A folder without a tester counts as 2022,
+// whose tester is the strictest.
+func testerYear(folder string) int {
+	read := func(name string) string {
+		text, _ := os.ReadFile(filepath.Join(folder, name))
+		return string(text)
+	}
+	switch config := read("config.go"); {
+	case strings.Contains(read("proxy.go"), "Rfproxy"):
+		return 2026
+	case config == "" || strings.Contains(config, "ingestSnap"):
+		return 2022
+	case strings.Contains(config, "applierSnap"):
+		return 2021
+	default:
+		return 2020
+	}
+}
+
+// peersReadAt returns the first line that uses the field peers of TinyKV's Config, or an empty text.
+func (s *solution) peersReadAt(raft *pkg) (line string) {
+	config := raft.types.Scope().Lookup("Config")
+	if config == nil {
+		return ""
+	}
+	field, _, _ := types.LookupFieldOrMethod(config.Type(), true, raft.types, "peers")
+	s.inspect(func(node ast.Node) {
+		if name, isName := node.(*ast.Ident); isName && line == "" && field != nil && s.info.Uses[name] == field {
+			line = s.lineOf(name.Pos())
+		}
+	})
+	return line
+}

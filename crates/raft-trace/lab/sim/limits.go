@@ -1,0 +1,89 @@
+package sim
+
+import (
+	"encoding/json"
+	"fmt"
+	"os"
+	"regexp"
+	"runtime"
+	"strings"
+	"time"
+)
+
+// limit is something that this package cannot simulate. It is never the solution's fault. It mirrors Limit in
+// src/run/lab/limit.rs.
+type limit struct {
+	// Kind is hang, initializer or internal.
+	Kind string `json:"kind"`
+	Text string `json:"text"`
+	// At is the innermost line of the solution, if any.
+	At string `json:"at"`
+}
+
+// giveUp takes the place of the next answer, and ends the process.
+func giveUp(kind, text, at string) {
+	_ = json.NewEncoder(Answers).Encode(map[string]limit{"limit": {kind, text, at}})
+	os.Exit(2)
+}
+
+// GiveUpOnPanic is deferred by the main function, which calls none of the solution's code except through tasks.
+func GiveUpOnPanic() {
+	if problem := recover(); problem != nil {
+		giveUp("internal", fmt.Sprint(problem), "")
+	}
+}
+
+// The interval is in real time. It decides only how soon a hang is noticed.
+const hangCheckInterval = 300 * time.Millisecond
+
+var (
+	blockedPattern = regexp.MustCompile(`^goroutine \d+ \[(chan |select|semacquire|sync\.|coroutine)`)
+	linePattern    = regexp.MustCompile(marker + `(.+:\d+)`)
+)
+
+// watchForHangs notices that the running task is blocked in the real runtime, where no other task can get its turn to
+// help. Go's own detection would end the process as if the solution had crashed.
+func watchForHangs() {
+	for before := ""; ; {
+		time.Sleep(hangCheckInterval)
+		stacks := otherStacks()
+		// The garbage collector can block everyone for a moment, so a single look is not enough.
+		if at, areAllBlocked := findHang(stacks); areAllBlocked && stacks == before {
+			giveUp("hang", "", at)
+		}
+		before = stacks
+	}
+}
+
+// otherStacks describes all goroutines but the caller, with an empty line between two of them.
+func otherStacks() string {
+	for buffer := make([]byte, 1<<18); ; buffer = make([]byte, 4*len(buffer)) {
+		if size := runtime.Stack(buffer, true); size < len(buffer) {
+			_, others, _ := strings.Cut(string(buffer[:size]), "\n\n")
+			return others
+		}
+	}
+}
+
+func findHang(stacks string) (at string, areAllBlocked bool) {
+	for _, stack := range strings.Split(stacks, "\n\n") {
+		if !blockedPattern.MatchString(stack) {
+			return "", false
+		}
+		if line := linePattern.FindStringSubmatch(stack); line != nil && !strings.Contains(stack, "sim.handOver(") {
+			at = line[1]
+		}
+	}
+	return at, true
+}
+
+// Here returns the innermost line of the solution on the running task's stack, or an empty text.
+func Here() string { return Innermost(fullStack()) }
+
+// Innermost returns the first line of a stack, or an empty text.
+func Innermost(lines []string) string {
+	if len(lines) == 0 {
+		return ""
+	}
+	return lines[0]
+}

@@ -1,0 +1,73 @@
+package sim
+
+// Once replaces sync.Once.
+type Once struct {
+	mutex  Mutex
+	isDone bool
+}
+
+func (o *Once) Do(f func()) {
+	if o.isDone {
+		return
+	}
+	o.mutex.Lock()
+	defer o.mutex.Unlock()
+	if !o.isDone {
+		defer func() { o.isDone = true }()
+		f()
+	}
+}
+
+// DoShared replaces Do for a package variable. What f starts, such as a logger's goroutine, serves all servers, so it
+// must outlive the one that happens to call first.
+func (o *Once) DoShared(f func()) {
+	o.Do(func() {
+		task, owner := current, current.server
+		task.server, Shared.clock = Shared, max(Shared.clock, owner.clock)
+		defer func() { task.server = owner }()
+		f()
+	})
+}
+
+// OnceFunc replaces sync.OnceFunc.
+func OnceFunc(f func()) func() {
+	var once Once
+	var problem any
+	hasReturned := false
+	return func() {
+		once.Do(func() {
+			defer func() {
+				// Panicking here keeps the lines of f in the stack.
+				if problem = recover(); !hasReturned {
+					panic(problem)
+				}
+			}()
+			f()
+			hasReturned = true
+		})
+		if !hasReturned {
+			panic(problem)
+		}
+	}
+}
+
+// OnceValue replaces sync.OnceValue.
+func OnceValue[T any](f func() T) func() T {
+	var value T
+	compute := OnceFunc(func() { value = f() })
+	return func() T {
+		compute()
+		return value
+	}
+}
+
+// OnceValues replaces sync.OnceValues.
+func OnceValues[T1, T2 any](f func() (T1, T2)) func() (T1, T2) {
+	var first T1
+	var second T2
+	compute := OnceFunc(func() { first, second = f() })
+	return func() (T1, T2) {
+		compute()
+		return first, second
+	}
+}
