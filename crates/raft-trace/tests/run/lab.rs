@@ -1,6 +1,8 @@
 //! `raft-trace lab`, with the solutions in `tests/labs` in the layouts of the course's years.
 
 mod bugs;
+mod courses;
+mod go;
 mod projects;
 
 use self::projects::{Project, Style};
@@ -171,20 +173,6 @@ fn errors_name_the_students_line_in_a_lab() {
     );
     project.write("../raft/raft.go", &project.read("raft.go"));
     project.expect("..", 2, "There are several Raft packages. Choose one:");
-}
-
-/// The rewritten program must mean what the original does. The file checks that itself, when `Make` calls it.
-#[test]
-#[ignore = "needs Go 1.21"]
-fn rewriting_keeps_the_meaning_of_go_in_a_lab() {
-    let project = Project::new("language", Style::Polling);
-    project.write("language.go", include_str!("../labs/common/language.go"));
-    project.edit(
-        "raft.go",
-        "rf.run()",
-        "go func() { checkLanguage(); panic(\"all hold\") }()",
-    );
-    project.expect("--seeds 1", 1, "panics: all hold");
 }
 
 #[test]

@@ -1,0 +1,134 @@
+package main
+
+import (
+	"errors"
+	"fmt"
+	"go/token"
+	"go/types"
+	"os"
+	"strings"
+	"testing"
+)
+
+// A new Go that adds to one of these packages fails here, until the new name is kept or has a stand-in.
+func TestEveryNameInTheReviewedPackagesIsKeptOrReplaced(t *testing.T) {
+	t.Parallel()
+	source := `package subject
+
+import (. "course/kit/sim"; "context"; "maps"; "math/rand"; "sync"; "time"; %s)
+
+var _, _, _, _, _, _ = Yield, context.TODO, maps.Clone[map[int]int], rand.Int, sync.NewCond, time.Now
+%s`
+	if installedVersion >= 22 {
+		source = fmt.Sprintf(source, `v2 "math/rand/v2"`, "var _ = v2.Int")
+	} else {
+		source = fmt.Sprintf(source, "", "")
+	}
+	imports := importsOf(t, source)
+	sim := imports[0].Scope()
+	for _, real := range imports[1:] {
+		for _, name := range real.Scope().Names() {
+			object := real.Scope().Lookup(name)
+			if !object.Exported() {
+				continue
+			}
+			if refused := refusal(object); refused != "" {
+				t.Errorf("%s is neither kept nor replaced", refused)
+			}
+			// The methods of a generator are Go's own.
+			if standIn, _ := strings.CutPrefix(replacement(object), "_sim."); standIn != "" && !strings.Contains(standIn, ".") {
+				checkStandIn(t, object, sim.Lookup(standIn))
+			}
+		}
+	}
+}
+
+// importsOf type-checks a file that may import package sim.
+func importsOf(t *testing.T, source string) []*types.Package {
+	_, home := newProject(t, installedVersion, "")
+	s := newSolution(home, t.TempDir(), false)
+	s.kitFiles = os.DirFS("..")
+	f := &file{name: "a.go"}
+	check(t, s.setText(f, source))
+	p := &pkg{path: "course/subject", files: []*file{f}}
+	s.packages = []*pkg{p}
+	for _, spec := range f.syntax.Imports {
+		s.external = append(s.external, strings.Trim(spec.Path.Value, `"`))
+	}
+	check(t, s.prepare(driver(s, p)))
+	return p.types.Imports()
+}
+
+// checkStandIn compares two functions, or the exported fields and methods of two types.
+func checkStandIn(t *testing.T, real, standIn types.Object) {
+	if standIn == nil || shape(standIn.Type()) != shape(real.Type()) {
+		t.Errorf("the stand-in for %v is %v", real, standIn)
+		return
+	}
+	if _, isType := real.(*types.TypeName); !isType {
+		return
+	}
+	var members []types.Object
+	for methods, i := types.NewMethodSet(types.NewPointer(real.Type())), 0; i < methods.Len(); i++ {
+		members = append(members, methods.At(i).Obj())
+	}
+	for fields, i := real.Type().Underlying().(*types.Struct), 0; i < fields.NumFields(); i++ {
+		members = append(members, fields.Field(i))
+	}
+	for _, member := range members {
+		if member.Exported() {
+			own, _, _ := types.LookupFieldOrMethod(standIn.Type(), true, nil, member.Name())
+			checkStandIn(t, member, own)
+		}
+	}
+	if types.Comparable(real.Type()) && !types.Comparable(standIn.Type()) {
+		t.Errorf("the stand-in for %v cannot be compared", real.Type())
+	}
+}
+
+// shape spells a type without the names of packages and parameters.
+func shape(t types.Type) string {
+	signature, isFunction := t.(*types.Signature)
+	if !isFunction {
+		return types.TypeString(t, func(*types.Package) string { return "" })
+	}
+	// The names of type parameters can differ, so the programs in testdata check generic functions.
+	if count := signature.TypeParams().Len(); count > 0 {
+		return fmt.Sprint("a function with type parameters: ", count)
+	}
+	text := "func"
+	for _, tuple := range []*types.Tuple{signature.Params(), signature.Results()} {
+		text += "("
+		for i := 0; i < tuple.Len(); i++ {
+			text += shape(tuple.At(i).Type()) + ","
+		}
+		text += ")"
+	}
+	return text
+}
+
+func TestANameFromALaterGoIsRefused(t *testing.T) {
+	for _, path := range []string{"context", "maps", "sync", "time"} {
+		p := types.NewPackage(path, path)
+		added := types.NewFunc(token.NoPos, p, "Later", nil)
+		p.Scope().Insert(added)
+		if refused := refusal(added); refused != path+".Later" {
+			t.Errorf("%s.Later is refused as %q", path, refused)
+		}
+	}
+}
+
+func TestRefusalsNameTheItemAndItsLine(t *testing.T) {
+	t.Parallel()
+	for _, c := range []struct{ imported, statement, name, at string }{
+		{"reflect", "reflect.Select(nil)", "reflect.Select", "a.go:6"},
+		{"reflect", "reflect.ValueOf(0).Recv()", "(reflect.Value).Recv", "a.go:6"},
+		{"golang.org/x/sync/errgroup", "new(errgroup.Group).Wait()", "golang.org/x/sync/errgroup", "a.go:3"},
+	} {
+		_, err := preparedSource(t, fmt.Sprintf("package subject\n\nimport %q\n\nfunc Make() {\n\t%s\n}\n", c.imported, c.statement))
+		var got *limit
+		if !errors.As(err, &got) || *got != (limit{Kind: "unsupported", Text: c.name, At: c.at}) {
+			t.Errorf("%s: %v", c.statement, err)
+		}
+	}
+}

@@ -1,0 +1,92 @@
+//! What passes or fails in a course's own tests does the same here.
+
+use super::projects::{Project, Style};
+
+#[test]
+#[ignore = "needs Go 1.21"]
+fn a_repeated_entry_fails_only_where_the_tester_rejects_it_in_a_lab() {
+    let repeating = |style| {
+        let project = Project::new(&format!("repeats-{style:?}"), style);
+        let applies = "for rf.lastApplied < rf.commitIndex {";
+        let steps_back = "if rf.base < rf.lastApplied && rf.lastApplied < rf.commitIndex { rf.lastApplied-- }";
+        project.edit("raft.go", applies, &format!("{steps_back}\n{applies}"));
+        project
+    };
+    let text = repeating(Style::Polling).expect("--seeds 5", 0, "Nothing found");
+    assert!(!text.contains("Warning"), "{text}");
+    let recent = repeating(Style::Conditions);
+    recent.expect("--seeds 5 --part C", 0, "allow that in parts A to C, but not in part D");
+    recent.expect("--seeds 5", 1, "repeats an entry on applyCh");
+}
+
+#[test]
+#[ignore = "needs Go 1.21"]
+fn the_tester_of_2020_reads_apply_ch_during_make_in_a_lab() {
+    let project = Project::new("early", Style::Polling);
+    project.edit("raft.go", "rf.run()", "applyCh <- ApplyMsg{}\nrf.run()");
+    project.expect("--seeds 2", 0, "Nothing found");
+}
+
+#[test]
+#[ignore = "needs Go 1.21"]
+fn a_call_that_labrpc_rejects_fails_in_a_lab() {
+    let project = Project::new("service", Style::Channels);
+    let line = project.position("\"Raft.RequestVote\"");
+    let check = |expected: &str| {
+        let text = project.expect("--seeds 2", 1, expected);
+        assert!(text.contains(&line), "{text}");
+    };
+    project.edit("raft.go", "\"Raft.RequestVote\"", "\"raft.RequestVote\"");
+    check("calls \"raft.RequestVote\", but labrpc knows that handler only as \"Raft.RequestVote\"");
+    project.edit("raft.go", "\"raft.RequestVote\", &", "\"Raft.RequestVote\", ");
+    check("passes raft.VoteArgs to the RPC RequestVote, but its handler takes *raft.VoteArgs");
+    // The labrpc of 2026 converts the arguments.
+    project.write("proxy.go", "package raft\n\ntype Rfproxy struct{}\n");
+    project.expect("--seeds 2", 0, "Nothing found");
+}
+
+#[test]
+#[ignore = "needs Go 1.21"]
+fn a_reused_reply_is_a_warning_in_a_lab() {
+    let project = Project::new("reused", Style::Polling);
+    let call = "if !rf.peers[peer].Call(\"Raft.RequestVote\"";
+    project.edit("raft.go", call, &format!("reply.Term = 1; {call}"));
+    let line = project.position(call);
+    project.expect(
+        "--seeds 2",
+        0,
+        &format!("Reply.Term is already set when labgob decodes into it ({line})"),
+    );
+}
+
+#[test]
+#[ignore = "needs Go 1.21"]
+fn a_tinykv_must_read_the_conf_state_after_2a_in_a_lab() {
+    let project = Project::tinykv("members");
+    project.edit("raft.go", "members.Nodes...", "members.Nodes[:0]...");
+    let line = project.position("config.peers");
+    for (words, code) in [("--seeds 5", 1), ("--seeds 5 --part 2A", 0)] {
+        let text = project.expect(words, code, "takes its peers only from Config.peers");
+        assert!(text.contains(&line), "{text}");
+    }
+}
+
+#[test]
+#[ignore = "needs Go 1.21"]
+fn a_changed_constructor_is_refused_by_name_in_a_lab() {
+    let project = Project::new("constructor", Style::Polling);
+    let line = project.position("func Make(");
+    project.edit("raft.go", "func Make(", "func NewNode(");
+    project.expect("", 2, &format!("has named that function `NewNode` ({line})"));
+    project.write(
+        "make.go",
+        "package raft\n\nvar Make = NewNode // with an ApplyMsg channel\n",
+    );
+    project.expect("--seeds 2", 0, "Nothing found");
+    project.edit("raft.go", "func NewNode(", "func NewNode(name string, ");
+    project.expect("", 2, "cannot call this Make (make.go:3)");
+
+    let tinykv = Project::tinykv("constructor-tinykv");
+    tinykv.edit("raft.go", "func NewRawNode(", "func Open(");
+    tinykv.expect("", 2, "Rename it to `NewRawNode`");
+}

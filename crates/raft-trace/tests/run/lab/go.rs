@@ -1,0 +1,78 @@
+//! Correct Go either runs or is refused with exit code 2. The Go module's own tests compare the two runtimes.
+
+use std::path::Path;
+
+use super::projects::{Project, Style};
+use crate::toolchains;
+
+/// Adds a file, and lets `Make` call the function `probe` in it.
+fn probed(name: &str, style: Style, source: &str) -> Project {
+    let project = Project::new(name, style);
+    project.edit("raft.go", "rf.run()", "probe()\nrf.run()");
+    write_probe(&project, source);
+    project
+}
+
+fn write_probe(project: &Project, source: &str) {
+    project.write("probe.go", &format!("package raft\n{source}\n"));
+}
+
+#[test]
+#[ignore = "needs Go 1.21"]
+fn the_go_module_passes_its_own_tests_in_a_lab() {
+    let module = Path::new(env!("CARGO_MANIFEST_DIR")).join("lab");
+    toolchains::run(&module, &["go", "test", "./builder", "./standins/..."]);
+}
+
+#[test]
+#[ignore = "needs Go 1.21"]
+fn the_testers_colors_and_embedded_files_build_in_a_lab() {
+    let source = r#"import (_ "embed"; "course/tester1")
+        //go:embed title.txt
+        var title string
+        func probe() { tester.AnnotateCheckerEnd(title[:4], "", tester.COLOR_SUCCESS) }"#;
+    let project = probed("colors", Style::Channels, source);
+    project.expect("", 2, "does not build:\n  probe.go:3: pattern title.txt");
+    project.write("title.txt", "Raft");
+    project.expect("--seeds 2", 0, "Nothing found");
+}
+
+#[test]
+#[ignore = "needs Go 1.21"]
+fn a_shared_goroutine_outlives_the_server_that_starts_it_in_a_lab() {
+    let source = r#"import "sync"
+        var once, lines = sync.Once{}, make(chan string)
+        func probe() {
+            once.Do(func() { go func() { for range lines {} }() })
+            lines <- "started"
+        }"#;
+    probed("shared", Style::Polling, source).expect("--seeds 20", 0, "Nothing found");
+}
+
+#[test]
+#[ignore = "needs Go 1.21"]
+fn our_limits_are_not_the_students_bugs_in_a_lab() {
+    let project = probed("limits", Style::Polling, "");
+    let check = |source: &str, expected: &str| {
+        write_probe(&project, source);
+        let text = project.expect("--seeds 2", 2, expected);
+        assert!(text.contains("a limit of raft-trace, not a bug in your code"), "{text}");
+    };
+    check(
+        "import \"reflect\"\nfunc probe() { reflect.ValueOf(make(chan int)).Close() }",
+        "uses (reflect.Value).Close (probe.go:3)",
+    );
+    check(
+        "import \"io\"\nfunc probe() { r, w := io.Pipe(); go w.Close(); io.ReadAll(r) }",
+        "our scheduler hangs, because a goroutine waits for something that is not simulated (probe.go:3)",
+    );
+    check(
+        "func probe() {}\nfunc init() { c := make(chan int); go close(c); <-c }",
+        "a package initializer waits for a goroutine or a timer (probe.go:3)",
+    );
+    // The copy has a name of ours in each file.
+    check(
+        "var _sim int\nfunc probe() { _sim++ }",
+        "our rewritten copy does not build",
+    );
+}
