@@ -17,6 +17,7 @@ use crate::fuzz::{FuzzTarget, TARGETS};
 use crate::metadata::{Metadata, npm_libraries};
 use crate::process::{self, TaskResult};
 use crate::say;
+use crate::toolchains::GO_FOR_LABS;
 use crate::tools;
 
 struct Check {
@@ -84,6 +85,10 @@ const CHECKS: &[Check] = &[
     Check {
         name: "Python lints and types",
         run: || process::run(process::npm(".", "run --silent python")),
+    },
+    Check {
+        name: "Go format and lints",
+        run: go_lints,
     },
     Check {
         name: "docs",
@@ -173,6 +178,24 @@ fn web_lints() -> TaskResult {
         "clippy -q --locked -p web --profile page --target wasm32-unknown-unknown -- --deny warnings",
     ))?;
     process::run(process::cargo(&format!("clippy -q {TURN} -- --deny warnings")))
+}
+
+/// Go is optional. The adapter for TinyKV compiles only next to a solution, so a test vets it.
+fn go_lints() -> TaskResult {
+    if let Some(reason) = GO_FOR_LABS.absence() {
+        say::line(&format!("skipped: {reason}"));
+        return Ok(());
+    }
+    let in_module = |program: &str, words: &str| {
+        let mut command = process::program(program);
+        command.current_dir(process::root().join("crates/raft-trace/lab"));
+        command.args(words.split(' '));
+        command
+    };
+    let unformatted = process::read(&mut in_module("gofmt", "-l . ../tests/labs"))?;
+    let problem = |file| format!("crates/raft-trace/lab/{file} is not formatted: run `gofmt -w` on it");
+    verdict(&unformatted.lines().map(problem).collect::<Vec<_>>())?;
+    process::run(&mut in_module("go", "vet ./builder ./host ./mit ./sim ./standins/..."))
 }
 
 /// Compiles what `bench`, `libraries`, `fuzz core` and `fuzz code` run.
