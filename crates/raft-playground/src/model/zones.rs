@@ -7,7 +7,6 @@ use raft_core::Settings;
 use raft_sim::{Config, Zones, ZonesError};
 
 use super::{Tally, TallyGroup};
-use crate::collect::Collect;
 
 /// The layouts that the menu offers.
 pub const LAYOUTS: [&str; 5] = ["1+1", "2+2", "3+2", "1+1+1", "2+2+1"];
@@ -180,7 +179,7 @@ impl FailureTable {
             (self.config.raft.election_timeout_us_min > Settings::default().election_timeout_us_min)
                 .then(|| words::assumed_timeout(self.config.raft.election_timeout_us_min)),
         ];
-        notes.into_iter().flatten().collect_vec()
+        notes.into_iter().flatten().collect()
     }
 }
 
@@ -191,6 +190,7 @@ pub fn parse_zones(text: &str) -> Result<Zones, Text> {
             ZonesError::Count => words::bad_count(Zones::ZONES_MAX as u64),
             ZonesError::Name { nth } => words::bad_name(nth, Zones::NAME_CHARS_MAX as u64),
             ZonesError::Size { nth } => words::bad_size(nth),
+            ZonesError::Witness => words::no_witnesses(),
             ZonesError::RoundTrips { pairs: 0 } => words::no_round_trips(),
             ZonesError::RoundTrips { pairs } => words::bad_round_trips(pairs),
             // The text alone cannot cause the last two.
