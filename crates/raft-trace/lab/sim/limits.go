@@ -7,6 +7,7 @@ import (
 	"regexp"
 	"runtime"
 	"strings"
+	"sync/atomic"
 	"time"
 )
 
@@ -34,7 +35,10 @@ func GiveUpOnPanic() {
 }
 
 // The interval is in real time. It decides only how soon a hang is noticed.
-const hangCheckInterval = 300 * time.Millisecond
+const hangCheckInterval = 200 * time.Millisecond
+
+// choices counts how often the scheduler has chosen a task.
+var choices atomic.Int64
 
 var (
 	blockedPattern = regexp.MustCompile(`^goroutine \d+ \[(chan |select|semacquire|sync\.|coroutine)`)
@@ -44,8 +48,14 @@ var (
 // watchForHangs notices that the running task is blocked in the real runtime, where no other task can get its turn to
 // help. Go's own detection would end the process as if the solution had crashed.
 func watchForHangs() {
-	for before := ""; ; {
+	seen, before := int64(-1), ""
+	for {
 		time.Sleep(hangCheckInterval)
+		// Listing thousands of goroutines is too slow for a run that is making progress.
+		if count := choices.Load(); count != seen {
+			seen, before = count, ""
+			continue
+		}
 		stacks := otherStacks()
 		// The garbage collector can block everyone for a moment, so a single look is not enough.
 		if at, areAllBlocked := findHang(stacks); areAllBlocked && stacks == before {

@@ -52,12 +52,14 @@ type Task struct {
 	server *Server
 	body   func()
 	// resume belongs to the real goroutine that runs the task.
-	resume  chan struct{}
-	isDone  bool
-	spins   int
-	rounds  int
-	locks   int
-	waiting *wait
+	resume chan struct{}
+	isDone bool
+	spins  int
+	rounds int
+	locks  []*lockState
+	// awaitsWriting is the lock that counts the task among its waiting writers.
+	awaitsWriting *lockState
+	waiting       *wait
 }
 
 // Failure is a panic, an exit or an endless loop. No task runs after it.
@@ -92,7 +94,12 @@ func NewServer(index int, seed uint64, now int64) *Server {
 }
 
 // Crash stops the server's tasks and timers for good.
-func (s *Server) Crash() { s.isDown, s.timers = true, nil }
+func (s *Server) Crash() {
+	s.isDown, s.timers = true, nil
+	for _, task := range s.tasks {
+		task.abandonLocks()
+	}
+}
 
 // Go starts a task that calls the named function of the solution.
 func (s *Server) Go(name string, body func()) *Task {
@@ -147,7 +154,7 @@ func Yield() {
 	server.clock++
 	server.steps++
 	Loop()
-	if server.Stalls && task.locks == 0 && server.schedule.Intn(1_000) < stallsPerMille {
+	if server.Stalls && len(task.locks) == 0 && server.schedule.Intn(1_000) < stallsPerMille {
 		pause(server.schedule.Int63n(stallMax))
 	} else if len(ready) > 0 {
 		task.Wake()
@@ -161,7 +168,7 @@ func Loop() {
 	task.spins++
 	switch {
 	case task == driver:
-	case task.locks == 0 && (task.spins > spinsMax || task.server.steps > stepsMax):
+	case len(task.locks) == 0 && (task.spins > spinsMax || task.server.steps > stepsMax):
 		pause(timerMin)
 		task.spins = min(task.spins, spinsMax-4)
 	case task.spins > lockedSpinsMax:
@@ -203,6 +210,7 @@ func handOver() {
 }
 
 func choose() *Task {
+	choices.Add(1)
 	for len(ready) > 0 && Failed == nil {
 		slot, last := 0, len(ready)-1
 		if last > 0 {

@@ -1,6 +1,9 @@
 package sim
 
-import "sync"
+import (
+	"slices"
+	"sync"
+)
 
 // lockState serves both kinds of mutexes. Like the real ones, it can be compared, and a copy is independent of the
 // original. That is why it has linked lists instead of slices.
@@ -50,6 +53,7 @@ func (l *lockState) lock(toWrite bool) {
 	Yield()
 	if toWrite {
 		l.writersWaiting++
+		current.awaitsWriting = l
 	}
 	for !l.isFree(toWrite) {
 		l.waiting.add(current)
@@ -57,6 +61,7 @@ func (l *lockState) lock(toWrite bool) {
 	}
 	if toWrite {
 		l.writersWaiting--
+		current.awaitsWriting = nil
 	}
 	l.take(toWrite)
 }
@@ -72,24 +77,50 @@ func (l *lockState) tryLock(toWrite bool) bool {
 
 func (l *lockState) take(toWrite bool) {
 	l.holds, l.isWriteLocked = l.holds.with(&hold{task: current, since: current.server.clock, site: Caller(2)}), toWrite
-	current.locks++
+	current.locks = append(current.locks, l)
 }
 
 func (l *lockState) unlock(toWrite bool) {
 	if l.holds == nil || l.isWriteLocked != toWrite {
 		Fail("panic", "sync: unlock of unlocked mutex")
 	}
-	released := l.holds
-	for released != nil && released.task != current {
-		released = released.next
-	}
+	released := l.holdOf(current)
 	// Go allows a goroutine to release a lock that another one has taken.
 	if released == nil {
 		released = l.holds
 	}
-	released.task.locks = max(released.task.locks-1, 0)
+	l.release(released)
+}
+
+func (l *lockState) holdOf(task *Task) *hold {
+	found := l.holds
+	for found != nil && found.task != task {
+		found = found.next
+	}
+	return found
+}
+
+func (l *lockState) release(released *hold) {
+	// The task does not know about a copy that was made while it held the lock.
+	if slot := slices.Index(released.task.locks, l); slot >= 0 {
+		released.task.locks = slices.Delete(released.task.locks, slot, slot+1)
+	}
 	l.holds, l.isWriteLocked = l.holds.without(released), false
 	l.waiting.wakeAll()
+}
+
+// abandonLocks keeps a task of a crashed server from blocking the other servers through a lock in a package variable.
+// In the course's tests, that goroutine would run on and unlock.
+func (t *Task) abandonLocks() {
+	for _, l := range slices.Clone(t.locks) {
+		if held := l.holdOf(t); held != nil {
+			l.release(held)
+		}
+	}
+	if l := t.awaitsWriting; l != nil {
+		l.writersWaiting--
+		l.waiting.wakeAll()
+	}
 }
 
 // Mutex replaces sync.Mutex.

@@ -39,12 +39,15 @@ fn the_testers_colors_and_embedded_files_build_in_a_lab() {
 
 #[test]
 #[ignore = "needs Go 1.21"]
-fn a_shared_goroutine_outlives_the_server_that_starts_it_in_a_lab() {
-    let source = r#"import "sync"
-        var once, lines = sync.Once{}, make(chan string)
+fn a_crash_leaves_shared_goroutines_and_locks_usable_in_a_lab() {
+    let source = r#"import ("sync"; "time")
+        var once, lines, shared = sync.Once{}, make(chan string), sync.RWMutex{}
         func probe() {
             once.Do(func() { go func() { for range lines {} }() })
             lines <- "started"
+            shared.RLock()
+            shared.RUnlock()
+            go func() { shared.Lock(); time.Sleep(200 * time.Millisecond); shared.Unlock() }()
         }"#;
     probed("shared", Style::Polling, source).expect("--seeds 20", 0, "Nothing found");
 }
