@@ -3,6 +3,7 @@ package host
 import (
 	"reflect"
 	"regexp"
+	"slices"
 	"strings"
 
 	"rafttrace/lab/sim"
@@ -29,12 +30,14 @@ type journal struct {
 	// us is the time of the current step.
 	us int64
 	// writes have not been reported yet.
-	writes  []Write
-	replies map[*sim.Task]*Reply
+	writes []Write
 }
 
 // Reply follows an RPC handler, to find the statement that decides its answer.
 type Reply struct {
+	server *Server
+	// task is the last one that has worked on the reply. A handler can leave that to another goroutine.
+	task   *sim.Task
 	method string
 	value  reflect.Value
 	watched
@@ -44,7 +47,7 @@ type Reply struct {
 
 var verdictPattern = regexp.MustCompile(`grant|succe|^(is)?(ok|voted?|accept(ed)?|agree)$`)
 
-var changes = journal{replies: map[*sim.Task]*Reply{}}
+var changes journal
 
 // Watch has the journal follow the fields of a Raft, and any other structs.
 func (s *Server) Watch(roots ...any) {
@@ -89,27 +92,28 @@ func (c *cluster) probe(probe sim.Probe) {
 		return
 	}
 	c.servers[probe.Server].recordChanges(probe.Lines)
-	if reply := changes.replies[sim.Current()]; reply != nil {
+	for _, reply := range c.servers[probe.Server].replies {
 		reply.probe(probe)
 	}
 }
 
-// WatchReply follows the running task until the call to Source. It returns nil unless the journal is kept.
-func WatchReply(method string, value reflect.Value) *Reply {
+// WatchReply follows a reply until the call to Source. It returns nil unless the journal is kept.
+func (s *Server) WatchReply(method string, value reflect.Value) *Reply {
 	if sim.OnProbe == nil {
 		return nil
 	}
-	reply := &Reply{method: method, value: value}
+	reply := &Reply{server: s, task: sim.Current(), method: method, value: value}
 	reply.compare(value, func(Write) {})
-	changes.replies[sim.Current()] = reply
+	s.replies = append(s.replies, reply)
 	return reply
 }
 
 func (r *Reply) probe(probe sim.Probe) {
-	if probe.IsReturn && probe.IsIn(r.method) {
+	if probe.IsReturn && r.task == sim.Current() && probe.IsIn(r.method) {
 		r.returned = probe.Lines()
 	}
 	r.compare(r.value, func(write Write) {
+		r.task = sim.Current()
 		name := strings.ToLower(write.Field)
 		isVerdict := verdictPattern.MatchString(name)
 		switch {
@@ -126,7 +130,7 @@ func (r *Reply) probe(probe sim.Probe) {
 // Source returns the statement that has decided the reply, or else the given position of the handler.
 func (r *Reply) Source(handler string) string {
 	if r != nil {
-		delete(changes.replies, sim.Current())
+		r.server.replies = slices.DeleteFunc(r.server.replies, func(open *Reply) bool { return open == r })
 		for _, lines := range [][]string{r.accepted, r.returned, r.changed} {
 			if len(lines) > 0 {
 				return strings.Join(lines, " ← ")

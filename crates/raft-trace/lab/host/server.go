@@ -14,8 +14,9 @@ type Server struct {
 	hasNews bool
 	// reportedLog is the log that the command knows.
 	reportedLog *Log
-	// roots are what the journal follows.
-	roots []watchedRoot
+	// The journal follows these.
+	roots   []watchedRoot
+	replies []*Reply
 	service
 }
 

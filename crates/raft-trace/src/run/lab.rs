@@ -12,11 +12,13 @@
 //! which quotes the solution's `source`.
 
 mod build;
+mod conventions;
 mod deadlock;
 mod deliveries;
 mod explanation;
 mod harm;
 mod journal;
+mod limit;
 mod lost_state;
 mod package;
 pub(super) mod protocol;

@@ -35,7 +35,7 @@ const REFUSES_UP_TO_DATE: Phrase = Phrase(
     "a server refuses its vote to a candidate whose log is up to date",
     "Candidate 的日志足够新，节点却拒绝投票",
 );
-const NEXT_NOT_LOWERED: Phrase = Phrase(
+pub(super) const NEXT_NOT_LOWERED: Phrase = Phrase(
     "a leader does not lower nextIndex after a rejection, or the follower's hint leads it back to the same index",
     "Leader 被拒绝后没有减小 nextIndex，或者 Follower 给出的提示又让它回到了同一个索引",
 );
@@ -47,7 +47,7 @@ const REJECTS_FIRST: Phrase = Phrase(
     "a follower rejects a request that starts at the beginning of the log; check prevLogTerm for index 0",
     "请求从日志开头发起，Follower 却拒绝了它；请检查索引 0 对应的 prevLogTerm",
 );
-const MATCH_TOO_HIGH: Phrase = Phrase(
+pub(super) const MATCH_TOO_HIGH: Phrase = Phrase(
     "a leader's matchIndex is higher than what the follower acknowledged",
     "Leader 的 matchIndex 超过了 Follower 确认过的位置",
 );

@@ -267,6 +267,15 @@ fn check_maelstrom(program: &str, file: &str, text: &str, check: [&str; 2]) {
 }
 
 #[test]
+fn unreadable_maelstrom_messages_reveal_no_roles() {
+    let node = include_str!("../programs/maelstrom.cjs").replace("append_entries", "push");
+    let node = changed(&node, "_ok`", "_done`");
+    let words = "run --maelstrom --servers 3 --timeout-ms 300 --seeds 1 --without partitions,pauses -- node node.cjs";
+    let text = expect(&folder("roles", "node.cjs", &node), words, 1, "roles are unknown");
+    assert!(!text.contains("follower") && !text.contains("candidate"), "{text}");
+}
+
+#[test]
 fn maelstrom_node_in_javascript() {
     check_maelstrom(
         "node node.cjs",

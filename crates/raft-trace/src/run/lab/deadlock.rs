@@ -4,8 +4,8 @@ use std::iter::successors;
 
 use serde::Deserialize;
 
-use super::explanation::{Explanation, Place};
-use super::source::Sources;
+use super::explanation::{Explanation, Focus, Place};
+use super::source::{Frame, Sources};
 use crate::describe::plain;
 use crate::language::{Phrase, pick};
 use crate::localized;
@@ -127,10 +127,14 @@ pub(super) fn explain(waits: &[Wait], sources: &Sources) -> Option<(usize, Expla
         Some(waiter) if last.what == "ended" => {
             Place::new(localized!("The lock was taken", "获取这把锁"), &waiter.locked_at)
         }
-        _ => Place::new(
-            localized!("The wait that never ends is", "永远等不到结果"),
-            last.at.as_deref().unwrap_or_default(),
-        ),
+        _ => {
+            let (stack, holder) = (last.at.as_deref().unwrap_or_default(), chain.iter().rev().nth(1));
+            let locked_at = holder
+                .filter(|_| !last.is_self)
+                .map_or(&last.locked_at, |it| &it.locked_at);
+            let place = Place::new(localized!("The wait that never ends is", "永远等不到结果"), stack);
+            place.with_focus(under_lock(sources, stack, locked_at))
+        }
     };
     let found = Explanation {
         headline: localized!("Deadlock on {}", "{} 发生死锁", name(first.server)),
@@ -139,6 +143,21 @@ pub(super) fn explain(waits: &[Wait], sources: &Sources) -> Option<(usize, Expla
         ..Explanation::default()
     };
     Some((first.server, found.with_causes(causes, chain.len() > 1 || last.is_self)))
+}
+
+/// The function that has taken the lock is the one that should have released it before it waited.
+fn under_lock(sources: &Sources, stack: &[String], locked_at: &[String]) -> Focus {
+    let lockers = sources.frames(locked_at);
+    let is_locker = |frame: &Frame| {
+        lockers
+            .iter()
+            .any(|it| it.function == frame.function && it.position() != frame.position())
+    };
+    sources
+        .frames(stack)
+        .iter()
+        .position(is_locker)
+        .map_or(Focus::Statement, Focus::Slot)
 }
 
 impl Wait {

@@ -269,7 +269,9 @@ fn repeat(harm: &Harm, run: &LabRun) -> Explanation {
         }
         ("snapshot", _) => explain(vec![this, before.place()], &[SNAPSHOT_INDEX, WRONG_ORDER], false),
         _ if harm.senders_differ => explain(vec![this, before.place()], &[TWO_SENDERS, NOT_ADVANCED], false),
-        _ => explain(vec![this], &[NOT_ADVANCED, WRONG_INDEX], false),
+        // The last applied index is in order, so the bug is between it and the channel.
+        _ if has_reached => explain(vec![this], &[], false),
+        _ => explain(vec![this], &[NOT_ADVANCED], false),
     }
 }
 

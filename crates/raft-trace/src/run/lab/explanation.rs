@@ -44,6 +44,8 @@ pub(super) enum Focus {
     Panic,
     /// The first that counts votes.
     Election,
+    /// The one in this slot.
+    Slot(usize),
 }
 
 impl Focus {
@@ -52,6 +54,7 @@ impl Focus {
         let longer_than = |lines| frames.iter().position(|it| it.body_lines() > lines);
         let preferred = match self {
             Focus::Statement => None,
+            Focus::Slot(slot) => Some(slot),
             Focus::Panic => longer_than(ACCESSOR_LINES_MAX),
             Focus::Election => frames.iter().position(|it| it.mentions("grant")),
         };

@@ -2,12 +2,14 @@
 
 use serde::Deserialize;
 
+use super::conventions;
 use super::deliveries::Delivery;
 use super::explanation::{Explanation, Focus, Place};
 use super::journal::{Field, Write};
 use super::lost_state;
 use super::protocol::LabRun;
 use super::source::Frame;
+use crate::describe::plain;
 use crate::language::Phrase;
 use crate::localized;
 use crate::run::protocol::short;
@@ -74,6 +76,16 @@ pub(super) fn stop(harm: &Harm, run: &LabRun, at_us: u64) -> Explanation {
             &run.sources.function(&[name]),
         )
     };
+    if let Some(headline) = conventions::headline(&harm.kind, &server, &plain(&harm.text)) {
+        let place = match harm.at.is_empty() {
+            true => function("newRaft"),
+            false => Place::new(localized!("{server} did that", "{server} 这样做"), &harm.at),
+        };
+        return Explanation {
+            headline,
+            ..found(place)
+        };
+    }
     match harm.kind.as_str() {
         "ready" => found(function("Advance")).with_causes(&[NOT_ADVANCED], false),
         "unstable" => found(function("Ready")).with_causes(&[STABLED_TOO_HIGH], false),

@@ -51,18 +51,19 @@ pub(super) fn second_vote(run: &LabRun, history: &History, first: &Step, second:
             ..Explanation::default()
         };
     };
-    let votes = run
-        .journal
-        .life(server, first_us)
-        .into_iter()
-        .filter(|it| it.kind == Field::Vote);
-    let mut votes = votes.filter(|it| (first_us..=second_us).contains(&it.us));
-    let replaced = votes.find(|it| it.old == candidate && !it.is_first);
-    match replaced {
-        None if recorded.new != candidate && candidate == run.journal.id(server) => {
+    // The vote field is cleared when the term begins, so what counts is what has happened to it since it was set.
+    let term_us = run.journal.last(server, first_us, Field::Term).map_or(0, |it| it.us);
+    let is_record =
+        |it: &Write| (term_us..=first_us).contains(&it.us) && it.new == candidate || std::ptr::eq(it, recorded);
+    let votes = run.journal.life(server, first_us).into_iter();
+    let votes = votes.filter(|it| it.kind == Field::Vote && it.us <= second_us);
+    let mut votes = votes.skip_while(|it| !is_record(it));
+    let is_recorded = votes.next().is_some_and(|it| it.new == candidate);
+    match votes.next() {
+        _ if !is_recorded && candidate == run.journal.id(server) => {
             explain(vec![granted], cause_text(&Cause::of(Rule::RecordOwnVote)))
         }
-        None if recorded.new != candidate => explain(vec![granted], NOT_RECORDED.to_string()),
+        _ if !is_recorded => explain(vec![granted], NOT_RECORDED.to_string()),
         Some(write) if write.new != other || write.us < second_us => {
             let what = localized!("{voter} set {} to {}", "{voter} 把 {} 改为 {} ", write.field, write.new);
             let cause = match write.new < run.journal.id(0) {

@@ -23,6 +23,7 @@ use super::Lab;
 use super::deadlock::Wait;
 use super::harm::Harm;
 use super::journal::{Journal, Write};
+use super::limit::Limit;
 use super::source::Sources;
 use super::survey::Guess;
 use crate::diagnosis::NO_HINTS;
@@ -98,8 +99,7 @@ struct Settings<'a> {
     seed: u64,
     stalls: bool,
     snapshot_interval: u64,
-    go_version: u32,
-    ignores_repeats: bool,
+    project: &'a Value,
     output_file: &'a str,
     keeps_journal: bool,
     fields: &'a BTreeMap<String, String>,
@@ -150,8 +150,7 @@ impl LabProcess {
             seed: script.seed,
             stalls: conditions.stalls,
             snapshot_interval: conditions.snapshot_interval,
-            go_version: built.description.go_version,
-            ignores_repeats: built.description.ignores_repeats,
+            project: &built.description.project,
             output_file: if lab.settings.debug { "output.txt" } else { "" },
             keeps_journal,
             fields: &lab.settings.fields,
@@ -242,6 +241,9 @@ impl LabProcess {
             )
         });
         let reply = line.and_then(|line| {
+            if let Some(limit) = Limit::in_answer(&line) {
+                return Err(Failure::Unusable(limit.describe()));
+            }
             serde_json::from_slice(&line).map_err(|error| {
                 Failure::Unusable(localized!("gave an invalid answer: {error}.", "的应答无效：{error}。"))
             })

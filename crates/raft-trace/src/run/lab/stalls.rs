@@ -11,7 +11,7 @@ use crate::run::blame::Stall;
 use crate::run::judge::timed;
 use crate::run::recovery::Stuck;
 use crate::run::server::name;
-use crate::run::stall::Evidence;
+use crate::run::stall::{Evidence, MATCH_TOO_HIGH, NEXT_NOT_LOWERED};
 
 const NOT_APPLIED: Phrase = Phrase(
     "committed entries are not sent to applyCh, because the goroutine that sends them is not woken, is blocked or has ended",
@@ -72,33 +72,40 @@ fn from_evidence(inquiry: Inquiry<'_>, evidence: &Evidence, stall: &Stall) -> Ex
     let happened = history.events()[evidence.event];
     let (server, id) = (usize::from(happened.server.0), Some(happened.server));
     let end_us = history.events().last().map_or(0, |it| it.at_us);
-    let follower = stall
+    let own = || journal.before(server, end_us).filter(|_| !evidence.blames_receiver());
+    let elected_us = journal.last(server, end_us, Field::Role).map_or(0, |it| it.us);
+    let refused = stall
         .exchange
         .as_ref()
         .filter(|it| it.is_refused())
-        .and_then(|it| it.request.message.to);
-    let last_set = match follower {
-        _ if evidence.blames_receiver() => None,
-        _ if evidence.is_about_committing() => journal
-            .last(server, end_us, Field::Commit)
-            .filter(|it| history.state(history.position_at(it.us)).server(happened.server).role == Role::Leader),
-        Some(to) => journal
-            .before(server, end_us)
-            .find(|it| it.kind == Field::Next && journal.is_about(it, to.0.into())),
-        None => None,
+        .map(|it| it.request.message);
+    let about_follower = |kind| {
+        let follower = refused?.to?.0.into();
+        own().find(|it| it.kind == kind && journal.is_about(it, follower))
     };
-    let last_set = last_set.filter(|it| !it.is_first && (it.kind == Field::Commit || it.old != 0));
-    let mut places: Vec<Place> = Vec::from_iter(last_set.map(|it| {
-        Place::new(
-            localized!(
-                "{} last set {} to {}",
-                "{} 最后一次把 {} 改为 {} ",
-                name(server),
-                it.field,
-                it.new
-            ),
-            &it.at,
-        )
+    let (mut causes, matched) = (&evidence.causes[..], about_follower(Field::Match));
+    let previous = refused.and_then(|it| i64::try_from(it.index?).ok());
+    let is_too_high = matched.zip(previous).map(|(matched, previous)| matched.new >= previous);
+    let culprit = match is_too_high.filter(|_| causes.contains(&MATCH_TOO_HIGH)) {
+        Some(true) => {
+            causes = &[MATCH_TOO_HIGH];
+            matched
+        }
+        _ if evidence.is_about_committing() => own().find(|it| it.kind == Field::Commit && it.us > elected_us),
+        known => {
+            causes = if known.is_some() { &[NEXT_NOT_LOWERED] } else { causes };
+            about_follower(Field::Next).filter(|it| it.us > elected_us && causes.contains(&NEXT_NOT_LOWERED))
+        }
+    };
+    let mut places = Vec::from_iter(culprit.map(|it| {
+        let what = localized!(
+            "{} last set {} to {}",
+            "{} 最后一次把 {} 改为 {} ",
+            name(server),
+            it.field,
+            it.new
+        );
+        Place::new(what, &it.at)
     }));
     if stall.exchange.is_none() {
         let is_related = |it: &&Flight| match evidence.blames_receiver() {
@@ -121,7 +128,7 @@ fn from_evidence(inquiry: Inquiry<'_>, evidence: &Evidence, stall: &Stall) -> Ex
         places,
         ..Explanation::default()
     }
-    .with_causes(&evidence.causes, true)
+    .with_causes(causes, true)
 }
 
 /// The lagging server has committed the leader's whole log, so only its state machine is behind.

@@ -4,7 +4,7 @@ use super::explanation::{Explanation, Place};
 use super::harm::{self, Harm};
 use super::protocol::{LabRun, Note};
 use super::rules::Inquiry;
-use super::{deadlock, deliveries, stalls};
+use super::{conventions, deadlock, deliveries, stalls};
 use crate::describe::plain;
 use crate::diagnosis::indexes;
 use crate::mistake::{self, Mistake, Scope};
@@ -214,6 +214,14 @@ fn withdrawn_vote(history: &History, violation: &Violation) -> Option<String> {
 
 fn explain_note(note: &Note, run: &LabRun) -> Explanation {
     let text = plain(&note.text);
+    if let Some((headline, position)) = conventions::warning(&note.kind, &text) {
+        let stack = Vec::from_iter((!position.is_empty()).then(|| position.to_owned()));
+        return Explanation {
+            headline,
+            places: vec![Place::new(localized!("That happened", "发生"), &stack)],
+            ..Explanation::default()
+        };
+    }
     match text.split_once(' ') {
         Some((promised, actual)) if note.kind == "promise" => Explanation {
             headline: localized!(

@@ -62,7 +62,7 @@ bugs! {
     two_goroutines_that_apply_in_a_lab: Conditions, "style.go", "rf.deliver(messages)" => "go rf.deliver(messages)",
         ["skips an entry on applyCh", "two goroutines send on applyCh", "rf.applyCh <- message"];
     an_entry_that_is_applied_twice_in_a_lab: Channels, "style.go", "batch = nil" => "batch = batch[len(batch)-1:]; if batch[0].CommandIndex != 3 { batch = nil }",
-        ["repeats an entry on applyCh", "it hands over entry 3 when 4 is next", "rf.applyCh <- message"];
+        ["repeats an entry on applyCh", "it hands over entry 3 when 4 is next", "rf.deliver(batch)"];
     a_snapshot_that_is_not_restored_in_a_lab: Polling, "raft.go", "rf.snapshot = persister.ReadSnapshot()" => "",
         ["started without a snapshot", "the disk has no snapshot", "in persist", "rf.persister.Save("];
     a_snapshot_that_is_not_applied_in_a_lab: Channels, "raft.go", "rf.snapshot = index, index, args.Data" => "rf.snapshot, rf.lastApplied = index, index, args.Data, index",
@@ -137,7 +137,7 @@ fn figure_8_in_tinykv_in_a_lab() {
     let project = Project::tinykv("tinykv-figure-8");
     // Otherwise every acknowledgement includes the leader's own entry.
     project.edit("raft.go", "return rn.Propose(nil)", "r.replicate()");
-    check(&project, bug, &["(rule commit-own-term-only)", "commit"]);
+    check(&project, bug, &["(rule commit-own-term-only)", "r.Commit ="]);
     assert!(
         project
             .read("raft-failure.jsonl")
@@ -152,7 +152,7 @@ fn an_overwritten_entry_that_is_not_saved_in_tinykv_in_a_lab() {
     check(
         &Project::tinykv("tinykv-stabled"),
         bug,
-        &["`stabled` is not lowered", "entries"],
+        &["`stabled` is not lowered", "r.log = append("],
     );
 }
 
@@ -163,6 +163,6 @@ fn a_snapshot_that_is_not_handed_out_in_tinykv_in_a_lab() {
     check(
         &Project::tinykv("tinykv-snapshot"),
         bug,
-        &["installs a snapshot without handing it over", "applied"],
+        &["installs a snapshot without handing it over", "r.Applied"],
     );
 }
