@@ -173,6 +173,9 @@ func (c *cluster) summarize(now int64) *Summary {
 	for _, server := range c.servers {
 		if server != nil && sim.Failed == nil {
 			summary.Waits = append(summary.Waits, server.LongWaits(now-longWait)...)
+			if sim.Settings.KeepsJournal {
+				summary.Idle = append(summary.Idle, server.IdleWaits(now-longWait)...)
+			}
 		}
 	}
 	c.adapter.Summarize(summary)

@@ -85,6 +85,7 @@ type answer struct {
 // Summary is the last answer of a run.
 type Summary struct {
 	Waits    []sim.Wait `json:"waits,omitempty"`
+	Idle     []sim.Wait `json:"idle,omitempty"`
 	Warnings []Warning  `json:"warnings,omitempty"`
 	// What the solution has shown that it implements.
 	Replicates bool `json:"replicates"`

@@ -57,6 +57,16 @@ func (s *Server) LongWaits(before int64) (waits []Wait) {
 	return waits
 }
 
+// IdleWaits lists the solution's own goroutines that have waited since before the given time for anything but a lock.
+func (s *Server) IdleWaits(before int64) (waits []Wait) {
+	for _, task := range s.tasks {
+		if reason := task.waiting; reason != nil && reason.since <= before && reason.lock == nil && task.Name == "" {
+			waits = append(waits, task.describe(map[*Task]bool{}))
+		}
+	}
+	return waits
+}
+
 // describe follows the chain of holders until it closes.
 func (t *Task) describe(seen map[*Task]bool) Wait {
 	described := Wait{Server: t.server.Index, Name: t.Name, What: "ended"}

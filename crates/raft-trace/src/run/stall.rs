@@ -78,6 +78,11 @@ impl Evidence {
         self.causes.first().is_some_and(|cause| of_receivers.contains(cause))
     }
 
+    /// Whether followers time out although there is a leader.
+    pub(super) fn is_about_heartbeats(&self) -> bool {
+        self.causes.contains(&NO_HEARTBEATS) || self.causes.contains(&TIMER_NOT_RESET)
+    }
+
     pub(super) fn is_lockstep(&self) -> bool {
         self.causes == [repeats::NOT_RANDOM]
     }

@@ -35,6 +35,10 @@ const WAITS_LOCKED: Phrase = Phrase(
     "a goroutine waits for another one while it holds the lock",
     "某个 goroutine 持有锁时等待另一个 goroutine",
 );
+const SNAPSHOT_WAITS: Phrase = Phrase(
+    "the service cannot read applyCh until this call returns, so the call must not wait for the goroutine that sends on applyCh",
+    "这次调用返回之前，上层服务不会读取 applyCh，所以它不能等待向 applyCh 发送的那个 goroutine",
+);
 const NOBODY_ANSWERS: Phrase = Phrase(
     "the goroutine that should answer is itself blocked, or has ended",
     "本应作出响应的 goroutine 自己也被阻塞了，或者已经退出",
@@ -118,6 +122,7 @@ pub(super) fn explain(waits: &[Wait], sources: &Sources) -> Option<(usize, Expla
         }
         "lock" if last.is_self => &[LOCKS_TWICE],
         "lock" => &[LOCK_ORDER],
+        _ if chain.len() == 1 && first.name.ends_with("Snapshot") => &[SNAPSHOT_WAITS],
         _ if chain.len() == 1 => &[NOBODY_ANSWERS],
         "send" if first.name.ends_with("Snapshot") => &[APPLIES_LOCKED],
         "call" => &[CALLS_LOCKED],
@@ -158,6 +163,24 @@ fn under_lock(sources: &Sources, stack: &[String], locked_at: &[String]) -> Focu
         .iter()
         .position(is_locker)
         .map_or(Focus::Statement, Focus::Slot)
+}
+
+/// Where the goroutine that once ran this stack on the server has been waiting for a long time, if it has.
+pub(super) fn idle_place(idle: &[Wait], server: usize, stack: &[String], sources: &Sources) -> Place {
+    let frames = sources.frames(stack);
+    // Every goroutine that `Make` starts has it on its stack.
+    let is_shared = |frame: &Frame| frame.function != "Make" && frames.iter().any(|it| it.function == frame.function);
+    let mut stacks = idle
+        .iter()
+        .filter(|it| it.server == server)
+        .filter_map(|it| it.at.as_deref());
+    let found = stacks.find(|stack| sources.frames(stack).iter().any(is_shared));
+    let what = localized!(
+        "That goroutine of {} has been waiting ever since",
+        "{} 的这个 goroutine 此后一直等待",
+        name(server)
+    );
+    Place::new(what, found.unwrap_or_default())
 }
 
 impl Wait {

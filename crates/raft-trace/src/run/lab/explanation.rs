@@ -44,6 +44,8 @@ pub(super) enum Focus {
     Panic,
     /// The first that counts votes.
     Election,
+    /// The loop of a goroutine that `Make` has started.
+    Loop,
     /// The one in this slot.
     Slot(usize),
 }
@@ -54,6 +56,9 @@ impl Focus {
         let longer_than = |lines| frames.iter().position(|it| it.body_lines() > lines);
         let preferred = match self {
             Focus::Statement => None,
+            Focus::Loop => frames
+                .iter()
+                .rposition(|it| it.function != "Make" && it.body_lines() > SETTER_LINES_MAX),
             Focus::Slot(slot) => Some(slot),
             Focus::Panic => longer_than(ACCESSOR_LINES_MAX),
             Focus::Election => frames.iter().position(|it| it.mentions("grant")),

@@ -1,5 +1,7 @@
 //! What a solution has done that the course's tests would reject, and the explanation of a server that stops.
 
+use std::collections::BTreeSet;
+
 use serde::Deserialize;
 
 use super::conventions;
@@ -119,7 +121,18 @@ fn inputs(harm: &Harm, run: &LabRun, at_us: u64) -> Vec<Place> {
         Field::Other => it.name() != "me" && !it.field.contains('['),
         _ => true,
     };
-    let writes: Vec<&Write> = run.journal.before(harm.server, at_us).filter(is_index).collect();
+    let mut fields = BTreeSet::new();
+    let latest = run
+        .journal
+        .before(harm.server, at_us)
+        .filter(|it| fields.insert(&it.field));
+    let mut writes: Vec<&Write> = latest.filter(is_index).collect();
+    // Of a slice such as nextIndex, the element that fits the number in the panic's message comes first.
+    let mut numbers = harm
+        .text
+        .split(|letter: char| !letter.is_ascii_digit() && letter != '-');
+    let index: Option<i64> = numbers.find_map(|word| word.parse().ok());
+    writes.sort_by_key(|it| index.map(|index| it.new.abs_diff(index).min(2)));
     let mut found: Vec<&Write> = Vec::new();
     for write in names.filter_map(|name| writes.iter().find(|it| it.name() == name)) {
         if found.iter().all(|known| known.field != write.field) {

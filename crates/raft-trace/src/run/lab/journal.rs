@@ -92,8 +92,12 @@ impl Journal {
             .filter(move |it| it.us <= at_us)
     }
 
+    /// If that value was only copied from another field of the same kind, this is the write to the original.
     pub(super) fn last(&self, server: usize, at_us: u64, kind: Field) -> Option<&Write> {
-        self.before(server, at_us).find(|it| it.kind == kind)
+        let mut writes = self.before(server, at_us).filter(|it| it.kind == kind);
+        let last = writes.next()?;
+        let original = writes.take_while(|it| it.new == last.new && it.field != last.field && !it.is_first);
+        original.last().or(Some(last))
     }
 
     /// The writes of all servers, oldest first.
@@ -118,13 +122,15 @@ impl Journal {
         match name.as_str() {
             "(saves)" => Field::Saves,
             "(snapshot)" => Field::SavedSnapshot,
-            _ if write.is_log && (self.guess.log.is_empty() || is_guessed(&self.guess.log)) => Field::Log,
+            _ if write.is_log && is_guessed(&self.guess.log) => Field::Log,
+            _ if write.is_log && self.guess.log.is_empty() && !is_per_server => Field::Log,
             _ if write.is_log => Field::Other,
             _ if is_per_server && has("next") => Field::Next,
             _ if is_per_server && has("match") => Field::Match,
             _ if is_per_server => Field::Other,
             _ if is_guessed(&self.guess.commit) || self.guess.commit.is_empty() && has("commit") => Field::Commit,
             _ if is_guessed(&self.guess.vote) => Field::Vote,
+            _ if write.field.contains("Metadata.") => Field::Other,
             "vote" | "votedfor" | "votefor" | "votedto" | "voteto" => Field::Vote,
             "term" | "currentterm" | "curterm" | "currterm" => Field::Term,
             _ if has("applied") || has("apply") && (has("last") || has("index") || has("idx")) => Field::Applied,

@@ -114,8 +114,8 @@ pub(super) fn after_restart(run: &LabRun, server: usize, at_us: u64, rule: Rule)
     if let (Some(_), Some(write)) = (last_save, unsaved) {
         return Explanation {
             evidence: localized!(
-                "  {who} did not save its state between the following change and its crash.\n",
-                "  从下面这次修改到宕机，{who} 一直没有保存状态。\n"
+                "  {who} did not save the change that is marked below before it crashed.\n",
+                "  直到宕机，{who} 都没有保存下面标出的修改。\n"
             ),
             places: vec![changed(Some(write))],
             ..Explanation::default()

@@ -66,6 +66,8 @@ pub(in crate::run) struct LabRun {
 #[serde(default)]
 pub(super) struct Summary {
     pub(super) waits: Vec<Wait>,
+    /// Goroutines that have long been waiting for anything but a lock, often with good reason. Only with a journal.
+    pub(super) idle: Vec<Wait>,
     pub(super) warnings: Vec<Note>,
     #[serde(flatten)]
     pub(super) abilities: Abilities,

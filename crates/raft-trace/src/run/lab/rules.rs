@@ -1,5 +1,7 @@
 //! Finds the code behind a broken guarantee or a mistake in the trace, by looking up its event in the journal.
 
+use std::cmp::Ordering;
+
 use playground_text::trace as words;
 use raft_core::Rule;
 
@@ -114,7 +116,7 @@ impl<'a> Inquiry<'a> {
 
     fn locate(self, mistake: &Mistake) -> Explanation {
         let (event, cause) = (mistake.event, &mistake.causes[0]);
-        let mut causes: Vec<String> = mistake.causes.iter().map(cause_text).collect();
+        let causes: Vec<String> = mistake.causes.iter().map(cause_text).collect();
         let is = |text| cause.text == text;
         let received = Place::of_received(self.history, event);
         let places = match &mistake.reach {
@@ -122,32 +124,47 @@ impl<'a> Inquiry<'a> {
             Reach::Leadership(_) if is(words::blame_wrong_last_term()) => vec![self.sent(event)],
             Reach::Refusals | Reach::Leadership(_) => vec![self.change(event, Field::Term), received],
             _ if is(words::blame_commit_on_start()) => vec![lost_state::restoring(self.run, self.server(event))],
-            _ if is(words::blame_match_not_reset()) => {
-                vec![self.change(event, Field::Role), self.change(event, Field::Commit)]
-            }
             Reach::Entries(reached) if self.has(event, |it| matches!(it, Change::Commit(_))) && self.leads(event) => {
-                let counted = self.false_match(event, *reached.end());
-                let elected = self
-                    .run
-                    .journal
-                    .last(self.server(event), self.at_us(event), Field::Role);
-                if counted
-                    .zip(elected)
-                    .is_some_and(|(counted, elected)| counted.us == elected.us)
-                {
-                    causes = vec![shown(&words::blame_match_too_high())];
-                }
-                vec![
-                    self.assignment(event, counted),
-                    self.change(event, Field::Commit),
-                    received,
-                ]
+                return self.early_commit(event, *reached.end(), causes);
             }
             _ if self.has(event, |it| matches!(it, Change::Sent(_))) => {
                 vec![self.sent(event), self.last_request(event)]
             }
             Reach::Entries(_) => vec![self.log_change(event), received],
         };
+        Explanation {
+            places,
+            ..Explanation::default()
+        }
+        .with_causes(&causes, true)
+    }
+
+    /// The trace leaves several causes open for a commit without a majority. When matchIndex was set decides between them.
+    fn early_commit(self, event: u32, index: u64, mut causes: Vec<String>) -> Explanation {
+        let counted = self.false_match(event, index);
+        let elected = self
+            .run
+            .journal
+            .last(self.server(event), self.at_us(event), Field::Role);
+        let not_reset = shown(&words::blame_match_not_reset());
+        match counted
+            .zip(elected)
+            .map(|(counted, elected)| counted.us.cmp(&elected.us))
+        {
+            Some(Ordering::Less) => causes = vec![not_reset.clone()],
+            Some(Ordering::Equal) => causes = vec![shown(&words::blame_match_too_high())],
+            Some(Ordering::Greater) => causes.retain(|cause| *cause != not_reset),
+            None => (),
+        }
+        let first = match causes == [not_reset] {
+            true => self.elected(event),
+            false => Place::default(),
+        };
+        let (committed, received) = (
+            self.change(event, Field::Commit),
+            Place::of_received(self.history, event),
+        );
+        let places = vec![first, self.assignment(event, counted), committed, received];
         Explanation {
             places,
             ..Explanation::default()
@@ -214,7 +231,11 @@ impl<'a> Inquiry<'a> {
             Fact::Voted { .. } => vec![lost_state::vote_place(self.history, step), received],
             Fact::Counted { .. } if !is_election => vec![self.change(event, Field::Commit), received],
             Fact::Elected { .. } | Fact::Lacks { .. } | Fact::Counted { .. } => {
-                vec![self.change(event, Field::Role), self.last_campaign(event), received]
+                vec![
+                    self.elected(event).with_focus(Focus::Election),
+                    self.last_campaign(event),
+                    received,
+                ]
             }
             Fact::Committed { .. } | Fact::CommitFell { .. } => vec![self.change(event, Field::Commit), received],
             Fact::TermFell { .. } => vec![self.change(event, Field::Term), received],
@@ -270,13 +291,21 @@ impl<'a> Inquiry<'a> {
 
     /// The last change to a field on the event's server, up to that event.
     fn change(self, event: u32, kind: Field) -> Place {
-        let write = self.run.journal.last(self.server(event), self.at_us(event), kind);
-        let server = self.name(event);
-        match kind {
-            Field::Role => Place::of_write(localized!("{server} became the leader", "{server} 成为 Leader "), write)
-                .with_focus(Focus::Election),
-            _ => self.assignment(event, write),
-        }
+        self.assignment(
+            event,
+            self.run.journal.last(self.server(event), self.at_us(event), kind),
+        )
+    }
+
+    fn elected(self, event: u32) -> Place {
+        let write = self
+            .run
+            .journal
+            .last(self.server(event), self.at_us(event), Field::Role);
+        Place::of_write(
+            localized!("{} became the leader", "{} 成为 Leader ", self.name(event)),
+            write,
+        )
     }
 
     fn assignment(self, event: u32, write: Option<&Write>) -> Place {

@@ -1,7 +1,9 @@
 //! Explains a solution's cluster that does not recover, although nothing is deadlocked.
 
-use super::explanation::{Explanation, Place};
-use super::journal::Field;
+use super::deadlock::idle_place;
+use super::explanation::{Explanation, Focus, Place};
+use super::journal::{Field, Write};
+use super::protocol::LabRun;
 use super::rules::Inquiry;
 use super::stricter;
 use crate::history::{Flight, History, MessageKind, Role};
@@ -22,8 +24,8 @@ const NOT_HANDED_OUT: Phrase = Phrase(
     "Ready 里没有包含已提交的条目，或者 HasReady 没有察觉到它们",
 );
 const NO_NEW_ELECTION: Phrase = Phrase(
-    "the election timer is not started again, or the goroutine that watches it is blocked or has ended",
-    "选举计时器没有重新启动，或者负责计时的 goroutine 被阻塞或已经退出",
+    "no server starts another election: the condition for it stays false, or the timer or goroutine behind it has stopped",
+    "没有节点再发起选举：发起选举的条件始终不成立，或者相应的计时器、goroutine 已经停止",
 );
 
 /// The hints for a cluster that is `stuck`, or else floods the network.
@@ -107,8 +109,15 @@ fn from_evidence(inquiry: Inquiry<'_>, evidence: &Evidence, stall: &Stall) -> Ex
         );
         Place::new(what, &it.at)
     }));
-    if stall.exchange.is_none() {
+    if evidence.is_lockstep() {
+        places.extend(last_campaign(inquiry.run).map(campaign_place));
+    }
+    if stall.exchange.is_none() || evidence.is_about_heartbeats() {
         let is_related = |it: &&Flight| match evidence.blames_receiver() {
+            true if evidence.is_about_heartbeats() => {
+                (it.message.kind, it.message.from) == (MessageKind::AppendEntriesReply, id)
+            }
+            false if evidence.is_about_heartbeats() => it.message.kind == MessageKind::AppendEntries,
             true => it.message.from == id && it.message.accepts.is_some(),
             false => matches!(it.message.kind, MessageKind::AppendEntries | MessageKind::RequestVote),
         };
@@ -154,6 +163,7 @@ fn unapplied(inquiry: Inquiry<'_>, stuck: &Stuck) -> Option<Explanation> {
             applied.new
         ),
         places: vec![
+            idle_place(&run.summary.idle, server, &applied.at, &run.sources),
             Place::new(
                 localized!("{who} last changed {}", "{who} 最后一次修改 {} ", applied.field),
                 &applied.at,
@@ -171,19 +181,35 @@ fn unapplied(inquiry: Inquiry<'_>, stuck: &Stuck) -> Option<Explanation> {
 
 /// Nobody leads, and nobody has sent anything for a long time.
 fn silence(inquiry: Inquiry<'_>, stuck: &Stuck) -> Option<Explanation> {
-    let history = inquiry.history;
-    let last = history
+    let Inquiry { run, history } = inquiry;
+    let last_us = history.events()[history.messages().last()?.sent? as usize].at_us;
+    let what = localized!("the last message of the run was sent", "发出了整次运行的最后一条消息");
+    let campaign = last_campaign(run);
+    let waiting = campaign.map(|it| idle_place(&run.summary.idle, it.server, &it.at, &run.sources));
+    let request = history
         .messages()
         .iter()
-        .rfind(|it| it.message.kind == MessageKind::RequestVote)?;
-    let last_us = history.events()[history.messages().last()?.sent? as usize].at_us;
+        .rfind(|it| it.message.kind == MessageKind::RequestVote);
+    let places = [
+        waiting,
+        campaign.map(campaign_place),
+        request.map(|it| Place::of_message(history, it)),
+    ];
     let found = Explanation {
-        evidence: timed(&[(
-            last_us,
-            localized!("the last message of the run was sent", "发出了整次运行的最后一条消息"),
-        )]),
-        places: vec![Place::of_message(history, last)],
+        evidence: timed(&[(last_us, what)]),
+        places: places.into_iter().flatten().collect(),
         ..Explanation::default()
     };
     (!stuck.has_leader && last_us < stuck.at_us / 2).then(|| found.with_causes(&[NO_NEW_ELECTION], true))
+}
+
+/// The last time that a server has voted for itself.
+fn last_campaign(run: &LabRun) -> Option<&Write> {
+    let is_own_vote = |it: &&Write| it.kind == Field::Vote && !it.is_first && it.new == run.journal.id(it.server);
+    run.journal.all().iter().rfind(is_own_vote)
+}
+
+fn campaign_place(vote: &Write) -> Place {
+    let what = localized!("{} decided to campaign", "{} 决定参选", name(vote.server));
+    Place::new(what, &vote.at).with_focus(Focus::Loop)
 }

@@ -147,7 +147,16 @@ fn warnings(inquiry: Inquiry<'_>, played: &PlayedRun, violations: &[Violation]) 
     let is_shown = |it: &&Violation| it.follows_from.is_none() && it.guarantee != Guarantee::StateMachineSafety;
     let broken = violations.iter().filter(is_shown).map(|it| {
         let found = inquiry.violation(it, violations);
-        let headline = withdrawn_vote(history, it).unwrap_or_else(|| found.headline.clone());
+        let headline = match it.guarantee {
+            Guarantee::OneVotePerTerm | Guarantee::TermsNeverFall => withdrawn_vote(history, it),
+            _ if run.is_tinykv => None,
+            _ => Some(localized!(
+                "{}, if the guessed fields are right",
+                "{}（前提是字段没有猜错）",
+                found.headline
+            )),
+        };
+        let headline = headline.unwrap_or_else(|| found.headline.clone());
         warning(it.guarantee.id(), Explanation { headline, ..found })
     });
     let noted = run

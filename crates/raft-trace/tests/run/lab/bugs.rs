@@ -60,7 +60,7 @@ bugs! {
     applying_under_the_lock_in_a_lab: Polling, "style.go", "messages = rf.takeCommitted() })" => "rf.deliver(rf.takeCommitted()) })",
         ["Snapshot() waits for a lock", "waits to send on a channel at raft.go:", "Unlock before sending", "rf.deliver("];
     two_goroutines_that_apply_in_a_lab: Conditions, "style.go", "rf.deliver(messages)" => "go rf.deliver(messages)",
-        ["skips an entry on applyCh", "two goroutines send on applyCh", "rf.applyCh <- message"];
+        ["skips an entry on applyCh", "two goroutines send on applyCh", "go rf.deliver(messages)"];
     an_entry_that_is_applied_twice_in_a_lab: Channels, "style.go", "batch = nil" => "batch = batch[len(batch)-1:]; if batch[0].CommandIndex != 3 { batch = nil }",
         ["repeats an entry on applyCh", "it hands over entry 3 when 4 is next", "rf.deliver(batch)"];
     a_snapshot_that_is_not_restored_in_a_lab: Polling, "raft.go", "rf.snapshot = persister.ReadSnapshot()" => "",
@@ -75,10 +75,12 @@ bugs! {
         ["voted twice", "(rule one-vote-per-term)", "reply.Success = args.Candidate, true"];
     a_vote_that_is_not_restored_in_a_lab: Polling, "raft.go", "rf.snapshot = persister.ReadSnapshot()" => "rf.snapshot, rf.votedFor = persister.ReadSnapshot(), -1",
         ["voted twice", "is not read back", "func Make("];
+    a_timeout_that_needs_a_free_vote_in_a_lab: Polling, "raft.go", "if rf.isLeader || time" => "if rf.isLeader || rf.votedFor != -1 || time",
+        ["no server starts another election", "in campaignIfDue", "rf.votedFor = rf.term+1"];
     a_new_term_for_the_winner_in_a_lab: Polling, "raft.go", "func (rf *Raft) lead() {" => "func (rf *Raft) lead() {\nrf.term++\nrf.persist()",
         ["changes its term when it wins", "rf.term++"];
     a_match_index_that_starts_too_high_in_a_lab: Polling, "raft.go", "rf.next = append(rf.next, rf.last()+1)" => "rf.next = append(rf.next, rf.last()+1)\nrf.match[len(rf.next)-1] = rf.last()",
-        ["in lead", "rf.match[len(rf.next)-1] = rf.last()"];
+        ["The cause: a leader", "in lead", "rf.match[len(rf.next)-1] = rf.last()"];
 }
 
 #[test]
@@ -125,7 +127,8 @@ fn candidates_in_lockstep_in_a_lab() {
         "not randomized",
         "start at the same instant",
         "RequestVote term=",
-        "Call(\"Raft.RequestVote\"",
+        "in campaignIfDue",
+        "rf.votedFor = rf.term+1",
     ];
     check(&project, bug, &words);
 }
