@@ -6,7 +6,7 @@ import (
 	"time"
 )
 
-func init() { add(mutexes, conditions, onces, onceFunctions, containers) }
+func init() { add(mutexes, conditions, onceDo, onceFunctions, containers) }
 
 func together(count int, f func()) {
 	var group sync.WaitGroup
@@ -75,7 +75,7 @@ func conditions() {
 
 var packageOnce sync.Once
 
-func onces() {
+func onceDo() {
 	var once sync.Once
 	calls := 0
 	together(3, func() {
