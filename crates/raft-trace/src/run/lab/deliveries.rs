@@ -71,7 +71,7 @@ const WRONG_SNAPSHOT: Phrase = Phrase(
 #[derive(Default, Deserialize)]
 #[serde(default)]
 pub(super) struct Delivery {
-    kind: String,
+    pub(super) kind: String,
     server: usize,
     us: u64,
     pub(super) index: i64,

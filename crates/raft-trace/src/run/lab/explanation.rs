@@ -61,7 +61,9 @@ impl Focus {
                 .rposition(|it| it.function != "Make" && it.body_lines() > SETTER_LINES_MAX),
             Focus::Slot(slot) => Some(slot),
             Focus::Panic => longer_than(ACCESSOR_LINES_MAX),
-            Focus::Election => frames.iter().position(|it| it.mentions("grant")),
+            Focus::Election => ["grant", "majority", "quorum", "/2", "/ 2"]
+                .iter()
+                .find_map(|word| frames.iter().position(|it| it.mentions(word))),
         };
         preferred.or_else(|| longer_than(SETTER_LINES_MAX)).unwrap_or(0)
     }

@@ -55,6 +55,10 @@ impl Harm {
         self.kind == "panic" && self.at.is_empty()
     }
 
+    pub(super) fn involves_snapshot(&self) -> bool {
+        self.other.kind == "snapshot"
+    }
+
     pub(super) fn as_error(&self) -> Error {
         Error(localized!(
             "The solution cannot be tested, probably because a signature differs from the course's: {}",
@@ -160,7 +164,21 @@ fn inputs(harm: &Harm, run: &LabRun, at_us: u64) -> Vec<Place> {
             ),
         }
     };
-    found.iter().take(INPUTS_MAX).map(place).collect()
+    found.truncate(INPUTS_MAX);
+    let mut places: Vec<Place> = found.iter().map(place).collect();
+    // A leader should have reset these when it was elected.
+    let elected = run.journal.last(harm.server, at_us, Field::Role).filter(|role| {
+        found
+            .iter()
+            .any(|it| matches!(it.kind, Field::Next | Field::Match) && !it.is_first && it.us < role.us)
+    });
+    let what = localized!(
+        "{} has changed its role since then, without resetting that,",
+        "{} 此后改变过角色，却没有重置它，改变角色",
+        name(harm.server)
+    );
+    places.push(Place::of_write(what, elected));
+    places
 }
 
 fn crash_headline(kind: &str, server: &str, text: &str) -> String {

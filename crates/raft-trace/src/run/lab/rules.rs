@@ -130,7 +130,7 @@ impl<'a> Inquiry<'a> {
             _ if self.has(event, |it| matches!(it, Change::Sent(_))) => {
                 vec![self.sent(event), self.last_request(event)]
             }
-            Reach::Entries(_) => vec![self.log_change(event), received],
+            Reach::Entries(_) => vec![self.log_change(event), self.last_request(event)],
         };
         Explanation {
             places,
@@ -239,7 +239,7 @@ impl<'a> Inquiry<'a> {
             }
             Fact::Committed { .. } | Fact::CommitFell { .. } => vec![self.change(event, Field::Commit), received],
             Fact::TermFell { .. } => vec![self.change(event, Field::Term), received],
-            Fact::Has { .. } | Fact::Removed { .. } => vec![self.log_change(event), received],
+            Fact::Has { .. } | Fact::Removed { .. } => vec![self.log_change(event), self.last_request(event)],
             Fact::AcknowledgedWithout { .. } => vec![self.sent(event), self.last_request(event)],
             Fact::Restarted { .. } => vec![lost_state::restoring(self.run, step.server.0.into())],
         }
@@ -353,11 +353,24 @@ impl<'a> Inquiry<'a> {
         self.message(|it| it.sent == Some(event))
     }
 
+    /// A handler that is held up acts in a later event than that of its request.
     fn last_request(self, event: u32) -> Place {
-        let id = Some(self.id(event));
-        self.message(|it| {
-            it.arrived && it.ended <= event && (it.message.kind, it.message.to) == (MessageKind::AppendEntries, id)
-        })
+        let is_request = |it: &&Flight| {
+            let replicates = matches!(
+                it.message.kind,
+                MessageKind::AppendEntries | MessageKind::InstallSnapshot
+            );
+            replicates && it.arrived && it.ended <= event && it.message.to == Some(self.id(event))
+        };
+        let request = self
+            .history
+            .messages()
+            .iter()
+            .filter(is_request)
+            .max_by_key(|it| it.ended);
+        request
+            .map(|it| Place::of_message(self.history, it))
+            .unwrap_or_default()
     }
 
     fn last_campaign(self, event: u32) -> Place {

@@ -13,7 +13,7 @@ use crate::run::blame::Stall;
 use crate::run::judge::{Finding, Judged, Judgement, Warning, read, stuck_headline};
 use crate::run::server::Error;
 use crate::run::world::{Halt, PlayedRun};
-use crate::{Change, Fact, Guarantee, History, Role, ServerId, Violation, check, localized};
+use crate::{Change, Fact, Flight, Guarantee, History, MessageKind, Role, ServerId, Violation, check, localized};
 
 pub(in crate::run) fn judge(played: &PlayedRun, run: &LabRun) -> Result<Judged, Error> {
     let trace = read(&played.trace);
@@ -81,10 +81,27 @@ pub(in crate::run) fn judge(played: &PlayedRun, run: &LabRun) -> Result<Judged, 
 
 /// Only a disagreement can be explained by the logs, and only by what has happened to them up to its index.
 fn explain_harm(inquiry: Inquiry<'_>, harm: &Harm, violations: &[Violation], at_us: u64) -> Explanation {
-    let run = inquiry.run;
+    let Inquiry { run, history } = inquiry;
+    let arrival_us = |flight: &Flight| history.events()[flight.ended as usize].at_us;
+    let is_snapshot = |flight: &Flight| flight.message.kind == MessageKind::InstallSnapshot;
+    // Adds the sender of the last such message that the server has received.
+    let with_message = |mut found: Explanation, is_involved: &dyn Fn(&Flight) -> bool| {
+        let to = Some(ServerId(harm.server as u16));
+        let received = history
+            .messages()
+            .iter()
+            .filter(|it| it.arrived && it.message.to == to && is_involved(it));
+        found.places.extend(
+            received
+                .max_by_key(|it| it.ended)
+                .map(|it| Place::of_message(history, it)),
+        );
+        found
+    };
     match harm.kind.as_str() {
+        "gap" | "repeat" if harm.involves_snapshot() => with_message(deliveries::disorder(harm, run), &is_snapshot),
         "gap" | "repeat" => deliveries::disorder(harm, run),
-        "snapshot" => deliveries::damaged_snapshot(harm, run),
+        "snapshot" => with_message(deliveries::damaged_snapshot(harm, run), &is_snapshot),
         "disagreement" => {
             let (found, index) = (
                 deliveries::disagreement(harm),
@@ -98,7 +115,7 @@ fn explain_harm(inquiry: Inquiry<'_>, harm: &Harm, violations: &[Violation], at_
                 .iter()
                 .find(is_cause)
                 .map(|it| inquiry.cause(it, violations, &[]));
-            let earlier = earlier.or_else(|| Some(inquiry.mistake(&find_mistake(inquiry.history, &reaches)?)));
+            let earlier = earlier.or_else(|| Some(inquiry.mistake(&find_mistake(history, &reaches)?)));
             match earlier {
                 Some(earlier) => Explanation {
                     places: Vec::new(),
@@ -108,7 +125,7 @@ fn explain_harm(inquiry: Inquiry<'_>, harm: &Harm, violations: &[Violation], at_
                 None => found,
             }
         }
-        _ => harm::stop(harm, run, at_us),
+        _ => with_message(harm::stop(harm, run, at_us), &|it| arrival_us(it) == at_us),
     }
 }
 

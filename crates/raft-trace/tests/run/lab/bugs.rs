@@ -44,7 +44,7 @@ bugs! {
     a_vote_for_an_outdated_log_in_a_lab: Channels, "raft.go", " && isUpToDate {" => " && (isUpToDate || true) {",
         ["(rule log-up-to-date)", "in RequestVote", "reply.Success = args.Candidate, true"];
     votes_from_an_earlier_term_in_a_lab: Polling, "raft.go", "rf.sees(reply.Term) && rf.term == args.Term && reply" => "reply",
-        ["Two leaders in term", "(rule match-vote-term)", "in campaignIfDue", "lead"];
+        ["Two leaders in term", "(rule match-vote-term)", "in campaignIfDue", "rf.lead()"];
     a_leader_that_stays_in_a_lab: Channels, "raft.go", "rf.isLeader = term, -1, false" => "rf.isLeader = term, -1, rf.isLeader",
         ["The cause: a server does not become a follower when it sees a higher term", "in sees", "rf.isLeader = term"];
     a_late_request_that_cuts_the_log_in_a_lab: Conditions, "raft.go", "index > rf.base && rf.termAt(index) != added.Term" => "index > rf.base && added.Term > 0",
