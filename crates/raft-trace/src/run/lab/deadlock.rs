@@ -154,9 +154,8 @@ pub(super) fn explain(waits: &[Wait], sources: &Sources) -> Option<(usize, Expla
 fn under_lock(sources: &Sources, stack: &[String], locked_at: &[String]) -> Focus {
     let lockers = sources.frames(locked_at);
     let is_locker = |frame: &Frame| {
-        lockers
-            .iter()
-            .any(|it| it.function == frame.function && it.position() != frame.position())
+        let is_the_lock = lockers.first().is_some_and(|it| it.position() == frame.position());
+        !is_the_lock && lockers.iter().any(|it| it.function == frame.function)
     };
     sources
         .frames(stack)

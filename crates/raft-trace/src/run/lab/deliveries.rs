@@ -309,7 +309,7 @@ fn moved(write: &Write) -> Place {
     Place::new(
         localized!(
             "{server} moved {field} from {old} to {new}",
-            "{server} 把 {field} 从 {old} 改为 {new} "
+            "{server} 把 {field} 从 {old} 改为 {new}"
         ),
         &write.at,
     )
@@ -320,7 +320,7 @@ impl Delivery {
         let (server, index) = (name(self.server), self.index);
         let what = match self.kind.as_str() {
             "snapshot" => localized!("{server} handed over the snapshot", "{server} 交付快照"),
-            _ => localized!("{server} handed over entry {index}", "{server} 交付条目 {index} "),
+            _ => localized!("{server} handed over entry {index}", "{server} 交付条目 {index}"),
         };
         Place::new(what, &self.at)
     }

@@ -4,6 +4,7 @@ use super::journal::Write;
 use super::protocol::LabRun;
 use super::source::{Frame, Sources, chain};
 use crate::history::{Change, Flight, History};
+use crate::language::pick;
 use crate::localized;
 use crate::report::conclusion;
 
@@ -44,8 +45,8 @@ pub(super) enum Focus {
     Panic,
     /// The first that counts votes.
     Election,
-    /// The loop of a goroutine that `Make` has started.
-    Loop,
+    /// The outermost method that deals with time.
+    Timer,
     /// The one in this slot.
     Slot(usize),
 }
@@ -56,9 +57,7 @@ impl Focus {
         let longer_than = |lines| frames.iter().position(|it| it.body_lines() > lines);
         let preferred = match self {
             Focus::Statement => None,
-            Focus::Loop => frames
-                .iter()
-                .rposition(|it| it.function != "Make" && it.body_lines() > SETTER_LINES_MAX),
+            Focus::Timer => frames.iter().rposition(|it| it.is_method() && it.mentions("time")),
             Focus::Slot(slot) => Some(slot),
             Focus::Panic => longer_than(ACCESSOR_LINES_MAX),
             Focus::Election => ["grant", "majority", "quorum", "/2", "/ 2"]
@@ -181,7 +180,10 @@ impl Place {
     fn line(&self, sources: &Sources) -> String {
         let frames = sources.frames(&self.stack);
         let positions = chain(&frames, self.focus.among(&frames));
-        localized!("  {} at {positions}\n", "  {}的位置：{positions}\n", self.what)
+        // Chinese puts a space after a name or a number.
+        let is_spaced = self.what.ends_with(|last: char| last.is_ascii());
+        let what = self.what.clone() + if is_spaced { pick("", " ") } else { "" };
+        localized!("  {what} at {positions}\n", "  {what}的位置：{positions}\n")
     }
 
     /// Says whose lines these are if they belong to a caller.

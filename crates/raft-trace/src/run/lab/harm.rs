@@ -78,7 +78,7 @@ pub(super) fn stop(harm: &Harm, run: &LabRun, at_us: u64) -> Explanation {
     };
     let function = |name| {
         Place::new(
-            localized!("{server} ran {name}", "{server} 执行 {name} "),
+            localized!("{server} ran {name}", "{server} 执行 {name}"),
             &run.sources.function(&[name]),
         )
     };
@@ -158,7 +158,7 @@ fn inputs(harm: &Harm, run: &LabRun, at_us: u64) -> Vec<Place> {
             false => Place::new(
                 localized!(
                     "{field} last went from {old} to {new}",
-                    "{field} 最后一次从 {old} 变为 {new} "
+                    "{field} 最后一次从 {old} 变为 {new}"
                 ),
                 &write.at,
             ),
@@ -167,17 +167,19 @@ fn inputs(harm: &Harm, run: &LabRun, at_us: u64) -> Vec<Place> {
     found.truncate(INPUTS_MAX);
     let mut places: Vec<Place> = found.iter().map(place).collect();
     // A leader should have reset these when it was elected.
-    let elected = run.journal.last(harm.server, at_us, Field::Role).filter(|role| {
-        found
-            .iter()
-            .any(|it| matches!(it.kind, Field::Next | Field::Match) && !it.is_first && it.us < role.us)
-    });
-    let what = localized!(
-        "{} has changed its role since then, without resetting that,",
-        "{} 此后改变过角色，却没有重置它，改变角色",
-        name(harm.server)
-    );
-    places.push(Place::of_write(what, elected));
+    let role = run.journal.last(harm.server, at_us, Field::Role);
+    let is_stale = |it: &&&Write| {
+        matches!(it.kind, Field::Next | Field::Match) && !it.is_first && role.is_some_and(|role| it.us < role.us)
+    };
+    places.extend(found.iter().find(is_stale).map(|Write { field, .. }| {
+        Place::of_write(
+            localized!(
+                "{field} was not reset when the role last changed",
+                "{field} 未被重置；最后一次改变角色"
+            ),
+            role,
+        )
+    }));
     places
 }
 

@@ -65,7 +65,7 @@ pub(super) fn second_vote(run: &LabRun, history: &History, first: &Step, second:
         }
         _ if !is_recorded => explain(vec![granted], NOT_RECORDED.to_string()),
         Some(write) if write.new != other || write.us < second_us => {
-            let what = localized!("{voter} set {} to {}", "{voter} 把 {} 改为 {} ", write.field, write.new);
+            let what = localized!("{voter} set {} to {}", "{voter} 把 {} 改为 {}", write.field, write.new);
             let cause = match write.new < run.journal.id(0) {
                 true => cause_text(&Cause::new(words::blame_cleared_vote())),
                 false => OVERWRITTEN.to_string(),
@@ -109,7 +109,7 @@ pub(super) fn after_restart(run: &LabRun, server: usize, at_us: u64, rule: Rule)
         .or_else(|| unsaved.next_back());
     let changed = |write: Option<&Write>| {
         let field = write.map_or("", |it| &it.field);
-        Place::of_write(localized!("{who} changed {field}", "{who} 修改 {field} "), write)
+        Place::of_write(localized!("{who} changed {field}", "{who} 修改 {field}"), write)
     };
     if let (Some(_), Some(write)) = (last_save, unsaved) {
         return Explanation {

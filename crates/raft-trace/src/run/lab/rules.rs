@@ -303,7 +303,7 @@ impl<'a> Inquiry<'a> {
             .journal
             .last(self.server(event), self.at_us(event), Field::Role);
         Place::of_write(
-            localized!("{} became the leader", "{} 成为 Leader ", self.name(event)),
+            localized!("{} became the leader", "{} 成为 Leader", self.name(event)),
             write,
         )
     }
@@ -312,7 +312,7 @@ impl<'a> Inquiry<'a> {
         let place = |it: &Write| {
             let what = localized!(
                 "{} set {} to {}",
-                "{} 把 {} 改为 {} ",
+                "{} 把 {} 改为 {}",
                 self.name(event),
                 it.field,
                 it.new

@@ -139,6 +139,10 @@ impl Frame {
         self.code.len().saturating_sub(2)
     }
 
+    pub(super) fn is_method(&self) -> bool {
+        self.code.first().is_some_and(|(_, text)| text.starts_with("func ("))
+    }
+
     pub(super) fn mentions(&self, lowercase: &str) -> bool {
         self.code
             .iter()

@@ -102,7 +102,7 @@ fn from_evidence(inquiry: Inquiry<'_>, evidence: &Evidence, stall: &Stall) -> Ex
     let mut places = Vec::from_iter(culprit.map(|it| {
         let what = localized!(
             "{} last set {} to {}",
-            "{} 最后一次把 {} 改为 {} ",
+            "{} 最后一次把 {} 改为 {}",
             name(server),
             it.field,
             it.new
@@ -165,11 +165,11 @@ fn unapplied(inquiry: Inquiry<'_>, stuck: &Stuck) -> Option<Explanation> {
         places: vec![
             idle_place(&run.summary.idle, server, &applied.at, &run.sources),
             Place::new(
-                localized!("{who} last changed {}", "{who} 最后一次修改 {} ", applied.field),
+                localized!("{who} last changed {}", "{who} 最后一次修改 {}", applied.field),
                 &applied.at,
             ),
             Place::new(
-                localized!("{who} last changed {}", "{who} 最后一次修改 {} ", committed.field),
+                localized!("{who} last changed {}", "{who} 最后一次修改 {}", committed.field),
                 &committed.at,
             ),
         ],
@@ -211,5 +211,5 @@ fn last_campaign(run: &LabRun) -> Option<&Write> {
 
 fn campaign_place(vote: &Write) -> Place {
     let what = localized!("{} decided to campaign", "{} 决定参选", name(vote.server));
-    Place::new(what, &vote.at).with_focus(Focus::Loop)
+    Place::new(what, &vote.at).with_focus(Focus::Timer)
 }

@@ -255,7 +255,7 @@ fn explain_note(note: &Note, run: &LabRun) -> Explanation {
                 "Start 为一条命令返回了索引 {promised}，但它后来在索引 {actual} 处被应用"
             ),
             places: vec![Place::new(
-                localized!("Start is", "Start "),
+                localized!("Start is", "Start"),
                 &run.sources.function(&["Start"]),
             )],
             ..Explanation::default()
