@@ -2,8 +2,8 @@
 // served from ../dist as `cargo xtask build` left it. Playwright's own browsers are
 // never downloaded.
 //
-// A test has `@chromium` in its title if only Chromium can do it, or if it is about our code and not about what browsers do
-// differently: Firefox takes twice as long.
+// Every test runs in Chromium. A test with `@firefox` in its title also runs in Firefox, which takes twice as long. The tag is
+// for what browsers do differently: input events, focus, fonts, the canvas, workers, loading and security policies.
 
 import { existsSync } from 'node:fs';
 
@@ -56,7 +56,7 @@ export default defineConfig({
   },
   projects: [
     { name: 'chromium', use: chromium },
-    { name: 'firefox', use: firefox, grepInvert: /@chromium/ },
+    { name: 'firefox', use: firefox, grep: /@firefox/ },
   ],
   webServer: {
     command: `node server.mjs ../dist ${port}`,

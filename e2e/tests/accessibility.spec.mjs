@@ -21,7 +21,7 @@ async function findings(page, part) {
 
 // The theme affects colours and the language affects names, so two of the four pairs cover both.
 for (const [theme, lang] of [['light', 'en'], ['dark', 'zh-CN']]) {
-  test(`axe finds nothing serious on the page, ${theme}, ${lang} @chromium`, async ({ page }) => {
+  test(`axe finds nothing serious on the page, ${theme}, ${lang}`, async ({ page }) => {
     const playground = await Playground.openPaused(page, 'index.html');
     await playground.set('theme', theme);
     await playground.set('lang', lang);
@@ -59,7 +59,7 @@ for (const [theme, lang] of [['light', 'en'], ['dark', 'zh-CN']]) {
   });
 }
 
-test('axe finds nothing serious in an embedding page or an error message @chromium', async ({ page }) => {
+test('axe finds nothing serious in an embedding page or an error message', async ({ page }) => {
   await Playground.openPaused(page, 'index.html?seed=abc');
   await expect(page.getByRole('alert')).toBeVisible();
   expect(await findings(page, '.problem')).toEqual([]);
@@ -72,7 +72,7 @@ test('axe finds nothing serious in an embedding page or an error message @chromi
   expect(await findings(page)).toEqual([]);
 });
 
-test('the accessible name of a server describes its full state @chromium', async ({ page }) => {
+test('the accessible name of a server describes its full state', async ({ page }) => {
   const playground = await Playground.openPaused(page);
   await playground.host.evaluate(goToLivelyMoment);
   const { servers } = await playground.snapshot();
@@ -88,7 +88,7 @@ test('the accessible name of a server describes its full state @chromium', async
   }
 });
 
-test('elections and crashes are announced politely and batched @chromium', async ({ page }) => {
+test('elections and crashes are announced politely and batched', async ({ page }) => {
   const playground = await Playground.open(page);
   const status = playground.host.locator('.unseen[role=status]');
   await playground.hurry();
@@ -119,8 +119,8 @@ const WINDOWS = [
   [1024, 640], [1280, 800], [1920, 1080], [768, 1024], [390, 844], [320, 568], [844, 390], [640, 400],
 ];
 
-for (const [lang, only] of [['en', ' @chromium'], ['zh-CN', '']]) {
-  test(`everything is visible, unclipped and large enough at any window size, ${lang}${only} @chromium`, async ({ page }) => {
+for (const lang of ['en', 'zh-CN']) {
+  test(`everything is visible, unclipped and large enough at any window size, ${lang}`, async ({ page }) => {
     const playground = await Playground.openPaused(page);
     await playground.set('lang', lang);
     await expect(playground.host.locator('.playground')).toHaveAttribute('lang', lang);
@@ -149,7 +149,7 @@ for (const [lang, only] of [['en', ' @chromium'], ['zh-CN', '']]) {
   });
 }
 
-test('nothing overflows, overlaps or is too small in an embedding page of any width', async ({ page }) => {
+test('nothing overflows, overlaps or is too small in an embedding page of any width @firefox', async ({ page }) => {
   const playground = await Playground.openPaused(page, 'example.html');
   await playground.host.evaluate(goToLivelyMoment);
   for (const lang of ['en', 'zh-CN']) {

@@ -11,7 +11,7 @@ async function lightness(playground) {
   return (red + green + blue) / 3;
 }
 
-test('the language button translates the whole page at once @chromium', async ({ page }) => {
+test('the language button translates the whole page at once', async ({ page }) => {
   const playground = await Playground.openPaused(page);
   await playground.call('seek', 1_000_000);
   await playground.button('中文').click();
@@ -33,7 +33,7 @@ test('the language button translates the whole page at once @chromium', async ({
   await expect(playground.writeButton()).toHaveText('Write x=1');
 });
 
-test('a crash in Chinese is narrated in Chinese @chromium', async ({ page }) => {
+test('a crash in Chinese is narrated in Chinese', async ({ page }) => {
   const playground = await Playground.openPaused(page);
   await playground.set('lang', 'zh-CN');
   await playground.shape(3).click();
@@ -42,7 +42,7 @@ test('a crash in Chinese is narrated in Chinese @chromium', async ({ page }) => 
   await expect(playground.story().first()).toContainText('S3 宕机');
 });
 
-test('the theme button switches the theme @chromium', async ({ page }) => {
+test('the theme button switches the theme', async ({ page }) => {
   const playground = await Playground.openPaused(page);
   expect(await lightness(playground)).toBeGreaterThan(200);
   await playground.fromMenu('Dark theme');
@@ -51,7 +51,7 @@ test('the theme button switches the theme @chromium', async ({ page }) => {
   await expect.poll(() => lightness(playground)).toBeGreaterThan(200);
 });
 
-test('the page follows a system switch to dark mode at once @chromium', async ({ page }) => {
+test('the page follows a system switch to dark mode at once', async ({ page }) => {
   const playground = await Playground.openPaused(page);
   expect(await lightness(playground)).toBeGreaterThan(200);
   await page.emulateMedia({ colorScheme: 'dark' });

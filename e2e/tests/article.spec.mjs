@@ -44,7 +44,7 @@ test('the element is at most 600 px high and shows Play, the ring and the headli
   }
 });
 
-test('`show` selects the visible parts, even at run time @chromium', async ({ page }) => {
+test('`show` selects the visible parts, even at run time', async ({ page }) => {
   const first = await openFirst(page);
   const shown = async () => {
     const parts = ['.picture', '.logs', '.headline', '.story', '.verdict', '.lane-names', '.play', 'header'];
@@ -66,7 +66,7 @@ test('`show` selects the visible parts, even at run time @chromium', async ({ pa
   await expect.poll(shown).toEqual(['.picture', '.headline', '.play']);
 });
 
-test('the example is already open when `ready` resolves @chromium', async ({ page }) => {
+test('the example is already open when `ready` resolves', async ({ page }) => {
   await page.goto('example.html');
   const added = await add(page, { example: 'split-vote&step=2' });
   await added.ready();
@@ -74,7 +74,7 @@ test('the example is already open when `ready` resolves @chromium', async ({ pag
   await expect(added.host.locator('.progress .reached')).toHaveCount(2);
 });
 
-test('an off-screen element loads only when the reader scrolls near it or a script awaits `ready` @chromium', async ({ page }) => {
+test('an off-screen element loads only when the reader scrolls near it or a script awaits `ready`', async ({ page }) => {
   await openFirst(page);
   const far = await add(page, { seed: '7' }, 9_000);
   await frames(page, 30);
@@ -90,7 +90,7 @@ test('an off-screen element loads only when the reader scrolls near it or a scri
   expect(asked).toBe(5);
 });
 
-test('removed elements do not leak @chromium', async ({ page }) => {
+test('removed elements do not leak', async ({ page }) => {
   test.slow();
   await openFirst(page);
   const client = await page.context().newCDPSession(page);
@@ -129,7 +129,7 @@ test('removed elements do not leak @chromium', async ({ page }) => {
   expect(after.memory).toBe(before.memory);
 });
 
-test('a removed element resumes where it was when it is reinserted @chromium', async ({ page }) => {
+test('a removed element resumes where it was when it is reinserted', async ({ page }) => {
   const first = await openFirst(page);
   await first.call('seek', 1_000_000);
   await first.call('write', 'x', 'kept');
@@ -150,7 +150,7 @@ test('a removed element resumes where it was when it is reinserted @chromium', a
   expect(back.servers.map(({ log }) => log.length)).toEqual(shown.servers.map(({ log }) => log.length));
 });
 
-test('properties set before the script loads apply, and clearing one restores its default @chromium', async ({ page, watch }) => {
+test('properties set before the script loads apply, and clearing one restores its default', async ({ page, watch }) => {
   watch.expects(/Did you mean/);
   const warnings = [];
   page.on('console', (message) => message.type() === 'warning' && warnings.push(message.text()));
@@ -181,7 +181,7 @@ test('properties set before the script loads apply, and clearing one restores it
   expect((await added.snapshot()).slowdown).toBe(25);
 });
 
-test('a failed download is reported once, and tried again in a new place', async ({ page, watch }) => {
+test('a failed download is reported once, and tried again in a new place @firefox', async ({ page, watch }) => {
   watch.expects(/ERR_FAILED|failed: |Loading failed|NS_ERROR/);
   const scripts = /\/(bindings-\w+|folder)\.js/;
   await page.route(scripts, (route) => route.abort());
@@ -221,7 +221,7 @@ test('it follows the theme of the page', async ({ page }) => {
   await expect(scheme).toHaveCSS('color-scheme', 'light');
 });
 
-test('Tab skips over the element, and Enter moves the focus into it @chromium', async ({ page }) => {
+test('Tab skips over the element, and Enter moves the focus into it', async ({ page }) => {
   const first = await openFirst(page);
   await new Playground(page.locator('#second')).ready();
   await page.evaluate(() => {
@@ -242,7 +242,7 @@ test('Tab skips over the element, and Enter moves the focus into it @chromium', 
   expect(await focused()).toBe('first');
 });
 
-test('methods partition, heal, step, reset, and export a link and an SVG @chromium', async ({ page }) => {
+test('methods partition, heal, step, reset, and export a link and an SVG', async ({ page }) => {
   const first = await openFirst(page);
   const beginning = await first.snapshot();
   await first.call('seek', 1_000_000);
@@ -261,7 +261,7 @@ test('methods partition, heal, step, reset, and export a link and an SVG @chromi
   await expect.poll(async () => (await first.snapshot()).nowUs).toBeGreaterThan(nowUs);
 });
 
-test('a `readonly` element does not let the reader change the cluster @chromium', async ({ page }) => {
+test('a `readonly` element does not let the reader change the cluster', async ({ page }) => {
   const first = await openFirst(page);
   await first.host.evaluate((element) => (element.readOnly = true));
   await expect(first.writeButton()).toBeHidden();
@@ -271,7 +271,7 @@ test('a `readonly` element does not let the reader change the cluster @chromium'
   expect((await first.snapshot()).servers).toEqual(servers);
 });
 
-test('a `readonly` element with all parts shown does not let the reader start a new cluster @chromium', async ({ page }) => {
+test('a `readonly` element with all parts shown does not let the reader start a new cluster', async ({ page }) => {
   await openFirst(page);
   const whole = await add(page, { seed: '7', show: 'all', readonly: '' });
   await whole.ready();
@@ -283,7 +283,7 @@ test('a `readonly` element with all parts shown does not let the reader start a 
   expect({ seed, servers: servers.length }).toEqual({ seed: '7', servers: 5 });
 });
 
-test('an iframe takes its options from the URL and reports its height, even when sandboxed', async ({ page }) => {
+test('an iframe takes its options from the URL and reports its height, even when sandboxed @firefox', async ({ page }) => {
   await page.goto('example.html');
   const height = await page.evaluate(async () => {
     const frame = document.createElement('iframe');

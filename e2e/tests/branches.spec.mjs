@@ -28,7 +28,7 @@ async function openDiagram(playground) {
 /** The time at the left edge of the diagram, in seconds. */
 const start = async (diagram) => Number.parseFloat(await diagram.locator('.ticks span').first().textContent());
 
-test('two branches are compared side by side, with the differences highlighted @chromium', async ({ page }) => {
+test('two branches are compared side by side, with the differences highlighted', async ({ page }) => {
   const playground = await forked(page);
   const panel = playground.host.locator('.branches');
   await playground.button('2 branches').click();
@@ -44,7 +44,7 @@ test('two branches are compared side by side, with the differences highlighted @
   await expect(panel).toHaveCount(0);
 });
 
-test('the keyboard navigates the space-time diagram and jumps to an event @chromium', async ({ page }) => {
+test('the keyboard navigates the space-time diagram and jumps to an event', async ({ page }) => {
   const playground = await forked(page);
   const diagram = await openDiagram(playground);
   await expect(diagram.locator('.arrow').first()).toBeAttached();
@@ -65,7 +65,7 @@ test('the keyboard navigates the space-time diagram and jumps to an event @chrom
   expect(await playground.seconds()).toBe(before);
 });
 
-test('dragging pans the diagram, and the event list matches the picture', async ({ page }) => {
+test('dragging pans the diagram, and the event list matches the picture @firefox', async ({ page }) => {
   const playground = await forked(page);
   const diagram = await openDiagram(playground);
   const [before, box] = [await start(diagram), await diagram.locator('.space-time').boundingBox()];
@@ -92,7 +92,7 @@ test('dragging pans the diagram, and the event list matches the picture', async 
   await expect.poll(() => playground.seconds()).toBeCloseTo(Number.parseFloat(said), 2);
 });
 
-test('Ctrl+wheel zooms the diagram around the pointer, and a click near an arrow selects it @chromium', async ({ page }) => {
+test('Ctrl+wheel zooms the diagram around the pointer, and a click near an arrow selects it', async ({ page }) => {
   const playground = await Playground.openPaused(page);
   await playground.call('seek', 3_000_000);
   const diagram = await openDiagram(playground);
@@ -124,7 +124,7 @@ test('Ctrl+wheel zooms the diagram around the pointer, and a click near an arrow
   await expect(diagram.getByText('becomes a candidate')).toBeVisible();
 });
 
-test('server lines in the diagram grow up to the latest simulated time @chromium', async ({ page }) => {
+test('server lines in the diagram grow up to the latest simulated time', async ({ page }) => {
   const playground = await Playground.openPaused(page);
   await playground.call('seek', 1_000_000);
   await openDiagram(playground);
@@ -158,7 +158,7 @@ test('server lines in the diagram grow up to the latest simulated time @chromium
   expect(Math.abs((await positions())[0] - end)).toBeLessThan(2);
 });
 
-test('the diagram opens beside the ring without hiding the ring, a lane or Play @chromium', async ({ page }) => {
+test('the diagram opens beside the ring without hiding the ring, a lane or Play', async ({ page }) => {
   const playground = await Playground.openPaused(page);
   const box = (selector) => playground.host.locator(selector).first().boundingBox();
   const bottom = async (selector) => {
@@ -223,7 +223,7 @@ test('on a phone the diagram fits in its tab, and opened sections scroll into vi
   await expect(panel.locator('tr.differs').nth(2)).toBeInViewport({ ratio: 1 });
 });
 
-test('the diagram can be dragged by touch @chromium', async ({ page }) => {
+test('the diagram can be dragged by touch', async ({ page }) => {
   await page.setViewportSize({ width: 375, height: 812 });
   const playground = await forked(page);
   const diagram = await openDiagram(playground);
@@ -234,7 +234,7 @@ test('the diagram can be dragged by touch @chromium', async ({ page }) => {
   await expect.poll(() => start(diagram)).toBeLessThan(1.45);
 });
 
-test('a comparison opens at its column headers and keeps them visible @chromium', async ({ page }) => {
+test('a comparison opens at its column headers and keeps them visible', async ({ page }) => {
   const playground = await Playground.openPaused(page);
   for (const [us, server] of [[1_000_000, 1], [900_000, 2]]) {
     await playground.call('seek', us);

@@ -2,9 +2,9 @@
 
 import { expect, isolated as test, Playground } from './playground.mjs';
 
-test.use({ contextOptions: { reducedMotion: 'reduce' }, prefs: { 'ui.prefersReducedMotion': 1 } });
+test.use({ contextOptions: { reducedMotion: 'reduce' } });
 
-test('reduced motion disables autoplay @chromium', async ({ page }) => {
+test('reduced motion disables autoplay', async ({ page }) => {
   const playground = await Playground.open(page);
   expect(await page.evaluate(() => matchMedia('(prefers-reduced-motion: reduce)').matches)).toBe(true);
   await expect(playground.button('Play')).toBeVisible();
@@ -13,7 +13,7 @@ test('reduced motion disables autoplay @chromium', async ({ page }) => {
   expect((await playground.snapshot()).nowUs).toBe(nowUs);
 });
 
-test('playback advances in discrete steps @chromium', async ({ page }) => {
+test('playback advances in discrete steps', async ({ page }) => {
   const playground = await Playground.openPaused(page);
   // At a slower speed, every event would cause a step too.
   await playground.set('speed', '100');
@@ -22,7 +22,7 @@ test('playback advances in discrete steps @chromium', async ({ page }) => {
   expect(await playground.movesDuring(60)).toBeLessThan(10);
 });
 
-test('every step updates the clock, the ARIA value of the slider and the timers @chromium', async ({ page }) => {
+test('every step updates the clock, the ARIA value of the slider and the timers', async ({ page }) => {
   const playground = await Playground.openPaused(page);
   await playground.call('seek', 1_000_000);
   await playground.set('speed', '100');
@@ -40,7 +40,7 @@ test('every step updates the clock, the ARIA value of the slider and the timers 
   }
 });
 
-test('messages are not redrawn between steps @chromium', async ({ page }) => {
+test('messages are not redrawn between steps', async ({ page }) => {
   const playground = await Playground.open(page, 'index.html?seed=7');
   await playground.call('seek', 1_000_000);
   await playground.set('writes-per-second', '50');
@@ -72,7 +72,7 @@ test('messages are not redrawn between steps @chromium', async ({ page }) => {
   expect(changes.pictures).toBeLessThanOrEqual(changes.steps + 1);
 });
 
-test('no CSS animation runs @chromium', async ({ page }) => {
+test('no CSS animation runs', async ({ page }) => {
   const playground = await Playground.open(page);
   await playground.call('seek', 1_000_000);
   await playground.shape(1).click();

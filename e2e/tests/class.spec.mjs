@@ -52,7 +52,7 @@ const LISTS = {
   'names like headings': ['Ann\tLee\t\nCurly\tLinker\t\nBo\tWu\t@', 'Ann Lee-, Curly Linker-, Bo Wu'],
 };
 
-test('each link goes to its student @chromium', async () => {
+test('each link goes to its student', async () => {
   for (const [form, [text, expected]] of Object.entries(LISTS)) {
     const { rows } = await readList(text.replaceAll('@', ONE_MOVE).replaceAll('§', '@'), isWhole);
     const found = rows.filter(({ isRemark }) => !isRemark).map(({ student, links, isSenderUnclear }) => (isSenderUnclear ? '?' : student + (links.length ? '' : '-')));
@@ -60,21 +60,21 @@ test('each link goes to its student @chromium', async () => {
   }
 });
 
-test('a later link with another name is not credited to the previous sender @chromium', async () => {
+test('a later link with another name is not credited to the previous sender', async () => {
   const { rows } = await readList(`From: Ann Lee\n${UNSOLVED}\n\nAlice skrev dette i går:\n${ONE_MOVE}`, isWhole);
   const grades = new Map([[rows[0].links[0], { verdict: 'unsolved' }], [rows[1].links[0], { verdict: 'solved', name: 'Alice Ng' }]]);
   const results = resultsOf(rows, grades, true).map(({ name, status, grade }) => [name, status, grade.verdict]);
   expect(results).toEqual([['Ann Lee', 'counted', 'unsolved'], ['Alice Ng', 'counted', 'solved']]);
 });
 
-test('the name in a link wins over a guess, unless the link may be a copy @chromium', async () => {
+test('the name in a link wins over a guess, unless the link may be a copy', async () => {
   const { rows } = await readList(`Hi Professor\n${UNSOLVED}\nAnn\n${ONE_MOVE}\nBo\n${ONE_MOVE}`, isWhole);
   const grades = new Map([[rows[0].links[0], { verdict: 'unsolved', name: 'Cy' }], [rows[1].links[0], { verdict: 'solved', name: 'Ann' }]]);
   const results = resultsOf(rows, grades, true).map(({ name, hasOtherName }) => [name, hasOtherName]);
   expect(results).toEqual([['Cy', false], ['Ann', false], ['Bo', true]]);
 });
 
-test('a link is rejoined wherever it breaks, and the next name is left alone @chromium', async () => {
+test('a link is rejoined wherever it breaks, and the next name is left alone', async () => {
   for (let at = 'https://'.length; at < ONE_MOVE.length; at++) {
     for (const gap of ['\n', '\r\n> ']) {
       const { rows } = await readList(`Ann ${ONE_MOVE.slice(0, at)}${gap}${ONE_MOVE.slice(at)}\nBo\n${TWO_MOVES}`, isWhole);
@@ -83,7 +83,7 @@ test('a link is rejoined wherever it breaks, and the next name is left alone @ch
   }
 });
 
-test('names agree in any order, and damaged or guessed ones never merge two students @chromium', () => {
+test('names agree in any order, and damaged or guessed ones never merge two students', () => {
   for (const [one, other] of [['Lee, A.', 'ann lee'], ['José <j@x.edu>', 'Jose Díaz'], ['2023001 王伟', '王 伟'], ['s1234567', 'Ann']]) {
     expect.soft(differ(one, other), one).toBe(false);
   }
@@ -98,7 +98,7 @@ test('names agree in any order, and damaged or guessed ones never merge two stud
   expect([counted('早上好', ['Ann', 'Bo'], true), counted('', ['Ann', 'Bo', 'Ann'])]).toEqual([2, 2]);
 });
 
-test('a file that is not UTF-8 keeps its names, and its encoding can be corrected', async ({ page }) => {
+test('a file that is not UTF-8 keeps its names, and its encoding can be corrected @firefox', async ({ page }) => {
   const { host } = await Playground.open(page, 'index.html');
   const dialog = host.getByRole('dialog');
   const drop = (...names) => page.evaluate((text) => {
@@ -114,7 +114,7 @@ test('a file that is not UTF-8 keeps its names, and its encoding can be correcte
   await expect(dialog.locator('tbody tr')).toContainText(['Jörg Müller', 'Renč']);
 });
 
-test('formulas stay text in a spreadsheet @chromium', () => {
+test('formulas stay text in a spreadsheet', () => {
   const table = { headings: ['=h', 'b'], rows: [['+1', '-2'], ['@a', ' =1\n+1'], ['王伟', 'a=1']] };
   expect(asText(table, '\t')).toBe(`"'=h"\tb\r\n"'+1"\t"'-2"\r\n"'@a"\t"' =1\n+1"\r\n王伟\ta=1`);
   expect(asCsvFile(table)).toMatch(/^\ufeff"'=h",b\r\n/);

@@ -14,7 +14,7 @@ async function copy(page, playground, name) {
   return page.evaluate(() => navigator.clipboard.readText());
 }
 
-test('in lecture mode, a note and the menus fit and can be read from the back row @chromium', async ({ page }) => {
+test('in lecture mode, a note and the menus fit and can be read from the back row', async ({ page }) => {
   await page.setViewportSize({ width: 1920, height: 1080 });
   const playground = await Playground.open(page, 'index.html#example=partition&step=2');
   await playground.fromMenu('Lesson');
@@ -37,7 +37,7 @@ test('in lecture mode, a note and the menus fit and can be read from the back ro
   expect(await playground.host.evaluate(smallestLetter), 'legend').toBeGreaterThanOrEqual(0.0179);
 });
 
-test('homework keeps its task in an iframe and in the submission, and the PNG is 16:9 @chromium', async ({ page, context }) => {
+test('homework keeps its task in an iframe and in the submission, and the PNG is 16:9', async ({ page, context }) => {
   const playground = await Playground.openPaused(page);
   await playground.call('seek', 1_000_000);
   await playground.fromMenu('Lesson');

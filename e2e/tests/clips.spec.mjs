@@ -37,7 +37,7 @@ async function decodedGIF(element) {
   return { size: file.size, width, loops: repetitionCount === Infinity, delays, grounds: grounds.size, looks: looks.size };
 }
 
-isolated('a clip moves, keeps its colors, rests at its end and is small', async ({ page }) => {
+isolated('a clip moves, keeps its colors, rests at its end and is small @firefox', async ({ page }) => {
   const playground = await Playground.openPaused(page, 'index.html?seed=19');
   await playground.call('seek', 500_000);
   await playground.call('write', 'x', '1');
@@ -51,7 +51,7 @@ isolated('a clip moves, keeps its colors, rests at its end and is small', async 
   expect(await playground.snapshot()).toEqual(before);
 });
 
-isolated('the Markdown names the saved clip, and its link opens the cluster @chromium', async ({ page, context }) => {
+isolated('the Markdown names the saved clip, and its link opens the cluster', async ({ page, context }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   const playground = await Playground.openPaused(page, 'index.html?seed=19');
   await playground.call('seek', 500_000);
@@ -74,7 +74,7 @@ isolated('the Markdown names the saved clip, and its link opens the cluster @chr
   expect((await reader.snapshot()).traceHash).toBe((await playground.snapshot()).traceHash);
 });
 
-isolated('closing the dialog resumes playback, and a Chinese link opens in Chinese @chromium', async ({ page, context }) => {
+isolated('closing the dialog resumes playback, and a Chinese link opens in Chinese', async ({ page, context }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   const playground = await Playground.openPaused(page, 'index.html?seed=19&lang=zh');
   await playground.call('play');
@@ -89,7 +89,7 @@ isolated('closing the dialog resumes playback, and a Chinese link opens in Chine
   await expect.poll(async () => (await playground.snapshot()).playing).toBe(true);
 });
 
-isolated('saving can be canceled, and a range that is too long names the limit @chromium', async ({ page, watch }) => {
+isolated('saving can be canceled, and a range that is too long names the limit', async ({ page, watch }) => {
   // The policy blocks the canvas's worker, which logs an error.
   watch.expects(/trusted-types/);
   const playground = await Playground.openPaused(page, 'strict/index.html#example=commit-own-term-only');
@@ -105,7 +105,7 @@ isolated('saving can be canceled, and a range that is too long names the limit @
   expect(await refusal({ toUs: 3_600_000_000 })).toMatch(/^RangeError: .*can be followed up to/);
 });
 
-isolated('figure 8 as a strip keeps its text, and loads as an image', async ({ page }) => {
+isolated('figure 8 as a strip keeps its text, and loads as an image @firefox', async ({ page }) => {
   const playground = await Playground.openPaused(page, 'index.html#example=commit-own-term-only');
   const strip = await playground.host.evaluate(async (element) => {
     const [svg, png] = [await element.toStrip({ show: 'logs' }), await element.toStrip({ show: 'logs', format: 'png' })];
@@ -119,7 +119,7 @@ isolated('figure 8 as a strip keeps its text, and loads as an image', async ({ p
   expect(strip.scale).toBeGreaterThan(1);
 });
 
-isolated('the methods work through an iframe @chromium', async ({ page }) => {
+isolated('the methods work through an iframe', async ({ page }) => {
   await page.route('**/host.html', (route) => route.fulfill({ contentType: 'text/html', body: '<iframe src="embed.html?seed=19"></iframe>' }));
   await page.goto('host.html');
   const types = await page.evaluate(async () => {

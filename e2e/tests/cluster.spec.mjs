@@ -2,7 +2,7 @@
 
 import { expect, others, Playground, test } from './playground.mjs';
 
-test('a click on the leader crashes it, and another one is elected', async ({ page }) => {
+test('a click on the leader crashes it, and another one is elected @firefox', async ({ page }) => {
   const playground = await Playground.open(page);
   await playground.hurry();
   const first = await playground.leadership();
@@ -15,7 +15,7 @@ test('a click on the leader crashes it, and another one is elected', async ({ pa
   await expect(playground.label(first.server)).toContainText('crashed');
 });
 
-test('clicking a crashed server restarts it as a follower @chromium', async ({ page }) => {
+test('clicking a crashed server restarts it as a follower', async ({ page }) => {
   const playground = await Playground.open(page);
   await playground.hurry();
   const crashed = await playground.leader();
@@ -32,7 +32,7 @@ test('clicking a crashed server restarts it as a follower @chromium', async ({ p
   expect(servers[crashed - 1].log).toEqual(servers[leader - 1].log);
 });
 
-test('clicking the label of a server only selects it @chromium', async ({ page }) => {
+test('clicking the label of a server only selects it', async ({ page }) => {
   const playground = await Playground.openPaused(page);
   await playground.label(3).click();
   await expect.poll(async () => (await playground.snapshot()).selected).toBe(3);
@@ -42,7 +42,7 @@ test('clicking the label of a server only selects it @chromium', async ({ page }
   await expect(playground.label(4)).toContainText('follower');
 });
 
-test('a write reaches every log and every key-value map @chromium', async ({ page }) => {
+test('a write reaches every log and every key-value map', async ({ page }) => {
   const playground = await Playground.open(page);
   await playground.hurry();
   await playground.leader();
@@ -58,7 +58,7 @@ test('a write reaches every log and every key-value map @chromium', async ({ pag
   }
 });
 
-test('a write is not committed before a majority has it @chromium', async ({ page }) => {
+test('a write is not committed before a majority has it', async ({ page }) => {
   const playground = await Playground.open(page);
   await playground.hurry();
   const leader = await playground.leader();
@@ -76,7 +76,7 @@ test('a write is not committed before a majority has it @chromium', async ({ pag
   for (const server of [leader, one, last]) await expect(playground.state(server)).toHaveText('x 1');
 });
 
-test('a client retries until there is a leader @chromium', async ({ page }) => {
+test('a client retries until there is a leader', async ({ page }) => {
   const playground = await Playground.openPaused(page);
   await playground.call('seek', 0);
   const title = 'There is no leader right now, so the client tries each server in turn.';
@@ -92,7 +92,7 @@ test('a client retries until there is a leader @chromium', async ({ page }) => {
   expect((await playground.snapshot()).clients).toMatchObject([{ id: 1, waitsFor: null, queued: 0 }]);
 });
 
-test('the host page gets events for elections, commits, crashes and restarts @chromium', async ({ page }) => {
+test('the host page gets events for elections, commits, crashes and restarts', async ({ page }) => {
   const playground = await Playground.open(page);
   await page.evaluate(() => {
     globalThis.heard = [];
@@ -113,7 +113,7 @@ test('the host page gets events for elections, commits, crashes and restarts @ch
   expect(change.atUs).toBeGreaterThan(0);
 });
 
-test('all nine properties hold through crashes @chromium', async ({ page }) => {
+test('all nine properties hold through crashes', async ({ page }) => {
   const playground = await Playground.openPaused(page);
   const verdict = playground.host.locator('.verdict');
   await expect(verdict).toHaveText('✓ 9 guarantees hold');

@@ -12,7 +12,7 @@ function partsOf({ host }) {
   return { editor, line, text: editor.getByRole('textbox'), status: editor.getByRole('status'), played: editor.locator('.played') };
 }
 
-test('the cluster follows the script under a strict policy, and the editor loads only when it opens', async ({ page, watch }) => {
+test('the cluster follows the script under a strict policy, and the editor loads only when it opens @firefox', async ({ page, watch }) => {
   // The policy also forbids the canvas's worker and the service worker.
   watch.expects(/trusted-?(type|ScriptURL)/i);
   await page.setViewportSize({ width: 1280, height: 800 });
@@ -52,7 +52,7 @@ test('the cluster follows the script under a strict policy, and the editor loads
   await expect(status.getByRole('button'), 'Tab leaves the text').toBeFocused();
 });
 
-test('a cluster becomes a script with the same history, and no draft is lost @chromium', async ({ page }) => {
+test('a cluster becomes a script with the same history, and no draft is lost', async ({ page }) => {
   await page.setViewportSize({ width: 1280, height: 800 });
   const playground = await Playground.openPaused(page, 'index.html?nodes=4&seed=9');
   const { editor, line, text, status } = partsOf(playground);
@@ -89,7 +89,7 @@ test('a cluster becomes a script with the same history, and no draft is lost @ch
   await expect(text).toContainText('half a thought');
 });
 
-test('the logs of figure 7 are all in view @chromium', async ({ page }) => {
+test('the logs of figure 7 are all in view', async ({ page }) => {
   for (const [width, height] of [[1280, 800], [390, 844]]) {
     await page.setViewportSize({ width, height });
     await page.goto('about:blank');
@@ -101,7 +101,7 @@ test('the logs of figure 7 are all in view @chromium', async ({ page }) => {
   }
 });
 
-test('after one visit the editor works offline, and two tabs keep both versions of a draft @chromium', async ({ page, context, watch }) => {
+test('after one visit the editor works offline, and two tabs keep both versions of a draft', async ({ page, context, watch }) => {
   watch.expects(/ERR_INTERNET_DISCONNECTED/);
   const typeIn = async (tab, words) => {
     const { text, status } = partsOf({ host: tab.locator('raft-playground') });

@@ -44,7 +44,7 @@ test('fallback content stays until the elements have loaded', async ({ page }) =
   for (const fallback of await fallbacks.all()) await expect(fallback).toBeHidden();
 });
 
-test('every method throws until the first frame is drawn @chromium', async ({ page }) => {
+test('every method throws until the first frame is drawn', async ({ page }) => {
   await page.goto('example.html');
   const early = await page.evaluate(async () => {
     const element = document.createElement('raft-playground');
@@ -65,7 +65,7 @@ test('every method throws until the first frame is drawn @chromium', async ({ pa
   expect(early).toContain('wait for its `ready` promise');
 });
 
-test('without JavaScript the page shows its fallback content @chromium', async ({ browser, baseURL }) => {
+test('without JavaScript the page shows its fallback content', async ({ browser, baseURL }) => {
   const context = await browser.newContext({ javaScriptEnabled: false, baseURL });
   const page = await context.newPage();
   await page.goto('example.html');
@@ -77,7 +77,7 @@ test('without JavaScript the page shows its fallback content @chromium', async (
   await context.close();
 });
 
-isolated('elements share one WebAssembly module and start paused @chromium', async ({ page, watch }) => {
+isolated('elements share one WebAssembly module and start paused', async ({ page, watch }) => {
   const both = await openBoth(page);
   expect(watch.requests.filter((address) => address.endsWith('.wasm'))).toHaveLength(1);
   for (const playground of both) {
@@ -86,7 +86,7 @@ isolated('elements share one WebAssembly module and start paused @chromium', asy
   }
 });
 
-test('each has its own seed and history @chromium', async ({ page }) => {
+test('each has its own seed and history', async ({ page }) => {
   const [first, second] = await openBoth(page);
   for (const playground of [first, second]) await playground.call('seek', 2_000_000);
   const [one, other] = [await first.snapshot(), await second.snapshot()];
@@ -94,7 +94,7 @@ test('each has its own seed and history @chromium', async ({ page }) => {
   expect(one.traceHash).not.toBe(other.traceHash);
 });
 
-test('a crash in one element does not affect the other @chromium', async ({ page }) => {
+test('a crash in one element does not affect the other', async ({ page }) => {
   const [first, second] = await openBoth(page);
   for (const playground of [first, second]) await playground.call('seek', 1_000_000);
   // The panels beside the ring are updated one at a time.
@@ -118,7 +118,7 @@ test('a crash in one element does not affect the other @chromium', async ({ page
   expect(await visible(second)).toBe(seen);
 });
 
-test('both run at once, each at its own speed @chromium', async ({ page }) => {
+test('both run at once, each at its own speed', async ({ page }) => {
   const [first, second] = await openBoth(page);
   await first.set('speed', '10');
   await second.set('speed', '2');
@@ -135,7 +135,7 @@ test('both run at once, each at its own speed @chromium', async ({ page }) => {
   expect(fast / slow).toBeGreaterThan(2);
 });
 
-test('keys pressed in one element do not affect the other, reach the page or scroll it', async ({ page }) => {
+test('keys pressed in one element do not affect the other, reach the page or scroll it @firefox', async ({ page }) => {
   const [first, second] = await openBoth(page);
   for (const playground of [first, second]) await playground.call('seek', 1_000_000);
   const shown = await second.snapshot();
@@ -156,7 +156,7 @@ test('keys pressed in one element do not affect the other, reach the page or scr
   expect(await second.snapshot()).toEqual(shown);
 });
 
-test('keys pressed outside the elements go to the page @chromium', async ({ page }) => {
+test('keys pressed outside the elements go to the page', async ({ page }) => {
   const [first, second] = await openBoth(page);
   for (const playground of [first, second]) await playground.call('seek', 1_000_000);
   const shown = [await first.snapshot(), await second.snapshot()];
@@ -170,7 +170,7 @@ test('keys pressed outside the elements go to the page @chromium', async ({ page
   expect([await first.snapshot(), await second.snapshot()]).toEqual(shown);
 });
 
-test('elements neither use nor change the URL and language of the page @chromium', async ({ page }) => {
+test('elements neither use nor change the URL and language of the page', async ({ page }) => {
   const [first] = await openBoth(page, 'example.html?seed=5');
   expect((await first.snapshot()).seed).toBe('1');
   await first.button('中文').click();
@@ -179,7 +179,7 @@ test('elements neither use nor change the URL and language of the page @chromium
   expect(new URL(page.url()).search).toBe('?seed=5');
 });
 
-test('attribute changes take effect at run time @chromium', async ({ page }) => {
+test('attribute changes take effect at run time', async ({ page }) => {
   const [first, second] = await openBoth(page);
   await first.set('lang', 'zh-SG');
   await expect(first.button('播放')).toBeVisible();
@@ -201,7 +201,7 @@ test('attribute changes take effect at run time @chromium', async ({ page }) => 
   await expect(first.host.locator('.playground')).toHaveCSS('color-scheme', 'light');
 });
 
-test('invalid attributes show an error, and the element still runs @chromium', async ({ page }) => {
+test('invalid attributes show an error, and the element still runs', async ({ page }) => {
   await openBoth(page);
   const told = await page.evaluate(async () => {
     const element = document.createElement('raft-playground');
@@ -236,7 +236,7 @@ for (const [name, value, words] of [
   ['theme', 'pink', '“pink” is not a valid theme'],
   ['show', 'rings', '“rings” is not a part of the playground'],
 ]) {
-  test(`setting an invalid ${name} at run time shows an error and changes nothing @chromium`, async ({ page }) => {
+  test(`setting an invalid ${name} at run time shows an error and changes nothing`, async ({ page }) => {
     const [first, second] = await openBoth(page);
     await first.call('seek', 1_000_000);
     const shown = await first.snapshot();
@@ -252,7 +252,7 @@ for (const [name, value, words] of [
   });
 }
 
-test('an element keeps its history when it is moved in the page @chromium', async ({ page }) => {
+test('an element keeps its history when it is moved in the page', async ({ page }) => {
   const [first] = await openBoth(page);
   await first.call('seek', 1_000_000);
   await first.call('write', 'x', 'kept');
@@ -266,7 +266,7 @@ test('an element keeps its history when it is moved in the page @chromium', asyn
   await expect.poll(async () => (await first.snapshot()).nowUs).toBeGreaterThan(shown.nowUs);
 });
 
-test('methods have the same effect as the controls @chromium', async ({ page }) => {
+test('methods have the same effect as the controls', async ({ page }) => {
   const [first] = await openBoth(page);
   await first.call('seek', 1_000_000);
   const leader = await first.leader();
@@ -289,7 +289,7 @@ test('methods have the same effect as the controls @chromium', async ({ page }) 
   expect(await first.snapshot()).toEqual(shown);
 });
 
-test('write() returns whether there is a leader @chromium', async ({ page }) => {
+test('write() returns whether there is a leader', async ({ page }) => {
   const [first] = await openBoth(page);
   expect(await first.call('write', 'x', '1')).toBe(false);
   await first.call('seek', 1_000_000);
@@ -298,7 +298,7 @@ test('write() returns whether there is a leader @chromium', async ({ page }) => 
   expect(await first.call('write', 'x', '1')).toBe(false);
 });
 
-test('methods throw on invalid arguments and change nothing @chromium', async ({ page }) => {
+test('methods throw on invalid arguments and change nothing', async ({ page }) => {
   const [first] = await openBoth(page);
   await first.call('seek', 1_000_000);
   const shown = await first.snapshot();
@@ -345,7 +345,7 @@ test('methods throw on invalid arguments and change nothing @chromium', async ({
   expect(await first.snapshot()).toEqual(shown);
 });
 
-isolated('focus and traces work in a browser without checkVisibility and URL.canParse @chromium', async ({ page }) => {
+isolated('focus and traces work in a browser without checkVisibility and URL.canParse', async ({ page }) => {
   await page.addInitScript(() => {
     delete Element.prototype.checkVisibility;
     delete URL.canParse;

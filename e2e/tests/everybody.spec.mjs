@@ -12,7 +12,7 @@ async function press(page, ...keys) {
   for (const key of keys) await page.keyboard.press(key);
 }
 
-test('a write and its answer are announced, and slider and search announcements are brief @chromium', async ({ page }) => {
+test('a write and its answer are announced, and slider and search announcements are brief', async ({ page }) => {
   const playground = await openWithLeader(page);
   const status = playground.host.locator('.unseen[role=status]');
   await playground.writeButton().press('Enter');
@@ -26,7 +26,7 @@ test('a write and its answer are announced, and slider and search announcements 
   await expect(playground.host.locator('.examples [aria-live]')).toHaveText(/^\d+ results?$/);
 });
 
-test('the keyboard can drop a message, reach the loss slider of a link, and choose partition sides @chromium', async ({ page }) => {
+test('the keyboard can drop a message, reach the loss slider of a link, and choose partition sides', async ({ page }) => {
   const playground = await openWithLeader(page);
   const card = playground.host.locator('.details');
   await playground.writeButton().press('n');
@@ -48,7 +48,7 @@ test('the keyboard can drop a message, reach the loss slider of a link, and choo
   await expect(playground.button('Partition')).toBeFocused();
 });
 
-test('the focus stays nearby when the focused button disappears @chromium', async ({ page }) => {
+test('the focus stays nearby when the focused button disappears', async ({ page }) => {
   const playground = await openWithLeader(page);
   await playground.writeButton().click();
   await playground.call('seek', 500_000);
@@ -61,7 +61,7 @@ test('the focus stays nearby when the focused button disappears @chromium', asyn
   await expect(playground.host.locator('.first-steps')).toBeFocused();
 });
 
-test('toggling a rule or the diagram does not move any button @chromium', async ({ page }) => {
+test('toggling a rule or the diagram does not move any button', async ({ page }) => {
   const playground = await openWithLeader(page);
   const buttons = playground.host.locator('header .opens:not([popovertarget=rules]), .actions > button, .play');
   const positions = () => buttons.evaluateAll((all) => all.map((button) => JSON.stringify(button.getBoundingClientRect())));
@@ -73,7 +73,7 @@ test('toggling a rule or the diagram does not move any button @chromium', async 
   expect(await positions()).toEqual(before);
 });
 
-test('on the smallest phone the tour keeps the ring in place and its instruction visible @chromium', async ({ page }) => {
+test('on the smallest phone the tour keeps the ring in place and its instruction visible', async ({ page }) => {
   await page.setViewportSize({ width: 320, height: 568 });
   const ring = await (await openWithLeader(page)).host.locator('.picture').boundingBox();
   const { host } = await Playground.open(page, 'index.html#example=tour&step=6');
@@ -81,7 +81,7 @@ test('on the smallest phone the tour keeps the ring in place and its instruction
   expect(await host.locator('.picture').boundingBox()).toEqual(ring);
 });
 
-isolated('a larger browser font size enlarges the page, which still fits the window @chromium', async ({ page }) => {
+isolated('a larger browser font size enlarges the page, which still fits the window', async ({ page }) => {
   const browser = await page.context().newCDPSession(page);
   await browser.send('Page.setFontSizes', { fontSizes: { standard: 24 } });
   const playground = await openWithLeader(page);
@@ -94,7 +94,7 @@ isolated('a larger browser font size enlarges the page, which still fits the win
 isolated.describe(() => {
   isolated.use({ isMobile: true, hasTouch: true, viewport: { width: 390, height: 844 } });
 
-  isolated('pinching on the ring zooms in and out @chromium', async ({ page }) => {
+  isolated('pinching on the ring zooms in and out', async ({ page }) => {
     await Playground.openPaused(page);
     const browser = await page.context().newCDPSession(page);
     const pinch = async (from, by) => {

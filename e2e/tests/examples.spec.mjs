@@ -7,7 +7,7 @@ import { expect, isolated, Playground, test } from './playground.mjs';
 const guide = (playground) => playground.host.locator('.example');
 const search = (playground) => playground.host.getByRole('searchbox');
 
-test('a question leads to an example, which plays in steps @chromium', async ({ page }) => {
+test('a question leads to an example, which plays in steps', async ({ page }) => {
   const playground = await Playground.openPaused(page);
   await playground.button('Examples').click();
   await search(playground).fill('can there be two leaders');
@@ -39,7 +39,7 @@ test('a question leads to an example, which plays in steps @chromium', async ({ 
   expect((await playground.snapshot()).nowUs).toBe(nowUs);
 });
 
-isolated('a link leads to a step, in the language of the reader who opens it @chromium', async ({ page }) => {
+isolated('a link leads to a step, in the language of the reader who opens it', async ({ page }) => {
   const playground = await Playground.openPaused(page, 'index.html#example=split-vote&step=2');
   await expect(guide(playground)).toContainText('Two votes each, but it takes three to win.');
   await playground.button('中文').click();
@@ -48,7 +48,7 @@ isolated('a link leads to a step, in the language of the reader who opens it @ch
   await expect(guide(playground)).toContainText('一开始都是 Follower');
 });
 
-isolated('a link to a moment between captions keeps the step and the time @chromium', async ({ page, context }) => {
+isolated('a link to a moment between captions keeps the step and the time', async ({ page, context }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   const playground = await Playground.openPaused(page, 'index.html#example=partition&step=2');
   await playground.call('seek', 500_000);
@@ -66,7 +66,7 @@ isolated('a link to a moment between captions keeps the step and the time @chrom
   await expect(guide(other)).toContainText('Its client has to retry.');
 });
 
-test('a search without results offers the chapters @chromium', async ({ page }) => {
+test('a search without results offers the chapters', async ({ page }) => {
   const playground = await Playground.openPaused(page);
   await playground.button('Examples').click();
   await expect(search(playground)).toBeFocused();
@@ -77,14 +77,14 @@ test('a search without results offers the chapters @chromium', async ({ page }) 
   await expect(playground.host.locator('.examples summary').first()).toBeVisible();
 });
 
-test('a wrong name in a link is reported @chromium', async ({ page }) => {
+test('a wrong name in a link is reported', async ({ page }) => {
   const playground = await Playground.openPaused(page);
   await page.evaluate(() => (location.hash = '#example=two-kings'));
   await expect(page.getByRole('alert')).toContainText('There is no example named “two-kings”.');
   await expect(guide(playground)).toHaveCount(0);
 });
 
-test('a rule example shows a violation with the rule off and none with it on @chromium', async ({ page }) => {
+test('a rule example shows a violation with the rule off and none with it on', async ({ page }) => {
   const playground = await Playground.openPaused(page);
   await playground.fromMenu('Rules');
   await playground.host.locator('#rules').getByRole('button', { name: 'Show me what breaks' }).first().click();
@@ -103,7 +103,7 @@ test('a rule example shows a violation with the rule off and none with it on @ch
   await expect(playground.host.locator('.first-steps .now')).toContainText('A Raft guarantee has been violated.');
 });
 
-test('on a phone, the tour shows the entries that it mentions @chromium', async ({ page }) => {
+test('on a phone, the tour shows the entries that it mentions', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   for (const step of [3, 7, 8]) {
     const playground = await Playground.openPaused(page, `index.html#example=tour&step=${step}`);
@@ -116,7 +116,7 @@ test('on a phone, the tour shows the entries that it mentions @chromium', async 
   }
 });
 
-isolated('a moment can be shared as a link, a picture and a file @chromium', async ({ page, context }) => {
+isolated('a moment can be shared as a link, a picture and a file', async ({ page, context }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   const playground = await Playground.openPaused(page);
   await playground.call('seek', 2_000_000);
@@ -168,7 +168,7 @@ when S3 has entry 2 on disk
     说: 它只是晚一点。
 `;
 
-isolated('a custom example is shared and saved with its captions @chromium', async ({ page, context }) => {
+isolated('a custom example is shared and saved with its captions', async ({ page, context }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   const playground = await Playground.openPaused(page);
   const share = async (name) => {
@@ -207,14 +207,14 @@ isolated('a custom example is shared and saved with its captions @chromium', asy
   await expect(guide(other)).toContainText('What about S3?');
 });
 
-test('a caption shows the entries it mentions when the logs are hidden @chromium', async ({ page }) => {
+test('a caption shows the entries it mentions when the logs are hidden', async ({ page }) => {
   await page.goto('embed.html?example=commit-own-term-only&lang=en');
   const playground = new Playground(page.locator('raft-playground'));
   await playground.ready();
   await expect(guide(playground).locator('.few-entries')).toContainText('x=1');
 });
 
-isolated('the link is shown as text when copying fails @chromium', async ({ page }) => {
+isolated('the link is shown as text when copying fails', async ({ page }) => {
   await page.addInitScript(() => {
     navigator.clipboard.writeText = () => Promise.reject(new Error('not allowed'));
   });
@@ -224,7 +224,7 @@ isolated('the link is shown as text when copying fails @chromium', async ({ page
   await expect(playground.host.locator('#share .shared textarea')).toHaveValue(/#v1\./);
 });
 
-isolated('examples that fail to load are reported, and the next try loads them @chromium', async ({ page, watch }) => {
+isolated('examples that fail to load are reported, and the next try loads them', async ({ page, watch }) => {
   watch.expects(/examples\.en-|404|dynamically imported/);
   await page.route('**/examples.en-*.js', (route) => route.fulfill({ status: 404, contentType: 'text/plain', body: 'not found' }));
   const playground = await Playground.openPaused(page);

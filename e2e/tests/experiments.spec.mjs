@@ -36,7 +36,7 @@ async function run(experiment, name) {
   return experiment.page().evaluate(() => window.results.pop());
 }
 
-isolated('a worker reproduces the native downtimes, and the longest trial replays', async ({ page, watch }) => {
+isolated('a worker reproduces the native downtimes, and the longest trial replays @firefox', async ({ page, watch }) => {
   const experiment = await open(page, 'example.html', { name: 'downtime', 'timeout-max': '155' });
   const chart = experiment.locator('.chart');
   await expect(chart).toContainText('150–300');
@@ -77,7 +77,7 @@ isolated('a worker reproduces the native downtimes, and the longest trial replay
   expect(replayedUs).toBe(longestUs);
 });
 
-isolated('under a strict policy the page reproduces the native write counts, and Stop keeps partial results @chromium', async ({ page, watch }) => {
+isolated('under a strict policy the page reproduces the native write counts, and Stop keeps partial results', async ({ page, watch }) => {
   watch.expects(/trusted-?types?/i);
   const experiment = await open(page, 'strict/example.html', { name: 'throughput', lang: 'zh', for: 'first', clients: '1', servers: '3', latency: '20' });
   const { writesPerSecond } = await run(experiment, '运行');

@@ -4,7 +4,7 @@ import { expect, Playground, test } from './playground.mjs';
 
 const ONE_VOTE = /^Grant only one vote/;
 
-test('a rule lights up with its server and source code, and a click switches it off @chromium', async ({ page }) => {
+test('a rule lights up with its server and source code, and a click switches it off', async ({ page }) => {
   const playground = await Playground.openPaused(page);
   await playground.call('seek', 0);
   await playground.fromMenu('Rules');
@@ -21,7 +21,7 @@ test('a rule lights up with its server and source code, and a click switches it 
   await expect(rule).toHaveAttribute('aria-checked', 'true');
 });
 
-test('in an article, commands switch rules off and the reader sees what breaks @chromium', async ({ page }) => {
+test('in an article, commands switch rules off and the reader sees what breaks', async ({ page }) => {
   const body = `<!doctype html><html lang="en"><meta charset="utf-8"><link rel="icon" href="icon.svg">
     <script type="module" src="raft-playground.js"></script>
     <raft-playground show="ring rules controls" seed="7" speed="1" readonly></raft-playground>`;

@@ -13,7 +13,7 @@ function drop(page, ...parts) {
   }, bytes);
 }
 
-isolated('the page reads files as the command-line tools do @chromium', async ({ page }) => {
+isolated('the page reads files as the command-line tools do', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   const playground = await Playground.openPaused(page);
   const { host } = playground;
@@ -33,7 +33,7 @@ isolated('the page reads files as the command-line tools do @chromium', async ({
   await expect(host.locator('.broken')).toContainText('a 在任期 4 投了两次票');
 });
 
-isolated('a mangled link still opens, or explains why it cannot @chromium', async ({ page }) => {
+isolated('a mangled link still opens, or explains why it cannot', async ({ page }) => {
   const playground = await Playground.openPaused(page, 'index.html?Seed=7&amp;nodes=3');
   await playground.call('seek', 700_000);
   const [code, moment] = [await playground.call('getState'), await playground.snapshot()];

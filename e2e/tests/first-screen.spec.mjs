@@ -30,7 +30,7 @@ for (const [width, height, controlsMax] of [[1280, 800, 16], [390, 844, 12]]) {
   test.describe(`at ${width} x ${height}`, () => {
     test.use({ viewport: { width, height } });
 
-    test(`a first visit plays an election and a write, with at most ${controlsMax} controls @chromium`, async ({ page }) => {
+    test(`a first visit plays an election and a write, with at most ${controlsMax} controls`, async ({ page }) => {
       const playground = await Playground.open(page, 'index.html');
       expect(await playground.snapshot()).toMatchObject({ playing: true, seed: '19' });
       await expectCalm(playground, controlsMax);
@@ -39,7 +39,7 @@ for (const [width, height, controlsMax] of [[1280, 800, 16], [390, 844, 12]]) {
       await expectCalm(playground, controlsMax);
     });
 
-    test('with reduced motion, a first visit opens paused on a leader and a value @chromium', async ({ page }) => {
+    test('with reduced motion, a first visit opens paused on a leader and a value', async ({ page }) => {
       await page.emulateMedia({ reducedMotion: 'reduce' });
       const playground = await Playground.open(page, 'index.html');
       await expectResult(playground);
@@ -49,7 +49,7 @@ for (const [width, height, controlsMax] of [[1280, 800, 16], [390, 844, 12]]) {
   });
 }
 
-test('the checklist’s ticks belong to the current cluster @chromium', async ({ page }) => {
+test('the checklist’s ticks belong to the current cluster', async ({ page }) => {
   const playground = await Playground.open(page, 'index.html');
   const guide = playground.host.locator('.first-steps');
   await playground.hurry();

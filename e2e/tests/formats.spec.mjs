@@ -11,7 +11,7 @@ import { expect, isolated as test, Playground } from './playground.mjs';
 
 const table = JSON.parse(readFileSync(new URL('../../crates/raft-playground/tests/formats.json', import.meta.url), 'utf8'));
 
-test('the page unpacks scenarios from any writer, and the program reads what this browser packs', async ({ page }) => {
+test('the page unpacks scenarios from any writer, and the program reads what this browser packs @firefox', async ({ page }) => {
   const { host } = await Playground.open(page, 'index.html#class');
   await page.route('**/scenario.js', (route) => route.fulfill({ path: fileURLToPath(new URL('../../web/element/scenario.js', import.meta.url)) }));
   const call = (name, argument) => page.evaluate(async ([name, argument]) => (await import('./scenario.js'))[name](argument), [name, argument]);
@@ -23,7 +23,7 @@ test('the page unpacks scenarios from any writer, and the program reads what thi
   await expect(host.getByRole('row', { name: 'Let S2 lead' })).toContainText(new RegExp(`Solves its own puzzle1.*${table.handIn.name}`));
 });
 
-test('link targets and solutions are parsed as in the Rust code @chromium', () => {
+test('link targets and solutions are parsed as in the Rust code', () => {
   for (const { written, code, example, puzzle } of table.targets) {
     expect(parseLink(`https://example.org/#${written}`), written).toEqual(code ? { code } : { example: example ?? { ...puzzle, step: 1 } });
     if (!code) expect(`${kindOf(written)}=`).toBe(written.slice(0, written.indexOf('=') + 1));
@@ -33,7 +33,7 @@ test('link targets and solutions are parsed as in the Rust code @chromium', () =
   for (const link of links) expect(linksIn(link).map((it) => it.split('&lesson=')[0]), link).toEqual([`puzzle=${id}&${proof}`]);
 });
 
-test('URL options give the same cluster as the native build @chromium', async ({ page }) => {
+test('URL options give the same cluster as the native build', async ({ page }) => {
   const { query, changed, atUs, code } = table.address;
   for (const search of [query, changed]) {
     await page.goto('about:blank');
@@ -43,7 +43,7 @@ test('URL options give the same cluster as the native build @chromium', async ({
   }
 });
 
-test('a lesson link opens each of its moments @chromium', async ({ page }) => {
+test('a lesson link opens each of its moments', async ({ page }) => {
   const { host } = await Playground.open(page, `index.html#${table.lesson.link}`);
   for (const [index, { title, shows }] of table.lesson.moments.entries()) {
     await host.getByRole('button', { name: `Moment ${index + 1}` }).click();
@@ -53,7 +53,7 @@ test('a lesson link opens each of its moments @chromium', async ({ page }) => {
 });
 
 for (const [writer, code] of Object.entries(table.traces.codes)) {
-  test(`a trace link written by the ${writer} opens @chromium`, async ({ page }) => {
+  test(`a trace link written by the ${writer} opens`, async ({ page }) => {
     expect(CODE_LEN_MAX).toBe(table.traces.codeLengthMax);
     const { host } = await Playground.open(page, `index.html#trace=${code}`);
     await expect(host.locator('.broken h2')).toHaveText(table.traces.headline);

@@ -2,7 +2,7 @@
 
 import { expect, Playground, test } from './playground.mjs';
 
-test('the attribute and the command highlight servers, indexes and entries @chromium', async ({ page }) => {
+test('the attribute and the command highlight servers, indexes and entries', async ({ page }) => {
   const body = `<!doctype html><html lang="en"><meta charset="utf-8"><link rel="icon" href="icon.svg">
     <script type="module" src="raft-playground.js"></script>
     <raft-playground show="ring logs" seed="7" at="1s" highlight="S2, S3 index 1"></raft-playground>`;

@@ -10,7 +10,7 @@ async function shown(playground) {
 
 const expectShown = (playground, expected, what) => expect.poll(() => shown(playground), what).toEqual(expected);
 
-test('Back, Forward and Close move between the reader’s cluster and a puzzle @chromium', async ({ page }) => {
+test('Back, Forward and Close move between the reader’s cluster and a puzzle', async ({ page }) => {
   const playground = await Playground.openPaused(page);
   await playground.call('seek', 1_000_000);
   await playground.shape(2).click();
@@ -32,7 +32,7 @@ test('Back, Forward and Close move between the reader’s cluster and a puzzle @
   await expect(playground.label(2), 'the crash can still be undone').toContainText('leader');
 });
 
-test('Back from an example returns to a new cluster, not to the one before it @chromium', async ({ page }) => {
+test('Back from an example returns to a new cluster, not to the one before it', async ({ page }) => {
   const playground = await Playground.openPaused(page);
   await playground.fromMore('New cluster');
   await playground.call('pause');
@@ -44,7 +44,7 @@ test('Back from an example returns to a new cluster, not to the one before it @c
   await expectShown(playground, own);
 });
 
-test('Back and the table’s button return from a row to the failure table @chromium', async ({ page }) => {
+test('Back and the table’s button return from a row to the failure table', async ({ page }) => {
   const playground = await Playground.openPaused(page, 'index.html?seed=7&zones=3+2');
   const table = playground.host.locator('.failures');
   await playground.button('Failure table').click();
@@ -66,7 +66,7 @@ test('Back and the table’s button return from a row to the failure table @chro
   await expectShown(playground, own);
 });
 
-test('a pasted recording survives a reload, and Back returns to the example that it replaced @chromium', async ({ page, context }) => {
+test('a pasted recording survives a reload, and Back returns to the example that it replaced', async ({ page, context }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   const playground = await Playground.openPaused(page);
   await playground.call('seek', 1_000_000);

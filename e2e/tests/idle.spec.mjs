@@ -32,7 +32,7 @@ const FRAMES = 20;
 const RUNNING = FRAMES / 5;
 const asked = (page) => page.evaluate((frames) => globalThis.askedDuring(frames), FRAMES);
 
-test('every frame is requested once while messages are in flight', async ({ page }) => {
+test('every frame is requested once while messages are in flight @firefox', async ({ page }) => {
   // At the default speed, with messages in flight all the time.
   const playground = await Playground.open(page, 'index.html?seed=7&writes-per-second=200');
   await playground.call('seek', 1_000_000);
@@ -41,20 +41,20 @@ test('every frame is requested once while messages are in flight', async ({ page
   expect(await asked(page)).toBeLessThanOrEqual(FRAMES + 1);
 });
 
-test('few frames are requested while only timers move, and time still advances @chromium', async ({ page }) => {
+test('few frames are requested while only timers move, and time still advances', async ({ page }) => {
   const playground = await Playground.open(page, 'index.html?seed=7&nodes=1');
   const { nowUs } = await playground.snapshot();
   await expect.poll(() => asked(page)).toBeLessThan(FRAMES / 2);
   await expect.poll(async () => (await playground.snapshot()).nowUs).toBeGreaterThan(nowUs + 20_000);
 });
 
-test('nearly every frame changes during playback @chromium', async ({ page }) => {
+test('nearly every frame changes during playback', async ({ page }) => {
   const playground = await Playground.open(page);
   await playground.set('speed', '5');
   expect(await playground.movesDuring(60)).toBeGreaterThan(40);
 });
 
-test('no frames are requested while paused @chromium', async ({ page }) => {
+test('no frames are requested while paused', async ({ page }) => {
   const playground = await Playground.open(page);
   await playground.button('Pause').click();
   await expect(playground.button('Play')).toBeVisible();
@@ -76,7 +76,7 @@ test('no frames are requested and time stops while the document is hidden', asyn
   await expect.poll(async () => (await playground.snapshot()).nowUs).toBeGreaterThan(nowUs);
 });
 
-test('no frames are requested while off screen @chromium', async ({ page }) => {
+test('no frames are requested while off screen', async ({ page }) => {
   await page.setViewportSize({ width: 800, height: 500 });
   const playground = await Playground.open(page, 'example.html');
   await playground.host.scrollIntoViewIfNeeded();
@@ -91,7 +91,7 @@ test('no frames are requested while off screen @chromium', async ({ page }) => {
   await expect.poll(() => asked(page)).toBeGreaterThan(RUNNING);
 });
 
-test('no frames are requested after removal from the page @chromium', async ({ page }) => {
+test('no frames are requested after removal from the page', async ({ page }) => {
   const playground = await Playground.open(page, 'example.html');
   await playground.call('play');
   await expect.poll(() => asked(page)).toBeGreaterThan(RUNNING);

@@ -18,7 +18,7 @@ async function press(page, ...keys) {
 
 const hash = async (playground) => (await playground.snapshot()).traceHash;
 
-test('the ring is one tab stop with a visible focus, and arrow keys cycle through the servers', async ({ page }) => {
+test('the ring is one tab stop with a visible focus, and arrow keys cycle through the servers @firefox', async ({ page }) => {
   const playground = await Playground.openPaused(page);
   const halo = (server) => playground.shape(server).locator('.halo');
   await tabTo(page, playground, playground.shape(1));
@@ -35,7 +35,7 @@ test('the ring is one tab stop with a visible focus, and arrow keys cycle throug
   await expect(playground.shape(2)).toBeFocused();
 });
 
-test('Tab follows the reading order', async ({ page }) => {
+test('Tab follows the reading order @firefox', async ({ page }) => {
   const playground = await Playground.openPaused(page);
   await playground.call('seek', 1_000_000);
   await playground.button('Menu').focus();
@@ -51,7 +51,7 @@ test('Tab follows the reading order', async ({ page }) => {
   expect(visited).toEqual(['ring', 'actions', 'tabs', 'story', 'logs', 'transport']);
 });
 
-test('the keyboard alone crashes and restarts a server @chromium', async ({ page }) => {
+test('the keyboard alone crashes and restarts a server', async ({ page }) => {
   const playground = await Playground.openPaused(page);
   await playground.call('seek', 1_000_000);
   const leader = await playground.leader();
@@ -66,7 +66,7 @@ test('the keyboard alone crashes and restarts a server @chromium', async ({ page
   }
 });
 
-test('controls covered by the details take no keys, and regain the focus when the details close @chromium', async ({ page }) => {
+test('controls covered by the details take no keys, and regain the focus when the details close', async ({ page }) => {
   const playground = await Playground.openPaused(page, 'index.html');
   await playground.call('seek', 1_000_000);
   await playground.host.getByRole('tab', { name: 'What happened' }).click();
@@ -90,7 +90,7 @@ test('controls covered by the details take no keys, and regain the focus when th
   await expect(entry).toBeFocused();
 });
 
-test('digits select a server, and letter keys act on it wherever the focus is @chromium', async ({ page }) => {
+test('digits select a server, and letter keys act on it wherever the focus is', async ({ page }) => {
   const playground = await Playground.openPaused(page);
   for (const server of [3, 1, 5]) {
     await page.keyboard.press(String(server));
@@ -104,7 +104,7 @@ test('digits select a server, and letter keys act on it wherever the focus is @c
   await expect(playground.label(5)).toContainText('crashed');
 });
 
-test('Space toggles playback, and only presses a button that was focused with Tab', async ({ page }) => {
+test('Space toggles playback, and only presses a button that was focused with Tab @firefox', async ({ page }) => {
   const playground = await Playground.openPaused(page);
   await playground.call('seek', 1_000_000);
   const leader = await playground.leader();
@@ -141,7 +141,7 @@ test('Space toggles playback, and only presses a button that was focused with Ta
   await expect(playground.button('Play')).toBeVisible();
 });
 
-test('after 1 T 3 T, K plays and Space crashes the focused server @chromium', async ({ page }) => {
+test('after 1 T 3 T, K plays and Space crashes the focused server', async ({ page }) => {
   const playground = await Playground.openPaused(page);
   await press(page, '1', 't', '3', 't');
   for (const server of [1, 3]) await expect(playground.label(server)).toContainText('candidate');
@@ -150,7 +150,7 @@ test('after 1 T 3 T, K plays and Space crashes the focused server @chromium', as
   await expect(playground.label(3)).toContainText('crashed');
 });
 
-test('period and comma step through events, as do Page Down and Page Up @chromium', async ({ page }) => {
+test('period and comma step through events, as do Page Down and Page Up', async ({ page }) => {
   const playground = await Playground.openPaused(page);
   for (const [on, back] of [['.', ','], ['PageDown', 'PageUp']]) {
     const hashes = [await hash(playground)];
@@ -164,7 +164,7 @@ test('period and comma step through events, as do Page Down and Page Up @chromiu
   }
 });
 
-test('on the full page, shortcuts work before any click and fire only once', async ({ page }) => {
+test('on the full page, shortcuts work before any click and fire only once @firefox', async ({ page }) => {
   const playground = await Playground.openPaused(page);
   await page.evaluate(() => document.activeElement.blur());
   await page.keyboard.press(' ');
@@ -187,7 +187,7 @@ test('on the full page, shortcuts work before any click and fire only once', asy
   expect((await playground.snapshot()).lang).toBe(lang);
 });
 
-test('W writes, R reads, H heals, Ctrl+Z undoes, brackets change the speed, and L switches the language @chromium', async ({ page }) => {
+test('W writes, R reads, H heals, Ctrl+Z undoes, brackets change the speed, and L switches the language', async ({ page }) => {
   const playground = await Playground.openPaused(page);
   await playground.call('seek', 1_000_000);
   const leader = await playground.leader();
@@ -217,7 +217,7 @@ test('W writes, R reads, H heals, Ctrl+Z undoes, brackets change the speed, and 
   await expect(playground.button('Play')).toBeVisible();
 });
 
-test('F toggles lecture mode, with fewer controls and text large enough for the back row @chromium', async ({ page }) => {
+test('F toggles lecture mode, with fewer controls and text large enough for the back row', async ({ page }) => {
   const playground = await Playground.openPaused(page);
   await playground.call('seek', 1_000_000);
   const root = playground.host.locator('.playground');
@@ -246,7 +246,7 @@ test('F toggles lecture mode, with fewer controls and text large enough for the 
   await expect(root).not.toHaveClass(/\blecture\b/);
 });
 
-isolated('lecture mode splits a portrait screen between the ring and the guide, and clips nothing on a phone @chromium', async ({ page }) => {
+isolated('lecture mode splits a portrait screen between the ring and the guide, and clips nothing on a phone', async ({ page }) => {
   // As on an iPhone. A fullscreen window cannot be resized.
   await page.addInitScript(() => delete Element.prototype.requestFullscreen);
   const playground = await Playground.openPaused(page);
@@ -270,7 +270,7 @@ isolated('lecture mode splits a portrait screen between the ring and the guide, 
   await expect(playground.host.locator('.playground')).not.toHaveClass(/\blecture\b/);
 });
 
-test('? opens the help, which lists the keys and restores the focus on closing', async ({ page }) => {
+test('? opens the help, which lists the keys and restores the focus on closing @firefox', async ({ page }) => {
   const playground = await Playground.openPaused(page);
   await playground.writeButton().focus();
   await page.keyboard.press('?');
@@ -321,7 +321,7 @@ test('shortcuts are ignored with Ctrl, Alt or Cmd, except brackets typed with Al
   await expect(playground.label(1)).toContainText('crashed');
 });
 
-test('Escape closes the details, and goes to the page if none are open @chromium', async ({ page }) => {
+test('Escape closes the details, and goes to the page if none are open', async ({ page }) => {
   const playground = await Playground.openPaused(page);
   const details = playground.host.locator('.details');
   await playground.label(2).click();
@@ -334,7 +334,7 @@ test('Escape closes the details, and goes to the page if none are open @chromium
   await page.evaluate(() => (document.onkeydown = null));
 });
 
-test('the story is one tab stop, and arrow keys move between its lines @chromium', async ({ page }) => {
+test('the story is one tab stop, and arrow keys move between its lines', async ({ page }) => {
   const playground = await Playground.openPaused(page, 'index.html?seed=7&writes-per-second=10');
   await playground.call('seek', 10_000_000);
   const lines = playground.story();
@@ -351,7 +351,7 @@ test('the story is one tab stop, and arrow keys move between its lines @chromium
   await expect(playground.host.locator('.story :focus')).toHaveCount(0);
 });
 
-test('arrow keys move through tabs and through menus opened by a shortcut @chromium', async ({ page }) => {
+test('arrow keys move through tabs and through menus opened by a shortcut', async ({ page }) => {
   const playground = await Playground.openPaused(page);
   const tab = (name) => playground.host.getByRole('tab', { name });
   await tabTo(page, playground, tab('What happened'));

@@ -27,7 +27,7 @@ async function figure(page, id) {
   return Object.assign(playground, { scene: page.locator('.scene').filter({ has: playground.host }) });
 }
 
-isolated('a sentence names each server with its own term, at every moment of a split vote @chromium', async ({ page }) => {
+isolated('a sentence names each server with its own term, at every moment of a split vote', async ({ page }) => {
   await openTutorial(page, 'learn.html');
   const { host, scene } = await figure(page, 'tie');
   const moments = await host.evaluate(async (element, output) => {
@@ -52,7 +52,7 @@ isolated('a sentence names each server with its own term, at every moment of a s
   expect(elections.some((moment) => termsOfCandidates(moment).size > 1), 'candidates were in different terms').toBe(true);
 });
 
-isolated('figures load when the reader scrolls near them, and pause off screen', async ({ page, watch }) => {
+isolated('figures load when the reader scrolls near them, and pause off screen @firefox', async ({ page, watch }) => {
   await openTutorial(page, 'learn.html');
   const { scene } = await figure(page, 'timers');
   await expect(scene.locator('figcaption')).toContainText('S1 is the leader.');
@@ -93,7 +93,7 @@ isolated('a figure draws only its layers, and a restarted server gets its value 
   expect((await playground.snapshot()).traceHash).toBe(traceHash);
 });
 
-isolated('layers also apply to the log table and to the saved picture, and a mistake is shown at startup @chromium', async ({ page, watch }) => {
+isolated('layers also apply to the log table and to the saved picture, and a mistake is shown at startup', async ({ page, watch }) => {
   watch.expects(/vots/);
   await openTutorial(page, 'learn.html');
   await page.evaluate(() => {
@@ -110,7 +110,7 @@ isolated('layers also apply to the log table and to the saved picture, and a mis
   await expect(typo.host.getByRole('alert')).toContainText('“vots” is not a layer');
 });
 
-isolated('a later command or a click cancels a waiting command, and mistakes are reported @chromium', async ({ page, watch }) => {
+isolated('a later command or a click cancels a waiting command, and mistakes are reported', async ({ page, watch }) => {
   watch.expects(/crsh/);
   await openTutorial(page, 'learn.html');
   const playground = await figure(page, 'break');
@@ -131,7 +131,7 @@ isolated('a later command or a click cancels a waiting command, and mistakes are
   await expect(playground.call('holds', 'S1 dances')).rejects.toThrow(/column 4/);
 });
 
-isolated('the page links to the tutorial, which works offline after one visit @chromium', async ({ page, context, watch }) => {
+isolated('the page links to the tutorial, which works offline after one visit', async ({ page, context, watch }) => {
   watch.expects(/ERR_INTERNET_DISCONNECTED|ERR_ABORTED/);
   const { host } = await Playground.open(page, 'index.html');
   await expect(host.locator('dialog .to-tutorial')).toHaveAttribute('href', 'learn.html');
@@ -167,7 +167,7 @@ isolated('the tutorial and the comparison follow the playground’s theme from t
   await expect(host.locator('.playground')).toHaveAttribute('data-theme', 'dark');
 });
 
-isolated('a language chosen in the tutorial becomes the playground’s, but a link’s language does not @chromium', async ({ page }) => {
+isolated('a language chosen in the tutorial becomes the playground’s, but a link’s language does not', async ({ page }) => {
   const language = async () => (await (await Playground.open(page, 'index.html')).snapshot()).lang;
   await page.goto('learn.zh.html');
   expect(await language()).toBe('en');
@@ -194,7 +194,7 @@ isolated('words that look like their marks keep the lines evenly spaced', async 
 isolated.describe('without JavaScript', () => {
   isolated.use({ javaScriptEnabled: false, viewport: { width: 320, height: 568 } });
 
-  isolated('the tutorial is readable as text and pictures, even on the narrowest phone @chromium', async ({ page }) => {
+  isolated('the tutorial is readable as text and pictures, even on the narrowest phone', async ({ page }) => {
     for (const file of TUTORIALS) {
       await page.goto(file);
       await expect(page.locator('raft-playground:visible')).toHaveCount(0);

@@ -12,7 +12,7 @@ async function recordCrash(playground) {
   });
 }
 
-test('a link opens paused at exactly the shared moment @chromium', async ({ page }) => {
+test('a link opens paused at exactly the shared moment', async ({ page }) => {
   const { code, hash } = await recordCrash(await Playground.openPaused(page, 'index.html?seed=7'));
   expect(code.length).toBeLessThan(60);
   const opened = await Playground.open(page, `index.html#${code}`);
@@ -36,7 +36,7 @@ for (const [what, hash, said] of [
   ['with a wrong character', 'v1.AB!C', 'character 6'],
   ['that is not whole', 'v1.AAAA', 'This link cannot be opened'],
 ]) {
-  test(`a link ${what} shows a clear error, and a cluster still runs @chromium`, async ({ page }) => {
+  test(`a link ${what} shows a clear error, and a cluster still runs`, async ({ page }) => {
     const playground = await Playground.open(page, `index.html#${hash}`);
     await expect(page.getByRole('alert')).toContainText(said);
     await playground.hurry();
@@ -44,7 +44,7 @@ for (const [what, hash, said] of [
   });
 }
 
-test('a new cluster takes the link out of the address @chromium', async ({ page }) => {
+test('a new cluster takes the link out of the address', async ({ page }) => {
   const { code } = await recordCrash(await Playground.openPaused(page, 'index.html?seed=7'));
   const opened = await Playground.open(page, `index.html#${code}`);
   await opened.button('More').click();
@@ -52,7 +52,7 @@ test('a new cluster takes the link out of the address @chromium', async ({ page 
   await expect.poll(() => new URL(page.url()).hash).toBe('');
 });
 
-test('a reload keeps a cluster chosen after opening a link @chromium', async ({ page }) => {
+test('a reload keeps a cluster chosen after opening a link', async ({ page }) => {
   const { code } = await recordCrash(await Playground.openPaused(page, 'index.html?seed=7'));
   const opened = await Playground.open(page, `index.html#${code}`);
   await opened.chooseServers(7);
@@ -63,7 +63,7 @@ test('a reload keeps a cluster chosen after opening a link @chromium', async ({ 
   await expect(again.shapes()).toHaveCount(7);
 });
 
-test('changing the cluster of a link removes the link from the URL @chromium', async ({ page }) => {
+test('changing the cluster of a link removes the link from the URL', async ({ page }) => {
   const { code } = await recordCrash(await Playground.openPaused(page, 'index.html?seed=7'));
   const opened = await Playground.open(page, `index.html#${code}`);
   await opened.button('Previous event').click();
@@ -81,7 +81,7 @@ test('an embed opens the code in its `state` attribute without changing the page
   expect(new URL(page.url()).hash).toBe('');
 });
 
-test('setState throws on an invalid code and changes nothing @chromium', async ({ page }) => {
+test('setState throws on an invalid code and changes nothing', async ({ page }) => {
   const playground = await Playground.openPaused(page);
   const thrown = await playground.host.evaluate((element) => {
     const before = element.getState();
@@ -100,7 +100,7 @@ test('setState throws on an invalid code and changes nothing @chromium', async (
   for (const message of thrown.messages.slice(1)) expect(message).toContain('cannot be opened');
 });
 
-test('a long history is replayed in slices and can be cancelled @chromium', async ({ page }) => {
+test('a long history is replayed in slices and can be cancelled', async ({ page }) => {
   const playground = await Playground.openPaused(page, 'index.html?seed=7&nodes=9&writes-per-second=20');
   await playground.call('seek', 60_000_000);
   const code = await playground.call('getState');

@@ -11,7 +11,7 @@ import { expect, isolated, Playground } from './playground.mjs';
 
 const HASH = /(?<=[-?])[\da-f]{12,16}(?=\.\w|_bg\.wasm|")/g;
 
-isolated('a first visit requests each required file once, and nothing else', async ({ page, watch }) => {
+isolated('a first visit requests each required file once, and nothing else @firefox', async ({ page, watch }) => {
   const playground = await Playground.open(page, '');
   await playground.shape(3).click();
   await expect(playground.label(3)).toContainText('crashed');
@@ -30,7 +30,7 @@ isolated('a script that only listens receives `raft-ready` and `raft-change`', a
   await expect.poll(() => page.evaluate(() => [globalThis['raft-ready'], globalThis['raft-change']])).toEqual([5, 5]);
 });
 
-isolated('in an article, “Full page” works on the first click @chromium', async ({ page }) => {
+isolated('in an article, “Full page” works on the first click', async ({ page }) => {
   await page.goto('example.html');
   const full = page.waitForEvent('popup');
   await page.locator('#first .full').click();
@@ -52,7 +52,7 @@ isolated('the button and `ready` both retry a failed load', async ({ page, watch
   await expect(first.host.locator('.headline')).toContainText(/S\d is the leader/);
 });
 
-isolated('an example link hides the cluster until the example has loaded @chromium', async ({ page }) => {
+isolated('an example link hides the cluster until the example has loaded', async ({ page }) => {
   let letGo;
   const held = new Promise((resolve) => (letGo = resolve));
   await page.route('**/examples.en-*.js', (route) => held.then(() => route.continue()));
@@ -63,7 +63,7 @@ isolated('an example link hides the cluster until the example has loaded @chromi
   await expect(page.locator('.example')).toBeVisible();
 });
 
-isolated('a lesson opens from a link that is pasted while the program loads @chromium', async ({ page }) => {
+isolated('a lesson opens from a link that is pasted while the program loads', async ({ page }) => {
   const formats = JSON.parse(readFileSync(new URL('../../crates/raft-playground/tests/formats.json', import.meta.url), 'utf8'));
   let letGo;
   const held = new Promise((resolve) => (letGo = resolve));
@@ -74,14 +74,14 @@ isolated('a lesson opens from a link that is pasted while the program loads @chr
   await expect(page.locator('.lesson h2')).toBeVisible();
 });
 
-isolated('a damaged file of examples is reported @chromium', async ({ page }) => {
+isolated('a damaged file of examples is reported', async ({ page }) => {
   await page.route('**/examples.en-*.js', (route) => route.fulfill({ contentType: 'text/javascript', body: 'export default { chapters: 7 };' }));
   await page.goto('index.html?seed=7');
   await page.getByRole('button', { name: 'Examples' }).click();
   await expect(page.locator('.examples').getByRole('alert')).toHaveText('The examples could not be loaded.');
 });
 
-isolated('a language that failed to load can be tried again, and its error goes away @chromium', async ({ page, watch }) => {
+isolated('a language that failed to load can be tried again, and its error goes away', async ({ page, watch }) => {
   watch.expects(/ERR_FAILED|failed: /);
   await page.route('**/texts.zh-*', (route) => route.abort(), { times: 1 });
   const playground = await Playground.open(page);
@@ -116,7 +116,7 @@ const test = base.extend({
   },
 });
 
-test('a cached script whose files are gone offers a reload, which loads the new build', async ({ page, site }) => {
+test('a cached script whose files are gone offers a reload, which loads the new build @firefox', async ({ page, site }) => {
   site.add('plain.html', '<!doctype html><script type="module" src="raft-playground.js?v=1"></script>');
   site.add('figure.html', '<!doctype html><script type="module" src="raft-playground.js?v=1"></script><raft-playground id="first"></raft-playground>');
   await site.open('plain.html');
@@ -145,7 +145,7 @@ test('an open page survives a new build, and offers a reload when a file is miss
   await expect(playground.host.locator('.examples')).toContainText('split vote');
 });
 
-test('an open experiment offers a reload when its program is gone @chromium', async ({ page, site }) => {
+test('an open experiment offers a reload when its program is gone', async ({ page, site }) => {
   site.add('experiment.html', '<!doctype html><script type="module" src="experiments.js?v=1"></script><raft-experiment name="downtime"></raft-experiment>');
   await site.open('experiment.html');
   const button = (name) => page.getByRole('button', { name, exact: true });
@@ -158,7 +158,7 @@ test('an open experiment offers a reload when its program is gone @chromium', as
 });
 
 for (const name of ['index.html', 'embed.html', 'learn.html']) {
-  test(`${name} uses no cached files from the previous build @chromium`, async ({ page, site }) => {
+  test(`${name} uses no cached files from the previous build`, async ({ page, site }) => {
     const hashesOfAVisit = async () => {
       await site.open(name);
       await new Playground(page.locator('raft-playground').first()).ready();
@@ -170,7 +170,7 @@ for (const name of ['index.html', 'embed.html', 'learn.html']) {
   });
 }
 
-test('a configured folder from another build does not prompt a reload @chromium', async ({ page, site }) => {
+test('a configured folder from another build does not prompt a reload', async ({ page, site }) => {
   const entry = site.read('raft-playground.js');
   site.publish();
   site.add('app/raft-playground.js', entry);
@@ -179,7 +179,7 @@ test('a configured folder from another build does not prompt a reload @chromium'
   await expect(page.getByRole('alert')).toContainText(/copy all of the playground files.*Try again/);
 });
 
-test('a file that is missing in the current build is no reason to reload @chromium', async ({ page, site }) => {
+test('a file that is missing in the current build is no reason to reload', async ({ page, site }) => {
   site.remove(/\.wasm$/);
   await site.open('example.html');
   await expect(page.locator('#first').getByRole('alert')).toContainText(/could not be loaded.*Try again/);

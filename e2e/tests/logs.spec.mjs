@@ -40,7 +40,7 @@ const settle = (page) =>
     await new Promise((resolve) => setTimeout(resolve));
   });
 
-test('a log that ends off screen shows its last index @chromium', async ({ page }) => {
+test('a log that ends off screen shows its last index', async ({ page }) => {
   const playground = await openLong(page, 1_000_000);
   const crashed = (await playground.leader()) === 1 ? 2 : 1;
   await playground.call('crash', crashed);
@@ -69,7 +69,7 @@ const slowly = test.extend({
   },
 });
 
-slowly('the table keeps following the end when a scroll event fires mid-render', async ({ page, drawSlowly }) => {
+slowly('the table keeps following the end when a scroll event fires mid-render @firefox', async ({ page, drawSlowly }) => {
   const playground = await openLong(page, 1_000_000);
   await drawSlowly();
   // Fire a scroll event on each change, as the browser does soon after the table scrolls to its end.
@@ -84,7 +84,7 @@ slowly('the table keeps following the end when a scroll event fires mid-render',
   await expect(playground.button('To the end')).toHaveCount(0);
 });
 
-slowly('scrolling back mid-render does not jump to the end', async ({ page, drawSlowly }) => {
+slowly('scrolling back mid-render does not jump to the end @firefox', async ({ page, drawSlowly }) => {
   const playground = await openLong(page, 4_000_000);
   await drawSlowly();
   await playground.host.evaluate(({ shadowRoot }) => {
@@ -134,7 +134,7 @@ test('scrolling back a little keeps the position and the state column, and a but
   await expect(scroller).toBeFocused();
 });
 
-test('clicking an entry shows where it is stored and why it is committed @chromium', async ({ page }) => {
+test('clicking an entry shows where it is stored and why it is committed', async ({ page }) => {
   const playground = await open(page);
   await playground.entry(2, 3).click();
   await expect(details(playground)).toContainText('Entry 3');
@@ -146,7 +146,7 @@ test('clicking an entry shows where it is stored and why it is committed @chromi
   await expect(details(playground)).toBeHidden();
 });
 
-test('on a phone the Logs tab is restored after the details of an entry close @chromium', async ({ page }) => {
+test('on a phone the Logs tab is restored after the details of an entry close', async ({ page }) => {
   await page.setViewportSize({ width: 375, height: 667 });
   const playground = await openLongOnPhone(page);
   // Returning to the logs restores their scroll position.
@@ -177,7 +177,7 @@ async function openLongOnPhone(page) {
   return playground;
 }
 
-test('arrow keys move between entries, and Enter opens the details @chromium', async ({ page }) => {
+test('arrow keys move between entries, and Enter opens the details', async ({ page }) => {
   const playground = await open(page);
   await playground.entry(1, 5).focus();
   for (const key of ['ArrowLeft', 'ArrowLeft', 'ArrowDown']) await page.keyboard.press(key);
@@ -193,7 +193,7 @@ test('arrow keys move between entries, and Enter opens the details @chromium', a
   await expect(playground.entry(2, 5)).toBeFocused();
 });
 
-test('both sides of a partition accept writes, and divergent entries are highlighted until overwritten @chromium', async ({ page }) => {
+test('both sides of a partition accept writes, and divergent entries are highlighted until overwritten', async ({ page }) => {
   const playground = await open(page);
   const old = await playground.leader();
   await playground.button('Partition').click();
@@ -246,7 +246,7 @@ slowly('the focused entry keeps the focus and stays uncovered when arrow keys sc
   expect(await focused()).toBe(String(last - 8));
 });
 
-test('a widened table draws every column that fits @chromium', async ({ page }) => {
+test('a widened table draws every column that fits', async ({ page }) => {
   await page.setViewportSize({ width: 730, height: 728 });
   const playground = await Playground.openPaused(page, 'index.html?seed=7&writes-per-second=10');
   for (const us of [6_000_000, 500_000]) await playground.call('seek', us);
@@ -265,7 +265,7 @@ test('a widened table draws every column that fits @chromium', async ({ page }) 
   }
 });
 
-test('retained entries that a snapshot covers are marked @chromium', async ({ page }) => {
+test('retained entries that a snapshot covers are marked', async ({ page }) => {
   const playground = await open(page);
   const leader = await playground.leader();
   await playground.shape(leader).focus();

@@ -29,7 +29,7 @@ async function expectUntouched(playground) {
   expect((await playground.snapshot()).servers.filter(({ role }) => role === 'crashed')).toEqual([]);
 }
 
-test('the canvas draws every message in flight and none that has arrived @chromium', async ({ page }) => {
+test('the canvas draws every message in flight and none that has arrived', async ({ page }) => {
   const playground = await open(page);
   const before = await playground.messages();
   expect(before.length).toBeGreaterThan(3);
@@ -44,7 +44,7 @@ test('the canvas draws every message in flight and none that has arrived @chromi
   }
 });
 
-test('the canvas matches the device pixel ratio at every size', async ({ browser, baseURL }) => {
+test('the canvas matches the device pixel ratio at every size @firefox', async ({ browser, baseURL }) => {
   const context = await browser.newContext({ baseURL, deviceScaleFactor: 1.5, viewport: { width: 1280, height: 800 } });
   const page = await context.newPage();
   const playground = await open(page);
@@ -62,7 +62,7 @@ test('the canvas matches the device pixel ratio at every size', async ({ browser
   await context.close();
 });
 
-test('the picture follows the theme while paused @chromium', async ({ page }) => {
+test('the picture follows the theme while paused', async ({ page }) => {
   const playground = await open(page);
   await playground.set('theme', 'light');
   const light = await playground.drawnAtLast();
@@ -72,7 +72,7 @@ test('the picture follows the theme while paused @chromium', async ({ page }) =>
   await expect.poll(() => playground.drawn()).toBe(light);
 });
 
-test('the picture follows the theme of the system while paused @chromium', async ({ page }) => {
+test('the picture follows the theme of the system while paused', async ({ page }) => {
   await page.emulateMedia({ colorScheme: 'light' });
   const playground = await open(page);
   const light = await playground.drawnAtLast();
@@ -80,7 +80,7 @@ test('the picture follows the theme of the system while paused @chromium', async
   await expect.poll(() => playground.drawn()).not.toBe(light);
 });
 
-test('an arrow shows its entry count even in heavy traffic @chromium', async ({ page }) => {
+test('an arrow shows its entry count even in heavy traffic', async ({ page }) => {
   const playground = await Playground.openPaused(page, 'index.html?seed=7');
   await playground.set('nodes', '9');
   await playground.set('writes-per-second', '500');
@@ -102,7 +102,7 @@ test('an arrow shows its entry count even in heavy traffic @chromium', async ({ 
   }
 });
 
-test('the arc around a server shows the time left on its timer, on one scale for all servers @chromium', async ({ page }) => {
+test('the arc around a server shows the time left on its timer, on one scale for all servers', async ({ page }) => {
   const playground = await Playground.openPaused(page);
   const left = () =>
     playground.host.evaluate(({ shadowRoot }) =>
@@ -131,7 +131,7 @@ test('the arc around a server shows the time left on its timer, on one scale for
 /** The number of cells that are drawn in only one of two sketches. */
 const differences = (one, other) => one.filter((ink, part) => Math.abs(ink - other[part]) > 60).length;
 
-test('messages follow the new layout after the cluster size changes @chromium', async ({ page, context }) => {
+test('messages follow the new layout after the cluster size changes', async ({ page, context }) => {
   const [used, fresh] = [await Playground.openPaused(page), await Playground.openPaused(await context.newPage())];
   // An election and its aftermath, in rings where the same servers have different positions.
   const moments = Array.from({ length: 6 }, (_, moment) => 150_000 + moment * 32_000);
@@ -154,7 +154,7 @@ test('messages follow the new layout after the cluster size changes @chromium', 
   expect(seen).toBeGreaterThan(3);
 });
 
-test('a message moves steadily along its path @chromium', async ({ page }) => {
+test('a message moves steadily along its path', async ({ page }) => {
   const playground = await open(page);
   const { id, sentUs, arrivesUs, x, y } = await playground.entries();
   const points = [{ x, y }];
@@ -184,7 +184,7 @@ test('clicking a message opens it and pauses, with no other effect', async ({ pa
   await expect(details(playground)).not.toHaveText(words);
 });
 
-test('every message can be clicked without cutting a link @chromium', async ({ page }) => {
+test('every message can be clicked without cutting a link', async ({ page }) => {
   const playground = await open(page);
   for (const { id } of (await playground.snapshot()).messages) {
     const { x, y } = (await playground.messages()).find((message) => message.id === id);
@@ -194,7 +194,7 @@ test('every message can be clicked without cutting a link @chromium', async ({ p
   }
 });
 
-test('a click that just misses a moving message does nothing @chromium', async ({ page }) => {
+test('a click that just misses a moving message does nothing', async ({ page }) => {
   const playground = await open(page);
   await playground.set('speed', '1000');
   // A message can be hit up to 10 px from its edge. The next 10 px are a near miss.
@@ -222,7 +222,7 @@ test('a click that just misses a moving message does nothing @chromium', async (
   await expect(details(playground)).toBeHidden();
 });
 
-test('hovering over a message shows a grab cursor and a tooltip @chromium', async ({ page }) => {
+test('hovering over a message shows a grab cursor and a tooltip', async ({ page }) => {
   const playground = await open(page);
   const { x, y, text } = await playground.entries();
   const picture = playground.host.locator('.picture');
@@ -239,7 +239,7 @@ test('hovering over a message shows a grab cursor and a tooltip @chromium', asyn
   await expect(picture).not.toHaveAttribute('title', text);
 });
 
-test('Duplicate adds a message and Drop removes one @chromium', async ({ page }) => {
+test('Duplicate adds a message and Drop removes one', async ({ page }) => {
   const playground = await open(page);
   const [{ x, y }, ...others] = await playground.messages();
   const count = others.length + 1;
@@ -256,7 +256,7 @@ test('Duplicate adds a message and Drop removes one @chromium', async ({ page })
   await expect(details(playground)).toBeHidden();
 });
 
-test('a message is delayed by dragging it back along its way', async ({ page }) => {
+test('a message is delayed by dragging it back along its way @firefox', async ({ page }) => {
   const playground = await open(page);
   const { id, arrivesUs, sentUs } = await playground.entries();
   const placeAt = async (share) => {
@@ -276,7 +276,7 @@ test('a message is delayed by dragging it back along its way', async ({ page }) 
   await expectUntouched(playground);
 });
 
-test('N and B step through the messages in flight @chromium', async ({ page }) => {
+test('N and B step through the messages in flight', async ({ page }) => {
   const playground = await open(page);
   const count = await inFlight(playground);
   await playground.host.locator('.playground').focus();
@@ -292,7 +292,7 @@ test('N and B step through the messages in flight @chromium', async ({ page }) =
   await expect(details(playground)).toBeHidden();
 });
 
-test('a client shows its pending request and its answer, and opens by keyboard @chromium', async ({ page }) => {
+test('a client shows its pending request and its answer, and opens by keyboard', async ({ page }) => {
   const playground = await open(page);
   const client = playground.host.getByRole('button', { name: /^Client 1, / });
   await expect(client).toHaveAccessibleName(/x=1 …/);
@@ -313,7 +313,7 @@ test('a client shows its pending request and its answer, and opens by keyboard @
 isolated.describe('touch', () => {
   isolated.use({ viewport: { width: 375, height: 812 }, hasTouch: true });
 
-  isolated('dragging a message delays it, and in an article a swipe beside it scrolls the page @chromium', async ({ page }) => {
+  isolated('dragging a message delays it, and in an article a swipe beside it scrolls the page', async ({ page }) => {
     const playground = await open(page);
     const touch = await finger(page);
     const { id, to, ...at } = await playground.entries();
@@ -332,7 +332,7 @@ isolated.describe('touch', () => {
     await expect.poll(() => page.evaluate(() => scrollY)).toBeGreaterThan(scrolled + 20);
   });
 
-  isolated('a message and a link are big enough on a phone @chromium', async ({ page }) => {
+  isolated('a message and a link are big enough on a phone', async ({ page }) => {
     const playground = await open(page);
     await expect(playground.host.locator('.link-hit').first()).toHaveCSS('stroke-width', '24px');
     const { x, y } = await playground.entries();

@@ -2,7 +2,7 @@
 
 import { expect, isolated, Playground, test } from './playground.mjs';
 
-test('a first step describes its action, and shows a shortcut only if it has the same effect @chromium', async ({ page }) => {
+test('a first step describes its action, and shows a shortcut only if it has the same effect', async ({ page }) => {
   const playground = await Playground.openPaused(page);
   await playground.call('seek', 1_000_000);
   await playground.host.getByRole('tab', { name: 'Start here' }).click();
@@ -23,7 +23,7 @@ test('a first step describes its action, and shows a shortcut only if it has the
   await expect(guide.locator('.now')).toBeInViewport({ ratio: 0.99 });
 });
 
-test('a first step clicked too early waits for a leader @chromium', async ({ page }) => {
+test('a first step clicked too early waits for a leader', async ({ page }) => {
   const playground = await Playground.openPaused(page);
   await playground.call('seek', 100_000);
   // The steps appear after the first action.
@@ -36,7 +36,7 @@ test('a first step clicked too early waits for a leader @chromium', async ({ pag
   await expect(playground.host.locator('.link.cut')).toHaveCount(6);
 });
 
-test('all four first steps are visible on a small phone @chromium', async ({ page }) => {
+test('all four first steps are visible on a small phone', async ({ page }) => {
   const playground = await Playground.openPaused(page);
   await playground.writeButton().click();
   for (const lang of ['en', 'zh-CN']) {
@@ -96,7 +96,7 @@ isolated('a failed load shows an error, keeps the still picture and fires an eve
   await expect(page.locator('.ring')).toBeVisible();
 });
 
-isolated('everything works under a strict policy', async ({ page, watch }) => {
+isolated('everything works under a strict policy @firefox', async ({ page, watch }) => {
   // The policy blocks the worker, which logs an error. The page draws on the main thread instead.
   watch.expects(/trusted-types/);
   const answer = await page.goto('strict/index.html?seed=7');
@@ -115,7 +115,7 @@ isolated('everything works under a strict policy', async ({ page, watch }) => {
   await expect(playground.host.locator('.details')).toHaveCSS('z-index', '1');
 });
 
-isolated('with options but no seed in the URL, each visit gets a new seed @chromium', async ({ page }) => {
+isolated('with options but no seed in the URL, each visit gets a new seed', async ({ page }) => {
   const seeds = new Set();
   for (const _ of [1, 2, 3]) {
     await page.goto('index.html?nodes=3');
@@ -126,7 +126,7 @@ isolated('with options but no seed in the URL, each visit gets a new seed @chrom
   expect(seeds.size).toBe(3);
 });
 
-test('the same seed gives the same history @chromium', async ({ page }) => {
+test('the same seed gives the same history', async ({ page }) => {
   const hashes = new Set();
   for (const _ of [1, 2]) {
     const playground = await Playground.openPaused(page, 'index.html?seed=18446744073709551615');
@@ -138,7 +138,7 @@ test('the same seed gives the same history @chromium', async ({ page }) => {
   expect(hashes.size).toBe(1);
 });
 
-test('starting a new cluster takes two clicks and can be undone @chromium', async ({ page }) => {
+test('starting a new cluster takes two clicks and can be undone', async ({ page }) => {
   const playground = await Playground.openPaused(page);
   await playground.call('seek', 2_000_000);
   const before = await playground.snapshot();
@@ -159,7 +159,7 @@ for (const seed of ['abc', '-1', '18446744073709551616', '1.5', '+7']) {
     zh: `“${seed}”不是有效的随机种子：应为 0 到 18446744073709551615 之间的整数。`,
   };
 
-  test(`?seed=${seed} shows a clear error, and a cluster still runs @chromium`, async ({ page }) => {
+  test(`?seed=${seed} shows a clear error, and a cluster still runs`, async ({ page }) => {
     const playground = await Playground.open(page, `index.html?seed=${encodeURIComponent(seed)}`);
     const message = page.getByRole('alert');
     await expect(message).toContainText(words.en);
@@ -176,13 +176,13 @@ for (const seed of ['abc', '-1', '18446744073709551616', '1.5', '+7']) {
   });
 }
 
-test('an empty seed is ignored @chromium', async ({ page }) => {
+test('an empty seed is ignored', async ({ page }) => {
   const playground = await Playground.open(page, 'index.html?seed=');
   await expect(page.getByRole('alert')).toBeHidden();
   expect((await playground.snapshot()).seed).not.toBe('0');
 });
 
-test('cluster options are stored in the URL and survive a reload @chromium', async ({ page }) => {
+test('cluster options are stored in the URL and survive a reload', async ({ page }) => {
   const playground = await Playground.openPaused(page, 'index.html?seed=7&nodes=3&writes-per-second=100');
   await expect(playground.shapes()).toHaveCount(3);
   await playground.call('seek', 2_000_000);
@@ -199,7 +199,7 @@ test('cluster options are stored in the URL and survive a reload @chromium', asy
   await expect(again.host.locator('#settings').getByRole('switch').first()).toHaveAttribute('aria-checked', 'true');
 });
 
-isolated('the chosen language and theme survive a reload @chromium', async ({ page }) => {
+isolated('the chosen language and theme survive a reload', async ({ page }) => {
   const playground = await Playground.open(page);
   await playground.button('中文').click();
   await playground.fromMenu('深色主题');
@@ -209,7 +209,7 @@ isolated('the chosen language and theme survive a reload @chromium', async ({ pa
   await expect(playground.host.locator('.playground')).toHaveAttribute('data-theme', 'dark');
 });
 
-test('a workload fills the state machines without shifting the layout @chromium', async ({ page }) => {
+test('a workload fills the state machines without shifting the layout', async ({ page }) => {
   const playground = await Playground.openPaused(page, 'index.html?seed=7&writes-per-second=20');
   const parts = playground.host.locator('.picture, .story, .logs, .logs tbody tr > .who, .transport');
   const boxes = () => parts.evaluateAll((parts) => parts.map((part) => JSON.stringify(part.getBoundingClientRect())));

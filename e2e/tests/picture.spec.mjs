@@ -33,7 +33,7 @@ test('the default embed shows the logs and a headline, and `guide` shows the lis
   await expect(headline).toHaveCount(0);
 });
 
-test('countdowns appear only on request @chromium', async ({ page }) => {
+test('countdowns appear only on request', async ({ page }) => {
   const playground = await openWithWrite(page);
   const countdowns = async () => (await playground.texts()).filter((text) => /\d ms$/.test(text));
   const choose = async (name) => {
@@ -51,7 +51,7 @@ test('countdowns appear only on request @chromium', async ({ page }) => {
   await expect.poll(countdowns).toHaveLength(5);
 });
 
-test('a link to a cluster without a majority says so @chromium', async ({ page }) => {
+test('a link to a cluster without a majority says so', async ({ page }) => {
   const playground = await openWithWrite(page, 'index.html?seed=7&nodes=6');
   const warnings = async (playground) => (await playground.texts()).filter((text) => text.startsWith('No majority'));
   const leader = await playground.leader();

@@ -4,7 +4,7 @@ import { expect, Playground, test } from './playground.mjs';
 
 const panel = (playground) => playground.host.locator('.example');
 
-test('a puzzle in an element can be solved by keyboard and fires `raft-solved` @chromium', async ({ page }) => {
+test('a puzzle in an element can be solved by keyboard and fires `raft-solved`', async ({ page }) => {
   await Playground.openPaused(page);
   await page.evaluate(() => {
     const element = Object.assign(document.createElement('raft-playground'), { puzzle: 'a-tie', speed: 1 });
@@ -19,7 +19,7 @@ test('a puzzle in an element can be solved by keyboard and fires `raft-solved` @
   expect(await page.evaluate(() => localStorage.length)).toBe(0);
 });
 
-test('a guess resumes playback and gets its answer, in an example and in a live cluster @chromium', async ({ page }) => {
+test('a guess resumes playback and gets its answer, in an example and in a live cluster', async ({ page }) => {
   const playground = await Playground.open(page, 'index.html#example=split-vote&step=1');
   const choices = playground.host.getByRole('group', { name: 'Your guess' });
   await choices.getByRole('button', { name: 'S1' }).click();
@@ -38,7 +38,7 @@ test('a guess resumes playback and gets its answer, in an example and in a live 
   await expect(question).toContainText(`S${servers.find(({ role }) => role === 'candidate').id}’s timer expired first.`);
 });
 
-test('predictions show that they are on, and a question waits for the last heartbeat @chromium', async ({ page }) => {
+test('predictions show that they are on, and a question waits for the last heartbeat', async ({ page }) => {
   const playground = await Playground.openPaused(page);
   await playground.call('seek', 1_000_000);
   const leader = await playground.leader();
@@ -59,7 +59,7 @@ test('predictions show that they are on, and a question waits for the last heart
   await expect(playground.host.locator('.asking, .prediction')).toHaveCount(0);
 });
 
-test('a click makes a puzzle’s only move, and a miss says what happened instead @chromium', async ({ page }) => {
+test('a click makes a puzzle’s only move, and a miss says what happened instead', async ({ page }) => {
   const playground = await Playground.openPaused(page, 'index.html#puzzle=a-tie');
   await playground.shape(1).click();
   await expect(playground.label(1)).toContainText('candidate');
@@ -70,7 +70,7 @@ test('a click makes a puzzle’s only move, and a miss says what happened instea
   await expect(news).toHaveCSS('color', await panel(playground).locator('h2').evaluate((title) => getComputedStyle(title).color));
 });
 
-test('a solved built-in puzzle asks for a name on the full page, but not in an embed @chromium', async ({ page }) => {
+test('a solved built-in puzzle asks for a name on the full page, but not in an embed', async ({ page }) => {
   for (const [address, count] of [['index.html#puzzle=next-in-line', 1], ['embed.html?puzzle=next-in-line', 0]]) {
     const playground = await Playground.openPaused(page, address);
     await playground.hurry();

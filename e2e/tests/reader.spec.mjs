@@ -8,7 +8,7 @@ test.use({
   prefs: { 'intl.accept_languages': 'zh-CN', 'layout.css.prefers-color-scheme.content-override': 0 },
 });
 
-test('the page uses the language and colour scheme of the browser', async ({ page }) => {
+test('the page uses the language and colour scheme of the browser @firefox', async ({ page }) => {
   const playground = await Playground.openPaused(page, 'index.html?seed=7');
   await expect(page.locator('html')).toHaveAttribute('lang', /^zh/);
   await expect(playground.button('播放')).toBeVisible();
@@ -17,7 +17,7 @@ test('the page uses the language and colour scheme of the browser', async ({ pag
   await expect(playground.host.locator('.playground')).toHaveCSS('background-color', 'rgb(18, 20, 25)');
 });
 
-test('an embed uses the language of its page @chromium', async ({ page }) => {
+test('an embed uses the language of its page', async ({ page }) => {
   const playground = await Playground.openPaused(page, 'example.html');
   await expect(playground.button('Play')).toBeVisible();
 });

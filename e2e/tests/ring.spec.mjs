@@ -17,7 +17,7 @@ async function openWithLeader(page) {
   return playground;
 }
 
-test('clicking a link cuts or heals it, and its details control each direction', async ({ page }) => {
+test('clicking a link cuts or heals it, and its details control each direction @firefox', async ({ page }) => {
   const playground = await openWithLeader(page);
   const { x, y } = await middle(playground, 1, 2);
   await page.mouse.click(x, y);
@@ -38,7 +38,7 @@ test('clicking a link cuts or heals it, and its details control each direction',
   await expect(details).toHaveCount(0);
 });
 
-test('links are one tab stop before the servers @chromium', async ({ page }) => {
+test('links are one tab stop before the servers', async ({ page }) => {
   const playground = await openWithLeader(page);
   await playground.shape(1).focus();
   await page.keyboard.press('Shift+Tab');
@@ -56,7 +56,7 @@ test('links are one tab stop before the servers @chromium', async ({ page }) => 
   await expect(playground.story().first()).toContainText(/whole|healed/i);
 });
 
-test('a line across the ring splits the servers', async ({ page }) => {
+test('a line across the ring splits the servers @firefox', async ({ page }) => {
   const playground = await openWithLeader(page);
   const { x, y, width, height } = await playground.host.locator('.ring').boundingBox();
   await page.mouse.move(x + 30, y + height * 0.6);
@@ -73,7 +73,7 @@ test('a line across the ring splits the servers', async ({ page }) => {
   await expect(cut(playground)).toHaveCount(0);
 });
 
-test('P opens the partition menu, choosing closes it, and Escape restores the focus', async ({ page }) => {
+test('P opens the partition menu, choosing closes it, and Escape restores the focus @firefox', async ({ page }) => {
   const playground = await openWithLeader(page);
   const leader = await playground.leader();
   await playground.host.locator('.playground').focus();
@@ -93,7 +93,7 @@ test('P opens the partition menu, choosing closes it, and Escape restores the fo
   await expect(playground.button('Partition')).toBeFocused();
 });
 
-test('a network slider applies its value once, on release @chromium', async ({ page }) => {
+test('a network slider applies its value once, on release', async ({ page }) => {
   const playground = await openWithLeader(page);
   await playground.button('Cluster').click();
   const lost = playground.host.locator('#settings').getByLabel('lost');
@@ -106,8 +106,8 @@ test('a network slider applies its value once, on release @chromium', async ({ p
   await page.keyboard.press('Escape');
 });
 
-for (const [width, height, only] of [[390, 844, ' @chromium'], [1024, 640, ' @chromium'], [1280, 800, '']]) {
-  test(`labels do not overlap for any cluster size at ${width} x ${height}${only} @chromium`, async ({ page }) => {
+for (const [width, height] of [[390, 844], [1024, 640], [1280, 800]]) {
+  test(`labels do not overlap for any cluster size at ${width} x ${height}`, async ({ page }) => {
     await page.setViewportSize({ width, height });
     const playground = await Playground.openPaused(page);
     for (const servers of [1, 2, 3, 4, 6, 7, 8, 9]) {
@@ -150,7 +150,7 @@ test('the mouse hits nothing beside a link or a server, and on a phone an open m
   await page.keyboard.press('Escape');
 });
 
-test('no button below the ring moves when a second leader appears @chromium', async ({ page }) => {
+test('no button below the ring moves when a second leader appears', async ({ page }) => {
   const playground = await Playground.openPaused(page);
   const buttons = () =>
     playground.host.locator('.actions').evaluate((row) => {
@@ -183,7 +183,7 @@ test('no button below the ring moves when a second leader appears @chromium', as
   }
 });
 
-test('on a phone a menu opens next to its button, and a submenu replaces it @chromium', async ({ page }) => {
+test('on a phone a menu opens next to its button, and a submenu replaces it', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   const playground = await openWithLeader(page);
   const row = await playground.host.locator('.actions').boundingBox();
@@ -212,7 +212,7 @@ test('on a phone a menu opens next to its button, and a submenu replaces it @chr
   }
 });
 
-test('the legend names the last messages, and adds new signs without moving the others @chromium', async ({ page }) => {
+test('the legend names the last messages, and adds new signs without moving the others', async ({ page }) => {
   const playground = await openWithLeader(page);
   const signs = playground.host.locator('#signs');
   await playground.call('play');
@@ -232,7 +232,7 @@ test('the legend names the last messages, and adds new signs without moving the 
   await page.keyboard.press('Escape');
 });
 
-test('clicking a server twice crashes and restarts it without shifting the layout @chromium', async ({ page }) => {
+test('clicking a server twice crashes and restarts it without shifting the layout', async ({ page }) => {
   for (const [width, height] of [[1280, 720], [390, 844]]) {
     await page.setViewportSize({ width, height });
     const playground = await Playground.openPaused(page, 'index.html?seed=7&nodes=9');
@@ -254,7 +254,7 @@ test('clicking a server twice crashes and restarts it without shifting the layou
 test.describe('touch', () => {
   test.use({ viewport: { width: 390, height: 844 } });
 
-  test('a partition line can be drawn in any direction after choosing “Draw a line” @chromium', async ({ page }) => {
+  test('a partition line can be drawn in any direction after choosing “Draw a line”', async ({ page }) => {
     const playground = await openWithLeader(page);
     const touch = await finger(page);
     const hint = playground.host.locator('.draw-hint');
@@ -287,7 +287,7 @@ test.describe('touch', () => {
   });
 });
 
-test('clicking a link cuts that link, even where other links cross above it @chromium', async ({ page }) => {
+test('clicking a link cuts that link, even where other links cross above it', async ({ page }) => {
   const playground = await Playground.openPaused(page);
   await playground.set('nodes', '9');
   await playground.host.locator('.ring').scrollIntoViewIfNeeded();
@@ -330,7 +330,7 @@ test('clicking a link cuts that link, even where other links cross above it @chr
   }
 });
 
-test('a term and a vote that a stalled disk has not saved are outlined @chromium', async ({ page }) => {
+test('a term and a vote that a stalled disk has not saved are outlined', async ({ page }) => {
   const playground = await Playground.openPaused(page, 'index.html?seed=7');
   // By default, a vote is no longer shown once the leader is known.
   await playground.set('layers', 'all');

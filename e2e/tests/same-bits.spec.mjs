@@ -8,7 +8,7 @@ import { expect, Playground, test } from './playground.mjs';
 const read = (name) => readFileSync(new URL(`../../crates/raft-sim/tests/${name}`, import.meta.url), 'utf8').trim().split('\n');
 const golden = [...read('same_bits.txt'), ...read('violations.txt')];
 
-test('a thousand histories have the same hashes as in the native build', async ({ page }) => {
+test('a thousand histories have the same hashes as in the native build @firefox', async ({ page }) => {
   test.setTimeout(180_000);
   expect(golden.length).toBeGreaterThan(1000);
   const playground = await Playground.openPaused(page);

@@ -14,7 +14,7 @@ at 3600 s: expect somebody leads`;
 /** The link to a custom example. */
 const link = (script) => `#example=s1.${deflateRawSync(script).toString('base64url')}`;
 
-test('a long script keeps the page responsive and can be cancelled @chromium', async ({ page }) => {
+test('a long script keeps the page responsive and can be cancelled', async ({ page }) => {
   const playground = await Playground.openPaused(page);
   // A fast machine would reach the script's limit before the clicks below. So once the progress is shown, the messages
   // that start the next slice are held back.

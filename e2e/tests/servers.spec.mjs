@@ -12,7 +12,7 @@ async function openWithLeader(page) {
 const menu = (playground) => playground.host.getByRole('menu');
 const details = (playground) => playground.host.locator('.details');
 
-test('right-clicking a server opens a working menu', async ({ page }) => {
+test('right-clicking a server opens a working menu @firefox', async ({ page }) => {
   const { playground, leader } = await openWithLeader(page);
   await playground.shape(leader).click({ button: 'right' });
   await expect(menu(playground)).toBeVisible();
@@ -36,7 +36,7 @@ test('the keyboard opens, navigates and closes the menu', async ({ page }) => {
   await expect(playground.shape(leader)).toBeFocused();
 });
 
-test('T times out the selected server @chromium', async ({ page }) => {
+test('T times out the selected server', async ({ page }) => {
   const { playground, leader } = await openWithLeader(page);
   const other = (leader % 5) + 1;
   await playground.shape(other).focus();
@@ -56,7 +56,7 @@ test('a menu at the edge of a phone screen is fully visible', async ({ page }) =
   }
 });
 
-test('server details show the state from figure 2 and the last role change @chromium', async ({ page }) => {
+test('server details show the state from figure 2 and the last role change', async ({ page }) => {
   const { playground, leader } = await openWithLeader(page);
   await playground.label(leader).click();
   await expect(details(playground).locator('.stage-box.now')).toContainText('leader');
@@ -71,7 +71,7 @@ test('server details show the state from figure 2 and the last role change @chro
   await expect(details(playground)).toHaveCount(0);
 });
 
-test('an incompatible option is disabled with an explanation @chromium', async ({ page }) => {
+test('an incompatible option is disabled with an explanation', async ({ page }) => {
   const { playground } = await openWithLeader(page);
   await playground.button('Cluster').click();
   const lease = playground.host.getByRole('switch', { name: /^Lease reads/ });
@@ -82,7 +82,7 @@ test('an incompatible option is disabled with an explanation @chromium', async (
   await expect(lease).toHaveAttribute('aria-checked', 'true');
 });
 
-test('a warning is shown while any rule is off @chromium', async ({ page }) => {
+test('a warning is shown while any rule is off', async ({ page }) => {
   const { playground } = await openWithLeader(page);
   const warning = playground.host.locator('header .warning:visible');
   await expect(warning).toHaveCount(0);
@@ -95,7 +95,7 @@ test('a warning is shown while any rule is off @chromium', async ({ page }) => {
 });
 
 for (const [width, height] of [[1280, 720], [375, 667]]) {
-  test(`at ${width} x ${height} px the story stays visible after a crash and explains the next election @chromium`, async ({ page }) => {
+  test(`at ${width} x ${height} px the story stays visible after a crash and explains the next election`, async ({ page }) => {
     await page.setViewportSize({ width, height });
     const { playground, leader } = await openWithLeader(page);
     const story = playground.host.locator('.story');
@@ -122,7 +122,7 @@ const positions = (playground) =>
     }),
   );
 
-test('panels over the guide do not move or cover Play or the ring @chromium', async ({ page }) => {
+test('panels over the guide do not move or cover Play or the ring', async ({ page }) => {
   const { playground, leader } = await openWithLeader(page);
   // Fork the history, so that there are branches to open.
   await playground.host.evaluate((element) => {
@@ -165,7 +165,7 @@ test('panels over the guide do not move or cover Play or the ring @chromium', as
   }
 });
 
-test('Back returns to the previous details, and Close returns to the guide @chromium', async ({ page }) => {
+test('Back returns to the previous details, and Close returns to the guide', async ({ page }) => {
   const { playground, leader } = await openWithLeader(page);
   const heading = details(playground).locator('h2');
   await playground.label(leader).click();

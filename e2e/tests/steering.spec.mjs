@@ -22,7 +22,7 @@ async function write(page, html, headers = {}) {
 const SCRIPT = '<script type="module" src="raft-playground.js"></script>';
 const roles = async (playground) => (await playground.snapshot()).servers.map(({ role }) => role);
 
-test('command buttons and links need no script, and a live sentence stays up to date', async ({ page }) => {
+test('command buttons and links need no script, and a live sentence stays up to date @firefox', async ({ page }) => {
   const one = await open(page, 'one', 'strict/');
   const { leader, nowUs } = await one.snapshot();
   expect(nowUs).toBe(400_000);
@@ -41,7 +41,7 @@ test('command buttons and links need no script, and a live sentence stays up to 
   await expect(sentence).toContainText('there is no leader');
 });
 
-test('the text inside an element is its scenario @chromium', async ({ page }) => {
+test('the text inside an element is its scenario', async ({ page }) => {
   const three = await open(page, 'three');
   await page.getByRole('link', { name: 'Start again' }).click();
   await expect(three.host.locator('.example')).toContainText('S1 is cut off and is the only server with x=1');
@@ -51,13 +51,13 @@ test('the text inside an element is its scenario @chromium', async ({ page }) =>
   await expect.poll(async () => (await roles(three))[0]).toBe('follower');
 });
 
-test('a mistake in a scenario is shown @chromium', async ({ page }) => {
+test('a mistake in a scenario is shown', async ({ page }) => {
   const playground = await write(page, `${SCRIPT}<raft-playground scenario="title: T\nwhen somebody leads: crash them"></raft-playground>`);
   await playground.ready();
   await expect(playground.host.getByRole('alert')).toContainText('line 2');
 });
 
-test('an example that fails to load shows an error and can be retried @chromium', async ({ page, watch }) => {
+test('an example that fails to load shows an error and can be retried', async ({ page, watch }) => {
   watch.expects(/examples\.en-|ERR_FAILED/);
   await page.route('**/examples.en-*.js*', (route) => route.abort());
   const playground = await write(page, `${SCRIPT}<raft-playground example="split-vote&step=2"></raft-playground>`);
@@ -67,7 +67,7 @@ test('an example that fails to load shows an error and can be retried @chromium'
   await expect(playground.host.locator('.example')).toContainText('Two votes each');
 });
 
-test('a failed command explains why @chromium', async ({ page }) => {
+test('a failed command explains why', async ({ page }) => {
   const one = await open(page);
   for (const [words, problem] of [
     ['--explode', '“--explode” is unknown'],
@@ -85,7 +85,7 @@ test('a failed command explains why @chromium', async ({ page }) => {
   expect((await one.snapshot()).cut).toHaveLength(8);
 });
 
-test('every kind of change fires an event @chromium', async ({ page }) => {
+test('every kind of change fires an event', async ({ page }) => {
   const one = await open(page);
   await one.host.evaluate((element) => element.addEventListener('raft-change', ({ detail }) => (globalThis.kinds ??= []).push(detail.kind)));
   const hears = async (kind, ...call) => {
@@ -102,7 +102,7 @@ test('every kind of change fires an event @chromium', async ({ page }) => {
   await hears('crashed', 'command', '--reset --seek=1s --crash=1');
 });
 
-test('setting the same example again reopens it, and play() works off screen @chromium', async ({ page }) => {
+test('setting the same example again reopens it, and play() works off screen', async ({ page }) => {
   const two = await write(page, `${SCRIPT}<div style="height: 5000px"></div><raft-playground example="split-vote&step=2" speed="1"></raft-playground>`);
   await two.ready();
   const step = async () => (await two.snapshot()).example.step;
@@ -122,7 +122,7 @@ test('the page keeps scrolling at the end of a list', async ({ page }) => {
   }).toBeGreaterThan(300);
 });
 
-test('a page can control an iframe that allows its origin @chromium', async ({ page, watch, baseURL }) => {
+test('a page can control an iframe that allows its origin', async ({ page, watch, baseURL }) => {
   watch.expects(/left the origin|is not allowed to control/);
   const { origin, port } = new URL(baseURL);
   // A page that the test itself fulfils may not frame another origin on this machine.
@@ -152,7 +152,7 @@ test('a page can control an iframe that allows its origin @chromium', async ({ p
   ]);
 });
 
-test('a meta tag sets where the files are, and a missing file is named in the error @chromium', async ({ page, watch }) => {
+test('a meta tag sets where the files are, and a missing file is named in the error', async ({ page, watch }) => {
   watch.expects(/404|net::ERR_ABORTED/);
   const lost = await write(page, `<meta name="raft-playground" content="/nowhere">${SCRIPT}<raft-playground></raft-playground>`);
   await expect(lost.host.getByRole('alert')).toContainText(/nowhere.*\.(js|wasm) could not be loaded.*copy all of the playground files/);
@@ -163,7 +163,7 @@ test('a meta tag sets where the files are, and a missing file is named in the er
   expect(watch.requests.filter((address) => /(?<!strict|nowhere)\/[\w-]+\.wasm$/.test(address))).toEqual([]);
 });
 
-test('`show="all"` in an article offers examples and includes the language when sharing @chromium', async ({ page }) => {
+test('`show="all"` in an article offers examples and includes the language when sharing', async ({ page }) => {
   const all = await write(page, `${SCRIPT}<div dir="rtl" lang="zh"><raft-playground show="all"></raft-playground></div>`);
   await all.ready();
   await expect(all.clock()).toHaveCSS('direction', 'ltr');
@@ -179,7 +179,7 @@ test('`show="all"` in an article offers examples and includes the language when 
   await expect(all.host.locator('.example')).toBeVisible();
 });
 
-test('the SVG export is vector-only with no clipped text, and a policy that blocks PNG is reported @chromium', async ({ page, watch }) => {
+test('the SVG export is vector-only with no clipped text, and a policy that blocks PNG is reported', async ({ page, watch }) => {
   watch.expects(/img-src|failed: (blob|data):/);
   const headers = { 'content-security-policy': "img-src 'self'" };
   const all = await write(page, `${SCRIPT}<raft-playground show="all" seed="7" at="520 ms" style="width: 800px"></raft-playground>`, headers);

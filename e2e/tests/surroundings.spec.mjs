@@ -19,7 +19,7 @@ const serve = (page, body, headers) =>
 
 const ELEMENT = '<script type="module" src="raft-playground.js"></script><raft-playground seed="7">Five servers.</raft-playground>';
 
-isolated('printing shows the current moment, dark on white @chromium', async ({ page }) => {
+isolated('printing shows the current moment, dark on white', async ({ page }) => {
   const first = await openFirst(page);
   await first.set('theme', 'dark');
   await first.call('seek', 1_000_000);
@@ -37,7 +37,7 @@ isolated('printing shows the current moment, dark on white @chromium', async ({ 
   await expect(first.host.locator('.playground')).toHaveCSS('color-scheme', 'dark');
 });
 
-isolated('printing works for an element that has not been used @chromium', async ({ page }) => {
+isolated('printing works for an element that has not been used', async ({ page }) => {
   await page.goto('example.html');
   const sheet = page.locator('#first .sheet');
   await expect(page.locator('#first .playground')).toBeVisible();
@@ -47,7 +47,7 @@ isolated('printing works for an element that has not been used @chromium', async
   await expect(page.locator('#first .transport')).toBeHidden();
 });
 
-isolated('an element keeps running when moved into an iframe, and survives the removal of the iframe', async ({ page }) => {
+isolated('an element keeps running when moved into an iframe, and survives the removal of the iframe @firefox', async ({ page }) => {
   const first = await openFirst(page);
   await first.call('seek', 1_000_000);
   await page.evaluate(() => {
@@ -72,7 +72,7 @@ isolated('an element keeps running when moved into an iframe, and survives the r
   expect((await first.snapshot()).nowUs).toBeGreaterThan(1_000_000);
 });
 
-isolated('loading the script causes no layout shift or horizontal scrolling @chromium', async ({ page }) => {
+isolated('loading the script causes no layout shift or horizontal scrolling', async ({ page }) => {
   let letGo;
   const held = new Promise((resolve) => (letGo = resolve));
   await page.route('**/raft-playground.js', async (route) => {
@@ -90,7 +90,7 @@ isolated('loading the script causes no layout shift or horizontal scrolling @chr
   expect(await page.evaluate(() => document.documentElement.scrollWidth - innerWidth)).toBe(0);
 });
 
-isolated('properties set during loading apply, including on an element added later @chromium', async ({ page }) => {
+isolated('properties set during loading apply, including on an element added later', async ({ page }) => {
   await serve(page, '<script type="module" src="raft-playground.js"></script>');
   await page.goto('article.html');
   const add = (lang, state) =>
@@ -113,7 +113,7 @@ for (const [missing, policy] of [
   ["script-src 'wasm-unsafe-eval'", "script-src 'self'"],
   ['connect-src http://127.0.0.1', "connect-src 'none'"],
 ]) {
-  isolated(`a policy without ${missing} is reported`, async ({ page, watch }) => {
+  isolated(`a policy without ${missing} is reported @firefox`, async ({ page, watch }) => {
     watch.expects(/./);
     const lines = [];
     page.on('console', (line) => lines.push(line.text()));
@@ -125,7 +125,7 @@ for (const [missing, policy] of [
   });
 }
 
-isolated('the element runs when the server sends the wrong MIME type for WebAssembly @chromium', async ({ page, watch }) => {
+isolated('the element runs when the server sends the wrong MIME type for WebAssembly', async ({ page, watch }) => {
   watch.expects(/does not serve Wasm with `application\/wasm`/);
   await page.route('**/*.wasm', async (route) => {
     const response = await route.fetch();
@@ -136,7 +136,7 @@ isolated('the element runs when the server sends the wrong MIME type for WebAsse
   await expect(first.host.locator('.details')).toBeVisible();
 });
 
-isolated('with two versions on a page, the first one runs and logs a warning @chromium', async ({ page, watch }) => {
+isolated('with two versions on a page, the first one runs and logs a warning', async ({ page, watch }) => {
   watch.expects(/loads <raft-playground> twice/);
   const warnings = [];
   page.on('console', (line) => warnings.push(line.text()));

@@ -20,7 +20,7 @@ async function twoWrites(page) {
 const expectStates = (playground, text) =>
   expect(playground.host.locator('td.state')).toHaveText(Array(5).fill(text));
 
-test('dragging the slider rewinds and restores the state', async ({ page }) => {
+test('dragging the slider rewinds and restores the state @firefox', async ({ page }) => {
   const playground = await twoWrites(page);
   const { traceHash } = await playground.snapshot();
   const span = 1000 * Number(await playground.slider().getAttribute('aria-valuemax'));
@@ -50,7 +50,7 @@ test('dragging the slider rewinds and restores the state', async ({ page }) => {
   expect((await playground.snapshot()).traceHash).toBe(traceHash);
 });
 
-test('time stays paused where the slider is released, even if it was playing @chromium', async ({ page }) => {
+test('time stays paused where the slider is released, even if it was playing', async ({ page }) => {
   const playground = await twoWrites(page);
   const drag = async () => {
     const [from, to] = [await playground.onSlider(0.8), await playground.onSlider(0.4)];
@@ -100,7 +100,7 @@ test('the slider responds to the keyboard', async ({ page }) => {
   await expectStates(playground, 'x new');
 });
 
-test('the step buttons move one event forward and back @chromium', async ({ page }) => {
+test('the step buttons move one event forward and back', async ({ page }) => {
   const playground = await twoWrites(page);
   const hash = async () => (await playground.snapshot()).traceHash;
   const hashes = [await hash()];
@@ -116,7 +116,7 @@ test('the step buttons move one event forward and back @chromium', async ({ page
   }
 });
 
-test('clicking a story line jumps to its moment @chromium', async ({ page }) => {
+test('clicking a story line jumps to its moment', async ({ page }) => {
   const playground = await twoWrites(page);
   // As far back as the story has room for; scrolling draws the rest.
   await playground.host.locator('.story .scroller').focus();
@@ -128,7 +128,7 @@ test('clicking a story line jumps to its moment @chromium', async ({ page }) => 
   await expect(playground.story().first()).toContainText('appended x=new');
 });
 
-test('playing moves the clock and the end of every lane, pausing stops them @chromium', async ({ page }) => {
+test('playing moves the clock and the end of every lane, pausing stops them', async ({ page }) => {
   const playground = await Playground.openPaused(page);
   await playground.call('seek', 1_000_000);
   const speed = playground.host.locator('.speed');
@@ -156,7 +156,7 @@ test('playing moves the clock and the end of every lane, pausing stops them @chr
   expect((await playground.snapshot()).nowUs).toBe(nowUs);
 });
 
-test('existing marks keep their DOM elements when new ones appear @chromium', async ({ page }) => {
+test('existing marks keep their DOM elements when new ones appear', async ({ page }) => {
   const playground = await Playground.openPaused(page);
   await playground.set('writes-per-second', '10');
   const marks = playground.host.locator('.marks .committed');
@@ -172,7 +172,7 @@ test('existing marks keep their DOM elements when new ones appear @chromium', as
   expect(kept).toEqual([...kept.keys()]);
 });
 
-test('the speed slider says how much slower or faster than real time it is @chromium', async ({ page }) => {
+test('the speed slider says how much slower or faster than real time it is', async ({ page }) => {
   const playground = await Playground.openPaused(page);
   const speed = playground.host.getByRole('slider', { name: 'Speed' });
   const output = playground.host.locator('.speed output');
@@ -192,7 +192,7 @@ test('the speed slider says how much slower or faster than real time it is @chro
   }
 });
 
-test('acting in the past starts a new branch, and the old branch can be restored @chromium', async ({ page }) => {
+test('acting in the past starts a new branch, and the old branch can be restored', async ({ page }) => {
   const playground = await twoWrites(page);
   const hash = async () => (await playground.snapshot()).traceHash;
   const old = await hash();
@@ -224,7 +224,7 @@ test('acting in the past starts a new branch, and the old branch can be restored
   await expect(other).toHaveCount(2);
 });
 
-test('the story renders only visible lines until it is scrolled, and the focus stays on its line @chromium', async ({ page }) => {
+test('the story renders only visible lines until it is scrolled, and the focus stays on its line', async ({ page }) => {
   const playground = await Playground.openPaused(page, 'index.html?seed=7&writes-per-second=20');
   await playground.call('seek', 4_000_000);
   const lines = playground.host.locator('.story li:not(.left-out)');
@@ -262,7 +262,7 @@ test('the story renders only visible lines until it is scrolled, and the focus s
   await expect(playground.host.locator('.story .when:focus')).toHaveCount(1);
 });
 
-test('the speed control, buttons and lanes fit at every width @chromium', async ({ page }) => {
+test('the speed control, buttons and lanes fit at every width', async ({ page }) => {
   const playground = await Playground.openPaused(page);
   // Branches add a button to the row.
   await playground.host.evaluate((element) => {

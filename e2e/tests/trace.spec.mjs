@@ -18,7 +18,7 @@ async function choose(page, playground, file) {
   await chooser.setFiles({ mimeType: 'application/octet-stream', ...file });
 }
 
-isolated('a trace can be gzipped, dropped, pasted, or given in the URL @chromium', async ({ page }) => {
+isolated('a trace can be gzipped, dropped, pasted, or given in the URL', async ({ page }) => {
   await page.route('**/runs/7.jsonl.gz', (route) => route.fulfill({ body: gzipSync(VOTES_TWICE) }));
   let playground = await Playground.open(page, 'index.html?trace=runs/7.jsonl.gz');
   await expect(panel(playground)).toContainText('S3 voted twice');
@@ -46,7 +46,7 @@ isolated('a trace can be gzipped, dropped, pasted, or given in the URL @chromium
   }
 });
 
-isolated('an element shows the trace in its attribute, and its cluster once the attribute is removed @chromium', async ({ page, watch }) => {
+isolated('an element shows the trace in its attribute, and its cluster once the attribute is removed', async ({ page, watch }) => {
   await page.route('**/runs/*.jsonl', (route) => route.fulfill({ body: VOTES_TWICE }));
   await page.goto('example.html');
   await page.evaluate(async () => {
@@ -78,7 +78,7 @@ isolated('an element shows the trace in its attribute, and its cluster once the 
   await expect(playground.host.getByRole('alert')).toContainText('missing.jsonl could not be read: 404');
 });
 
-isolated('an invalid trace is reported and leaves the page unchanged @chromium', async ({ page, watch }) => {
+isolated('an invalid trace is reported and leaves the page unchanged', async ({ page, watch }) => {
   const playground = await Playground.openPaused(page);
   await choose(page, playground, { name: 'notes.txt', buffer: Buffer.from('{"a":1}\n') });
   await expect(page.getByRole('alert')).toContainText('notes.txt contains no Raft server events.');
@@ -91,7 +91,7 @@ isolated('an invalid trace is reported and leaves the page unchanged @chromium',
   await expect(elsewhere.host.getByRole('alert')).toContainText('a.jsonl is on another site,');
 });
 
-isolated('the page stays responsive while it reads a trace, and reading can be cancelled @chromium', async ({ page }) => {
+isolated('the page stays responsive while it reads a trace, and reading can be cancelled', async ({ page }) => {
   // Simulates a disk that returns the start of a file, then stalls until the test releases it.
   await page.addInitScript(() => {
     const released = new Promise((release) => Object.assign(window, { release }));
@@ -118,7 +118,7 @@ isolated('the page stays responsive while it reads a trace, and reading can be c
   await expect(playground.button(/^Write/)).toBeVisible();
 });
 
-isolated('a trace saved from the simulation can be opened @chromium', async ({ page }) => {
+isolated('a trace saved from the simulation can be opened', async ({ page }) => {
   const playground = await Playground.openPaused(page);
   await playground.call('seek', 2_000_000);
   const { servers } = await playground.snapshot();
@@ -136,7 +136,7 @@ isolated('a trace saved from the simulation can be opened @chromium', async ({ p
   expect(opened.map(facts)).toEqual(servers.map(facts));
 });
 
-isolated('a trace that is too long for a link needs its file @chromium', async ({ page }) => {
+isolated('a trace that is too long for a link needs its file', async ({ page }) => {
   const playground = await Playground.openPaused(page);
   const note = JSON.stringify({ t: 1, server: 'S1', event: randomBytes(20_000).toString('base64') });
   await choose(page, playground, { name: 'long.jsonl', buffer: Buffer.from(`${note}\n`) });

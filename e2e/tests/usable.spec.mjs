@@ -3,7 +3,7 @@
 import { expect, isolated as test } from './playground.mjs';
 import { unusableControls } from './usable.mjs';
 
-test('unusable controls are found, also in a shadow root @chromium', async ({ page }) => {
+test('unusable controls are found, also in a shadow root', async ({ page }) => {
   await page.setContent(`<!doctype html><div><template shadowrootmode="open">
     <button>fine</button>
     <button disabled style="position: fixed; left: -99px">disabled</button>

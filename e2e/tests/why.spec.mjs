@@ -31,7 +31,7 @@ test('clicking a vote mark explains the vote and does not crash the server', asy
   expect(servers[candidate - 1].role).toBe('candidate');
 });
 
-test('candidate details list each vote with its reason @chromium', async ({ page }) => {
+test('candidate details list each vote with its reason', async ({ page }) => {
   const { playground, candidate } = await openMidElection(page);
   await playground.label(candidate).click();
   const votes = details(playground).locator('.votes li');
@@ -40,7 +40,7 @@ test('candidate details list each vote with its reason @chromium', async ({ page
   await expect(details(playground)).toContainText('election timeout expired');
 });
 
-test('a message explains why it was sent and links to its causes @chromium', async ({ page }) => {
+test('a message explains why it was sent and links to its causes', async ({ page }) => {
   const { playground } = await openMidElection(page);
   await page.keyboard.press('n');
   await expect(details(playground).locator('.why')).toContainText('§5.4.1');
@@ -54,7 +54,7 @@ async function writeAndFollow(playground) {
   await playground.button('Write and follow').click();
 }
 
-test('a followed write shows each stage in turn, and the button stays in place @chromium', async ({ page }) => {
+test('a followed write shows each stage in turn, and the button stays in place', async ({ page }) => {
   const playground = await Playground.openPaused(page);
   await playground.call('seek', 1_000_000);
   await writeAndFollow(playground);
@@ -75,7 +75,7 @@ test('a followed write shows each stage in turn, and the button stays in place @
   await expect(done).toHaveCount(8);
 });
 
-test('on a phone no stage of a followed write is clipped at the top @chromium', async ({ page }) => {
+test('on a phone no stage of a followed write is clipped at the top', async ({ page }) => {
   for (const [width, height] of [[390, 844], [320, 568]]) {
     const playground = await Playground.openPaused(page);
     await playground.call('seek', 1_000_000);
@@ -98,7 +98,7 @@ test('on a phone no stage of a followed write is clipped at the top @chromium', 
   }
 });
 
-test('a followed write ends with its outcome and its entry in every log @chromium', async ({ page }) => {
+test('a followed write ends with its outcome and its entry in every log', async ({ page }) => {
   for (const [width, height, nodes] of [[390, 844, 5], [390, 844, 9], [320, 568, 5], [1280, 800, 9], [1280, 800, 5]]) {
     const playground = await Playground.openPaused(page);
     await page.setViewportSize({ width, height });
@@ -122,7 +122,7 @@ test('a followed write ends with its outcome and its entry in every log @chromiu
   }
 });
 
-test('right-clicking a link opens its details without cutting it @chromium', async ({ page }) => {
+test('right-clicking a link opens its details without cutting it', async ({ page }) => {
   const playground = await Playground.openPaused(page);
   const line = await playground.host.locator('[data-link="1 2"] .link-line').boundingBox();
   await page.mouse.click(line.x + line.width / 2, line.y + line.height / 2, { button: 'right' });
@@ -130,7 +130,7 @@ test('right-clicking a link opens its details without cutting it @chromium', asy
   await expect(playground.host.locator('.link.cut')).toHaveCount(0);
 });
 
-test('shortcuts act on the server selected by number, whichever details are open @chromium', async ({ page }) => {
+test('shortcuts act on the server selected by number, whichever details are open', async ({ page }) => {
   const playground = await Playground.openPaused(page);
   await playground.call('seek', 1_052_000);
   await playground.label(1).click();
@@ -143,7 +143,7 @@ test('shortcuts act on the server selected by number, whichever details are open
   await expect(playground.host.getByRole('menu')).toHaveAccessibleName(/S3/);
 });
 
-test('each branch shows its own messages @chromium', async ({ page }) => {
+test('each branch shows its own messages', async ({ page }) => {
   const playground = await Playground.openPaused(page);
   const picture = playground.host.locator('.picture');
   /** A screenshot of the ring 8 ms after an action. */
@@ -164,7 +164,7 @@ test('each branch shows its own messages @chromium', async ({ page }) => {
   }
 });
 
-test('a violation pauses playback, opens the guarantees, and names the disabled rule @chromium', async ({ page }) => {
+test('a violation pauses playback, opens the guarantees, and names the disabled rule', async ({ page }) => {
   const playground = await Playground.openPaused(page, 'index.html?seed=15');
   // Before the first election.
   await playground.call('seek', 50_000);

@@ -23,7 +23,7 @@ test('a frame shows the failure table, and a reader who can only watch opens its
   await expect(table).toBeVisible();
 });
 
-test('the attribute places the servers, and removing it restores their number @chromium', async ({ page }) => {
+test('the attribute places the servers, and removing it restores their number', async ({ page }) => {
   const playground = await Playground.open(page, 'embed.html?nodes=4');
   const names = playground.host.locator('.zone-name');
   await expect(names).toHaveCount(0);
@@ -38,12 +38,12 @@ test('the attribute places the servers, and removing it restores their number @c
   await expect(names).toHaveCount(0);
 });
 
-test('an example with zones can open on its table @chromium', async ({ page }) => {
+test('an example with zones can open on its table', async ({ page }) => {
   const playground = await Playground.open(page, 'embed.html?example=two-data-centers&failure-table');
   await expect(playground.host.locator('.failures')).toContainText('cannot survive the loss of A');
 });
 
-test('both comparisons fit a phone, cite the same sources and open real examples @chromium', async ({ page }) => {
+test('both comparisons fit a phone, cite the same sources and open real examples', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   const links = [];
   for (const address of ['compare.html', 'compare.zh.html']) {
@@ -63,7 +63,7 @@ test('both comparisons fit a phone, cite the same sources and open real examples
   }
 });
 
-test('an example opens in the language of the comparison, until the reader chooses another @chromium', async ({ page }) => {
+test('an example opens in the language of the comparison, until the reader chooses another', async ({ page }) => {
   await page.goto('compare.zh.html');
   await page.locator('.example').first().click();
   const playground = new Playground(page.locator('raft-playground'));
@@ -76,7 +76,7 @@ test('an example opens in the language of the comparison, until the reader choos
   expect(await playground.snapshot()).toMatchObject({ lang: 'en', example: { id: 'terms' } });
 });
 
-test('what is typed into a round trip survives the render of the previous one @chromium', async ({ page }) => {
+test('what is typed into a round trip survives the render of the previous one', async ({ page }) => {
   const playground = await Playground.openPaused(page, 'index.html?zones=1+1+1');
   const table = playground.host.locator('.failures');
   // All within one task, as when a slow device handles queued keys before it renders.
@@ -91,7 +91,7 @@ test('what is typed into a round trip survives the render of the previous one @c
   }
 });
 
-test('a click right after typing reaches its target, although the new value moves it', async ({ page }) => {
+test('a click right after typing reaches its target, although the new value moves it @firefox', async ({ page }) => {
   const playground = await Playground.openPaused(page, 'index.html?zones=3+2');
   const table = playground.host.locator('.failures');
   await table.getByLabel('A – B').fill('');
@@ -101,7 +101,7 @@ test('a click right after typing reaches its target, although the new value move
   await expect(page).toHaveURL(/zones=3%2B2%4040/);
 });
 
-test('a new layout keeps the focus in the next field, and the pressed row in its place @chromium', async ({ page }) => {
+test('a new layout keeps the focus in the next field, and the pressed row in its place', async ({ page }) => {
   const playground = await Playground.openPaused(page, 'index.html?zones=2+2+1');
   const table = playground.host.locator('.failures');
   await table.getByLabel('servers per zone').fill('east:2+west:2+1');
@@ -112,7 +112,7 @@ test('a new layout keeps the focus in the next field, and the pressed row in its
   await expect(playground.host.getByRole('group', { name: 'Zone east' }).getByRole('button', { pressed: true })).toHaveText('Cut off');
 });
 
-test('round trips typed with the layout move to their own fields @chromium', async ({ page }) => {
+test('round trips typed with the layout move to their own fields', async ({ page }) => {
   const playground = await Playground.openPaused(page, 'index.html?zones=2+2+1');
   const table = playground.host.locator('.failures');
   const layout = table.getByLabel('servers per zone');
@@ -122,7 +122,7 @@ test('round trips typed with the layout move to their own fields @chromium', asy
   await expect(layout).toHaveValue('2+2+1');
 });
 
-test('a pasted link opens the table, and its cluster replaces the options in the address @chromium', async ({ page }) => {
+test('a pasted link opens the table, and its cluster replaces the options in the address', async ({ page }) => {
   const playground = await Playground.openPaused(page, 'index.html?zones=1+1+1');
   const code = await playground.call('getState');
   await Playground.openPaused(page, 'index.html?nodes=7');
@@ -136,7 +136,7 @@ test('a pasted link opens the table, and its cluster replaces the options in the
   await expect(page).not.toHaveURL(/nodes/);
 });
 
-test('a field is marked for as long as it holds a mistake @chromium', async ({ page }) => {
+test('a field is marked for as long as it holds a mistake', async ({ page }) => {
   const playground = await Playground.openPaused(page);
   await playground.button('Cluster').click();
   await playground.button('3+2').click();
@@ -150,7 +150,7 @@ test('a field is marked for as long as it holds a mistake @chromium', async ({ p
   await expect(layout).toHaveCSS('border-color', border);
 });
 
-test('a link opens the table in a tab that is already open, and the table stays with that link @chromium', async ({ page }) => {
+test('a link opens the table in a tab that is already open, and the table stays with that link', async ({ page }) => {
   const playground = await Playground.openPaused(page, 'index.html?zones=3+2');
   const [code, table] = [await playground.call('getState'), playground.host.locator('.failures')];
   await table.getByRole('button', { name: 'Close' }).click();

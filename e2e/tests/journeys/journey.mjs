@@ -17,7 +17,7 @@ export function journey(title, walk) {
   for (const [screen, options] of Object.entries(SCREENS)) {
     const test = isolated.extend({ ...options, permissions: [['clipboard-read', 'clipboard-write'], { option: true }] });
 
-    test(`${title}, on a ${screen} @chromium`, async ({ page, context, browser, watch }, info) => {
+    test(`${title}, on a ${screen}`, async ({ page, context, browser, watch }, info) => {
       test.slow();
       const others = [];
       const stranger = async () => {
