@@ -50,7 +50,7 @@ export default defineConfig([
   {
     files: ['e2e/tests/**'],
     extends: [playwright.configs['flat/recommended']],
-    settings: { playwright: { globalAliases: { test: ['isolated', 'journey'] } } },
+    settings: { playwright: { globalAliases: { test: ['isolated', 'journey', 'withoutBrowser'] } } },
     rules: {
       // One test covers several widths or servers, and what it expects depends on them.
       'playwright/no-conditional-expect': 'off',

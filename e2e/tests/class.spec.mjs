@@ -1,10 +1,12 @@
 // The class list, with lists in the forms that teachers paste. `crates/raft-playground/tests/authoring.rs` tests the verdicts.
 
+import { test } from '@playwright/test';
+
 import { readList } from '../../web/teaching/class/list.js';
 import { differ } from '../../web/teaching/class/names.js';
 import { asCsvFile, asText } from '../../web/teaching/class/report.js';
 import { resultsOf } from '../../web/teaching/class/results.js';
-import { Playground, expect, isolated as test } from './playground.mjs';
+import { Playground, expect, isolated } from './playground.mjs';
 
 const PAGE = 'https://example.org/raft/#puzzle=next-in-line&';
 const [ONE_MOVE, TWO_MOVES, UNSOLVED] = ['v1.2iUxpoiHiFUE7pmBAA', 'v1.2oMxppCBeKUiEKKDZiw', 'v1.mjAupoiHiFUICl8QAA'].map((code) => PAGE + code);
@@ -98,7 +100,7 @@ test('names agree in any order, and damaged or guessed ones never merge two stud
   expect([counted('早上好', ['Ann', 'Bo'], true), counted('', ['Ann', 'Bo', 'Ann'])]).toEqual([2, 2]);
 });
 
-test('a file that is not UTF-8 keeps its names, and its encoding can be corrected @firefox', async ({ page }) => {
+isolated('a file that is not UTF-8 keeps its names, and its encoding can be corrected @firefox', async ({ page }) => {
   const { host } = await Playground.open(page, 'index.html');
   const dialog = host.getByRole('dialog');
   const drop = (...names) => page.evaluate((text) => {
@@ -120,7 +122,7 @@ test('formulas stay text in a spreadsheet', () => {
   expect(asCsvFile(table)).toMatch(/^\ufeff"'=h",b\r\n/);
 });
 
-test('a student counts once, with the best link, and 1,000 rows are shown in portions', async ({ page }) => {
+isolated('a student counts once, with the best link, and 1,000 rows are shown in portions', async ({ page }) => {
   const { host } = await Playground.open(page, 'index.html#class');
   const dialog = host.getByRole('dialog');
   const repeats = [UNSOLVED, TWO_MOVES, ONE_MOVE].map((link) => `7000000,<b>Ann</b>,${link}`);
@@ -137,7 +139,7 @@ test('a student counts once, with the best link, and 1,000 rows are shown in por
   await expect(dialog.locator('tbody tr')).toHaveCount(300);
 });
 
-test('several links pasted onto the page are graded, and a second link in a row is pointed out', async ({ page }) => {
+isolated('several links pasted onto the page are graded, and a second link in a row is pointed out', async ({ page }) => {
   const { host } = await Playground.open(page, 'index.html');
   await page.evaluate((text) => {
     const event = new Event('paste');

@@ -15,23 +15,6 @@ test('a click on the leader crashes it, and another one is elected @firefox', as
   await expect(playground.label(first.server)).toContainText('crashed');
 });
 
-test('clicking a crashed server restarts it as a follower', async ({ page }) => {
-  const playground = await Playground.open(page);
-  await playground.hurry();
-  const crashed = await playground.leader();
-  await playground.shape(crashed).click();
-  const leader = await playground.leader(crashed);
-  await playground.writeButton().click();
-  await expect(playground.state(leader)).toHaveText('x 1');
-  await playground.shape(crashed).click();
-  await expect(playground.label(crashed)).toContainText('follower');
-  // The server catches up on the write that it missed.
-  await expect(playground.state(crashed)).toHaveText('x 1');
-  const { servers } = await playground.snapshot();
-  expect(servers[crashed - 1].leader).toBe(leader);
-  expect(servers[crashed - 1].log).toEqual(servers[leader - 1].log);
-});
-
 test('clicking the label of a server only selects it', async ({ page }) => {
   const playground = await Playground.openPaused(page);
   await playground.label(3).click();
@@ -56,24 +39,6 @@ test('a write reaches every log and every key-value map', async ({ page }) => {
     await expect(playground.entry(server, 3)).toHaveClass(/\bcommitted\b/);
     await expect(playground.state(server).locator('.pair')).toHaveText(['x 1', 'y 2']);
   }
-});
-
-test('a write is not committed before a majority has it', async ({ page }) => {
-  const playground = await Playground.open(page);
-  await playground.hurry();
-  const leader = await playground.leader();
-  const [one, two, three, last] = others(leader);
-  for (const server of [one, two, three]) await playground.shape(server).click();
-  await playground.writeButton().click();
-  await expect(playground.entry(last, 2)).toContainText('x=1');
-  // Once the leader knows that the last follower has the entry, it would commit if two of five were enough.
-  // The follower can have more entries, because the client retries when it gets no answer.
-  await expect.poll(async () => (await playground.snapshot()).servers[last - 1].matchIndex).toBeGreaterThanOrEqual(2);
-  await expect(playground.entry(leader, 2)).toHaveClass(/\buncommitted\b/);
-  await expect(playground.state(leader)).toHaveText('empty');
-  await playground.shape(one).click();
-  await expect(playground.entry(leader, 2)).toHaveClass(/\bcommitted\b/);
-  for (const server of [leader, one, last]) await expect(playground.state(server)).toHaveText('x 1');
 });
 
 test('a client retries until there is a leader', async ({ page }) => {

@@ -86,14 +86,6 @@ isolated('elements share one WebAssembly module and start paused', async ({ page
   }
 });
 
-test('each has its own seed and history', async ({ page }) => {
-  const [first, second] = await openBoth(page);
-  for (const playground of [first, second]) await playground.call('seek', 2_000_000);
-  const [one, other] = [await first.snapshot(), await second.snapshot()];
-  expect([one.seed, other.seed]).toEqual(['1', '20140619']);
-  expect(one.traceHash).not.toBe(other.traceHash);
-});
-
 test('a crash in one element does not affect the other', async ({ page }) => {
   const [first, second] = await openBoth(page);
   for (const playground of [first, second]) await playground.call('seek', 1_000_000);
@@ -187,6 +179,7 @@ test('attribute changes take effect at run time', async ({ page }) => {
   await expect(first.button('Play')).toBeVisible();
   await first.set('speed', '0.5');
   await expect(first.host.locator('.speed output')).toContainText('2× faster than real time');
+  expect([(await first.snapshot()).seed, (await second.snapshot()).seed]).toEqual(['1', '20140619']);
   await first.set('seed', '20140619');
   for (const playground of [first, second]) await playground.call('seek', 2_000_000);
   expect((await first.snapshot()).traceHash).toBe((await second.snapshot()).traceHash);
@@ -228,18 +221,18 @@ test('invalid attributes show an error, and the element still runs', async ({ pa
   await third.leader();
 });
 
-for (const [name, value, words] of [
-  ['seed', '-3', '“-3” is not a valid seed'],
-  ['speed', 'fast', '“fast” is not a valid speed'],
-  ['nodes', '0', '“0” is not a valid number of servers: use a whole number from 1 to 9'],
-  ['writes-per-second', '2.5', '“2.5” is not a valid number of writes per second: use a whole number from 0 to 1000'],
-  ['theme', 'pink', '“pink” is not a valid theme'],
-  ['show', 'rings', '“rings” is not a part of the playground'],
-]) {
-  test(`setting an invalid ${name} at run time shows an error and changes nothing`, async ({ page }) => {
-    const [first, second] = await openBoth(page);
-    await first.call('seek', 1_000_000);
-    const shown = await first.snapshot();
+test('setting an invalid attribute at run time shows an error and changes nothing', async ({ page }) => {
+  const [first, second] = await openBoth(page);
+  await first.call('seek', 1_000_000);
+  const shown = await first.snapshot();
+  for (const [name, value, words] of [
+    ['seed', '-3', '“-3” is not a valid seed'],
+    ['speed', 'fast', '“fast” is not a valid speed'],
+    ['nodes', '0', '“0” is not a valid number of servers: use a whole number from 1 to 9'],
+    ['writes-per-second', '2.5', '“2.5” is not a valid number of writes per second: use a whole number from 0 to 1000'],
+    ['theme', 'pink', '“pink” is not a valid theme'],
+    ['show', 'rings', '“rings” is not a part of the playground'],
+  ]) {
     const told = await first.host.evaluate(async (element, [name, value]) => {
       const told = new Promise((resolve) => element.addEventListener('raft-error', ({ detail }) => resolve(detail.message)));
       element.setAttribute(name, value);
@@ -247,10 +240,10 @@ for (const [name, value, words] of [
     }, [name, value]);
     expect(told).toContain(words);
     await expect(first.host.getByRole('alert')).toContainText(words);
-    expect(await first.snapshot()).toEqual(shown);
+    expect(await first.snapshot(), name).toEqual(shown);
     await expect(second.host.getByRole('alert')).toBeHidden();
-  });
-}
+  }
+});
 
 test('an element keeps its history when it is moved in the page', async ({ page }) => {
   const [first] = await openBoth(page);

@@ -9,6 +9,7 @@ const search = (playground) => playground.host.getByRole('searchbox');
 
 test('a question leads to an example, which plays in steps', async ({ page }) => {
   const playground = await Playground.openPaused(page);
+  await playground.hurry();
   await playground.button('Examples').click();
   await search(playground).fill('can there be two leaders');
   const first = playground.host.locator('.examples [role=group] button').first();
@@ -44,6 +45,7 @@ isolated('a link leads to a step, in the language of the reader who opens it', a
   await expect(guide(playground)).toContainText('Two votes each, but it takes three to win.');
   await playground.button('中文').click();
   await expect(guide(playground)).toContainText('各得两票，而过半要三票。');
+  await playground.hurry();
   await page.evaluate(() => (location.hash = '#example=roles&step=1'));
   await expect(guide(playground)).toContainText('一开始都是 Follower');
 });
@@ -62,6 +64,7 @@ isolated('a link to a moment between captions keeps the step and the time', asyn
   const other = await Playground.open(page, link);
   await expect(guide(other)).toContainText('which entry will stay in the log');
   await expect.poll(async () => (await other.snapshot()).traceHash).toBe(traceHash);
+  await other.hurry();
   await guide(other).getByRole('button', { name: 'What happens?' }).click();
   await expect(guide(other)).toContainText('Its client has to retry.');
 });
@@ -179,6 +182,7 @@ isolated('a custom example is shared and saved with its captions', async ({ page
     const [chooser] = await Promise.all([page.waitForEvent('filechooser'), share('Open a file')]);
     await chooser.setFiles({ name: 'slow.raft', mimeType: 'text/plain', buffer });
   };
+  await playground.hurry();
   await open(Buffer.from(OWN));
   await expect(guide(playground)).toContainText('What about S3?');
   await guide(playground).getByRole('button', { name: 'What happens?' }).click();
@@ -202,13 +206,14 @@ isolated('a custom example is shared and saved with its captions', async ({ page
   await expect(guide(other)).toContainText('It is only late.');
 
   // A failed expectation is reported, and the example still opens.
+  await other.hurry();
   await open(Buffer.from(OWN.replace('say: It is only late.', 'expect S3 leads')));
   await expect(page.getByRole('alert')).toContainText('does not behave as described: line 14');
   await expect(guide(other)).toContainText('What about S3?');
 });
 
 test('a caption shows the entries it mentions when the logs are hidden', async ({ page }) => {
-  await page.goto('embed.html?example=commit-own-term-only&lang=en');
+  await page.goto('embed.html?example=commit-own-term-only&lang=en&speed=1');
   const playground = new Playground(page.locator('raft-playground'));
   await playground.ready();
   await expect(guide(playground).locator('.few-entries')).toContainText('x=1');

@@ -4,6 +4,8 @@
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 
+import { test as withoutBrowser } from '@playwright/test';
+
 import { kindOf, parseLink } from '../../web/element/address.js';
 import { CODE_LEN_MAX } from '../../web/element/files.js';
 import { linksIn } from '../../web/teaching/class/links.js';
@@ -23,7 +25,7 @@ test('the page unpacks scenarios from any writer, and the program reads what thi
   await expect(host.getByRole('row', { name: 'Let S2 lead' })).toContainText(new RegExp(`Solves its own puzzle1.*${table.handIn.name}`));
 });
 
-test('link targets and solutions are parsed as in the Rust code', () => {
+withoutBrowser('link targets and solutions are parsed as in the Rust code', () => {
   for (const { written, code, example, puzzle } of table.targets) {
     expect(parseLink(`https://example.org/#${written}`), written).toEqual(code ? { code } : { example: example ?? { ...puzzle, step: 1 } });
     if (!code) expect(`${kindOf(written)}=`).toBe(written.slice(0, written.indexOf('=') + 1));

@@ -137,7 +137,7 @@ isolated('the page links to the tutorial, which works offline after one visit', 
   await expect(host.locator('dialog .to-tutorial')).toHaveAttribute('href', 'learn.html');
   await host.getByRole('link', { name: 'Raft in 30 minutes' }).click();
   await expect(page.locator('#offline')).toBeVisible();
-  const { violations } = await new AxeBuilder({ page }).analyze();
+  const { violations } = await new AxeBuilder({ page }).setLegacyMode().options({ resultTypes: ['violations'] }).analyze();
   expect(violations.map(({ id, nodes }) => `${id}: ${nodes[0].target}`)).toEqual([]);
   await context.route('**', (route) => route.abort('internetdisconnected'));
   await context.setOffline(true);

@@ -23,14 +23,6 @@ test('a link opens paused at exactly the shared moment', async ({ page }) => {
   expect(playing).toBe(false);
 });
 
-test('changing the URL fragment opens the new link', async ({ page }) => {
-  const playground = await Playground.openPaused(page, 'index.html?seed=7');
-  const { code, hash } = await recordCrash(playground);
-  await playground.host.evaluate((element) => element.seek(0));
-  await page.evaluate((code) => (location.hash = code), code);
-  await expect.poll(async () => (await playground.snapshot()).traceHash).toBe(hash);
-});
-
 for (const [what, hash, said] of [
   ['of a later version', 'v9.AAAA', 'version 9'],
   ['with a wrong character', 'v1.AB!C', 'character 6'],

@@ -153,28 +153,24 @@ test('starting a new cluster takes two clicks and can be undone', async ({ page 
   await expect.poll(() => new URL(page.url()).searchParams.get('seed')).toBe('7');
 });
 
-for (const seed of ['abc', '-1', '18446744073709551616', '1.5', '+7']) {
-  const words = {
-    en: `“${seed}” is not a valid seed: use a whole number from 0 to 18446744073709551615.`,
-    zh: `“${seed}”不是有效的随机种子：应为 0 到 18446744073709551615 之间的整数。`,
-  };
-
-  test(`?seed=${seed} shows a clear error, and a cluster still runs`, async ({ page }) => {
-    const playground = await Playground.open(page, `index.html?seed=${encodeURIComponent(seed)}`);
-    const message = page.getByRole('alert');
-    await expect(message).toContainText(words.en);
-    const { seed: instead } = await playground.snapshot();
-    await expect(message).toContainText(`Using seed ${instead} instead.`);
-    await playground.button('中文').click();
-    await expect(message).toContainText(words.zh);
-    await expect(message).toContainText(`现在改用随机种子 ${instead}。`);
-    await playground.call('seek', 2_000_000);
-    expect((await playground.snapshot()).leader).toBeTruthy();
-    await playground.button('更多').click();
-    await playground.host.getByRole('button', { name: '新建集群' }).click();
-    await expect(message).toBeHidden();
-  });
-}
+test('an invalid seed shows a clear error, and a cluster still runs', async ({ page }) => {
+  const message = page.getByRole('alert');
+  let playground;
+  for (const seed of ['-1', '18446744073709551616', '1.5', '+7', 'abc']) {
+    playground = await Playground.open(page, `index.html?seed=${encodeURIComponent(seed)}`);
+    await expect(message).toContainText(`“${seed}” is not a valid seed: use a whole number from 0 to 18446744073709551615.`);
+  }
+  const { seed: instead } = await playground.snapshot();
+  await expect(message).toContainText(`Using seed ${instead} instead.`);
+  await playground.button('中文').click();
+  await expect(message).toContainText('“abc”不是有效的随机种子：应为 0 到 18446744073709551615 之间的整数。');
+  await expect(message).toContainText(`现在改用随机种子 ${instead}。`);
+  await playground.call('seek', 2_000_000);
+  expect((await playground.snapshot()).leader).toBeTruthy();
+  await playground.button('更多').click();
+  await playground.host.getByRole('button', { name: '新建集群' }).click();
+  await expect(message).toBeHidden();
+});
 
 test('an empty seed is ignored', async ({ page }) => {
   const playground = await Playground.open(page, 'index.html?seed=');

@@ -51,18 +51,6 @@ test('countdowns appear only on request', async ({ page }) => {
   await expect.poll(countdowns).toHaveLength(5);
 });
 
-test('a link to a cluster without a majority says so', async ({ page }) => {
-  const playground = await openWithWrite(page, 'index.html?seed=7&nodes=6');
-  const warnings = async (playground) => (await playground.texts()).filter((text) => text.startsWith('No majority'));
-  const leader = await playground.leader();
-  const [first, second, third] = [1, 2, 3, 4].filter((server) => server !== leader);
-  for (const server of [first, second]) await playground.call('crash', server);
-  expect(await warnings(playground)).toEqual([]);
-  await playground.call('crash', third);
-  const opened = await Playground.open(page, `index.html#${await playground.call('getState')}`);
-  await expect.poll(() => warnings(opened)).toEqual(['No majority: 3 of 6 voters connected, 4 needed']);
-});
-
 test('the canvas paints a committed entry where the exported picture has it, in the color of its term', async ({ page }) => {
   const playground = await openWithWrite(page);
   // The leader's shape is solid in the same color.

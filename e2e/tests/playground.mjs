@@ -338,6 +338,7 @@ export class Playground {
     await expect
       .poll(async () => (found = (await this.#leaderships()).find(({ server }) => server !== except)), {
         message: 'no server is labelled as the leader',
+        intervals: [50],
       })
       .toBeTruthy();
     return found;

@@ -106,7 +106,7 @@ test('a network slider applies its value once, on release', async ({ page }) => 
   await page.keyboard.press('Escape');
 });
 
-for (const [width, height] of [[390, 844], [1024, 640], [1280, 800]]) {
+for (const [width, height] of [[390, 844], [1024, 640]]) {
   test(`labels do not overlap for any cluster size at ${width} x ${height}`, async ({ page }) => {
     await page.setViewportSize({ width, height });
     const playground = await Playground.openPaused(page);

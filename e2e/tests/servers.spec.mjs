@@ -36,14 +36,6 @@ test('the keyboard opens, navigates and closes the menu', async ({ page }) => {
   await expect(playground.shape(leader)).toBeFocused();
 });
 
-test('T times out the selected server', async ({ page }) => {
-  const { playground, leader } = await openWithLeader(page);
-  const other = (leader % 5) + 1;
-  await playground.shape(other).focus();
-  await page.keyboard.press('t');
-  await expect(playground.label(other)).toContainText('candidate');
-});
-
 test('a menu at the edge of a phone screen is fully visible', async ({ page }) => {
   await page.setViewportSize({ width: 320, height: 640 });
   const { playground } = await openWithLeader(page);

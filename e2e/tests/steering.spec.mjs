@@ -43,6 +43,7 @@ test('command buttons and links need no script, and a live sentence stays up to 
 
 test('the text inside an element is its scenario', async ({ page }) => {
   const three = await open(page, 'three');
+  await three.hurry();
   await page.getByRole('link', { name: 'Start again' }).click();
   await expect(three.host.locator('.example')).toContainText('S1 is cut off and is the only server with x=1');
   expect((await three.snapshot()).cut).toHaveLength(8);

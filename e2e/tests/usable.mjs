@@ -4,14 +4,15 @@ import { expect } from '@playwright/test';
 
 /**
  * Fails unless each enabled control is inside the viewport or its scroll area, is the top element at its own center, and shows
- * its whole label. It retries, because parts of the page are drawn one after the other.
+ * its whole label. It retries, because parts of the page are drawn one after the other. `where` is a page, or a locator
+ * for one part of a page.
  */
-export async function expectUsable(page, stop) {
-  await expect.poll(() => page.evaluate(unusableControls), { message: `controls at “${stop}”` }).toEqual([]);
+export async function expectUsable(where, stop) {
+  await expect.poll(() => where.evaluate(unusableControls), { message: `controls at “${stop}”` }).toEqual([]);
 }
 
 /** One line for each control that cannot be used. Runs in the page, and leaves everything scrolled as it was. */
-export function unusableControls() {
+export function unusableControls(part = document) {
   const CONTROLS = `button, a[href], input, select, textarea, summary,
     [role=button], [role=tab], [role=switch], [role=slider], [role^=menuitem]`;
   // Boxes are rounded to whole pixels in different ways.
@@ -20,7 +21,7 @@ export function unusableControls() {
   const parentOf = (element) => element.assignedSlot ?? element.parentElement ?? element.getRootNode().host;
   const lineage = (element) => (element ? [element, ...lineage(parentOf(element))] : []);
   const below = (root) => [...root.querySelectorAll('*')].flatMap((it) => [it, ...(it.shadowRoot ? below(it.shadowRoot) : [])]);
-  const everything = below(document);
+  const everything = below(part);
   const modal = everything.findLast((it) => it.matches('dialog:modal'));
   const isOverlay = (element) => element.matches(':popover-open, dialog:modal, :fullscreen');
 

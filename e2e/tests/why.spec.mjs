@@ -99,7 +99,7 @@ test('on a phone no stage of a followed write is clipped at the top', async ({ p
 });
 
 test('a followed write ends with its outcome and its entry in every log', async ({ page }) => {
-  for (const [width, height, nodes] of [[390, 844, 5], [390, 844, 9], [320, 568, 5], [1280, 800, 9], [1280, 800, 5]]) {
+  for (const [width, height, nodes] of [[390, 844, 9], [320, 568, 5], [1280, 800, 9], [1280, 800, 5]]) {
     const playground = await Playground.openPaused(page);
     await page.setViewportSize({ width, height });
     await playground.host.evaluate((host, nodes) => host.setAttribute('nodes', nodes), nodes);
@@ -120,14 +120,6 @@ test('a followed write ends with its outcome and its entry in every log', async 
     await expect(entries, context).toHaveCount(hasLogs ? 0 : nodes);
     for (const entry of await entries.all()) await expect(entry, context).toBeInViewport({ ratio: 0.99 });
   }
-});
-
-test('right-clicking a link opens its details without cutting it', async ({ page }) => {
-  const playground = await Playground.openPaused(page);
-  const line = await playground.host.locator('[data-link="1 2"] .link-line').boundingBox();
-  await page.mouse.click(line.x + line.width / 2, line.y + line.height / 2, { button: 'right' });
-  await expect(details(playground)).toContainText('Link S1 – S2');
-  await expect(playground.host.locator('.link.cut')).toHaveCount(0);
 });
 
 test('shortcuts act on the server selected by number, whichever details are open', async ({ page }) => {

@@ -10,7 +10,7 @@ const SCREENS = {
 };
 
 /**
- * Declares a journey for each screen. Besides Playwright's `page` and `context`, `walk` gets `stop(name)`, `isPhone`, and
+ * Declares a journey for each screen. Besides Playwright's `page` and `context`, `walk` gets `stop(name, where)`, `isPhone`, and
  * `stranger()`, which opens a page in another fresh context: somebody who gets a link.
  */
 export function journey(title, walk) {

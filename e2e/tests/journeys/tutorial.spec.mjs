@@ -1,5 +1,11 @@
 // A reader goes through “Raft, understood in 30 minutes”: in English on a desktop, and in Chinese on a phone. Each marked word is
-// pressed before the guess in reverse order, and again in reading order after the guess and after the reader has crashed servers.
+// pressed in reading order after the guess. To show that a word always leads to the same history, it is also pressed in reverse
+// order before the guess, and the reader crashes servers in between. Both languages have the same commands, so one of them is
+// enough for that.
+
+import { readFileSync } from 'node:fs';
+
+import { test } from '@playwright/test';
 
 import { expect, Playground } from '../playground.mjs';
 import { journey } from './journey.mjs';
@@ -121,6 +127,16 @@ const FIGURES = {
   },
 };
 
+test('the figures that both languages share have the same commands', () => {
+  const [english, chinese] = Object.values(LANGUAGES).map(({ file }) => {
+    const html = readFileSync(new URL(`../../../web/learn/${file}`, import.meta.url), 'utf8');
+    return html.match(/<[^>]* (command|data-run)="[^>]*>/g)
+      .filter((tag) => !tag.includes('commandfor="stages"'))
+      .map((tag) => tag.match(/(commandfor|command|data-run)="[^"]*"/g));
+  });
+  expect(chinese).toEqual(english);
+});
+
 journey('the tutorial, with its marked words in any order', async ({ page, stop, isPhone }) => {
   const lang = isPhone ? 'zh' : 'en';
   const labels = LANGUAGES[lang];
@@ -146,7 +162,8 @@ journey('the tutorial, with its marked words in any order', async ({ page, stop,
 
     if (right !== undefined) await figure.exercise.locator('summary').click();
     const histories = [];
-    for (const index of [...words.keys()].reverse()) histories[index] = await press(index);
+    const triesAnyOrder = lang === 'en' || !words[0].en;
+    if (triesAnyOrder) for (const index of [...words.keys()].reverse()) histories[index] = await press(index);
 
     if (opens !== undefined) {
       await figure.press(figure.scene.locator('figcaption button'));
@@ -158,10 +175,11 @@ journey('the tutorial, with its marked words in any order', async ({ page, stop,
       await expect(figure.choices.nth(right), id).toHaveClass('true');
       await figure.guess(right, 'right');
     }
-    await stop(`the guess of ${id}`);
+    await stop(`the guess of ${id}`, figure.scene);
+    if (triesAnyOrder && id !== 'mend') await figure.crashMajority();
     for (const index of words.keys()) {
-      if (index === 0 && id !== 'mend') await figure.crashMajority();
-      expect(await press(index, { byKey: index % 2 === 1 }), `${id}: word ${index} shows the same history`).toBe(histories[index]);
+      const history = await press(index, { byKey: index % 2 === 1 });
+      if (triesAnyOrder) expect(history, `${id}: word ${index} shows the same history`).toBe(histories[index]);
     }
     if (id === 'ballot') await solvePuzzle(page, labels, stop);
   }
@@ -197,7 +215,7 @@ async function solvePuzzle(page, labels, stop) {
   await figure.shape(1).click();
   await figure.button(labels.play).click();
   await expect(figure.exercise).toHaveAttribute('data-verdict', 'solved');
-  await stop('the solved puzzle');
+  await stop('the solved puzzle', figure.scene);
 }
 
 /** This word keeps the reader's switches, so it repairs the cluster instead of starting over. */
