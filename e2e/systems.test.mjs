@@ -13,6 +13,7 @@ import { chromium } from 'playwright-core';
 
 import { chromium as settings } from './playwright.config.mjs';
 import { serve } from './server.mjs';
+import { t, zh } from './texts.mjs';
 
 const systems = fileURLToPath(new URL('systems', import.meta.url));
 const chosen = process.env.PLAYGROUND_SYSTEMS?.split(' ').filter(Boolean) ?? [];
@@ -50,12 +51,12 @@ async function use(address) {
   page.on('pageerror', (error) => problems.push(error.message));
   await page.goto(address);
   const playground = page.locator('raft-playground');
-  await playground.getByRole('button', { name: 'What happens?' }).waitFor();
+  await playground.getByRole('button', { name: t('examples.show_answer') }).waitFor();
   await page.getByRole('button', { name: 'Crash the leader' }).click();
   await page.waitForFunction(() => document.querySelector('#one').snapshot().servers.filter(({ role }) => role === 'crashed').length === 2);
   assert.match(await playground.evaluate((element) => element.toSVG()), /^<svg/);
   await playground.evaluate((element) => element.setAttribute('lang', 'zh'));
-  await playground.getByRole('button', { name: '暂停' }).waitFor();
+  await playground.getByRole('button', { name: zh('controls.pause') }).waitFor();
 
   // The site names no page, so a link leads to the element itself.
   const [link, hash] = await playground.evaluate((element) => (element.pause(), [element.shareUrl(), element.snapshot().traceHash]));

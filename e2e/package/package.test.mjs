@@ -13,6 +13,7 @@ import { chromium } from 'playwright-core';
 
 import { chromium as settings } from '../playwright.config.mjs';
 import { serve } from '../server.mjs';
+import { t } from '../texts.mjs';
 
 const app = fileURLToPath(new URL('.', import.meta.url));
 const made = join(app, '../../target/npm');
@@ -88,7 +89,7 @@ test('the package folder can be served as a site', async (context) => {
   const page = await browser.newPage();
   await page.goto(`http://127.0.0.1:${server.address().port}/embed.html`);
   await page.goto(await page.locator('raft-playground').evaluate(async (element) => (await element.ready).shareUrl()));
-  await page.getByRole('heading', { name: 'Raft Playground' }).waitFor();
+  await page.getByRole('heading', { name: t('controls.title') }).waitFor();
   await page.close();
 });
 
@@ -101,7 +102,7 @@ async function open(address) {
   await page.waitForFunction(() => document.title === '3 servers, term 0');
   assert.deepEqual(failures, []);
   // The help is loaded on demand.
-  for (const name of ['Menu', 'Help']) await page.locator('raft-playground').getByRole('button', { name, exact: true }).click();
+  for (const name of [t('controls.menu'), t('controls.help')]) await page.locator('raft-playground').getByRole('button', { name, exact: true }).click();
   await page.getByRole('dialog').waitFor();
   await page.close();
 }

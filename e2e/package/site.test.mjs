@@ -12,6 +12,7 @@ import { chromium, firefox } from 'playwright-core';
 
 import * as settings from '../playwright.config.mjs';
 import { serve } from '../server.mjs';
+import { t, zh } from '../texts.mjs';
 
 const target = fileURLToPath(new URL('../../target/', import.meta.url));
 const read = (name) => readFileSync(`${target}site/${name}`);
@@ -67,18 +68,18 @@ for (const [name, launch] of Object.entries({
     page.on('request', (request) => asked.push(request.url()));
 
     await page.goto(`${pathToFileURL(folder)}/raft-playground.html?seed=7`);
-    for (const name of ['Menu', 'Help']) await page.getByRole('button', { name, exact: true }).click();
+    for (const name of [t('controls.menu'), t('controls.help')]) await page.getByRole('button', { name, exact: true }).click();
     await page.getByRole('dialog').waitFor();
     const link = await page.locator('raft-playground').evaluate((element) => element.shareUrl());
     assert.match(link, /^file:.*\/raft-playground\.html#v1\./);
     await page.keyboard.press('Escape');
-    await page.getByRole('button', { name: 'Share' }).click();
-    await page.getByRole('button', { name: /^Edit as a script/ }).click();
-    await page.getByText('The script runs as written.').waitFor();
+    await page.getByRole('button', { name: t('share.share') }).click();
+    await page.getByRole('button', { name: t('share.edit') }).click();
+    await page.getByText(t('editor.works')).waitFor();
 
     await page.goto(`${pathToFileURL(folder)}/slides.html`);
     const slide = page.frameLocator('iframe');
-    await slide.getByRole('button', { name: '播放' }).waitFor();
+    await slide.getByRole('button', { name: zh('controls.play') }).waitFor();
     assert.equal(await slide.locator('[data-server]').count(), 3);
     assert.ok(asked.every((address) => /\.html(\?.*)?$/.test(address)), asked.join('\n'));
   });

@@ -3,6 +3,7 @@
 import AxeBuilder from '@axe-core/playwright';
 
 import { goToLivelyMoment } from '../moment.mjs';
+import { ANY, t, textsIn } from '../texts.mjs';
 import { expect, Playground, test } from './playground.mjs';
 
 /** Axe's serious and critical findings, plus skipped heading levels, for the page or one part: the rule and the elements. */
@@ -22,6 +23,7 @@ async function findings(page, part) {
 // The theme affects colours and the language affects names, so two of the four pairs cover both.
 for (const [theme, lang] of [['light', 'en'], ['dark', 'zh-CN']]) {
   test(`axe finds nothing serious on the page, ${theme}, ${lang}`, async ({ page }) => {
+    const text = textsIn(lang);
     const playground = await Playground.openPaused(page, 'index.html');
     await playground.set('theme', theme);
     await playground.set('lang', lang);
@@ -33,7 +35,7 @@ for (const [theme, lang] of [['light', 'en'], ['dark', 'zh-CN']]) {
     await playground.host.evaluate(goToLivelyMoment);
     await playground.host.getByRole('tab').nth(1).click();
     await expect(playground.story().nth(5)).toBeAttached();
-    await playground.fromMore('(Messages over time|消息时序图)');
+    await playground.fromMore(text('controls.space_time'));
     await expect(playground.host.locator('.diagram')).toBeVisible();
     expect(await findings(page), 'a lively moment').toEqual([]);
     for (const [what, open] of [
@@ -41,7 +43,7 @@ for (const [theme, lang] of [['light', 'en'], ['dark', 'zh-CN']]) {
       ['.guarantees', () => playground.host.locator('.verdict').click()],
       ['#settings', () => playground.host.locator('.opens[popovertarget=settings]').click()],
       ['#main-menu', () => playground.host.locator('.opens[popovertarget=main-menu]').click()],
-      ['#rules', () => playground.fromMenu(/^(Rules|规则)$/)],
+      ['#rules', () => playground.fromMenu(text('rules.rules'))],
       ['#share', () => playground.host.locator('.opens[popovertarget=share]').click()],
       ['#examples', () => playground.host.locator('.opens[popovertarget=examples]').click()],
       ['.example', async () => {
@@ -77,13 +79,12 @@ test('the accessible name of a server describes its full state', async ({ page }
   await playground.host.evaluate(goToLivelyMoment);
   const { servers } = await playground.snapshot();
   for (const { id, role, term, log, commitIndex, votes, votedFor } of servers) {
-    const facts = `S${id}, ${role}, term ${term}, ${log.length} entries, ${commitIndex} committed`;
-    const tally = votes.includes(id) ? `${votes.length} ${votes.length === 1 ? 'vote' : 'votes'}, 3 needed` : 'saving vote';
-    const gave = role === 'follower' && votedFor && votedFor !== id ? `${facts}, voted for S${votedFor}` : facts;
+    const facts = [`S${id}`, t(`ring.${role}`), t('ring.term', term), t('ring.log_facts', log.length, commitIndex)];
+    if (role === 'candidate') facts.push(votes.includes(id) ? t('ring.votes', votes.length, 3) : t('ring.writing_own_vote'));
     // The crashed leader had not saved its last entry.
-    const kept = `kept ${log.length} of ${log.length + 1} entries`;
-    const name = { candidate: `${facts}, ${tally}`, crashed: `${facts}, ${kept}` }[role] ?? gave;
-    await expect(playground.shape(id)).toHaveAccessibleName(name);
+    if (role === 'crashed') facts.push(t('ring.kept', log.length, log.length + 1));
+    if (role === 'follower' && votedFor && votedFor !== id) facts.push(t('ring.voted_for', votedFor));
+    await expect(playground.shape(id)).toHaveAccessibleName(facts.join(', '));
     await expect(playground.shape(id)).toHaveRole('button');
   }
 });
@@ -93,24 +94,24 @@ test('elections and crashes are announced politely and batched', async ({ page }
   const status = playground.host.locator('.unseen[role=status]');
   await playground.hurry();
   const leader = await playground.leader();
-  await expect(status).toContainText(`S${leader} is the leader of term`);
+  await expect(status).toContainText(t('story.elected', leader, ANY));
   await playground.call('pause');
-  const said = await playground.host.evaluate((element) => {
+  const said = await playground.host.evaluate((element, lastCrash) => {
     const status = element.shadowRoot.querySelector('.unseen[role=status]');
     const said = [];
     return new Promise((done) => {
       const observer = new MutationObserver(() => {
         said.push(status.textContent);
-        if (!/S5 crashed/.test(status.textContent)) return;
+        if (!status.textContent.includes(lastCrash)) return;
         observer.disconnect();
         done(said);
       });
       observer.observe(status, { childList: true, characterData: true, subtree: true });
       for (const server of [1, 2, 3, 4, 5]) element.crash(server);
     });
-  });
+  }, t('story.crashed', 5));
   // Five crashes at once: some are announced together, after a pause.
-  for (const server of [1, 2, 3, 4, 5]) expect(said.join(' ')).toContain(`S${server} crashed`);
+  for (const server of [1, 2, 3, 4, 5]) expect(said.join(' ')).toContain(t('story.crashed', server));
   expect(said.length).toBeLessThan(4);
 });
 
@@ -121,6 +122,7 @@ const WINDOWS = [
 
 for (const lang of ['en', 'zh-CN']) {
   test(`everything is visible, unclipped and large enough at any window size, ${lang}`, async ({ page }) => {
+    const text = textsIn(lang);
     const playground = await Playground.openPaused(page);
     await playground.set('lang', lang);
     await expect(playground.host.locator('.playground')).toHaveAttribute('lang', lang);
@@ -138,11 +140,11 @@ for (const lang of ['en', 'zh-CN']) {
       }
       if (width > 400) continue;
       // On a phone, menus open the other two tabs.
-      await playground.fromMore('(Messages over time|消息时序图)');
+      await playground.fromMore(text('controls.space_time'));
       await expect(playground.host.locator('.diagram')).toBeVisible();
       await check('the diagram');
-      await playground.fromMenu(/^(Rules|规则)$/);
-      await playground.button(lang === 'en' ? 'Watch the rules at work' : '看规则如何起作用').click();
+      await playground.fromMenu(text('rules.rules'));
+      await playground.button(text('figure.open')).click();
       await expect(playground.host.locator('.figure')).toBeVisible();
       await check('the rules');
     }

@@ -2,6 +2,7 @@
 
 import { readdirSync } from 'node:fs';
 
+import { t } from '../texts.mjs';
 import { expect, frames, Playground, test } from './playground.mjs';
 
 /** The example page with its first playground running. */
@@ -37,7 +38,7 @@ test('the element is at most 600 px high and shows Play, the ring and the headli
   const area = await element.boundingBox();
   expect(area).toEqual(reserved);
   expect(area.height).toBeLessThanOrEqual(600);
-  for (const part of [first.button('Play'), first.shape(1), first.shape(3), first.writeButton(), first.host.locator('.headline')]) {
+  for (const part of [first.button(t('controls.play')), first.shape(1), first.shape(3), first.writeButton(), first.host.locator('.headline')]) {
     const box = await part.boundingBox();
     expect(box.y).toBeGreaterThanOrEqual(area.y);
     expect(box.y + box.height).toBeLessThanOrEqual(area.y + area.height);
@@ -247,9 +248,9 @@ test('methods partition, heal, step, reset, and export a link and an SVG', async
   const beginning = await first.snapshot();
   await first.call('seek', 1_000_000);
   await first.call('partition', [[1, 2], [3, 4, 5]]);
-  await expect(first.button('Heal')).toBeVisible();
+  await expect(first.button(t('cluster.heal'))).toBeVisible();
   await first.call('heal');
-  await expect(first.button('Heal')).toBeHidden();
+  await expect(first.button(t('cluster.heal'))).toBeHidden();
   const { nowUs } = await first.snapshot();
   await first.call('step');
   await expect.poll(async () => (await first.snapshot()).nowUs).toBeGreaterThan(nowUs);
@@ -276,9 +277,9 @@ test('a `readonly` element with all parts shown does not let the reader start a 
   const whole = await add(page, { seed: '7', show: 'all', readonly: '' });
   await whole.ready();
   await whole.chooseServers(7);
-  await whole.button('Cluster').click();
-  await whole.button('More').click();
-  await whole.host.getByRole('button', { name: 'New cluster' }).click();
+  await whole.button(t('cluster.settings')).click();
+  await whole.button(t('controls.more')).click();
+  await whole.host.getByRole('button', { name: t('controls.new_cluster') }).click();
   const { seed, servers } = await whole.snapshot();
   expect({ seed, servers: servers.length }).toEqual({ seed: '7', servers: 5 });
 });

@@ -1,5 +1,6 @@
 // The panels about time: branches side by side, and the space-time diagram.
 
+import { t } from '../texts.mjs';
 import { expect, finger, Playground, test } from './playground.mjs';
 
 /** The leader crashed in one branch, and there is a write in the other; time is paused at 1.6 s. */
@@ -20,7 +21,7 @@ const diagramOf = (playground) => playground.host.locator('.diagram');
 
 /** Opens the diagram: on a phone a tab shows it. */
 async function openDiagram(playground) {
-  await playground.fromMore('Messages over time');
+  await playground.fromMore(t('controls.space_time'));
   await expect(diagramOf(playground).locator('.space-time')).toBeVisible();
   return diagramOf(playground);
 }
@@ -31,16 +32,16 @@ const start = async (diagram) => Number.parseFloat(await diagram.locator('.ticks
 test('two branches are compared side by side, with the differences highlighted', async ({ page }) => {
   const playground = await forked(page);
   const panel = playground.host.locator('.branches');
-  await playground.button('2 branches').click();
-  await expect(panel).toContainText('branches off at');
-  await panel.getByRole('button', { name: 'Compare' }).click();
-  await expect(panel.getByRole('columnheader', { name: 'Shown now' })).toBeVisible();
-  await expect(panel.locator('tr.differs', { hasText: 'role' }).first()).toContainText('crashed');
+  await playground.button(t('controls.branches', 2)).click();
+  await expect(panel).toContainText(t('time.begins_at'));
+  await panel.getByRole('button', { name: t('time.compare') }).click();
+  await expect(panel.getByRole('columnheader', { name: t('time.shown_now') })).toBeVisible();
+  await expect(panel.locator('tr.differs', { hasText: t('time.role') }).first()).toContainText(t('ring.crashed'));
   // Keys show both values: x is written in one branch but not in the other.
-  await expect(panel.locator('tr.differs', { hasText: /^x/ }).first()).toHaveText('x1—');
-  await panel.getByRole('button', { name: 'Stop comparing' }).click();
+  await expect(panel.locator('tr.differs', { hasText: /^x/ }).first()).toHaveText(`x1${t('time.nothing')}`);
+  await panel.getByRole('button', { name: t('time.stop_comparing') }).click();
   await expect(panel.getByRole('table')).toHaveCount(0);
-  await playground.button('Close').click();
+  await playground.button(t('controls.close')).click();
   await expect(panel).toHaveCount(0);
 });
 
@@ -59,9 +60,9 @@ test('the keyboard navigates the space-time diagram and jumps to an event', asyn
   // Zooming changes what is shown, not where the cursor is.
   const before = await playground.seconds();
   await page.keyboard.press('-');
-  await expect(diagram).toContainText('500 ms');
-  await playground.button('Zoom in').click();
-  await expect(diagram).toContainText('200 ms');
+  await expect(diagram).toContainText(t('time.window_ms', 500));
+  await playground.button(t('time.zoom_in')).click();
+  await expect(diagram).toContainText(t('time.window_ms', 200));
   expect(await playground.seconds()).toBe(before);
 });
 
@@ -81,7 +82,7 @@ test('dragging pans the diagram, and the event list matches the picture @firefox
   for (const y of [40, 60, 100]) await drag(y, 400, 420);
   expect((await playground.snapshot()).nowUs).toBe(1_600_000);
   await expect(diagram.locator('.chosen')).toBeEmpty();
-  await playground.button('Follow the cursor').click();
+  await playground.button(t('time.follow_cursor')).click();
   await expect.poll(() => start(diagram)).toBe(before);
 
   await diagram.locator('summary').first().click();
@@ -107,8 +108,8 @@ test('Ctrl+wheel zooms the diagram around the pointer, and a click near an arrow
   await page.keyboard.down('Control');
   await page.mouse.wheel(0, -120);
   await page.keyboard.up('Control');
-  await expect(diagram).toContainText('100 ms');
-  await expect(playground.button('Follow the cursor')).toBeEnabled();
+  await expect(diagram).toContainText(t('time.window_ms', 100));
+  await expect(playground.button(t('time.follow_cursor'))).toBeEnabled();
   expect(await keptFromPage()).toBe(true);
   // Without Ctrl, the wheel scrolls the page.
   await page.mouse.wheel(0, 10);
@@ -120,8 +121,8 @@ test('Ctrl+wheel zooms the diagram around the pointer, and a click near an arrow
   });
   await page.mouse.click(middle.x + 3, middle.y - 7);
   await expect(diagram.locator('.arrow.selected')).toHaveCount(1);
-  await diagram.getByText('Legend').click();
-  await expect(diagram.getByText('becomes a candidate')).toBeVisible();
+  await diagram.getByText(t('controls.signs')).click();
+  await expect(diagram.getByText(t('time.legend_candidate'))).toBeVisible();
 });
 
 test('server lines in the diagram grow up to the latest simulated time', async ({ page }) => {
@@ -129,8 +130,8 @@ test('server lines in the diagram grow up to the latest simulated time', async (
   await playground.call('seek', 1_000_000);
   await openDiagram(playground);
   // Zoom out so that the window does not scroll during the test.
-  await playground.button('Zoom out').click();
-  await expect(diagramOf(playground)).toContainText('500 ms');
+  await playground.button(t('time.zoom_out')).click();
+  await expect(diagramOf(playground)).toContainText(t('time.window_ms', 500));
   /** Where the covered future begins, and where the cursor is. */
   const positions = () =>
     playground.host.evaluate(({ shadowRoot }) =>
@@ -210,16 +211,16 @@ test('on a phone the diagram fits in its tab, and opened sections scroll into vi
   await expect(diagram.locator('.lane-names span').last()).toBeInViewport({ ratio: 1 });
 
   const before = await diagram.locator('.space-time').boundingBox();
-  await playground.button('Later').click();
-  await expect(playground.button('Follow the cursor')).toBeEnabled();
+  await playground.button(t('time.later_button')).click();
+  await expect(playground.button(t('time.follow_cursor'))).toBeEnabled();
   expect((await diagram.locator('.space-time').boundingBox()).y, 'nothing moves down').toBeCloseTo(before.y, 0);
-  await playground.button('Follow the cursor').click();
+  await playground.button(t('time.follow_cursor')).click();
   await diagram.locator('summary').first().click();
   await expect(diagram.locator('ol li').nth(3)).toBeInViewport({ ratio: 1 });
 
-  await playground.button('2 branches').click();
+  await playground.button(t('controls.branches', 2)).click();
   const panel = playground.host.locator('.branches');
-  await panel.getByRole('button', { name: 'Compare' }).click();
+  await panel.getByRole('button', { name: t('time.compare') }).click();
   await expect(panel.locator('tr.differs').nth(2)).toBeInViewport({ ratio: 1 });
 });
 
@@ -241,10 +242,10 @@ test('a comparison opens at its column headers and keeps them visible', async ({
     await playground.call('crash', server);
   }
   await playground.call('seek', 1_800_000);
-  await playground.button('2 branches').click();
+  await playground.button(t('controls.branches', 2)).click();
   const panel = playground.host.locator('.branches');
-  await panel.getByRole('button', { name: 'Compare' }).click();
-  const column = panel.getByRole('columnheader', { name: /Branch 1/ });
+  await panel.getByRole('button', { name: t('time.compare') }).click();
+  const column = panel.getByRole('columnheader', { name: t('time.branch', 1) });
   const gap = async () => (await column.boundingBox()).y - (await panel.locator('.heading').evaluate((it) => it.getBoundingClientRect().bottom));
   for (const scrolled of [0, 150]) {
     await panel.evaluate((it, by) => it.scrollBy(0, by), scrolled);

@@ -1,5 +1,6 @@
 // For readers who prefer reduced motion: nothing moves until asked, and then in steps.
 
+import { t } from '../texts.mjs';
 import { expect, isolated as test, Playground } from './playground.mjs';
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
@@ -7,7 +8,7 @@ test.use({ contextOptions: { reducedMotion: 'reduce' } });
 test('reduced motion disables autoplay', async ({ page }) => {
   const playground = await Playground.open(page);
   expect(await page.evaluate(() => matchMedia('(prefers-reduced-motion: reduce)').matches)).toBe(true);
-  await expect(playground.button('Play')).toBeVisible();
+  await expect(playground.button(t('controls.play'))).toBeVisible();
   const { nowUs } = await playground.snapshot();
   expect(await playground.movesDuring(30)).toBe(0);
   expect((await playground.snapshot()).nowUs).toBe(nowUs);
@@ -17,7 +18,7 @@ test('playback advances in discrete steps', async ({ page }) => {
   const playground = await Playground.openPaused(page);
   // At a slower speed, every event would cause a step too.
   await playground.set('speed', '100');
-  await playground.button('Play').click();
+  await playground.button(t('controls.play')).click();
   await expect.poll(() => playground.movesDuring(60)).toBeGreaterThan(0);
   expect(await playground.movesDuring(60)).toBeLessThan(10);
 });
@@ -26,7 +27,7 @@ test('every step updates the clock, the ARIA value of the slider and the timers'
   const playground = await Playground.openPaused(page);
   await playground.call('seek', 1_000_000);
   await playground.set('speed', '100');
-  await playground.button('Play').click();
+  await playground.button(t('controls.play')).click();
   const shown = () =>
     playground.host.evaluate(({ shadowRoot }) => [
       shadowRoot.querySelector('.clock').textContent,
@@ -76,7 +77,7 @@ test('no CSS animation runs', async ({ page }) => {
   const playground = await Playground.open(page);
   await playground.call('seek', 1_000_000);
   await playground.shape(1).click();
-  await expect(playground.label(1)).toContainText('crashed');
+  await expect(playground.label(1)).toContainText(t('ring.crashed'));
   // Paused animations are fine: the page sets their time directly.
   const animations = await playground.host.evaluate((element) => {
     const all = [...element.shadowRoot.getAnimations(), ...document.getAnimations()];

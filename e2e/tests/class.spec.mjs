@@ -6,6 +6,7 @@ import { readList } from '../../web/teaching/class/list.js';
 import { differ } from '../../web/teaching/class/names.js';
 import { asCsvFile, asText } from '../../web/teaching/class/report.js';
 import { resultsOf } from '../../web/teaching/class/results.js';
+import { inOrder, t } from '../texts.mjs';
 import { Playground, expect, isolated } from './playground.mjs';
 
 const PAGE = 'https://example.org/raft/#puzzle=next-in-line&';
@@ -109,10 +110,10 @@ isolated('a file that is not UTF-8 keeps its names, and its encoding can be corr
     dispatchEvent(new DragEvent('drop', { dataTransfer }));
   }, names.map((name) => `${name},${ONE_MOVE}\r\n`).join(''));
   await drop('\xc0\xee\xb7\xbc', '\xc0\xee\xab\x68');
-  await expect(dialog.locator('tbody tr')).toContainText([/李芳.*Solved.*proves nothing/, /李玥.*Solved/]);
+  await expect(dialog.locator('tbody tr')).toContainText([inOrder('李芳', t('class.solved'), t('class.obvious_twins', 1)), inOrder('李玥', t('class.solved'))]);
   await drop('J\xf6rg M\xfcller', 'Ren\xe8');
   await expect(dialog.locator('tbody tr')).toContainText(['Jörg Müller', 'Renè']);
-  await dialog.getByLabel('its encoding is a guess').selectOption('windows-1250');
+  await dialog.getByLabel(t('class.guessed_encoding')).selectOption('windows-1250');
   await expect(dialog.locator('tbody tr')).toContainText(['Jörg Müller', 'Renč']);
 });
 
@@ -128,14 +129,14 @@ isolated('a student counts once, with the best link, and 1,000 rows are shown in
   const repeats = [UNSOLVED, TWO_MOVES, ONE_MOVE].map((link) => `7000000,<b>Ann</b>,${link}`);
   const others = Array.from({ length: 997 }, (_, nth) => `${7_000_001 + nth},Bo,${nth % 2 ? UNSOLVED : ONE_MOVE}`);
   // `fill` would insert the lines one by one, unlike a paste.
-  await dialog.getByLabel('Names and links').evaluate((field, text) => {
+  await dialog.getByLabel(t('class.list')).evaluate((field, text) => {
     field.value = text;
     field.dispatchEvent(new Event('input'));
   }, ['Student ID,Name,Link', ...repeats, ...others].join('\n'));
-  await expect(dialog).toContainText(/Solved: 500 of 998 students.* · 2 duplicates not counted/);
-  await expect(dialog.locator('tr', { hasText: '<b>Ann</b>' })).toContainText([/Not solved.*Duplicate/, /Solved2.*Duplicate/, /Solved1.*best of/]);
+  await expect(dialog).toContainText(inOrder(t('class.total_solved', 500, 998), t('class.total_repeats', 2)));
+  await expect(dialog.locator('tr', { hasText: '<b>Ann</b>' })).toContainText([inOrder(t('class.unsolved'), t('class.repeat')), inOrder(`${t('class.solved')}2`, t('class.repeat')), inOrder(`${t('class.solved')}1`, t('class.best_of', 3))]);
   await expect(dialog.locator('tbody tr')).toHaveCount(150);
-  await dialog.getByRole('button', { name: 'Show more (850 left)' }).click();
+  await dialog.getByRole('button', { name: t('class.more', 850) }).click();
   await expect(dialog.locator('tbody tr')).toHaveCount(300);
 });
 
@@ -146,5 +147,5 @@ isolated('several links pasted onto the page are graded, and a second link in a 
     event.clipboardData = { getData: () => text };
     dispatchEvent(event);
   }, `Ann\t${ONE_MOVE}\t${TWO_MOVES}\nBo\t${UNSOLVED}\t`);
-  await expect(host.getByRole('dialog').locator('tbody tr')).toContainText([/Ann.*Solved.*has 2 links/, /Bo.*Not solved/]);
+  await expect(host.getByRole('dialog').locator('tbody tr')).toContainText([inOrder('Ann', t('class.solved'), t('class.several_links', 2)), inOrder('Bo', t('class.unsolved'))]);
 });

@@ -2,13 +2,14 @@
 
 import { readFileSync } from 'node:fs';
 
+import { ANY, inOrder, t, zh } from '../texts.mjs';
 import { expect, isolated, Playground } from './playground.mjs';
 
 /** Opens the dialog from the Share menu. */
-async function openDialog(host, kind) {
-  await host.getByRole('button', { name: 'Share', exact: true }).click();
-  await host.getByRole('button', { name: new RegExp(`^Save a ${kind}`) }).click();
-  return host.getByRole('dialog', { name: new RegExp(`^Save a ${kind}`) });
+async function openDialog(host) {
+  await host.getByRole('button', { name: t('share.share'), exact: true }).click();
+  await host.getByRole('button', { name: t('share.clip') }).click();
+  return host.getByRole('dialog', { name: t('clip.clip') });
 }
 
 async function save(page, button) {
@@ -56,12 +57,12 @@ isolated('the Markdown names the saved clip, and its link opens the cluster', as
   const playground = await Playground.openPaused(page, 'index.html?seed=19');
   await playground.call('seek', 500_000);
   await playground.call('write', 'x', '](<b>');
-  const dialog = await openDialog(playground.host, 'clip');
+  const dialog = await openDialog(playground.host);
   await dialog.getByRole('radio', { name: '480' }).check();
-  const { name, bytes } = await save(page, dialog.getByRole('button', { name: 'Save GIF' }));
+  const { name, bytes } = await save(page, dialog.getByRole('button', { name: t('clip.save_as', 'GIF') }));
   expect([bytes.toString('latin1', 0, 6), bytes.readUInt16LE(6)]).toEqual(['GIF89a', 480]);
 
-  await dialog.getByRole('button', { name: 'Copy Markdown' }).click();
+  await dialog.getByRole('button', { name: t('clip.markdown') }).click();
   await expect(dialog.getByRole('status')).toContainText(name);
   const markdown = await page.evaluate(() => navigator.clipboard.readText());
   const [, alternative, file, link] = /^\[!\[((?:\\.|[^\]\\])*)\]\((.*?)\)\]\((.*)\)$/.exec(markdown);
@@ -79,13 +80,13 @@ isolated('closing the dialog resumes playback, and a Chinese link opens in Chine
   const playground = await Playground.openPaused(page, 'index.html?seed=19&lang=zh');
   await playground.call('play');
   await playground.host.locator('header > [popovertarget=share]').click();
-  await playground.host.getByRole('button', { name: /^保存动图/ }).click();
+  await playground.host.getByRole('button', { name: zh('share.clip') }).click();
   const dialog = playground.host.getByRole('dialog');
-  await dialog.getByRole('button', { name: '复制 Markdown' }).click();
-  await expect(dialog.getByRole('status')).toContainText('只能在这台电脑上打开');
+  await dialog.getByRole('button', { name: zh('clip.markdown') }).click();
+  await expect(dialog.getByRole('status')).toContainText(zh('clip.local_link'));
   expect(await page.evaluate(() => navigator.clipboard.readText())).toMatch(/\?lang=zh[^#]*#v1\./);
   expect((await playground.snapshot()).playing).toBe(false);
-  await dialog.getByRole('button', { name: '关闭' }).click();
+  await dialog.getByRole('button', { name: zh('clip.close') }).click();
   await expect.poll(async () => (await playground.snapshot()).playing).toBe(true);
 });
 
@@ -93,16 +94,16 @@ isolated('saving can be canceled, and a range that is too long names the limit',
   // The policy blocks the canvas's worker, which logs an error.
   watch.expects(/trusted-types/);
   const playground = await Playground.openPaused(page, 'strict/index.html#example=commit-own-term-only');
-  const dialog = await openDialog(playground.host, 'clip');
-  await dialog.getByRole('button', { name: 'Save GIF' }).click();
+  const dialog = await openDialog(playground.host);
+  await dialog.getByRole('button', { name: t('clip.save_as', 'GIF') }).click();
   await expect.poll(() => dialog.getByRole('progressbar').evaluate((bar) => bar.value)).toBeGreaterThan(0);
-  await dialog.getByRole('button', { name: 'Cancel' }).click();
-  await expect(dialog.getByRole('status')).toContainText('Nothing was saved');
-  await expect(dialog.getByRole('button', { name: 'Save GIF' })).toBeEnabled();
+  await dialog.getByRole('button', { name: t('clip.cancel') }).click();
+  await expect(dialog.getByRole('status')).toContainText(t('clip.cancelled'));
+  await expect(dialog.getByRole('button', { name: t('clip.save_as', 'GIF') })).toBeEnabled();
 
   const refusal = (options) => playground.host.evaluate((element, options) => element.toGIF(options).catch(String), options);
   expect(await refusal({ height: 640 })).toMatch(/^TypeError: .*no option "height"/);
-  expect(await refusal({ toUs: 3_600_000_000 })).toMatch(/^RangeError: .*can be followed up to/);
+  expect(await refusal({ toUs: 3_600_000_000 })).toMatch(inOrder(/^RangeError: /, t('share.too_far', ANY)));
 });
 
 isolated('figure 8 as a strip keeps its text, and loads as an image @firefox', async ({ page }) => {
@@ -115,7 +116,7 @@ isolated('figure 8 as a strip keeps its text, and loads as an image @firefox', a
     return { texts: [...texts].map((text) => text.textContent), scale: (await createImageBitmap(png)).width / image.width };
   });
   expect(strip.texts.filter((text) => text === 'S5')).toHaveLength(4);
-  expect(strip.texts.join(' ')).toContain('committed');
+  expect(strip.texts.join(' ')).toContain(t('picture.key_committed'));
   expect(strip.scale).toBeGreaterThan(1);
 });
 

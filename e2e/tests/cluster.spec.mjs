@@ -1,5 +1,6 @@
 // What a reader does to the cluster with the mouse, and the results.
 
+import { t } from '../texts.mjs';
 import { expect, others, Playground, test } from './playground.mjs';
 
 test('a click on the leader crashes it, and another one is elected @firefox', async ({ page }) => {
@@ -7,31 +8,31 @@ test('a click on the leader crashes it, and another one is elected @firefox', as
   await playground.hurry();
   const first = await playground.leadership();
   await playground.shape(first.server).click();
-  await expect(playground.label(first.server)).toContainText('crashed');
-  await expect(playground.row(first.server)).toContainText('crashed');
-  await expect(playground.state(first.server)).toHaveText('down');
+  await expect(playground.label(first.server)).toContainText(t('ring.crashed'));
+  await expect(playground.row(first.server)).toContainText(t('ring.crashed'));
+  await expect(playground.state(first.server)).toHaveText(t('logs.state_down'));
   const second = await playground.leadership(first.server);
   expect(second.term).toBeGreaterThan(first.term);
-  await expect(playground.label(first.server)).toContainText('crashed');
+  await expect(playground.label(first.server)).toContainText(t('ring.crashed'));
 });
 
 test('clicking the label of a server only selects it', async ({ page }) => {
   const playground = await Playground.openPaused(page);
   await playground.label(3).click();
   await expect.poll(async () => (await playground.snapshot()).selected).toBe(3);
-  await expect(playground.label(3)).toContainText('follower');
+  await expect(playground.label(3)).toContainText(t('ring.follower'));
   await playground.row(4).getByRole('rowheader').click();
   await expect.poll(async () => (await playground.snapshot()).selected).toBe(4);
-  await expect(playground.label(4)).toContainText('follower');
+  await expect(playground.label(4)).toContainText(t('ring.follower'));
 });
 
 test('a write reaches every log and every key-value map', async ({ page }) => {
   const playground = await Playground.open(page);
   await playground.hurry();
   await playground.leader();
-  await expect(playground.writeButton()).toHaveText('Write x=1');
+  await expect(playground.writeButton()).toHaveText(t('controls.write', 'x', 1));
   await playground.writeButton().click();
-  await expect(playground.writeButton()).toHaveText('Write y=2');
+  await expect(playground.writeButton()).toHaveText(t('controls.write', 'y', 2));
   await playground.writeButton().click();
   for (const server of others()) {
     await expect(playground.entry(server, 2)).toContainText('x=1');
@@ -44,16 +45,16 @@ test('a write reaches every log and every key-value map', async ({ page }) => {
 test('a client retries until there is a leader', async ({ page }) => {
   const playground = await Playground.openPaused(page);
   await playground.call('seek', 0);
-  const title = 'There is no leader right now, so the client tries each server in turn.';
+  const title = t('controls.no_leader');
   await expect(playground.writeButton()).toHaveAttribute('title', title);
   await playground.writeButton().click();
-  await expect(playground.writeButton()).toHaveText('Write y=2');
+  await expect(playground.writeButton()).toHaveText(t('controls.write', 'y', 2));
   const asking = await playground.snapshot();
   expect(asking.clients).toMatchObject([{ id: 1, waitsFor: 'x=1', tries: 1, queued: 0 }]);
-  await expect(playground.story().first()).toContainText(`Client 1 asked S${asking.clients[0].asked} to write x=1`);
+  await expect(playground.story().first()).toContainText(t('story.client_asked_to_write', 1, asking.clients[0].asked, 'x=1'));
   await playground.call('seek', 2_000_000);
   for (const server of others()) await expect(playground.state(server)).toHaveText('x 1');
-  await expect(playground.story().filter({ hasText: /Client 1 received S\d’s reply: x=1 is written/ })).toHaveCount(1);
+  await expect(playground.story().filter({ hasText: t('story.client_received', 1, /\d/, t('story.written', 'x=1')) })).toHaveCount(1);
   expect((await playground.snapshot()).clients).toMatchObject([{ id: 1, waitsFor: null, queued: 0 }]);
 });
 
@@ -67,11 +68,11 @@ test('the host page gets events for elections, commits, crashes and restarts', a
   await playground.hurry();
   const leader = await playground.leader();
   await playground.call('write', 'key', 'value');
-  await expect.poll(() => heard('committed')).toMatchObject({ text: `S${leader} committed key=value`, server: leader });
+  await expect.poll(() => heard('committed')).toMatchObject({ text: t('story.committed', leader, 'key=value'), server: leader });
   await playground.call('crash', leader);
-  await expect.poll(() => heard('crashed')).toMatchObject({ text: `S${leader} crashed`, server: leader });
+  await expect.poll(() => heard('crashed')).toMatchObject({ text: t('story.crashed', leader), server: leader });
   await playground.call('restart', leader);
-  await expect.poll(() => heard('restarted')).toMatchObject({ text: `S${leader} restarted`, server: leader });
+  await expect.poll(() => heard('restarted')).toMatchObject({ text: t('story.restarted', leader), server: leader });
   const next = await playground.leader(leader);
   await expect.poll(() => page.evaluate(() => globalThis.heard.findLast(({ kind }) => kind === 'elected')?.server)).toBe(next);
   const change = await heard('crashed');
@@ -81,7 +82,7 @@ test('the host page gets events for elections, commits, crashes and restarts', a
 test('all nine properties hold through crashes', async ({ page }) => {
   const playground = await Playground.openPaused(page);
   const verdict = playground.host.locator('.verdict');
-  await expect(verdict).toHaveText('✓ 9 guarantees hold');
+  await expect(verdict).toHaveText(`✓ ${t('properties.all_hold', 9)}`);
   for (const server of others()) {
     const { nowUs } = await playground.snapshot();
     await playground.call('seek', nowUs + 1_000_000);
@@ -90,7 +91,7 @@ test('all nine properties hold through crashes', async ({ page }) => {
     await playground.call('seek', nowUs + 2_000_000);
     await playground.call('restart', server);
   }
-  await expect(playground.state(1)).not.toHaveText('down');
-  await expect(verdict).toHaveText('✓ 9 guarantees hold');
+  await expect(playground.state(1)).not.toHaveText(t('logs.state_down'));
+  await expect(verdict).toHaveText(`✓ ${t('properties.all_hold', 9)}`);
   expect((await playground.snapshot()).properties.map(({ holds }) => holds)).toEqual(Array(9).fill(true));
 });

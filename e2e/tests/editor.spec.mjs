@@ -2,6 +2,7 @@
 
 import AxeBuilder from '@axe-core/playwright';
 
+import { ANY, t } from '../texts.mjs';
 import { Playground, expect, isolated as test } from './playground.mjs';
 
 const roleOf = async (playground, server) => (await playground.snapshot()).servers[server - 1].role;
@@ -19,24 +20,24 @@ test('the cluster follows the script under a strict policy, and the editor loads
   const playground = await Playground.open(page, 'strict/index.html#example=partition&step=2');
   const { editor, line, text, status, played } = partsOf(playground);
   expect(watch.requests.join()).not.toContain('editor');
-  await playground.button('Edit').click();
+  await playground.button(t('examples.edit')).click();
   await expect(played, 'the open caption').toContainText('ask: The majority side');
   await expect(played).toBeInViewport();
 
-  await editor.getByRole('button', { name: 'New or recent' }).click();
-  await editor.getByRole('button', { name: 'New example' }).click();
+  await editor.getByRole('button', { name: t('editor.open') }).click();
+  await editor.getByRole('button', { name: t('editor.new_example') }).click();
   await line('crash S1').click();
   await expect(played).toContainText('crash S1');
   expect(await roleOf(playground, 1)).toBe('crashed');
   await page.keyboard.press('ArrowUp');
   await expect.poll(() => roleOf(playground, 1)).toBe('leader');
-  await playground.button('Next').click();
+  await playground.button(t('examples.next')).click();
   await expect(played).toContainText('The new leader has x=1 too.');
 
   await text.press('ControlOrMeta+End');
   await page.keyboard.type('+5 ms: rest');
   await expect(editor.getByRole('option', { name: 'restart' })).toBeVisible();
-  await expect(status).toContainText('Line 12');
+  await expect(status).toContainText(t('editor.in_line', 12, ANY));
   expect(await roleOf(playground, 1), 'the last good cluster stays').toBe('crashed');
   await page.keyboard.press('Enter');
   await page.keyboard.type(' S1; expect S1 leads');
@@ -46,7 +47,7 @@ test('the cluster follows the script under a strict policy, and the editor loads
   await expect(editor.locator('.cm-lint-marker')).toHaveCSS('content', 'normal');
   expect(await roleOf(playground, 1)).toBe('follower');
 
-  await playground.button('中文').click();
+  await playground.button(t('controls.other_language')).click();
   await expect(status).toContainText(/第 12 行.*不成立/);
   await text.press('Tab');
   await expect(status.getByRole('button'), 'Tab leaves the text').toBeFocused();
@@ -62,9 +63,9 @@ test('a cluster becomes a script with the same history, and no draft is lost', a
   await playground.shape(2).click();
   await playground.call('seek', 900_000);
   const { traceHash } = await playground.snapshot();
-  await playground.button('Share').click();
-  await playground.host.getByRole('button', { name: /^Edit as a script/ }).click();
-  await expect(status).toContainText('runs as written');
+  await playground.button(t('share.share')).click();
+  await playground.host.getByRole('button', { name: t('share.edit') }).click();
+  await expect(status).toContainText(t('editor.works'));
   await line('crash S2').click();
   await expect.poll(async () => (await playground.snapshot()).traceHash).not.toBe(traceHash);
   await line('at 900 ms').click();
@@ -72,20 +73,20 @@ test('a cluster becomes a script with the same history, and no draft is lost', a
 
   await text.press('ControlOrMeta+End');
   await page.keyboard.type('half a thought');
-  await editor.getByRole('button', { name: 'New or recent' }).click();
-  await editor.getByRole('button', { name: 'New puzzle' }).click();
-  await editor.getByRole('button', { name: 'Syntax' }).click();
+  await editor.getByRole('button', { name: t('editor.open') }).click();
+  await editor.getByRole('button', { name: t('editor.new_puzzle') }).click();
+  await editor.getByRole('button', { name: t('editor.syntax') }).click();
   await editor.getByRole('button', { name: 'seed: 7' }).click();
   await expect(text).toContainText('servers: 3seed: 7');
-  await expect(status).toContainText('The puzzle is ready.');
+  await expect(status).toContainText(t('editor.puzzle_works'));
   const { violations } = await new AxeBuilder({ page }).setLegacyMode().include({ fromShadowDom: ['raft-playground', '.editor'] }).analyze();
   expect(violations.filter(({ impact }) => ['serious', 'critical'].includes(impact))).toEqual([]);
 
-  await editor.getByRole('button', { name: 'Close the editor' }).click();
+  await editor.getByRole('button', { name: t('editor.close') }).click();
   await page.reload();
-  await playground.button('Edit').click();
-  await editor.getByRole('button', { name: 'New or recent' }).click();
-  await editor.getByRole('button', { name: 'My scenario' }).click();
+  await playground.button(t('examples.edit')).click();
+  await editor.getByRole('button', { name: t('editor.open') }).click();
+  await editor.getByRole('button', { name: t('examples.my_scenario') }).click();
   await expect(text).toContainText('half a thought');
 });
 
@@ -94,7 +95,7 @@ test('the logs of figure 7 are all in view', async ({ page }) => {
     await page.setViewportSize({ width, height });
     await page.goto('about:blank');
     const { host } = await Playground.open(page, 'index.html#example=figure-7&step=2');
-    if (width < 600) await host.getByRole('tab', { name: 'Logs' }).click();
+    if (width < 600) await host.getByRole('tab', { name: t('controls.logs') }).click();
     const entries = host.locator('.logs tbody tr').nth(4).locator('.entry');
     await expect(entries).toHaveText(['1', '1', '1', '4', '4', '5', '5', '6', '6', '6', '7', '7'], { useInnerText: true });
     expect(await host.locator('.logs .scroller').evaluate((table) => table.scrollWidth - table.clientWidth)).toBe(0);
@@ -108,11 +109,11 @@ test('after one visit the editor works offline, and two tabs keep both versions 
     await text.press('ControlOrMeta+End');
     await tab.keyboard.type(words);
     await expect.poll(() => tab.evaluate(() => localStorage.getItem('raft-playground-drafts'))).toContain(words);
-    await expect(status).toContainText('runs as written');
+    await expect(status).toContainText(t('editor.works'));
   };
   await page.setViewportSize({ width: 1280, height: 800 });
   const playground = await Playground.open(page, 'index.html#example=split-vote&step=1');
-  await playground.button('Edit').click();
+  await playground.button(t('examples.edit')).click();
   await typeIn(page, '# shared');
   await expect(page).toHaveURL(/#example=s1\./);
   await page.evaluate(() => navigator.serviceWorker.ready);
@@ -120,7 +121,7 @@ test('after one visit the editor works offline, and two tabs keep both versions 
 
   const other = await context.newPage();
   await other.goto(page.url());
-  await other.getByRole('button', { name: 'Edit', exact: true }).click();
+  await other.getByRole('button', { name: t('examples.edit'), exact: true }).click();
   await typeIn(other, ' second tab');
   await typeIn(page, ' first tab');
   expect(await page.evaluate(() => localStorage.getItem('raft-playground-drafts'))).toContain('# shared second tab');

@@ -1,5 +1,6 @@
 // Two playgrounds in one page: each has its own cluster, and neither interferes with the other or with the page.
 
+import { containing, t, zh } from '../texts.mjs';
 import { expect, frames, isolated, others, Playground, test } from './playground.mjs';
 import { VOTES_TWICE } from './traces.mjs';
 
@@ -15,7 +16,7 @@ async function openBoth(page, address = 'example.html') {
 }
 
 /** Opens the Logs tab: in an article, the logs have no panel of their own. */
-const showLogs = (playground) => playground.host.getByRole('tab', { name: 'Logs' }).click();
+const showLogs = (playground) => playground.host.getByRole('tab', { name: t('controls.logs') }).click();
 
 /** What a reader sees of a playground. */
 const visible = (playground) => playground.host.locator('.playground').innerText();
@@ -81,7 +82,7 @@ isolated('elements share one WebAssembly module and start paused', async ({ page
   const both = await openBoth(page);
   expect(watch.requests.filter((address) => address.endsWith('.wasm'))).toHaveLength(1);
   for (const playground of both) {
-    await expect(playground.button('Play')).toBeVisible();
+    await expect(playground.button(t('controls.play'))).toBeVisible();
     expect((await playground.snapshot()).playing).toBe(false);
   }
 });
@@ -98,13 +99,13 @@ test('a crash in one element does not affect the other', async ({ page }) => {
   }).toPass();
   const [shown, seen] = [await second.snapshot(), await visible(second)];
   await first.hurry();
-  await first.button('Play').click();
+  await first.button(t('controls.play')).click();
   const leader = await first.leader();
   await first.writeButton().click();
   await showLogs(first);
   await expect(first.state(leader)).toHaveText('x 1');
   await first.shape(leader).click();
-  await expect(first.label(leader)).toContainText('crashed');
+  await expect(first.label(leader)).toContainText(t('ring.crashed'));
   await first.leader(leader);
   expect(await second.snapshot()).toEqual(shown);
   expect(await visible(second)).toBe(seen);
@@ -165,8 +166,8 @@ test('keys pressed outside the elements go to the page', async ({ page }) => {
 test('elements neither use nor change the URL and language of the page', async ({ page }) => {
   const [first] = await openBoth(page, 'example.html?seed=5');
   expect((await first.snapshot()).seed).toBe('1');
-  await first.button('中文').click();
-  await expect(first.button('播放')).toBeVisible();
+  await first.button(t('controls.other_language')).click();
+  await expect(first.button(zh('controls.play'))).toBeVisible();
   expect(await page.evaluate(() => document.documentElement.lang)).toBe('en');
   expect(new URL(page.url()).search).toBe('?seed=5');
 });
@@ -174,11 +175,11 @@ test('elements neither use nor change the URL and language of the page', async (
 test('attribute changes take effect at run time', async ({ page }) => {
   const [first, second] = await openBoth(page);
   await first.set('lang', 'zh-SG');
-  await expect(first.button('播放')).toBeVisible();
+  await expect(first.button(zh('controls.play'))).toBeVisible();
   await first.set('lang', 'en');
-  await expect(first.button('Play')).toBeVisible();
+  await expect(first.button(t('controls.play'))).toBeVisible();
   await first.set('speed', '0.5');
-  await expect(first.host.locator('.speed output')).toContainText('2× faster than real time');
+  await expect(first.host.locator('.speed output')).toContainText(t('controls.faster', 2_000));
   expect([(await first.snapshot()).seed, (await second.snapshot()).seed]).toEqual(['1', '20140619']);
   await first.set('seed', '20140619');
   for (const playground of [first, second]) await playground.call('seek', 2_000_000);
@@ -211,8 +212,8 @@ test('invalid attributes show an error, and the element still runs', async ({ pa
   const third = new Playground(page.locator('#third'));
   const message = third.host.getByRole('alert');
   for (const words of [
-    '“seven” is not a valid seed', '“0” is not a valid speed', '“10” is not a valid number of servers',
-    '“-1” is not a valid number of writes per second', '“pink” is not a valid theme', '“rings” is not a part',
+    t('problems.bad_seed', 'seven'), t('problems.bad_speed', '0'), t('problems.bad_nodes', '10', 9),
+    t('problems.bad_writes', '-1', 1000), t('problems.bad_theme', 'pink'), t('problems.bad_part', 'rings'),
   ]) {
     await expect(message).toContainText(words);
     expect(told).toContain(words);
@@ -226,12 +227,12 @@ test('setting an invalid attribute at run time shows an error and changes nothin
   await first.call('seek', 1_000_000);
   const shown = await first.snapshot();
   for (const [name, value, words] of [
-    ['seed', '-3', '“-3” is not a valid seed'],
-    ['speed', 'fast', '“fast” is not a valid speed'],
-    ['nodes', '0', '“0” is not a valid number of servers: use a whole number from 1 to 9'],
-    ['writes-per-second', '2.5', '“2.5” is not a valid number of writes per second: use a whole number from 0 to 1000'],
-    ['theme', 'pink', '“pink” is not a valid theme'],
-    ['show', 'rings', '“rings” is not a part of the playground'],
+    ['seed', '-3', t('problems.bad_seed', '-3')],
+    ['speed', 'fast', t('problems.bad_speed', 'fast')],
+    ['nodes', '0', t('problems.bad_nodes', '0', 9)],
+    ['writes-per-second', '2.5', t('problems.bad_writes', '2.5', 1000)],
+    ['theme', 'pink', t('problems.bad_theme', 'pink')],
+    ['show', 'rings', t('problems.bad_part', 'rings')],
   ]) {
     const told = await first.host.evaluate(async (element, [name, value]) => {
       const told = new Promise((resolve) => element.addEventListener('raft-error', ({ detail }) => resolve(detail.message)));
@@ -255,7 +256,7 @@ test('an element keeps its history when it is moved in the page', async ({ page 
   expect(await first.snapshot()).toEqual(shown);
   await showLogs(first);
   for (const server of others()) await expect(first.state(server)).toHaveText('x kept');
-  await first.button('Play').click();
+  await first.button(t('controls.play')).click();
   await expect.poll(async () => (await first.snapshot()).nowUs).toBeGreaterThan(shown.nowUs);
 });
 
@@ -269,13 +270,13 @@ test('methods have the same effect as the controls', async ({ page }) => {
   await showLogs(first);
   await expect(first.entry(leader, 2)).toContainText('colour=blue');
   await first.call('crash', leader);
-  await expect(first.label(leader)).toContainText('crashed');
+  await expect(first.label(leader)).toContainText(t('ring.crashed'));
   await first.call('restart', leader);
-  await expect(first.shape(leader)).toHaveAccessibleName(/follower/);
+  await expect(first.shape(leader)).toHaveAccessibleName(containing(t('ring.follower')));
   await first.call('play');
-  await expect(first.button('Pause')).toBeVisible();
+  await expect(first.button(t('controls.pause'))).toBeVisible();
   await first.call('pause');
-  await expect(first.button('Play')).toBeVisible();
+  await expect(first.button(t('controls.play'))).toBeVisible();
   // Restarting a running server does nothing.
   const shown = await first.snapshot();
   await first.call('restart', leader);
@@ -347,7 +348,7 @@ isolated('focus and traces work in a browser without checkVisibility and URL.can
   const playground = await Playground.open(page, 'example.html');
   const { host } = playground;
   await playground.set('trace', '7.jsonl');
-  await expect(host.locator('.broken')).toContainText('S3 voted twice');
+  await expect(host.locator('.broken')).toContainText(t('trace.voted_twice', 'S3', 1));
   await host.locator('.playground').press('Enter');
   await expect(host.locator('.playground :focus')).toHaveCount(1);
 });

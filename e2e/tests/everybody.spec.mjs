@@ -1,5 +1,6 @@
 // Using the page with a keyboard, a screen reader, touch, and the reader's own colours and text size.
 
+import { ANY, t } from '../texts.mjs';
 import { expect, isolated, Playground, test } from './playground.mjs';
 
 async function openWithLeader(page) {
@@ -16,14 +17,14 @@ test('a write and its answer are announced, and slider and search announcements 
   const playground = await openWithLeader(page);
   const status = playground.host.locator('.unseen[role=status]');
   await playground.writeButton().press('Enter');
-  await expect(status).toContainText('to write x=1');
-  await expect(playground.slider()).toHaveAttribute('aria-valuetext', /to write x=1/);
+  await expect(status).toContainText(t('story.client_asked_to_write', 1, ANY, 'x=1'));
+  await expect(playground.slider()).toHaveAttribute('aria-valuetext', t('story.client_asked_to_write', 1, ANY, 'x=1'));
   await press(page, 'k');
-  await expect(status).toContainText(/Client 1 (?!asked).*x=1/);
-  await expect(playground.row(1).getByRole('rowheader')).toHaveAccessibleName(/^S1 \w+$/);
-  await playground.button('Examples').click();
+  await expect(status).toContainText(t('story.client_received', 1, ANY, t('story.written', 'x=1')));
+  await expect(playground.row(1).getByRole('rowheader')).toHaveAccessibleName(/^S1 \S+$/);
+  await playground.button(t('examples.examples')).click();
   await playground.host.getByRole('searchbox').fill('snapshot');
-  await expect(playground.host.locator('.examples [aria-live]')).toHaveText(/^\d+ results?$/);
+  await expect(playground.host.locator('.examples [aria-live]')).toHaveText(t('controls.results', /\d+/));
 });
 
 test('the keyboard can drop a message, reach the loss slider of a link, and choose partition sides', async ({ page }) => {
@@ -32,29 +33,29 @@ test('the keyboard can drop a message, reach the loss slider of a link, and choo
   await playground.writeButton().press('n');
   await expect(card).toBeFocused();
   await press(page, 'Tab', 'Tab');
-  await expect(playground.button('Drop')).toBeFocused();
+  await expect(playground.button(t('details.drop'))).toBeFocused();
   await press(page, 'Enter');
   await expect(playground.writeButton()).toBeFocused();
 
   const link = playground.host.locator('[data-link="1 2"]');
   await link.press('m');
   await expect(card).toBeFocused();
-  await expect(card.getByRole('slider', { name: 'lost' })).toBeVisible();
+  await expect(card.getByRole('slider', { name: t('cluster.loss') })).toBeVisible();
   await press(page, 'Escape');
   await expect(link).toBeFocused();
 
   await press(page, 'p', 'End', 'ArrowUp', 'Enter', 'ArrowUp', 'ArrowUp', 'Enter', 'End', 'Enter');
   await expect(playground.story().first()).toContainText('S1 S2 S4 | S3 S5');
-  await expect(playground.button('Partition')).toBeFocused();
+  await expect(playground.button(t('cluster.partition'))).toBeFocused();
 });
 
 test('the focus stays nearby when the focused button disappears', async ({ page }) => {
   const playground = await openWithLeader(page);
   await playground.writeButton().click();
   await playground.call('seek', 500_000);
-  await playground.button('Back to the present').press('Enter');
+  await playground.button(t('controls.back_to_present')).press('Enter');
   await expect(playground.host.locator('.transport')).toBeFocused();
-  await playground.host.getByRole('tab', { name: 'Start here' }).click();
+  await playground.host.getByRole('tab', { name: t('controls.first_steps') }).click();
   await playground.host.locator('button.tour').press('Enter');
   await expect(playground.host.locator('.example')).toBeFocused();
   await playground.host.locator('.example .close').press('Enter');
@@ -66,8 +67,8 @@ test('toggling a rule or the diagram does not move any button', async ({ page })
   const buttons = playground.host.locator('header .opens:not([popovertarget=rules]), .actions > button, .play');
   const positions = () => buttons.evaluateAll((all) => all.map((button) => JSON.stringify(button.getBoundingClientRect())));
   const before = await positions();
-  await playground.fromMore('Messages over time');
-  await playground.fromMenu('Rules');
+  await playground.fromMore(t('controls.space_time'));
+  await playground.fromMenu(t('rules.rules'));
   await playground.host.getByRole('switch').first().click();
   await expect(playground.host.locator('.warning')).not.toBeEmpty();
   expect(await positions()).toEqual(before);

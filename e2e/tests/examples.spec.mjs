@@ -2,6 +2,7 @@
 
 import { readFile } from 'node:fs/promises';
 
+import { ANY, inOrder, t, zh } from '../texts.mjs';
 import { expect, isolated, Playground, test } from './playground.mjs';
 
 const guide = (playground) => playground.host.locator('.example');
@@ -10,7 +11,7 @@ const search = (playground) => playground.host.getByRole('searchbox');
 test('a question leads to an example, which plays in steps', async ({ page }) => {
   const playground = await Playground.openPaused(page);
   await playground.hurry();
-  await playground.button('Examples').click();
+  await playground.button(t('examples.examples')).click();
   await search(playground).fill('can there be two leaders');
   const first = playground.host.locator('.examples [role=group] button').first();
   await expect(first).toBeVisible();
@@ -19,23 +20,23 @@ test('a question leads to an example, which plays in steps', async ({ page }) =>
   await page.keyboard.press('Shift+Tab');
   await page.keyboard.press('Enter');
   await expect(guide(playground)).toContainText('A client sends it x=1');
-  await expect(playground.button('Play')).toBeVisible();
+  await expect(playground.button(t('controls.play'))).toBeVisible();
   await expect(playground.host.locator('.highlights > [stroke]')).toHaveCount(2);
-  await guide(playground).getByRole('button', { name: 'Next' }).click();
+  await guide(playground).getByRole('button', { name: t('examples.next') }).click();
   await expect(guide(playground)).toContainText('which entry will stay in the log');
   const { nowUs, servers } = await playground.snapshot();
   expect(servers.filter(({ role }) => role === 'leader').map(({ id }) => id)).toEqual([1, 3]);
   await expect(page).toHaveURL(/index\.html#example=partition&step=2$|\/#example=partition&step=2$/);
-  await guide(playground).getByRole('button', { name: 'Back' }).click();
+  await guide(playground).getByRole('button', { name: t('examples.back') }).click();
   await expect(guide(playground)).toContainText('A client sends it x=1');
-  await guide(playground).getByRole('button', { name: '4 of 4' }).click();
+  await guide(playground).getByRole('button', { name: t('examples.step_of', 4, 4) }).click();
   await expect(guide(playground)).toContainText(/Can there be two leaders.*? Yes, but never in the same term/);
 
   // Any action leaves the example, and the reader can return to it.
-  await guide(playground).getByRole('button', { name: '2 of 4' }).click();
+  await guide(playground).getByRole('button', { name: t('examples.step_of', 2, 4) }).click();
   await playground.shape(3).click();
   await expect(page).not.toHaveURL(/#/);
-  await guide(playground).getByRole('button', { name: 'Back to the example' }).click();
+  await guide(playground).getByRole('button', { name: t('examples.back_to_example') }).click();
   await expect(guide(playground)).toContainText('which entry will stay in the log');
   expect((await playground.snapshot()).nowUs).toBe(nowUs);
 });
@@ -43,7 +44,7 @@ test('a question leads to an example, which plays in steps', async ({ page }) =>
 isolated('a link leads to a step, in the language of the reader who opens it', async ({ page }) => {
   const playground = await Playground.openPaused(page, 'index.html#example=split-vote&step=2');
   await expect(guide(playground)).toContainText('Two votes each, but it takes three to win.');
-  await playground.button('中文').click();
+  await playground.button(t('controls.other_language')).click();
   await expect(guide(playground)).toContainText('各得两票，而过半要三票。');
   await playground.hurry();
   await page.evaluate(() => (location.hash = '#example=roles&step=1'));
@@ -55,9 +56,9 @@ isolated('a link to a moment between captions keeps the step and the time', asyn
   const playground = await Playground.openPaused(page, 'index.html#example=partition&step=2');
   await playground.call('seek', 500_000);
   const { traceHash } = await playground.snapshot();
-  await playground.button('Share').click();
-  await playground.host.locator('#share').getByRole('button', { name: 'Copy a link' }).click();
-  await expect(playground.host.locator('#share .shared')).toHaveText('Copied.');
+  await playground.button(t('share.share')).click();
+  await playground.host.locator('#share').getByRole('button', { name: t('share.link') }).click();
+  await expect(playground.host.locator('#share .shared')).toHaveText(t('share.copied'));
   const link = await page.evaluate(() => navigator.clipboard.readText());
   expect(link).toMatch(/#example=partition&step=2&at=500000$/);
   await page.goto('about:blank');
@@ -65,45 +66,46 @@ isolated('a link to a moment between captions keeps the step and the time', asyn
   await expect(guide(other)).toContainText('which entry will stay in the log');
   await expect.poll(async () => (await other.snapshot()).traceHash).toBe(traceHash);
   await other.hurry();
-  await guide(other).getByRole('button', { name: 'What happens?' }).click();
+  await guide(other).getByRole('button', { name: t('examples.show_answer') }).click();
   await expect(guide(other)).toContainText('Its client has to retry.');
 });
 
 test('a search without results offers the chapters', async ({ page }) => {
   const playground = await Playground.openPaused(page);
-  await playground.button('Examples').click();
+  await playground.button(t('examples.examples')).click();
   await expect(search(playground)).toBeFocused();
   // These letters are also keyboard shortcuts.
   await page.keyboard.type('qwertz wmpf');
   await expect(search(playground)).toHaveValue('qwertz wmpf');
-  await expect(playground.host.locator('.examples [role=group]')).toContainText('No matching examples.');
+  await expect(playground.host.locator('.examples [role=group]')).toContainText(t('examples.nothing_found'));
   await expect(playground.host.locator('.examples summary').first()).toBeVisible();
 });
 
 test('a wrong name in a link is reported', async ({ page }) => {
   const playground = await Playground.openPaused(page);
   await page.evaluate(() => (location.hash = '#example=two-kings'));
-  await expect(page.getByRole('alert')).toContainText('There is no example named “two-kings”.');
+  await expect(page.getByRole('alert')).toContainText(t('problems.no_example', 'two-kings'));
   await expect(guide(playground)).toHaveCount(0);
 });
 
 test('a rule example shows a violation with the rule off and none with it on', async ({ page }) => {
   const playground = await Playground.openPaused(page);
-  await playground.fromMenu('Rules');
-  await playground.host.locator('#rules').getByRole('button', { name: 'Show me what breaks' }).first().click();
+  await playground.fromMenu(t('rules.rules'));
+  await playground.host.locator('#rules').getByRole('button', { name: t('examples.what_breaks') }).first().click();
   await expect(guide(playground)).toBeVisible();
-  await guide(playground).getByRole('button', { name: /^(\d) of \1$/ }).click();
+  await guide(playground).getByRole('button', { name: t('examples.step_of', /\d+/, /\d+/) }).last().click();
   await expect(playground.host.locator('.verdict')).toHaveClass(/violated/);
-  await expect(guide(playground).getByRole('row', { name: /Guarantees/ })).toContainText(/violated: .*9 guarantees hold/);
+  const verdicts = guide(playground).getByRole('row', { name: t('examples.guarantees') });
+  await expect(verdicts).toContainText(inOrder(t('examples.violated', ANY), t('properties.all_hold', 9)));
   const violation = await playground.call('getState');
-  await guide(playground).getByRole('button', { name: 'Replay with the rule on' }).click();
-  await expect(guide(playground)).toContainText('Every guarantee holds');
+  await guide(playground).getByRole('button', { name: t('examples.same_with_rule') }).click();
+  await expect(guide(playground)).toContainText(t('examples.with_rule', ANY));
   await expect(playground.host.locator('.verdict')).not.toHaveClass(/violated/);
 
   // With two leaders in one term, the first steps do not promise that one of them steps down.
   await playground.call('setState', violation);
-  await playground.host.getByRole('tab', { name: 'Start here' }).click();
-  await expect(playground.host.locator('.first-steps .now')).toContainText('A Raft guarantee has been violated.');
+  await playground.host.getByRole('tab', { name: t('controls.first_steps') }).click();
+  await expect(playground.host.locator('.first-steps .now')).toContainText(t('first_steps.heading_violated'));
 });
 
 test('on a phone, the tour shows the entries that it mentions', async ({ page }) => {
@@ -125,28 +127,28 @@ isolated('a moment can be shared as a link, a picture and a file', async ({ page
   await playground.call('seek', 2_000_000);
   const { traceHash } = await playground.snapshot();
   const share = async (name) => {
-    if (!(await playground.host.locator('#share').isVisible())) await playground.button('Share').click();
+    if (!(await playground.host.locator('#share').isVisible())) await playground.button(t('share.share')).click();
     await playground.host.locator('#share').getByRole('button', { name }).click();
   };
   const copied = () => page.evaluate(() => navigator.clipboard.readText());
-  await share('Copy a link');
-  await expect(playground.host.locator('#share .shared')).toHaveText('Copied.');
+  await share(t('share.link'));
+  await expect(playground.host.locator('#share .shared')).toHaveText(t('share.copied'));
   const link = await copied();
-  await share('Copy the element');
+  await share(t('share.element'));
   await expect.poll(copied).toMatch(/^<script type="module" src="http.*raft-playground\.js"><\/script>\n<raft-playground state="v1\./);
-  await share('Copy iframe');
+  await share(t('share.frame'));
   await expect.poll(copied).toMatch(/^<iframe src="http.*#v1\./);
 
   const saved = async (name) => {
     const [download] = await Promise.all([page.waitForEvent('download'), share(name)]);
     return readFile(await download.path());
   };
-  expect((await saved('Save as SVG')).toString()).toMatch(/^<svg .*<path .*S5.*<\/svg>$/s);
-  expect((await saved('Save as PNG')).subarray(1, 4).toString()).toBe('PNG');
-  const file = await saved('Save to a file');
+  expect((await saved(t('share.svg'))).toString()).toMatch(/^<svg .*<path .*S5.*<\/svg>$/s);
+  expect((await saved(t('share.png'))).subarray(1, 4).toString()).toBe('PNG');
+  const file = await saved(t('share.save'));
 
   await playground.call('seek', 500_000);
-  const [chooser] = await Promise.all([page.waitForEvent('filechooser'), share('Open a file')]);
+  const [chooser] = await Promise.all([page.waitForEvent('filechooser'), share(t('share.open'))]);
   await chooser.setFiles({ name: 'raft.txt', mimeType: 'text/plain', buffer: file });
   await expect.poll(async () => (await playground.snapshot()).traceHash).toBe(traceHash);
   await page.goto('about:blank');
@@ -175,40 +177,40 @@ isolated('a custom example is shared and saved with its captions', async ({ page
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   const playground = await Playground.openPaused(page);
   const share = async (name) => {
-    if (!(await playground.host.locator('#share').isVisible())) await playground.button('Share').click();
+    if (!(await playground.host.locator('#share').isVisible())) await playground.button(t('share.share')).click();
     await playground.host.locator('#share').getByRole('button', { name }).click();
   };
   const open = async (buffer) => {
-    const [chooser] = await Promise.all([page.waitForEvent('filechooser'), share('Open a file')]);
+    const [chooser] = await Promise.all([page.waitForEvent('filechooser'), share(t('share.open'))]);
     await chooser.setFiles({ name: 'slow.raft', mimeType: 'text/plain', buffer });
   };
   await playground.hurry();
   await open(Buffer.from(OWN));
   await expect(guide(playground)).toContainText('What about S3?');
-  await guide(playground).getByRole('button', { name: 'What happens?' }).click();
+  await guide(playground).getByRole('button', { name: t('examples.show_answer') }).click();
   await expect(guide(playground)).toContainText('It is only late.');
   await expect(page).toHaveURL(/#example=s1\.[\w-]+&step=2$/);
-  await share('Copy a link');
-  await expect(playground.host.locator('#share .shared')).toHaveText('Copied.');
+  await share(t('share.link'));
+  await expect(playground.host.locator('#share .shared')).toHaveText(t('share.copied'));
   const link = await page.evaluate(() => navigator.clipboard.readText());
-  const [download] = await Promise.all([page.waitForEvent('download'), share('Save to a file')]);
+  const [download] = await Promise.all([page.waitForEvent('download'), share(t('share.save'))]);
   const file = await readFile(await download.path());
   expect(file.toString()).toBe(`# Opens at step 2.\n${OWN}`);
 
   await page.goto('about:blank');
   const other = await Playground.openPaused(page, link);
   await expect(guide(other)).toContainText('It is only late.');
-  await other.button('中文').click();
+  await other.button(t('controls.other_language')).click();
   await expect(guide(other)).toContainText('它只是晚一点。');
-  await other.button('English').click();
-  await guide(other).getByRole('button', { name: 'Close the example' }).click();
+  await other.button(zh('controls.other_language')).click();
+  await guide(other).getByRole('button', { name: t('examples.close') }).click();
   await open(file);
   await expect(guide(other)).toContainText('It is only late.');
 
   // A failed expectation is reported, and the example still opens.
   await other.hurry();
   await open(Buffer.from(OWN.replace('say: It is only late.', 'expect S3 leads')));
-  await expect(page.getByRole('alert')).toContainText('does not behave as described: line 14');
+  await expect(page.getByRole('alert')).toContainText(t('problems.not_as_it_says', /.*\b14\b.*/));
   await expect(guide(other)).toContainText('What about S3?');
 });
 
@@ -224,8 +226,8 @@ isolated('the link is shown as text when copying fails', async ({ page }) => {
     navigator.clipboard.writeText = () => Promise.reject(new Error('not allowed'));
   });
   const playground = await Playground.openPaused(page);
-  await playground.button('Share').click();
-  await playground.host.locator('#share').getByRole('button', { name: 'Copy a link' }).click();
+  await playground.button(t('share.share')).click();
+  await playground.host.locator('#share').getByRole('button', { name: t('share.link') }).click();
   await expect(playground.host.locator('#share .shared textarea')).toHaveValue(/#v1\./);
 });
 
@@ -233,7 +235,7 @@ isolated('examples that fail to load are reported, and the next try loads them',
   watch.expects(/examples\.en-|404|dynamically imported/);
   await page.route('**/examples.en-*.js', (route) => route.fulfill({ status: 404, contentType: 'text/plain', body: 'not found' }));
   const playground = await Playground.openPaused(page);
-  await playground.button('Examples').click();
-  await expect(playground.host.locator('.examples').getByRole('alert')).toHaveText('The examples could not be loaded.');
+  await playground.button(t('examples.examples')).click();
+  await expect(playground.host.locator('.examples').getByRole('alert')).toHaveText(t('problems.examples_not_loaded'));
   await page.unrouteAll();
 });

@@ -2,6 +2,7 @@
 
 import { gzipSync } from 'node:zlib';
 
+import { t, zh } from '../texts.mjs';
 import { expect, isolated, Playground } from './playground.mjs';
 
 function drop(page, ...parts) {
@@ -17,8 +18,8 @@ isolated('the page reads files as the command-line tools do', async ({ page }) =
   await page.setViewportSize({ width: 390, height: 844 });
   const playground = await Playground.openPaused(page);
   const { host } = playground;
-  await playground.fromMenu('中文');
-  await expect(host.getByRole('button', { name: '播放' })).toBeVisible();
+  await playground.fromMenu(t('controls.other_language'));
+  await expect(host.getByRole('button', { name: zh('controls.play') })).toBeVisible();
   await drop(page, 'Title: t\nlatency: 10');
   await expect(host.getByRole('alert')).toContainText('第 2 行第 12 列：“10”后面缺少单位');
 
@@ -26,11 +27,11 @@ isolated('the page reads files as the command-line tools do', async ({ page }) =
   await drop(page, 'Title: Like #example=tour\nAt 0 ms: time out S1\n  say: {"x":1} ', gbk, ` ${long}`);
   const caption = host.getByText(`{"x":1} 选举 ${long}`).first();
   await expect(caption).toBeVisible();
-  await expect(host.getByRole('alert')).toContainText('已按推测的 GBK 读取');
+  await expect(host.getByRole('alert')).toContainText(zh('problems.guessed_encoding', 'GBK'));
   expect(await caption.evaluate((text) => text.getBoundingClientRect().left + text.scrollWidth)).toBeLessThanOrEqual(390);
 
   await drop(page, ...['b', 'c'].map((vote) => gzipSync(`{"t":1,"server":"a","term":4,"vote":"${vote}"}\n`)));
-  await expect(host.locator('.broken')).toContainText('a 在任期 4 投了两次票');
+  await expect(host.locator('.broken')).toContainText(zh('trace.voted_twice', 'a', 4));
 });
 
 isolated('a mangled link still opens, or explains why it cannot', async ({ page }) => {
@@ -49,5 +50,5 @@ isolated('a mangled link still opens, or explains why it cannot', async ({ page 
     await expect.poll(async () => (await playground.snapshot()).traceHash).toBe(moment.traceHash);
   }
   await follow(code.slice(1));
-  await expect(playground.host.getByRole('alert')).toContainText('does not begin with a version');
+  await expect(playground.host.getByRole('alert')).toContainText(t('problems.link_without_version'));
 });

@@ -1,5 +1,6 @@
 // What a newcomer sees first: a cluster that plays by itself, and few controls. `opening.rs` tests the pace.
 
+import { containing, t } from '../texts.mjs';
 import { expect, Playground, test } from './playground.mjs';
 
 /** The names of the controls in view, without the ring's servers and links. Runs in the page. */
@@ -20,8 +21,8 @@ async function expectCalm(playground, controlsMax) {
 }
 
 async function expectResult(playground) {
-  await expect(playground.host.locator('.first-steps .now')).toContainText('Every log has x=1');
-  await expect(playground.host.locator('.invitation')).toHaveText('Click the leader, S1, to crash it.');
+  await expect(playground.host.locator('.first-steps .now')).toContainText(t('first_steps.in_every_log', 'x=1', 1));
+  await expect(playground.host.locator('.invitation')).toHaveText(t('first_steps.invitation', 1));
   const { servers } = await playground.snapshot();
   expect(servers.map(({ term, commitIndex }) => [term, commitIndex])).toEqual(Array(5).fill([1, 2]));
 }
@@ -55,9 +56,9 @@ test('the checklist’s ticks belong to the current cluster', async ({ page }) =
   await playground.hurry();
   await expectResult(playground);
   await playground.writeButton().click();
-  await expect(guide.locator('.done')).toHaveText([/Your write is committed/]);
-  await playground.fromMore('New cluster');
-  await playground.host.getByRole('tab', { name: 'Start here' }).click();
+  await expect(guide.locator('.done')).toHaveText([containing(t('first_steps.written'))]);
+  await playground.fromMore(t('controls.new_cluster'));
+  await playground.host.getByRole('tab', { name: t('controls.first_steps') }).click();
   await expect(guide.locator('li')).toHaveCount(4);
   await expect(guide.locator('.done')).toHaveCount(0);
 });

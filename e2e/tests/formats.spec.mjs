@@ -9,6 +9,7 @@ import { test as withoutBrowser } from '@playwright/test';
 import { kindOf, parseLink } from '../../web/element/address.js';
 import { CODE_LEN_MAX } from '../../web/element/files.js';
 import { linksIn } from '../../web/teaching/class/links.js';
+import { inOrder, t } from '../texts.mjs';
 import { expect, isolated as test, Playground } from './playground.mjs';
 
 const table = JSON.parse(readFileSync(new URL('../../crates/raft-playground/tests/formats.json', import.meta.url), 'utf8'));
@@ -21,8 +22,8 @@ test('the page unpacks scenarios from any writer, and the program reads what thi
 
   const { name, proof } = table.puzzle;
   const packed = await call('pack', await call('unpack', name));
-  await host.getByLabel('Names and links').fill(`#puzzle=${packed}&${proof}${table.handIn.suffix}`);
-  await expect(host.getByRole('row', { name: 'Let S2 lead' })).toContainText(new RegExp(`Solves its own puzzle1.*${table.handIn.name}`));
+  await host.getByLabel(t('class.list')).fill(`#puzzle=${packed}&${proof}${table.handIn.suffix}`);
+  await expect(host.getByRole('row', { name: 'Let S2 lead' })).toContainText(inOrder(`${t('class.unconfirmed')}1`, table.handIn.name));
 });
 
 withoutBrowser('link targets and solutions are parsed as in the Rust code', () => {
@@ -48,7 +49,7 @@ test('URL options give the same cluster as the native build', async ({ page }) =
 test('a lesson link opens each of its moments', async ({ page }) => {
   const { host } = await Playground.open(page, `index.html#${table.lesson.link}`);
   for (const [index, { title, shows }] of table.lesson.moments.entries()) {
-    await host.getByRole('button', { name: `Moment ${index + 1}` }).click();
+    await host.getByRole('button', { name: t('lesson.go_to', index + 1, title) }).click();
     await expect(host.locator('.lesson h2')).toHaveText(title);
     await expect(host.locator('.example')).toContainText(shows);
   }

@@ -1,5 +1,6 @@
 // An author points at servers and entries with the `highlight` attribute or command.
 
+import { ANY, t } from '../texts.mjs';
 import { expect, Playground, test } from './playground.mjs';
 
 test('the attribute and the command highlight servers, indexes and entries', async ({ page }) => {
@@ -32,5 +33,5 @@ test('the attribute and the command highlight servers, indexes and entries', asy
   await expectAttribute();
 
   await playground.set('highlight', 'the moon');
-  await expect(playground.host.getByRole('alert')).toContainText('“the moon” cannot be highlighted.');
+  await expect(playground.host.getByRole('alert')).toContainText(t('problems.bad_highlight', 'the moon', ANY));
 });

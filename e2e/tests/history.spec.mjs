@@ -1,5 +1,6 @@
 // Nobody loses their cluster: Back, Forward, Close and a reload return to where the reader was.
 
+import { t, zh } from '../texts.mjs';
 import { expect, isolated as test, Playground } from './playground.mjs';
 
 /** The history up to the moment shown, and the example that it belongs to. */
@@ -15,7 +16,7 @@ test('Back, Forward and Close move between the reader’s cluster and a puzzle',
   await playground.call('seek', 1_000_000);
   await playground.shape(2).click();
   const own = await shown(playground);
-  await playground.fromMenu('Solve a puzzle');
+  await playground.fromMenu(t('practice.solve_a_puzzle'));
   await expect(page).toHaveURL(/#puzzle=next-in-line$/);
   await playground.shape(1).click();
   const puzzle = await shown(playground);
@@ -29,16 +30,16 @@ test('Back, Forward and Close move between the reader’s cluster and a puzzle',
   await expectShown(playground, own, 'Close');
   await expect(page).not.toHaveURL(/#/);
   await playground.host.locator('.undo').click();
-  await expect(playground.label(2), 'the crash can still be undone').toContainText('leader');
+  await expect(playground.label(2), 'the crash can still be undone').toContainText(t('ring.leader'));
 });
 
 test('Back from an example returns to a new cluster, not to the one before it', async ({ page }) => {
   const playground = await Playground.openPaused(page);
-  await playground.fromMore('New cluster');
+  await playground.fromMore(t('controls.new_cluster'));
   await playground.call('pause');
   await playground.call('seek', 1_000_000);
   const own = await shown(playground);
-  await playground.fromMenu('Solve a puzzle');
+  await playground.fromMenu(t('practice.solve_a_puzzle'));
   await expect(page).toHaveURL(/#puzzle=/);
   await page.goBack();
   await expectShown(playground, own);
@@ -47,22 +48,22 @@ test('Back from an example returns to a new cluster, not to the one before it', 
 test('Back and the table’s button return from a row to the failure table', async ({ page }) => {
   const playground = await Playground.openPaused(page, 'index.html?seed=7&zones=3+2');
   const table = playground.host.locator('.failures');
-  await playground.button('Failure table').click();
+  await playground.button(t('zones.table')).click();
   const own = await shown(playground);
-  for (const goBack of [() => page.goBack(), () => playground.button('Back to the table').click()]) {
-    await table.locator('tbody tr', { hasText: 'A down' }).first().click();
-    await expect(playground.label(1)).toContainText('crashed');
+  for (const goBack of [() => page.goBack(), () => playground.button(t('zones.back_to_table')).click()]) {
+    await table.locator('tbody tr', { hasText: t('zones.is_down', 'A') }).first().click();
+    await expect(playground.label(1)).toContainText(t('ring.crashed'));
     await goBack();
-    await expect(table).toContainText('The cluster cannot survive the loss of A.');
+    await expect(table).toContainText(t('zones.stopped_by', 'A'));
     await expectShown(playground, own);
   }
-  await table.locator('tbody tr', { hasText: 'A down' }).first().click();
-  await expect(playground.label(1)).toContainText('crashed');
+  await table.locator('tbody tr', { hasText: t('zones.is_down', 'A') }).first().click();
+  await expect(playground.label(1)).toContainText(t('ring.crashed'));
   await page.goBack();
   await expect(table).toBeVisible();
   await page.goForward();
-  await expect(playground.label(1), 'Forward returns to the row').toContainText('crashed');
-  await playground.button('Back to the table').click();
+  await expect(playground.label(1), 'Forward returns to the row').toContainText(t('ring.crashed'));
+  await playground.button(t('zones.back_to_table')).click();
   await expectShown(playground, own);
 });
 
@@ -73,7 +74,7 @@ test('a pasted recording survives a reload, and Back returns to the example that
   await playground.call('crash', 2);
   const recording = await shown(playground);
   await playground.host.evaluate((element) => navigator.clipboard.writeText(element.shareUrl()));
-  await playground.fromMenu('Solve a puzzle');
+  await playground.fromMenu(t('practice.solve_a_puzzle'));
   await expect(page).toHaveURL(/#puzzle=/);
   const puzzle = await shown(playground);
 
@@ -89,9 +90,9 @@ test('a pasted recording survives a reload, and Back returns to the example that
 test('the theme and the language carry over to the tutorial and the comparison, and back', async ({ page }) => {
   const playground = await Playground.openPaused(page);
   const root = page.locator('html');
-  await playground.fromMenu('Dark theme');
-  await playground.button('中文').click();
-  await playground.button('菜单').click();
+  await playground.fromMenu(t('controls.dark_theme'));
+  await playground.button(t('controls.other_language')).click();
+  await playground.button(zh('controls.menu')).click();
   const follow = async (link, address) => {
     await link.click();
     await expect(page).toHaveURL(address);

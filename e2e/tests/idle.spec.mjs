@@ -1,5 +1,6 @@
 // No needless work: a hidden or paused playground requests no animation frames.
 
+import { t } from '../texts.mjs';
 import { expect, isolated as test, Playground } from './playground.mjs';
 
 test.beforeEach(async ({ page }) => {
@@ -56,10 +57,10 @@ test('nearly every frame changes during playback', async ({ page }) => {
 
 test('no frames are requested while paused', async ({ page }) => {
   const playground = await Playground.open(page);
-  await playground.button('Pause').click();
-  await expect(playground.button('Play')).toBeVisible();
+  await playground.button(t('controls.pause')).click();
+  await expect(playground.button(t('controls.play'))).toBeVisible();
   expect(await asked(page)).toBe(0);
-  await playground.button('Play').click();
+  await playground.button(t('controls.play')).click();
   await expect.poll(() => asked(page)).toBeGreaterThan(RUNNING);
 });
 

@@ -1,10 +1,11 @@
 // Keyboard use: every shortcut in the help, where it applies, and where it must not interfere.
 
+import { ANY, containing, t, zh } from '../texts.mjs';
 import { expect, isolated, Playground, smallestLetter, test } from './playground.mjs';
 
 /** Presses Tab, starting after the header, until the given part has the focus. */
 async function tabTo(page, playground, part) {
-  await playground.button('Menu').focus();
+  await playground.button(t('controls.menu')).focus();
   for (let presses = 0; presses < 30; presses++) {
     await page.keyboard.press('Tab');
     if (await part.evaluate((element) => element.getRootNode().activeElement === element)) return;
@@ -38,7 +39,7 @@ test('the ring is one tab stop with a visible focus, and arrow keys cycle throug
 test('Tab follows the reading order @firefox', async ({ page }) => {
   const playground = await Playground.openPaused(page);
   await playground.call('seek', 1_000_000);
-  await playground.button('Menu').focus();
+  await playground.button(t('controls.menu')).focus();
   const visited = [];
   for (let presses = 0; presses < 30 && !visited.includes('transport'); presses++) {
     await page.keyboard.press('Tab');
@@ -60,16 +61,16 @@ test('the keyboard alone crashes and restarts a server', async ({ page }) => {
   await expect(playground.shape(leader)).toBeFocused();
   for (const [key, state] of [['Enter', 'crashed'], ['Enter', 'follower'], ['x', 'crashed'], [' ', 'follower']]) {
     await page.keyboard.press(key);
-    await expect(playground.label(leader)).toContainText(state);
+    await expect(playground.label(leader)).toContainText(t(`ring.${state}`));
     await expect(playground.shape(leader)).toBeFocused();
-    await expect(playground.shape(leader)).toHaveAccessibleName(new RegExp(state));
+    await expect(playground.shape(leader)).toHaveAccessibleName(containing(t(`ring.${state}`)));
   }
 });
 
 test('controls covered by the details take no keys, and regain the focus when the details close', async ({ page }) => {
   const playground = await Playground.openPaused(page, 'index.html');
   await playground.call('seek', 1_000_000);
-  await playground.host.getByRole('tab', { name: 'What happened' }).click();
+  await playground.host.getByRole('tab', { name: t('controls.what_happened') }).click();
   const leader = await playground.leader();
   const step = playground.host.locator('.story .ask').first();
   await step.focus();
@@ -101,7 +102,7 @@ test('digits select a server, and letter keys act on it wherever the focus is', 
   await expect(playground.host.locator('.details')).toHaveCount(0);
   await playground.slider().focus();
   await page.keyboard.press('x');
-  await expect(playground.label(5)).toContainText('crashed');
+  await expect(playground.label(5)).toContainText(t('ring.crashed'));
 });
 
 test('Space toggles playback, and only presses a button that was focused with Tab @firefox', async ({ page }) => {
@@ -109,45 +110,45 @@ test('Space toggles playback, and only presses a button that was focused with Ta
   await playground.call('seek', 1_000_000);
   const leader = await playground.leader();
   const toggles = async () => {
-    for (const name of ['Pause', 'Play']) {
+    for (const name of [t('controls.pause'), t('controls.play')]) {
       await page.keyboard.press(' ');
       await expect(playground.button(name)).toBeVisible();
     }
   };
   await toggles();
   await playground.shape(leader).click();
-  await expect(playground.label(leader)).toContainText('crashed');
+  await expect(playground.label(leader)).toContainText(t('ring.crashed'));
   await toggles();
-  await expect(playground.label(leader)).toContainText('crashed');
+  await expect(playground.label(leader)).toContainText(t('ring.crashed'));
   await page.keyboard.press('Enter');
-  await expect(playground.label(leader)).toContainText('follower');
+  await expect(playground.label(leader)).toContainText(t('ring.follower'));
   await playground.writeButton().click();
   const write = await playground.writeButton().innerText();
   await toggles();
   await expect(playground.writeButton()).toHaveText(write);
   await playground.slider().click();
   await toggles();
-  await playground.host.getByRole('slider', { name: 'Speed' }).click();
+  await playground.host.getByRole('slider', { name: t('controls.speed') }).click();
   await toggles();
   await playground.slider().focus();
   await page.keyboard.press('ArrowLeft');
   await toggles();
   await playground.host.locator('.logs .scroller').focus();
   await toggles();
-  await tabTo(page, playground, playground.button('Next event'));
+  await tabTo(page, playground, playground.button(t('controls.next_event')));
   const before = await hash(playground);
   await page.keyboard.press(' ');
   await expect.poll(() => hash(playground)).not.toBe(before);
-  await expect(playground.button('Play')).toBeVisible();
+  await expect(playground.button(t('controls.play'))).toBeVisible();
 });
 
 test('after 1 T 3 T, K plays and Space crashes the focused server', async ({ page }) => {
   const playground = await Playground.openPaused(page);
   await press(page, '1', 't', '3', 't');
-  for (const server of [1, 3]) await expect(playground.label(server)).toContainText('candidate');
+  for (const server of [1, 3]) await expect(playground.label(server)).toContainText(t('ring.candidate'));
   await press(page, 'k', ' ');
-  await expect(playground.button('Pause')).toBeVisible();
-  await expect(playground.label(3)).toContainText('crashed');
+  await expect(playground.button(t('controls.pause'))).toBeVisible();
+  await expect(playground.label(3)).toContainText(t('ring.crashed'));
 });
 
 test('period and comma step through events, as do Page Down and Page Up', async ({ page }) => {
@@ -168,16 +169,16 @@ test('on the full page, shortcuts work before any click and fire only once @fire
   const playground = await Playground.openPaused(page);
   await page.evaluate(() => document.activeElement.blur());
   await page.keyboard.press(' ');
-  await expect(playground.button('Pause')).toBeVisible();
+  await expect(playground.button(t('controls.pause'))).toBeVisible();
   await page.keyboard.press(' ');
-  await expect(playground.button('Play')).toBeVisible();
+  await expect(playground.button(t('controls.play'))).toBeVisible();
   const shown = await playground.snapshot();
   for (const modifier of ['Control', 'Alt']) await page.keyboard.press(`${modifier}+.`);
   expect(await playground.snapshot()).toEqual(shown);
   // The focused element handles the key, and the page does not handle it again.
-  await playground.button('Play').focus();
+  await playground.button(t('controls.play')).focus();
   await page.keyboard.press(' ');
-  await expect(playground.button('Pause')).toBeVisible();
+  await expect(playground.button(t('controls.pause'))).toBeVisible();
   await page.evaluate(() => document.activeElement.blur());
   await page.keyboard.press('?');
   await expect(playground.host.getByRole('dialog')).toBeVisible();
@@ -195,26 +196,26 @@ test('W writes, R reads, H heals, Ctrl+Z undoes, brackets change the speed, and 
   await playground.call('seek', 1_020_000);
   await expect(playground.entry(leader, 2)).toContainText('x=1');
   await page.keyboard.press('r');
-  await expect(playground.story().filter({ hasText: /to read x/ })).toHaveCount(1);
+  await expect(playground.story().filter({ hasText: t('story.client_asked_to_read', ANY, ANY, 'x') })).toHaveCount(1);
   await press(page, String(leader), 'x');
-  await expect(playground.label(leader)).toContainText('crashed');
+  await expect(playground.label(leader)).toContainText(t('ring.crashed'));
   await page.keyboard.press('Control+z');
-  await expect(playground.label(leader)).toContainText('leader');
-  await playground.button(/^Link/).first().press('Enter');
-  const heal = playground.button('Heal');
+  await expect(playground.label(leader)).toContainText(t('ring.leader'));
+  await playground.button(t('cluster.link', ANY, ANY)).first().press('Enter');
+  const heal = playground.button(t('cluster.heal'));
   await expect(heal).not.toHaveAttribute('aria-disabled');
   await page.keyboard.press('h');
   await expect(heal).toBeHidden();
   expect((await playground.snapshot()).cut).toEqual([]);
   const speed = playground.host.locator('.speed output');
   await page.keyboard.press('[');
-  await expect(speed).toContainText('50× slower than real time');
+  await expect(speed).toContainText(t('controls.slower', 50_000));
   await press(page, ']', ']');
-  await expect(speed).toContainText('10× slower than real time');
+  await expect(speed).toContainText(t('controls.slower', 10_000));
   await page.keyboard.press('l');
-  await expect(playground.button('播放')).toBeVisible();
+  await expect(playground.button(zh('controls.play'))).toBeVisible();
   await page.keyboard.press('L');
-  await expect(playground.button('Play')).toBeVisible();
+  await expect(playground.button(t('controls.play'))).toBeVisible();
 });
 
 test('F toggles lecture mode, with fewer controls and text large enough for the back row', async ({ page }) => {
@@ -238,7 +239,7 @@ test('F toggles lecture mode, with fewer controls and text large enough for the 
   await expect.poll(() => page.evaluate(() => Boolean(document.fullscreenElement))).toBe(false);
   for (const part of aside) await expect(part).toBeVisible();
   for (const isOn of [true, false, true]) {
-    await (isOn ? playground.fromMenu('Lecture mode') : playground.button('Lecture mode').click());
+    await (isOn ? playground.fromMenu(t('controls.lecture')) : playground.button(t('controls.lecture')).click());
     await expect(playground.host.locator('.lecture')).toHaveCount(Number(isOn));
     await expect.poll(() => page.evaluate(() => Boolean(document.fullscreenElement))).toBe(isOn);
   }
@@ -253,12 +254,12 @@ isolated('lecture mode splits a portrait screen between the ring and the guide, 
   await playground.call('seek', 1_000_000);
   const height = async (part) => (await playground.host.locator(part).boundingBox()).height;
   await page.setViewportSize({ width: 1024, height: 1366 });
-  await playground.fromMenu('Lecture mode');
+  await playground.fromMenu(t('controls.lecture'));
   await expect.poll(() => height('.picture')).toBeGreaterThan(0.4 * 1366);
   await expect.poll(() => height('.story')).toBeGreaterThan(0.27 * 1366);
   await expect.poll(() => playground.host.evaluate(smallestLetter), 'share of the height').toBeGreaterThanOrEqual(0.0179);
   await page.keyboard.press('?');
-  await expect(playground.host.getByRole('dialog', { name: 'Help' })).toBeInViewport({ ratio: 0.99 });
+  await expect(playground.host.getByRole('dialog', { name: t('controls.help') })).toBeInViewport({ ratio: 0.99 });
   await expect.poll(() => playground.host.evaluate(smallestLetter), 'with the help').toBeGreaterThanOrEqual(0.0179);
   await page.keyboard.press('Escape');
   await page.setViewportSize({ width: 390, height: 844 });
@@ -266,7 +267,7 @@ isolated('lecture mode splits a portrait screen between the ring and the guide, 
     for (const shown of await playground.host.locator(part).all()) await expect(shown).toBeInViewport({ ratio: 0.99 });
   }
   // Readers without a keyboard leave with this button.
-  await playground.button('Lecture mode').click();
+  await playground.button(t('controls.lecture')).click();
   await expect(playground.host.locator('.playground')).not.toHaveClass(/\blecture\b/);
 });
 
@@ -274,22 +275,22 @@ test('? opens the help, which lists the keys and restores the focus on closing @
   const playground = await Playground.openPaused(page);
   await playground.writeButton().focus();
   await page.keyboard.press('?');
-  const help = playground.host.getByRole('dialog', { name: 'Help' });
+  const help = playground.host.getByRole('dialog', { name: t('controls.help') });
   await expect(help).toBeVisible();
-  const keys = ['Space, K', '.', ',', '[', ']', '1 – 9', '← → ↑ ↓', 'X, Enter', 'M', 'T', 'W', 'R', 'N', 'B', 'P', 'H'];
+  const keys = [`${t('help.space')}, K`, '.', ',', '[', ']', '1 – 9', '← → ↑ ↓', 'X, Enter', 'M', 'T', 'W', 'R', 'N', 'B', 'P', 'H'];
   for (const key of [...keys, 'Ctrl+Z, ⌘Z', 'Esc', 'F', 'Page ↓', 'Page ↑', 'L', '?']) {
     await expect(help.locator('kbd').getByText(key, { exact: true }).first()).toBeAttached();
   }
   // No key reaches the cluster behind the dialog.
   await press(page, 'w', 'l');
-  await expect(help).toHaveAccessibleName('Help');
-  await expect(playground.writeButton()).toHaveText('Write x=1');
+  await expect(help).toHaveAccessibleName(t('controls.help'));
+  await expect(playground.writeButton()).toHaveText(t('controls.write', 'x', 1));
   await page.keyboard.press('Escape');
   await expect(help).toBeHidden();
   await expect(playground.writeButton()).toBeFocused();
-  await playground.fromMenu('Help');
+  await playground.fromMenu(t('controls.help'));
   await expect(help).toBeVisible();
-  await help.getByRole('button', { name: 'Close' }).click();
+  await help.getByRole('button', { name: t('controls.close') }).click();
   await expect(help).toBeHidden();
 });
 
@@ -318,7 +319,7 @@ test('shortcuts are ignored with Ctrl, Alt or Cmd, except brackets typed with Al
   await expect(playground.host.getByRole('dialog')).toBeHidden();
   // Without a modifier, the same keys work.
   await page.keyboard.press('x');
-  await expect(playground.label(1)).toContainText('crashed');
+  await expect(playground.label(1)).toContainText(t('ring.crashed'));
 });
 
 test('Escape closes the details, and goes to the page if none are open', async ({ page }) => {
@@ -354,13 +355,13 @@ test('the story is one tab stop, and arrow keys move between its lines', async (
 test('arrow keys move through tabs and through menus opened by a shortcut', async ({ page }) => {
   const playground = await Playground.openPaused(page);
   const tab = (name) => playground.host.getByRole('tab', { name });
-  await tabTo(page, playground, tab('What happened'));
-  const bounds = await tab('What happened').boundingBox();
+  await tabTo(page, playground, tab(t('controls.what_happened')));
+  const bounds = await tab(t('controls.what_happened')).boundingBox();
   await page.keyboard.press('ArrowLeft');
-  await expect(tab('Start here')).toBeFocused();
+  await expect(tab(t('controls.first_steps'))).toBeFocused();
   await page.keyboard.press(' ');
-  await expect(tab('Start here')).toHaveAttribute('aria-selected', 'true');
-  expect(await tab('What happened').boundingBox(), 'stays in place').toEqual(bounds);
+  await expect(tab(t('controls.first_steps'))).toHaveAttribute('aria-selected', 'true');
+  expect(await tab(t('controls.what_happened')).boundingBox(), 'stays in place').toEqual(bounds);
   await page.keyboard.press('p');
   const presets = playground.host.locator('#partition button');
   await expect(presets.first()).toBeFocused();

@@ -3,6 +3,7 @@
 
 import AxeBuilder from '@axe-core/playwright';
 
+import { ANY, anyOf, t } from '../texts.mjs';
 import { expect, isolated, Playground } from './playground.mjs';
 
 const TUTORIALS = ['learn.html', 'learn.zh.html'];
@@ -56,7 +57,7 @@ isolated('figures load when the reader scrolls near them, and pause off screen @
   await openTutorial(page, 'learn.html');
   const { scene } = await figure(page, 'timers');
   await expect(scene.locator('figcaption')).toContainText('S1 is the leader.');
-  await scene.getByRole('button', { name: 'Play', exact: true }).click();
+  await scene.getByRole('button', { name: t('controls.play'), exact: true }).click();
   await expect(page.locator('#deaf .playground')).toHaveCount(0);
   expect(watch.requests.join()).not.toMatch(/experiments?[\w-]*\.wasm/);
   await figure(page, 'deaf');
@@ -82,12 +83,12 @@ isolated('a figure draws only its layers, and a restarted server gets its value 
   await playground.call('pause');
   const { traceHash } = await playground.snapshot();
   await playground.set('layers', 'terms links');
-  await expect(host.locator('.face').getByText(/^term \d+$/)).toHaveCount(3);
+  await expect(host.locator('.face').getByText(t('ring.term', /\d+/))).toHaveCount(3);
   await expect(host.locator('.link')).toHaveCount(3);
   await expect(values).toHaveCount(0);
   expect(await playground.timers()).toEqual([]);
   await playground.set('layers', 'vots');
-  await expect(host.getByRole('alert')).toContainText('“vots” is not a layer');
+  await expect(host.getByRole('alert')).toContainText(t('problems.bad_layer', 'vots', ANY));
   await host.evaluate((element) => (element.layers = null));
   await expect.poll(() => playground.timers()).toHaveLength(3);
   expect((await playground.snapshot()).traceHash).toBe(traceHash);
@@ -103,11 +104,11 @@ isolated('layers also apply to the log table and to the saved picture, and a mis
   const bare = await figure(page, 'bare');
   await expect(bare.host.locator('.logs .entry')).toHaveCount(5);
   await expect(bare.host.locator('.logs .role')).toHaveText(['', '', '', '', '']);
-  expect(await bare.call('toSVG')).not.toMatch(/>T1<|term 1|follower/);
+  expect(await bare.call('toSVG')).not.toMatch(anyOf(`>${t('picture.term_in_short', 1)}<`, t('ring.term', 1), t('ring.follower')));
   const typo = new Playground(page.locator('#typo'));
   await typo.ready();
   await expect(typo.host.locator('.logs .entry')).toHaveCount(5);
-  await expect(typo.host.getByRole('alert')).toContainText('“vots” is not a layer');
+  await expect(typo.host.getByRole('alert')).toContainText(t('problems.bad_layer', 'vots', ANY));
 });
 
 isolated('a later command or a click cancels a waiting command, and mistakes are reported', async ({ page, watch }) => {
@@ -127,7 +128,7 @@ isolated('a later command or a click cancels a waiting command, and mistakes are
   await playground.shape(4).click();
   await expect(playground.scene.locator('[data-run]')).toHaveAttribute('data-verdict', 'unclear');
   await expect(playground.call('command', '--do=crsh S1')).rejects.toThrow(/crash/);
-  await expect(playground.host.getByRole('alert')).toContainText('“crsh S1” cannot be run');
+  await expect(playground.host.getByRole('alert')).toContainText(t('problems.bad_phrase', 'crsh S1', ANY));
   await expect(playground.call('holds', 'S1 dances')).rejects.toThrow(/column 4/);
 });
 
@@ -135,7 +136,7 @@ isolated('the page links to the tutorial, which works offline after one visit', 
   watch.expects(/ERR_INTERNET_DISCONNECTED|ERR_ABORTED/);
   const { host } = await Playground.open(page, 'index.html');
   await expect(host.locator('dialog .to-tutorial')).toHaveAttribute('href', 'learn.html');
-  await host.getByRole('link', { name: 'Raft in 30 minutes' }).click();
+  await host.getByRole('link', { name: t('first_steps.read_the_tutorial') }).click();
   await expect(page.locator('#offline')).toBeVisible();
   const { violations } = await new AxeBuilder({ page }).setLegacyMode().options({ resultTypes: ['violations'] }).analyze();
   expect(violations.map(({ id, nodes }) => `${id}: ${nodes[0].target}`)).toEqual([]);

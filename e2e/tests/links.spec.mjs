@@ -1,5 +1,6 @@
 // Links that replay exactly what somebody saw: a recording's code in the URL fragment.
 
+import { ANY, t } from '../texts.mjs';
 import { expect, Playground, test } from './playground.mjs';
 
 /** A history with a crash in it, and its code. */
@@ -24,9 +25,9 @@ test('a link opens paused at exactly the shared moment', async ({ page }) => {
 });
 
 for (const [what, hash, said] of [
-  ['of a later version', 'v9.AAAA', 'version 9'],
-  ['with a wrong character', 'v1.AB!C', 'character 6'],
-  ['that is not whole', 'v1.AAAA', 'This link cannot be opened'],
+  ['of a later version', 'v9.AAAA', t('problems.link_of_other_version', 9, ANY)],
+  ['with a wrong character', 'v1.AB!C', t('problems.link_bad_character', 6, '!')],
+  ['that is not whole', 'v1.AAAA', t('problems.bad_link', ANY)],
 ]) {
   test(`a link ${what} shows a clear error, and a cluster still runs`, async ({ page }) => {
     const playground = await Playground.open(page, `index.html#${hash}`);
@@ -39,8 +40,8 @@ for (const [what, hash, said] of [
 test('a new cluster takes the link out of the address', async ({ page }) => {
   const { code } = await recordCrash(await Playground.openPaused(page, 'index.html?seed=7'));
   const opened = await Playground.open(page, `index.html#${code}`);
-  await opened.button('More').click();
-  await opened.host.getByRole('button', { name: 'New cluster' }).click();
+  await opened.button(t('controls.more')).click();
+  await opened.host.getByRole('button', { name: t('controls.new_cluster') }).click();
   await expect.poll(() => new URL(page.url()).hash).toBe('');
 });
 
@@ -58,7 +59,7 @@ test('a reload keeps a cluster chosen after opening a link', async ({ page }) =>
 test('changing the cluster of a link removes the link from the URL', async ({ page }) => {
   const { code } = await recordCrash(await Playground.openPaused(page, 'index.html?seed=7'));
   const opened = await Playground.open(page, `index.html#${code}`);
-  await opened.button('Previous event').click();
+  await opened.button(t('controls.previous_event')).click();
   expect(new URL(page.url()).hash).toBe(`#${code}`);
   await opened.writeButton().click();
   await expect.poll(() => new URL(page.url()).hash).toBe('');
@@ -89,7 +90,7 @@ test('setState throws on an invalid code and changes nothing', async ({ page }) 
   });
   expect(thrown.same).toBe(true);
   expect(thrown.messages[0]).toContain('must be a string');
-  for (const message of thrown.messages.slice(1)) expect(message).toContain('cannot be opened');
+  for (const message of thrown.messages.slice(1)) expect(message).toMatch(t('problems.bad_link', ANY));
 });
 
 test('a long history is replayed in slices and can be cancelled', async ({ page }) => {
@@ -110,7 +111,7 @@ test('a long history is replayed in slices and can be cancelled', async ({ page 
       }).observe(shadowRoot, { childList: true, subtree: true });
     });
   }, code);
-  expect(progress).toMatch(/Replaying the link: \d+ of 60 s/);
+  expect(progress).toMatch(t('controls.replaying', /\d+/, 60));
   await expect(page).not.toHaveURL(/#/);
   expect((await playground.snapshot()).servers).toHaveLength(5);
 });

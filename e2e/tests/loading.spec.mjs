@@ -7,6 +7,7 @@ import { extname } from 'node:path';
 import { test as base } from '@playwright/test';
 
 import { TYPES } from '../server.mjs';
+import { ANY, t } from '../texts.mjs';
 import { expect, isolated, Playground } from './playground.mjs';
 
 const HASH = /(?<=[-?])[\da-f]{12,16}(?=\.\w|_bg\.wasm|")/g;
@@ -14,7 +15,7 @@ const HASH = /(?<=[-?])[\da-f]{12,16}(?=\.\w|_bg\.wasm|")/g;
 isolated('a first visit requests each required file once, and nothing else @firefox', async ({ page, watch }) => {
   const playground = await Playground.open(page, '');
   await playground.shape(3).click();
-  await expect(playground.label(3)).toContainText('crashed');
+  await expect(playground.label(3)).toContainText(t('ring.crashed'));
   const files = watch.requests.map((address) => new URL(address).pathname.slice(1).replace(HASH, '#'));
   expect(files.filter((name) => !/^(icon|canvas-worker)/.test(name)).sort()).toEqual(
     ['', 'bindings-#.js', 'folder.js', 'page-#.css', 'raft-playground.js', 'styles-#.js', 'texts.en-#.js', 'web-#_bg.wasm'],
@@ -48,8 +49,8 @@ isolated('the button and `ready` both retry a failed load', async ({ page, watch
   await page.unroute('**/*.wasm');
   await expect.poll(isReady).toBe(true);
   await first.button('Try again').click();
-  await first.button('Play').click();
-  await expect(first.host.locator('.headline')).toContainText(/S\d is the leader/);
+  await first.button(t('controls.play')).click();
+  await expect(first.host.locator('.headline')).toContainText(t('story.elected', ANY, ANY));
 });
 
 isolated('an example link hides the cluster until the example has loaded', async ({ page }) => {
@@ -77,17 +78,17 @@ isolated('a lesson opens from a link that is pasted while the program loads', as
 isolated('a damaged file of examples is reported', async ({ page }) => {
   await page.route('**/examples.en-*.js', (route) => route.fulfill({ contentType: 'text/javascript', body: 'export default { chapters: 7 };' }));
   await page.goto('index.html?seed=7');
-  await page.getByRole('button', { name: 'Examples' }).click();
-  await expect(page.locator('.examples').getByRole('alert')).toHaveText('The examples could not be loaded.');
+  await page.getByRole('button', { name: t('examples.examples') }).click();
+  await expect(page.locator('.examples').getByRole('alert')).toHaveText(t('problems.examples_not_loaded'));
 });
 
 isolated('a language that failed to load can be tried again, and its error goes away', async ({ page, watch }) => {
   watch.expects(/ERR_FAILED|failed: /);
   await page.route('**/texts.zh-*', (route) => route.abort(), { times: 1 });
   const playground = await Playground.open(page);
-  await playground.button('中文').click();
-  await expect(page.getByRole('alert')).toContainText('could not be loaded');
-  await playground.button('中文').click();
+  await playground.button(t('controls.other_language')).click();
+  await expect(page.getByRole('alert')).toContainText(t('problems.language_not_loaded'));
+  await playground.button(t('controls.other_language')).click();
   await expect(playground.host.locator('.playground')).toHaveAttribute('lang', 'zh-CN');
   await expect(page.getByRole('alert')).toHaveCount(0);
 });
@@ -126,22 +127,22 @@ test('a cached script whose files are gone offers a reload, which loads the new 
   const first = new Playground(page.locator('#first'));
   await expect(first.host.getByRole('alert')).toContainText('The playground has been updated.');
   await first.button('Reload').click();
-  await first.button('Play').click();
-  await expect(first.host.locator('.headline')).toContainText(/S\d is the leader/);
+  await first.button(t('controls.play')).click();
+  await expect(first.host.locator('.headline')).toContainText(t('story.elected', ANY, ANY));
 });
 
 test('an open page survives a new build, and offers a reload when a file is missing', async ({ page, site }) => {
   await site.open('index.html?seed=7');
   const playground = new Playground(page.locator('raft-playground'));
-  await playground.button('Pause').click();
+  await playground.button(t('controls.pause')).click();
   site.publish();
   await playground.shape(3).click();
-  await playground.button('Examples').click();
+  await playground.button(t('examples.examples')).click();
   await expect(playground.host.locator('.playground > .problem')).toContainText('The playground has been updated.');
   await page.keyboard.press('Escape');
   await Promise.all([page.waitForEvent('load'), playground.button('Reload').click()]);
-  await expect(playground.label(3), 'the reload keeps the cluster').toContainText('crashed');
-  await playground.button('Examples').click();
+  await expect(playground.label(3), 'the reload keeps the cluster').toContainText(t('ring.crashed'));
+  await playground.button(t('examples.examples')).click();
   await expect(playground.host.locator('.examples')).toContainText('split vote');
 });
 

@@ -1,5 +1,6 @@
 // The log table: inspecting entries by pointer and keyboard, and what it highlights.
 
+import { ANY, containing, t } from '../texts.mjs';
 import { expect, Playground, test } from './playground.mjs';
 
 /** Paused, with five entries in every log. */
@@ -20,7 +21,7 @@ async function open(page) {
 async function openLong(page, us) {
   const playground = await Playground.openPaused(page, 'index.html?seed=7&writes-per-second=20');
   await playground.call('seek', us);
-  await expect(playground.clock()).toHaveText(`${us / 1_000_000}.000 s`);
+  await expect(playground.clock()).toHaveText(t('controls.seconds', us));
   // After a seek the logs are drawn later than the clock.
   const { servers } = await playground.snapshot();
   await expect(lastHead(playground)).toHaveText(String(Math.max(...servers.map(({ log }) => log.length)) + 1));
@@ -47,7 +48,7 @@ test('a log that ends off screen shows its last index', async ({ page }) => {
   await expect(playground.host.locator('.ends')).toHaveCount(0);
   await playground.call('seek', 4_000_000);
   const { servers } = await playground.snapshot();
-  await expect(playground.row(crashed).locator('.ends')).toContainText(`ends at ${servers[crashed - 1].log.length}`);
+  await expect(playground.row(crashed).locator('.ends')).toContainText(t('logs.ends_at', servers[crashed - 1].log.length));
   await expect(playground.host.locator('.ends')).toHaveCount(1);
 });
 
@@ -79,9 +80,9 @@ slowly('the table keeps following the end when a scroll event fires mid-render @
     changes.observe(scroller, { childList: true, subtree: true });
   });
   await playground.call('seek', 4_000_000);
-  await expect(playground.clock()).toHaveText('4.000 s');
+  await expect(playground.clock()).toHaveText(t('controls.seconds', 4_000_000));
   await expect(lastHead(playground)).toBeInViewport();
-  await expect(playground.button('To the end')).toHaveCount(0);
+  await expect(playground.button(t('logs.to_the_end'))).toHaveCount(0);
 });
 
 slowly('scrolling back mid-render does not jump to the end @firefox', async ({ page, drawSlowly }) => {
@@ -96,15 +97,15 @@ slowly('scrolling back mid-render does not jump to the end @firefox', async ({ p
     changes.observe(scroller, { childList: true, subtree: true });
   });
   await playground.call('seek', 4_600_000);
-  await expect(playground.clock()).toHaveText('4.600 s');
-  await expect(playground.button('To the end')).toBeVisible();
+  await expect(playground.clock()).toHaveText(t('controls.seconds', 4_600_000));
+  await expect(playground.button(t('logs.to_the_end'))).toBeVisible();
   await expect(heads(playground).first()).toBeInViewport();
 });
 
 test('scrolling back a little keeps the position and the state column, and a button returns to the end', async ({ page }) => {
   const playground = await openLong(page, 4_000_000);
   const scroller = scrollerOf(playground);
-  const button = playground.button('To the end');
+  const button = playground.button(t('logs.to_the_end'));
   const left = () => scroller.evaluate((scroller) => scroller.scrollLeft);
   await expect(button).toBeHidden();
   const end = await left();
@@ -137,12 +138,12 @@ test('scrolling back a little keeps the position and the state column, and a but
 test('clicking an entry shows where it is stored and why it is committed', async ({ page }) => {
   const playground = await open(page);
   await playground.entry(2, 3).click();
-  await expect(details(playground)).toContainText('Entry 3');
-  await expect(details(playground)).toContainText('stored on 5 of 5 voters');
+  await expect(details(playground)).toContainText(t('logs.heading', 3, ANY));
+  await expect(details(playground)).toContainText(t('logs.stored_on_majority', 5, 5));
   await expect(playground.entry(2, 3)).toHaveClass(/\basked\b/);
   // The same index is lit in every log.
   await expect(playground.host.locator('.entry-cell.lit')).toHaveCount(5);
-  await playground.button('Close').click();
+  await playground.button(t('controls.close')).click();
   await expect(details(playground)).toBeHidden();
 });
 
@@ -150,19 +151,19 @@ test('on a phone the Logs tab is restored after the details of an entry close', 
   await page.setViewportSize({ width: 375, height: 667 });
   const playground = await openLongOnPhone(page);
   // Returning to the logs restores their scroll position.
-  await playground.host.getByRole('tab', { name: 'What happened' }).click();
+  await playground.host.getByRole('tab', { name: t('controls.what_happened') }).click();
   await expect(scrollerOf(playground)).toHaveCount(0);
-  await playground.host.getByRole('tab', { name: 'Logs' }).click();
+  await playground.host.getByRole('tab', { name: t('controls.logs') }).click();
   await expect(lastHead(playground)).toBeInViewport();
   await scrollerOf(playground).evaluate((scroller) => scroller.scrollTo(300, 0));
-  await expect(playground.button('To the end')).toBeVisible();
+  await expect(playground.button(t('logs.to_the_end'))).toBeVisible();
   await settle(page);
   const entry = playground.row(2).locator('[data-index="6"] .entry');
   const [before, name] = [await entry.boundingBox(), await entry.getAttribute('aria-label')];
   await entry.click();
   await expect(details(playground)).toBeInViewport({ ratio: 0.9 });
-  await playground.button('Close').click();
-  await expect(playground.host.getByRole('tab', { name: 'Logs' })).toHaveAttribute('aria-selected', 'true');
+  await playground.button(t('controls.close')).click();
+  await expect(playground.host.getByRole('tab', { name: t('controls.logs') })).toHaveAttribute('aria-selected', 'true');
   const same = playground.row(2).getByRole('button', { name, exact: true });
   // A partly covered entry scrolls into view when it gets the focus.
   expect(Math.abs((await same.boundingBox()).x - before.x)).toBeLessThan(10);
@@ -171,7 +172,7 @@ test('on a phone the Logs tab is restored after the details of an entry close', 
 /** Like `openLong`, with the Logs tab open. */
 async function openLongOnPhone(page) {
   const playground = await Playground.openPaused(page, 'index.html?seed=7&writes-per-second=20');
-  await playground.host.getByRole('tab', { name: 'Logs' }).click();
+  await playground.host.getByRole('tab', { name: t('controls.logs') }).click();
   await playground.call('seek', 4_000_000);
   await expect(lastHead(playground)).toBeInViewport();
   return playground;
@@ -187,7 +188,7 @@ test('arrow keys move between entries, and Enter opens the details', async ({ pa
   for (const key of ['ArrowUp', 'ArrowUp']) await page.keyboard.press(key);
   await expect(playground.entry(1, 3)).toBeFocused();
   await page.keyboard.press('Enter');
-  await expect(details(playground)).toContainText('Entry 3');
+  await expect(details(playground)).toContainText(t('logs.heading', 3, ANY));
   // Each log is one tab stop, so Tab moves to the next row.
   await page.keyboard.press('Tab');
   await expect(playground.entry(2, 5)).toBeFocused();
@@ -196,11 +197,11 @@ test('arrow keys move between entries, and Enter opens the details', async ({ pa
 test('both sides of a partition accept writes, and divergent entries are highlighted until overwritten', async ({ page }) => {
   const playground = await open(page);
   const old = await playground.leader();
-  await playground.button('Partition').click();
-  await playground.host.getByRole('button', { name: /in a minority/ }).click();
+  await playground.button(t('cluster.partition')).click();
+  await playground.host.getByRole('button', { name: t('cluster.leader_in_minority', old) }).click();
   await playground.call('seek', 4_000_000);
   const leader = await playground.leader(old);
-  const toOld = playground.button(`Write to S${old}`);
+  const toOld = playground.button(t('controls.write_to', old));
   await toOld.click();
   await playground.call('write', 'x', 'new');
   await playground.call('seek', 4_300_000);
@@ -209,14 +210,14 @@ test('both sides of a partition accept writes, and divergent entries are highlig
   const entry = playground.entry(old, 6);
   await expect(entry).toHaveClass(/\buncommitted\b/);
   await expect(entry).toHaveClass(/\bdiffers\b/);
-  await expect(entry).toHaveAttribute('aria-label', /The leader has a different entry here/);
-  await expect(playground.row(old).locator('.pair.differs')).toContainText('different on the leader');
+  await expect(entry).toHaveAttribute('aria-label', containing(t('logs.differs')));
+  await expect(playground.row(old).locator('.pair.differs')).toContainText(t('logs.value_differs'));
   const label = await entry.locator('b').innerText();
   await entry.click();
   await expect(details(playground).locator('h2')).toContainText(label);
 
   // The entry is overwritten, but its details stay open.
-  await playground.button('Heal').click();
+  await playground.button(t('cluster.heal')).click();
   await playground.call('seek', 6_000_000);
   await expect(playground.host.locator('.entry.differs, .pair.differs')).toHaveCount(0);
   await expect(toOld).toHaveCount(0);
@@ -270,10 +271,10 @@ test('retained entries that a snapshot covers are marked', async ({ page }) => {
   const leader = await playground.leader();
   await playground.shape(leader).focus();
   await page.keyboard.press('m');
-  await playground.host.getByRole('menuitem', { name: 'Take a snapshot' }).click();
+  await playground.host.getByRole('menuitem', { name: t('server.take_snapshot') }).click();
   await playground.call('seek', 2_500_000);
   const covered = (server) => playground.row(server).locator('.entry-cell.in-snapshot .entry');
   await expect(covered(leader)).toHaveCount(5);
-  await expect(covered(leader).first()).toHaveAttribute('aria-label', /This entry is in the snapshot/);
+  await expect(covered(leader).first()).toHaveAttribute('aria-label', containing(t('logs.in_snapshot_too')));
   await expect(covered((leader % 5) + 1)).toHaveCount(0);
 });

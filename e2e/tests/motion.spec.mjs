@@ -1,5 +1,6 @@
 // Messages and clients: interacting with them by mouse, touch and keyboard.
 
+import { ANY, startingWith, t } from '../texts.mjs';
 import { expect, finger, isolated, Playground, test } from './playground.mjs';
 
 /** Paused while the leader's messages with a client's write are in flight. */
@@ -174,9 +175,9 @@ test('clicking a message opens it and pauses, with no other effect', async ({ pa
   const { x, y } = await playground.entries();
   // Beside the message, but within its hit area.
   await page.mouse.click(x + 5, y - 5);
-  await expect(details(playground)).toContainText('AppendEntries request');
+  await expect(details(playground)).toContainText(t('details.request', 'AppendEntries'));
   await expect(details(playground)).toContainText('prevLogIndex');
-  await expect(playground.button('Play')).toBeVisible();
+  await expect(playground.button(t('controls.play'))).toBeVisible();
   await expectUntouched(playground);
   // Keyboard shortcuts still work.
   const words = await details(playground).innerText();
@@ -217,7 +218,7 @@ test('a click that just misses a moving message does nothing', async ({ page }) 
   expect(beside, 'a point on a link, just beside a message').toBeDefined();
   await playground.call('play');
   await page.mouse.click(...beside);
-  await expect(playground.button('Pause')).toBeVisible();
+  await expect(playground.button(t('controls.pause'))).toBeVisible();
   await expectUntouched(playground);
   await expect(details(playground)).toBeHidden();
 });
@@ -244,14 +245,14 @@ test('Duplicate adds a message and Drop removes one', async ({ page }) => {
   const [{ x, y }, ...others] = await playground.messages();
   const count = others.length + 1;
   await page.mouse.click(x, y);
-  await details(playground).getByRole('button', { name: 'Duplicate' }).click();
+  await details(playground).getByRole('button', { name: t('details.duplicate') }).click();
   await expect.poll(() => inFlight(playground)).toBe(count + 1);
   // The details link to the duplicate, and from there back to the original.
-  const copy = details(playground).getByRole('button', { name: /^copy arrives/ });
+  const copy = details(playground).getByRole('button', { name: startingWith(t('details.copy_arrives')) });
   await copy.click();
   await expect(details(playground)).toBeVisible();
   await copy.click();
-  await details(playground).getByRole('button', { name: 'Drop' }).click();
+  await details(playground).getByRole('button', { name: t('details.drop') }).click();
   await expect.poll(() => inFlight(playground)).toBe(count);
   await expect(details(playground)).toBeHidden();
 });
@@ -281,29 +282,29 @@ test('N and B step through the messages in flight', async ({ page }) => {
   const count = await inFlight(playground);
   await playground.host.locator('.playground').focus();
   await page.keyboard.press('n');
-  await expect(details(playground)).toContainText(`1 of ${count} in flight`);
+  await expect(details(playground)).toContainText(t('details.nth', 1, count));
   await page.keyboard.press('n');
-  await expect(details(playground)).toContainText(`2 of ${count} in flight`);
+  await expect(details(playground)).toContainText(t('details.nth', 2, count));
   await page.keyboard.press('b');
-  await expect(details(playground)).toContainText(`1 of ${count} in flight`);
-  await playground.button('Next message').click();
-  await expect(details(playground)).toContainText(`2 of ${count} in flight`);
-  await playground.button('Close').first().click();
+  await expect(details(playground)).toContainText(t('details.nth', 1, count));
+  await playground.button(t('details.next_message')).click();
+  await expect(details(playground)).toContainText(t('details.nth', 2, count));
+  await playground.button(t('controls.close')).first().click();
   await expect(details(playground)).toBeHidden();
 });
 
 test('a client shows its pending request and its answer, and opens by keyboard', async ({ page }) => {
   const playground = await open(page);
-  const client = playground.host.getByRole('button', { name: /^Client 1, / });
+  const client = playground.host.getByRole('button', { name: startingWith(`${t('story.client', 1)}, `) });
   await expect(client).toHaveAccessibleName(/x=1 …/);
-  expect(await playground.texts()).toContain('waiting for x=1');
+  expect(await playground.texts()).toContain(t('picture.waiting_for', 'x=1'));
   await playground.call('seek', 1_150_000);
   await expect(client).toHaveAccessibleName(/✓ x=1/);
-  expect(await playground.texts()).toContain('x=1 written');
+  expect(await playground.texts()).toContain(t('picture.written', 'x=1'));
   await client.focus();
   await page.keyboard.press('Enter');
   const panel = playground.host.locator('.client-details');
-  await expect(panel).toContainText('Client 1 asked');
+  await expect(panel).toContainText(t('story.client_asked_to_write', 1, ANY, 'x=1'));
   await expect(panel.getByRole('listitem')).toHaveCount(2);
   // Each line leads back to its moment.
   await panel.getByRole('button').last().click();

@@ -1,11 +1,12 @@
 // The full page: the first minute, the URL, and startup failures.
 
+import { ANY, t, zh } from '../texts.mjs';
 import { expect, isolated, Playground, test } from './playground.mjs';
 
 test('a first step describes its action, and shows a shortcut only if it has the same effect', async ({ page }) => {
   const playground = await Playground.openPaused(page);
   await playground.call('seek', 1_000_000);
-  await playground.host.getByRole('tab', { name: 'Start here' }).click();
+  await playground.host.getByRole('tab', { name: t('controls.first_steps') }).click();
   const steps = playground.host.locator('.first-steps li button');
   const leader = await playground.leader();
   const follower = (leader % 5) + 1;
@@ -15,11 +16,11 @@ test('a first step describes its action, and shows a shortcut only if it has the
   await expect(steps.nth(0).locator('small'), 'X would restart the follower').toHaveCount(0);
   await steps.nth(2).click();
   const guide = playground.host.locator('.first-steps');
-  await expect(guide).toContainText(`S${leader}’s side is cut off: 2 of 5 servers.`);
-  await expect(guide).toContainText('Crashed servers were restarted first.');
+  await expect(guide).toContainText(t('first_steps.heading_cut_off', leader, 2, 5));
+  await expect(guide).toContainText(t('first_steps.has_restarted'));
   await page.setViewportSize({ width: 390, height: 844 });
-  await playground.button('Heal').click();
-  await expect(guide.locator('.now')).toContainText(`S${leader} copies it to the others.`);
+  await playground.button(t('cluster.heal')).click();
+  await expect(guide.locator('.now')).toContainText(t('first_steps.copying', leader, ANY));
   await expect(guide.locator('.now')).toBeInViewport({ ratio: 0.99 });
 });
 
@@ -28,10 +29,10 @@ test('a first step clicked too early waits for a leader', async ({ page }) => {
   await playground.call('seek', 100_000);
   // The steps appear after the first action.
   await playground.writeButton().click();
-  await playground.host.getByRole('tab', { name: 'Start here' }).click();
+  await playground.host.getByRole('tab', { name: t('controls.first_steps') }).click();
   const step = playground.host.locator('.first-steps li button').nth(2);
   await step.click();
-  await expect(step).toContainText('First the servers have to elect a leader');
+  await expect(step).toContainText(t('first_steps.await_leader'));
   await playground.hurry();
   await expect(playground.host.locator('.link.cut')).toHaveCount(6);
 });
@@ -108,7 +109,7 @@ isolated('everything works under a strict policy @firefox', async ({ page, watch
   await playground.writeButton().click();
   await expect(playground.state(leader)).toHaveText('x 1');
   await playground.shape(leader).click();
-  await expect(playground.label(leader)).toContainText('crashed');
+  await expect(playground.label(leader)).toContainText(t('ring.crashed'));
   await expect.poll(async () => Math.max(...(await playground.sketch()))).toBeGreaterThan(200);
   // The stylesheet has loaded too: without it, the details would not cover the guide.
   await playground.label(leader).click();
@@ -142,8 +143,8 @@ test('starting a new cluster takes two clicks and can be undone', async ({ page 
   const playground = await Playground.openPaused(page);
   await playground.call('seek', 2_000_000);
   const before = await playground.snapshot();
-  await playground.button('More').click();
-  await playground.host.getByRole('button', { name: 'New cluster' }).click();
+  await playground.button(t('controls.more')).click();
+  await playground.host.getByRole('button', { name: t('controls.new_cluster') }).click();
   await expect(playground.story()).toHaveCount(1);
   const { seed } = await playground.snapshot();
   expect(seed).not.toBe('7');
@@ -158,17 +159,17 @@ test('an invalid seed shows a clear error, and a cluster still runs', async ({ p
   let playground;
   for (const seed of ['-1', '18446744073709551616', '1.5', '+7', 'abc']) {
     playground = await Playground.open(page, `index.html?seed=${encodeURIComponent(seed)}`);
-    await expect(message).toContainText(`“${seed}” is not a valid seed: use a whole number from 0 to 18446744073709551615.`);
+    await expect(message).toContainText(t('problems.bad_seed', seed));
   }
   const { seed: instead } = await playground.snapshot();
-  await expect(message).toContainText(`Using seed ${instead} instead.`);
-  await playground.button('中文').click();
-  await expect(message).toContainText('“abc”不是有效的随机种子：应为 0 到 18446744073709551615 之间的整数。');
-  await expect(message).toContainText(`现在改用随机种子 ${instead}。`);
+  await expect(message).toContainText(t('problems.other_seed', instead));
+  await playground.button(t('controls.other_language')).click();
+  await expect(message).toContainText(zh('problems.bad_seed', 'abc'));
+  await expect(message).toContainText(zh('problems.other_seed', instead));
   await playground.call('seek', 2_000_000);
   expect((await playground.snapshot()).leader).toBeTruthy();
-  await playground.button('更多').click();
-  await playground.host.getByRole('button', { name: '新建集群' }).click();
+  await playground.button(zh('controls.more')).click();
+  await playground.host.getByRole('button', { name: zh('controls.new_cluster') }).click();
   await expect(message).toBeHidden();
 });
 
@@ -191,17 +192,17 @@ test('cluster options are stored in the URL and survive a reload', async ({ page
   const address = page.url();
   const again = await Playground.openPaused(page, `index.html${new URL(address).search}`);
   await expect(again.shapes()).toHaveCount(7);
-  await again.button('Cluster').click();
+  await again.button(t('cluster.settings')).click();
   await expect(again.host.locator('#settings').getByRole('switch').first()).toHaveAttribute('aria-checked', 'true');
 });
 
 isolated('the chosen language and theme survive a reload', async ({ page }) => {
   const playground = await Playground.open(page);
-  await playground.button('中文').click();
-  await playground.fromMenu('深色主题');
+  await playground.button(t('controls.other_language')).click();
+  await playground.fromMenu(zh('controls.dark_theme'));
   await page.reload();
   await playground.ready();
-  await expect(playground.button('English')).toBeVisible();
+  await expect(playground.button(zh('controls.other_language'))).toBeVisible();
   await expect(playground.host.locator('.playground')).toHaveAttribute('data-theme', 'dark');
 });
 

@@ -1,5 +1,6 @@
 // What the ring's picture shows by default and on request, and that the canvas agrees with the exported picture.
 
+import { t } from '../texts.mjs';
 import { expect, Playground, test } from './playground.mjs';
 
 /** Paused once every server has committed x=7. */
@@ -26,10 +27,10 @@ test('the default embed shows the logs and a headline, and `guide` shows the lis
   const leader = await playground.leader();
   await playground.shape(leader).click();
   const headline = playground.host.locator('.headline');
-  await expect(headline).toContainText(`S${leader} crashed`);
+  await expect(headline).toContainText(t('story.crashed', leader));
   await expect(playground.story()).toHaveCount(0);
   await playground.set('show', 'ring guide controls');
-  await expect(playground.story().first()).toContainText(`S${leader} crashed`);
+  await expect(playground.story().first()).toContainText(t('story.crashed', leader));
   await expect(headline).toHaveCount(0);
 });
 
@@ -37,15 +38,15 @@ test('countdowns appear only on request', async ({ page }) => {
   const playground = await openWithWrite(page);
   const countdowns = async () => (await playground.texts()).filter((text) => /\d ms$/.test(text));
   const choose = async (name) => {
-    await playground.button('More').click();
+    await playground.button(t('controls.more')).click();
     await playground.host.locator('#more').getByRole('button', { name }).click();
   };
   expect(await countdowns()).toEqual([]);
   const without = await playground.drawnAtLast();
-  await choose('Show countdowns');
+  await choose(t('controls.show_countdowns'));
   await expect.poll(countdowns).toHaveLength(5);
   await expect.poll(() => playground.drawn()).not.toBe(without);
-  await choose('Hide countdowns');
+  await choose(t('controls.hide_countdowns'));
   await expect.poll(countdowns).toEqual([]);
   await playground.set('layers', 'all');
   await expect.poll(countdowns).toHaveLength(5);
@@ -71,10 +72,10 @@ test('the canvas paints a committed entry where the exported picture has it, in 
 test('a frame of a released height shows the whole playground, also with details open', async ({ page }) => {
   await page.setViewportSize({ width: 720, height: 424 });
   const playground = await openWithWrite(page, 'embed.html?seed=7');
-  await expect(playground.button('Play')).toBeInViewport({ ratio: 1 });
+  await expect(playground.button(t('controls.play'))).toBeInViewport({ ratio: 1 });
   await playground.host.locator('.ring .tray').nth(1).click();
   const details = await playground.host.locator('.details').boundingBox();
   const ring = await playground.host.locator('.ring').boundingBox();
   expect(ring.x + ring.width).toBeLessThanOrEqual(details.x);
-  await expect(playground.button('Play')).toBeInViewport({ ratio: 1 });
+  await expect(playground.button(t('controls.play'))).toBeInViewport({ ratio: 1 });
 });

@@ -4,6 +4,7 @@
 import { test as base, expect } from '@playwright/test';
 
 import { port } from '../playwright.config.mjs';
+import { startingWith, t } from '../texts.mjs';
 import { timersIn } from './timers.mjs';
 
 export { expect };
@@ -285,7 +286,7 @@ export class Playground {
   /** Chooses an item of the "More" menu. A hint follows each item's name. */
   async fromMore(name) {
     await this.host.locator('.opens[popovertarget=more]').click();
-    await this.host.locator('#more').getByRole('button', { name: new RegExp(`^${name}`) }).click();
+    await this.host.locator('#more').getByRole('button', { name: startingWith(name) }).click();
   }
 
   /** Presses a button that is in the header if there is room, and in the main menu on a phone. */
@@ -297,8 +298,8 @@ export class Playground {
 
   /** Starts a cluster of another size, as a reader does. */
   async chooseServers(count) {
-    await this.fromHeader('Cluster');
-    await this.host.locator('#settings').getByRole('group', { name: 'servers', exact: false }).first()
+    await this.fromHeader(t('cluster.settings'));
+    await this.host.locator('#settings').getByRole('group', { name: t('cluster.servers') }).first()
       .getByRole('button', { name: String(count), exact: true }).click();
   }
 
@@ -350,10 +351,11 @@ export class Playground {
       return [...words.querySelectorAll('.face')].map((face, index) => ({
         server: index + 1,
         title: labels[index].textContent,
-        term: Number(/(?:term |T)(\d+)/.exec(face.textContent)?.[1]),
+        face: face.textContent,
       }));
     });
-    return servers.filter(({ title }) => /\bleader\b/.test(title)).map(({ server, term }) => ({ server, term }));
+    const termIn = (face) => Number((t('ring.term', /(\d+)/).exec(face) ?? t('picture.term_in_short', /(\d+)/).exec(face))?.[1]);
+    return servers.filter(({ title }) => title.includes(t('ring.leader'))).map(({ server, face }) => ({ server, term: termIn(face) }));
   }
 
   /** How often the slider's cursor moves during the given number of frames. */

@@ -1,5 +1,6 @@
 // Puzzles and predictions on the page. What counts as solved is tested without a browser, in `raft-sim` and `raft-playground`.
 
+import { ANY, inOrder, t } from '../texts.mjs';
 import { expect, Playground, test } from './playground.mjs';
 
 const panel = (playground) => playground.host.locator('.example');
@@ -21,21 +22,21 @@ test('a puzzle in an element can be solved by keyboard and fires `raft-solved`',
 
 test('a guess resumes playback and gets its answer, in an example and in a live cluster', async ({ page }) => {
   const playground = await Playground.open(page, 'index.html#example=split-vote&step=1');
-  const choices = playground.host.getByRole('group', { name: 'Your guess' });
+  const choices = playground.host.getByRole('group', { name: t('practice.your_guess') });
   await choices.getByRole('button', { name: 'S1' }).click();
-  await expect(panel(playground)).toContainText(/You said “S1”. The answer: “Nobody”.*Two votes each/);
-  await playground.button('3 of 3').click();
-  await playground.button('Close the example').click();
+  await expect(panel(playground)).toContainText(inOrder(t('practice.wrong', 'S1', 'Nobody'), 'Two votes each'));
+  await playground.button(t('examples.step_of', 3, 3)).click();
+  await playground.button(t('examples.close')).click();
   await playground.call('seek', 1_000_000);
   await playground.hurry();
-  await playground.fromMore('Ask me what happens next');
+  await playground.fromMore(t('practice.ask_me'));
   await playground.shape(await playground.leader()).click();
   const question = playground.host.locator('.prediction');
   await expect(question).toBeFocused();
   await choices.getByRole('button').first().click();
-  await expect(question).toContainText('expired first');
+  await expect(question).toContainText(t('practice.asked_first', ANY));
   const { servers } = await playground.snapshot();
-  await expect(question).toContainText(`S${servers.find(({ role }) => role === 'candidate').id}’s timer expired first.`);
+  await expect(question).toContainText(t('practice.asked_first', servers.find(({ role }) => role === 'candidate').id));
 });
 
 test('predictions show that they are on, and a question waits for the last heartbeat', async ({ page }) => {
@@ -48,25 +49,25 @@ test('predictions show that they are on, and a question waits for the last heart
   }, leader);
   const heartbeats = async () => (await playground.snapshot()).messages.filter(({ from }) => from === leader);
   expect(await heartbeats()).not.toEqual([]);
-  await playground.fromMore('Ask me what happens next');
+  await playground.fromMore(t('practice.ask_me'));
   const question = playground.host.locator('.prediction');
-  await expect(question).toContainText('Predictions are on.');
+  await expect(question).toContainText(t('practice.questions_are_on'));
   await playground.shape(leader).click();
-  await expect(question).toContainText('Who will ask for votes first?');
+  await expect(question).toContainText(t('practice.who_asks_first', leader));
   expect(await heartbeats()).toEqual([]);
   expect((await playground.snapshot()).playing).toBe(false);
-  await playground.button('Asking').click();
+  await playground.button(t('practice.asking')).click();
   await expect(playground.host.locator('.asking, .prediction')).toHaveCount(0);
 });
 
 test('a click makes a puzzle’s only move, and a miss says what happened instead', async ({ page }) => {
   const playground = await Playground.openPaused(page, 'index.html#puzzle=a-tie');
   await playground.shape(1).click();
-  await expect(playground.label(1)).toContainText('candidate');
+  await expect(playground.label(1)).toContainText(t('ring.candidate'));
   await playground.hurry();
-  await playground.button('Play').click();
+  await playground.button(t('controls.play')).click();
   const news = panel(playground).locator('.news p');
-  await expect(news).toHaveText(/^Not solved yet: S1 .*leader.*Make another move/);
+  await expect(news).toHaveText(t('practice.not_solved_after', t('story.elected', 1, ANY)));
   await expect(news).toHaveCSS('color', await panel(playground).locator('h2').evaluate((title) => getComputedStyle(title).color));
 });
 
@@ -75,8 +76,8 @@ test('a solved built-in puzzle asks for a name on the full page, but not in an e
     const playground = await Playground.openPaused(page, address);
     await playground.hurry();
     await playground.shape(1).click();
-    await playground.button('Play').click();
-    await expect(panel(playground)).toContainText('Solved in 1 move');
-    await expect(playground.button('Add your name and answer'), address).toHaveCount(count);
+    await playground.button(t('controls.play')).click();
+    await expect(panel(playground)).toContainText(t('practice.solved_in', 1));
+    await expect(playground.button(t('lesson.sign')), address).toHaveCount(count);
   }
 });

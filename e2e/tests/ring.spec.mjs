@@ -1,5 +1,6 @@
 // The ring's links and the ways to cut them: clicks, lines, menus, sliders and keys. Also checks that nine servers fit.
 
+import { containing, inOrder, t } from '../texts.mjs';
 import { expect, finger, Playground, test } from './playground.mjs';
 
 const link = (playground, a, b) => playground.host.locator(`[data-link="${a} ${b}"]`);
@@ -21,20 +22,20 @@ test('clicking a link cuts or heals it, and its details control each direction @
   const playground = await openWithLeader(page);
   const { x, y } = await middle(playground, 1, 2);
   await page.mouse.click(x, y);
-  await expect(link(playground, 1, 2)).toHaveAccessibleName('Link S1 – S2, cut');
+  await expect(link(playground, 1, 2)).toHaveAccessibleName(`${t('cluster.link', 1, 2)}, ${t('cluster.link_cut')}`);
   await expect(cut(playground)).toHaveCount(1);
   // The story stays visible.
   await expect(playground.host.locator('.details')).toHaveCount(0);
   await expect(playground.story().first()).toContainText('S1');
   await page.mouse.click(x, y, { button: 'right' });
   const details = playground.host.locator('.link-details');
-  await expect(details.getByRole('heading', { name: 'Link S1 – S2' })).toBeVisible();
-  await details.getByRole('button', { name: 'Heal S1 → S2' }).click();
-  await expect(link(playground, 1, 2)).toHaveAccessibleName('Link S1 – S2, no messages from S2 to S1');
+  await expect(details.getByRole('heading', { name: t('cluster.link', 1, 2) })).toBeVisible();
+  await details.getByRole('button', { name: t('details.heal_direction', 1, 2) }).click();
+  await expect(link(playground, 1, 2)).toHaveAccessibleName(`${t('cluster.link', 1, 2)}, ${t('cluster.link_cut_one_way', 2, 1)}`);
   await expect(playground.host.locator('.barriers path'), 'a bar, and the shaft and head of an arrow').toHaveCount(3);
   await page.mouse.click(x, y);
-  await expect(link(playground, 1, 2)).toHaveAccessibleName('Link S1 – S2, works');
-  await details.getByRole('button', { name: 'Close' }).click();
+  await expect(link(playground, 1, 2)).toHaveAccessibleName(`${t('cluster.link', 1, 2)}, ${t('cluster.link_works')}`);
+  await details.getByRole('button', { name: t('controls.close') }).click();
   await expect(details).toHaveCount(0);
 });
 
@@ -49,11 +50,11 @@ test('links are one tab stop before the servers', async ({ page }) => {
   await page.keyboard.press('ArrowLeft');
   await expect(link(playground, 4, 5)).toBeFocused();
   await page.keyboard.press('Enter');
-  await expect(link(playground, 4, 5)).toHaveAccessibleName(/cut/);
+  await expect(link(playground, 4, 5)).toHaveAccessibleName(containing(t('cluster.link_cut')));
   await expect(link(playground, 4, 5)).toBeFocused();
   await page.keyboard.press('h');
   await expect(cut(playground)).toHaveCount(0);
-  await expect(playground.story().first()).toContainText(/whole|healed/i);
+  await expect(playground.story().first()).toContainText(t('story.healed_all'));
 });
 
 test('a line across the ring splits the servers @firefox', async ({ page }) => {
@@ -69,7 +70,7 @@ test('a line across the ring splits the servers @firefox', async ({ page }) => {
   await expect(line).toHaveCount(0);
   await expect(cut(playground)).toHaveCount(6);
   await expect(playground.story().first()).toContainText('S1 S2 S5 | S3 S4');
-  await playground.button('Heal').click();
+  await playground.button(t('cluster.heal')).click();
   await expect(cut(playground)).toHaveCount(0);
 });
 
@@ -80,29 +81,29 @@ test('P opens the partition menu, choosing closes it, and Escape restores the fo
   await page.keyboard.press('p');
   const menu = playground.host.locator('#partition');
   await expect(menu).toBeVisible();
-  await expect(menu.getByRole('button', { name: `Leader S${leader} alone` })).toBeFocused();
+  await expect(menu.getByRole('button', { name: t('cluster.leader_alone', leader) })).toBeFocused();
   await page.keyboard.press('Enter');
   await expect(menu).toBeHidden();
   await expect(cut(playground)).toHaveCount(4);
-  await expect(playground.shape(leader)).toHaveAccessibleName(/isolated/);
-  await playground.button('Partition').focus();
+  await expect(playground.shape(leader)).toHaveAccessibleName(containing(t('ring.isolated')));
+  await playground.button(t('cluster.partition')).focus();
   await page.keyboard.press('Enter');
   await expect(menu).toBeVisible();
   await page.keyboard.press('Escape');
   await expect(menu).toBeHidden();
-  await expect(playground.button('Partition')).toBeFocused();
+  await expect(playground.button(t('cluster.partition'))).toBeFocused();
 });
 
 test('a network slider applies its value once, on release', async ({ page }) => {
   const playground = await openWithLeader(page);
-  await playground.button('Cluster').click();
-  const lost = playground.host.locator('#settings').getByLabel('lost');
+  await playground.button(t('cluster.settings')).click();
+  const lost = playground.host.locator('#settings').getByLabel(t('cluster.loss'));
   await lost.focus();
   await page.keyboard.press('End');
-  await expect(lost).toHaveAttribute('aria-valuetext', '100%');
-  await expect(playground.story().first()).toContainText('100%');
+  await expect(lost).toHaveAttribute('aria-valuetext', t('cluster.percent', 1_000_000));
+  await expect(playground.story().first()).toContainText(t('story.all_links_set', t('story.loss', 1_000_000)));
   await page.keyboard.press('Home');
-  await expect(playground.story().first()).toContainText(' 0%');
+  await expect(playground.story().first()).toContainText(t('story.all_links_set', t('story.loss', 0)));
   await page.keyboard.press('Escape');
 });
 
@@ -144,7 +145,7 @@ test('the mouse hits nothing beside a link or a server, and on a phone an open m
   expect(name.y - edge).toBeGreaterThan(1);
   expect(await hit({ x: server.x + server.width / 2, y: edge - 2 })).toBe('3');
   expect(await hit({ x: server.x + server.width / 2, y: (edge + name.y) / 2 })).toBeUndefined();
-  await playground.button('Partition').click();
+  await playground.button(t('cluster.partition')).click();
   const menu = await playground.host.locator('#partition').boundingBox();
   expect(menu.y + menu.height).toBeLessThanOrEqual((await playground.host.locator('.transport').boundingBox()).y);
   await page.keyboard.press('Escape');
@@ -193,16 +194,17 @@ test('on a phone a menu opens next to its button, and a submenu replaces it', as
     expect(Math.abs(y + height - row.y)).toBeLessThan(12);
   };
   const more = playground.host.locator('#more');
-  await playground.button('Partition').click();
+  await playground.button(t('cluster.partition')).click();
   await isNextToRow(playground.host.locator('#partition'));
-  await playground.button('More').click();
+  await playground.button(t('controls.more')).click();
   await isNextToRow(more);
-  await more.getByRole('button', { name: 'Legend' }).click();
+  await more.getByRole('button', { name: t('controls.signs') }).click();
   await isNextToRow(playground.host.locator('#signs'));
   await expect(more).toBeHidden();
 
-  const opener = await playground.button('Menu').boundingBox();
-  for (const [name, id] of [['Share', '#share'], ['Cluster', '#settings'], ['Rules', '#rules'], ['Lesson', '#lesson']]) {
+  const opener = await playground.button(t('controls.menu')).boundingBox();
+  for (const [key, id] of [['share.share', '#share'], ['cluster.settings', '#settings'], ['rules.rules', '#rules'], ['lesson.lesson', '#lesson']]) {
+    const name = t(key);
     await page.keyboard.press('Escape');
     await playground.fromMenu(name);
     const menu = playground.host.locator(id);
@@ -216,18 +218,21 @@ test('the legend names the last messages, and adds new signs without moving the 
   const playground = await openWithLeader(page);
   const signs = playground.host.locator('#signs');
   await playground.call('play');
-  await playground.button('More').click();
-  await playground.host.locator('#more').getByRole('button', { name: 'Legend' }).click();
-  const heartbeat = signs.getByText('heartbeat', { exact: true });
+  await playground.button(t('controls.more')).click();
+  await playground.host.locator('#more').getByRole('button', { name: t('controls.signs') }).click();
+  const heartbeat = signs.getByText(t('ring.legend_heartbeat'), { exact: true });
   await expect(heartbeat).toBeVisible();
-  await expect(signs.getByText('client request')).toHaveCount(0);
+  await expect(signs.getByText(t('ring.legend_request'))).toHaveCount(0);
   // Finds and measures in one step: when a sign is added, each element takes the content of its neighbour.
   const bounds = () =>
-    signs.evaluate((legend) => [...legend.querySelectorAll('li')].find((sign) => sign.textContent === 'heartbeat').getBoundingClientRect().toJSON());
+    signs.evaluate(
+      (legend, name) => [...legend.querySelectorAll('li')].find((sign) => sign.textContent === name).getBoundingClientRect().toJSON(),
+      t('ring.legend_heartbeat'),
+    );
   const before = await bounds();
   await playground.call('write', 'x', '1');
-  await expect(signs.getByText('client request')).toBeVisible();
-  await expect(signs.getByText('reply to a client')).toBeVisible();
+  await expect(signs.getByText(t('ring.legend_request'))).toBeVisible();
+  await expect(signs.getByText(t('ring.legend_answer'))).toBeVisible();
   expect(await bounds()).toEqual(before);
   await page.keyboard.press('Escape');
 });
@@ -259,9 +264,9 @@ test.describe('touch', () => {
     const touch = await finger(page);
     const hint = playground.host.locator('.draw-hint');
     const ask = async () => {
-      await playground.button('Partition').click();
-      await playground.host.getByRole('button', { name: 'Draw a line' }).click();
-      await expect(hint).toContainText('Draw a line across the ring');
+      await playground.button(t('cluster.partition')).click();
+      await playground.host.getByRole('button', { name: t('cluster.draw_line') }).click();
+      await expect(hint).toContainText(t('cluster.draw_line_now'));
     };
     await ask();
     // Escape cancels drawing.
@@ -338,10 +343,10 @@ test('a term and a vote that a stalled disk has not saved are outlined', async (
   await playground.call('seek', 10_000);
   const server = playground.host.locator('[data-server="2"]');
   await server.click({ button: 'right' });
-  await playground.host.getByRole('menuitemradio', { name: 'stalled' }).click();
+  await playground.host.getByRole('menuitemradio', { name: t('server.disk_stalled') }).click();
   await page.keyboard.press('Escape');
   await playground.call('seek', 1_000_000);
-  await expect(server).toHaveAttribute('aria-label', /term not on disk, vote not on disk/);
+  await expect(server).toHaveAttribute('aria-label', inOrder(t('ring.term_not_on_disk'), t('ring.vote_not_on_disk')));
   const frames = (part) => part.locator('path[stroke-dasharray]');
   await expect(frames(playground.face(2))).toHaveCount(1);
   await expect(frames(playground.label(2))).toHaveCount(1);

@@ -1,5 +1,6 @@
 // Actions on a server, its details, and the cluster's options.
 
+import { ANY, startingWith, t } from '../texts.mjs';
 import { expect, Playground, test } from './playground.mjs';
 
 /** Paused at one second, with a leader. */
@@ -16,8 +17,8 @@ test('right-clicking a server opens a working menu @firefox', async ({ page }) =
   const { playground, leader } = await openWithLeader(page);
   await playground.shape(leader).click({ button: 'right' });
   await expect(menu(playground)).toBeVisible();
-  await expect(menu(playground).getByRole('menuitem', { name: 'Transfer leadership to it' })).toHaveAttribute('title', 'It is already the leader');
-  await menu(playground).getByRole('menuitem', { name: /^Pause/ }).click();
+  await expect(menu(playground).getByRole('menuitem', { name: t('server.transfer') })).toHaveAttribute('title', t('server.leads_already'));
+  await menu(playground).getByRole('menuitem', { name: t('server.pause') }).click();
   await expect(menu(playground)).toBeHidden();
   await expect(playground.host.locator('.stage')).toBeFocused();
   const { servers } = await playground.snapshot();
@@ -51,25 +52,25 @@ test('a menu at the edge of a phone screen is fully visible', async ({ page }) =
 test('server details show the state from figure 2 and the last role change', async ({ page }) => {
   const { playground, leader } = await openWithLeader(page);
   await playground.label(leader).click();
-  await expect(details(playground).locator('.stage-box.now')).toContainText('leader');
+  await expect(details(playground).locator('.stage-box.now')).toContainText(t('ring.leader'));
   await expect(details(playground).locator('.way.lit')).toHaveCount(1);
-  await expect(details(playground).locator('.role-diagram p')).toContainText('votes and needed');
+  await expect(details(playground).locator('.role-diagram p')).toContainText(t('server.won', ANY, 3));
   // Expand the collapsed sections.
   await details(playground).locator('details:not([open]) > summary').evaluateAll((all) => all.forEach((one) => one.click()));
   for (const field of ['currentTerm', 'votedFor', 'commitIndex', 'lastApplied', 'nextIndex', 'matchIndex']) {
     await expect(details(playground).getByText(field, { exact: true })).toBeVisible();
   }
-  await playground.button('Close').click();
+  await playground.button(t('controls.close')).click();
   await expect(details(playground)).toHaveCount(0);
 });
 
 test('an incompatible option is disabled with an explanation', async ({ page }) => {
   const { playground } = await openWithLeader(page);
-  await playground.button('Cluster').click();
-  const lease = playground.host.getByRole('switch', { name: /^Lease reads/ });
+  await playground.button(t('cluster.settings')).click();
+  const lease = playground.host.getByRole('switch', { name: startingWith(t('cluster.lease_reads')) });
   await expect(lease).toHaveAttribute('aria-disabled', 'true');
-  await expect(lease).toContainText('require CheckQuorum');
-  await playground.host.getByRole('switch', { name: /^CheckQuorum/ }).click();
+  await expect(lease).toContainText(t('cluster.lease_without_check_quorum'));
+  await playground.host.getByRole('switch', { name: startingWith(t('cluster.check_quorum')) }).click();
   await lease.click();
   await expect(lease).toHaveAttribute('aria-checked', 'true');
 });
@@ -78,11 +79,11 @@ test('a warning is shown while any rule is off', async ({ page }) => {
   const { playground } = await openWithLeader(page);
   const warning = playground.host.locator('header .warning:visible');
   await expect(warning).toHaveCount(0);
-  await playground.fromMenu('Rules');
+  await playground.fromMenu(t('rules.rules'));
   const rules = playground.host.locator('.rules');
   await rules.getByRole('switch').first().click();
-  await expect(warning).toHaveText('Not Raft: 1 rule off', { useInnerText: true });
-  await rules.getByRole('button', { name: 'All on' }).click();
+  await expect(warning).toHaveText(t('rules.not_raft', 1), { useInnerText: true });
+  await rules.getByRole('button', { name: t('rules.all_on') }).click();
   await expect(warning).toHaveCount(0);
 });
 
@@ -92,15 +93,15 @@ for (const [width, height] of [[1280, 720], [375, 667]]) {
     const { playground, leader } = await openWithLeader(page);
     const story = playground.host.locator('.story');
     await playground.shape(leader).click();
-    await expect(playground.story().first()).toContainText(`S${leader} crashed`);
+    await expect(playground.story().first()).toContainText(t('story.crashed', leader));
     await expect(story).toBeInViewport({ ratio: 1 });
     await expect(details(playground)).toHaveCount(0);
     await playground.call('seek', 2_000_000);
     const next = await playground.leadership(leader);
-    const line = playground.story().filter({ hasText: `S${next.server} is the leader of term ${next.term}` });
-    await line.getByRole('button', { name: /^why/ }).click();
-    await expect(details(playground)).toContainText(/\d of 5 servers voted for it/);
-    await playground.button('Close').click();
+    const line = playground.story().filter({ hasText: t('story.elected', next.server, next.term) });
+    await line.getByRole('button', { name: startingWith(t('controls.why')) }).click();
+    await expect(details(playground)).toContainText(t('reasons.majority_voted', /\d/, 5));
+    await playground.button(t('controls.close')).click();
     await expect(line).toBeInViewport();
   });
 }
@@ -139,13 +140,13 @@ test('panels over the guide do not move or cover Play or the ring', async ({ pag
     await playground.label(leader).click();
     await expect(panel).toContainText(`S${leader}`);
     await expectUnmoved('details');
-    await playground.button('Close').click();
+    await playground.button(t('controls.close')).click();
     await playground.host.locator('.verdict').click();
-    await expect(panel).toContainText('Election Safety');
+    await expect(panel).toContainText(t('properties.election_safety'));
     await expectUnmoved('guarantees');
-    await playground.button('Close').click();
+    await playground.button(t('controls.close')).click();
     await branches.click();
-    await expect(panel).toContainText('branches off at');
+    await expect(panel).toContainText(t('time.begins_at'));
     await expectUnmoved('branches');
     await branches.click();
     await expect(panel).toHaveCount(0);
@@ -161,18 +162,18 @@ test('Back returns to the previous details, and Close returns to the guide', asy
   const { playground, leader } = await openWithLeader(page);
   const heading = details(playground).locator('h2');
   await playground.label(leader).click();
-  await expect(playground.button('Back')).toHaveCount(0);
+  await expect(playground.button(t('controls.back'))).toHaveCount(0);
   await playground.entry(2, 1).click();
-  await expect(heading).toContainText('Entry 1');
-  await details(playground).getByRole('button', { name: 'why?' }).first().click();
+  await expect(heading).toContainText(t('logs.heading', 1, ANY));
+  await details(playground).getByRole('button', { name: t('controls.why') }).first().click();
   await expect(playground.host.locator('.event-details')).toBeVisible();
-  await playground.button('Back').click();
-  await expect(heading).toContainText('Entry 1');
-  await playground.button('Back').click();
-  await expect(heading).toContainText(`S${leader} leader`);
-  await expect(playground.button('Back')).toHaveCount(0);
+  await playground.button(t('controls.back')).click();
+  await expect(heading).toContainText(t('logs.heading', 1, ANY));
+  await playground.button(t('controls.back')).click();
+  await expect(heading).toContainText(`S${leader} ${t('ring.leader')}`);
+  await expect(playground.button(t('controls.back'))).toHaveCount(0);
   await playground.entry(2, 1).click();
-  await playground.button('Close').click();
+  await playground.button(t('controls.close')).click();
   await expect(details(playground)).toHaveCount(0);
   await expect(playground.story().first()).toBeInViewport();
 });

@@ -1,5 +1,6 @@
 // An article's text controls its playgrounds and reflects their state.
 
+import { ANY, t, zh } from '../texts.mjs';
 import { expect, Playground, test } from './playground.mjs';
 import { timersIn } from './timers.mjs';
 
@@ -71,11 +72,11 @@ test('an example that fails to load shows an error and can be retried', async ({
 test('a failed command explains why', async ({ page }) => {
   const one = await open(page);
   for (const [words, problem] of [
-    ['--explode', '“--explode” is unknown'],
-    ['--crash=9', '“--crash=9”'],
-    ['--crash', '“--crash”'],
-    ['--seek=soon --isolate-leader', 'is not a valid time'],
-    ['--crash=1,2,3,4,5 --crash-leader', 'There is no leader'],
+    ['--explode', t('problems.bad_command', '--explode', ANY)],
+    ['--crash=9', t('problems.bad_command', '--crash=9', ANY)],
+    ['--crash', t('problems.bad_command', '--crash', ANY)],
+    ['--seek=soon --isolate-leader', t('problems.bad_at', ANY)],
+    ['--crash=1,2,3,4,5 --crash-leader', t('problems.no_leader')],
   ]) {
     await expect(one.call('command', words)).rejects.toThrow();
     await expect(one.host.getByRole('alert')).toContainText(problem);
@@ -135,7 +136,7 @@ test('a page can control an iframe that allows its origin', async ({ page, watch
     <iframe id="allowed" src="http://localhost:${port}/embed.html?seed=7&origin=${origin}"></iframe>
     <iframe id="other" src="http://localhost:${port}/embed.html?seed=7"></iframe>`);
   await page.getByRole('button', { name: 'Crash' }).click();
-  await page.frameLocator('#near').getByRole('button', { name: /S2, crashed/ }).waitFor();
+  await page.frameLocator('#near').getByRole('button', { name: `S2, ${t('ring.crashed')}` }).waitFor();
   const results = await page.evaluate(async () => {
     const { connect } = await import('./frame.js');
     const [allowed, other] = ['#allowed', '#other'].map((id) => connect(document.querySelector(id)));
@@ -169,12 +170,12 @@ test('`show="all"` in an article offers examples and includes the language when 
   await all.ready();
   await expect(all.clock()).toHaveCSS('direction', 'ltr');
   await page.evaluate(() => (navigator.clipboard.writeText = async (text) => void (globalThis.copied = text)));
-  await all.button('分享').click();
-  for (const [item, code] of [[/复制元素/, 'lang="zh-CN"'], [/复制 iframe/, 'embed.html?lang=zh-CN#v1.']]) {
+  await all.button(zh('share.share')).click();
+  for (const [item, code] of [[zh('share.element'), 'lang="zh-CN"'], [zh('share.frame'), 'embed.html?lang=zh-CN#v1.']]) {
     await all.host.getByRole('button', { name: item }).click();
     await expect.poll(() => page.evaluate(() => globalThis.copied)).toContain(code);
   }
-  await all.button('示例').click();
+  await all.button(zh('examples.examples')).click();
   await all.host.locator('#examples summary').last().click();
   await all.host.locator('#examples [popovertargetaction=hide]:visible').first().click();
   await expect(all.host.locator('.example')).toBeVisible();
@@ -195,7 +196,7 @@ test('the SVG export is vector-only with no clipped text, and a policy that bloc
   });
   expect(outside).toEqual([0, 0]);
   expect(timersIn(await all.call('toSVG'))).toHaveLength(5);
-  await all.button('Share').click();
-  await all.host.getByRole('button', { name: /Save as PNG/ }).click();
-  await expect(all.host.getByRole('alert')).toContainText('img-src data:');
+  await all.button(t('share.share')).click();
+  await all.host.getByRole('button', { name: t('share.png') }).click();
+  await expect(all.host.getByRole('alert')).toContainText(t('problems.no_png', 'img-src data:'));
 });

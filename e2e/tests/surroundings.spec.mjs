@@ -1,5 +1,6 @@
 // The element in unusual pages: printed, in other documents, under strict policies, and with two versions loaded.
 
+import { t, zh } from '../texts.mjs';
 import { expect, isolated, Playground } from './playground.mjs';
 import { timersIn } from './timers.mjs';
 
@@ -29,7 +30,7 @@ isolated('printing shows the current moment, dark on white', async ({ page }) =>
   await say('beforeprint');
   await expect(sheet).toBeVisible();
   await expect(first.host.locator('.playground')).toBeHidden();
-  await expect(sheet).toContainText('leader');
+  await expect(sheet).toContainText(t('ring.leader'));
   expect(timersIn(await sheet.innerHTML()), 'the timers from the canvas').toHaveLength(5);
   await expect(sheet.getByText('S1', { exact: true }).first()).toHaveCSS('fill', 'rgb(26, 29, 36)');
   await say('afterprint');
@@ -43,7 +44,7 @@ isolated('printing works for an element that has not been used', async ({ page }
   await expect(page.locator('#first .playground')).toBeVisible();
   await page.emulateMedia({ media: 'print' });
   await page.evaluate(() => dispatchEvent(new Event('beforeprint')));
-  await expect(sheet).toContainText('follower');
+  await expect(sheet).toContainText(t('ring.follower'));
   await expect(page.locator('#first .transport')).toBeHidden();
 });
 
@@ -60,7 +61,7 @@ isolated('an element keeps running when moved into an iframe, and survives the r
   const framed = new Playground(page.frameLocator('iframe').locator('raft-playground'));
   await expect(framed.host.locator('.playground')).toHaveCSS('color-scheme', 'dark');
   await expect(framed.host.locator('.playground')).toHaveCSS('border-radius', '12px');
-  await framed.button('Play').click();
+  await framed.button(t('controls.play')).click();
   await expect.poll(() => page.evaluate(() => globalThis.moved.snapshot().nowUs)).toBeGreaterThan(1_000_000);
   const isConnected = await page.evaluate(() => {
     document.querySelector('iframe').remove();
@@ -105,8 +106,8 @@ isolated('properties set during loading apply, including on an element added lat
   // Three servers, of which S2 has crashed.
   const state = 'v1.0gsPDoIhVgfhmoYAAAAB';
   const roles = ['follower', 'crashed', 'follower'];
-  expect(await add('zh', state)).toEqual([roles, expect.stringContaining('宕机')]);
-  expect(await add('en', state)).toEqual([roles, expect.stringContaining('crashed')]);
+  expect(await add('zh', state)).toEqual([roles, expect.stringContaining(zh('story.crashed', 2))]);
+  expect(await add('en', state)).toEqual([roles, expect.stringContaining(t('story.crashed', 2))]);
 });
 
 for (const [missing, policy] of [

@@ -1,5 +1,6 @@
 // Time travel: the slider by mouse and keyboard, stepping, the story, and changing the past.
 
+import { ANY, t } from '../texts.mjs';
 import { expect, Playground, test } from './playground.mjs';
 
 /** Two seconds with a write in each, paused at the end. */
@@ -33,12 +34,12 @@ test('dragging the slider rewinds and restores the state @firefox', async ({ pag
   await expectStates(playground, 'x old');
   expect(await playground.seconds()).toBeCloseTo(1.4, 1);
   await page.mouse.move(before.x, before.y, { steps: 4 });
-  await expectStates(playground, 'empty');
+  await expectStates(playground, t('logs.state_empty'));
   await page.mouse.up();
 
   // After the button is released the pointer moves nothing.
   await page.mouse.move(now.x, now.y, { steps: 2 });
-  await expectStates(playground, 'empty');
+  await expectStates(playground, t('logs.state_empty'));
   expect(await playground.seconds()).toBeCloseTo(0.9, 1);
 
   await page.mouse.move(before.x, before.y);
@@ -65,9 +66,9 @@ test('time stays paused where the slider is released, even if it was playing', a
   };
   for (const goBack of [drag, key]) {
     await playground.call('play');
-    await expect(playground.button('Pause')).toBeVisible();
+    await expect(playground.button(t('controls.pause'))).toBeVisible();
     await goBack();
-    await expect(playground.button('Play')).toBeVisible();
+    await expect(playground.button(t('controls.play'))).toBeVisible();
     expect((await playground.snapshot()).playing).toBe(false);
   }
   // A script can seek without pausing.
@@ -81,7 +82,7 @@ test('the slider responds to the keyboard', async ({ page }) => {
   const slider = playground.slider();
   await slider.focus();
   await page.keyboard.press('Home');
-  await expect(playground.clock()).toHaveText('0.000 s');
+  await expect(playground.clock()).toHaveText(t('controls.seconds', 0));
   await expect(slider).toHaveAttribute('aria-valuenow', '0');
   expect((await playground.snapshot()).servers.every(({ log }) => log.length === 0)).toBe(true);
   const seconds = [0];
@@ -105,13 +106,13 @@ test('the step buttons move one event forward and back', async ({ page }) => {
   const hash = async () => (await playground.snapshot()).traceHash;
   const hashes = [await hash()];
   for (const _ of [1, 2, 3]) {
-    await playground.button('Next event').click();
+    await playground.button(t('controls.next_event')).click();
     await expect.poll(hash).not.toBe(hashes.at(-1));
     hashes.push(await hash());
   }
   expect(new Set(hashes).size).toBe(4);
   for (const before of hashes.slice(1, -1).reverse()) {
-    await playground.button('Previous event').click();
+    await playground.button(t('controls.previous_event')).click();
     await expect.poll(hash).toBe(before);
   }
 });
@@ -120,12 +121,12 @@ test('clicking a story line jumps to its moment', async ({ page }) => {
   const playground = await twoWrites(page);
   // As far back as the story has room for; scrolling draws the rest.
   await playground.host.locator('.story .scroller').focus();
-  const line = playground.story().filter({ hasText: /appended x=new/ }).last();
+  const line = playground.story().filter({ hasText: t('story.appended', ANY, 'x=new') }).last();
   const when = await line.locator('.when').innerText();
   await line.locator('.when').click();
-  await expect(playground.clock()).toHaveText(`${when} s`);
+  await expect(playground.clock()).toHaveText(t('controls.seconds', Math.round(when * 1_000_000)));
   await expect(playground.state(1)).toHaveText('x old');
-  await expect(playground.story().first()).toContainText('appended x=new');
+  await expect(playground.story().first()).toContainText(t('story.appended', ANY, 'x=new'));
 });
 
 test('playing moves the clock and the end of every lane, pausing stops them', async ({ page }) => {
@@ -133,9 +134,9 @@ test('playing moves the clock and the end of every lane, pausing stops them', as
   await playground.call('seek', 1_000_000);
   const speed = playground.host.locator('.speed');
   const before = await speed.boundingBox();
-  await playground.button('Play').click();
-  await expect(playground.button('Pause')).toBeVisible();
-  await expect(playground.button('Next event')).toBeHidden();
+  await playground.button(t('controls.play')).click();
+  await expect(playground.button(t('controls.pause'))).toBeVisible();
+  await expect(playground.button(t('controls.next_event'))).toBeHidden();
   expect(await speed.boundingBox(), 'stays in place').toEqual(before);
   const apart = await playground.host.evaluate(async ({ shadowRoot }) => {
     const left = (selector) => shadowRoot.querySelector(selector).getBoundingClientRect().left;
@@ -149,8 +150,8 @@ test('playing moves the clock and the end of every lane, pausing stops them', as
   });
   expect(apart, 'pixels between a lane and the cursor').toBeLessThan(1.5);
   expect(await playground.seconds()).toBeGreaterThan(1);
-  await playground.button('Pause').click();
-  await expect(playground.button('Play')).toBeVisible();
+  await playground.button(t('controls.pause')).click();
+  await expect(playground.button(t('controls.play'))).toBeVisible();
   const { nowUs } = await playground.snapshot();
   expect(await playground.movesDuring(10)).toBe(0);
   expect((await playground.snapshot()).nowUs).toBe(nowUs);
@@ -174,15 +175,15 @@ test('existing marks keep their DOM elements when new ones appear', async ({ pag
 
 test('the speed slider says how much slower or faster than real time it is', async ({ page }) => {
   const playground = await Playground.openPaused(page);
-  const speed = playground.host.getByRole('slider', { name: 'Speed' });
+  const speed = playground.host.getByRole('slider', { name: t('controls.speed') });
   const output = playground.host.locator('.speed output');
-  await expect(output).toContainText('25× slower than real time');
+  await expect(output).toContainText(t('controls.slower', 25_000));
   await speed.focus();
   await page.keyboard.press('End');
-  await expect(output).toContainText('10× faster than real time');
+  await expect(output).toContainText(t('controls.faster', 10_000));
   await page.keyboard.press('Home');
-  await expect(output).toContainText('1000× slower than real time');
-  await expect(speed).toHaveAttribute('aria-valuetext', '1000× slower than real time');
+  await expect(output).toContainText(t('controls.slower', 1_000_000));
+  await expect(speed).toHaveAttribute('aria-valuetext', t('controls.slower', 1_000_000));
   for (const [width, height] of [[390, 844], [320, 568]]) {
     await page.setViewportSize({ width, height });
     // Symbols replace the labels at the slider's ends.
@@ -206,21 +207,21 @@ test('acting in the past starts a new branch, and the old branch can be restored
   });
   const leader = await playground.leader();
   await playground.shape(leader).click();
-  await expect(playground.label(leader)).toContainText('crashed');
-  await expect.poll(() => playground.host.evaluate(({ said }) => said)).toContain('the previous one is kept');
+  await expect(playground.label(leader)).toContainText(t('ring.crashed'));
+  await expect.poll(() => playground.host.evaluate(({ said }) => said)).toContain(t('controls.new_branch'));
   // Here the second write never comes.
   await playground.call('seek', 2_000_000);
   await expect(playground.state((leader % 5) + 1)).toHaveText('x old');
   const now = await hash();
-  await playground.button('2 branches').click();
-  const other = playground.button('Switch to it');
+  await playground.button(t('controls.branches', 2)).click();
+  const other = playground.button(t('time.switch'));
   for (const expected of [old, now, old]) {
     await other.click();
     await expect.poll(hash).toBe(expected);
   }
   await playground.call('seek', 1_300_000);
   await playground.writeButton().click();
-  await expect(playground.button('3 branches')).toBeVisible();
+  await expect(playground.button(t('controls.branches', 3))).toBeVisible();
   await expect(other).toHaveCount(2);
 });
 
@@ -258,7 +259,7 @@ test('the story renders only visible lines until it is scrolled, and the focus s
   // The focus survives the new lines, of which there are fewer than fifty.
   await lines.nth(3).locator('.when').focus();
   await playground.call('seek', 4_100_000);
-  await expect(playground.clock()).toHaveText('4.100 s');
+  await expect(playground.clock()).toHaveText(t('controls.seconds', 4_100_000));
   await expect(playground.host.locator('.story .when:focus')).toHaveCount(1);
 });
 

@@ -4,16 +4,17 @@ import { randomBytes } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
 import { gzipSync } from 'node:zlib';
 
+import { ANY, startingWith, t } from '../texts.mjs';
 import { expect, isolated, Playground } from './playground.mjs';
 import { VOTES_TWICE } from './traces.mjs';
 
 const panel = (playground) => playground.host.locator('.broken');
 
 async function choose(page, playground, file) {
-  await playground.button('Share').click();
+  await playground.button(t('share.share')).click();
   const [chooser] = await Promise.all([
     page.waitForEvent('filechooser'),
-    playground.host.getByRole('button', { name: 'Open a file' }).click(),
+    playground.host.getByRole('button', { name: t('share.open') }).click(),
   ]);
   await chooser.setFiles({ mimeType: 'application/octet-stream', ...file });
 }
@@ -21,7 +22,7 @@ async function choose(page, playground, file) {
 isolated('a trace can be gzipped, dropped, pasted, or given in the URL', async ({ page }) => {
   await page.route('**/runs/7.jsonl.gz', (route) => route.fulfill({ body: gzipSync(VOTES_TWICE) }));
   let playground = await Playground.open(page, 'index.html?trace=runs/7.jsonl.gz');
-  await expect(panel(playground)).toContainText('S3 voted twice');
+  await expect(panel(playground)).toContainText(t('trace.voted_twice', 'S3', 1));
   await expect(playground.host.getByText('7.jsonl.gz')).toBeVisible();
 
   const give = (type, name) =>
@@ -42,7 +43,7 @@ isolated('a trace can be gzipped, dropped, pasted, or given in the URL', async (
   ]) {
     playground = await Playground.openPaused(page, 'index.html?seed=7');
     await give(type, name);
-    await expect(panel(playground)).toContainText('S3 voted twice');
+    await expect(panel(playground)).toContainText(t('trace.voted_twice', 'S3', 1));
   }
 });
 
@@ -57,7 +58,7 @@ isolated('an element shows the trace in its attribute, and its cluster once the 
   const playground = new Playground(page.locator('#traced'));
   const names = async () => (await playground.snapshot()).servers.map(({ name }) => name);
   expect(await names()).toEqual(['S1', 'S2', 'S3']);
-  await expect(panel(playground)).toContainText('S3 voted twice');
+  await expect(panel(playground)).toContainText(t('trace.voted_twice', 'S3', 1));
 
   // The element keeps its position in the trace when it is removed and reinserted.
   await playground.call('seek', 20_000);
@@ -75,20 +76,20 @@ isolated('an element shows the trace in its attribute, and its cluster once the 
   await expect.poll(names).toHaveLength(3);
   watch.expects(/404/);
   await playground.set('trace', 'missing.jsonl');
-  await expect(playground.host.getByRole('alert')).toContainText('missing.jsonl could not be read: 404');
+  await expect(playground.host.getByRole('alert')).toContainText(t('trace.not_read', 'missing.jsonl', /404.*/));
 });
 
 isolated('an invalid trace is reported and leaves the page unchanged', async ({ page, watch }) => {
   const playground = await Playground.openPaused(page);
   await choose(page, playground, { name: 'notes.txt', buffer: Buffer.from('{"a":1}\n') });
-  await expect(page.getByRole('alert')).toContainText('notes.txt contains no Raft server events.');
-  await expect(playground.button(/^Write/)).toBeVisible();
+  await expect(page.getByRole('alert')).toContainText(t('trace.no_events', 'notes.txt', ANY));
+  await expect(playground.button(startingWith(t('controls.write', ANY, ANY)))).toBeVisible();
 
   watch.expects(/404/);
   const missing = await Playground.open(page, 'index.html?trace=missing.jsonl');
-  await expect(missing.host.getByRole('alert')).toContainText('missing.jsonl could not be read: 404');
+  await expect(missing.host.getByRole('alert')).toContainText(t('trace.not_read', 'missing.jsonl', /404.*/));
   const elsewhere = await Playground.open(page, 'index.html?trace=https://example.org/a.jsonl');
-  await expect(elsewhere.host.getByRole('alert')).toContainText('a.jsonl is on another site,');
+  await expect(elsewhere.host.getByRole('alert')).toContainText(t('trace.elsewhere', 'a.jsonl'));
 });
 
 isolated('the page stays responsive while it reads a trace, and reading can be cancelled', async ({ page }) => {
@@ -110,26 +111,26 @@ isolated('the page stays responsive while it reads a trace, and reading can be c
   const lines = Array.from({ length: 100_000 }, (_, at) => line(at)).join('');
   await choose(page, playground, { name: 'large.jsonl', buffer: Buffer.from(lines) });
   const progress = playground.host.getByRole('status').filter({ hasText: 'large.jsonl' });
-  await expect(progress).toContainText(/Reading large.jsonl: \d+%/);
-  await playground.button(/^Write/).click();
-  await playground.host.getByRole('button', { name: 'Cancel' }).click();
+  await expect(progress).toContainText(t('trace.reading', 'large.jsonl', /\d+/));
+  await playground.button(startingWith(t('controls.write', ANY, ANY))).click();
+  await playground.host.getByRole('button', { name: t('examples.cancel') }).click();
   await page.evaluate(() => window.release());
   await expect(progress).toHaveCount(0);
-  await expect(playground.button(/^Write/)).toBeVisible();
+  await expect(playground.button(startingWith(t('controls.write', ANY, ANY)))).toBeVisible();
 });
 
 isolated('a trace saved from the simulation can be opened', async ({ page }) => {
   const playground = await Playground.openPaused(page);
   await playground.call('seek', 2_000_000);
   const { servers } = await playground.snapshot();
-  await playground.button('Share').click();
+  await playground.button(t('share.share')).click();
   const [download] = await Promise.all([
     page.waitForEvent('download'),
-    playground.host.getByRole('button', { name: 'Save as a trace' }).click(),
+    playground.host.getByRole('button', { name: t('share.trace') }).click(),
   ]);
   const buffer = await readFile(await download.path());
   await choose(page, playground, { name: 'saved.jsonl', buffer });
-  await expect(panel(playground)).toContainText('No guarantee is broken');
+  await expect(panel(playground)).toContainText(t('trace.all_hold'));
   await playground.call('seek', 60_000_000);
   const opened = (await playground.snapshot()).servers;
   const facts = ({ name, role, term, commitIndex, log }) => [name, role, term, commitIndex, log.map((entry) => entry.term)];
@@ -141,7 +142,7 @@ isolated('a trace that is too long for a link needs its file', async ({ page }) 
   const note = JSON.stringify({ t: 1, server: 'S1', event: randomBytes(20_000).toString('base64') });
   await choose(page, playground, { name: 'long.jsonl', buffer: Buffer.from(`${note}\n`) });
   await expect(playground.host.getByText('long.jsonl')).toBeVisible();
-  await playground.button('Share').click();
-  await playground.host.getByRole('button', { name: /^Copy a link to this trace/ }).click();
-  await expect(playground.host.locator('#share').getByText('This trace is too long for a link.')).toBeVisible();
+  await playground.button(t('share.share')).click();
+  await playground.host.getByRole('button', { name: t('share.trace_link') }).click();
+  await expect(playground.host.locator('#share').getByText(t('share.needs_file'))).toBeVisible();
 });

@@ -1,5 +1,6 @@
 // Everything on screen can explain why it is there, and asking does not change the cluster.
 
+import { ANY, startingWith, t } from '../texts.mjs';
 import { expect, Playground, test } from './playground.mjs';
 
 const details = (playground) => playground.host.locator('.details');
@@ -36,29 +37,29 @@ test('candidate details list each vote with its reason', async ({ page }) => {
   await playground.label(candidate).click();
   const votes = details(playground).locator('.votes li');
   await expect(votes).toHaveCount(5);
-  await votes.nth(candidate - 1).getByRole('button', { name: 'why?' }).click();
-  await expect(details(playground)).toContainText('election timeout expired');
+  await votes.nth(candidate - 1).getByRole('button', { name: t('controls.why') }).click();
+  await expect(details(playground)).toContainText(t('reasons.election_timed_out', ANY));
 });
 
 test('a message explains why it was sent and links to its causes', async ({ page }) => {
   const { playground } = await openMidElection(page);
   await page.keyboard.press('n');
   await expect(details(playground).locator('.why')).toContainText('§5.4.1');
-  await details(playground).getByRole('button', { name: 'why?' }).click();
-  await expect(details(playground)).toContainText('What led to it');
+  await details(playground).getByRole('button', { name: t('controls.why') }).click();
+  await expect(details(playground)).toContainText(t('events.causes'));
 });
 
 async function writeAndFollow(playground) {
-  await playground.button('More').click();
-  await playground.host.getByRole('button', { name: /^Follow a write/ }).click();
-  await playground.button('Write and follow').click();
+  await playground.button(t('controls.more')).click();
+  await playground.host.getByRole('button', { name: startingWith(t('controls.follow_write')) }).click();
+  await playground.button(t('write.write_and_follow')).click();
 }
 
 test('a followed write shows each stage in turn, and the button stays in place', async ({ page }) => {
   const playground = await Playground.openPaused(page);
   await playground.call('seek', 1_000_000);
   await writeAndFollow(playground);
-  const next = playground.button('Next stage');
+  const next = playground.button(t('write.next_stage'));
   await expect(next).toBeVisible();
   const { x, y } = await next.boundingBox();
   const done = details(playground).locator('li.done');
@@ -82,7 +83,7 @@ test('on a phone no stage of a followed write is clipped at the top', async ({ p
     await page.setViewportSize({ width, height });
     await expect(playground.host.locator('.playground')).toHaveClass(/\btall\b/);
     await writeAndFollow(playground);
-    const next = playground.button('Next stage');
+    const next = playground.button(t('write.next_stage'));
     for (let stage = 0; stage < 4; stage++) {
       const cut = () =>
         details(playground).evaluate((panel) => {
@@ -94,7 +95,7 @@ test('on a phone no stage of a followed write is clipped at the top', async ({ p
       await expect.poll(cut, `stage ${stage} at ${width} px`).toBe(0);
       await next.click();
     }
-    await playground.button('Close').click();
+    await playground.button(t('controls.close')).click();
   }
 });
 
@@ -106,14 +107,14 @@ test('a followed write ends with its outcome and its entry in every log', async 
     await expect(playground.host.locator('.ring .server')).toHaveCount(nodes);
     await playground.call('seek', 1_000_000);
     await writeAndFollow(playground);
-    const next = playground.button('Next stage');
+    const next = playground.button(t('write.next_stage'));
     while (await next.count()) {
       const before = await details(playground).innerText();
       await next.click();
       await expect(details(playground)).not.toHaveText(before, { useInnerText: true });
     }
     const context = `${nodes} servers at ${width} x ${height}`;
-    await expect(details(playground).getByRole('status'), context).toContainText('the client has received the reply');
+    await expect(details(playground).getByRole('status'), context).toContainText(t('write.safe'));
     await expect(details(playground).getByRole('status'), context).toBeInViewport({ ratio: 0.99 });
     const hasLogs = await playground.host.locator('.logs').count();
     const entries = details(playground).locator('.few-entries .committed');
@@ -143,15 +144,15 @@ test('each branch shows its own messages', async ({ page }) => {
     await playground.call('seek', 999_999);
     await playground.call(deed, ...args);
     await playground.call('seek', 1_008_000);
-    await expect(playground.clock()).toHaveText('1.008 s');
+    await expect(playground.clock()).toHaveText(t('controls.seconds', 1_008_000));
     return picture.screenshot();
   };
   const one = await after('write', 'x', '1');
   const other = await after('write', 'a longer key', 'and value');
   expect(other.equals(one)).toBe(false);
-  await playground.button('2 branches').click();
+  await playground.button(t('controls.branches', 2)).click();
   for (const expected of [one, other]) {
-    await playground.button('Switch to it').click();
+    await playground.button(t('time.switch')).click();
     await expect.poll(async () => (await picture.screenshot()).equals(expected)).toBe(true);
   }
 });
@@ -160,21 +161,21 @@ test('a violation pauses playback, opens the guarantees, and names the disabled 
   const playground = await Playground.openPaused(page, 'index.html?seed=15');
   // Before the first election.
   await playground.call('seek', 50_000);
-  await playground.fromMenu('Rules');
-  await playground.host.getByRole('switch', { name: /^A server votes for at most one candidate/ }).click();
+  await playground.fromMenu(t('rules.rules'));
+  await playground.host.getByRole('switch', { name: startingWith(t('rules.one_vote_per_term')) }).click();
   await page.keyboard.press('Escape');
-  await expect(playground.host.locator('.verdict')).toContainText('guarantees hold');
+  await expect(playground.host.locator('.verdict')).toContainText(t('properties.all_hold', 9));
   await playground.hurry();
-  await playground.button('Play').click();
+  await playground.button(t('controls.play')).click();
 
   const violated = playground.host.locator('.guarantees li.violated');
-  await expect(violated).toContainText('Election Safety');
+  await expect(violated).toContainText(t('properties.election_safety'));
   await expect(violated).toBeInViewport();
-  await expect(violated.locator('.without')).toHaveText('A server votes for at most one candidate in each term.');
-  await expect(playground.button('Play')).toBeVisible();
-  await expect(playground.host.locator('.verdict')).toContainText('Election Safety');
-  await violated.getByRole('button', { name: 'why?' }).click();
+  await expect(violated.locator('.without')).toHaveText(t('rules.one_vote_per_term'));
+  await expect(playground.button(t('controls.play'))).toBeVisible();
+  await expect(playground.host.locator('.verdict')).toContainText(t('properties.election_safety'));
+  await violated.getByRole('button', { name: t('controls.why') }).click();
   await expect(playground.host.locator('.event-details')).toBeVisible();
-  await playground.button('Back').click();
+  await playground.button(t('controls.back')).click();
   await expect(violated).toBeVisible();
 });

@@ -1,5 +1,6 @@
 // Zones in embeds, and the page that compares Raft with other protocols.
 
+import { ANY, t, zh } from '../texts.mjs';
 import { expect, isolated as test, Playground } from './playground.mjs';
 
 test('a frame shows the failure table, and a reader who can only watch opens its runs', async ({ page }) => {
@@ -16,10 +17,10 @@ test('a frame shows the failure table, and a reader who can only watch opens its
     letters.selectNodeContents(name);
     return letters.getClientRects().length;
   })).toBe(1);
-  await table.getByRole('button', { name: 'Dublin down', exact: true }).click();
-  await expect(playground.label(5)).toContainText('crashed');
-  await expect(playground.button('Crash')).toHaveCount(0);
-  await playground.button('Back to the table').click();
+  await table.getByRole('button', { name: t('zones.is_down', 'Dublin'), exact: true }).click();
+  await expect(playground.label(5)).toContainText(t('ring.crashed'));
+  await expect(playground.button(t('zones.crash'))).toHaveCount(0);
+  await playground.button(t('zones.back_to_table')).click();
   await expect(table).toBeVisible();
 });
 
@@ -28,10 +29,10 @@ test('the attribute places the servers, and removing it restores their number', 
   const names = playground.host.locator('.zone-name');
   await expect(names).toHaveCount(0);
   await playground.set('zones', '1 + west: 1/1L @ 30 ms');
-  await expect(names).toHaveText(['Zone A', 'west']);
-  await expect(playground.label(3)).toContainText('learner');
+  await expect(names).toHaveText([t('zones.zone', 'A'), 'west']);
+  await expect(playground.label(3)).toContainText(t('ring.learner'));
   await playground.set('zones', '3 + x');
-  await expect(playground.host.getByRole('alert')).toContainText('zone 2 needs a size');
+  await expect(playground.host.getByRole('alert')).toContainText(t('zones.bad_size', 2));
   await expect(playground.shapes()).toHaveCount(3);
   await playground.host.evaluate((element) => (element.zones = null));
   await expect(playground.shapes()).toHaveCount(4);
@@ -40,7 +41,7 @@ test('the attribute places the servers, and removing it restores their number', 
 
 test('an example with zones can open on its table', async ({ page }) => {
   const playground = await Playground.open(page, 'embed.html?example=two-data-centers&failure-table');
-  await expect(playground.host.locator('.failures')).toContainText('cannot survive the loss of A');
+  await expect(playground.host.locator('.failures')).toContainText(t('zones.stopped_by', 'A'));
 });
 
 test('both comparisons fit a phone, cite the same sources and open real examples', async ({ page }) => {
@@ -69,7 +70,7 @@ test('an example opens in the language of the comparison, until the reader choos
   const playground = new Playground(page.locator('raft-playground'));
   await playground.ready();
   await expect(page.locator('html')).toHaveAttribute('lang', 'zh-CN');
-  await playground.button('English').click();
+  await playground.button(zh('controls.other_language')).click();
   await expect(page.locator('html')).toHaveAttribute('lang', 'en');
   await page.reload();
   await playground.ready();
@@ -85,7 +86,7 @@ test('what is typed into a round trip survives the render of the previous one', 
     [first.value, second.value, third.value] = ['65', '130', '7'];
     for (const field of [first, second]) field.dispatchEvent(new Event('change', { bubbles: true }));
   });
-  await expect(table).toContainText('too short for a round trip of 130 ms');
+  await expect(table).toContainText(t('zones.short_timeout', ANY, t('zones.round_trip'), 130_000));
   for (const [pair, value] of [['A – B', '65'], ['A – C', '130'], ['B – C', '7']]) {
     await expect(table.getByLabel(pair)).toHaveValue(value);
   }
@@ -96,26 +97,26 @@ test('a click right after typing reaches its target, although the new value move
   const table = playground.host.locator('.failures');
   await table.getByLabel('A – B').fill('');
   await page.keyboard.type('40');
-  await table.getByRole('button', { name: 'B down', exact: true }).click();
-  await expect(playground.label(5)).toContainText('crashed');
+  await table.getByRole('button', { name: t('zones.is_down', 'B'), exact: true }).click();
+  await expect(playground.label(5)).toContainText(t('ring.crashed'));
   await expect(page).toHaveURL(/zones=3%2B2%4040/);
 });
 
 test('a new layout keeps the focus in the next field, and the pressed row in its place', async ({ page }) => {
   const playground = await Playground.openPaused(page, 'index.html?zones=2+2+1');
   const table = playground.host.locator('.failures');
-  await table.getByLabel('servers per zone').fill('east:2+west:2+1');
+  await table.getByLabel(t('zones.layout')).fill('east:2+west:2+1');
   await page.keyboard.press('Tab');
   await expect(table.getByLabel('east – west')).toBeFocused();
-  await table.getByLabel('servers per zone').fill('east:3+west:2');
-  await table.getByRole('button', { name: 'east cut off', exact: true }).click();
-  await expect(playground.host.getByRole('group', { name: 'Zone east' }).getByRole('button', { pressed: true })).toHaveText('Cut off');
+  await table.getByLabel(t('zones.layout')).fill('east:3+west:2');
+  await table.getByRole('button', { name: t('zones.is_cut_off', 'east'), exact: true }).click();
+  await expect(playground.host.getByRole('group', { name: t('zones.zone', 'east') }).getByRole('button', { pressed: true })).toHaveText(t('zones.cut_off'));
 });
 
 test('round trips typed with the layout move to their own fields', async ({ page }) => {
   const playground = await Playground.openPaused(page, 'index.html?zones=2+2+1');
   const table = playground.host.locator('.failures');
-  const layout = table.getByLabel('servers per zone');
+  const layout = table.getByLabel(t('zones.layout'));
   await layout.fill('2+2+1@2,30,80');
   await layout.press('Enter');
   await expect(table.getByLabel('B – C')).toHaveValue('80');
@@ -131,16 +132,16 @@ test('a pasted link opens the table, and its cluster replaces the options in the
     clipboardData.setData('text/plain', text);
     document.body.dispatchEvent(new ClipboardEvent('paste', { clipboardData, bubbles: true }));
   }, `https://example.org/#${code}&failure-table`);
-  await playground.host.locator('.failures').getByRole('button', { name: 'A down', exact: true }).click();
+  await playground.host.locator('.failures').getByRole('button', { name: t('zones.is_down', 'A'), exact: true }).click();
   await expect(page).toHaveURL(/[?&]zones=1%2B1%2B1/);
   await expect(page).not.toHaveURL(/nodes/);
 });
 
 test('a field is marked for as long as it holds a mistake', async ({ page }) => {
   const playground = await Playground.openPaused(page);
-  await playground.button('Cluster').click();
+  await playground.button(t('cluster.settings')).click();
   await playground.button('3+2').click();
-  const layout = playground.host.getByLabel('servers per zone');
+  const layout = playground.host.getByLabel(t('zones.layout'));
   const border = await layout.evaluate((field) => getComputedStyle(field).borderColor);
   await layout.fill('5+5');
   await layout.press('Enter');
@@ -153,14 +154,14 @@ test('a field is marked for as long as it holds a mistake', async ({ page }) => 
 test('a link opens the table in a tab that is already open, and the table stays with that link', async ({ page }) => {
   const playground = await Playground.openPaused(page, 'index.html?zones=3+2');
   const [code, table] = [await playground.call('getState'), playground.host.locator('.failures')];
-  await table.getByRole('button', { name: 'Close' }).click();
+  await table.getByRole('button', { name: t('controls.close') }).click();
   await page.evaluate((code) => (location.hash = `${code}&failure-table`), code);
-  await expect(table).toContainText('cannot survive the loss of A');
+  await expect(table).toContainText(t('zones.stopped_by', 'A'));
 
   for (const address of [`index.html#${code}&failure-table`, `index.html?failure-table#${code}`]) {
     await page.goto('about:blank');
     await Playground.open(page, address);
-    await table.getByRole('button', { name: 'A down', exact: true }).click();
+    await table.getByRole('button', { name: t('zones.is_down', 'A'), exact: true }).click();
     await expect(page).not.toHaveURL(/failure-table/);
     // The recording has left the address, so the zones must be spelled out.
     await expect(page).toHaveURL(/[?&]zones=3%2B2/);

@@ -1,6 +1,7 @@
 // A journey is what one kind of user comes to do, from start to finish: by real clicks and keys, in a fresh browser context, on
 // a desktop and on a phone. At each stop, every control must be usable.
 
+import { ANY, anyOf, startingWith, t } from '../../texts.mjs';
 import { expect, isolated, Playground } from '../playground.mjs';
 import { expectUsable } from '../usable.mjs';
 
@@ -62,7 +63,7 @@ export class Visitor extends Playground {
 
   /** A button whose name begins like this: many have a hint after their label. */
   item(name) {
-    return this.host.getByRole('button', { name: new RegExp(`^${name}`) });
+    return this.host.getByRole('button', { name: startingWith(name) });
   }
 
   async openTab(name) {
@@ -70,12 +71,12 @@ export class Visitor extends Playground {
   }
 
   async openShare() {
-    await this.fromHeader('Share');
+    await this.fromHeader(t('share.share'));
     await expect(this.host.locator('#share')).toBeVisible();
   }
 
   async openLessonMenu() {
-    await this.fromMenu('Lesson');
+    await this.fromMenu(t('lesson.lesson'));
     await expect(this.host.locator('#lesson')).toBeVisible();
   }
 
@@ -91,7 +92,7 @@ export class Visitor extends Playground {
 
   async openFile(name, text) {
     await this.openShare();
-    const [chooser] = await Promise.all([this.page.waitForEvent('filechooser'), this.item('Open a file').click()]);
+    const [chooser] = await Promise.all([this.page.waitForEvent('filechooser'), this.item(t('share.open')).click()]);
     await chooser.setFiles({ name, mimeType: 'text/plain', buffer: Buffer.from(text) });
   }
 
@@ -99,7 +100,8 @@ export class Visitor extends Playground {
   async copy(name) {
     await this.page.evaluate(() => navigator.clipboard.writeText(''));
     await this.item(name).filter({ visible: true }).first().click();
-    await expect(this.host.getByText('Copied.').filter({ visible: true }).first()).toBeVisible();
+    const confirmation = anyOf(t('share.copied'), t('share.copied_long', ANY), t('class.copied'), t('editor.homework_copied'));
+    await expect(this.host.getByText(confirmation).filter({ visible: true }).first()).toBeVisible();
     const copied = () => this.page.evaluate(() => navigator.clipboard.readText());
     await expect.poll(copied).not.toBe('');
     return copied();
@@ -113,7 +115,7 @@ export class Visitor extends Playground {
 
   async timeOut(server) {
     await this.shape(server).click({ button: 'right' });
-    await this.host.locator('.menu').getByText(/^Time out/).click();
+    await this.host.locator('.menu').getByText(startingWith(t('server.time_out'))).click();
   }
 
   /** Identifies the history up to the moment shown. */

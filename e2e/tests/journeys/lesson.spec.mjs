@@ -1,5 +1,6 @@
 // A lecturer prepares a lesson with a scenario of their own, presents it on another computer, and reloads in the middle.
 
+import { ANY, anyOf, inOrder, t } from '../../texts.mjs';
 import { expect } from '../playground.mjs';
 import { journey, Visitor } from './journey.mjs';
 
@@ -27,15 +28,15 @@ journey('a lesson with a custom scenario is prepared, presented and reloaded', a
   const lecturer = await Visitor.arrive(page);
   const keep = async (nth, title) => {
     await lecturer.openLessonMenu();
-    await lecturer.button('Add this moment').click();
-    await expect(lecturer.host.getByLabel(`Title of moment ${nth}`)).toBeFocused();
+    await lecturer.button(t('lesson.keep')).click();
+    await expect(lecturer.host.getByLabel(t('lesson.title_of', nth))).toBeFocused();
     await page.keyboard.type(title);
     await stop(`moment ${nth} in the menu`);
   };
 
   await lecturer.speedUp();
   const leader = await lecturer.leader();
-  await lecturer.button('Pause').click();
+  await lecturer.button(t('controls.pause')).click();
   await lecturer.shape(leader).click();
   const prepared = await lecturer.history();
   await page.reload();
@@ -48,10 +49,10 @@ journey('a lesson with a custom scenario is prepared, presented and reloaded', a
   await lecturer.openFile('slow.raft', SCENARIO);
   await expect(lecturer.guide).toContainText('What about S3?');
   await keep(2, 'A slow disk');
-  await lecturer.host.getByLabel('Note on moment 2').click();
+  await lecturer.host.getByLabel(t('lesson.note_of', 2)).click();
   await page.keyboard.type('Who has to wait?');
-  await lecturer.button('Move up').last().click();
-  const link = await lecturer.copy('Copy the link');
+  await lecturer.button(t('lesson.earlier')).last().click();
+  const link = await lecturer.copy(t('lesson.copy_link'));
   await stop('the copied lesson');
 
   const hall = await Visitor.arrive(await stranger(), link);
@@ -63,7 +64,7 @@ journey('a lesson with a custom scenario is prepared, presented and reloaded', a
       if (!(await part.filter({ hasText: text }).count())) await press(key);
       await expect(part).toContainText(text, { timeout: 1_000 });
     }).toPass();
-  await expect(lesson).toContainText(/1\/2.*A slow disk.*Who has to wait\?/);
+  await expect(lesson).toContainText(inOrder(t('lesson.nth_of', 1, 2), 'A slow disk', 'Who has to wait?'));
   await expect(hall.guide).toContainText('What about S3?');
   await stop('the lesson from its link', hall.page);
   await press('f');
@@ -75,7 +76,7 @@ journey('a lesson with a custom scenario is prepared, presented and reloaded', a
   await expect(root).toHaveClass(/\blecture\b/);
   await expect(hall.guide).toContainText('It is only late.');
   await stop('the own scenario after a reload', hall.page);
-  await pressUntil('PageDown', lesson, '2/2x w f 宕机');
+  await pressUntil('PageDown', lesson, `${t('lesson.nth_of', 2, 2)}x w f 宕机`);
   await expect.poll(() => hall.history()).toBe(prepared);
   await press('PageDown');
   await expect.poll(() => hall.history(), 'the remote plays the moment').not.toBe(prepared);
@@ -93,7 +94,7 @@ journey('a lesson with a custom scenario is prepared, presented and reloaded', a
   await hall.shape(other).click();
   const asked = await hall.history();
   await hall.page.reload();
-  await expect(hall.button('Back to the lesson')).toBeVisible();
+  await expect(hall.button(t('lesson.back_to_lesson'))).toBeVisible();
   await expect(lesson.locator('.ticked')).toHaveCount(1);
   expect(await hall.history()).toBe(asked);
   await stop('an answer to a question', hall.page);
@@ -101,14 +102,14 @@ journey('a lesson with a custom scenario is prepared, presented and reloaded', a
   await hall.slider().press('PageDown');
   await expect.poll(() => hall.history()).toBe(prepared);
 
-  await hall.host.getByRole('button', { name: /^Moment 1/ }).click();
+  await hall.host.getByRole('button', { name: anyOf(t('lesson.go_to', 1, ANY), t('lesson.go_to_ticked', 1, ANY)) }).click();
   await expect(hall.guide).toContainText('What about S3?');
   await expect(hall.host.getByRole('alert')).toHaveCount(0);
 
-  await lecturer.button('Remove').first().click();
+  await lecturer.button(t('lesson.remove')).first().click();
   await page.goto('about:blank');
   await page.goto(link);
-  await expect(lecturer.host.locator('.lesson')).toContainText('1/2');
+  await expect(lecturer.host.locator('.lesson')).toContainText(t('lesson.nth_of', 1, 2));
   await lecturer.openLessonMenu();
   await expect(lecturer.host.locator('.lesson-menu ol > li'), 'a link leaves the stored lesson alone').toHaveCount(1);
 });

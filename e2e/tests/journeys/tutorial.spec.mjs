@@ -7,12 +7,13 @@ import { readFileSync } from 'node:fs';
 
 import { test } from '@playwright/test';
 
+import { startingWith, t, zh } from '../../texts.mjs';
 import { expect, Playground } from '../playground.mjs';
 import { journey } from './journey.mjs';
 
 const LANGUAGES = {
-  en: { file: 'learn.html', play: 'Play', run: 'Run', shared: 'they share S2.', oneVote: /^Grant only one vote/ },
-  zh: { file: 'learn.zh.html', play: '播放', run: '运行', shared: '都包含 S2。', oneVote: /^一个任期只投一票/ },
+  en: { file: 'learn.html', play: t('controls.play'), run: 'Run', shared: 'they share S2.', oneVote: startingWith(t('figure.one_vote')) },
+  zh: { file: 'learn.zh.html', play: zh('controls.play'), run: '运行', shared: '都包含 S2。', oneVote: startingWith(zh('figure.one_vote')) },
 };
 
 /**
