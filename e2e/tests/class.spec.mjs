@@ -134,7 +134,11 @@ isolated('a student counts once, with the best link, and 1,000 rows are shown in
     field.dispatchEvent(new Event('input'));
   }, ['Student ID,Name,Link', ...repeats, ...others].join('\n'));
   await expect(dialog).toContainText(inOrder(t('class.total_solved', 500, 998), t('class.total_repeats', 2)));
-  await expect(dialog.locator('tr', { hasText: '<b>Ann</b>' })).toContainText([inOrder(t('class.unsolved'), t('class.repeat')), inOrder(`${t('class.solved')}2`, t('class.repeat')), inOrder(`${t('class.solved')}1`, t('class.best_of', 3))]);
+  await expect(dialog.locator('tr', { hasText: '<b>Ann</b>' })).toContainText([
+    inOrder(t('class.unsolved'), t('class.repeat')),
+    inOrder(`${t('class.solved')}2`, t('class.repeat')),
+    inOrder(`${t('class.solved')}1`, t('class.best_of', 3)),
+  ]);
   await expect(dialog.locator('tbody tr')).toHaveCount(150);
   await dialog.getByRole('button', { name: t('class.more', 850) }).click();
   await expect(dialog.locator('tbody tr')).toHaveCount(300);
@@ -147,5 +151,8 @@ isolated('several links pasted onto the page are graded, and a second link in a 
     event.clipboardData = { getData: () => text };
     dispatchEvent(event);
   }, `Ann\t${ONE_MOVE}\t${TWO_MOVES}\nBo\t${UNSOLVED}\t`);
-  await expect(host.getByRole('dialog').locator('tbody tr')).toContainText([inOrder('Ann', t('class.solved'), t('class.several_links', 2)), inOrder('Bo', t('class.unsolved'))]);
+  await expect(host.getByRole('dialog').locator('tbody tr')).toContainText([
+    inOrder('Ann', t('class.solved'), t('class.several_links', 2)),
+    inOrder('Bo', t('class.unsolved')),
+  ]);
 });

@@ -78,7 +78,11 @@ journey('an operator asks how many servers one site can lose', async ({ page, st
   await table.getByLabel(t('zones.layout')).fill('4');
   await page.keyboard.press('Enter');
   await expect(table).toContainText(t('zones.even_voters', 4, 3, 3, 5));
-  await expect(table.locator('tbody tr')).toContainText([inOrder(t('zones.no_failure'), t('zones.yes')), inOrder(t('zones.servers_down', 1), t('zones.yes')), inOrder(t('zones.servers_down', 2), t('zones.no'))]);
+  await expect(table.locator('tbody tr')).toContainText([
+    inOrder(t('zones.no_failure'), t('zones.yes')),
+    inOrder(t('zones.servers_down', 1), t('zones.yes')),
+    inOrder(t('zones.servers_down', 2), t('zones.no')),
+  ]);
   await stop('four servers');
   await row(operator, t('zones.servers_down', 2)).click();
   await expect(operator.host.locator('.quorum')).toContainText(t('zones.lacks_majority', 2, 4));

@@ -107,9 +107,11 @@ journey('a teacher writes a puzzle, sets it as homework and grades it', async ({
   await stop('the checked class');
   expect([...watch.requests, await page.evaluate(() => JSON.stringify([localStorage, sessionStorage]))].join()).not.toContain('Row');
 
-  expect(await teacher.copy(t('class.copy'))).toMatch(inOrder(startingWith(`Name\tLink\t${t('class.result')}\t${t('class.moves')}\t`), /\r?\nRow 1\thttp\S+/, `\t${t('class.solved')}\t2\t`));
+  const headings = ['Name', 'Link', t('class.result'), t('class.moves'), ''];
+  expect(await teacher.copy(t('class.copy'))).toMatch(inOrder(startingWith(headings.join('\t')), /\r?\nRow 1\thttp\S+/, `\t${t('class.solved')}\t2\t`));
   const [file] = await Promise.all([page.waitForEvent('download'), teacher.button(t('class.save')).click()]);
-  expect(await readFile(await file.path(), 'utf8')).toMatch(inOrder(startingWith(`\ufeffName,Link,${t('class.result')},`), /\r\nRow 1,.*,Ann 王,"'=S2 times out first, w x f\."/));
+  const csv = await readFile(await file.path(), 'utf8');
+  expect(csv).toMatch(inOrder(startingWith(`\ufeffName,Link,${t('class.result')},`), /\r\nRow 1,.*,Ann 王,"'=S2 times out first, w x f\."/));
 
   const [opened] = await Promise.all([page.context().waitForEvent('page'), row('Row 1').getByRole('link').click()]);
   await expect(new Visitor(opened).guide).toContainText(inOrder(t('practice.solved_in', 2), t('practice.own_link_checked'), 'Ann 王 · =S2 times out first'));

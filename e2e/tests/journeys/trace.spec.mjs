@@ -49,7 +49,11 @@ journey('a trace is dropped, shared, and opened from its link', async ({ page, s
 async function expectViolation(visitor) {
   const panel = visitor.host.locator('.broken');
   await expect(panel.getByRole('heading', { level: 2 })).toHaveText(t('trace.voted_twice', 'S3', 1));
-  await expect(panel.getByRole('listitem')).toHaveText([inOrder(t('trace.voted', 'S3', 'S1', 1), t('trace.line', 4)), inOrder(t('trace.restarted_without_vote', 'S3', 1), t('trace.line', 7)), inOrder('S2', t('trace.line', 9))]);
+  await expect(panel.getByRole('listitem')).toHaveText([
+    inOrder(t('trace.voted', 'S3', 'S1', 1), t('trace.line', 4)),
+    inOrder(t('trace.restarted_without_vote', 'S3', 1), t('trace.line', 7)),
+    inOrder('S2', t('trace.line', 9)),
+  ]);
   await expect(visitor.host.locator('.link.cut')).toHaveCount(1);
   expect((await visitor.snapshot()).nowUs).toBe(210_000);
 }
