@@ -1,14 +1,14 @@
-//! The reader's own cluster, set aside while an example or a row of the failure table is open.
+//! The user's own cluster, set aside while an example or a row of the failure table is open.
 
-use raft_sim::{Code, Timeline};
+use raft_sim::{Code, Recording, Timeline};
 
-use super::Session;
-use super::examples::ExampleState;
 use super::first_steps::FirstSteps;
+use super::sharing::code_of;
 use super::undo::UndoStack;
+use super::workbench::Workbench;
 use crate::model::Selection;
 
-/// Everything needed to return: the history with its branches, and what the reader has done in it.
+/// Everything needed to return: the history with its branches, and what the user has done in it.
 #[derive(Debug)]
 pub struct Home {
     timeline: Timeline,
@@ -19,93 +19,52 @@ pub struct Home {
 }
 
 impl Home {
-    pub(super) fn is(&self, timeline: &Timeline) -> bool {
-        self.timeline.recording() == timeline.recording()
+    /// `None` if the cluster is unused, as it is when a link opens an example. There is then nothing to return to.
+    pub(super) fn of(bench: &Workbench) -> Option<Home> {
+        let shows_failures = bench.selected.current() == Selection::Failures;
+        let is_used = bench.timeline().end().step > 0 || shows_failures || bench.is_paced;
+        is_used.then(|| Home::rebuilt(bench, shows_failures))
     }
-}
 
-impl Session {
-    /// The code of the cluster that is set aside, and whether it showed its failure table.
-    pub fn home_code(&self) -> Option<(String, bool)> {
-        let Home {
-            timeline,
+    /// A code does not say whether the failure table was open, so the caller does.
+    pub(super) fn rebuilt(bench: &Workbench, shows_failures: bool) -> Home {
+        Home {
+            timeline: bench.timeline().clone(),
+            undo_stack: bench.undo_stack.clone(),
+            first_steps: bench.first_steps.clone(),
+            is_paced: bench.is_paced,
             shows_failures,
-            ..
-        } = self.home.as_deref()?;
-        let code = Code::new(
-            timeline.recording().clone(),
-            timeline.moment(),
-            timeline.world().trace_hash(),
-        );
-        Some((code.encode(), *shows_failures))
-    }
-
-    /// Finds or rebuilds the cluster of [`Session::home_code`], after a reload or the browser's Back and Forward. Open
-    /// the example or the outage, and then pass the result to [`Session::keep_home`].
-    pub fn find_home(&mut self, code: &str, shows_failures: bool) -> Option<Box<Home>> {
-        let recording = Code::decode(code).ok()?.recording;
-        let known = self.leave_home().filter(|home| *home.timeline.recording() == recording);
-        known.or_else(|| {
-            let (session, _) = Session::with_code(code).ok()?;
-            Some(Box::new(Home {
-                timeline: session.timeline,
-                undo_stack: session.undo_stack,
-                first_steps: session.first_steps,
-                is_paced: false,
-                shows_failures,
-            }))
-        })
-    }
-
-    pub fn keep_home(&mut self, home: Box<Home>) {
-        self.home = Some(home);
-        self.scene_cache.invalidate_all();
-    }
-
-    /// Call this before an example or an outage replaces the cluster. Returns the cluster to come back to, which is the
-    /// first one if the reader goes from example to example.
-    pub(super) fn leave_home(&mut self) -> Option<Box<Home>> {
-        let shows_failures = self.selected.current == Selection::Failures;
-        // A link to an example replaces a cluster in which nothing has happened.
-        let is_used = self.timeline.end().step > 0 || shows_failures || self.is_paced;
-        let is_own = self.example.open().is_none() && is_used;
-        self.home.take().or_else(|| {
-            is_own.then(|| {
-                Box::new(Home {
-                    timeline: self.timeline.clone(),
-                    undo_stack: self.undo_stack.clone(),
-                    first_steps: self.first_steps.clone(),
-                    is_paced: self.is_paced,
-                    shows_failures,
-                })
-            })
-        })
-    }
-
-    /// Closes the example or the outage, and shows the reader's own cluster again, paused. Without one, the example's
-    /// cluster stays.
-    pub(super) fn return_home(&mut self) {
-        let Some(home) = self.home.take() else {
-            return self.close_example();
-        };
-        self.example = ExampleState::None;
-        self.playback.pause();
-        (self.undo_stack, self.first_steps, self.is_paced) = (home.undo_stack, home.first_steps, home.is_paced);
-        self.return_to_cluster(home.timeline);
-        if home.shows_failures {
-            self.select(Selection::Failures);
         }
     }
 
-    /// Returns to the reader's own cluster if it is the one in a code, which holds no branches and nothing to undo.
-    pub fn return_home_to(&mut self, code: &str) -> bool {
-        let is_home = (self.home.as_ref().zip(Code::decode(code).ok())).is_some_and(|(home, code)| {
-            *home.timeline.recording() == code.recording && home.timeline.moment() == code.moment
-        });
-        if is_home {
-            self.update(crate::model::Action::CloseExample);
+    /// Puts the cluster back on the workbench, paused.
+    pub(super) fn restore(self, bench: &mut Workbench) {
+        bench.playhead.pause();
+        bench.undo_stack = self.undo_stack;
+        bench.first_steps = self.first_steps;
+        bench.is_paced = self.is_paced;
+        bench.return_to_cluster(self.timeline);
+        if self.shows_failures {
+            bench.select(Selection::Failures);
         }
-        is_home
+    }
+
+    pub(super) fn code(&self) -> String {
+        code_of(&self.timeline)
+    }
+
+    pub(super) fn shows_failures(&self) -> bool {
+        self.shows_failures
+    }
+
+    pub(super) fn has_recording(&self, recording: &Recording) -> bool {
+        self.timeline.recording() == recording
+    }
+
+    /// Whether a code has this cluster's recording and moment.
+    pub(super) fn has_code(&self, code: &str) -> bool {
+        Code::decode(code)
+            .is_ok_and(|code| self.has_recording(&code.recording) && self.timeline.moment() == code.moment)
     }
 }
 
@@ -114,8 +73,8 @@ mod tests {
     use playground_text::Lang;
 
     use super::*;
-    use crate::model::Action;
     use crate::model::zones::parse_zones;
+    use crate::session::{Action, Session};
     use crate::view::library;
 
     /// A cluster with two branches, and the cursor in the past.

@@ -1,87 +1,70 @@
 //! What a first visit shows: a clean election and one write, paced so that a newcomer can follow them.
 //!
-//! It is an ordinary recording. The reader's first command replaces whatever is still to come.
+//! It is an ordinary recording. The user's first command replaces whatever is still to come.
 
 use raft_core::Instant;
 use raft_sim::{ClientId, Command, Config, Event, EventKind, Milestone, MilestoneKind, Recording, Timeline};
 
-use super::Session;
-
 /// In this seed's first election, S1 is the only candidate and gets every vote.
 const SEED: u64 = 19;
-/// The time from the start until S1 times out, and from its election until the write.
+/// The time from the start until S1 times out.
 const LEAD_IN_US: u64 = 120_000;
+/// The time from S1's election until the write.
 const PAUSE_US: u64 = 70_000;
-/// By then, every server knows that the write is committed.
+/// This long after the write, every server knows that it is committed.
 const RESULT_US: u64 = 150_000;
 /// After an election or a write has made progress, time passes slowly for this long: about one round trip.
 const BUSY_US: u64 = 24_000;
 const BUSY_SLOWDOWN_MILLI: u64 = 120_000;
 
-impl Session {
-    /// The first visit's cluster, paused shortly before its election.
-    pub fn opening() -> Session {
-        let mut timeline = Timeline::new(Config::default(), SEED);
-        let start = Instant(timeline.next_step_at().unwrap_or_default().0.saturating_sub(LEAD_IN_US));
-        let leader = loop {
-            timeline.step_forward();
-            if let Some(leader) = timeline.world().leader() {
-                break leader;
-            }
-        };
-        timeline.advance_to(timeline.world().now().after_us(PAUSE_US));
-        timeline.record(Command::put(ClientId(1), "x", "1").to(leader));
-        let mut session = Session::new(SEED);
-        // A replay has not been to the future yet, so the timeline doesn't show it.
-        session.replace_timeline(Timeline::replay(timeline.recording().clone()));
-        session.timeline.wait_until(start);
-        session.is_paced = true;
-        session
-    }
-
-    /// The first visit's cluster, paused after its write has reached every log.
-    pub fn opening_result() -> Session {
-        let mut session = Session::opening();
-        let (written, _) = session.timeline.recording().commands[0];
-        session.advance_to(written.at.after_us(RESULT_US).0);
-        session.finish_jump();
-        session
-    }
-
-    /// Drops the opening's write if it is still to come. Otherwise the reader's first command would leave a branch
-    /// behind that they have never seen.
-    pub(super) fn interrupt_opening(&mut self) {
-        if self.is_paced && self.timeline.moment() == self.timeline.end() {
-            self.timeline.forget_commands_to_come();
+pub(crate) fn recording() -> Recording {
+    let mut timeline = Timeline::new(Config::default(), SEED);
+    let leader = loop {
+        timeline.step_forward();
+        if let Some(leader) = timeline.world().leader() {
+            break leader;
         }
-    }
-
-    /// The slower speed for an election or a write, until the reader chooses a speed.
-    pub(super) fn paced_slowdown(&self) -> Option<u64> {
-        let now = self.timeline.moment();
-        let since = Instant(now.at.0.saturating_sub(BUSY_US));
-        let is_progress = |milestone: &Milestone| {
-            use MilestoneKind::{BecameCandidate, Committed, Elected};
-            milestone.moment <= now && matches!(milestone.kind, BecameCandidate(_) | Elected(_) | Committed(_))
-        };
-        let is_request = |event: &Event| matches!(event.kind, EventKind::Asked { .. } | EventKind::Proposed { .. });
-        let is_busy = || {
-            let milestones = self.timeline.milestones().iter().rev();
-            let events = self.timeline.events().iter().rev();
-            milestones.take_while(|it| it.moment.at >= since).any(is_progress)
-                || events.take_while(|it| it.at >= since).any(is_request)
-        };
-        (self.is_paced && is_busy()).then_some(BUSY_SLOWDOWN_MILLI)
-    }
+    };
+    timeline.advance_to(timeline.world().now().after_us(PAUSE_US));
+    timeline.record(Command::put(ClientId(1), "x", "1").to(leader));
+    timeline.recording().clone()
 }
 
-/// The number of a recording's commands that are the opening's and not the reader's.
-pub(super) fn given_commands(recording: &Recording) -> usize {
+/// Where playback starts, given the opening's timeline before its first step.
+pub(crate) fn start(timeline: &Timeline) -> Instant {
+    Instant(timeline.next_step_at().unwrap_or_default().0.saturating_sub(LEAD_IN_US))
+}
+
+/// When the opening's write has reached every log.
+pub(crate) fn result_at(opening: &Recording) -> Instant {
+    let (written, _) = opening.commands[0];
+    written.at.after_us(RESULT_US)
+}
+
+/// The slower speed while an election or a write is making progress.
+pub(crate) fn slowdown_milli(timeline: &Timeline) -> Option<u64> {
+    let now = timeline.moment();
+    let since = Instant(now.at.0.saturating_sub(BUSY_US));
+    let is_progress = |milestone: &Milestone| {
+        use MilestoneKind::{BecameCandidate, Committed, Elected};
+        milestone.moment <= now && matches!(milestone.kind, BecameCandidate(_) | Elected(_) | Committed(_))
+    };
+    let is_request = |event: &Event| matches!(event.kind, EventKind::Asked { .. } | EventKind::Proposed { .. });
+    let milestones = timeline.milestones().iter().rev();
+    let events = timeline.events().iter().rev();
+    let is_busy = milestones
+        .take_while(|milestone| milestone.moment.at >= since)
+        .any(is_progress)
+        || events.take_while(|event| event.at >= since).any(is_request);
+    is_busy.then_some(BUSY_SLOWDOWN_MILLI)
+}
+
+/// How many of a recording's commands are the opening's rather than the user's.
+pub(crate) fn given_commands(history: &Recording) -> usize {
     thread_local! {
-        static OPENING: Recording = Session::opening().timeline.recording().clone();
+        static OPENING: Recording = recording();
     }
-    let is_opening =
-        recording.seed == SEED && OPENING.with(|opening| recording.commands.starts_with(&opening.commands));
+    let is_opening = history.seed == SEED && OPENING.with(|opening| history.commands.starts_with(&opening.commands));
     usize::from(is_opening)
 }
 
@@ -89,13 +72,12 @@ pub(super) fn given_commands(recording: &Recording) -> usize {
 mod tests {
     use playground_text::Lang;
 
-    use super::*;
-    use crate::model::Action;
+    use crate::session::{Action, Session};
     use crate::view::situation;
 
     const FRAME_US: u64 = 20_000;
 
-    /// Plays, and returns each sentence with the real time in milliseconds for which it stays.
+    /// Plays, and returns each sentence with how long it is shown, in milliseconds of real time.
     fn sentences(session: &mut Session, seconds: u64) -> Vec<(String, u64)> {
         let mut all: Vec<(String, u64)> = Vec::new();
         session.update(Action::Play);

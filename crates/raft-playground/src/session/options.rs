@@ -1,21 +1,20 @@
-//! The options of a cluster as text, for an address: a name and a value each.
+//! A cluster's options as the name-value pairs in an address. Errors are messages for the user.
 
 use std::ops::RangeInclusive;
 
 use playground_text::{Text, cluster as words, problems, zones};
 use raft_core::{Rule, Rules};
-use raft_sim::{Config, ConfigError, Timeline};
+use raft_sim::{Config, ConfigError, Timeline, World};
 
-use super::cluster::{set_election_timeout, workload};
-use super::{Session, WRITES_PER_SECOND_MAX};
+use super::config::{WRITES_PER_SECOND_MAX, set_election_timeout, workload};
 use crate::model::cluster::{ClusterSettings, Switch};
 use crate::model::network::{Dial, Setting};
-use crate::model::zones::parse_zones;
+use crate::model::zones::{FailureTable, parse_zones};
 use crate::view::{links, switch_refusal};
 
-/// The most entries between two automatic snapshots.
+/// In log entries.
 const SNAPSHOT_EVERY_MAX: u64 = 1_000_000;
-/// The shortest election timeout, in milliseconds. It must be longer than the interval between heartbeats.
+/// The allowed values of the shortest election timeout, which must be longer than the heartbeat interval.
 const ELECTION_TIMEOUT_MS: RangeInclusive<u64> = 100..=10_000;
 
 const NODES: &str = "nodes";
@@ -67,51 +66,56 @@ fn dial_name(dial: Dial) -> &'static str {
     }
 }
 
-impl Session {
-    /// The current options of the cluster, in the order of [`OPTIONS`]. [`read_options`] reads them. A default is an
-    /// empty value. After an example was closed, they are those of the next cluster.
-    pub fn options(&self) -> Vec<(&'static str, String)> {
-        let next = self.next_cluster();
-        let world = next.as_ref().map_or(self.world(), Timeline::world);
-        let (default, now) = (Config::default(), ClusterSettings::of(world));
-        let number = |value: u64, default: u64| match value == default {
-            true => String::new(),
-            false => value.to_string(),
+/// The cluster's current options, in the order of [`OPTIONS`]. An option at its default has an empty value.
+pub(crate) fn write_options(world: &World) -> Vec<(&'static str, String)> {
+    let (default, now) = (Config::default(), ClusterSettings::of(world));
+    let number = |value: u64, default: u64| match value == default {
+        true => String::new(),
+        false => value.to_string(),
+    };
+    // Zones already determine the number of servers.
+    let servers = if now.zones.is_empty() {
+        now.servers
+    } else {
+        default.servers
+    };
+    let mut options = vec![
+        (NODES, number(servers, default.servers)),
+        (WRITES, number(now.writes_per_second, 0)),
+        (SNAPSHOTS, number(now.snapshot_every, 0)),
+    ];
+    options.extend(now.switches.iter().map(|&(switch, is_on, _)| {
+        let value = match is_on {
+            _ if is_on == switch.is_on(&default.raft) => "",
+            true => "on",
+            false => "off",
         };
-        // Zones say how many servers there are.
-        let servers = if now.zones.is_empty() {
-            now.servers
-        } else {
-            default.servers
-        };
-        let mut options = vec![
-            (NODES, number(servers, default.servers)),
-            (WRITES, number(now.writes_per_second, 0)),
-            (SNAPSHOTS, number(now.snapshot_every, 0)),
-        ];
-        options.extend(now.switches.iter().map(|&(switch, is_on, _)| {
-            let value = match is_on {
-                _ if is_on == switch.is_on(&default.raft) => "",
-                true => "on",
-                false => "off",
-            };
-            (switch_name(switch), value.to_owned())
-        }));
-        let off: Vec<&str> = now.off.iter().map(|rule| rule.id()).collect();
-        options.push((RULES_OFF, off.join(",")));
-        options.extend(links::settings(world).into_iter().map(|Setting { dial, value, .. }| {
-            let is_default = value == dial.of(&default.network, &default.disk);
-            let text = if is_default { String::new() } else { dial.write(value) };
-            (dial_name(dial), text)
-        }));
-        // A scenario can have timeouts that the option cannot express.
-        let default_ms = default.raft.election_timeout_us_min / 1_000;
-        let is_twice = |ms: &u64| ms * 2_000 == world.settings().election_timeout_us_max;
-        let ms = Some(now.election_timeout_us / 1_000).filter(|ms| ELECTION_TIMEOUT_MS.contains(ms) && is_twice(ms));
-        options.push((ZONES, now.zones.to_string()));
-        options.push((ELECTION_TIMEOUT, number(ms.unwrap_or(default_ms), default_ms)));
-        options
-    }
+        (switch_name(switch), value.to_owned())
+    }));
+    let off: Vec<&str> = now.off.iter().map(|rule| rule.id()).collect();
+    options.push((RULES_OFF, off.join(",")));
+    options.extend(links::settings(world).into_iter().map(|Setting { dial, value, .. }| {
+        let is_default = value == dial.of(&default.network, &default.disk);
+        let text = if is_default { String::new() } else { dial.write(value) };
+        (dial_name(dial), text)
+    }));
+    // A scenario can have timeouts that the option cannot express.
+    let default_ms = default.raft.election_timeout_us_min / 1_000;
+    let is_twice = |ms: &u64| ms * 2_000 == world.settings().election_timeout_us_max;
+    let ms = Some(now.election_timeout_us / 1_000).filter(|ms| ELECTION_TIMEOUT_MS.contains(ms) && is_twice(ms));
+    options.push((ZONES, now.zones.to_string()));
+    options.push((ELECTION_TIMEOUT, number(ms.unwrap_or(default_ms), default_ms)));
+    options
+}
+
+/// The options of the failure table's cluster as a query string. `None` if options cannot express that cluster.
+pub(crate) fn table_query(world: &World) -> Option<String> {
+    let config = FailureTable::config_of(world)?;
+    let mut options = write_options(Timeline::new(config.clone(), 0).world());
+    options.retain(|(_, value)| !value.is_empty());
+    let (read, _) = read_options(options.iter().map(|(name, value)| (*name, &**value)));
+    let pairs = options.iter().map(|(name, value)| format!("{name}={value}"));
+    ((read.raft, read.disk) == (config.raft, config.disk)).then(|| pairs.collect::<Vec<_>>().join("&"))
 }
 
 /// Builds a configuration from name-value pairs. An invalid option keeps its default and is reported.
@@ -181,29 +185,24 @@ fn set(config: &mut Config, name: &str, value: &str) -> Result<(), Text> {
     Ok(())
 }
 
-/// Reads a number of servers.
-/// The error is a message for the user.
 pub fn parse_nodes(text: &str) -> Result<u64, Text> {
     let nodes = parse_whole(text).filter(|nodes| (1..=Config::SERVERS_MAX).contains(nodes));
     nodes.ok_or_else(|| problems::bad_nodes(text, Config::SERVERS_MAX))
 }
 
-/// Reads the number of automatic writes in one second of the cluster.
-/// The error is a message for the user.
+/// Reads the number of automatic writes per second of cluster time.
 pub fn parse_writes(text: &str) -> Result<u64, Text> {
     let writes = parse_whole(text).filter(|&writes| writes <= WRITES_PER_SECOND_MAX);
     writes.ok_or_else(|| problems::bad_writes(text, WRITES_PER_SECOND_MAX))
 }
 
 /// Reads the shortest election timeout, in milliseconds.
-/// The error is a message for the user.
 pub fn parse_election_timeout(text: &str) -> Result<u64, Text> {
     let ms = parse_whole(text.trim().trim_end_matches("ms")).filter(|ms| ELECTION_TIMEOUT_MS.contains(ms));
     ms.ok_or_else(|| zones::bad_election_timeout(text, *ELECTION_TIMEOUT_MS.start(), *ELECTION_TIMEOUT_MS.end()))
 }
 
-/// Reads a seed: a decimal number of 64 bits.
-/// The error is a message for the user.
+/// Reads a seed, which is a 64-bit decimal number.
 pub fn parse_seed(text: &str) -> Result<u64, Text> {
     parse_whole(text).ok_or_else(|| problems::bad_seed(text))
 }
@@ -220,7 +219,7 @@ mod tests {
     use raft_sim::Command;
 
     use super::*;
-    use crate::session::Action;
+    use crate::session::{Action, Session};
 
     /// Reads the options of a session again, as a reload of the page does.
     fn reloaded(session: &Session) -> Session {

@@ -1,59 +1,31 @@
 //! Requests from the embedding page, in the scenario language: run an instruction, test a condition, play until a goal.
 
 use playground_text::{Lang, Text, problems};
-use raft_scenario::{Judge, Phrase, PhraseError};
-use raft_sim::Moment;
+use raft_scenario::{Phrase, PhraseError};
 
-use super::goals::solved_before;
+use super::stop_condition::{StopCondition, Wait};
 use super::{Action, Session};
 use crate::view::in_language;
 
-/// The goal at which playback should stop.
-#[derive(Debug, Default)]
-pub(super) enum StopCondition {
-    #[default]
-    Nothing,
-    Goal(Box<Judge>),
-    /// The wait has ended, but the page has not been notified yet.
-    Over(Wait),
-}
-
-/// How the wait for a goal has ended.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Wait {
-    /// Playback has paused at the goal.
-    Reached,
-    /// The cluster was changed, so the goal may never be met, or may now mean something else.
-    Interrupted,
-}
-
-impl StopCondition {
-    pub(super) fn is_goal(&self) -> bool {
-        matches!(self, StopCondition::Goal(_))
-    }
-}
-
 impl Session {
-    /// Carries out an instruction, such as `time out S3`.
-    /// The error says why nothing was done.
+    /// Carries out an instruction, such as `time out S3`. The error says why nothing was done.
     pub fn perform(&mut self, instruction: &str, lang: Lang) -> Result<(), Text> {
-        let commands = Phrase(instruction).commands(&self.timeline);
+        let commands = Phrase(instruction).commands(self.timeline());
         let commands = commands.map_err(|error| problem(instruction, &error, lang))?;
         self.update(Action::DoAll(commands));
         Ok(())
     }
 
-    /// Whether a condition is true at the cursor.
-    /// Fails if the text is not a valid condition.
+    /// Whether a condition is true at the cursor. Fails if the text is not a valid condition.
     pub fn holds(&self, condition: &str, lang: Lang) -> Result<bool, Text> {
-        let holds = Phrase(condition).holds(&self.timeline);
+        let holds = Phrase(condition).holds(self.timeline());
         holds.map_err(|error| problem(condition, &error, lang))
     }
 
-    /// Makes time stop at the first moment from now on at which a goal is met, and not at a violation before that.
+    /// Makes playback pause as soon as a goal is met, and keep going through any violation until then.
     /// Fails if the text is not a valid goal.
     pub fn stop_when(&mut self, goal: &str, lang: Lang) -> Result<(), Text> {
-        let judge = Phrase(goal).judge(&self.timeline);
+        let judge = Phrase(goal).judge(self.timeline());
         self.stop_condition = StopCondition::Goal(Box::new(judge.map_err(|error| problem(goal, &error, lang))?));
         Ok(())
     }
@@ -65,18 +37,7 @@ impl Session {
 
     /// How the wait for a goal ended, if it has ended since the last call.
     pub fn take_wait(&mut self) -> Option<Wait> {
-        let StopCondition::Over(wait) = self.stop_condition else {
-            return None;
-        };
-        self.forget_stop();
-        Some(wait)
-    }
-
-    pub(super) fn stop_condition_met_before(&mut self, us: u64) -> Option<Moment> {
-        let StopCondition::Goal(judge) = &mut self.stop_condition else {
-            return None;
-        };
-        solved_before(judge, self.timeline.recording(), us)
+        self.stop_condition.take_wait()
     }
 }
 
@@ -112,7 +73,7 @@ mod tests {
             assert_eq!(perform(&mut session, "write x=1 by c1"), Ok(()));
             play_until(&mut session, "c1 was told x=1", frame_us);
             assert!(holds(&session, "c1 was told x=1 and the leader has x=1"));
-            let told = session.timeline.moment();
+            let told = session.timeline().moment();
             session.update(Action::StepBack);
             assert!(holds(&session, "not c1 was told x=1"));
             told

@@ -2,10 +2,10 @@
 
 use super::speed::SLOWDOWN_MILLI_MAX;
 
-/// The most real time that one frame can advance: after a longer gap the page was hidden or too slow.
+/// The most real time that one frame can catch up on. A longer gap means that the page was hidden or too slow.
 const CATCH_UP_US_MAX: u64 = 250_000;
 
-/// Converts the real time between frames into time of the history.
+/// Converts the real time between frames into cluster time.
 #[derive(Clone, Debug)]
 pub(crate) struct Playback {
     state: PlayState,
@@ -24,7 +24,7 @@ enum PlayState {
 }
 
 impl Playback {
-    /// Paused. `slowdown_milli_min` is the fastest speed that can be set.
+    /// Starts paused. `slowdown_milli_min` is the fastest speed that can be set.
     pub(crate) fn new(slowdown_milli: u64, slowdown_milli_min: u64) -> Playback {
         Playback {
             state: PlayState::Paused,
@@ -65,7 +65,7 @@ impl Playback {
         }
     }
 
-    /// The speed that was set. An example can override it.
+    /// The user's speed. An example can override it.
     pub(crate) fn slowdown_milli(&self) -> u64 {
         self.slowdown_milli
     }

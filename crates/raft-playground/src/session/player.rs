@@ -5,13 +5,13 @@ use std::rc::Rc;
 use playground_text::Text;
 use raft_core::Instant;
 
+use super::example::ActiveExample;
 use super::{Moment, Notice, Session};
 use crate::model::{Action, Scene};
 
 /// Up to this distance, playing forward is faster than starting from a checkpoint.
 const SMALL_MOVE_US: u64 = 1_000_000;
 
-/// A place in a history.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Position {
     pub us: u64,
@@ -30,10 +30,10 @@ pub trait Player {
     /// Carries out an action. An action that is impossible is ignored.
     fn update(&mut self, action: Action);
 
-    /// Advances by this much real time, if it plays.
+    /// Advances by this much real time, unless playback is paused.
     fn tick(&mut self, elapsed_us: u64);
 
-    /// Everything at the cursor. Returns the same `Rc` until something changes.
+    /// The complete scene at the cursor. Returns the same `Rc` until something changes.
     fn scene(&mut self) -> Rc<Scene>;
 
     /// The scene for a frame during playback: everything but the ring may be slightly out of date.
@@ -50,13 +50,13 @@ pub trait Player {
     /// What has happened since the last call.
     fn notices(&mut self) -> Vec<Notice>;
 
-    /// The time at the cursor, and at the end, in microseconds.
+    /// The time at the cursor and the time at the end of the history.
     fn time_us(&self) -> [u64; 2];
 
-    /// The same history with a cursor of its own, paused, and without an example or a selection.
+    /// A paused copy of the history, with its own cursor and without an example or a selection.
     fn copy(&self) -> Box<dyn Player>;
 
-    /// Moves the cursor. Unlike a seek, it is cheap for many small moves forward.
+    /// Moves the cursor. Unlike a seek, this is cheap for many small moves forward.
     fn go_to_position(&mut self, position: Position);
 
     /// The time of the first event after the cursor.
@@ -90,7 +90,8 @@ impl Player for Session {
     }
 
     fn announcements(&mut self) -> Vec<Text> {
-        self.take_announcements()
+        let last_change = self.bench.last_change_name();
+        self.bench.playhead.take_announcements(last_change)
     }
 
     fn notices(&mut self) -> Vec<Notice> {
@@ -103,29 +104,30 @@ impl Player for Session {
 
     fn copy(&self) -> Box<dyn Player> {
         let mut copy = Session::new(self.seed());
-        let mut timeline = self.timeline.clone();
-        if self.tour_step().is_some() {
+        let mut timeline = self.timeline().clone();
+        if self.example.open().is_some_and(ActiveExample::is_at_tour_step) {
             // The tour's recorded commands are the reader's next task.
             timeline.forget_commands_to_come();
         }
-        copy.return_to_cluster(timeline);
+        copy.bench.return_to_cluster(timeline);
         Box::new(copy)
     }
 
     fn go_to_position(&mut self, Position { us, step }: Position) {
+        let playhead = &mut self.bench.playhead;
         match step {
-            Some(step) => self.jump_to(Moment { step, at: Instant(us) }),
-            None if (self.now_us()..self.now_us() + SMALL_MOVE_US).contains(&us) => {
-                self.complete_story();
-                self.advance_to(us);
+            Some(step) => playhead.jump_to(Moment { step, at: Instant(us) }),
+            None if (playhead.now_us()..playhead.now_us() + SMALL_MOVE_US).contains(&us) => {
+                playhead.complete_story();
+                playhead.advance_to(Instant(us));
             }
-            None => self.seek_to(us),
+            None => playhead.seek_to(us),
         }
-        self.scene_cache.invalidate_all();
+        self.bench.scenes.invalidate_all();
     }
 
     fn next_event_us(&self) -> Option<u64> {
-        self.timeline.next_step_at().map(|at| at.0)
+        self.timeline().next_step_at().map(|at| at.0)
     }
 
     fn recording_code(&self) -> Option<String> {

@@ -1,75 +1,95 @@
-//! Playing: advances the cursor with real time, or to a later step.
-//!
-//! It pauses right after an event that violates a property, and selects the guarantees.
+//! Routes frames: decides how fast time runs, and asks each part of the session where it must stop.
 
-use raft_core::Instant;
-use raft_sim::EventKind;
-
-use super::Session;
-use crate::model::Selection;
+use super::example::ActiveExample;
+use super::workbench::OnViolation;
+use super::{Action, Session};
 
 impl Session {
     /// Advances a playing session by `elapsed_us` of real time, the time since the last frame.
     ///
     /// The result depends only on the total time, not on the number of frames.
     pub fn tick(&mut self, elapsed_us: u64) {
-        if !self.playback.is_playing() {
+        if !self.is_playing() {
             return;
         }
-        self.complete_story();
-        let run_slowdown = self.run_slowdown().or(self.prediction_slowdown());
-        let run_slowdown = run_slowdown.or(self.skipping_slowdown()).or(self.paced_slowdown());
-        let slowdown_milli = run_slowdown.unwrap_or(self.current_slowdown());
-        let us = self.playback.advance_us(elapsed_us, slowdown_milli);
-        let before = (self.world().steps(), self.span_us());
-        let to = self.now_us() + us;
-        if !self.stop_before(to) {
-            self.play_to(to);
+        self.bench.playhead.complete_story();
+        let slowdown_milli = self.temporary_slowdown_milli().unwrap_or(self.slowdown_milli());
+        let to_us = self.now_us() + self.bench.playhead.playback.advance_us(elapsed_us, slowdown_milli);
+        let before = (self.world().steps(), self.bench.playhead.span_us());
+        if !self.stop_before(to_us) {
+            self.bench.play_to(to_us, self.on_violation());
         }
-        self.check_progress();
-        self.scene_cache.frame_took(elapsed_us);
-        // The diagram moves on even if nothing happens.
-        if before != (self.world().steps(), self.span_us()) || self.has_left_diagram() {
-            self.scene_cache.invalidate();
+        self.in_example(ActiveExample::check_goals);
+        if let Some(step) = self.bench.first_steps.take_deferred(self.bench.playhead.world()) {
+            self.update(Action::TakeFirstStep(step));
+        }
+        let has_changed = before != (self.world().steps(), self.bench.playhead.span_us());
+        self.bench.scenes.end_frame(elapsed_us, has_changed, self.now_us());
+    }
+
+    pub(super) fn play(&mut self) {
+        self.bench.playhead.play();
+        self.in_example(ActiveExample::play);
+    }
+
+    /// The speed on the slider: the example's suggestion, or else the user's choice.
+    pub(super) fn slowdown_milli(&self) -> u64 {
+        let suggested = self.example.open().and_then(ActiveExample::suggested_slowdown_milli);
+        suggested.unwrap_or(self.chosen_slowdown_milli())
+    }
+
+    pub(super) fn set_slowdown(&mut self, milli: u64) {
+        self.in_example(|open, _| open.use_chosen_speed());
+        self.bench.set_slowdown(milli);
+    }
+
+    /// The speed that overrides the slider for a while, if any part of the session asks for one.
+    fn temporary_slowdown_milli(&self) -> Option<u64> {
+        let (timeline, usual_milli) = (self.timeline(), self.slowdown_milli());
+        let to_next_stop = self.example.open().and_then(ActiveExample::run_slowdown_milli);
+        to_next_stop
+            .or_else(|| self.questions.slowdown_milli(timeline.moment(), usual_milli))
+            .or_else(|| {
+                self.example
+                    .attempt()?
+                    .skipping_slowdown_milli(timeline.moment(), usual_milli)
+            })
+            .or_else(|| self.bench.paced_slowdown_milli())
+    }
+
+    /// An example that is running to a caption explains a violation itself, and so does a page that waits for a goal.
+    pub(super) fn on_violation(&self) -> OnViolation {
+        let is_running = self.example.open().and_then(ActiveExample::run_target).is_some();
+        if is_running || self.stop_condition.is_waiting() {
+            OnViolation::Continue
+        } else {
+            OnViolation::Stop
         }
     }
 
-    /// Advances to a time, or to the first violation of a property.
-    fn play_to(&mut self, us: u64) {
-        while self.timeline.next_step_at().is_some_and(|next| next.0 <= us) {
-            if self.step_and_check() {
-                self.playback.pause();
-                self.playback.drop_remainder();
-                return;
-            }
+    /// Pauses at the first moment up to `us` at which there is something to read. Returns whether there was one.
+    fn stop_before(&mut self, us: u64) -> bool {
+        let timeline = self.bench.timeline();
+        let caption = self.example.open().and_then(ActiveExample::run_target);
+        let awaited = self.stop_condition.met_before(timeline.recording(), us);
+        let solved = self
+            .example
+            .open_mut()
+            .and_then(|open| open.goals_met_before(timeline.recording(), us));
+        let question = self.questions.next_stop(timeline.moment());
+        let stops = [caption, awaited, solved, question];
+        let Some(stop) = stops.into_iter().flatten().filter(|stop| stop.at.0 <= us).min() else {
+            return false;
+        };
+        self.bench.playhead.play_to_moment(stop);
+        self.bench.playhead.pause();
+        if caption == Some(stop) {
+            self.in_example(|open, _| open.arrive_at_stop());
         }
-        self.timeline.advance_to(Instant(us));
-    }
-
-    /// Advances to a step, or to the first violation of a property.
-    pub(super) fn play_to_step(&mut self, step: u64) {
-        while self.world().steps() < step && !self.step_and_check() {}
-    }
-
-    /// Simulates one step. If it violates a property, selects the guarantees and returns true.
-    pub(super) fn step_and_check(&mut self) -> bool {
-        self.step();
-        // An example explains the violation itself, and so does a page that is waiting for a goal.
-        let is_expected = self.run_target().is_some() || self.stop_condition.is_goal();
-        let violated = self.violated_just_now().filter(|_| !is_expected);
-        if violated.is_some() {
-            self.select(Selection::Guarantees);
+        if awaited == Some(stop) {
+            self.stop_condition.reach();
         }
-        violated.is_some()
-    }
-
-    /// The event of the last step that reports a violation.
-    pub(super) fn violated_just_now(&self) -> Option<u64> {
-        let step = self.world().steps();
-        let events = self.timeline.events().iter().rev();
-        let violated = events
-            .take_while(|event| event.step == step)
-            .find(|event| matches!(event.kind, EventKind::Violated(_)))?;
-        Some(violated.id.0)
+        self.bench.scenes.invalidate_all();
+        true
     }
 }

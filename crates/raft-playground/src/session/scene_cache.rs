@@ -6,29 +6,29 @@
 
 use std::rc::Rc;
 
-use super::{Feedback, Session};
-use crate::model::branches::Branches;
-use crate::model::{Scene, TimePanel};
-use crate::view::SessionView;
+use super::playhead::Playhead;
+use crate::model::Scene;
+use crate::view::{DiagramView, SceneBuilder, SessionView};
 
-/// The shortest time between two updates of these parts, in real time.
+/// The shortest time between two updates of the text panels, in real time.
 const INTERVAL_US_MIN: u64 = 250_000;
-/// With more messages in flight than this, the parts change too fast to follow, so the interval is tripled.
+/// With more messages in flight than this, the panels change too fast to follow, so the interval is tripled.
 const CROWDED_MESSAGES: usize = 30;
-/// After this time the diagram may follow a cursor that has left it.
+/// The shortest time between two updates if the cursor has left the diagram, which must then catch up.
 const DIAGRAM_INTERVAL_US: u64 = 100_000;
 /// The longest time between two updates.
 const INTERVAL_US_MAX: u64 = 3_000_000;
-/// Between these limits, the updates take at most one tenth of the time.
+/// Within these limits, the interval is this many times as long as an update takes.
 const TIME_SHARE: u64 = 10;
-/// An update is drawn over this many frames, see [`DrawScheduler`](crate::view::DrawScheduler).
+/// An update is drawn over this many frames; see [`DrawScheduler`](crate::view::DrawScheduler).
 const DRAW_FRAMES: u32 = 6;
 /// The assumed minimum for the time between frames.
 const FRAME_US_MIN: u64 = 8_000;
 
-/// The last scenes, and measurements of frame times. All times are real time.
+/// The latest scenes, and measurements of how long frames take. All times are real time.
 #[derive(Debug)]
-pub(super) struct SceneCache {
+pub(crate) struct SceneCache {
+    builder: SceneBuilder,
     /// The complete scene; `None` after a change.
     complete: Option<Rc<Scene>>,
     /// A scene in which only the ring is up to date; `None` after a change.
@@ -43,13 +43,14 @@ pub(super) struct SceneCache {
     draw_us: u64,
     /// The average time of all other frames.
     baseline_us: u64,
-    /// Whether there was such a frame since the last update.
+    /// Whether a frame has counted toward the baseline since the last update.
     has_baseline: bool,
 }
 
 impl Default for SceneCache {
     fn default() -> SceneCache {
         SceneCache {
+            builder: SceneBuilder::default(),
             complete: None,
             ring_only: None,
             age_us: 0,
@@ -63,19 +64,77 @@ impl Default for SceneCache {
 }
 
 impl SceneCache {
-    pub(super) fn invalidate(&mut self) {
-        self.complete = None;
-        self.ring_only = None;
+    pub(crate) fn complete(&self) -> Option<Rc<Scene>> {
+        self.complete.clone()
     }
 
-    /// After an action of the user: the next scene must be complete.
-    pub(super) fn invalidate_all(&mut self) {
+    /// Any scene whose ring is up to date.
+    pub(crate) fn ring(&self) -> Option<Rc<Scene>> {
+        self.complete().or_else(|| self.ring_only.clone())
+    }
+
+    pub(crate) fn build(
+        &mut self,
+        playhead: &Playhead,
+        view: &SessionView,
+        diagram: Option<&mut DiagramView>,
+    ) -> Rc<Scene> {
+        let scene = self
+            .builder
+            .build(playhead.timeline(), playhead.narrator(), view, diagram);
+        if view.ring_only {
+            self.ring_only = Some(scene.clone());
+        } else {
+            self.complete = Some(scene.clone());
+            self.age_us = 0;
+            self.draw_frames_left = DRAW_FRAMES;
+            self.draw_us = 0;
+            self.has_baseline = false;
+        }
+        scene
+    }
+
+    /// Whether the next scene during playback should be a complete one.
+    pub(crate) fn is_update_due(&self, now_us: u64) -> bool {
+        let is_crowded = self.builder.last().messages.len() > CROWDED_MESSAGES;
+        let interval_us = self.interval_us.max(if is_crowded { 3 * INTERVAL_US_MIN } else { 0 });
+        // Between two updates there must be a normal frame to compare with.
+        self.has_baseline && self.age_us >= interval_us
+            || self.age_us >= DIAGRAM_INTERVAL_US && self.has_left_diagram(now_us)
+    }
+
+    /// Call this after a user's action, so that the next scene is complete.
+    pub(crate) fn invalidate_all(&mut self) {
         self.invalidate();
         self.age_us = INTERVAL_US_MAX;
     }
 
-    /// Adapts the update interval to the time that the last frame took.
-    pub(super) fn frame_took(&mut self, elapsed_us: u64) {
+    /// Call this when event and message IDs may have changed their meaning.
+    pub(crate) fn history_changed(&mut self) {
+        self.builder.mark_history_changed();
+    }
+
+    /// Call this after each frame of playback. `has_changed` says whether the frame changed anything but the time.
+    pub(crate) fn end_frame(&mut self, elapsed_us: u64, has_changed: bool, now_us: u64) {
+        self.adapt_interval(elapsed_us);
+        // The diagram moves on even if nothing happens.
+        if has_changed || self.has_left_diagram(now_us) {
+            self.invalidate();
+        }
+    }
+
+    fn invalidate(&mut self) {
+        self.complete = None;
+        self.ring_only = None;
+    }
+
+    /// Whether the cursor has left the window of a diagram that follows it.
+    fn has_left_diagram(&self, now_us: u64) -> bool {
+        let diagram = self.builder.last().diagram.as_ref();
+        diagram.is_some_and(|diagram| diagram.follows && now_us > diagram.to_us)
+    }
+
+    fn adapt_interval(&mut self, elapsed_us: u64) {
         self.age_us += elapsed_us;
         if self.draw_frames_left == 0 {
             // Limits the influence of a single slow frame.
@@ -91,101 +150,5 @@ impl SceneCache {
             let interval_us = self.draw_us.saturating_sub(baseline_us).saturating_mul(TIME_SHARE);
             self.interval_us = interval_us.clamp(INTERVAL_US_MIN, INTERVAL_US_MAX);
         }
-    }
-}
-
-impl Session {
-    /// The complete scene. Returns the same `Rc` until something changes.
-    pub fn scene(&mut self) -> Rc<Scene> {
-        if let Some(scene) = &self.scene_cache.complete {
-            return scene.clone();
-        }
-        self.complete_story();
-        self.update_comparison();
-        let scene = self.build_scene(false);
-        self.scene_cache = SceneCache {
-            complete: Some(scene.clone()),
-            ring_only: self.scene_cache.ring_only.take(),
-            age_us: 0,
-            draw_frames_left: DRAW_FRAMES,
-            draw_us: 0,
-            has_baseline: false,
-            ..self.scene_cache
-        };
-        scene
-    }
-
-    /// The scene for a frame while the session plays: all parts but the ring and its messages may be slightly outdated.
-    pub fn scene_while_playing(&mut self) -> Rc<Scene> {
-        let SceneCache {
-            age_us, interval_us, ..
-        } = self.scene_cache;
-        let is_crowded = self.builder.last().messages.len() > CROWDED_MESSAGES;
-        let interval_us = interval_us.max(if is_crowded { 3 * INTERVAL_US_MIN } else { 0 });
-        // Between two updates there must be a normal frame to compare with.
-        let is_due = self.scene_cache.has_baseline && age_us >= interval_us;
-        if !self.playback.is_playing() || is_due || age_us >= DIAGRAM_INTERVAL_US && self.has_left_diagram() {
-            return self.scene();
-        }
-        self.ring_scene()
-    }
-
-    /// A scene in which only the ring and its messages are guaranteed to be up to date, so that they can keep up while
-    /// the user drags the timeline.
-    pub fn ring_scene(&mut self) -> Rc<Scene> {
-        if let Some(scene) = self
-            .scene_cache
-            .complete
-            .as_ref()
-            .or(self.scene_cache.ring_only.as_ref())
-        {
-            return scene.clone();
-        }
-        let scene = self.build_scene(true);
-        self.scene_cache.ring_only.insert(scene).clone()
-    }
-
-    /// Whether the cursor has left the window of a diagram that follows it.
-    pub(super) fn has_left_diagram(&self) -> bool {
-        let diagram = self.builder.last().diagram.as_ref();
-        diagram.is_some_and(|diagram| diagram.follows && self.now_us() > diagram.to_us)
-    }
-
-    fn build_scene(&mut self, ring_only: bool) -> Rc<Scene> {
-        let shows_branches = self.time_view.panel == TimePanel::Branches && !ring_only;
-        let mut view = SessionView {
-            ring_only,
-            branch_list: shows_branches.then(|| Branches::of(&self.timeline, self.time_view.comparison.clone())),
-            dragged: match self.feedback {
-                Feedback::DraggedMessage { message, by_us } => Some((message, by_us)),
-                _ => None,
-            },
-            is_stuck: self.feedback == Feedback::WriteIsStuck,
-            next_write: Default::default(),
-            next_read: String::new(),
-            selection: self.selected.current,
-            can_go_back: self.can_go_back(),
-            marked: self.selected.server,
-            undo: self.last_change_name(),
-            first_steps: Default::default(),
-            example: None,
-            practice: None,
-            playing: self.playback.is_playing(),
-            slowdown_milli: self.current_slowdown(),
-            is_paced: self.is_paced,
-            is_away: self.home.is_some(),
-            span_us: self.span_us(),
-            branches: self.timeline.branches().len() as u64,
-        };
-        if !ring_only {
-            view.next_write = self.next_write();
-            view.next_read = self.next_read();
-            view.first_steps = self.first_steps_view();
-            view.example = self.example_view();
-            view.practice = self.practice_view();
-        }
-        let diagram = (self.time_view.panel == TimePanel::Diagram && !ring_only).then_some(&mut self.time_view.diagram);
-        self.builder
-            .build(&self.timeline, &self.narration.narrator, &view, diagram)
     }
 }

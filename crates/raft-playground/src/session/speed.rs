@@ -1,6 +1,6 @@
-//! The speed: its limits, the steps of the keys, the scale of the slider, and its text.
+//! The playback speed: its limits, the steps of its keys and its slider, and its label.
 //!
-//! It is stored as a slowdown: real time per cluster time, in thousandths.
+//! A speed is stored as a slowdown: real time per cluster time, in thousandths.
 
 use playground_text::{Text, controls};
 
@@ -51,7 +51,7 @@ pub(crate) fn faster(milli: u64) -> u64 {
     stops.find(|&stop| stop < milli).unwrap_or(milli)
 }
 
-/// The step of the slider for a slowdown. Higher steps are faster.
+/// The slider step for a slowdown. Higher steps are faster.
 pub fn speed_step(slowdown_milli: u64) -> u64 {
     // Rounds on the logarithmic scale.
     let half = STEP_FACTOR.sqrt();
@@ -60,7 +60,7 @@ pub fn speed_step(slowdown_milli: u64) -> u64 {
         .unwrap_or(TRACE_SPEED_STEPS)
 }
 
-/// The slowdown for a step of the slider, rounded to two digits for readability.
+/// The slowdown for a slider step, rounded to two significant digits for readability.
 pub fn slowdown_milli(speed_step: u64) -> u64 {
     let exact = exact_slowdown_milli(speed_step.min(TRACE_SPEED_STEPS));
     let unit = 10u64.pow((exact as u64).max(1).ilog10().saturating_sub(1));

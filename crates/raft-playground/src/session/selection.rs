@@ -1,95 +1,124 @@
-//! Selecting things, and moving to the next message, event or stage of a write.
+//! What the details panel shows, what it showed before, and which server the keyboard acts on.
 
-use raft_core::{Index, Term};
-use raft_sim::{Server, World};
+use raft_core::{Index, NodeId, Term};
+use raft_sim::{Server, Timeline, World};
 
-use super::{Feedback, Session};
-use crate::model::{Selection, TimePanel};
-use crate::view::{followed, in_flight};
+use crate::model::Selection;
+use crate::view::in_flight;
 
-/// How many selections are remembered to go back to.
+/// How many earlier selections Back can return to.
 const TRAIL_MAX: usize = 20;
-/// How far ahead to search for the next message or the next stage of a write, in cluster time.
-const AHEAD_US_MAX: u64 = 2_000_000;
 
 #[derive(Debug, Default)]
-pub(super) struct Selected {
-    pub(super) current: Selection,
-    /// What was selected before, the latest last.
+pub(crate) struct Selected {
+    current: Selection,
+    /// The earlier selections, oldest first.
     trail: Vec<Selection>,
     /// The server that keyboard shortcuts act on.
-    pub(super) server: Option<u64>,
+    marked: Option<u64>,
 }
 
-impl Session {
-    pub(super) fn select(&mut self, selection: Selection) {
-        let before = self.selected.current;
-        self.selected.current = match selection {
-            Selection::Server(server) if !self.exists(server) => Selection::Nothing,
-            Selection::Failures if self.world().config().zones.is_empty() => Selection::Nothing,
+impl Selected {
+    pub(crate) fn current(&self) -> Selection {
+        self.current
+    }
+
+    pub(crate) fn marked(&self) -> Option<u64> {
+        self.marked
+    }
+
+    /// Selects nothing if the world has no such thing. Selecting nothing clears the trail.
+    pub(crate) fn select(&mut self, selection: Selection, world: &World) {
+        let before = self.current;
+        self.show(match selection {
+            Selection::Server(server) if !exists(server, world) => Selection::Nothing,
+            Selection::Failures if world.config().zones.is_empty() => Selection::Nothing,
             selection => selection,
-        };
-        if let Selection::Server(server) = self.selected.current {
-            self.selected.server = Some(server);
-        }
-        match self.selected.current {
-            Selection::Nothing => {
-                self.selected.trail.clear();
-                self.playback.forget_write();
+        });
+        if self.current == Selection::Nothing {
+            self.trail.clear();
+        } else if before != self.current && before != Selection::Nothing {
+            if self.trail.len() == TRAIL_MAX {
+                self.trail.remove(0);
             }
-            selection if selection == before || before == Selection::Nothing => {}
-            _ => {
-                if self.selected.trail.len() == TRAIL_MAX {
-                    self.selected.trail.remove(0);
-                }
-                self.selected.trail.push(before);
-            }
+            self.trail.push(before);
         }
-        // The branch list would cover the details.
-        if self.selected.current != Selection::Nothing && self.time_view.panel == TimePanel::Branches {
-            self.time_view.panel = TimePanel::Nothing;
-        }
-        // A message would arrive before the user has read it.
-        if matches!(selection, Selection::Message(_)) {
-            self.playback.pause();
+    }
+
+    /// Replaces the selection without adding the old one to the trail.
+    pub(crate) fn show(&mut self, selection: Selection) {
+        self.current = selection;
+        if let Selection::Server(server) = selection {
+            self.marked = Some(server);
         }
     }
 
     /// Returns to the latest earlier selection that still exists, or selects nothing.
-    pub(super) fn go_back(&mut self) {
-        self.selected.current = loop {
-            match self.selected.trail.pop() {
-                Some(before) if before == self.selected.current || self.is_gone(before) => {}
+    pub(crate) fn go_back(&mut self, world: &World) {
+        let before = loop {
+            match self.trail.pop() {
+                Some(before) if !self.can_return_to(before, world) => {}
                 before => break before.unwrap_or_default(),
             }
         };
-        if let Selection::Server(server) = self.selected.current {
-            self.selected.server = Some(server);
-        }
+        self.show(before);
     }
 
-    pub(super) fn can_go_back(&self) -> bool {
-        let mut before = self.selected.trail.iter();
-        before.any(|&before| before != self.selected.current && !self.is_gone(before))
+    pub(crate) fn can_go_back(&self, world: &World) -> bool {
+        self.trail.iter().any(|&before| self.can_return_to(before, world))
     }
 
-    /// Whether it is a message that is not in flight.
-    fn is_gone(&self, selection: Selection) -> bool {
+    fn can_return_to(&self, selection: Selection, world: &World) -> bool {
         match selection {
-            Selection::Message(id) => !self.world().in_flight().any(|message| message.id.0 == id),
-            _ => false,
+            _ if selection == self.current => false,
+            Selection::Message(id) => world.in_flight().any(|message| message.id.0 == id),
+            _ => true,
         }
     }
 
-    /// Deselects anything after the cursor: the history changes there, so its ids would be reused.
-    pub(super) fn forget_future_events(&mut self) {
-        let world = self.timeline.world();
-        let has_future = world.steps() < self.timeline.end().step;
+    pub(crate) fn mark(&mut self, server: u64, world: &World) {
+        if exists(server, world) {
+            self.marked = Some(server);
+        }
+    }
+
+    /// Unmarks the server if another cluster, now on screen, does not have it.
+    pub(crate) fn forget_missing_server(&mut self, world: &World) {
+        self.marked.take_if(|&mut server| !exists(server, world));
+    }
+
+    pub(crate) fn follows_write(&self) -> bool {
+        matches!(self.current, Selection::LatestWrite | Selection::Write { .. })
+    }
+
+    /// If the details follow an earlier write, they switch to the one that the user is about to make.
+    pub(crate) fn switch_to_latest_write(&mut self) {
+        if self.follows_write() {
+            self.current = Selection::LatestWrite;
+        }
+    }
+
+    /// The message in flight after the selected one, or before it if `back` is set. Wraps around at either end.
+    pub(crate) fn next_message(&self, back: bool, timeline: &Timeline) -> Option<u64> {
+        let (messages, requests) = in_flight(timeline, None, None);
+        let ids = || messages.iter().chain(&requests).map(|message| message.id);
+        let next = match self.current {
+            Selection::Message(selected) if back => ids().filter(|&id| id < selected).max(),
+            Selection::Message(selected) => ids().filter(|&id| id > selected).min(),
+            _ => None,
+        };
+        next.or_else(|| if back { ids().max() } else { ids().min() })
+    }
+
+    /// Deselects anything after the cursor. Call this where the history changes, because later IDs will be reused.
+    pub(crate) fn forget_future(&mut self, timeline: &Timeline) {
+        let world = timeline.world();
+        let has_future = world.steps() < timeline.end().step;
         let is_in_log = |server: &Server, at: Index, term| {
             let log = server.log();
             at <= log.base().index || log.term_at(at) == Some(Term(term))
         };
-        let is_future = |selection: &Selection| match *selection {
+        let is_future = |selection: Selection| match selection {
             Selection::Event(id) => id > world.events(),
             Selection::Message(id) => id > world.messages(),
             Selection::Entry { index, term, .. } => {
@@ -101,93 +130,15 @@ impl Session {
             }
             _ => false,
         };
-        let selection_is_future = is_future(&self.selected.current);
-        self.selected.trail.retain(|selection| !is_future(selection));
-        if selection_is_future {
-            self.go_back();
+        self.trail.retain(|&selection| !is_future(selection));
+        if is_future(self.current) {
+            self.go_back(world);
         }
     }
+}
 
-    /// Selects the next message in flight. If there is none, first advances to when one is sent, if that is soon.
-    pub(super) fn next_message(&mut self, back: bool) {
-        self.playback.pause();
-        let until = self.world().now().after_us(AHEAD_US_MAX);
-        let is_any = |world: &World, _: &[_]| world.in_flight().next().is_some();
-        if !back
-            && !is_any(self.world(), &[])
-            && let Some(leaves) = self.timeline.find_ahead(until, is_any)
-        {
-            self.play_to_step(leaves.step);
-            if self.violated_just_now().is_some() {
-                return;
-            }
-        }
-        let (messages, requests) = in_flight(&self.timeline, None, None);
-        let ids = || messages.iter().chain(&requests).map(|message| message.id);
-        let next = match self.selected.current {
-            Selection::Message(selected) if back => ids().filter(|&id| id < selected).max(),
-            Selection::Message(selected) => ids().filter(|&id| id > selected).min(),
-            _ => None,
-        };
-        // Wrap around after the last message.
-        let first = || if back { ids().max() } else { ids().min() };
-        match (next.or_else(first), self.selected.current) {
-            // Stepping through messages adds nothing to the Back history.
-            (Some(id), Selection::Message(_)) => self.selected.current = Selection::Message(id),
-            (Some(id), _) => self.select(Selection::Message(id)),
-            (None, _) => {}
-        }
-    }
-
-    /// Selects the next event of the diagram after the selected one, or after the cursor.
-    pub(super) fn select_next_event(&mut self, forward: bool) {
-        let scene = self.scene();
-        let from = match self.selected.current {
-            Selection::Event(event) => event,
-            _ => self.world().events(),
-        };
-        let diagram = scene.diagram.as_ref();
-        if let Some(event) = diagram.and_then(|diagram| diagram.next_to(Some(from), forward)) {
-            match self.selected.current {
-                Selection::Event(_) => self.selected.current = Selection::Event(event),
-                _ => self.select(Selection::Event(event)),
-            }
-        }
-    }
-
-    /// Writes, and stops time to follow the write stage by stage.
-    pub(super) fn write_and_follow(&mut self) {
-        self.playback.pause_for_write();
-        self.select(Selection::LatestWrite);
-        self.write_next();
-    }
-
-    /// The user changes the selection. If that closes the details of a write that has paused time, time resumes.
-    pub(super) fn change_selection(&mut self, change: impl FnOnce(&mut Session)) {
-        let follows_write = matches!(self.selected.current, Selection::LatestWrite | Selection::Write { .. });
-        let may_resume = follows_write && self.playback.is_paused_for_write();
-        change(self);
-        if may_resume && self.selected.current == Selection::Nothing {
-            self.playback.play();
-        }
-    }
-
-    /// Advances until the followed write makes progress. Stays where it is if that takes too long.
-    pub(super) fn next_stage(&mut self) {
-        self.playback.pause();
-        let Some(write) = followed(&self.timeline, self.selected.current) else {
-            return;
-        };
-        // Pins the selection: clients of the workload soon write again.
-        if !write.is_own(&self.timeline) {
-            self.selected.current = write.selection();
-        }
-        let until = self.world().now().after_us(AHEAD_US_MAX);
-        match write.next_progress(&self.timeline, until) {
-            Some(moment) => self.play_to_step(moment.step),
-            None => self.feedback = Feedback::WriteIsStuck,
-        }
-    }
+fn exists(server: u64, world: &World) -> bool {
+    world.server(NodeId(server)).is_some()
 }
 
 #[cfg(test)]
@@ -196,7 +147,7 @@ mod tests {
     use raft_sim::Command;
 
     use super::*;
-    use crate::session::Action;
+    use crate::session::{Action, Session};
 
     fn with_leader() -> Session {
         let mut session = Session::new(7);

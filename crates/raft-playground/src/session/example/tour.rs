@@ -1,66 +1,67 @@
-//! What the tour tells a user to do next. Its captions and goals are in `tour.raft`, and a step is done when the
-//! cluster meets them, in whatever way. A user who does something else gets a hint about what is missing.
+//! The built-in tour's hints. Its captions and goals are in `tour.raft`, and a step is done as soon as the cluster meets
+//! its goals, no matter how. A user who does something else gets a hint about what is missing.
 
 use raft_core::{Index, Log, NodeId, Payload, Term};
-use raft_sim::{Command, Server, ServerSummary, World, kv};
+use raft_sim::{Command, Server, ServerSummary, Timeline, World, kv};
 
-use super::first_steps::has_leader_in_minority;
-use super::{Feedback, Session};
 use crate::model::Action;
 use crate::model::example::{Example, TOUR};
 use crate::model::practice::{Hint, Subject};
+use crate::session::majority::{down_servers, has_cuts, leader_in_minority};
+use crate::session::playhead::Playhead;
+use crate::session::requests::commands_before_cursor;
 
 /// A client that has lost its server only retries after 20 s, which is too long to wait for.
 const ANSWER_WAIT_US_MAX: u64 = 1_000_000;
 
-struct TourStep {
-    /// What the user has to do before time runs on, if anything.
-    hint: fn(&TourState) -> Option<Hint>,
-    subject: Option<Subject>,
+pub(super) struct TourStep {
+    /// What the user has to do before playback can complete the step, if anything.
+    missing: fn(&TourState) -> Option<Hint>,
+    pub(super) subject: Option<Subject>,
 }
 
-/// The last caption is a summary, not a step.
+/// The number of steps. The tour's last caption is a summary and does not count.
 pub const TOUR_STEPS: usize = STEPS.len();
 
 const STEPS: &[TourStep] = &[
     // A timer runs out.
     TourStep {
-        hint: |now| now.repair(),
+        missing: |now| now.repair(),
         subject: None,
     },
     // A leader is elected.
     TourStep {
-        hint: |now| now.repair(),
+        missing: |now| now.repair(),
         subject: Some(Subject::Candidate),
     },
     // A write reaches every state machine.
     TourStep {
-        hint: |now| now.repair().or(now.restart()).or(now.write_once()),
+        missing: |now| now.repair().or(now.restart()).or(now.write_once()),
         subject: Some(Subject::NoOp),
     },
     // The leader crashes.
     TourStep {
-        hint: |now| now.repair().or(now.crash_leader()),
+        missing: |now| now.repair().or(now.crash_leader()),
         subject: None,
     },
-    // It restarts and catches up.
+    // The old leader restarts and catches up.
     TourStep {
-        hint: |now| now.repair().or(now.restart()),
+        missing: |now| now.repair().or(now.restart()),
         subject: None,
     },
     // A leader in a minority cannot commit.
     TourStep {
-        hint: |now| now.restart().or(now.write_to_minority()),
+        missing: |now| now.restart().or(now.write_to_minority()),
         subject: None,
     },
     // The partition heals.
     TourStep {
-        hint: |now| now.restart().or(now.write_and_heal()),
+        missing: |now| now.restart().or(now.write_and_heal()),
         subject: None,
     },
-    // Too many are down, and a write waits.
+    // Too many servers are down, and a write waits.
     TourStep {
-        hint: |now| now.crash_and_write(),
+        missing: |now| now.crash_and_write(),
         subject: None,
     },
 ];
@@ -70,47 +71,25 @@ pub(super) fn slowdown_milli(example: &Example, step: usize) -> Option<u64> {
     (&*example.id == TOUR && matches!(step, 2 | 3)).then_some(100_000)
 }
 
-impl Session {
-    pub(super) fn tour_subject(&self) -> Option<Subject> {
-        self.current_tour_step()?.subject
+/// Whether an action would spoil the tour: a client that finds no leader retries only much later.
+pub(super) fn is_too_early_for(action: &Action, world: &World) -> bool {
+    let is_request = matches!(action, Action::WriteNext | Action::WriteAndFollow | Action::ReadNext);
+    is_request && world.leader().is_none() && are_most_up(world)
+}
+
+impl TourStep {
+    /// `step` counts from 1. `None` for any example but the built-in tour.
+    pub(super) fn of(example: &Example, step: usize) -> Option<&'static TourStep> {
+        STEPS.get(step.checked_sub(1)?).filter(|_| &*example.id == TOUR)
     }
 
     /// What the user should do next.
-    pub(super) fn tour_hint(&self) -> Option<Hint> {
-        let step = self.current_tour_step()?;
-        Some(match (step.hint)(&self.tour_state()) {
+    pub(super) fn hint(&self, playhead: &Playhead, wrote_too_early: bool) -> Hint {
+        match (self.missing)(&TourState::of(playhead.timeline())) {
             Some(hint) => hint,
-            None if self.playback.is_playing() => Hint::Watch,
-            None if self.feedback == Feedback::WroteTooEarly => Hint::PlayBeforeWriting,
+            None if playhead.is_playing() => Hint::Watch,
+            None if wrote_too_early => Hint::PlayBeforeWriting,
             None => Hint::Play,
-        })
-    }
-
-    /// Whether an action would spoil the tour: a client that finds no leader asks again only much later.
-    pub(super) fn is_too_early(&self, action: &Action) -> bool {
-        let is_request = matches!(action, Action::WriteNext | Action::WriteAndFollow | Action::ReadNext);
-        is_request
-            && self.current_tour_step().is_some()
-            && self.world().leader().is_none()
-            && self.tour_state().has_majority()
-    }
-
-    fn current_tour_step(&self) -> Option<&'static TourStep> {
-        self.example.open().filter(|open| &*open.example.id == TOUR)?;
-        STEPS.get(self.tour_step()?.checked_sub(1)?)
-    }
-
-    fn tour_state(&self) -> TourState<'_> {
-        let world = self.world();
-        let down = world.servers().iter().filter(|server| server.node().is_none());
-        let last = self.timeline.recording().commands.last();
-        TourState {
-            world,
-            servers: world.servers(),
-            leader: world.leader(),
-            down: down.map(Server::id).collect(),
-            has_just_crashed: matches!(self.last_command(), Some(Command::Crash { .. })),
-            quiet_us: last.map_or(0, |(moment, _)| self.now_us().saturating_sub(moment.at.0)),
         }
     }
 }
@@ -118,21 +97,32 @@ impl Session {
 /// The cluster state that the tour's hints depend on.
 struct TourState<'a> {
     world: &'a World,
-    servers: &'a [Server],
     /// The newest leader, ignoring deposed leaders that have not stepped down yet.
     leader: Option<NodeId>,
     down: Vec<NodeId>,
-    /// Whether the last thing that the user did was to crash a server.
+    /// Whether the user's last command was a crash.
     has_just_crashed: bool,
     /// The time since the last command.
     quiet_us: u64,
 }
 
 impl TourState<'_> {
-    /// Brings back a majority, and then the network.
+    fn of(timeline: &Timeline) -> TourState<'_> {
+        let world = timeline.world();
+        let last = timeline.recording().commands.last();
+        TourState {
+            world,
+            leader: world.leader(),
+            down: down_servers(world).collect(),
+            has_just_crashed: matches!(commands_before_cursor(timeline).last(), Some(Command::Crash { .. })),
+            quiet_us: last.map_or(0, |(moment, _)| world.now().0.saturating_sub(moment.at.0)),
+        }
+    }
+
+    /// Suggests restarting servers until a majority is up, and then healing the network.
     fn repair(&self) -> Option<Hint> {
-        let restart = self.restart().filter(|_| !self.has_majority());
-        restart.or(self.is_cut().then_some(Hint::Heal))
+        let restart = self.restart().filter(|_| !are_most_up(self.world));
+        restart.or(has_cuts(self.world).then_some(Hint::Heal))
     }
 
     fn restart(&self) -> Option<Hint> {
@@ -150,7 +140,7 @@ impl TourState<'_> {
     fn write_to_minority(&self) -> Option<Hint> {
         match (self.old_leader(), self.leader) {
             (Some(old), _) => (!self.has_pending_request(old)).then_some(Hint::WriteTo(old.0)),
-            (None, Some(_)) if !has_leader_in_minority(self.world) => Some(Hint::CutLeaderOff),
+            (None, Some(_)) if leader_in_minority(self.world).is_none() => Some(Hint::CutLeaderOff),
             (None, Some(leader)) => {
                 (!self.has_pending_request(leader) && !self.has_pending_write(leader)).then_some(Hint::Write)
             }
@@ -161,25 +151,17 @@ impl TourState<'_> {
     fn write_and_heal(&self) -> Option<Hint> {
         let has_write = |leader| self.has_pending_request(leader) || self.has_write_in_its_term(leader);
         let wrote = self.leader.is_none_or(has_write);
-        self.is_cut().then_some(if wrote { Hint::Heal } else { Hint::Write })
+        has_cuts(self.world).then_some(if wrote { Hint::Heal } else { Hint::Write })
     }
 
     fn crash_and_write(&self) -> Option<Hint> {
         match self.leader {
-            _ if !self.has_majority() => (!self.is_waiting()).then_some(Hint::Write),
-            _ if self.is_cut() => Some(Hint::Heal),
+            _ if !are_most_up(self.world) => (!self.is_waiting()).then_some(Hint::Write),
+            _ if has_cuts(self.world) => Some(Hint::Heal),
             leader if self.has_pending_request(leader?) => None,
             _ if self.has_just_crashed => Some(Hint::Write),
             _ => Some(Hint::CrashAnother),
         }
-    }
-
-    fn has_majority(&self) -> bool {
-        2 * self.down.len() < self.servers.len()
-    }
-
-    fn is_cut(&self) -> bool {
-        self.world.network().cuts().next().is_some()
     }
 
     fn is_waiting(&self) -> bool {
@@ -201,7 +183,7 @@ impl TourState<'_> {
 
     /// A leader that has been replaced and does not know it yet.
     fn old_leader(&self) -> Option<NodeId> {
-        let nodes = self.servers.iter().filter_map(Server::node);
+        let nodes = self.world.servers().iter().filter_map(Server::node);
         let mut leaders = nodes.filter(|node| node.leader_state().is_some());
         leaders.find_map(|node| Some(node.id()).filter(|_| Some(node.id()) != self.leader))
     }
@@ -222,7 +204,11 @@ impl TourState<'_> {
     }
 }
 
-/// The term of each client write in a log, from an index on.
+fn are_most_up(world: &World) -> bool {
+    2 * down_servers(world).count() < world.servers().len()
+}
+
+/// The term of each client write in a log, starting at index `from`.
 fn write_terms(log: &Log<kv::Command>, from: Index) -> impl Iterator<Item = Term> {
     let entries = log.iter_from(from);
     entries.filter_map(|(_, entry)| matches!(entry.payload, Payload::Command(_)).then_some(entry.term))
@@ -236,6 +222,7 @@ mod tests {
 
     use super::*;
     use crate::model::network::Preset;
+    use crate::session::Session;
     use crate::view::library;
 
     const FRAME_US: u64 = 16_667;
@@ -281,7 +268,7 @@ mod tests {
             };
             session.update(action);
         }
-        let hint = session.tour_hint();
+        let hint = session.scene().example.clone().unwrap().hint;
         panic!("step {until} is not reached: {hint:?}");
     }
 
@@ -298,7 +285,7 @@ mod tests {
         assert_eq!(session.scene().slowdown_milli, crate::session::SLOWDOWN_MILLI_DEFAULT);
     }
 
-    /// A user who does something else first is led back to the step.
+    /// Even if the user does something else first.
     #[test]
     fn the_guide_always_leads_to_the_end_of_a_step() {
         let wrong = [

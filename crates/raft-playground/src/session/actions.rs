@@ -1,0 +1,281 @@
+//! Routes each action to the part of the session that carries it out.
+
+use raft_core::NodeId;
+use raft_sim::{Command, Zones};
+
+use super::example::ActiveExample;
+use super::first_steps::Plan;
+use super::requests::Requests;
+use super::workbench::{Undone, Workbench};
+use super::{Feedback, Session, config, faults, speed};
+use crate::model::practice::ExerciseInput;
+use crate::model::{Action, Selection};
+use crate::view::menu;
+
+impl Session {
+    /// Carries out an action. An action that is impossible at the moment is ignored.
+    pub fn update(&mut self, action: Action) {
+        self.begin_action(&action);
+        let leader_before = self.world().leader();
+        self.dispatch(action);
+        self.in_example(ActiveExample::follow_cursor);
+        self.questions.close_if_outdated(&self.bench);
+        // The tour and the puzzles have questions of their own.
+        if !self.example.open().is_some_and(ActiveExample::has_task) {
+            self.questions.ask_about_commands(leader_before, &mut self.bench);
+        }
+        self.bench.scenes.invalidate_all();
+    }
+
+    /// Clears the state that this action ends.
+    fn begin_action(&mut self, action: &Action) {
+        self.feedback = Feedback::None;
+        self.bench.begin_action(action);
+        if let Some(attempt) = self.example.attempt_mut()
+            && (action.changes_cluster() || action.moves_time())
+        {
+            attempt.clear_refusal();
+        }
+        if action.changes_cluster() || action.replaces_cluster() {
+            self.stop_condition.interrupt();
+        }
+    }
+
+    fn dispatch(&mut self, action: Action) {
+        if self
+            .example
+            .open()
+            .is_some_and(|open| open.is_too_early_for(&action, self.world()))
+        {
+            self.feedback = Feedback::WroteTooEarly;
+            return;
+        }
+        match action {
+            // Playback
+            Action::Pause => self.bench.playhead.pause(),
+            Action::TogglePlay if self.is_playing() => self.bench.playhead.pause(),
+            Action::Play | Action::TogglePlay => self.play(),
+            Action::Slower => self.set_slowdown(speed::slower(self.slowdown_milli())),
+            Action::Faster => self.set_slowdown(speed::faster(self.slowdown_milli())),
+            Action::SetSlowdown { milli } => self.set_slowdown(milli),
+
+            // The cursor
+            Action::Forward
+                if self
+                    .example
+                    .open()
+                    .is_some_and(|open| open.has_next_stop(self.timeline())) =>
+            {
+                self.in_example(ActiveExample::next_stop);
+            }
+            Action::Backward
+                if self
+                    .example
+                    .open()
+                    .is_some_and(|open| open.has_previous_stop(self.timeline())) =>
+            {
+                self.in_example(ActiveExample::previous_stop);
+            }
+            Action::StepForward | Action::Forward => self.bench.step_forward(self.on_violation()),
+            Action::StepBack | Action::Backward => self.bench.playhead.step_back(),
+            Action::SeekTo { us } => self.bench.playhead.seek_to(us),
+            Action::GoToEvent { event } => self.bench.playhead.go_to_event(event),
+            Action::NextStage => {
+                if self.bench.next_stage(self.on_violation()).is_err() {
+                    self.feedback = Feedback::WriteIsStuck;
+                }
+            }
+
+            // The selection
+            Action::Select(selection) => self.bench.open_details(selection),
+            Action::Back => self.bench.go_back(),
+            Action::Mark { server } => self.bench.selected.mark(server, self.bench.playhead.world()),
+            Action::SelectVote { candidate, voter } => self.bench.select_vote(NodeId(candidate), NodeId(voter)),
+            Action::NextMessage { back } => self.bench.select_next_message(back, self.on_violation()),
+            Action::SelectNextEvent { forward } => {
+                let scene = self.scene();
+                self.bench.select_next_event(&scene, forward);
+            }
+            Action::DragMessage { message, by_us } => self.feedback = Feedback::DraggedMessage { message, by_us },
+
+            // Requests of the user's clients
+            Action::Write { key, value } => self.write(self.requests().write(&key, &value)),
+            Action::WriteTo { server, key, value } => {
+                self.write(self.requests().write(&key, &value).to(NodeId(server)))
+            }
+            Action::WriteNext => self.write(self.requests().write_next()),
+            Action::WriteNextTo { server } => self.write(self.requests().write_next().to(NodeId(server))),
+            Action::WriteAndFollow => {
+                self.bench.follow_next_write();
+                self.write(self.requests().write_next());
+            }
+            Action::ReadNext => self.command(self.requests().read_next()),
+            Action::ReadFrom { server, mode } => self.command(self.requests().read_from(NodeId(server), mode)),
+
+            // Faults and settings
+            Action::Do(command) => self.command(command),
+            Action::DoAll(commands) => self.commands(commands),
+            Action::Crash { server } => self.command(Command::Crash { server: NodeId(server) }),
+            Action::Restart { server } => self.command(Command::Restart { server: NodeId(server) }),
+            Action::Toggle { server } => self.toggle(NodeId(server)),
+            Action::ToggleLink { a, b } => self.commands(faults::toggle_link(self.world(), NodeId(a), NodeId(b))),
+            Action::Isolate { server } => self.commands(menu::isolate(self.world(), NodeId(server))),
+            Action::Partition(preset) => self.commands(faults::partition(self.world(), preset)),
+            Action::PartitionAlongLine { sides } => self.commands(faults::partition_along_line(self.world(), &sides)),
+            Action::ToggleZone { zone, fault } => self.commands(faults::toggle_zone(self.timeline(), zone, fault)),
+            Action::SetDial { dial, on, stop } => self.commands(dial.set(self.world(), on, stop)),
+            Action::SetDisk { server, disk } => self.commands(menu::set_disk(self.world(), NodeId(server), disk)),
+            Action::ToggleSwitch(switch) => self.commands(switch.toggle(self.world()).into_iter().collect()),
+            Action::SwitchAllRulesOn => self.commands(faults::switch_all_rules_on(self.world())),
+            Action::TakeFirstStep(step) => self.take_first_step(step),
+
+            // The history, and the panels about it
+            Action::Undo => self.undo(),
+            Action::CycleBranches => self.bench.switch_to_branch(0),
+            Action::SwitchBranch(index) => self.bench.switch_to_branch(index),
+            Action::Compare(index) => self.bench.time_view.compare(index, &mut self.bench.playhead),
+            Action::TogglePanel(panel) => self.bench.time_view.toggle(panel),
+            Action::MoveDiagram(from_us) => self.bench.time_view.move_diagram(from_us),
+            Action::ZoomDiagram { closer, about_us } => {
+                self.bench.time_view.zoom_diagram(closer, about_us, self.now_us())
+            }
+
+            // Examples and exercises
+            Action::OpenExample { example, stop } => self.open_example(example, stop),
+            Action::CloseExample => self.return_home(),
+            Action::NextStop => self.in_example(ActiveExample::next_stop),
+            Action::GoToStop(stop) => self.in_example(|open, bench| open.go_to_stop(stop, bench)),
+            Action::GoToMoment(moment) => self.in_example(|open, bench| open.go_to_moment(moment, bench)),
+            Action::LeaveExample => self.in_example(ActiveExample::leave),
+            Action::OpenProof(code) => self.in_example(|open, bench| open.open_proof(code, bench)),
+            Action::ShowAnswer(question) => self.in_example(|open, _| open.show_answer(question)),
+            Action::TranslateExample(example) => self.in_example(|open, _| open.translate(example)),
+            Action::Reply(ExerciseInput::Choose(choice)) => self.in_example(|open, bench| open.choose(choice, bench)),
+            Action::Reply(ExerciseInput::ShowHint) => self.in_example(|open, _| open.show_hint()),
+            Action::Reply(ExerciseInput::Predict(choice)) => self.questions.predict(choice, &mut self.bench.playhead),
+            Action::Reply(ExerciseInput::Dismiss) => self.questions.close(),
+            Action::Reply(ExerciseInput::ToggleQuestions) => self.questions.toggle(),
+
+            // New clusters
+            Action::Reset { seed } => self.restart(self.example.next_config(self.timeline()), seed),
+            Action::SetServers { servers } => {
+                self.restart_with(|config| (config.servers, config.zones) = (servers, Zones::default()));
+            }
+            Action::SetZones(zones) => self.restart_with(|config| config.set_zones(zones)),
+            Action::EditZones(edit) => {
+                let zones = edit.applied_to(&self.world().config().zones);
+                self.restart_with(|config| config.set_zones(zones));
+            }
+            Action::SetElectionTimeout { ms } => self.restart_with(|config| config::set_election_timeout(config, ms)),
+            Action::SetWritesPerSecond { writes } => {
+                self.restart_with(|config| config.workload = config::workload(writes))
+            }
+            Action::SetSnapshotEvery { entries } => {
+                self.restart_with(|config| config.snapshot_every = (entries > 0).then_some(entries));
+            }
+            Action::OpenOutage(outage) => self.open_outage(outage),
+
+            // Only a trace has several runs.
+            Action::OpenRun(_) => {}
+        }
+    }
+
+    /// Lets the open example, if there is one, act on the workbench.
+    pub(super) fn in_example(&mut self, act: impl FnOnce(&mut ActiveExample, &mut Workbench)) {
+        if let Some(open) = self.example.open_mut() {
+            act(open, &mut self.bench);
+        }
+    }
+
+    pub(super) fn requests(&self) -> Requests<'_> {
+        Requests::new(self.timeline())
+    }
+
+    /// A click on a server crashes or restarts it. If a puzzle forbids that, the click makes the only move that the
+    /// puzzle allows on this server.
+    fn toggle(&mut self, server: NodeId) {
+        let command = faults::toggle_server(self.world(), server);
+        let attempt = self.example.attempt();
+        match attempt.and_then(|attempt| attempt.limits(self.timeline()).only_move_instead_of(&command, server)) {
+            Some(action) => self.dispatch(action),
+            None => self.command(command),
+        }
+    }
+
+    fn take_first_step(&mut self, step: usize) {
+        let stage = self.bench.first_steps.stage(step, self.timeline());
+        self.play();
+        let Plan { actions, outcome } = Plan::new(step, stage, self.timeline());
+        for action in actions {
+            self.dispatch(action);
+        }
+        self.bench.first_steps.remember(outcome);
+    }
+
+    fn undo(&mut self) {
+        if self.bench.undo() == Some(Undone::NewCluster) {
+            // If the user is home again, closing the example must not discard what they do from here on.
+            self.home
+                .take_if(|home| home.has_recording(self.bench.timeline().recording()));
+        }
+    }
+
+    fn write(&mut self, write: Command) {
+        if faults::is_possible(self.world(), &write) {
+            self.bench.selected.switch_to_latest_write();
+            self.command(write);
+        }
+    }
+
+    /// Records the commands as one change, unless the open puzzle forbids any of them.
+    fn commands(&mut self, commands: Vec<Command>) {
+        if self.permits(&commands) {
+            commands.into_iter().for_each(|command| self.command(command));
+        }
+    }
+
+    /// Records a command at the cursor, unless it is impossible or the open puzzle forbids it.
+    fn command(&mut self, command: Command) {
+        if !faults::is_possible(self.world(), &command) || !self.permits(std::slice::from_ref(&command)) {
+            return;
+        }
+        // A forced timeout makes the timer due right now. Fire it if the session is paused, so that the user sees the
+        // result, or if a question about the result may follow.
+        let fires_timer = matches!(command, Command::TimeOut { .. }) && (!self.is_playing() || self.questions.are_on());
+        self.bench.record(command);
+        if fires_timer && self.timeline().next_step_at() == Some(self.world().now()) {
+            self.bench.step(self.on_violation());
+        }
+    }
+
+    /// Whether the open puzzle allows these commands at the cursor. If not, its panel says why.
+    fn permits(&mut self, commands: &[Command]) -> bool {
+        let attempt = self.example.attempt_mut();
+        let is_allowed = attempt.is_none_or(|attempt| attempt.try_move(commands, self.bench.timeline()));
+        if !is_allowed {
+            // Details would cover the reason.
+            self.bench.select(Selection::Nothing);
+        }
+        is_allowed
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use raft_core::NodeId;
+    use raft_sim::Command;
+
+    use crate::model::Role;
+    use crate::session::{Action, Session};
+
+    #[test]
+    fn a_forced_timeout_starts_an_election_at_once() {
+        let mut session = Session::new(7);
+        for server in [1, 3] {
+            let server = NodeId(server);
+            session.update(Action::Do(Command::TimeOut { server }));
+            let role = session.scene().servers[server.0 as usize - 1].role;
+            assert_eq!(role, Role::Candidate, "S{}", server.0);
+        }
+    }
+}

@@ -1,0 +1,203 @@
+//! What is announced to screen readers and to the page around an embedded playground.
+//!
+//! Notices report milestones, such as an election. Announcements add the user's last action and the results of requests.
+
+use playground_text::{Text, controls};
+use raft_sim::{EventKind, Timeline, World};
+
+use crate::explain::story::{Narrator, StoryLine};
+use crate::model::details::EventDetails;
+use crate::model::{Actor, MarkKind, Story, StoryKind};
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Notice {
+    /// Cluster time.
+    pub at_us: u64,
+    pub who: Actor,
+    /// The kind of mark that the event has on the time slider.
+    pub kind: MarkKind,
+    pub text: Text,
+}
+
+impl Notice {
+    fn of(story: &Story) -> Option<Notice> {
+        let kind = match story.kind {
+            StoryKind::Elected => MarkKind::Elected,
+            StoryKind::Crashed => MarkKind::Crashed,
+            StoryKind::Restarted => MarkKind::Restarted,
+            StoryKind::Committed => MarkKind::Committed,
+            StoryKind::Violated => MarkKind::Violated,
+            _ => return None,
+        };
+        Some(Notice {
+            at_us: story.at_us,
+            who: story.who,
+            kind,
+            text: story.what.clone(),
+        })
+    }
+}
+
+/// Remembers how much of the story has been announced.
+#[derive(Clone, Debug)]
+pub(crate) struct Announcer {
+    /// The ID of the last event that has been announced or skipped.
+    last_event: u64,
+    /// Cleared once it has been announced.
+    last_action: Option<LastAction>,
+}
+
+impl Announcer {
+    pub(crate) fn new(world: &World) -> Announcer {
+        Announcer {
+            last_event: world.events(),
+            last_action: None,
+        }
+    }
+
+    pub(crate) fn note(&mut self, action: LastAction) {
+        self.last_action = Some(action);
+    }
+
+    pub(crate) fn skip_to(&mut self, world: &World) {
+        self.last_event = world.events();
+    }
+
+    pub(crate) fn take_notices(&mut self, timeline: &Timeline, narrator: &Narrator) -> Vec<Notice> {
+        let lines = narrator.lines_between(self.last_event, timeline.world().events());
+        self.skip_to(timeline.world());
+        lines.iter().filter_map(|line| Notice::of(&line.story)).collect()
+    }
+
+    /// Covers the same events as the next call of [`Announcer::take_notices`], so it must be called first.
+    pub(crate) fn take_announcements(
+        &mut self,
+        timeline: &Timeline,
+        narrator: &Narrator,
+        last_change: Option<Text>,
+    ) -> Vec<Text> {
+        let action = self.last_action.take();
+        let action = action.and_then(|action| action.describe(timeline, narrator, last_change));
+        let lines = narrator.lines_between(self.last_event, timeline.world().events());
+        // When a disabled rule changed a decision, announce the reason too.
+        let decisions = lines
+            .iter()
+            .map(|line| &line.story)
+            .filter(|story| story.missing_rule.is_some());
+        let reasons = decisions
+            .flat_map(|story| [Some(story.what.clone()), story.why.clone()])
+            .flatten();
+        // A workload commits all the time, so commits are only announced without one.
+        let is_quiet = timeline.recording().config.workload.is_none();
+        let is_result = |line: &&StoryLine| {
+            matches!(line.event.kind, EventKind::Returned { .. }) || is_quiet && line.story.kind == StoryKind::Committed
+        };
+        let results = lines.iter().filter(is_result).map(|line| line.story.what.clone());
+        action.into_iter().chain(reasons).chain(results).collect()
+    }
+}
+
+#[derive(Clone, Debug)]
+pub(crate) enum LastAction {
+    Stepped,
+    /// A single command, with its step number.
+    Command(u64),
+    /// Several commands, which are announced as one change.
+    Commands,
+    Undone(Text),
+}
+
+impl LastAction {
+    fn describe(self, timeline: &Timeline, narrator: &Narrator, last_change: Option<Text>) -> Option<Text> {
+        let story_of = |step| narrator.line_of_step(step, None).map(|line| &line.story);
+        match self {
+            LastAction::Stepped => {
+                let step = timeline.world().steps();
+                story_of(step).map(|story| story.what.clone()).or_else(|| {
+                    let first = timeline.events().iter().find(|event| event.step == step)?;
+                    Some(EventDetails::of(timeline, narrator, first.id.0)?.what)
+                })
+            }
+            LastAction::Command(step) => match story_of(step) {
+                // Notices already report these, in chronological order.
+                Some(story) if matches!(story.kind, StoryKind::Crashed | StoryKind::Restarted) => None,
+                Some(story) => Some(story.what.clone()),
+                None => last_change.map(controls::done),
+            },
+            LastAction::Commands => last_change.map(controls::done),
+            LastAction::Undone(change) => Some(controls::undone(change)),
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use playground_text::Lang;
+
+    use crate::model::network::Preset;
+    use crate::session::{Action, Command, Player, Session};
+
+    fn announced(session: &mut Session) -> Vec<String> {
+        let texts = session.announcements();
+        session.notices();
+        texts.iter().map(|text| text.text(Lang::En)).collect()
+    }
+
+    fn check(session: &mut Session, action: Action, expected: &[&str]) {
+        session.update(action);
+        let mut all = announced(session);
+        session.update(Action::Play);
+        for _ in 0..10 {
+            session.tick(250_000);
+            all.extend(announced(session));
+        }
+        assert_eq!(all.len(), expected.len(), "{all:?}");
+        assert!(
+            all.iter().zip(expected).all(|(line, part)| line.contains(part)),
+            "{all:?}"
+        );
+    }
+
+    #[test]
+    fn each_action_and_its_result_is_announced_once() {
+        let session = &mut Session::new(7);
+        session.update(Action::SeekTo { us: 1_000_000 });
+        check(session, Action::WriteNext, &["write x=1", "committed", "Client 1"]);
+        check(session, Action::ReadNext, &["read x", "Client 1"]);
+        session.update(Action::NextMessage { back: false });
+        let message = session.world().in_flight().next().unwrap().id;
+        check(session, Action::Do(Command::Drop { message }), &["drop"]);
+        check(session, Action::Partition(Preset::Halves), &["|"]);
+        check(session, Action::Do(Command::HealAll), &["links"]);
+        check(session, Action::Undo, &["Undone: heal"]);
+        check(session, Action::Isolate { server: 1 }, &["Done: change S1’s links"]);
+    }
+
+    #[test]
+    fn a_disabled_rule_is_announced_when_it_matters() {
+        let session = &mut Session::new(7);
+        let rule = raft_core::Rule::Majority;
+        session.update(Action::Do(Command::SetRule { rule, on: false }));
+        session.update(Action::Play);
+        let mut all = Vec::new();
+        for _ in 0..100 {
+            session.tick(250_000);
+            all.extend(announced(session));
+        }
+        let expected = "is the leader of term 1 Because the rule that requires a majority is off";
+        assert!(all.join(" ").contains(expected), "{all:?}");
+    }
+
+    #[test]
+    fn each_step_names_its_event() {
+        let session = &mut Session::new(7);
+        for step in 0..120 {
+            session.update(if step < 100 {
+                Action::StepForward
+            } else {
+                Action::StepBack
+            });
+            assert_eq!(announced(session).len(), 1, "step {step}");
+        }
+    }
+}

@@ -1,0 +1,171 @@
+//! The configuration of the next cluster. It inherits the current cluster's settings, except those that a closed example
+//! left behind.
+
+use raft_core::{Rules, Settings};
+use raft_sim::{Config, Timeline, Workload};
+
+use crate::view::links::slowest_disk;
+use crate::view::queries::disabled_rules;
+
+/// The maximum for the automatic workload, per second of cluster time. The cluster may answer fewer.
+pub const WRITES_PER_SECOND_MAX: u64 = 1_000;
+/// The maximum per client: a client waits for an answer before it writes again.
+const WRITES_PER_SECOND_PER_CLIENT: u64 = 10;
+
+/// The configuration with which the cluster started, but with its current settings, rules, network and disk speed.
+/// It has no initial disks, because a new cluster starts empty.
+pub(crate) fn current_config(timeline: &Timeline) -> Config {
+    let world = timeline.world();
+    Config {
+        raft: Settings {
+            rules: disabled_rules(world.rules()).fold(Rules::ALL, Rules::without),
+            ..world.settings().clone()
+        },
+        network: world.network().all().clone(),
+        disk: slowest_disk(world),
+        former_leaders_answer: true,
+        manual_retention: Config::default().manual_retention,
+        initial_disks: Vec::new(),
+        ..timeline.recording().config.clone()
+    }
+}
+
+/// Tells the settings that a closed example left behind from those that the user has chosen since.
+#[derive(Debug)]
+pub(crate) struct ClosedExample {
+    /// What a new cluster would have got before the example was opened.
+    before: Config,
+    /// What the example left behind. Any difference from it is the user's choice.
+    left: Config,
+}
+
+impl ClosedExample {
+    pub(crate) fn new(before: Config, example: &Config, now: Config) -> ClosedExample {
+        let left = Config {
+            // Only a new cluster changes these, so if they differ from the example's, the user chose them.
+            servers: example.servers,
+            zones: example.zones.clone(),
+            workload: example.workload.clone(),
+            snapshot_every: example.snapshot_every,
+            ..now
+        };
+        ClosedExample { before, left }
+    }
+
+    /// `now`, with everything that the example left behind reset to what it was before.
+    pub(crate) fn next_config(&self, now: Config) -> Config {
+        let ClosedExample { before, left } = self;
+        // The rules count separately, so that switching one off does not make the example's election style a choice too.
+        let rules = chosen_or_earlier(&now.raft.rules, &left.raft.rules, &before.raft.rules);
+        let settings = Settings {
+            rules: left.raft.rules,
+            ..now.raft.clone()
+        };
+        let (servers, zones) = chosen_or_earlier(
+            &(now.servers, &now.zones),
+            &(left.servers, &left.zones),
+            &(before.servers, &before.zones),
+        );
+        let config = Config {
+            servers,
+            zones: zones.clone(),
+            raft: Settings {
+                rules,
+                ..chosen_or_earlier(&settings, &left.raft, &before.raft)
+            },
+            network: chosen_or_earlier(&now.network, &left.network, &before.network),
+            disk: chosen_or_earlier(&now.disk, &left.disk, &before.disk),
+            client_timeout_us: chosen_or_earlier(
+                &now.client_timeout_us,
+                &left.client_timeout_us,
+                &before.client_timeout_us,
+            ),
+            workload: chosen_or_earlier(&now.workload, &left.workload, &before.workload),
+            snapshot_every: chosen_or_earlier(&now.snapshot_every, &left.snapshot_every, &before.snapshot_every),
+            ..now.clone()
+        };
+        // Old and new settings may be incompatible.
+        if config.check().is_ok() { config } else { now }
+    }
+}
+
+/// The current value, or the earlier one if the current value is just what an example left behind.
+fn chosen_or_earlier<T: PartialEq + Clone>(now: &T, left: &T, before: &T) -> T {
+    if now == left { before.clone() } else { now.clone() }
+}
+
+pub(crate) fn set_election_timeout(config: &mut Config, ms: u64) {
+    config.raft.election_timeout_us_min = ms.saturating_mul(1_000);
+    config.raft.election_timeout_us_max = ms.saturating_mul(2_000);
+}
+
+/// A workload with as many clients as this rate needs. The last client ID stays free for the user.
+pub(crate) fn workload(writes_per_second: u64) -> Option<Workload> {
+    if writes_per_second == 0 {
+        return None;
+    }
+    let clients = writes_per_second
+        .div_ceil(WRITES_PER_SECOND_PER_CLIENT)
+        .clamp(1, Config::CLIENTS_MAX - 1);
+    Some(Workload {
+        clients,
+        ..Workload::puts(1_000_000 * clients / writes_per_second)
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use playground_text::Lang;
+    use raft_core::{ElectionStyle, Rule};
+    use raft_sim::Command;
+
+    use crate::model::cluster::Switch;
+    use crate::session::{Action, Session};
+    use crate::view::library;
+
+    fn open(session: &mut Session, id: &str) {
+        let example = library(Lang::En).find(id).unwrap();
+        session.update(Action::OpenExample { example, stop: 0 });
+    }
+
+    /// The cluster's size, and whether it uses two-stage elections.
+    fn shape(session: &Session) -> (usize, bool) {
+        let is_two_stage = session.world().settings().election_style == ElectionStyle::TWO_STAGE;
+        (session.world().servers().len(), is_two_stage)
+    }
+
+    #[test]
+    fn reset_restores_the_settings_from_before_an_example() {
+        let mut session = Session::new(1);
+        session.update(Action::SetServers { servers: 7 });
+        open(&mut session, "roles");
+        open(&mut session, "two-stages");
+        let hash = session.trace_hash();
+        session.update(Action::CloseExample);
+        assert_eq!(
+            (shape(&session), session.trace_hash()),
+            ((5, true), hash),
+            "closing an example keeps its cluster"
+        );
+        let (rule, on) = (Rule::Majority, false);
+        session.update(Action::Do(Command::SetRule { rule, on }));
+        session.update(Action::Reset { seed: 2 });
+        assert_eq!(shape(&session), (7, false));
+        assert!(!session.world().rules().has(rule));
+    }
+
+    #[test]
+    fn settings_chosen_after_an_example_are_kept() {
+        let mut session = Session::new(1);
+        open(&mut session, "roles");
+        session.update(Action::CloseExample);
+        session.update(Action::ToggleSwitch(Switch::TwoStage));
+        session.update(Action::Reset { seed: 2 });
+        assert_eq!(shape(&session), (5, true));
+        open(&mut session, "two-stages");
+        session.update(Action::SetServers { servers: 3 });
+        session.update(Action::CloseExample);
+        session.update(Action::Reset { seed: 3 });
+        assert_eq!(shape(&session), (3, true));
+    }
+}

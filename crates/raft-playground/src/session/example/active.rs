@@ -1,0 +1,530 @@
+//! An open example: playback runs to each of its captions and pauses there.
+//!
+//! The example stays open when the user changes its cluster, so that there is a way back.
+
+use std::rc::Rc;
+
+use raft_core::Instant;
+use raft_sim::{Config, Moment, Recording, Timeline, World};
+
+use super::goals::Goals;
+use super::puzzle::PuzzleAttempt;
+use super::task::Task;
+use super::tour::{self, TourStep};
+use crate::model::example::{Example, ExampleKind, OpenExample, Stop};
+use crate::model::practice::Practice;
+use crate::model::{Action, Selection};
+use crate::session::config::{ClosedExample, current_config};
+use crate::session::playhead::Playhead;
+use crate::session::speed::SLOWDOWN_MILLI_DEFAULT;
+use crate::session::workbench::Workbench;
+
+/// How much cluster time is shown before the first stop.
+const LEAD_IN_US: u64 = 150_000;
+/// How long the run to the next stop takes, in real time.
+const RUN_US_MIN: u64 = 1_200_000;
+const RUN_US_MAX: u64 = 2_500_000;
+
+#[derive(Debug)]
+pub(crate) struct ActiveExample {
+    example: Rc<Example>,
+    kind: ExampleKind,
+    recording: Recording,
+    /// The configuration that a new cluster would have if the example had not been opened.
+    config_before: Config,
+    /// The number of stops that have been reached.
+    reached: usize,
+    run: RunToStop,
+    speed: Speed,
+    task: Option<Task>,
+    /// Whether the user has chosen to continue without the captions.
+    is_unguided: bool,
+    guess: Option<Guess>,
+    answer: Option<Answer>,
+}
+
+/// Whether playback is running to the next stop.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum RunToStop {
+    Stopped,
+    /// After Play.
+    AtUsersSpeed,
+    /// After Next, at a speed that gets there in a few seconds.
+    At {
+        slowdown_milli: u64,
+    },
+}
+
+/// Who decides the speed while the example is open.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Speed {
+    /// The example does, if a speed suits its tour step or its puzzle.
+    Suggested { slowdown_milli: Option<u64> },
+    /// The user has set a speed, which overrides any suggestion.
+    Chosen,
+}
+
+/// The user's latest choice at a caption that asks a question.
+#[derive(Clone, Copy, Debug)]
+struct Guess {
+    /// The caption's step, counted from 1.
+    step: usize,
+    choice: usize,
+}
+
+/// The question in the list of examples that led the user here.
+#[derive(Clone, Copy, Debug)]
+struct Answer {
+    /// The step that the question opened, counted from 1.
+    step: usize,
+    question: usize,
+}
+
+impl ActiveExample {
+    /// Opens the example whose history is on the workbench. Runs to its first stop, or goes to a later one.
+    pub(crate) fn open(
+        example: Rc<Example>,
+        stop: usize,
+        config_before: Config,
+        bench: &mut Workbench,
+    ) -> ActiveExample {
+        // A link may name a step that the example does not have.
+        let stop = stop.min(example.stops.len().saturating_sub(1));
+        let first_us = example.stops.first().map_or(0, |stop| stop.us);
+        let mut open = ActiveExample {
+            kind: match example.puzzle() {
+                Some(_) => ExampleKind::Puzzle,
+                None if example.has_goals() => ExampleKind::Tour,
+                None => ExampleKind::Plain,
+            },
+            example,
+            recording: bench.timeline().recording().clone(),
+            config_before,
+            reached: 0,
+            run: RunToStop::Stopped,
+            speed: match bench.playhead.playback.slowdown_milli() {
+                SLOWDOWN_MILLI_DEFAULT => Speed::Suggested { slowdown_milli: None },
+                _ => Speed::Chosen,
+            },
+            task: None,
+            is_unguided: false,
+            guess: None,
+            answer: None,
+        };
+        if stop == 0 && open.kind != ExampleKind::Puzzle {
+            bench
+                .playhead
+                .skip_to_time(Instant(first_us.saturating_sub(LEAD_IN_US)));
+            open.next_stop(bench);
+        } else {
+            open.go_to_stop(stop, bench);
+        }
+        open
+    }
+
+    pub(super) fn closed(&self, timeline: &Timeline) -> ClosedExample {
+        ClosedExample::new(
+            self.config_before.clone(),
+            &self.recording.config,
+            current_config(timeline),
+        )
+    }
+
+    /// Switches to the same example in another language.
+    pub(crate) fn translate(&mut self, example: Rc<Example>) {
+        if self.example.code == example.code {
+            self.example = example;
+        }
+    }
+
+    /// Whether the cluster counts as the example's rather than the user's own.
+    pub(crate) fn owns(&self, timeline: &Timeline) -> bool {
+        self.kind != ExampleKind::Tour && (self.has_task() || !self.has_left(timeline))
+    }
+
+    /// Whether the captions no longer lead the user.
+    fn has_left(&self, timeline: &Timeline) -> bool {
+        self.is_unguided || self.attempt().is_some() || self.has_diverged(timeline)
+    }
+
+    fn has_diverged(&self, timeline: &Timeline) -> bool {
+        self.recording != *timeline.recording()
+    }
+
+    fn is_homework(&self) -> bool {
+        self.example.puzzle().is_some_and(|puzzle| !puzzle.has_solution)
+    }
+
+    fn is_running(&self) -> bool {
+        self.run != RunToStop::Stopped
+    }
+
+    /// The stop whose caption is shown.
+    fn stop(&self) -> Option<&Stop> {
+        self.example.stops.get(self.reached.checked_sub(1)?)
+    }
+
+    fn next_moment(&self) -> Option<Moment> {
+        self.example.stops.get(self.reached).map(Stop::moment)
+    }
+
+    /// The step that a link names. The run up to the first stop belongs to step 1.
+    fn step(&self) -> usize {
+        self.reached.max(1)
+    }
+}
+
+/// Going from stop to stop.
+impl ActiveExample {
+    pub(crate) fn has_next_stop(&self, timeline: &Timeline) -> bool {
+        self.next_moment().is_some() && !self.has_left(timeline)
+    }
+
+    pub(crate) fn has_previous_stop(&self, timeline: &Timeline) -> bool {
+        self.reached >= 2 && !self.has_left(timeline)
+    }
+
+    /// Runs to the next stop. If playback is already on its way, goes there at once.
+    pub(crate) fn next_stop(&mut self, bench: &mut Workbench) {
+        if self.is_homework() {
+            return;
+        }
+        if self.attempt().is_some() {
+            // The solution begins where the puzzle does.
+            self.show_stop(0, bench);
+        }
+        let Some(next) = self.next_moment() else { return };
+        let us = next.at.0.saturating_sub(bench.playhead.now_us());
+        if self.is_running() || self.has_left(bench.timeline()) || us == 0 {
+            return self.go_to_stop(self.reached, bench);
+        }
+        let playback = &mut bench.playhead.playback;
+        let real_us = (us * playback.slowdown_milli() / 1_000).clamp(RUN_US_MIN, RUN_US_MAX);
+        let tour_milli = self
+            .suggested_slowdown_milli()
+            .filter(|_| self.kind == ExampleKind::Tour);
+        let slowdown_milli = tour_milli.unwrap_or((real_us * 1_000 / us).max(1));
+        self.run = RunToStop::At { slowdown_milli };
+        self.task = None;
+        playback.drop_remainder();
+        playback.play();
+    }
+
+    pub(crate) fn previous_stop(&mut self, bench: &mut Workbench) {
+        self.go_to_stop(self.reached.saturating_sub(2), bench);
+    }
+
+    /// Goes to a stop at once, and back to the example's history if the user has left it. At a puzzle's first stop, a
+    /// new attempt begins.
+    pub(crate) fn go_to_stop(&mut self, stop: usize, bench: &mut Workbench) {
+        if stop == 0 && self.kind == ExampleKind::Puzzle || self.is_homework() {
+            self.begin_attempt(bench);
+        } else {
+            self.show_stop(stop, bench);
+        }
+    }
+
+    /// Goes to a moment of the example's history. Up to its task, a puzzle stays open for an attempt.
+    pub(crate) fn go_to_moment(&mut self, moment: Moment, bench: &mut Workbench) {
+        if self.example.stops.first().is_some_and(|task| moment <= task.moment()) {
+            self.go_to_stop(0, bench);
+        } else {
+            self.show_stop(self.stops_until(moment).len().saturating_sub(1), bench);
+        }
+        bench.playhead.jump_to(moment);
+    }
+
+    /// Called when the user presses Play. Playback then pauses at the next caption, except in the tour.
+    pub(crate) fn play(&mut self, bench: &mut Workbench) {
+        if self.is_at_tour_step() {
+            // The recorded commands must not do the user's task for them.
+            bench.playhead.forget_commands_to_come();
+        }
+        if self.kind != ExampleKind::Tour && self.has_next_stop(bench.timeline()) {
+            self.run = RunToStop::AtUsersSpeed;
+        }
+    }
+
+    /// Continues from here without the captions, unless the user is working on a task.
+    pub(crate) fn leave(&mut self, bench: &mut Workbench) {
+        if !self.has_task() {
+            self.is_unguided = true;
+            self.run = RunToStop::Stopped;
+            bench.playhead.play();
+        }
+    }
+
+    /// Where playback will pause.
+    pub(crate) fn run_target(&self) -> Option<Moment> {
+        self.next_moment().filter(|_| self.is_running())
+    }
+
+    /// Called when playback reaches the next stop, or the user completes a tour step.
+    pub(crate) fn arrive_at_stop(&mut self) {
+        self.reach(self.reached + 1);
+    }
+
+    /// Called after each action, which may have moved the cursor, paused playback or changed the history.
+    pub(crate) fn follow_cursor(&mut self, bench: &mut Workbench) {
+        let timeline = bench.timeline();
+        if !self.has_left(timeline) && !self.is_at_tour_step() {
+            let passed = self.stops_until(timeline.moment());
+            // If several stops share a moment, the one that is shown stays.
+            if passed.last().map(Stop::moment) != self.stop().map(Stop::moment) {
+                self.reached = passed.len();
+            }
+        }
+        // A history that has diverged does not contain the next stop.
+        if !bench.playhead.is_playing() || self.has_diverged(timeline) {
+            self.run = RunToStop::Stopped;
+        }
+        self.check_goals(bench);
+    }
+
+    fn show_stop(&mut self, stop: usize, bench: &mut Workbench) {
+        if self.has_diverged(bench.timeline()) {
+            bench.return_to_recording(&self.recording);
+        }
+        let Some(target) = self.example.stops.get(stop).map(Stop::moment) else {
+            return;
+        };
+        self.reach(stop + 1);
+        self.guess.take_if(|guess| guess.step > stop);
+        self.is_unguided = false;
+        bench.playhead.pause();
+        bench.playhead.jump_to(target);
+    }
+
+    /// Ends the run and the task, with `reached` stops passed.
+    fn reach(&mut self, reached: usize) {
+        self.reached = reached;
+        self.run = RunToStop::Stopped;
+        self.task = None;
+        if self.kind == ExampleKind::Tour {
+            self.suggest_speed(tour::slowdown_milli(&self.example, reached));
+        }
+    }
+
+    fn stops_until(&self, moment: Moment) -> &[Stop] {
+        let stops = &self.example.stops;
+        &stops[..stops.iter().take_while(|stop| stop.moment() <= moment).count()]
+    }
+}
+
+/// The speed.
+impl ActiveExample {
+    pub(crate) fn suggested_slowdown_milli(&self) -> Option<u64> {
+        match self.speed {
+            Speed::Suggested { slowdown_milli } => slowdown_milli,
+            Speed::Chosen => None,
+        }
+    }
+
+    /// The speed of the run to the next stop, after Next.
+    pub(crate) fn run_slowdown_milli(&self) -> Option<u64> {
+        match self.run {
+            RunToStop::At { slowdown_milli } => Some(slowdown_milli),
+            RunToStop::Stopped | RunToStop::AtUsersSpeed => None,
+        }
+    }
+
+    pub(crate) fn use_chosen_speed(&mut self) {
+        self.speed = Speed::Chosen;
+    }
+
+    fn suggest_speed(&mut self, slowdown_milli: Option<u64>) {
+        if self.speed != Speed::Chosen {
+            self.speed = Speed::Suggested { slowdown_milli };
+        }
+    }
+}
+
+/// Tasks.
+impl ActiveExample {
+    pub(crate) fn has_task(&self) -> bool {
+        self.task.is_some()
+    }
+
+    pub(super) fn attempt(&self) -> Option<&PuzzleAttempt> {
+        let Some(Task::Puzzle(attempt)) = &self.task else {
+            return None;
+        };
+        Some(attempt)
+    }
+
+    pub(super) fn attempt_mut(&mut self) -> Option<&mut PuzzleAttempt> {
+        let Some(Task::Puzzle(attempt)) = &mut self.task else {
+            return None;
+        };
+        Some(attempt)
+    }
+
+    /// Whether a tour, built in or custom, is waiting for the user.
+    pub(crate) fn is_at_tour_step(&self) -> bool {
+        self.kind == ExampleKind::Tour && !self.is_running()
+    }
+
+    pub(crate) fn is_too_early_for(&self, action: &Action, world: &World) -> bool {
+        self.tour_step().is_some() && tour::is_too_early_for(action, world)
+    }
+
+    pub(crate) fn show_hint(&mut self) {
+        if let Some(attempt) = self.attempt_mut() {
+            attempt.shows_hint = true;
+        }
+    }
+
+    /// Shows the attempt in a link, at the moment at which it solves the puzzle.
+    pub(crate) fn open_proof(&mut self, code: Rc<str>, bench: &mut Workbench) {
+        self.begin_attempt(bench);
+        if let Some((recording, end)) = self.attempt_mut().and_then(|attempt| attempt.load_proof(code)) {
+            bench.show_without_undo(recording, end);
+        }
+    }
+
+    /// The first moment, up to time `us`, at which the goals that are still open will be met.
+    pub(crate) fn goals_met_before(&mut self, recording: &Recording, us: u64) -> Option<Moment> {
+        self.task.as_mut()?.met_before(recording, us)
+    }
+
+    /// Judges the goals at the cursor. If they have just been met, playback pauses, and a tour goes on to its next step.
+    pub(crate) fn check_goals(&mut self, bench: &mut Workbench) {
+        if self.is_at_tour_step() {
+            self.begin_tour_step(bench.timeline());
+        }
+        let Some(task) = &mut self.task else { return };
+        if !task.update(bench.timeline()) {
+            return;
+        }
+        bench.playhead.pause();
+        match task {
+            Task::TourStep(_) => {
+                self.arrive_at_stop();
+                self.check_goals(bench);
+            }
+            // Details would cover the good news.
+            Task::Puzzle(_) => bench.select(Selection::Nothing),
+        }
+        bench.scenes.invalidate_all();
+    }
+
+    /// Goes to the start of the puzzle, without any moves.
+    fn begin_attempt(&mut self, bench: &mut Workbench) {
+        let Some(mut attempt) = PuzzleAttempt::new(&self.example, &self.recording) else {
+            return;
+        };
+        attempt.shows_hint = self.attempt().is_some_and(|attempt| attempt.shows_hint);
+        self.suggest_speed(Some(attempt.suggested_slowdown_milli()));
+        bench.show_without_undo(attempt.goals.judge.start().clone(), attempt.goals.begin);
+        self.reach(1);
+        self.task = Some(Task::Puzzle(Box::new(attempt)));
+        self.is_unguided = false;
+    }
+
+    /// A tour step's goals count from the moment at which the step began, and begin again if they no longer apply.
+    fn begin_tour_step(&mut self, timeline: &Timeline) {
+        if let Some(Task::TourStep(goals)) = &mut self.task
+            && goals.apply_to(timeline)
+        {
+            return;
+        }
+        // The last caption is a summary.
+        let stop = self.stop().filter(|_| self.next_moment().is_some());
+        let goals = stop.and_then(|stop| Goals::of(stop, timeline.recording(), timeline.moment()));
+        self.task = goals.map(|goals| Task::TourStep(Box::new(goals)));
+    }
+
+    /// Only the built-in tour has hints.
+    fn tour_step(&self) -> Option<&'static TourStep> {
+        TourStep::of(&self.example, self.reached).filter(|_| self.is_at_tour_step())
+    }
+}
+
+/// Questions, and what the guide shows.
+impl ActiveExample {
+    /// Takes the user's answer to the current caption's question, and runs to the next stop.
+    pub(crate) fn choose(&mut self, choice: usize, bench: &mut Workbench) {
+        let is_offered = self
+            .stop()
+            .and_then(Stop::choices)
+            .is_some_and(|(words, _)| choice < words.len());
+        if is_offered && !self.is_running() && !self.has_left(bench.timeline()) {
+            let step = self.reached;
+            self.guess = Some(Guess { step, choice });
+            self.next_stop(bench);
+        }
+    }
+
+    /// A link may name a question that the example does not have.
+    pub(crate) fn show_answer(&mut self, question: usize) {
+        let step = self.step();
+        self.answer = (question < self.example.questions.len()).then_some(Answer { step, question });
+    }
+
+    pub(crate) fn view(&self, playhead: &Playhead, wrote_too_early: bool) -> OpenExample {
+        let timeline = playhead.timeline();
+        let usual_milli = self
+            .suggested_slowdown_milli()
+            .unwrap_or(playhead.playback.slowdown_milli());
+        let is_at_stop = self.stop().map(Stop::moment) == Some(timeline.moment()) && !self.has_diverged(timeline);
+        OpenExample {
+            example: self.example.clone(),
+            address: self
+                .attempt()
+                .map_or_else(|| self.address().into(), PuzzleAttempt::address),
+            answer: self.shown_answer(),
+            reached: self.reached,
+            is_running: self.is_running(),
+            has_left: self.kind != ExampleKind::Tour && !self.owns(timeline),
+            kind: self.kind,
+            is_at_stop: is_at_stop || self.attempt().is_some(),
+            hint: match self.attempt() {
+                Some(attempt) => attempt.hint(playhead, usual_milli),
+                None => self.tour_step().map(|step| step.hint(playhead, wrote_too_early)),
+            },
+            subject: self.tour_step().and_then(|step| step.subject),
+        }
+    }
+
+    pub(crate) fn practice(&self, bench: &Workbench) -> Practice {
+        let timeline = bench.timeline();
+        let limits = self
+            .attempt()
+            .map(|attempt| attempt.limits(timeline).view(&bench.selected));
+        let percents = self.task.as_ref().map(|task| task.percents(timeline.moment()));
+        Practice {
+            goals: percents.unwrap_or_default(),
+            attempt: self.attempt().map(PuzzleAttempt::view),
+            guess: self.shown_guess(),
+            ..limits.unwrap_or_default()
+        }
+    }
+
+    /// A guess is shown on the way to the caption that answers it, and at that caption.
+    fn shown_guess(&self) -> Option<usize> {
+        let Guess { step, choice } = self.guess?;
+        (step + 1 == self.reached || step == self.reached && self.is_running()).then_some(choice)
+    }
+
+    /// The answer is shown above the caption that its question opened, and above the last one. The steps in between need
+    /// the room for their own questions.
+    fn shown_answer(&self) -> Option<usize> {
+        let Answer { step, question } = self.answer?;
+        [step, self.example.stops.len()]
+            .contains(&self.step())
+            .then_some(question)
+    }
+
+    fn address(&self) -> String {
+        let question = self.shown_answer().map(|index| format!("&question={}", index + 1));
+        format!(
+            "{}&step={}{}",
+            self.example.id,
+            self.step(),
+            question.unwrap_or_default()
+        )
+    }
+}
+
+#[cfg(test)]
+mod tests;

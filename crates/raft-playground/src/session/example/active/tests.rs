@@ -1,0 +1,205 @@
+use playground_text::Lang;
+use raft_sim::Command;
+
+use super::*;
+use crate::model::Role;
+use crate::model::example::Library;
+use crate::model::network::Preset;
+use crate::session::Session;
+use crate::view::{self, library};
+
+const FRAME_US: u64 = 16_667;
+
+fn open(library: &Library, id: &str, stop: usize) -> Session {
+    let mut session = Session::new(1);
+    let example = library.find(id).unwrap();
+    session.update(Action::OpenExample { example, stop });
+    session
+}
+
+#[test]
+fn opening_an_example_is_undoable_only_if_it_replaces_a_history() {
+    let library = library(Lang::En);
+    let mut session = open(&library, "split-vote", 1);
+    assert_eq!(session.scene().undo, None);
+    let example = library.find("partition").unwrap();
+    session.update(Action::OpenExample { example, stop: 1 });
+    assert!(session.scene().undo.is_some());
+}
+
+#[test]
+fn a_command_between_captions_keeps_time_running() {
+    let library = library(Lang::En);
+    let mut session = open(&library, "split-vote", 0);
+    session.update(Action::Crash { server: 3 });
+    (0..2_000).for_each(|_| session.tick(FRAME_US));
+    assert!(session.is_playing());
+}
+
+/// Ticks frames until playback pauses. Returns how long that took, in real time.
+fn run(session: &mut Session) -> u64 {
+    let frames = (0..2_000).find(|_| {
+        session.tick(FRAME_US);
+        !session.is_playing()
+    });
+    frames.unwrap_or_else(|| panic!("playback never pauses: {:?}", shown(session).reached)) * FRAME_US
+}
+
+fn shown(session: &mut Session) -> OpenExample {
+    session.scene().example.clone().unwrap()
+}
+
+#[test]
+fn time_runs_from_caption_to_caption_and_stops_there() {
+    let library = library(Lang::En);
+    for example in library.chapters.iter().flat_map(|chapter| &chapter.examples) {
+        let id = &*example.id;
+        let mut session = open(&library, id, 0);
+        for (index, stop) in example.stops.iter().enumerate() {
+            if session.is_playing() {
+                let took = run(&mut session);
+                let is_slow = tour::slowdown_milli(example, index).is_some();
+                let most_us = if is_slow { 15_000_000 } else { RUN_US_MAX };
+                assert!(took <= most_us + 2 * FRAME_US, "{id}: {took} us to stop {index}");
+            }
+            assert_eq!(session.timeline().moment(), stop.moment(), "{id}, stop {index}");
+            let open = shown(&mut session);
+            assert_eq!((open.reached, open.has_left), (index + 1, false), "{id}, stop {index}");
+            session.update(Action::NextStop);
+        }
+        // A link opens the same moment.
+        let last = example.stops.len() - 1;
+        let linked = open(&library, id, last);
+        assert_eq!(linked.timeline().moment(), example.stops[last].moment());
+        let hash = linked.trace_hash();
+        session.update(Action::GoToStop(last));
+        assert_eq!(session.trace_hash(), hash, "{id}");
+    }
+}
+
+#[test]
+fn a_link_names_the_question_whenever_its_answer_comes_first() {
+    let mut session = open(&library(Lang::En), "two-data-centers", 0);
+    session.update(Action::ShowAnswer(1));
+    for (stop, answer, end) in [
+        (0, Some(1), "&step=1&question=2"),
+        (1, None, "&step=2"),
+        (3, Some(1), "&step=4&question=2"),
+    ] {
+        session.update(Action::GoToStop(stop));
+        let open = shown(&mut session);
+        assert_eq!(
+            (open.answer, &*open.address),
+            (answer, &*format!("two-data-centers{end}"))
+        );
+    }
+    session.update(Action::ShowAnswer(99));
+    assert_eq!(shown(&mut session).answer, None);
+}
+
+#[test]
+fn a_user_who_leaves_an_example_can_return() {
+    let library = library(Lang::En);
+    let mut session = open(&library, "partition", 1);
+    let hash = session.trace_hash();
+    session.update(Action::Crash { server: 3 });
+    assert!(shown(&mut session).has_left);
+    session.update(Action::Play);
+    (0..60).for_each(|_| session.tick(FRAME_US));
+    assert!(session.is_playing(), "captions must not pause the user's own history");
+    session.update(Action::GoToStop(1));
+    assert_eq!((session.trace_hash(), shown(&mut session).has_left), (hash, false));
+    session.update(Action::LeaveExample);
+    assert!(session.is_playing() && shown(&mut session).has_left);
+    session.update(Action::CloseExample);
+    assert_eq!(session.scene().example, None);
+}
+
+#[test]
+fn a_rule_has_a_link_for_each_of_its_histories() {
+    let library = library(Lang::En);
+    let without = library.find("majority").unwrap();
+    let with = library.find("with-majority").unwrap();
+    assert_eq!(without.with_rule, Some(with.clone()));
+    assert_eq!(library.without_rule(&with), Some(without.clone()));
+    assert_eq!(library.after(&with.id), library.after(&without.id));
+}
+
+#[test]
+fn a_long_history_is_not_replayed_again() {
+    let text = "title: t\nworkload: 4 clients every 10 ms, 4 keys\nat 0 ms: time out S1\nat 20 s\n    say: One.\nat 30 s\n    say: Two.";
+    let script = view::ScenarioRun::new(text, Lang::En).unwrap_or_else(|error| panic!("{}", error.text(Lang::En)));
+    let played = script
+        .finish(Lang::En)
+        .unwrap_or_else(|error| panic!("{}", error.text(Lang::En)));
+    let example = Rc::new(played.example);
+    let open = |timeline, stop| {
+        let mut session = Session::new(1);
+        session.take_history(timeline);
+        let example = example.clone();
+        session.update(Action::OpenExample { example, stop });
+        session
+    };
+    let [mut known, mut replayed] = [played.timeline.clone(), None].map(|timeline| open(timeline, 0));
+    let ends = [&known, &replayed].map(|session| session.timeline().end().at.0);
+    assert!(ends[0] >= 30_000_000 && ends[1] < 20_000_000, "{ends:?}");
+    for session in [&mut known, &mut replayed] {
+        assert_eq!(session.now_us(), 20_000_000 - LEAD_IN_US);
+        run(session);
+    }
+    assert_eq!(known.trace_hash(), replayed.trace_hash());
+    assert_eq!(known.scene().story, replayed.scene().story);
+    let [known, replayed] = [played.timeline, None].map(|timeline| open(timeline, 1).trace_hash());
+    assert_eq!(known, replayed);
+}
+
+#[test]
+fn scrubbing_the_timeline_changes_the_caption() {
+    let library = library(Lang::En);
+    let mut session = open(&library, "partition", 3);
+    let stops = shown(&mut session).example.stops.clone();
+    session.update(Action::SeekTo { us: stops[1].us + 1 });
+    assert_eq!(shown(&mut session).reached, 2);
+    session.update(Action::SeekTo { us: 0 });
+    assert_eq!(shown(&mut session).reached, 0);
+}
+
+/// Does what the captions ask for, as a visitor would.
+#[test]
+fn the_tour_advances_when_the_visitor_acts() {
+    let library = library(Lang::En);
+    let mut session = open(&library, "tour", 0);
+    run(&mut session);
+    let step = |session: &mut Session, expected: usize, acts: &[Action]| {
+        assert_eq!(shown(session).reached, expected);
+        acts.iter().for_each(|action| session.update(action.clone()));
+        if shown(session).reached == expected {
+            session.update(Action::Play);
+            run(session);
+        }
+        assert_eq!(shown(session).reached, expected + 1);
+        assert!(!shown(session).has_left);
+    };
+    step(&mut session, 1, &[]);
+    step(&mut session, 2, &[]);
+    step(&mut session, 3, &[Action::WriteNext]);
+    let leader = session.scene().leader.unwrap();
+    step(&mut session, 4, &[Action::Toggle { server: leader }]);
+    step(&mut session, 5, &[Action::Toggle { server: leader }]);
+    step(
+        &mut session,
+        6,
+        &[Action::Partition(Preset::LeaderInMinority), Action::WriteNext],
+    );
+    step(&mut session, 7, &[Action::WriteNext, Action::Do(Command::HealAll)]);
+    let followers: Vec<u64> = session
+        .scene()
+        .servers
+        .iter()
+        .filter(|it| it.role == Role::Follower)
+        .map(|it| it.id)
+        .collect();
+    let mut acts: Vec<Action> = followers[..3].iter().map(|&server| Action::Crash { server }).collect();
+    acts.push(Action::WriteNext);
+    step(&mut session, 8, &acts);
+}

@@ -1,0 +1,60 @@
+//! The goals of a caption, in the tour or in a puzzle.
+//!
+//! Whether they are met depends only on the recording and the cursor, so undo, seeking and branches need no special
+//! handling.
+
+use raft_core::Instant;
+use raft_scenario::{Judge, Task, Verdict};
+use raft_sim::{Moment, Recording, Timeline};
+
+use crate::model::example::Stop;
+use crate::model::practice::Exercise;
+
+#[derive(Debug)]
+pub(super) struct Goals {
+    pub(super) judge: Judge,
+    /// The moment from which events count toward the goals.
+    pub(super) begin: Moment,
+    /// The verdict at the cursor, as of the last [`Goals::update`].
+    pub(super) verdict: Verdict,
+}
+
+impl Goals {
+    /// `None` if the stop's caption has no goals.
+    pub(super) fn of(stop: &Stop, recording: &Recording, begin: Moment) -> Option<Goals> {
+        let Some(Exercise::Goals { task, .. }) = &stop.exercise else {
+            return None;
+        };
+        Some(Goals {
+            judge: Judge::new(&Task::parse(task).ok()?, recording, begin),
+            begin,
+            verdict: Verdict::Open { moves: 0 },
+        })
+    }
+
+    pub(super) fn are_met(&self) -> bool {
+        matches!(self.verdict, Verdict::Solved { .. })
+    }
+
+    /// Judges the goals at the cursor. Returns whether they have just been met.
+    pub(super) fn update(&mut self, timeline: &Timeline) -> bool {
+        let were_met = self.are_met();
+        self.verdict = self.judge.verdict(timeline.recording(), timeline.moment());
+        self.are_met() && !were_met
+    }
+
+    /// False if the user has rewound to before the goals began, or has switched to another cluster.
+    pub(super) fn apply_to(&mut self, timeline: &Timeline) -> bool {
+        let now = timeline.moment();
+        self.begin <= now && self.judge.verdict(timeline.recording(), now) != Verdict::OtherStart
+    }
+}
+
+/// The first moment, up to time `us`, at which the judge's goals are met.
+pub(crate) fn solved_before(judge: &mut Judge, recording: &Recording, us: u64) -> Option<Moment> {
+    let (step, at) = (u64::MAX, Instant(us));
+    match judge.verdict(recording, Moment { step, at }) {
+        Verdict::Solved { at, .. } => Some(at),
+        _ => None,
+    }
+}

@@ -1,0 +1,108 @@
+//! The moves that a puzzle allows at the cursor, and what that means for the page's buttons and menus.
+
+use playground_text::{Text, practice as words};
+use raft_core::{NodeId, Rule};
+use raft_scenario::Verdict;
+use raft_sim::{Command, Links, MessageId, Timeline};
+
+use super::goals::Goals;
+use crate::model::menu::{MenuItem, ServerMenu};
+use crate::model::practice::{Practice, RowButton};
+use crate::model::{Action, Selection};
+use crate::session::requests::Requests;
+use crate::session::selection::Selected;
+use crate::view::{menu, objections};
+
+pub(crate) struct Limits<'a> {
+    goals: &'a Goals,
+    timeline: &'a Timeline,
+}
+
+impl<'a> Limits<'a> {
+    pub(super) fn new(goals: &'a Goals, timeline: &'a Timeline) -> Limits<'a> {
+        Limits { goals, timeline }
+    }
+
+    /// Why these commands are forbidden, if they are. Once the puzzle is solved or void, everything is allowed.
+    pub(super) fn why_not(&self, commands: &[Command]) -> Option<Text> {
+        if !matches!(self.goals.verdict, Verdict::Open { .. }) {
+            return None;
+        }
+        let now = self.timeline.moment();
+        if now < self.goals.begin && !commands.is_empty() {
+            return Some(words::before_start());
+        }
+        let objection = self.goals.judge.objection(self.timeline.recording(), now, commands)?;
+        Some(objections::why_not(objection))
+    }
+
+    /// If the puzzle forbids `command` but allows exactly one action in the server's menu, returns that action.
+    pub(crate) fn only_move_instead_of(&self, command: &Command, server: NodeId) -> Option<Action> {
+        self.why_not(std::slice::from_ref(command))?;
+        let possible = self
+            .menu_items(server.0)
+            .filter(|item| item.why_not.is_none() && item.chosen != Some(true));
+        let mut allowed = possible
+            .map(|item| item.action)
+            .filter(|action| self.why_not_action(action).is_none());
+        allowed.next().filter(|_| allowed.next().is_none())
+    }
+
+    /// The buttons, settings, menu items and actions in the open details that the puzzle forbids.
+    pub(super) fn view(&self, selected: &Selected) -> Practice {
+        let in_menu = selected.marked().into_iter().flat_map(|server| self.menu_items(server));
+        let in_details = commands_in_details(selected.current()).into_iter().map(Action::Do);
+        let offered = in_menu.map(|item| item.action).chain(in_details);
+        let buttons = [RowButton::Write, RowButton::Read, RowButton::Partition, RowButton::Heal];
+        let (on, rule) = (Links::All, Rule::Majority);
+        Practice {
+            buttons: buttons.map(|button| self.why_not(&[self.command_of(button)])),
+            forbidden: offered
+                .filter_map(|action| self.why_not_action(&action).map(|why| (action, why)))
+                .collect(),
+            // A puzzle allows all sliders or none, and likewise all switches, so one command stands for each group.
+            no_dials: self.why_not(&[Command::SetLoss { on, ppm: 0 }]),
+            no_switches: self.why_not(&[Command::SetRule { rule, on: false }]),
+            ..Practice::default()
+        }
+    }
+
+    /// Covers the actions in a server's menu. One that is missing here would look allowed until the user tries it.
+    fn why_not_action(&self, action: &Action) -> Option<Text> {
+        let (world, requests) = (self.timeline.world(), Requests::new(self.timeline));
+        self.why_not(&match *action {
+            Action::Do(ref command) => vec![command.clone()],
+            Action::WriteNextTo { server } => vec![requests.write_next().to(NodeId(server))],
+            Action::ReadFrom { server, mode } => vec![requests.read_from(NodeId(server), mode)],
+            Action::Isolate { server } => menu::isolate(world, NodeId(server)),
+            Action::SetDisk { server, ref disk } => menu::set_disk(world, NodeId(server), disk.clone()),
+            _ => Vec::new(),
+        })
+    }
+
+    /// A command that uses the same tool as the button.
+    fn command_of(&self, button: RowButton) -> Command {
+        match button {
+            RowButton::Write => Requests::new(self.timeline).write_next(),
+            RowButton::Read => Requests::new(self.timeline).read_next(),
+            RowButton::Partition => Command::Partition { groups: Vec::new() },
+            RowButton::Heal => Command::HealAll,
+        }
+    }
+
+    fn menu_items(&self, server: u64) -> impl Iterator<Item = MenuItem> {
+        let menu = ServerMenu::of(self.timeline.world(), server);
+        menu.into_iter().flat_map(|menu| menu.rows).flat_map(|row| row.items)
+    }
+}
+
+fn commands_in_details(selection: Selection) -> Vec<Command> {
+    match selection {
+        Selection::Message(id) => vec![Command::Drop { message: MessageId(id) }],
+        Selection::Link(a, b) => [(NodeId(a), NodeId(b)), (NodeId(b), NodeId(a))]
+            .into_iter()
+            .flat_map(|(from, to)| [Command::Cut { from, to }, Command::Heal { from, to }])
+            .collect(),
+        _ => Vec::new(),
+    }
+}

@@ -1,0 +1,264 @@
+//! The user's attempt at a puzzle, and the link that proves a solution.
+
+use std::rc::Rc;
+
+use playground_text::{Text, practice as words};
+use raft_core::Instant;
+use raft_scenario::Verdict;
+use raft_sim::{Code, Command, Moment, Recording, Timeline};
+
+use super::forecast::Forecast;
+use super::goals::Goals;
+use super::limits::Limits;
+use crate::model::example::Example;
+use crate::model::practice::{Attempt, AttemptResult, Hint};
+use crate::session::playhead::Playhead;
+use crate::session::sharing::link_problem;
+use crate::session::speed;
+use crate::view::objections;
+
+/// A puzzle runs fast enough for its solution to take at most this much real time, unless the user has chosen a speed.
+const SOLUTION_US_MAX: u64 = 15_000_000;
+/// Homework comes without a solution, so this duration is assumed: enough for an election or two.
+const UNKNOWN_SOLUTION_US: u64 = 600_000;
+/// How much longer than the known solution the page waits before it suggests another move.
+const PATIENCE_US: u64 = 50_000;
+/// A link is checked up to this moment, ten minutes of a quiet cluster. Checking more would block the page.
+const PROOF_END: Moment = Moment {
+    step: 200_000,
+    at: Instant(600_000_000),
+};
+
+/// A puzzle that the user has solved.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Solution {
+    /// The puzzle's ID in links.
+    pub puzzle: Rc<str>,
+    pub moves: u64,
+    /// The code that proves the solution.
+    pub code: String,
+}
+
+/// Checks the code in a link to a solution.
+pub fn check_solution(puzzle: &Example, code: &str) -> AttemptResult {
+    let own = Code::decode(&puzzle.code).ok();
+    let Some(mut attempt) = own.and_then(|own| PuzzleAttempt::new(puzzle, &own.recording)) else {
+        return AttemptResult::Void(words::no_puzzle());
+    };
+    match read_proof(code) {
+        Ok((recording, until)) => objections::outcome(attempt.goals.judge.verdict(&recording, until)),
+        Err(why) => AttemptResult::Void(why),
+    }
+}
+
+#[derive(Debug)]
+pub(crate) struct PuzzleAttempt {
+    pub(super) goals: Goals,
+    pub(super) shows_hint: bool,
+    /// The puzzle's ID in links.
+    id: Rc<str>,
+    /// The cluster time from the task to the puzzle's last caption.
+    captions_us: u64,
+    has_solution: bool,
+    /// `None` until the user has moved.
+    forecast: Option<Forecast>,
+    /// Why the user's last move or link was refused.
+    refusal: Option<Text>,
+    /// The code of the link that the moves came with, until the user adds a move.
+    link: Option<Rc<str>>,
+    /// The last solution that was reported to the page.
+    reported: Option<Verdict>,
+}
+
+impl PuzzleAttempt {
+    /// An attempt without any moves. `None` if the example is not a puzzle.
+    pub(super) fn new(example: &Example, recording: &Recording) -> Option<PuzzleAttempt> {
+        let (puzzle, task, last) = (example.puzzle()?, example.stops.first()?, example.stops.last()?);
+        Some(PuzzleAttempt {
+            goals: Goals::of(task, recording, task.moment())?,
+            shows_hint: false,
+            id: example.id.clone(),
+            captions_us: last.us.saturating_sub(task.us),
+            has_solution: puzzle.has_solution,
+            forecast: None,
+            refusal: None,
+            link: None,
+            reported: None,
+        })
+    }
+
+    /// The slowest speed, from the default down to real time, at which the solution does not take too long.
+    pub(super) fn suggested_slowdown_milli(&self) -> u64 {
+        let speeds = std::iter::successors(Some(speed::SLOWDOWN_MILLI_DEFAULT), |&milli| Some(speed::faster(milli)));
+        let is_fast_enough = |milli: &u64| self.captions_us * milli / 1_000 <= SOLUTION_US_MAX;
+        speeds.take(5).find(is_fast_enough).unwrap_or(1_000)
+    }
+
+    pub(crate) fn limits<'a>(&'a self, timeline: &'a Timeline) -> Limits<'a> {
+        Limits::new(&self.goals, timeline)
+    }
+
+    /// Returns whether the puzzle allows these commands at the cursor, and keeps the reason if it does not.
+    pub(crate) fn try_move(&mut self, commands: &[Command], timeline: &Timeline) -> bool {
+        let refusal = self.limits(timeline).why_not(commands);
+        let is_allowed = refusal.is_none();
+        if !self.goals.are_met() && !commands.is_empty() {
+            self.refusal = refusal;
+            if is_allowed {
+                self.adopt();
+            }
+        }
+        is_allowed
+    }
+
+    pub(crate) fn clear_refusal(&mut self) {
+        self.refusal = None;
+    }
+
+    /// Makes the moves that came with a link the user's own.
+    pub(crate) fn adopt(&mut self) {
+        self.link = None;
+    }
+
+    /// Takes the moves in a link. Returns the history to show, and the moment at which it solves the puzzle or ends.
+    pub(super) fn load_proof(&mut self, code: Rc<str>) -> Option<(Recording, Moment)> {
+        let (recording, until) = read_proof(&code).map_err(|why| self.refusal = Some(why)).ok()?;
+        let end = match self.goals.judge.verdict(&recording, until) {
+            Verdict::Solved { at, .. } => at,
+            Verdict::Open { .. } | Verdict::NotAllowed(_) => until,
+            // Such a history may not be safe to replay.
+            verdict @ (Verdict::OtherStart | Verdict::Forged) => {
+                if let AttemptResult::Void(why) = objections::outcome(verdict) {
+                    self.refusal = Some(words::link_does_not_count(why));
+                }
+                return None;
+            }
+        };
+        self.link = Some(code);
+        Some((recording, end))
+    }
+
+    /// The attempt's code, up to where it solves the puzzle or else up to the cursor. `None` before the first move.
+    pub(crate) fn proof(&self, timeline: &Timeline) -> Option<String> {
+        let end = match self.goals.verdict {
+            Verdict::Solved { at, .. } => at,
+            Verdict::Open { moves: 1.. } | Verdict::NotAllowed(_) => timeline.moment(),
+            _ => return None,
+        };
+        let mut recording = timeline.recording().clone();
+        recording.commands.retain(|(moment, _)| moment.step < end.step);
+        let mut replay = Timeline::replay(recording.clone());
+        replay.seek(end);
+        Some(Code::new(recording, end, replay.world().trace_hash()).encode())
+    }
+
+    /// Returns each solution once. A solution that came with a link is not the user's.
+    pub(crate) fn take_solution(&mut self, timeline: &Timeline) -> Option<Solution> {
+        let verdict @ Verdict::Solved { moves, .. } = self.goals.verdict else {
+            return None;
+        };
+        if self.link.is_some() || self.reported == Some(verdict) {
+            return None;
+        }
+        self.reported = Some(verdict);
+        Some(Solution {
+            puzzle: self.id.clone(),
+            moves,
+            code: self.proof(timeline)?,
+        })
+    }
+
+    /// Runs ahead if the user's moves have changed.
+    pub(super) fn update_forecast(&mut self, recording: &Recording) {
+        if self.is_under_way()
+            && !self
+                .forecast
+                .as_ref()
+                .is_some_and(|forecast| forecast.is_about(recording))
+        {
+            self.forecast = Forecast::of(&self.goals.judge, recording, self.solution_us());
+        }
+    }
+
+    /// The speed while a long wait for the goals is skipped.
+    pub(crate) fn skipping_slowdown_milli(&self, now: Moment, usual_milli: u64) -> Option<u64> {
+        self.forecast(now)?.skipping_slowdown_milli(now, usual_milli)
+    }
+
+    /// What the user should do next.
+    pub(super) fn hint(&self, playhead: &Playhead, usual_milli: u64) -> Option<Hint> {
+        let now = playhead.timeline().moment();
+        let forecast = self.forecast(now);
+        if !self.is_under_way() {
+            None
+        } else if forecast.is_some_and(Forecast::is_dead_end) {
+            Some(Hint::DeadEnd)
+        } else if self.has_waited_enough(playhead) && !forecast.is_some_and(Forecast::is_solved) {
+            Some(Hint::TryMore)
+        } else if !playhead.is_playing() {
+            Some(Hint::Play)
+        } else {
+            self.skipping_slowdown_milli(now, usual_milli).map(|_| Hint::Skipping)
+        }
+    }
+
+    /// The link target: the puzzle's ID, and the code that the moves came with.
+    pub(super) fn address(&self) -> Rc<str> {
+        match &self.link {
+            Some(code) => format!("{}&{code}", self.id).into(),
+            None => self.id.clone(),
+        }
+    }
+
+    pub(super) fn view(&self) -> Attempt {
+        Attempt {
+            outcome: objections::outcome(self.goals.verdict),
+            allowed: self.goals.judge.allowed().map_or_else(Vec::new, objections::allowed),
+            shows_hint: self.shows_hint,
+            is_from_link: self.link.is_some(),
+            refusal: self.refusal.clone(),
+        }
+    }
+
+    /// Whether the user has moved, and the puzzle is still open.
+    fn is_under_way(&self) -> bool {
+        matches!(self.goals.verdict, Verdict::Open { moves: 1.. })
+    }
+
+    fn forecast(&self, now: Moment) -> Option<&Forecast> {
+        self.forecast
+            .as_ref()
+            .filter(|forecast| self.is_under_way() && forecast.holds_at(now))
+    }
+
+    fn solution_us(&self) -> u64 {
+        if self.has_solution {
+            self.captions_us
+        } else {
+            UNKNOWN_SOLUTION_US
+        }
+    }
+
+    /// Whether more time has passed since the last move than the whole solution takes.
+    fn has_waited_enough(&self, playhead: &Playhead) -> bool {
+        let now_us = playhead.now_us();
+        let mut moves = playhead
+            .timeline()
+            .recording()
+            .commands
+            .iter()
+            .map(|(moment, _)| moment.at.0);
+        let last_us = moves.rfind(|&us| us <= now_us).unwrap_or_default();
+        now_us - last_us > self.solution_us() + PATIENCE_US
+    }
+}
+
+/// The recording in a code, and the moment up to which it is checked.
+fn read_proof(code: &str) -> Result<(Recording, Moment), Text> {
+    let code = Code::decode(code).map_err(|error| link_problem(&error))?;
+    if code.moment.step > PROOF_END.step || code.moment.at > PROOF_END.at {
+        return Err(words::too_long());
+    }
+    let code = code.for_this_engine(PROOF_END);
+    Ok((code.recording, code.moment))
+}

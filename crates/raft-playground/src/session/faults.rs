@@ -1,0 +1,183 @@
+//! Translates the user's faults and repairs into the simulator's commands.
+
+use raft_core::NodeId;
+use raft_sim::{Command, Links, NetworkConfig, Server, Timeline, World};
+
+use super::majority::{connected, has_cuts, is_down};
+use super::requests::commands_before_cursor;
+use crate::model::network::{Dial, Preset, cut};
+use crate::model::zones::{ZoneFault, ZoneView};
+use crate::view::links::slowest_disk;
+use crate::view::queries::disabled_rules;
+use crate::view::zones::{outer_links, zones};
+
+/// Whether a command is worth recording. The simulator would ignore the others, but they would still begin a branch.
+pub(crate) fn is_possible(world: &World, command: &Command) -> bool {
+    match command {
+        Command::Crash { server } | Command::Pause { server } | Command::TimeOut { server } => {
+            world.node_of(*server).is_some()
+        }
+        Command::Restart { server } => is_down(world, *server),
+        Command::HealAll => has_cuts(world),
+        Command::SetRule { rule, on } => world.rules().has(*rule) != *on,
+        Command::Drop { message } | Command::Delay { message, .. } | Command::Duplicate { message } => {
+            world.in_flight().any(|in_flight| in_flight.id == *message)
+        }
+        other => other.server().is_none_or(|server| world.server(server).is_some()),
+    }
+}
+
+pub(crate) fn toggle_server(world: &World, server: NodeId) -> Command {
+    match world.node_of(server) {
+        Some(_) => Command::Crash { server },
+        None => Command::Restart { server },
+    }
+}
+
+pub(crate) fn switch_all_rules_on(world: &World) -> Vec<Command> {
+    disabled_rules(world.rules())
+        .map(|rule| Command::SetRule { rule, on: true })
+        .collect()
+}
+
+/// Cuts the link between two servers in both directions; if it is cut in either direction, heals it.
+pub(crate) fn toggle_link(world: &World, a: NodeId, b: NodeId) -> Vec<Command> {
+    if a == b || world.server(a).is_none() || world.server(b).is_none() {
+        return Vec::new();
+    }
+    let cuts = [(a, b), (b, a)]
+        .into_iter()
+        .filter(|&(from, to)| world.network().is_cut(from, to));
+    let heals: Vec<Command> = cuts.map(|(from, to)| Command::Heal { from, to }).collect();
+    if heals.is_empty() {
+        vec![cut(a, b), cut(b, a)]
+    } else {
+        heals
+    }
+}
+
+pub(crate) fn partition(world: &World, preset: Preset) -> Vec<Command> {
+    let plan = preset.plan(world.servers().len() as u64, world.leader().map(|leader| leader.0));
+    plan.map(|plan| plan.commands).unwrap_or_default()
+}
+
+/// Partitions the servers along a line. Links that are already cut on either side of it stay cut. Returns nothing if
+/// all links across the line are cut already.
+pub(crate) fn partition_along_line(world: &World, sides: &[bool]) -> Vec<Command> {
+    let network = world.network();
+    let ids = || world.servers().iter().map(Server::id);
+    let side = |NodeId(id): NodeId| sides.get(usize::try_from(id).ok()?.checked_sub(1)?);
+    let is_across = |a, b| side(a) != side(b);
+    let reaches = |from, to| !is_across(from, to) && !network.is_cut(from, to);
+    let cuts_anything = ids().any(|a| ids().any(|b| is_across(a, b) && !network.is_cut(a, b)));
+    if !cuts_anything {
+        return Vec::new();
+    }
+    // A server belongs to a group if it is connected to any member, in at least one direction.
+    let mut groups: Vec<Vec<NodeId>> = Vec::new();
+    for id in ids() {
+        if !groups.iter().any(|group| group.contains(&id)) {
+            groups.push(connected(world, id, |a, b| reaches(a, b) || reaches(b, a)));
+        }
+    }
+    let is_together = |(a, b): &(NodeId, NodeId)| groups.iter().any(|group| group.contains(a) && group.contains(b));
+    let cuts: Vec<_> = network
+        .cuts()
+        .filter(is_together)
+        .map(|(from, to)| cut(from, to))
+        .collect();
+    std::iter::once(Command::Partition { groups }).chain(cuts).collect()
+}
+
+/// Causes a fault in a whole zone, or ends it.
+pub(crate) fn toggle_zone(timeline: &Timeline, zone: usize, fault: ZoneFault) -> Vec<Command> {
+    let world = timeline.world();
+    let Some(view) = zones(world).into_iter().nth(zone) else {
+        return Vec::new();
+    };
+    let servers = world.config().zones.servers_of(zone);
+    match fault {
+        ZoneFault::Down if view.is_down => servers.map(|server| Command::Restart { server }).collect(),
+        ZoneFault::Down => {
+            let running = servers.filter(|&server| world.node_of(server).is_some());
+            running.map(|server| Command::Crash { server }).collect()
+        }
+        ZoneFault::CutOff if view.is_cut_off => reconnect_zone(timeline, zone),
+        ZoneFault::CutOff => cut_off_zone(world, &view),
+    }
+}
+
+/// The zone becomes the partition's first group, which tells [`reconnect_zone`] that the user chose it.
+fn cut_off_zone(world: &World, zone: &ZoneView) -> Vec<Command> {
+    let is_inside = |server: &Server| (zone.first..=zone.last).contains(&server.id().0);
+    let sides: Vec<bool> = world.servers().iter().map(is_inside).collect();
+    let mut commands = partition_along_line(world, &sides);
+    if let Some(Command::Partition { groups }) = commands.first_mut() {
+        let own = groups.iter().position(|group| group.contains(&NodeId(zone.first)));
+        groups.swap(0, own.unwrap_or(0));
+    }
+    commands
+}
+
+/// Connects a zone to the zones that are not cut off. If the user has cut off all zones but one, that last zone is
+/// isolated too, but it is still the one to join.
+fn reconnect_zone(timeline: &Timeline, zone: usize) -> Vec<Command> {
+    let world = timeline.world();
+    let views = zones(world);
+    let mut chosen = Vec::new();
+    for command in commands_before_cursor(timeline) {
+        match command {
+            Command::Partition { groups } => chosen.extend(groups.first().into_iter().flatten()),
+            Command::HealAll => chosen.clear(),
+            _ => {}
+        }
+    }
+    let stays_away = |id: NodeId| match views.iter().all(|view| view.is_cut_off) {
+        true => chosen.contains(&id),
+        false => world
+            .config()
+            .zones
+            .zone_of(id)
+            .is_some_and(|zone| views[zone].is_cut_off),
+    };
+    let links = outer_links(world, zone)
+        .into_iter()
+        .filter(|&(_, outside)| !stays_away(outside));
+    let heal = |(a, b)| [Command::Heal { from: a, to: b }, Command::Heal { from: b, to: a }];
+    let commands: Vec<_> = links.flat_map(heal).collect();
+    if commands.is_empty() || commands.len() == world.network().cuts().count() {
+        return vec![Command::HealAll];
+    }
+    commands
+}
+
+impl Dial {
+    /// The commands that move the slider to a position, for one link in both directions or for all links and disks.
+    pub(crate) fn set(self, world: &World, on: Option<(u64, u64)>, stop: usize) -> Vec<Command> {
+        let value = self.value(stop);
+        let network = world.network();
+        let command = |on: Links, link: &NetworkConfig| {
+            let (mut link, mut disk) = (link.clone(), slowest_disk(world));
+            self.change(value, &mut link, &mut disk);
+            match self {
+                Dial::LatencyMin | Dial::LatencyMax => Command::SetLatency {
+                    on,
+                    us_min: link.latency_us_min,
+                    us_max: link.latency_us_max,
+                },
+                Dial::Loss => Command::SetLoss { on, ppm: value },
+                Dial::Duplication => Command::SetDuplication { on, ppm: value },
+                Dial::Reordering => Command::SetReordering { on, ppm: value },
+                Dial::Disk => Command::SetDisk { server: None, disk },
+            }
+        };
+        match on {
+            None => vec![command(Links::All, network.all())],
+            Some((a, b)) => {
+                let directions = [(NodeId(a), NodeId(b)), (NodeId(b), NodeId(a))];
+                let command = |(from, to)| command(Links::One { from, to }, network.link(from, to));
+                directions.into_iter().map(command).collect()
+            }
+        }
+    }
+}

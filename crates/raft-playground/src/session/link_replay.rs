@@ -1,0 +1,163 @@
+//! Opens a link in small pieces, because replaying a long history takes many seconds.
+
+use playground_text::{Text, controls, problems};
+use raft_core::Instant;
+use raft_sim::{Code, CodeError, Conversion, Moment};
+
+use super::Session;
+use super::workbench::Workbench;
+
+/// The latest moment that a link can open, in cluster time. Replaying an hour takes seconds.
+const MOMENT_US_MAX: u64 = 3_600_000_000;
+/// Steps are limited too, because an hour of a very busy cluster could take a day to replay.
+const STEPS_MAX: u64 = 2_000_000;
+
+/// Whether a replay shows what the link's author saw.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Replay {
+    Exact,
+    /// The link was made with another version of the program.
+    Differs,
+    /// The link goes beyond one hour, and the replay stopped there.
+    CutShort,
+}
+
+impl Replay {
+    /// The message for the user, if there is a problem.
+    pub fn problem(self) -> Option<Text> {
+        match self {
+            Replay::Exact => None,
+            Replay::Differs => Some(problems::other_version()),
+            Replay::CutShort => Some(problems::beyond_one_hour()),
+        }
+    }
+}
+
+#[derive(Debug)]
+pub struct LinkReplay {
+    conversion: Conversion,
+    /// Set once the code is converted.
+    replay: Option<(Code, Workbench)>,
+    until_us: u64,
+}
+
+impl LinkReplay {
+    /// The number of steps per call of [`LinkReplay::advance`].
+    pub const STEPS: u64 = 200;
+
+    /// Fails if the text is not a valid code.
+    pub fn new(code: &str) -> Result<LinkReplay, CodeError> {
+        let code = Code::decode(code)?;
+        let (step, at) = (STEPS_MAX, Instant(MOMENT_US_MAX));
+        Ok(LinkReplay {
+            until_us: code.moment.at.min(at).0,
+            conversion: Conversion::new(code, Moment { step, at }),
+            replay: None,
+        })
+    }
+
+    /// Replays the next piece. After the last one, returns the session at the link's moment, or as far as the
+    /// limits allow.
+    pub fn advance(&mut self) -> Option<(Session, Replay)> {
+        let Some((code, Workbench { playhead, .. })) = &mut self.replay else {
+            let code = self.conversion.advance(LinkReplay::STEPS)?;
+            let bench = Workbench::replay(code.recording.clone());
+            self.replay = Some((code, bench));
+            return None;
+        };
+        let is_too_late = code.moment.at.0 > MOMENT_US_MAX;
+        let (at, step) = match is_too_late {
+            true => (Instant(MOMENT_US_MAX), u64::MAX),
+            false => (code.moment.at, code.moment.step),
+        };
+        while playhead.world().steps() < step.min(STEPS_MAX) && playhead.has_step_until(at) {
+            playhead.step();
+            if playhead.world().steps().is_multiple_of(LinkReplay::STEPS) {
+                return None;
+            }
+        }
+        let has_arrived = if playhead.world().steps() == STEPS_MAX {
+            let has_arrived = playhead.timeline().moment() == code.moment;
+            playhead.finish_jump();
+            has_arrived
+        } else {
+            playhead.skip_to(Moment { step, at });
+            !is_too_late
+        };
+        let replay = match code.matches(playhead.world().trace_hash()) {
+            _ if !has_arrived => Replay::CutShort,
+            true => Replay::Exact,
+            false => Replay::Differs,
+        };
+        let (_, bench) = self.replay.take()?;
+        Some((Session::with_bench(bench), replay))
+    }
+
+    pub fn progress(&self) -> Text {
+        let now_us = self.replay.as_ref().map_or(0, |(_, bench)| bench.playhead.now_us());
+        controls::replaying(now_us / 1_000_000, self.until_us / 1_000_000)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::session::Action;
+
+    fn busy() -> Session {
+        let mut session = Session::new(7);
+        session.update(Action::SetWritesPerSecond { writes: 10 });
+        session.update(Action::SeekTo { us: 1_000_000 });
+        session.update(Action::Crash { server: 2 });
+        session.update(Action::SeekTo { us: 3_000_000 });
+        session.update(Action::WriteNext);
+        session.update(Action::SeekTo { us: 3_456_789 });
+        session
+    }
+
+    #[test]
+    fn a_link_shows_exactly_what_its_author_saw() {
+        let session = busy();
+        let mut other = Session::new(1);
+        other.update(Action::SetSlowdown { milli: 1_000 });
+        assert_eq!(other.open_code(&session.code()), Ok(Replay::Exact));
+        assert_eq!(other.trace_hash(), session.trace_hash());
+        assert_eq!(other.timeline().moment(), session.timeline().moment());
+        assert_eq!(other.timeline().recording(), session.timeline().recording());
+        assert!(other.scene().story.len() > 5, "the story is rebuilt too");
+        assert_eq!(other.scene().slowdown_milli, 1_000, "the user's speed stays");
+        assert_eq!(other.code(), session.code());
+    }
+
+    #[test]
+    fn an_invalid_code_changes_nothing() {
+        let mut session = busy();
+        let before = session.code();
+        for text in ["", "v1", "v1.", "v1.!", "v9.AAAA", &before[..before.len() - 3]] {
+            let error = Code::decode(text).expect_err("the code is invalid");
+            assert_eq!(session.open_code(text).err(), Some(error), "{text}");
+            assert_eq!(session.code(), before);
+        }
+    }
+
+    #[test]
+    fn a_replay_that_differs_is_shown_and_announced() {
+        let session = busy();
+        let mut code = Code::decode(&session.code()).unwrap();
+        code.trace ^= 1;
+        let mut other = Session::new(1);
+        let differs = other.open_code(&code.encode());
+        assert_eq!(differs, Ok(Replay::Differs));
+        assert_eq!(differs.unwrap().problem(), Some(problems::other_version()));
+        assert_eq!(other.trace_hash(), session.trace_hash());
+        // Nothing happens in an hour without servers.
+        let mut quiet = Session::new(1);
+        (1..=5).for_each(|server| quiet.update(Action::Crash { server }));
+        let mut code = Code::decode(&quiet.code()).unwrap();
+        code.moment.at.0 = u64::MAX;
+        let cut_short = other.open_code(&code.encode());
+        assert_eq!(cut_short, Ok(Replay::CutShort));
+        assert_eq!(cut_short.unwrap().problem(), Some(problems::beyond_one_hour()));
+        assert_eq!(other.now_us(), MOMENT_US_MAX);
+    }
+}

@@ -1,0 +1,324 @@
+//! The cursor in a timeline. Every move of the cursor goes through here, so that the story is complete wherever the
+//! cursor stops.
+//!
+//! The narrator must see each step, so a jump replays the steps that lead to its target. Events that the cursor plays
+//! through are announced; events that it jumps over are not.
+
+use playground_text::Text;
+use raft_core::Instant;
+use raft_sim::{Command, Config, Event, EventId, EventKind, Moment, Timeline, World};
+
+use super::announcer::{Announcer, LastAction, Notice};
+use super::playback::Playback;
+use super::speed::{SLOWDOWN_MILLI_DEFAULT, SLOWDOWN_MILLI_MIN};
+use crate::explain::story::{Narrator, STORY_US};
+
+/// A new cluster starts this long before its first election timeout.
+const LEAD_IN_US: u64 = 20_000;
+/// How far one seek may go beyond the end of the history; more would take too long.
+const SEEK_AHEAD_US_MAX: u64 = 60_000_000;
+/// The minimum length of the time slider, in cluster time.
+const SPAN_US_MIN: u64 = 1_000_000;
+/// Another branch can stretch the slider to at most this multiple of the current branch's length.
+const BRANCH_ROOM_MAX: u64 = 20;
+
+#[derive(Debug)]
+pub(crate) struct Playhead {
+    timeline: Timeline,
+    narrator: Narrator,
+    /// Whether the story may be incomplete at the cursor; see [`Playhead::complete_story`].
+    is_story_outdated: bool,
+    pub(crate) playback: Playback,
+    pub(crate) announcer: Announcer,
+}
+
+impl Playhead {
+    /// A new cluster, paused just before its first election.
+    pub(crate) fn new(config: Config, seed: u64) -> Playhead {
+        let timeline = Timeline::new(config, seed);
+        let first_timeout = timeline.next_step_at().unwrap_or_default();
+        let mut playhead = Playhead {
+            narrator: Narrator::new(&timeline),
+            is_story_outdated: false,
+            playback: Playback::new(SLOWDOWN_MILLI_DEFAULT, SLOWDOWN_MILLI_MIN),
+            announcer: Announcer::new(timeline.world()),
+            timeline,
+        };
+        playhead.wait_until(Instant(first_timeout.0.saturating_sub(LEAD_IN_US)));
+        playhead
+    }
+
+    pub(crate) fn timeline(&self) -> &Timeline {
+        &self.timeline
+    }
+
+    pub(crate) fn into_timeline(self) -> Timeline {
+        self.timeline
+    }
+
+    pub(crate) fn world(&self) -> &World {
+        self.timeline.world()
+    }
+
+    pub(crate) fn narrator(&self) -> &Narrator {
+        &self.narrator
+    }
+
+    pub(crate) fn now_us(&self) -> u64 {
+        self.world().now().0
+    }
+
+    pub(crate) fn end_us(&self) -> u64 {
+        self.timeline.end().at.0
+    }
+
+    /// The length of the time slider: a round number beyond the end of the history, so that it rarely changes. It leaves
+    /// room for the most recently abandoned branch, so that the lanes keep their scale when the user changes the past.
+    pub(crate) fn span_us(&self) -> u64 {
+        let abandoned_us = self.timeline.branches().last().map_or(0, |branch| branch.end.at.0);
+        let end_us = self
+            .end_us()
+            .max(abandoned_us.min(self.end_us().saturating_mul(BRANCH_ROOM_MAX)));
+        let mut decade = SPAN_US_MIN;
+        loop {
+            let spans = [decade, 2 * decade, 5 * decade];
+            if let Some(span) = spans.into_iter().find(|&span| span > end_us) {
+                return span;
+            }
+            decade *= 10;
+        }
+    }
+
+    /// Whether the last step violated a guarantee.
+    pub(crate) fn is_at_violation(&self) -> bool {
+        let step = self.world().steps();
+        let events = self.timeline.events().iter().rev();
+        events
+            .take_while(|event| event.step == step)
+            .any(|event| matches!(event.kind, EventKind::Violated(_)))
+    }
+
+    pub(crate) fn take_notices(&mut self) -> Vec<Notice> {
+        if self.is_story_outdated {
+            return Vec::new();
+        }
+        self.announcer.take_notices(&self.timeline, &self.narrator)
+    }
+
+    /// `last_change` names what undo would revert.
+    pub(crate) fn take_announcements(&mut self, last_change: Option<Text>) -> Vec<Text> {
+        if self.is_story_outdated {
+            return Vec::new();
+        }
+        self.announcer
+            .take_announcements(&self.timeline, &self.narrator, last_change)
+    }
+}
+
+/// Playing forward.
+impl Playhead {
+    pub(crate) fn is_playing(&self) -> bool {
+        self.playback.is_playing()
+    }
+
+    pub(crate) fn play(&mut self) {
+        self.playback.play();
+    }
+
+    pub(crate) fn pause(&mut self) {
+        self.playback.pause();
+    }
+
+    pub(crate) fn step(&mut self) {
+        self.timeline.step_forward();
+        self.narrator.update(&self.timeline);
+    }
+
+    /// Whether the next step happens no later than `at`.
+    pub(crate) fn has_step_until(&self, at: Instant) -> bool {
+        self.timeline.next_step_at().is_some_and(|next| next <= at)
+    }
+
+    /// Lets time pass, but not beyond the next step.
+    pub(crate) fn wait_until(&mut self, at: Instant) {
+        self.timeline.wait_until(at);
+    }
+
+    pub(crate) fn advance_to(&mut self, at: Instant) {
+        while self.has_step_until(at) {
+            self.step();
+        }
+        self.timeline.advance_to(at);
+        self.narrator.update(&self.timeline);
+    }
+
+    pub(crate) fn play_to_moment(&mut self, moment: Moment) {
+        self.advance_to_step(moment.step);
+        self.timeline.seek(moment);
+        self.narrator.update(&self.timeline);
+    }
+
+    pub(crate) fn advance_to_step(&mut self, step: u64) {
+        while self.world().steps() < step {
+            self.step();
+        }
+    }
+}
+
+/// Jumping.
+impl Playhead {
+    pub(crate) fn step_back(&mut self) {
+        self.announcer.note(LastAction::Stepped);
+        self.pause();
+        let Moment { step, at } = self.timeline.moment();
+        if let Some(step) = step.checked_sub(1) {
+            self.go_to(Moment { step, at });
+        }
+    }
+
+    /// Follows the time slider. Within the history, this leaves the story to [`Playhead::complete_story`].
+    pub(crate) fn seek_to(&mut self, us: u64) {
+        let end = self.timeline.end();
+        if Instant(us) < end.at {
+            self.timeline.seek_to(Instant(us));
+            self.playback.drop_remainder();
+            self.announcer.skip_to(self.timeline.world());
+            self.is_story_outdated = true;
+        } else {
+            self.go_to(end);
+            self.advance_to(Instant(us.min(self.span_us().max(end.at.0 + SEEK_AHEAD_US_MAX))));
+            self.finish_jump();
+        }
+    }
+
+    /// Completes the story after a seek. That takes longer than the seek itself, so dragging the slider does not wait for
+    /// it.
+    pub(crate) fn complete_story(&mut self) {
+        if std::mem::take(&mut self.is_story_outdated) {
+            // The cursor stays where it is, so nothing that is still unannounced must be skipped.
+            let announcer = self.announcer.clone();
+            self.go_to(self.timeline.moment());
+            self.announcer = announcer;
+        }
+    }
+
+    pub(crate) fn go_to_event(&mut self, event: u64) {
+        if let Some(moment) = self.moment_of(event) {
+            self.pause();
+            self.go_to(moment);
+        }
+    }
+
+    /// Goes to any moment, even beyond the end of the history so far.
+    pub(crate) fn jump_to(&mut self, moment: Moment) {
+        if moment <= self.timeline.end() {
+            return self.go_to(moment);
+        }
+        self.go_to(self.timeline.end());
+        self.advance_to_step(moment.step);
+        self.skip_to(moment);
+    }
+
+    /// Goes to a moment that is no later than the end of the history.
+    pub(crate) fn go_to(&mut self, moment: Moment) {
+        if !self.narrator.covers_time(moment.at) {
+            self.restart_story_before(moment);
+        }
+        self.skip_to(moment);
+    }
+
+    /// Seeks to a moment first, and only then replays as much as the story there needs.
+    pub(crate) fn skip_to(&mut self, moment: Moment) {
+        self.timeline.seek(moment);
+        self.finish_jump();
+    }
+
+    /// Goes to a time in a timeline that has just been opened, however far ahead that time is.
+    pub(crate) fn skip_to_time(&mut self, at: Instant) {
+        if at < self.timeline.end().at {
+            self.timeline.seek_to(at);
+        } else {
+            self.advance_to(at);
+        }
+        self.finish_jump();
+    }
+
+    /// Completes the story after the cursor has jumped, and skips the announcements in between.
+    pub(crate) fn finish_jump(&mut self) {
+        self.playback.drop_remainder();
+        let moment = self.timeline.moment();
+        if !self.narrator.covers_cursor(&self.timeline) {
+            self.restart_story_before(moment);
+            self.timeline.seek(moment);
+        }
+        self.narrator.update(&self.timeline);
+        // In a quiet period the latest lines are older. Replaying more finds them, and is fast because little happens.
+        if !self.narrator.covers_time(moment.at) {
+            self.timeline.seek_to(Instant(moment.at.0.saturating_sub(STORY_US)));
+            self.narrator = Narrator::new(&self.timeline);
+            self.play_to_moment(moment);
+        }
+        self.announcer.skip_to(self.timeline.world());
+    }
+
+    /// Starts a new story at a checkpoint before `moment`, and narrates up to that moment's step.
+    fn restart_story_before(&mut self, moment: Moment) {
+        self.timeline.seek_before(moment);
+        self.narrator = Narrator::new(&self.timeline);
+        self.advance_to_step(moment.step);
+    }
+
+    fn moment_of(&self, event: u64) -> Option<Moment> {
+        if let [line] = self.narrator.lines_between(event.checked_sub(1)?, event) {
+            let Event { step, at, .. } = line.event;
+            return Some(Moment { step, at });
+        }
+        let Event { step, at, .. } = self.timeline.event(EventId(event))?;
+        Some(Moment { step, at })
+    }
+}
+
+/// Changing the history.
+impl Playhead {
+    /// Records a command at the cursor. In the past, this begins a new branch.
+    pub(crate) fn record(&mut self, command: Command) {
+        self.narrator.forget_future(&self.timeline);
+        self.timeline.record(command);
+        self.narrator.update(&self.timeline);
+    }
+
+    pub(crate) fn forget_commands_to_come(&mut self) {
+        self.timeline.forget_commands_to_come();
+    }
+
+    /// Shows another timeline and restarts the story at its cursor. Returns the old timeline.
+    pub(crate) fn replace_timeline(&mut self, timeline: Timeline) -> Timeline {
+        self.narrator = Narrator::new(&timeline);
+        std::mem::replace(&mut self.timeline, timeline)
+    }
+
+    /// Lets `switch` choose another history, and goes to its end. Returns false if `switch` does, which means that the
+    /// history is unchanged. On the way, `at_divergence` sees the last moment that both histories share.
+    pub(crate) fn switch_history(
+        &mut self,
+        switch: impl FnOnce(&mut Timeline) -> bool,
+        at_divergence: impl FnOnce(&Timeline),
+    ) -> bool {
+        let abandoned = self.timeline.recording().clone();
+        if !switch(&mut self.timeline) {
+            return false;
+        }
+        let end = self.timeline.end();
+        // The story remains valid up to where the branches diverge.
+        if let Some(divergence) = self.timeline.recording().diverges_at(&abandoned) {
+            self.timeline.seek(divergence);
+            self.narrator.forget_future(&self.timeline);
+            at_divergence(&self.timeline);
+            if self.narrator.covers_cursor(&self.timeline) {
+                self.advance_to_step(end.step);
+            }
+        }
+        self.skip_to(end);
+        true
+    }
+}

@@ -1,0 +1,82 @@
+//! The panel above the timeline: the space-time diagram, or the list of branches with a comparison of two.
+
+use std::rc::Rc;
+
+use super::playhead::Playhead;
+use crate::model::TimePanel;
+use crate::model::branches::{Branches, Comparison};
+use crate::view::DiagramView;
+
+#[derive(Debug)]
+pub(crate) struct TimeView {
+    panel: TimePanel,
+    diagram: DiagramView,
+    /// The index of the branch to compare with the current one.
+    compared: Option<usize>,
+    comparison: Option<Rc<Comparison>>,
+}
+
+impl TimeView {
+    pub(crate) fn new(panel: TimePanel) -> TimeView {
+        TimeView {
+            panel,
+            diagram: DiagramView::new(),
+            compared: None,
+            comparison: None,
+        }
+    }
+
+    pub(crate) fn panel(&self) -> TimePanel {
+        self.panel
+    }
+
+    pub(crate) fn toggle(&mut self, panel: TimePanel) {
+        self.panel = if panel == self.panel { TimePanel::Nothing } else { panel };
+    }
+
+    pub(crate) fn close_branch_list(&mut self) {
+        if self.panel == TimePanel::Branches {
+            self.panel = TimePanel::Nothing;
+        }
+    }
+
+    pub(crate) fn compare(&mut self, branch: Option<usize>, playhead: &mut Playhead) {
+        if branch.is_some() {
+            playhead.pause();
+        }
+        self.compared = branch;
+    }
+
+    pub(crate) fn move_diagram(&mut self, from_us: Option<u64>) {
+        self.diagram.window.move_to(from_us);
+    }
+
+    pub(crate) fn zoom_diagram(&mut self, closer: bool, about_us: Option<u64>, now_us: u64) {
+        self.diagram.window.zoom(closer, about_us, now_us);
+    }
+
+    /// Drops everything that refers to branches or events by number, because the numbers may now mean something else.
+    pub(crate) fn history_changed(&mut self) {
+        self.compared = None;
+        self.diagram.invalidate();
+    }
+
+    pub(crate) fn open_diagram(&mut self) -> Option<&mut DiagramView> {
+        (self.panel == TimePanel::Diagram).then_some(&mut self.diagram)
+    }
+
+    /// The list of branches, if it is open. A comparison replays both branches, so it is not updated during playback.
+    pub(crate) fn branch_list(&mut self, playhead: &Playhead) -> Option<Branches> {
+        let is_open = self.panel == TimePanel::Branches;
+        let index = self.compared.filter(|_| is_open);
+        let is_current = |comparison: &Rc<Comparison>| {
+            Some(comparison.index) == index && (playhead.is_playing() || comparison.at_us == playhead.now_us())
+        };
+        if !self.comparison.as_ref().is_some_and(is_current) {
+            self.comparison = index
+                .and_then(|index| Comparison::of(playhead.timeline(), index))
+                .map(Rc::new);
+        }
+        is_open.then(|| Branches::of(playhead.timeline(), self.comparison.clone()))
+    }
+}

@@ -1,0 +1,75 @@
+//! The name of a change, as in "Undo: crash S3".
+
+use playground_text::{Text, story, undo as words};
+use raft_core::NodeId;
+use raft_sim::{Command, Links, Operation};
+
+use crate::model::label;
+
+/// Names one action after its commands, of which there must be at least one.
+pub(super) fn of_commands(commands: &[Command]) -> Text {
+    let link = |command: &Command| match *command {
+        Command::Cut { from, to } | Command::Heal { from, to } => Some((from.min(to), from.max(to))),
+        _ => None,
+    };
+    let links: Option<Vec<(NodeId, NodeId)>> = commands.iter().map(link).collect();
+    if let Some(links) = links {
+        let (a, b) = links[0];
+        let is_on_every_link = |server: &NodeId| links.iter().all(|&(a, b)| a == *server || b == *server);
+        return match [a, b].into_iter().find(is_on_every_link) {
+            _ if links.iter().all(|&link| link == (a, b)) => words::link(a.0, b.0),
+            Some(server) => words::links_of(server.0),
+            None if matches!(commands[0], Command::Heal { .. }) => words::heal(),
+            None => words::partition(),
+        };
+    }
+    let is_each = |test: fn(&Command) -> bool| commands.len() > 1 && commands.iter().all(test);
+    let servers = || {
+        commands
+            .iter()
+            .filter_map(Command::server)
+            .map(|id| story::server(id.0))
+            .collect()
+    };
+    match &commands[commands.len() - 1] {
+        _ if is_each(|it| matches!(it, Command::Crash { .. })) => words::crash_all(servers()),
+        _ if is_each(|it| matches!(it, Command::Restart { .. })) => words::restart_all(servers()),
+        Command::Crash { server } | Command::CrashWhileWriting { server } => words::crash(server.0),
+        Command::Restart { server } => words::restart(server.0),
+        Command::Pause { server } => words::pause(server.0),
+        Command::Resume { server } => words::resume(server.0),
+        Command::TimeOut { server } => words::time_out(server.0),
+        Command::SetDrift { server, .. } | Command::SetClock { server, .. } => words::clock(server.0),
+        Command::SetDisk {
+            server: Some(server), ..
+        }
+        | Command::StallDisk { server }
+        | Command::UnstallDisk { server } => words::disk(server.0),
+        Command::SetDisk { server: None, .. } => words::disks(),
+        Command::TakeSnapshot { server } => words::snapshot(server.0),
+        Command::Cut { .. } | Command::Heal { .. } | Command::Partition { .. } => words::partition(),
+        Command::HealAll => words::heal(),
+        Command::SetLatency { on, .. }
+        | Command::SetLoss { on, .. }
+        | Command::SetDuplication { on, .. }
+        | Command::SetReordering { on, .. } => match *on {
+            Links::All => words::network(),
+            Links::One { from, to } => words::link(from.0.min(to.0), from.0.max(to.0)),
+        },
+        Command::Drop { .. } => words::lost_message(),
+        Command::Delay { .. } => words::delayed_message(),
+        Command::Duplicate { .. } => words::duplicated_message(),
+        Command::Ask { operation, .. } => match operation {
+            Operation::Write(write) => words::write(&label::write(write)),
+            Operation::Read { key, .. } => words::read(key),
+        },
+        Command::ChangeMembers { .. } | Command::ChangeMembersAt { .. } => words::members(),
+        Command::TransferLeadership { to } | Command::TransferLeadershipAt { to, .. } => words::transfer(to.0),
+        Command::SetRule { .. } => words::rule(),
+        Command::SetSettings(_) | Command::SetServerSettings { .. } => words::option(),
+        // A new fault needs no name of its own.
+        fault => fault
+            .server()
+            .map_or_else(words::network, |server| words::fault(server.0)),
+    }
+}

@@ -1,0 +1,430 @@
+//! The cluster on screen, with everything that refers to it.
+//!
+//! An operation that needs only one field belongs to that field's type. The workbench has the operations that must keep
+//! several fields consistent: a command, for example, also changes the undo stack and can invalidate the selection.
+//! It knows nothing about examples, which drive it from outside just as the user does.
+
+use std::mem;
+use std::rc::Rc;
+
+use playground_text::Text;
+use raft_core::{Instant, NodeId};
+use raft_sim::{Command, Config, Moment, Recording, Timeline, World};
+
+use super::announcer::LastAction;
+use super::first_steps::FirstSteps;
+use super::opening;
+use super::playhead::Playhead;
+use super::scene_cache::SceneCache;
+use super::selection::Selected;
+use super::time_view::TimeView;
+use super::undo::{Revert, UndoStack};
+use crate::explain::event::select_vote;
+use crate::model::{Action, Scene, Selection, TimePanel};
+use crate::view::{SessionView, followed};
+
+/// How far ahead to search for the next message or the next stage of a write, in cluster time.
+const AHEAD_US_MAX: u64 = 2_000_000;
+
+#[derive(Debug)]
+pub(crate) struct Workbench {
+    pub(crate) playhead: Playhead,
+    pub(crate) selected: Selected,
+    pub(crate) time_view: TimeView,
+    pub(crate) undo_stack: UndoStack,
+    pub(crate) first_steps: FirstSteps,
+    pub(crate) scenes: SceneCache,
+    /// Whether playback slows down by itself for elections and writes, as it does on a first visit.
+    pub(crate) is_paced: bool,
+}
+
+/// What a step that violates a guarantee does to playback.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum OnViolation {
+    /// Playback stops, and the details show the guarantees.
+    Stop,
+    Continue,
+}
+
+/// The followed write will make no progress soon.
+pub(crate) struct WriteIsStuck;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Undone {
+    Commands,
+    NewCluster,
+}
+
+/// A cluster that is about to be replaced, with what the user has done in it.
+#[derive(Debug)]
+pub struct ReplacedCluster {
+    timeline: Timeline,
+    first_steps: FirstSteps,
+    undo_stack: UndoStack,
+}
+
+impl Workbench {
+    /// A new cluster, paused just before its first election.
+    pub(crate) fn new(config: Config, seed: u64) -> Workbench {
+        Workbench {
+            playhead: Playhead::new(config, seed),
+            selected: Selected::default(),
+            time_view: TimeView::new(TimePanel::Nothing),
+            undo_stack: UndoStack::default(),
+            first_steps: FirstSteps::default(),
+            scenes: SceneCache::default(),
+            is_paced: false,
+        }
+    }
+
+    /// A recording, paused at its start. Its future has not been reached yet, so the time slider does not show it.
+    pub(crate) fn replay(recording: Recording) -> Workbench {
+        let mut bench = Workbench::new(recording.config.clone(), recording.seed);
+        bench.replace_timeline(Timeline::replay(recording));
+        bench
+    }
+
+    /// The first visit's cluster, paused shortly before its election.
+    pub(crate) fn opening() -> Workbench {
+        let mut bench = Workbench::replay(opening::recording());
+        bench.playhead.wait_until(opening::start(bench.timeline()));
+        bench.is_paced = true;
+        bench
+    }
+
+    pub(crate) fn timeline(&self) -> &Timeline {
+        self.playhead.timeline()
+    }
+
+    pub(crate) fn world(&self) -> &World {
+        self.playhead.world()
+    }
+
+    pub(crate) fn begin_action(&mut self, action: &Action) {
+        self.undo_stack.begin();
+        if !matches!(action, Action::SeekTo { .. }) {
+            self.playhead.complete_story();
+        }
+        if action.moves_time() {
+            self.playhead.playback.forget_write();
+        }
+    }
+
+    pub(crate) fn build_scene(&mut self, view: &SessionView) -> Rc<Scene> {
+        let diagram = self.time_view.open_diagram().filter(|_| !view.ring_only);
+        self.scenes.build(&self.playhead, view, diagram)
+    }
+}
+
+/// Playing.
+impl Workbench {
+    /// Choosing a speed ends the first visit's pacing.
+    pub(crate) fn set_slowdown(&mut self, milli: u64) {
+        self.is_paced = false;
+        self.playhead.playback.set_slowdown(milli);
+    }
+
+    pub(crate) fn paced_slowdown_milli(&self) -> Option<u64> {
+        self.is_paced
+            .then(|| opening::slowdown_milli(self.timeline()))
+            .flatten()
+    }
+
+    /// Simulates one step. Returns whether a violation stops playback there.
+    pub(crate) fn step(&mut self, on_violation: OnViolation) -> bool {
+        self.playhead.step();
+        let stops = on_violation == OnViolation::Stop && self.playhead.is_at_violation();
+        if stops {
+            self.select(Selection::Guarantees);
+        }
+        stops
+    }
+
+    pub(crate) fn step_forward(&mut self, on_violation: OnViolation) {
+        self.playhead.announcer.note(LastAction::Stepped);
+        self.playhead.pause();
+        self.step(on_violation);
+    }
+
+    pub(crate) fn play_to(&mut self, us: u64, on_violation: OnViolation) {
+        while self.playhead.has_step_until(Instant(us)) {
+            if self.step(on_violation) {
+                self.playhead.pause();
+                self.playhead.playback.drop_remainder();
+                return;
+            }
+        }
+        self.playhead.wait_until(Instant(us));
+    }
+
+    /// Advances until the followed write makes progress. The cursor stays where it is if that would take too long.
+    pub(crate) fn next_stage(&mut self, on_violation: OnViolation) -> Result<(), WriteIsStuck> {
+        self.playhead.pause();
+        let timeline = self.playhead.timeline();
+        let Some(write) = followed(timeline, self.selected.current()) else {
+            return Ok(());
+        };
+        // Pin the selection to this write, because the workload's clients will soon write again.
+        if !write.is_own(timeline) {
+            self.selected.show(write.selection());
+        }
+        let until = self.world().now().after_us(AHEAD_US_MAX);
+        let progress = write.next_progress(timeline, until).ok_or(WriteIsStuck)?;
+        self.play_to_step(progress.step, on_violation);
+        Ok(())
+    }
+
+    fn play_to_step(&mut self, step: u64, on_violation: OnViolation) {
+        while self.world().steps() < step && !self.step(on_violation) {}
+    }
+}
+
+/// Selecting.
+impl Workbench {
+    pub(crate) fn select(&mut self, selection: Selection) {
+        self.selected.select(selection, self.playhead.world());
+        if self.selected.current() == Selection::Nothing {
+            self.playhead.playback.forget_write();
+        } else {
+            // The branch list would cover the details.
+            self.time_view.close_branch_list();
+        }
+        // A message would arrive before the user has read it.
+        if matches!(selection, Selection::Message(_)) {
+            self.playhead.pause();
+        }
+    }
+
+    /// Selects at the user's request, which can resume playback after a followed write.
+    pub(crate) fn open_details(&mut self, selection: Selection) {
+        self.change_details(|bench| bench.select(selection));
+    }
+
+    pub(crate) fn go_back(&mut self) {
+        self.change_details(|bench| bench.selected.go_back(bench.playhead.world()));
+    }
+
+    /// Pauses until the user closes the details of the write that they are about to make.
+    pub(crate) fn follow_next_write(&mut self) {
+        self.playhead.playback.pause_for_write();
+        self.select(Selection::LatestWrite);
+    }
+
+    pub(crate) fn select_vote(&mut self, candidate: NodeId, voter: NodeId) {
+        if let Some(selection) = select_vote(self.timeline(), candidate, voter) {
+            self.select(selection);
+        }
+    }
+
+    /// Selects the next message in flight. If there is none but one will be sent soon, first advances to it.
+    pub(crate) fn select_next_message(&mut self, back: bool, on_violation: OnViolation) {
+        self.playhead.pause();
+        let until = self.world().now().after_us(AHEAD_US_MAX);
+        let has_message = |world: &World| world.in_flight().next().is_some();
+        if !back
+            && !has_message(self.world())
+            && let Some(sent) = self.timeline().find_ahead(until, |world, _| has_message(world))
+        {
+            self.play_to_step(sent.step, on_violation);
+            if self.playhead.is_at_violation() {
+                return;
+            }
+        }
+        if let Some(id) = self.selected.next_message(back, self.timeline()) {
+            self.browse_to(Selection::Message(id));
+        }
+    }
+
+    /// Selects the event next to the selected one in the scene's diagram, or next to the cursor if none is selected.
+    pub(crate) fn select_next_event(&mut self, scene: &Scene, forward: bool) {
+        let from = match self.selected.current() {
+            Selection::Event(event) => event,
+            _ => self.world().events(),
+        };
+        if let Some(event) = scene
+            .diagram
+            .as_ref()
+            .and_then(|diagram| diagram.next_to(Some(from), forward))
+        {
+            self.browse_to(Selection::Event(event));
+        }
+    }
+
+    /// Going from one message or event to the next adds nothing to the trail that Back follows.
+    fn browse_to(&mut self, selection: Selection) {
+        if mem::discriminant(&selection) == mem::discriminant(&self.selected.current()) {
+            self.selected.show(selection);
+        } else {
+            self.select(selection);
+        }
+    }
+
+    /// Resumes playback if `change` closes the details of the write that paused it.
+    fn change_details(&mut self, change: impl FnOnce(&mut Workbench)) {
+        let may_resume = self.selected.follows_write() && self.playhead.playback.is_paused_for_write();
+        change(self);
+        if may_resume && self.selected.current() == Selection::Nothing {
+            self.playhead.play();
+        }
+    }
+}
+
+/// Changing the history.
+impl Workbench {
+    /// Records a command at the cursor so that it can be undone. In the past, this begins a new branch.
+    pub(crate) fn record(&mut self, command: Command) {
+        // Drop the opening's write if it is still to come. It would otherwise leave a branch that the user has never seen.
+        if self.is_paced && self.timeline().moment() == self.timeline().end() {
+            self.playhead.forget_commands_to_come();
+        }
+        self.history_changed();
+        self.selected.forget_future(self.playhead.timeline());
+        self.first_steps.before_command(&command, self.playhead.timeline());
+        self.undo_stack.record(command, &mut self.playhead);
+    }
+
+    /// What [`Workbench::undo`] would revert.
+    pub(crate) fn last_change_name(&self) -> Option<Text> {
+        self.undo_stack.last_change_name(self.timeline().recording())
+    }
+
+    /// Undoes the last change and goes to where it was made. What followed from it is kept as a branch.
+    pub(crate) fn undo(&mut self) -> Option<Undone> {
+        let (name, revert) = self.undo_stack.undo(self.playhead.timeline().recording())?;
+        self.playhead.announcer.note(LastAction::Undone(name));
+        match revert {
+            Revert::History { recording, end, cursor } => {
+                self.switch_history(|timeline| {
+                    timeline.restore(*recording, end);
+                    true
+                });
+                self.playhead.go_to(cursor);
+                self.selected.forget_future(self.playhead.timeline());
+                Some(Undone::Commands)
+            }
+            Revert::Cluster(timeline, first_steps) => {
+                self.first_steps = first_steps;
+                self.return_to_cluster(*timeline);
+                Some(Undone::NewCluster)
+            }
+        }
+    }
+
+    /// Goes to the end of a branch. The current branch becomes the last one in the list.
+    pub(crate) fn switch_to_branch(&mut self, index: usize) {
+        if self.switch_history(|timeline| timeline.switch_branch(index)) {
+            self.select(Selection::Nothing);
+        }
+    }
+
+    /// Switches to the branch with this recording. If there is none, replays the recording as another cluster.
+    pub(crate) fn return_to_recording(&mut self, recording: &Recording) {
+        let mut branches = self.timeline().branches().iter();
+        match branches.rposition(|branch| branch.recording == *recording) {
+            Some(index) => self.switch_to_branch(index),
+            None => {
+                let old = self.replace_timeline(Timeline::replay(recording.clone()));
+                self.undo_stack.replace_cluster(old, self.first_steps.clone());
+            }
+        }
+    }
+
+    fn switch_history(&mut self, switch: impl FnOnce(&mut Timeline) -> bool) -> bool {
+        let has_switched = self
+            .playhead
+            .switch_history(switch, |divergence| self.selected.forget_future(divergence));
+        if has_switched {
+            self.history_changed();
+        }
+        has_switched
+    }
+
+    fn replace_timeline(&mut self, timeline: Timeline) -> Timeline {
+        self.history_changed();
+        self.playhead.replace_timeline(timeline)
+    }
+
+    fn history_changed(&mut self) {
+        self.time_view.history_changed();
+        self.scenes.history_changed();
+    }
+}
+
+/// Replacing the cluster.
+impl Workbench {
+    /// Starts a new cluster. Playback, the marked server and an open failure table carry over.
+    pub(crate) fn restart(&mut self, config: Config, seed: u64) {
+        let old = self.start_over(config, seed);
+        self.playhead.playback = old.playhead.playback.clone();
+        self.playhead.playback.drop_remainder();
+        if let Some(server) = old.selected.marked() {
+            self.selected.mark(server, self.playhead.world());
+        }
+        if old.selected.current() == Selection::Failures {
+            self.select(Selection::Failures);
+        }
+        self.undo_stack
+            .replace_cluster(old.playhead.into_timeline(), old.first_steps);
+    }
+
+    /// Shows an example's timeline, paused. The speed carries over.
+    pub(crate) fn open(&mut self, timeline: Timeline) {
+        let recording = timeline.recording();
+        let old = self.start_over(recording.config.clone(), recording.seed);
+        self.replace_timeline(timeline);
+        self.playhead
+            .playback
+            .set_slowdown(old.playhead.playback.slowdown_milli());
+        self.undo_stack
+            .replace_used_cluster(old.playhead.into_timeline(), old.first_steps);
+    }
+
+    /// Plays a recording up to a step and pauses there.
+    pub(crate) fn show_run(&mut self, recording: Recording, step: u64) {
+        self.select(Selection::Nothing);
+        self.playhead.pause();
+        self.replace_timeline(Timeline::replay(recording));
+        self.playhead.advance_to_step(step);
+        self.playhead.finish_jump();
+    }
+
+    /// Pauses at a moment of a recording and clears the undo stack, so that one undo too many cannot leave a puzzle.
+    pub(crate) fn show_without_undo(&mut self, recording: Recording, moment: Moment) {
+        self.replace_timeline(Timeline::replay(recording));
+        self.undo_stack = UndoStack::default();
+        self.playhead.pause();
+        self.select(Selection::Nothing);
+        self.playhead.skip_to(moment);
+    }
+
+    /// Shows an earlier cluster again, at its own cursor.
+    pub(crate) fn return_to_cluster(&mut self, timeline: Timeline) {
+        self.replace_timeline(timeline);
+        self.select(Selection::Nothing);
+        self.selected.forget_missing_server(self.playhead.world());
+        self.playhead.finish_jump();
+    }
+
+    pub(crate) fn set_aside(&mut self) -> ReplacedCluster {
+        ReplacedCluster {
+            timeline: self.timeline().clone(),
+            first_steps: self.first_steps.clone(),
+            undo_stack: mem::take(&mut self.undo_stack),
+        }
+    }
+
+    pub(crate) fn keep_for_undo(&mut self, replaced: ReplacedCluster) {
+        self.undo_stack = replaced.undo_stack;
+        self.undo_stack
+            .replace_used_cluster(replaced.timeline, replaced.first_steps);
+        self.scenes.invalidate_all();
+    }
+
+    /// Starts a new cluster, and keeps only the open panel and the undo stack. Returns the rest of the old workbench.
+    fn start_over(&mut self, config: Config, seed: u64) -> Workbench {
+        let mut old = mem::replace(self, Workbench::new(config, seed));
+        self.time_view = TimeView::new(old.time_view.panel());
+        self.undo_stack = mem::take(&mut old.undo_stack);
+        old
+    }
+}
