@@ -59,6 +59,14 @@ server_actions! { |world, server|
 }
 
 impl ServerAction {
+    /// The instruction that gives exactly this command, in the first phrase of the first row that fits.
+    pub(crate) fn instruction_for(command: &Command, world: &World) -> Option<String> {
+        let server = command.server()?;
+        let fits = |action: ServerAction| action.commands(server, world) == std::slice::from_ref(command);
+        let (phrases, _) = ServerAction::PHRASES.iter().find(|(_, action)| fits(*action))?;
+        Some(format!("{} S{server}", phrases.first()?))
+    }
+
     /// Why the action cannot be applied to this server, if it cannot.
     pub(super) fn problem(self, id: NodeId, world: &World) -> Option<FailureKind> {
         let is_writing = world.server(id).is_some_and(|server| server.disk().pending() > 0);

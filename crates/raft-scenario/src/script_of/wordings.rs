@@ -4,6 +4,7 @@ use raft_core::{NodeId, ReadMode};
 use raft_sim::{Command, Links, MessageId, Operation, World, kv};
 
 use super::{is_line_break, percent, settings, time, times};
+use crate::instruction::ServerAction;
 use crate::message_filter::describe_message;
 use crate::play::delays_election;
 use crate::refusal::describe_request;
@@ -22,9 +23,6 @@ pub(super) fn wordings(command: &Command, world: &World) -> Vec<String> {
                 format!("crash S{server}"),
             ];
         }
-        Command::Restart { server } => format!("restart S{server}"),
-        Command::Pause { server } => format!("pause S{server}"),
-        Command::Resume { server } => format!("resume S{server}"),
         Command::SetDrift { server, ppm: 0 } => format!("the clock of S{server} runs right"),
         Command::SetDrift { server, ppm } => {
             let way = if *ppm > 0 { "fast" } else { "slow" };
@@ -35,7 +33,6 @@ pub(super) fn wordings(command: &Command, world: &World) -> Vec<String> {
             format!("the clock of S{server} jumps {way} by {}", time(by_us.unsigned_abs()))
         }
         Command::TimeOut { server } if delays_election(world, *server) => format!("expire the timer of S{server}"),
-        Command::TimeOut { server } => format!("time out S{server}"),
         Command::SetDisk { server, disk } => {
             let takes = times(disk.write_us_min, disk.write_us_max);
             match server {
@@ -43,11 +40,7 @@ pub(super) fn wordings(command: &Command, world: &World) -> Vec<String> {
                 None => format!("disk {takes}"),
             }
         }
-        Command::StallDisk { server } => format!("stall the disk of S{server}"),
-        Command::UnstallDisk { server } => format!("unstall the disk of S{server}"),
         Command::FailWrite { server } => format!("the next write of S{server} fails"),
-        Command::EraseDisk { server } => format!("erase the disk of S{server}"),
-        Command::TakeSnapshot { server } => format!("take a snapshot on S{server}"),
         Command::Cut { from, to } => return [vec![format!("isolate S{from}")], link("cut", *from, *to, "")].concat(),
         Command::Heal { from, to } => return [vec![format!("rejoin S{from}")], link("heal", *from, *to, "")].concat(),
         Command::Partition { groups } => return partition(groups),
@@ -75,6 +68,8 @@ pub(super) fn wordings(command: &Command, world: &World) -> Vec<String> {
             let (name, rest) = change.split_once(':').unwrap_or_default();
             format!("{name} of S{server}:{rest}")
         }
+        // The remaining commands act on one server, and take their words from the table that the parser uses.
+        _ => ServerAction::instruction_for(command, world).unwrap_or_default(),
     }]
 }
 
