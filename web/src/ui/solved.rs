@@ -17,11 +17,11 @@ thread_local! {
 pub(crate) struct Solved(Rc<str>);
 
 impl Solved {
-    /// Read each time, because another tab may have added to it.
+    /// Rereads storage each time, because another tab may have added a solution.
     pub(crate) fn read() -> Solved {
         let stored = STORED.read();
         let unstored = UNSTORED.with_borrow(Solved::clone);
-        Solved([&stored.unwrap_or_default(), " ", &*unstored.0].concat().into())
+        Solved(format!("{} {}", stored.unwrap_or_default(), unstored.0).into())
     }
 
     pub(crate) fn moves(&self, puzzle: &str) -> Option<u64> {

@@ -101,7 +101,7 @@ impl Session {
             // Requests of the user's clients
             Action::Write { key, value } => self.write(self.requests().write(&key, &value)),
             Action::WriteTo { server, key, value } => {
-                self.write(self.requests().write(&key, &value).to(NodeId(server)))
+                self.write(self.requests().write(&key, &value).to(NodeId(server)));
             }
             Action::WriteNext => self.write(self.requests().write_next()),
             Action::WriteNextTo { server } => self.write(self.requests().write_next().to(NodeId(server))),
@@ -137,7 +137,7 @@ impl Session {
             Action::TogglePanel(panel) => self.bench.time_view.toggle(panel),
             Action::MoveDiagram(from_us) => self.bench.time_view.move_diagram(from_us),
             Action::ZoomDiagram { closer, about_us } => {
-                self.bench.time_view.zoom_diagram(closer, about_us, self.now_us())
+                self.bench.time_view.zoom_diagram(closer, about_us, self.now_us());
             }
 
             // Examples and exercises
@@ -168,7 +168,7 @@ impl Session {
             }
             Action::SetElectionTimeout { ms } => self.restart_with(|config| config::set_election_timeout(config, ms)),
             Action::SetWritesPerSecond { writes } => {
-                self.restart_with(|config| config.workload = config::workload(writes))
+                self.restart_with(|config| config.workload = config::workload(writes));
             }
             Action::SetSnapshotEvery { entries } => {
                 self.restart_with(|config| config.snapshot_every = (entries > 0).then_some(entries));

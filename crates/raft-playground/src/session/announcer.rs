@@ -1,6 +1,7 @@
 //! What is announced to screen readers and to the page around an embedded playground.
 //!
-//! Notices report milestones, such as an election. Announcements add the user's last action and the results of requests.
+//! Notices report milestones, such as an election. Announcements add the user's last action and the results of
+//! requests.
 
 use playground_text::{Text, controls};
 use raft_sim::{EventKind, Timeline, World};

@@ -1,5 +1,5 @@
-//! The configuration of the next cluster. It inherits the current cluster's settings, except those that a closed example
-//! left behind.
+//! The configuration of the next cluster. It inherits the current cluster's settings, except those that a closed
+//! example left behind.
 
 use raft_core::{Rules, Settings};
 use raft_sim::{Config, Timeline, Workload};
@@ -55,7 +55,8 @@ impl ClosedExample {
     /// `now`, with everything that the example left behind reset to what it was before.
     pub(crate) fn next_config(&self, now: Config) -> Config {
         let ClosedExample { before, left } = self;
-        // The rules count separately, so that switching one off does not make the example's election style a choice too.
+        // The rules count separately, so that switching one off does not make the example's election style a choice
+        // too.
         let rules = chosen_or_earlier(&now.raft.rules, &left.raft.rules, &before.raft.rules);
         let settings = Settings {
             rules: left.raft.rules,

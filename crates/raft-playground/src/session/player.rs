@@ -106,7 +106,7 @@ impl Player for Session {
         let mut copy = Session::new(self.seed());
         let mut timeline = self.timeline().clone();
         if self.example.open().is_some_and(ActiveExample::is_at_tour_step) {
-            // The tour's recorded commands are the reader's next task.
+            // The tour's recorded commands are the user's next task.
             timeline.forget_commands_to_come();
         }
         copy.bench.return_to_cluster(timeline);

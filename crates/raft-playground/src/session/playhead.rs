@@ -72,8 +72,9 @@ impl Playhead {
         self.timeline.end().at.0
     }
 
-    /// The length of the time slider: a round number beyond the end of the history, so that it rarely changes. It leaves
-    /// room for the most recently abandoned branch, so that the lanes keep their scale when the user changes the past.
+    /// The length of the time slider: a round number beyond the end of the history, so that it rarely changes. It
+    /// leaves room for the most recently abandoned branch, so that the lanes keep their scale when the user changes the
+    /// past.
     pub(crate) fn span_us(&self) -> u64 {
         let abandoned_us = self.timeline.branches().last().map_or(0, |branch| branch.end.at.0);
         let end_us = self
@@ -191,8 +192,8 @@ impl Playhead {
         }
     }
 
-    /// Completes the story after a seek. That takes longer than the seek itself, so dragging the slider does not wait for
-    /// it.
+    /// Completes the story after a seek. That takes longer than the seek itself, so dragging the slider does not wait
+    /// for it.
     pub(crate) fn complete_story(&mut self) {
         if std::mem::take(&mut self.is_story_outdated) {
             // The cursor stays where it is, so nothing that is still unannounced must be skipped.

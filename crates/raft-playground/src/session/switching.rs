@@ -157,8 +157,8 @@ impl Session {
         }
     }
 
-    /// Closes the example or the outage, and shows the user's own cluster again. If there is none, the example's cluster
-    /// stays.
+    /// Closes the example or the outage, and shows the user's own cluster again. If there is none, the example's
+    /// cluster stays.
     pub(super) fn return_home(&mut self) {
         match self.home.take() {
             Some(home) => {

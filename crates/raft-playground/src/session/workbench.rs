@@ -273,7 +273,8 @@ impl Workbench {
 impl Workbench {
     /// Records a command at the cursor so that it can be undone. In the past, this begins a new branch.
     pub(crate) fn record(&mut self, command: Command) {
-        // Drop the opening's write if it is still to come. It would otherwise leave a branch that the user has never seen.
+        // Drop the opening's write if it is still to come. It would otherwise leave a branch that the user has never
+        // seen.
         if self.is_paced && self.timeline().moment() == self.timeline().end() {
             self.playhead.forget_commands_to_come();
         }

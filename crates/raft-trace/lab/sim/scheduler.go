@@ -16,10 +16,15 @@ const (
 	spinsMax = 1_000
 	// The same goes for tasks that keep waking each other.
 	stepsMax = 5_000
-	// A task that spins with a lock keeps everyone else out. It is given up after this many rounds.
+	// A task that spins with a lock keeps everyone else out. It may just be computing, so time passes only after this
+	// many rounds, in case it waits for the clock or for another task.
+	lockedSpinsFree = 1_000_000
+	// It is given up after this many rounds, which take two seconds.
 	lockedSpinsMax = 3_000_000
-	stallsPerMille = 20
-	stallMax       = 20_000_000
+	// A loop that counts up to a limit computes rather than waits, so this many of its rounds take no time.
+	countedRoundsFree = 1_000_000
+	stallsPerMille    = 20
+	stallMax          = 20_000_000
 )
 
 // Server is one life of a server, from a start to the next crash. Times are in nanoseconds.
@@ -37,6 +42,7 @@ type Server struct {
 	marks  []Site
 	// The solution has its own generator, so that its use of random numbers does not change the schedule.
 	schedule, random *rand.Rand
+	seed             uint64
 }
 
 // Task is one goroutine.
@@ -46,11 +52,14 @@ type Task struct {
 	server *Server
 	body   func()
 	// resume belongs to the real goroutine that runs the task.
-	resume  chan struct{}
-	isDone  bool
-	spins   int
-	locks   int
-	waiting *wait
+	resume chan struct{}
+	isDone bool
+	spins  int
+	rounds int
+	locks  []*lockState
+	// awaitsWriting is the lock that counts the task among its waiting writers.
+	awaitsWriting *lockState
+	waiting       *wait
 }
 
 // Failure is a panic, an exit or an endless loop. No task runs after it.
@@ -74,15 +83,23 @@ var (
 	idle []chan struct{}
 )
 
-func init() { debug.SetMaxStack(64 << 20) }
+func init() {
+	debug.SetMaxStack(64 << 20)
+	go watchForHangs()
+}
 
 // NewServer returns a server without tasks.
 func NewServer(index int, seed uint64, now int64) *Server {
-	return &Server{Index: index, clock: now, schedule: newRandom(seed), random: newRandom(^seed)}
+	return &Server{Index: index, clock: now, seed: seed, schedule: newRandom(seed), random: newRandom(^seed)}
 }
 
 // Crash stops the server's tasks and timers for good.
-func (s *Server) Crash() { s.isDown, s.timers = true, nil }
+func (s *Server) Crash() {
+	s.isDown, s.timers = true, nil
+	for _, task := range s.tasks {
+		task.abandonLocks()
+	}
+}
 
 // Go starts a task that calls the named function of the solution.
 func (s *Server) Go(name string, body func()) *Task {
@@ -137,7 +154,7 @@ func Yield() {
 	server.clock++
 	server.steps++
 	Loop()
-	if server.Stalls && task.locks == 0 && server.schedule.Intn(1_000) < stallsPerMille {
+	if server.Stalls && len(task.locks) == 0 && server.schedule.Intn(1_000) < stallsPerMille {
 		pause(server.schedule.Int63n(stallMax))
 	} else if len(ready) > 0 {
 		task.Wake()
@@ -151,11 +168,20 @@ func Loop() {
 	task.spins++
 	switch {
 	case task == driver:
-	case task.locks == 0 && (task.spins > spinsMax || task.server.steps > stepsMax):
+	case len(task.locks) == 0 && (task.spins > spinsMax || task.server.steps > stepsMax):
 		pause(timerMin)
 		task.spins = min(task.spins, spinsMax-4)
 	case task.spins > lockedSpinsMax:
 		Fail("loop", "")
+	case task.spins > lockedSpinsFree && task.spins%spinsMax == 0:
+		pause(timerMin)
+	}
+}
+
+// Count takes the place of Loop in a loop that counts up or down to a limit.
+func Count() {
+	if current.rounds++; current.rounds > countedRoundsFree {
+		Loop()
 	}
 }
 
@@ -184,6 +210,7 @@ func handOver() {
 }
 
 func choose() *Task {
+	choices.Add(1)
 	for len(ready) > 0 && Failed == nil {
 		slot, last := 0, len(ready)-1
 		if last > 0 {

@@ -8,8 +8,10 @@
 //! The guesses serve the picture and the causes.
 
 mod build;
+mod conventions;
 mod deadlock;
 mod harm;
+mod limit;
 mod package;
 pub(super) mod protocol;
 mod replay;

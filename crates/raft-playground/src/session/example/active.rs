@@ -387,7 +387,8 @@ impl ActiveExample {
         self.task.as_mut()?.met_before(recording, us)
     }
 
-    /// Judges the goals at the cursor. If they have just been met, playback pauses, and a tour goes on to its next step.
+    /// Judges the goals at the cursor. If they have just been met, playback pauses, and a tour goes on to its next
+    /// step.
     pub(crate) fn check_goals(&mut self, bench: &mut Workbench) {
         if self.is_at_tour_step() {
             self.begin_tour_step(bench.timeline());
@@ -506,8 +507,8 @@ impl ActiveExample {
         (step + 1 == self.reached || step == self.reached && self.is_running()).then_some(choice)
     }
 
-    /// The answer is shown above the caption that its question opened, and above the last one. The steps in between need
-    /// the room for their own questions.
+    /// The answer is shown above the caption that its question opened, and above the last one. The steps in between
+    /// need the room for their own questions.
     fn shown_answer(&self) -> Option<usize> {
         let Answer { step, question } = self.answer?;
         [step, self.example.stops.len()]

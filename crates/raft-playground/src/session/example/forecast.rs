@@ -10,7 +10,7 @@ const AHEAD_US: u64 = 10_000_000;
 const STEPS_AHEAD_MAX: u64 = 20_000;
 /// A long wait is skipped in this much real time.
 const SKIP_US: u64 = 1_500_000;
-/// The end of the wait plays at the normal speed for this much real time, so that the reader sees how the goal is met.
+/// The end of the wait plays at the normal speed for this much real time, so that the user sees how the goal is met.
 const ENDING_US: u64 = 3_000_000;
 /// A shorter wait, in real time, is not worth skipping.
 const LONG_WAIT_US: u64 = 8_000_000;

@@ -1,8 +1,8 @@
 //! Examples, the tour and puzzles.
 //!
-//! `active` runs an example from caption to caption. A caption can set a `task` with `goals`. In the `tour`, meeting them
-//! leads to the next caption, and in a `puzzle` it ends the attempt. A puzzle also has `limits` on the user's moves, and a
-//! `forecast` of where they lead.
+//! `active` runs an example from caption to caption. A caption can set a `task` with `goals`. In the `tour`, meeting
+//! them leads to the next caption, and in a `puzzle` it ends the attempt. A puzzle also has `limits` on the user's
+//! moves, and a `forecast` of where they lead.
 
 mod active;
 mod forecast;

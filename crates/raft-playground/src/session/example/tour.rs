@@ -1,5 +1,5 @@
-//! The built-in tour's hints. Its captions and goals are in `tour.raft`, and a step is done as soon as the cluster meets
-//! its goals, no matter how. A user who does something else gets a hint about what is missing.
+//! The built-in tour's hints. Its captions and goals are in `tour.raft`, and a step is done as soon as the cluster
+//! meets its goals, no matter how. A user who does something else gets a hint about what is missing.
 
 use raft_core::{Index, Log, NodeId, Payload, Term};
 use raft_sim::{Command, Server, ServerSummary, Timeline, World, kv};

@@ -80,8 +80,8 @@ impl FirstSteps {
             .take_if(|_| leader_of_majority(world).is_some_and(has_committed))
     }
 
-    /// Updates the ticks and returns the steps at the cursor. The write's tick follows the latest write; the other steps
-    /// stay done.
+    /// Updates the ticks and returns the steps at the cursor. The write's tick follows the latest write; the other
+    /// steps stay done.
     pub(crate) fn view(&mut self, timeline: &Timeline) -> [FirstStep; 4] {
         let stages = STEPS.map(|step| self.stage(step, timeline));
         let newest_term = leader_node(timeline.world()).map(Node::current_term);
@@ -140,8 +140,8 @@ impl FirstSteps {
     }
 }
 
-/// The change to the past with the most visible effect: crashing the current leader, or else the next one. If the others
-/// could not elect a replacement, nothing would happen, so a repair is suggested instead.
+/// The change to the past with the most visible effect: crashing the current leader, or else the next one. If the
+/// others could not elect a replacement, nothing would happen, so a repair is suggested instead.
 fn suggested_change(timeline: &Timeline) -> Option<Intervention> {
     let world = timeline.world();
     if let Some(repair) = majority_repair(world) {
