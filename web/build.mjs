@@ -77,13 +77,11 @@ function asExpression(file) {
  */
 function bundleTool(source) {
   /** @param {import("esbuild").PluginBuild} esbuild */
-  const setup = ({ onResolve, onLoad }) => {
-    onResolve({ filter: /^assets:/ }, ({ path }) => ({ path: path.replace("assets:", ""), namespace: "assets" }));
-    onLoad({ filter: /./, namespace: "assets" }, ({ path }) => ({ contents: readFileSync(join(assets, path)), loader: "json" }));
+  const setup = ({ onLoad }) => {
     onLoad({ filter: /\.css$/ }, async ({ path }) => ({ contents: await run({ entryPoints: [path] }), loader: "text" }));
   };
   const entryPoints = [join(web, source)];
-  return run({ entryPoints, format: "esm", loader: { ".raft": "text" }, plugins: [{ name: "assets", setup }] });
+  return run({ entryPoints, format: "esm", loader: { ".raft": "text" }, plugins: [{ name: "styles", setup }, textsPlugin()] });
 }
 
 async function styleSheet() {
@@ -107,7 +105,7 @@ async function addExperiments() {
   const named = ["experiments.wasm", "experiments-worker.js"];
   addHashed("experiments-figure.js", await bundle("experiments/experiments-figure.js", { entry, imported: ["experiments.wasm"], named }));
   add(entry, await bundle("experiments/experiments.js", { entry, imported: ["experiments-figure.js", "experiments-published.js"], named }));
-  for await (const [name, picture] of pictures(await WebAssembly.compile(program), published)) add(name, picture);
+  for await (const [name, picture] of pictures(await WebAssembly.compile(program), published, readTopic)) add(name, picture);
 }
 
 async function addFrame() {
@@ -166,7 +164,29 @@ function bundle(source, { format = "esm", entry = "", imported = [], named = [] 
     onResolve({ filter: /\/built\.js$/ }, () => ({ path: "built.js", namespace: "built" }));
     onLoad({ filter: /./, namespace: "built" }, () => ({ contents }));
   };
-  return run({ entryPoints: [join(web, source)], format, plugins: [{ name: "built", setup }] });
+  return run({ entryPoints: [join(web, source)], format, plugins: [{ name: "built", setup }, textsPlugin()] });
+}
+
+/**
+ * Resolves imports such as `texts:editor`; see `element/texts.d.ts`.
+ * @returns {import("esbuild").Plugin}
+ */
+function textsPlugin() {
+  return {
+    name: "texts",
+    setup({ onResolve, onLoad }) {
+      onResolve({ filter: /^texts:/ }, ({ path }) => ({ path: path.replace("texts:", ""), namespace: "texts" }));
+      onLoad({ filter: /./, namespace: "texts" }, ({ path }) => ({ contents: JSON.stringify(readTopic(path)), loader: "json" }));
+    },
+  };
+}
+
+/**
+ * @param {string} name
+ * @returns {import("./element/words.js").Topic}
+ */
+function readTopic(name) {
+  return JSON.parse(readFileSync(join(assets, `texts-${name}`), "utf8"));
 }
 
 /** @param {import("esbuild").BuildOptions} options */

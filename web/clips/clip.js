@@ -1,11 +1,13 @@
 // The dialog that previews and saves a clip or a strip. This file is loaded on first use.
 
+import clipTexts from "texts:clip";
+
 import { download } from "../element/download.js";
 import { keepOffline } from "../element/offline.js";
 import { ImagesBlocked } from "../element/raster.js";
+import { wordsOf } from "../element/words.js";
 import { button, html } from "../experiments/dom.js";
 import { adoptSheet } from "../teaching/sheet.js";
-import { wordsOf } from "../teaching/words.js";
 import css from "./clip.css";
 import { toGIF, toStrip } from "./files.js";
 import { Choices } from "./form.js";
@@ -69,7 +71,7 @@ class Content {
    * @param {Subject} subject
    */
   constructor(dialog, subject) {
-    const words = (this.#words = wordsOf(subject.lang, "clip"));
+    const words = (this.#words = wordsOf(subject.lang, clipTexts));
     const formats = subject.kind === "clip" ? ["gif"] : ["svg", "png"];
     this.#subject = subject;
     this.#format = formats[0];

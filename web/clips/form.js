@@ -2,7 +2,7 @@
 
 import { html } from "../experiments/dom.js";
 
-/** @typedef {import("../teaching/words.js").Words} Words */
+/** @typedef {import("../element/words.js").Words} Words */
 
 const WIDTHS = ["480", "640", "960", "1280"];
 const LAYERS = ["heartbeats", "replies", "timers", "logs", "clients", "links", "key", "progress"];

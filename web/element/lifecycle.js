@@ -1,6 +1,8 @@
 // The life cycle of one <raft-playground>: it loads the program, starts it, becomes ready or fails, and is finally
 // freed.
 
+import loadingTexts from "texts:loading";
+
 import { linkedExample, linkedFigure } from "./address.js";
 import { readAttributes } from "./attributes.js";
 import { CanvasRenderer } from "./canvas-renderer.js";
@@ -11,10 +13,11 @@ import { LoadError, folder, loadScript } from "./loader.js";
 import { onNotice } from "./notices.js";
 import { Opener } from "./opener.js";
 import { loadProgram, loadTexts, stopped, stoppedWords } from "./program.js";
-import { Shadow, WORDS, blocked, box } from "./shadow.js";
+import { Shadow, blocked, box } from "./shadow.js";
 import { instances } from "./styles.js";
 import { beOneTabStop } from "./tab-stop.js";
 import { followTheme } from "./theme.js";
+import { closestLanguage, wordsOf } from "./words.js";
 
 /** @typedef {import("./web.js").Playground} Playground */
 /** @typedef {import("./element.js").RaftPlayground} Element */
@@ -148,7 +151,7 @@ export class Lifecycle {
 
   async #load() {
     const { lang, languages } = this.#attributes();
-    const likely = (this.locale.lang = /^zh/i.test(String(lang ?? languages[0])) ? "zh" : "en");
+    const likely = (this.locale.lang = closestLanguage(String(lang ?? languages[0]), loadingTexts).replace("zh-CN", "zh"));
     // Prefetch these in parallel with the program. A failure is reported when they are needed.
     const early = [`texts.${likely}.js`, ...(this.isPage && linkedExample() ? [`examples.${likely}.js`] : [])];
     for (const name of early) loadScript(name).catch(() => {});
@@ -249,12 +252,12 @@ export class Lifecycle {
 
   /** @param {unknown} reason */
   #notLoaded(reason) {
-    const words = this.locale.lang === "zh" ? WORDS.zh : WORDS.en;
+    const words = wordsOf(this.locale.lang, loadingTexts);
     const needed = [...blocked].map((directive) => `Content-Security-Policy: ${directive}`);
     if (needed.length) console.error(`<raft-playground> is blocked by this page. It needs ${needed.join("; ")}`);
-    if (reason instanceof LoadError && reason.isOutdated) this.#fail([words.outdated], String(reason), words.reload, () => location.reload());
+    if (reason instanceof LoadError && reason.isOutdated) this.#fail([words("outdated")], String(reason), words("reload"), () => location.reload());
     else {
-      this.#fail([words.notLoaded, ...needed], String(reason), words.again, () => {
+      this.#fail([words("not_loaded"), ...needed], String(reason), words("try_again"), () => {
         this.#clearFailure();
         this.start();
       });

@@ -3,12 +3,6 @@
 import { holdChangeUntilRelease } from "./held-change.js";
 import { sheetsOf } from "./styles.js";
 
-// The only texts kept outside the program, because they are shown when it cannot be loaded.
-export const WORDS = {
-  en: { notLoaded: "The playground could not be loaded.", again: "Try again", outdated: "The playground has been updated.", reload: "Reload" },
-  zh: { notLoaded: "无法加载演练场。", again: "重试", outdated: "演练场已更新。", reload: "重新加载" },
-};
-
 /**
  * The Content Security Policy directives needed to allow what has been blocked.
  * @type {Set<string>}

@@ -1,9 +1,9 @@
 // The settings of an experiment: their sliders, and the attributes that set them.
 
 import { html } from "./dom.js";
-import { count, time } from "./texts.js";
+import { count, time } from "./numbers.js";
 
-/** @import { Control, Settings, Texts } from "./types.js" */
+/** @import { Control, Settings, Words } from "./types.js" */
 
 /** @param {Control} control */
 export const attributeOf = ({ name }) => name.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`);
@@ -23,14 +23,14 @@ export class Controls {
 
   /**
    * @param {Control[]} controls
-   * @param {Texts} texts
+   * @param {Words} words
    * @param {() => void} onChange
    */
-  constructor(controls, texts, onChange) {
+  constructor(controls, words, onChange) {
     this.#controls = controls;
     this.#onChange = onChange;
     this.settings = Object.fromEntries(controls.map(({ name, initial }) => [name, initial]));
-    this.elements = controls.map((control) => (control.stops ? this.#slider(control, control.stops, texts) : this.#switch(control, texts)));
+    this.elements = controls.map((control) => (control.stops ? this.#slider(control, control.stops, words) : this.#switch(control, words)));
     for (const update of this.#updates) update();
   }
 
@@ -66,10 +66,10 @@ export class Controls {
   /**
    * @param {Control} control
    * @param {(settings: Settings) => number[]} stopsFor
-   * @param {Texts} texts
+   * @param {Words} words
    */
-  #slider({ name, isMs }, stopsFor, texts) {
-    const input = html("input", { type: "range", name, "aria-label": texts.controls[name] });
+  #slider({ name, label, isMs }, stopsFor, words) {
+    const input = html("input", { type: "range", name, "aria-label": words(label) });
     const shown = html("b", { "aria-hidden": "true" });
     /** @type {number[]} */
     let stops = [];
@@ -83,17 +83,17 @@ export class Controls {
       shown.textContent = isMs ? time(value) : count(value);
       input.setAttribute("aria-valuetext", shown.textContent);
     });
-    return html("label", { class: "slider" }, html("span", {}, texts.controls[name]), shown, input);
+    return html("label", { class: "slider" }, html("span", {}, words(label)), shown, input);
   }
 
   /**
    * @param {Control} control
-   * @param {Texts} texts
+   * @param {Words} words
    */
-  #switch({ name }, texts) {
+  #switch({ name, label }, words) {
     const input = html("input", { type: "checkbox", name });
     input.addEventListener("input", () => this.#set(name, Number(input.checked)));
     this.#updates.push(() => (input.checked = Boolean(this.settings[name])));
-    return html("label", { class: "switch" }, input, texts.controls[name]);
+    return html("label", { class: "switch" }, input, words(label));
   }
 }

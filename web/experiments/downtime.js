@@ -1,9 +1,9 @@
 // The first experiment: the time without a leader after a crash, as a cumulative distribution beside the published ones.
 
+import { count, time } from "./numbers.js";
 import { differs } from "./runs.js";
-import { count, time } from "./texts.js";
 
-/** @import { Axis, Experiment, Pair, Point, Published, Run, Series, Settings, Texts } from "./types.js" */
+/** @import { Axis, Experiment, Pair, Point, Published, Run, Series, Settings, Words } from "./types.js" */
 
 // The settings behind the published curves.
 const PAPER = { latency: 3, servers: 5 };
@@ -17,17 +17,30 @@ const RANDOMNESS_MS = [0, 1, 2, 5, 10, 25, 50, 100, 150, 300, 500, 1_000];
 export const downtime = {
   name: "downtime",
   controls: [
-    { name: "timeoutMin", initial: 150, isMs: true, stops: () => [10, 12, 15, 20, 25, 30, 50, 75, 100, 150, 200, 300, 500, 1_000] },
-    { name: "timeoutMax", initial: 300, isMs: true, follows: "timeoutMin", stops: ({ timeoutMin }) => RANDOMNESS_MS.map((ms) => timeoutMin + ms) },
-    { name: "latency", initial: PAPER.latency, isMs: true, stops: () => [1, 2, 3, 5, 10, 20, 30, 50, 75, 100] },
-    { name: "servers", initial: PAPER.servers, stops: () => [3, 4, 5, 6, 7, 8, 9] },
-    { name: "crashes", initial: 1_000, stops: () => [10, 30, 100, 300, 1_000, 3_000, 10_000] },
+    {
+      name: "timeoutMin",
+      label: "timeout_min_label",
+      initial: 150,
+      isMs: true,
+      stops: () => [10, 12, 15, 20, 25, 30, 50, 75, 100, 150, 200, 300, 500, 1_000],
+    },
+    {
+      name: "timeoutMax",
+      label: "timeout_max_label",
+      initial: 300,
+      isMs: true,
+      follows: "timeoutMin",
+      stops: ({ timeoutMin }) => RANDOMNESS_MS.map((ms) => timeoutMin + ms),
+    },
+    { name: "latency", label: "latency_label", initial: PAPER.latency, isMs: true, stops: () => [1, 2, 3, 5, 10, 20, 30, 50, 75, 100] },
+    { name: "servers", label: "servers_label", initial: PAPER.servers, stops: () => [3, 4, 5, 6, 7, 8, 9] },
+    { name: "crashes", label: "crashes_label", initial: 1_000, stops: () => [10, 30, 100, 300, 1_000, 3_000, 10_000] },
   ],
 
   job: ({ timeoutMin, timeoutMax, latency, servers, crashes }) =>
     ["start_downtime", timeoutMin * 1_000, timeoutMax * 1_000, latency * 1_000, servers, crashes],
 
-  plot(runs, { texts, isNarrow, settings, published }) {
+  plot(runs, { words, isNarrow, settings, published }) {
     const chosen = [settings, ...runs.map((run) => run.settings)];
     const shown = published.filter((curve) => ALWAYS_PUBLISHED.includes(curve.timeoutMax) || chosen.some((one) => hasTimeouts(one, curve)));
     const name = (/** @type {Settings | Published} */ range) => (isNarrow ? `${range.timeoutMin}–${range.timeoutMax}` : timeouts(range));
@@ -44,47 +57,47 @@ export const downtime = {
       line: steps(run),
       colour: run.colour,
       marked: downtime.typical(points(run)).at,
-      label: [name(run.settings), ...particulars(run, runs, texts)],
-      note: run.figures.medianUs && !isNarrow ? texts.downtime.median(figure(run, "medianUs", texts)) : undefined,
+      label: [name(run.settings), ...particulars(run, runs, words)],
+      note: run.figures.medianUs && !isNarrow ? words("median", figure(run, "medianUs", words)) : undefined,
     }));
     /** @type {Axis["ticks"]} */
-    const ticks = [0, 25, 50, 75, 100].map((percent) => [percent / 100, texts.percent(count(percent))]);
-    return { x: timeAxis(runs, texts, isNarrow), y: { title: texts.downtime.y, min: 0, max: 1, ticks }, series: [...theirs, ...ours] };
+    const ticks = [0, 25, 50, 75, 100].map((percent) => [percent / 100, words("percent", count(percent))]);
+    return { x: timeAxis(runs, words, isNarrow), y: { title: words("y_axis"), min: 0, max: 1, ticks }, series: [...theirs, ...ours] };
   },
 
   points,
 
   typical: (points) => points[Math.floor(points.length / 2)],
 
-  sentence(run, texts, published) {
-    const { downtime: words } = texts;
+  sentence(run, words, published) {
     const { timeoutMin, timeoutMax, latency } = run.settings;
     const [crashes, failed, wait] = [count(run.trials.length), withoutLeader(run), time(run.trialUsMax / 1_000)];
     if (failed === run.trials.length) {
-      const reason = timeoutMin === timeoutMax ? words.noRandomness : timeoutMin < 4 * latency ? words.tooShort : "";
-      return words.none(crashes, wait) + reason;
+      const reason = timeoutMin === timeoutMax ? "no_randomness" : timeoutMin < 4 * latency ? "too_short" : "";
+      const result = words("all_failed", crashes, wait);
+      return reason ? words("sentences", result, words(reason)) : result;
     }
-    const [median, p99, longest] = ["medianUs", "p99Us", "longestUs"].map((name) => figure(run, name, texts));
+    const [median, p99, longest] = ["medianUs", "p99Us", "longestUs"].map((name) => figure(run, name, words));
     const theirs = publishedFor(run, published);
-    const result = failed ? words.some(crashes, count(failed), wait, median) : words.result(crashes, median, p99, longest);
-    return result + (theirs ? words.comparison(time(theirs.medianMs)) : "");
+    const result = failed ? words("some_failed", crashes, count(failed), wait, median) : words("result", crashes, median, p99, longest);
+    return theirs ? words("sentences", result, words("comparison", time(theirs.medianMs))) : result;
   },
 
-  describe({ trial: { seed, us, terms } }, run, { downtime: words }) {
-    return (us === null ? words.notElected : words.elected)(count(seed + 1), time((us ?? run.trialUsMax) / 1_000), count(terms));
+  describe({ trial: { seed, us, terms } }, run, words) {
+    return words(us === null ? "not_elected" : "elected", count(seed + 1), time((us ?? run.trialUsMax) / 1_000), count(terms));
   },
 
   // Aim for about ten seconds for the whole trial, but never play so fast that the elections blur.
   slowdown: ({ at: [ms] }, { settings }) => Math.round(Math.min(Math.max(10_000 / ms, 1_500 / settings.timeoutMin), 200)),
 
-  table: (runs, texts, published) => [
-    texts.downtime.columns,
+  table: (runs, words, published) => [
+    ["cluster_column", "crashes_column", "median_column", "p99_column", "longest_column", "published_column"].map((name) => words(name)),
     ...runs.map((run) => {
       const theirs = publishedFor(run, published);
       return [
-        [timeouts(run.settings), ...particulars(run, runs, texts)].join(texts.comma),
+        [timeouts(run.settings), ...particulars(run, runs, words)].join(words("comma")),
         count(run.trials.length),
-        ...["medianUs", "p99Us", "longestUs"].map((name) => figure(run, name, texts)),
+        ...["medianUs", "p99Us", "longestUs"].map((name) => figure(run, name, words)),
         theirs ? time(theirs.medianMs) : "–",
       ];
     }),
@@ -109,12 +122,12 @@ const withoutLeader = (run) => run.trials.filter((trial) => trial.us === null).l
  * The settings other than timeouts that distinguish a run from the other runs or from the paper.
  * @param {Run} run
  * @param {Run[]} runs
- * @param {Texts} texts
+ * @param {Words} words
  */
-function particulars({ settings: { servers, latency } }, runs, texts) {
+function particulars({ settings: { servers, latency } }, runs, words) {
   return [
-    ...(differs(runs, "servers") || servers !== PAPER.servers ? [texts.servers(count(servers))] : []),
-    ...(differs(runs, "latency") || latency !== PAPER.latency ? [texts.latency(time(latency))] : []),
+    ...(differs(runs, "servers") || servers !== PAPER.servers ? [words("servers", count(servers))] : []),
+    ...(differs(runs, "latency") || latency !== PAPER.latency ? [words("latency", time(latency))] : []),
   ];
 }
 
@@ -131,11 +144,11 @@ function publishedFor({ settings }, published) {
 /**
  * @param {Run} run
  * @param {string} name
- * @param {Texts} texts
+ * @param {Words} words
  */
-function figure(run, name, texts) {
+function figure(run, name, words) {
   const us = run.figures[name];
-  return us === null ? texts.downtime.over(time(run.trialUsMax / 1_000)) : time(us / 1_000);
+  return us === null ? words("over", time(run.trialUsMax / 1_000)) : time(us / 1_000);
 }
 
 /**
@@ -167,11 +180,11 @@ function steps(run) {
 /**
  * The axis depends on the settings rather than the results, so it stays fixed while a curve grows.
  * @param {Run[]} runs
- * @param {Texts} texts
+ * @param {Words} words
  * @param {boolean} isNarrow
  * @returns {Axis}
  */
-function timeAxis(runs, texts, isNarrow) {
+function timeAxis(runs, words, isNarrow) {
   // The leader crashes at most half a timeout after its heartbeat.
   const earliestMs = Math.min(75, ...runs.map((run) => run.settings.timeoutMin / 2));
   const min = [20, 10].find((ms) => ms < earliestMs) ?? 5;
@@ -184,5 +197,5 @@ function timeAxis(runs, texts, isNarrow) {
       if (ms >= min && ms <= AXIS_MS_MAX) ticks.push([ms, !isNamed ? "" : ms < 1_000 ? `${ms} ms` : `${ms / 1_000} s`]);
     }
   }
-  return { title: texts.downtime.x, min, max: AXIS_MS_MAX, isLog: true, ticks };
+  return { title: words("x_axis"), min, max: AXIS_MS_MAX, isLog: true, ticks };
 }

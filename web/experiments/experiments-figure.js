@@ -1,6 +1,11 @@
 // A started <raft-experiment>: owns the runs, and connects the controls, the chart and the text.
 
+import downtimeTexts from "texts:downtime";
+import experimentsTexts from "texts:experiments";
+import throughputTexts from "texts:throughput";
+
 import { LoadError } from "../element/loader.js";
+import { wordsOf } from "../element/words.js";
 import { Controls, attributeOf } from "./controls.js";
 import { button, html, marked, plain } from "./dom.js";
 import { downtime } from "./downtime.js";
@@ -9,7 +14,6 @@ import { Picker } from "./picker.js";
 import { runJob } from "./runner.js";
 import { addReport, withNewRun } from "./runs.js";
 import { sheet } from "./styles.js";
-import { en, zh } from "./texts.js";
 import { throughput } from "./throughput.js";
 import { Viewer } from "./viewer.js";
 
@@ -21,7 +25,6 @@ const REDRAW_MS = 80;
 export class Figure {
   #host;
   #experiment;
-  #texts;
   #words;
   #published;
   /** @type {Run[]} */
@@ -48,53 +51,52 @@ export class Figure {
   /**
    * @param {HTMLElement} host
    * @param {HTMLElement} container A fixed-height container in the element's shadow root.
-   * @param {"en" | "zh"} lang
+   * @param {string} lang
    * @param {Published[]} published
    */
   constructor(host, container, lang, published) {
     const name = host.getAttribute("name");
     const experiment = [downtime, throughput].find((one) => one.name === name);
     if (!experiment) throw new RangeError(`name="${name ?? ""}": expected "downtime" or "throughput".`);
-    const texts = { en, zh }[lang];
+    const words = wordsOf(lang, experimentsTexts, { downtime: downtimeTexts, throughput: throughputTexts }[experiment.name]);
     this.#host = host;
     this.#experiment = experiment;
-    this.#texts = texts;
-    this.#words = texts[experiment.name];
+    this.#words = words;
     this.#published = published;
-    const { title } = this.#words;
+    const title = words("title");
 
-    this.#controls = new Controls(experiment.controls, texts, () => this.#showSoon());
-    this.#viewer = new Viewer(host, texts);
+    this.#controls = new Controls(experiment.controls, words, () => this.#showSoon());
+    this.#viewer = new Viewer(host, lang, words);
     this.#picker = new Picker({
-      plot: (isNarrow) => experiment.plot(this.#measured(), { texts, isNarrow, settings: this.#controls.settings, published }),
+      plot: (isNarrow) => experiment.plot(this.#measured(), { words, isNarrow, settings: this.#controls.settings, published }),
       onChoice: () => this.#showChoice(),
       onOpen: () => this.#watch(this.#picker.element),
     });
-    this.#picker.element.setAttribute("aria-label", `${this.#words.y}${texts.comma}${this.#words.x}`);
-    this.#table.setAttribute("aria-label", texts.table);
-    this.#progress = html("progress", { "aria-label": texts.progress });
+    this.#picker.element.setAttribute("aria-label", `${words("y_axis")}${words("comma")}${words("x_axis")}`);
+    this.#table.setAttribute("aria-label", words("table"));
+    this.#progress = html("progress", { "aria-label": words("progress") });
     this.#buttons = {
-      run: button("run", texts.run, () => (this.#isOutdated ? location.reload() : this.#running ? this.stop() : this.run())),
-      clear: button("", texts.clear, () => this.#clear()),
-      watch: button("", texts.watch, () => this.#watch(this.#buttons.watch)),
-      table: button("quiet", texts.table, () => this.#showTable(!this.#table.classList.contains("open"))),
+      run: button("run", words("run"), () => (this.#isOutdated ? location.reload() : this.#running ? this.stop() : this.run())),
+      clear: button("", words("clear"), () => this.#clear()),
+      watch: button("", words("watch"), () => this.#watch(this.#buttons.watch)),
+      table: button("quiet", words("table"), () => this.#showTable(!this.#table.classList.contains("open"))),
     };
     const { run, clear, watch, table } = this.#buttons;
     table.setAttribute("aria-controls", "table");
     this.#figure = html(
       "div",
-      { class: `figure ${experiment.name}`, lang: texts.lang, role: "group", "aria-label": title },
+      { class: `figure ${experiment.name}`, lang, role: "group", "aria-label": title },
       html("div", { class: "controls" }, ...this.#controls.elements, html("div", { class: "actions" }, run, clear, this.#progress)),
       this.#result,
       this.#picker.element,
-      html("div", { class: "row key" }, legend(experiment.name, texts), table),
+      html("div", { class: "row key" }, legend(experiment.name, words), table),
       html("div", { class: "row chosen" }, this.#chosen, watch),
-      html("p", { id: "keys", hidden: "" }, texts.keys),
+      html("p", { id: "keys", hidden: "" }, words("keys")),
       this.#announcement,
     );
     /** @type {ShadowRoot} */ (host.shadowRoot).adoptedStyleSheets.push(sheet);
     container.append(this.#figure);
-    container.after(html("div", { class: "below", lang: texts.lang }, this.#table, this.#viewer.element));
+    container.after(html("div", { class: "below", lang }, this.#table, this.#viewer.element));
     for (const attribute of experiment.controls.map(attributeOf)) if (host.hasAttribute(attribute)) this.readAttribute(attribute);
     this.#showTable(false);
     this.#show();
@@ -117,7 +119,7 @@ export class Figure {
     const run = this.#runs[this.#runs.length - 1];
     const running = (this.#running = new AbortController());
     this.#failure = "";
-    this.#announcement.textContent = this.#texts.starting;
+    this.#announcement.textContent = this.#words("starting");
     this.#picker.choose(undefined);
     this.#show();
     const onReport = (/** @type {import("./types.js").Report} */ report) => {
@@ -159,7 +161,7 @@ export class Figure {
   #watch(opener) {
     if (!this.#picker.choice) return;
     const { point, run } = this.#picker.choice;
-    const caption = `${this.#experiment.describe(point, run, this.#texts)}${this.#texts === zh ? "" : " "}${this.#words.watching}`;
+    const caption = this.#words("sentences", this.#experiment.describe(point, run, this.#words), this.#words("watching"));
     const trial = { code: point.trial.code, slowdown: this.#experiment.slowdown(point, run), caption };
     if (this.#failure) this.#showSoon();
     this.#failure = "";
@@ -182,12 +184,12 @@ export class Figure {
     const [runs, last] = [this.#measured(), this.#runs.at(-1)];
     this.#figure.classList.toggle("has-runs", runs.length > 0);
     this.#figure.classList.toggle("running", Boolean(this.#running));
-    this.#buttons.run.textContent = this.#texts[this.#isOutdated ? "reload" : this.#running ? "stop" : "run"];
+    this.#buttons.run.textContent = this.#words(this.#isOutdated ? "reload" : this.#running ? "stop" : "run");
     this.#buttons.clear.disabled = this.#buttons.table.disabled = !runs.length;
     this.#progress.value = last ? last.trials.length / last.planned : 0;
     this.#result.replaceChildren(...marked(this.#failure || this.#sentence(last)));
     this.#result.className = last ? `result run-${last.colour}` : "result";
-    this.#table.replaceChildren(...(runs.length ? [table(this.#experiment.table(runs, this.#texts, this.#published), this.#words.caption)] : []));
+    this.#table.replaceChildren(...(runs.length ? [table(this.#experiment.table(runs, this.#words, this.#published), this.#words("caption"))] : []));
     const curves = runs.map((run) => ({ run, points: this.#experiment.points(run) }));
     this.#picker.show(curves);
     return curves;
@@ -195,14 +197,15 @@ export class Figure {
 
   /** @param {Run | undefined} run */
   #sentence(run) {
-    if (!run) return this.#words.invitation;
-    if (!run.trials.length) return this.#texts.starting;
-    return (run.state === "stopped" ? this.#texts.stopped : "") + this.#experiment.sentence(run, this.#texts, this.#published);
+    if (!run) return this.#words("invitation");
+    if (!run.trials.length) return this.#words("starting");
+    const result = this.#experiment.sentence(run, this.#words, this.#published);
+    return run.state === "stopped" ? this.#words("stopped", result) : result;
   }
 
   #showChoice() {
     const { choice, element } = this.#picker;
-    const words = choice ? this.#experiment.describe(choice.point, choice.run, this.#texts) : this.#words.hint;
+    const words = choice ? this.#experiment.describe(choice.point, choice.run, this.#words) : this.#words("hint");
     this.#chosen.replaceChildren(...marked(words));
     this.#chosen.className = choice ? `run-${choice.run.colour}` : "";
     this.#buttons.watch.disabled = !choice;
@@ -226,7 +229,7 @@ export class Figure {
   /** @param {unknown} reason */
   #fail(reason) {
     this.#isOutdated = reason instanceof LoadError && reason.isOutdated;
-    this.#announcement.textContent = this.#failure = this.#texts.failed(String(reason));
+    this.#announcement.textContent = this.#failure = this.#words("failed", String(reason));
     this.#show();
     this.#dispatch("error", { message: String(reason) });
   }

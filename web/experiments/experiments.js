@@ -1,7 +1,10 @@
 // Defines <raft-experiment>. This script only reserves each element's space and loads the rest when the reader scrolls
 // near.
 
+import loadingTexts from "texts:loading";
+
 import { LoadError, loadScript } from "../element/loader.js";
+import { closestLanguage, wordsOf } from "../element/words.js";
 
 /** @typedef {import("./experiments-figure.js").Figure} Figure */
 
@@ -19,11 +22,6 @@ const FRAME = `
     .sized-box:has(.figure.has-runs) > slot, .figure:not(.has-runs), .failure { display: none !important }
   }
   .failure { margin: 0; font: 14px/1.4 system-ui, sans-serif; overflow-wrap: anywhere }`;
-
-const NOT_LOADED = {
-  en: ["The experiment could not be loaded.", "Try again", "Reload"],
-  zh: ["实验加载失败。", "重试", "重新加载"],
-};
 
 /** @param {string} className */
 const box = (className) => Object.assign(document.createElement("div"), { className });
@@ -80,7 +78,7 @@ class RaftExperiment extends HTMLElement {
   }
 
   async #load() {
-    const lang = /^zh/i.test(this.closest("[lang]")?.getAttribute("lang") || navigator.language) ? "zh" : "en";
+    const lang = closestLanguage(this.closest("[lang]")?.getAttribute("lang") || navigator.language, loadingTexts);
     this.#failure.remove();
     try {
       /** @type {[typeof import("./experiments-figure.js"), { default: import("./types.js").Published[] } | false]} */
@@ -91,11 +89,11 @@ class RaftExperiment extends HTMLElement {
       return (this.#figure = new Figure(this, this.#sizedBox, lang, published ? published.default : []));
     } catch (reason) {
       this.#starting = undefined;
-      const [headline, again, reload] = NOT_LOADED[lang];
+      const words = wordsOf(lang, loadingTexts);
       const isOutdated = reason instanceof LoadError && reason.isOutdated;
-      const button = Object.assign(document.createElement("button"), { textContent: isOutdated ? reload : again });
+      const button = Object.assign(document.createElement("button"), { textContent: words(isOutdated ? "reload" : "try_again") });
       button.addEventListener("click", () => (isOutdated ? location.reload() : this.#start().catch(() => {})));
-      this.#failure.replaceChildren(`${headline} ${reason} `, button);
+      this.#failure.replaceChildren(`${words("experiment_not_loaded")} ${reason} `, button);
       this.#root.prepend(this.#failure);
       const detail = { message: String(reason) };
       this.dispatchEvent(new CustomEvent("raft-error", { detail, bubbles: true, composed: true }));

@@ -2,7 +2,7 @@
 
 import { html, svg } from "./dom.js";
 
-/** @import { Experiment, Shape, Texts } from "./types.js" */
+/** @import { Experiment, Shape, Words } from "./types.js" */
 
 const LICENCE = "https://creativecommons.org/licenses/by/4.0/";
 
@@ -16,22 +16,22 @@ const SIGNS = {
 /**
  * Each entry is an 18×10 pixel symbol, its label, and optionally a licence name.
  * @param {Experiment["name"]} name
- * @param {Texts} texts
- * @returns {[sign: Shape, words: string, licence?: string][]}
+ * @param {Words} words
+ * @returns {[sign: Shape, label: string, licence?: string][]}
  */
-export function entries(name, { downtime, throughput }) {
-  if (name === "throughput") return [[SIGNS.solid, throughput.mean], [SIGNS.dot, throughput.dot]];
-  return [[SIGNS.solid, downtime.ours], [SIGNS.dashed, downtime.published, "CC\u00a0BY\u00a04.0"]];
+export function entries(name, words) {
+  if (name === "throughput") return [[SIGNS.solid, words("mean")], [SIGNS.dot, words("dot")]];
+  return [[SIGNS.solid, words("ours")], [SIGNS.dashed, words("published"), "CC\u00a0BY\u00a04.0"]];
 }
 
 /**
  * @param {Experiment["name"]} name
- * @param {Texts} texts
+ * @param {Words} words
  */
-export function legend(name, texts) {
-  const items = entries(name, texts).map(([sign, words, licence]) => {
+export function legend(name, words) {
+  const items = entries(name, words).map(([sign, label, licence]) => {
     const link = licence ? [html("a", { href: LICENCE, rel: "license" }, licence)] : [];
-    return html("span", {}, svg(["svg", { viewBox: "0 0 18 10", "aria-hidden": "true" }, sign]), words, ...link);
+    return html("span", {}, svg(["svg", { viewBox: "0 0 18 10", "aria-hidden": "true" }, sign]), label, ...link);
   });
   return html("p", { class: "legend" }, ...items);
 }

@@ -1,14 +1,14 @@
 // Runs each experiment and draws its chart as an SVG file for readers without JavaScript.
 
+import { wordsOf } from "../element/words.js";
 import { Chart, HUES } from "./chart.js";
 import { downtime } from "./downtime.js";
 import { entries } from "./legend.js";
 import { reports } from "./program.js";
 import { addReport, withNewRun } from "./runs.js";
-import { en, zh } from "./texts.js";
 import { throughput } from "./throughput.js";
 
-/** @import { Experiment, Plot, Published, Run, Settings, Shape, Texts } from "./types.js" */
+/** @import { Experiment, Plot, Published, Run, Settings, Shape, Words } from "./types.js" */
 
 /**
  * Each experiment, and how its runs differ from the initial settings.
@@ -31,8 +31,9 @@ const DARK = { paper: "#1b1e24", ink: "#eceff3" };
  * Yields the name and content of each file.
  * @param {WebAssembly.Module} program
  * @param {Published[]} published
+ * @param {(name: string) => import("../element/words.js").Topic} readTopic
  */
-export async function* pictures(program, published) {
+export async function* pictures(program, published, readTopic) {
   for (const [experiment, changes] of PICTURES) {
     const initial = Object.fromEntries(experiment.controls.map(({ name, initial }) => [name, initial]));
     let runs = /** @type {Run[]} */ ([]);
@@ -41,21 +42,23 @@ export async function* pictures(program, published) {
       const run = runs[runs.length - 1];
       for await (const report of reports(program, experiment.job(run.settings), Infinity)) addReport(run, report);
     }
-    for (const [lang, texts] of Object.entries({ en, zh })) {
-      const plot = experiment.plot(runs, { texts, isNarrow: false, settings: initial, published });
-      yield [`experiment-${experiment.name}.${lang}.svg`, `${serialize(picture(experiment.name, plot, texts))}\n`];
+    const topics = ["experiments", experiment.name].map(readTopic);
+    for (const lang of Object.keys(topics[0])) {
+      const words = wordsOf(lang, ...topics);
+      const plot = experiment.plot(runs, { words, isNarrow: false, settings: initial, published });
+      yield [`experiment-${experiment.name}.${lang.replace("zh-CN", "zh")}.svg`, `${serialize(picture(experiment.name, plot, lang, words))}\n`];
     }
   }
 }
 
-/** @type {(name: Experiment["name"], plot: Plot, texts: Texts) => Shape} */
-function picture(name, plot, texts) {
+/** @type {(name: Experiment["name"], plot: Plot, lang: string, words: Words) => Shape} */
+function picture(name, plot, lang, words) {
   /** @type {Shape[]} */
-  const legend = entries(name, texts).map(([sign, words, licence = ""], nth) => [
+  const legend = entries(name, words).map(([sign, label, licence = ""], nth) => [
     "g",
     { transform: `translate(0 ${CHART_HEIGHT + 8 + nth * LEGEND_LINE})` },
     sign,
-    ["text", { x: 24, y: 9, fill: "currentColor", "font-size": 12 }, words + licence],
+    ["text", { x: 24, y: 9, fill: "currentColor", "font-size": 12 }, label + licence],
   ]);
   const [width, height] = [WIDTH + 2 * PADDING, CHART_HEIGHT + legend.length * LEGEND_LINE + 2 * PADDING];
   // The light colours are attributes, because a strict policy may block the style sheet.
@@ -68,8 +71,8 @@ function picture(name, plot, texts) {
   const size = { width: width * ZOOM, height: Math.round(height * ZOOM), viewBox: `0 0 ${width} ${height}` };
   return [
     "svg",
-    { xmlns: "http://www.w3.org/2000/svg", lang: texts.lang, role: "img", ...size, color: LIGHT.ink, "font-family": "system-ui, sans-serif" },
-    ["title", {}, texts[name].title],
+    { xmlns: "http://www.w3.org/2000/svg", lang, role: "img", ...size, color: LIGHT.ink, "font-family": "system-ui, sans-serif" },
+    ["title", {}, words("title")],
     ["style", {}, `@media (prefers-color-scheme:dark){${dark}}`],
     ["rect", { width, height, rx: 8, fill: LIGHT.paper }],
     ["g", { transform: `translate(${PADDING} ${PADDING})` }, ...curves, ...legend],

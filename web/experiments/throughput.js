@@ -1,9 +1,9 @@
 // The second experiment: writes per second against message loss, with a dot per trial and a line through the means.
 
+import { count, rate, time } from "./numbers.js";
 import { differs } from "./runs.js";
-import { count, rate, time } from "./texts.js";
 
-/** @import { Axis, Experiment, Pair, Point, Run, Texts } from "./types.js" */
+/** @import { Axis, Experiment, Pair, Point, Run, Words } from "./types.js" */
 
 const LOSS_PERCENT_MAX = 70;
 // The loss rate quoted in the summary sentence.
@@ -13,17 +13,17 @@ const NAMED_LOSS_PERCENT = 20;
 export const throughput = {
   name: "throughput",
   controls: [
-    { name: "clients", initial: 4, stops: () => [1, 2, 4, 8, 16] },
-    { name: "servers", initial: 5, stops: () => [3, 4, 5, 6, 7, 8, 9] },
-    { name: "latency", initial: 10, isMs: true, stops: () => [1, 2, 3, 5, 10, 20, 30, 50] },
-    { name: "clientsLose", initial: 0 },
+    { name: "clients", label: "clients_label", initial: 4, stops: () => [1, 2, 4, 8, 16] },
+    { name: "servers", label: "servers_label", initial: 5, stops: () => [3, 4, 5, 6, 7, 8, 9] },
+    { name: "latency", label: "latency_label", initial: 10, isMs: true, stops: () => [1, 2, 3, 5, 10, 20, 30, 50] },
+    { name: "clientsLose", label: "clients_lose_label", initial: 0 },
   ],
 
   job: ({ clients, servers, latency, clientsLose }) => ["start_throughput", clients, servers, latency * 1_000, clientsLose],
 
-  plot(runs, { texts, isNarrow, settings }) {
+  plot(runs, { words, isNarrow, settings }) {
     const series = runs.map((run) => {
-      const names = describeSettings(run, texts);
+      const names = describeSettings(run, words);
       const different = Object.keys(names).filter((name) => differs(runs, name));
       const label = (different.length ? different : ["clients", "servers"]).map((name) => names[name]);
       const all = points(run);
@@ -35,8 +35,8 @@ export const throughput = {
     const highest = runs.length ? Math.max(1, ...series.flatMap(({ dots }) => dots.map(([, writes]) => writes))) : expected;
     /** @type {Axis["ticks"]} */
     const ticks = [];
-    for (let loss = 0; loss <= LOSS_PERCENT_MAX; loss += 10) ticks.push([loss, isNarrow && loss % 20 ? "" : texts.percent(count(loss))]);
-    return { x: { title: texts.throughput.x, min: 0, max: LOSS_PERCENT_MAX, ticks }, y: writesAxis(highest, texts), series };
+    for (let loss = 0; loss <= LOSS_PERCENT_MAX; loss += 10) ticks.push([loss, isNarrow && loss % 20 ? "" : words("percent", count(loss))]);
+    return { x: { title: words("x_axis"), min: 0, max: LOSS_PERCENT_MAX, ticks }, y: writesAxis(highest, words), series };
   },
 
   points,
@@ -46,28 +46,28 @@ export const throughput = {
     return named[Math.floor(named.length / 2)] ?? points[0];
   },
 
-  sentence(run, texts) {
-    const { throughput: words } = texts;
+  sentence(run, words) {
     const line = means(run);
     const [[, lossless]] = line;
     const named = line.find(([loss]) => loss === NAMED_LOSS_PERCENT);
-    if (!named) return words.lossless(rate(lossless));
+    if (!named) return words("lossless", rate(lossless));
     const halved = halvedAt(line);
-    const result = words.result(rate(lossless), texts.percent(count(NAMED_LOSS_PERCENT)), rate(named[1]));
-    return result + (halved === null ? "" : words.halved(texts.percent(count(halved))));
+    const result = words("result", rate(lossless), words("percent", count(NAMED_LOSS_PERCENT)), rate(named[1]));
+    return halved === null ? result : words("sentences", result, words("halved", words("percent", count(halved))));
   },
 
-  describe: ({ at: [loss, writes], trial }, _, texts) => texts.throughput.point(texts.percent(count(loss)), rate(writes), count(trial.terms)),
+  describe: ({ at: [loss, writes], trial }, _, words) =>
+    words(trial.terms === 0 ? "without_election" : "with_elections", words("percent", count(loss)), rate(writes), count(trial.terms)),
 
   // Each message is then in flight for about half a second.
   slowdown: (_, { settings }) => Math.round(Math.min(500 / settings.latency, 200)),
 
-  table(runs, texts) {
+  table(runs, words) {
     const lines = runs.map((run) => new Map(means(run)));
     const losses = [...new Set(lines.flatMap((line) => [...line.keys()]))];
-    const names = runs.map((run) => Object.values(describeSettings(run, texts)).join(texts.comma));
+    const names = runs.map((run) => Object.values(describeSettings(run, words)).join(words("comma")));
     const cell = (/** @type {number | undefined} */ writes) => (writes === undefined ? "–" : rate(writes));
-    return [[texts.throughput.x, ...names], ...losses.map((loss) => [texts.percent(count(loss)), ...lines.map((line) => cell(line.get(loss)))])];
+    return [[words("x_axis"), ...names], ...losses.map((loss) => [words("percent", count(loss)), ...lines.map((line) => cell(line.get(loss)))])];
   },
 
   figures(run) {
@@ -78,15 +78,15 @@ export const throughput = {
 
 /**
  * @param {Run} run
- * @param {Texts} texts
+ * @param {Words} words
  * @returns {Record<string, string>}
  */
-function describeSettings({ settings }, texts) {
+function describeSettings({ settings }, words) {
   return {
-    clients: texts.throughput.clients(count(settings.clients)),
-    servers: texts.servers(count(settings.servers)),
-    latency: texts.latency(time(settings.latency)),
-    clientsLose: settings.clientsLose ? texts.throughput.clientsLose : texts.throughput.serversLose,
+    clients: words("clients", count(settings.clients)),
+    servers: words("servers", count(settings.servers)),
+    latency: words("latency", time(settings.latency)),
+    clientsLose: settings.clientsLose ? words("clients_lose") : words("servers_lose"),
   };
 }
 
@@ -120,14 +120,14 @@ const halvedAt = (line) => line.find(([, writes]) => writes < line[0][1] / 2)?.[
 /**
  * An axis from zero to a round number, in at most six steps.
  * @param {number} highest
- * @param {Texts} texts
+ * @param {Words} words
  * @returns {Axis}
  */
-function writesAxis(highest, texts) {
+function writesAxis(highest, words) {
   const decade = 10 ** Math.floor(Math.log10(highest / 6));
   const step = decade * ([1, 2, 5].find((digit) => 6 * digit * decade >= highest) ?? 10);
   const steps = Math.ceil(highest / step);
   /** @type {Axis["ticks"]} */
   const ticks = Array.from({ length: steps + 1 }, (_, nth) => [nth * step, count(nth * step)]);
-  return { title: texts.throughput.y, min: 0, max: steps * step, ticks };
+  return { title: words("y_axis"), min: 0, max: steps * step, ticks };
 }

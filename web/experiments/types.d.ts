@@ -1,8 +1,8 @@
 // The data that the scripts of the experiments pass to each other.
 
-import type { en } from "./texts.js";
+import type { Words } from "../element/words.js";
 
-export type Texts = typeof en;
+export type { Words };
 
 /** Keyed by the names used in `raft-result`. Times are in milliseconds; a switch is 0 or 1. */
 export type Settings = Record<string, number>;
@@ -85,8 +85,10 @@ export interface Plot {
 export type Shape = [tag: string, attributes: Record<string, string | number>, ...children: (Shape | string)[]];
 
 export interface Control {
-  /** The key in `Settings` and in the texts. The attribute's name is the same in kebab case. */
-  name: keyof Texts["controls"];
+  /** The key in `Settings` . The attribute's name is the same in kebab case. */
+  name: string;
+  /** The name of its text in the topic `experiments`. */
+  label: string;
   initial: number;
   /** The slider's values, ascending; an attribute can also set any whole number in between. Absent for a switch. */
   stops?(settings: Settings): number[];
@@ -99,18 +101,18 @@ export interface Experiment {
   name: "downtime" | "throughput";
   controls: Control[];
   job(settings: Settings): Job;
-  plot(runs: Run[], view: { texts: Texts; isNarrow: boolean; settings: Settings; published: Published[] }): Plot;
+  plot(runs: Run[], view: { words: Words; isNarrow: boolean; settings: Settings; published: Published[] }): Plot;
   /** A run's points, in the order in which the arrow keys visit them. */
   points(run: Run): Point[];
   /** The point that is chosen when a run ends. */
   typical(points: Point[]): Point;
   /** The summary of a run with at least one trial. `*stars*` mark bold text. */
-  sentence(run: Run, texts: Texts, published: Published[]): string;
-  describe(point: Point, run: Run, texts: Texts): string;
+  sentence(run: Run, words: Words, published: Published[]): string;
+  describe(point: Point, run: Run, words: Words): string;
   /** The best slowdown factor for watching a trial. */
   slowdown(point: Point, run: Run): number;
   /** The first row and the first column are headings. */
-  table(runs: Run[], texts: Texts, published: Published[]): string[][];
+  table(runs: Run[], words: Words, published: Published[]): string[][];
   /** This experiment's fields in `raft-result`. */
   figures(run: Run): object;
 }

@@ -11,7 +11,8 @@ let failures = 0;
 export class Viewer {
   element = html("div", { class: "viewer" });
   #host;
-  #texts;
+  #lang;
+  #words;
   /**
    * The element that gets the focus back when the cluster is closed.
    * @type {HTMLElement | undefined}
@@ -20,11 +21,13 @@ export class Viewer {
 
   /**
    * @param {HTMLElement} host
-   * @param {import("./types.js").Texts} texts
+   * @param {string} lang
+   * @param {import("./types.js").Words} words
    */
-  constructor(host, texts) {
+  constructor(host, lang, words) {
     this.#host = host;
-    this.#texts = texts;
+    this.#lang = lang;
+    this.#words = words;
     // The page's listeners expect events only from its own playgrounds.
     for (const name of ["raft-ready", "raft-change"]) this.element.addEventListener(name, (event) => event.stopPropagation());
   }
@@ -52,10 +55,10 @@ export class Viewer {
       return;
     }
     const playground = document.createElement("raft-playground");
-    const attributes = { state: code, speed: String(slowdown), lang: this.#texts.lang.slice(0, 2), loading: "eager" };
+    const attributes = { state: code, speed: String(slowdown), lang: this.#lang.replace("zh-CN", "zh"), loading: "eager" };
     for (const [name, value] of Object.entries(attributes)) playground.setAttribute(name, value);
     const words = html("p", { tabindex: "-1" }, ...marked(caption));
-    this.element.replaceChildren(html("div", { class: "row" }, words, button("", this.#texts.close, () => this.close())), playground);
+    this.element.replaceChildren(html("div", { class: "row" }, words, button("", this.#words("close"), () => this.close())), playground);
     words.focus({ preventScroll: true });
     reveal(this.element);
     playInSight(playground);

@@ -1,7 +1,10 @@
 // The dialog in which a teacher pastes the links that a class has handed in. The list stays in memory until the page is left, and
 // is never stored or sent.
 
+import classTexts from "texts:class";
+
 import { download } from "../element/download.js";
+import { wordsOf } from "../element/words.js";
 import { button, html } from "../experiments/dom.js";
 import css from "./class.css";
 import { encodingMenu, homeworkMenu } from "./class/fields.js";
@@ -10,7 +13,6 @@ import { readList } from "./class/list.js";
 import { asCsvFile, asText, report, summary } from "./class/report.js";
 import { resultsOf } from "./class/results.js";
 import { adoptSheet } from "./sheet.js";
-import { wordsOf } from "./words.js";
 
 /** @typedef {import("../element/web.js").Grader} Grader */
 /** @typedef {ReturnType<typeof report>} Report */
@@ -32,7 +34,7 @@ export class ClassDialog {
   #field = html("textarea", { rows: "6", wrap: "off", spellcheck: "false", autocomplete: "off" });
   #status = html("p", { role: "status" });
   #results = html("div");
-  #words = wordsOf("en", "class");
+  #words = wordsOf("en", classTexts);
   /** @type {Grader | undefined} */
   #grader;
   /** @type {AbortController | undefined} */
@@ -62,7 +64,7 @@ export class ClassDialog {
    * @param {import("../element/web.js").ClassFile} [file] Replaces the previous list.
    */
   open(lang, grader, file) {
-    const words = (this.#words = wordsOf(lang, "class"));
+    const words = (this.#words = wordsOf(lang, classTexts));
     const fill = (/** @type {{ value: string }} */ field) => (/** @type {string} */ text) => {
       field.value = text;
       this.#check();

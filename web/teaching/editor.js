@@ -7,9 +7,12 @@ import { lintGutter } from "@codemirror/lint";
 import { EditorState, StateEffect } from "@codemirror/state";
 import { EditorView, keymap, lineNumbers } from "@codemirror/view";
 
+import editorTexts from "texts:editor";
+
 import { download } from "../element/download.js";
 import { keepOffline } from "../element/offline.js";
 import { opened, pack } from "../element/scenario.js";
+import { wordsOf } from "../element/words.js";
 import { button, html } from "../experiments/dom.js";
 import css from "./editor.css";
 import { newDraft, openDraft, setOpenDraft, storeDraft, storedDrafts, titleOf } from "./editor/drafts.js";
@@ -21,7 +24,6 @@ import puzzleEn from "./editor/puzzle.en.raft";
 import puzzleZh from "./editor/puzzle.zh.raft";
 import { cheatSheet } from "./editor/syntax.js";
 import { adoptSheet } from "./sheet.js";
-import { wordsOf } from "./words.js";
 
 /** @typedef {import("./editor/drafts.js").Draft} Draft */
 /**
@@ -47,7 +49,7 @@ export class Editor {
   #panel = html("div", { class: "syntax scroller", hidden: "" });
   #status = html("div", { class: "status scroller", role: "status" });
   #lang = "en";
-  #words = wordsOf("en", "editor");
+  #words = wordsOf("en", editorTexts);
   /**
    * The open draft; undefined while the editor is closed.
    * @type {Draft | undefined}
@@ -139,7 +141,7 @@ export class Editor {
 
   /** @param {Draft} draft */
   #load(draft) {
-    const words = (this.#words = wordsOf(this.#lang, "editor"));
+    const words = (this.#words = wordsOf(this.#lang, editorTexts));
     clearTimeout(this.#pause);
     this.#draft = draft;
     setOpenDraft(this.#page.storageKey, draft);
@@ -176,7 +178,7 @@ export class Editor {
       });
       return Object.assign(opener, { ariaExpanded: "false" });
     };
-    const syntax = () => [html("p", { class: "hint" }, words("syntax_intro")), ...cheatSheet(this.#view, this.#isChinese)];
+    const syntax = () => [html("p", { class: "hint" }, words("syntax_intro")), ...cheatSheet(this.#view, this.#lang)];
     const openers = [toggle("open", () => this.#choices()), toggle("syntax", syntax)];
     const save = button("", words("save"), () => this.#draft && download(this.#draft.text, "text/plain", `${this.#titleOf(this.#draft)}.raft`));
     const close = Object.assign(button("icon", "✕", () => this.#close()), { ariaLabel: words("close"), title: words("close") });

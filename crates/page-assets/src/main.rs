@@ -1,4 +1,4 @@
-//! Writes the page's generated data to a folder: the examples, their scenarios, the teaching tools' texts, the colours, and the tutorial's
+//! Writes the page's generated data to a folder: the examples, their scenarios, the scripts' texts, the colours, and the tutorial's
 //! pictures and signs. `web/build.mjs` turns them into the page's files.
 
 mod pictures;
@@ -21,7 +21,12 @@ fn main() -> Result<(), Box<dyn Error>> {
     }
     let sources: BTreeMap<_, _> = raft_scenario::included::all().map(|it| (it.name, it.source)).collect();
     fs::write(folder.join("sources.json"), serde_json::to_string(&sources)?)?;
-    fs::write(folder.join("teaching-texts"), serde_json::to_string(&teaching_texts())?)?;
+    for topic in SCRIPT_TOPICS {
+        fs::write(
+            folder.join(format!("texts-{topic}")),
+            serde_json::to_string(&templates(topic))?,
+        )?;
+    }
     fs::write(folder.join("palette.css"), palette())?;
     fs::write(folder.join("learn-palette.css"), signs::palette())?;
     fs::write(folder.join("learn-signs"), serde_json::to_string(&signs::drawings())?)?;
@@ -32,15 +37,13 @@ fn main() -> Result<(), Box<dyn Error>> {
     Ok(())
 }
 
-/// The templates for `web/teaching/words.js`, by language and name.
-fn teaching_texts() -> BTreeMap<&'static str, BTreeMap<String, String>> {
-    let templates = |lang| {
-        let of_scripts = playground_text::all(lang).filter(|(topic, ..)| SCRIPT_TOPICS.contains(topic));
-        of_scripts
-            .map(|(topic, name, text)| (format!("{topic}.{name}"), text))
-            .collect()
+/// A topic's templates for `web/element/words.js`, by language and name.
+fn templates(topic: &str) -> BTreeMap<&'static str, BTreeMap<&'static str, String>> {
+    let in_language = |lang| {
+        let texts = playground_text::all(lang).filter(|(other, ..)| *other == topic);
+        texts.map(|(_, name, text)| (name, text)).collect()
     };
-    Lang::ALL.map(|lang| (lang.tag(), templates(lang))).into()
+    Lang::ALL.map(|lang| (lang.tag(), in_language(lang))).into()
 }
 
 fn palette() -> String {

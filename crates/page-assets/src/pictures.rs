@@ -51,7 +51,7 @@ fn picture(figure: &Figure, lang: Lang) -> Result<String, String> {
     let mut session = play(figure, figure.exercise.as_deref(), lang)?;
     let mut right = 0;
     for choice in &figure.choices {
-        right += usize::from(session.holds(choice, lang).map_err(|why| why.text(lang))?);
+        right += usize::from(session.holds(choice).map_err(|why| why.text(lang))?);
     }
     if figure.exercise.is_some() && right != 1 {
         return Err(format!("{right} choices of its exercise are right"));
@@ -92,7 +92,7 @@ fn check_button(figure: &Figure, commands: &str, lang: Lang) -> Result<(), Strin
 
 /// The figure's initial state, or its state after `commands`.
 fn play(figure: &Figure, commands: Option<&str>, lang: Lang) -> Result<Session, String> {
-    let played = ScenarioRun::new(&figure.scenario, lang).and_then(|script| script.finish(lang));
+    let played = ScenarioRun::new(&figure.scenario).and_then(|script| script.finish(lang));
     let played = played.map_err(|why| why.text(lang))?;
     if let Some(failure) = played.failure {
         return Err(failure.text(lang));
@@ -106,11 +106,11 @@ fn play(figure: &Figure, commands: Option<&str>, lang: Lang) -> Result<Session, 
     for command in commands.unwrap_or_default().split("--").map(str::trim) {
         match command.split_once('=') {
             Some(("do", instruction)) => {
-                session.perform(instruction, lang).map_err(|why| why.text(lang))?;
+                session.perform(instruction).map_err(|why| why.text(lang))?;
                 session.update(Action::Play);
             }
             Some(("until", goal)) => {
-                session.stop_when(goal, lang).map_err(|why| why.text(lang))?;
+                session.stop_when(goal).map_err(|why| why.text(lang))?;
                 session.update(Action::Play);
                 (0..FRAMES_MAX).for_each(|_| session.tick(FRAME_US));
                 if session.take_wait() != Some(Wait::Reached) {

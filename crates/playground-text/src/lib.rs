@@ -1,18 +1,18 @@
 //! Every text of the page, in every language: one file per topic, both languages side by side.
 //!
-//! A [`Text`] is the number of a template with its arguments. A function with the name of the text, such as
-//! [`story::elected`], creates it, and [`Text::text`] formats it in a language. It is a compile error if a text lacks a
-//! language, or if a template names an unknown argument or leaves one out. More languages are folders in `languages/`.
+//! A [`Text`] is a template's number plus its arguments. Each text has a function that creates it, such as
+//! [`story::elected`], and [`Text::text`] formats it in a language. It is a compile error if a text lacks a language,
+//! or if a template names an unknown argument or leaves one out. Any further language is a folder in `languages/`.
 //!
-//! Native programs contain all languages. The page contains none: it loads the table of the user's language from a file,
-//! and calls [`install`].
+//! Native programs contain all languages. The page contains none: it loads the user's language from a file and calls
+//! [`install`].
 //!
 //! # Templates
 //!
 //! | in a template | becomes |
 //! | --- | --- |
 //! | `{server}` | the argument: a number, a word, a text, or a list of texts |
-//! | `{entries\|entry\|entries}` | one of two words, by whether the number is 1 |
+//! | `{entries\|entry\|entries}` | one of two words, depending on whether the number or the list's length is 1 |
 //! | `{us:s}` | microseconds as seconds, to the millisecond: `3.412` |
 //! | `{us:ms}` | microseconds as milliseconds: `2.5` |
 //! | `{ppm:%}` | millionths as a percentage: `0.5` |
@@ -44,6 +44,7 @@ macros::topics! {
     practice,
     lesson,
     editor,
+    cheat_sheet,
     class,
     clip,
     share,
@@ -68,5 +69,15 @@ macros::topics! {
     undo,
     changes,
     problems,
+    mistakes,
+    grammar,
+    hints,
+    invalid,
+    failures,
+    situations,
     trace,
+    loading,
+    experiments,
+    downtime,
+    throughput,
 }

@@ -3,7 +3,7 @@
 crate::macros::texts! {
     problems;
 
-    // What a page asks for and cannot have.
+    // Invalid attributes and URL options.
     bad_seed(given: &str) = "“{given}” is not a valid seed: use a whole number from 0 to 18446744073709551615.",
         "“{given}”不是有效的随机种子：应为 0 到 18446744073709551615 之间的整数。";
     other_seed(seed) = "Using seed {seed} instead.", "现在改用随机种子 {seed}。";
@@ -47,19 +47,19 @@ crate::macros::texts! {
         "“{given}”不是有效的时刻：应写成 520 ms、1.5 s，或 520000（微秒）。";
     bad_command(given: &str, valid: &str) = "The command “{given}” is unknown or has an invalid value. Valid commands: {valid}",
         "没有“{given}”这条命令，或者它的参数不对。可以这样写：{valid}";
-    bad_phrase(given: &str, why: &str) = "“{given}” cannot be run: {why}", "无法执行“{given}”：{why}";
+    bad_phrase(given: &str, why: crate::Text) = "“{given}” cannot be run: {why}", "无法执行“{given}”：{why}";
     not_in_a_trace(given: &str) = "“{given}” only works on a cluster, not on a trace.", "“{given}”只能用于集群，不能用于事件记录。";
     no_leader = "There is no leader, and none will be elected within 3 seconds. Restart servers or heal the network first.",
         "现在没有 Leader，3 秒内也选不出来。请先重启节点或恢复网络。";
     no_png(needed: &str) = "This page cannot create a PNG because its Content Security Policy lacks “{needed}”. Save as SVG instead.",
         "这个网页不允许生成 PNG：它的内容安全策略缺少“{needed}”。可以改存为 SVG。";
-    bad_file(why: &str) = "This cannot be opened as a scenario: {why}", "无法打开。按场景文件读取时出错：{why}";
+    bad_file(why: crate::Text) = "This cannot be opened as a scenario: {why}", "无法打开。按场景文件读取时出错：{why}";
     guessed_encoding(encoding: &str) = "This file is not UTF-8, so its encoding was guessed: {encoding}. If its text looks wrong, save it as UTF-8.",
         "这个文件不是 UTF-8 编码，已按推测的 {encoding} 读取。如果出现乱码，请另存为 UTF-8。";
-    not_as_it_says(why: &str) = "This example does not behave as described: {why}.", "这个示例的实际过程与描述不符：{why}。";
-    with_situation(failure: &str, situation: &str) = "{failure} ({situation})", "{failure}（{situation}）";
+    not_as_it_says(why: crate::Text) = "This example does not behave as described: {why}.", "这个示例的实际过程与描述不符：{why}。";
+    with_situation(failure: crate::Text, situation: crate::Text) = "{failure} ({situation})", "{failure}（{situation}）";
     tool_not_loaded = "This part of the page could not be loaded. Check your connection and try again.", "页面的这一部分加载失败，请检查网络后重试。";
-    script_stopped(line, seconds, why: &str) = "This script is too expensive to run, so it was stopped at line {line}, after {seconds} s: {why}.", "脚本的运行量过大，已在第 {line} 行停止（集群时间 {seconds} 秒）：{why}。";
+    script_stopped(line, seconds, why: crate::Text) = "This script is too expensive to run, so it was stopped at line {line}, after {seconds} s: {why}.", "脚本的运行量过大，已在第 {line} 行停止（集群时间 {seconds} 秒）：{why}。";
     cancelled = "Loading was canceled.", "已取消加载。";
     no_example(given: &str) = "There is no example named “{given}”.", "没有“{given}”这个示例。";
 

@@ -26,25 +26,34 @@ pub(crate) fn template(lang: Lang, number: u16) -> Option<&'static str> {
     Some(TABLES[lang.index()].get()?.get(usize::from(number))?)
 }
 
-/// The topics whose texts are shown by the scripts in `web/teaching/` and `web/clips/`, and are loaded with those scripts.
+/// The topics that JavaScript shows. A script imports each as `texts:TOPIC`, which bundles it in all languages.
 #[cfg(not(target_family = "wasm"))]
-pub const SCRIPT_TOPICS: [&str; 3] = ["editor", "class", "clip"];
+pub const SCRIPT_TOPICS: &[&str] = &[
+    "editor",
+    "cheat_sheet",
+    "class",
+    "clip",
+    "loading",
+    "experiments",
+    "downtime",
+    "throughput",
+];
 
 /// The table that the page loads for a language: one template per line, in the order of their numbers. The lines of
 /// [`SCRIPT_TOPICS`] are empty.
 #[cfg(not(target_family = "wasm"))]
 pub fn table(lang: Lang) -> String {
-    let lines = all(lang).map(|(topic, _, text)| {
-        if SCRIPT_TOPICS.contains(&topic) {
-            String::new()
-        } else {
-            text
+    let mut table = String::new();
+    for (topic, _, text) in all(lang) {
+        if !SCRIPT_TOPICS.contains(&topic) {
+            table += &text;
         }
-    });
-    lines.collect::<Vec<_>>().join("\n")
+        table.push('\n');
+    }
+    table
 }
 
-/// All templates of a language with the topic and the name of each, by number.
+/// A language's templates in numerical order, each with its topic and name.
 ///
 /// # Panics
 ///
@@ -56,7 +65,7 @@ pub fn all(lang: Lang) -> impl Iterator<Item = (&'static str, &'static str, Stri
     for (topic, Template { name, args, texts }) in templates() {
         let key = format!("{topic}.{name}");
         let text = match translation.get(&key) {
-            // The button names the next language. After English that is always Chinese.
+            // The button names the next language in the cycle. After English, that is always Chinese.
             _ if LANGUAGE_BUTTON.contains(name) && lang != Lang::En => match lang.other() {
                 Lang::En => texts[1],
                 next => next.about().name,
@@ -78,7 +87,7 @@ pub fn all(lang: Lang) -> impl Iterator<Item = (&'static str, &'static str, Stri
 #[cfg(not(target_family = "wasm"))]
 const LANGUAGE_BUTTON: [&str; 2] = ["other_language", "switch_language"];
 
-/// The lines that the `texts.txt` of a language lacks, in English.
+/// The lines that are missing from a language's `texts.txt`, in English.
 #[cfg(not(target_family = "wasm"))]
 pub fn missing(lang: Lang) -> impl Iterator<Item = String> {
     let [mut translation, _] = lang.translations();

@@ -99,7 +99,7 @@ const fn arg_index(text: &[u8], from: usize, to: usize, args: &[&str]) -> usize 
     index
 }
 
-/// Replaces the names of the arguments by their indexes, as in `{0}`.
+/// Replaces the arguments' names with their indexes, as in `{0}`.
 #[cfg(not(target_family = "wasm"))]
 pub(crate) fn numbered(template: &str, args: &[&str]) -> String {
     let mut text = String::new();
@@ -130,8 +130,8 @@ pub(crate) fn fill(template: &str, args: &[Arg], lang: Lang, out: &mut String) {
     append(rest, lang, out);
 }
 
-/// Inserts a space between Chinese and Latin letters or digits. A template cannot contain it, because it depends on the
-/// argument: `追加 x=3`, but `追加空条目`.
+/// Inserts a space between Chinese and Latin letters or digits. The template cannot contain the space, because it
+/// depends on the argument: `追加 x=3`, but `追加空条目`.
 fn append(text: &str, lang: Lang, out: &mut String) {
     let is_latin = |letter: char| letter.is_ascii_alphanumeric();
     let is_chinese = |letter: char| ('\u{4e00}'..='\u{9fff}').contains(&letter);
@@ -149,6 +149,7 @@ fn write(arg: &Arg, form: &str, lang: Lang, out: &mut String) {
         Arg::Number(number) => append(&formatted(*number, form), lang, out),
         Arg::Word(word) => append(word, lang, out),
         Arg::Text(text) => text.write(lang, out),
+        Arg::List(texts) if form.starts_with('|') => append(&formatted(texts.len() as u64, form), lang, out),
         Arg::List(texts) => {
             let [comma, and] = lang.about().list;
             for (index, text) in texts.iter().enumerate() {
@@ -178,7 +179,7 @@ fn formatted(number: u64, form: &str) -> String {
     }
 }
 
-/// Thousandths with three digits after the decimal point.
+/// Formats thousandths with three decimal places.
 fn fixed(milli: u64) -> String {
     let digits = (1_000 + milli % 1_000).to_string();
     (milli / 1_000).to_string() + "." + &digits[1..]

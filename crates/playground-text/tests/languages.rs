@@ -77,7 +77,15 @@ const LATIN_IN_CHINESE: &[&str] = &[
     "en",
     "zh",
     "UTF",
+    "PDF",
+    "RTF",
+    "Word",
+    "Diego",
+    "Ongaro",
 ];
+
+/// The topics that quote scenarios, whose keywords are English in every language.
+const QUOTING_TOPICS: &[&str] = &["mistakes", "grammar", "hints", "failures", "situations", "cheat_sheet"];
 
 /// Each text of a language with its name.
 fn texts(lang: Lang) -> Vec<(&'static str, String)> {
@@ -124,19 +132,24 @@ fn no_chinese_is_left_in_english() {
 #[test]
 fn no_english_is_left_in_chinese() {
     let allowed: BTreeSet<&str> = LATIN_IN_CHINESE.iter().copied().collect();
-    for (name, text) in texts(Lang::Zh) {
-        if [
-            "other_language",
-            "switch_language",
-            "tutorial_address",
-            "comparison",
-            "comparison_address",
-        ]
-        .contains(&name)
+    for (topic, name, text) in all(Lang::Zh) {
+        let is_script_line = topic == "cheat_sheet" && name.ends_with("_line");
+        if is_script_line
+            || [
+                "other_language",
+                "switch_language",
+                "tutorial_address",
+                "comparison",
+                "comparison_address",
+            ]
+            .contains(&name)
         {
             continue;
         }
-        let words = words(&text);
+        let mut words = words(&text);
+        if QUOTING_TOPICS.contains(&topic) {
+            words = words.split(['“', '”']).step_by(2).collect::<Vec<_>>().join(" ");
+        }
         for word in words.split(|letter: char| !letter.is_ascii_alphabetic()) {
             let is_key = word.len() <= 1;
             assert!(is_key || allowed.contains(word), "{name}: {word} in {text}");

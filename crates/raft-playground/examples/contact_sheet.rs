@@ -86,8 +86,8 @@ fn main() -> Result<(), Box<dyn Error>> {
     let mut pages = SIZES
         .map(|_| String::from("<!doctype html><meta charset=utf-8><body style='display:flex;flex-wrap:wrap;gap:8px'>"));
     for (name, scenario, ms) in moments() {
-        let played = ScenarioRun::new(&format!("title: {name}\n{scenario}\nat 2 s: heal"), lang)
-            .and_then(|run| run.finish(lang));
+        let played =
+            ScenarioRun::new(&format!("title: {name}\n{scenario}\nat 2 s: heal")).and_then(|run| run.finish(lang));
         let example = Rc::new(played.map_err(|why| format!("{name}: {}", why.text(lang)))?.example);
         let mut session = Session::new(0);
         session.update(Action::OpenExample { example, stop: 0 });

@@ -295,7 +295,7 @@ fn a_tampered_proof_is_rejected_with_a_reason() {
 fn anybody_can_write_a_puzzle() {
     let text = "title: Mine\ngoal: nobody leads for 100 ms\nmay: pause, crash\nmoves: 1\nservers: 3\n\
         at 0 ms: time out S1\nwhen S1 has all matched: say: Go.\nsolution: crash S1";
-    let played = ScenarioRun::new(text, Lang::En).unwrap().finish(Lang::En).unwrap();
+    let played = ScenarioRun::new(text).unwrap().finish(Lang::En).unwrap();
     assert_eq!(played.failure, None);
     let mut session = open(Rc::new(played.example));
     session.update(Action::Toggle { server: 1 });
@@ -479,7 +479,7 @@ fn the_question_about_timers_waits_until_the_last_heartbeat_has_arrived() {
 #[test]
 fn a_click_on_a_server_makes_the_only_move_that_a_puzzle_allows() {
     let text = "title: One move\nservers: 3\ngoal: S3 leads\nmay: time out\nat 10 ms:\n say: Elect S3.\n";
-    let played = ScenarioRun::new(text, Lang::En).and_then(|run| run.finish(Lang::En));
+    let played = ScenarioRun::new(text).and_then(|run| run.finish(Lang::En));
     let mut session = open(Rc::new(played.unwrap().example));
     session.update(Action::Toggle { server: 3 });
     assert_eq!(session.scene().servers[2].role, Role::Candidate);

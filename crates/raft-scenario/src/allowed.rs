@@ -1,7 +1,8 @@
 //! What a puzzle allows the reader to do, and how moves are counted.
 //!
-//! Both follow from the recorded commands alone, so a link can be checked like a reader's clicks.
+//! Both depend only on the recorded commands, so a link is checked in the same way as a reader's clicks.
 
+use playground_text::grammar;
 use raft_core::{Change, NodeId};
 
 use crate::error::ParseError;
@@ -11,7 +12,6 @@ use raft_sim::{Command, Links, Moment, Operation};
 
 /// A kind of command.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[expect(missing_docs, reason = "`NAMES` has their words")]
 pub enum Tool {
     Crash,
     Restart,
@@ -63,19 +63,18 @@ const BEYOND_EVERYTHING: [Tool; 3] = [Tool::EraseDisks, Tool::Rules, Tool::Optio
 /// The commands of one click are at most this many microseconds apart, because the timeline rounds their times.
 const CLICK_US_MAX: u64 = 100;
 
-/// What a puzzle allows.
+/// A puzzle's `may:` line.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Allowed {
     /// Whether the puzzle says "everything".
     pub is_everything: bool,
-    /// In the order of the puzzle.
+    /// In the order in which the puzzle lists them.
     pub permits: Vec<Permit>,
 }
 
-/// A tool that is allowed.
+/// An allowed tool, with its limits.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Permit {
-    /// The tool.
     pub tool: Tool,
     /// The maximum number of moves with this tool; `None` if there is no limit.
     pub times_max: Option<u64>,
@@ -88,7 +87,6 @@ pub struct Permit {
 pub struct Objection {
     /// The number of the move, from 1.
     pub nth: u64,
-    /// The tool that the move uses.
     pub tool: Tool,
     /// The limit that the move exceeds; `None` if the tool is not allowed at all.
     pub limit: Option<Limit>,
@@ -104,7 +102,7 @@ pub enum Limit {
 }
 
 impl Allowed {
-    /// "crash once, cut links except those of S4".
+    /// Parses a list like "crash once, cut links except those of S4".
     pub(crate) fn parse(line: &mut Line<'_>) -> Result<Allowed, ParseError> {
         let mut allowed = Allowed {
             is_everything: false,
@@ -123,7 +121,6 @@ impl Allowed {
         }
     }
 
-    /// The permit for a tool, if there is one.
     pub fn permit(&self, tool: Tool) -> Option<Permit> {
         let named = self.permits.iter().find(|permit| permit.tool == tool).cloned();
         let is_included = self.is_everything && !BEYOND_EVERYTHING.contains(&tool);
@@ -134,14 +131,14 @@ impl Allowed {
         }))
     }
 
-    /// How many moves are allowed in all; `None` if a tool has no limit.
+    /// The total number of allowed moves; `None` if a tool has no limit.
     pub(crate) fn moves_max(&self) -> Option<u64> {
         let mut limits = self.permits.iter().map(|permit| permit.times_max);
         let total = limits.try_fold(0, |total: u64, times| total.checked_add(times?));
         total.filter(|_| !self.is_everything)
     }
 
-    /// How many moves these commands are. A move is what one click can do: both directions of a link, for example, and
+    /// Counts the moves in these commands. A move is what one click can do: both directions of a link, for example, and
     /// where partitions are allowed, all links that change at one moment.
     ///
     /// # Errors
@@ -193,13 +190,13 @@ impl Allowed {
 impl Permit {
     fn parse(line: &mut Line<'_>) -> Result<Permit, ParseError> {
         let named = NAMES.iter().find(|(names, _)| line.accept_any(names));
-        let &(_, tool) = named.ok_or_else(|| line.expected("a kind of move, like \"crash\" or \"cut links\""))?;
+        let &(_, tool) = named.ok_or_else(|| line.expected(grammar::kind_of_move()))?;
         let times_max = if line.accept("once") {
             Some(1)
         } else if line.accept("twice") {
             Some(2)
         } else if line.is_at_digit() {
-            let times = line.integer("a number")?;
+            let times = line.integer(grammar::number())?;
             line.expect("times")?;
             Some(times)
         } else {
@@ -212,7 +209,7 @@ impl Permit {
             except = match ServerSelector::parse_joined(line)? {
                 ServerSelector::Server(id) => vec![id],
                 ServerSelector::List(ids) => ids,
-                _ => return Err(start.expected("a list of servers")),
+                _ => return Err(start.expected(grammar::list_of_servers())),
             };
         }
         Ok(Permit {
@@ -224,7 +221,6 @@ impl Permit {
 }
 
 impl Tool {
-    /// The tool that a command uses.
     pub fn of(command: &Command) -> Tool {
         match command {
             Command::Crash { .. } | Command::CrashWhileWriting { .. } | Command::FailWrite { .. } => Tool::Crash,
@@ -261,7 +257,7 @@ impl Tool {
     }
 }
 
-/// The link that a command changes, if it is a single one.
+/// The link that a command changes, if it changes exactly one.
 fn link(command: &Command) -> Option<(NodeId, NodeId)> {
     match *command {
         Command::Cut { from, to } | Command::Heal { from, to } => Some((from, to)),
@@ -287,7 +283,7 @@ fn is_other_half(first: &Command, second: &Command) -> bool {
     }
 }
 
-/// Whether a command can affect a server or one of its links. One that names no server can affect all.
+/// Whether a command can affect a server or one of its links. A command that names no server can affect any.
 fn touches(command: &Command, server: NodeId) -> bool {
     match (command, link(command)) {
         (_, Some((from, to))) => from == server || to == server,

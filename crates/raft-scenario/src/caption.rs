@@ -21,11 +21,9 @@ use raft_sim::{Moment, World};
 /// The narration of one moment.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Caption {
-    /// The caption's text.
     pub text: LocalizedText,
     /// Whether it is a question that the next caption answers.
     pub is_question: bool,
-    /// What to highlight.
     pub look_at: Vec<Highlight>,
     /// The possible answers to the question.
     pub choices: Vec<Choice>,
@@ -36,30 +34,24 @@ pub struct Caption {
 /// Something that a caption highlights.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Highlight {
-    /// Servers.
     Servers(ServerSelector),
-    /// An entry, in all logs.
+    /// The entry at this index, in every log.
     Entry(Index),
-    /// A client.
     Client(ClientId),
 }
 
-/// A caption with its moment in the history that was played.
+/// A caption, placed at its moment in the played history.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Stop {
-    /// When the caption appears.
     pub moment: Moment,
-    /// The caption's text.
     pub text: LocalizedText,
     /// Whether it is a question that the next caption answers.
     pub is_question: bool,
-    /// The line of the last `when` before the caption, if what it waited for did not happen.
+    /// The line of the last `when` before the caption, if that `when` timed out.
     pub missed_line: Option<usize>,
-    /// The highlighted servers.
+    /// This field and the next two hold what the caption highlights.
     pub servers: Vec<NodeId>,
-    /// The highlighted entries.
     pub entries: Vec<Index>,
-    /// The highlighted clients.
     pub clients: Vec<ClientId>,
     /// The possible answers to the question.
     pub choices: Vec<LocalizedText>,
@@ -72,8 +64,10 @@ pub struct Stop {
 /// What a line adds to the captions of a step.
 pub(crate) enum CaptionLine {
     /// Text, in the rest of the line and in the more deeply indented lines below.
-    Words { is_chinese: bool, is_question: bool },
-    /// What to highlight.
+    Words {
+        is_chinese: bool,
+        is_question: bool,
+    },
     Highlights(Vec<Highlight>),
     /// A possible answer, in the rest of the line.
     Choice,
@@ -154,7 +148,7 @@ impl Caption {
         }
     }
 
-    /// The caption at this moment of the cluster.
+    /// Places the caption at the world's current moment and resolves its highlights.
     ///
     /// # Errors
     ///

@@ -1,5 +1,6 @@
-//! The lines of the head that give servers a log, a term or a vote to start with.
+//! The header lines that give servers an initial log, term or vote.
 
+use playground_text::{grammar, hints};
 use raft_core::NodeId;
 use raft_sim::{Config, ConfigError, InitialDisk, InitialDiskError};
 
@@ -16,7 +17,7 @@ pub(crate) struct DiskLines(Vec<GivenDisk>);
 
 struct GivenDisk {
     disk: InitialDisk,
-    /// For each of [`BEGINNINGS`], the line that gives it.
+    /// For each of [`BEGINNINGS`], the number of the line that sets it.
     lines: [Option<usize>; 3],
 }
 
@@ -41,8 +42,8 @@ impl DiskLines {
             *line = value;
             let GivenDisk { disk, lines } = self.of(server);
             if lines[kind].replace(start.number()).is_some() {
-                let error = start.error(ParseErrorKind::Repeated("this setting"));
-                return Err(error.with_hint("remove one of the two lines"));
+                let error = start.error(ParseErrorKind::Repeated(grammar::this_setting()));
+                return Err(error.with_hint(hints::remove_one()));
             }
             match kind {
                 LOG if line.accept("empty") => {}
@@ -51,7 +52,7 @@ impl DiskLines {
                     disk.log = line.terms();
                     line.expect_sign("]")?;
                 }
-                LOG => return Err(line.expected("the terms of its entries, like \"1 1 2\"")),
+                LOG => return Err(line.expected(grammar::terms_of_entries())),
                 TERM => disk.term = line.term()?,
                 _ => disk.vote = Some(line.server()?),
             }
@@ -87,7 +88,7 @@ impl DiskLines {
         config.choose_initial_terms(&open).map(|()| true)
     }
 
-    /// The line to mark if something is wrong with a server's disk: the one with its log, if there is one.
+    /// The line to blame for an invalid disk: preferably the one that sets the server's log.
     pub(crate) fn line_of(&self, server: NodeId) -> Option<usize> {
         let given = self.0.iter().find(|given| given.disk.server == server)?;
         given.lines.into_iter().flatten().next()

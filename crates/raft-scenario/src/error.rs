@@ -2,7 +2,10 @@
 
 use std::fmt;
 
+use playground_text::{Lang, Text, grammar, mistakes};
 use raft_sim::ConfigError;
+
+use crate::invalid::describe_config_error;
 
 /// Why a text is not a scenario.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -11,48 +14,36 @@ pub struct ParseError {
     pub line: usize,
     /// The column in characters, from 1.
     pub column: usize,
-    /// What is wrong.
     pub kind: ParseErrorKind,
     /// How to fix it, if `kind` does not say.
-    pub hint: Option<String>,
+    pub hint: Option<Text>,
 }
 
-/// What is wrong with a text.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum ParseErrorKind {
-    /// Something else is expected here.
     Expected {
-        /// What is expected. Keywords are in quotation marks.
-        what: String,
-        /// What was found; empty: the end of the line.
+        /// A part of the grammar, or a list of keywords.
+        what: Text,
+        /// Empty at the end of the line.
         found: String,
     },
-    /// There is nothing with this name.
     Unknown {
-        /// What the name should stand for.
-        what: &'static str,
-        /// The name.
+        what: NameKind,
         name: String,
     },
-    /// A colon is missing.
     NoColon,
-    /// A line begins like a comment in another language.
+    /// A line begins with another programming language's comment mark.
     OtherComment {
-        /// How it begins.
         mark: &'static str,
     },
-    /// The unit after a number is missing.
     NoUnit {
-        /// The number.
         number: String,
     },
     /// There is a comma inside a number.
     Comma,
     /// A thousands separator other than a comma is inside a number.
     Thousands,
-    /// A number is too large.
     TooLarge {
-        /// The maximum.
         max: u64,
     },
     /// A time is longer than an hour.
@@ -60,20 +51,20 @@ pub enum ParseErrorKind {
     /// A range of times starts with the longer one.
     ReversedRange,
     /// The same heading or setting appears twice.
-    Repeated(&'static str),
+    Repeated(Text),
     /// A part of the scenario is missing.
-    Missing(&'static str),
+    Missing(Text),
     /// A heading or a setting comes after the first step.
     AfterFirstStep,
-    /// A line is indented, so it continues the line above, which makes no sense.
+    /// A line is indented, but the line above cannot be continued.
     Indented,
-    /// Several servers are to be added or removed by one change.
+    /// One instruction adds or removes several servers.
     OneAtATime,
     /// "never" is followed by a state instead of an event.
     NeverOfState,
     /// A negation follows a group like "everybody", so it could apply to the group or to each of its servers.
     NegatedGroup,
-    /// This setting is the same for all servers.
+    /// The script sets something for some servers that can only be set for all.
     SameForAll,
     /// There is a heartbeat timeout, but the standard election has none.
     Contradiction,
@@ -81,20 +72,33 @@ pub enum ParseErrorKind {
     NumberOfChoices,
     /// A puzzle has no caption before its solution, or several.
     NumberOfTasks,
-    /// The cluster cannot be simulated. The position is that of the first setting that made it invalid.
+    /// The cluster cannot be simulated. The error points to the first setting that made it invalid.
     Config(ConfigError),
 }
 
+/// The things that a script refers to by a fixed name.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum NameKind {
+    Rule,
+    Property,
+    MessageKind,
+}
+
 impl ParseError {
+    /// The position and the [message](ParseError::message).
+    pub fn describe(&self) -> Text {
+        mistakes::at_column(self.line as u64, self.column as u64, self.message())
+    }
+
     /// What is wrong and how to fix it, without the position.
-    pub fn message(&self) -> String {
+    pub fn message(&self) -> Text {
         match &self.hint {
-            Some(hint) => format!("{}; {hint}", self.kind),
-            None => self.kind.to_string(),
+            Some(hint) => mistakes::with_hint(self.kind.text(), hint.clone()),
+            None => self.kind.text(),
         }
     }
 
-    /// An error of a whole line.
+    /// An error that concerns a whole line.
     pub(crate) fn in_line(line: usize, kind: ParseErrorKind) -> ParseError {
         ParseError {
             line,
@@ -104,54 +108,61 @@ impl ParseError {
         }
     }
 
-    /// Adds a hint on how to fix the error.
-    pub(crate) fn with_hint(self, hint: impl Into<String>) -> ParseError {
+    pub(crate) fn with_hint(self, hint: Text) -> ParseError {
         ParseError {
-            hint: Some(hint.into()),
+            hint: Some(hint),
             ..self
         }
     }
 }
 
-/// Quotes a part of the script. Its own quotation marks become full-width ones, which the parser accepts too, so that
-/// [`in_chinese`](crate::in_chinese) can tell where the quotation ends.
-pub(crate) fn quoted(script: &str) -> String {
-    format!("\"{}\"", script.replace(['"', '“', '”'], "＂"))
+impl ParseErrorKind {
+    fn text(&self) -> Text {
+        match self {
+            Self::Expected { what, found } if found.is_empty() => mistakes::line_ends(what.clone()),
+            Self::Expected { what, found } => mistakes::unexpected(what.clone(), found),
+            Self::Unknown { what, name } => match what {
+                NameKind::Rule => mistakes::unknown_rule(name),
+                NameKind::Property => mistakes::unknown_property(name),
+                NameKind::MessageKind => mistakes::unknown_message_kind(name),
+            },
+            Self::NoColon => mistakes::missing(grammar::colon()),
+            Self::NoUnit { number } => mistakes::no_unit(number),
+            Self::OtherComment { mark } => mistakes::other_comment(mark),
+            Self::Thousands => mistakes::thousands(),
+            Self::Comma => mistakes::comma(),
+            Self::TooLarge { max } => mistakes::too_large(*max),
+            Self::TooLong => mistakes::too_long(),
+            Self::ReversedRange => mistakes::reversed_range(),
+            Self::Repeated(what) => mistakes::repeated(what.clone()),
+            Self::Missing(what) => mistakes::missing(what.clone()),
+            Self::AfterFirstStep => mistakes::after_first_step(),
+            Self::Indented => mistakes::indented(),
+            Self::OneAtATime => mistakes::one_at_a_time(),
+            Self::NeverOfState => mistakes::never_of_state(),
+            Self::NegatedGroup => mistakes::negated_group(),
+            Self::SameForAll => mistakes::same_for_all(),
+            Self::Contradiction => mistakes::no_heartbeat_timeout(),
+            Self::NumberOfChoices => mistakes::number_of_choices(),
+            Self::NumberOfTasks => mistakes::number_of_tasks(),
+            Self::Config(error) => describe_config_error(*error),
+        }
+    }
+}
+
+impl NameKind {
+    pub(crate) fn text(self) -> Text {
+        match self {
+            NameKind::Rule => grammar::rule(),
+            NameKind::Property => grammar::property(),
+            NameKind::MessageKind => grammar::message_kind(),
+        }
+    }
 }
 
 impl fmt::Display for ParseError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "line {}, column {}: {}", self.line, self.column, self.message())
-    }
-}
-
-impl fmt::Display for ParseErrorKind {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Self::Expected { what, found } if found.is_empty() => write!(f, "expected {what}, but the line ends"),
-            Self::Expected { what, found } => write!(f, "expected {what}, found {}", quoted(found)),
-            Self::Unknown { what, name } => write!(f, "there is no {what} \"{name}\""),
-            Self::NoColon => f.write_str("a colon is missing"),
-            Self::NoUnit { number } => write!(f, "the unit after {number} is missing"),
-            Self::OtherComment { mark } => write!(f, "a line cannot start with \"{mark}\""),
-            Self::Thousands => f.write_str("a number cannot contain a thousands separator"),
-            Self::Comma => f.write_str("a number cannot contain a comma"),
-            Self::TooLarge { max } => write!(f, "the number is too large: the maximum is {max}"),
-            Self::TooLong => f.write_str("the time is too long: the maximum is one hour (\"3600 s\")"),
-            Self::ReversedRange => f.write_str("the shorter time must come first"),
-            Self::Repeated(what) => write!(f, "{what} appears twice"),
-            Self::Missing(what) => write!(f, "{what} is missing"),
-            Self::AfterFirstStep => f.write_str("this must come before the first step"),
-            Self::Indented => f.write_str("this line is indented, so it belongs to the line above"),
-            Self::OneAtATime => f.write_str("a leader can only add or remove one server at a time"),
-            Self::NeverOfState => f.write_str("\"never\" only works with past events"),
-            Self::NegatedGroup => f.write_str("a negation after a group of servers is ambiguous"),
-            Self::SameForAll => f.write_str("this setting applies to all servers"),
-            Self::Contradiction => f.write_str("the standard election has no heartbeat timeout"),
-            Self::NumberOfChoices => f.write_str("a question needs two to four choices"),
-            Self::NumberOfTasks => f.write_str("exactly one caption, the task, must come before the solution"),
-            Self::Config(error) => error.fmt(f),
-        }
+        f.write_str(&self.describe().text(Lang::En))
     }
 }
 

@@ -2,30 +2,27 @@
 
 use std::fmt;
 
+use playground_text::{Lang, Text, failures, grammar, hints, mistakes};
 use raft_core::{Index, Instant, NodeId, Refusal, SettingsError};
 
 use crate::allowed::Objection;
-use crate::script_of::decimal;
+use crate::invalid::describe_settings_error;
 use raft_sim::Property;
 
-/// A deviation from the script.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Failure {
-    /// The line; zero: the whole script.
+    /// From 1. It is 0 if the failure concerns the whole script.
     pub line: usize,
     /// The text of the line.
     pub text: String,
-    /// When it failed.
     pub at: Instant,
-    /// What failed.
     pub kind: FailureKind,
-    /// The state of the cluster at that time, in the words of a script: what the condition asks about, or else the
-    /// roles of all servers. For a server that does not exist, the servers that do. For a script that was stopped, the
-    /// limit that it exceeded, and how to stay within it. [`in_chinese`](crate::in_chinese) translates it.
-    pub situation: String,
+    /// The part of the cluster's state that the condition asks about, or else each server's role. If a named server
+    /// does not exist, this lists the servers that do. If the script was stopped, it names the exceeded limit and how
+    /// to stay within it.
+    pub situation: Text,
 }
 
-/// What failed.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum FailureKind {
     /// A step timed out. Its actions were carried out anyway.
@@ -34,37 +31,36 @@ pub enum FailureKind {
     TrueTooEarly,
     /// The time of a step had already passed.
     TimePassed,
-    /// An instruction names a server that does not exist, and was not carried out; or it changes links of one that was
-    /// never added.
+    /// An instruction was skipped because it names a server that does not exist, or it changed the links of a server
+    /// that was never added.
     NoServer(NodeId),
-    /// An instruction names a zone that does not exist, and was not carried out.
+    /// An instruction was skipped because it names a zone that does not exist.
     NoZone,
-    /// An instruction asks a server that is down or paused, and was not carried out.
+    /// A request was skipped because its server is down or paused.
     NotActive(NodeId),
     /// A server was told to crash during a disk write but was not writing, so it was left alone.
     NotWriting(NodeId),
-    /// A server refused what an instruction asks it to do.
+    /// A server refused a request.
     Refused {
-        /// The server; `None` if there was no leader.
+        /// `None` if there was no leader.
         by: Option<NodeId>,
-        /// The request, in the words of a script.
+        /// The request as a script would write it.
         request: String,
-        /// The reason.
         why: Refusal,
-        /// If another change is under way: the entry with which it ends.
+        /// The entry that completes the membership change in progress, if there is one.
         wait_for: Option<Index>,
     },
-    /// An instruction matches no server, and was not carried out.
+    /// An instruction was skipped because it matches no server.
     NoMatch,
-    /// An instruction matches no message in flight, and was not carried out.
+    /// An instruction was skipped because it matches no message in flight.
     NoMessage,
-    /// A setting does not fit the others, and was not changed.
+    /// A setting was not changed because it conflicts with the others.
     Settings(SettingsError),
     /// An expectation is false.
     False,
     /// A property was violated unexpectedly.
     Violated(Property),
-    /// The script exceeded the step limit, or another limit that the situation names, and was stopped.
+    /// The script was stopped because it exceeded a limit, which the situation names.
     TooManySteps,
     /// This many of a question's choices are true at the next caption, instead of exactly one.
     TrueChoices(usize),
@@ -78,108 +74,84 @@ pub enum FailureKind {
     SolvesItself,
 }
 
-impl fmt::Display for Failure {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        if self.line > 0 {
-            write!(f, "line {}, ", self.line)?;
-        }
-        write!(f, "at {} ms: ", decimal(self.at.0, 3))?;
-        self.write_message(f)
-    }
-}
-
 impl Failure {
-    /// What failed, without the line, the time and the [situation](Failure::situation).
-    pub fn message(&self) -> String {
-        fmt::from_fn(|f| self.write_message(f)).to_string()
+    /// The line, the time and the [message](Failure::message).
+    pub fn describe(&self) -> Text {
+        match self.line {
+            0 => failures::at_time(self.at.0, self.message()),
+            line => failures::in_line(line as u64, self.at.0, self.message()),
+        }
     }
 
-    fn write_message(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let text = short(&self.text);
+    /// What failed, without the line, the time and the [situation](Failure::situation).
+    pub fn message(&self) -> Text {
+        let script = &short(&self.text);
         match &self.kind {
-            FailureKind::TimedOut => write!(
-                f,
-                "this did not happen in time, so the script continued without it: {text}"
+            FailureKind::TimedOut => failures::timed_out(script),
+            FailureKind::TrueTooEarly => failures::true_too_early(script),
+            FailureKind::TimePassed => failures::time_passed(script),
+            FailureKind::NoServer(id) => failures::no_server(id.0, script),
+            FailureKind::NoZone => failures::no_zone(script),
+            FailureKind::NotActive(id) => failures::not_active(id.0, script),
+            FailureKind::NotWriting(id) => failures::not_writing(id.0, script),
+            FailureKind::Refused { by: None, request, .. } => mistakes::with_hint(
+                failures::no_leader_to(request),
+                hints::wait_with("when the leader has committed an entry of its term"),
             ),
-            FailureKind::TrueTooEarly => {
-                write!(
-                    f,
-                    "this happened before the last \"when\" started waiting, but not since: {text}"
-                )
-            }
-            FailureKind::TimePassed => write!(f, "this time had already passed: {text}"),
-            FailureKind::NoServer(id) => write!(f, "there is no S{id}: {text}"),
-            FailureKind::NoZone => write!(f, "there is no such zone: {text}"),
-            FailureKind::NotActive(id) => write!(f, "S{id} is down or paused: {text}"),
-            FailureKind::NotWriting(id) => {
-                write!(f, "S{id} is not writing; wait with \"when S{id} is writing\": {text}")
-            }
-            FailureKind::Refused { by: None, request, .. } => {
-                let wait = "when the leader has committed an entry of its term";
-                write!(f, "there is no leader to {request}; wait with \"{wait}\"")
-            }
             FailureKind::Refused {
                 by: Some(by),
                 request,
                 why,
                 wait_for,
             } => {
-                write!(f, "S{by} refused to {request}: {}; ", reason(*why))?;
-                match wait_for {
+                let hint = match wait_for {
                     _ if *why == Refusal::NothingCommittedInTerm => {
-                        write!(f, "wait with \"when S{by} has committed an entry of its term\"")
+                        hints::wait_with(&format!("when S{by} has committed an entry of its term"))
                     }
-                    Some(index) => write!(f, "wait with \"when S{by} has committed {index}\""),
-                    None => write!(f, "if that is intended, add \"expect S{by} refused\""),
-                }
+                    Some(index) => hints::wait_with(&format!("when S{by} has committed {index}")),
+                    None => hints::if_intended(&format!("expect S{by} refused")),
+                };
+                mistakes::with_hint(failures::refused(by.0, request, reason(*why)), hint)
             }
-            FailureKind::NoMatch => write!(f, "no server matches at this time: {text}"),
-            FailureKind::NoMessage => write!(
-                f,
-                "no such message is in flight; \"the next\" selects one that is sent later: {text}"
+            FailureKind::NoMatch => failures::no_match(script),
+            FailureKind::NoMessage => failures::no_message(script),
+            FailureKind::Settings(error) => failures::cannot_set(describe_settings_error(*error), script),
+            FailureKind::False => failures::not_true(script),
+            FailureKind::Violated(property) => mistakes::with_hint(
+                failures::violated(property.id()),
+                hints::if_intended(&format!("expect violated {}", property.id())),
             ),
-            FailureKind::Settings(error) => write!(f, "this cannot be set because {error}: {text}"),
-            FailureKind::False => write!(f, "this is not true: {text}"),
-            FailureKind::Violated(property) => {
-                let id = property.id();
-                write!(
-                    f,
-                    "{id} was violated; if that is intended, add \"expect violated {id}\""
-                )
-            }
-            FailureKind::TrueChoices(count) => {
-                write!(
-                    f,
-                    "exactly one choice must be true at the next caption, but {count} are: {text}"
-                )
-            }
-            FailureKind::NotSolved => f.write_str("the solution does not reach the goal"),
-            FailureKind::NotAllowed(Objection { nth, tool, .. }) => {
-                write!(f, "\"may\" does not allow move {nth} of the solution: {}", tool.name())
-            }
-            FailureKind::OtherMoves(moves) => {
-                write!(
-                    f,
-                    "the solution has a different number of moves; write \"moves: {moves}\""
-                )
-            }
-            FailureKind::SolvesItself => f.write_str("the goal is reached without making a move"),
-            FailureKind::TooManySteps => write!(f, "the script was stopped here because it exceeded a limit: {text}"),
+            FailureKind::TrueChoices(count) => failures::true_choices(*count as u64, script),
+            FailureKind::NotSolved => failures::not_solved(),
+            FailureKind::NotAllowed(Objection { nth, tool, .. }) => failures::not_allowed(*nth, tool.name()),
+            FailureKind::OtherMoves(moves) => mistakes::with_hint(
+                failures::other_moves(),
+                hints::write(grammar::quoted(&format!("moves: {moves}"))),
+            ),
+            FailureKind::SolvesItself => failures::solves_itself(),
+            FailureKind::TooManySteps => failures::stopped(script),
         }
     }
 }
 
-/// Why a server refused. "It" is the server.
-fn reason(why: Refusal) -> String {
+impl fmt::Display for Failure {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(&self.describe().text(Lang::En))
+    }
+}
+
+fn reason(why: Refusal) -> Text {
     match why {
-        Refusal::NotLeader { leader: Some(leader) } => format!("it is not the leader; the leader is S{leader}"),
-        Refusal::NotLeader { leader: None } => "it is not the leader and does not know who is".to_string(),
-        Refusal::Transferring { to } => format!("it is transferring leadership to S{to}"),
-        Refusal::ChangeUnderWay { index } => format!("the membership change in entry {index} is still in progress"),
-        Refusal::NothingCommittedInTerm => "it has not committed an entry in its term yet".to_string(),
-        Refusal::NoVoters => "no voters would be left".to_string(),
-        Refusal::NotAVoter => "only another voter can become leader".to_string(),
-        Refusal::NoChange | Refusal::NoLeases | Refusal::TooMuchUncommitted { .. } => why.to_string(),
+        Refusal::NotLeader { leader: Some(leader) } => failures::other_leader(leader.0),
+        Refusal::NotLeader { leader: None } => failures::unknown_leader(),
+        Refusal::Transferring { to } => failures::transferring(to.0),
+        Refusal::ChangeUnderWay { index } => failures::change_under_way(index.0),
+        Refusal::NothingCommittedInTerm => failures::nothing_committed(),
+        Refusal::NoVoters => failures::no_voters(),
+        Refusal::NotAVoter => failures::not_a_voter(),
+        Refusal::NoChange => failures::no_change(),
+        Refusal::NoLeases => failures::no_leases(),
+        Refusal::TooMuchUncommitted { bytes } => failures::too_much_uncommitted(bytes),
     }
 }
 

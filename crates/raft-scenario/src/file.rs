@@ -1,20 +1,20 @@
 //! Decodes a scenario file in any common encoding, for the command line and the page. The caller supplies the decoder
 //! and the guess, so that the page needs no encoding tables until a file does.
 
+use playground_text::{Text, grammar, hints, mistakes};
+
 const UTF_8: &str = "UTF-8";
 const UTF_16LE: &str = "UTF-16LE";
 const UTF_16BE: &str = "UTF-16BE";
 
-/// Decodes bytes in the encoding with this label of the Encoding Standard, without a byte order mark. `None` if they
-/// are not valid there.
+/// Decodes bytes and removes any byte order mark. The encoding is given by its label in the Encoding Standard. Returns
+/// `None` if the bytes are invalid in that encoding.
 pub type Decoder<'a> = &'a dyn Fn(&str, &[u8]) -> Option<String>;
 
-/// A decoded file.
 #[derive(Debug, PartialEq)]
 pub struct DecodedFile {
-    /// Its text.
     pub text: String,
-    /// The label of its encoding.
+    /// A label from the Encoding Standard, such as `GBK`.
     pub encoding: String,
     /// Whether the encoding was guessed from the content.
     pub is_guess: bool,
@@ -26,17 +26,8 @@ const BYTE_ORDER_MARKS: [(&[u8], &str); 3] = [
     (b"\xfe\xff", UTF_16BE),
 ];
 
-/// The first bytes of other file formats, with a description.
-const NO_TEXTS: &[(&[u8], &str)] = &[
-    (b"PK\x03\x04", "a word processor document or an archive"),
-    (b"{\\rtf", "a rich text (RTF) document"),
-    (b"\xd0\xcf\x11\xe0", "a word processor document"),
-    (b"%PDF", "a PDF"),
-    (b"\xff\xfe\0\0", "saved as UTF-32"),
-    (b"\0\0\xfe\xff", "saved as UTF-32"),
-];
-
-/// Old Chinese encodings, each with the headings of a scenario. These are better evidence than a guess.
+/// Legacy Chinese encodings, each with a scenario's headings in its script. Finding a heading is better evidence than a
+/// guess.
 const CHINESE: &[(&str, [&str; 2])] = &[("GBK", ["标题", "说明"]), ("Big5", ["標題", "說明"])];
 
 /// Decodes a file. `guess` is the label of its likeliest encoding, in case it is not Unicode.
@@ -44,7 +35,7 @@ const CHINESE: &[(&str, [&str; 2])] = &[("GBK", ["标题", "说明"]), ("Big5", 
 /// # Errors
 ///
 /// A message for the person who saved the file.
-pub fn decode(bytes: &[u8], decoder: Decoder<'_>, guess: &str) -> Result<DecodedFile, String> {
+pub fn decode(bytes: &[u8], decoder: Decoder<'_>, guess: &str) -> Result<DecodedFile, Text> {
     let decode = |encoding: &str, is_guess| {
         decoder(encoding, bytes).map(|text| DecodedFile {
             text,
@@ -52,11 +43,12 @@ pub fn decode(bytes: &[u8], decoder: Decoder<'_>, guess: &str) -> Result<Decoded
             is_guess,
         })
     };
-    if let Some((_, what)) = NO_TEXTS.iter().find(|(start, _)| bytes.starts_with(start)) {
-        return Err(format!("line 1: the file is {what}; save it as UTF-8 plain text"));
+    if let Some(format) = other_format(bytes) {
+        return Err(mistakes::in_line(1, mistakes::with_hint(format, hints::save_as_text())));
     }
     if bytes.iter().all(u8::is_ascii_whitespace) {
-        return Err("line 1: the file is empty; begin with a line like \"title: My first scenario\"".to_string());
+        let hint = hints::begin_with_line(grammar::quoted("title: My first scenario"));
+        return Err(mistakes::in_line(1, mistakes::with_hint(mistakes::empty_file(), hint)));
     }
     if let Some(&(_, encoding)) = BYTE_ORDER_MARKS.iter().find(|(mark, _)| bytes.starts_with(mark)) {
         return decode(encoding, false).ok_or_else(|| broken(bytes, encoding));
@@ -66,9 +58,7 @@ pub fn decode(bytes: &[u8], decoder: Decoder<'_>, guess: &str) -> Result<Decoded
     }
     if let Some(zero) = bytes.iter().position(|byte| *byte == 0) {
         let line = bytes[..zero].iter().filter(|byte| **byte == b'\n').count() + 1;
-        return Err(format!(
-            "line {line}: the file is damaged: it contains a null byte; retype the line"
-        ));
+        return Err(mistakes::in_line(line as u64, mistakes::null_byte()));
     }
     if let Some(saved) = decode(UTF_8, false) {
         return Ok(saved);
@@ -80,6 +70,18 @@ pub fn decode(bytes: &[u8], decoder: Decoder<'_>, guess: &str) -> Result<Decoded
         .find_map(|(encoding, headings)| decode(encoding, true).filter(|saved| has_headings(saved, headings)));
     let likely = || decode(guess, true).filter(|_| !is_damaged_utf_8(bytes));
     known.or_else(likely).ok_or_else(|| broken(bytes, UTF_8))
+}
+
+/// Recognizes other file formats by their first bytes.
+fn other_format(bytes: &[u8]) -> Option<Text> {
+    Some(match bytes {
+        [b'P', b'K', 3, 4, ..] => mistakes::archive(),
+        [b'{', b'\\', b'r', b't', b'f', ..] => mistakes::rich_text(),
+        [0xd0, 0xcf, 0x11, 0xe0, ..] => mistakes::document(),
+        [b'%', b'P', b'D', b'F', ..] => mistakes::pdf(),
+        [0xff, 0xfe, 0, 0, ..] | [0, 0, 0xfe, 0xff, ..] => mistakes::utf_32(),
+        _ => return None,
+    })
 }
 
 /// A script is mostly ASCII, so in UTF-16 every other byte is zero.
@@ -102,18 +104,16 @@ fn is_damaged_utf_8(bytes: &[u8]) -> bool {
     4 * invalid < bytes.iter().filter(|byte| !byte.is_ascii()).count()
 }
 
-/// The position of the first invalid byte, and how to fix it.
-fn broken(bytes: &[u8], encoding: &'static str) -> String {
+/// The error for an invalid file. For UTF-8, it quotes the line with the first invalid byte.
+fn broken(bytes: &[u8], encoding: &'static str) -> Text {
     let first = match std::str::from_utf8(bytes) {
         Err(error) if encoding == UTF_8 => error.valid_up_to(),
-        _ => {
-            return format!("the file is damaged: part of it is not valid {encoding}; save it as UTF-8");
-        }
+        _ => return mistakes::invalid_encoding(encoding),
     };
     let before = String::from_utf8_lossy(&bytes[..first]);
     let line = before.matches('\n').count() + 1;
     let end = bytes[first..].iter().position(|byte| matches!(byte, b'\n' | b'\r'));
     let start = before.rfind('\n').map_or(0, |start| start + 1);
     let text = String::from_utf8_lossy(&bytes[start..end.map_or(bytes.len(), |end| first + end)]).into_owned();
-    format!("line {line}: \"{text}\" has characters that cannot be read; save the file as UTF-8")
+    mistakes::in_line(line as u64, mistakes::unreadable(&text))
 }

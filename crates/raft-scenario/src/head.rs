@@ -1,11 +1,13 @@
-//! The head of a scenario: titles, texts and settings.
+//! A scenario's header: titles, texts and settings.
 
+use playground_text::{Text, grammar, hints};
 use raft_core::Instant;
 
 use crate::disks::DiskLines;
-use crate::error::{ParseError, ParseErrorKind, quoted};
+use crate::error::{ParseError, ParseErrorKind};
 use crate::instruction::Instruction;
 use crate::line::Line;
+use crate::lists::one_of;
 use crate::setting::Setting;
 use crate::task::Task;
 use crate::{Caption, LocalizedText, Puzzle, Question, Scenario, ScriptAction, ScriptStep, When};
@@ -19,9 +21,9 @@ pub(crate) struct Head {
     title: PartialText,
     text: PartialText,
     keywords: PartialText,
-    /// Questions and answers in English and Chinese, each kind in its order.
+    /// The English questions, Chinese questions, English answers and Chinese answers, each in the order written.
     questions: [Vec<Option<String>>; 4],
-    /// The lines where they begin.
+    /// The line number of each text in `questions`.
     lines_of_questions: [Vec<usize>; 4],
     /// Each setting with its line.
     settings: Vec<(usize, Setting)>,
@@ -51,25 +53,35 @@ struct PartialText {
     zh: Option<String>,
 }
 
-/// An accessor for a text field of the head, in one language.
+/// Selects one of the header's texts, in one language.
 pub(crate) type TextField = fn(&mut Head) -> &mut Option<String>;
 
-/// The headings of titles and texts, and what an error calls them.
-pub(crate) const HEADINGS: &[(&[&str], &str, TextField)] = &[
-    (&["title"], "the title", |head| &mut head.title.en),
-    (&["标题", "標題"], "the Chinese title", |head| &mut head.title.zh),
-    (&["text", "description"], "the description", |head| &mut head.text.en),
-    (&["说明", "說明"], "the Chinese description", |head| {
+/// A heading's spellings, what an error calls it, and the text that it sets.
+type Heading = (&'static [&'static str], fn() -> Text, TextField);
+
+const HEADINGS: &[Heading] = &[
+    (&["title"], grammar::title, |head| &mut head.title.en),
+    (&["标题", "標題"], grammar::chinese_title, |head| &mut head.title.zh),
+    (&["text", "description"], grammar::description, |head| &mut head.text.en),
+    (&["说明", "說明"], grammar::chinese_description, |head| {
         &mut head.text.zh
     }),
-    (&["keywords"], "the keyword list", |head| &mut head.keywords.en),
-    (&["关键词", "關鍵詞"], "the Chinese keyword list", |head| {
+    (&["keywords"], grammar::keywords, |head| &mut head.keywords.en),
+    (&["关键词", "關鍵詞"], grammar::chinese_keywords, |head| {
         &mut head.keywords.zh
     }),
-    (&["hint"], "the hint", |head| &mut head.puzzle.hint.en),
-    (&["提示"], "the Chinese hint", |head| &mut head.puzzle.hint.zh),
-    (&["learned"], "\"learned\"", |head| &mut head.puzzle.learned.en),
-    (&["收获", "收穫"], "\"收获\"", |head| &mut head.puzzle.learned.zh),
+    (&["hint"], grammar::hint, |head| &mut head.puzzle.hint.en),
+    (&["提示"], grammar::chinese_hint, |head| &mut head.puzzle.hint.zh),
+    (
+        &["learned"],
+        || grammar::quoted("learned"),
+        |head| &mut head.puzzle.learned.en,
+    ),
+    (
+        &["收获", "收穫"],
+        || grammar::quoted("收获"),
+        |head| &mut head.puzzle.learned.zh,
+    ),
 ];
 
 /// The headings that can appear several times.
@@ -80,7 +92,7 @@ const REPEATABLE: [(&[&str], TextField); 4] = [
     (&["回答", "答案"], |head| last(&mut head.questions[3])),
 ];
 
-/// The last text of a list. An empty list gets a first one.
+/// The last text in a list. If the list is empty, this adds one.
 fn last(texts: &mut Vec<Option<String>>) -> &mut Option<String> {
     if texts.is_empty() {
         texts.push(None);
@@ -89,7 +101,7 @@ fn last(texts: &mut Vec<Option<String>>) -> &mut Option<String> {
     &mut texts[position]
 }
 
-/// The names of all headings. A line that begins with one belongs to the head.
+/// The names of all headings. A line that begins with one belongs to the header.
 pub(crate) fn heading_names() -> impl Iterator<Item = &'static str> {
     let once = HEADINGS.iter().flat_map(|(names, ..)| *names);
     once.chain(REPEATABLE.iter().flat_map(|(names, _)| *names)).copied()
@@ -99,7 +111,7 @@ pub(crate) fn heading_names() -> impl Iterator<Item = &'static str> {
 #[derive(Clone, Copy)]
 pub(crate) enum Continuation {
     Nothing,
-    /// A line of the head that has an error.
+    /// A header line that has an error.
     Mistake,
     Text(TextField),
     Step,
@@ -110,10 +122,9 @@ pub(crate) enum Continuation {
     },
 }
 
-/// The error for a line that repeats an earlier one.
-fn repeated(start: Line<'_>, what: &'static str) -> ParseError {
+fn repeated(start: Line<'_>, what: Text) -> ParseError {
     let error = start.error(ParseErrorKind::Repeated(what));
-    error.with_hint("remove one of the two lines")
+    error.with_hint(hints::remove_one())
 }
 
 impl Head {
@@ -124,7 +135,7 @@ impl Head {
                 line.expect_colon(&start)?;
                 let text = of(self);
                 if text.is_some() {
-                    return Err(repeated(start, what));
+                    return Err(repeated(start, what()));
                 }
                 *text = Some(line.rest_as_written().to_string());
                 return Ok(Continuation::Text(*of));
@@ -152,20 +163,20 @@ impl Head {
         }
         if line.accept("moves") {
             line.expect_colon(&start)?;
-            if self.puzzle.moves.replace(line.integer("a number")?).is_some() {
-                return Err(repeated(start, "\"moves\""));
+            if self.puzzle.moves.replace(line.integer(grammar::number())?).is_some() {
+                return Err(repeated(start, grammar::quoted("moves")));
             }
         } else if line.accept("seed") {
             line.expect_colon(&start)?;
-            let seed = line.integer_up_to(u64::MAX, "a number")?;
+            let seed = line.integer_up_to(u64::MAX, grammar::number())?;
             if self.seed.replace(seed).is_some() {
-                return Err(repeated(start, "the seed"));
+                return Err(repeated(start, grammar::seed()));
             }
         } else if line.accept("patience") {
             line.expect_colon(&start)?;
             let us = line.time_us()?;
             if self.wait_us_max.replace(us).is_some() {
-                return Err(repeated(start, "the patience setting"));
+                return Err(repeated(start, grammar::patience()));
             }
         } else if Instruction::is_change_of_links(start) {
             let change = Instruction::parse_link_change(line)?.expect("it begins so");
@@ -174,17 +185,15 @@ impl Head {
                 .push((start.number(), text, ScriptAction::Do(change)));
         } else {
             let (setting, whose) = Setting::parse(line)?.ok_or_else(|| {
-                let what = "a setting, like \"servers: 3\", or a step, like \"at 0 ms:\" or \"when S1 leads:\"";
+                let what = grammar::setting_or_step();
                 let error = hint_at_time(start, start.expected(what));
                 let written = start.rest_as_written();
                 let is_first = self.title.en.is_none() && self.title.zh.is_none() && self.settings.is_empty();
                 match continues {
                     Continuation::Nothing if is_prose && is_first && error.hint.is_none() => {
-                        error.with_hint(format!("write {}", quoted(&format!("title: {written}"))))
+                        error.with_hint(hints::write(grammar::quoted(&format!("title: {written}"))))
                     }
-                    Continuation::Text(_) if is_prose && error.hint.is_none() => {
-                        error.with_hint("indent continuation lines")
-                    }
+                    Continuation::Text(_) if is_prose && error.hint.is_none() => error.with_hint(hints::indent()),
                     _ => error,
                 }
             })?;
@@ -198,7 +207,7 @@ impl Head {
             let is_same = |other: &Setting| std::mem::discriminant(other) == std::mem::discriminant(&setting);
             let mut others = self.settings.iter().map(|(_, other)| other);
             if others.clone().any(is_same) {
-                return Err(repeated(start, "this setting"));
+                return Err(repeated(start, grammar::this_setting()));
             }
             if others.any(|other| other.contradicts(&setting)) {
                 return Err(start.error(ParseErrorKind::Contradiction));
@@ -217,7 +226,7 @@ impl Head {
             return Ok(false);
         }
         if self.puzzle.solution.replace(start.number()).is_some() {
-            return Err(repeated(start, "the solution"));
+            return Err(repeated(start, grammar::solution()));
         }
         match script.iter().flat_map(ScriptStep::captions).count() {
             1 => Ok(true),
@@ -228,16 +237,16 @@ impl Head {
     pub(crate) fn finish(self, mut script: Vec<ScriptStep>, last_line: usize) -> Result<Scenario, ParseError> {
         let (mut config, has_chosen_terms) = self.config()?;
         let title = self.title.words().ok_or_else(|| {
-            let hint = "begin with a line like \"title: My first scenario\" or \"标题: 第一个场景\"";
-            missing(1, "the title", hint)
+            let hint = hints::begin_with_line(one_of(&["title: My first scenario", "标题: 第一个场景"]));
+            missing(1, grammar::title(), hint)
         })?;
         let first_unpaired_line = first_unpaired_line(&self.lines_of_questions);
         let questions = questions(self.questions).ok_or_else(|| {
-            let hint = "each question needs an answer in the same languages";
-            missing(first_unpaired_line.unwrap_or(last_line), "an answer", hint)
+            let hint = hints::pair_questions();
+            missing(first_unpaired_line.unwrap_or(last_line), grammar::answer(), hint)
         })?;
         if script.is_empty() && !config.initial_disks.is_empty() {
-            // Given logs are worth looking at even before anything happens.
+            // Initial logs are worth looking at even without a script.
             script.push(ScriptStep {
                 line: last_line,
                 text: String::new(),
@@ -247,8 +256,8 @@ impl Head {
             });
         }
         if script.is_empty() {
-            let hint = "add a step, like \"at 0 ms: time out S1\"";
-            return Err(missing(last_line, "the script", hint));
+            let hint = hints::add_step();
+            return Err(missing(last_line, grammar::script(), hint));
         }
         if let Some((line, text, _)) = self.initial_actions.first() {
             let first = ScriptStep {
@@ -261,7 +270,7 @@ impl Head {
             script.insert(0, first);
         }
         let puzzle = self.puzzle.finish(&mut script, last_line)?;
-        // A stored solution counts only for the very cluster in which it was found.
+        // A stored solution is only valid for exactly the cluster in which it was found.
         config.former_leaders_answer = puzzle.is_none();
         Ok(Scenario {
             puzzle,
@@ -281,12 +290,13 @@ impl Head {
     /// setting after which the same error occurred. Also returns whether the servers' terms were chosen.
     fn config(&self) -> Result<(Config, bool), ParseError> {
         let mut config = Config {
-            // A script names no release. `Attempts` lowers this for one that fails.
+            // A script does not name its release, so `Attempts` tries smaller reserves if the script fails.
             manual_retention: raft_core::Retention::ForNextLeader,
             ..Config::default()
         };
         let mut errors = Vec::new();
-        // Zones set the number of servers too. They come first, so that a different number is reported.
+        // Zones set the number of servers too. They are applied first, so that a conflicting `servers:` is reported
+        // instead of overwritten.
         let (zones, others): (Vec<_>, Vec<_>) = self
             .settings
             .iter()
@@ -311,7 +321,8 @@ impl Head {
                     && of_disk.server.0 > config.servers
                 {
                     let last = config.initial_disks.iter().map(|disk| disk.server).max();
-                    mistake = mistake.with_hint(format!("write \"servers: {}\"", last.unwrap_or(of_disk.server)));
+                    let setting = format!("servers: {}", last.unwrap_or(of_disk.server));
+                    mistake = mistake.with_hint(hints::write(grammar::quoted(&setting)));
                 }
                 Err(mistake)
             }
@@ -319,7 +330,7 @@ impl Head {
     }
 }
 
-fn missing(line: usize, what: &'static str, hint: &str) -> ParseError {
+fn missing(line: usize, what: Text, hint: Text) -> ParseError {
     ParseError::in_line(line, ParseErrorKind::Missing(what)).with_hint(hint)
 }
 
@@ -331,13 +342,12 @@ impl PuzzleLines {
         if !has_lines && hint.is_none() && learned.is_none() && self.solution.is_none() {
             return Ok(None);
         }
-        let lacks =
-            |line, what, example: &str| missing(line, what, &format!("a puzzle needs a line like \"{example}\""));
+        let lacks = |line, what, example: &str| missing(line, what, hints::puzzle_needs(example));
         if self.task.goals.is_empty() {
-            return Err(lacks(1, "the goal", "goal: S3 leads"));
+            return Err(lacks(1, grammar::goal(), "goal: S3 leads"));
         }
         if self.task.allowed.is_none() {
-            return Err(lacks(1, "\"may\"", "may: crash, restart"));
+            return Err(lacks(1, grammar::quoted("may"), "may: crash, restart"));
         }
         if self.solution.is_none() {
             check_ends_with_task(script, last_line)?;
@@ -351,7 +361,9 @@ impl PuzzleLines {
         };
         let has_goals = |(line, caption): (usize, &Caption)| caption.task.goals.first().map(|_| line);
         if let Some(line) = script.iter().flat_map(ScriptStep::captions).find_map(has_goals) {
-            return Err(ParseError::in_line(line, ParseErrorKind::Repeated("the goal")).with_hint("move it up"));
+            return Err(
+                ParseError::in_line(line, ParseErrorKind::Repeated(grammar::goal())).with_hint(hints::move_up())
+            );
         }
         let mut actions = script.iter_mut().flat_map(|step| &mut step.actions);
         if let Some((_, _, ScriptAction::Say(caption))) =
@@ -368,13 +380,13 @@ fn check_ends_with_task(script: &[ScriptStep], last_line: usize) -> Result<(), P
     let actions = script.iter().flat_map(|step| &step.actions);
     let mut actions = actions.skip_while(|(.., action)| !matches!(action, ScriptAction::Say(_)));
     if actions.next().is_none() {
-        let hint = "a puzzle needs a line like \"say: Make S3 the leader.\"";
-        return Err(missing(last_line, "the task", hint));
+        let hint = hints::puzzle_needs("say: Make S3 the leader.");
+        return Err(missing(last_line, grammar::task(), hint));
     }
     match actions.find(|(.., action)| matches!(action, ScriptAction::Do(_) | ScriptAction::Say(_))) {
         Some((line, ..)) => {
-            let hint = "write \"solution:\" above the steps that follow the task";
-            Err(missing(*line, "the solution", hint))
+            let hint = hints::mark_solution();
+            Err(missing(*line, grammar::solution(), hint))
         }
         None => Ok(()),
     }
@@ -430,7 +442,7 @@ fn questions([en, zh, answers_en, answers_zh]: [Vec<Option<String>>; 4]) -> Opti
     (0..en.len().max(zh.len())).map(question).collect()
 }
 
-/// A better error if the line begins with a time without "at" or "+".
+/// Adds a hint if the line begins with a time that lacks "at" or "+".
 pub(crate) fn hint_at_time(start: Line<'_>, error: ParseError) -> ParseError {
     let mut start = start.aside();
     start.accept_sign("@");
@@ -438,7 +450,7 @@ pub(crate) fn hint_at_time(start: Line<'_>, error: ParseError) -> ParseError {
     match start.time_us() {
         Ok(_) => {
             let time = start.written_since(&time);
-            error.with_hint(format!("write \"at {time}:\" or \"+{time}:\""))
+            error.with_hint(hints::write(one_of(&[&format!("at {time}:"), &format!("+{time}:")])))
         }
         Err(_) => error,
     }

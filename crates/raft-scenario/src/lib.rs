@@ -21,8 +21,8 @@
 //! expect c1 waits
 //! ```
 //!
-//! **The head** has a title, an optional text, and [settings](Setting), each with a name, a colon and a value. The
-//! title and the text can be in English, Chinese or both. Settings that are missing are those of [`Config::default`];
+//! **The header** has a title, an optional text, and [settings](Setting), each with a name, a colon and a value. The
+//! title and the text can be in English, Chinese or both. Missing settings default to [`Config::default`];
 //! `seed` is 1, and `patience` is 5 s. A setting can be for some servers only: `options of S2: pre-vote`. Servers
 //! can start with a log: `log of S1: 1 1 2`.
 //!
@@ -30,35 +30,35 @@
 //!
 //! - `at 50 ms`: the time since the start of the cluster;
 //! - `+20 ms` or `then`: the time since the step before;
-//! - `when …`: as soon as a [condition](Condition) is true. Events count since the last `when`, also while steps like
-//!   `+20 ms` waited. An event that happened while the last `when` waited for something else counts too, if it does not
-//!   happen again in time.
+//! - `when …`: as soon as a [condition](Condition) is true. Events count from the last `when` on, including those
+//!   during timed steps like `+20 ms`. An event that happened while the last `when` waited for something else counts
+//!   too, if it does not happen again in time.
 //!
 //! `within 500 ms` limits the wait of a `when`, and lets an expectation wait. `for 200 ms` ends a fault by itself.
 //!
-//! After a colon, or on indented lines below, follow the [instructions](Instruction) that are carried out at that time.
+//! The step's [instructions](Instruction) follow a colon or go on indented lines below.
 //!
 //! **Failures** do not stop a script. A step that waits longer than the `patience` of the scenario fails, but its
 //! instructions are carried out. An instruction fails if it can do nothing: if it names a server that does not exist
 //! (yet), if no message matches, if a setting does not fit the others, or if a server refuses what it is asked. Links can be
-//! changed before their servers are added. To crash, restart or resume a server that is already down, up or running is not
-//! a failure.
+//! changed before their servers are added. Crashing, restarting or resuming a server that is already down, up or
+//! running is not a failure.
 //!
 //! **Expectations** begin with `expect` and contain the same conditions. They are checked where they appear, and events
 //! count since the start of the cluster. If the script does not expect a property to be violated, a violation is a
 //! failure.
 //!
-//! **Captions** narrate a moment: `say: …` or `说: …` in the other language, `ask: …` or `问: …` for a question that the
-//! next caption answers, and `look at S1, entry 3 and c1`. More deeply indented lines continue their text. Each is a
-//! stop of the [`Play`], and the page shows it there.
+//! **Captions** narrate a moment: `say: …` or `说: …` in Chinese, `ask: …` or `问: …` for a question that the
+//! next caption answers, and `look at S1, entry 3 and c1`. More deeply indented lines continue their text. Each caption
+//! becomes a stop in the [`Play`], at which the page pauses.
 //!
 //! **Choices** below a question, `choice: nobody leads | Nobody | 谁也没有`, are its possible answers. At the next caption
 //! exactly one of their conditions must be true.
 //!
-//! **Goals** are a [`Task`] for the reader. Below a caption they make it a step of a tour. In the head they make the
+//! **Goals** are a [`Task`] for the reader. Below a caption they make it a step of a tour. In the header they make the
 //! scenario a [`Puzzle`]: its first caption is the task, and the script can go on after `solution:`.
 //!
-//! **Questions** that a scenario answers are listed in its head, each with its answer: `question: …` and `answer: …`,
+//! **Questions** that a scenario answers are listed in its header, each with its answer: `question: …` and `answer: …`,
 //! or `问题: …` and `回答: …`. There can be several.
 //!
 //! **Keywords**, `keywords: …` or `关键词: …`, are additional search terms.
@@ -73,18 +73,18 @@
 //!
 //! `cargo xtask play FILE` plays a scenario from a file, reports its failures, and prints a link to the page.
 //!
-//! **Several of one kind**: `not` negates a condition; `and` and `or` join several, and `and` binds more tightly. `S1 or S2
-//! leads` is short for `S1 leads or S2 leads`. A `when` that waits until something happens `twice` continues after the second
-//! time; an expectation fails if it happened a third time.
+//! **Conditions can be combined**: `not` negates a condition; `and` and `or` join several, and `and` binds more
+//! tightly. `S1 or S2 leads` is short for `S1 leads or S2 leads`. A `when` that waits until something happens `twice`
+//! continues after the second time; an expectation fails if it happened a third time.
 //!
 //! `docs/scenarios.md` lists all instructions, messages and conditions.
+
+#![allow(missing_docs, reason = "not a library: most names need no explanation")]
 
 mod advice;
 mod allowed;
 mod attempts;
 mod caption;
-mod chinese;
-#[doc(hidden)]
 mod completion;
 mod condition;
 mod disks;
@@ -97,9 +97,11 @@ mod head;
 mod homework;
 pub mod included;
 mod instruction;
+mod invalid;
 mod judge;
 mod limits;
 mod line;
+mod lists;
 mod message_filter;
 mod parse;
 mod phrase;
@@ -123,19 +125,19 @@ use raft_core::{Instant, Rules};
 pub use allowed::{Allowed, Limit, Objection, Permit, Tool};
 pub use attempts::{Attempts, Judged};
 pub use caption::{Caption, Highlight, Stop};
-pub use chinese::in_chinese;
 pub use completion::{Completions, completions};
 pub use condition::{
     Belief, ClientState, Condition, DenialReason, EventFilter, MemberList, Membership, MessageFate, ServerEvent,
     ServerState,
 };
-pub use error::{ParseError, ParseErrorKind};
+pub use error::{NameKind, ParseError, ParseErrorKind};
 pub use failure::{Failure, FailureKind};
 pub use file::{DecodedFile, Decoder, decode};
 pub use homework::without_solution;
 pub use instruction::{
     AdminRequest, Group, Instruction, LinkChange, LinkEnds, MessageFault, MessageScope, ServerAction,
 };
+pub use invalid::describe_zones_error;
 pub use judge::{Judge, Verdict};
 pub use message_filter::{Endpoint, MessageFilter, MessageKind};
 pub use phrase::{Phrase, PhraseError};
@@ -154,43 +156,36 @@ use raft_sim::{Config, Property};
 /// A cluster, a script of what to do to it, and what to expect.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Scenario {
-    /// The scenario's title.
     pub title: LocalizedText,
     /// The scenario's description.
     pub text: LocalizedText,
-    /// The questions that it answers.
+    /// The questions that the scenario answers.
     pub questions: Vec<Question>,
     /// Additional search terms: words and questions, separated by commas.
     pub keywords: LocalizedText,
-    /// How the cluster is set up.
     pub config: Config,
-    /// Whether the script gives logs that need other terms than those of their last entries, so that terms were chosen.
+    /// Whether the servers' initial terms had to be chosen, because the terms of their last entries do not explain the
+    /// logs.
     pub has_chosen_terms: bool,
-    /// The seed of all random choices.
     pub seed: u64,
     /// How long a step waits for its condition, in microseconds.
     pub wait_us_max: u64,
-    /// What is done and expected, in order.
     pub script: Vec<ScriptStep>,
-    /// The additional parts of a puzzle, if the scenario is one.
+    /// `None` if the scenario is not a puzzle.
     pub puzzle: Option<Puzzle>,
 }
 
 /// A question that people ask, with its answer in a sentence or two.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Question {
-    /// The question.
     pub question: LocalizedText,
-    /// The answer.
     pub answer: LocalizedText,
 }
 
-/// A text in both languages.
+/// An author's text, in English and Chinese.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct LocalizedText {
-    /// In English.
     pub en: String,
-    /// In Chinese.
     pub zh: String,
 }
 
@@ -206,23 +201,21 @@ impl LocalizedText {
     }
 }
 
-/// One step of a script.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ScriptStep {
-    /// The line where it begins.
+    /// The number of the step's first line.
     pub line: usize,
     /// The text of that line.
     pub text: String,
-    /// When the step runs.
     pub when: When,
-    /// How long it waits for its condition, in microseconds, if `within` overrides the scenario's patience.
+    /// How long the step waits for its condition, in microseconds, if `within` overrides the scenario's patience.
     pub wait_us_max: Option<u64>,
     /// The step's actions, each with its line number and text.
     pub actions: Vec<(usize, String, ScriptAction)>,
 }
 
 impl ScriptStep {
-    /// Its captions, each with its line.
+    /// The step's captions, each with its line number.
     fn captions(&self) -> impl Iterator<Item = (usize, &Caption)> {
         self.actions.iter().filter_map(|(line, _, action)| match action {
             ScriptAction::Say(caption) => Some((*line, caption)),
@@ -234,9 +227,8 @@ impl ScriptStep {
 /// When a step runs.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum When {
-    /// At this time.
     At(Instant),
-    /// At this time, but after no more than this many of the simulator's steps that are due then.
+    /// At this time, after at most this many of the simulator steps that are due at the same time.
     AtStep(Instant, u64),
     /// This many microseconds after the previous step.
     After(u64),
@@ -244,21 +236,18 @@ pub enum When {
     Until(Vec<Condition>),
 }
 
-/// One action of a step.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum ScriptAction {
-    /// Carries out an instruction.
     Do(Instruction),
     /// Checks that all these conditions hold. Events count since the start of the cluster.
     Expect(Vec<Condition>),
     /// Like [`ScriptAction::Expect`], but first waits up to this many microseconds for the conditions to hold.
     ExpectWithin(Vec<Condition>, u64),
-    /// Shows a caption.
     Say(Caption),
 }
 
 impl Scenario {
-    /// The properties that the script expects to be violated, or has as its goal, in the order in which it says so.
+    /// The properties whose violation the script expects or sets as a goal, in the order written.
     pub fn violates(&self) -> Vec<Property> {
         fn violated(condition: &Condition) -> Vec<Property> {
             match condition {

@@ -1,21 +1,21 @@
-//! Resource limits for scripts. Any script ends within them, after a few seconds and a few hundred megabytes.
+//! Resource limits for scripts. They stop any script within a few seconds and a few hundred megabytes.
 
+use std::cmp::Reverse;
 use std::collections::HashMap;
 
+use playground_text::{Text, failures, hints, mistakes};
 use raft_core::Body;
 
 use crate::tally::EventTally;
-use raft_sim::{Packet, World};
+use raft_sim::{MessageId, Packet, World};
 
-/// The maximum number of simulation steps.
 const STEPS_MAX: u64 = 1_000_000;
 /// The maximum number of steps, including those that were undone after a `when` timed out.
 const ALL_STEPS_MAX: u64 = 2 * STEPS_MAX;
 /// The maximum number of messages in flight.
 const MESSAGES_MAX: usize = 50_000;
-/// The maximum number of events.
 const EVENTS_MAX: u64 = 5_000_000;
-/// The maximum work for conditions: each event counts once, and each condition whenever it is evaluated.
+/// The maximum work spent on conditions. Each event and each evaluation of a condition counts as one unit.
 const WORK_MAX: u64 = 50_000_000;
 
 /// Counting the messages in flight takes linear time, so it is only done after this many more have been sent.
@@ -30,27 +30,20 @@ pub(crate) struct Limits {
 
 impl Limits {
     /// Describes the exceeded limit, if any, and how to stay within it. `steps` includes the undone steps.
-    pub(crate) fn exceeded(&mut self, world: &World, steps: u64, tally: &EventTally) -> Option<String> {
+    pub(crate) fn exceeded(&mut self, world: &World, steps: u64, tally: &EventTally) -> Option<Text> {
+        let exceeded = |limit, hint| Some(mistakes::with_hint(limit, hint));
         if world.steps() >= STEPS_MAX {
-            let advice = "wait for less time, or make the workload's clients write less often";
-            return Some(format!("the cluster has taken {} steps; {advice}", grouped(STEPS_MAX)));
+            return exceeded(failures::too_many_steps(&grouped(STEPS_MAX)), hints::shorten_run());
         }
         if steps >= ALL_STEPS_MAX {
-            let advice = "lower the patience, or wait for something that has not happened yet";
-            return Some(format!(
-                "the script has waited {} steps without success; {advice}",
-                grouped(steps - world.steps())
-            ));
+            let undone = grouped(steps - world.steps());
+            return exceeded(failures::too_many_waits(&undone), hints::lower_patience());
         }
         if world.events() >= EVENTS_MAX {
-            let advice = "wait for less time, or make the workload's clients write less often";
-            return Some(format!("there have been {} events; {advice}", grouped(EVENTS_MAX)));
+            return exceeded(failures::too_many_events(&grouped(EVENTS_MAX)), hints::shorten_run());
         }
         if tally.work() >= WORK_MAX {
-            let advice = "wait for fewer conditions at once, or for less time";
-            return Some(format!(
-                "the conditions take too long to evaluate after each event; {advice}"
-            ));
+            return exceeded(failures::too_much_work(), hints::fewer_conditions());
         }
         // The count goes down when a wait is undone.
         self.sent = self.sent.min(world.messages());
@@ -59,43 +52,44 @@ impl Limits {
         }
         self.sent = world.messages();
         let messages = world.in_flight().count();
-        (messages >= MESSAGES_MAX).then(|| {
-            let advice = "lower the latency, the duplication or the number of messages \"in flight\"";
-            let messages = grouped(messages as u64);
-            format!(
-                "{messages} messages are in flight, most of them {}; {advice}",
-                most_common(world)
-            )
-        })
+        if messages < MESSAGES_MAX {
+            return None;
+        }
+        let limit = failures::too_many_messages(&grouped(messages as u64), most_common(world)?);
+        exceeded(limit, hints::fewer_messages())
     }
 }
 
-/// Describes the most common kind of message in flight.
-fn most_common(world: &World) -> String {
-    let mut counts: HashMap<String, u64> = HashMap::new();
+/// Describes the most common kind of message in flight. A tie goes to the kind with the oldest message.
+fn most_common(world: &World) -> Option<Text> {
+    let mut kinds: HashMap<Text, (u64, MessageId)> = HashMap::new();
     for in_flight in world.in_flight() {
-        let what = match &in_flight.packet {
-            Packet::Raft(message) => format!("{} from S{} to S{}", name(&message.body), message.from, message.to),
-            Packet::Request(_) => "client requests".to_string(),
-            Packet::Reply(_) => "replies to clients".to_string(),
+        let kind = match &in_flight.packet {
+            Packet::Raft(message) => failures::between(name(&message.body), message.from.0, message.to.0),
+            Packet::Request(_) => failures::requests(),
+            Packet::Reply(_) => failures::replies(),
         };
-        *counts.entry(what).or_default() += 1;
+        let (count, oldest) = kinds.entry(kind).or_insert((0, in_flight.id));
+        *count += 1;
+        *oldest = in_flight.id.min(*oldest);
     }
-    let most_common = counts.iter().map(|(what, count)| (count, what)).max();
-    most_common.map_or_else(String::new, |(_, what)| what.clone())
+    let most_common = kinds
+        .into_iter()
+        .max_by_key(|&(_, (count, oldest))| (count, Reverse(oldest)));
+    most_common.map(|(kind, _)| kind)
 }
 
-fn name<C>(body: &Body<C>) -> &'static str {
+fn name<C>(body: &Body<C>) -> Text {
     match body {
-        Body::AppendEntries(_) => "AppendEntries",
-        Body::AppendEntriesReply { .. } | Body::AppendEntriesRejected { .. } => "replies to AppendEntries",
-        Body::InstallSnapshot(_) => "snapshot chunks",
-        Body::InstallSnapshotReply { .. } => "replies to snapshot chunks",
-        _ => "election messages",
+        Body::AppendEntries(_) => failures::append_entries(),
+        Body::AppendEntriesReply { .. } | Body::AppendEntriesRejected { .. } => failures::append_entries_replies(),
+        Body::InstallSnapshot(_) => failures::snapshot_chunks(),
+        Body::InstallSnapshotReply { .. } => failures::snapshot_replies(),
+        _ => failures::election_messages(),
     }
 }
 
-/// A number with commas: 1,000,000.
+/// Formats a number with thousands separators, as in 1,000,000.
 fn grouped(number: u64) -> String {
     let digits = number.to_string();
     let needs_comma = |at: usize| at > 0 && (digits.len() - at).is_multiple_of(3);

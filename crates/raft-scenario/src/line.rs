@@ -6,18 +6,21 @@ mod numbers;
 use std::cell::{Cell, OnceCell, RefCell};
 use std::collections::HashMap;
 
+use playground_text::{Text, grammar, hints};
+
 use crate::advice::advice;
-use crate::error::{ParseError, ParseErrorKind, quoted};
+use crate::error::{NameKind, ParseError, ParseErrorKind};
 use crate::spelling::{in_ascii, is_keyword, nearest};
 
 pub(crate) use numbers::TIME_US_MAX;
 
-/// A line of the text, and the keywords that the parser has tried to find in it.
+/// A line of the scenario, and the keywords that the parser has tried in it.
 #[derive(Debug)]
 pub(crate) struct SourceLine<'a> {
     number: usize,
     written: &'a str,
-    /// The same line with ASCII characters instead of their typographic variants. It has as many characters.
+    /// The same line with ASCII characters instead of their typographic variants. Both versions have the same number of
+    /// characters.
     ascii: String,
     /// Where the spaces at the end of `ascii` begin.
     end: usize,
@@ -69,7 +72,7 @@ impl<'a> SourceLine<'a> {
         comment.map_or(self.written, |(_, at)| self.written[..*at].trim_end())
     }
 
-    /// Skips the hints of errors from now on.
+    /// Turns off hints, for callers that discard the errors.
     pub(crate) fn without_hints(self) -> SourceLine<'a> {
         self.hides_errors.set(true);
         self
@@ -81,7 +84,7 @@ impl<'a> SourceLine<'a> {
         tried.get(&in_ascii(beginning).len()).cloned().unwrap_or_default()
     }
 
-    /// The start of the line.
+    /// A cursor at the start of the line.
     pub(crate) fn line(&self) -> Line<'_> {
         let mut line = Line {
             source: self,
@@ -116,7 +119,7 @@ impl<'a> SourceLine<'a> {
     }
 }
 
-/// The rest of a line.
+/// A cursor in a line.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Line<'a> {
     source: &'a SourceLine<'a>,
@@ -146,7 +149,7 @@ impl<'a> Line<'a> {
         }
     }
 
-    /// Notes that these words would have been valid here.
+    /// Records that these words would have been valid here, for completions and suggestions.
     fn note(&self, words: &'static str, offer: Offer) {
         let mut tried = self.source.tried.borrow_mut();
         tried.entry(self.at).or_default().push((words, offer.max(self.offer)));
@@ -176,7 +179,7 @@ impl<'a> Line<'a> {
         is_comment || rest.is_empty()
     }
 
-    /// The start of the same line.
+    /// A cursor at the start of the same line.
     pub(crate) fn beginning(&self) -> Line<'a> {
         self.source.line()
     }
@@ -217,13 +220,12 @@ impl<'a> Line<'a> {
         }
     }
 
-    /// An error: `what` should follow here. Keywords in it have quotation marks.
-    pub(crate) fn expected(&self, what: impl Into<String>) -> ParseError {
+    /// The error for a line that does not continue with `what`.
+    pub(crate) fn expected(&self, what: Text) -> ParseError {
         if self.source.hides_errors.get() {
-            let (what, found) = (String::new(), String::new());
+            let found = String::new();
             return self.error(ParseErrorKind::Expected { what, found });
         }
-        let what = what.into();
         let found = match self.peek() {
             _ if self.is_at_end() => String::new(),
             "" => self.rest_as_written().chars().take(1).collect(),
@@ -233,15 +235,15 @@ impl<'a> Line<'a> {
         let error = self.error(ParseErrorKind::Expected { what, found });
         match self.hint() {
             Some(hint) => error.with_hint(hint),
-            None if is_chinese => error.with_hint("only titles and prose can be in Chinese"),
+            None if is_chinese => error.with_hint(hints::keywords_are_english()),
             None => error,
         }
     }
 
-    /// An error: there is no `what` with the name that follows.
-    pub(crate) fn unknown(&self, what: &'static str) -> ParseError {
+    /// The error for a next word that is not the name of a `what`.
+    pub(crate) fn unknown(&self, what: NameKind) -> ParseError {
         match self.peek() {
-            "" => self.expected(format!("a {what}")),
+            "" => self.expected(what.text()),
             name => {
                 let name = name.to_string();
                 ParseError {
@@ -252,12 +254,10 @@ impl<'a> Line<'a> {
         }
     }
 
-    /// What to write instead of the next word.
-    fn hint(&self) -> Option<String> {
-        match advice(&self.source.ascii[..self.at], self.rest()) {
-            Some(advice) => Some(advice.to_string()),
-            None => self.suggestion().map(|meant| format!("did you mean \"{meant}\"?")),
-        }
+    /// Suggests what to write instead of the next word.
+    fn hint(&self) -> Option<Text> {
+        let advice = advice(&self.source.ascii[..self.at], self.rest());
+        advice.or_else(|| self.suggestion().map(|meant| hints::did_you_mean(&meant)))
     }
 
     /// The valid keyword that the writer probably meant here.
@@ -300,7 +300,7 @@ impl<'a> Line<'a> {
     }
 
     /// Reads the next word, or any text in quotation marks.
-    pub(crate) fn word(&mut self, what: &str) -> Result<&'a str, ParseError> {
+    pub(crate) fn word(&mut self, what: Text) -> Result<&'a str, ParseError> {
         let is_quoted = self.accept_sign("\"");
         let (start, word) = (*self, self.peek());
         if !is_quoted && word.is_empty() {
@@ -311,13 +311,13 @@ impl<'a> Line<'a> {
             return Ok(word);
         }
         let len = self.rest().find('"');
-        self.at += len.ok_or_else(|| self.expected("a closing quotation mark"))?;
+        self.at += len.ok_or_else(|| self.expected(grammar::closing_quote()))?;
         let text = self.written_since(&start);
         self.skip(1);
         Ok(text)
     }
 
-    /// Skips these keywords, if they follow. Upper and lower case, singular and plural make no difference.
+    /// Skips these keywords, if they follow. Case is ignored, and so is the difference between singular and plural.
     pub(crate) fn accept(&mut self, words: &'static str) -> bool {
         self.accept_as(words, Offer::Preferred)
     }
@@ -341,7 +341,7 @@ impl<'a> Line<'a> {
         true
     }
 
-    /// Skips the first of several synonymous phrases that comes next. The first of the list is the preferred one.
+    /// Skips one of several synonymous phrases, if it follows. The editor prefers the first in the list.
     pub(crate) fn accept_any(&mut self, ways: &[&'static str]) -> bool {
         ways.split_first()
             .is_some_and(|(preferred, others)| self.accept(preferred) || self.accept_synonyms(others))
@@ -376,7 +376,7 @@ impl<'a> Line<'a> {
         if self.accept(words) {
             Ok(())
         } else {
-            Err(self.expected(format!("\"{words}\"")))
+            Err(self.expected(grammar::quoted(words)))
         }
     }
 
@@ -406,7 +406,7 @@ impl<'a> Line<'a> {
         if self.accept_sign(sign) {
             Ok(())
         } else {
-            Err(self.expected(format!("\"{sign}\"")))
+            Err(self.expected(grammar::quoted(sign)))
         }
     }
 
@@ -420,18 +420,17 @@ impl<'a> Line<'a> {
             .rest_as_written()
             .trim_start_matches(['=', '-', ';', ',', '.', '，', '；', '。', '＝']);
         let with_colon = format!("{name}: {}", rest.trim_start());
-        let hint = format!("write {}", quoted(with_colon.trim_end()));
+        let hint = hints::write(grammar::quoted(with_colon.trim_end()));
         Err(self.error(ParseErrorKind::NoColon).with_hint(hint))
     }
 
-    /// Checks that the line ends here.
     pub(crate) fn expect_end(&self) -> Result<(), ParseError> {
         if self.is_at_end() {
             Ok(())
         } else {
-            let error = self.expected("the end of the line");
+            let error = self.expected(grammar::end_of_line());
             Err(match self.aside().is_at_name('s') {
-                true => error.with_hint("separate servers with commas, like \"S1, S2\""),
+                true => error.with_hint(hints::separate_servers()),
                 false => error,
             })
         }

@@ -2,10 +2,11 @@
 
 use std::sync::Arc;
 
+use playground_text::grammar;
 use raft_core::session::ClientId;
 use raft_core::{Body, Index, Payload, Term};
 
-use crate::error::ParseError;
+use crate::error::{NameKind, ParseError};
 use crate::line::Line;
 use crate::server_selector::ServerSelector;
 use raft_sim::{InFlight, MessageId, Operation, Packet, World, kv};
@@ -15,7 +16,6 @@ use raft_sim::{InFlight, MessageId, Operation, Packet, World, kv};
 pub enum Endpoint {
     /// One of these servers.
     Server(ServerSelector),
-    /// A client.
     Client(ClientId),
 }
 
@@ -30,7 +30,6 @@ impl Endpoint {
 
 macro_rules! kinds {
     ($($(#[$doc:meta])* $name:ident = $word:literal,)*) => {
-        /// A kind of message.
         #[derive(Clone, Copy, Debug, PartialEq, Eq)]
         pub enum MessageKind {
             $($(#[$doc])* $name,)*
@@ -45,17 +44,15 @@ macro_rules! kinds {
 kinds! {
     /// Any message.
     Message = "message",
-    /// RequestVote.
     RequestVote = "RequestVote",
     /// A granted vote.
     Vote = "vote",
     /// A denied vote.
     Denial = "denial",
-    /// RequestPreVote.
     RequestPreVote = "RequestPreVote",
     /// The reply to RequestPreVote.
     PreVote = "PreVote",
-    /// AppendEntries, with entries or without.
+    /// AppendEntries, with or without entries.
     AppendEntries = "AppendEntries",
     /// AppendEntries with entries.
     Entries = "entries",
@@ -69,7 +66,6 @@ kinds! {
     SnapshotAcknowledgement = "snapshot acknowledgement",
     /// A chunk of a snapshot.
     Snapshot = "snapshot",
-    /// TimeoutNow.
     TimeoutNow = "TimeoutNow",
     /// A client's request.
     Request = "request",
@@ -83,7 +79,7 @@ impl MessageKind {
         if let Some((kind, _)) = found {
             return Ok(*kind);
         }
-        Err(line.unknown("kind of message"))
+        Err(line.unknown(NameKind::MessageKind))
     }
 
     fn fits(self, packet: &Packet) -> bool {
@@ -136,7 +132,7 @@ impl MessageFilter {
             from: None,
             to: None,
         };
-        // In any order, each once.
+        // The clauses can come in any order, but each only once.
         loop {
             if filter.of_term.is_none() && line.accept("of term") {
                 filter.of_term = Some(line.term()?);
@@ -149,7 +145,7 @@ impl MessageFilter {
                     }
                 }
             } else if filter.number.is_none() && line.accept("number") {
-                filter.number = Some(MessageId(line.integer("a number")?));
+                filter.number = Some(MessageId(line.integer(grammar::number())?));
             } else if filter.from.is_none() && line.accept("from") {
                 filter.from = Some(Endpoint::parse(line)?);
             } else if filter.to.is_none() && line.accept("to") {
@@ -188,12 +184,12 @@ impl MessageFilter {
         }
     }
 
-    /// Whether an instruction applies to this message. One that the network will lose anyway must be named by its number.
+    /// Whether an instruction applies to this message. A message that the network will lose anyway must be named by its
+    /// number.
     pub(crate) fn selects(&self, in_flight: &InFlight, world: &World) -> bool {
         (!in_flight.lost || self.number.is_some()) && self.matches(in_flight, world)
     }
 
-    /// Whether it selects this message.
     pub fn matches(&self, in_flight: &InFlight, world: &World) -> bool {
         let packet = &in_flight.packet;
         let (from, to) = ends(packet);
@@ -222,7 +218,7 @@ impl MessageFilter {
     }
 }
 
-/// A message in the words of a script: "vote from S3 to S1".
+/// Describes a message as a script would: "vote from S3 to S1".
 pub(crate) fn describe_message(packet: &Packet) -> String {
     // The more specific kinds come later.
     let kind = MessageKind::ALL.iter().rfind(|(kind, _)| kind.fits(packet));

@@ -1,14 +1,16 @@
 //! Parses the text of a scenario, line by line.
 
+use playground_text::{grammar, hints};
 use raft_core::Instant;
 
 use crate::caption::{Caption, CaptionLine};
 use crate::condition::Condition;
 use crate::disks::DiskLines;
-use crate::error::{ParseError, ParseErrorKind, quoted};
+use crate::error::{ParseError, ParseErrorKind};
 use crate::head::{Continuation, Head, heading_names, hint_at_time};
 use crate::instruction::Instruction;
 use crate::line::{Line, SourceLine};
+use crate::lists::one_of_or_end;
 use crate::setting::Setting;
 use crate::task::Choice;
 use crate::{Scenario, ScriptAction, ScriptStep, When};
@@ -43,7 +45,6 @@ impl Scenario {
     }
 }
 
-/// What has been read of a scenario so far.
 pub(crate) struct Parser {
     head: Head,
     script: Vec<ScriptStep>,
@@ -61,7 +62,7 @@ impl Parser {
         }
     }
 
-    /// A parser that expects the same keywords in the next line, without a copy of all that has been read.
+    /// A cheap copy that accepts the same keywords in the next line but leaves out the earlier lines.
     pub(crate) fn context(&self) -> Parser {
         let mut parser = Parser {
             margin: self.margin,
@@ -84,7 +85,7 @@ impl Parser {
         indentation(written) > self.margin
     }
 
-    /// Reads the next line. After an error, it can go on with the line below.
+    /// Reads the next line. After an error, parsing can continue with the following line.
     pub(crate) fn parse_line(&mut self, source: &SourceLine<'_>) -> Result<(), ParseError> {
         let (mut line, written) = (source.line(), source.written());
         // Captions and texts can begin with anything.
@@ -93,7 +94,7 @@ impl Parser {
             && !(is_text && self.is_indented(written))
         {
             let error = line.error(ParseErrorKind::OtherComment { mark });
-            return Err(error.with_hint("a comment begins with \"#\""));
+            return Err(error.with_hint(hints::comment_mark()));
         }
         if line.is_at_end() {
             if let Continuation::Text(of) = self.continues
@@ -186,7 +187,7 @@ impl Parser {
             }
             Continuation::Text(_) | Continuation::Nothing => {
                 let error = line.error(ParseErrorKind::Indented);
-                return Err(error.with_hint("remove the leading spaces"));
+                return Err(error.with_hint(hints::unindent()));
             }
         }
         Ok(())
@@ -198,13 +199,13 @@ pub(crate) fn without_byte_order_mark(text: &str) -> &str {
     text.strip_prefix('\u{feff}').unwrap_or(text)
 }
 
-/// A question with choices has two to four, and a later caption that answers it.
+/// Checks that each question with choices has two to four of them, and that a later caption answers it.
 fn check_choices(script: &[ScriptStep]) -> Result<(), ParseError> {
     let mut captions = script.iter().flat_map(ScriptStep::captions).peekable();
     while let Some((line, caption)) = captions.next() {
         let kind = match caption.choices.len() {
             1 | 5.. => ParseErrorKind::NumberOfChoices,
-            2.. if captions.peek().is_none() => ParseErrorKind::Missing("a caption that answers this question"),
+            2.. if captions.peek().is_none() => ParseErrorKind::Missing(grammar::answering_caption()),
             _ => continue,
         };
         return Err(ParseError::in_line(line, kind));
@@ -212,13 +213,13 @@ fn check_choices(script: &[ScriptStep]) -> Result<(), ParseError> {
     Ok(())
 }
 
-/// The mark of a comment in other languages, if the line begins with one.
+/// Another programming language's comment mark, if the line begins with one.
 fn comment_mark(line: &str) -> Option<&'static str> {
     const MARKS: &[&str] = &["--", "%", "/*", ";", "<!--"];
     MARKS.iter().find(|mark| line.trim_start().starts_with(**mark)).copied()
 }
 
-/// The lines of a text, with the line endings of any system.
+/// Splits a text into lines at any system's line endings.
 pub(crate) fn lines(text: &str) -> impl Iterator<Item = &str> {
     lines_with_endings(text).map(|(line, _)| line)
 }
@@ -249,7 +250,7 @@ fn indentation(line: &str) -> usize {
     line.chars().take_while(|char| char.is_whitespace()).count()
 }
 
-/// Whether a line that would continue a text is exactly a setting or a step. That is certainly a mistake.
+/// Whether an indented line is a complete setting or step, so that it cannot be meant to continue a text.
 fn is_certainly_script(line: Line<'_>) -> bool {
     let (mut setting, mut step) = (line.aside(), line.aside());
     let is_setting = matches!(Setting::parse(&mut setting), Ok(Some(_))) && setting.is_at_end();
@@ -287,9 +288,9 @@ fn expect_colon_of_step(line: &mut Line<'_>) -> Result<(), ParseError> {
     if is_action {
         let (step, action) = (here.written_since(&line.beginning()), first.rest_as_written());
         let error = here.error(ParseErrorKind::NoColon);
-        return Err(error.with_hint(format!("write {}", quoted(&format!("{step}: {action}")))));
+        return Err(error.with_hint(hints::write(grammar::quoted(&format!("{step}: {action}")))));
     }
-    Err(here.expected("\":\", \"and\", \"or\" or the end of the line"))
+    Err(here.expected(one_of_or_end(&[":", "and", "or"])))
 }
 
 /// Parses one or more actions and expectations, or a line of a caption. If the line starts a caption's text, which more
@@ -314,8 +315,8 @@ fn actions(line: &mut Line<'_>, step: &mut ScriptStep) -> Result<Option<bool>, P
     }
 }
 
-/// Adds a line to the last caption of a step, or begins another one: if there is none, if something was done since, or if
-/// the last one has words in this language.
+/// Adds a line to the step's last caption. Begins a new caption instead if there is none, if an action has followed it,
+/// or if it already has text in this language.
 fn add_to_caption(
     caption_line: CaptionLine,
     mut line: Line<'_>,
@@ -327,15 +328,19 @@ fn add_to_caption(
         Some((_, _, ScriptAction::Say(caption))) => Some(caption),
         _ => None,
     };
-    let no_caption = || start.expected("a caption before it").with_hint("begin with \"say: …\"");
+    let no_caption = || {
+        start
+            .expected(grammar::caption_before())
+            .with_hint(hints::begin_with("say: …"))
+    };
     match caption_line {
         CaptionLine::Highlights(highlights) => last.ok_or_else(no_caption)?.look_at.extend(highlights),
         CaptionLine::Goal => last.ok_or_else(no_caption)?.task.parse_goal(&mut line)?,
         CaptionLine::Choice => {
             let no_question = || {
                 start
-                    .expected("a question before it")
-                    .with_hint("begin with \"ask: …\"")
+                    .expected(grammar::question_before())
+                    .with_hint(hints::begin_with("ask: …"))
             };
             let question = last.filter(|caption| caption.is_question).ok_or_else(no_question)?;
             question.choices.push(Choice::parse(&mut line)?);
@@ -381,23 +386,21 @@ fn within_us(line: &mut Line<'_>) -> Result<Option<u64>, ParseError> {
     line.after_keyword(&["within"], Line::time_us)
 }
 
-/// A better error if the line belongs to the head.
+/// The error for a header line that comes after the first step, if this is one.
 fn late_error(start: Line<'_>) -> Option<ParseError> {
     let start = start.aside();
-    let late = |hint: &str| Some(start.error(ParseErrorKind::AfterFirstStep).with_hint(hint));
+    let late = |hint| Some(start.error(ParseErrorKind::AfterFirstStep).with_hint(hint));
     let mut line = start;
     match Setting::parse(&mut line) {
         Ok(Some((setting, whose))) if whose.is_some() || setting.is_node_setting() => {
             let setting = line.written_since(&start);
-            late(&format!(
-                "move it up, or write \"set {setting}\" to change it from here on"
-            ))
+            late(hints::move_up_or_change(&format!("set {setting}")))
         }
         Ok(Some((setting, _))) if setting.is_instruction() => {
             let change = line.written_since(&start).replacen([':', '：'], "", 1);
-            late(&format!("move it up, or write \"{change}\" to change it from here on"))
+            late(hints::move_up_or_change(&change))
         }
-        Ok(Some(_)) => late("move it up"),
+        Ok(Some(_)) => late(hints::move_up()),
         Ok(None) | Err(_) => {
             let mut names = heading_names().chain(["seed", "patience", "may", "moves", "idea"]);
             let is_heading = names.any(|name| {
@@ -405,7 +408,7 @@ fn late_error(start: Line<'_>) -> Option<ParseError> {
                 line.accept(name) && line.accept_sign(":")
             });
             if is_heading || DiskLines::begin(start) {
-                late("move it up")
+                late(hints::move_up())
             } else {
                 None
             }
@@ -418,7 +421,7 @@ impl When {
     fn parse(line: &mut Line<'_>) -> Result<Option<When>, ParseError> {
         if line.accept("at") && !line.accept_sign("+") {
             let at = Instant(line.time_us()?);
-            let steps = line.after_keyword(&["after"], |line| line.quantity("steps"))?;
+            let steps = line.after_keyword(&["after"], |line| line.quantity("steps", grammar::number_of_steps()))?;
             Ok(Some(steps.map_or(When::At(at), |steps| When::AtStep(at, steps))))
         } else if line.accept_any(&["when", "wait until", "then when", "then wait until"]) {
             Condition::parse_all(line, true).map(|conditions| Some(When::Until(conditions)))

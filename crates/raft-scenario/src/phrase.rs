@@ -1,6 +1,6 @@
 //! Single instructions and conditions for a cluster that is already running. Command buttons and links use them.
 
-use std::fmt;
+use playground_text::{Text, mistakes};
 
 use crate::condition::Condition;
 use crate::error::ParseError;
@@ -10,6 +10,7 @@ use crate::instruction::Instruction;
 use crate::judge::Judge;
 use crate::line::{Line, SourceLine};
 use crate::progress::step_and_count;
+use crate::situation::describe_roles;
 use crate::tally::{Epoch, EventTally};
 use crate::task::Task;
 use raft_sim::Replayer;
@@ -19,12 +20,10 @@ use raft_sim::{Command, Timeline};
 #[derive(Clone, Copy, Debug)]
 pub struct Phrase<'a>(pub &'a str);
 
-/// Why a phrase has no result.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum PhraseError {
-    /// The phrase cannot be parsed.
     Parse(ParseError),
-    /// The instruction can do nothing now.
+    /// The instruction would have no effect now.
     Failed(Box<Failure>),
     /// The instruction is about single messages, which only a script sees.
     NeedsScript,
@@ -52,13 +51,14 @@ impl Phrase<'_> {
                 text: self.0.to_string(),
                 at: timeline.world().now(),
                 kind,
-                situation: String::new(),
+                situation: describe_roles(timeline.world()),
             }))
         };
         instruction.commands(timeline.world()).map_err(failed)
     }
 
-    /// Whether this condition is true at the cursor. Events count from the beginning: for those it replays the history.
+    /// Whether this condition is true at the cursor. Events count from the beginning, so a condition about events
+    /// replays the history.
     ///
     /// # Errors
     ///
@@ -100,13 +100,13 @@ impl Phrase<'_> {
     }
 }
 
-impl fmt::Display for PhraseError {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+impl PhraseError {
+    pub fn describe(&self) -> Text {
         match self {
-            PhraseError::Parse(error) => error.fmt(f),
-            PhraseError::Failed(failure) => failure.fmt(f),
-            PhraseError::Timed => f.write_str("only a scenario can end a fault after a given time"),
-            PhraseError::NeedsScript => f.write_str("only a scenario can drop, delay or duplicate messages"),
+            PhraseError::Parse(error) => error.describe(),
+            PhraseError::Failed(failure) => failure.describe(),
+            PhraseError::Timed => mistakes::timed_fault(),
+            PhraseError::NeedsScript => mistakes::message_fault(),
         }
     }
 }

@@ -6,6 +6,7 @@
 
 use std::collections::VecDeque;
 
+use playground_text::Text;
 use raft_core::{ElectionStyle, Instant, NodeId};
 
 use crate::caption::{Caption, Stop};
@@ -18,33 +19,27 @@ use crate::limits::Limits;
 use crate::message_filter::MessageFilter;
 use crate::refusal::{expected_refusers, refusal};
 use crate::server_selector::ServerSelector;
-use crate::situation::situation;
+use crate::situation::{describe_servers, situation};
 use crate::tally::{Epoch, EventTally, Latest};
 use crate::task::Choice;
 use crate::{Puzzle, Scenario, ScriptAction, ScriptStep, When};
-use raft_sim::{
-    Command, Event, InFlight, MessageId, Moment, Property, PropertyKind, Recording, Server, TraceHash, World,
-};
+use raft_sim::{Command, Event, InFlight, MessageId, Moment, Property, PropertyKind, Recording, TraceHash, World};
 
 /// The result of playing a script.
 #[derive(Clone, Debug)]
 pub struct Play {
-    /// The recorded history.
     pub recording: Recording,
-    /// The last moment.
     pub end: Moment,
     /// The trace hash at the last moment.
     pub trace_hash: TraceHash,
     /// The cluster at the last moment.
     pub world: World,
-    /// All events; `None` if the script was [played without them](Scenario::begin).
+    /// All events; empty if the script was [played without them](Scenario::begin).
     pub events: Vec<Event>,
-    /// The captions, each at its moment.
     pub stops: Vec<Stop>,
     /// When each line ran, in order: a step at the moment it was triggered, and an action at the moment just after it.
     /// A line appears once for its step and once for each of its actions.
     pub lines: Vec<(usize, Moment)>,
-    /// Where the run deviated from the script.
     pub failures: Vec<Failure>,
 }
 
@@ -62,7 +57,6 @@ pub struct Playing {
     acted: Option<usize>,
     /// When the last step began.
     begun_at: Moment,
-    /// When each line ran.
     lines: Vec<(usize, Moment)>,
     /// Whether the script exceeded a limit.
     is_stopped: bool,
@@ -74,9 +68,8 @@ pub struct Playing {
 /// How far a script has been played.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct PlayProgress {
-    /// The line of the step that is being played.
+    /// The current step's line.
     pub line: usize,
-    /// The time in the cluster.
     pub now: Instant,
     /// The time at which that step ends at the latest.
     pub until: Instant,
@@ -88,7 +81,7 @@ struct Wait {
     until: Instant,
     /// How many more steps may run at `until`, if not all of them.
     steps_left: Option<u64>,
-    /// For a `when`.
+    /// `None` unless the step is a `when`.
     condition: Option<WaitForCondition>,
 }
 
@@ -169,7 +162,7 @@ struct ScriptRunner {
     /// The first epoch whose events count for a waiting step. Timed steps do not change it, so the next `when` also
     /// counts what happens during them.
     since: Epoch,
-    /// Where the last `when` began to wait.
+    /// The epoch in which the last `when` began to wait.
     since_wait: Epoch,
     /// The servers that the script expects to refuse something.
     may_refuse: Vec<ServerSelector>,
@@ -194,7 +187,7 @@ impl Scenario {
         playing.finish()
     }
 
-    /// Begins to play the script. It keeps no events, which would need most of the memory.
+    /// Begins to play the script. Events are not kept, because they would take most of the memory.
     ///
     /// # Panics
     ///
@@ -375,13 +368,10 @@ impl ScriptRunner {
         runner
     }
 
-    /// Adds a failure. `conditions` are the conditions that are false, if it is about any.
+    /// Adds a failure. `conditions` are those that were false, if any; the situation describes their subjects.
     fn fail(&mut self, line: usize, text: &str, kind: FailureKind, conditions: &[Condition]) {
         let situation = match kind {
-            FailureKind::NoServer(_) => {
-                let ids = self.world.servers().iter().map(Server::id);
-                format!("the servers are {}", ServerSelector::List(ids.collect()))
-            }
+            FailureKind::NoServer(_) => describe_servers(&self.world),
             _ => situation(self.context(Epoch::FIRST), conditions),
         };
         self.failures.push(Failure {
@@ -462,7 +452,7 @@ impl ScriptRunner {
     fn end_wait(&mut self, wait: Wait, step: &ScriptStep) {
         let (Some(WaitForCondition { epoch, checkpoint }), When::Until(conditions)) = (wait.condition, &step.when)
         else {
-            // The clock cannot reach the time of a step that has been left out.
+            // The clock must stop short of a simulator step that is due but was not run.
             let next = self.next_step_at().filter(|next| *next <= wait.until);
             let until = next.map_or(wait.until, |next| Instant(next.0.saturating_sub(1)));
             return self.world.idle_until(until);
@@ -520,7 +510,7 @@ impl ScriptRunner {
         }
     }
 
-    /// Adds a stop. It answers the question before it.
+    /// Adds a stop for a caption, and determines the right answer to the preceding question.
     fn say(&mut self, line: usize, text: &str, caption: &Caption) -> Result<(), FailureKind> {
         if let Some(question) = self.question.take() {
             let is_true = |position: &usize| self.holds(&question.choices[*position].conditions, question.since);
@@ -578,7 +568,6 @@ impl ScriptRunner {
         conditions.iter().all(|condition| condition.holds(context))
     }
 
-    /// The view for conditions that count the events from `since` on.
     fn context(&self, since: Epoch) -> Context<'_> {
         Context {
             world: &self.world,
@@ -589,7 +578,7 @@ impl ScriptRunner {
 
     fn step(&mut self) {
         self.steps += 1;
-        // At the same time, the cluster's own steps come first.
+        // Simulator steps go before anything that the script has scheduled for the same time.
         let next = self.next_step_at();
         let is_due = |at: Instant| next == Some(at) && self.world.next_step_at() != next;
         match (self.endings.next_at(), self.next_delay_end()) {
@@ -628,12 +617,10 @@ impl ScriptRunner {
         self.election_delays.iter().copied().min()
     }
 
-    /// Describes the exceeded limit, if any.
-    fn exceeded(&mut self) -> Option<String> {
+    fn exceeded(&mut self) -> Option<Text> {
         self.limits.exceeded(&self.world, self.steps, &self.tally)
     }
 
-    /// The error says why nothing was done.
     fn carry_out(&mut self, instruction: &Instruction) -> Result<(), FailureKind> {
         match instruction {
             Instruction::LeaveMessages => self.fault_rules.clear(),
@@ -680,8 +667,8 @@ impl ScriptRunner {
         }
     }
 
-    /// In a two-stage election a server that times out waits for a random time before it asks for votes. One that a script
-    /// names gets the shortest wait, so that it asks first, as in a standard election.
+    /// In a two-stage election, a server that times out waits for a random time before it asks for votes. A server that
+    /// the script times out gets the shortest wait, so that it asks first, as in a standard election.
     fn shorten_election_delay(&mut self, server: NodeId) {
         let settings = self.world.settings_of(server);
         if delays_election(&self.world, server) {
@@ -702,8 +689,8 @@ impl ScriptRunner {
         self.recording.commands.push((moment, command));
     }
 
-    /// Counts the events from `first` on, which have just happened, and applies the fault rules to the messages that were
-    /// sent in them. The duplicates that this makes are exempt, or they would be duplicated without end.
+    /// Counts the events from `first` on, which have just happened, and applies the fault rules to the messages that
+    /// they sent. Duplicates made by a rule are exempt, or they would multiply forever.
     fn process_events(&mut self, first: usize) {
         for in_flight in self.count_events(first) {
             let applies = |rule: &FaultRule| rule.filter.matches(&in_flight, &self.world);
@@ -719,8 +706,8 @@ impl ScriptRunner {
         }
     }
 
-    /// Counts the events from `first` on. Returns the messages that were sent in them and are not lost anyway, in the order
-    /// of sending, if there are fault rules for them.
+    /// Counts the events from `first` on. Returns the messages that a fault rule could apply to: those that the events
+    /// sent and the network will not lose anyway, oldest first.
     fn count_events(&mut self, first: usize) -> Vec<InFlight> {
         let sent = self.messages_sent();
         self.tally.count(&self.events[first..], &sent, &self.world);
@@ -732,7 +719,7 @@ impl ScriptRunner {
         sent
     }
 
-    /// The messages that have been sent since the last call, in the order of sending, if anything asks for their content.
+    /// The messages sent since the last call, oldest first. Empty if no fault rule or condition needs them.
     fn messages_sent(&mut self) -> Vec<InFlight> {
         let seen = std::mem::replace(&mut self.messages_seen, self.world.messages());
         if seen == self.messages_seen || self.fault_rules.is_empty() && !self.tally.needs_messages() {
@@ -741,7 +728,7 @@ impl ScriptRunner {
         self.tally.sent_after(seen, &self.world)
     }
 
-    /// Checks that all servers whose links were changed have been added in the end.
+    /// Checks that all servers whose links were changed were eventually added.
     fn check_servers(&mut self) {
         for (line, text, id) in std::mem::take(&mut self.future_servers) {
             if self.world.server(id).is_none() {

@@ -2,6 +2,7 @@
 
 use std::fmt;
 
+use playground_text::grammar;
 use raft_core::{NodeId, Role};
 
 use crate::error::ParseError;
@@ -15,7 +16,7 @@ use raft_sim::{Server, World};
 pub enum ServerSelector {
     /// "S1".
     Server(NodeId),
-    /// "the leader": if there are several, the one of the highest term.
+    /// "the leader": if there are several, the one with the highest term.
     Leader,
     /// "a candidate": the one with the lowest number.
     Candidate,
@@ -25,7 +26,6 @@ pub enum ServerSelector {
     Follower,
     /// "every follower": all followers that are up.
     Followers,
-    /// "everybody".
     Everybody,
     /// "somebody": at least one server. An instruction uses the one with the lowest number that is up.
     Anybody,
@@ -56,15 +56,13 @@ impl ServerSelector {
         } else if line.accept_any(&["a majority", "the majority", "a majority of the servers"]) {
             Ok(ServerSelector::Majority)
         } else if line.accept("zone") {
-            Ok(ServerSelector::Zone(line.word("the name of a zone")?.to_string()))
+            Ok(ServerSelector::Zone(line.word(grammar::zone_name())?.to_string()))
         } else {
-            let first = line
-                .server()
-                .map_err(|_| line.expected("a server, \"S1\" to \"S9\" or \"the leader\""))?;
+            let first = line.server().map_err(|_| line.expected(grammar::server_or_role()))?;
             let mut list = vec![first];
             loop {
                 let mut ahead = *line;
-                // After the comma an action or a condition can follow, too.
+                // A comma can also be followed by an action or a condition.
                 if !ahead.accept_sign(",") || !ahead.is_at_name('s') {
                     return Ok(ServerSelector::of(list));
                 }
@@ -74,8 +72,8 @@ impl ServerSelector {
         }
     }
 
-    /// Like [`ServerSelector::parse`], but "and" can also join servers, because it cannot join two conditions or instructions
-    /// here.
+    /// Like [`ServerSelector::parse`], but "and" can also join servers. Use this where "and" cannot begin another
+    /// condition or instruction.
     pub(crate) fn parse_joined(line: &mut Line<'_>) -> Result<ServerSelector, ParseError> {
         let mut list = match ServerSelector::parse(line)? {
             ServerSelector::Server(id) => vec![id],
@@ -103,7 +101,7 @@ impl ServerSelector {
     ///
     /// # Errors
     ///
-    /// There are none, or one of them does not exist.
+    /// If no server matches, or a named server does not exist.
     pub(crate) fn resolve(&self, world: &World) -> Result<Vec<NodeId>, FailureKind> {
         let ids = self.named(world)?;
         match ids.iter().find(|&&id| world.server(id).is_none()) {
@@ -112,11 +110,11 @@ impl ServerSelector {
         }
     }
 
-    /// Like [`ServerSelector::resolve`], but a server that is named may be added later.
+    /// Like [`ServerSelector::resolve`], but a named server need not exist yet.
     ///
     /// # Errors
     ///
-    /// There are none.
+    /// If no server matches.
     pub(crate) fn named(&self, world: &World) -> Result<Vec<NodeId>, FailureKind> {
         let mut ids = self.ids(world);
         if *self == ServerSelector::Anybody {

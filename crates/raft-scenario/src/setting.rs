@@ -1,14 +1,16 @@
 //! Settings: the configuration of a cluster as people write it, each with a name, a colon and a value.
 
+use playground_text::{grammar, hints};
 use raft_core::{ElectionStyle, ReadMode, Retention, Rule, Settings};
 
 use crate::error::{ParseError, ParseErrorKind};
 use crate::instruction::{disk, rule};
 use crate::line::Line;
+use crate::lists::one_of;
 use crate::server_selector::ServerSelector;
 use raft_sim::{Config, ConfigError, DiskConfig, Workload, Zones};
 
-/// A setting and its value.
+/// A setting and its value. Times are in microseconds, and percentages in parts per million.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Setting {
     /// "servers: 3".
@@ -26,14 +28,13 @@ pub enum Setting {
     HeartbeatTimeout(u64),
     /// "options: pre-vote, check-quorum, announce-commit". Options that are not named are switched off.
     Options {
-        /// Whether servers ask for pre-votes before they become candidates.
         pre_vote: bool,
         /// Whether a leader steps down if it does not hear from a majority.
         check_quorum: bool,
         /// Whether the leader announces commits immediately.
         announce_commit: bool,
     },
-    /// "lease drift: 5 %": leaders use leases, and clocks can drift by this much. "none" switches leases off.
+    /// "lease drift: 5%": leaders use leases, and clocks can drift by this much. "none" switches leases off.
     LeaseDrift(Option<u64>),
     /// "batch: 1000 bytes".
     Batch(u64),
@@ -49,11 +50,11 @@ pub enum Setting {
     Without(Vec<Rule>),
     /// "latency: 10 to 15 ms".
     Latency(u64, u64),
-    /// "loss: 5 %".
+    /// "loss: 5%".
     Loss(u64),
-    /// "duplication: 5 %".
+    /// "duplication: 5%".
     Duplication(u64),
-    /// "reordering: 5 %".
+    /// "reordering: 5%".
     Reordering(u64),
     /// "disk: 2 to 4 ms".
     Disk(DiskConfig),
@@ -63,7 +64,7 @@ pub enum Setting {
     SnapshotEvery(u64),
     /// "manual snapshot reserve: none", "for followers" or "for the next leader".
     ManualSnapshotReserve(Retention),
-    /// "workload: 3 clients every 100 ms, 4 keys, 30 % reads, 10 % compare-and-sets, with lease".
+    /// "workload: 3 clients every 100 ms, 4 keys, 30% reads, 10% compare-and-sets, with lease".
     Workload(Workload),
 }
 
@@ -75,14 +76,14 @@ impl Setting {
         Setting::parse_after(&start, line)
     }
 
-    /// Like [`Setting::parse`], after the beginning of an instruction like "set". The hint of an error repeats that
-    /// beginning.
+    /// Like [`Setting::parse`], after the beginning of an instruction like "set". An error's hint quotes the line from
+    /// `beginning` on.
     pub(crate) fn parse_after(
         beginning: &Line<'_>,
         line: &mut Line<'_>,
     ) -> Result<Option<(Setting, Option<ServerSelector>)>, ParseError> {
         let start = *line;
-        // The name after which a colon is missing; the longest, if one is the beginning of another.
+        // The end of a name that lacks its colon. If one name is a prefix of another, the longer one counts.
         let mut no_colon: Option<Line<'_>> = None;
         let mut whose = None;
         let mut is = |name: &'static str| {
@@ -108,7 +109,7 @@ impl Setting {
             false
         };
         let setting = if is("servers") {
-            let servers = line.integer("a number of servers, like \"3\"")?;
+            let servers = line.integer(grammar::number_of_servers())?;
             line.accept("servers");
             Setting::Servers(servers)
         } else if is("zones") {
@@ -133,11 +134,11 @@ impl Setting {
         } else if is("batch") {
             Setting::Batch(line.bytes()?)
         } else if is("in flight") {
-            Setting::InFlight(line.quantity("messages")?)
+            Setting::InFlight(line.quantity("messages", grammar::number_of_messages())?)
         } else if is("uncommitted") {
             Setting::Uncommitted(line.bytes()?)
         } else if is("compaction keeps") {
-            Setting::CompactionKeeps(line.quantity("entries")?)
+            Setting::CompactionKeeps(line.quantity("entries", grammar::number_of_entries())?)
         } else if is("snapshot chunk") {
             Setting::SnapshotChunk(line.bytes()?)
         } else if is("without") {
@@ -160,7 +161,7 @@ impl Setting {
         } else if is("client timeout") {
             Setting::ClientTimeout(line.time_us()?)
         } else if is("snapshot every") {
-            Setting::SnapshotEvery(line.quantity("entries")?)
+            Setting::SnapshotEvery(line.quantity("entries", grammar::number_of_entries())?)
         } else if is("manual snapshot reserve") {
             Setting::ManualSnapshotReserve(reserve(line)?)
         } else if is("workload") {
@@ -173,8 +174,8 @@ impl Setting {
         };
         if whose.is_some() && !setting.can_differ() {
             let hint = match setting.is_of_links() {
-                true => "write it without \"of\", or specify links, like \"latency S1 <-> S2: 10 ms\"",
-                false => "write it without \"of\"",
+                true => hints::without_of_or_links(),
+                false => hints::without_of(),
             };
             return Err(start.error(ParseErrorKind::SameForAll).with_hint(hint));
         }
@@ -186,7 +187,6 @@ impl Setting {
         self.is_node_setting() && !matches!(self, Setting::Without(_)) || matches!(self, Setting::Disk(..))
     }
 
-    /// Whether the two settings contradict each other.
     pub(crate) fn contradicts(&self, other: &Setting) -> bool {
         use Setting::{Election, HeartbeatTimeout};
         matches!(
@@ -196,7 +196,7 @@ impl Setting {
         )
     }
 
-    /// Whether it is a setting of the nodes, which can be changed while they run.
+    /// Whether this is one of the nodes' settings, which can change during a run.
     pub(crate) fn is_node_setting(&self) -> bool {
         match self {
             Setting::ElectionTimeout(..)
@@ -225,12 +225,12 @@ impl Setting {
         }
     }
 
-    /// Whether it is also an instruction, without the colon.
+    /// Whether the same words without the colon are an instruction.
     pub(crate) fn is_instruction(&self) -> bool {
         self.is_of_links() || matches!(self, Setting::Disk(..))
     }
 
-    /// Whether links can have a value of their own.
+    /// Whether links can have different values.
     fn is_of_links(&self) -> bool {
         matches!(
             self,
@@ -238,7 +238,7 @@ impl Setting {
         )
     }
 
-    /// Changes the settings of a node, if it is one of these.
+    /// Applies the setting if it is a [node setting](Setting::is_node_setting).
     pub(crate) fn apply_to_nodes(&self, settings: &mut Settings) {
         match self {
             Setting::ElectionTimeout(min, max) => {
@@ -282,7 +282,6 @@ impl Setting {
         }
     }
 
-    /// Changes the configuration.
     pub(crate) fn apply_to(&self, config: &mut Config) {
         self.apply_to_nodes(&mut config.raft);
         let network = &mut config.network;
@@ -310,7 +309,7 @@ fn in_memory(number: u64) -> usize {
 fn zones(line: &mut Line<'_>) -> Result<Zones, ParseError> {
     let start = *line;
     if line.is_at_end() {
-        return Err(line.expected("zones, like \"3 + 2\""));
+        return Err(line.expected(grammar::zones()));
     }
     let error = |error| start.error(ParseErrorKind::Config(ConfigError::Zones(error)));
     line.rest_before_comment().parse().map_err(error)
@@ -322,14 +321,14 @@ fn election(line: &mut Line<'_>) -> Result<ElectionStyle, ParseError> {
     } else if line.accept_any(&["two-stage", "two stages"]) {
         Ok(ElectionStyle::TWO_STAGE)
     } else {
-        Err(line.expected("\"standard\" or \"two-stage\""))
+        Err(line.expected(one_of(&["standard", "two-stage"])))
     }
 }
 
 fn reserve(line: &mut Line<'_>) -> Result<Retention, ParseError> {
     let mut all = [Retention::Nothing, Retention::ForFollowers, Retention::ForNextLeader].into_iter();
     all.find(|&retention| line.accept(reserve_name(retention)))
-        .ok_or_else(|| line.expected("\"none\", \"for followers\" or \"for the next leader\""))
+        .ok_or_else(|| line.expected(one_of(&["none", "for followers", "for the next leader"])))
 }
 
 fn reserve_name(retention: Retention) -> &'static str {
@@ -356,7 +355,7 @@ fn options(line: &mut Line<'_>) -> Result<Setting, ParseError> {
         } else if line.accept_any(&["announce-commit", "announcecommit"]) {
             announce_commit = true;
         } else if needs_option {
-            return Err(line.expected("\"pre-vote\", \"check-quorum\", \"announce-commit\" or \"none\""));
+            return Err(line.expected(one_of(&["pre-vote", "check-quorum", "announce-commit", "none"])));
         } else {
             break;
         }
@@ -370,7 +369,7 @@ fn options(line: &mut Line<'_>) -> Result<Setting, ParseError> {
 }
 
 fn workload(line: &mut Line<'_>) -> Result<Workload, ParseError> {
-    let clients = line.quantity("clients")?;
+    let clients = line.quantity("clients", grammar::number_of_clients())?;
     line.expect("every")?;
     let mut workload = Workload {
         clients,
@@ -382,20 +381,20 @@ fn workload(line: &mut Line<'_>) -> Result<Workload, ParseError> {
         } else if line.accept("locally") {
             workload.read_mode = ReadMode::Local;
         } else {
-            let number = line.integer("\"4 keys\", \"30% reads\", \"with lease\" or \"locally\"")?;
+            let number = line.integer(one_of(&["4 keys", "30% reads", "with lease", "locally"]))?;
             if line.accept("keys") {
                 workload.keys = number;
                 continue;
             }
             if !line.accept_sign("%") {
-                return Err(line.expected("\"keys\" or \"%\""));
+                return Err(line.expected(one_of(&["keys", "%"])));
             }
             if line.accept("reads") {
                 workload.reads_percent = number;
             } else if line.accept("compare-and-sets") {
                 workload.compare_and_sets_percent = number;
             } else {
-                return Err(line.expected("\"reads\" or \"compare-and-sets\""));
+                return Err(line.expected(one_of(&["reads", "compare-and-sets"])));
             }
         }
     }

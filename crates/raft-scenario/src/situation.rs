@@ -1,23 +1,31 @@
-//! Describes the state of a cluster in the words of a script, when a condition is false: what the condition asks about,
-//! for each server.
+//! Describes the part of a cluster's state that a false condition asks about.
 
 use std::sync::Arc;
 
+use playground_text::{Text, grammar, situations};
 use raft_core::session::ClientId;
 use raft_core::{Configuration, Index, Node, NodeId, Payload, Role};
 
 use crate::condition::{Belief, Condition, ServerState};
 use crate::evaluate::{Context, configuration};
+use crate::lists::join;
 use crate::script_of::percent;
-use crate::server_selector::ServerSelector;
-use raft_sim::{Config, Server, World, kv};
+
+use raft_sim::{Client, Config, Server, World, kv};
 
 /// What a condition asks about.
 #[derive(Clone, PartialEq, Eq)]
 enum Aspect {
-    /// Roles and terms. This is also the answer to conditions that have none of their own.
+    /// Roles and terms. Also the fallback for conditions without a more specific aspect.
     Roles,
     Members,
+    Client(ClientId),
+    Servers(ServerAspect),
+}
+
+/// What a condition asks about each server.
+#[derive(Clone, PartialEq, Eq)]
+enum ServerAspect {
     Votes,
     Entries,
     Entry(Index),
@@ -34,11 +42,10 @@ enum Aspect {
     /// What each leader believes about the logs of the others.
     KnownLogs,
     Value(Arc<str>),
-    Client(ClientId),
 }
 
 /// Describes what these conditions ask about, or else the roles.
-pub(crate) fn situation(context: Context<'_>, conditions: &[Condition]) -> String {
+pub(crate) fn situation(context: Context<'_>, conditions: &[Condition]) -> Text {
     let mut asked = Vec::new();
     conditions
         .iter()
@@ -51,11 +58,19 @@ pub(crate) fn situation(context: Context<'_>, conditions: &[Condition]) -> Strin
     if clients as u64 == Config::CLIENTS_MAX {
         asked.retain(|aspect| !matches!(aspect, Aspect::Client(id) if context.world.client(*id).is_none()));
     }
-    if asked.is_empty() {
-        asked.push(Aspect::Roles);
-    }
-    let answers: Vec<String> = asked.iter().map(|asked| asked.answer(context)).collect();
-    answers.join("; ")
+    let answers: Vec<Text> = asked.iter().map(|asked| asked.answer(context)).collect();
+    join(&answers, situations::semicolon).unwrap_or_else(|| describe_roles(context.world))
+}
+
+/// Describes each server's role and term.
+pub(crate) fn describe_roles(world: &World) -> Text {
+    let roles: Vec<Text> = world.servers().iter().map(describe_role).collect();
+    join(&roles, situations::comma).expect("a cluster has a server")
+}
+
+/// Lists the servers that exist.
+pub(crate) fn describe_servers(world: &World) -> Text {
+    situations::servers(list(world.servers().iter().map(Server::id)))
 }
 
 impl Aspect {
@@ -69,24 +84,7 @@ impl Aspect {
             }
             Condition::Member(..) | Condition::Members(_) => Aspect::Members,
             Condition::Client(client, _) | Condition::ClientTimes(client, ..) => Aspect::Client(*client),
-            Condition::Server(_, state) => match state {
-                ServerState::VotedFor(_) => Aspect::Votes,
-                ServerState::Entries(_) => Aspect::Entries,
-                ServerState::Entry { index, .. } | ServerState::Lacks { index, .. } => Aspect::Entry(*index),
-                ServerState::Log(_) => Aspect::Log,
-                ServerState::Logged(key, _) => Aspect::Logged(key.clone()),
-                ServerState::Committed(_) => Aspect::Committed,
-                ServerState::HasSnapshot(_) => Aspect::Snapshots,
-                ServerState::DiskIsStalled | ServerState::IsWriting => Aspect::Disks,
-                ServerState::ClockRuns(_) => Aspect::Clocks,
-                ServerState::IsJoint | ServerState::Believes(Belief::Members(_) | Belief::Member(..)) => {
-                    Aspect::KnownMembers
-                }
-                ServerState::Believes(Belief::Leader(_)) => Aspect::KnownLeaders,
-                ServerState::Believes(Belief::HasEntry(..)) => Aspect::KnownLogs,
-                ServerState::Value(key, _) => Aspect::Value(key.clone()),
-                _ => Aspect::Roles,
-            },
+            Condition::Server(_, state) => ServerAspect::of(state).map_or(Aspect::Roles, Aspect::Servers),
             _ => Aspect::Roles,
         };
         if !all.contains(&asked) {
@@ -94,178 +92,202 @@ impl Aspect {
         }
     }
 
-    fn answer(&self, context: Context<'_>) -> String {
-        let world = context.world;
+    fn answer(&self, context: Context<'_>) -> Text {
         match self {
-            Aspect::Client(client) => of_client(context, *client),
-            Aspect::Roles => {
-                let servers = world.servers().iter();
-                let servers = servers.map(|server| format!("S{} {}", server.id(), self.of(server)));
-                servers.collect::<Vec<_>>().join(", ")
-            }
-            Aspect::Members => describe_members(&configuration(world)),
-            _ => self.of_servers(world),
+            Aspect::Roles => describe_roles(context.world),
+            Aspect::Members => describe_members(&configuration(context.world)),
+            Aspect::Client(client) => describe_client(context, *client),
+            Aspect::Servers(aspect) => aspect.describe_all(context.world),
         }
     }
+}
 
-    /// Describes all servers. Those with the same state are named together: "S1 has x=1; S2 and S3 have no x".
-    fn of_servers(&self, world: &World) -> String {
-        let mut groups: Vec<(String, Vec<NodeId>)> = Vec::new();
+impl ServerAspect {
+    fn of(state: &ServerState) -> Option<ServerAspect> {
+        Some(match state {
+            ServerState::VotedFor(_) => Self::Votes,
+            ServerState::Entries(_) => Self::Entries,
+            ServerState::Entry { index, .. } | ServerState::Lacks { index, .. } => Self::Entry(*index),
+            ServerState::Log(_) => Self::Log,
+            ServerState::Logged(key, _) => Self::Logged(key.clone()),
+            ServerState::Committed(_) => Self::Committed,
+            ServerState::HasSnapshot(_) => Self::Snapshots,
+            ServerState::DiskIsStalled | ServerState::IsWriting => Self::Disks,
+            ServerState::ClockRuns(_) => Self::Clocks,
+            ServerState::IsJoint | ServerState::Believes(Belief::Members(_) | Belief::Member(..)) => Self::KnownMembers,
+            ServerState::Believes(Belief::Leader(_)) => Self::KnownLeaders,
+            ServerState::Believes(Belief::HasEntry(..)) => Self::KnownLogs,
+            ServerState::Value(key, _) => Self::Value(key.clone()),
+            _ => return None,
+        })
+    }
+
+    /// Describes all servers. Those in the same state share a sentence: "S1 has x=1; S2 and S3 have no x".
+    fn describe_all(&self, world: &World) -> Text {
+        // Two servers are in the same state if their sentences are equal apart from the subject.
+        let state = |server| self.describe(server, Vec::new());
+        let mut groups: Vec<(&Server, Vec<Text>)> = Vec::new();
         for server in world.servers() {
-            let state = self.of(server);
-            match groups.iter_mut().find(|(other, _)| *other == state) {
-                Some((_, ids)) => ids.push(server.id()),
-                None => groups.push((state, vec![server.id()])),
+            let name = situations::server(server.id().0);
+            match groups.iter_mut().find(|(first, _)| state(first) == state(server)) {
+                Some((_, names)) => names.push(name),
+                None => groups.push((server, vec![name])),
             }
         }
-        let groups = groups.into_iter().map(|(state, ids)| match &ids[..] {
-            [id] => format!("S{id} {state}"),
-            [others @ .., last] => {
-                let state = match state.split_once(' ') {
-                    Some(("has", rest)) => format!("have {rest}"),
-                    Some(("is", rest)) => format!("are {rest}"),
-                    Some(("believes", rest)) => format!("believe {rest}"),
-                    _ => state,
-                };
-                format!("{} and S{last} {state}", ServerSelector::List(others.to_vec()))
-            }
-            [] => state,
-        });
-        groups.collect::<Vec<_>>().join("; ")
+        let sentence = |(first, who): (&Server, Vec<Text>)| {
+            let known = self.describe(first, who.clone());
+            known.unwrap_or_else(|| situations::down(who))
+        };
+        let sentences: Vec<Text> = groups.into_iter().map(sentence).collect();
+        join(&sentences, situations::semicolon).expect("a cluster has a server")
     }
 
-    /// The state of a server, without its name.
-    fn of(&self, server: &Server) -> String {
-        let state = self.of_running(server).unwrap_or_else(|| "is down".to_string());
-        let is_paused = *self == Aspect::Roles && server.is_paused();
-        state + if is_paused { " (paused)" } else { "" }
-    }
-
-    /// Returns `None` if the server is down and its disk does not have the answer.
-    fn of_running(&self, server: &Server) -> Option<String> {
+    /// Describes a server's state, with `who` as the subject. Returns `None` if the server is down and its disk does
+    /// not have the answer.
+    fn describe(&self, server: &Server, who: Vec<Text>) -> Option<Text> {
         let node = server.node();
         let log = server.log();
         Some(match self {
-            Aspect::Roles | Aspect::Members | Aspect::Client(_) => role(node?),
-            Aspect::Votes => match node?.voted_for() {
-                Some(id) => format!("voted for S{id}"),
-                None => "voted for nobody".to_string(),
+            Self::Votes => match node?.voted_for() {
+                Some(candidate) => situations::voted_for(who, candidate.0),
+                None => situations::not_voted(who),
             },
-            Aspect::Entries => match log.last_index() {
-                Index(1) => "has 1 entry".to_string(),
-                last => format!("has {last} entries"),
-            },
-            Aspect::Entry(index) if log.last_index() < *index => format!("has no entry {index}"),
-            Aspect::Entry(index) => {
-                let term = log.term_at(*index);
-                let term = term.map_or_else(|| " in a snapshot".to_string(), |term| format!(" of term {term}"));
+            Self::Entries => situations::entries(who, log.last_index().0),
+            Self::Entry(index) if log.last_index() < *index => situations::no_entry(who, index.0),
+            Self::Entry(index) => {
+                let entry = match log.term_at(*index) {
+                    Some(term) => situations::entry(who, index.0, term.0),
+                    None => situations::entry_in_snapshot(who, index.0),
+                };
                 let is_on_disk = node.is_none_or(|node| node.durable_index() >= *index);
-                let disk = if is_on_disk { "" } else { ", not yet on disk" };
-                format!("has entry {index}{term}{disk}")
-            }
-            Aspect::Log => {
-                let terms = node?.log().iter_from(Index(1)).map(|(_, entry)| entry.term.to_string());
-                match joined(terms, " ") {
-                    terms if terms.is_empty() => "has no entries".to_string(),
-                    terms => format!("has log {terms}"),
+                if is_on_disk {
+                    entry
+                } else {
+                    situations::not_on_disk(entry)
                 }
             }
-            Aspect::Logged(key) => {
+            Self::Log => {
+                let terms = node?.log().iter_from(Index(1)).map(|(_, entry)| entry.term.to_string());
+                match &*joined(terms, " ") {
+                    "" => situations::no_entries(who),
+                    terms => situations::log(who, terms),
+                }
+            }
+            Self::Logged(key) => {
                 let entries = node?.log().iter_from(Index(1));
-                let put = entries.filter_map(|(_, entry)| match &entry.payload {
+                let puts = entries.filter_map(|(_, entry)| match &entry.payload {
                     Payload::Command(command) => match &command.write {
                         kv::Write::Put { key: put, value } if put == key => Some(format!("{key}={value}")),
                         _ => None,
                     },
                     _ => None,
                 });
-                match joined(put, ", ") {
-                    put if put.is_empty() => format!("logged no {key}"),
-                    put => format!("logged {put}"),
+                match &*joined(puts, ", ") {
+                    "" => situations::not_logged(who, key),
+                    puts => situations::logged(who, puts),
                 }
             }
-            Aspect::Committed => format!("has committed {}", node?.commit_index()),
-            Aspect::Snapshots => match node.map_or(&*server.disk().stable().snapshot, Node::snapshot).last {
-                last if last.index == Index(0) => "has no snapshot".to_string(),
-                last => format!("has a snapshot up to entry {}", last.index),
+            Self::Committed => situations::committed(who, node?.commit_index().0),
+            Self::Snapshots => match node
+                .map_or(&*server.disk().stable().snapshot, Node::snapshot)
+                .last
+                .index
+            {
+                Index(0) => situations::no_snapshot(who),
+                Index(last) => situations::snapshot(who, last),
             },
-            Aspect::Disks if server.disk().is_stalled() => "has a stalled disk".to_string(),
-            Aspect::Disks => match server.disk().pending() {
-                0 => "is not writing".to_string(),
-                _ => "is writing".to_string(),
+            Self::Disks if server.disk().is_stalled() => situations::stalled_disk(who),
+            Self::Disks if server.disk().pending() > 0 => situations::writing(who),
+            Self::Disks => situations::not_writing(who),
+            Self::Clocks => match server.clock().drift_ppm() {
+                0 => situations::accurate_clock(who),
+                fast @ 1.. => situations::fast_clock(who, &percent(fast.unsigned_abs())),
+                slow => situations::slow_clock(who, &percent(slow.unsigned_abs())),
             },
-            Aspect::Clocks => match server.clock().drift_ppm() {
-                0 => "has an accurate clock".to_string(),
-                fast @ 1.. => format!("has a clock that runs {} fast", percent(fast.unsigned_abs())),
-                slow => format!("has a clock that runs {} slow", percent(slow.unsigned_abs())),
+            Self::KnownMembers => situations::believe(who, describe_members(&server.configuration())),
+            Self::KnownLeaders => match node?.leader() {
+                Some(leader) => situations::believe(who, situations::is_leader(leader.0)),
+                None => situations::believe(who, situations::no_leader()),
             },
-            Aspect::KnownMembers => format!("believes {}", describe_members(&server.configuration())),
-            Aspect::KnownLeaders => match node?.leader() {
-                Some(leader) => format!("believes S{leader} is the leader"),
-                None => "believes there is no leader".to_string(),
-            },
-            Aspect::KnownLogs => {
+            Self::KnownLogs => {
                 let Some(leader) = node?.leader_state() else {
-                    return Some("is not the leader".to_string());
+                    return Some(situations::not_leader(who));
                 };
                 let peers = leader.progress.iter();
-                let peers = peers.map(|(id, peer)| format!("S{id} has entry {}", peer.match_index));
-                format!("believes {}", peers.collect::<Vec<_>>().join(" and "))
+                let peers = peers.map(|(id, peer)| situations::has_entry(id.0, peer.match_index.0));
+                match join(&peers.collect::<Vec<_>>(), situations::and) {
+                    Some(peers) => situations::believe(who, peers),
+                    None => situations::no_followers(who),
+                }
             }
-            Aspect::Value(key) => match node.and(server.state())?.get(key) {
-                Some(value) => format!("has {key}={value}"),
-                None => format!("has no {key}"),
+            Self::Value(key) => match node.and(server.state())?.get(key) {
+                Some(value) => situations::value(who, key, value),
+                None => situations::no_value(who, key),
             },
         })
     }
 }
 
-/// The members of a configuration.
-fn describe_members(members: &Configuration) -> String {
-    let learners = members.members().filter(|&id| !members.is_voter(id));
-    let learners: String = learners.map(|id| format!("; S{id} is a learner")).collect();
-    let joint = if members.is_joint() { ", in joint consensus" } else { "" };
-    format!(
-        "the members are {}{joint}{learners}",
-        ServerSelector::List(members.members().collect())
-    )
-}
-
-/// The latest answer to a client, and whether it is waiting for another one.
-fn of_client(context: Context<'_>, client: ClientId) -> String {
-    let told = match context.tally.latest().answer_to(client) {
-        None => "has no answer yet".to_string(),
-        Some((None, _)) => "was last told \"not as expected\"".to_string(),
-        Some((Some((key, value)), is_stale)) => {
-            let stale = if *is_stale { "stale " } else { "" };
-            match value {
-                Some(value) => format!("was last told {stale}{key}={value}"),
-                None => format!("was last told {stale}no {key}"),
+fn describe_role(server: &Server) -> Text {
+    let id = server.id().0;
+    let role = match server.node() {
+        None => situations::down(vec![situations::server(id)]),
+        Some(node) => {
+            let term = node.current_term().0;
+            match node.role() {
+                Role::Leader(_) => situations::leads(id, term),
+                Role::Candidate(_) => situations::is_candidate(id, term),
+                Role::PreCandidate(_) => situations::asks_for_pre_votes(id, term),
+                Role::Follower(follower) => match follower.leader {
+                    Some(leader) => situations::follows(id, leader.0, term),
+                    None => situations::knows_no_leader(id, term),
+                },
             }
         }
     };
-    let waits = context
-        .world
-        .client(client)
-        .is_some_and(|client| client.call().is_some());
-    format!("c{} {told}{}", client.0, if waits { " and is waiting" } else { "" })
-}
-
-/// The role of a server, and its term.
-fn role(node: &Node<kv::Command>) -> String {
-    let term = node.current_term();
-    match node.role() {
-        Role::Leader(_) => format!("leads term {term}"),
-        Role::Candidate(_) => format!("is a candidate in term {term}"),
-        Role::PreCandidate(_) => format!("is asking for pre-votes in term {term}"),
-        Role::Follower(follower) => match follower.leader {
-            Some(leader) => format!("follows S{leader} in term {term}"),
-            None => format!("knows of no leader in term {term}"),
-        },
+    if server.is_paused() {
+        situations::paused(role)
+    } else {
+        role
     }
 }
 
-/// Joins the first words of a list, which can be as long as a log.
+fn describe_members(configuration: &Configuration) -> Text {
+    let mut members = situations::members(list(configuration.members()));
+    if configuration.is_joint() {
+        members = situations::joint(members);
+    }
+    let learners = configuration.members().filter(|&id| !configuration.is_voter(id));
+    let learners = learners.map(|id| situations::is_learner(id.0));
+    learners.fold(members, situations::semicolon)
+}
+
+/// Describes the latest answer to a client, and whether the client is waiting for another one.
+fn describe_client(context: Context<'_>, client: ClientId) -> Text {
+    let told = match context.tally.latest().answer_to(client) {
+        None => situations::no_answer(client.0),
+        Some((None, _)) => situations::told_not_as_expected(client.0),
+        Some((Some((key, value)), is_stale)) => {
+            let answer = match value {
+                Some(value) => format!("{key}={value}"),
+                None => format!("no {key}"),
+            };
+            match is_stale {
+                true => situations::told_stale(client.0, &answer),
+                false => situations::told(client.0, &answer),
+            }
+        }
+    };
+    let is_waiting = context.world.client(client).and_then(Client::call).is_some();
+    if is_waiting { situations::waiting(told) } else { told }
+}
+
+fn list(servers: impl Iterator<Item = NodeId>) -> Option<Text> {
+    let names: Vec<Text> = servers.map(|id| situations::server(id.0)).collect();
+    join(&names, grammar::list)
+}
+
+/// Joins a list and truncates it, because it can be as long as a log.
 fn joined(mut words: impl Iterator<Item = String>, by: &str) -> String {
     const WORDS_MAX: usize = 100;
     let mut first: Vec<String> = words.by_ref().take(WORDS_MAX).collect();

@@ -6,33 +6,35 @@
 //! may: write, crash once, change the members except S4
 //! ```
 
+use playground_text::{grammar, hints};
+
 use crate::LocalizedText;
 use crate::allowed::Allowed;
 use crate::condition::Condition;
 use crate::error::{ParseError, ParseErrorKind};
 use crate::line::{Line, SourceLine};
+use crate::lists::{one_of, one_of_or_end};
 
 /// Goals, and what the reader may do to reach them.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Task {
-    /// All must be met at the same moment, up to the next one that [follows](Goal::follows) them.
+    /// A goal that [follows](Goal::follows) starts a new stage. All goals in a stage must be met at the same moment.
     pub goals: Vec<Goal>,
     /// The allowed tools; `None` if there are no limits.
     pub allowed: Option<Allowed>,
-    /// Its lines without their words, for [`Task::parse`].
+    /// The task's lines without their descriptions, for [`Task::parse`].
     pub source: String,
 }
 
-/// One goal of a task.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Goal {
-    /// Whether it counts only strictly after the goals above it were met.
+    /// Whether the goal only counts strictly after the goals above it have been met.
     pub follows: bool,
     /// Events count since the task began, or since the goals that this one follows were met.
     pub conditions: Vec<Condition>,
-    /// For how long they must be true without a break, in microseconds.
+    /// How long the conditions must hold without a break, in microseconds.
     pub lasts_us: u64,
-    /// What the page shows.
+    /// The description that the page shows.
     pub words: LocalizedText,
 }
 
@@ -41,7 +43,7 @@ pub struct Goal {
 pub struct Choice {
     /// What is true at the next caption if this answer is right. Events count since the question.
     pub conditions: Vec<Condition>,
-    /// What the page shows.
+    /// The description that the page shows.
     pub words: LocalizedText,
 }
 
@@ -57,7 +59,7 @@ impl Task {
             let source = SourceLine::new(position + 1, written);
             let mut line = source.line();
             if !task.parse_line(&mut line)? {
-                return Err(line.expected("\"goal\" or \"may\""));
+                return Err(line.expected(one_of(&["goal", "may"])));
             }
         }
         Ok(task)
@@ -72,8 +74,8 @@ impl Task {
         } else if line.accept("may") {
             line.expect_colon(&start)?;
             if self.allowed.replace(Allowed::parse(line)?).is_some() {
-                let error = start.error(ParseErrorKind::Repeated("\"may\""));
-                return Err(error.with_hint("remove one of the two lines"));
+                let error = start.error(ParseErrorKind::Repeated(grammar::quoted("may")));
+                return Err(error.with_hint(hints::remove_one()));
             }
             self.source.extend([line.written_since(&start), "\n"]);
         } else {
@@ -82,12 +84,12 @@ impl Task {
         Ok(true)
     }
 
-    /// Adds a goal: what follows the colon.
+    /// Parses what follows `goal:` and adds the goal.
     pub(crate) fn parse_goal(&mut self, line: &mut Line<'_>) -> Result<(), ParseError> {
         let start = *line;
         let follows = line.accept("then");
         if follows && self.goals.is_empty() {
-            return Err(start.error(ParseErrorKind::Missing("a goal before \"then\"")));
+            return Err(start.error(ParseErrorKind::Missing(grammar::goal_before_then())));
         }
         let conditions = Condition::parse_all(line, true)?;
         let lasts_us = if line.accept("for") { line.time_us()? } else { 0 };
@@ -113,10 +115,11 @@ impl Choice {
     }
 }
 
-/// The rest of a line: `| English | 中文`. One language is used for both, and without any the page shows the condition.
+/// Parses a description like `| English | 中文`. A single text serves both languages, and the default is the condition
+/// itself.
 fn words(line: &mut Line<'_>, condition: &str) -> Result<LocalizedText, ParseError> {
     if !line.is_at_end() && !line.accept_sign("|") {
-        return Err(line.expected("\"|\" or the end of the line"));
+        return Err(line.expected(one_of_or_end(&["|"])));
     }
     let words = if line.is_at_end() {
         condition

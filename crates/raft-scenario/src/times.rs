@@ -1,16 +1,16 @@
 //! How often an event has happened.
 
+use playground_text::grammar;
+
 use crate::error::ParseError;
 use crate::line::Line;
+use crate::lists::one_of;
 
 /// A condition on the number of events.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Times {
-    /// This many events.
     Exactly(u64),
-    /// This many events or more.
     AtLeast(u64),
-    /// This many events or fewer.
     AtMost(u64),
 }
 
@@ -32,7 +32,7 @@ impl Times {
             None
         };
         let numbered = |line: &mut Line<'_>| {
-            let times = line.integer("a number")?;
+            let times = line.integer(grammar::number())?;
             line.expect("times").map(|()| times)
         };
         let times = if line.accept("once") {
@@ -44,7 +44,7 @@ impl Times {
         };
         match (times, bound) {
             (Some(times), bound) => Ok(Some(bound.unwrap_or(plain)(times))),
-            (None, Some(_)) => Err(line.expected("\"once\", \"twice\" or \"3 times\"")),
+            (None, Some(_)) => Err(line.expected(one_of(&["once", "twice", "3 times"]))),
             (None, None) => Ok(None),
         }
     }

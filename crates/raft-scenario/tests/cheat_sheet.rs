@@ -2,7 +2,9 @@
 
 use std::fs;
 
+use playground_text::Lang;
 use raft_scenario::Scenario;
+use serde_json::Value;
 
 fn read(name: &str) -> String {
     fs::read_to_string(format!(
@@ -22,26 +24,30 @@ fn the_templates_play_without_failures() {
 }
 
 #[test]
-fn the_parser_accepts_the_cheat_sheet_in_both_languages() {
-    let sheet = read("syntax.txt");
-    for is_chinese in [false, true] {
+fn the_parser_accepts_the_cheat_sheet_in_every_language() {
+    let sheet: Vec<Value> = serde_json::from_str(&read("syntax.json")).unwrap();
+    for lang in Lang::ALL {
+        let texts: Vec<_> = playground_text::all(lang)
+            .filter(|(topic, ..)| *topic == "cheat_sheet")
+            .collect();
+        let text = |name: &Value| match texts.iter().find(|(_, other, _)| name == other) {
+            Some((.., text)) => text.as_str(),
+            None => panic!("there is no text {name}"),
+        };
         let (mut head, mut actions, mut steps) = (String::new(), String::new(), String::new());
-        let mut kind = "";
-        for row in sheet.lines().filter(|row| !row.is_empty() && !row.starts_with('#')) {
-            let [code, _english, _chinese] = row.split(" :: ").collect::<Vec<_>>()[..] else {
-                panic!("not three parts: {row}");
-            };
-            let line = code
-                .split_once(" // ")
-                .map_or(code, |(en, zh)| if is_chinese { zh } else { en });
-            match kind {
-                _ if line.starts_with('[') => kind = line,
-                "[head]" => head += &format!("{line}\n"),
-                "[step]" => steps += &format!("{line}\n"),
-                "[condition]" => actions += &format!("    expect {line}\n"),
-                // A question needs a second choice.
-                _ if line.starts_with("choice") => actions += &format!("    {line}\n    {line}\n"),
-                _ => actions += &format!("    {line}\n"),
+        for section in &sheet {
+            assert_ne!(text(&section["heading"]), "");
+            for row in section["rows"].as_array().unwrap() {
+                assert_ne!(text(&row["meaning"]), "");
+                let line = row["line"].as_str().unwrap_or_else(|| text(&row["translatedLine"]));
+                match section["kind"].as_str().unwrap() {
+                    "head" => head += &format!("{line}\n"),
+                    "step" => steps += &format!("{line}\n"),
+                    "condition" => actions += &format!("    expect {line}\n"),
+                    // A question needs a second choice.
+                    _ if line.starts_with("choice") => actions += &format!("    {line}\n    {line}\n"),
+                    _ => actions += &format!("    {line}\n"),
+                }
             }
         }
         let text = format!("{head}at 0 ms: say: The task.\n{steps}{actions}then: say: The answer.");

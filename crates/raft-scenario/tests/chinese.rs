@@ -1,16 +1,29 @@
-//! Every error, failure and situation is entirely Chinese after translation, apart from quotations of the script.
+//! Errors, failures and situations in Chinese. The compiler checks that each template is translated; these tests check
+//! that no English gets in through an argument.
 
 use std::collections::BTreeSet;
 
-use raft_core::{Index, Instant, NodeId, Refusal, SettingsError};
-use raft_scenario::{Failure, FailureKind, Objection, Scenario, Tool, in_chinese, included};
-use raft_sim::Property;
+use playground_text::{Lang, Text};
+use raft_scenario::{Failure, Scenario, included};
 
-use crate::scenario_files::english_in;
+/// The Chinese text, if it contains a lower-case English word outside quotation marks.
+fn english_in(text: &Text) -> Option<String> {
+    let chinese = text.text(Lang::Zh);
+    let mut depth = 0;
+    let unquoted = chinese.chars().map(|letter| {
+        depth += i32::from(letter == '“') - i32::from(letter == '”');
+        if depth > 0 { ' ' } else { letter }
+    });
+    let unquoted: String = unquoted.collect();
+    let mut words = unquoted.split(|letter: char| !letter.is_ascii_alphabetic());
+    let has_english = words.any(|word| word.starts_with(char::is_lowercase) && word != "ms");
+    has_english.then_some(chinese)
+}
 
 fn english_of(failure: &Failure) -> impl Iterator<Item = String> {
-    let texts = [failure.to_string(), failure.message(), failure.situation.clone()];
-    texts.into_iter().filter_map(|text| english_in(&text))
+    [english_in(&failure.describe()), english_in(&failure.situation)]
+        .into_iter()
+        .flatten()
 }
 
 /// Drops a word, swaps it with the next one or replaces it, once for each pair of words. The mutants that still
@@ -41,8 +54,7 @@ fn mutated_scenarios_are_explained_in_chinese() {
                     match Scenario::parse(&text) {
                         Err(error) => {
                             errors += 1;
-                            english.extend(english_in(&error.to_string()));
-                            english.extend(english_in(&error.message()));
+                            english.extend(english_in(&error.describe()));
                         }
                         Ok(scenario) => {
                             for failure in scenario.play().failures {
@@ -55,7 +67,7 @@ fn mutated_scenarios_are_explained_in_chinese() {
             }
         }
     }
-    assert!(english.is_empty(), "chinese.txt lacks words of {english:#?}");
+    assert!(english.is_empty(), "{english:#?}");
     assert!(errors > 1_000 && failures > 10, "{errors} errors, {failures} failures");
 }
 
@@ -114,68 +126,6 @@ fn rare_errors_are_explained_in_chinese() {
 }
 
 #[test]
-fn every_kind_of_failure_is_explained_in_chinese() {
-    use FailureKind::*;
-    let (id, index) = (NodeId(2), Index(3));
-    let refused = |by, why, wait_for| Refused {
-        by,
-        request: "remove S3".to_string(),
-        why,
-        wait_for,
-    };
-    let refusals = [
-        Refusal::NotLeader { leader: Some(id) },
-        Refusal::NotLeader { leader: None },
-        Refusal::Transferring { to: id },
-        Refusal::ChangeUnderWay { index },
-        Refusal::NothingCommittedInTerm,
-        Refusal::NoVoters,
-        Refusal::NotAVoter,
-    ];
-    let kinds = [
-        TimedOut,
-        TrueTooEarly,
-        TimePassed,
-        NoServer(id),
-        NoZone,
-        NotActive(id),
-        NotWriting(id),
-        refused(None, refusals[1], None),
-        refused(Some(id), refusals[3], Some(index)),
-        NoMatch,
-        NoMessage,
-        Settings(SettingsError::PreVoteInTwoStages),
-        False,
-        Violated(Property::ALL[0]),
-        TooManySteps,
-        TrueChoices(2),
-        NotSolved,
-        NotAllowed(Objection {
-            nth: 1,
-            tool: Tool::CutLinks,
-            limit: None,
-        }),
-        OtherMoves(2),
-        SolvesItself,
-    ];
-    for kind in kinds
-        .into_iter()
-        .chain(refusals.map(|why| refused(Some(id), why, None)))
-    {
-        let text = "when S1 leads, or S2 leads: crash S1; write x=\"1\"".to_string();
-        let failure = Failure {
-            line: 3,
-            text,
-            at: Instant(1_500),
-            kind,
-            situation: String::new(),
-        };
-        assert_eq!(failure.to_string(), format!("line 3, at 1.5 ms: {}", failure.message()));
-        assert_eq!(english_of(&failure).next(), None);
-    }
-}
-
-#[test]
 fn situations_are_described_in_chinese() {
     let checks = "expect S9 leads; expect S9 voted for S1; expect S9 has 1 entry; expect S9 has entry 1\n\
         expect S9 has entry 2; expect S9 has log 7; expect S9 logged x=7; expect S9 has committed 7\n\
@@ -198,15 +148,38 @@ fn situations_are_described_in_chinese() {
     let failures = Scenario::parse(&text).unwrap().play().failures;
     let english: BTreeSet<String> = failures.iter().flat_map(english_of).collect();
     assert!(failures.len() > 150 && english.is_empty(), "{english:#?}");
+}
+
+#[test]
+fn servers_in_the_same_state_share_a_sentence() {
+    let script = "title: t\nservers: 3\nat 0 ms: time out S1\nwhen S1 has all matched: pause S1; crash S2\n\
+        expect S2 leads or S2 has x=1";
+    let failure = Scenario::parse(script).unwrap().play().failures.remove(0);
     assert_eq!(
-        in_chinese("S1 leads term 2 (paused), S2 is down, S3 follows S1 in term 2; S1, S2 and S3 have no x"),
-        "S1 是任期 2 的 Leader（已暂停），S2 已宕机，S3 跟随 S1（任期 2）；S1、S2 和 S3 没有“x”"
+        failure.situation.text(Lang::Zh),
+        "S1 是任期 1 的 Leader（已暂停），S2 已宕机，S3 跟随 S1（任期 1）；S1 和 S3 没有“x”；S2 已宕机"
     );
 }
 
 #[test]
 fn a_message_has_no_position() {
     let error = Scenario::parse("title: t\nlatency: 10").unwrap_err();
-    assert_eq!(error.message(), "the unit after 10 is missing; write \"10 ms\"");
-    assert_eq!(in_chinese(&error.message()), "“10”后面缺少单位；请写成“10 ms”");
+    assert_eq!(
+        error.message().text(Lang::En),
+        "the unit after 10 is missing; write \"10 ms\""
+    );
+    assert_eq!(
+        error.describe().text(Lang::Zh),
+        "第 2 行第 12 列：“10”后面缺少单位；请写成“10 ms”"
+    );
+}
+
+#[test]
+fn quotations_of_the_script_stay_as_they_are() {
+    let script = "title: t\nthen: expect S1 has x=\"the title {0}\"";
+    let failure = Scenario::parse(script).unwrap().play().failures.remove(0);
+    assert_eq!(
+        failure.message().text(Lang::Zh),
+        "“expect S1 has x=\"the title {0}\"”不成立"
+    );
 }

@@ -2,6 +2,7 @@
 
 use std::fmt::Write as _;
 
+use playground_text::Lang;
 use raft_scenario::{FailureKind, Play, Scenario};
 
 fn parse(rest: &str) -> Scenario {
@@ -31,7 +32,7 @@ fn lines(count: u64, line: impl Fn(u64) -> String) -> String {
 /// Generates a script of a given size.
 type ScriptOf = fn(u64) -> String;
 
-/// Each script is twice as long as another one, in its text or in what happens.
+/// Each script is played at two sizes, one twice as long as the other in its text or its history.
 #[test]
 fn work_grows_linearly_with_script_size() {
     let scripts: &[(&str, ScriptOf)] = &[
@@ -94,7 +95,7 @@ fn endless_script_stops_with_a_reason() {
         panic!("expected exactly one failure: {:?}", play.failures);
     };
     assert_eq!((failure.line, &*failure.text), (6, "at 10 s: crash S1"));
-    let why = &failure.situation;
+    let why = failure.situation.text(Lang::En);
     assert!(
         why.contains("messages are in flight, most of them") && why.contains("lower the latency"),
         "{why}"
@@ -121,7 +122,7 @@ fn timed_out_waits_count_towards_the_limit_even_if_undone() {
     let script = "servers: 3\nheartbeat: 1 ms\npatience: 3600 s\nat 0 ms: time out S1\nwhen S1 leads\n".to_string();
     let play = stopped(&(script + &lines(4, again)));
     assert!(play.end.step < 10_000, "the waits are undone: {:?}", play.end);
-    let why = &play.failures[0].situation;
+    let why = play.failures[0].situation.text(Lang::En);
     assert!(why.contains("steps without success"), "{why}");
 }
 
@@ -129,7 +130,7 @@ fn timed_out_waits_count_towards_the_limit_even_if_undone() {
 fn conditions_that_take_too_long_are_named() {
     let wide = vec!["c1 was told x=1"; 2_000].join(" or ");
     let play = stopped(&format!("{BUSY}when {wide}"));
-    let why = &play.failures[0].situation;
+    let why = play.failures[0].situation.text(Lang::En);
     assert!(why.contains("conditions"), "{why}");
 }
 

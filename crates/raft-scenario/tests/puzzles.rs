@@ -307,7 +307,6 @@ fn puzzle_errors_name_the_mistake() {
             Err(error) => error.to_string(),
         };
         assert!(told.starts_with("line ") && told.contains(expected), "{told}");
-        assert_ne!(raft_scenario::in_chinese(&told).split_once('：').unwrap().1, told);
     }
 }
 

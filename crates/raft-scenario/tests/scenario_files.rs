@@ -1,14 +1,22 @@
 //! Scenario files as people write and save them: they are understood, or the error names the line, the cause and a
 //! remedy.
 
-use std::collections::BTreeSet;
-
-use encoding_rs::{BIG5, GBK, UTF_8, UTF_16BE, UTF_16LE, WINDOWS_1252};
-use raft_scenario::{DecodedFile, Scenario, ScriptAction, When, in_chinese};
+use encoding_rs::{BIG5, Encoding, GBK, UTF_8, UTF_16BE, UTF_16LE, WINDOWS_1252};
+use playground_text::{Lang, Text};
+use raft_scenario::{DecodedFile, ParseError, Scenario, ScriptAction, When};
 use raft_sim::Config;
 
-#[path = "../examples/play/text.rs"]
-mod text;
+fn decode(bytes: &[u8]) -> Result<DecodedFile, Text> {
+    let decoder = |label: &str, bytes: &[u8]| {
+        let (text, had_errors) = Encoding::for_label(label.as_bytes())?.decode_with_bom_removal(bytes);
+        (!had_errors).then(|| text.into_owned())
+    };
+    raft_scenario::decode(bytes, &decoder, guess_encoding::guess(bytes))
+}
+
+fn hint_of(error: &ParseError) -> Option<String> {
+    error.hint.as_ref().map(|hint| hint.text(Lang::En))
+}
 
 /// The meaning of a script, without its title and its texts.
 fn meaning(rest: &str) -> (Config, Vec<(When, Vec<ScriptAction>)>) {
@@ -249,7 +257,7 @@ fn common_mistakes_get_a_hint() {
         ("100 ms: crash S1", "write \"at 100 ms:\" or \"+100 ms:\""),
     ] {
         let error = Scenario::parse(&format!("title: t\n{written}")).unwrap_err();
-        assert_eq!(error.hint.as_deref(), Some(hint), "{written}: {error}");
+        assert_eq!(hint_of(&error).as_deref(), Some(hint), "{written}: {error}");
     }
 }
 
@@ -272,7 +280,7 @@ fn an_error_names_the_line_to_change() {
     ] {
         let error = Scenario::parse(&written).unwrap_err();
         assert_eq!(
-            (error.line, error.hint.as_deref()),
+            (error.line, hint_of(&error).as_deref()),
             (line, Some(hint)),
             "{written}: {error}"
         );
@@ -350,7 +358,7 @@ fn file_encoding_is_detected() {
             encoding: encoding.name().to_owned(),
             is_guess,
         };
-        assert_eq!(text::read(&bytes), Ok(expected));
+        assert_eq!(decode(&bytes), Ok(expected));
     }
 }
 
@@ -382,8 +390,7 @@ fn other_file_formats_get_a_hint() {
             "the file is damaged: part of it is not valid UTF-16LE; save it as UTF-8",
         ),
     ] {
-        assert_eq!(text::read(bytes), Err(message.to_string()));
-        assert_eq!(english_in(message), None);
+        assert_eq!(decode(bytes).unwrap_err().text(Lang::En), message);
     }
 }
 
@@ -396,66 +403,4 @@ fn the_readme_example_passes() {
     let (example, _) = example.split_once("```").expect("a closing fence");
     let play = Scenario::parse(example).expect("the example parses").play();
     assert_eq!(play.failures, []);
-}
-
-/// A Chinese message, if it contains a lower-case English word outside quotation marks.
-pub(crate) fn english_in(message: &str) -> Option<String> {
-    let chinese = in_chinese(message);
-    let unquoted = chinese.split(['“', '”']).step_by(2);
-    let mut words = unquoted.flat_map(|part| part.split(|letter: char| !letter.is_ascii_alphabetic()));
-    let has_english = words.any(|word| word.starts_with(char::is_lowercase) && word != "ms");
-    has_english.then_some(chinese)
-}
-
-/// The lines of the included scenarios are cut off, or get a wrong word, once for each pair of words.
-#[test]
-fn mistakes_are_explained_in_chinese() {
-    let lines = raft_scenario::included::all().flat_map(|included| included.source.lines());
-    let lines = lines.filter(|line| line.is_ascii() && line.len() < 70 && !line.contains('"'));
-    let (mut tried, mut english) = (BTreeSet::new(), BTreeSet::new());
-    for line in lines {
-        let head = if line.starts_with(' ') {
-            "title: t\nthen"
-        } else {
-            "title: t"
-        };
-        let words: Vec<&str> = line.split(' ').collect();
-        for index in (0..words.len()).filter(|&index| !words[index].is_empty()) {
-            if !tried.insert(
-                words[index.saturating_sub(1)..=index]
-                    .join(" ")
-                    .replace(char::is_numeric, ""),
-            ) {
-                continue;
-            }
-            for wrong in ["#", "", "0", "99999999", "1,5", "宕机"] {
-                let line = [&words[..index], &[wrong], &words[index + 1..]].concat().join(" ");
-                let error = Scenario::parse(&format!("{head}\n{line}\n{line}")).err();
-                english.extend(error.and_then(|error| english_in(&error.to_string())));
-            }
-        }
-    }
-    assert!(english.is_empty(), "scenario/chinese.txt lacks words of {english:#?}");
-    let error = Scenario::parse("标题：甲\nlatency: 10").unwrap_err();
-    assert_eq!(
-        in_chinese(&error.to_string()),
-        "第 2 行第 12 列：“10”后面缺少单位；请写成“10 ms”"
-    );
-}
-
-#[test]
-fn failures_are_explained_in_chinese() {
-    for script in [
-        "then: expect S1 leads",
-        "when S1 has entry 9",
-        "at 9 ms\nat 1 ms",
-        "then: crash S9",
-        "then: crash the leader",
-        "then: remove S2",
-        "then: time out S1\nwhen S1 leads: remove S2",
-        "then: set heartbeat: 9 s",
-    ] {
-        let play = Scenario::parse(&format!("title: t\n{script}")).unwrap().play();
-        assert_eq!(english_in(&play.failures[0].to_string()), None);
-    }
 }

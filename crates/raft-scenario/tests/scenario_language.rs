@@ -1,5 +1,6 @@
 //! What a script can do and ask: each part of the language once, in a small cluster where it matters.
 
+use playground_text::Lang;
 use raft_core::Refusal;
 use raft_scenario::{FailureKind, ParseErrorKind, Play, Scenario};
 
@@ -88,7 +89,11 @@ fn conditions_can_check_what_a_server_believes() {
          write x=1 by c1 to S2\n+200 ms: expect c1 believes S1 leads",
     );
     let play = play("expect S3 believes the members are S1, S2\nexpect S3 believes S2 leads");
-    let situations: Vec<&str> = play.failures.iter().map(|failure| &*failure.situation).collect();
+    let situations: Vec<String> = play
+        .failures
+        .iter()
+        .map(|failure| failure.situation.text(Lang::En))
+        .collect();
     assert_eq!(
         situations,
         [
@@ -238,7 +243,7 @@ fn conditions_cover_server_states_and_events() {
     );
 }
 
-/// The code in the tables of a section of the manual. What has an ellipsis, or is a part of another example, is left
+/// The code in the tables of a section of the manual. Code with an ellipsis and fragments of other examples are left
 /// out.
 fn examples(heading: &str) -> Vec<String> {
     let manual = include_str!("../../../docs/scenarios.md").replace("\r\n", "\n");

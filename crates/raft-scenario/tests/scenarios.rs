@@ -1,9 +1,10 @@
-//! Each scenario that comes with the simulation does what it says, and its recording replays without the script.
+//! Each built-in scenario does what it says, and its recording replays without the script.
 
 use std::collections::BTreeSet;
 use std::sync::Mutex;
 use std::sync::atomic::{AtomicUsize, Ordering};
 
+use playground_text::Lang;
 use raft_core::{ElectionStyle, NodeId, Rule, Rules, SettingsError};
 use raft_scenario::included::{Included, all, named};
 use raft_scenario::{FailureKind, ParseErrorKind, Play, Scenario};
@@ -440,7 +441,7 @@ fn unknown_server_lists_the_existing_ones() {
     let text = format!("{HEAD}servers: 3\noptions of S9: pre-vote\nat 0 ms: crash S1");
     let failure = Scenario::parse(&text).unwrap().play().failures.remove(0);
     assert_eq!(
-        (failure.to_string(), failure.situation),
+        (failure.to_string(), failure.situation.text(Lang::En)),
         (
             "line 6, at 0 ms: there is no S9: options of S9: pre-vote".to_string(),
             "the servers are S1, S2, S3".to_string()
@@ -509,11 +510,14 @@ fn failure_reports_timing_and_cluster_state() {
     let failures: Vec<_> = play
         .failures
         .iter()
-        .map(|failure| (failure.kind.clone(), &*failure.situation))
+        .map(|failure| (failure.kind.clone(), failure.situation.text(Lang::En)))
         .collect();
     let situation = "S1 leads term 1, S2 follows S1 in term 1, S3 is down";
     let expected = [(FailureKind::TrueTooEarly, situation), (FailureKind::False, situation)];
-    assert_eq!(failures, expected);
+    assert_eq!(
+        failures,
+        expected.map(|(kind, situation)| (kind, situation.to_string()))
+    );
 }
 
 #[test]
@@ -523,7 +527,7 @@ fn a_failure_describes_the_subject_of_its_condition() {
         let text = format!("{HEAD}servers: 3\nlatency: 10 ms\ndisk: 2 ms\n{script}expect {expected}");
         let mut failures = Scenario::parse(&text).unwrap().play().failures;
         assert_eq!(failures.len(), 1, "{expected}");
-        failures.remove(0).situation
+        failures.remove(0).situation.text(Lang::En)
     };
     let roles = "S1 leads term 1, S2 follows S1 in term 1, S3 is down";
     for (expected, so) in [
@@ -732,7 +736,7 @@ fn double_negation_cancels_out() {
     assert_eq!(script(200_001).play().failures.len(), 1);
 }
 
-/// A random number generator without a crate, which WebAssembly tests cannot use.
+/// A hand-written random number generator, because WebAssembly tests cannot use the usual crates.
 struct Random(u64);
 
 impl Random {

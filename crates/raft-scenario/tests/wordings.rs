@@ -1,9 +1,9 @@
 //! Wordings that people try: each is accepted, or its error says what works instead.
 
+use playground_text::Lang;
 use raft_scenario::{FailureKind, Play, Scenario};
 use raft_sim::{Command, NodeId};
 
-use crate::scenario_files::english_in;
 use Outcome::{Accepted, Means, Refused};
 
 enum Outcome {
@@ -152,10 +152,7 @@ fn wordings_are_accepted_or_explained() {
             let is_right = match (outcome, &parsed) {
                 (Accepted, Ok(_)) => true,
                 (Means(other), Ok(parsed)) => meaning(other).as_ref() == Ok(parsed),
-                (Refused(text), Err(error)) => {
-                    wrong.extend(english_in(error));
-                    error.contains(text) && !error.contains("did you mean")
-                }
+                (Refused(text), Err(error)) => error.contains(text) && !error.contains("did you mean"),
                 _ => false,
             };
             wrong.extend((!is_right).then(|| format!("{wording}: {:?}", parsed.err())));
@@ -170,7 +167,7 @@ fn the_wordings_in_hints_parse() {
         let Err(error) = Scenario::parse(&format!("title: t\nthen: {wording}")) else {
             continue;
         };
-        let hint = error.hint.unwrap_or_default();
+        let hint = error.hint.map(|hint| hint.text(Lang::En)).unwrap_or_default();
         let examples = hint.split('"').skip(1).step_by(2);
         for example in examples.filter(|example| example.contains(' ')) {
             let parses = |before| Scenario::parse(&format!("title: t\n{before}{example}\nthen")).is_ok();

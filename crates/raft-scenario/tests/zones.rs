@@ -1,5 +1,6 @@
 //! Zones in scenarios.
 
+use playground_text::Lang;
 use raft_scenario::Scenario;
 
 fn failures(script: &str) -> Vec<String> {
@@ -8,7 +9,7 @@ fn failures(script: &str) -> Vec<String> {
         .play()
         .failures
         .iter()
-        .map(raft_scenario::Failure::message)
+        .map(|failure| failure.message().text(Lang::En))
         .collect()
 }
 

@@ -1,4 +1,4 @@
-//! `cargo xtask play FILE`: runs the example `play` of `raft-scenario`, which plays a scenario from a file.
+//! `cargo xtask play FILE`: runs the example `play` of `raft-playground`, which plays a scenario from a file.
 
 use std::path::{Path, PathBuf};
 use std::process::Command;
@@ -11,7 +11,7 @@ use crate::serve::DEFAULT_PORT;
 pub(crate) fn run(flags: &Flags) -> TaskResult {
     let player = format!("target/debug/examples/play{}", std::env::consts::EXE_SUFFIX);
     if !process::root().join(player).is_file() {
-        say::note("building the player: about a minute the first time");
+        say::note("building the player: a few minutes the first time");
     }
     let file = flags.get_one::<PathBuf>("file").expect("clap requires it");
     let status = command(file, flags).status();
@@ -27,7 +27,7 @@ pub(crate) fn run(flags: &Flags) -> TaskResult {
 
 fn command(file: &Path, flags: &Flags) -> Command {
     let manifest = process::root().join("Cargo.toml");
-    let mut command = process::cargo("run --quiet --locked --package raft-scenario --example play --manifest-path");
+    let mut command = process::cargo("run --quiet --locked --package raft-playground --example play --manifest-path");
     command.arg(manifest).arg("--").arg(file);
     for name in ["all-rules", "events", "code"] {
         if flags.get_flag(name) {

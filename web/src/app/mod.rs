@@ -405,7 +405,7 @@ impl App {
             }
             Msg::Examples(msg) => self.update_examples(ctx, msg),
             Msg::Editor(msg) => self.update_editor(ctx, msg),
-            Msg::OpenFile(file) => spawn_local(script::identify(file, self.ui.lang, self.job.begin(ctx.link()))),
+            Msg::OpenFile(file) => spawn_local(script::identify(file, self.job.begin(ctx.link()))),
             Msg::ReadTrace(source) => spawn_local(traces::read(source, self.job.begin(ctx.link()))),
             Msg::TraceOpened(player) => {
                 self.trace.replace(Some(player));

@@ -8,16 +8,16 @@ impl App {
     /// Runs an instruction (`do`), sets or clears a goal that pauses time (`until`, `forget`), or evaluates a condition
     /// (`holds`).
     pub(crate) fn answer(&self, kind: &str, text: &str) -> Result<bool, Text> {
-        let (lang, mut session) = (self.ui.lang, self.session.borrow_mut());
+        let mut session = self.session.borrow_mut();
         match kind {
             _ if self.trace.borrow().is_some() => Err(problems::not_in_a_trace(text)),
-            "do" => session.perform(text, lang).map(|()| true),
-            "until" => session.stop_when(text, lang).map(|()| true),
+            "do" => session.perform(text).map(|()| true),
+            "until" => session.stop_when(text).map(|()| true),
             "forget" => {
                 session.forget_stop();
                 Ok(true)
             }
-            _ => session.holds(text, lang),
+            _ => session.holds(text),
         }
     }
 }

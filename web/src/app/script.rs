@@ -14,7 +14,7 @@ use super::job::JobRunner;
 /// Plays a scenario and opens it at `position`. Without a position, the scenario is already open and is only
 /// translated.
 pub(super) async fn play(scenario: UserScenario, lang: Lang, position: Option<Position>, mut runner: JobRunner) {
-    let played = match ScenarioRun::new(&scenario.text, lang) {
+    let played = match ScenarioRun::new(&scenario.text) {
         Ok(script) => run(script, scenario.id, lang, &mut runner).await,
         Err(mistake) => Err(mistake),
     };
@@ -44,13 +44,13 @@ pub(super) async fn run(
 
 /// Detects the type of a `ShortFile` from `files.js`. The file's methods call into the playground, so this must run
 /// outside an update.
-pub(super) async fn identify(file: JsValue, lang: Lang, runner: JobRunner) {
+pub(super) async fn identify(file: JsValue, runner: JobRunner) {
     let file = &file;
     let get = |name: &str| Reflect::get(file, &name.into()).unwrap_or_default();
     let call = |method, text: &str| get(method).unchecked_into::<Function>().call1(file, &text.into()).ok();
     let bytes = get("bytes").unchecked_into::<Uint8Array>().to_vec();
     let guess = get("guess").as_string().unwrap_or_default();
-    match OpenedFile::identify(&bytes, &|label, _| call("decode", label)?.as_string(), &guess, lang) {
+    match OpenedFile::identify(&bytes, &|label, _| call("decode", label)?.as_string(), &guess) {
         Ok((OpenedFile::Scenario(text), guessed)) => {
             let note = guessed.map(|encoding| problems::guessed_encoding(&encoding));
             runner.finish(Msg::Examples(examples::Msg::FileNote(note)));

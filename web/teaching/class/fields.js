@@ -3,7 +3,7 @@
 import { html } from "../../experiments/dom.js";
 import { storedDrafts, titleOf } from "../editor/drafts.js";
 
-/** @typedef {import("../words.js").Words} Words */
+/** @typedef {import("../../element/words.js").Words} Words */
 
 /** The encodings that spreadsheets use, depending on the system's language. */
 const ENCODINGS = ["GBK", "Big5", "Shift_JIS", "EUC-KR", "windows-874", ...[0, 1, 2, 3, 4, 5, 6, 7, 8].map((digit) => `windows-125${digit}`), "macintosh"];

@@ -6,7 +6,7 @@ import { isDamaged } from "./names.js";
 import { puzzlesIn } from "./results.js";
 
 /** @typedef {import("./results.js").Result} Result */
-/** @typedef {import("../words.js").Words} Words */
+/** @typedef {import("../../element/words.js").Words} Words */
 
 /** Spreadsheets treat a cell that begins like this as a formula. */
 const FORMULA = /^\s*[=+\-@＝＋－＠]/;

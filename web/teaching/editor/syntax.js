@@ -1,34 +1,33 @@
 // The cheat sheet. `crates/raft-scenario/tests/cheat_sheet.rs` checks that the parser accepts each of its lines.
 
+import cheatSheetTexts from "texts:cheat_sheet";
+
+import { wordsOf } from "../../element/words.js";
 import { button, html } from "../../experiments/dom.js";
 import { INDENT, STEP } from "./language.js";
-import sheet from "./syntax.txt";
+import sections from "./syntax.json";
 
 /** @typedef {import("@codemirror/view").EditorView} EditorView */
 
 /**
  * @param {EditorView} view Receives the lines that the user clicks.
- * @param {boolean} isChinese
+ * @param {string} lang
  */
-export function cheatSheet(view, isChinese) {
-  let kind = "";
-  const rows = sheet.split(/\r?\n/).filter((row) => row && !row.startsWith("#"));
-  return rows.map((row) => {
-    const [code, english, chinese] = row.split(" :: ");
-    const meaning = isChinese ? chinese : english;
-    if (code.startsWith("[")) {
-      kind = code.slice(1, -1);
-      return html("h3", {}, meaning);
-    }
-    const [line, ofKind] = [String(code.split(" // ").at(isChinese ? -1 : 0)), kind];
-    return html("p", {}, button("", line, () => insert(view, line, ofKind)), html("span", {}, meaning));
-  });
+export function cheatSheet(view, lang) {
+  const words = wordsOf(lang, cheatSheetTexts);
+  return sections.flatMap(({ kind, heading, rows }) => [
+    html("h3", {}, words(heading)),
+    ...rows.map(({ line, translatedLine, meaning }) => {
+      const text = line ?? words(translatedLine);
+      return html("p", {}, button("", text, () => insert(view, text, kind)), html("span", {}, words(meaning)));
+    }),
+  ]);
 }
 
 /**
  * @param {EditorView} view
  * @param {string} text
- * @param {string} kind
+ * @param {string} kind where the line belongs: in the head, as a step, inside a step, or in place of a condition
  */
 function insert(view, text, kind) {
   const { from, to } = view.state.selection.main;

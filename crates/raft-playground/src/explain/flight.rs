@@ -7,7 +7,7 @@ use raft_sim::{InFlight, Packet, kv};
 use super::refusals::log_end;
 use crate::model::{Cargo, MessageKind, MessageView, Role, label};
 
-pub(crate) fn role(server: &raft_sim::Server) -> Role {
+pub fn role(server: &raft_sim::Server) -> Role {
     match server.node().map(Node::role) {
         Some(CoreRole::Follower(_)) => Role::Follower,
         Some(CoreRole::PreCandidate(_)) => Role::PreCandidate,

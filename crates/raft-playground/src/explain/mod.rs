@@ -4,6 +4,7 @@ pub(crate) mod acts;
 pub(crate) mod decision;
 pub(crate) mod event;
 pub(crate) mod flight;
+pub(crate) mod link;
 pub(crate) mod reason;
 mod refusals;
 pub(crate) mod rule_off;

@@ -182,7 +182,7 @@ impl Grader {
         let lang = self.lang;
         let play = || {
             let text = example_text(id)?;
-            let mut example = ScenarioRun::new(&text, lang).ok()?.finish(lang).ok()?.example;
+            let mut example = ScenarioRun::new(&text).ok()?.finish(lang).ok()?.example;
             let mut hasher = DefaultHasher::new();
             // Hash line by line, so that the mark survives an editor changing the line endings.
             text.lines().for_each(|line| line.hash(&mut hasher));

@@ -4,7 +4,8 @@ use std::sync::Arc;
 
 use playground_text::{Text, trace, zones as words};
 use raft_core::Settings;
-use raft_sim::{Config, Zones, ZonesError};
+use raft_scenario::describe_zones_error;
+use raft_sim::{Config, Zones};
 
 use super::{Tally, TallyGroup};
 
@@ -188,21 +189,8 @@ impl FailureTable {
 
 /// Parses zones from their text form. The error is a message for the user.
 pub fn parse_zones(text: &str) -> Result<Zones, Text> {
-    text.parse().map_err(|error| {
-        let why = match error {
-            ZonesError::Count => words::bad_count(Zones::ZONES_MAX as u64),
-            ZonesError::Name { nth } => words::bad_name(nth, Zones::NAME_CHARS_MAX as u64),
-            ZonesError::Size { nth } => words::bad_size(nth),
-            ZonesError::Witness => words::no_witnesses(),
-            ZonesError::RoundTrips { pairs: 0 } => words::no_round_trips(),
-            ZonesError::RoundTrips { pairs } => words::bad_round_trips(pairs),
-            // Parsing alone cannot cause the last two errors.
-            ZonesError::Total | ZonesError::OtherServers | ZonesError::LearnersWithInitialDisks => {
-                words::bad_total(Config::SERVERS_MAX)
-            }
-        };
-        words::bad_zones(text, why)
-    })
+    text.parse()
+        .map_err(|error| words::bad_zones(text, describe_zones_error(error)))
 }
 
 /// What the user has typed into one field. The edit applies to the session's current zones, which the page may not be

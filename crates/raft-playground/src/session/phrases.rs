@@ -1,32 +1,31 @@
 //! Requests from the embedding page, in the scenario language: run an instruction, test a condition, play until a goal.
 
-use playground_text::{Lang, Text, problems};
+use playground_text::{Text, problems};
 use raft_scenario::{Phrase, PhraseError};
 
 use super::stop_condition::{StopCondition, Wait};
 use super::{Action, Session};
-use crate::view::in_language;
 
 impl Session {
     /// Carries out an instruction, such as `time out S3`. The error says why nothing was done.
-    pub fn perform(&mut self, instruction: &str, lang: Lang) -> Result<(), Text> {
+    pub fn perform(&mut self, instruction: &str) -> Result<(), Text> {
         let commands = Phrase(instruction).commands(self.timeline());
-        let commands = commands.map_err(|error| problem(instruction, &error, lang))?;
+        let commands = commands.map_err(|error| problem(instruction, &error))?;
         self.update(Action::DoAll(commands));
         Ok(())
     }
 
     /// Whether a condition is true at the cursor. Fails if the text is not a valid condition.
-    pub fn holds(&self, condition: &str, lang: Lang) -> Result<bool, Text> {
+    pub fn holds(&self, condition: &str) -> Result<bool, Text> {
         let holds = Phrase(condition).holds(self.timeline());
-        holds.map_err(|error| problem(condition, &error, lang))
+        holds.map_err(|error| problem(condition, &error))
     }
 
     /// Makes playback pause as soon as a goal is met, and keep going through any violation until then.
     /// Fails if the text is not a valid goal.
-    pub fn stop_when(&mut self, goal: &str, lang: Lang) -> Result<(), Text> {
+    pub fn stop_when(&mut self, goal: &str) -> Result<(), Text> {
         let judge = Phrase(goal).judge(self.timeline());
-        self.stop_condition = StopCondition::Goal(Box::new(judge.map_err(|error| problem(goal, &error, lang))?));
+        self.stop_condition = StopCondition::Goal(Box::new(judge.map_err(|error| problem(goal, &error))?));
         Ok(())
     }
 
@@ -41,25 +40,27 @@ impl Session {
     }
 }
 
-fn problem(phrase: &str, error: &PhraseError, lang: Lang) -> Text {
-    problems::bad_phrase(phrase, &in_language(&error.to_string(), lang))
+fn problem(phrase: &str, error: &PhraseError) -> Text {
+    problems::bad_phrase(phrase, error.describe())
 }
 
 #[cfg(test)]
 mod tests {
+    use playground_text::Lang;
+
     use super::*;
 
     fn perform(session: &mut Session, instruction: &str) -> Result<(), String> {
-        let done = session.perform(instruction, Lang::En);
+        let done = session.perform(instruction);
         done.map_err(|problem| problem.text(Lang::En))
     }
 
     fn holds(session: &Session, condition: &str) -> bool {
-        session.holds(condition, Lang::En) == Ok(true)
+        session.holds(condition) == Ok(true)
     }
 
     fn play_until(session: &mut Session, goal: &str, frame_us: u64) {
-        assert!(session.stop_when(goal, Lang::En).is_ok());
+        assert!(session.stop_when(goal).is_ok());
         session.update(Action::Play);
         (0..100_000).for_each(|_| session.tick(frame_us));
         assert_eq!([session.take_wait(), session.take_wait()], [Some(Wait::Reached), None]);
@@ -95,7 +96,7 @@ mod tests {
     #[test]
     fn a_change_ends_the_wait_and_a_violation_does_not() {
         let mut session = Session::new(7);
-        assert!(session.stop_when("S1 is down", Lang::En).is_ok());
+        assert!(session.stop_when("S1 is down").is_ok());
         session.update(Action::Crash { server: 2 });
         assert_eq!(session.take_wait(), Some(Wait::Interrupted));
         for instruction in ["switch off majority", "partition S1, S3 | S4, S5"] {
@@ -127,9 +128,9 @@ mod tests {
             assert!(problem.contains(instruction) && problem.contains(why), "{problem}");
         }
         assert!(session.recorded().0.commands.is_empty());
-        let problem = session.holds("S1 dances", Lang::En).expect_err("no such condition");
+        let problem = session.holds("S1 dances").expect_err("no such condition");
         assert!(problem.text(Lang::En).contains("dances"), "{problem:?}");
-        let problem = session.stop_when("", Lang::En).expect_err("an empty condition");
+        let problem = session.stop_when("").expect_err("an empty condition");
         assert!(problem.text(Lang::En).contains("expected"), "{problem:?}");
     }
 }

@@ -5,7 +5,7 @@ use raft_scenario::{Failure, ParseError, Play};
 use raft_sim::{Moment, Recording, Timeline};
 use serde::Serialize;
 
-use super::script::{in_language, with_situation};
+use super::script::with_situation;
 use crate::model::Action;
 
 /// A mistake in a script, or something that did not happen as the script says.
@@ -23,7 +23,7 @@ impl Remark {
         Remark {
             line: error.line,
             column: error.column,
-            message: in_language(&error.message(), lang),
+            message: error.message().text(lang),
         }
     }
 
@@ -31,7 +31,7 @@ impl Remark {
         Remark {
             line: failure.line,
             column: 0,
-            message: with_situation(in_language(&failure.message(), lang), failure, lang),
+            message: with_situation(failure.message(), failure).text(lang),
         }
     }
 }

@@ -1,9 +1,7 @@
 //! Detects the type of an opened file. The scenario parser goes first, because a scenario can quote JSON and links.
 
-use playground_text::{Lang, Text, problems};
+use playground_text::{Text, problems};
 use raft_scenario::{Decoder, Scenario, decode};
-
-use super::script::in_language;
 
 #[derive(Debug, PartialEq, Eq)]
 pub enum OpenedFile {
@@ -18,12 +16,7 @@ pub enum OpenedFile {
 impl OpenedFile {
     /// Identifies a file, and also returns its encoding if that had to be guessed. Fails if a scenario or a document
     /// cannot be decoded.
-    pub fn identify(
-        bytes: &[u8],
-        decoder: Decoder<'_>,
-        guess: &str,
-        lang: Lang,
-    ) -> Result<(OpenedFile, Option<String>), Text> {
+    pub fn identify(bytes: &[u8], decoder: Decoder<'_>, guess: &str) -> Result<(OpenedFile, Option<String>), Text> {
         let decoded = decode(bytes, decoder, guess);
         let guessed = decoded
             .as_ref()
@@ -40,7 +33,7 @@ impl OpenedFile {
             Ok(_) if Scenario::parse(&text).is_ok() => Ok(OpenedFile::Scenario(text)),
             _ if has_events => Ok(OpenedFile::Trace),
             Ok(_) if Scenario::is_meant(&text) => Ok(OpenedFile::Scenario(text)),
-            Err(why) if is_document || Scenario::is_meant(&text) => Err(problems::bad_file(&in_language(&why, lang))),
+            Err(why) if is_document || Scenario::is_meant(&text) => Err(problems::bad_file(why)),
             // The file is JSON or binary, so let the trace reader diagnose it.
             _ if text.contains(['\x03', '\x1f']) || text.contains("{\"") => Ok(OpenedFile::Trace),
             _ => Ok(OpenedFile::Other(text)),
@@ -51,11 +44,13 @@ impl OpenedFile {
 
 #[cfg(test)]
 mod tests {
+    use playground_text::Lang;
+
     use super::*;
 
     fn identify(bytes: &[u8]) -> Result<OpenedFile, String> {
         let decoder = |label: &str, bytes: &[u8]| String::from_utf8(bytes.to_vec()).ok().filter(|_| label == "UTF-8");
-        let file = OpenedFile::identify(bytes, &decoder, "", Lang::Zh);
+        let file = OpenedFile::identify(bytes, &decoder, "");
         file.map(|(file, _)| file).map_err(|why| why.text(Lang::Zh))
     }
 

@@ -35,9 +35,12 @@ mod script;
 mod servers;
 pub(crate) mod shared;
 mod tails;
+#[cfg(not(target_family = "wasm"))]
+mod transcript;
 mod votes;
 pub(crate) mod zones;
 
+pub use crate::explain::flight::role;
 pub use crate::explain::situation::situation;
 pub(crate) use builder::{SceneBuilder, SessionView};
 pub use changes::{SceneChange, changes};
@@ -53,5 +56,6 @@ pub use layers::Layers;
 pub use library::library;
 pub use lights::lights;
 pub use raft_scenario::{completions, script_of, without_solution};
-pub(crate) use script::in_language;
 pub use script::{PlayedExample, ScenarioRun};
+#[cfg(not(target_family = "wasm"))]
+pub use transcript::transcribe;

@@ -1,11 +1,12 @@
 //! Plays the text of a scenario piece by piece, so that the page stays responsive.
 
 use playground_text::{Lang, Text, examples as words, problems};
-use raft_scenario::{Attempts, Failure, FailureKind, Judged, Play, Playing, Scenario, in_chinese};
+use raft_scenario::{Attempts, Failure, FailureKind, Judged, Play, Playing, Scenario};
 use raft_sim::{Code, Instant, Moment, Timeline};
 
 use super::editing::{Remark, ScriptLines};
 use super::library::to_example;
+use crate::explain::link::why_undecodable;
 use crate::model::example::Example;
 
 /// A piece takes about a millisecond.
@@ -53,9 +54,9 @@ pub struct PlayedExample {
 
 impl ScenarioRun {
     /// Fails if the text is not a valid scenario.
-    pub fn new(text: &str, lang: Lang) -> Result<ScenarioRun, Text> {
+    pub fn new(text: &str) -> Result<ScenarioRun, Text> {
         let scenario = Scenario::parse(text);
-        let scenario = scenario.map_err(|error| problems::bad_file(&in_language(&error.to_string(), lang)))?;
+        let scenario = scenario.map_err(|error| problems::bad_file(error.describe()))?;
         Ok(ScenarioRun::of(scenario))
     }
 
@@ -131,8 +132,8 @@ impl ScenarioRun {
         let failure = failures.clone().find(|failure| is_stop(failure)).or(failures.next());
         let is_stopped = failure.is_some_and(is_stop);
         Code::decode(&code).map_err(|error| match failure.filter(|_| is_stopped) {
-            Some(failure) => describe(failure, lang),
-            None => problems::bad_file(&error.to_string()),
+            Some(failure) => describe(failure),
+            None => problems::bad_file(why_undecodable(&error)),
         })?;
         let mut example = to_example(self.attempts.scenario(), &play.stops, last, code.into(), lang);
         if let ([], [.., end]) = (&*play.stops, &mut *example.stops) {
@@ -145,7 +146,7 @@ impl ScenarioRun {
         }
         Ok(PlayedExample {
             example,
-            failure: failure.map(|failure| describe(failure, lang)),
+            failure: failure.map(describe),
             timeline: is_long(last).then(|| Box::new(timeline)),
             remarks: play.failures.iter().map(|it| Remark::of_failure(it, lang)).collect(),
             lines: ScriptLines::of(play),
@@ -162,33 +163,18 @@ fn is_stop(failure: &Failure) -> bool {
     failure.kind == FailureKind::TooManySteps
 }
 
-fn describe(failure: &Failure, lang: Lang) -> Text {
+fn describe(failure: &Failure) -> Text {
     if is_stop(failure) {
-        return problems::script_stopped(
-            failure.line as u64,
-            failure.at.0 / 1_000_000,
-            &in_language(&failure.situation, lang),
-        );
+        return problems::script_stopped(failure.line as u64, failure.at.0 / 1_000_000, failure.situation.clone());
     }
-    let what = in_language(&failure.to_string(), lang);
-    problems::not_as_it_says(&with_situation(what, failure, lang))
+    problems::not_as_it_says(with_situation(failure.describe(), failure))
 }
 
-pub(super) fn with_situation(what: String, failure: &Failure, lang: Lang) -> String {
-    match &*failure.situation {
-        "" => what,
+pub(super) fn with_situation(what: Text, failure: &Failure) -> Text {
+    match failure.kind {
         // The goal is judged for a while after the script has ended, so the situation at its end would mislead.
-        _ if failure.kind == FailureKind::NotSolved => what,
-        situation => problems::with_situation(&what, &in_language(situation, lang)).text(lang),
-    }
-}
-
-/// A message of the simulator about a scenario.
-pub(crate) fn in_language(message: &str, lang: Lang) -> String {
-    if lang == Lang::Zh {
-        in_chinese(message)
-    } else {
-        message.to_string()
+        FailureKind::NotSolved => what,
+        _ => problems::with_situation(what, failure.situation.clone()),
     }
 }
 
@@ -236,7 +222,7 @@ mod tests {
     use super::*;
 
     fn play(text: &str, lang: Lang) -> PlayedExample {
-        let script = ScenarioRun::new(text, Lang::En).unwrap_or_else(|error| panic!("{}", error.text(Lang::En)));
+        let script = ScenarioRun::new(text).unwrap_or_else(|error| panic!("{}", error.text(Lang::En)));
         script
             .finish(lang)
             .unwrap_or_else(|error| panic!("{}", error.text(Lang::En)))
@@ -295,7 +281,7 @@ mod tests {
     #[test]
     fn a_long_history_comes_with_the_example() {
         let busy = "title: t\nworkload: 4 clients every 10 ms, 4 keys\nat 0 ms: time out S1\nat 30 s\n    say: Done.";
-        let mut script = ScenarioRun::new(busy, Lang::En).unwrap_or_else(|error| panic!("{}", error.text(Lang::En)));
+        let mut script = ScenarioRun::new(busy).unwrap_or_else(|error| panic!("{}", error.text(Lang::En)));
         let mut progress = Vec::new();
         while script.advance() {
             progress.push(script.progress().text(Lang::En));
@@ -316,8 +302,8 @@ mod tests {
     #[test]
     fn a_script_too_large_for_a_link_is_reported() {
         let crashes = "crash S1; restart S1\n  ".repeat(6_000);
-        let script = ScenarioRun::new(&format!("title: t\nat 0 ms:\n  {crashes}"), Lang::En)
-            .unwrap_or_else(|_| panic!("invalid script"));
+        let script =
+            ScenarioRun::new(&format!("title: t\nat 0 ms:\n  {crashes}")).unwrap_or_else(|_| panic!("invalid script"));
         let problem = script.finish(Lang::En).err().expect("too large").text(Lang::En);
         assert!(problem.contains("10000"), "{problem}");
     }

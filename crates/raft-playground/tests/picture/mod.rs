@@ -41,7 +41,7 @@ fn draw(session: &mut Session, still: &Still) -> Element {
 /// Plays a scenario up to a time.
 fn session_at(scenario: &str, ms: u64) -> Session {
     let script = format!("title: test\n{scenario}\nat 60 s: heal");
-    let played = ScenarioRun::new(&script, Lang::En).and_then(|run| run.finish(Lang::En));
+    let played = ScenarioRun::new(&script).and_then(|run| run.finish(Lang::En));
     let example = Rc::new(played.unwrap_or_else(|why| panic!("{}", why.text(Lang::En))).example);
     let mut session = Session::new(0);
     session.update(Action::OpenExample { example, stop: 0 });

@@ -1,17 +1,20 @@
-//! Parses conditions. What they say about a server is parsed in `server`.
+//! Parses conditions. The module `server` parses the part that describes a server.
+
+use playground_text::{grammar, hints};
 
 use super::{ClientState, Condition, EventFilter, MemberList, Membership, ServerState};
-use crate::error::{ParseError, ParseErrorKind};
+use crate::error::{NameKind, ParseError, ParseErrorKind};
 use crate::instruction::{Instruction, drift_ppm};
 use crate::line::Line;
+use crate::lists::one_of;
 use crate::message_filter::MessageFilter;
 use crate::server_selector::ServerSelector;
 use crate::times::Times;
 use raft_sim::{ClientId, Config, Property};
 
 impl Condition {
-    /// Parses conditions that are joined by "and" or commas, and such groups joined by "or". `is_awaited`: a step waits
-    /// for them.
+    /// Parses conditions that are joined by "and" or commas, and such groups joined by "or". `is_awaited` says whether
+    /// a step waits for the conditions.
     pub(crate) fn parse_all(line: &mut Line<'_>, is_awaited: bool) -> Result<Vec<Condition>, ParseError> {
         let mut groups = vec![Condition::parse_group(line, is_awaited)?];
         while line.accept("or") {
@@ -31,7 +34,7 @@ impl Condition {
                 let mut ahead = *line;
                 match Condition::parse(line, is_awaited) {
                     Ok(condition) => conditions.push(condition),
-                    // "expect S1 leads and crash S2".
+                    // The "and" can also introduce an instruction, as in "expect S1 leads and crash S2".
                     Err(_) if Instruction::parse(&mut ahead).is_ok() => {
                         *line = before;
                         return Ok(conditions);
@@ -40,7 +43,7 @@ impl Condition {
                 }
                 continue;
             }
-            // After a comma an action can follow, too.
+            // A comma can also be followed by an action.
             let after_comma = |line: &mut Line<'_>| {
                 line.expect_sign(",")?;
                 Condition::parse(line, is_awaited)
@@ -78,7 +81,7 @@ impl Condition {
                 | Condition::Client(_, ClientState::Waits | ClientState::Believes(_))
         );
         if is_state && negation == Some(Negation::Never) {
-            let hint = "try something like \"S1 was never elected\" or \"S1 does not lead\"";
+            let hint = hints::try_like(one_of(&["S1 was never elected", "S1 does not lead"]));
             return Err(start.error(ParseErrorKind::NeverOfState).with_hint(hint));
         }
         Ok(())
@@ -157,7 +160,7 @@ impl Condition {
             condition.check_negation(negation, start)?;
             return Ok(condition.negated_if(negation.is_some()));
         }
-        if let Some(subjects) = line.optional(Condition::one_of) {
+        if let Some(subjects) = line.optional(Condition::alternatives) {
             return Condition::parse_of_servers(line, subjects, is_awaited);
         }
         let start = *line;
@@ -171,17 +174,14 @@ impl Condition {
         }
         let who = who.map_err(|error| match error.kind {
             ParseErrorKind::Expected { .. } => {
-                let what = "a server, \"somebody\", \"nobody\", a client, \"not\", \"violated\" or \"seen\"";
+                let what = grammar::subject();
                 let error = line.expected(what);
                 let said = line.rest_as_written().to_ascii_lowercase();
                 match ["a new leader", "new leader", "another leader"]
                     .iter()
                     .any(|new| said.starts_with(new))
                 {
-                    true => error.with_hint(
-                        "write \"somebody leads\", or \"S2 or S3 leads\" if the old leader may not have stepped down \
-                         yet",
-                    ),
+                    true => error.with_hint(hints::wait_for_new_leader()),
                     false => error,
                 }
             }
@@ -194,7 +194,7 @@ impl Condition {
         Condition::parse_of_servers(line, subjects, is_awaited)
     }
 
-    /// What follows the name of a client, as a condition for any client.
+    /// Parses what follows a client's name. Returns a function that builds the condition for any client.
     fn parse_of_client(
         line: &mut Line<'_>,
         is_awaited: bool,
@@ -210,11 +210,11 @@ impl Condition {
         })
     }
 
-    /// "S1, S2 or S3": the commas also mean "or".
-    fn one_of(line: &mut Line<'_>) -> Result<Vec<ServerSelector>, ParseError> {
+    /// Parses "S1, S2 or S3", where the commas also mean "or".
+    fn alternatives(line: &mut Line<'_>) -> Result<Vec<ServerSelector>, ParseError> {
         let first = match ServerSelector::parse(line)? {
             ServerSelector::List(ids) => ids,
-            _ => return Err(line.expected("a list of servers")),
+            _ => return Err(line.expected(grammar::list_of_servers())),
         };
         line.accept_sign(",");
         line.expect("or")?;
@@ -223,14 +223,14 @@ impl Condition {
         Ok(subjects)
     }
 
-    /// The same condition for one server, or for at least one of several.
+    /// Parses what follows the subjects. The condition is true if it holds for at least one of them.
     fn parse_of_servers(
         line: &mut Line<'_>,
         subjects: Vec<ServerSelector>,
         is_awaited: bool,
     ) -> Result<Condition, ParseError> {
         let start = *line;
-        // "is not a member" is a membership of its own.
+        // "is not a member" is a kind of membership, not a negation.
         let membership = Membership::parse(line);
         let negation = membership.map_or_else(|| Negation::parse(line), |_| None);
         let membership = membership.or_else(|| Membership::parse(line));
@@ -257,7 +257,7 @@ impl Condition {
                     Condition::Either(each.collect()).negated_if(true)
                 }
                 Anybody | Everybody | Followers | Majority => {
-                    let hint = "try something like \"nobody leads\" or \"not everybody has x=1\"";
+                    let hint = hints::try_like(one_of(&["nobody leads", "not everybody has x=1"]));
                     return Err(start.error(ParseErrorKind::NegatedGroup).with_hint(hint));
                 }
                 _ => condition(who).negated_if(true),
@@ -293,7 +293,7 @@ impl Negation {
     }
 }
 
-/// "a vote from S3 to S1 is in flight".
+/// Parses a condition like "a vote from S3 to S1 is in flight".
 fn in_flight(line: &mut Line<'_>) -> Result<MessageFilter, ParseError> {
     let _article = line.accept_synonyms(&["a", "an", "the"]);
     let filter = MessageFilter::parse(line)?;
@@ -302,7 +302,7 @@ fn in_flight(line: &mut Line<'_>) -> Result<MessageFilter, ParseError> {
 
 fn property(line: &mut Line<'_>) -> Result<Property, ParseError> {
     let found = Property::ALL.iter().find(|property| line.accept(property.id()));
-    found.copied().ok_or_else(|| line.unknown("property"))
+    found.copied().ok_or_else(|| line.unknown(NameKind::Property))
 }
 
 impl ClientState {
@@ -328,7 +328,7 @@ impl ClientState {
             return Ok(ClientState::TurnedAway { by, to });
         }
         if !line.accept_any(&["was told", "gets", "got"]) {
-            return Err(line.expected("a client condition, like \"waits\" or \"was told x=1\""));
+            return Err(line.expected(grammar::client_condition()));
         }
         if line.accept("not as expected") {
             return Ok(ClientState::NotAsExpected);
@@ -350,14 +350,14 @@ impl ClientState {
             None
         };
         if line.accept("no") {
-            let key = line.word("a key")?.into();
+            let key = line.word(grammar::key())?.into();
             return Ok(ClientState::Told {
                 key,
                 value: None,
                 stale,
             });
         }
-        let hint = "try something like \"c1 was told x=1\" or \"c1 was told a value\"";
+        let hint = hints::try_like(one_of(&["c1 was told x=1", "c1 was told a value"]));
         let (key, value) = line.key_value().map_err(|error| error.with_hint(hint))?;
         let value = Some(value);
         Ok(ClientState::Told { key, value, stale })

@@ -1,11 +1,13 @@
 //! Parses what a condition says about a server.
 
+use playground_text::{grammar, hints};
 use raft_core::Index;
 
 use super::{Belief, DenialReason, EventFilter, MemberList, Membership, MessageFate, ServerEvent, ServerState};
 use crate::error::ParseError;
 use crate::instruction::{AdminRequest, members};
 use crate::line::Line;
+use crate::lists::one_of;
 use crate::message_filter::MessageFilter;
 use crate::refusal::describe_request;
 use crate::server_selector::ServerSelector;
@@ -33,7 +35,7 @@ impl Membership {
     }
 }
 
-/// The states that need no more words.
+/// The states that take no arguments.
 const STATES: &[(&[&str], ServerState)] = &[
     (&["is a follower", "is follower"], ServerState::Follows(None)),
     (&["waits"], ServerState::Waits),
@@ -100,9 +102,9 @@ impl ServerState {
         if line.accept("lacks entry") {
             let index = line.index()?;
             let term = line.optional_term()?;
-            let error = line.expected("the end of the condition");
+            let error = line.expected(grammar::end_of_condition());
             if line.aside().accept("on disk") {
-                return Err(error.with_hint("try something like \"not S1 has entry 2 on disk\""));
+                return Err(error.with_hint(hints::try_like(grammar::quoted("not S1 has entry 2 on disk"))));
             }
             return Ok(ServerState::Lacks { index, term });
         }
@@ -110,11 +112,11 @@ impl ServerState {
             return line.key_value().map(|(key, value)| ServerState::Logged(key, value));
         }
         line.accept("has").then_some(()).ok_or_else(|| {
-            let error = line.expected("a server condition, like \"leads\" or \"has entry 2\"");
+            let error = line.expected(grammar::server_condition());
             let mut words = line.rest_as_written().split([' ', '\'', '’']).take(2);
             match words.any(|word| ["doesn", "isn", "did", "didn", "hasn", "longer"].contains(&word)) {
                 true if error.hint.is_none() => {
-                    error.with_hint("try something like \"S1 does not lead\" or \"S1 never crashed\"")
+                    error.with_hint(hints::try_like(one_of(&["S1 does not lead", "S1 never crashed"])))
                 }
                 _ => error,
             }
@@ -127,7 +129,7 @@ impl ServerState {
             return Ok(ServerState::Value(key, Some(value)));
         }
         if line.accept("no") {
-            return Ok(ServerState::Value(line.word("a key")?.into(), None));
+            return Ok(ServerState::Value(line.word(grammar::key())?.into(), None));
         }
         if line.accept_any(&["the log of", "the same log as"]) {
             return ServerSelector::parse(line).map(ServerState::SameLog);
@@ -140,7 +142,7 @@ impl ServerState {
             return line.index().map(ServerState::Committed);
         }
         if line.accept("at least") {
-            let index = Index(line.quantity("entries")?);
+            let index = Index(line.quantity("entries", grammar::number_of_entries())?);
             return Ok(ServerState::Entry {
                 index,
                 term: None,
@@ -148,7 +150,7 @@ impl ServerState {
             });
         }
         if line.accept("at most") {
-            let index = Index(line.quantity("entries")?).next();
+            let index = Index(line.quantity("entries", grammar::number_of_entries())?).next();
             return Ok(ServerState::Lacks { index, term: None });
         }
         if line.accept("a snapshot") {
@@ -161,7 +163,7 @@ impl ServerState {
             let on_disk = line.accept("on disk");
             return Ok(ServerState::Entry { index, term, on_disk });
         }
-        let what = "a number of entries, \"entry\", \"log\", \"committed\", or a key and a value";
+        let what = grammar::after_has();
         let entries = line.integer(what)?;
         if line.accept("votes") {
             return Ok(ServerState::HasVotes(entries));
@@ -196,11 +198,17 @@ impl Belief {
         if line.accept_any(&["has entry", "has entries up to"]) {
             return Ok(Belief::HasEntry(who, line.index()?));
         }
-        Err(line.expected("\"leads\", \"is a voter\", \"is a learner\", \"is no member\" or \"has entry 2\""))
+        Err(line.expected(one_of(&[
+            "leads",
+            "is a voter",
+            "is a learner",
+            "is no member",
+            "has entry 2",
+        ])))
     }
 }
 
-/// The events that need no more words.
+/// The events that take no arguments.
 const EVENTS: &[(&[&str], ServerEvent)] = &[
     (&["became a candidate", "stood"], ServerEvent::BecameCandidate),
     (&["met a higher term"], ServerEvent::MetHigherTerm),
@@ -243,10 +251,10 @@ impl EventFilter {
             let start = *line;
             let request = AdminRequest::parse(line)?.and_then(|(request, _)| request.plain_command());
             let what = request.and_then(|command| describe_request(&command));
-            let what = what.ok_or_else(|| start.expected("a request, like \"remove S3\""))?;
+            let what = what.ok_or_else(|| start.expected(grammar::request()))?;
             plain(ServerEvent::RefusedTo(what))
         } else if line.accept_any(&["removed", "cut off"]) {
-            let entries = line.integer("a number of entries")?;
+            let entries = line.integer(grammar::number_of_entries())?;
             line.accept("entries");
             plain(ServerEvent::Truncated(entries))
         } else if line.accept("applied") {
@@ -285,6 +293,6 @@ impl DenialReason {
                 return Ok(because);
             }
         }
-        Err(line.expected("\"log\", \"vote\", \"term\" or \"leader\""))
+        Err(line.expected(one_of(&["log", "vote", "term", "leader"])))
     }
 }

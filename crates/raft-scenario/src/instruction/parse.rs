@@ -2,12 +2,14 @@
 
 use std::sync::Arc;
 
+use playground_text::{grammar, hints};
 use raft_core::session::ClientId;
 use raft_core::{ReadMode, Rule};
 
 use super::{Group, Instruction, LinkChange, LinkEnds, MessageFault, MessageScope, ServerAction};
-use crate::error::ParseError;
+use crate::error::{NameKind, ParseError};
 use crate::line::Line;
+use crate::lists::one_of;
 use crate::message_filter::MessageFilter;
 use crate::server_selector::ServerSelector;
 use crate::setting::Setting;
@@ -84,8 +86,8 @@ impl Instruction {
         line.accept_any(&LINK_SETTINGS) && names_links(line)
     }
 
-    /// "latency 10 ms" for all links, "latency S1 <-> S3 10 ms" for some. After a link a colon makes no difference.
-    /// Returns `None` if the line begins with something else.
+    /// Parses "latency 10 ms" for all links, or "latency S1 <-> S3 10 ms" for some. A colon after the links is
+    /// optional. Returns `None` if the line begins with something else.
     pub(crate) fn parse_link_change(line: &mut Line<'_>) -> Result<Option<Instruction>, ParseError> {
         let Some(which) = LINK_SETTINGS.iter().position(|word| line.accept(word)) else {
             return Ok(None);
@@ -132,7 +134,7 @@ impl Instruction {
                 return Ok(Instruction::To(ServerAction::Stall, who));
             }
             if !line.accept("takes") {
-                return Err(line.expected("\"takes\" and a time, \"fails\" or \"stalls\""));
+                return Err(line.expected(grammar::after_disk()));
             }
             Ok(Instruction::Disk(who, disk(line)?))
         } else if line.accept("disk") {
@@ -159,11 +161,11 @@ impl Instruction {
         } else if line.accept("set") {
             Instruction::parse_set(&start, line)
         } else {
-            Err(line.expected("an instruction, like \"crash S1\", or \"expect\""))
+            Err(line.expected(grammar::instruction()))
         }
     }
 
-    /// What follows "set": "options of S2: check-quorum with lease drift: 5%".
+    /// Parses what follows "set", like "options of S2: check-quorum with lease drift: 5%".
     fn parse_set(start: &Line<'_>, line: &mut Line<'_>) -> Result<Instruction, ParseError> {
         let mut ahead = *line;
         let (mut settings, whose) = match Setting::parse_after(start, line)? {
@@ -175,7 +177,7 @@ impl Instruction {
             ahead = *line;
             match Setting::parse_after(start, line)? {
                 Some((setting, None)) if setting.is_node_setting() => settings.push(setting),
-                Some((_, Some(_))) => return Err(no_server_setting(ahead, None).with_hint("write it without \"of\"")),
+                Some((_, Some(_))) => return Err(no_server_setting(ahead, None).with_hint(hints::without_of())),
                 other => return Err(no_server_setting(ahead, other)),
             }
         }
@@ -221,12 +223,12 @@ impl Instruction {
             return parse_jump(line, who);
         }
         if !line.accept("runs") {
-            return Err(line.expected("\"runs 5% fast\" or \"jumps back by 100 ms\""));
+            return Err(line.expected(one_of(&["runs 5% fast", "jumps back by 100 ms"])));
         }
         drift_ppm(line).map(|ppm| Instruction::Drift(who, ppm))
     }
 
-    /// "x=1 by c1", "x=2 if x=1 by c1" or "x=2 if no x by c1", each optionally with "to S2".
+    /// Parses "x=1 by c1", "x=2 if x=1 by c1" or "x=2 if no x by c1", each optionally with "to S2".
     fn parse_write(line: &mut Line<'_>) -> Result<Instruction, ParseError> {
         let (key, value) = line.key_value()?;
         let mut write = kv::Write::Put {
@@ -240,7 +242,7 @@ impl Instruction {
             } else {
                 expect_key(line, &key)?;
                 line.expect_sign("=")?;
-                Some(line.word("a value")?.into())
+                Some(line.word(grammar::value())?.into())
             };
             write = kv::Write::CompareAndSet { key, expected, value };
         }
@@ -248,15 +250,15 @@ impl Instruction {
         let (client, to) = parse_asker(line).map_err(|error| {
             match error.column > start.column() || start.is_at_digit() && error.hint.is_some() {
                 true => error,
-                false => error.with_hint("a value must be one word, like \"hello-world\""),
+                false => error.with_hint(hints::one_word()),
             }
         })?;
         Ok(Instruction::Ask(client, to, Operation::Write(write)))
     }
 
-    /// "x by c1", optionally with "locally" or "with lease" before, and "to S2" after.
+    /// Parses "x by c1". "locally" or "with lease" can follow the key, and "to S2" can follow the client.
     fn parse_read(line: &mut Line<'_>) -> Result<Instruction, ParseError> {
-        let key = line.word("a key")?.into();
+        let key = line.word(grammar::key())?.into();
         let mode = if line.accept("locally") {
             ReadMode::Local
         } else if line.accept("with lease") {
@@ -271,17 +273,15 @@ impl Instruction {
 
 /// The error for something that "set" cannot change.
 fn no_server_setting(start: Line<'_>, found: Option<(Setting, Option<ServerSelector>)>) -> ParseError {
-    let error = start.expected("a server setting, like \"heartbeat: 50 ms\"");
+    let error = start.expected(grammar::server_setting());
     match found {
-        Some((setting, _)) if setting.is_instruction() => error.with_hint("leave out \"set\" and the colon"),
-        Some(_) if error.hint.is_none() => {
-            error.with_hint("this setting cannot change during a run; put it before the first step")
-        }
+        Some((setting, _)) if setting.is_instruction() => error.with_hint(hints::without_set()),
+        Some(_) if error.hint.is_none() => error.with_hint(hints::fixed_setting()),
         _ => error,
     }
 }
 
-/// "right", "5 % fast" or "5 % slow", in millionths.
+/// Parses "right", "5% fast" or "5% slow" into parts per million.
 pub(crate) fn drift_ppm(line: &mut Line<'_>) -> Result<i64, ParseError> {
     if line.accept("right") {
         return Ok(0);
@@ -293,13 +293,13 @@ pub(crate) fn drift_ppm(line: &mut Line<'_>) -> Result<i64, ParseError> {
     } else if line.accept("slow") {
         (-1, -Clock::DRIFT_PPM_MIN)
     } else {
-        return Err(line.expected("\"fast\", \"slow\" or \"right\""));
+        return Err(line.expected(one_of(&["fast", "slow", "right"])));
     };
     let ppm = start.check_ppm_max(ppm, ppm_max.unsigned_abs())?;
     Ok(sign * ppm.cast_signed())
 }
 
-/// "forward by 100 ms" or "back by 100 ms".
+/// Parses "forward by 100 ms" or "back by 100 ms".
 fn parse_jump(line: &mut Line<'_>, who: ServerSelector) -> Result<Instruction, ParseError> {
     let first = line.optional(Line::time_us);
     let sign = if line.accept_any(&["forward", "ahead"]) {
@@ -307,7 +307,7 @@ fn parse_jump(line: &mut Line<'_>, who: ServerSelector) -> Result<Instruction, P
     } else if line.accept_any(&["back", "backward"]) {
         -1
     } else {
-        return Err(line.expected("\"forward\" or \"back\""));
+        return Err(line.expected(one_of(&["forward", "back"])));
     };
     let us = match first {
         Some(us) => us,
@@ -329,14 +329,14 @@ pub(crate) fn disk(line: &mut Line<'_>) -> Result<DiskConfig, ParseError> {
 
 fn expect_key(line: &mut Line<'_>, key: &Arc<str>) -> Result<(), ParseError> {
     let ahead = *line;
-    if line.word("the same key")? == &**key {
+    if line.word(grammar::same_key())? == &**key {
         Ok(())
     } else {
-        Err(ahead.expected("the same key"))
+        Err(ahead.expected(grammar::same_key()))
     }
 }
 
-/// "by c2 to S1". The client is c1 unless another one is named.
+/// Parses "by c2 to S1". The client is c1 unless another one is named.
 fn parse_asker(line: &mut Line<'_>) -> Result<(ClientId, Option<ServerSelector>), ParseError> {
     let client = if line.accept("by") {
         line.client()?
@@ -346,7 +346,7 @@ fn parse_asker(line: &mut Line<'_>) -> Result<(ClientId, Option<ServerSelector>)
     {
         ClientId(1)
     } else {
-        return Err(line.expected("\"by\""));
+        return Err(line.expected(grammar::quoted("by")));
     };
     let to = line.after_keyword(&["to", "on", "from"], ServerSelector::parse)?;
     Ok((client, to))
@@ -359,7 +359,7 @@ fn names_links(mut line: Line<'_>) -> bool {
         || line.optional(ServerSelector::parse).is_some()
 }
 
-/// "S1 -> S2, S3", "S1 <-> the rest" or "between S1 and S2".
+/// Parses "S1 -> S2, S3", "S1 <-> the rest" or "between S1 and S2".
 fn parse_ends(line: &mut Line<'_>) -> Result<LinkEnds, ParseError> {
     let _is_optional = line.accept_synonyms(&["the link"]);
     let is_between = line.accept("between");
@@ -374,17 +374,16 @@ fn parse_ends(line: &mut Line<'_>) -> Result<LinkEnds, ParseError> {
     }
     let both_ways = is_between || line.accept_sign("<->");
     if !both_ways && !line.accept_sign("->") {
-        let error = line.expected("\"->\" or \"<->\"");
-        return Err(error.with_hint("name both ends, like \"S3 <-> the rest\""));
+        let error = line.expected(one_of(&["->", "<->"]));
+        return Err(error.with_hint(hints::name_both_ends()));
     }
     let to = end(line, from.is_some())?;
     Ok(LinkEnds { from, to, both_ways })
 }
 
-/// Parses the name of a rule.
 pub(crate) fn rule(line: &mut Line<'_>) -> Result<Rule, ParseError> {
     let found = Rule::ALL.iter().find(|rule| line.accept(rule.id()));
-    found.copied().ok_or_else(|| line.unknown("rule"))
+    found.copied().ok_or_else(|| line.unknown(NameKind::Rule))
 }
 
 impl MessageScope {

@@ -1,6 +1,7 @@
-//! Requests to the leader: changes of the members, and transfers of leadership. The leader may refuse them, and other
+//! Requests to the leader: membership changes and leadership transfers. The leader may refuse them, and other
 //! servers always do.
 
+use playground_text::{grammar, hints};
 use raft_core::{Change, Configuration, NodeId};
 
 use super::Instruction;
@@ -11,20 +12,19 @@ use crate::line::Line;
 use crate::server_selector::ServerSelector;
 use raft_sim::{Command, Server, World};
 
-/// Something that a leader is asked to do, and may refuse.
+/// An administrator's request to the leader.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum AdminRequest {
     /// Add a voter, or make a learner a voter.
     AddVoter(ServerSelector),
     /// Add a learner, or make a voter a learner.
     AddLearner(ServerSelector),
-    /// Remove a server.
     Remove(ServerSelector),
     /// Replace all members, by joint consensus.
     Replace(Configuration),
-    /// Replace a server by another one, by joint consensus.
+    /// Replace the first server with the second, by joint consensus.
     Exchange(ServerSelector, ServerSelector),
-    /// Transfer the leadership to this server.
+    /// Transfer leadership to this server.
     Transfer(ServerSelector),
 }
 
@@ -44,7 +44,7 @@ impl Instruction {
                 may_be_refused,
             })),
             None if may_be_refused || asked.is_some() => {
-                let what = "a request that a leader can refuse, like \"remove S3\" or \"transfer leadership to S2\"";
+                let what = grammar::refusable_request();
                 Err(line.expected(what))
             }
             None => Ok(None),
@@ -91,7 +91,7 @@ impl AdminRequest {
             if line.accept("from") {
                 from = Some(ServerSelector::parse(line)?);
             }
-            let hint = "name the new leader, like \"transfer leadership to a follower\"";
+            let hint = hints::name_new_leader();
             line.expect("to").map_err(|error| error.with_hint(hint))?;
             AdminRequest::Transfer(ServerSelector::parse(line)?)
         } else {
@@ -103,7 +103,7 @@ impl AdminRequest {
         Ok(Some((request, from)))
     }
 
-    /// The commands that ask these servers, or the leader.
+    /// The commands that send the request to the servers `at`, or else to the leader.
     pub(super) fn commands(&self, at: Option<&ServerSelector>, world: &World) -> Result<Vec<Command>, FailureKind> {
         let Some(at) = at else {
             return self.commands_at(None, world);
@@ -144,7 +144,7 @@ impl AdminRequest {
         })
     }
 
-    /// The command if it names its server by number, and the leader is asked.
+    /// The command that sends the request to the leader; `None` if that would depend on the cluster's state.
     pub(crate) fn plain_command(&self) -> Option<Command> {
         let change = |change| Some(Command::ChangeMembers { change });
         match *self {
@@ -158,20 +158,20 @@ impl AdminRequest {
     }
 }
 
-/// A leader adds and removes one server at a time.
+/// Parses a single server, because a leader adds or removes only one at a time.
 fn one(line: &mut Line<'_>) -> Result<ServerSelector, ParseError> {
     let start = *line;
     match ServerSelector::parse_joined(line)? {
         ServerSelector::List(_) | ServerSelector::Zone(_) => {
             let error = start.error(ParseErrorKind::OneAtATime);
-            Err(error.with_hint("write \"replace members by\" and list all members to change several at once"))
+            Err(error.with_hint(hints::replace_members()))
         }
         who => Ok(who),
     }
 }
 
-/// "S1, S2 and learner S4": a configuration, and whether learners are named. After a comma or "and", another instruction or
-/// condition can follow, too.
+/// Parses a configuration like "S1, S2 and learner S4", and also returns whether it names learners. A comma or "and"
+/// can also be followed by another instruction or condition.
 pub(crate) fn members(line: &mut Line<'_>) -> Result<(Configuration, bool), ParseError> {
     let (mut voters, mut learners) = (Vec::new(), Vec::new());
     let mut are_learners = false;
@@ -204,6 +204,6 @@ fn another_member(line: &mut Line<'_>) -> Result<(), ParseError> {
     let goes_on = ["", "and", "or", "at", "on", "learner", "learners"];
     match goes_on.contains(&&*ahead.peek().to_ascii_lowercase()) {
         true => Ok(()),
-        false => Err(ahead.expected("the end of the list")),
+        false => Err(ahead.expected(grammar::end_of_list())),
     }
 }

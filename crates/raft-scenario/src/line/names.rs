@@ -2,6 +2,7 @@
 
 use std::sync::Arc;
 
+use playground_text::grammar;
 use raft_core::session::ClientId;
 use raft_core::{Index, NodeId, Term};
 
@@ -19,13 +20,13 @@ impl<'a> Line<'a> {
     pub(crate) fn server(&mut self) -> Result<NodeId, ParseError> {
         self.name(['S', 's'], Config::SERVERS_MAX)
             .map(NodeId)
-            .ok_or_else(|| self.expected("a server, \"S1\" to \"S9\""))
+            .ok_or_else(|| self.expected(grammar::server()))
     }
 
     pub(crate) fn client(&mut self) -> Result<ClientId, ParseError> {
         self.name(['c', 'C'], Config::CLIENTS_MAX)
             .map(ClientId)
-            .ok_or_else(|| self.expected("a client, \"c1\" to \"c16\""))
+            .ok_or_else(|| self.expected(grammar::client()))
     }
 
     /// Whether the letter and a number follow, even if there is no such server.
@@ -36,7 +37,8 @@ impl<'a> Line<'a> {
             && chars.next().is_some_and(char::is_numeric)
     }
 
-    /// Notes the names with this letter as completions. The cursor is never at a word.
+    /// Records the names that start with this letter as completions. A completion's probe is never a word, so this is
+    /// skipped if a word follows.
     fn note_names(&self, letter: char) {
         let names: &[&str] = if letter == 's' { &SERVERS } else { &CLIENTS };
         if self.peek().is_empty() {
@@ -68,11 +70,10 @@ impl<'a> Line<'a> {
     }
 
     pub(crate) fn term(&mut self) -> Result<Term, ParseError> {
-        self.integer("a term").map(Term)
+        self.integer(grammar::term()).map(Term)
     }
 
-    /// Reads "term 2" or "in term 2"; `None` if no term follows.
-    /// The terms of a log's entries, such as "1 1 2". There may be none.
+    /// Reads the terms of a log's entries, such as "1 1 2". The list can be empty.
     pub(crate) fn terms(&mut self) -> Vec<Term> {
         let mut terms = Vec::new();
         while let Some(term) = self.optional(Line::term) {
@@ -82,18 +83,19 @@ impl<'a> Line<'a> {
         terms
     }
 
+    /// Reads "term 2" or "in term 2"; `None` if no term follows.
     pub(crate) fn optional_term(&mut self) -> Result<Option<Term>, ParseError> {
         self.after_keyword(&["term", "in term", "of term"], Line::term)
     }
 
     pub(crate) fn index(&mut self) -> Result<Index, ParseError> {
-        self.integer("an index").map(Index)
+        self.integer(grammar::index()).map(Index)
     }
 
     /// Reads a key and a value: "x=1".
     pub(crate) fn key_value(&mut self) -> Result<(Arc<str>, Arc<str>), ParseError> {
-        let key = self.word("a key and a value, like \"x=1\"")?;
+        let key = self.word(grammar::key_and_value())?;
         self.expect_sign("=")?;
-        Ok((key.into(), self.word("a value")?.into()))
+        Ok((key.into(), self.word(grammar::value())?.into()))
     }
 }

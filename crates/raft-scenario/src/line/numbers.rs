@@ -1,7 +1,10 @@
 //! Reads numbers, times and percentages.
 
+use playground_text::{Text, grammar, hints};
+
 use super::Line;
 use crate::error::{ParseError, ParseErrorKind};
+use crate::lists::one_of;
 use crate::spelling::is_keyword;
 use raft_sim::Config;
 
@@ -14,15 +17,15 @@ pub(crate) const TIME_US_MAX: u64 = 3_600_000_000;
 /// The units of time that error messages name.
 const TIME_UNITS: &[&str] = &["ms", "us", "s"];
 
-/// Decimal numbers have six decimal places.
+/// The number 1 in millionths. Decimal numbers have up to six decimal places.
 const ONE: u64 = 1_000_000;
 
 impl Line<'_> {
-    pub(crate) fn integer(&mut self, what: &str) -> Result<u64, ParseError> {
+    pub(crate) fn integer(&mut self, what: Text) -> Result<u64, ParseError> {
         self.integer_up_to(NUMBER_MAX, what)
     }
 
-    pub(crate) fn integer_up_to(&mut self, max: u64, what: &str) -> Result<u64, ParseError> {
+    pub(crate) fn integer_up_to(&mut self, max: u64, what: Text) -> Result<u64, ParseError> {
         let digits = self.peek();
         if digits.is_empty() || !digits.bytes().all(|byte| byte.is_ascii_digit()) {
             return Err(self.expected(what));
@@ -34,11 +37,11 @@ impl Line<'_> {
     }
 
     /// Reads a number with up to six decimal places, in millionths.
-    fn millionths(&mut self, what: &str) -> Result<u64, ParseError> {
+    fn millionths(&mut self, what: Text) -> Result<u64, ParseError> {
         let rest = self.rest();
         let is_part = |char: char| char.is_ascii_digit() || char == '.';
         let len = rest.find(|char| !is_part(char)).unwrap_or(rest.len());
-        // "10..15 ms".
+        // The dots in "10..15 ms" are not part of the number.
         let len = rest.find("..").map_or(len, |dots| len.min(dots));
         self.reject_comma(&rest[len..])?;
         let (whole, decimals) = rest[..len].split_once('.').unwrap_or((&rest[..len], ""));
@@ -60,22 +63,22 @@ impl Line<'_> {
     fn reject_comma(&self, after_digits: &str) -> Result<(), ParseError> {
         let more = after_digits.strip_prefix(',').unwrap_or_default();
         if more.starts_with(|char: char| char.is_ascii_digit()) {
-            let hint = "write \"1000\" for one thousand and \"0.5\" for one half";
+            let hint = hints::no_comma();
             return Err(self.error(ParseErrorKind::Comma).with_hint(hint));
         }
         let thousands = after_digits.strip_prefix(['\'', '’', '_']).unwrap_or_default();
         let digits = thousands.chars().take_while(char::is_ascii_digit).count();
         if digits == 3 {
-            let hint = "write \"10000\" for ten thousand";
+            let hint = hints::no_separator();
             return Err(self.error(ParseErrorKind::Thousands).with_hint(hint));
         }
         Ok(())
     }
 
     /// Reads a number with a unit. `units` is in the plural.
-    pub(crate) fn quantity(&mut self, units: &'static str) -> Result<u64, ParseError> {
+    pub(crate) fn quantity(&mut self, units: &'static str, what: Text) -> Result<u64, ParseError> {
         let start = *self;
-        let number = self.integer(&format!("a number of {units}"))?;
+        let number = self.integer(what)?;
         self.reject_comma(self.rest())?;
         if self.accept(units) {
             Ok(number)
@@ -89,7 +92,7 @@ impl Line<'_> {
         const UNITS: [&str; 5] = ["bytes", "KB", "KiB", "MB", "MiB"];
         const FACTORS: [u64; 5] = [1, 1_000, 1 << 10, 1_000_000, 1 << 20];
         let start = *self;
-        let number = self.millionths("a number of bytes")?;
+        let number = self.millionths(grammar::number_of_bytes())?;
         let unit = UNITS.iter().position(|unit| self.accept(unit));
         let unit = unit.ok_or_else(|| self.no_unit(&start, &UNITS))?;
         match number.saturating_mul(FACTORS[unit]) / ONE {
@@ -98,19 +101,14 @@ impl Line<'_> {
         }
     }
 
-    /// An error: one of these units should follow the number that begins at `start`.
+    /// The error for a number that begins at `start` and lacks one of these units.
     fn no_unit(&self, start: &Line<'_>, units: &[&str]) -> ParseError {
-        let ways: Vec<String> = units.iter().map(|unit| format!("\"{unit}\"")).collect();
-        let ways = match ways.split_last() {
-            Some((last, others)) if !others.is_empty() => format!("{} or {last}", others.join(", ")),
-            _ => ways.concat(),
-        };
         if !self.peek().is_empty() {
-            return self.expected(ways);
+            return self.expected(one_of(units));
         }
         let number = self.written_since(start).to_string();
         let space = if units[0] == "%" { "" } else { " " };
-        let hint = format!("write \"{number}{space}{}\"", units[0]);
+        let hint = hints::write(grammar::quoted(&format!("{number}{space}{}", units[0])));
         self.error(ParseErrorKind::NoUnit { number }).with_hint(hint)
     }
 
@@ -125,7 +123,7 @@ impl Line<'_> {
         if let Some((_, us)) = unit {
             return Some(*us);
         }
-        // "10ms-15ms" is a single word elsewhere.
+        // In "10ms-15ms", `peek` treats "ms-15ms" as one word.
         let (token, _) = self.peek().split_once('-')?;
         let unit = UNITS
             .iter()
@@ -143,7 +141,7 @@ impl Line<'_> {
     /// Reads a time, in microseconds. Zero needs no unit.
     pub(crate) fn time_us(&mut self) -> Result<u64, ParseError> {
         let start = *self;
-        let number = self.millionths("a time, like \"10 ms\"")?;
+        let number = self.millionths(grammar::time())?;
         match self.unit_us() {
             Some(unit_us) => start.in_us(number, unit_us),
             None if number == 0 && self.peek().is_empty() => Ok(0),
@@ -154,7 +152,7 @@ impl Line<'_> {
     /// Reads "10 to 15 ms", "10-15 ms" or just "10 ms", in microseconds. The shorter time comes first.
     pub(crate) fn times_us(&mut self) -> Result<(u64, u64), ParseError> {
         let start = *self;
-        let min = self.millionths("a time, like \"10 ms\" or \"10 to 15 ms\"")?;
+        let min = self.millionths(grammar::time_range())?;
         let min_unit_us = self.unit_us();
         let end = *self;
         let goes_on =
@@ -165,7 +163,7 @@ impl Line<'_> {
             None if !goes_on => return Err(end.no_unit(&start, TIME_UNITS)),
             _ => {
                 let second = *self;
-                let max = self.millionths("a time, like \"10 ms\"")?;
+                let max = self.millionths(grammar::time())?;
                 let after = *self;
                 let max_unit_us = self.unit_us().ok_or_else(|| after.no_unit(&start, TIME_UNITS))?;
                 (
@@ -180,10 +178,10 @@ impl Line<'_> {
         Ok((min_us, max_us))
     }
 
-    /// Reads "5 %", in millionths.
+    /// Reads a percentage like "5%", in parts per million.
     pub(crate) fn percent_ppm(&mut self) -> Result<u64, ParseError> {
         let start = *self;
-        let number = self.millionths("a percentage, like \"5%\"")?;
+        let number = self.millionths(grammar::percentage())?;
         if self.accept_sign("%") || self.accept_any(&["percent", "per cent"]) {
             Ok(number / 100)
         } else if number == 0 && self.peek().is_empty() {
@@ -193,7 +191,7 @@ impl Line<'_> {
         }
     }
 
-    /// Reads a percentage that cannot be more than 100 %, in millionths.
+    /// Reads a percentage of at most 100%, in parts per million.
     pub(crate) fn share_ppm(&mut self) -> Result<u64, ParseError> {
         let start = *self;
         let ppm = self.percent_ppm()?;

@@ -9,12 +9,16 @@ use crate::metadata::{Metadata, Package};
 const MAY_USE: &[(&str, &[&str])] = &[
     ("raft-core", &[]),
     ("raft-sim", &["raft-core"]),
-    ("raft-scenario", &["guess-encoding", "raft-core", "raft-sim"]),
+    (
+        "raft-scenario",
+        &["guess-encoding", "playground-text", "raft-core", "raft-sim"],
+    ),
     ("guess-encoding", &[]),
     ("playground-text", &[]),
     (
         "raft-playground",
         &[
+            "guess-encoding",
             "playground-text",
             "raft-core",
             "raft-scenario",

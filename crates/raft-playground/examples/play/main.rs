@@ -1,35 +1,24 @@
-//! Plays a scenario from a file, reports its failures, and prints a link that shows it on the page:
+//! Plays a scenario from a file, reports its failures, and prints a link that shows it on the page.
+//! `cargo xtask play` runs this example and documents its flags.
 //!
-//! ```text
-//! cargo run -p raft-scenario --example play -- FILE [--all-rules] [--events] [--seed=N] [--code] [--page=URL]
-//!     [--trace=OUT] [--search=N]
-//! ```
-//!
-//! `--all-rules` switches all rules on, `--events` prints all events, and `--seed` changes the random numbers, which a
-//! good script tolerates. `--code` prints only the code of the recording, and `--page` sets the address of the page in
-//! the link. `--trace` writes the history to a file as a trace. `--search` makes this many attempts at a
-//! puzzle, to find shorter solutions and ways around its idea. The exit code is 1 if the script has failures, and 2 if
-//! the file cannot be played.
+//! The exit code is 1 if the script has failures, and 2 if the file cannot be played.
 
 mod report;
-mod text;
 
-use std::ffi::OsString;
 use std::io::Write as _;
 use std::path::PathBuf;
 use std::process::ExitCode;
 
-use raft_scenario::Scenario;
-
-const USAGE: &str =
-    "usage: play FILE [--all-rules] [--events] [--seed=N] [--code] [--page=URL] [--trace=OUT] [--search=N]";
+use clap::{Arg, ArgAction, Command, value_parser};
+use encoding_rs::Encoding;
+use playground_text::{Lang, Text, problems};
+use raft_scenario::{DecodedFile, Scenario};
 
 /// The usual address of `cargo xtask serve`.
 const PAGE: &str = "http://127.0.0.1:8080/";
 
-#[derive(Default)]
 struct Options {
-    file: Option<PathBuf>,
+    file: PathBuf,
     all_rules: bool,
     events: bool,
     code: bool,
@@ -40,60 +29,41 @@ struct Options {
 }
 
 fn main() -> ExitCode {
-    let played = parse(std::env::args_os().skip(1)).and_then(|options| play(&options));
-    match played {
-        Ok(code) => code,
-        Err(message) => {
-            // A closed pipe must not cause a panic, here and below.
-            let _ = writeln!(std::io::stderr(), "{}", plain(&message));
-            ExitCode::from(2)
-        }
-    }
+    play(&options()).unwrap_or_else(|message| {
+        // Write errors are ignored throughout, because a closed pipe must not cause a panic.
+        let _ = writeln!(std::io::stderr(), "{}", plain(&message));
+        ExitCode::from(2)
+    })
 }
 
-fn parse(args: impl Iterator<Item = OsString>) -> Result<Options, String> {
-    let mut options = Options::default();
-    for word in args {
-        let arg = word.to_string_lossy();
-        match arg.split_once('=') {
-            _ if arg == "--all-rules" => options.all_rules = true,
-            _ if arg == "--events" => options.events = true,
-            _ if arg == "--code" => options.code = true,
-            Some(("--seed", seed)) => {
-                let seed = seed
-                    .parse()
-                    .map_err(|_| format!("the seed must be a number, not \"{seed}\"\n{USAGE}"));
-                options.seed = Some(seed?);
-            }
-            Some(("--search", attempts)) => {
-                let attempts = attempts
-                    .parse()
-                    .map_err(|_| format!("the number of attempts must be an integer, not \"{attempts}\"\n{USAGE}"));
-                options.search = Some(attempts?);
-            }
-            Some(("--page", page)) => options.page = Some(page.to_string()),
-            Some(("--trace", file)) => options.trace = Some(file.to_string()),
-            _ if arg.starts_with("--") => return Err(format!("unknown flag \"{arg}\"\n{USAGE}")),
-            _ if options.file.is_some() => {
-                return Err(format!(
-                    "unexpected argument \"{arg}\": only one file can be given\n{USAGE}"
-                ));
-            }
-            _ => options.file = Some(word.into()),
-        }
+fn options() -> Options {
+    let flag = |name| Arg::new(name).long(name);
+    let mut args = Command::new("play")
+        .arg(Arg::new("file").required(true).value_parser(value_parser!(PathBuf)))
+        .args(["all-rules", "events", "code"].map(|name| flag(name).action(ArgAction::SetTrue)))
+        .args(["seed", "search"].map(|name| flag(name).value_parser(value_parser!(u64))))
+        .args(["page", "trace"].map(flag))
+        .get_matches();
+    Options {
+        file: args.remove_one("file").expect("clap requires it"),
+        all_rules: args.get_flag("all-rules"),
+        events: args.get_flag("events"),
+        code: args.get_flag("code"),
+        seed: args.remove_one("seed"),
+        search: args.remove_one("search"),
+        page: args.remove_one("page"),
+        trace: args.remove_one("trace"),
     }
-    Ok(options)
 }
 
 fn play(options: &Options) -> Result<ExitCode, String> {
-    let path = options.file.as_ref().ok_or_else(|| format!("no file given\n{USAGE}"))?;
+    let path = &options.file;
     let file = &path.display().to_string();
     let bytes = std::fs::read(path).map_err(|error| format!("cannot read {file}: {error}"))?;
-    let saved = text::read(&bytes).map_err(|error| format!("{file}: {error}"))?;
+    let saved = decode(&bytes).map_err(|error| format!("{file}: {}", error.text(Lang::En)))?;
     let mut scenario = Scenario::parse(&saved.text).map_err(|error| format!("{file}: {error}"))?;
     if saved.is_guess {
-        let encoding = saved.encoding;
-        let note = format!("{file} was read as {encoding}. If the title looks wrong, save the file as UTF-8.");
+        let note = format!("{file}: {}", problems::guessed_encoding(&saved.encoding).text(Lang::En));
         let _ = writeln!(std::io::stderr(), "{}", plain(&note));
     }
     if options.all_rules {
@@ -114,7 +84,7 @@ fn play(options: &Options) -> Result<ExitCode, String> {
     let findings = options.search.and_then(|attempts| scenario.search(attempts));
     let mut out = String::new();
     if options.events {
-        play.events.iter().for_each(|event| report::event(event, &mut out));
+        report::events(&play, &mut out);
     }
     if options.code {
         out += &(report::code(&play)? + "\n");
@@ -147,7 +117,15 @@ fn play(options: &Options) -> Result<ExitCode, String> {
     Ok(ExitCode::from(u8::from(has_found || !play.failures.is_empty())))
 }
 
-/// A title must not contain terminal control codes or change the direction of the text after it.
+fn decode(bytes: &[u8]) -> Result<DecodedFile, Text> {
+    let decoder = |label: &str, bytes: &[u8]| {
+        let (text, had_errors) = Encoding::for_label(label.as_bytes())?.decode_with_bom_removal(bytes);
+        (!had_errors).then(|| text.into_owned())
+    };
+    raft_scenario::decode(bytes, &decoder, guess_encoding::guess(bytes))
+}
+
+/// Escapes terminal control codes and changes of text direction, which a script could contain.
 fn plain(text: &str) -> String {
     let shown = |letter: char| match letter {
         '\n' | '\t' => letter.to_string(),

@@ -2,21 +2,29 @@
 
 use std::fmt::Write as _;
 
+use playground_text::Lang;
+use raft_playground::model::property;
+use raft_playground::session::link_problem;
+use raft_playground::view::{role, transcribe};
 use raft_scenario::{Findings, Play, Puzzle, Scenario};
-use raft_sim::{Code, Event, EventKind, Index, Server};
+use raft_sim::{Code, EventKind, Index, Instant, Server};
 
-pub(crate) fn event(event: &Event, out: &mut String) {
-    // Timers and writes are left out, because the decisions that follow say more.
-    let server = event.server.map_or_else(|| "  ".to_string(), |id| format!("S{id}"));
-    let at = event.at.0;
-    let _ = match &event.kind {
-        EventKind::Because(reason) => writeln!(out, "{at:>9} {server} {reason:?}"),
-        EventKind::WriteIssued { .. } | EventKind::TimerFired => Ok(()),
-        kind => writeln!(out, "{at:>9} {server}   {kind:?}"),
-    };
-    if let Some(rule) = event.missing_rule {
-        let _ = writeln!(out, "{at:>9} {server}   because the rule {} is off", rule.id());
-    }
+/// Adds each event with its time and, on a second line, its reason.
+pub(crate) fn events(play: &Play, out: &mut String) {
+    transcribe(&play.recording, play.end, |event, what, why| {
+        // Timers and writes are left out, because the decisions that follow say more.
+        if matches!(event.kind, EventKind::WriteIssued { .. } | EventKind::TimerFired) {
+            return;
+        }
+        let _ = writeln!(out, "{:>13}  {}", time(event.at), what.sentence(Lang::En));
+        if let Some(why) = why {
+            let _ = writeln!(out, "{:>13}    {}", "", why.sentence(Lang::En));
+        }
+    });
+}
+
+fn time(Instant(us): Instant) -> String {
+    format!("{}.{:03} ms", us / 1_000, us % 1_000)
 }
 
 /// Adds the state of the cluster at the end.
@@ -33,8 +41,9 @@ pub(crate) fn end(scenario: &Scenario, play: &Play, out: &mut String) {
     }
     let properties = play.world.properties().into_iter();
     for violation in properties.flat_map(raft_sim::Properties::violations) {
-        let (at, property, facts) = (violation.at.0, violation.property.id(), &violation.facts);
-        let _ = writeln!(out, "{property} was violated after {at} us: {facts:?}");
+        let (id, at) = (violation.property.id(), time(violation.at));
+        let facts = property::contradiction(violation.facts).sentence(Lang::En);
+        let _ = writeln!(out, "{id} was violated after {at}: {facts}");
     }
 }
 
@@ -42,8 +51,7 @@ fn condition(server: &Server) -> String {
     let Some(node) = server.node() else {
         return format!("S{}: down", server.id());
     };
-    let role = format!("{:?}", node.role());
-    let role = role.split(['(', ' ']).next().unwrap_or_default();
+    let role = role(server).word().text(Lang::En);
     let mut parts = vec![format!("S{}: {role} in term {}", node.id(), node.current_term())];
     parts.extend(node.voted_for().map(|id| format!("voted for S{id}")));
     let terms: Vec<String> = node
@@ -59,7 +67,6 @@ fn condition(server: &Server) -> String {
     parts.join(", ")
 }
 
-/// Adds the failures.
 pub(crate) fn failures(file: &str, play: &Play, out: &mut String) {
     *out += match play.failures.len() {
         0 => "\nNo failures.\n",
@@ -67,7 +74,7 @@ pub(crate) fn failures(file: &str, play: &Play, out: &mut String) {
         _ => "\nFailures:\n",
     };
     for failure in &play.failures {
-        let _ = writeln!(out, "{file}: {failure}\n    ({})", failure.situation);
+        let _ = writeln!(out, "{file}: {failure}\n    ({})", failure.situation.text(Lang::En));
     }
 }
 
@@ -80,7 +87,7 @@ pub(crate) fn omissions(puzzle: &Puzzle, out: &mut String) {
     }
 }
 
-/// Adds what a search has found, with links that begin with that of the puzzle.
+/// Adds what a search has found, with links. `puzzle` is the puzzle's own link.
 pub(crate) fn findings(findings: &Findings, stated: &Puzzle, puzzle: &str, out: &mut String) {
     let _ = writeln!(out, "\n{} attempts solved the puzzle.", findings.solutions);
     if let Some(found) = &findings.shortest
@@ -107,15 +114,14 @@ pub(crate) fn findings(findings: &Findings, stated: &Puzzle, puzzle: &str, out: 
     }
 }
 
-/// The code of the history, which shows its last moment.
-///
-/// # Errors
-///
-/// The history is too long for a code.
+/// The history's code, which opens at its last moment. Fails if the history is too long.
 pub(crate) fn code(play: &Play) -> Result<String, String> {
     let text = Code::new(play.recording.clone(), play.end, play.trace_hash).encode();
     match Code::decode(&text) {
         Ok(_) => Ok(text),
-        Err(error) => Err(format!("This history is too long for a link: {error}")),
+        Err(error) => Err(format!(
+            "This history is too long. {}",
+            link_problem(&error).text(Lang::En)
+        )),
     }
 }

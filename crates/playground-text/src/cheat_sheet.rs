@@ -1,0 +1,86 @@
+//! The editor's cheat sheet. `web/teaching/editor/syntax.json` lists its sections and their script lines. A text whose name
+//! ends in `_line` is a script line that contains prose.
+
+crate::macros::texts! {
+    cheat_sheet;
+
+    steps = "Steps: when something happens", "步骤：什么时候做";
+    at = "At this time. Instructions follow the colon, or go on indented lines.",
+        "在这个时刻。指令写在冒号后面，或缩进写在下面几行。";
+    after = "This long after the previous step", "上一步之后再过这么久";
+    when = "As soon as a condition is true", "条件一成立就执行";
+    within = "The same, with a time limit", "同上，但有时间限制";
+
+    faults = "Faults", "故障";
+    time_out = "Makes S1 start an election", "让 S1 超时，发起选举";
+    crash = "Also “S1, S2”, “a follower” or “everybody”", "也可以写“S1, S2”“a follower”“everybody”";
+    restart = "Starts it again from its disk", "从磁盘恢复并重启";
+    pause = "Freezes it. “for” also works with crashes and cuts.", "让它卡住。宕机、断网也能用“for”限定时长。";
+    isolate = "Cuts all of its links", "切断它的所有链路";
+    cut = "One direction; “<->” cuts both", "单向切断；双向用“<->”";
+    partition = "Splits the network into groups", "把网络分成几组";
+    heal = "Restores all links", "恢复所有链路";
+    drop = "Also “every”, “heartbeat” or “entries”", "也可以写“every”“heartbeat”“entries”";
+    delay = "Until “leave messages alone”", "直到“leave messages alone”为止";
+    slow_links = "Slows some links down", "让部分链路变慢";
+    stall = "Makes its disk writes wait", "写盘操作全部卡住";
+    switch_off = "Turns off one of Raft’s rules", "关掉 Raft 的一条规则";
+
+    clients = "Clients and members", "客户端与成员";
+    write = "“by” and “to” are optional", "“by”和“to”可以省略";
+    read = "A linearizable read; “read x locally” can be stale", "线性一致读；“read x locally”可能读到旧值";
+    add_learner = "Then “promote S6”; also “add voter” and “remove”",
+        "之后可以“promote S6”；还有“add voter”“remove”";
+    transfer = "Makes the leader hand over to S2", "Leader 主动移交";
+
+    captions = "Captions and checks", "解说与检查";
+    say_line = "say: S1 is the leader.", "说: S1 是 Leader。";
+    say = "Pauses and shows this text", "暂停，并显示这段解说";
+    ask_line = "ask: Who wins?", "问: 谁会当选？";
+    ask = "A question that the next caption answers", "提问，由下一段解说回答";
+    choice_line = "choice: S2 leads | S2 wins", "choice: S2 leads | S2 当选";
+    choice = "Add two to four after a question; the one whose condition holds is correct",
+        "在问题下面写 2 到 4 个；条件成立的就是正确答案";
+    look_at = "Highlights what the caption is about", "标出解说提到的对象";
+    expect = "Flags this line if the condition is false", "条件不成立时，这一行会被标出来";
+
+    conditions = "Conditions, for “when”, “expect” and “goal”", "条件：用在“when”“expect”“goal”后面";
+    leads = "Also “somebody leads” or “nobody leads”", "还有“somebody leads”“nobody leads”";
+    negation = "Combine conditions with “and”, “or” and “not”", "条件可以用“and”“or”“not”组合";
+    candidate = "Also “is down”, “is up” or “is in term 2”", "还有“is down”“is up”“is in term 2”";
+    all_matched = "S1 leads, and its followers have caught up", "S1 是 Leader，Follower 都已追上";
+    has_entry = "Also “lacks entry 2” or “has log 1 1 2”", "还有“lacks entry 2”“has log 1 1 2”";
+    committed = "Its commit index is at least 2", "它的提交位置不小于 2";
+    has_value = "Every server has applied the write", "每个节点都应用了这次写入";
+    told = "Also “c1 waits” or “c1 was told stale x=1”", "还有“c1 waits”“c1 was told stale x=1”";
+    violated = "One of Raft’s guarantees is broken", "Raft 的某条保证被破坏";
+
+    header = "The header, above the first step", "文件头：写在第一步之前";
+    title_line = "title: My scenario", "标题: 我的场景";
+    title = "Required", "必填";
+    servers = "From 1 to 9; the default is 5", "1 到 9 个，默认 5 个";
+    zones = "Places the servers in zones; then “crash zone east” or “isolate zone west”",
+        "把节点分到机房；之后可以“crash zone east”“isolate zone west”";
+    seed = "Gives a different run of the same script", "换一个随机种子";
+    election_timeout = "With long timeouts, your script decides when elections start", "超时设长一些，选举就只由脚本触发";
+    latency = "Also “loss: 5%”", "还有“loss: 5%”";
+    options = "Raft extensions", "Raft 的扩展";
+    without = "Starts with a rule turned off", "一开始就关掉一条规则";
+    workload = "Runs until “stop the workload”", "持续写入，直到“stop the workload”";
+    log = "Their initial logs, as one term per entry", "初始日志，写出各条目的任期";
+    term = "The default is the last entry’s term", "初始任期，默认等于最后一个条目的任期";
+    vote = "Who it has voted for in that term", "它在该任期里投给了谁";
+
+    puzzles = "Puzzles: the first caption is the task", "谜题：第一段解说就是题目";
+    goal_line = "goal: S3 leads | S3 is the leader", "goal: S3 leads | S3 成为 Leader";
+    goal = "A condition and its description; there can be several", "条件加上文字描述；可以写多行";
+    may = "Also “write”, “read”, “cut links”, “partition” or “everything”",
+        "允许的操作，还有“write”“read”“cut links”“partition”“everything”";
+    hint_line = "hint: Who times out first?", "提示: 谁先超时？";
+    hint = "Optional, and left out of homework", "可选，复制为作业时会去掉";
+    learned_line = "learned: The first to time out wins.", "收获: 先超时的当选。";
+    learned = "Optional; shown once the puzzle is solved", "可选，解开后显示";
+
+    solutions = "A puzzle’s solution", "谜题的解法";
+    solution = "The steps below it are your solution, which the editor checks", "它下面的步骤是参考解法，编辑器会验证";
+}

@@ -1,0 +1,68 @@
+//! Where a run deviated from its script. `script` is the line or instruction that failed.
+
+use crate::Text;
+
+crate::macros::texts! {
+    failures;
+
+    in_line(line, us, message: Text) = "line {line}, at {us:ms} ms: {message}", "第 {line} 行，{us:ms} ms 时：{message}";
+    at_time(us, message: Text) = "at {us:ms} ms: {message}", "{us:ms} ms 时：{message}";
+
+    // Steps, instructions and expectations.
+    timed_out(script: &str) = "this did not happen in time, so the script continued without it: {script}",
+        "没有等到“{script}”，脚本已继续执行";
+    true_too_early(script: &str) = "this happened before the last \"when\" started waiting, but not since: {script}",
+        "“{script}”在上一个“when”开始等待之前就已发生，之后没有再发生";
+    time_passed(script: &str) = "this time had already passed: {script}", "“{script}”的时刻已经过去";
+    no_server(server, script: &str) = "there is no S{server}: {script}", "没有 S{server} 这个节点：“{script}”";
+    no_zone(script: &str) = "there is no such zone: {script}", "没有这个机房：“{script}”";
+    not_active(server, script: &str) = "S{server} is down or paused: {script}", "S{server} 已宕机或暂停：“{script}”";
+    not_writing(server, script: &str) = "S{server} is not writing; wait with \"when S{server} is writing\": {script}",
+        "S{server} 没有在写磁盘；请先用“when S{server} is writing”等待，再执行“{script}”";
+    no_match(script: &str) = "no server matches at this time: {script}", "此时没有节点符合“{script}”";
+    no_message(script: &str) = "no such message is in flight; \"the next\" selects one that is sent later: {script}",
+        "传输中没有符合“{script}”的消息；之后才发出的消息要用“the next”来选";
+    cannot_set(why: Text, script: &str) = "this cannot be set because {why}: {script}", "{why}，所以无法执行“{script}”";
+    not_true(script: &str) = "this is not true: {script}", "“{script}”不成立";
+    violated(property: &str) = "{property} was violated", "违反了“{property}”";
+
+    // Questions and puzzles.
+    true_choices(count, script: &str) = "exactly one choice must be true at the next caption, but {count} are: {script}",
+        "到下一段解说时必须恰好有一个选项成立，实际有 {count} 个：“{script}”";
+    not_solved = "the solution does not reach the goal", "解法没有达成目标";
+    not_allowed(nth, tool: &str) = "\"may\" does not allow move {nth} of the solution: {tool}", "“may”不允许解法的第 {nth} 步：“{tool}”";
+    other_moves = "the solution has a different number of moves", "解法的步数与所写的不符";
+    solves_itself = "the goal is reached without making a move", "一步不走也能达成目标";
+
+    // Refused requests. "It" is the server that refused.
+    no_leader_to(request: &str) = "there is no leader to {request}", "没有 Leader 来执行“{request}”";
+    refused(server, request: &str, why: Text) = "S{server} refused to {request}: {why}", "S{server} 拒绝执行“{request}”：{why}";
+    other_leader(leader) = "it is not the leader; the leader is S{leader}", "它不是 Leader；Leader 是 S{leader}";
+    unknown_leader = "it is not the leader and does not know who is", "它不是 Leader，也不知道谁是";
+    transferring(to) = "it is transferring leadership to S{to}", "它正在把领导权转移给 S{to}";
+    change_under_way(index) = "the membership change in entry {index} is still in progress", "条目 {index} 中的成员变更还没有完成";
+    nothing_committed = "it has not committed an entry in its term yet", "它还没有提交本任期的条目";
+    no_voters = "no voters would be left", "那样就没有投票成员了";
+    not_a_voter = "only another voter can become leader", "只有别的投票成员才能接任 Leader";
+    no_change = "the cluster already has these members", "集群的成员已经是这些节点";
+    no_leases = "lease reads are not enabled", "没有启用租约读";
+    too_much_uncommitted(bytes) = "{bytes} bytes are already waiting to be committed", "已有 {bytes} 字节在等待提交";
+
+    // Limits. The counts are formatted with thousands separators.
+    stopped(script: &str) = "the script was stopped here because it exceeded a limit: {script}", "脚本超出了运行上限，停在“{script}”";
+    too_many_steps(count: &str) = "the cluster has taken {count} steps", "集群已运行 {count} 步";
+    too_many_waits(count: &str) = "the script has waited {count} steps without success", "脚本已空等 {count} 步";
+    too_many_events(count: &str) = "there have been {count} events", "已产生 {count} 个事件";
+    too_much_work = "the conditions take too long to evaluate after each event", "每个事件之后都要判断这些条件，耗时太长";
+    too_many_messages(count: &str, kind: Text) = "{count} messages are in flight, most of them {kind}", "有 {count} 条消息正在传输，大多是{kind}";
+
+    // The kinds for `too_many_messages`.
+    requests = "client requests", "客户端的请求";
+    replies = "replies to clients", "给客户端的答复";
+    between(kind: Text, from, to) = "{kind} from S{from} to S{to}", "S{from} 发给 S{to} 的{kind}";
+    append_entries = "AppendEntries", "AppendEntries";
+    append_entries_replies = "replies to AppendEntries", "AppendEntries 答复";
+    snapshot_chunks = "snapshot chunks", "快照分块";
+    snapshot_replies = "replies to snapshot chunks", "快照答复";
+    election_messages = "election messages", "选举消息";
+}

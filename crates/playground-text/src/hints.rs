@@ -1,0 +1,95 @@
+//! How to fix a mistake in a scenario. A hint follows its mistake after a semicolon.
+
+use crate::Text;
+
+crate::macros::texts! {
+    hints;
+
+    // Hints that only quote a script.
+    did_you_mean(keyword: &str) = "did you mean \"{keyword}\"?", "你可能想写“{keyword}”";
+    write(wordings: Text) = "write {wordings}", "请写成{wordings}";
+    try_like(examples: Text) = "try something like {examples}", "请仿照{examples}来写";
+    begin_with(script: &str) = "begin with \"{script}\"", "请先写“{script}”";
+    begin_with_line(examples: Text) = "begin with a line like {examples}", "第一行可以写{examples}";
+    puzzle_needs(line: &str) = "a puzzle needs a line like \"{line}\"", "谜题需要类似“{line}”的一行";
+    wait_with(step: &str) = "wait with \"{step}\"", "请先用“{step}”等待";
+    if_intended(expectation: &str) = "if that is intended, add \"{expectation}\"", "如果是有意的，请加上“{expectation}”";
+
+    // The file and its layout.
+    save_as_text = "save it as UTF-8 plain text", "请另存为 UTF-8 编码的纯文本";
+    keywords_are_english = "only titles and prose can be in Chinese", "只有标题和说明文字可以用中文";
+    comment_mark = "a comment begins with \"#\"", "注释以“#”开头";
+    unindent = "remove the leading spaces", "请删去行首的空格";
+    indent = "indent continuation lines", "文字的续行要缩进";
+    remove_one = "remove one of the two lines", "请删去其中一行";
+    move_up = "move it up", "请把它移到前面";
+    move_up_or_change(instruction: &str) = "move it up, or write \"{instruction}\" to change it from here on",
+        "请把它移到前面；如果想从这里起改变它，请写“{instruction}”";
+    add_step = "add a step, like \"at 0 ms: time out S1\"", "请添加一个步骤，如“at 0 ms: time out S1”";
+    pair_questions = "each question needs an answer in the same languages", "每个问题都要有同一种语言的回答";
+    mark_solution = "write \"solution:\" above the steps that follow the task", "请在题目之后的步骤前面写一行“solution:”";
+
+    // Numbers, values and lists.
+    no_comma = "write \"1000\" for one thousand and \"0.5\" for one half", "一千写作“1000”，一半写作“0.5”";
+    no_separator = "write \"10000\" for ten thousand", "一万写作“10000”";
+    one_word = "a value must be one word, like \"hello-world\"", "值只能是一个词，如“hello-world”";
+    separate_servers = "separate servers with commas, like \"S1, S2\"", "节点之间用逗号隔开，如“S1, S2”";
+
+    // Settings.
+    without_of = "write it without \"of\"", "请去掉“of”";
+    without_of_or_links = "write it without \"of\", or specify links, like \"latency S1 <-> S2: 10 ms\"",
+        "请去掉“of”，或者指明链路，如“latency S1 <-> S2: 10 ms”";
+    without_set = "leave out \"set\" and the colon", "请去掉“set”和冒号";
+    fixed_setting = "this setting cannot change during a run; put it before the first step",
+        "这项设置不能在运行过程中修改；请把它写在第一个步骤之前";
+    give_log = "to give a server a log, write \"log of S1: 1 1 2\"", "要给节点指定日志，请写“log of S1: 1 1 2”";
+    no_initial_commit = "servers always start with a commit index of 0, because it is not saved to disk",
+        "提交位置不落盘，节点启动时总是 0";
+    name_servers = "name the servers, like \"term of S1, S2, S3: 5\"", "请逐个写出节点，如“term of S1, S2, S3: 5”";
+    add_learners = "start with learners by writing \"zones: 2/1L\", or add one in a step, like \"then: add learner S4\"",
+        "想一开始就有 Learner，请写“zones: 2/1L”；也可以在步骤中添加，如“then: add learner S4”";
+    write_range = "write a range, like \"latency: 80 to 120 ms\"", "请写成范围，如“latency: 80 to 120 ms”";
+    add_workload = "add a setting like \"workload: 1 client every 10 ms\"", "请添加类似“workload: 1 client every 10 ms”的设置";
+    workload_in_header = "the workload is set in the header and can only be stopped later with \"stop the workload\"",
+        "客户端负载要写在第一步之前；运行过程中只能用“stop the workload”把它停掉";
+    rest_are_writes = "leave it out: all remaining requests are writes", "请删去这一项：其余的请求都是写入";
+    enable_leases = "write \"options: check-quorum\" and \"lease drift: 5%\" on separate lines",
+        "请分两行写“options: check-quorum”和“lease drift: 5%”";
+
+    // Instructions.
+    no_loops = "a script has no loops, so write out each step", "脚本不支持循环，请逐条写出每个步骤";
+    wait_is_step = "waiting is a step of its own; begin with \"+100 ms:\"", "等待要单独写成一个步骤；请先写“+100 ms:”";
+    uses_of_for = "\"for\" only works with a goal, \"crash\", \"pause\", \"isolate\", \"cut\", \"partition\" or \"stall\"",
+        "“for”只能用于目标、“crash”“pause”“isolate”“cut”“partition”或“stall”";
+    no_client_faults = "clients cannot crash or be cut off; to lose their messages, write \"drop every message from c1\"",
+        "客户端不会宕机，也不能被隔离；要丢弃它们的消息，请写“drop every message from c1”";
+    no_bandwidth = "the simulated network has no bandwidth limit", "模拟的网络没有带宽限制";
+    no_deletes = "the simulated store cannot delete keys", "模拟的存储不支持删除键";
+    cannot_elect = "a script cannot choose the leader, but \"time out S1\" starts an election",
+        "脚本不能指定 Leader，但可以用“time out S1”发起选举";
+    drop_each = "write \"drop the next heartbeat\" once for each message", "每条消息写一次“drop the next heartbeat”";
+    name_both_ends = "name both ends, like \"S3 <-> the rest\"", "请写出链路的两端，如“S3 <-> the rest”";
+    name_new_leader = "name the new leader, like \"transfer leadership to a follower\"",
+        "请指明新的 Leader，如“transfer leadership to a follower”";
+    replace_members = "write \"replace members by\" and list all members to change several at once",
+        "要一次变更多个，请写“replace members by”并列出全部成员";
+    added_without_zone = "a server that is added later belongs to no zone; try something like \"zones: 2 + 1/1L\"",
+        "后来添加的节点不属于任何机房；请仿照“zones: 2 + 1/1L”来写";
+
+    // Conditions.
+    wait_for_new_leader = "write \"somebody leads\", or \"S2 or S3 leads\" if the old leader may not have stepped down yet",
+        "请写成“somebody leads”；如果旧 Leader 可能还在任，请写成“S2 or S3 leads”";
+    no_zone_of_leader = "a condition cannot ask for the leader's zone; name the servers, like \"S1 or S2 leads\"",
+        "条件不能询问 Leader 在哪个机房；请逐个写出节点，如“S1 or S2 leads”";
+    no_parentheses = "there are no parentheses, but \"and\" takes precedence over \"or\"",
+        "条件中不能用括号，不过“and”的优先级高于“or”";
+    name_clients = "name each client, like \"c1 waits and c2 waits\"", "请逐个写出客户端，如“c1 waits and c2 waits”";
+    only_match_index = "a condition can only check the match index, like \"S1 believes S2 has entry 1\"",
+        "条件只能检查已匹配的索引，如“S1 believes S2 has entry 1”";
+
+    // Limits.
+    shorten_run = "wait for less time, or make the workload's clients write less often", "请缩短等待时间，或降低客户端的写入频率";
+    lower_patience = "lower the patience, or wait for something that has not happened yet", "请调低“patience”，或改为等待尚未发生的事";
+    fewer_conditions = "wait for fewer conditions at once, or for less time", "请减少同时等待的条件，或缩短等待时间";
+    fewer_messages = "lower the latency, the duplication or the number of messages \"in flight\"", "请调低延迟、重复率或“in flight”的消息数";
+}

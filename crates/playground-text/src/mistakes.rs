@@ -1,0 +1,53 @@
+//! Why a scenario file cannot be read. Each is a clause, which a position can precede and a hint can follow.
+
+use crate::Text;
+
+crate::macros::texts! {
+    mistakes;
+
+    at_column(line, column, message: Text) = "line {line}, column {column}: {message}", "第 {line} 行第 {column} 列：{message}";
+    in_line(line, message: Text) = "line {line}: {message}", "第 {line} 行：{message}";
+    with_hint(mistake: Text, hint: Text) = "{mistake}; {hint}", "{mistake}；{hint}";
+
+    // The script. `what` is from the topic `grammar`.
+    line_ends(what: Text) = "expected {what}, but the line ends", "这里缺少{what}";
+    unexpected(what: Text, found: &str) = "expected {what}, found \"{found}\"", "这里应为{what}，但写的是“{found}”";
+    unknown_rule(name: &str) = "there is no rule \"{name}\"", "没有“{name}”这条规则";
+    unknown_property(name: &str) = "there is no property \"{name}\"", "没有“{name}”这条保证";
+    unknown_message_kind(name: &str) = "there is no kind of message \"{name}\"", "没有“{name}”这种消息";
+    missing(what: Text) = "{what} is missing", "缺少{what}";
+    repeated(what: Text) = "{what} appears twice", "{what}写了两次";
+    no_unit(number: &str) = "the unit after {number} is missing", "“{number}”后面缺少单位";
+    other_comment(mark: &str) = "a line cannot start with \"{mark}\"", "场景中的行不能以“{mark}”开头";
+    thousands = "a number cannot contain a thousands separator", "数字中不能有千位分隔符";
+    comma = "a number cannot contain a comma", "数字中不能有逗号";
+    too_large(max) = "the number is too large: the maximum is {max}", "数字太大，最大为 {max}";
+    too_long = "the time is too long: the maximum is one hour (\"3600 s\")", "时间太长，最长一小时，即“3600 s”";
+    reversed_range = "the shorter time must come first", "较短的时间要写在前面";
+    after_first_step = "this must come before the first step", "这一行要写在第一个步骤之前";
+    indented = "this line is indented, so it belongs to the line above", "这一行有缩进，会被当作上一行的延续";
+    one_at_a_time = "a leader can only add or remove one server at a time", "Leader 一次只能增删一个节点";
+    never_of_state = "\"never\" only works with past events", "“never”只能用于已发生的事件";
+    negated_group = "a negation after a group of servers is ambiguous", "否定词跟在一组节点后面会有歧义";
+    same_for_all = "this setting applies to all servers", "这项设置对所有节点都相同";
+    no_heartbeat_timeout = "the standard election has no heartbeat timeout", "标准选举没有心跳超时";
+    number_of_choices = "a question needs two to four choices", "一个问题要有两到四个选项";
+    number_of_tasks = "exactly one caption, the task, must come before the solution", "解法之前必须恰好有一段解说，也就是题目";
+
+    // A single instruction, from a button or a link.
+    timed_fault = "only a scenario can end a fault after a given time", "只有场景脚本才能让故障在指定时间后结束";
+    message_fault = "only a scenario can drop, delay or duplicate messages", "只有场景脚本才能丢弃、延迟或重复消息";
+
+    // The file.
+    archive = "the file is a word processor document or an archive", "这是 Word 之类的文档，或是压缩包";
+    document = "the file is a word processor document", "这是 Word 之类的文档";
+    rich_text = "the file is a rich text (RTF) document", "这是富文本（RTF）文档";
+    pdf = "the file is a PDF", "这是 PDF 文档";
+    utf_32 = "the file is saved as UTF-32", "文件的编码是 UTF-32";
+    empty_file = "the file is empty", "文件是空的";
+    null_byte = "the file is damaged: it contains a null byte; retype the line", "文件已损坏，其中有空字节；请重新输入这一行";
+    invalid_encoding(encoding: &str) = "the file is damaged: part of it is not valid {encoding}; save it as UTF-8",
+        "文件已损坏，有一部分不是 {encoding} 编码；请另存为 UTF-8";
+    unreadable(line: &str) = "\"{line}\" has characters that cannot be read; save the file as UTF-8",
+        "“{line}”中有无法识别的字符；请另存为 UTF-8";
+}
