@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 use std::{env, fs};
 
 struct Chapter {
-    /// The chapter's folder. A course has none.
+    /// The name of the chapter's folder. A course has a name but no folder.
     name: String,
     title: String,
     files: Vec<File>,
@@ -13,7 +13,7 @@ struct Chapter {
 
 struct File {
     name: String,
-    /// The setting that the scenario is played with, unless it has its own.
+    /// A setting that is added to the scenario, unless the scenario already contains that line.
     setting: Option<String>,
 }
 
@@ -21,7 +21,7 @@ fn main() {
     let out = env::var_os("OUT_DIR").expect("cargo names the folder");
     let out = Path::new(&out).join("scenarios.rs");
     if env::var("CARGO_CFG_TARGET_FAMILY").is_ok_and(|family| family == "wasm") {
-        // The page gets its examples from files, so it need not be compiled again for a new one.
+        // The page gets its examples from files, so a new example does not recompile the program.
         println!("cargo::rerun-if-changed=build.rs");
         fs::write(out, "&[]").expect("the folder can be written to");
         return;
@@ -65,7 +65,7 @@ fn main() {
             let source = fs::read_to_string(path).expect("a scenario is a text");
             let mut source = source.replace("\r\n", "\n");
             if let Some(setting) = setting.as_ref().filter(|it| !source.lines().any(|line| line == **it)) {
-                // In place of the empty line after the head, so that errors still name the right line.
+                // The setting replaces the empty line after the header, so that errors still name the right line.
                 match source.split_once("\n\n") {
                     Some((head, script)) => source = format!("{head}\n{setting}\n{script}"),
                     None => println!(
@@ -119,7 +119,7 @@ impl Chapter {
     }
 }
 
-/// What a folder contains, by name, without hidden files such as `.DS_Store`.
+/// A folder's contents, sorted by name and without hidden files such as `.DS_Store`.
 fn paths_in(folder: &Path) -> Vec<PathBuf> {
     let entries = fs::read_dir(folder).into_iter().flatten().flatten();
     let entries = entries.filter(|entry| !entry.file_name().to_string_lossy().starts_with('.'));

@@ -1,4 +1,4 @@
-//! What an element tells the page around it, besides the lines of the story.
+//! Changes that the element reports to the embedding page but that have no line in the story.
 
 crate::macros::texts! {
     changes;

@@ -1,4 +1,4 @@
-//! The options of the cluster, partitions, and dials.
+//! The cluster's options, partitions and dials.
 
 crate::macros::texts! {
     cluster;
@@ -54,7 +54,6 @@ crate::macros::texts! {
     snapshot_every = "entries per snapshot", "自动快照（条目数）";
     never = "never", "从不";
     election = "Election", "选举方式";
-    /// An option with what it does.
     option(name: crate::Text, does: crate::Text) = "{name}: {does}", "{name}：{does}";
     standard_election = "Standard election", "标准选举";
     standard_election_does = "wait a random time, then become a candidate, as in the paper", "随机等待后立即竞选，与论文一致";
@@ -69,7 +68,7 @@ crate::macros::texts! {
     announce_commits = "Announce commits immediately", "提交后立即通知";
     announce_commits_does = "instead of waiting for the next heartbeat", "不等下一次心跳";
 
-    // What an option protects from, and why it cannot be changed.
+    // What an option protects against, and why it cannot be changed.
     without_pre_vote =
         "Without PreVote and CheckQuorum, a server that receives nothing forces one leader after another to step down; writes still commit in between.",
         "PreVote 与 CheckQuorum 都不开时，收不到消息的节点会一再迫使 Leader 退位；不过其间仍能提交写入。";

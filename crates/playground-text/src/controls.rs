@@ -1,4 +1,4 @@
-//! Buttons, headings of panels, time and speed.
+//! Buttons, panel headings, time and speed.
 
 crate::macros::texts! {
     controls;
@@ -9,7 +9,7 @@ crate::macros::texts! {
     open_in_full = "Full page ↗", "在新页面打开 ↗";
     /// The name of the other language, in that language.
     other_language = "中文", "English";
-    /// What the button with that name does, in that language.
+    /// The language button's tooltip, in the other language.
     switch_language = "切换到中文", "Switch to English";
     dark_theme = "Dark theme", "深色主题";
     light_theme = "Light theme", "浅色主题";
@@ -28,7 +28,7 @@ crate::macros::texts! {
     first_steps = "Start here", "从这里开始";
     what_happened = "What happened", "发生了什么";
     nothing_happened = "Nothing has happened yet. Press Play, or do something to the cluster.", "还没有发生任何事。点“播放”，或对集群做点什么。";
-    /// What an entry without a command is called in a log.
+    /// The log's label for an entry without a command.
     no_op = "no-op", "空条目";
     term_key = "T = term", "T = 任期";
     logs = "Logs", "日志";
@@ -46,7 +46,7 @@ crate::macros::texts! {
     /// A moment with its unit.
     seconds(us) = "{us:s} s", "{us:s} 秒";
     milliseconds(us) = "{us:ms} ms", "{us:ms} ms";
-    /// A moment without its unit, for a column of them.
+    /// A moment without its unit, for a column of times.
     clock(us) = "{us:s}", "{us:s}";
     /// The time slider's position, for screen readers.
     seconds_of(us, span_ms) = "{us:s} of {span_ms:n} s", "第 {us:s} 秒，共 {span_ms:n} 秒";
@@ -84,7 +84,7 @@ crate::macros::texts! {
         "Leader S{leader} 先向过半节点确认自己仍是 Leader，再响应（ReadIndex）。";
     no_leader = "There is no leader right now, so the client tries each server in turn.",
         "现在没有 Leader：客户端会逐个询问节点。";
-    /// Beside the button that writes to the new leader, while an old one does not know of it.
+    /// Writes to an old leader that has not yet heard of the new one.
     write_to(server) = "Write to S{server}", "写到 S{server}";
     write_to_old_leader(server) = "S{server} still thinks it is the leader. A second client sends it this write.",
         "S{server} 仍以为自己是 Leader：由另一个客户端向它写入。";

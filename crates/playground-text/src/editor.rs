@@ -1,4 +1,4 @@
-//! The scenario editor, `web/teaching/editor.js`. The cheat sheet's explanations are in `web/teaching/editor/syntax.txt`.
+//! The scenario editor, `web/teaching/editor.js`. 
 
 crate::macros::texts! {
     editor;

@@ -6,14 +6,14 @@ crate::macros::texts! {
     examples;
 
     examples = "Examples", "示例";
-    /// In the search field.
+    /// The search field's placeholder.
     search = "Search or ask a question", "提个问题，或搜索";
     nothing_found = "No matching examples. Try different words, or browse the chapters:", "没有示例回答这个问题。换个说法试试，或看看各章：";
     not_loaded = "The examples could not be loaded.", "示例无法加载。";
     loading = "Loading…", "正在加载……";
     example = "Example", "示例";
     look_at(what: Vec<Text>) = "Look at {what}.", "请看{what}。";
-    /// As it is called beside the ring.
+    /// A client's label beside the ring.
     client(client) = "C{client}", "C{client}";
     entry(index) = "entry {index} in the logs", "日志中的条目 {index}";
     /// If the logs are hidden, the entry is shown on the next line.
@@ -23,9 +23,9 @@ crate::macros::texts! {
     index(index) = "{index}", "{index}";
     think_first = "Think first, then continue.", "先想一想，再继续。";
     next = "Next", "下一步";
-    /// While time runs to the next caption.
+    /// Shown while playback runs to the next caption.
     skip = "Skip", "跳过";
-    /// In the tour, where the user has to act.
+    /// Shown at a tour step that waits for the user to act.
     show_me = "Show me", "演示给我看";
     // What to do now, in the tour.
     to_play = "Now press Play.", "现在点“播放”。";
@@ -62,20 +62,19 @@ crate::macros::texts! {
     what_breaks = "Show me what breaks", "看看会出什么错";
     same_with_rule = "Replay with the rule on", "开启规则，再看一遍";
     same_without_rule = "Without the rule", "看看关掉规则会怎样";
-    /// The heads of two columns that show how it ends without and with the rule.
+    /// The headings of two columns that compare the outcome with the rule off and on.
     rule_off = "Rule off", "规则关闭";
     rule_on = "Rule on", "规则开启";
     guarantees = "Guarantees", "保证";
-    /// Which guarantees of Raft did not hold.
     violated(properties: Vec<Text>) = "violated: {properties}", "已违反：{properties}";
-    /// The head of a row with the answers to a client.
+    /// The heading of the row with a client's answers.
     told(client) = "C{client} was told", "C{client} 得到的响应";
     told_but_lost(answer: Text) = "{answer}, but the write was lost", "{answer}，却丢了";
     told_wrongly(answer: Text) = "{answer}, which is wrong", "{answer}，这是错的";
     no_answer_yet(label: &str) = "no reply to {label} yet", "{label} 还没有响应";
     in_term(role: Text, term) = "{role}, term {term}", "{role}，任期 {term}";
     with_detail(state: Text, detail: &str) = "{state}: {detail}", "{state}：{detail}";
-    /// What a log contains.
+    /// The summary of a log without writes.
     no_writes = "no writes", "没有写入";
     committed_up_to(index) = "committed up to entry {index}", "已提交到条目 {index}";
     // At the end of a user's file that has no captions of its own.
@@ -87,7 +86,7 @@ crate::macros::texts! {
     as_expected = "The script has finished.", "脚本到此结束。";
     not_as_expected = "The script has finished, but not everything happened as expected.", "脚本到此结束，但有的地方不符合预期。";
     stopped_before = "The script was stopped because its next line is too expensive to run. Press Play to see what happens.", "下一行的运行量过大，脚本已停止。点“播放”可以看到后续过程。";
-    // While a user's file is played.
+    // While a user's file is playing.
     playing(line, now, until) = "Playing the script: line {line}, {now} of at most {until} s", "正在运行脚本：第 {line} 行，{now} 秒 / 最多 {until} 秒";
     preparing(percent) = "Preparing the example: {percent}%", "正在准备示例：{percent}%";
     cancel = "Cancel", "取消";

@@ -1,4 +1,4 @@
-//! The figure of the rules: the paper's figure 2 in our words. A clause has one line of about 40 letters.
+//! The rules figure, which paraphrases the paper's figure 2. Each clause must fit on a line of about 40 characters.
 
 crate::macros::texts! {
     figure;

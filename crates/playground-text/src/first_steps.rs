@@ -27,19 +27,19 @@ crate::macros::texts! {
     done = "done", "已完成";
     to_do = "not done yet", "尚未完成";
     read_the_tutorial = "Learn Raft in 30 minutes", "30 分钟读懂 Raft";
-    /// The file of that article in this language.
+    /// The link to the comparison article, and the article's file in this language.
     comparison = "How does Raft compare with Multi-Paxos, VR and ZAB?", "Raft 与 Multi-Paxos、VR、ZAB 有什么区别？";
     comparison_address = "compare.html", "compare.zh.html";
     tutorial_address = "learn.html", "learn.zh.html";
     heading_cut_off(leader, some, all) = "S{leader}’s side is cut off: {some} of {all} servers.", "S{leader} 一侧被隔离：{all} 个节点中只有 {some} 个。";
     no_majority = "With no majority, it cannot commit.", "这一侧不过半，无法提交。";
-    /// The network is cut so that no part of it has a majority of running servers.
+    /// Shown when no side of a partition has a majority of running servers.
     heading_no_side = "No side is large enough to form a majority.", "没有一侧过半，哪一侧都凑不齐多数派。";
     heal_to_go_on = "Nothing can be committed. Heal the network.", "现在什么都提交不了，请恢复网络。";
     heading_too_few = "Too few servers are up to form a majority.", "运行的节点不过半，凑不齐多数派。";
     restart_to_go_on = "Nothing can be committed. Restart a server.", "现在什么都提交不了，请重启节点。";
     has_restarted = "Crashed servers were restarted first.", "为此，宕机的节点已重启。";
-    /// The other headings explain what Raft does, which can be false now.
+    /// Replaces the other headings, whose claims about Raft can be false after a violation.
     heading_violated = "A Raft guarantee has been violated.", "Raft 的一条保证被破坏了。";
     see_violation = "Press ✗ beside the tabs to see why.", "点标签页旁边的 ✗ 查看原因。";
     /// A leader that is cut off does not know that it has been replaced.
@@ -51,7 +51,7 @@ crate::macros::texts! {
     heading_overwritten(new, old) = "S{new} leads. S{old}’s entry was overwritten.", "S{new} 是 Leader，S{old} 的条目已被覆盖。";
     will_ask_again = "The client got no reply and will retry.", "客户端没有收到响应，会重发请求。";
     has_asked_again = "The client retried, and the write committed.", "客户端重发了请求，这次提交了。";
-    // What comes next in a step. Each fits into one line of a phone, so that no step moves.
+    // What comes next in a step. Each must fit on one line on a phone, so that the steps do not shift.
     await_leader = "First the servers have to elect a leader", "先等节点选出 Leader";
     await_write = "The leader is copying it to a majority", "Leader 正在把它复制到过半节点";
     await_election(crashed) = "S{crashed} is down. Another server will time out", "S{crashed} 没有心跳了，很快会有节点请求投票";

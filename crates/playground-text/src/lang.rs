@@ -3,10 +3,10 @@
 #[cfg(not(target_family = "wasm"))]
 use crate::Translation;
 
-/// What a language has besides its texts.
+/// A language's tag, name and punctuation.
 pub(crate) struct LangInfo {
     tag: &'static str,
-    /// In the language itself.
+    /// The language's own name for itself.
     #[allow(dead_code, reason = "the page finds it among its texts")]
     pub(crate) name: &'static str,
     comma: &'static str,
@@ -22,7 +22,7 @@ pub enum Lang {
     En,
     /// Simplified Chinese.
     Zh,
-    /// The language of a folder. Texts that it lacks are English.
+    /// A language from `languages/`. Missing texts fall back to English.
     Added(u8),
 }
 
@@ -93,17 +93,17 @@ impl Lang {
         }
     }
 
-    /// The value of the attribute `lang`.
+    /// The tag for HTML's `lang` attribute.
     pub fn tag(self) -> &'static str {
         self.about().tag
     }
 
-    /// The language in the names of files, as in `texts.zh.txt`.
+    /// The tag in file names, as in `texts.zh.txt`.
     pub fn file_tag(self) -> &'static str {
         if self == Lang::Zh { "zh" } else { self.tag() }
     }
 
-    /// The separator of an enumeration of facts.
+    /// The separator between facts on one line.
     pub fn comma(self) -> &'static str {
         self.about().comma
     }
@@ -113,11 +113,11 @@ impl Lang {
         Lang::ALL[(self.index() + 1) % Lang::ALL.len()]
     }
 
-    /// Its `texts.txt` and `examples.txt`; empty for English and Chinese.
+    /// The language's `texts.txt` and `examples.txt`; empty for English and Chinese.
     ///
     /// # Panics
     ///
-    /// If a line of them cannot be read.
+    /// If either file has an invalid line.
     #[cfg(not(target_family = "wasm"))]
     pub fn translations(self) -> [Translation<'static>; 2] {
         let Lang::Added(index) = self else {

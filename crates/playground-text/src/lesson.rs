@@ -1,9 +1,9 @@
-//! Lessons and homework: preparing them, holding them, and what helps in front of a class.
+//! Lessons and homework: preparing them and presenting them to a class.
 
 crate::macros::texts! {
     lesson;
 
-    /// The button in the header, and a lesson without a title.
+    /// The header's button, and the default title of a lesson.
     lesson = "Lesson", "教案";
     for_teachers = "For teachers", "教师工具";
     about = "For teachers: prepare a lecture or homework", "教师用：备课、布置作业";

@@ -12,7 +12,7 @@ crate::macros::texts! {
     term(term) = "term {term}", "任期 {term}";
     state = "state", "状态机";
     state_empty = "empty", "空";
-    /// Replaces the values, which were only in memory.
+    /// Shown instead of a crashed server's values, which were only in memory.
     state_down = "down", "已宕机";
     rebuilt_from_log = "These values were in memory. The log is on disk, so the server can rebuild them after a restart.",
         "状态机的值在内存中，日志在磁盘上。重启后，节点用日志重建这些值。";
@@ -30,7 +30,7 @@ crate::macros::texts! {
     snapshot_of(last_index, term) = "Snapshot of entries 1 to {last_index}; the last entry is from term {term}",
         "快照：包含条目 1–{last_index}，最后一个条目的任期是 {term}";
 
-    // One entry of it.
+    // One entry in the table.
 
     entry_facts(index, entry: Option<Arg>, term, state: Text) = "entry {index}, {entry}, term {term}, {state}",
         "索引 {index}，{entry}，任期 {term}，{state}";
@@ -38,7 +38,7 @@ crate::macros::texts! {
     copy_without_effect(entry: Arg) = "{entry} again (a duplicate with no effect)", "重复的 {entry}（不再生效）";
     copy_that_is_applied(entry: Arg) = "{entry} again (a duplicate)", "重复的 {entry}";
     committed = "committed", "已提交";
-    /// As far as this server knows: another one may know more.
+    /// Another server may already know that the entry is committed.
     uncommitted = "not known to be committed", "还不知道已提交";
     not_durable(state: Text) = "{state}, not on disk yet", "{state}，尚未落盘";
     kept_on_disk = "kept on disk", "已落盘";
@@ -46,7 +46,7 @@ crate::macros::texts! {
     in_snapshot_too = "This entry is in the snapshot but stays in the log for lagging followers.",
         "快照已包含此条目；它暂留在日志中，供落后的 Follower 补齐。";
 
-    // The same in detail.
+    // An entry's details.
 
     heading(index, term) = "Entry {index}, term {term}", "条目 {index}，任期 {term}";
     /// Describes a leader's first entry.
@@ -64,14 +64,14 @@ crate::macros::texts! {
     compacted = "included in the snapshot", "已包含在快照中";
     stored_on_majority(servers, voters) = "Committed: stored on {servers} of {voters} voters.",
         "已提交：{voters} 个投票成员中，已有 {servers} 个落盘。";
-    /// The second sentence about a copy.
+    /// Adds a sentence about a duplicate entry to its verdict.
     copy_of(verdict: Text, first) = "{verdict} It duplicates entry {first} because the client retried its request; only the first takes effect (§8).",
         "{verdict}它与条目 {first} 重复，因为客户端重发了请求：只有第一个生效（§8）。";
     committed_on_too_few(servers, voters) = "Treated as committed, but stored on only {servers} of {voters} voters.",
         "被当作已提交，但 {voters} 个投票成员中只有 {servers} 个落盘。";
     committed_before = "Committed: a majority stored it, and every later leader has it.",
         "已提交：它曾在过半节点上落盘，之后的每任 Leader 都有它。";
-    /// About an entry of the initial disks that no server has applied yet.
+    /// Describes an entry from the initial logs that no server has applied yet.
     committed_at_start =
         "Committed from the start: a majority has it, and no server without it can be elected. The servers find out when a leader commits an entry from its own term (§5.4.2).",
         "启动时就已提交：过半节点都有它，没有它的节点无法当选。等 Leader 提交了本任期的条目，各节点才会得知（§5.4.2）。";

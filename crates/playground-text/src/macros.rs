@@ -1,6 +1,6 @@
 //! The macros that declare texts.
 
-/// The topics, each in the file of its name.
+/// Declares the topics. Each is a module in its own file.
 macro_rules! topics {
     ($( $(#[$about:meta])* $topic:ident, )*) => {
         $( $(#[$about])* pub mod $topic; )*

@@ -13,7 +13,7 @@ crate::macros::texts! {
     behind_in_short(count) = "← {count} behind", "← 落后 {count}";
     behind_in_brief(count) = "← {count}", "← {count}";
 
-    /// Two unusual things about a server.
+    /// Joins two notes about a server.
     both(first: crate::Text, second: crate::Text) = "{first} · {second}", "{first}，{second}";
 
     // Tallies.
@@ -29,7 +29,7 @@ crate::macros::texts! {
     copies_of_in_short(entry: &str, copies, needed) = "{entry}: {copies} {copies|copy|copies}, needs {needed}",
         "{entry}：已有 {copies} 份，需 {needed} 份";
     copies(copies, needed) = "{copies} {copies|copy|copies}, needs {needed}", "已有 {copies} 份，需 {needed} 份";
-    /// Joint consensus. Each argument is as in `1/2`: how many there are, and how many are needed.
+    /// Joint consensus. Each argument looks like `1/2`: the votes received and the votes needed.
     joint_votes(old: &str, new: &str) = "votes: {old} old, {new} new", "选票：旧配置 {old}，新配置 {new}";
     joint_copies(old: &str, new: &str) = "copies: {old} old, {new} new", "副本：旧配置 {old}，新配置 {new}";
     joint(old: &str, new: &str) = "{old} old, {new} new", "旧 {old}，新 {new}";

@@ -5,7 +5,7 @@ use crate::Text;
 crate::macros::texts! {
     practice;
 
-    /// The name of its tab.
+    /// The tab's name.
     puzzle = "Puzzle", "谜题";
     /// In "Start here", before the tour and the puzzles.
     then = "Then:", "然后：";
@@ -114,6 +114,6 @@ crate::macros::texts! {
     hand_in_damaged = "The name and answer in the link are truncated or damaged.", "链接里的署名和作答不完整或已损坏。";
     close = "Close the puzzle", "关闭谜题";
     no_moves = "The link opens the puzzle but contains no solution.", "链接里只有谜题，没有解法。";
-    /// A puzzle whose text is in the link can have any title: the same marks mean the same text.
+    /// A puzzle embedded in a link can have any title, so `mark` identifies its text.
     own_puzzle(title: &str, mark: &str) = "{title} (custom, {mark})", "{title}（自编，{mark}）";
 }

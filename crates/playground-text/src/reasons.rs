@@ -45,11 +45,11 @@ crate::macros::texts! {
     /// Explains a new leader.
     majority_voted(votes, servers) = "{votes} of {servers} servers voted for it, which is a majority.", "{servers} 个节点中有 {votes} 个投票给它，已过半。";
     vote_restarts_timer(why: Text) = "{why} Voting resets its election timer.", "{why}投票会重置它的选举定时器。";
-    /// Explains a timer that starts again although the leader is gone.
+    /// Explains a timer that is reset although the leader is gone.
     late_heartbeat(from) = "An earlier heartbeat from S{from} was still in flight. Each heartbeat resets the timer.",
         "S{from} 此前发出的心跳这时才送到。每收到一次心跳，都要重新计时。";
     entries_restart_timer(ms) = "The message reset its election timer to {ms} ms.", "这条消息也重置了它的选举定时器：{ms} ms。";
-    /// Explains a candidacy given up.
+    /// Explains why a candidate gives up.
     another_won(leader, term) = "S{leader} has won the election for term {term}.", "S{leader} 已赢得任期 {term} 的选举。";
     /// Explains a pre-vote request.
     checks_before_election(waited_ms) = "No heartbeat for {waited_ms} ms: it checks whether it could win before incrementing its term.",
@@ -124,13 +124,13 @@ crate::macros::texts! {
     previous_differs(previous_index, previous_term, mine) =
         "The leader’s message starts after entry {previous_index} from term {previous_term}, but the follower’s entry {previous_index} is from term {mine}.",
         "发来的内容应接在任期 {previous_term} 的条目 {previous_index} 之后，而它的条目 {previous_index} 属于任期 {mine}。";
-    /// Explains a leader that goes back.
+    /// Explains why a leader retries from an earlier index.
     follower_differs(to) = "The logs do not match at that index, so the leader looks for the last entry it has in common with S{to}.",
         "两者的日志在那里不一致：Leader 逐步回退，直到找到与 S{to} 一致的条目。";
     /// Explains a commit.
     stored_on_majority(index, servers: Vec<Text>, count, of) = "Entry {index}, from its current term, is stored on {servers}: {count} of {of} servers, which is a majority.",
         "本任期的条目 {index} 已在{servers}上落盘：{of} 个节点中的 {count} 个，已过半。";
-    /// Explains a commit that rests on a wrong belief.
+    /// Explains a commit that counts a copy that does not exist.
     counts_missing_copy(index, servers: Vec<Text>) = "It counts {servers}, but entry {index} is not on disk there.",
         "它把{servers}也算在内，可那里的磁盘上并没有条目 {index}。";
     /// Explains a commit if the size of the cluster is unknown.
@@ -183,7 +183,7 @@ crate::macros::texts! {
     restarted(term, entries) = "It comes back as a follower with the state on its disk: term {term}, {entries} {entries|entry|entries}.",
         "它重新成为 Follower，从磁盘恢复：任期 {term}，{entries} 个条目。";
 
-    // Members, transfers of leadership, snapshots.
+    // Membership changes, leadership transfers and snapshots.
 
     /// Explains a leader's new entry.
     members_change(index) = "A membership change is replicated like a write: the leader appends it to its own log as entry {index}.",
@@ -191,12 +191,12 @@ crate::macros::texts! {
     /// Explains a joint configuration.
     joint_consensus(index) = "While the joint configuration in entry {index} is in force, every decision needs a majority of the old voters and a majority of the new ones.",
         "条目 {index} 的联合配置生效期间，每个决定都要旧配置和新配置分别过半同意。";
-    /// Explains another configuration.
+    /// Explains a configuration that is not joint.
     change_needs_majority(index) = "Like a write, entry {index} needs a majority, and too few voters are up and connected. Bring servers back first.",
         "和写入一样，条目 {index} 也需要多数派，而可用的投票成员不够。请先恢复节点。";
     latest_configuration(index) = "A server uses the latest configuration in its log (here, as of entry {index}), whether or not it is committed.",
         "节点使用日志中最新的配置（截至条目 {index}），不必等到提交。";
-    /// Explains another configuration.
+    /// Explains a configuration that is not joint.
     configuration_deleted = "The entry that changed the configuration was deleted, so the previous configuration applies again.",
         "变更配置的条目已被删除，之前的配置重新生效。";
     /// Explains a transfer of leadership.
@@ -214,7 +214,7 @@ crate::macros::texts! {
     /// Explains an installed snapshot.
     snapshot_kept_entries(kept) = "The snapshot replaces its state and its log up to that point; the {kept} {kept|entry|entries} after the snapshot {kept|matches and is|match and are} kept.",
         "快照取代它的状态机内容和此前的日志；之后的 {kept} 个条目一致，予以保留。";
-    /// Explains a snapshot of its own.
+    /// Explains a snapshot that the server takes itself.
     log_compacted(first_index) = "The snapshot holds the state these entries produced, so the log can start at entry {first_index}.",
         "快照包含这些条目执行后的状态，因此日志可以从条目 {first_index} 开始。";
     /// Explains a snapshot while the log keeps its entries.
@@ -351,7 +351,7 @@ crate::macros::texts! {
         "Leader 每隔一个心跳间隔发送一次心跳；否则 Follower 会超时并开始竞选。";
     /// Explains a new leader's first message.
     just_elected = "It has just been elected, so it notifies the others before they start another election.", "它刚刚当选，要赶在其他节点竞选之前通知它们。";
-    /// Explains entries.
+    /// Explains a message with entries.
     new_entry = "The leader has a new entry and immediately sends it to its followers.", "Leader 有了新的条目，立即复制给 Follower。";
     /// Explains an acknowledgement.
     log_matches(index) = "Its log matches the leader’s up to entry {index}, and those entries are on disk.",
@@ -371,7 +371,7 @@ crate::macros::texts! {
         "在任期 {term} 竞选之前，它先确认自己能否当选，以免干扰正常工作的 Leader。";
     /// Explains a counted vote.
     votes_so_far(votes, needed) = "It now has {votes} {votes|vote|votes} and needs {needed} in total.", "已得 {votes} 票，需要 {needed} 票。";
-    /// Explains a piece of a snapshot.
+    /// Explains a snapshot chunk.
     next_piece = "A snapshot is sent in chunks: once one is acknowledged, the next one follows.", "快照分块发送：一块得到确认后，再发下一块。";
     /// Explains what a leader sends to its successor.
     hands_over(to) = "The leader is transferring leadership to S{to}: it first sends any missing entries and then tells S{to} to start an election.",

@@ -26,7 +26,7 @@ crate::macros::texts! {
     election_in(ms) = "election in {ms} ms", "随机等待 {ms} ms";
     votes(votes, needed) = "{votes} {votes|vote|votes}, {needed} needed", "已得 {votes} 票，需要 {needed} 票";
     writing_own_vote = "saving vote", "选票正在落盘";
-    /// What a crashed server still has.
+    /// The entries left on a crashed server's disk.
     kept(kept, had) = "kept {kept} of {had} {had|entry|entries}", "磁盘保留 {kept}/{had} 条";
     kept_in_short(kept, had) = "kept {kept} of {had}", "保留 {kept}/{had}";
     empty_log = "empty log", "日志为空";
@@ -43,13 +43,13 @@ crate::macros::texts! {
     term_not_on_disk = "term not on disk", "任期未落盘";
     vote_not_on_disk = "vote not on disk", "选票未落盘";
 
-    // The votes of a candidate.
+    // A candidate's votes.
     vote_granted(voter) = "S{voter}: vote granted", "S{voter}：已投票";
     vote_denied(voter) = "S{voter}: vote denied", "S{voter}：拒绝投票";
     vote_pending(voter) = "S{voter}: no reply yet", "S{voter}：等待响应";
     vote_missing(voter) = "S{voter}: no reply, nothing in flight", "S{voter}：无响应，没有在途消息";
 
-    // The tooltip of a server.
+    // A server's tooltip.
     shape(server, role: crate::Text, term) = "S{server}, {role}, term {term}. The outer circle is its timer. Click to crash it",
         "S{server}，{role}，任期 {term}。外圈是它的定时器。点击：让它宕机";
     plain_shape(server) = "Click to crash S{server}", "点击：让 S{server} 宕机";

@@ -13,7 +13,7 @@ crate::macros::texts! {
 
     started_election(server, term) = "S{server} became a candidate in term {term} and voted for itself",
         "S{server} 成为 Candidate，在任期 {term} 投票给自己";
-    /// It had already voted for another candidate in this term.
+    /// The server had already voted for another candidate in this term.
     started_election_without_own_vote(server, term) = "S{server} became a candidate in term {term} without its own vote",
         "S{server} 成为 Candidate，但它在任期 {term} 的一票已经投出";
     requested_votes_again(server, voters: Vec<Text>) = "S{server} requested votes from {voters} again", "S{server} 再次请求{voters}投票";
@@ -30,7 +30,7 @@ crate::macros::texts! {
     /// The first stage of a two-stage election.
     waits_to_campaign(server, term, delay_ms) = "S{server} moved to term {term} and will wait {delay_ms} ms before becoming a candidate",
         "S{server} 进入任期 {term}，随机等待 {delay_ms} ms 后再竞选";
-    /// Without a higher term: it lost its quorum, or is no longer a voter.
+    /// The leader has seen no higher term, but has lost its quorum or is no longer a voter.
     resigned(server) = "S{server} stepped down as leader", "S{server} 主动退位";
 
     restarted_timer(server, ms) = "S{server} reset its election timer to {ms} ms", "S{server} 重置选举定时器：{ms} ms";
@@ -54,7 +54,7 @@ crate::macros::texts! {
     applied(server, entries: Arg) = "S{server} applied {entries}", "S{server} 应用{entries}";
     ignored_message(server, from) = "S{server} ignored a message from S{from}", "S{server} 忽略 S{from} 发来的一条消息";
 
-    // Members, transfers of leadership, snapshots.
+    // Membership changes, leadership transfers and snapshots.
 
     switched_configuration(server, members: Vec<Text>) = "S{server} switched to a configuration of {members}",
         "S{server} 启用新配置：{members}";
@@ -72,7 +72,7 @@ crate::macros::texts! {
         "S{server} 安装快照（截至条目 {last_index}）";
     took_snapshot(server, last_index) = "S{server} took a snapshot up to entry {last_index}", "S{server} 生成快照（截至条目 {last_index}）";
 
-    // Requests of clients, on the server.
+    // How a server handles a client's request.
 
     queued_read(server) = "S{server} queued a read", "S{server} 让读请求排队等待";
     confirms_leadership(server) = "S{server} asked the others to confirm its leadership before answering a read",
@@ -95,7 +95,7 @@ crate::macros::texts! {
     remove_member(server_to_remove) = "remove S{server_to_remove}", "移除 S{server_to_remove}";
     replace_members(members: &str) = "replace the members with {members}", "把成员换成 {members}";
     transfer_leadership(to) = "transfer leadership to S{to}", "向 S{to} 移交领导权";
-    /// There is no server that could reject it.
+    /// An administrator's request when there is no leader to receive it.
     no_leader = "Request failed: there is no leader", "请求失败：没有 Leader";
 
     // Clients.
@@ -154,7 +154,7 @@ crate::macros::texts! {
 
     cut_link(server, to) = "S{server} can no longer reach S{to}", "S{server} 发往 S{to} 的消息无法送达";
     healed_link(server, to) = "S{server} can reach S{to} again", "S{server} 到 S{to} 的链路已恢复";
-    /// `groups` is as in `S1 S2 | S3`.
+    /// `groups` looks like `S1 S2 | S3`.
     partitioned(groups: &str) = "The network was partitioned: {groups}", "网络分区：{groups}";
     healed_all = "All links were healed", "所有链路恢复连通";
     link_set(from, to, setting: Text) = "S{from} to S{to}: {setting}", "S{from} 到 S{to}：{setting}";

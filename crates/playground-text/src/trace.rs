@@ -5,12 +5,12 @@ use crate::Text;
 crate::macros::texts! {
     trace;
 
-    // While a trace is read.
+    // While a trace is loading.
     reading(name: &str, percent) = "Reading {name}: {percent}%", "正在读取 {name}：{percent}%";
     reading_lines(name: &str, events: &str) = "Reading {name}: {events} events so far", "正在读取 {name}：已有 {events} 个事件";
     checking(name: &str, percent) = "Checking {name}: {percent}%", "正在检查 {name}：{percent}%";
 
-    // What cannot be opened.
+    // Files that cannot be opened.
     no_events(name: &str, example: &str) =
         "{name} contains no Raft server events. Each line of a trace is a JSON object with a time and a server, such as {example}",
         "{name} 里没有 Raft 节点的事件。事件记录的每一行都是 JSON，包含时间和节点，例如 {example}";
@@ -22,7 +22,7 @@ crate::macros::texts! {
         "{name} 在别的网站上。地址中只能写本站的事件记录；请先下载，再拖到这里。";
     not_read(name: &str, why: &str) = "{name} could not be read: {why}", "{name} 读取失败：{why}";
 
-    // What is open.
+    // The open trace.
     summary(servers, events: Text, seconds: &str) = "{servers} {servers|server|servers} · {events} · {seconds} s",
         "{servers} 个节点 · {events} · {seconds} 秒";
     one_event = "1 event", "1 个事件";
@@ -106,7 +106,7 @@ crate::macros::texts! {
         "Cannot tell whether line {line} is a bug: the trace does not show which entries the followers accept. To find out, log a line with {field} whenever a log changes.",
         "无法判断第 {line} 行是否有错：从记录中看不出 Follower 接受了哪些条目。日志每次变化时写一行 {field} 即可确定。";
 
-    // The guarantees that only a trace is checked for, and what is shown of a broken one.
+    // The guarantees that are only checked in traces, and the display of a violation.
     guarantees = "Guarantees", "保证";
     all_hold = "No guarantee is broken", "没有违反任何保证";
     checked(guarantees: Vec<Text>) = "As far as the trace shows, these hold: {guarantees}.", "从这份记录看，以下各条都成立：{guarantees}。";

@@ -1,11 +1,11 @@
-//! A file of an added language: lines of `name = words`, and comments after `#`.
+//! An added language's file, which has lines of the form `name = words`, and comments after `#`.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 #[derive(Default)]
 pub struct Translation<'a> {
     file: String,
-    /// For each name, its line and its words.
+    /// The line number and the template for each name.
     lines: BTreeMap<&'a str, (usize, &'a str)>,
     unused: BTreeSet<&'a str>,
 }
@@ -29,7 +29,7 @@ impl<'a> Translation<'a> {
         Ok(Translation { file, lines, unused })
     }
 
-    /// The words of a text, if it is translated.
+    /// A text's translation, if there is one. Marks the name as used.
     pub fn get(&mut self, name: &str) -> Option<&'a str> {
         self.unused.remove(name);
         Some(self.lines.get(name)?.1).filter(|words| !words.is_empty())
@@ -42,7 +42,7 @@ impl<'a> Translation<'a> {
 
     /// # Panics
     ///
-    /// If the file has a name that nobody has asked for. That stops the build of the page.
+    /// If the file contains a name that was never looked up. This fails the page's build.
     pub fn assert_all_used(&self) {
         if let Some(name) = self.unused.first() {
             panic!("{} is not the name of a text", self.location(name));

@@ -1,4 +1,4 @@
-//! What the button "Undo" takes back, as in "Undo: crash S3".
+//! The action that the Undo button reverts, as in "Undo: crash S3".
 
 crate::macros::texts! {
     undo;

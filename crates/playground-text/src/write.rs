@@ -24,7 +24,7 @@ crate::macros::texts! {
     learned = "The others learn of the commit and apply the entry: its outline turns solid",
         "其他节点得知已提交，也应用该条目：虚线框变为实线";
 
-    // What is known of a stage.
+    // A stage's details.
 
     to(server) = "to S{server}", "发给 S{server}";
     tries(tries) = "sent {tries} times", "共发送 {tries} 次";

@@ -1,8 +1,9 @@
-//! Plays a script in the way that its author saw it.
+//! Plays a script as its author saw it.
 //!
 //! A script names no release, but releases differ in two details: whether a former leader answers its waiting writers,
 //! and which entries a server keeps after a snapshot that is taken by hand. So a script that fails is played
-//! again with the other behaviors. Their order never changes, so that a script that holds keeps its history.
+//! again with the other behaviors. The order of the attempts never changes, so a passing script always gets the same
+//! history.
 
 use std::collections::VecDeque;
 
@@ -13,9 +14,9 @@ use crate::{FailureKind, Play, Scenario};
 
 /// The values of `former_leaders_answer` and `manual_retention` for the attempts after the first.
 const BEHAVIORS: [(bool, Retention); 4] = [
-    // What the page of release dc2a0e0c tried second.
+    // The second attempt in release dc2a0e0c.
     (false, Retention::ForNextLeader),
-    // A new cluster on today's page.
+    // The page's default cluster.
     (true, Retention::ForFollowers),
     // Releases 4597d0d5 and 48a382b.
     (false, Retention::ForFollowers),
@@ -28,14 +29,14 @@ const BEHAVIORS: [(bool, Retention); 4] = [
 pub struct Attempts {
     scenario: Scenario,
     untried: VecDeque<(bool, Retention)>,
-    /// The line of the first failure of the attempt to show so far.
+    /// The line at which the best attempt so far first failed.
     best_line: Option<usize>,
     /// The value of `former_leaders_answer` in the first attempt.
     answers_at_first: bool,
 }
 
 impl Scenario {
-    /// Plays the script as the page does: if it fails, with the behavior of other releases too.
+    /// Plays the script as the page does: a script that fails is retried with the behavior of other releases.
     ///
     /// # Panics
     ///
@@ -55,7 +56,7 @@ impl Scenario {
     }
 }
 
-/// What follows from one attempt.
+/// The result of one attempt.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Judged {
     /// Whether to show this attempt rather than the earlier ones.
@@ -65,7 +66,6 @@ pub struct Judged {
 }
 
 impl Attempts {
-    /// Prepares the first attempt.
     pub fn new(scenario: Scenario) -> Attempts {
         let config = &scenario.config;
         let mut untried = VecDeque::from(BEHAVIORS);
@@ -74,7 +74,7 @@ impl Attempts {
             untried.retain(|&(answers, retention)| !answers && retention != config.manual_retention);
         }
         if config.manual_retention != Retention::ForNextLeader {
-            // The script has chosen its reserve.
+            // The script sets `manual snapshot reserve` itself.
             untried.retain(|&(answers, retention)| !answers && retention == config.manual_retention);
         }
         Attempts {

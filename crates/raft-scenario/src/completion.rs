@@ -8,7 +8,7 @@ use crate::line::{Offer, SourceLine};
 use crate::parse::{Parser, lines, without_byte_order_mark};
 use crate::spelling::in_ascii;
 
-/// Stands in for the word at the cursor. Without the colon, the head would take the line for prose.
+/// Stands in for the word at the cursor. Without the colon, the header's parser would treat the line as prose.
 const PROBE: &str = "\0:";
 
 /// What can be typed at the cursor.
@@ -65,7 +65,7 @@ fn is_in_word(char: char) -> bool {
     char.is_alphanumeric() || char == '-' || char == '_'
 }
 
-/// Adds a colon to the words if the parser misses one after them.
+/// Adds a colon to the words if the parser requires one after them.
 fn with_colon(parser: &Parser, beginning: &str, words: &str) -> String {
     let written = [beginning, words, PROBE].concat();
     let column = written.chars().count() - PROBE.len() + 1;

@@ -1,5 +1,4 @@
-//! Conditions: what a script can say about a cluster, or about its history. Steps wait for them, and expectations
-//! consist of them.
+//! Conditions: statements about a cluster or its history. Steps wait for them, and expectations check them.
 
 mod parse;
 mod server;
@@ -14,10 +13,9 @@ use crate::server_selector::ServerSelector;
 use crate::times::Times;
 use raft_sim::Property;
 
-/// A condition. It is true or false at a given moment.
+/// A statement that is true or false at a given moment.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Condition {
-    /// The condition is false.
     Not(Box<Condition>),
     /// A state of a server. If several servers are named, it must be true for each of them.
     Server(ServerSelector, ServerState),
@@ -27,38 +25,34 @@ pub enum Condition {
     Happened(ServerSelector, EventFilter),
     /// An event on a server, a given number of times.
     HappenedTimes(ServerSelector, EventFilter, Times),
-    /// A state of a client, or an event.
+    /// A client's state, or an event at the client.
     Client(ClientId, ClientState),
     /// An event at a client, a given number of times.
     ClientTimes(ClientId, ClientState, Times),
-    /// The membership of a server.
     Member(ServerSelector, Membership),
     /// The cluster has exactly these members.
     Members(MemberList),
     /// A matching message is in flight and will not be lost.
     InFlight(MessageFilter),
-    /// There is no leader.
     NobodyLeads,
     /// At least two servers believe that they lead.
     TwoLead,
     /// All voters have voted in the same term, and no candidate has a majority of these votes.
     SplitVote,
-    /// An entry with a write was in a log, and is in none now.
+    /// A client's write was once in a log but is no longer in any.
     WriteVanished,
-    /// These properties have been violated.
+    /// All of these properties have been violated.
     Violated(Vec<Property>),
-    /// No property has been violated.
     NothingViolated,
     /// This [coverage](raft_sim::PropertyKind::Sometimes) property has been seen.
     Seen(Property),
 }
 
-/// The members of a configuration.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct MemberList {
     /// All members, in order.
     pub ids: Vec<NodeId>,
-    /// The learners among them, in order, if the script names any; `None` if any member can be one.
+    /// The learners among them, in order. `None` if the script names no learners, in which case roles are not compared.
     pub learners: Option<Vec<NodeId>>,
 }
 
@@ -67,15 +61,13 @@ pub struct MemberList {
 pub enum Membership {
     /// A voter or a learner.
     Member,
-    /// A server that votes.
     Voter,
-    /// A server that receives the log, but does not vote.
+    /// A server that receives the log but does not vote.
     Learner,
-    /// Not a member.
     NonMember,
 }
 
-/// The state of a server.
+/// A state that a server can be in. "It" is the server.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum ServerState {
     /// It is the leader, of this term if one is named.
@@ -84,21 +76,17 @@ pub enum ServerState {
     IsCandidate(Option<Term>),
     /// It is a follower, of this leader if one is named.
     Follows(Option<ServerSelector>),
-    /// Two-stage elections: it has raised its term, and waits before it becomes a candidate.
+    /// In a two-stage election, it has incremented its term and is waiting to become a candidate.
     Waits,
-    /// It is down.
     IsDown,
-    /// It is up.
     IsUp,
-    /// It is paused.
     IsPaused,
-    /// Its disk is stalled.
     DiskIsStalled,
     /// A disk write is in progress.
     IsWriting,
     /// Its clock drifts by this many parts per million: positive is fast, negative is slow.
     ClockRuns(i64),
-    /// It asks the others whether it could win an election (PreVote).
+    /// It is asking the others whether it could win an election (PreVote).
     AsksForPreVotes,
     /// It is a candidate that has this many votes, its own included.
     HasVotes(u64),
@@ -112,13 +100,11 @@ pub enum ServerState {
     HasSnapshot(Option<Index>),
     /// Its configuration is joint: a membership change is in progress.
     IsJoint,
-    /// What it believes about others.
     Believes(Belief),
-    /// The links from it to these servers are intact; false: they are cut.
+    /// Its links to these servers are intact (`true`) or cut (`false`).
     Reaches(ServerSelector, bool),
     /// All its links are cut.
     IsIsolated,
-    /// It is in this term.
     InTerm(Term),
     /// It is in a later term than this.
     PastTerm(Term),
@@ -126,29 +112,26 @@ pub enum ServerState {
     VotedFor(Option<ServerSelector>),
     /// Its log has this many entries.
     Entries(u64),
-    /// It has an entry at this index.
     Entry {
-        /// The index.
         index: Index,
-        /// The term, if it matters.
+        /// `None` matches any term.
         term: Option<Term>,
         /// Whether the entry must be durable.
         on_disk: bool,
     },
-    /// It has no entry at this index, or one of another term.
+    /// It has no entry at this index, or the entry there is from another term.
     Lacks {
-        /// The index.
         index: Index,
-        /// The term, if it matters.
+        /// `None` matches any term.
         term: Option<Term>,
     },
-    /// Its log has entries of exactly these terms.
+    /// Its log's entries are from exactly these terms, in this order.
     Log(Vec<Term>),
     /// Its log is the same as this server's.
     SameLog(ServerSelector),
     /// Its log has an entry that puts this value.
     Logged(Arc<str>, Arc<str>),
-    /// Its log has an entry with a write.
+    /// Its log contains a client's write.
     LoggedAnyValue,
     /// Its state machine has a value for some key.
     AnyValue,
@@ -163,15 +146,13 @@ pub enum ServerState {
 /// What a server believes, whether it is true or not.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Belief {
-    /// The members are these.
     Members(MemberList),
     /// These servers are members of this kind.
     Member(ServerSelector, Membership),
     /// This server leads its term; `None` if no server does.
     Leader(Option<ServerSelector>),
-    /// It believes that it is the leader.
     LeadsItself,
-    /// As a leader: these servers have its entries up to this one.
+    /// The server leads, and its match index for these servers is at least this index.
     HasEntry(ServerSelector, Index),
 }
 
@@ -187,28 +168,24 @@ pub enum EventFilter {
 /// What happened to a message, from the point of view of one server.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum MessageFate {
-    /// The server sent it.
     Sent,
-    /// The server received it.
     Received,
     /// It was lost on its way to the server, or arrived while the server was down.
     Missed,
 }
 
-/// A kind of event on a server.
+/// A kind of event on a server. "It" is the server.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum ServerEvent {
     /// It granted its vote to another server.
     Granted,
     /// It denied its vote to another server, for this reason if one is named.
     Denied(Option<DenialReason>),
-    /// It became a candidate.
     BecameCandidate,
     /// It was elected, in this term if one is named.
     Elected(Option<Term>),
     /// It was a candidate and became another server's follower.
     Conceded,
-    /// It saw a higher term.
     MetHigherTerm,
     /// It rejected another server's entries because of their term.
     RejectedTerm,
@@ -218,9 +195,7 @@ pub enum ServerEvent {
     Truncated(u64),
     /// As leader, it did not commit an entry because the entry is from an earlier term.
     HeldCommitBack,
-    /// It applied this entry.
     Applied(Index),
-    /// It installed a snapshot.
     InstalledSnapshot,
     /// As leader, it stepped down because it had not heard from a majority.
     LostQuorum,
@@ -228,21 +203,17 @@ pub enum ServerEvent {
     Ignored,
     /// It refused a request.
     Refused,
-    /// It refused this membership change or leadership transfer, in the words of a script.
+    /// It refused a membership change or leadership transfer. The string is the request as a script would write it.
     RefusedTo(String),
     /// It delayed a read until it had committed an entry from its term.
     DelayedRead,
     /// It answered a read using its lease, without asking a majority.
     ReadByLease,
-    /// It crashed.
     Crashed,
     /// It restarted after a crash, or started for the first time after it was added.
     Restarted,
-    /// It was paused.
     Paused,
-    /// It resumed.
     Resumed,
-    /// One of its disk writes failed.
     WriteFailed,
     /// It took a snapshot of its own state.
     TookSnapshot,
@@ -265,23 +236,22 @@ pub enum DenialReason {
     Vote,
     /// The candidate's term is lower.
     Term,
-    /// The server hears from a leader.
+    /// The server has recently heard from a leader.
     Leader,
 }
 
-/// A state of a client, or something that happened to it.
+/// A client's state, or something that happened to the client.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum ClientState {
-    /// It got an answer with this value: it wrote the value or read it; `None` if the key has no value.
+    /// The client was told that it wrote or read this value.
     Told {
-        /// The key.
         key: Arc<str>,
-        /// The value.
+        /// `None` if the key has no value.
         value: Option<Arc<str>>,
         /// Whether the answer was outdated; `None` if it does not matter.
         stale: Option<bool>,
     },
-    /// It got an answer about any key; whether that was outdated, if it matters.
+    /// It got an answer about any key. The flag is the same as `stale` in `Told`.
     ToldAnyValue(Option<bool>),
     /// Its compare-and-set failed.
     NotAsExpected,
@@ -296,6 +266,6 @@ pub enum ClientState {
         /// The leader that it named.
         to: Option<ServerSelector>,
     },
-    /// It timed out, and asked another server.
+    /// It timed out and asked another server.
     AskedAgain,
 }

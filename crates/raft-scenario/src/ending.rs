@@ -1,4 +1,4 @@
-//! The ends of faults that last for a given time, like `pause S1 for 200 ms`.
+//! Ends faults that have a duration, like `pause S1 for 200 ms`.
 
 use raft_core::Instant;
 use raft_sim::{Command, World};
@@ -8,10 +8,11 @@ use raft_sim::{Command, World};
 pub(crate) struct Endings(Vec<(Instant, Command)>);
 
 impl Endings {
-    /// Takes note of a command that the script is about to give. `lasts_us` is the duration of its fault, if it has one.
+    /// Updates the schedule for a command that the script is about to issue. `lasts_us` is the duration of its fault,
+    /// if it has one.
     ///
-    /// A fault ends when the last of its overlapping durations does, and never if the script also causes it without a
-    /// duration.
+    /// If durations overlap, the fault lasts until the last one ends. If the script also causes the fault without a
+    /// duration, it never ends by itself.
     pub(crate) fn note(&mut self, command: &Command, lasts_us: Option<u64>, world: &World) {
         let resets_links = matches!(command, Command::Partition { .. } | Command::HealAll);
         self.0.retain(|(_, ending)| {

@@ -1,4 +1,4 @@
-//! Evaluates conditions: are they true in a cluster and its history?
+//! Evaluates conditions against a cluster and its history.
 
 use raft_core::{Configuration, Index, Log, Node, NodeId, Payload, Role, Snapshot, Term};
 
@@ -91,7 +91,7 @@ impl Condition {
     }
 }
 
-/// The current configuration: the leader's, or else that of the server with the most up-to-date log.
+/// The current configuration: the leader's or, without a leader, the one in the most up-to-date log.
 pub(crate) fn configuration(world: &World) -> Configuration {
     let leader = world.leader().and_then(|id| world.server(id));
     let end = |server: &&Server| {
@@ -140,7 +140,6 @@ impl MemberList {
 }
 
 impl Belief {
-    /// Whether a server that is up believes this.
     fn is_held_by(&self, node: &Node<kv::Command>, world: &World) -> bool {
         match self {
             Belief::Members(members) => members.equal_to(node.configuration()),
@@ -264,7 +263,7 @@ impl ServerState {
         }
     }
 
-    /// Evaluates the state for a server that is down, of which only the disk is known.
+    /// Evaluates the state for a server that is down, using only its disk and its clock.
     fn holds_down(&self, server: &Server) -> bool {
         let stable = server.disk().stable();
         match self {

@@ -10,7 +10,8 @@ use crate::{Scenario, ScriptAction, ScriptStep};
 const PUBLIC_HEADINGS: &[&str] = &["title", "标题", "標題", "text", "description", "说明", "說明"];
 
 /// The text of a puzzle without the steps after its task, and without its hint, lesson, idea, questions, keywords and
-/// comments. It has the same start and goals, so it accepts the same solutions. `None` if the text is not a valid puzzle.
+/// comments. The result has the same start and goals, so it accepts the same solutions. `None` if the text is not a
+/// valid puzzle.
 pub fn without_solution(text: &str) -> Option<String> {
     let scenario = Scenario::parse(text)
         .ok()
@@ -21,7 +22,7 @@ pub fn without_solution(text: &str) -> Option<String> {
     let text = without_byte_order_mark(text);
     let mut parser = Parser::new(text);
     let mut public = String::new();
-    // Without its solution, the script could not show which reserve it needs.
+    // Only the solution reveals which snapshot reserve the script needs, so the homework must state it.
     let retention = scenario.play_as_written().recording.config.manual_retention;
     if retention != scenario.config.manual_retention {
         public = reserve_line(retention) + "\n";

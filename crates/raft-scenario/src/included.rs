@@ -1,4 +1,4 @@
-//! The scenarios that come with the simulation: those of the lecture, one for each rule that breaks without it, and more.
+//! The built-in scenarios. They include the lecture's, and one for each rule that shows what breaks without the rule.
 //!
 //! Each scenario is a separate file, so that it can be read, changed and added without Rust; `build.rs` lists them.
 //! Programs that do not use [`CHAPTERS`] do not contain their texts, and the WebAssembly build has none.
@@ -16,23 +16,22 @@ pub const SYNONYMS: &str = include_str!("../scenarios/synonyms.txt");
 pub struct Chapter {
     /// Whether the chapter is a tour through scenarios of other chapters, possibly with different settings.
     pub is_course: bool,
-    /// Its title in English.
+    /// The title in English.
     pub en: &'static str,
-    /// Its title in Chinese.
+    /// The title in Chinese.
     pub zh: &'static str,
     /// In the order in which they are best read.
     pub scenarios: &'static [Included],
 }
 
-/// A scenario that comes with the simulation.
+/// A built-in scenario.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Included {
-    /// The name of its chapter.
     pub chapter: &'static str,
-    /// Its name, which links contain too: it never changes. The scenario of a rule has the name of the rule. In a course,
-    /// the name of the course precedes it: `course-roles`.
+    /// Links contain the name, so it never changes. A rule's scenario is named after the rule. In a course, the
+    /// course's name is a prefix, as in `course-roles`.
     pub name: &'static str,
-    /// Its text, for [`Scenario::parse`].
+    /// The text for [`Scenario::parse`].
     pub source: &'static str,
 }
 
@@ -55,7 +54,6 @@ pub fn all() -> impl Iterator<Item = &'static Included> {
     CHAPTERS.iter().flat_map(|chapter| chapter.scenarios)
 }
 
-/// The scenario with this name.
 pub fn named(name: &str) -> Option<&'static Included> {
     all().find(|included| included.name == name)
 }

@@ -19,33 +19,28 @@ pub use server_action::ServerAction;
 pub(crate) use parse::{disk, drift_ppm, rule};
 pub(crate) use request::members;
 
-/// Something that a script does.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Instruction {
-    /// An action on servers.
     To(ServerAction, ServerSelector),
     /// A fault that ends by itself after this many microseconds.
     For(Box<Instruction>, u64),
-    /// Sets how long the disks of these servers take for a write.
+    /// Sets how long a disk write takes on these servers.
     Disk(ServerSelector, DiskConfig),
     /// Sets how long a write takes on all disks, including those of servers added later.
     Disks(DiskConfig),
     /// Sets the clock drift of these servers, in parts per million: positive is fast, negative is slow.
     Drift(ServerSelector, i64),
-    /// Sets the clocks of these servers forward by this many microseconds; a negative value sets it back.
+    /// Sets these servers' clocks forward by this many microseconds, or back if the value is negative.
     Clock(ServerSelector, i64),
     /// Cuts or restores links.
     Links {
-        /// Whether to cut them.
         cut: bool,
-        /// The links.
         links: LinkEnds,
     },
-    /// Partitions the network into these groups.
     Partition(Vec<Group>),
     /// Restores all links.
     HealAll,
-    /// Makes the clients of the workload send no more requests.
+    /// Stops the workload's clients from sending requests.
     StopWorkload,
     /// Changes the quality of the links between these servers, or of all links.
     Link(LinkChange, Option<LinkEnds>),
@@ -57,11 +52,10 @@ pub enum Instruction {
     Ask(ClientId, Option<ServerSelector>, Operation),
     /// Asks the leader for something that it may refuse.
     Request {
-        /// What it is to do.
         request: AdminRequest,
         /// The server to ask instead of the leader.
         at: Option<ServerSelector>,
-        /// Whether the script goes on without a failure if the server refuses.
+        /// Whether a refusal is acceptable, as with "try to".
         may_be_refused: bool,
     },
     /// Switches a rule on or off.
@@ -83,10 +77,9 @@ pub struct LinkEnds {
     pub both_ways: bool,
 }
 
-/// A group of a partition.
+/// One side of a partition.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Group {
-    /// These servers.
     Servers(Vec<ServerSelector>),
     /// All servers that no other group names.
     Rest,
@@ -97,22 +90,20 @@ pub enum Group {
 pub enum LinkChange {
     /// The shortest and the longest latency, in microseconds.
     Latency(u64, u64),
-    /// How many of a million messages are lost.
+    /// The share of messages that are lost, in parts per million.
     Loss(u64),
-    /// How many of a million messages are duplicated.
+    /// The share of messages that are duplicated, in parts per million.
     Duplication(u64),
-    /// How many of a million messages are delayed and so arrive out of order.
+    /// The share of messages that are delayed and so arrive out of order, in parts per million.
     Reordering(u64),
 }
 
 /// A fault of a single message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum MessageFault {
-    /// It is lost.
     Drop,
-    /// It takes this many microseconds longer.
+    /// By this many microseconds.
     Delay(u64),
-    /// It is duplicated.
     Duplicate,
 }
 

@@ -1,11 +1,11 @@
-//! Judges an attempt at a task: the same start, only what is allowed, and the goals met.
+//! Judges an attempt at a task. The attempt must have the task's start, use only allowed moves and meet the goals.
 
 use crate::allowed::{Allowed, Objection};
 use crate::progress::{Forged, GoalProgress};
 use crate::task::Task;
 use raft_sim::{Command, Config, Moment, Recording};
 
-/// Judges any recording at any moment. Calls for later moments of the same history cost only what is new.
+/// Judges any recording at any moment. A call for a later moment of the same history replays only the new steps.
 #[derive(Clone, Debug)]
 pub struct Judge {
     allowed: Option<Allowed>,
@@ -30,16 +30,15 @@ pub enum Verdict {
         /// The moves until then.
         moves: u64,
     },
-    /// The cluster, its random numbers, or what was done before the task differ.
+    /// The configuration, the seed or the commands before the task differ from the task's.
     OtherStart,
-    /// A move is not allowed.
     NotAllowed(Objection),
     /// A command is recorded at a moment that the history does not have, which no reader can produce.
     Forged,
 }
 
 impl Judge {
-    /// For a task that begins at a moment of a recording.
+    /// Creates a judge for a task that starts at the moment `begin` of a recording.
     pub fn new(task: &Task, recording: &Recording, begin: Moment) -> Judge {
         let mut start = recording.clone();
         start.commands.retain(|(moment, _)| moment.step < begin.step);
@@ -61,7 +60,7 @@ impl Judge {
         self.allowed.as_ref()
     }
 
-    /// Judges a recording up to a moment. The time that this takes grows with the steps until then.
+    /// Judges a recording up to a moment. The cost is proportional to the number of steps replayed.
     pub fn verdict(&mut self, recording: &Recording, until: Moment) -> Verdict {
         let Some(own) = self.own_commands(recording) else {
             return Verdict::OtherStart;
@@ -77,7 +76,7 @@ impl Judge {
         }
     }
 
-    /// How many steps the last verdict has looked at.
+    /// How many steps were replayed for the last verdict.
     pub fn steps(&self) -> u64 {
         self.progress.steps()
     }
@@ -120,7 +119,7 @@ impl Judge {
     }
 }
 
-/// The commands that have been carried out at a moment.
+/// The commands that were carried out before a moment.
 fn before(commands: &[(Moment, Command)], moment: Moment) -> &[(Moment, Command)] {
     &commands[..commands.partition_point(|(other, _)| other.step < moment.step && other.at <= moment.at)]
 }

@@ -1,7 +1,7 @@
-//! Follows a recording, and finds the first moment at which the goals of a task are met.
+//! Follows a recording and finds the first moment at which the goals of a task are met.
 //!
-//! It replays the recording in a world of its own. So the result depends only on the recording and the moment, and not
-//! on how the reader got there: by playing, by seeking, or by a link.
+//! The recording is replayed in a separate world, so the result depends only on the recording and the moment. It does
+//! not matter whether the reader got there by playing, seeking or opening a link.
 
 use raft_core::Instant;
 
@@ -20,7 +20,7 @@ pub(crate) struct GoalProgress {
     player: Replayer,
     /// The part of the recording that has been replayed.
     followed: Recording,
-    /// The time of the last step, or the later one at which goals had lasted long enough.
+    /// The time of the last step, or a later time at which the goals had held for long enough.
     now: Instant,
     tally: EventTally,
     /// The first epoch whose events count; `None` until the task begins.
@@ -32,7 +32,7 @@ pub(crate) struct GoalProgress {
     reached: Option<Moment>,
 }
 
-/// The recording has a command at a moment that its history does not have. It would stop or reverse the time.
+/// The recording has a command at a moment that its history does not have. Replaying it would stop or reverse time.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Forged;
 
@@ -137,7 +137,7 @@ impl GoalProgress {
             .filter(|_| self.since.is_some())
     }
 
-    /// Evaluates the current goals. Those that follow them are first evaluated after the next step.
+    /// Evaluates the current goals. The goals that follow them are first evaluated after the next step.
     fn evaluate(&mut self, now: Instant) {
         self.now = self.now.max(now);
         let Some(since) = self.since else { return };
@@ -164,7 +164,7 @@ impl GoalProgress {
     }
 }
 
-/// Replays the next step, and counts what happens in it.
+/// Replays the next step and counts its events.
 pub(crate) fn step_and_count(player: &mut Replayer, recording: &Recording, tally: &mut EventTally) {
     let (mut events, messages) = (Vec::new(), player.world.messages());
     player.step(recording, &mut events);

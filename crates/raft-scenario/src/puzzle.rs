@@ -6,27 +6,26 @@ use crate::judge::{Judge, Verdict};
 use crate::task::Task;
 use raft_sim::{Moment, Recording};
 
-/// The most steps that a cluster gets to reach a goal by itself, so that a busy one does not block a page.
+/// How many steps a cluster gets to reach a goal by itself. The limit keeps a busy cluster from blocking the page.
 const WAIT_STEPS_MAX: u64 = 50_000;
 
 /// The parts of a puzzle besides its [`Task`], which belongs to its first caption.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Puzzle {
-    /// How many moves its solution has: the fewest that are known. `None` if the puzzle does not say.
+    /// The number of moves in the shortest known solution. `None` if the puzzle does not say.
     pub moves: Option<u64>,
-    /// For a reader who is stuck.
     pub hint: LocalizedText,
-    /// Why it worked: the last caption.
+    /// The last caption, which explains why the solution works.
     pub learned: LocalizedText,
-    /// What every solution should pass through. Only the search for other solutions asks for it.
+    /// The intermediate goals that every solution should meet. Only the search for other solutions checks them.
     pub idea: Task,
     /// The line that says `solution:`; `None` if the puzzle comes without a solution.
     pub line: Option<usize>,
 }
 
 impl Puzzle {
-    /// Checks a played script whose task began at `begin`. After its `end`, the cluster has `wait_us` more. Returns when
-    /// the goals are met, and what is wrong with the puzzle.
+    /// Checks a played script whose task began at `begin`. After its `end`, the cluster runs for `wait_us` longer.
+    /// Returns when the goals are met, and what is wrong with the puzzle.
     pub(crate) fn check(
         &self,
         task: &Task,

@@ -1,4 +1,4 @@
-//! Requests that a server refuses: a change of the members, or a transfer of leadership.
+//! Requests that a server refuses: membership changes and leadership transfers.
 
 use raft_core::{Change, Configuration, Index, Node, NodeId, Refusal};
 
@@ -7,7 +7,7 @@ use crate::failure::FailureKind;
 use crate::server_selector::ServerSelector;
 use raft_sim::{Command, Event, EventKind, World};
 
-/// The failure if a command was refused. `events` are those of the command.
+/// The failure if a command was refused. `events` are the command's events.
 pub(crate) fn refusal(events: &[Event], world: &World) -> Option<FailureKind> {
     let (command, by, why) = refused(events)?;
     if is_already_so(command, by, why) {
@@ -28,7 +28,7 @@ pub(crate) fn refused_request(events: &[Event]) -> Option<(Option<NodeId>, Strin
     Some((by, describe_request(command)?))
 }
 
-/// The command that was refused in these events, the server that refused it, and why. The events of a command begin with the
+/// The command that was refused in these events, the server that refused it, and why. A command's first event is the
 /// command itself.
 fn refused(events: &[Event]) -> Option<(&Command, Option<NodeId>, Refusal)> {
     let first = events.first()?;
@@ -62,7 +62,7 @@ fn wait_for<C: raft_core::Command>(node: &Node<C>, why: Refusal) -> Option<Index
     }
 }
 
-/// What the command asks a leader to do, in the words of a script; `None` if it is not a request.
+/// What the command asks a leader to do, as a script would write it; `None` if it is not a request.
 pub(crate) fn describe_request(command: &Command) -> Option<String> {
     Some(match command {
         Command::ChangeMembers { change } | Command::ChangeMembersAt { change, .. } => match change {
@@ -78,7 +78,7 @@ pub(crate) fn describe_request(command: &Command) -> Option<String> {
     })
 }
 
-/// "S1, S2 and learner S4".
+/// Formats members like "S1, S2 and learner S4".
 fn members(configuration: &Configuration) -> String {
     let voters = ServerSelector::List(configuration.voters().to_vec()).to_string();
     match configuration.learners() {

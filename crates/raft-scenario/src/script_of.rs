@@ -17,7 +17,7 @@ use crate::setting::reserve_line;
 use crate::spelling::in_ascii;
 use wordings::wordings;
 
-/// A scenario whose play has the same history as the recording, up to `end`.
+/// Writes a scenario that reproduces the recording's history up to `end`.
 ///
 /// # Panics
 ///
@@ -74,7 +74,7 @@ fn is_line_break(char: char) -> bool {
 struct ScriptWriter<'a> {
     recording: &'a Recording,
     player: Replayer,
-    /// The head and the finished steps.
+    /// The header and the finished steps.
     text: String,
     /// The beginning of the current step, like "at 5 ms".
     trigger: String,
@@ -97,7 +97,7 @@ impl ScriptWriter<'_> {
         };
     }
 
-    /// Writes the next command, and those after it that belong to the same instruction.
+    /// Writes the next command and any later ones that belong to the same instruction.
     fn write_commands(&mut self, at: Instant, end_step: u64) {
         self.begin_step(at);
         let world = &self.player.world;
@@ -196,7 +196,7 @@ fn closest(wordings: &[String], world: &World) -> String {
     }
 }
 
-/// "2 s" or "1.25 ms".
+/// Formats a time like "2 s" or "1.25 ms".
 fn time(us: u64) -> String {
     match us {
         1.. if us.is_multiple_of(1_000_000) => format!("{} s", us / 1_000_000),
@@ -204,7 +204,7 @@ fn time(us: u64) -> String {
     }
 }
 
-/// "10 to 15 ms", or a single time.
+/// Formats a range like "10 to 15 ms", or a single time if both ends are equal.
 fn times(us_min: u64, us_max: u64) -> String {
     match us_min == us_max {
         true => time(us_min),
@@ -216,7 +216,7 @@ pub(crate) fn percent(ppm: u64) -> String {
     decimal(ppm, 4) + "%"
 }
 
-/// A number whose last digits are decimal places, without trailing zeros.
+/// Formats a fixed-point number with up to `places` decimal places, without trailing zeros.
 pub(crate) fn decimal(number: u64, places: usize) -> String {
     let mut digits = format!("{number:0width$}", width = places + 1);
     digits.insert(digits.len() - places, '.');

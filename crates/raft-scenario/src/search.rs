@@ -1,7 +1,7 @@
 //! Searches for other solutions of a puzzle: shorter ones, and ones that bypass its idea.
 //!
-//! It tries the moves that the page offers, at random moments, and variations of the author's solution. Finding nothing
-//! proves nothing, so the page says "fewest known".
+//! The search tries the moves that the page offers, at random moments, and variations of the author's solution. Finding
+//! nothing proves nothing, so the page says "fewest known".
 
 use raft_core::{Change, NodeId, Random, ReadMode};
 
@@ -19,32 +19,27 @@ const MOVES_UNKNOWN: u64 = 3;
 /// The commands of one click.
 type Move = Vec<Command>;
 
-/// What a search has found.
 #[derive(Clone, Debug, Default)]
 pub struct Findings {
     /// How many attempts solved the puzzle.
     pub solutions: u64,
-    /// The shortest solution that was found.
     pub shortest: Option<Solution>,
-    /// The same, if it has fewer moves than the puzzle says or, failing that, than the author's solution has.
+    /// The shortest solution, if it beats the puzzle's `moves:` or, without that line, the author's solution.
     pub shorter: Option<Solution>,
-    /// A solution without the puzzle's idea.
+    /// A solution that bypasses the puzzle's idea.
     pub around: Option<Solution>,
 }
 
-/// A solution.
 #[derive(Clone, Debug)]
 pub struct Solution {
-    /// Its history.
     pub recording: Recording,
-    /// When it meets the goals.
+    /// When the goals are met.
     pub at: Moment,
-    /// How many moves it has.
     pub moves: u64,
 }
 
 impl Solution {
-    /// Its code, for a link.
+    /// The solution's code, for a link.
     pub fn code(&self) -> String {
         let mut timeline = Timeline::replay(self.recording.clone());
         timeline.seek(self.at);
@@ -99,7 +94,7 @@ impl Scenario {
 }
 
 struct SolutionSearch {
-    /// With the cursor where the task begins.
+    /// A timeline whose cursor is at the start of the task.
     start: Timeline,
     allowed: Allowed,
     /// The author's solution: each move after a pause in microseconds.
@@ -110,7 +105,7 @@ struct SolutionSearch {
 }
 
 impl SolutionSearch {
-    /// A history with allowed moves, and its end.
+    /// Makes one attempt with allowed moves. Returns its recording and the moment at which it ends.
     fn attempt(&mut self, is_variation: bool) -> (Recording, Moment) {
         let plan = if is_variation {
             self.variation()
@@ -140,7 +135,7 @@ impl SolutionSearch {
         (timeline.recording().clone(), Moment { step: u64::MAX, at })
     }
 
-    /// Up to two moves more than the solution has. None stands for any move.
+    /// Plans up to two more moves than the solution has, each after a pause. `None` means a random move.
     fn any_plan(&mut self) -> Vec<(u64, Option<Move>)> {
         let moves = 1 + self.below(self.moves + 2);
         (0..moves).map(|_| (self.pause_us(), None)).collect()
@@ -171,7 +166,7 @@ impl SolutionSearch {
     }
 }
 
-/// The commands of a script after a moment, those of one click together, each after its pause.
+/// Groups a script's commands after `begin` into moves, each with the pause before it.
 fn moves_of(play: &Play, begin: Moment) -> Vec<(u64, Move)> {
     let own = play
         .recording
@@ -192,7 +187,7 @@ fn moves_of(play: &Play, begin: Moment) -> Vec<(u64, Move)> {
     moves
 }
 
-/// What the buttons and the menus of the servers offer.
+/// The moves that the page's buttons and server menus offer.
 fn offered(world: &World) -> Vec<Move> {
     let ids: Vec<NodeId> = world.servers().iter().map(raft_sim::Server::id).collect();
     let is_free = |id: &ClientId| world.client(*id).is_none_or(|client| client.call().is_none());

@@ -7,7 +7,7 @@ pub(crate) fn in_ascii(text: &str) -> String {
 
 pub(crate) fn char_in_ascii(char: char) -> char {
     match char {
-        // The full-width forms have the order of ASCII.
+        // The full-width forms are in ASCII order.
         '\u{ff01}'..='\u{ff5e}' => char::from_u32(char as u32 - 0xfee0).unwrap_or(char),
         '。' => '.',
         '、' => ',',
@@ -23,7 +23,7 @@ pub(crate) fn char_in_ascii(char: char) -> char {
     }
 }
 
-/// Whether a word is this keyword. Upper and lower case, singular and plural make no difference.
+/// Whether a word is this keyword. Case is ignored, and so is the difference between singular and plural.
 pub(crate) fn is_keyword(token: &str, keyword: &str) -> bool {
     const IRREGULAR: &[[&str; 2]] = &[
         ["is", "are"],
@@ -33,7 +33,7 @@ pub(crate) fn is_keyword(token: &str, keyword: &str) -> bool {
         ["entry", "entries"],
     ];
     let same = |one: &str, other: &str| one.eq_ignore_ascii_case(other);
-    // Units are shorter: "ms" is not the plural of "m".
+    // Short words are excluded because of units: "ms" is not the plural of "m".
     let is_one_more =
         |many: &str, one: &str| one.len() > 2 && many.strip_suffix(['s', 'S']).is_some_and(|s| same(s, one));
     same(token, keyword)
@@ -44,7 +44,7 @@ pub(crate) fn is_keyword(token: &str, keyword: &str) -> bool {
             .any(|[one, many]| same(token, one) && same(keyword, many) || same(token, many) && same(keyword, one))
 }
 
-/// Words that mean the same as a keyword, in both languages. They are not accepted, but suggested in errors.
+/// Words that mean the same as a keyword, in both languages. The parser rejects them and suggests the keyword.
 const SYNONYMS: &[(&str, &[&str])] = &[
     ("servers", &["nodes", "cluster", "节点", "节点数", "服务器"]),
     ("zones", &["datacenters", "regions", "sites", "机房", "可用区"]),
@@ -76,7 +76,7 @@ const SYNONYMS: &[(&str, &[&str])] = &[
     ("read", &["get", "读取", "读"]),
 ];
 
-/// The keyword that the beginning of a text means: the text is a synonym, or has a typing error.
+/// The keyword that was probably meant, if the text begins with a synonym or a misspelling of it.
 pub(crate) fn nearest<'a>(text: &str, keywords: impl Iterator<Item = &'a str>) -> Option<String> {
     let words: Vec<&str> = text
         .split(|char: char| !(char.is_alphanumeric() || "-_".contains(char)))

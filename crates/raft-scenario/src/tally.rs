@@ -45,7 +45,7 @@ impl Epoch {
     pub(crate) const FIRST: Epoch = Epoch(0);
 }
 
-/// How many events there have been.
+/// A count of events, which can also be queried for any epoch onwards.
 #[derive(Clone, Debug, Default)]
 struct Count {
     total: u64,
@@ -77,7 +77,7 @@ impl Count {
     }
 }
 
-/// The server on which an event happened, and the other one that it names, if there is any.
+/// The server on which an event happened, and the other server involved, if any.
 type EventServers = (Option<NodeId>, Option<NodeId>);
 
 /// The messages that a condition asks for.
@@ -105,10 +105,10 @@ pub(crate) struct Latest {
 /// A key and its value, if it has one.
 pub(crate) type KeyValue = (Arc<str>, Option<Arc<str>>);
 
-/// The key and the value of an entry.
+/// The key and the value that an entry writes.
 type Put = (Arc<str>, Arc<str>);
 
-/// What has happened so far, as far as a script asks about it.
+/// Counts the events that a script's conditions ask about.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct EventTally {
     epoch: Epoch,
@@ -123,7 +123,6 @@ pub(crate) struct EventTally {
 }
 
 impl EventTally {
-    /// Prepares for the conditions of a script.
     pub(crate) fn new<'a>(conditions: impl Iterator<Item = &'a Condition>) -> EventTally {
         let mut tally = EventTally::default();
         let mut rest: Vec<&Condition> = conditions.collect();
@@ -176,7 +175,7 @@ impl EventTally {
         !self.messages.is_empty()
     }
 
-    /// The messages in flight that were sent after the first `seen`, in the order of sending.
+    /// The messages in flight that were sent after the first `seen`, oldest first.
     pub(crate) fn sent_after(&self, seen: u64, world: &World) -> Vec<InFlight> {
         let all = world.in_flight().inspect(|_| self.add_work(1));
         let mut sent: Vec<InFlight> = all.filter(|in_flight| in_flight.id.0 > seen).cloned().collect();
@@ -184,7 +183,6 @@ impl EventTally {
         sent
     }
 
-    /// Begins a new epoch and returns it.
     pub(crate) fn begin_epoch(&mut self) -> Epoch {
         self.epoch.0 += 1;
         self.epoch
@@ -219,7 +217,7 @@ impl EventTally {
 
 /// Counting.
 impl EventTally {
-    /// Counts events that have just happened. `sent` are the messages that were sent in them, if conditions ask for
+    /// Counts events that have just happened. `sent` holds the messages that they sent, if any condition needs
     /// messages.
     pub(crate) fn count(&mut self, events: &[Event], sent: &[InFlight], world: &World) {
         self.add_work(events.len() as u64);
@@ -478,7 +476,7 @@ impl EventTally {
         usize::try_from(total).unwrap_or(usize::MAX)
     }
 
-    /// Whether the log of a server has an entry that puts this value.
+    /// Whether a server's log has an entry that puts this value.
     pub(crate) fn has_logged(&self, node: &Node<kv::Command>, key: &Arc<str>, value: &Arc<str>) -> bool {
         let puts = |index: Index| {
             self.add_work(1);
@@ -493,7 +491,7 @@ impl EventTally {
         locations.any(|(_, index)| puts(*index))
     }
 
-    /// Whether an entry with a write was in a log, and is in none now. One that a snapshot covers counts as kept.
+    /// Whether a client's write was once in a log but is no longer in any. An entry in a snapshot counts as kept.
     pub(crate) fn has_write_vanished(&self, world: &World) -> bool {
         self.latest.writes.iter().flatten().any(|&(index, term)| {
             self.add_work(1);
@@ -506,7 +504,7 @@ impl EventTally {
     pub(crate) fn have_same_log(&self, one: &Node<kv::Command>, other: &Node<kv::Command>) -> bool {
         let pair = (one.id(), other.id());
         let (one, other) = (one.log(), other.log());
-        // One of them may have compacted more.
+        // Compare the ends rather than the lengths, because one log may have been compacted further.
         if one.last_position() != other.last_position() {
             return false;
         }

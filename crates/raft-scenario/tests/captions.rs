@@ -43,7 +43,7 @@ fn is_server(word: &str) -> bool {
     matches!(word.as_bytes(), [b'S', b'1'..=b'9'])
 }
 
-/// The condition, if the words begin with the phrase. Only a server, a number or a write fills a gap.
+/// The condition, if the words begin with the phrase. A `_` matches only a server, a number or a write.
 fn claim(words: &[&str], phrase: &str, condition: &str) -> Option<String> {
     let (mut words, mut gap) = (words.iter(), "");
     for wanted in phrase.split(' ') {

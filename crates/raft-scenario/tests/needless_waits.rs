@@ -72,7 +72,7 @@ fn a_write_with_an_unknown_outcome_can_still_commit() {
 
 #[test]
 fn small_writes_do_not_starve_a_large_one() {
-    // It fits under the limit if almost nothing waits, or only if nothing does.
+    // Depending on its size, the write fits under the limit if almost nothing is uncommitted, or only if nothing is.
     for letters in [52, 200] {
         let value = "z".repeat(letters);
         holds(&format!(

@@ -1,5 +1,5 @@
-//! `violations.txt` of `raft-sim` has a recording for each property that an included scenario violates.
-//! `UPDATE_GOLDENFILES=1` writes it again.
+//! `raft-sim`'s `violations.txt` has a recording for each property that an included scenario violates.
+//! `UPDATE_GOLDENFILES=1` regenerates the file.
 
 use raft_scenario::included::{self, Included};
 use raft_sim::{Code, Property};

@@ -1,4 +1,4 @@
-//! Writes the table of each language into a folder, as in `texts.en.txt`. The page loads the reader's.
+//! Writes each language's table to a file such as `texts.en.txt`. The page loads only the reader's language.
 
 use std::path::Path;
 use std::{env, fs};

@@ -10,11 +10,11 @@ use crate::server_selector::ServerSelector;
 use raft_sim::{Command, Links, Server, World};
 
 impl Instruction {
-    /// The commands that carry out the instruction now: at least one.
+    /// The commands that carry out the instruction now. There is always at least one.
     ///
     /// # Errors
     ///
-    /// Why the instruction can do nothing.
+    /// If the instruction would have no effect.
     pub(crate) fn commands(&self, world: &World) -> Result<Vec<Command>, FailureKind> {
         let commands: Vec<Command> = match self {
             // The servers of an isolated zone still reach each other.
@@ -108,7 +108,7 @@ impl Instruction {
                 ids.sort_unstable();
                 ids.into_iter().map(|message| fault.command(message)).collect()
             }
-            // The player carries these out, because it sees the messages that are sent later.
+            // The script runner carries these out, because only it sees the messages that are sent later.
             Instruction::Messages(..) | Instruction::LeaveMessages => Vec::new(),
         };
         // For example, there is no link from a server to itself.

@@ -8,7 +8,6 @@ use raft_sim::{Command, Server, World};
 
 macro_rules! server_actions {
     (|$world:ident, $server:ident| $($(#[$doc:meta])* $name:ident [$($phrase:literal),*] => $commands:expr;)*) => {
-        /// An action on a server.
         #[derive(Clone, Copy, Debug, PartialEq, Eq)]
         pub enum ServerAction {
             $($(#[$doc])* $name,)*
@@ -28,33 +27,25 @@ macro_rules! server_actions {
 
 // The parser tells the two crashes apart by what follows the server.
 server_actions! { |world, server|
-    /// Crashes it.
     Crash [] => vec![Command::Crash { server }];
-    /// Crashes it in the middle of a disk write.
     CrashWhileWriting [] => vec![Command::CrashWhileWriting { server }];
-    /// Restarts it.
     Restart ["restart"] => vec![Command::Restart { server }];
-    /// Pauses it.
     Pause ["pause"] => vec![Command::Pause { server }];
-    /// Resumes it.
     Resume ["resume"] => vec![Command::Resume { server }];
-    /// Makes its next timer expire now. For a candidate, that is the election timer.
+    /// Makes the server's next timer expire now. For a candidate, that is the election timer.
     TimeOut ["time out", "timeout"] => vec![Command::TimeOut { server }];
     /// Like `TimeOut`, but the random wait of a two-stage election is not shortened.
     ExpireTimer ["expire the timer of"] => vec![Command::TimeOut { server }];
-    /// Stalls its disk.
     Stall ["stall the disk of"] => vec![Command::StallDisk { server }];
-    /// Ends the stall of its disk.
     Unstall ["unstall the disk of"] => vec![Command::UnstallDisk { server }];
-    /// Makes its next disk write fail.
+    /// Makes the server's next disk write fail.
     FailWrite ["fail the next write of"] => vec![Command::FailWrite { server }];
-    /// Erases its disk. A running server crashes.
+    /// Erases the server's disk. A running server crashes.
     Erase ["erase the disk of", "wipe the disk of", "wipe"] => vec![Command::EraseDisk { server }];
-    /// Lets it take a snapshot.
     Snapshot ["take a snapshot on", "compact the log of", "snapshot"] => vec![Command::TakeSnapshot { server }];
-    /// Cuts all its links.
+    /// Cuts all of the server's links.
     Isolate ["isolate", "cut off"] => all_links(world, server, true);
-    /// Restores all its links.
+    /// Restores all of the server's links.
     Rejoin ["rejoin"] => all_links(world, server, false);
 }
 

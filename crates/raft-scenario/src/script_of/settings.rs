@@ -1,4 +1,4 @@
-//! Writes settings. The structures are taken apart field by field, so that a new field does not compile until it has
+//! Writes settings. The structs are destructured field by field, so that a new field does not compile until it has
 //! been added here.
 
 use raft_core::{ElectionStyle, Rule, Settings};
@@ -9,7 +9,7 @@ use super::{percent, time, times};
 use crate::line::SourceLine;
 use crate::setting::Setting;
 
-/// The lines of the head: the settings that differ from the default.
+/// The header lines for the settings that differ from the default.
 pub(super) fn of_config(config: &Config) -> Vec<String> {
     let checked = |setting: String| {
         let parses = Setting::parse(&mut SourceLine::new(1, &setting).without_hints().line()).is_ok();

@@ -1,4 +1,4 @@
-//! The instructions that can stand for a command.
+//! The instructions that can express a command.
 
 use raft_core::{NodeId, ReadMode};
 use raft_sim::{Command, Links, MessageId, Operation, World, kv};
@@ -11,8 +11,8 @@ use crate::refusal::describe_request;
 use crate::server_selector::ServerSelector;
 use crate::spelling::char_in_ascii;
 
-/// Wordings for a command that is about to be given, the preferred ones first. Some also stand for further commands,
-/// like the other direction of a link. The last one stands for this command alone, as closely as possible.
+/// Wordings for a command that is about to be issued, in order of preference. Some also cover further commands, like
+/// the other direction of a link. The last wording expresses this command alone, as closely as possible.
 pub(super) fn wordings(command: &Command, world: &World) -> Vec<String> {
     let request = || describe_request(command).unwrap_or_default();
     vec![match command {
@@ -94,7 +94,7 @@ fn partition(groups: &[Vec<NodeId>]) -> Vec<String> {
             false => Some(ServerSelector::List(group.clone()).to_string()),
         };
         let names: Vec<String> = groups.iter().filter_map(name).collect();
-        // A server in no group is alone, so one group of one separates all servers.
+        // A server in no group is alone, so a single group with one server separates all servers.
         format!(
             "partition {}",
             if names.is_empty() {
