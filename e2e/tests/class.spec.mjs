@@ -1,10 +1,13 @@
 // The class list, with lists in the forms that teachers paste. `crates/raft-playground/tests/authoring.rs` tests the verdicts.
 
+import { test } from '@playwright/test';
+
 import { readList } from '../../web/teaching/class/list.js';
 import { differ } from '../../web/teaching/class/names.js';
 import { asCsvFile, asText } from '../../web/teaching/class/report.js';
 import { resultsOf } from '../../web/teaching/class/results.js';
-import { Playground, expect, isolated as test } from './playground.mjs';
+import { inOrder, t } from '../texts.mjs';
+import { Playground, expect, isolated } from './playground.mjs';
 
 const PAGE = 'https://example.org/raft/#puzzle=next-in-line&';
 const [ONE_MOVE, TWO_MOVES, UNSOLVED] = ['v1.2iUxpoiHiFUE7pmBAA', 'v1.2oMxppCBeKUiEKKDZiw', 'v1.mjAupoiHiFUICl8QAA'].map((code) => PAGE + code);
@@ -52,7 +55,7 @@ const LISTS = {
   'names like headings': ['Ann\tLee\t\nCurly\tLinker\t\nBo\tWu\t@', 'Ann Lee-, Curly Linker-, Bo Wu'],
 };
 
-test('each link goes to its student @chromium', async () => {
+test('each link goes to its student', async () => {
   for (const [form, [text, expected]] of Object.entries(LISTS)) {
     const { rows } = await readList(text.replaceAll('@', ONE_MOVE).replaceAll('§', '@'), isWhole);
     const found = rows.filter(({ isRemark }) => !isRemark).map(({ student, links, isSenderUnclear }) => (isSenderUnclear ? '?' : student + (links.length ? '' : '-')));
@@ -60,21 +63,21 @@ test('each link goes to its student @chromium', async () => {
   }
 });
 
-test('a later link with another name is not credited to the previous sender @chromium', async () => {
+test('a later link with another name is not credited to the previous sender', async () => {
   const { rows } = await readList(`From: Ann Lee\n${UNSOLVED}\n\nAlice skrev dette i går:\n${ONE_MOVE}`, isWhole);
   const grades = new Map([[rows[0].links[0], { verdict: 'unsolved' }], [rows[1].links[0], { verdict: 'solved', name: 'Alice Ng' }]]);
   const results = resultsOf(rows, grades, true).map(({ name, status, grade }) => [name, status, grade.verdict]);
   expect(results).toEqual([['Ann Lee', 'counted', 'unsolved'], ['Alice Ng', 'counted', 'solved']]);
 });
 
-test('the name in a link wins over a guess, unless the link may be a copy @chromium', async () => {
+test('the name in a link wins over a guess, unless the link may be a copy', async () => {
   const { rows } = await readList(`Hi Professor\n${UNSOLVED}\nAnn\n${ONE_MOVE}\nBo\n${ONE_MOVE}`, isWhole);
   const grades = new Map([[rows[0].links[0], { verdict: 'unsolved', name: 'Cy' }], [rows[1].links[0], { verdict: 'solved', name: 'Ann' }]]);
   const results = resultsOf(rows, grades, true).map(({ name, hasOtherName }) => [name, hasOtherName]);
   expect(results).toEqual([['Cy', false], ['Ann', false], ['Bo', true]]);
 });
 
-test('a link is rejoined wherever it breaks, and the next name is left alone @chromium', async () => {
+test('a link is rejoined wherever it breaks, and the next name is left alone', async () => {
   for (let at = 'https://'.length; at < ONE_MOVE.length; at++) {
     for (const gap of ['\n', '\r\n> ']) {
       const { rows } = await readList(`Ann ${ONE_MOVE.slice(0, at)}${gap}${ONE_MOVE.slice(at)}\nBo\n${TWO_MOVES}`, isWhole);
@@ -83,7 +86,7 @@ test('a link is rejoined wherever it breaks, and the next name is left alone @ch
   }
 });
 
-test('names agree in any order, and damaged or guessed ones never merge two students @chromium', () => {
+test('names agree in any order, and damaged or guessed ones never merge two students', () => {
   for (const [one, other] of [['Lee, A.', 'ann lee'], ['José <j@x.edu>', 'Jose Díaz'], ['2023001 王伟', '王 伟'], ['s1234567', 'Ann']]) {
     expect.soft(differ(one, other), one).toBe(false);
   }
@@ -98,7 +101,7 @@ test('names agree in any order, and damaged or guessed ones never merge two stud
   expect([counted('早上好', ['Ann', 'Bo'], true), counted('', ['Ann', 'Bo', 'Ann'])]).toEqual([2, 2]);
 });
 
-test('a file that is not UTF-8 keeps its names, and its encoding can be corrected', async ({ page }) => {
+isolated('a file that is not UTF-8 keeps its names, and its encoding can be corrected @firefox', async ({ page }) => {
   const { host } = await Playground.open(page, 'index.html');
   const dialog = host.getByRole('dialog');
   const drop = (...names) => page.evaluate((text) => {
@@ -107,42 +110,49 @@ test('a file that is not UTF-8 keeps its names, and its encoding can be correcte
     dispatchEvent(new DragEvent('drop', { dataTransfer }));
   }, names.map((name) => `${name},${ONE_MOVE}\r\n`).join(''));
   await drop('\xc0\xee\xb7\xbc', '\xc0\xee\xab\x68');
-  await expect(dialog.locator('tbody tr')).toContainText([/李芳.*Solved.*proves nothing/, /李玥.*Solved/]);
+  await expect(dialog.locator('tbody tr')).toContainText([inOrder('李芳', t('class.solved'), t('class.obvious_twins', 1)), inOrder('李玥', t('class.solved'))]);
   await drop('J\xf6rg M\xfcller', 'Ren\xe8');
   await expect(dialog.locator('tbody tr')).toContainText(['Jörg Müller', 'Renè']);
-  await dialog.getByLabel('its encoding is a guess').selectOption('windows-1250');
+  await dialog.getByLabel(t('class.guessed_encoding')).selectOption('windows-1250');
   await expect(dialog.locator('tbody tr')).toContainText(['Jörg Müller', 'Renč']);
 });
 
-test('formulas stay text in a spreadsheet @chromium', () => {
+test('formulas stay text in a spreadsheet', () => {
   const table = { headings: ['=h', 'b'], rows: [['+1', '-2'], ['@a', ' =1\n+1'], ['王伟', 'a=1']] };
   expect(asText(table, '\t')).toBe(`"'=h"\tb\r\n"'+1"\t"'-2"\r\n"'@a"\t"' =1\n+1"\r\n王伟\ta=1`);
   expect(asCsvFile(table)).toMatch(/^\ufeff"'=h",b\r\n/);
 });
 
-test('a student counts once, with the best link, and 1,000 rows are shown in portions', async ({ page }) => {
+isolated('a student counts once, with the best link, and 1,000 rows are shown in portions', async ({ page }) => {
   const { host } = await Playground.open(page, 'index.html#class');
   const dialog = host.getByRole('dialog');
   const repeats = [UNSOLVED, TWO_MOVES, ONE_MOVE].map((link) => `7000000,<b>Ann</b>,${link}`);
   const others = Array.from({ length: 997 }, (_, nth) => `${7_000_001 + nth},Bo,${nth % 2 ? UNSOLVED : ONE_MOVE}`);
   // `fill` would insert the lines one by one, unlike a paste.
-  await dialog.getByLabel('Names and links').evaluate((field, text) => {
+  await dialog.getByLabel(t('class.list')).evaluate((field, text) => {
     field.value = text;
     field.dispatchEvent(new Event('input'));
   }, ['Student ID,Name,Link', ...repeats, ...others].join('\n'));
-  await expect(dialog).toContainText(/Solved: 500 of 998 students.* · 2 duplicates not counted/);
-  await expect(dialog.locator('tr', { hasText: '<b>Ann</b>' })).toContainText([/Not solved.*Duplicate/, /Solved2.*Duplicate/, /Solved1.*best of/]);
+  await expect(dialog).toContainText(inOrder(t('class.total_solved', 500, 998), t('class.total_repeats', 2)));
+  await expect(dialog.locator('tr', { hasText: '<b>Ann</b>' })).toContainText([
+    inOrder(t('class.unsolved'), t('class.repeat')),
+    inOrder(`${t('class.solved')}2`, t('class.repeat')),
+    inOrder(`${t('class.solved')}1`, t('class.best_of', 3)),
+  ]);
   await expect(dialog.locator('tbody tr')).toHaveCount(150);
-  await dialog.getByRole('button', { name: 'Show more (850 left)' }).click();
+  await dialog.getByRole('button', { name: t('class.more', 850) }).click();
   await expect(dialog.locator('tbody tr')).toHaveCount(300);
 });
 
-test('several links pasted onto the page are graded, and a second link in a row is pointed out', async ({ page }) => {
+isolated('several links pasted onto the page are graded, and a second link in a row is pointed out', async ({ page }) => {
   const { host } = await Playground.open(page, 'index.html');
   await page.evaluate((text) => {
     const event = new Event('paste');
     event.clipboardData = { getData: () => text };
     dispatchEvent(event);
   }, `Ann\t${ONE_MOVE}\t${TWO_MOVES}\nBo\t${UNSOLVED}\t`);
-  await expect(host.getByRole('dialog').locator('tbody tr')).toContainText([/Ann.*Solved.*has 2 links/, /Bo.*Not solved/]);
+  await expect(host.getByRole('dialog').locator('tbody tr')).toContainText([
+    inOrder('Ann', t('class.solved'), t('class.several_links', 2)),
+    inOrder('Bo', t('class.unsolved')),
+  ]);
 });

@@ -2,13 +2,14 @@
 
 import { readFileSync } from 'node:fs';
 
+import { ANY, inOrder, t, zh } from '../texts.mjs';
 import { expect, isolated, Playground } from './playground.mjs';
 
 /** Opens the dialog from the Share menu. */
-async function openDialog(host, kind) {
-  await host.getByRole('button', { name: 'Share', exact: true }).click();
-  await host.getByRole('button', { name: new RegExp(`^Save a ${kind}`) }).click();
-  return host.getByRole('dialog', { name: new RegExp(`^Save a ${kind}`) });
+async function openDialog(host) {
+  await host.getByRole('button', { name: t('share.share'), exact: true }).click();
+  await host.getByRole('button', { name: t('share.clip') }).click();
+  return host.getByRole('dialog', { name: t('clip.clip') });
 }
 
 async function save(page, button) {
@@ -37,7 +38,7 @@ async function decodedGIF(element) {
   return { size: file.size, width, loops: repetitionCount === Infinity, delays, grounds: grounds.size, looks: looks.size };
 }
 
-isolated('a clip moves, keeps its colors, rests at its end and is small', async ({ page }) => {
+isolated('a clip moves, keeps its colors, rests at its end and is small @firefox', async ({ page }) => {
   const playground = await Playground.openPaused(page, 'index.html?seed=19');
   await playground.call('seek', 500_000);
   await playground.call('write', 'x', '1');
@@ -51,17 +52,17 @@ isolated('a clip moves, keeps its colors, rests at its end and is small', async 
   expect(await playground.snapshot()).toEqual(before);
 });
 
-isolated('the Markdown names the saved clip, and its link opens the cluster @chromium', async ({ page, context }) => {
+isolated('the Markdown names the saved clip, and its link opens the cluster', async ({ page, context }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   const playground = await Playground.openPaused(page, 'index.html?seed=19');
   await playground.call('seek', 500_000);
   await playground.call('write', 'x', '](<b>');
-  const dialog = await openDialog(playground.host, 'clip');
+  const dialog = await openDialog(playground.host);
   await dialog.getByRole('radio', { name: '480' }).check();
-  const { name, bytes } = await save(page, dialog.getByRole('button', { name: 'Save GIF' }));
+  const { name, bytes } = await save(page, dialog.getByRole('button', { name: t('clip.save_as', 'GIF') }));
   expect([bytes.toString('latin1', 0, 6), bytes.readUInt16LE(6)]).toEqual(['GIF89a', 480]);
 
-  await dialog.getByRole('button', { name: 'Copy Markdown' }).click();
+  await dialog.getByRole('button', { name: t('clip.markdown') }).click();
   await expect(dialog.getByRole('status')).toContainText(name);
   const markdown = await page.evaluate(() => navigator.clipboard.readText());
   const [, alternative, file, link] = /^\[!\[((?:\\.|[^\]\\])*)\]\((.*?)\)\]\((.*)\)$/.exec(markdown);
@@ -74,38 +75,38 @@ isolated('the Markdown names the saved clip, and its link opens the cluster @chr
   expect((await reader.snapshot()).traceHash).toBe((await playground.snapshot()).traceHash);
 });
 
-isolated('closing the dialog resumes playback, and a Chinese link opens in Chinese @chromium', async ({ page, context }) => {
+isolated('closing the dialog resumes playback, and a Chinese link opens in Chinese', async ({ page, context }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   const playground = await Playground.openPaused(page, 'index.html?seed=19&lang=zh');
   await playground.call('play');
   await playground.host.locator('header > [popovertarget=share]').click();
-  await playground.host.getByRole('button', { name: /^保存动图/ }).click();
+  await playground.host.getByRole('button', { name: zh('share.clip') }).click();
   const dialog = playground.host.getByRole('dialog');
-  await dialog.getByRole('button', { name: '复制 Markdown' }).click();
-  await expect(dialog.getByRole('status')).toContainText('只能在这台电脑上打开');
+  await dialog.getByRole('button', { name: zh('clip.markdown') }).click();
+  await expect(dialog.getByRole('status')).toContainText(zh('clip.local_link'));
   expect(await page.evaluate(() => navigator.clipboard.readText())).toMatch(/\?lang=zh[^#]*#v1\./);
   expect((await playground.snapshot()).playing).toBe(false);
-  await dialog.getByRole('button', { name: '关闭' }).click();
+  await dialog.getByRole('button', { name: zh('clip.close') }).click();
   await expect.poll(async () => (await playground.snapshot()).playing).toBe(true);
 });
 
-isolated('saving can be canceled, and a range that is too long names the limit @chromium', async ({ page, watch }) => {
+isolated('saving can be canceled, and a range that is too long names the limit', async ({ page, watch }) => {
   // The policy blocks the canvas's worker, which logs an error.
   watch.expects(/trusted-types/);
   const playground = await Playground.openPaused(page, 'strict/index.html#example=commit-own-term-only');
-  const dialog = await openDialog(playground.host, 'clip');
-  await dialog.getByRole('button', { name: 'Save GIF' }).click();
+  const dialog = await openDialog(playground.host);
+  await dialog.getByRole('button', { name: t('clip.save_as', 'GIF') }).click();
   await expect.poll(() => dialog.getByRole('progressbar').evaluate((bar) => bar.value)).toBeGreaterThan(0);
-  await dialog.getByRole('button', { name: 'Cancel' }).click();
-  await expect(dialog.getByRole('status')).toContainText('Nothing was saved');
-  await expect(dialog.getByRole('button', { name: 'Save GIF' })).toBeEnabled();
+  await dialog.getByRole('button', { name: t('clip.cancel') }).click();
+  await expect(dialog.getByRole('status')).toContainText(t('clip.cancelled'));
+  await expect(dialog.getByRole('button', { name: t('clip.save_as', 'GIF') })).toBeEnabled();
 
   const refusal = (options) => playground.host.evaluate((element, options) => element.toGIF(options).catch(String), options);
   expect(await refusal({ height: 640 })).toMatch(/^TypeError: .*no option "height"/);
-  expect(await refusal({ toUs: 3_600_000_000 })).toMatch(/^RangeError: .*can be followed up to/);
+  expect(await refusal({ toUs: 3_600_000_000 })).toMatch(inOrder(/^RangeError: /, t('share.too_far', ANY)));
 });
 
-isolated('figure 8 as a strip keeps its text, and loads as an image', async ({ page }) => {
+isolated('figure 8 as a strip keeps its text, and loads as an image @firefox', async ({ page }) => {
   const playground = await Playground.openPaused(page, 'index.html#example=commit-own-term-only');
   const strip = await playground.host.evaluate(async (element) => {
     const [svg, png] = [await element.toStrip({ show: 'logs' }), await element.toStrip({ show: 'logs', format: 'png' })];
@@ -115,11 +116,11 @@ isolated('figure 8 as a strip keeps its text, and loads as an image', async ({ p
     return { texts: [...texts].map((text) => text.textContent), scale: (await createImageBitmap(png)).width / image.width };
   });
   expect(strip.texts.filter((text) => text === 'S5')).toHaveLength(4);
-  expect(strip.texts.join(' ')).toContain('committed');
+  expect(strip.texts.join(' ')).toContain(t('picture.key_committed'));
   expect(strip.scale).toBeGreaterThan(1);
 });
 
-isolated('the methods work through an iframe @chromium', async ({ page }) => {
+isolated('the methods work through an iframe', async ({ page }) => {
   await page.route('**/host.html', (route) => route.fulfill({ contentType: 'text/html', body: '<iframe src="embed.html?seed=19"></iframe>' }));
   await page.goto('host.html');
   const types = await page.evaluate(async () => {

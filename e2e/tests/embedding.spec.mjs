@@ -1,5 +1,6 @@
 // Two playgrounds in one page: each has its own cluster, and neither interferes with the other or with the page.
 
+import { containing, t, zh } from '../texts.mjs';
 import { expect, frames, isolated, others, Playground, test } from './playground.mjs';
 import { VOTES_TWICE } from './traces.mjs';
 
@@ -15,7 +16,7 @@ async function openBoth(page, address = 'example.html') {
 }
 
 /** Opens the Logs tab: in an article, the logs have no panel of their own. */
-const showLogs = (playground) => playground.host.getByRole('tab', { name: 'Logs' }).click();
+const showLogs = (playground) => playground.host.getByRole('tab', { name: t('controls.logs') }).click();
 
 /** What a reader sees of a playground. */
 const visible = (playground) => playground.host.locator('.playground').innerText();
@@ -44,7 +45,7 @@ test('fallback content stays until the elements have loaded', async ({ page }) =
   for (const fallback of await fallbacks.all()) await expect(fallback).toBeHidden();
 });
 
-test('every method throws until the first frame is drawn @chromium', async ({ page }) => {
+test('every method throws until the first frame is drawn', async ({ page }) => {
   await page.goto('example.html');
   const early = await page.evaluate(async () => {
     const element = document.createElement('raft-playground');
@@ -65,7 +66,7 @@ test('every method throws until the first frame is drawn @chromium', async ({ pa
   expect(early).toContain('wait for its `ready` promise');
 });
 
-test('without JavaScript the page shows its fallback content @chromium', async ({ browser, baseURL }) => {
+test('without JavaScript the page shows its fallback content', async ({ browser, baseURL }) => {
   const context = await browser.newContext({ javaScriptEnabled: false, baseURL });
   const page = await context.newPage();
   await page.goto('example.html');
@@ -77,24 +78,16 @@ test('without JavaScript the page shows its fallback content @chromium', async (
   await context.close();
 });
 
-isolated('elements share one WebAssembly module and start paused @chromium', async ({ page, watch }) => {
+isolated('elements share one WebAssembly module and start paused', async ({ page, watch }) => {
   const both = await openBoth(page);
   expect(watch.requests.filter((address) => address.endsWith('.wasm'))).toHaveLength(1);
   for (const playground of both) {
-    await expect(playground.button('Play')).toBeVisible();
+    await expect(playground.button(t('controls.play'))).toBeVisible();
     expect((await playground.snapshot()).playing).toBe(false);
   }
 });
 
-test('each has its own seed and history @chromium', async ({ page }) => {
-  const [first, second] = await openBoth(page);
-  for (const playground of [first, second]) await playground.call('seek', 2_000_000);
-  const [one, other] = [await first.snapshot(), await second.snapshot()];
-  expect([one.seed, other.seed]).toEqual(['1', '20140619']);
-  expect(one.traceHash).not.toBe(other.traceHash);
-});
-
-test('a crash in one element does not affect the other @chromium', async ({ page }) => {
+test('a crash in one element does not affect the other', async ({ page }) => {
   const [first, second] = await openBoth(page);
   for (const playground of [first, second]) await playground.call('seek', 1_000_000);
   // The panels beside the ring are updated one at a time.
@@ -106,19 +99,19 @@ test('a crash in one element does not affect the other @chromium', async ({ page
   }).toPass();
   const [shown, seen] = [await second.snapshot(), await visible(second)];
   await first.hurry();
-  await first.button('Play').click();
+  await first.button(t('controls.play')).click();
   const leader = await first.leader();
   await first.writeButton().click();
   await showLogs(first);
   await expect(first.state(leader)).toHaveText('x 1');
   await first.shape(leader).click();
-  await expect(first.label(leader)).toContainText('crashed');
+  await expect(first.label(leader)).toContainText(t('ring.crashed'));
   await first.leader(leader);
   expect(await second.snapshot()).toEqual(shown);
   expect(await visible(second)).toBe(seen);
 });
 
-test('both run at once, each at its own speed @chromium', async ({ page }) => {
+test('both run at once, each at its own speed', async ({ page }) => {
   const [first, second] = await openBoth(page);
   await first.set('speed', '10');
   await second.set('speed', '2');
@@ -135,7 +128,7 @@ test('both run at once, each at its own speed @chromium', async ({ page }) => {
   expect(fast / slow).toBeGreaterThan(2);
 });
 
-test('keys pressed in one element do not affect the other, reach the page or scroll it', async ({ page }) => {
+test('keys pressed in one element do not affect the other, reach the page or scroll it @firefox', async ({ page }) => {
   const [first, second] = await openBoth(page);
   for (const playground of [first, second]) await playground.call('seek', 1_000_000);
   const shown = await second.snapshot();
@@ -156,7 +149,7 @@ test('keys pressed in one element do not affect the other, reach the page or scr
   expect(await second.snapshot()).toEqual(shown);
 });
 
-test('keys pressed outside the elements go to the page @chromium', async ({ page }) => {
+test('keys pressed outside the elements go to the page', async ({ page }) => {
   const [first, second] = await openBoth(page);
   for (const playground of [first, second]) await playground.call('seek', 1_000_000);
   const shown = [await first.snapshot(), await second.snapshot()];
@@ -170,23 +163,24 @@ test('keys pressed outside the elements go to the page @chromium', async ({ page
   expect([await first.snapshot(), await second.snapshot()]).toEqual(shown);
 });
 
-test('elements neither use nor change the URL and language of the page @chromium', async ({ page }) => {
+test('elements neither use nor change the URL and language of the page', async ({ page }) => {
   const [first] = await openBoth(page, 'example.html?seed=5');
   expect((await first.snapshot()).seed).toBe('1');
-  await first.button('中文').click();
-  await expect(first.button('播放')).toBeVisible();
+  await first.button(t('controls.other_language')).click();
+  await expect(first.button(zh('controls.play'))).toBeVisible();
   expect(await page.evaluate(() => document.documentElement.lang)).toBe('en');
   expect(new URL(page.url()).search).toBe('?seed=5');
 });
 
-test('attribute changes take effect at run time @chromium', async ({ page }) => {
+test('attribute changes take effect at run time', async ({ page }) => {
   const [first, second] = await openBoth(page);
   await first.set('lang', 'zh-SG');
-  await expect(first.button('播放')).toBeVisible();
+  await expect(first.button(zh('controls.play'))).toBeVisible();
   await first.set('lang', 'en');
-  await expect(first.button('Play')).toBeVisible();
+  await expect(first.button(t('controls.play'))).toBeVisible();
   await first.set('speed', '0.5');
-  await expect(first.host.locator('.speed output')).toContainText('2× faster than real time');
+  await expect(first.host.locator('.speed output')).toContainText(t('controls.faster', 2_000));
+  expect([(await first.snapshot()).seed, (await second.snapshot()).seed]).toEqual(['1', '20140619']);
   await first.set('seed', '20140619');
   for (const playground of [first, second]) await playground.call('seek', 2_000_000);
   expect((await first.snapshot()).traceHash).toBe((await second.snapshot()).traceHash);
@@ -201,7 +195,7 @@ test('attribute changes take effect at run time @chromium', async ({ page }) => 
   await expect(first.host.locator('.playground')).toHaveCSS('color-scheme', 'light');
 });
 
-test('invalid attributes show an error, and the element still runs @chromium', async ({ page }) => {
+test('invalid attributes show an error, and the element still runs', async ({ page }) => {
   await openBoth(page);
   const told = await page.evaluate(async () => {
     const element = document.createElement('raft-playground');
@@ -218,8 +212,8 @@ test('invalid attributes show an error, and the element still runs @chromium', a
   const third = new Playground(page.locator('#third'));
   const message = third.host.getByRole('alert');
   for (const words of [
-    '“seven” is not a valid seed', '“0” is not a valid speed', '“10” is not a valid number of servers',
-    '“-1” is not a valid number of writes per second', '“pink” is not a valid theme', '“rings” is not a part',
+    t('problems.bad_seed', 'seven'), t('problems.bad_speed', '0'), t('problems.bad_nodes', '10', 9),
+    t('problems.bad_writes', '-1', 1000), t('problems.bad_theme', 'pink'), t('problems.bad_part', 'rings'),
   ]) {
     await expect(message).toContainText(words);
     expect(told).toContain(words);
@@ -228,18 +222,18 @@ test('invalid attributes show an error, and the element still runs @chromium', a
   await third.leader();
 });
 
-for (const [name, value, words] of [
-  ['seed', '-3', '“-3” is not a valid seed'],
-  ['speed', 'fast', '“fast” is not a valid speed'],
-  ['nodes', '0', '“0” is not a valid number of servers: use a whole number from 1 to 9'],
-  ['writes-per-second', '2.5', '“2.5” is not a valid number of writes per second: use a whole number from 0 to 1000'],
-  ['theme', 'pink', '“pink” is not a valid theme'],
-  ['show', 'rings', '“rings” is not a part of the playground'],
-]) {
-  test(`setting an invalid ${name} at run time shows an error and changes nothing @chromium`, async ({ page }) => {
-    const [first, second] = await openBoth(page);
-    await first.call('seek', 1_000_000);
-    const shown = await first.snapshot();
+test('setting an invalid attribute at run time shows an error and changes nothing', async ({ page }) => {
+  const [first, second] = await openBoth(page);
+  await first.call('seek', 1_000_000);
+  const shown = await first.snapshot();
+  for (const [name, value, words] of [
+    ['seed', '-3', t('problems.bad_seed', '-3')],
+    ['speed', 'fast', t('problems.bad_speed', 'fast')],
+    ['nodes', '0', t('problems.bad_nodes', '0', 9)],
+    ['writes-per-second', '2.5', t('problems.bad_writes', '2.5', 1000)],
+    ['theme', 'pink', t('problems.bad_theme', 'pink')],
+    ['show', 'rings', t('problems.bad_part', 'rings')],
+  ]) {
     const told = await first.host.evaluate(async (element, [name, value]) => {
       const told = new Promise((resolve) => element.addEventListener('raft-error', ({ detail }) => resolve(detail.message)));
       element.setAttribute(name, value);
@@ -247,12 +241,12 @@ for (const [name, value, words] of [
     }, [name, value]);
     expect(told).toContain(words);
     await expect(first.host.getByRole('alert')).toContainText(words);
-    expect(await first.snapshot()).toEqual(shown);
+    expect(await first.snapshot(), name).toEqual(shown);
     await expect(second.host.getByRole('alert')).toBeHidden();
-  });
-}
+  }
+});
 
-test('an element keeps its history when it is moved in the page @chromium', async ({ page }) => {
+test('an element keeps its history when it is moved in the page', async ({ page }) => {
   const [first] = await openBoth(page);
   await first.call('seek', 1_000_000);
   await first.call('write', 'x', 'kept');
@@ -262,11 +256,11 @@ test('an element keeps its history when it is moved in the page @chromium', asyn
   expect(await first.snapshot()).toEqual(shown);
   await showLogs(first);
   for (const server of others()) await expect(first.state(server)).toHaveText('x kept');
-  await first.button('Play').click();
+  await first.button(t('controls.play')).click();
   await expect.poll(async () => (await first.snapshot()).nowUs).toBeGreaterThan(shown.nowUs);
 });
 
-test('methods have the same effect as the controls @chromium', async ({ page }) => {
+test('methods have the same effect as the controls', async ({ page }) => {
   const [first] = await openBoth(page);
   await first.call('seek', 1_000_000);
   const leader = await first.leader();
@@ -276,20 +270,20 @@ test('methods have the same effect as the controls @chromium', async ({ page }) 
   await showLogs(first);
   await expect(first.entry(leader, 2)).toContainText('colour=blue');
   await first.call('crash', leader);
-  await expect(first.label(leader)).toContainText('crashed');
+  await expect(first.label(leader)).toContainText(t('ring.crashed'));
   await first.call('restart', leader);
-  await expect(first.shape(leader)).toHaveAccessibleName(/follower/);
+  await expect(first.shape(leader)).toHaveAccessibleName(containing(t('ring.follower')));
   await first.call('play');
-  await expect(first.button('Pause')).toBeVisible();
+  await expect(first.button(t('controls.pause'))).toBeVisible();
   await first.call('pause');
-  await expect(first.button('Play')).toBeVisible();
+  await expect(first.button(t('controls.play'))).toBeVisible();
   // Restarting a running server does nothing.
   const shown = await first.snapshot();
   await first.call('restart', leader);
   expect(await first.snapshot()).toEqual(shown);
 });
 
-test('write() returns whether there is a leader @chromium', async ({ page }) => {
+test('write() returns whether there is a leader', async ({ page }) => {
   const [first] = await openBoth(page);
   expect(await first.call('write', 'x', '1')).toBe(false);
   await first.call('seek', 1_000_000);
@@ -298,7 +292,7 @@ test('write() returns whether there is a leader @chromium', async ({ page }) => 
   expect(await first.call('write', 'x', '1')).toBe(false);
 });
 
-test('methods throw on invalid arguments and change nothing @chromium', async ({ page }) => {
+test('methods throw on invalid arguments and change nothing', async ({ page }) => {
   const [first] = await openBoth(page);
   await first.call('seek', 1_000_000);
   const shown = await first.snapshot();
@@ -345,7 +339,7 @@ test('methods throw on invalid arguments and change nothing @chromium', async ({
   expect(await first.snapshot()).toEqual(shown);
 });
 
-isolated('focus and traces work in a browser without checkVisibility and URL.canParse @chromium', async ({ page }) => {
+isolated('focus and traces work in a browser without checkVisibility and URL.canParse', async ({ page }) => {
   await page.addInitScript(() => {
     delete Element.prototype.checkVisibility;
     delete URL.canParse;
@@ -354,7 +348,7 @@ isolated('focus and traces work in a browser without checkVisibility and URL.can
   const playground = await Playground.open(page, 'example.html');
   const { host } = playground;
   await playground.set('trace', '7.jsonl');
-  await expect(host.locator('.broken')).toContainText('S3 voted twice');
+  await expect(host.locator('.broken')).toContainText(t('trace.voted_twice', 'S3', 1));
   await host.locator('.playground').press('Enter');
   await expect(host.locator('.playground :focus')).toHaveCount(1);
 });

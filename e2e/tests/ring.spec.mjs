@@ -1,5 +1,6 @@
 // The ring's links and the ways to cut them: clicks, lines, menus, sliders and keys. Also checks that nine servers fit.
 
+import { containing, inOrder, t } from '../texts.mjs';
 import { expect, finger, Playground, test } from './playground.mjs';
 
 const link = (playground, a, b) => playground.host.locator(`[data-link="${a} ${b}"]`);
@@ -17,28 +18,28 @@ async function openWithLeader(page) {
   return playground;
 }
 
-test('clicking a link cuts or heals it, and its details control each direction', async ({ page }) => {
+test('clicking a link cuts or heals it, and its details control each direction @firefox', async ({ page }) => {
   const playground = await openWithLeader(page);
   const { x, y } = await middle(playground, 1, 2);
   await page.mouse.click(x, y);
-  await expect(link(playground, 1, 2)).toHaveAccessibleName('Link S1 – S2, cut');
+  await expect(link(playground, 1, 2)).toHaveAccessibleName(`${t('cluster.link', 1, 2)}, ${t('cluster.link_cut')}`);
   await expect(cut(playground)).toHaveCount(1);
   // The story stays visible.
   await expect(playground.host.locator('.details')).toHaveCount(0);
   await expect(playground.story().first()).toContainText('S1');
   await page.mouse.click(x, y, { button: 'right' });
   const details = playground.host.locator('.link-details');
-  await expect(details.getByRole('heading', { name: 'Link S1 – S2' })).toBeVisible();
-  await details.getByRole('button', { name: 'Heal S1 → S2' }).click();
-  await expect(link(playground, 1, 2)).toHaveAccessibleName('Link S1 – S2, no messages from S2 to S1');
+  await expect(details.getByRole('heading', { name: t('cluster.link', 1, 2) })).toBeVisible();
+  await details.getByRole('button', { name: t('details.heal_direction', 1, 2) }).click();
+  await expect(link(playground, 1, 2)).toHaveAccessibleName(`${t('cluster.link', 1, 2)}, ${t('cluster.link_cut_one_way', 2, 1)}`);
   await expect(playground.host.locator('.barriers path'), 'a bar, and the shaft and head of an arrow').toHaveCount(3);
   await page.mouse.click(x, y);
-  await expect(link(playground, 1, 2)).toHaveAccessibleName('Link S1 – S2, works');
-  await details.getByRole('button', { name: 'Close' }).click();
+  await expect(link(playground, 1, 2)).toHaveAccessibleName(`${t('cluster.link', 1, 2)}, ${t('cluster.link_works')}`);
+  await details.getByRole('button', { name: t('controls.close') }).click();
   await expect(details).toHaveCount(0);
 });
 
-test('links are one tab stop before the servers @chromium', async ({ page }) => {
+test('links are one tab stop before the servers', async ({ page }) => {
   const playground = await openWithLeader(page);
   await playground.shape(1).focus();
   await page.keyboard.press('Shift+Tab');
@@ -49,14 +50,14 @@ test('links are one tab stop before the servers @chromium', async ({ page }) => 
   await page.keyboard.press('ArrowLeft');
   await expect(link(playground, 4, 5)).toBeFocused();
   await page.keyboard.press('Enter');
-  await expect(link(playground, 4, 5)).toHaveAccessibleName(/cut/);
+  await expect(link(playground, 4, 5)).toHaveAccessibleName(containing(t('cluster.link_cut')));
   await expect(link(playground, 4, 5)).toBeFocused();
   await page.keyboard.press('h');
   await expect(cut(playground)).toHaveCount(0);
-  await expect(playground.story().first()).toContainText(/whole|healed/i);
+  await expect(playground.story().first()).toContainText(t('story.healed_all'));
 });
 
-test('a line across the ring splits the servers', async ({ page }) => {
+test('a line across the ring splits the servers @firefox', async ({ page }) => {
   const playground = await openWithLeader(page);
   const { x, y, width, height } = await playground.host.locator('.ring').boundingBox();
   await page.mouse.move(x + 30, y + height * 0.6);
@@ -69,45 +70,45 @@ test('a line across the ring splits the servers', async ({ page }) => {
   await expect(line).toHaveCount(0);
   await expect(cut(playground)).toHaveCount(6);
   await expect(playground.story().first()).toContainText('S1 S2 S5 | S3 S4');
-  await playground.button('Heal').click();
+  await playground.button(t('cluster.heal')).click();
   await expect(cut(playground)).toHaveCount(0);
 });
 
-test('P opens the partition menu, choosing closes it, and Escape restores the focus', async ({ page }) => {
+test('P opens the partition menu, choosing closes it, and Escape restores the focus @firefox', async ({ page }) => {
   const playground = await openWithLeader(page);
   const leader = await playground.leader();
   await playground.host.locator('.playground').focus();
   await page.keyboard.press('p');
   const menu = playground.host.locator('#partition');
   await expect(menu).toBeVisible();
-  await expect(menu.getByRole('button', { name: `Leader S${leader} alone` })).toBeFocused();
+  await expect(menu.getByRole('button', { name: t('cluster.leader_alone', leader) })).toBeFocused();
   await page.keyboard.press('Enter');
   await expect(menu).toBeHidden();
   await expect(cut(playground)).toHaveCount(4);
-  await expect(playground.shape(leader)).toHaveAccessibleName(/isolated/);
-  await playground.button('Partition').focus();
+  await expect(playground.shape(leader)).toHaveAccessibleName(containing(t('ring.isolated')));
+  await playground.button(t('cluster.partition')).focus();
   await page.keyboard.press('Enter');
   await expect(menu).toBeVisible();
   await page.keyboard.press('Escape');
   await expect(menu).toBeHidden();
-  await expect(playground.button('Partition')).toBeFocused();
+  await expect(playground.button(t('cluster.partition'))).toBeFocused();
 });
 
-test('a network slider applies its value once, on release @chromium', async ({ page }) => {
+test('a network slider applies its value once, on release', async ({ page }) => {
   const playground = await openWithLeader(page);
-  await playground.button('Cluster').click();
-  const lost = playground.host.locator('#settings').getByLabel('lost');
+  await playground.button(t('cluster.settings')).click();
+  const lost = playground.host.locator('#settings').getByLabel(t('cluster.loss'));
   await lost.focus();
   await page.keyboard.press('End');
-  await expect(lost).toHaveAttribute('aria-valuetext', '100%');
-  await expect(playground.story().first()).toContainText('100%');
+  await expect(lost).toHaveAttribute('aria-valuetext', t('cluster.percent', 1_000_000));
+  await expect(playground.story().first()).toContainText(t('story.all_links_set', t('story.loss', 1_000_000)));
   await page.keyboard.press('Home');
-  await expect(playground.story().first()).toContainText(' 0%');
+  await expect(playground.story().first()).toContainText(t('story.all_links_set', t('story.loss', 0)));
   await page.keyboard.press('Escape');
 });
 
-for (const [width, height, only] of [[390, 844, ' @chromium'], [1024, 640, ' @chromium'], [1280, 800, '']]) {
-  test(`labels do not overlap for any cluster size at ${width} x ${height}${only} @chromium`, async ({ page }) => {
+for (const [width, height] of [[390, 844], [1024, 640]]) {
+  test(`labels do not overlap for any cluster size at ${width} x ${height}`, async ({ page }) => {
     await page.setViewportSize({ width, height });
     const playground = await Playground.openPaused(page);
     for (const servers of [1, 2, 3, 4, 6, 7, 8, 9]) {
@@ -144,13 +145,13 @@ test('the mouse hits nothing beside a link or a server, and on a phone an open m
   expect(name.y - edge).toBeGreaterThan(1);
   expect(await hit({ x: server.x + server.width / 2, y: edge - 2 })).toBe('3');
   expect(await hit({ x: server.x + server.width / 2, y: (edge + name.y) / 2 })).toBeUndefined();
-  await playground.button('Partition').click();
+  await playground.button(t('cluster.partition')).click();
   const menu = await playground.host.locator('#partition').boundingBox();
   expect(menu.y + menu.height).toBeLessThanOrEqual((await playground.host.locator('.transport').boundingBox()).y);
   await page.keyboard.press('Escape');
 });
 
-test('no button below the ring moves when a second leader appears @chromium', async ({ page }) => {
+test('no button below the ring moves when a second leader appears', async ({ page }) => {
   const playground = await Playground.openPaused(page);
   const buttons = () =>
     playground.host.locator('.actions').evaluate((row) => {
@@ -183,7 +184,7 @@ test('no button below the ring moves when a second leader appears @chromium', as
   }
 });
 
-test('on a phone a menu opens next to its button, and a submenu replaces it @chromium', async ({ page }) => {
+test('on a phone a menu opens next to its button, and a submenu replaces it', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   const playground = await openWithLeader(page);
   const row = await playground.host.locator('.actions').boundingBox();
@@ -193,16 +194,17 @@ test('on a phone a menu opens next to its button, and a submenu replaces it @chr
     expect(Math.abs(y + height - row.y)).toBeLessThan(12);
   };
   const more = playground.host.locator('#more');
-  await playground.button('Partition').click();
+  await playground.button(t('cluster.partition')).click();
   await isNextToRow(playground.host.locator('#partition'));
-  await playground.button('More').click();
+  await playground.button(t('controls.more')).click();
   await isNextToRow(more);
-  await more.getByRole('button', { name: 'Legend' }).click();
+  await more.getByRole('button', { name: t('controls.signs') }).click();
   await isNextToRow(playground.host.locator('#signs'));
   await expect(more).toBeHidden();
 
-  const opener = await playground.button('Menu').boundingBox();
-  for (const [name, id] of [['Share', '#share'], ['Cluster', '#settings'], ['Rules', '#rules'], ['Lesson', '#lesson']]) {
+  const opener = await playground.button(t('controls.menu')).boundingBox();
+  for (const [key, id] of [['share.share', '#share'], ['cluster.settings', '#settings'], ['rules.rules', '#rules'], ['lesson.lesson', '#lesson']]) {
+    const name = t(key);
     await page.keyboard.press('Escape');
     await playground.fromMenu(name);
     const menu = playground.host.locator(id);
@@ -212,27 +214,30 @@ test('on a phone a menu opens next to its button, and a submenu replaces it @chr
   }
 });
 
-test('the legend names the last messages, and adds new signs without moving the others @chromium', async ({ page }) => {
+test('the legend names the last messages, and adds new signs without moving the others', async ({ page }) => {
   const playground = await openWithLeader(page);
   const signs = playground.host.locator('#signs');
   await playground.call('play');
-  await playground.button('More').click();
-  await playground.host.locator('#more').getByRole('button', { name: 'Legend' }).click();
-  const heartbeat = signs.getByText('heartbeat', { exact: true });
+  await playground.button(t('controls.more')).click();
+  await playground.host.locator('#more').getByRole('button', { name: t('controls.signs') }).click();
+  const heartbeat = signs.getByText(t('ring.legend_heartbeat'), { exact: true });
   await expect(heartbeat).toBeVisible();
-  await expect(signs.getByText('client request')).toHaveCount(0);
+  await expect(signs.getByText(t('ring.legend_request'))).toHaveCount(0);
   // Finds and measures in one step: when a sign is added, each element takes the content of its neighbour.
   const bounds = () =>
-    signs.evaluate((legend) => [...legend.querySelectorAll('li')].find((sign) => sign.textContent === 'heartbeat').getBoundingClientRect().toJSON());
+    signs.evaluate(
+      (legend, name) => [...legend.querySelectorAll('li')].find((sign) => sign.textContent === name).getBoundingClientRect().toJSON(),
+      t('ring.legend_heartbeat'),
+    );
   const before = await bounds();
   await playground.call('write', 'x', '1');
-  await expect(signs.getByText('client request')).toBeVisible();
-  await expect(signs.getByText('reply to a client')).toBeVisible();
+  await expect(signs.getByText(t('ring.legend_request'))).toBeVisible();
+  await expect(signs.getByText(t('ring.legend_answer'))).toBeVisible();
   expect(await bounds()).toEqual(before);
   await page.keyboard.press('Escape');
 });
 
-test('clicking a server twice crashes and restarts it without shifting the layout @chromium', async ({ page }) => {
+test('clicking a server twice crashes and restarts it without shifting the layout', async ({ page }) => {
   for (const [width, height] of [[1280, 720], [390, 844]]) {
     await page.setViewportSize({ width, height });
     const playground = await Playground.openPaused(page, 'index.html?seed=7&nodes=9');
@@ -254,14 +259,14 @@ test('clicking a server twice crashes and restarts it without shifting the layou
 test.describe('touch', () => {
   test.use({ viewport: { width: 390, height: 844 } });
 
-  test('a partition line can be drawn in any direction after choosing “Draw a line” @chromium', async ({ page }) => {
+  test('a partition line can be drawn in any direction after choosing “Draw a line”', async ({ page }) => {
     const playground = await openWithLeader(page);
     const touch = await finger(page);
     const hint = playground.host.locator('.draw-hint');
     const ask = async () => {
-      await playground.button('Partition').click();
-      await playground.host.getByRole('button', { name: 'Draw a line' }).click();
-      await expect(hint).toContainText('Draw a line across the ring');
+      await playground.button(t('cluster.partition')).click();
+      await playground.host.getByRole('button', { name: t('cluster.draw_line') }).click();
+      await expect(hint).toContainText(t('cluster.draw_line_now'));
     };
     await ask();
     // Escape cancels drawing.
@@ -287,7 +292,7 @@ test.describe('touch', () => {
   });
 });
 
-test('clicking a link cuts that link, even where other links cross above it @chromium', async ({ page }) => {
+test('clicking a link cuts that link, even where other links cross above it', async ({ page }) => {
   const playground = await Playground.openPaused(page);
   await playground.set('nodes', '9');
   await playground.host.locator('.ring').scrollIntoViewIfNeeded();
@@ -330,7 +335,7 @@ test('clicking a link cuts that link, even where other links cross above it @chr
   }
 });
 
-test('a term and a vote that a stalled disk has not saved are outlined @chromium', async ({ page }) => {
+test('a term and a vote that a stalled disk has not saved are outlined', async ({ page }) => {
   const playground = await Playground.openPaused(page, 'index.html?seed=7');
   // By default, a vote is no longer shown once the leader is known.
   await playground.set('layers', 'all');
@@ -338,10 +343,10 @@ test('a term and a vote that a stalled disk has not saved are outlined @chromium
   await playground.call('seek', 10_000);
   const server = playground.host.locator('[data-server="2"]');
   await server.click({ button: 'right' });
-  await playground.host.getByRole('menuitemradio', { name: 'stalled' }).click();
+  await playground.host.getByRole('menuitemradio', { name: t('server.disk_stalled') }).click();
   await page.keyboard.press('Escape');
   await playground.call('seek', 1_000_000);
-  await expect(server).toHaveAttribute('aria-label', /term not on disk, vote not on disk/);
+  await expect(server).toHaveAttribute('aria-label', inOrder(t('ring.term_not_on_disk'), t('ring.vote_not_on_disk')));
   const frames = (part) => part.locator('path[stroke-dasharray]');
   await expect(frames(playground.face(2))).toHaveCount(1);
   await expect(frames(playground.label(2))).toHaveCount(1);

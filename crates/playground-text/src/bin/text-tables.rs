@@ -3,7 +3,7 @@
 use std::path::Path;
 use std::{env, fs};
 
-use playground_text::{Lang, table};
+use playground_text::{Lang, all, table};
 
 fn main() -> std::io::Result<()> {
     let folder = env::args().nth(1).expect("the folder to write to");
@@ -11,5 +11,13 @@ fn main() -> std::io::Result<()> {
         let name = format!("texts.{}.txt", lang.file_tag());
         fs::write(Path::new(&folder).join(name), table(lang))?;
     }
-    Ok(())
+    fs::write(Path::new(&folder).join("catalog.tsv"), catalog())
+}
+
+/// The browser tests look texts up in this catalog (`e2e/texts.mjs`). Each line has a language, a key and a template.
+fn catalog() -> String {
+    let lines = |lang: Lang| {
+        all(lang).map(move |(topic, name, template)| format!("{}\t{topic}.{name}\t{template}\n", lang.file_tag()))
+    };
+    Lang::ALL.into_iter().flat_map(lines).collect()
 }
