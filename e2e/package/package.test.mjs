@@ -126,7 +126,7 @@ test('Vite bundles the package', async () => {
   const page = await browser.newPage();
   await page.route('**/bindings-*.js', (route) => route.abort(), { times: 1 });
   await page.goto(server.resolvedUrls.local[0]);
-  await page.getByRole('button', { name: 'Try again' }).click();
+  await page.getByRole('button', { name: t('loading.try_again') }).click();
   await page.waitForFunction(() => document.title === '3 servers, term 0');
   await server.close();
 });

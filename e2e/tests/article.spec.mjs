@@ -201,7 +201,7 @@ test('a failed download is reported once, and tried again in a new place @firefo
     return told;
   });
   expect(told).toBe(1);
-  await expect(host.getByRole('alert')).toContainText('could not be loaded');
+  await expect(host.getByRole('alert')).toContainText(t('loading.not_loaded'));
   await page.unroute(scripts);
   await host.evaluate((element) => document.querySelector('main').prepend(element));
   await new Playground(host).ready();

@@ -2,7 +2,7 @@
 
 import AxeBuilder from '@axe-core/playwright';
 
-import { ANY, t } from '../texts.mjs';
+import { ANY, t, zh } from '../texts.mjs';
 import { Playground, expect, isolated as test } from './playground.mjs';
 
 const roleOf = async (playground, server) => (await playground.snapshot()).servers[server - 1].role;
@@ -41,14 +41,14 @@ test('the cluster follows the script under a strict policy, and the editor loads
   expect(await roleOf(playground, 1), 'the last good cluster stays').toBe('crashed');
   await page.keyboard.press('Enter');
   await page.keyboard.type(' S1; expect S1 leads');
-  await expect(status).toContainText('Line 12: this is not true');
+  await expect(status).toContainText(t('editor.in_line', 12, t('failures.not_true', ANY)));
   // A policy without `img-src data:` would block marks that are images.
   await expect(editor.locator('.cm-lintRange-warning').first()).toHaveCSS('text-decoration-style', 'wavy');
   await expect(editor.locator('.cm-lint-marker')).toHaveCSS('content', 'normal');
   expect(await roleOf(playground, 1)).toBe('follower');
 
   await playground.button(t('controls.other_language')).click();
-  await expect(status).toContainText(/第 12 行.*不成立/);
+  await expect(status).toContainText(zh('editor.in_line', 12, zh('failures.not_true', ANY)));
   await text.press('Tab');
   await expect(status.getByRole('button'), 'Tab leaves the text').toBeFocused();
 });

@@ -4,6 +4,7 @@ import { readFileSync } from 'node:fs';
 
 import AxeBuilder from '@axe-core/playwright';
 
+import { t, zh } from '../texts.mjs';
 import { expect, isolated } from './playground.mjs';
 
 // The tests in crates/raft-experiments check the same figures.
@@ -40,13 +41,13 @@ isolated('a worker reproduces the native downtimes, and the longest trial replay
   const experiment = await open(page, 'example.html', { name: 'downtime', 'timeout-max': '155' });
   const chart = experiment.locator('.chart');
   await expect(chart).toContainText('150–300');
-  await expect(experiment.locator('.legend')).toContainText('Diego Ongaro, CC BY 4.0');
+  await expect(experiment.locator('.legend')).toContainText(`${t('downtime.published')}CC BY 4.0`);
   const boxes = () => Promise.all([experiment.boundingBox(), chart.boundingBox()]);
   const before = await boxes();
   expect(watch.requests.join()).not.toMatch(/experiments-\w+\.wasm/);
 
   const { medianUs, p90Us, p99Us, longestUs } = native.downtime;
-  expect(await run(experiment, 'Run')).toEqual({
+  expect(await run(experiment, t('experiments.run'))).toEqual({
     name: 'downtime',
     settings: { timeoutMin: 150, timeoutMax: 155, latency: 3, servers: 5, crashes: 1000 },
     trials: 1000,
@@ -57,7 +58,7 @@ isolated('a worker reproduces the native downtimes, and the longest trial replay
     longestMs: longestUs / 1000,
   });
   expect(await page.evaluate(() => window.hasWorkerFinished)).toBe(true);
-  await expect(experiment.getByRole('status')).toContainText('Published median: 287 ms');
+  await expect(experiment.getByRole('status')).toContainText(t('downtime.comparison', '287 ms'));
   expect(await boxes()).toEqual(before);
 
   await chart.press('End');
@@ -80,19 +81,19 @@ isolated('a worker reproduces the native downtimes, and the longest trial replay
 isolated('under a strict policy the page reproduces the native write counts, and Stop keeps partial results', async ({ page, watch }) => {
   watch.expects(/trusted-?types?/i);
   const experiment = await open(page, 'strict/example.html', { name: 'throughput', lang: 'zh', for: 'first', clients: '1', servers: '3', latency: '20' });
-  const { writesPerSecond } = await run(experiment, '运行');
+  const { writesPerSecond } = await run(experiment, zh('experiments.run'));
   // Five trials of ten seconds.
   expect(Object.values(writesPerSecond)).toEqual(native.writes.map((writes) => writes / 50));
-  await experiment.getByRole('button', { name: '看回放' }).click();
+  await experiment.getByRole('button', { name: zh('experiments.watch') }).click();
   await expect(page.locator('#first [data-server]')).toHaveCount(3);
 
-  await experiment.getByRole('slider', { name: '客户端数' }).press('End');
-  await experiment.getByRole('slider', { name: '网络延迟' }).press('Home');
-  await experiment.getByRole('button', { name: '运行' }).click();
-  await expect(experiment.locator('.chart')).toContainText('16 个客户端');
-  await experiment.getByRole('button', { name: '停止' }).click();
-  await expect(experiment.getByRole('status')).toContainText('已停止。不丢包时');
-  await experiment.getByRole('button', { name: '数据表' }).click();
+  await experiment.getByRole('slider', { name: zh('experiments.clients_label') }).press('End');
+  await experiment.getByRole('slider', { name: zh('experiments.latency_label') }).press('Home');
+  await experiment.getByRole('button', { name: zh('experiments.run') }).click();
+  await expect(experiment.locator('.chart')).toContainText(zh('throughput.clients', 16));
+  await experiment.getByRole('button', { name: zh('experiments.stop') }).click();
+  await expect(experiment.getByRole('status')).toContainText(zh('experiments.stopped', /.*\d/));
+  await experiment.getByRole('button', { name: zh('experiments.table') }).click();
   await expect(experiment.getByRole('columnheader')).toHaveCount(3);
   expect(await page.evaluate(() => window.results)).toEqual([]);
   const axe = new AxeBuilder({ page }).setLegacyMode().options({ resultTypes: ['violations'] });

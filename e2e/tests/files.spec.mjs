@@ -21,7 +21,7 @@ isolated('the page reads files as the command-line tools do', async ({ page }) =
   await playground.fromMenu(t('controls.other_language'));
   await expect(host.getByRole('button', { name: zh('controls.play') })).toBeVisible();
   await drop(page, 'Title: t\nlatency: 10');
-  await expect(host.getByRole('alert')).toContainText('第 2 行第 12 列：“10”后面缺少单位');
+  await expect(host.getByRole('alert')).toContainText(zh('mistakes.at_column', 2, 12, zh('mistakes.no_unit', '10')));
 
   const [gbk, long] = [[0xd1, 0xa1, 0xbe, 0xd9], '9f'.repeat(40)];
   await drop(page, 'Title: Like #example=tour\nAt 0 ms: time out S1\n  say: {"x":1} ', gbk, ` ${long}`);

@@ -7,7 +7,7 @@ import { extname } from 'node:path';
 import { test as base } from '@playwright/test';
 
 import { TYPES } from '../server.mjs';
-import { ANY, t } from '../texts.mjs';
+import { ANY, inOrder, t } from '../texts.mjs';
 import { expect, isolated, Playground } from './playground.mjs';
 
 const HASH = /(?<=[-?])[\da-f]{12,16}(?=\.\w|_bg\.wasm|")/g;
@@ -43,12 +43,12 @@ isolated('the button and `ready` both retry a failed load', async ({ page, watch
   await page.route('**/*.wasm', (route) => route.abort());
   await page.goto('example.html');
   const [first, second] = ['#first', '#second'].map((id) => new Playground(page.locator(id)));
-  await expect(first.host.getByRole('alert')).toContainText('could not be loaded');
+  await expect(first.host.getByRole('alert')).toContainText(t('loading.not_loaded'));
   const isReady = () => second.host.evaluate((element) => element.ready.then(() => true, () => false));
   expect(await isReady()).toBe(false);
   await page.unroute('**/*.wasm');
   await expect.poll(isReady).toBe(true);
-  await first.button('Try again').click();
+  await first.button(t('loading.try_again')).click();
   await first.button(t('controls.play')).click();
   await expect(first.host.locator('.headline')).toContainText(t('story.elected', ANY, ANY));
 });
@@ -125,8 +125,8 @@ test('a cached script whose files are gone offers a reload, which loads the new 
   site.publish();
   await site.open('figure.html');
   const first = new Playground(page.locator('#first'));
-  await expect(first.host.getByRole('alert')).toContainText('The playground has been updated.');
-  await first.button('Reload').click();
+  await expect(first.host.getByRole('alert')).toContainText(t('loading.outdated'));
+  await first.button(t('loading.reload')).click();
   await first.button(t('controls.play')).click();
   await expect(first.host.locator('.headline')).toContainText(t('story.elected', ANY, ANY));
 });
@@ -138,9 +138,9 @@ test('an open page survives a new build, and offers a reload when a file is miss
   site.publish();
   await playground.shape(3).click();
   await playground.button(t('examples.examples')).click();
-  await expect(playground.host.locator('.playground > .problem')).toContainText('The playground has been updated.');
+  await expect(playground.host.locator('.playground > .problem')).toContainText(t('problems.outdated'));
   await page.keyboard.press('Escape');
-  await Promise.all([page.waitForEvent('load'), playground.button('Reload').click()]);
+  await Promise.all([page.waitForEvent('load'), playground.button(t('problems.reload')).click()]);
   await expect(playground.label(3), 'the reload keeps the cluster').toContainText(t('ring.crashed'));
   await playground.button(t('examples.examples')).click();
   await expect(playground.host.locator('.examples')).toContainText('split vote');
@@ -150,12 +150,12 @@ test('an open experiment offers a reload when its program is gone', async ({ pag
   site.add('experiment.html', '<!doctype html><script type="module" src="experiments.js?v=1"></script><raft-experiment name="downtime"></raft-experiment>');
   await site.open('experiment.html');
   const button = (name) => page.getByRole('button', { name, exact: true });
-  await expect(button('Run')).toBeVisible();
+  await expect(button(t('experiments.run'))).toBeVisible();
   site.publish();
-  await button('Run').click();
-  await Promise.all([page.waitForEvent('load'), button('Reload').click()]);
-  await button('Run').click();
-  await expect(button('Clear')).toBeEnabled();
+  await button(t('experiments.run')).click();
+  await Promise.all([page.waitForEvent('load'), button(t('experiments.reload')).click()]);
+  await button(t('experiments.run')).click();
+  await expect(button(t('experiments.clear'))).toBeEnabled();
 });
 
 for (const name of ['index.html', 'embed.html', 'learn.html']) {
@@ -177,11 +177,11 @@ test('a configured folder from another build does not prompt a reload', async ({
   site.add('app/raft-playground.js', entry);
   site.add('app.html', '<meta name="raft-playground" content="/"><script src="app/raft-playground.js"></script><raft-playground></raft-playground>');
   await site.open('app.html');
-  await expect(page.getByRole('alert')).toContainText(/copy all of the playground files.*Try again/);
+  await expect(page.getByRole('alert')).toContainText(inOrder('copy all of the playground files', t('loading.try_again')));
 });
 
 test('a file that is missing in the current build is no reason to reload', async ({ page, site }) => {
   site.remove(/\.wasm$/);
   await site.open('example.html');
-  await expect(page.locator('#first').getByRole('alert')).toContainText(/could not be loaded.*Try again/);
+  await expect(page.locator('#first').getByRole('alert')).toContainText(inOrder(t('loading.not_loaded'), t('loading.try_again')));
 });

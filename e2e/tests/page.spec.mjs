@@ -86,14 +86,14 @@ isolated('a failed load shows an error, keeps the still picture and fires an eve
   });
   await page.route('**/*.wasm', (route) => route.fulfill({ status: 404, contentType: 'text/plain', body: 'not found' }));
   await page.goto('');
-  await expect(page.getByRole('alert')).toContainText('The playground could not be loaded.');
+  await expect(page.getByRole('alert')).toContainText(t('loading.not_loaded'));
   await expect(page.locator('svg.first-picture')).toBeVisible();
-  expect(await page.evaluate(() => globalThis.seen)).toContain('The playground could not be loaded.');
+  expect(await page.evaluate(() => globalThis.seen)).toContain(t('loading.not_loaded'));
   const refusal = page.locator('raft-playground').evaluate((element) => element.ready.catch((error) => error.name));
   expect(await refusal).toBe('Error');
   await expect(page.locator('.loading')).toBeHidden();
   await page.unroute('**/*.wasm');
-  await page.getByRole('button', { name: 'Try again' }).click();
+  await page.getByRole('button', { name: t('loading.try_again') }).click();
   await expect(page.locator('.ring')).toBeVisible();
 });
 

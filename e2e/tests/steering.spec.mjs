@@ -56,16 +56,16 @@ test('the text inside an element is its scenario', async ({ page }) => {
 test('a mistake in a scenario is shown', async ({ page }) => {
   const playground = await write(page, `${SCRIPT}<raft-playground scenario="title: T\nwhen somebody leads: crash them"></raft-playground>`);
   await playground.ready();
-  await expect(playground.host.getByRole('alert')).toContainText('line 2');
+  await expect(playground.host.getByRole('alert')).toContainText(t('mistakes.at_column', 2, ANY, ANY));
 });
 
 test('an example that fails to load shows an error and can be retried', async ({ page, watch }) => {
   watch.expects(/examples\.en-|ERR_FAILED/);
   await page.route('**/examples.en-*.js*', (route) => route.abort());
   const playground = await write(page, `${SCRIPT}<raft-playground example="split-vote&step=2"></raft-playground>`);
-  await playground.button('Try again').waitFor();
+  await playground.button(t('problems.try_again')).waitFor();
   await page.unroute('**/examples.en-*.js*');
-  await playground.button('Try again').click();
+  await playground.button(t('problems.try_again')).click();
   await expect(playground.host.locator('.example')).toContainText('Two votes each');
 });
 

@@ -40,10 +40,11 @@ journey('a teacher writes a puzzle, sets it as homework and grades it', async ({
   await editor.getByRole('textbox').press('ControlOrMeta+a');
   await teacher.paste(HEAD);
   await page.keyboard.type('when S1 has all matched:\nsay: S1 leads. Make S2 the leader, and keep y=5.\nsolution:\n+10 ms: time out S2; crsh S1');
-  await expect(status).toContainText(/Line 17.*did you mean "crash"/);
+  const mistake = inOrder(t('editor.in_line', 17, ANY), t('hints.did_you_mean', 'crash'));
+  await expect(status).toContainText(mistake);
   await stop('a mistake');
   await page.reload();
-  await expect(status, 'a reload keeps the draft').toContainText(/Line 17.*did you mean "crash"/);
+  await expect(status, 'a reload keeps the draft').toContainText(mistake);
   await status.getByRole('button').click();
   await page.keyboard.press('Shift+End');
   await page.keyboard.type('crash S1');

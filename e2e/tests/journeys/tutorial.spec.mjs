@@ -12,8 +12,8 @@ import { expect, Playground } from '../playground.mjs';
 import { journey } from './journey.mjs';
 
 const LANGUAGES = {
-  en: { file: 'learn.html', play: t('controls.play'), run: 'Run', shared: 'they share S2.', oneVote: startingWith(t('figure.one_vote')) },
-  zh: { file: 'learn.zh.html', play: zh('controls.play'), run: '运行', shared: '都包含 S2。', oneVote: startingWith(zh('figure.one_vote')) },
+  en: { file: 'learn.html', play: t('controls.play'), run: t('experiments.run'), shared: 'they share S2.', oneVote: startingWith(t('figure.one_vote')) },
+  zh: { file: 'learn.zh.html', play: zh('controls.play'), run: zh('experiments.run'), shared: '都包含 S2。', oneVote: startingWith(zh('figure.one_vote')) },
 };
 
 /**
