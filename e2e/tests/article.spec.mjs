@@ -2,6 +2,7 @@
 
 import { readdirSync } from 'node:fs';
 
+import { t } from '../texts.mjs';
 import { expect, frames, Playground, test } from './playground.mjs';
 
 /** The example page with its first playground running. */
@@ -37,14 +38,14 @@ test('the element is at most 600 px high and shows Play, the ring and the headli
   const area = await element.boundingBox();
   expect(area).toEqual(reserved);
   expect(area.height).toBeLessThanOrEqual(600);
-  for (const part of [first.button('Play'), first.shape(1), first.shape(3), first.writeButton(), first.host.locator('.headline')]) {
+  for (const part of [first.button(t('controls.play')), first.shape(1), first.shape(3), first.writeButton(), first.host.locator('.headline')]) {
     const box = await part.boundingBox();
     expect(box.y).toBeGreaterThanOrEqual(area.y);
     expect(box.y + box.height).toBeLessThanOrEqual(area.y + area.height);
   }
 });
 
-test('`show` selects the visible parts, even at run time @chromium', async ({ page }) => {
+test('`show` selects the visible parts, even at run time', async ({ page }) => {
   const first = await openFirst(page);
   const shown = async () => {
     const parts = ['.picture', '.logs', '.headline', '.story', '.verdict', '.lane-names', '.play', 'header'];
@@ -66,7 +67,7 @@ test('`show` selects the visible parts, even at run time @chromium', async ({ pa
   await expect.poll(shown).toEqual(['.picture', '.headline', '.play']);
 });
 
-test('the example is already open when `ready` resolves @chromium', async ({ page }) => {
+test('the example is already open when `ready` resolves', async ({ page }) => {
   await page.goto('example.html');
   const added = await add(page, { example: 'split-vote&step=2' });
   await added.ready();
@@ -74,7 +75,7 @@ test('the example is already open when `ready` resolves @chromium', async ({ pag
   await expect(added.host.locator('.progress .reached')).toHaveCount(2);
 });
 
-test('an off-screen element loads only when the reader scrolls near it or a script awaits `ready` @chromium', async ({ page }) => {
+test('an off-screen element loads only when the reader scrolls near it or a script awaits `ready`', async ({ page }) => {
   await openFirst(page);
   const far = await add(page, { seed: '7' }, 9_000);
   await frames(page, 30);
@@ -90,7 +91,7 @@ test('an off-screen element loads only when the reader scrolls near it or a scri
   expect(asked).toBe(5);
 });
 
-test('removed elements do not leak @chromium', async ({ page }) => {
+test('removed elements do not leak', async ({ page }) => {
   test.slow();
   await openFirst(page);
   const client = await page.context().newCDPSession(page);
@@ -129,7 +130,7 @@ test('removed elements do not leak @chromium', async ({ page }) => {
   expect(after.memory).toBe(before.memory);
 });
 
-test('a removed element resumes where it was when it is reinserted @chromium', async ({ page }) => {
+test('a removed element resumes where it was when it is reinserted', async ({ page }) => {
   const first = await openFirst(page);
   await first.call('seek', 1_000_000);
   await first.call('write', 'x', 'kept');
@@ -150,7 +151,7 @@ test('a removed element resumes where it was when it is reinserted @chromium', a
   expect(back.servers.map(({ log }) => log.length)).toEqual(shown.servers.map(({ log }) => log.length));
 });
 
-test('properties set before the script loads apply, and clearing one restores its default @chromium', async ({ page, watch }) => {
+test('properties set before the script loads apply, and clearing one restores its default', async ({ page, watch }) => {
   watch.expects(/Did you mean/);
   const warnings = [];
   page.on('console', (message) => message.type() === 'warning' && warnings.push(message.text()));
@@ -181,7 +182,7 @@ test('properties set before the script loads apply, and clearing one restores it
   expect((await added.snapshot()).slowdown).toBe(25);
 });
 
-test('a failed download is reported once, and tried again in a new place', async ({ page, watch }) => {
+test('a failed download is reported once, and tried again in a new place @firefox', async ({ page, watch }) => {
   watch.expects(/ERR_FAILED|failed: |Loading failed|NS_ERROR/);
   const scripts = /\/(bindings-\w+|folder)\.js/;
   await page.route(scripts, (route) => route.abort());
@@ -200,7 +201,7 @@ test('a failed download is reported once, and tried again in a new place', async
     return told;
   });
   expect(told).toBe(1);
-  await expect(host.getByRole('alert')).toContainText('could not be loaded');
+  await expect(host.getByRole('alert')).toContainText(t('loading.not_loaded'));
   await page.unroute(scripts);
   await host.evaluate((element) => document.querySelector('main').prepend(element));
   await new Playground(host).ready();
@@ -221,7 +222,7 @@ test('it follows the theme of the page', async ({ page }) => {
   await expect(scheme).toHaveCSS('color-scheme', 'light');
 });
 
-test('Tab skips over the element, and Enter moves the focus into it @chromium', async ({ page }) => {
+test('Tab skips over the element, and Enter moves the focus into it', async ({ page }) => {
   const first = await openFirst(page);
   await new Playground(page.locator('#second')).ready();
   await page.evaluate(() => {
@@ -242,14 +243,14 @@ test('Tab skips over the element, and Enter moves the focus into it @chromium', 
   expect(await focused()).toBe('first');
 });
 
-test('methods partition, heal, step, reset, and export a link and an SVG @chromium', async ({ page }) => {
+test('methods partition, heal, step, reset, and export a link and an SVG', async ({ page }) => {
   const first = await openFirst(page);
   const beginning = await first.snapshot();
   await first.call('seek', 1_000_000);
   await first.call('partition', [[1, 2], [3, 4, 5]]);
-  await expect(first.button('Heal')).toBeVisible();
+  await expect(first.button(t('cluster.heal'))).toBeVisible();
   await first.call('heal');
-  await expect(first.button('Heal')).toBeHidden();
+  await expect(first.button(t('cluster.heal'))).toBeHidden();
   const { nowUs } = await first.snapshot();
   await first.call('step');
   await expect.poll(async () => (await first.snapshot()).nowUs).toBeGreaterThan(nowUs);
@@ -261,7 +262,7 @@ test('methods partition, heal, step, reset, and export a link and an SVG @chromi
   await expect.poll(async () => (await first.snapshot()).nowUs).toBeGreaterThan(nowUs);
 });
 
-test('a `readonly` element does not let the reader change the cluster @chromium', async ({ page }) => {
+test('a `readonly` element does not let the reader change the cluster', async ({ page }) => {
   const first = await openFirst(page);
   await first.host.evaluate((element) => (element.readOnly = true));
   await expect(first.writeButton()).toBeHidden();
@@ -271,19 +272,19 @@ test('a `readonly` element does not let the reader change the cluster @chromium'
   expect((await first.snapshot()).servers).toEqual(servers);
 });
 
-test('a `readonly` element with all parts shown does not let the reader start a new cluster @chromium', async ({ page }) => {
+test('a `readonly` element with all parts shown does not let the reader start a new cluster', async ({ page }) => {
   await openFirst(page);
   const whole = await add(page, { seed: '7', show: 'all', readonly: '' });
   await whole.ready();
   await whole.chooseServers(7);
-  await whole.button('Cluster').click();
-  await whole.button('More').click();
-  await whole.host.getByRole('button', { name: 'New cluster' }).click();
+  await whole.button(t('cluster.settings')).click();
+  await whole.button(t('controls.more')).click();
+  await whole.host.getByRole('button', { name: t('controls.new_cluster') }).click();
   const { seed, servers } = await whole.snapshot();
   expect({ seed, servers: servers.length }).toEqual({ seed: '7', servers: 5 });
 });
 
-test('an iframe takes its options from the URL and reports its height, even when sandboxed', async ({ page }) => {
+test('an iframe takes its options from the URL and reports its height, even when sandboxed @firefox', async ({ page }) => {
   await page.goto('example.html');
   const height = await page.evaluate(async () => {
     const frame = document.createElement('iframe');

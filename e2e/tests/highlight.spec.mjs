@@ -1,8 +1,9 @@
 // An author points at servers and entries with the `highlight` attribute or command.
 
+import { ANY, t } from '../texts.mjs';
 import { expect, Playground, test } from './playground.mjs';
 
-test('the attribute and the command highlight servers, indexes and entries @chromium', async ({ page }) => {
+test('the attribute and the command highlight servers, indexes and entries', async ({ page }) => {
   const body = `<!doctype html><html lang="en"><meta charset="utf-8"><link rel="icon" href="icon.svg">
     <script type="module" src="raft-playground.js"></script>
     <raft-playground show="ring logs" seed="7" at="1s" highlight="S2, S3 index 1"></raft-playground>`;
@@ -32,5 +33,5 @@ test('the attribute and the command highlight servers, indexes and entries @chro
   await expectAttribute();
 
   await playground.set('highlight', 'the moon');
-  await expect(playground.host.getByRole('alert')).toContainText('“the moon” cannot be highlighted.');
+  await expect(playground.host.getByRole('alert')).toContainText(t('problems.bad_highlight', 'the moon', ANY));
 });

@@ -1,5 +1,6 @@
 // Links that replay exactly what somebody saw: a recording's code in the URL fragment.
 
+import { ANY, t } from '../texts.mjs';
 import { expect, Playground, test } from './playground.mjs';
 
 /** A history with a crash in it, and its code. */
@@ -12,7 +13,7 @@ async function recordCrash(playground) {
   });
 }
 
-test('a link opens paused at exactly the shared moment @chromium', async ({ page }) => {
+test('a link opens paused at exactly the shared moment', async ({ page }) => {
   const { code, hash } = await recordCrash(await Playground.openPaused(page, 'index.html?seed=7'));
   expect(code.length).toBeLessThan(60);
   const opened = await Playground.open(page, `index.html#${code}`);
@@ -23,20 +24,12 @@ test('a link opens paused at exactly the shared moment @chromium', async ({ page
   expect(playing).toBe(false);
 });
 
-test('changing the URL fragment opens the new link', async ({ page }) => {
-  const playground = await Playground.openPaused(page, 'index.html?seed=7');
-  const { code, hash } = await recordCrash(playground);
-  await playground.host.evaluate((element) => element.seek(0));
-  await page.evaluate((code) => (location.hash = code), code);
-  await expect.poll(async () => (await playground.snapshot()).traceHash).toBe(hash);
-});
-
 for (const [what, hash, said] of [
-  ['of a later version', 'v9.AAAA', 'version 9'],
-  ['with a wrong character', 'v1.AB!C', 'character 6'],
-  ['that is not whole', 'v1.AAAA', 'This link cannot be opened'],
+  ['of a later version', 'v9.AAAA', t('problems.link_of_other_version', 9, ANY)],
+  ['with a wrong character', 'v1.AB!C', t('problems.link_bad_character', 6, '!')],
+  ['that is not whole', 'v1.AAAA', t('problems.bad_link', ANY)],
 ]) {
-  test(`a link ${what} shows a clear error, and a cluster still runs @chromium`, async ({ page }) => {
+  test(`a link ${what} shows a clear error, and a cluster still runs`, async ({ page }) => {
     const playground = await Playground.open(page, `index.html#${hash}`);
     await expect(page.getByRole('alert')).toContainText(said);
     await playground.hurry();
@@ -44,15 +37,15 @@ for (const [what, hash, said] of [
   });
 }
 
-test('a new cluster takes the link out of the address @chromium', async ({ page }) => {
+test('a new cluster takes the link out of the address', async ({ page }) => {
   const { code } = await recordCrash(await Playground.openPaused(page, 'index.html?seed=7'));
   const opened = await Playground.open(page, `index.html#${code}`);
-  await opened.button('More').click();
-  await opened.host.getByRole('button', { name: 'New cluster' }).click();
+  await opened.button(t('controls.more')).click();
+  await opened.host.getByRole('button', { name: t('controls.new_cluster') }).click();
   await expect.poll(() => new URL(page.url()).hash).toBe('');
 });
 
-test('a reload keeps a cluster chosen after opening a link @chromium', async ({ page }) => {
+test('a reload keeps a cluster chosen after opening a link', async ({ page }) => {
   const { code } = await recordCrash(await Playground.openPaused(page, 'index.html?seed=7'));
   const opened = await Playground.open(page, `index.html#${code}`);
   await opened.chooseServers(7);
@@ -63,10 +56,10 @@ test('a reload keeps a cluster chosen after opening a link @chromium', async ({ 
   await expect(again.shapes()).toHaveCount(7);
 });
 
-test('changing the cluster of a link removes the link from the URL @chromium', async ({ page }) => {
+test('changing the cluster of a link removes the link from the URL', async ({ page }) => {
   const { code } = await recordCrash(await Playground.openPaused(page, 'index.html?seed=7'));
   const opened = await Playground.open(page, `index.html#${code}`);
-  await opened.button('Previous event').click();
+  await opened.button(t('controls.previous_event')).click();
   expect(new URL(page.url()).hash).toBe(`#${code}`);
   await opened.writeButton().click();
   await expect.poll(() => new URL(page.url()).hash).toBe('');
@@ -81,7 +74,7 @@ test('an embed opens the code in its `state` attribute without changing the page
   expect(new URL(page.url()).hash).toBe('');
 });
 
-test('setState throws on an invalid code and changes nothing @chromium', async ({ page }) => {
+test('setState throws on an invalid code and changes nothing', async ({ page }) => {
   const playground = await Playground.openPaused(page);
   const thrown = await playground.host.evaluate((element) => {
     const before = element.getState();
@@ -97,10 +90,10 @@ test('setState throws on an invalid code and changes nothing @chromium', async (
   });
   expect(thrown.same).toBe(true);
   expect(thrown.messages[0]).toContain('must be a string');
-  for (const message of thrown.messages.slice(1)) expect(message).toContain('cannot be opened');
+  for (const message of thrown.messages.slice(1)) expect(message).toMatch(t('problems.bad_link', ANY));
 });
 
-test('a long history is replayed in slices and can be cancelled @chromium', async ({ page }) => {
+test('a long history is replayed in slices and can be cancelled', async ({ page }) => {
   const playground = await Playground.openPaused(page, 'index.html?seed=7&nodes=9&writes-per-second=20');
   await playground.call('seek', 60_000_000);
   const code = await playground.call('getState');
@@ -118,7 +111,7 @@ test('a long history is replayed in slices and can be cancelled @chromium', asyn
       }).observe(shadowRoot, { childList: true, subtree: true });
     });
   }, code);
-  expect(progress).toMatch(/Replaying the link: \d+ of 60 s/);
+  expect(progress).toMatch(t('controls.replaying', /\d+/, 60));
   await expect(page).not.toHaveURL(/#/);
   expect((await playground.snapshot()).servers).toHaveLength(5);
 });

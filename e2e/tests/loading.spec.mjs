@@ -7,14 +7,15 @@ import { extname } from 'node:path';
 import { test as base } from '@playwright/test';
 
 import { TYPES } from '../server.mjs';
+import { ANY, inOrder, t } from '../texts.mjs';
 import { expect, isolated, Playground } from './playground.mjs';
 
 const HASH = /(?<=[-?])[\da-f]{12,16}(?=\.\w|_bg\.wasm|")/g;
 
-isolated('a first visit requests each required file once, and nothing else', async ({ page, watch }) => {
+isolated('a first visit requests each required file once, and nothing else @firefox', async ({ page, watch }) => {
   const playground = await Playground.open(page, '');
   await playground.shape(3).click();
-  await expect(playground.label(3)).toContainText('crashed');
+  await expect(playground.label(3)).toContainText(t('ring.crashed'));
   const files = watch.requests.map((address) => new URL(address).pathname.slice(1).replace(HASH, '#'));
   expect(files.filter((name) => !/^(icon|canvas-worker)/.test(name)).sort()).toEqual(
     ['', 'bindings-#.js', 'folder.js', 'page-#.css', 'raft-playground.js', 'styles-#.js', 'texts.en-#.js', 'web-#_bg.wasm'],
@@ -30,7 +31,7 @@ isolated('a script that only listens receives `raft-ready` and `raft-change`', a
   await expect.poll(() => page.evaluate(() => [globalThis['raft-ready'], globalThis['raft-change']])).toEqual([5, 5]);
 });
 
-isolated('in an article, “Full page” works on the first click @chromium', async ({ page }) => {
+isolated('in an article, “Full page” works on the first click', async ({ page }) => {
   await page.goto('example.html');
   const full = page.waitForEvent('popup');
   await page.locator('#first .full').click();
@@ -42,17 +43,17 @@ isolated('the button and `ready` both retry a failed load', async ({ page, watch
   await page.route('**/*.wasm', (route) => route.abort());
   await page.goto('example.html');
   const [first, second] = ['#first', '#second'].map((id) => new Playground(page.locator(id)));
-  await expect(first.host.getByRole('alert')).toContainText('could not be loaded');
+  await expect(first.host.getByRole('alert')).toContainText(t('loading.not_loaded'));
   const isReady = () => second.host.evaluate((element) => element.ready.then(() => true, () => false));
   expect(await isReady()).toBe(false);
   await page.unroute('**/*.wasm');
   await expect.poll(isReady).toBe(true);
-  await first.button('Try again').click();
-  await first.button('Play').click();
-  await expect(first.host.locator('.headline')).toContainText(/S\d is the leader/);
+  await first.button(t('loading.try_again')).click();
+  await first.button(t('controls.play')).click();
+  await expect(first.host.locator('.headline')).toContainText(t('story.elected', ANY, ANY));
 });
 
-isolated('an example link hides the cluster until the example has loaded @chromium', async ({ page }) => {
+isolated('an example link hides the cluster until the example has loaded', async ({ page }) => {
   let letGo;
   const held = new Promise((resolve) => (letGo = resolve));
   await page.route('**/examples.en-*.js', (route) => held.then(() => route.continue()));
@@ -63,7 +64,7 @@ isolated('an example link hides the cluster until the example has loaded @chromi
   await expect(page.locator('.example')).toBeVisible();
 });
 
-isolated('a lesson opens from a link that is pasted while the program loads @chromium', async ({ page }) => {
+isolated('a lesson opens from a link that is pasted while the program loads', async ({ page }) => {
   const formats = JSON.parse(readFileSync(new URL('../../crates/raft-playground/tests/formats.json', import.meta.url), 'utf8'));
   let letGo;
   const held = new Promise((resolve) => (letGo = resolve));
@@ -74,20 +75,20 @@ isolated('a lesson opens from a link that is pasted while the program loads @chr
   await expect(page.locator('.lesson h2')).toBeVisible();
 });
 
-isolated('a damaged file of examples is reported @chromium', async ({ page }) => {
+isolated('a damaged file of examples is reported', async ({ page }) => {
   await page.route('**/examples.en-*.js', (route) => route.fulfill({ contentType: 'text/javascript', body: 'export default { chapters: 7 };' }));
   await page.goto('index.html?seed=7');
-  await page.getByRole('button', { name: 'Examples' }).click();
-  await expect(page.locator('.examples').getByRole('alert')).toHaveText('The examples could not be loaded.');
+  await page.getByRole('button', { name: t('examples.examples') }).click();
+  await expect(page.locator('.examples').getByRole('alert')).toHaveText(t('problems.examples_not_loaded'));
 });
 
-isolated('a language that failed to load can be tried again, and its error goes away @chromium', async ({ page, watch }) => {
+isolated('a language that failed to load can be tried again, and its error goes away', async ({ page, watch }) => {
   watch.expects(/ERR_FAILED|failed: /);
   await page.route('**/texts.zh-*', (route) => route.abort(), { times: 1 });
   const playground = await Playground.open(page);
-  await playground.button('中文').click();
-  await expect(page.getByRole('alert')).toContainText('could not be loaded');
-  await playground.button('中文').click();
+  await playground.button(t('controls.other_language')).click();
+  await expect(page.getByRole('alert')).toContainText(t('problems.language_not_loaded'));
+  await playground.button(t('controls.other_language')).click();
   await expect(playground.host.locator('.playground')).toHaveAttribute('lang', 'zh-CN');
   await expect(page.getByRole('alert')).toHaveCount(0);
 });
@@ -116,7 +117,7 @@ const test = base.extend({
   },
 });
 
-test('a cached script whose files are gone offers a reload, which loads the new build', async ({ page, site }) => {
+test('a cached script whose files are gone offers a reload, which loads the new build @firefox', async ({ page, site }) => {
   site.add('plain.html', '<!doctype html><script type="module" src="raft-playground.js?v=1"></script>');
   site.add('figure.html', '<!doctype html><script type="module" src="raft-playground.js?v=1"></script><raft-playground id="first"></raft-playground>');
   await site.open('plain.html');
@@ -124,41 +125,41 @@ test('a cached script whose files are gone offers a reload, which loads the new 
   site.publish();
   await site.open('figure.html');
   const first = new Playground(page.locator('#first'));
-  await expect(first.host.getByRole('alert')).toContainText('The playground has been updated.');
-  await first.button('Reload').click();
-  await first.button('Play').click();
-  await expect(first.host.locator('.headline')).toContainText(/S\d is the leader/);
+  await expect(first.host.getByRole('alert')).toContainText(t('loading.outdated'));
+  await first.button(t('loading.reload')).click();
+  await first.button(t('controls.play')).click();
+  await expect(first.host.locator('.headline')).toContainText(t('story.elected', ANY, ANY));
 });
 
 test('an open page survives a new build, and offers a reload when a file is missing', async ({ page, site }) => {
   await site.open('index.html?seed=7');
   const playground = new Playground(page.locator('raft-playground'));
-  await playground.button('Pause').click();
+  await playground.button(t('controls.pause')).click();
   site.publish();
   await playground.shape(3).click();
-  await playground.button('Examples').click();
-  await expect(playground.host.locator('.playground > .problem')).toContainText('The playground has been updated.');
+  await playground.button(t('examples.examples')).click();
+  await expect(playground.host.locator('.playground > .problem')).toContainText(t('problems.outdated'));
   await page.keyboard.press('Escape');
-  await Promise.all([page.waitForEvent('load'), playground.button('Reload').click()]);
-  await expect(playground.label(3), 'the reload keeps the cluster').toContainText('crashed');
-  await playground.button('Examples').click();
+  await Promise.all([page.waitForEvent('load'), playground.button(t('problems.reload')).click()]);
+  await expect(playground.label(3), 'the reload keeps the cluster').toContainText(t('ring.crashed'));
+  await playground.button(t('examples.examples')).click();
   await expect(playground.host.locator('.examples')).toContainText('split vote');
 });
 
-test('an open experiment offers a reload when its program is gone @chromium', async ({ page, site }) => {
+test('an open experiment offers a reload when its program is gone', async ({ page, site }) => {
   site.add('experiment.html', '<!doctype html><script type="module" src="experiments.js?v=1"></script><raft-experiment name="downtime"></raft-experiment>');
   await site.open('experiment.html');
   const button = (name) => page.getByRole('button', { name, exact: true });
-  await expect(button('Run')).toBeVisible();
+  await expect(button(t('experiments.run'))).toBeVisible();
   site.publish();
-  await button('Run').click();
-  await Promise.all([page.waitForEvent('load'), button('Reload').click()]);
-  await button('Run').click();
-  await expect(button('Clear')).toBeEnabled();
+  await button(t('experiments.run')).click();
+  await Promise.all([page.waitForEvent('load'), button(t('experiments.reload')).click()]);
+  await button(t('experiments.run')).click();
+  await expect(button(t('experiments.clear'))).toBeEnabled();
 });
 
 for (const name of ['index.html', 'embed.html', 'learn.html']) {
-  test(`${name} uses no cached files from the previous build @chromium`, async ({ page, site }) => {
+  test(`${name} uses no cached files from the previous build`, async ({ page, site }) => {
     const hashesOfAVisit = async () => {
       await site.open(name);
       await new Playground(page.locator('raft-playground').first()).ready();
@@ -170,17 +171,17 @@ for (const name of ['index.html', 'embed.html', 'learn.html']) {
   });
 }
 
-test('a configured folder from another build does not prompt a reload @chromium', async ({ page, site }) => {
+test('a configured folder from another build does not prompt a reload', async ({ page, site }) => {
   const entry = site.read('raft-playground.js');
   site.publish();
   site.add('app/raft-playground.js', entry);
   site.add('app.html', '<meta name="raft-playground" content="/"><script src="app/raft-playground.js"></script><raft-playground></raft-playground>');
   await site.open('app.html');
-  await expect(page.getByRole('alert')).toContainText(/copy all of the playground files.*Try again/);
+  await expect(page.getByRole('alert')).toContainText(inOrder('copy all of the playground files', t('loading.try_again')));
 });
 
-test('a file that is missing in the current build is no reason to reload @chromium', async ({ page, site }) => {
+test('a file that is missing in the current build is no reason to reload', async ({ page, site }) => {
   site.remove(/\.wasm$/);
   await site.open('example.html');
-  await expect(page.locator('#first').getByRole('alert')).toContainText(/could not be loaded.*Try again/);
+  await expect(page.locator('#first').getByRole('alert')).toContainText(inOrder(t('loading.not_loaded'), t('loading.try_again')));
 });

@@ -1,5 +1,6 @@
 // An article's text controls its playgrounds and reflects their state.
 
+import { ANY, t, zh } from '../texts.mjs';
 import { expect, Playground, test } from './playground.mjs';
 import { timersIn } from './timers.mjs';
 
@@ -22,7 +23,7 @@ async function write(page, html, headers = {}) {
 const SCRIPT = '<script type="module" src="raft-playground.js"></script>';
 const roles = async (playground) => (await playground.snapshot()).servers.map(({ role }) => role);
 
-test('command buttons and links need no script, and a live sentence stays up to date', async ({ page }) => {
+test('command buttons and links need no script, and a live sentence stays up to date @firefox', async ({ page }) => {
   const one = await open(page, 'one', 'strict/');
   const { leader, nowUs } = await one.snapshot();
   expect(nowUs).toBe(400_000);
@@ -41,8 +42,9 @@ test('command buttons and links need no script, and a live sentence stays up to 
   await expect(sentence).toContainText('there is no leader');
 });
 
-test('the text inside an element is its scenario @chromium', async ({ page }) => {
+test('the text inside an element is its scenario', async ({ page }) => {
   const three = await open(page, 'three');
+  await three.hurry();
   await page.getByRole('link', { name: 'Start again' }).click();
   await expect(three.host.locator('.example')).toContainText('S1 is cut off and is the only server with x=1');
   expect((await three.snapshot()).cut).toHaveLength(8);
@@ -51,30 +53,30 @@ test('the text inside an element is its scenario @chromium', async ({ page }) =>
   await expect.poll(async () => (await roles(three))[0]).toBe('follower');
 });
 
-test('a mistake in a scenario is shown @chromium', async ({ page }) => {
+test('a mistake in a scenario is shown', async ({ page }) => {
   const playground = await write(page, `${SCRIPT}<raft-playground scenario="title: T\nwhen somebody leads: crash them"></raft-playground>`);
   await playground.ready();
-  await expect(playground.host.getByRole('alert')).toContainText('line 2');
+  await expect(playground.host.getByRole('alert')).toContainText(t('mistakes.at_column', 2, ANY, ANY));
 });
 
-test('an example that fails to load shows an error and can be retried @chromium', async ({ page, watch }) => {
+test('an example that fails to load shows an error and can be retried', async ({ page, watch }) => {
   watch.expects(/examples\.en-|ERR_FAILED/);
   await page.route('**/examples.en-*.js*', (route) => route.abort());
   const playground = await write(page, `${SCRIPT}<raft-playground example="split-vote&step=2"></raft-playground>`);
-  await playground.button('Try again').waitFor();
+  await playground.button(t('problems.try_again')).waitFor();
   await page.unroute('**/examples.en-*.js*');
-  await playground.button('Try again').click();
+  await playground.button(t('problems.try_again')).click();
   await expect(playground.host.locator('.example')).toContainText('Two votes each');
 });
 
-test('a failed command explains why @chromium', async ({ page }) => {
+test('a failed command explains why', async ({ page }) => {
   const one = await open(page);
   for (const [words, problem] of [
-    ['--explode', '“--explode” is unknown'],
-    ['--crash=9', '“--crash=9”'],
-    ['--crash', '“--crash”'],
-    ['--seek=soon --isolate-leader', 'is not a valid time'],
-    ['--crash=1,2,3,4,5 --crash-leader', 'There is no leader'],
+    ['--explode', t('problems.bad_command', '--explode', ANY)],
+    ['--crash=9', t('problems.bad_command', '--crash=9', ANY)],
+    ['--crash', t('problems.bad_command', '--crash', ANY)],
+    ['--seek=soon --isolate-leader', t('problems.bad_at', ANY)],
+    ['--crash=1,2,3,4,5 --crash-leader', t('problems.no_leader')],
   ]) {
     await expect(one.call('command', words)).rejects.toThrow();
     await expect(one.host.getByRole('alert')).toContainText(problem);
@@ -85,7 +87,7 @@ test('a failed command explains why @chromium', async ({ page }) => {
   expect((await one.snapshot()).cut).toHaveLength(8);
 });
 
-test('every kind of change fires an event @chromium', async ({ page }) => {
+test('every kind of change fires an event', async ({ page }) => {
   const one = await open(page);
   await one.host.evaluate((element) => element.addEventListener('raft-change', ({ detail }) => (globalThis.kinds ??= []).push(detail.kind)));
   const hears = async (kind, ...call) => {
@@ -102,7 +104,7 @@ test('every kind of change fires an event @chromium', async ({ page }) => {
   await hears('crashed', 'command', '--reset --seek=1s --crash=1');
 });
 
-test('setting the same example again reopens it, and play() works off screen @chromium', async ({ page }) => {
+test('setting the same example again reopens it, and play() works off screen', async ({ page }) => {
   const two = await write(page, `${SCRIPT}<div style="height: 5000px"></div><raft-playground example="split-vote&step=2" speed="1"></raft-playground>`);
   await two.ready();
   const step = async () => (await two.snapshot()).example.step;
@@ -122,7 +124,7 @@ test('the page keeps scrolling at the end of a list', async ({ page }) => {
   }).toBeGreaterThan(300);
 });
 
-test('a page can control an iframe that allows its origin @chromium', async ({ page, watch, baseURL }) => {
+test('a page can control an iframe that allows its origin', async ({ page, watch, baseURL }) => {
   watch.expects(/left the origin|is not allowed to control/);
   const { origin, port } = new URL(baseURL);
   // A page that the test itself fulfils may not frame another origin on this machine.
@@ -134,7 +136,7 @@ test('a page can control an iframe that allows its origin @chromium', async ({ p
     <iframe id="allowed" src="http://localhost:${port}/embed.html?seed=7&origin=${origin}"></iframe>
     <iframe id="other" src="http://localhost:${port}/embed.html?seed=7"></iframe>`);
   await page.getByRole('button', { name: 'Crash' }).click();
-  await page.frameLocator('#near').getByRole('button', { name: /S2, crashed/ }).waitFor();
+  await page.frameLocator('#near').getByRole('button', { name: `S2, ${t('ring.crashed')}` }).waitFor();
   const results = await page.evaluate(async () => {
     const { connect } = await import('./frame.js');
     const [allowed, other] = ['#allowed', '#other'].map((id) => connect(document.querySelector(id)));
@@ -152,7 +154,7 @@ test('a page can control an iframe that allows its origin @chromium', async ({ p
   ]);
 });
 
-test('a meta tag sets where the files are, and a missing file is named in the error @chromium', async ({ page, watch }) => {
+test('a meta tag sets where the files are, and a missing file is named in the error', async ({ page, watch }) => {
   watch.expects(/404|net::ERR_ABORTED/);
   const lost = await write(page, `<meta name="raft-playground" content="/nowhere">${SCRIPT}<raft-playground></raft-playground>`);
   await expect(lost.host.getByRole('alert')).toContainText(/nowhere.*\.(js|wasm) could not be loaded.*copy all of the playground files/);
@@ -163,23 +165,23 @@ test('a meta tag sets where the files are, and a missing file is named in the er
   expect(watch.requests.filter((address) => /(?<!strict|nowhere)\/[\w-]+\.wasm$/.test(address))).toEqual([]);
 });
 
-test('`show="all"` in an article offers examples and includes the language when sharing @chromium', async ({ page }) => {
+test('`show="all"` in an article offers examples and includes the language when sharing', async ({ page }) => {
   const all = await write(page, `${SCRIPT}<div dir="rtl" lang="zh"><raft-playground show="all"></raft-playground></div>`);
   await all.ready();
   await expect(all.clock()).toHaveCSS('direction', 'ltr');
   await page.evaluate(() => (navigator.clipboard.writeText = async (text) => void (globalThis.copied = text)));
-  await all.button('分享').click();
-  for (const [item, code] of [[/复制元素/, 'lang="zh-CN"'], [/复制 iframe/, 'embed.html?lang=zh-CN#v1.']]) {
+  await all.button(zh('share.share')).click();
+  for (const [item, code] of [[zh('share.element'), 'lang="zh-CN"'], [zh('share.frame'), 'embed.html?lang=zh-CN#v1.']]) {
     await all.host.getByRole('button', { name: item }).click();
     await expect.poll(() => page.evaluate(() => globalThis.copied)).toContain(code);
   }
-  await all.button('示例').click();
+  await all.button(zh('examples.examples')).click();
   await all.host.locator('#examples summary').last().click();
   await all.host.locator('#examples [popovertargetaction=hide]:visible').first().click();
   await expect(all.host.locator('.example')).toBeVisible();
 });
 
-test('the SVG export is vector-only with no clipped text, and a policy that blocks PNG is reported @chromium', async ({ page, watch }) => {
+test('the SVG export is vector-only with no clipped text, and a policy that blocks PNG is reported', async ({ page, watch }) => {
   watch.expects(/img-src|failed: (blob|data):/);
   const headers = { 'content-security-policy': "img-src 'self'" };
   const all = await write(page, `${SCRIPT}<raft-playground show="all" seed="7" at="520 ms" style="width: 800px"></raft-playground>`, headers);
@@ -194,7 +196,7 @@ test('the SVG export is vector-only with no clipped text, and a policy that bloc
   });
   expect(outside).toEqual([0, 0]);
   expect(timersIn(await all.call('toSVG'))).toHaveLength(5);
-  await all.button('Share').click();
-  await all.host.getByRole('button', { name: /Save as PNG/ }).click();
-  await expect(all.host.getByRole('alert')).toContainText('img-src data:');
+  await all.button(t('share.share')).click();
+  await all.host.getByRole('button', { name: t('share.png') }).click();
+  await expect(all.host.getByRole('alert')).toContainText(t('problems.no_png', 'img-src data:'));
 });

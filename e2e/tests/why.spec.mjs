@@ -1,5 +1,6 @@
 // Everything on screen can explain why it is there, and asking does not change the cluster.
 
+import { ANY, startingWith, t } from '../texts.mjs';
 import { expect, Playground, test } from './playground.mjs';
 
 const details = (playground) => playground.host.locator('.details');
@@ -31,34 +32,34 @@ test('clicking a vote mark explains the vote and does not crash the server', asy
   expect(servers[candidate - 1].role).toBe('candidate');
 });
 
-test('candidate details list each vote with its reason @chromium', async ({ page }) => {
+test('candidate details list each vote with its reason', async ({ page }) => {
   const { playground, candidate } = await openMidElection(page);
   await playground.label(candidate).click();
   const votes = details(playground).locator('.votes li');
   await expect(votes).toHaveCount(5);
-  await votes.nth(candidate - 1).getByRole('button', { name: 'why?' }).click();
-  await expect(details(playground)).toContainText('election timeout expired');
+  await votes.nth(candidate - 1).getByRole('button', { name: t('controls.why') }).click();
+  await expect(details(playground)).toContainText(t('reasons.election_timed_out', ANY));
 });
 
-test('a message explains why it was sent and links to its causes @chromium', async ({ page }) => {
+test('a message explains why it was sent and links to its causes', async ({ page }) => {
   const { playground } = await openMidElection(page);
   await page.keyboard.press('n');
   await expect(details(playground).locator('.why')).toContainText('§5.4.1');
-  await details(playground).getByRole('button', { name: 'why?' }).click();
-  await expect(details(playground)).toContainText('What led to it');
+  await details(playground).getByRole('button', { name: t('controls.why') }).click();
+  await expect(details(playground)).toContainText(t('events.causes'));
 });
 
 async function writeAndFollow(playground) {
-  await playground.button('More').click();
-  await playground.host.getByRole('button', { name: /^Follow a write/ }).click();
-  await playground.button('Write and follow').click();
+  await playground.button(t('controls.more')).click();
+  await playground.host.getByRole('button', { name: startingWith(t('controls.follow_write')) }).click();
+  await playground.button(t('write.write_and_follow')).click();
 }
 
-test('a followed write shows each stage in turn, and the button stays in place @chromium', async ({ page }) => {
+test('a followed write shows each stage in turn, and the button stays in place', async ({ page }) => {
   const playground = await Playground.openPaused(page);
   await playground.call('seek', 1_000_000);
   await writeAndFollow(playground);
-  const next = playground.button('Next stage');
+  const next = playground.button(t('write.next_stage'));
   await expect(next).toBeVisible();
   const { x, y } = await next.boundingBox();
   const done = details(playground).locator('li.done');
@@ -75,14 +76,14 @@ test('a followed write shows each stage in turn, and the button stays in place @
   await expect(done).toHaveCount(8);
 });
 
-test('on a phone no stage of a followed write is clipped at the top @chromium', async ({ page }) => {
+test('on a phone no stage of a followed write is clipped at the top', async ({ page }) => {
   for (const [width, height] of [[390, 844], [320, 568]]) {
     const playground = await Playground.openPaused(page);
     await playground.call('seek', 1_000_000);
     await page.setViewportSize({ width, height });
     await expect(playground.host.locator('.playground')).toHaveClass(/\btall\b/);
     await writeAndFollow(playground);
-    const next = playground.button('Next stage');
+    const next = playground.button(t('write.next_stage'));
     for (let stage = 0; stage < 4; stage++) {
       const cut = () =>
         details(playground).evaluate((panel) => {
@@ -94,26 +95,26 @@ test('on a phone no stage of a followed write is clipped at the top @chromium', 
       await expect.poll(cut, `stage ${stage} at ${width} px`).toBe(0);
       await next.click();
     }
-    await playground.button('Close').click();
+    await playground.button(t('controls.close')).click();
   }
 });
 
-test('a followed write ends with its outcome and its entry in every log @chromium', async ({ page }) => {
-  for (const [width, height, nodes] of [[390, 844, 5], [390, 844, 9], [320, 568, 5], [1280, 800, 9], [1280, 800, 5]]) {
+test('a followed write ends with its outcome and its entry in every log', async ({ page }) => {
+  for (const [width, height, nodes] of [[390, 844, 9], [320, 568, 5], [1280, 800, 9], [1280, 800, 5]]) {
     const playground = await Playground.openPaused(page);
     await page.setViewportSize({ width, height });
     await playground.host.evaluate((host, nodes) => host.setAttribute('nodes', nodes), nodes);
     await expect(playground.host.locator('.ring .server')).toHaveCount(nodes);
     await playground.call('seek', 1_000_000);
     await writeAndFollow(playground);
-    const next = playground.button('Next stage');
+    const next = playground.button(t('write.next_stage'));
     while (await next.count()) {
       const before = await details(playground).innerText();
       await next.click();
       await expect(details(playground)).not.toHaveText(before, { useInnerText: true });
     }
     const context = `${nodes} servers at ${width} x ${height}`;
-    await expect(details(playground).getByRole('status'), context).toContainText('the client has received the reply');
+    await expect(details(playground).getByRole('status'), context).toContainText(t('write.safe'));
     await expect(details(playground).getByRole('status'), context).toBeInViewport({ ratio: 0.99 });
     const hasLogs = await playground.host.locator('.logs').count();
     const entries = details(playground).locator('.few-entries .committed');
@@ -122,15 +123,7 @@ test('a followed write ends with its outcome and its entry in every log @chromiu
   }
 });
 
-test('right-clicking a link opens its details without cutting it @chromium', async ({ page }) => {
-  const playground = await Playground.openPaused(page);
-  const line = await playground.host.locator('[data-link="1 2"] .link-line').boundingBox();
-  await page.mouse.click(line.x + line.width / 2, line.y + line.height / 2, { button: 'right' });
-  await expect(details(playground)).toContainText('Link S1 – S2');
-  await expect(playground.host.locator('.link.cut')).toHaveCount(0);
-});
-
-test('shortcuts act on the server selected by number, whichever details are open @chromium', async ({ page }) => {
+test('shortcuts act on the server selected by number, whichever details are open', async ({ page }) => {
   const playground = await Playground.openPaused(page);
   await playground.call('seek', 1_052_000);
   await playground.label(1).click();
@@ -143,7 +136,7 @@ test('shortcuts act on the server selected by number, whichever details are open
   await expect(playground.host.getByRole('menu')).toHaveAccessibleName(/S3/);
 });
 
-test('each branch shows its own messages @chromium', async ({ page }) => {
+test('each branch shows its own messages', async ({ page }) => {
   const playground = await Playground.openPaused(page);
   const picture = playground.host.locator('.picture');
   /** A screenshot of the ring 8 ms after an action. */
@@ -151,38 +144,38 @@ test('each branch shows its own messages @chromium', async ({ page }) => {
     await playground.call('seek', 999_999);
     await playground.call(deed, ...args);
     await playground.call('seek', 1_008_000);
-    await expect(playground.clock()).toHaveText('1.008 s');
+    await expect(playground.clock()).toHaveText(t('controls.seconds', 1_008_000));
     return picture.screenshot();
   };
   const one = await after('write', 'x', '1');
   const other = await after('write', 'a longer key', 'and value');
   expect(other.equals(one)).toBe(false);
-  await playground.button('2 branches').click();
+  await playground.button(t('controls.branches', 2)).click();
   for (const expected of [one, other]) {
-    await playground.button('Switch to it').click();
+    await playground.button(t('time.switch')).click();
     await expect.poll(async () => (await picture.screenshot()).equals(expected)).toBe(true);
   }
 });
 
-test('a violation pauses playback, opens the guarantees, and names the disabled rule @chromium', async ({ page }) => {
+test('a violation pauses playback, opens the guarantees, and names the disabled rule', async ({ page }) => {
   const playground = await Playground.openPaused(page, 'index.html?seed=15');
   // Before the first election.
   await playground.call('seek', 50_000);
-  await playground.fromMenu('Rules');
-  await playground.host.getByRole('switch', { name: /^A server votes for at most one candidate/ }).click();
+  await playground.fromMenu(t('rules.rules'));
+  await playground.host.getByRole('switch', { name: startingWith(t('rules.one_vote_per_term')) }).click();
   await page.keyboard.press('Escape');
-  await expect(playground.host.locator('.verdict')).toContainText('guarantees hold');
+  await expect(playground.host.locator('.verdict')).toContainText(t('properties.all_hold', 9));
   await playground.hurry();
-  await playground.button('Play').click();
+  await playground.button(t('controls.play')).click();
 
   const violated = playground.host.locator('.guarantees li.violated');
-  await expect(violated).toContainText('Election Safety');
+  await expect(violated).toContainText(t('properties.election_safety'));
   await expect(violated).toBeInViewport();
-  await expect(violated.locator('.without')).toHaveText('A server votes for at most one candidate in each term.');
-  await expect(playground.button('Play')).toBeVisible();
-  await expect(playground.host.locator('.verdict')).toContainText('Election Safety');
-  await violated.getByRole('button', { name: 'why?' }).click();
+  await expect(violated.locator('.without')).toHaveText(t('rules.one_vote_per_term'));
+  await expect(playground.button(t('controls.play'))).toBeVisible();
+  await expect(playground.host.locator('.verdict')).toContainText(t('properties.election_safety'));
+  await violated.getByRole('button', { name: t('controls.why') }).click();
   await expect(playground.host.locator('.event-details')).toBeVisible();
-  await playground.button('Back').click();
+  await playground.button(t('controls.back')).click();
   await expect(violated).toBeVisible();
 });

@@ -1,60 +1,31 @@
 //! Requests from the embedding page, in the scenario language: run an instruction, test a condition, play until a goal.
 
-use playground_text::{Lang, Text, problems};
-use raft_scenario::{Judge, Phrase, PhraseError};
-use raft_sim::Moment;
+use playground_text::{Text, problems};
+use raft_scenario::{Phrase, PhraseError};
 
-use super::goals::solved_before;
+use super::stop_condition::{StopCondition, Wait};
 use super::{Action, Session};
-use crate::view::in_language;
-
-/// The goal at which playback should stop.
-#[derive(Debug, Default)]
-pub(super) enum StopCondition {
-    #[default]
-    Nothing,
-    Goal(Box<Judge>),
-    /// The wait has ended, but the page has not been notified yet.
-    Over(Wait),
-}
-
-/// How the wait for a goal has ended.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Wait {
-    /// Playback has paused at the goal.
-    Reached,
-    /// The cluster was changed, so the goal may never be met, or may now mean something else.
-    Interrupted,
-}
-
-impl StopCondition {
-    pub(super) fn is_goal(&self) -> bool {
-        matches!(self, StopCondition::Goal(_))
-    }
-}
 
 impl Session {
-    /// Carries out an instruction, such as `time out S3`.
-    /// The error says why nothing was done.
-    pub fn perform(&mut self, instruction: &str, lang: Lang) -> Result<(), Text> {
-        let commands = Phrase(instruction).commands(&self.timeline);
-        let commands = commands.map_err(|error| problem(instruction, &error, lang))?;
+    /// Carries out an instruction, such as `time out S3`. The error says why nothing was done.
+    pub fn perform(&mut self, instruction: &str) -> Result<(), Text> {
+        let commands = Phrase(instruction).commands(self.timeline());
+        let commands = commands.map_err(|error| problem(instruction, &error))?;
         self.update(Action::DoAll(commands));
         Ok(())
     }
 
-    /// Whether a condition is true at the cursor.
-    /// Fails if the text is not a valid condition.
-    pub fn holds(&self, condition: &str, lang: Lang) -> Result<bool, Text> {
-        let holds = Phrase(condition).holds(&self.timeline);
-        holds.map_err(|error| problem(condition, &error, lang))
+    /// Whether a condition is true at the cursor. Fails if the text is not a valid condition.
+    pub fn holds(&self, condition: &str) -> Result<bool, Text> {
+        let holds = Phrase(condition).holds(self.timeline());
+        holds.map_err(|error| problem(condition, &error))
     }
 
-    /// Makes time stop at the first moment from now on at which a goal is met, and not at a violation before that.
+    /// Makes playback pause as soon as a goal is met, and keep going through any violation until then.
     /// Fails if the text is not a valid goal.
-    pub fn stop_when(&mut self, goal: &str, lang: Lang) -> Result<(), Text> {
-        let judge = Phrase(goal).judge(&self.timeline);
-        self.stop_condition = StopCondition::Goal(Box::new(judge.map_err(|error| problem(goal, &error, lang))?));
+    pub fn stop_when(&mut self, goal: &str) -> Result<(), Text> {
+        let judge = Phrase(goal).judge(self.timeline());
+        self.stop_condition = StopCondition::Goal(Box::new(judge.map_err(|error| problem(goal, &error))?));
         Ok(())
     }
 
@@ -65,40 +36,31 @@ impl Session {
 
     /// How the wait for a goal ended, if it has ended since the last call.
     pub fn take_wait(&mut self) -> Option<Wait> {
-        let StopCondition::Over(wait) = self.stop_condition else {
-            return None;
-        };
-        self.forget_stop();
-        Some(wait)
-    }
-
-    pub(super) fn stop_condition_met_before(&mut self, us: u64) -> Option<Moment> {
-        let StopCondition::Goal(judge) = &mut self.stop_condition else {
-            return None;
-        };
-        solved_before(judge, self.timeline.recording(), us)
+        self.stop_condition.take_wait()
     }
 }
 
-fn problem(phrase: &str, error: &PhraseError, lang: Lang) -> Text {
-    problems::bad_phrase(phrase, &in_language(&error.to_string(), lang))
+fn problem(phrase: &str, error: &PhraseError) -> Text {
+    problems::bad_phrase(phrase, error.describe())
 }
 
 #[cfg(test)]
 mod tests {
+    use playground_text::Lang;
+
     use super::*;
 
     fn perform(session: &mut Session, instruction: &str) -> Result<(), String> {
-        let done = session.perform(instruction, Lang::En);
+        let done = session.perform(instruction);
         done.map_err(|problem| problem.text(Lang::En))
     }
 
     fn holds(session: &Session, condition: &str) -> bool {
-        session.holds(condition, Lang::En) == Ok(true)
+        session.holds(condition) == Ok(true)
     }
 
     fn play_until(session: &mut Session, goal: &str, frame_us: u64) {
-        assert!(session.stop_when(goal, Lang::En).is_ok());
+        assert!(session.stop_when(goal).is_ok());
         session.update(Action::Play);
         (0..100_000).for_each(|_| session.tick(frame_us));
         assert_eq!([session.take_wait(), session.take_wait()], [Some(Wait::Reached), None]);
@@ -112,7 +74,7 @@ mod tests {
             assert_eq!(perform(&mut session, "write x=1 by c1"), Ok(()));
             play_until(&mut session, "c1 was told x=1", frame_us);
             assert!(holds(&session, "c1 was told x=1 and the leader has x=1"));
-            let told = session.timeline.moment();
+            let told = session.timeline().moment();
             session.update(Action::StepBack);
             assert!(holds(&session, "not c1 was told x=1"));
             told
@@ -134,7 +96,7 @@ mod tests {
     #[test]
     fn a_change_ends_the_wait_and_a_violation_does_not() {
         let mut session = Session::new(7);
-        assert!(session.stop_when("S1 is down", Lang::En).is_ok());
+        assert!(session.stop_when("S1 is down").is_ok());
         session.update(Action::Crash { server: 2 });
         assert_eq!(session.take_wait(), Some(Wait::Interrupted));
         for instruction in ["switch off majority", "partition S1, S3 | S4, S5"] {
@@ -166,9 +128,9 @@ mod tests {
             assert!(problem.contains(instruction) && problem.contains(why), "{problem}");
         }
         assert!(session.recorded().0.commands.is_empty());
-        let problem = session.holds("S1 dances", Lang::En).expect_err("no such condition");
+        let problem = session.holds("S1 dances").expect_err("no such condition");
         assert!(problem.text(Lang::En).contains("dances"), "{problem:?}");
-        let problem = session.stop_when("", Lang::En).expect_err("an empty condition");
+        let problem = session.stop_when("").expect_err("an empty condition");
         assert!(problem.text(Lang::En).contains("expected"), "{problem:?}");
     }
 }

@@ -1,0 +1,138 @@
+//! Plays a scenario from a file, reports its failures, and prints a link that shows it on the page.
+//! `cargo xtask play` runs this example and documents its flags.
+//!
+//! The exit code is 1 if the script has failures, and 2 if the file cannot be played.
+
+mod report;
+
+use std::io::Write as _;
+use std::path::PathBuf;
+use std::process::ExitCode;
+
+use clap::{Arg, ArgAction, Command, value_parser};
+use encoding_rs::Encoding;
+use playground_text::{Lang, Text, problems};
+use raft_scenario::{DecodedFile, Scenario};
+
+/// The usual address of `cargo xtask serve`.
+const PAGE: &str = "http://127.0.0.1:8080/";
+
+struct Options {
+    file: PathBuf,
+    all_rules: bool,
+    events: bool,
+    code: bool,
+    seed: Option<u64>,
+    search: Option<u64>,
+    page: Option<String>,
+    trace: Option<String>,
+}
+
+fn main() -> ExitCode {
+    play(&options()).unwrap_or_else(|message| {
+        // Write errors are ignored throughout, because a closed pipe must not cause a panic.
+        let _ = writeln!(std::io::stderr(), "{}", plain(&message));
+        ExitCode::from(2)
+    })
+}
+
+fn options() -> Options {
+    let flag = |name| Arg::new(name).long(name);
+    let mut args = Command::new("play")
+        .arg(Arg::new("file").required(true).value_parser(value_parser!(PathBuf)))
+        .args(["all-rules", "events", "code"].map(|name| flag(name).action(ArgAction::SetTrue)))
+        .args(["seed", "search"].map(|name| flag(name).value_parser(value_parser!(u64))))
+        .args(["page", "trace"].map(flag))
+        .get_matches();
+    Options {
+        file: args.remove_one("file").expect("clap requires it"),
+        all_rules: args.get_flag("all-rules"),
+        events: args.get_flag("events"),
+        code: args.get_flag("code"),
+        seed: args.remove_one("seed"),
+        search: args.remove_one("search"),
+        page: args.remove_one("page"),
+        trace: args.remove_one("trace"),
+    }
+}
+
+fn play(options: &Options) -> Result<ExitCode, String> {
+    let path = &options.file;
+    let file = &path.display().to_string();
+    let bytes = std::fs::read(path).map_err(|error| format!("cannot read {file}: {error}"))?;
+    let saved = decode(&bytes).map_err(|error| format!("{file}: {}", error.text(Lang::En)))?;
+    let mut scenario = Scenario::parse(&saved.text).map_err(|error| format!("{file}: {error}"))?;
+    if saved.is_guess {
+        let note = format!("{file}: {}", problems::guessed_encoding(&saved.encoding).text(Lang::En));
+        let _ = writeln!(std::io::stderr(), "{}", plain(&note));
+    }
+    if options.all_rules {
+        scenario = scenario.with_all_rules();
+    }
+    scenario.seed = options.seed.unwrap_or(scenario.seed);
+    let play = scenario.play_as_written();
+    if let Some(file) = &options.trace {
+        let mut trace = String::new();
+        play.recording.write_trace(play.end, |_, lines| trace += lines);
+        std::fs::write(file, trace).map_err(|error| format!("cannot write {file}: {error}"))?;
+    }
+    if options.search.is_some() && scenario.puzzle.is_none() {
+        return Err(format!(
+            "{file} has no \"goal:\" in its header, so there is nothing to search for"
+        ));
+    }
+    let findings = options.search.and_then(|attempts| scenario.search(attempts));
+    let mut out = String::new();
+    if options.events {
+        report::events(&play, &mut out);
+    }
+    if options.code {
+        out += &(report::code(&play)? + "\n");
+    } else {
+        report::end(&scenario, &play, &mut out);
+        report::failures(file, &play, &mut out);
+        if let Some(puzzle) = &scenario.puzzle {
+            report::omissions(puzzle, &mut out);
+        }
+        // The scenario's text does not include the overridden seed and rules.
+        let is_as_written = !options.all_rules && options.seed.is_none();
+        let link = match is_as_written && !play.stops.is_empty() {
+            true => Ok(format!("example={}", raft_sim::example_name(&saved.text))),
+            false => report::code(&play),
+        };
+        match link {
+            Ok(link) => {
+                let page = options.page.as_deref().unwrap_or(PAGE);
+                if let (Some(findings), Some(puzzle)) = (&findings, &scenario.puzzle) {
+                    let name = raft_sim::example_name(&saved.text);
+                    report::findings(findings, puzzle, &format!("{page}#puzzle={name}"), &mut out);
+                }
+                out += &format!("\nTo view it, run `cargo xtask serve` and open {page}#{link}\n");
+            }
+            Err(reason) => out += &format!("\n{reason}\n"),
+        }
+    }
+    let _ = std::io::stdout().write_all(plain(&out).as_bytes());
+    let has_found = findings.is_some_and(|findings| findings.shorter.or(findings.around).is_some());
+    Ok(ExitCode::from(u8::from(has_found || !play.failures.is_empty())))
+}
+
+fn decode(bytes: &[u8]) -> Result<DecodedFile, Text> {
+    let decoder = |label: &str, bytes: &[u8]| {
+        let (text, had_errors) = Encoding::for_label(label.as_bytes())?.decode_with_bom_removal(bytes);
+        (!had_errors).then(|| text.into_owned())
+    };
+    raft_scenario::decode(bytes, &decoder, guess_encoding::guess(bytes))
+}
+
+/// Escapes terminal control codes and changes of text direction, which a script could contain.
+fn plain(text: &str) -> String {
+    let shown = |letter: char| match letter {
+        '\n' | '\t' => letter.to_string(),
+        '\0'..' ' | '\x7f'..='\u{9f}' | '\u{202a}'..='\u{202e}' | '\u{2066}'..='\u{2069}' => {
+            letter.escape_default().to_string()
+        }
+        _ => letter.to_string(),
+    };
+    text.chars().map(shown).collect()
+}

@@ -1,0 +1,127 @@
+//! Describes the result of a scenario.
+
+use std::fmt::Write as _;
+
+use playground_text::Lang;
+use raft_playground::model::property;
+use raft_playground::session::link_problem;
+use raft_playground::view::{role, transcribe};
+use raft_scenario::{Findings, Play, Puzzle, Scenario};
+use raft_sim::{Code, EventKind, Index, Instant, Server};
+
+/// Adds each event with its time and, on a second line, its reason.
+pub(crate) fn events(play: &Play, out: &mut String) {
+    transcribe(&play.recording, play.end, |event, what, why| {
+        // Timers and writes are left out, because the decisions that follow say more.
+        if matches!(event.kind, EventKind::WriteIssued { .. } | EventKind::TimerFired) {
+            return;
+        }
+        let _ = writeln!(out, "{:>13}  {}", time(event.at), what.sentence(Lang::En));
+        if let Some(why) = why {
+            let _ = writeln!(out, "{:>13}    {}", "", why.sentence(Lang::En));
+        }
+    });
+}
+
+fn time(Instant(us): Instant) -> String {
+    format!("{}.{:03} ms", us / 1_000, us % 1_000)
+}
+
+/// Adds the state of the cluster at the end.
+pub(crate) fn end(scenario: &Scenario, play: &Play, out: &mut String) {
+    if scenario.has_chosen_terms {
+        let disks = scenario.config.initial_disks.iter();
+        let terms: Vec<String> = disks.map(|it| format!("S{}: {}", it.server, it.term)).collect();
+        let _ = writeln!(out, "The lowest terms that explain the logs: {}", terms.join(", "));
+    }
+    let ms = play.end.at.0 / 1_000;
+    let _ = writeln!(out, "{}: after {ms} ms", scenario.title.en);
+    for server in play.world.servers() {
+        let _ = writeln!(out, "{}", condition(server));
+    }
+    let properties = play.world.properties().into_iter();
+    for violation in properties.flat_map(raft_sim::Properties::violations) {
+        let (id, at) = (violation.property.id(), time(violation.at));
+        let facts = property::contradiction(violation.facts).sentence(Lang::En);
+        let _ = writeln!(out, "{id} was violated after {at}: {facts}");
+    }
+}
+
+fn condition(server: &Server) -> String {
+    let Some(node) = server.node() else {
+        return format!("S{}: down", server.id());
+    };
+    let role = role(server).word().text(Lang::En);
+    let mut parts = vec![format!("S{}: {role} in term {}", node.id(), node.current_term())];
+    parts.extend(node.voted_for().map(|id| format!("voted for S{id}")));
+    let terms: Vec<String> = node
+        .log()
+        .iter_from(Index(1))
+        .map(|(_, entry)| entry.term.to_string())
+        .collect();
+    if !terms.is_empty() {
+        parts.push(format!("log {} ({} committed)", terms.join(" "), node.commit_index()));
+    }
+    let state = server.state().into_iter().flat_map(raft_sim::kv::Store::iter);
+    parts.extend(state.map(|(key, value)| format!("{key}={value}")));
+    parts.join(", ")
+}
+
+pub(crate) fn failures(file: &str, play: &Play, out: &mut String) {
+    *out += match play.failures.len() {
+        0 => "\nNo failures.\n",
+        1 => "\n1 failure:\n",
+        _ => "\nFailures:\n",
+    };
+    for failure in &play.failures {
+        let _ = writeln!(out, "{file}: {failure}\n    ({})", failure.situation.text(Lang::En));
+    }
+}
+
+/// Adds a note if a puzzle leaves out its solution or its number of moves.
+pub(crate) fn omissions(puzzle: &Puzzle, out: &mut String) {
+    if puzzle.line.is_none() {
+        *out += "The puzzle has no \"solution:\", so nothing shows that it can be solved. --search looks for one.\n";
+    } else if puzzle.moves.is_none() {
+        *out += "The puzzle has no \"moves:\", so it does not tell readers the fewest known moves.\n";
+    }
+}
+
+/// Adds what a search has found, with links. `puzzle` is the puzzle's own link.
+pub(crate) fn findings(findings: &Findings, stated: &Puzzle, puzzle: &str, out: &mut String) {
+    let _ = writeln!(out, "\n{} attempts solved the puzzle.", findings.solutions);
+    if let Some(found) = &findings.shortest
+        && findings.shorter.is_none()
+    {
+        let _ = writeln!(out, "The shortest (moves: {}): {puzzle}&{}", found.moves, found.code());
+    }
+    let has_moves = stated.moves.is_some() || stated.line.is_some();
+    let has_idea = !stated.idea.goals.is_empty();
+    let aims = [
+        has_moves.then_some((&findings.shorter, "with fewer moves")),
+        has_idea.then_some((&findings.around, "without using the intended idea")),
+    ];
+    for (found, what) in aims.into_iter().flatten() {
+        let _ = match found {
+            Some(found) => writeln!(
+                out,
+                "One solved it {what} (moves: {}): {puzzle}&{}",
+                found.moves,
+                found.code()
+            ),
+            None => writeln!(out, "None solved it {what}."),
+        };
+    }
+}
+
+/// The history's code, which opens at its last moment. Fails if the history is too long.
+pub(crate) fn code(play: &Play) -> Result<String, String> {
+    let text = Code::new(play.recording.clone(), play.end, play.trace_hash).encode();
+    match Code::decode(&text) {
+        Ok(_) => Ok(text),
+        Err(error) => Err(format!(
+            "This history is too long. {}",
+            link_problem(&error).text(Lang::En)
+        )),
+    }
+}

@@ -1,0 +1,318 @@
+//! The built-in tour's hints. Its captions and goals are in `tour.raft`, and a step is done as soon as the cluster
+//! meets its goals, no matter how. A user who does something else gets a hint about what is missing.
+
+use raft_core::{Index, Log, NodeId, Payload, Term};
+use raft_sim::{Command, Server, ServerSummary, Timeline, World, kv};
+
+use crate::model::Action;
+use crate::model::example::{Example, TOUR};
+use crate::model::practice::{Hint, Subject};
+use crate::session::majority::{down_servers, has_cuts, leader_in_minority};
+use crate::session::playhead::Playhead;
+use crate::session::requests::commands_before_cursor;
+
+/// A client that has lost its server only retries after 20 s, which is too long to wait for.
+const ANSWER_WAIT_US_MAX: u64 = 1_000_000;
+
+pub(super) struct TourStep {
+    /// What the user has to do before playback can complete the step, if anything.
+    missing: fn(&TourState) -> Option<Hint>,
+    pub(super) subject: Option<Subject>,
+}
+
+/// The number of steps. The tour's last caption is a summary and does not count.
+pub const TOUR_STEPS: usize = STEPS.len();
+
+const STEPS: &[TourStep] = &[
+    // A timer runs out.
+    TourStep {
+        missing: |now| now.repair(),
+        subject: None,
+    },
+    // A leader is elected.
+    TourStep {
+        missing: |now| now.repair(),
+        subject: Some(Subject::Candidate),
+    },
+    // A write reaches every state machine.
+    TourStep {
+        missing: |now| now.repair().or(now.restart()).or(now.write_once()),
+        subject: Some(Subject::NoOp),
+    },
+    // The leader crashes.
+    TourStep {
+        missing: |now| now.repair().or(now.crash_leader()),
+        subject: None,
+    },
+    // The old leader restarts and catches up.
+    TourStep {
+        missing: |now| now.repair().or(now.restart()),
+        subject: None,
+    },
+    // A leader in a minority cannot commit.
+    TourStep {
+        missing: |now| now.restart().or(now.write_to_minority()),
+        subject: None,
+    },
+    // The partition heals.
+    TourStep {
+        missing: |now| now.restart().or(now.write_and_heal()),
+        subject: None,
+    },
+    // Too many servers are down, and a write waits.
+    TourStep {
+        missing: |now| now.crash_and_write(),
+        subject: None,
+    },
+];
+
+/// The first election and the first write run slowly enough to follow each message.
+pub(super) fn slowdown_milli(example: &Example, step: usize) -> Option<u64> {
+    (&*example.id == TOUR && matches!(step, 2 | 3)).then_some(100_000)
+}
+
+/// Whether an action would spoil the tour: a client that finds no leader retries only much later.
+pub(super) fn is_too_early_for(action: &Action, world: &World) -> bool {
+    let is_request = matches!(action, Action::WriteNext | Action::WriteAndFollow | Action::ReadNext);
+    is_request && world.leader().is_none() && are_most_up(world)
+}
+
+impl TourStep {
+    /// `step` counts from 1. `None` for any example but the built-in tour.
+    pub(super) fn of(example: &Example, step: usize) -> Option<&'static TourStep> {
+        STEPS.get(step.checked_sub(1)?).filter(|_| &*example.id == TOUR)
+    }
+
+    /// What the user should do next.
+    pub(super) fn hint(&self, playhead: &Playhead, wrote_too_early: bool) -> Hint {
+        match (self.missing)(&TourState::of(playhead.timeline())) {
+            Some(hint) => hint,
+            None if playhead.is_playing() => Hint::Watch,
+            None if wrote_too_early => Hint::PlayBeforeWriting,
+            None => Hint::Play,
+        }
+    }
+}
+
+/// The cluster state that the tour's hints depend on.
+struct TourState<'a> {
+    world: &'a World,
+    /// The newest leader, ignoring deposed leaders that have not stepped down yet.
+    leader: Option<NodeId>,
+    down: Vec<NodeId>,
+    /// Whether the user's last command was a crash.
+    has_just_crashed: bool,
+    /// The time since the last command.
+    quiet_us: u64,
+}
+
+impl TourState<'_> {
+    fn of(timeline: &Timeline) -> TourState<'_> {
+        let world = timeline.world();
+        let last = timeline.recording().commands.last();
+        TourState {
+            world,
+            leader: world.leader(),
+            down: down_servers(world).collect(),
+            has_just_crashed: matches!(commands_before_cursor(timeline).last(), Some(Command::Crash { .. })),
+            quiet_us: last.map_or(0, |(moment, _)| world.now().0.saturating_sub(moment.at.0)),
+        }
+    }
+
+    /// Suggests restarting servers until a majority is up, and then healing the network.
+    fn repair(&self) -> Option<Hint> {
+        let restart = self.restart().filter(|_| !are_most_up(self.world));
+        restart.or(has_cuts(self.world).then_some(Hint::Heal))
+    }
+
+    fn restart(&self) -> Option<Hint> {
+        self.down.first().map(|server| Hint::Restart(server.0))
+    }
+
+    fn write_once(&self) -> Option<Hint> {
+        (!self.has_pending_request(self.leader?) && !self.has_write(self.leader?)).then_some(Hint::Write)
+    }
+
+    fn crash_leader(&self) -> Option<Hint> {
+        (!self.has_replaced_leader()).then_some(Hint::CrashLeader(self.leader?.0))
+    }
+
+    fn write_to_minority(&self) -> Option<Hint> {
+        match (self.old_leader(), self.leader) {
+            (Some(old), _) => (!self.has_pending_request(old)).then_some(Hint::WriteTo(old.0)),
+            (None, Some(_)) if leader_in_minority(self.world).is_none() => Some(Hint::CutLeaderOff),
+            (None, Some(leader)) => {
+                (!self.has_pending_request(leader) && !self.has_pending_write(leader)).then_some(Hint::Write)
+            }
+            (None, None) => None,
+        }
+    }
+
+    fn write_and_heal(&self) -> Option<Hint> {
+        let has_write = |leader| self.has_pending_request(leader) || self.has_write_in_its_term(leader);
+        let wrote = self.leader.is_none_or(has_write);
+        has_cuts(self.world).then_some(if wrote { Hint::Heal } else { Hint::Write })
+    }
+
+    fn crash_and_write(&self) -> Option<Hint> {
+        match self.leader {
+            _ if !are_most_up(self.world) => (!self.is_waiting()).then_some(Hint::Write),
+            _ if has_cuts(self.world) => Some(Hint::Heal),
+            leader if self.has_pending_request(leader?) => None,
+            _ if self.has_just_crashed => Some(Hint::Write),
+            _ => Some(Hint::CrashAnother),
+        }
+    }
+
+    fn is_waiting(&self) -> bool {
+        self.world.clients().iter().any(|client| client.call().is_some())
+    }
+
+    /// Whether a client is waiting for this server's answer, and may get it soon.
+    fn has_pending_request(&self, server: NodeId) -> bool {
+        let mut calls = self.world.clients().iter().filter_map(|client| client.call());
+        self.quiet_us < ANSWER_WAIT_US_MAX && calls.any(|call| call.asked == server)
+    }
+
+    /// Whether the leader's term is higher than a crashed server's.
+    fn has_replaced_leader(&self) -> bool {
+        let term = |server: &NodeId| self.world.server(*server).map(|server| ServerSummary::of(server).term);
+        let leads_in = self.leader.as_ref().and_then(term);
+        leads_in.is_some() && self.down.iter().any(|server| term(server) < leads_in)
+    }
+
+    /// A leader that has been replaced and does not know it yet.
+    fn old_leader(&self) -> Option<NodeId> {
+        let nodes = self.world.servers().iter().filter_map(Server::node);
+        let mut leaders = nodes.filter(|node| node.leader_state().is_some());
+        leaders.find_map(|node| Some(node.id()).filter(|_| Some(node.id()) != self.leader))
+    }
+
+    fn has_write(&self, server: NodeId) -> bool {
+        let server = self.world.server(server);
+        server.is_some_and(|server| write_terms(server.log(), Index(1)).next().is_some())
+    }
+
+    fn has_pending_write(&self, leader: NodeId) -> bool {
+        let node = self.world.server(leader).and_then(Server::node);
+        node.is_some_and(|node| write_terms(node.log(), node.commit_index().next()).next().is_some())
+    }
+
+    fn has_write_in_its_term(&self, leader: NodeId) -> bool {
+        let node = self.world.server(leader).and_then(Server::node);
+        node.is_some_and(|node| write_terms(node.log(), Index(1)).any(|term| term == node.current_term()))
+    }
+}
+
+fn are_most_up(world: &World) -> bool {
+    2 * down_servers(world).count() < world.servers().len()
+}
+
+/// The term of each client write in a log, starting at index `from`.
+fn write_terms(log: &Log<kv::Command>, from: Index) -> impl Iterator<Item = Term> {
+    let entries = log.iter_from(from);
+    entries.filter_map(|(_, entry)| matches!(entry.payload, Payload::Command(_)).then_some(entry.term))
+}
+
+#[cfg(test)]
+mod tests {
+    use std::rc::Rc;
+
+    use playground_text::Lang;
+
+    use super::*;
+    use crate::model::network::Preset;
+    use crate::session::Session;
+    use crate::view::library;
+
+    const FRAME_US: u64 = 16_667;
+    const FRAMES_MAX: usize = 20_000;
+
+    fn start_tour(tour: &Rc<Example>) -> Session {
+        let mut session = Session::new(1);
+        let example = tour.clone();
+        session.update(Action::OpenExample { example, stop: 0 });
+        let mut rounds = 0..20_000;
+        while session.is_playing() {
+            rounds.next().expect("too many iterations");
+            session.tick(FRAME_US);
+        }
+        session
+    }
+
+    /// Follows the guide until a step is reached.
+    fn follow_guide(session: &mut Session, until: usize) {
+        for _ in 0..FRAMES_MAX {
+            let open = session.scene().example.clone().unwrap();
+            if open.reached >= until {
+                return;
+            }
+            let action = match open.hint.unwrap() {
+                Hint::Play | Hint::PlayBeforeWriting => Action::Play,
+                Hint::Watch => {
+                    session.tick(FRAME_US);
+                    continue;
+                }
+                Hint::Write | Hint::WriteToBoth => Action::WriteNext,
+                Hint::WriteTo(server) => Action::WriteNextTo { server },
+                Hint::CrashLeader(server) | Hint::Restart(server) => Action::Toggle { server },
+                Hint::CrashAnother => {
+                    let up = session.world().servers().iter().find(|server| server.node().is_some());
+                    Action::Crash {
+                        server: up.unwrap().id().0,
+                    }
+                }
+                Hint::CutLeaderOff => Action::Partition(Preset::LeaderInMinority),
+                Hint::Heal => Action::Do(Command::HealAll),
+                Hint::TryMore | Hint::DeadEnd | Hint::Skipping => panic!("only a puzzle can fail"),
+            };
+            session.update(action);
+        }
+        let hint = session.scene().example.clone().unwrap().hint;
+        panic!("step {until} is not reached: {hint:?}");
+    }
+
+    #[test]
+    fn elections_and_replication_play_slowly_enough_to_watch() {
+        let mut session = start_tour(&library(Lang::En).find(TOUR).unwrap());
+        for step in [2, 3] {
+            follow_guide(&mut session, step);
+            let (from_us, slowdown) = (session.now_us(), session.scene().slowdown_milli / 1_000);
+            follow_guide(&mut session, step + 1);
+            let real_us = (session.now_us() - from_us) * slowdown;
+            assert!((3_000_000..15_000_000).contains(&real_us), "step {step}: {real_us}");
+        }
+        assert_eq!(session.scene().slowdown_milli, crate::session::SLOWDOWN_MILLI_DEFAULT);
+    }
+
+    /// Even if the user does something else first.
+    #[test]
+    fn the_guide_always_leads_to_the_end_of_a_step() {
+        let wrong = [
+            vec![Action::Play],
+            vec![Action::WriteNext],
+            vec![Action::ReadNext, Action::Play],
+            vec![Action::Crash { server: 1 }],
+            vec![
+                Action::Crash { server: 2 },
+                Action::Crash { server: 3 },
+                Action::Crash { server: 4 },
+            ],
+            vec![Action::Partition(Preset::Halves), Action::WriteNext],
+            vec![Action::Partition(Preset::LeaderInMinority), Action::Play],
+            vec![Action::Do(Command::HealAll), Action::Play],
+        ];
+        let tour = library(Lang::En).find(TOUR).unwrap();
+        for step in 1..=TOUR_STEPS {
+            for actions in &wrong {
+                let mut session = start_tour(&tour);
+                follow_guide(&mut session, step);
+                actions.iter().for_each(|action| session.update(action.clone()));
+                (0..100).for_each(|_| session.tick(FRAME_US));
+                follow_guide(&mut session, step + 1);
+                assert!(!session.is_playing(), "time stops after step {step}");
+                follow_guide(&mut session, TOUR_STEPS + 1);
+            }
+        }
+    }
+}
