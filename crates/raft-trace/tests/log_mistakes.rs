@@ -68,3 +68,24 @@ fn a_delayed_request_lowers_the_commit_index() {
     let report = raft_trace::report(&raft_trace::read(format!("{START}{lines}\n").as_bytes()).unwrap());
     assert!(report.text.contains("even if its own is higher"), "{}", report.text);
 }
+
+#[test]
+fn a_mistake_explains_only_the_entries_that_it_touches() {
+    let shows_mistake = |commit: u32| {
+        let lines = format!(
+            r#"{{"t":1,"server":"S1","log":[2,2]}}
+{{"t":2,"server":"S2","log":[2,2]}}
+{{"t":3,"server":"S1","commit":{commit}}}
+{{"t":4,"server":"S2","receive":{{"from":"S1","type":"AppendEntries","term":2,"index":1,"entries":0}},"log":[2]}}
+{{"t":5,"server":"S3","role":"leader","term":3,"log":{}}}
+"#,
+            if commit == 1 { "[]" } else { "[2]" }
+        );
+        let trace = raft_trace::read(format!("{START}{lines}").as_bytes()).unwrap();
+        let (history, names) = (&trace.runs[0].history, ["S1", "S2", "S3"].map(Rc::from));
+        let violations = raft_trace::check(history);
+        raft_trace::diagnose(history, &names, &violations[0], &violations).shows_mistake
+    };
+    assert!(shows_mistake(2), "S2 has removed the entry that the new leader lacks");
+    assert!(!shows_mistake(1), "S2 has removed another entry");
+}

@@ -30,13 +30,15 @@ type guess struct {
 type guesser struct {
 	guess
 	isSurvey, hasCandidates, isContradicted bool
+	// misplaced counts, for each server, the readings in which an entry was not where Start had promised it.
+	misplaced map[int]int
 	// The likeliest candidates come first.
 	logs           []logLayout
 	commits, votes []*path
 }
 
 func newGuesser() *guesser {
-	g := &guesser{}
+	g := &guesser{misplaced: map[int]int{}}
 	if g.isSurvey = sim.Settings.Guess == nil; g.isSurvey {
 		g.HasIndexes, g.Rejected = true, map[string]string{}
 		return g
@@ -104,6 +106,7 @@ func (g *guesser) listCandidates(raft reflect.Value) {
 
 // evidence is what is known about a server without any guess.
 type evidence struct {
+	server                 int
 	raft                   reflect.Value
 	applied, savedSnapshot int
 	// started is the highest index that Start has promised in the server's current term as the leader.
@@ -123,6 +126,9 @@ func (g *guesser) read(known evidence) (*host.Log, int) {
 		return nil, commit
 	}
 	log, fitsPromises := g.logs[0].read(known.raft, known.savedSnapshot)
+	if !fitsPromises {
+		g.misplaced[known.server]++
+	}
 	// Before any snapshot, the survey leaves no doubt: a misplaced entry is the solution's doing.
 	if len(snapshotIndexes) > 0 && (!fitsPromises || g.IsOffsetUnsure) {
 		g.isContradicted = true

@@ -74,6 +74,7 @@ func (a *adapter) Start(server *host.Server, clusterSize int) host.Node {
 		args := []reflect.Value{reflect.ValueOf(peers), reflect.ValueOf(server.Index), reflect.ValueOf(n.disk), applyCh}
 		n.raft = a.make.Call(args)[0].Interface().(raft)
 		n.watchDisk()
+		server.WatchNumber("(misplaced)", func() int { return min(a.guesser.misplaced[server.Index], 1) })
 		server.Watch(n.raft)
 		if !servesEarly {
 			server.Go("", func() { n.serve(receive) })

@@ -45,7 +45,7 @@ func (n *node) Observe() *host.State {
 	}
 	n.noteCandidacy(term)
 	state := &host.State{Role: "follower", Term: max(term, 0), Vote: n.voteIn(term)}
-	known := evidence{raft: reflect.ValueOf(n.raft), applied: n.server.Applied(), savedSnapshot: saved, sent: n.sent, newVote: -1}
+	known := evidence{server: n.server.Index, raft: reflect.ValueOf(n.raft), applied: n.server.Applied(), savedSnapshot: saved, sent: n.sent, newVote: -1}
 	if last := n.granted[n.server.Index]; n.hasNewVote && last.term == term {
 		known.newVote = last.candidate
 	}

@@ -84,7 +84,7 @@ pub(super) struct Delivery {
 }
 
 /// Two servers have applied different commands. The cause is usually in the logs, which this does not look at.
-pub(super) fn disagreement(harm: &Harm) -> Explanation {
+pub(super) fn disagreement(harm: &Harm, run: &LabRun) -> Explanation {
     let index = harm.this.index;
     let found = Explanation {
         headline: localized!(
@@ -97,7 +97,7 @@ pub(super) fn disagreement(harm: &Harm) -> Explanation {
     let is_misplaced = |it: &&Delivery| it.promised != 0 && it.promised != it.index;
     match [&harm.this, &harm.other].into_iter().find(is_misplaced) {
         Some(delivery) => Explanation {
-            places: vec![delivery.place()],
+            places: vec![misplacement(run), delivery.place()],
             ..found
         }
         .with_causes(&[WRONG_INDEX], false),
@@ -106,6 +106,21 @@ pub(super) fn disagreement(harm: &Harm) -> Explanation {
             ..found
         },
     }
+}
+
+/// The change after which a log first had an entry at the wrong index. Other servers only copy that.
+fn misplacement(run: &LabRun) -> Place {
+    let writes = run.journal.all();
+    let noticed = writes.iter().position(|it| it.kind == Field::Misplaced && it.new == 1);
+    let change = noticed.and_then(|slot| {
+        let is_change = |it: &&Write| it.server == writes[slot].server && it.kind == Field::Log && !it.at.is_empty();
+        writes[..slot].iter().rfind(is_change)
+    });
+    let server = change.map_or(String::new(), |it| name(it.server));
+    Place::of_write(
+        localized!("{server}'s entries first got out of place", "{server} 的条目开始错位"),
+        change,
+    )
 }
 
 /// A gap or a repeat.

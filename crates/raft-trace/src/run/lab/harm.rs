@@ -59,6 +59,16 @@ impl Harm {
         self.other.kind == "snapshot"
     }
 
+    /// Whether it is a panic over an index that comes from the commit index or the last applied one.
+    pub(super) fn fails_to_read_committed(&self, run: &LabRun, at_us: u64) -> bool {
+        let frames = run.sources.frames(&self.at);
+        let is_input = |write: &Write| frames.iter().any(|it| it.inputs().contains(&write.name()));
+        let mut indexes = [Field::Commit, Field::Applied]
+            .into_iter()
+            .filter_map(|kind| run.journal.last(self.server, at_us, kind));
+        self.text.contains("out of range") && indexes.any(is_input)
+    }
+
     pub(super) fn as_error(&self) -> Error {
         Error(localized!(
             "The solution cannot be tested, probably because a signature differs from the course's: {}",

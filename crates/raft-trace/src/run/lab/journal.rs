@@ -48,6 +48,8 @@ pub(super) enum Field {
     Saves,
     /// The size of the snapshot on the disk.
     SavedSnapshot,
+    /// 1 once an entry of the log has not been at the index that `Start` had returned.
+    Misplaced,
     #[default]
     Other,
 }
@@ -121,6 +123,7 @@ impl Journal {
         let (has, is_per_server) = (|part| name.contains(part), write.field.contains('['));
         match name.as_str() {
             "(saves)" => Field::Saves,
+            "(misplaced)" => Field::Misplaced,
             "(snapshot)" => Field::SavedSnapshot,
             _ if write.is_log && is_guessed(&self.guess.log) => Field::Log,
             _ if write.is_log && self.guess.log.is_empty() && !is_per_server => Field::Log,

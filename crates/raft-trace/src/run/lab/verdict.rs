@@ -79,7 +79,7 @@ pub(in crate::run) fn judge(played: &PlayedRun, run: &LabRun) -> Result<Judged, 
     })
 }
 
-/// Only a disagreement can be explained by the logs, and only by what has happened to them up to its index.
+/// The logs explain a harm only through what has happened to the entries that it is about.
 fn explain_harm(inquiry: Inquiry<'_>, harm: &Harm, violations: &[Violation], at_us: u64) -> Explanation {
     let Inquiry { run, history } = inquiry;
     let arrival_us = |flight: &Flight| history.events()[flight.ended as usize].at_us;
@@ -104,7 +104,7 @@ fn explain_harm(inquiry: Inquiry<'_>, harm: &Harm, violations: &[Violation], at_
         "snapshot" => with_message(deliveries::damaged_snapshot(harm, run), &is_snapshot),
         "disagreement" => {
             let (found, index) = (
-                deliveries::disagreement(harm),
+                deliveries::disagreement(harm, run),
                 u64::try_from(harm.this.index).unwrap_or(0),
             );
             let is_cause =
@@ -125,8 +125,29 @@ fn explain_harm(inquiry: Inquiry<'_>, harm: &Harm, violations: &[Violation], at_
                 None => found,
             }
         }
-        _ => with_message(harm::stop(harm, run, at_us), &|it| arrival_us(it) == at_us),
+        _ => {
+            let found = with_message(harm::stop(harm, run, at_us), &|it| arrival_us(it) == at_us);
+            match cut_below_commit(inquiry, harm, at_us) {
+                Some(mistake) => found.because_of(inquiry.mistake(&mistake)),
+                None => found,
+            }
+        }
     }
+}
+
+/// The mistake with which a server has removed the committed entry that it then fails to read.
+fn cut_below_commit(inquiry: Inquiry<'_>, harm: &Harm, at_us: u64) -> Option<Mistake> {
+    let Inquiry { run, history } = inquiry;
+    let (end, id) = (history.state(history.events().len()), ServerId(harm.server as u16));
+    let server = end.servers().get(harm.server)?;
+    let missing = server.log.last_index() + 1;
+    if server.commit? < missing || !harm.fails_to_read_committed(run, at_us) {
+        return None;
+    }
+    find_mistake(history, &|it| {
+        history.events()[it.event as usize].server == id
+            && matches!(&it.reach, mistake::Reach::Entries(reached) if reached.contains(&missing))
+    })
 }
 
 /// What else is wrong in a failing run, in lines that each end with a newline.
@@ -136,7 +157,16 @@ fn asides(inquiry: Inquiry<'_>, found: &Explanation) -> String {
         return String::new();
     }
     let is_another = |it: &Mistake| it.causes.iter().all(|cause| !found.causes.contains(&cause_text(cause)));
-    let mistake = find_mistake(history, &is_another).map(|it| inquiry.mistake(&it));
+    let mistake = find_mistake(history, &is_another).map(|it| {
+        let found = inquiry.mistake(&it);
+        match &found.causes[..] {
+            [cause] => Explanation {
+                headline: cause.clone(),
+                ..found
+            },
+            _ => found,
+        }
+    });
     let others = mistake
         .into_iter()
         .chain(run.summary.warnings.iter().map(|note| explain_note(note, run)));

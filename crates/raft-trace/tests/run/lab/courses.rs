@@ -52,11 +52,8 @@ fn a_reused_reply_is_a_warning_in_a_lab() {
     let call = "if !rf.peers[peer].Call(\"Raft.RequestVote\"";
     project.edit("raft.go", call, &format!("reply.Term = 1; {call}"));
     let line = project.position(call);
-    project.expect(
-        "--seeds 2",
-        0,
-        &format!("Reply.Term is already set when labgob decodes into it ({line})"),
-    );
+    let text = project.expect("--seeds 2", 0, "Reply.Term is already set when labgob decodes into it");
+    assert!(text.contains(&format!("{line} in campaignIfDue")), "{text}");
 }
 
 #[test]
