@@ -1,11 +1,10 @@
-//! Reads the fields of `cargo metadata` that we need, and the same fields of the page's npm packages.
-//!
-//! The crate `cargo_metadata` does the same, but takes three times as long to compile as `serde_json`, which would
-//! delay the first `cargo xtask` of every user.
+//! Lists the project's dependencies. Cargo's packages and the page's npm packages share one type, so that their licenses
+//! are checked and collected in the same way.
 
 use std::collections::BTreeSet;
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 
+use cargo_metadata::{DependencyKind, MetadataCommand, Node, NodeDep};
 use serde_json::Value;
 
 use crate::process;
@@ -56,9 +55,28 @@ impl Metadata {
         let text = process::read(process::cargo(&format!(
             "metadata --format-version 1 --locked --quiet {options}"
         )))?;
-        let value = serde_json::from_str(&text)
-            .map_err(|error| format!("the output of `cargo metadata` is not JSON: {error}"))?;
-        Ok(Metadata::from(&value))
+        let metadata = MetadataCommand::parse(text)
+            .map_err(|error| format!("cannot read the output of `cargo metadata`: {error}"))?;
+        let members = metadata.workspace_members;
+        let packages = metadata.packages.into_iter().map(|package| Package {
+            is_ours: members.contains(&package.id),
+            id: package.id.repr,
+            name: package.name.to_string(),
+            version: package.version.to_string(),
+            license: package.license,
+            authors: package.authors,
+            folder: package.manifest_path.parent().map(PathBuf::from).unwrap_or_default(),
+            dependencies: package
+                .dependencies
+                .into_iter()
+                .map(|dependency| dependency.name)
+                .collect(),
+        });
+        let nodes = metadata.resolve.iter().flat_map(|resolve| &resolve.nodes);
+        Ok(Metadata {
+            packages: packages.collect(),
+            uses: nodes.flat_map(uses).collect(),
+        })
     }
 
     pub(crate) fn ours(&self) -> impl Iterator<Item = &Package> {
@@ -77,21 +95,6 @@ impl Metadata {
         let is_seen = move |package: &&Package| seen.contains(package.id.as_str());
         self.packages.iter().filter(is_seen)
     }
-
-    fn from(value: &Value) -> Metadata {
-        let members: Vec<&str> = items(&value["workspace_members"]).filter_map(Value::as_str).collect();
-        let package = |value: &Value| {
-            let package = package(value);
-            Package {
-                is_ours: members.contains(&package.id.as_str()),
-                ..package
-            }
-        };
-        Metadata {
-            packages: items(&value["packages"]).map(package).collect(),
-            uses: items(&value["resolve"]["nodes"]).flat_map(uses).collect(),
-        }
-    }
 }
 
 /// The npm packages that are bundled into the page's scripts.
@@ -104,7 +107,7 @@ pub(crate) fn npm_libraries() -> Result<Vec<Package>, String> {
     let libraries = all.filter(|(path, about)| !path.is_empty() && about["dev"] != true);
     let library = |(path, about): (&String, &Value)| Package {
         name: path.replace("node_modules/", ""),
-        version: text(&about["version"]),
+        version: about["version"].as_str().unwrap_or_default().to_owned(),
         license: about["license"].as_str().map(str::to_owned),
         folder: web.join(path),
         ..Package::default()
@@ -112,39 +115,12 @@ pub(crate) fn npm_libraries() -> Result<Vec<Package>, String> {
     Ok(libraries.map(library).collect())
 }
 
-fn package(value: &Value) -> Package {
-    Package {
-        id: text(&value["id"]),
-        name: text(&value["name"]),
-        version: text(&value["version"]),
-        license: value["license"].as_str().map(str::to_owned),
-        authors: items(&value["authors"]).map(text).collect(),
-        folder: Path::new(&text(&value["manifest_path"]))
-            .parent()
-            .map(Path::to_owned)
-            .unwrap_or_default(),
-        is_ours: false,
-        dependencies: items(&value["dependencies"])
-            .map(|dependency| text(&dependency["name"]))
-            .collect(),
-    }
-}
-
-fn uses(node: &Value) -> Vec<DependencyEdge> {
-    let edge = |dependency: &Value| DependencyEdge {
-        by: text(&node["id"]),
-        of: text(&dependency["pkg"]),
-        is_normal: items(&dependency["dep_kinds"]).any(|kind| kind["kind"].is_null()),
-    };
-    items(&node["deps"]).map(edge).collect()
-}
-
-fn items(value: &Value) -> impl Iterator<Item = &Value> {
-    value.as_array().into_iter().flatten()
-}
-
-fn text(value: &Value) -> String {
-    value.as_str().unwrap_or_default().to_owned()
+fn uses(node: &Node) -> impl Iterator<Item = DependencyEdge> {
+    node.deps.iter().map(|NodeDep { pkg, dep_kinds, .. }| DependencyEdge {
+        by: node.id.repr.clone(),
+        of: pkg.repr.clone(),
+        is_normal: dep_kinds.iter().any(|info| info.kind == DependencyKind::Normal),
+    })
 }
 
 #[cfg(test)]
