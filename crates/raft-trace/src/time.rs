@@ -1,10 +1,12 @@
 //! Reads times: seconds as a decimal number, or a date as in RFC 3339.
 
+use chrono::{NaiveDate, TimeDelta};
+
 use crate::json::JsonValue;
 
 const NS_PER_S: i64 = 1_000_000_000;
 
-/// The time in nanoseconds. Numbers count units of `unit_ns`.
+/// Reads a time as nanoseconds. A plain number is in units of `unit_ns`.
 pub(crate) fn read(value: &JsonValue<'_>, unit_ns: i64) -> Option<i64> {
     match value {
         JsonValue::Number(digits) => decimal(digits, unit_ns),
@@ -63,15 +65,18 @@ pub(crate) fn leading_digits(text: &str) -> (&str, &str) {
 }
 
 /// A date such as `2026-12-21T12:35:27.125Z` or `2026-12-21 12:35:27,125+08:00`.
+///
+/// Loggers differ in their separators, so the fields are found by position. Any text can follow the date.
 fn date(text: &str) -> Option<i64> {
-    let number = |from: usize, to: usize| text.get(from..to)?.parse::<i64>().ok();
+    let number = |from: usize, to: usize| u32::try_from(text.get(from..to)?.parse::<i32>().ok()?).ok();
     let (year, month, day) = (number(0, 4)?, number(5, 7)?, number(8, 10)?);
     let (hour, minute, second) = (number(11, 13)?, number(14, 16)?, number(17, 19)?);
-    let is_date = (1..=12).contains(&month) && (1..=31).contains(&day) && (0..=9999).contains(&year);
-    let is_time = (0..24).contains(&hour) && (0..60).contains(&minute) && (0..=60).contains(&second);
-    if !is_date || !is_time || text.get(16..17) != Some(":") {
+    if !(1..=31).contains(&day) || second > 60 || text.get(16..17) != Some(":") {
         return None;
     }
+    // Days and seconds are added, so a leap second rolls over into the next minute and February 30 into March.
+    let start = NaiveDate::from_ymd_opt(year.try_into().ok()?, month, 1)?.and_hms_opt(hour, minute, 0)?;
+    let local = start.checked_add_signed(TimeDelta::days((day - 1).into()) + TimeDelta::seconds(second.into()))?;
     let rest = text.get(19..)?;
     let fraction_len = match rest.strip_prefix(['.', ',']) {
         Some(fraction) => 1 + fraction.bytes().take_while(u8::is_ascii_digit).count(),
@@ -87,19 +92,8 @@ fn date(text: &str) -> Option<i64> {
         }
         _ => 0,
     };
-    let seconds = days_since_1970(year, month, day) * 86_400 + hour * 3600 + minute * 60 + second - zone_s;
+    let seconds = local.and_utc().timestamp() - zone_s;
     seconds.checked_mul(NS_PER_S)?.checked_add(fraction)
-}
-
-/// In the Gregorian calendar. Years are counted from March, so that the leap day comes last.
-fn days_since_1970(year: i64, month: i64, day: i64) -> i64 {
-    let (year, month) = if month < 3 {
-        (year - 1, month + 9)
-    } else {
-        (year, month - 3)
-    };
-    year * 365 + year.div_euclid(4) - year.div_euclid(100) + year.div_euclid(400) + (month * 153 + 2) / 5 + day
-        - 719_469
 }
 
 #[cfg(test)]
@@ -124,6 +118,17 @@ mod tests {
     }
 
     #[test]
+    fn dates_roll_over() {
+        for (text, same) in [
+            ("2016-12-31T23:59:60.5Z", "2017-01-01T00:00:00.5Z"),
+            ("2023-02-30T00:00:00Z", "2023-03-02T00:00:00Z"),
+            ("2024-03-01T00:00:00+08", "2024/02/29 16:00:00 and more"),
+        ] {
+            assert_eq!(date(text), Some(date(same).expect("a date")), "{text}");
+        }
+    }
+
+    #[test]
     fn dates_with_time_zones() {
         let day = |text: &str| read(&JsonValue::Text(text.into()), NS_PER_S);
         assert_eq!(day("1970-01-01T00:00:00Z"), Some(0));
@@ -135,6 +140,12 @@ mod tests {
         }
         for wrong in [
             "2024-13-01T00:00:00Z",
+            "2024-01-00T00:00:00Z",
+            "2024-01-32T00:00:00Z",
+            "2024-01-01T24:00:00Z",
+            "2024-01-01T00:60:00Z",
+            "2024-01-01T00:00:61Z",
+            "9999-01-01T00:00:00Z",
             "yesterday",
             "2024-02-29",
             "2024-02-29T1é:00:00Z",
