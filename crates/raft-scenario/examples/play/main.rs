@@ -14,22 +14,18 @@
 mod report;
 mod text;
 
-use std::ffi::OsString;
 use std::io::Write as _;
 use std::path::PathBuf;
 use std::process::ExitCode;
 
+use clap::{Arg, ArgAction, ArgMatches, Command, value_parser};
 use raft_scenario::Scenario;
-
-const USAGE: &str =
-    "usage: play FILE [--all-rules] [--events] [--seed=N] [--code] [--page=URL] [--trace=OUT] [--search=N]";
 
 /// The usual address of `cargo xtask serve`.
 const PAGE: &str = "http://127.0.0.1:8080/";
 
-#[derive(Default)]
 struct Options {
-    file: Option<PathBuf>,
+    file: PathBuf,
     all_rules: bool,
     events: bool,
     code: bool,
@@ -40,7 +36,12 @@ struct Options {
 }
 
 fn main() -> ExitCode {
-    let played = parse(std::env::args_os().skip(1)).and_then(|options| play(&options));
+    let played = match command().try_get_matches() {
+        Ok(matches) => play(&Options::new(&matches)),
+        // The message quotes the arguments, so it goes through `plain` too.
+        Err(error) if error.use_stderr() => Err(error.to_string().trim_end().to_owned()),
+        Err(help) => help.exit(),
+    };
     match played {
         Ok(code) => code,
         Err(message) => {
@@ -51,42 +52,46 @@ fn main() -> ExitCode {
     }
 }
 
-fn parse(args: impl Iterator<Item = OsString>) -> Result<Options, String> {
-    let mut options = Options::default();
-    for word in args {
-        let arg = word.to_string_lossy();
-        match arg.split_once('=') {
-            _ if arg == "--all-rules" => options.all_rules = true,
-            _ if arg == "--events" => options.events = true,
-            _ if arg == "--code" => options.code = true,
-            Some(("--seed", seed)) => {
-                let seed = seed
-                    .parse()
-                    .map_err(|_| format!("the seed must be a number, not \"{seed}\"\n{USAGE}"));
-                options.seed = Some(seed?);
-            }
-            Some(("--search", attempts)) => {
-                let attempts = attempts
-                    .parse()
-                    .map_err(|_| format!("the number of attempts must be an integer, not \"{attempts}\"\n{USAGE}"));
-                options.search = Some(attempts?);
-            }
-            Some(("--page", page)) => options.page = Some(page.to_string()),
-            Some(("--trace", file)) => options.trace = Some(file.to_string()),
-            _ if arg.starts_with("--") => return Err(format!("unknown flag \"{arg}\"\n{USAGE}")),
-            _ if options.file.is_some() => {
-                return Err(format!(
-                    "unexpected argument \"{arg}\": only one file can be given\n{USAGE}"
-                ));
-            }
-            _ => options.file = Some(word.into()),
+fn command() -> Command {
+    let switch = |id: &'static str| Arg::new(id).long(id).action(ArgAction::SetTrue);
+    let option = |id: &'static str, value: &'static str| Arg::new(id).long(id).value_name(value);
+    Command::new("play").args_override_self(true).args([
+        Arg::new("file")
+            .value_name("FILE")
+            .required(true)
+            .value_parser(value_parser!(PathBuf))
+            .help("The scenario file"),
+        switch("all-rules").help("Turn on all rules, overriding the scenario"),
+        switch("events").help("Also print every event"),
+        switch("code").help("Print only the recording's code"),
+        option("seed", "N")
+            .value_parser(value_parser!(u64))
+            .help("Use this random seed instead of the scenario's"),
+        option("search", "N")
+            .value_parser(value_parser!(u64))
+            .help("Make N attempts at a puzzle to look for shorter or unintended solutions"),
+        option("page", "URL").help("The page's address, used in the link"),
+        option("trace", "OUT").help("Write the history to this file as a trace"),
+    ])
+}
+
+impl Options {
+    fn new(matches: &ArgMatches) -> Options {
+        Options {
+            file: matches.get_one("file").cloned().expect("clap requires it"),
+            all_rules: matches.get_flag("all-rules"),
+            events: matches.get_flag("events"),
+            code: matches.get_flag("code"),
+            seed: matches.get_one("seed").copied(),
+            search: matches.get_one("search").copied(),
+            page: matches.get_one("page").cloned(),
+            trace: matches.get_one("trace").cloned(),
         }
     }
-    Ok(options)
 }
 
 fn play(options: &Options) -> Result<ExitCode, String> {
-    let path = options.file.as_ref().ok_or_else(|| format!("no file given\n{USAGE}"))?;
+    let path = &options.file;
     let file = &path.display().to_string();
     let bytes = std::fs::read(path).map_err(|error| format!("cannot read {file}: {error}"))?;
     let saved = text::read(&bytes).map_err(|error| format!("{file}: {error}"))?;
