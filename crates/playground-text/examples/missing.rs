@@ -1,10 +1,18 @@
 //! Prints the texts that an added language lacks, in English, as lines for its `texts.txt`.
 
+use clap::{Arg, Command};
 use playground_text::{Lang, missing};
 
-fn main() -> Result<(), &'static str> {
-    let lang = std::env::args().nth(1).and_then(|tag| Lang::from_tag(&tag));
-    let lang = lang.ok_or("name a folder in crates/playground-text/languages")?;
+fn main() {
+    let language = |tag: &str| Lang::from_tag(tag).ok_or("name a folder in crates/playground-text/languages");
+    let matches = Command::new("missing")
+        .arg(
+            Arg::new("LANGUAGE")
+                .required(true)
+                .value_parser(language)
+                .help("The language's tag, such as `de`"),
+        )
+        .get_matches();
+    let lang = *matches.get_one("LANGUAGE").expect("clap requires it");
     missing(lang).for_each(|line| println!("{line}"));
-    Ok(())
 }

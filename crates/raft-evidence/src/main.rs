@@ -1,42 +1,75 @@
 //! The command line of the crate. `cargo xtask` runs it in release mode.
 
-use std::fmt::Display;
-use std::ops::RangeInclusive;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 use std::process::ExitCode;
-use std::str::FromStr;
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::time::Instant as Clock;
 
+use clap::builder::RangedU64ValueParser;
+use clap::{Arg, ArgAction, ArgMatches, Command, value_parser};
 use raft_evidence::campaign::FailedCampaign;
 use raft_evidence::reproduce::Goal;
 use raft_evidence::{bench, figure16, jobs, report, rules, shrink, table, verify};
 
 fn main() -> ExitCode {
-    let arguments: Vec<String> = std::env::args().skip(1).collect();
-    let words: Vec<&str> = arguments.iter().map(String::as_str).collect();
-    match words[..] {
-        ["bench"] => run_bench(None),
-        ["bench", "--wasm", path] => run_bench(Some(Path::new(path))),
-        ["figure16"] => run_figure16(),
-        ["fuzz", ref flags @ ..] => match FuzzArgs::parse(flags) {
-            Ok(campaign) => campaign.run(),
-            Err(problem) => usage(&problem),
-        },
-        ["rules"] => run_rules(None),
-        ["rule", id] => run_rule(id),
-        ["rules", path] => run_rules(Some(path)),
-        ["verify"] => ExitCode::from(u8::from(!verify::verify(false))),
-        ["verify", "--large"] => ExitCode::from(u8::from(!verify::verify(true))),
-        [] => usage("no command given"),
-        [other, ..] => usage(&format!("`{other}` is not a command or has the wrong arguments")),
+    let matches = command().get_matches();
+    let (name, flags) = matches.subcommand().expect("clap requires a command");
+    let path = |id: &str| flags.get_one::<PathBuf>(id).map(PathBuf::as_path);
+    match name {
+        "bench" => run_bench(path("wasm")),
+        "figure16" => run_figure16(),
+        "fuzz" => FuzzArgs::new(flags).run(),
+        "rule" => run_rule(flags.get_one::<String>("id").expect("clap requires it")),
+        "rules" => run_rules(path("file")),
+        "verify" => ExitCode::from(u8::from(!verify::verify(flags.get_flag("large")))),
+        _ => unreachable!("clap rejects other commands"),
     }
 }
 
-fn usage(problem: &str) -> ExitCode {
-    eprintln!(
-        "{problem}\nusage: raft-evidence bench [--wasm FILE] | figure16 | fuzz [--seeds N] [--from SEED] [--jobs J] | rules [FILE] | rule ID | verify [--large]"
-    );
+fn command() -> Command {
+    let file = |id: &'static str| Arg::new(id).value_name("FILE").value_parser(value_parser!(PathBuf));
+    let number = |id: &'static str| Arg::new(id).long(id).value_name("N");
+    Command::new("raft-evidence")
+        .subcommand_required(true)
+        .args_override_self(true)
+        .subcommands([
+            Command::new("bench")
+                .about("Measure speed and memory use and check them against their budgets")
+                .arg(file("wasm").long("wasm").help("Also measure this WebAssembly program")),
+            Command::new("figure16").about("Compare election times with Figure 16 of the Raft paper"),
+            Command::new("fuzz")
+                .about("Simulate clusters with random faults")
+                .args([
+                    number("seeds")
+                        .value_parser(value_parser!(u64).range(1..))
+                        .default_value("1000")
+                        .help("Number of seeds"),
+                    number("from")
+                        .value_parser(value_parser!(u64))
+                        .default_value("0")
+                        .help("The first seed"),
+                    number("jobs")
+                        .value_parser(RangedU64ValueParser::<usize>::new().range(1..=jobs::JOBS_MAX as u64))
+                        .help("Number of threads [default: one per core]"),
+                ]),
+            Command::new("rule")
+                .about("Turn off one rule and report what breaks")
+                .arg(Arg::new("id").value_name("ID").required(true).help("The rule's ID")),
+            Command::new("rules")
+                .about("Turn off each rule in turn and print a table of what breaks")
+                .arg(file("file").help("Write the table to this file instead")),
+            Command::new("verify").about("Run the model checker on the core").arg(
+                Arg::new("large")
+                    .long("large")
+                    .action(ArgAction::SetTrue)
+                    .help("Explore the larger models"),
+            ),
+        ])
+}
+
+/// Reports an unusable argument with the exit code that clap uses.
+fn bad_argument(problem: &str) -> ExitCode {
+    eprintln!("error: {problem}");
     ExitCode::from(2)
 }
 
@@ -81,24 +114,12 @@ struct FuzzArgs {
 }
 
 impl FuzzArgs {
-    fn parse(flags: &[&str]) -> Result<FuzzArgs, String> {
-        let mut campaign = FuzzArgs {
-            seeds: 1_000,
-            from: 0,
-            jobs: jobs::available(),
-        };
-        for flag in flags.chunks(2) {
-            let &[name, value] = flag else {
-                return Err(format!("`{}` needs a number", flag[0]));
-            };
-            match name {
-                "--seeds" => campaign.seeds = number(name, value, &(1..=u64::MAX))?,
-                "--from" => campaign.from = number(name, value, &(0..=u64::MAX))?,
-                "--jobs" => campaign.jobs = number(name, value, &(1..=jobs::JOBS_MAX))?,
-                _ => return Err(format!("unknown flag `{name}`")),
-            }
+    fn new(flags: &ArgMatches) -> FuzzArgs {
+        FuzzArgs {
+            seeds: *flags.get_one("seeds").expect("it has a default"),
+            from: *flags.get_one("from").expect("it has a default"),
+            jobs: flags.get_one("jobs").copied().unwrap_or_else(jobs::available),
         }
-        Ok(campaign)
     }
 
     fn run(&self) -> ExitCode {
@@ -139,15 +160,6 @@ impl FuzzArgs {
     }
 }
 
-fn number<N>(name: &str, value: &str, range: &RangeInclusive<N>) -> Result<N, String>
-where
-    N: FromStr + PartialOrd + Display,
-{
-    let number = value.parse().ok().filter(|number| range.contains(number));
-    let (min, max) = (range.start(), range.end());
-    number.ok_or_else(|| format!("`{name}` needs a number from {min} to {max}, not `{value}`"))
-}
-
 /// Prints the seed, the problem, and the shortest history that shows it.
 fn print_failure(failure: &FailedCampaign) {
     let seed = failure.seed;
@@ -167,7 +179,7 @@ fn print_failure(failure: &FailedCampaign) {
 /// Searches for a violation without one rule, and prints the full report.
 fn run_rule(id: &str) -> ExitCode {
     let Some(search) = rules::SEARCHES.iter().find(|search| search.rule.id() == id) else {
-        return usage(&format!("unknown rule `{id}`"));
+        return bad_argument(&format!("unknown rule `{id}`"));
     };
     let result = search.run();
     println!("{id} off: {} after {:?} seeds", search.breaks.id(), result.seeds);
@@ -180,7 +192,7 @@ fn run_rule(id: &str) -> ExitCode {
 }
 
 /// Searches for a violation without each rule, and writes the table.
-fn run_rules(path: Option<&str>) -> ExitCode {
+fn run_rules(path: Option<&Path>) -> ExitCode {
     let start = Clock::now();
     let done = AtomicUsize::new(0);
     let results = rules::run_all(jobs::available(), |search, result| {
@@ -198,9 +210,9 @@ fn run_rules(path: Option<&str>) -> ExitCode {
     });
     let row: Vec<table::RuleRow> = results.iter().map(table::RuleRow::from).collect();
     let text = table::write(&row);
-    match path.map(|path| (path, std::fs::write(path, &text))) {
+    match path.map(|path| (path.display(), std::fs::write(path, &text))) {
         Some((path, Ok(()))) => println!("Wrote {path}"),
-        Some((path, Err(error))) => return usage(&format!("cannot write {path}: {error}")),
+        Some((path, Err(error))) => return bad_argument(&format!("cannot write {path}: {error}")),
         None => println!("{text}"),
     }
     let mut is_ok = true;
@@ -215,17 +227,28 @@ fn run_rules(path: Option<&str>) -> ExitCode {
 mod tests {
     use super::*;
 
+    fn fuzz(flags: &[&str]) -> Result<(u64, u64, usize), i32> {
+        let matches = command().try_get_matches_from(["raft-evidence", "fuzz"].iter().chain(flags));
+        let matches = matches.map_err(|error| error.exit_code())?;
+        let campaign = FuzzArgs::new(matches.subcommand_matches("fuzz").expect("the command is `fuzz`"));
+        Ok((campaign.seeds, campaign.from, campaign.jobs))
+    }
+
+    #[test]
+    fn command_line_is_consistent() {
+        command().debug_assert();
+    }
+
     #[test]
     fn a_campaign_has_seeds_and_not_too_many_threads() {
-        let jobs = |flags: &[&str]| FuzzArgs::parse(flags).map(|campaign| campaign.jobs);
-        assert_eq!(jobs(&["--jobs", "1"]), Ok(1));
-        assert_eq!(jobs(&["--from", "0", "--jobs", "256"]), Ok(256));
+        assert_eq!(fuzz(&[]), Ok((1_000, 0, jobs::available())));
+        assert_eq!(fuzz(&["--jobs", "2", "--jobs", "1"]), Ok((1_000, 0, 1)));
+        assert_eq!(fuzz(&["--seeds", "5", "--from", "7", "--jobs", "256"]), Ok((5, 7, 256)));
         for refused in ["0", "257", "4294967295", "18446744073709551616", "-1", "many"] {
-            let sentence = format!("`--jobs` needs a number from 1 to 256, not `{refused}`");
-            assert_eq!(jobs(&["--jobs", refused]), Err(sentence));
+            assert_eq!(fuzz(&["--jobs", refused]), Err(2), "{refused}");
         }
-        assert!(jobs(&["--seeds", "0"]).is_err_and(|why| why.starts_with("`--seeds` needs a number from 1")));
-        assert_eq!(jobs(&["--jobs"]), Err("`--jobs` needs a number".to_owned()));
-        assert_eq!(jobs(&["--threads", "2"]), Err("unknown flag `--threads`".to_owned()));
+        assert_eq!(fuzz(&["--seeds", "0"]), Err(2));
+        assert_eq!(fuzz(&["--jobs"]), Err(2));
+        assert_eq!(fuzz(&["--threads", "2"]), Err(2));
     }
 }

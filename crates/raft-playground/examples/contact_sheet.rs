@@ -4,10 +4,11 @@
 
 use std::error::Error;
 use std::fmt::Write as _;
+use std::fs;
 use std::path::PathBuf;
 use std::rc::Rc;
-use std::{env, fs};
 
+use clap::{Arg, Command, value_parser};
 use playground_text::Lang;
 use raft_playground::model::Highlight;
 use raft_playground::palette::Theme;
@@ -78,9 +79,23 @@ fn behind() -> String {
 }
 
 fn main() -> Result<(), Box<dyn Error>> {
-    let arguments: Vec<String> = env::args().skip(1).collect();
-    let folder = PathBuf::from(arguments.first().ok_or("name the folder to write to")?);
-    let has = |word: &str| arguments.iter().any(|argument| argument == word);
+    let matches = Command::new("contact_sheet")
+        .arg(
+            Arg::new("FOLDER")
+                .required(true)
+                .value_parser(value_parser!(PathBuf))
+                .help("The folder to write to"),
+        )
+        .arg(
+            Arg::new("STYLE")
+                .num_args(1..)
+                .value_parser(["en", "zh", "light", "dark"])
+                .help("The language and the theme"),
+        )
+        .get_matches();
+    let folder: &PathBuf = matches.get_one("FOLDER").expect("clap requires it");
+    let styles: Vec<&String> = matches.get_many("STYLE").unwrap_or_default().collect();
+    let has = |word: &str| styles.iter().any(|style| *style == word);
     let lang = if has("zh") { Lang::Zh } else { Lang::En };
     let theme = if has("dark") { Theme::Dark } else { Theme::Light };
     let mut pages = SIZES
@@ -108,7 +123,7 @@ fn main() -> Result<(), Box<dyn Error>> {
             )?;
         }
     }
-    fs::create_dir_all(&folder)?;
+    fs::create_dir_all(folder)?;
     for (page, (name, _)) in pages.iter().zip(SIZES) {
         fs::write(folder.join(format!("{name}.html")), page)?;
     }

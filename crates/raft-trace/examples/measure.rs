@@ -8,16 +8,28 @@
 
 use std::fs::File;
 use std::io::{BufReader, BufWriter, Write as _};
+use std::path::{Path, PathBuf};
 use std::time::Instant;
 
+use clap::{Arg, Command, value_parser};
 use raft_sim::{Config, Moment, Recording, Workload};
 
 fn main() {
-    let events = std::env::args()
-        .nth(1)
-        .and_then(|count| count.parse().ok())
-        .unwrap_or(1_000_000);
-    let kept = std::env::args().nth(2).map(std::path::PathBuf::from);
+    let matches = Command::new("measure")
+        .arg(
+            Arg::new("EVENTS")
+                .value_parser(value_parser!(usize))
+                .default_value("1000000")
+                .help("Number of events in the trace"),
+        )
+        .arg(
+            Arg::new("FILE")
+                .value_parser(value_parser!(PathBuf))
+                .help("Keep the trace in this file"),
+        )
+        .get_matches();
+    let events = *matches.get_one("EVENTS").expect("it has a default");
+    let kept = matches.get_one::<PathBuf>("FILE").cloned();
     let temporary = || std::env::temp_dir().join(format!("raft-trace-measure-{}.jsonl", std::process::id()));
     let file = kept.clone().unwrap_or_else(temporary);
     write(events, &file);
@@ -54,7 +66,7 @@ fn main() {
 }
 
 /// Five servers, and 50 writes a second.
-fn write(events: usize, file: &std::path::Path) {
+fn write(events: usize, file: &Path) {
     let recording = Recording {
         config: Config {
             workload: Some(Workload::puts(20_000)),

@@ -17,15 +17,24 @@ use std::process::ExitCode;
 use std::{env, fs};
 
 use adapter::Adapter;
+use clap::error::ErrorKind;
+use clap::{Arg, Command, value_parser};
 use raft_trace::run::{Options, Outcome, Server, search};
 use raft_trace::{Change, History};
 use tikv::lines::{Detail, Logs};
 
 fn main() -> ExitCode {
-    let numbers: Result<Vec<u64>, _> = env::args().skip(1).map(|word| word.parse()).collect();
-    let (Ok(&[first, count]), Some(file)) = (numbers.as_deref(), env::var_os("RAFT_TRACE")) else {
-        eprintln!("usage: RAFT_TRACE=FILE raft-libraries FIRST_SEED SEEDS");
-        return ExitCode::from(2);
+    let number = |id: &'static str| Arg::new(id).required(true).value_parser(value_parser!(u64));
+    let mut command = Command::new("raft-libraries")
+        .override_usage("RAFT_TRACE=FILE raft-libraries FIRST_SEED SEEDS")
+        .arg(number("FIRST_SEED").help("The first seed"))
+        .arg(number("SEEDS").help("Number of runs per library"));
+    let matches = command.get_matches_mut();
+    let [first, count] = ["FIRST_SEED", "SEEDS"].map(|id| *matches.get_one::<u64>(id).expect("clap requires it"));
+    let Some(file) = env::var_os("RAFT_TRACE") else {
+        command
+            .error(ErrorKind::MissingRequiredArgument, "RAFT_TRACE is not set")
+            .exit();
     };
     let (seeds, file) = (first..first.saturating_add(count), Path::new(&file));
     let passed = [
