@@ -36,15 +36,15 @@ const NOBODY: [&str; 10] = [
 
 const NOT_MAPPED: u32 = u32::MAX;
 
-/// Builds a history event by event. Each call needs the same statements.
+/// Builds a history event by event. Every call must pass the same `Statements`.
 #[derive(Debug)]
 pub(crate) struct Builder {
     order: Order,
-    /// How many records of the order are done.
+    /// How many records in `order` have been added.
     done: usize,
     history: History,
     state: State,
-    /// Map the file's IDs to the run's IDs.
+    /// These tables map the file's IDs to the run's IDs.
     servers: Vec<Option<ServerId>>,
     entries: Vec<u32>,
     members: HashMap<u32, u32>,
@@ -66,7 +66,7 @@ pub(crate) struct Builder {
     implicit_snapshots: Option<ImplicitSnapshots>,
 }
 
-/// The names of the servers of a run in natural order, and the new number of each server of the file.
+/// Returns the run's server names in natural order, and a map from the file's server IDs to the run's.
 fn servers(from: &Statements, order: &Order) -> (Vec<String>, Vec<Option<ServerId>>) {
     let mut is_used = vec![false; from.servers.len()];
     let is_nobody = |name: &String| NOBODY.iter().any(|word| name.eq_ignore_ascii_case(word));
@@ -118,7 +118,7 @@ fn natural_key(name: &str) -> Vec<(u128, String)> {
         let text_len = rest.find(|letter: char| letter.is_ascii_digit()).unwrap_or(rest.len());
         let (text, after) = rest.split_at(text_len);
         let (digits, after) = leading_digits(after);
-        // Text before the number, so the text must decide first.
+        // The text goes in a pair of its own, so that it is compared before the number that follows it.
         parts.push((0, text.to_string()));
         parts.push((digits.parse().unwrap_or(0), String::new()));
         rest = after;
@@ -249,7 +249,7 @@ impl Builder {
                     if before != index {
                         self.change(server, Change::Snapshot(index));
                     }
-                    // A server starts with its snapshot committed, and the later one was not saved.
+                    // A server restarts with its commit index at its snapshot. The newer snapshot was not saved.
                     if reported.starts && index < before {
                         self.change(server, Change::Commit(index));
                     }
@@ -314,7 +314,7 @@ impl Builder {
         }
     }
 
-    /// A leader of an earlier term does not lead the new one, and a vote counts for one term.
+    /// Sets the term. Unless the line says otherwise, a leader steps down and the vote is cleared.
     fn set_term(&mut self, server: ServerId, term: u64, has_role: bool, has_vote: bool) {
         let before = self.state.server(server).term;
         if before == Some(term) {
@@ -394,7 +394,7 @@ impl Builder {
         let sent = self.new_flight(from, id, Some(now));
         let key = from.messages[id as usize].key;
         let equal = self.in_flight.entry(key).or_default();
-        // An equal message from before a restart may never have left, so an arrival does not count for it.
+        // An identical message from before a restart may never have left, so arrivals are not matched with it.
         let started_at = Some(self.started_at[usize::from(server.0)]);
         if equal
             .front()
@@ -429,7 +429,7 @@ impl Builder {
         self.change(server, Change::Sent(sent));
     }
 
-    /// A message arrives or is lost.
+    /// Records that a message arrived or was lost.
     fn end_flight(&mut self, from: &Statements, server: ServerId, id: u32, arrived: bool, line: &ReportedState) {
         let key = from.messages[id as usize].key;
         let waiting = self.in_flight.get_mut(&key).and_then(VecDeque::pop_front);

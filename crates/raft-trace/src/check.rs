@@ -26,7 +26,8 @@ macro_rules! guarantees {
             /// All guarantees.
             pub const ALL: &[Guarantee] = &[$(Guarantee::$name,)*];
 
-            /// Its ID in texts, which matches the simulator's ID if the simulator also checks it.
+            /// The guarantee's ID in the text catalog. It matches the simulator's ID if the simulator checks the
+            /// guarantee too.
             #[must_use]
             pub const fn id(self) -> &'static str {
                 match self {
@@ -65,31 +66,31 @@ impl Guarantee {
     }
 }
 
-/// Something that happened, and where in the history.
+/// A fact about a server, tied to an event in the history.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Step {
     /// The event's index in the history.
     pub event: u32,
-    /// The server on which it happened.
+    /// The server that the fact is about.
     pub server: ServerId,
-    /// What happened there.
+    /// What the server did.
     pub fact: Fact,
 }
 
-/// What a step says of its server.
+/// What a server did in a [`Step`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[expect(missing_docs, reason = "most are explained by their names")]
 pub enum Fact {
-    /// It became the leader of the term.
+    /// The server became leader in this term.
     Elected {
         term: u64,
     },
-    /// It granted its vote.
+    /// The server granted its vote.
     Voted {
         term: u64,
         candidate: ServerId,
     },
-    /// It started again, with what it had saved.
+    /// The server restarted with the state that it had saved.
     Restarted {
         term: Option<u64>,
         vote: Vote,
@@ -102,28 +103,28 @@ pub enum Fact {
         from: u64,
         to: u64,
     },
-    /// It was the first to commit this entry.
+    /// The server was the first to commit this entry.
     Committed {
         index: u64,
         entry: EntryId,
         in_term: Option<u64>,
     },
-    /// As the leader, it has another entry at the index, or none.
+    /// The leader has a different entry at this index, or none.
     Lacks {
         index: u64,
     },
-    /// It has this entry, after another one.
+    /// The server's log has this entry, preceded by the given one.
     Has {
         index: u64,
         entry: EntryId,
         previous: Option<EntryId>,
     },
-    /// It removed the entries from one index to another.
+    /// The server removed this range of entries.
     Removed {
         first: u64,
         last: u64,
     },
-    /// It acknowledged all entries up to this index, and lacks that one.
+    /// The server acknowledged entries up to this index but lacks the entry at the index.
     AcknowledgedWithout {
         index: u64,
     },
@@ -139,21 +140,21 @@ pub enum Fact {
 pub struct Violation {
     /// The guarantee that is broken.
     pub guarantee: Guarantee,
-    /// The event after which it no longer held.
+    /// The event after which the guarantee no longer held.
     pub event: u32,
-    /// What contradicts it: the last step is that event.
+    /// The steps that contradict the guarantee. The last one happens in `event`.
     pub contradiction: Vec<Step>,
-    /// What led to it, oldest first.
+    /// The steps that led to the violation, oldest first.
     pub led_to: Vec<Step>,
     /// The Raft rule that is usually to blame. [`diagnose`](crate::diagnose) weighs more evidence, and names bugs that
     /// have no [`Rule`].
     pub rule: Option<Rule>,
-    /// The guarantee that the same mistake broke first, if this is only its consequence.
+    /// If this violation is only a consequence, the guarantee that the same bug broke first.
     pub follows_from: Option<Guarantee>,
 }
 
 impl Violation {
-    /// What led to it and what contradicts the guarantee, oldest first.
+    /// The steps of `led_to` and `contradiction` together, oldest first.
     #[must_use]
     pub fn steps(&self) -> Vec<Step> {
         let mut steps = [&self.led_to[..], &self.contradiction].concat();
@@ -162,7 +163,7 @@ impl Violation {
     }
 }
 
-/// What a history shows, and what it cannot decide.
+/// The violations in a history, and the questions that it leaves open.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Verdict {
     /// The first violation of each guarantee, in the order in which they happened.
@@ -192,7 +193,7 @@ pub struct Checker {
     /// The first leader of each term, and the event of its election.
     leaders: HashMap<u64, (ServerId, u32)>,
     votes: HashMap<(ServerId, u64), CastVote>,
-    /// Whether the trace has the messages of elections. Otherwise the state of a server must show what it has promised.
+    /// Whether the trace has election messages. Without them, a server's promises are inferred from its state.
     has_vote_messages: bool,
     servers: Vec<ServerRecord>,
     /// The entries that any server has committed, after `committed_base`.
@@ -205,26 +206,25 @@ pub struct Checker {
     doubts: Vec<(Doubt, u32)>,
 }
 
-/// What the checker tracks for each server.
 #[derive(Clone, Copy, Debug, Default)]
 struct ServerRecord {
     promises: Promises,
     /// Whether the trace has reported a start of this server.
     writes_starts: bool,
-    /// Whether its last line was written in the middle of a change.
+    /// Whether the server's last line was written in the middle of a state change.
     is_half_changed: bool,
-    /// The last commit index it has reported since it started.
+    /// The last commit index that the server has reported since it started.
     commit: Option<u64>,
-    /// Whether the trace has its log.
+    /// Whether the trace reports the server's log.
     has_log: bool,
-    /// The last entry that it has committed since it started.
+    /// The highest index that the server has committed since it started.
     applied: u64,
-    /// Up to this index its log is known to be equal to the committed entries.
+    /// The server's log is known to match the committed entries up to this index.
     matches_up_to: u64,
 }
 
 impl Checker {
-    /// Begins at the start of a history.
+    /// Creates a checker at the start of a history.
     #[must_use]
     pub fn new(history: &History) -> Checker {
         let is_vote = |kind: MessageKind| matches!(kind, MessageKind::RequestVote | MessageKind::RequestVoteReply);
@@ -332,7 +332,7 @@ impl Checker {
         true
     }
 
-    /// Whether these changes can be a restart that the server does not announce.
+    /// Whether these changes could come from an unreported restart.
     fn may_have_restarted(&self, id: ServerId, changes: &[Change], history: &History) -> bool {
         let is_active = changes.iter().any(|it| match *it {
             Change::Log(slot) => history.log_change(slot).0.removes_from.is_some(),
@@ -403,7 +403,7 @@ impl Checker {
         self.record(id).matches_up_to = matches_up_to;
     }
 
-    /// The leader lacks a committed entry. That is allowed if the entry was committed in a later term.
+    /// Reports a leader that lacks a committed entry, unless the entry was committed in a later term.
     fn report_incomplete(&mut self, event: u32, leader: ServerId, index: u64) {
         let after = self.first_committed.partition_point(|(from, _)| *from <= index);
         let Some(&(_, mut first)) = after.checked_sub(1).and_then(|slot| self.first_committed.get(slot)) else {
@@ -488,8 +488,8 @@ impl Checker {
         }
     }
 
-    /// Checks State Machine Safety for all entries that the server commits now, and Leader Completeness for servers that
-    /// lead already.
+    /// Checks State Machine Safety for the entries that the server has just committed, and Leader Completeness for the
+    /// current leaders.
     fn check_commit(&mut self, event: u32, id: ServerId, history: &History) {
         let server = self.state.server(id);
         if server.role == Role::Down {
@@ -541,7 +541,7 @@ impl Checker {
 
     fn commit(&mut self, index: u64, by: Step, entry: EntryId) {
         if index > self.committed_base + self.committed.len() as u64 + 1 {
-            // No log has the entries in between any more.
+            // The skipped entries are no longer in any log.
             self.committed.clear();
             self.first_committed.clear();
             self.committed_base = index - 1;

@@ -1,4 +1,4 @@
-//! Turns the bytes of a file into UTF-8, piece by piece: it undoes gzip and UTF-16, and recognises archives.
+//! Decodes a file to UTF-8 incrementally. Handles gzip and UTF-16, and recognizes archives.
 
 use std::io::Write as _;
 use std::mem;
@@ -35,7 +35,7 @@ enum Format {
     #[default]
     Unknown,
     Utf8,
-    /// PowerShell writes it when it redirects the output of a program.
+    /// PowerShell writes UTF-16 when it redirects a program's output.
     Utf16(fn([u8; 2]) -> u16),
     Gzip(Box<(MultiGzDecoder<Vec<u8>>, Decoder)>),
     Unreadable(Problem),
@@ -71,7 +71,7 @@ impl Decoder {
         }
     }
 
-    /// Ends the file. Returns why it could not be read to its end.
+    /// Flushes the remaining bytes. Returns the problem if the file could not be read to its end.
     pub(crate) fn finish(mut self, out: &mut dyn FnMut(&[u8])) -> Option<Problem> {
         if matches!(self.format, Format::Unknown) {
             self.begin(out);

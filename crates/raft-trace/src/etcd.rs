@@ -37,7 +37,7 @@ struct EtcdFields<'a> {
 }
 
 impl EtcdReader {
-    /// Reads the object `event` of a line. Returns false if it is something else.
+    /// Reads a line's `event` object. Returns false if the object is not an etcd event.
     pub(crate) fn read(&mut self, event: &[u8], at_ns: i64, line: u32, to: &mut Statements) -> Result<bool, Malformed> {
         let mut fields = EtcdFields::default();
         json::fields(event, |key, value| match (key, value) {
@@ -105,7 +105,7 @@ impl EtcdReader {
             to.facts.push(Claim::Term(now.term));
         }
         if has_new_term || is_new(&|last: &Status| last.vote == now.vote) {
-            // The library numbers servers from 1.
+            // The library numbers servers from 1, so 0 means no vote.
             let vote = Some(&now.vote).filter(|vote| *vote != "0");
             let vote = vote.and_then(|name| to.server(name));
             to.facts.push(Claim::Vote(vote));
@@ -119,11 +119,12 @@ impl EtcdReader {
             } else {
                 Claim::Received
             };
-            // What a leader sends is in its log already. A follower's acknowledgement explains its new length.
+            // A leader appends entries before it sends them, so the log's length comes first. A follower's
+            // acknowledgement explains its new length, so there the message comes first.
             if message.kind != MessageKind::AppendEntriesReply {
                 to.facts.extend(log.take());
             }
-            // Servers also answer themselves, without the network.
+            // Servers also send replies to themselves, which never cross the network.
             if !is_self {
                 let message = to.message(message, None, None);
                 to.facts.push(fact(message));
@@ -146,7 +147,7 @@ impl EtcdReader {
 /// Returns the message, and whether a server sent it to itself.
 fn read_message(text: &[u8], to: &mut Statements) -> Result<(Message, bool), Malformed> {
     let mut message = Message::default();
-    // Heartbeats, their replies and votes name no entry, but have the fields, with zeros.
+    // Heartbeats, heartbeat replies and votes refer to no entry, but still have the fields, set to zero.
     let mut names_entry = true;
     let mut entries = 0;
     json::fields(text, |key, value| match key {
@@ -183,7 +184,7 @@ fn read_message(text: &[u8], to: &mut Statements) -> Result<(Message, bool), Mal
             // The library stores the snapshot's index in the field for the number of entries.
             (message.index, message.index_term) = (Some(entries), None);
         }
-        // Only the replies to these say whether they accept.
+        // Only these replies say whether the request was accepted.
         MessageKind::RequestVoteReply | MessageKind::PreVoteReply | MessageKind::AppendEntriesReply => (),
         _ => {
             message.accepts = None;

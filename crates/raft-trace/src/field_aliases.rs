@@ -26,7 +26,8 @@ pub(crate) fn resolve(name: &str) -> Option<&'static str> {
     found.map(|&(field, _)| field)
 }
 
-/// The fields of an object to rename, as in `msg.node → server, msg.view → term`; none if no field names a server.
+/// Suggests renames for an object's fields, as in `msg.node → server, msg.view → term`. Returns `None` if no field
+/// names a server.
 pub(crate) fn find(object: &[u8]) -> Option<String> {
     let mut found = Vec::new();
     collect(object, "", DEPTH_MAX, &mut found);
@@ -37,7 +38,7 @@ pub(crate) fn find(object: &[u8]) -> Option<String> {
 }
 
 fn collect(object: &[u8], path: &str, depth: u8, found: &mut Vec<(&'static str, String)>) {
-    // The fields before a mistake are still worth a suggestion.
+    // The fields before a syntax error are still worth a suggestion.
     let _ = json::fields(object, |key, value| match value {
         JsonValue::Object(inner) if depth > 0 => collect(inner, &format!("{path}{key}."), depth - 1, found),
         _ => found.extend(resolve(key).map(|field| (field, format!("{path}{key}")))),

@@ -10,7 +10,7 @@ use crate::{Reader, Trace};
 ///
 /// # Errors
 ///
-/// If the input fails. A compressed file that is cut off is read up to there.
+/// Fails if reading the input fails. A truncated gzip file is not an error: it is read as far as it goes.
 pub fn read(input: impl Read) -> io::Result<Trace> {
     read_with_hint(input).map(|(trace, _)| trace)
 }
@@ -19,7 +19,7 @@ pub fn read(input: impl Read) -> io::Result<Trace> {
 ///
 /// # Errors
 ///
-/// If the input fails.
+/// Fails if reading the input fails.
 pub fn read_with_hint(mut input: impl Read) -> io::Result<(Trace, Option<Text>)> {
     let mut reader = Reader::default();
     let mut piece = vec![0; 1 << 16];

@@ -5,7 +5,7 @@ use crate::history::{MessageKind, Role};
 use crate::order::Order;
 use crate::statement::{Claim, ReportedState, StatedEntries, Statements};
 
-/// Whether these are all entries of a log, and the first one has term 0.
+/// Whether `log` is a complete log whose first entry has term 0.
 pub(crate) fn has_term_0(from: &Statements, log: StatedEntries) -> bool {
     log.after == 0 && from.term_in(log, 0) == Some(0)
 }

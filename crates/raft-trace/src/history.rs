@@ -8,19 +8,20 @@ use crate::log::Log;
 /// Replaying this many events takes less than a millisecond.
 const EVENTS_PER_KEYFRAME: usize = 2_048;
 
-/// A server: its index in [`History::servers`].
+/// A server's index in [`History::servers`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct ServerId(pub u16);
 
-/// A log entry: its index in the table of all entries. Two entries can be equal, if the trace does not distinguish them.
+/// An index into the history's table of entries. Two log entries can share an ID if the trace does not distinguish
+/// them.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct EntryId(pub u32);
 
-/// A message: its index in [`History::messages`].
+/// A message's index in [`History::messages`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct MessageId(pub u32);
 
-/// What a trace says of a log entry.
+/// A log entry, as far as the trace reports it.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Entry {
     /// The entry's term, if the trace reports it.
@@ -35,28 +36,28 @@ pub enum Role {
     /// The trace does not say.
     #[default]
     Unknown,
-    /// It replicates the leader's log.
+    /// Replicates the leader's log.
     Follower,
-    /// It asks whether it would win an election (PreVote).
+    /// Asks whether it would win an election (PreVote).
     PreCandidate,
-    /// It requests votes.
+    /// Requests votes.
     Candidate,
-    /// It has won an election.
+    /// Has won an election.
     Leader,
-    /// It has crashed or was stopped.
+    /// Has crashed or been stopped.
     Down,
 }
 
-/// The voters of a cluster, as a server knows them.
+/// A cluster's voters, according to one server.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Members {
     /// The current voters; in a joint configuration, the new ones.
     pub voters: Vec<ServerId>,
-    /// In a joint configuration the old voters, whose majority is needed too.
+    /// In a joint configuration, the old voters. Decisions need a majority of them too.
     pub old_voters: Vec<ServerId>,
 }
 
-/// What is known of a vote.
+/// A server's vote, as far as the trace reports it.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub enum Vote {
     /// The trace does not say.
@@ -64,7 +65,7 @@ pub enum Vote {
     Unknown,
     /// The server has not voted in its term.
     None,
-    /// It voted for this server.
+    /// The server voted for this candidate.
     For(ServerId),
 }
 
@@ -73,19 +74,19 @@ pub enum Vote {
 pub struct Server {
     /// The last role that the trace reported or implied.
     pub role: Role,
-    /// Its current term, if the trace reports it.
+    /// The current term, if the trace reports it.
     pub term: Option<u64>,
-    /// Its vote in that term.
+    /// The vote in the current term.
     pub vote: Vote,
-    /// Its commit index, if the trace reports it.
+    /// The commit index, if the trace reports it.
     pub commit: Option<u64>,
-    /// The index of the last entry that its snapshot replaces. The log can still have it.
+    /// The last index that the snapshot covers. The log may still contain that entry.
     pub snapshot: u64,
-    /// Its log, which may contain entries of unknown term or content.
+    /// The log, which may contain entries of unknown term or content.
     pub log: Log,
-    /// Its configuration: an index in [`History::members`].
+    /// The server's configuration, as an index into [`History::members`].
     pub members: Option<u32>,
-    /// The servers that its messages do not reach: an index for [`History::cut`].
+    /// The servers that this server's messages cannot reach, as an argument for [`History::cut`].
     pub cut: Option<u32>,
 }
 
@@ -104,11 +105,11 @@ pub struct State {
 pub struct Event {
     /// Microseconds since the start of the run.
     pub at_us: u64,
-    /// The line of the file, from 1.
+    /// The line number in the file, starting at 1.
     pub line: u32,
-    /// Where it happened.
+    /// The server on which the event happened.
     pub server: ServerId,
-    /// The end of its changes in the table of all changes.
+    /// Where the event's changes end in the table of all changes.
     changes_end: u32,
 }
 
@@ -116,7 +117,7 @@ pub struct Event {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[expect(missing_docs, reason = "most are explained by their names")]
 pub enum Change {
-    /// The server started, or started again.
+    /// The server started or restarted.
     Started,
     Role(Role),
     Term(u64),
@@ -126,21 +127,21 @@ pub enum Change {
     Log(u32),
     /// The entries up to this index were replaced by a snapshot.
     Snapshot(u64),
-    /// An index in [`History::members`].
+    /// The configuration changed. Holds an index into [`History::members`].
     Members(u32),
-    /// The links from the server changed: an index for [`History::cut`].
+    /// The server's outgoing links changed. Holds an argument for [`History::cut`].
     Cut(u32),
     Sent(MessageId),
     Received(MessageId),
     Lost(MessageId),
-    /// Something else, in the words of the trace: an index in the table of notes.
+    /// A free-text note from the trace. Holds an index into the table of notes.
     Noted(u32),
 }
 
 /// How a log changed: it keeps the entries up to an index, and new ones follow.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct LogChange {
-    /// The last index that it keeps.
+    /// The last index that the log keeps.
     pub keeps: u64,
     /// The first index whose entry was removed or replaced. `None` if the change only appends, or only changes how much
     /// is known about the same entries.
@@ -150,7 +151,7 @@ pub struct LogChange {
     len: u32,
 }
 
-/// What a message is for.
+/// A message's type.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 #[expect(missing_docs, reason = "these are the paper's names")]
 pub enum MessageKind {
@@ -170,7 +171,7 @@ pub enum MessageKind {
 /// A message between two servers. Fields that the trace does not report are `None`.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Message {
-    /// What it is for.
+    /// The message's type.
     pub kind: MessageKind,
     /// The sender.
     pub from: Option<ServerId>,
@@ -183,7 +184,7 @@ pub struct Message {
     pub index: Option<u64>,
     /// The term of the entry at that index.
     pub index_term: Option<u64>,
-    /// How many entries it carries.
+    /// The number of entries in the message.
     pub entries: u32,
     /// Whether a reply grants the vote, or acknowledges the entries.
     pub accepts: Option<bool>,
@@ -191,16 +192,16 @@ pub struct Message {
     pub commit: Option<u64>,
 }
 
-/// A message on its way.
+/// A message, with the events in which it was sent and delivered.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Flight {
     /// The message's content.
     pub message: Message,
-    /// The event in which it was sent, or `None` if only its arrival is in the trace.
+    /// The event in which the message was sent, or `None` if the trace shows only its arrival.
     pub sent: Option<u32>,
-    /// The event in which it arrived or was lost. If the trace does not say, some time after it was sent.
+    /// The event in which the message arrived or was lost. Estimated if the trace does not say.
     pub ended: u32,
-    /// Whether it arrived. If not, it was lost, or the trace does not say.
+    /// False if the message was lost or the trace does not show its arrival.
     pub arrived: bool,
 }
 
@@ -212,13 +213,13 @@ pub struct History {
     pub(crate) changes: Vec<Change>,
     pub(crate) entries: Vec<Entry>,
     pub(crate) log_changes: Vec<LogChange>,
-    /// The entries that logs received, one change after the other.
+    /// The entries that each log change wrote, concatenated.
     pub(crate) written: Vec<EntryId>,
     pub(crate) messages: Vec<Flight>,
     pub(crate) members: Vec<Members>,
     pub(crate) cuts: Vec<Vec<ServerId>>,
     pub(crate) notes: Vec<String>,
-    /// Events and their slots in `notes`, in order.
+    /// Each event that names a source location, with the location's index in `notes`. Sorted by event.
     pub(crate) sources: Vec<(u32, u32)>,
     pub(crate) keyframes: Vec<State>,
     /// Whether "sent" only means queued, as in etcd: a crash can come before the message leaves.
@@ -227,9 +228,9 @@ pub struct History {
     pub(crate) restates_votes: bool,
     /// The first line that was left out because a killed instance of its server seems to have written it.
     pub(crate) killed_instance_line: Option<u32>,
-    /// The first line that is correct only if it installs a snapshot, which it does not say.
+    /// The first line that is correct only if it installs a snapshot that the trace does not report.
     pub(crate) implicit_snapshot_line: Option<u32>,
-    /// Why the logs are too uncertain to accuse a server.
+    /// Why the logs are too uncertain to blame a server.
     pub(crate) logs_in_doubt: Option<Doubt>,
 }
 
@@ -262,7 +263,7 @@ impl History {
         self.changes.get(range).unwrap_or_default()
     }
 
-    /// What the trace says of an entry.
+    /// Looks up an entry's term and content.
     ///
     /// # Panics
     ///
@@ -303,26 +304,26 @@ impl History {
         &self.members
     }
 
-    /// The servers to which the links from a server are cut.
+    /// The servers that a [`Change::Cut`] makes unreachable.
     #[must_use]
     pub fn cut(&self, slot: u32) -> &[ServerId] {
         self.cuts.get(slot as usize).map_or(&[], Vec::as_slice)
     }
 
-    /// What a line said of an event in its own words.
+    /// The text of a [`Change::Noted`].
     #[must_use]
     pub fn note(&self, slot: u32) -> &str {
         self.notes.get(slot as usize).map_or("", String::as_str)
     }
 
-    /// The place in the program's code that an event comes from, if the trace names it.
+    /// The source location that logged an event, if the trace names it.
     #[must_use]
     pub fn source(&self, event: u32) -> Option<&str> {
         let found = self.sources.binary_search_by_key(&event, |&(event, _)| event).ok()?;
         Some(self.note(self.sources[found].1))
     }
 
-    /// How many events have happened at a time, that time included.
+    /// How many events have happened up to and including this time.
     #[must_use]
     pub fn position_at(&self, at_us: u64) -> usize {
         self.events.partition_point(|event| event.at_us <= at_us)
@@ -341,7 +342,7 @@ impl History {
         state
     }
 
-    /// About how many bytes the history takes.
+    /// The history's approximate size in memory, in bytes.
     #[must_use]
     pub fn memory_bytes(&self) -> usize {
         self.events.capacity() * size_of::<Event>()
@@ -364,7 +365,7 @@ impl History {
         }
     }
 
-    /// Ends an event, after its changes have been added and carried out.
+    /// Ends an event after its changes have been added and applied.
     pub(crate) fn end_event(&mut self, at_us: u64, line: u32, server: ServerId, state: &mut State) {
         self.events.push(Event {
             at_us,
@@ -375,7 +376,7 @@ impl History {
         state.position += 1;
     }
 
-    /// Adds new entries of a log, and returns the change.
+    /// Stores a log's new entries and returns the change that refers to them.
     pub(crate) fn add_log_change(&mut self, old: &Log, keeps: u64, entries: &[EntryId]) -> Change {
         let mut replaced = old.iter_from(keeps + 1);
         let removes_from = replaced.find_map(|(index, old)| {
@@ -462,7 +463,7 @@ impl State {
         true
     }
 
-    /// Applies one change of a server.
+    /// Applies one change to a server.
     pub(crate) fn apply(&mut self, on: ServerId, change: Change, history: &History) {
         let server = &mut self.servers[usize::from(on.0)];
         match change {

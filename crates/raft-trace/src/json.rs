@@ -6,12 +6,12 @@
 
 use std::borrow::Cow;
 
-/// Where the text stops being JSON.
+/// Why a text is not valid JSON.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Malformed {
     /// The line ends before the value does.
     CutOff,
-    /// This byte is not what JSON allows there.
+    /// The byte at this offset is not allowed there.
     At(usize),
 }
 
@@ -19,7 +19,7 @@ pub(crate) enum Malformed {
 pub(crate) enum JsonValue<'a> {
     Null,
     Bool(bool),
-    /// As it is written, because a double cannot hold nanoseconds since 1970.
+    /// Kept as text, because a double cannot hold nanoseconds since 1970.
     Number(&'a str),
     Text(Cow<'a, str>),
     /// The text of the list, with its brackets.
@@ -28,7 +28,7 @@ pub(crate) enum JsonValue<'a> {
     Object(&'a [u8]),
 }
 
-/// Terms and indexes must be lower, so that incrementing them cannot overflow.
+/// Terms and indexes must be below this limit, so that incrementing them cannot overflow.
 const NUMBER_MAX: u64 = 1 << 62;
 
 impl JsonValue<'_> {
@@ -41,7 +41,7 @@ impl JsonValue<'_> {
         number.filter(|number| *number < NUMBER_MAX)
     }
 
-    /// A text, or a number as it is written.
+    /// A string's content, or a number's digits as written.
     pub(crate) fn as_name(&self) -> Option<&str> {
         match self {
             JsonValue::Number(digits) => Some(digits),
@@ -58,7 +58,7 @@ impl JsonValue<'_> {
     }
 }
 
-/// A whole number that is written like `5.0`, as some languages do.
+/// Parses an integer that is written like `5.0`, as some languages print it.
 fn whole(digits: &str) -> Option<u64> {
     let (whole, fraction) = digits.split_once('.')?;
     let is_zero = fraction.bytes().all(|digit| digit == b'0');
@@ -101,12 +101,12 @@ pub(crate) fn items<'a>(text: &'a [u8], mut each: impl FnMut(JsonValue<'a>)) -> 
     }
 }
 
-/// The length of the object or list at the start of a text, whatever is inside.
+/// The length of the object or list at the start of `text`. Its content is not validated.
 pub(crate) fn len(text: &[u8]) -> Result<usize, Malformed> {
     Scanner { text, at: 0 }.nested().map(<[u8]>::len)
 }
 
-/// The string at the start of a text, and how long it is there.
+/// Returns the string at the start of `text` and the number of bytes that it takes up.
 pub(crate) fn string(text: &[u8]) -> Result<(Cow<'_, str>, usize), Malformed> {
     let mut scanner = Scanner { text, at: 0 };
     Ok((scanner.string()?, scanner.at))
@@ -255,7 +255,7 @@ impl<'a> Scanner<'a> {
         Ok(match str::from_utf8(bytes) {
             Ok(text) if has_escapes => Cow::Owned(unescape(text)),
             Ok(text) => Cow::Borrowed(text),
-            // Names in another encoding must stay different.
+            // Escaping keeps names in another encoding distinct from each other.
             Err(_) => Cow::Owned(bytes.escape_ascii().to_string()),
         })
     }
@@ -283,7 +283,7 @@ fn unescape(text: &str) -> String {
     plain
 }
 
-/// The character after `\u`. Characters beyond the first plane are written as two such numbers.
+/// Decodes the character after `\u`. Characters outside the Basic Multilingual Plane are written as a surrogate pair.
 fn unicode(rest: &mut std::str::Chars<'_>) -> char {
     let number = |text: &str| text.get(..4).and_then(|digits| u16::from_str_radix(digits, 16).ok());
     let Some(first) = number(rest.as_str()) else {

@@ -1,7 +1,7 @@
 //! Finds the lines that killed servers wrote.
 //!
-//! The tests of 6.5840 cannot stop a server. They cut it off, and start another instance with the same name. The old one
-//! can still time out: it then writes a candidacy with the log and the commit index that it had.
+//! The 6.5840 tests cannot stop a server. They disconnect it and start another instance with the same name. The old
+//! instance can still time out, and then reports itself as a candidate with its old log and commit index.
 
 use crate::history::{Role, ServerId};
 use crate::statement::{ReportedState, Statements};
@@ -49,7 +49,8 @@ pub(crate) fn find(from: &Statements) -> Vec<bool> {
                 is_from_killed[record] = killed.iter().any(|old| {
                     let continues =
                         old.commit == line.commit && old.term <= line.term && have_same_log(from, old, &line);
-                    // An instance that reported its own stop cannot excuse what a bug would also explain.
+                    // A bug could also explain this line, so it is not attributed to an instance that reported
+                    // stopping.
                     let times_out = !old.stops && old.term.map(|term| term + 1) == line.term;
                     continues && (cannot_be_running || is_odd && times_out)
                 });

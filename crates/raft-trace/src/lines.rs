@@ -11,7 +11,7 @@ type LineSink<'a> = &'a mut dyn FnMut(&[u8], u32);
 
 #[derive(Debug, Default)]
 pub(crate) struct Lines {
-    /// How many lines have ended.
+    /// The number of complete lines so far.
     pub(crate) count: u32,
     /// The beginning of a line whose end has not been read yet.
     rest: Vec<u8>,

@@ -1,4 +1,4 @@
-//! A trace in a link: `#trace=` and the base64url of the file, compressed with gzip.
+//! Encodes a trace in a link: `#trace=` followed by the gzipped file in base64url.
 
 use std::io::Write as _;
 
@@ -10,7 +10,7 @@ use flate2::write::GzEncoder;
 /// The most characters after `#trace=`. `web/element/files.js` has the same limit.
 pub const LEN_MAX: usize = 16_000;
 
-/// The link that opens a trace in the page at this address. None if the trace is too long, and needs its file.
+/// A link that opens the trace in the page at this address, or `None` if the trace is too long for a link.
 #[must_use]
 pub fn to(page: &str, trace: &[u8]) -> Option<String> {
     // Deflate compresses by at most 1,032:1, so anything larger cannot fit.
@@ -22,7 +22,8 @@ pub fn to(page: &str, trace: &[u8]) -> Option<String> {
     (code.len() <= LEN_MAX).then(|| format!("{page}#trace={code}"))
 }
 
-/// What follows `#trace=`, however long it is. A trace that is already compressed is not compressed again.
+/// Encodes the part after `#trace=`, without a length limit. A trace that is already compressed is not compressed
+/// again.
 #[must_use]
 pub fn encode(trace: &[u8]) -> String {
     if trace.starts_with(&[0x1f, 0x8b]) {

@@ -1,4 +1,4 @@
-//! The log of a server. Copies share what they have in common, because every keyframe of a history has one of each server.
+//! A server's log. Copies share unchanged chunks, because every keyframe holds a copy of every server's log.
 
 use std::sync::Arc;
 
@@ -10,9 +10,9 @@ const CHUNK: usize = 512;
 /// The entries of a log, from index 1.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Log {
-    /// The index before the first entry that is known here.
+    /// The index before the first known entry.
     base: u64,
-    /// All but the last have `CHUNK` entries.
+    /// Every chunk except the last has `CHUNK` entries.
     chunks: Vec<Arc<Vec<EntryId>>>,
 }
 
@@ -74,7 +74,7 @@ impl Log {
         }
     }
 
-    /// Forgets all entries, and begins after an index.
+    /// Forgets all entries. The next entry will have index `base + 1`.
     pub(crate) fn reset(&mut self, base: u64) {
         *self = Log {
             base,

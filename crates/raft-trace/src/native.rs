@@ -8,25 +8,24 @@ use crate::reader::Problem;
 use crate::statement::{Claim, StatedEntries, Statements};
 use crate::time;
 
-/// What a line is, if it can be read.
+/// The kinds of readable lines.
 #[derive(Debug, PartialEq)]
 pub(crate) enum ParsedLine {
-    /// It says something about a server, perhaps in a run that it names.
+    /// Describes a server, optionally in a named run.
     Statement(Option<String>),
-    /// It begins a run.
+    /// Begins a run.
     Run(String),
-    /// It ends a run.
+    /// Ends a run.
     End(String),
-    /// It names no server, but perhaps a time: it may have another format.
+    /// Names no server, so it may be in another format. Holds the line's time, if it has one.
     Foreign(Option<i64>),
     Unread(Problem),
 }
 
-/// A line's fields, in any order.
 #[derive(Default)]
 struct NativeFields<'a> {
     at_ns: Option<i64>,
-    /// The unit of a `t` that cannot be seconds.
+    /// The unit in which `t` was read, if it is too large to be in seconds.
     other_unit: Option<&'static str>,
     /// The time that a logger has added.
     logged_ns: Option<i64>,
@@ -147,7 +146,7 @@ impl<'a> NativeFields<'a> {
         }
     }
 
-    /// Adds what the line says, in the order in which it happens.
+    /// Adds the line's facts in the order in which they happened.
     fn add_facts(self, server: ServerId, to: &mut Statements, unread: &mut Vec<Problem>) {
         match self.event.as_deref().map(str::to_ascii_lowercase).as_deref() {
             Some("start" | "restart") => to.facts.push(Claim::Started),
@@ -213,7 +212,7 @@ impl<'a> NativeFields<'a> {
     }
 }
 
-/// `null`, an empty string and -1 mean no vote. Zero does not, because servers can be numbered from it.
+/// `null`, an empty string and -1 mean no vote. Zero does not, because server IDs can start at 0.
 fn is_nobody(vote: &JsonValue<'_>) -> bool {
     *vote == JsonValue::Null || matches!(vote.as_name(), Some("" | "-1"))
 }
@@ -224,7 +223,7 @@ fn without_some(name: &str) -> &str {
     inner.map_or(name, |inner| inner.trim_matches('"'))
 }
 
-/// Go writes the fields of a struct with a capital.
+/// Go capitalizes a struct's exported fields.
 fn lower_case(key: &str) -> Cow<'_, str> {
     if key.bytes().any(|letter| letter.is_ascii_uppercase()) {
         Cow::Owned(key.to_ascii_lowercase())
@@ -234,7 +233,7 @@ fn lower_case(key: &str) -> Cow<'_, str> {
 }
 
 pub(crate) fn letters(name: &str) -> String {
-    // The names that a trace can use are ASCII, and almost every line has one.
+    // ASCII lowercasing is enough for the known names, and faster: almost every line has one.
     let mut letters = name.to_ascii_lowercase();
     letters.retain(char::is_alphanumeric);
     letters
@@ -320,7 +319,7 @@ fn read_entry(text: &[u8], index: &mut Option<u64>, to: &mut Statements) -> Opti
     Some(to.entry(term?, &content))
 }
 
-/// `is_sent`: the server is the sender, otherwise the receiver.
+/// `server` is the sender if `is_sent` is true, and otherwise the receiver.
 fn read_message(text: &[u8], server: ServerId, is_sent: bool, to: &mut Statements, unread: &mut Vec<Problem>) -> u32 {
     let mut message = Message::default();
     let (mut id, mut list) = (None, None);
@@ -351,7 +350,7 @@ fn read_message(text: &[u8], server: ServerId, is_sent: bool, to: &mut Statement
     if fields.is_err() {
         unread.push(wrong("message"));
     }
-    // The sender can say that a message was lost, or the server that should have received it.
+    // A lost message can be reported by its sender or by its intended receiver.
     if is_sent || message.from.is_none() && message.to.is_some() {
         message.from = Some(server);
     } else {
@@ -364,7 +363,7 @@ fn read_message(text: &[u8], server: ServerId, is_sent: bool, to: &mut Statement
     to.message(message, id.as_deref(), entries.filter(|_| message.index.is_some()))
 }
 
-/// Understands the names in the paper with any spelling, and those of replies with any of the usual endings.
+/// Accepts the paper's RPC names in any spelling, and any of the usual suffixes for replies.
 fn kind(name: &str) -> MessageKind {
     let name = letters(name);
     let name = name.strip_suffix("rpc").unwrap_or(&name);

@@ -1,4 +1,4 @@
-//! Finds the JSON objects in a line, and gives each to the reader of its format. Notes what is left over.
+//! Finds the JSON objects in a line and passes each to the reader for its format. Records what could not be read.
 
 use std::mem;
 
@@ -25,7 +25,7 @@ pub(crate) struct Objects {
     pub(crate) statements: Statements,
     pub(crate) marks: RunMarkers,
     pub(crate) skipped: Vec<Skipped>,
-    /// What the lines before the first event look like.
+    /// The kind of log that the lines before the first event resemble.
     pub(crate) other_log: Option<OtherLog>,
     /// One per run, because tests can interleave their output.
     etcd: Vec<EtcdReader>,
@@ -69,13 +69,13 @@ impl Objects {
                 .saturating_add(line_feeds(&text[mem::replace(&mut counted, start)..start]));
             let facts = self.statements.facts.len();
             let len = self.read_object(&text[start..], origin).or_else(|error| {
-                // What the object says before the mistake does not count.
+                // Discard the facts that were read before the syntax error.
                 self.statements.facts.truncate(facts);
                 match error {
                     Malformed::CutOff => self.skip(Problem::CutOff, origin.line),
                     Malformed::At(_) => self.skip(Problem::Malformed, origin.line),
                 }
-                // Only once per line, because each attempt may scan to the end of it.
+                // Look for a torn object only once per line, because each attempt may scan to the end of the line.
                 json::len(&text[start..]).or_else(|error| match mem::replace(&mut is_torn, true) {
                     false => torn_len(&text[start..]).ok_or(error),
                     true => Err(error),
@@ -83,7 +83,7 @@ impl Objects {
             });
             at = match len {
                 Ok(len) => start + len,
-                // The lines after a broken one may be whole.
+                // The lines after a broken one may be intact.
                 Err(_) if origin.wrappers == 0 => return self.read_singly(&text[start..], origin),
                 Err(_) => return,
             };
@@ -160,7 +160,7 @@ impl Objects {
         Ok(len)
     }
 
-    /// Returns the length of the object, if it is one of etcd's.
+    /// Reads an etcd event and returns its length, or `None` if the object is in another format.
     fn read_etcd(&mut self, text: &[u8], origin: Origin) -> Result<Option<usize>, Malformed> {
         let (mut event, mut at_ns) = (None, origin.at_ns);
         let len = json::fields(text, |key, value| match (key, value) {
@@ -203,7 +203,7 @@ impl Objects {
         Ok(has_events)
     }
 
-    /// Go's tests announce themselves, and so do those of the course 6.5840.
+    /// Handles output that is not JSON. The lines with which Go and 6.5840 announce a test mark the runs.
     fn read_other_output(&mut self, text: &str, line: u32) {
         let record = self.statements.records.len();
         match text.split_once("=== ").and_then(|(_, rest)| rest.split_once(' ')) {
@@ -247,12 +247,13 @@ impl Objects {
     }
 }
 
-/// Loggers write braces of their own before the JSON, as in `node{id=1}:`.
+/// Finds where the JSON starts, skipping a logger's own braces, as in `node{id=1}:`.
 fn object_start(text: &[u8]) -> Option<usize> {
     (0..text.len()).find(|&at| text[at] == b'{' && text[at + 1..].trim_ascii_start().starts_with(b"\""))
 }
 
-/// A killed program leaves half a line, and its next line continues right there, starting with the same field.
+/// The length of a half-written object. When a program is killed mid-line, its next event continues on that line and
+/// starts with the same field.
 fn torn_len(text: &[u8]) -> Option<usize> {
     let line = text.split(|&byte| byte == b'\n').next()?;
     let colon = line.iter().take(FIELD_LEN_MAX).position(|&byte| byte == b':')?;

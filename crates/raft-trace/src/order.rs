@@ -83,8 +83,8 @@ fn on_one_clock(records: &[Record], positions: &[u32], offsets: &[i64]) -> Vec<(
     times.collect()
 }
 
-/// By how much each clock is ahead of the clock of the busiest server. Between two lines of that server, another one can
-/// only write a time between them, unless its clock is wrong.
+/// How far each server's clock is ahead of the busiest server's. If two clocks agree, a line written between two of the
+/// busiest server's lines has a time between theirs.
 fn offsets_by_neighbours(records: &[Record], servers: usize) -> Vec<i64> {
     let mut counts = vec![0_u32; servers];
     for record in records {
@@ -128,7 +128,7 @@ fn offset_between(low: i64, high: i64) -> i64 {
     if low <= 0 && high >= 0 { 0 } else { low / 2 + high / 2 }
 }
 
-/// By how much each clock is ahead of the first server's. No message arrives before it was sent.
+/// How far each server's clock is ahead of the first server's, given that no message arrives before it was sent.
 fn offsets_by_messages(statements: &Statements, positions: &[u32]) -> Vec<i64> {
     let servers = statements.servers.len();
     let mut sent: HashMap<u64, Vec<i64>> = HashMap::new();

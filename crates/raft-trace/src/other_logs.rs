@@ -5,7 +5,7 @@ use playground_text::{Text, trace as words};
 /// Only this many lines at the start of a file are examined.
 pub(crate) const LINES_MAX: u32 = 2_000;
 
-/// A line is of a kind if it contains one mark of each group.
+/// A line belongs to a kind of log if it contains a marker from each of that kind's groups.
 const MARKS: [(OtherLog, &[&[&str]]); 9] = [
     (OtherLog::Maelstrom, &[&["\"src\"", ":src "], &["\"dest\"", ":dest "]]),
     (OtherLog::Jepsen, &[&[":invoke", "\"invoke\""]]),

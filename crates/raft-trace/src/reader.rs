@@ -15,31 +15,31 @@ use crate::statement::Statements;
 /// Why a line, or a part of it, was not read.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Problem {
-    /// It is not JSON: perhaps other output of the program.
+    /// The line is not JSON. It may be the program's other output.
     NotJson,
-    /// It is JSON that has been truncated.
+    /// The line's JSON is truncated.
     CutOff,
-    /// It begins like JSON, and contains a mistake.
+    /// The line starts like JSON but has a syntax error.
     Malformed,
-    /// It is JSON without this field, which each line needs.
+    /// The line lacks this required field.
     Lacks(&'static str),
-    /// It names yet another server, after a thousand.
+    /// The line names a new server after the limit of 1,000 has been reached.
     TooManyServers,
-    /// This field of the line is not known.
+    /// The line has this unknown field.
     UnknownField(String),
-    /// This field has a value that cannot be right.
+    /// This field has an invalid value.
     WrongValue(String),
-    /// It has a time that is neither a number nor a date.
+    /// The line's time is neither a number nor a date.
     WrongTime,
-    /// Its `t` is too large for seconds, and was read in this unit.
+    /// The line's `t` is too large for seconds and was read in this unit.
     OtherUnit(&'static str),
-    /// It is JSON whose fields have other names. These are the ones to rename.
+    /// The line's fields have different names. Holds the suggested renames.
     OtherNames(String),
-    /// It uses non-JSON quotation marks, as when Python prints a dictionary.
+    /// The line uses non-JSON quotation marks, as when Python prints a dictionary.
     OtherQuotes,
-    /// It has bytes that are not UTF-8.
+    /// The line is not valid UTF-8.
     NotUtf8,
-    /// Its run has ended.
+    /// The line's run has already ended.
     AfterEnd,
     /// The file is an archive of this kind.
     Archive(&'static str),
@@ -49,14 +49,14 @@ pub enum Problem {
     NewestFirst,
 }
 
-/// A problem, and where it is.
+/// A problem and the lines that have it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Skipped {
     /// Why the lines were skipped.
     pub problem: Problem,
     /// How many lines have the problem.
     pub count: u64,
-    /// The first of these lines, from 1.
+    /// The numbers of the first few such lines, starting at 1.
     pub lines: Vec<u32>,
 }
 
@@ -85,12 +85,12 @@ pub struct Trace {
 /// One run of a cluster: a test, for example.
 #[derive(Debug, Default)]
 pub struct Run {
-    /// Its name, if the file has one.
+    /// The run's name, if the file gives one.
     pub name: Option<String>,
     /// The line at which all servers restarted with empty logs, if that is the only sign of a new run. The servers may
     /// instead have lost state that they should have kept.
     pub guessed_at: Option<u32>,
-    /// What happened.
+    /// The run's events.
     pub history: History,
 }
 
@@ -123,7 +123,7 @@ impl Reader {
         self.objects.statements.records.len()
     }
 
-    /// Ends the file, and works out what happened in it.
+    /// Ends the file and builds the history of every run.
     #[must_use]
     pub fn finish(self) -> Trace {
         let mut loading = self.load();
@@ -152,7 +152,7 @@ impl Reader {
             .objects
             .other_log
             .filter(|_| statements.records.is_empty() && !is_backwards);
-        // Advice on fields and syntax would mislead. Only a course's output can have a faulty trace between its lines.
+        // Advice on fields and syntax would mislead. Only 6.5840 output can have a faulty trace mixed into it.
         if other_log.is_some_and(|log| log != OtherLog::Course) {
             skipped.retain(|it| it.problem == Problem::NotJson);
         }
@@ -173,11 +173,11 @@ impl Reader {
     }
 }
 
-/// A file that has been read, while its runs are worked out.
+/// A fully read file whose runs are still being built.
 #[derive(Debug)]
 pub struct Loading {
     statements: Statements,
-    /// The runs that have not begun, the last one first.
+    /// The runs that remain to be built, in reverse order.
     parts: Vec<RunLines>,
     current: Option<(Run, Builder)>,
     done: usize,
@@ -186,7 +186,7 @@ pub struct Loading {
 }
 
 impl Loading {
-    /// Works out the next events, up to `events` of them. Returns whether there are more.
+    /// Builds the next events, up to `events` of them. Returns whether there are more.
     pub fn advance(&mut self, events: usize) -> bool {
         if let Some((_, builder)) = &mut self.current {
             let before = builder.done();

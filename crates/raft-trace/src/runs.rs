@@ -6,10 +6,10 @@ use crate::history::Role;
 use crate::killed_instances;
 use crate::statement::Statements;
 
-/// A clock that jumps back this far was restarted. Smaller jumps can come from two threads writing at once.
+/// A clock that jumps back this far has been reset. Smaller jumps can come from two threads writing at once.
 const CLOCK_RESET_NS: i64 = 1_000_000_000;
 
-/// A running server writes something before the others have each written this many lines.
+/// A running server is expected to write a line before the others have each written this many.
 const END_RECORDS: usize = 20;
 
 /// The records that belong to one run.
@@ -73,7 +73,7 @@ pub(crate) fn split(statements: &Statements, RunMarkers { runs, mut turns }: Run
         true => killed_instances::find(statements),
         false => vec![false; records.len()],
     };
-    // The first part has what comes before any mark.
+    // The first part holds the records before the first run marker.
     let mut parts = vec![RunLines::default()];
     parts.extend(runs.into_iter().map(|(name, _)| RunLines {
         name: Some(name),
@@ -89,7 +89,8 @@ pub(crate) fn split(statements: &Statements, RunMarkers { runs, mut turns }: Run
         }
     }
     let (mut turns, mut part) = (turns.into_iter().peekable(), 0);
-    // For each server the part in which it last started, if it has done nothing but campaign in others since.
+    // The part in which each server last started. It advances when the server does anything but campaign in a later
+    // part.
     let mut started_in = vec![None; statements.servers.len()];
     let mut is_new_cluster = vec![false; parts.len()];
     for (position, record) in records.iter().enumerate() {
@@ -126,7 +127,8 @@ fn new_clusters(statements: &Statements, is_from_killed: &[bool]) -> Vec<usize> 
         last[server_of(position)] = position;
     }
     let mut found = other_servers(statements, &first, &last);
-    // What the next record of each server is, looking from the end: none if there is none.
+    // Whether each server's next record is a start that lost state, or `None` if it has no more records. Filled in
+    // backwards.
     let mut next_is_forgetful: Vec<Option<bool>> = vec![None; statements.servers.len()];
     let mut forgetful = forgetful_starts(statements, is_from_killed);
     for position in (forgetful.first().copied().unwrap_or(records.len())..records.len()).rev() {
@@ -136,7 +138,7 @@ fn new_clusters(statements: &Statements, is_from_killed: &[bool]) -> Vec<usize> 
             next_is_forgetful[server_of(position)] = Some(is_forgetful);
         }
         if is_forgetful {
-            // The new servers of a larger cluster can be the first to start.
+            // When the next cluster is larger, its additional servers may start first.
             let is_new = |&earlier: &usize| {
                 let server = server_of(earlier);
                 first[server] == earlier
@@ -152,11 +154,12 @@ fn new_clusters(statements: &Statements, is_from_killed: &[bool]) -> Vec<usize> 
                     .map(|(next, _)| *next)
             };
             let returning = old().flatten().count();
-            // At the end of a file, a few servers can start again and the others have nothing more to say.
+            // At the end of a file, a few servers may restart after the others have written their last line. That is
+            // not a new run.
             let is_end = returning * 2 <= old().count() && records.len() - position < END_RECORDS * returning;
             if returning >= 2 && !is_end && old().all(|next| next != Some(false)) {
                 found.push(start);
-                // Each run is judged by its own servers.
+                // The later run's records say nothing about where earlier runs begin.
                 next_is_forgetful.fill(None);
             }
         }
@@ -182,8 +185,8 @@ fn other_servers(statements: &Statements, first: &[usize], last: &[usize]) -> Ve
     spans().filter(begins_cluster).map(|(start, _)| start).collect()
 }
 
-/// The records at which a server that has run before starts in a lower term. A trace without starts still shows that a
-/// clock starts over, or that a server is in term 0 again.
+/// The records at which a server restarts in a lower term. If the trace reports no starts, a clock reset or a return to
+/// term 0 counts as a restart.
 fn forgetful_starts(statements: &Statements, is_from_killed: &[bool]) -> Vec<usize> {
     let records = &statements.records;
     let servers = statements.servers.len();

@@ -1,4 +1,4 @@
-//! What the lines of a trace say, before anything is inferred from it. Both formats are read into this.
+//! What a trace's lines state, before any inference. Both the native format and etcd's are read into these types.
 
 use std::collections::HashMap;
 use std::hash::{DefaultHasher, Hash, Hasher};
@@ -8,17 +8,17 @@ use crate::history::{Entry, EntryId, Members, Message, Role, ServerId};
 /// More servers than this indicate a mistake, such as a timestamp in the name field.
 const SERVERS_MAX: usize = 1_000;
 
-/// What one line says.
+/// One line's server, time and facts.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Record {
     pub(crate) at_ns: i64,
     pub(crate) line: u32,
     pub(crate) server: ServerId,
-    /// The end of its facts in [`Statements::facts`].
+    /// Where the line's facts end in [`Statements::facts`].
     pub(crate) facts_end: u32,
 }
 
-/// One thing that a line says of a server.
+/// One fact that a line states about a server.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(crate) enum Claim {
     Started,
@@ -47,11 +47,11 @@ pub(crate) enum Claim {
 /// The log after an index, or the entries of a message.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub(crate) struct StatedEntries {
-    /// The index before the first of them.
+    /// The index before the first entry.
     pub(crate) after: u64,
     pub(crate) start: u32,
     pub(crate) len: u32,
-    /// The index that the first entry names as its own.
+    /// The first entry's index, if the entry states it.
     pub(crate) first_index: Option<u64>,
 }
 
@@ -71,13 +71,13 @@ pub(crate) struct ReportedState {
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct ReportedMessage {
     pub(crate) message: Message,
-    /// Identifies the message: equal in the lines that send and receive it.
+    /// Matches the line that sends the message with the line that receives it.
     pub(crate) key: u64,
     /// The entries, if the line lists them rather than counting them.
     pub(crate) entries: Option<StatedEntries>,
 }
 
-/// Everything that the lines say. The numbers of servers and entries count for the whole file.
+/// Everything that the file's lines state. Server and entry IDs are shared by all runs in the file.
 #[derive(Debug, Default)]
 pub(crate) struct Statements {
     pub(crate) records: Vec<Record>,
@@ -137,7 +137,7 @@ impl Statements {
         &self.items[entries.start as usize..][..entries.len as usize]
     }
 
-    /// The term of one of these entries, counted from 0.
+    /// The term of the entry at the zero-based position `slot` in `entries`.
     pub(crate) fn term_in(&self, entries: StatedEntries, slot: u64) -> Option<u64> {
         let entry = self.items_of(entries).get(usize::try_from(slot).ok()?)?;
         self.entries[entry.0 as usize].term
@@ -152,7 +152,7 @@ impl Statements {
         EntryId(self.entries.len() as u32 - 1)
     }
 
-    /// None if there are too many servers.
+    /// Returns the ID for a server name, adding it if it is new, or `None` if there are too many servers.
     pub(crate) fn server(&mut self, name: &str) -> Option<ServerId> {
         if let Some(&id) = self.server_ids.get(name) {
             return Some(id);

@@ -1,4 +1,4 @@
-//! Finds where a follower may have installed a snapshot, in a run that writes `after` and never `snapshot`.
+//! Finds where a follower may have installed a snapshot, in a run that reports `after` but never `snapshot`.
 //!
 //! `after` keeps the earlier entries, but a snapshot from the leader replaces them. That only matters if they conflict
 //! with committed entries. They are then marked unknown, so that the rest of the run can still be judged.
@@ -12,7 +12,7 @@ pub(super) struct ImplicitSnapshots {
     has_commits: bool,
     /// The highest index that each server has ever committed. Without commit indexes, its highest `after`.
     settled: Vec<u64>,
-    /// Whether a leader has left out uncommitted entries: then `after` says where a log changes, not where it begins.
+    /// Whether a leader has omitted uncommitted entries. If so, `after` marks where a log changes, not where it begins.
     writes_changes: bool,
 }
 
@@ -40,7 +40,7 @@ impl Builder {
             snapshots.writes_changes |= snapshots.settled.iter().all(|&index| index < log.after);
             return;
         }
-        // Logs that match at an entry match before it (§5.3), so the last retained entry decides.
+        // Logs that match at an entry also match before it (§5.3), so only the last retained entry is compared.
         let last = log.after.min(now.log.last_index());
         let only_appends = snapshots.writes_changes && log.len > 0;
         let Some(mine) = now.log.get(last).filter(|_| last > settled && !only_appends) else {

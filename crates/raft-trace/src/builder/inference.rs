@@ -1,4 +1,4 @@
-//! Infers the logs from the messages, if no line has their entries.
+//! Infers the logs from the messages when no line lists a log's entries.
 //!
 //! A request only changes a log once the follower shows that it has accepted it. An ambiguous entry is marked unknown,
 //! because a wrong guess would blame a correct server.
@@ -21,7 +21,7 @@ pub(super) struct Inference {
     has_commits: bool,
     /// Whether the trace has requests with their indexes, arrivals, and replies.
     has_replication: bool,
-    /// Whether followers write the replies that they send.
+    /// Whether the trace shows followers sending their replies.
     has_replies: bool,
     /// Each request's range in `carried`, by message key. A request can arrive more than once.
     payloads: HashMap<u64, Range<usize>>,
@@ -31,9 +31,9 @@ pub(super) struct Inference {
 
 #[derive(Clone, Debug, Default)]
 struct Follower {
-    /// The requests that it has received and not answered, with their keys, oldest first.
+    /// The requests that the follower has received but not answered, with their keys, oldest first.
     pending: Vec<(Message, u64)>,
-    /// Where it has overwritten entries, and a crash could bring the old ones back.
+    /// Overwrites that may not be on disk yet, so a crash could bring the old entries back.
     unsaved: Vec<Overwrite>,
 }
 
@@ -68,7 +68,7 @@ impl Inference {
         }
     }
 
-    /// Whether the trace shows each time that a log grows.
+    /// Whether the trace shows every append.
     pub(super) fn can_follow_logs(&self) -> bool {
         self.has_lengths || self.has_replication && self.has_replies
     }
@@ -90,7 +90,7 @@ fn end_of(request: &Message) -> Option<u64> {
 }
 
 impl Builder {
-    /// Keeps the entries of a new message, if its line lists them.
+    /// Stores a new message's entries if its line lists them.
     pub(super) fn note_entries(&mut self, from: &Statements, reported: &ReportedMessage) {
         if let Some(entries) = reported.entries {
             let entries: Vec<EntryId> = from.items_of(entries).iter().map(|&id| self.entry(from, id)).collect();
@@ -113,7 +113,8 @@ impl Builder {
         }
     }
 
-    /// A higher commit index or the length of its log shows that the server has accepted requests, before it answers them.
+    /// Infers from a higher commit index or a reported log length that the server has accepted requests it has not
+    /// answered yet.
     pub(super) fn infer_from_state(&mut self, server: ServerId, line: &ReportedState) {
         let now = self.state.server(server);
         let (commits, last) = (line.commit > now.commit, now.log.last_index());
@@ -135,7 +136,7 @@ impl Builder {
                 }
             }
         }
-        // If its log goes on after the snapshot, the server had that entry and only commits it.
+        // If the log extends past the snapshot, the server already had the snapshot's last entry and only commits it.
         let has_more = self.inference.has_lengths && Some(new_last) > line.commit;
         if let Some(snapshot) = snapshot.filter(|_| commits && !has_more) {
             self.install(server, &snapshot);
@@ -150,7 +151,7 @@ impl Builder {
                 // This line can be the first to show a term that the server has adopted earlier.
                 let term = self.state.server(server).term.max(line.term);
                 let is_old = message.term.is_some() && message.term < term;
-                // etcd answers a request before it looks at the next one, or never.
+                // etcd either answers a request before it handles the next one or never answers it.
                 let answers_at_once = self.history.sends_are_queued;
                 if answers_at_once {
                     self.follower(server).pending.clear();
@@ -187,7 +188,7 @@ impl Builder {
                 self.learn_term(server, last, message.index_term);
             }
             (MessageKind::AppendEntriesReply, _) => self.infer_from_reply(server, &message),
-            // Otherwise the commit index shows when a snapshot is installed.
+            // If the trace has commit indexes, they show when a snapshot is installed.
             (MessageKind::InstallSnapshotReply, _) if !self.inference.has_commits => {
                 self.infer_from_reply(server, &message);
             }
@@ -195,7 +196,7 @@ impl Builder {
         }
     }
 
-    /// A leader must have the entries that it sends.
+    /// Updates a leader's log from a request that it sends: the leader must have the request's entries.
     fn replicate(&mut self, server: ServerId, request: &Message, after: u64, key: u64) {
         let end = after + u64::from(request.entries);
         let now = self.state.server(server);
@@ -245,7 +246,7 @@ impl Builder {
         }
     }
 
-    /// Of the first `count` unanswered requests, accepts those that fit the server's log.
+    /// Accepts each of the first `count` unanswered requests that fits the server's log.
     fn accept_fitting(&mut self, server: ServerId, count: usize) {
         let pending = &mut self.follower(server).pending;
         let requests: Vec<_> = pending.drain(..count.min(pending.len())).collect();
@@ -254,7 +255,7 @@ impl Builder {
         }
     }
 
-    /// `last` is the length of the log afterwards, if the trace has lengths.
+    /// Returns whether the request was accepted. `last` is the log's length afterwards, if the trace reports lengths.
     fn accept_if_it_fits(&mut self, server: ServerId, request: &Message, key: u64, last: u64) -> bool {
         let (now, has_lengths) = (self.state.server(server), self.inference.has_lengths);
         let follows =

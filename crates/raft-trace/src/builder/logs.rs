@@ -1,13 +1,14 @@
-//! Changes the log of a server, of which some entries may be unknown.
+//! Updates a server's log, in which some entries may be unknown.
 
 use super::Builder;
 use crate::history::{Change, Entry, EntryId, Role, ServerId};
 
-/// A log that grows by more unknown entries at once predates the trace, and those entries are left out.
+/// The most unknown entries that are added at once. A larger gap predates the trace and is treated as a snapshot.
 pub(super) const UNKNOWN_MAX: u64 = 1_000;
 
 impl Builder {
-    /// Sets the log after an index to `entries`. Records only differences, and a log's first report.
+    /// Replaces the entries after index `after`. Records a change only if the log differs or is reported for the first
+    /// time.
     pub(super) fn replace_log(&mut self, server: ServerId, after: u64, entries: &[EntryId]) {
         self.fill(server, after, None);
         let log = &self.state.server(server).log;
@@ -20,7 +21,8 @@ impl Builder {
         }
     }
 
-    /// Only the length of the log is known. `led` is the term that the server led before: what it appends has that term.
+    /// Resizes a log when only its length is known. `led` is the term in which the server was leader before this event.
+    /// If it still is, the new entries are from that term.
     pub(super) fn set_last_index(&mut self, server: ServerId, index: u64, led: Option<u64>) {
         let now = self.state.server(server);
         let still_leads = now.role == Role::Leader && now.term == led;
@@ -29,7 +31,7 @@ impl Builder {
         self.replace_log(server, index, &[]);
     }
 
-    /// Makes the log reach an index, with entries of which at most the term is known.
+    /// Pads the log up to `index` with entries whose content is unknown.
     pub(super) fn fill(&mut self, server: ServerId, index: u64, term: Option<u64>) {
         let last = self.state.server(server).log.last_index();
         if index > last.saturating_add(UNKNOWN_MAX) {
@@ -40,7 +42,7 @@ impl Builder {
         }
     }
 
-    /// A leader may have replaced what this follower has not committed, and the trace would not show it.
+    /// Marks a follower's uncommitted entries as unknown: a leader may have replaced them without the trace showing it.
     pub(super) fn forget_uncommitted(&mut self, server: ServerId) {
         let now = self.state.server(server);
         if now.role != Role::Leader && self.term_at(server, now.log.last_index()).is_some() {
@@ -58,8 +60,8 @@ impl Builder {
         }
     }
 
-    /// Appends entries as a follower does: it removes its own only from the first that differs. Returns the index after
-    /// which it may have overwritten some.
+    /// Appends entries as a follower does, truncating the log only at the first conflict. Returns the index after which
+    /// entries may have been overwritten.
     pub(super) fn append(&mut self, server: ServerId, after: u64, entries: &[EntryId]) -> Option<u64> {
         self.fill(server, after, None);
         let now = self.state.server(server);

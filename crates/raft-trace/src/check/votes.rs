@@ -13,24 +13,25 @@ const AT_ONCE_EVENTS: usize = 32;
 pub(super) struct CastVote {
     candidate: ServerId,
     event: u32,
-    /// Whether another server relies on it.
+    /// Whether another server relies on this vote.
     is_promised: bool,
-    /// Why it may not count.
+    /// Why the vote may not count.
     doubt: Option<Doubt>,
 }
 
-/// What other servers rely on.
+/// The terms and votes that a server has promised to other servers.
 #[derive(Clone, Copy, Debug, Default)]
 pub(super) struct Promises {
     /// The highest term in which the server has promised something.
     term: u64,
-    /// The last vote that it has granted.
+    /// The last vote that the server granted.
     granted: Option<(u64, ServerId)>,
-    /// Whether it has started and not reported a different term since.
+    /// Whether the server has started and has not reported a different term since.
     has_started: bool,
 }
 
-/// Whether the server changes its role or its vote right after this event, without any reason from outside.
+/// Whether the server's next line follows immediately and changes only its role or vote, completing this event's state
+/// change.
 pub(crate) fn is_completed_at_once(history: &History, event: u32) -> bool {
     let this = history.events()[event as usize];
     let events = history.events().iter().enumerate();
@@ -46,7 +47,7 @@ pub(crate) fn is_completed_at_once(history: &History, event: u32) -> bool {
 }
 
 impl Checker {
-    /// After a start, the term may be lower than before if nobody was told of the higher one.
+    /// Checks that the term does not decrease. A restart may lose a term that no other server was told about.
     pub(super) fn check_term(&mut self, event: u32, id: ServerId, before: Option<u64>, changes: &[Change]) {
         if changes.contains(&Change::Started) {
             self.record(id).promises.has_started = true;
@@ -113,7 +114,8 @@ impl Checker {
         }
     }
 
-    /// Remembers what a message promises. A denial promises nothing, and an acknowledgement only what is in the log.
+    /// Records what a message promises. A rejection promises nothing; an acknowledgement promises only the acknowledged
+    /// entry's term.
     fn remember_promise(&mut self, event: u32, id: ServerId, flight: &Flight, history: &History) {
         let message = &flight.message;
         let Some(term) = message.term.or(self.state.server(id).term) else {
@@ -122,11 +124,11 @@ impl Checker {
         let accepts = message.accepts == Some(true);
         let promised = match (message.kind, message.to) {
             (MessageKind::RequestVote, _) => {
-                // A candidate can ask for votes although it has given its own to another one.
+                // A candidate may request votes even though it has voted for another server.
                 if !matches!(self.state.server(id).vote, Vote::For(candidate) if candidate != id) {
                     self.cast_vote(event, id, (term, id), None);
                 }
-                // etcd may ask before it has saved: it counts its own vote only afterwards.
+                // etcd may request votes before saving its term, because it counts its own vote only after saving.
                 Some(term).filter(|_| !history.sends_are_queued)
             }
             (MessageKind::RequestVoteReply, Some(candidate)) if accepts => {
@@ -146,7 +148,7 @@ impl Checker {
         }
     }
 
-    /// Another server relies on this term of the server, and on its vote there.
+    /// Records that another server relies on this server's term and on its vote in that term.
     fn promise(&mut self, id: ServerId, term: u64) {
         let promises = &mut self.record(id).promises;
         promises.term = promises.term.max(term);
