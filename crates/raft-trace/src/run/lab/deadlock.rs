@@ -175,8 +175,8 @@ pub(super) fn idle_place(idle: &[Wait], server: usize, stack: &[String], sources
         .filter_map(|it| it.at.as_deref());
     let found = stacks.find(|stack| sources.frames(stack).iter().any(is_shared));
     let what = localized!(
-        "That goroutine of {} has been waiting ever since",
-        "{} 的这个 goroutine 此后一直等待",
+        "The responsible goroutine of {} has long been waiting",
+        "{} 上负责此事的 goroutine 一直在等待",
         name(server)
     );
     Place::new(what, found.unwrap_or_default())

@@ -260,16 +260,20 @@ impl<'a> Inquiry<'a> {
     /// A request from a server that never led the request's term has changed the entries that the violation is about.
     fn request_of_non_leader(self, violation: &Violation, until: u32) -> Option<Explanation> {
         let (history, indexes) = (self.history, crate::diagnosis::indexes(violation)?);
+        let steps = violation.steps();
         let is_culprit = |flight: &&Flight| {
-            let touches = |change: &Change| match *change {
-                Change::Log(slot) => history.log_change(slot).0.keeps < *indexes.end(),
-                Change::Commit(index) => index >= *indexes.start(),
+            let removes = |change: &Change| match *change {
+                Change::Log(slot) => history
+                    .log_change(slot)
+                    .0
+                    .removes_from
+                    .is_some_and(|it| it <= *indexes.end()),
                 _ => false,
             };
             let (message, is_early) = (&flight.message, flight.arrived && flight.ended <= until);
             is_early
                 && message.kind == MessageKind::AppendEntries
-                && self.has(flight.ended, touches)
+                && (self.has(flight.ended, removes) || steps.iter().any(|step| step.event == flight.ended))
                 && message
                     .from
                     .zip(message.term)

@@ -77,6 +77,10 @@ bugs! {
         ["voted twice", "is not read back", "func Make("];
     a_timeout_that_needs_a_free_vote_in_a_lab: Polling, "raft.go", "if rf.isLeader || time" => "if rf.isLeader || rf.votedFor != -1 || time",
         ["no server starts another election", "in campaignIfDue", "rf.votedFor = rf.term+1"];
+    an_applier_that_blocks_in_a_lab: Polling, "style.go", "rf.deliver(messages)" => "if rf.deliver(messages); len(messages) > 1 {\nselect {}\n}",
+        ["applies no new write", "lastApplied stays at", "are not sent to applyCh", "select {}"];
+    a_former_leader_that_replicates_in_a_lab: Polling, "raft.go", "if !rf.isLeader {" => "if rf.next == nil || rf.next[peer] > rf.last()+1 {",
+        ["which it had not won", "no longer the leader", "Call(method"];
     a_new_term_for_the_winner_in_a_lab: Polling, "raft.go", "func (rf *Raft) lead() {" => "func (rf *Raft) lead() {\nrf.term++\nrf.persist()",
         ["changes its term when it wins", "rf.term++"];
     a_match_index_that_starts_too_high_in_a_lab: Polling, "raft.go", "rf.next = append(rf.next, rf.last()+1)" => "rf.next = append(rf.next, rf.last()+1)\nrf.match[len(rf.next)-1] = rf.last()",
