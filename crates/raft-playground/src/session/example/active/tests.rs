@@ -1,3 +1,5 @@
+//! Tests of an open example.
+
 use playground_text::Lang;
 use raft_sim::Command;
 
