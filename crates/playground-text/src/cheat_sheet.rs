@@ -26,12 +26,13 @@ crate::macros::texts! {
     stall = "Makes its disk writes wait", "写盘操作全部卡住";
     switch_off = "Turns off one of Raft’s rules", "关掉 Raft 的一条规则";
 
-    clients = "Clients and members", "客户端与成员";
+    clients = "Clients, members and snapshots", "客户端、成员与快照";
     write = "“by” and “to” are optional", "“by”和“to”可以省略";
     read = "A linearizable read; “read x locally” can be stale", "线性一致读；“read x locally”可能读到旧值";
     add_learner = "Then “promote S6”; also “add voter” and “remove”",
         "之后可以“promote S6”；还有“add voter”“remove”";
     transfer = "Makes the leader hand over to S2", "Leader 主动移交";
+    snapshot = "Compacts its log, but keeps the last 16 entries by default", "压缩日志，默认保留最后 16 个条目";
 
     captions = "Captions and checks", "解说与检查";
     say_line = "say: S1 is the leader.", "说: S1 是 Leader。";
@@ -53,6 +54,7 @@ crate::macros::texts! {
     committed = "Its commit index is at least 2", "它的提交位置不小于 2";
     has_value = "Every server has applied the write", "每个节点都应用了这次写入";
     told = "Also “c1 waits” or “c1 was told stale x=1”", "还有“c1 waits”“c1 was told stale x=1”";
+    installed = "S3 needed entries that the leader had discarded", "S3 缺的条目已被 Leader 删除，改收快照";
     violated = "One of Raft’s guarantees is broken", "Raft 的某条保证被破坏";
 
     header = "The header, above the first step", "文件头：写在第一步之前";
@@ -67,15 +69,16 @@ crate::macros::texts! {
     options = "Raft extensions", "Raft 的扩展";
     without = "Starts with a rule turned off", "一开始就关掉一条规则";
     workload = "Runs until “stop the workload”", "持续写入，直到“stop the workload”";
+    compaction = "Makes a leader send its snapshot even if the log is short", "日志很短时也让 Leader 发送快照";
     log = "Their initial logs, as one term per entry", "初始日志，写出各条目的任期";
-    term = "The default is the last entry’s term", "初始任期，默认等于最后一个条目的任期";
+    term = "The default is the lowest term that explains the logs", "初始任期，默认取能解释这些日志的最小任期";
     vote = "Who it has voted for in that term", "它在该任期里投给了谁";
 
     puzzles = "Puzzles: the first caption is the task", "谜题：第一段解说就是题目";
     goal_line = "goal: S3 leads | S3 is the leader", "goal: S3 leads | S3 成为 Leader";
     goal = "A condition and its description; there can be several", "条件加上文字描述；可以写多行";
-    may = "Also “write”, “read”, “cut links”, “partition” or “everything”",
-        "允许的操作，还有“write”“read”“cut links”“partition”“everything”";
+    may = "Also “write”, “read”, “cut links”, “partition”, “take snapshots” or “everything”",
+        "允许的操作，还有“write”“read”“cut links”“partition”“take snapshots”“everything”";
     hint_line = "hint: Who times out first?", "提示: 谁先超时？";
     hint = "Optional, and left out of homework", "可选，复制为作业时会去掉";
     learned_line = "learned: The first to time out wins.", "收获: 先超时的当选。";

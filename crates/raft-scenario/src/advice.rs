@@ -33,6 +33,7 @@ const ADVICE: &[Row] = &[
         ],
         hints::no_client_faults,
     ),
+    (&["take snapshot", "snapshot S#"], || write("take a snapshot on S1")),
     (&["bandwidth"], hints::no_bandwidth),
     (&["delete"], hints::no_deletes),
     (&["steps down", "S# steps down"], || {
@@ -74,7 +75,7 @@ const ADVICE: &[Row] = &[
     }),
     (&["at most one"], || write("not two servers lead")),
     // Settings.
-    (&["S# # #"], hints::give_log),
+    (&["S# # #", "log S#"], hints::give_log),
     (&["learners"], hints::add_learners),
     (&["±", "+-", "+/-", "jitter"], hints::write_range),
     (&["% writes", "#% writes"], hints::rest_are_writes),

@@ -189,7 +189,12 @@ impl Head {
                 let error = hint_at_time(start, start.expected(what));
                 let written = start.rest_as_written();
                 let is_first = self.title.en.is_none() && self.title.zh.is_none() && self.settings.is_empty();
+                let mut rest = start.aside();
+                let is_instruction = Instruction::parse(&mut rest).is_ok() && rest.is_at_end();
                 match continues {
+                    _ if is_instruction => {
+                        error.with_hint(hints::write(grammar::quoted(&format!("at 0 ms: {written}"))))
+                    }
                     Continuation::Nothing if is_prose && is_first && error.hint.is_none() => {
                         error.with_hint(hints::write(grammar::quoted(&format!("title: {written}"))))
                     }

@@ -71,6 +71,10 @@ fn play(options: &Options) -> Result<ExitCode, String> {
     }
     scenario.seed = options.seed.unwrap_or(scenario.seed);
     let play = scenario.play_as_written();
+    if play.recording.config.manual_retention != scenario.config.manual_retention {
+        let note = "it was played with a smaller \"manual snapshot reserve\", because it fails with the default";
+        let _ = writeln!(std::io::stderr(), "{}: {note}", plain(file));
+    }
     if let Some(file) = &options.trace {
         let mut trace = String::new();
         play.recording.write_trace(play.end, |_, lines| trace += lines);

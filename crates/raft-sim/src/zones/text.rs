@@ -109,8 +109,10 @@ fn size_without_unit(size: &str) -> Option<String> {
         .to_lowercase()
         .trim_end_matches('s')
     {
-        "" | "node" | "server" | "voter" | "节点" | "台" => Some(count.to_string()),
-        "learner" | "学习者" => Some(format!("{count}L")),
+        "" | "node" | "server" | "voter" | "节点" | "投票节点" | "投票成员" | "台" => {
+            Some(count.to_string())
+        }
+        "learner" | "observer" | "学习者" => Some(format!("{count}L")),
         _ => None,
     }
 }
