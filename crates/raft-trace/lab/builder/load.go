@@ -282,7 +282,7 @@ func (s *solution) writePackages() error {
 			return err
 		}
 		for _, f := range p.files {
-			if err := s.write(filepath.Join(folder, path.Base(f.name)), s.rewriteFile(f)); err != nil {
+			if err := s.write(filepath.Join(folder, path.Base(f.name)), addProbes(s.rewriteFile(f))); err != nil {
 				return err
 			}
 		}

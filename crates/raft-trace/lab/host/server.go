@@ -14,6 +14,9 @@ type Server struct {
 	hasNews bool
 	// reportedLog is the log that the command knows.
 	reportedLog *Log
+	// The journal follows these.
+	roots   []watchedRoot
+	replies []*Reply
 	service
 }
 

@@ -115,6 +115,7 @@ func judgeRepeat(this, last Delivery) {
 func (s *Server) isAfterGap(index int, sent sim.Sent) bool {
 	if s.gap != nil && !s.gap.IsOvertaken && s.last.Index < index && index < s.gap.This.Index {
 		s.gap.IsOvertaken, s.gap.SendersDiffer = true, sent.Task != s.gap.This.sender
+		s.gap.LateAt = sent.Site.Lines()
 	}
 	return s.gap != nil
 }

@@ -66,13 +66,14 @@ func (n *node) handle(c *call) {
 	n.server.Go(c.method, func() {
 		sim.Yield()
 		reply := reflect.New(found.function.Type().In(2).Elem())
+		watched := n.server.WatchReply(c.method, reply)
 		// A request that arrives twice must not share memory with its twin.
 		found.function.Call([]reflect.Value{reflect.ValueOf(n.raft), c.argsFor(found), reply})
 		slot := slices.Index(n.handling, c)
 		n.handling = slices.Delete(n.handling, slot, slot+1)
 		reply = mustCopy(c.method, reply.Interface())
 		described := n.describeReply(c, reply)
-		described.Source = found.position
+		described.Source = watched.Source(found.position)
 		n.server.Send(c.caller.server.Index, described, host.Parcel{Fail: c.fail, Arrive: func(host.Node) { c.end(reply) }})
 	})
 }

@@ -34,7 +34,7 @@ pub(super) fn run(flags: &ArgMatches) -> Done {
                     "要重现，请在同样的选项后加上 --from {} --seeds 1",
                     found.seed
                 );
-                Ok(reporter.failed(&found, &format!("{}\n{reproduce}{advice}", found.details())))
+                Ok(reporter.failed(&found, &format!("{reproduce}{advice}"), &found.details()))
             }
         }
     })

@@ -1,10 +1,12 @@
 //! Looks for evidence of why a cluster does not recover. Only behavior that repeats after the faults have ended counts.
 
+mod exchange;
 mod repeats;
 
 use std::collections::BTreeMap;
 
-pub(super) use self::repeats::stuck_candidate;
+pub(super) use self::exchange::Exchange;
+pub(super) use self::repeats::{lockstep, stuck_candidate};
 use crate::history::{Change, Flight, History, Message, MessageKind, Role, Server, ServerId, State, Vote};
 use crate::language::Phrase;
 use crate::localized;
@@ -33,7 +35,7 @@ const REFUSES_UP_TO_DATE: Phrase = Phrase(
     "a server refuses its vote to a candidate whose log is up to date",
     "Candidate 的日志足够新，节点却拒绝投票",
 );
-const NEXT_NOT_LOWERED: Phrase = Phrase(
+pub(super) const NEXT_NOT_LOWERED: Phrase = Phrase(
     "a leader does not lower nextIndex after a rejection, or the follower's hint leads it back to the same index",
     "Leader 被拒绝后没有减小 nextIndex，或者 Follower 给出的提示又让它回到了同一个索引",
 );
@@ -45,7 +47,7 @@ const REJECTS_FIRST: Phrase = Phrase(
     "a follower rejects a request that starts at the beginning of the log; check prevLogTerm for index 0",
     "请求从日志开头发起，Follower 却拒绝了它；请检查索引 0 对应的 prevLogTerm",
 );
-const MATCH_TOO_HIGH: Phrase = Phrase(
+pub(super) const MATCH_TOO_HIGH: Phrase = Phrase(
     "a leader's matchIndex is higher than what the follower acknowledged",
     "Leader 的 matchIndex 超过了 Follower 确认过的位置",
 );
@@ -59,6 +61,35 @@ pub(super) struct Evidence {
     pub(super) event: usize,
     pub(super) what: String,
     pub(super) causes: Vec<Phrase>,
+}
+
+impl Evidence {
+    /// Whether the likeliest bug is in the server that answers the requests, rather than in their sender.
+    pub(super) fn blames_receiver(&self) -> bool {
+        let of_receivers = [
+            TIMER_NOT_RESET,
+            BOTH_TERM_AND_LENGTH,
+            REFUSES_UP_TO_DATE,
+            BEFORE_SNAPSHOT,
+            REJECTS_FIRST,
+            ACKNOWLEDGES_TOO_MUCH,
+            repeats::NOT_ADOPTED,
+        ];
+        self.causes.first().is_some_and(|cause| of_receivers.contains(cause))
+    }
+
+    /// Whether followers time out although there is a leader.
+    pub(super) fn is_about_heartbeats(&self) -> bool {
+        self.causes.contains(&NO_HEARTBEATS) || self.causes.contains(&TIMER_NOT_RESET)
+    }
+
+    pub(super) fn is_lockstep(&self) -> bool {
+        self.causes == [repeats::NOT_RANDOM]
+    }
+
+    pub(super) fn is_about_committing(&self) -> bool {
+        self.causes == [repeats::NOT_COMMITTED]
+    }
 }
 
 /// Why leaders are not elected, or do not last.

@@ -19,28 +19,23 @@ pub(super) fn headline(kind: &str, server: &str, text: &str) -> Option<String> {
     })
 }
 
-/// Returns `None` for a warning of another kind.
-pub(super) fn warning(kind: &str, text: &str) -> Option<String> {
+/// The warning and its position, which can be empty. Returns `None` for a warning of another kind.
+pub(super) fn warning<'a>(kind: &str, text: &'a str) -> Option<(String, &'a str)> {
     let (subject, line) = text.split_once(' ').unwrap_or((text, ""));
-    let at = |line: &str| match line {
-        "" => String::new(),
-        _ => localized!(" ({line})", "（{line}）"),
-    };
-    Some(match kind {
+    let headline = match kind {
         "reused" => localized!(
-            "{subject} is already set when labgob decodes into it{}. gob does not send zero or false, so the old value can \
+            "{subject} is already set when labgob decodes into it. gob does not send zero or false, so the old value can \
              survive. Use a new, empty variable for each reply and for the saved state",
-            "labgob 解码时，{subject} 里已经有值了{}。gob 不传输 0 和 false，旧值可能因此残留。每次接收回复或读取持久化状态，都应使用新的空变量",
-            at(line)
+            "labgob 解码时，{subject} 里已经有值了。gob 不传输 0 和 false，旧值可能因此残留。每次接收回复或读取持久化状态，都应使用新的空变量",
         ),
         "repeat" => localized!(
-            "entry {subject} is sent on applyCh twice{}. The course's tests allow that in parts A to C, but not in part D",
-            "条目 {subject} 被重复发送到 applyCh{}。课程 A 到 C 部分的测试允许这样做，D 部分不允许",
-            at(line)
+            "entry {subject} is sent on applyCh twice. The course's tests allow that in parts A to C, but not in part D",
+            "条目 {subject} 被重复发送到 applyCh。课程 A 到 C 部分的测试允许这样做，D 部分不允许",
         ),
-        "members" => ignores_conf_state() + &at(text),
+        "members" => return Some((ignores_conf_state(), text)),
         _ => return None,
-    })
+    };
+    Some((headline, line))
 }
 
 fn ignores_conf_state() -> String {

@@ -4,10 +4,11 @@ use std::iter::successors;
 
 use serde::Deserialize;
 
+use super::explanation::{Explanation, Focus, Place};
+use super::source::{Frame, Sources};
 use crate::describe::plain;
 use crate::language::{Phrase, pick};
 use crate::localized;
-use crate::run::blame::listed;
 use crate::run::server::name;
 
 const NOT_UNLOCKED: Phrase = Phrase(
@@ -34,6 +35,10 @@ const WAITS_LOCKED: Phrase = Phrase(
     "a goroutine waits for another one while it holds the lock",
     "某个 goroutine 持有锁时等待另一个 goroutine",
 );
+const SNAPSHOT_WAITS: Phrase = Phrase(
+    "the service cannot read applyCh until this call returns, so the call must not wait for the goroutine that sends on applyCh",
+    "这次调用返回之前，上层服务不会读取 applyCh，所以它不能等待向 applyCh 发送的那个 goroutine",
+);
 const NOBODY_ANSWERS: Phrase = Phrase(
     "the goroutine that should answer is itself blocked, or has ended",
     "本应作出响应的 goroutine 自己也被阻塞了，或者已经退出",
@@ -58,21 +63,21 @@ pub(super) struct Wait {
 }
 
 /// The server and the explanation, if the waits amount to a deadlock.
-pub(super) fn describe(waits: &[Wait]) -> Option<(usize, String)> {
+pub(super) fn explain(waits: &[Wait], sources: &Sources) -> Option<(usize, Explanation)> {
     // The service explains the most, because it is what a send on applyCh waits for.
     let rank = |wait: &&Wait| (wait.what != "lock", !wait.name.ends_with("Snapshot"), !wait.is_self);
     let counts = |wait: &&Wait| wait.what == "lock" || API.contains(&&*wait.name) || waits.len() >= HANDLERS_MIN;
     let first = waits.iter().filter(counts).min_by_key(rank)?;
     let chain: Vec<&Wait> = successors(Some(first), |wait| wait.holder.as_deref()).collect();
     let last = chain[chain.len() - 1];
-    let mut lines = vec![localized!("Deadlock on {}", "{} 发生死锁", name(first.server))];
+    let mut lines = Vec::new();
     let mut who = match first.name.as_str() {
         "" => pick("A goroutine", "一个 goroutine ").to_owned(),
         function => plain(function) + pick("()", "() "),
     };
     for wait in &chain {
-        lines.push(localized!("  {who} {}", "  {who}{}", wait.activity()));
-        let locked_at = positions(&wait.locked_at);
+        lines.push(localized!("  {who} {}", "  {who}{}", wait.activity(sources)));
+        let locked_at = sources.describe(&wait.locked_at);
         who = match wait.holder.as_ref().map(|holder| holder.name.as_str()) {
             None | Some("") => localized!(
                 "That lock was taken at {locked_at} by a goroutine that",
@@ -86,7 +91,7 @@ pub(super) fn describe(waits: &[Wait]) -> Option<(usize, String)> {
         };
     }
     if last.what == "lock" {
-        let locked_at = positions(&last.locked_at);
+        let locked_at = sources.describe(&last.locked_at);
         lines.push(match last.is_self {
             true => localized!(
                 "  It has taken that lock itself, at {locked_at}",
@@ -117,13 +122,64 @@ pub(super) fn describe(waits: &[Wait]) -> Option<(usize, String)> {
         }
         "lock" if last.is_self => &[LOCKS_TWICE],
         "lock" => &[LOCK_ORDER],
+        _ if chain.len() == 1 && first.name.ends_with("Snapshot") => &[SNAPSHOT_WAITS],
         _ if chain.len() == 1 => &[NOBODY_ANSWERS],
         "send" if first.name.ends_with("Snapshot") => &[APPLIES_LOCKED],
         "call" => &[CALLS_LOCKED],
         _ => &[WAITS_LOCKED, NOT_UNLOCKED],
     };
-    lines.push(listed(causes, chain.len() > 1 || last.is_self));
-    Some((first.server, lines.join("\n")))
+    let place = match chain.iter().rev().nth(1) {
+        Some(waiter) if last.what == "ended" => {
+            Place::new(localized!("The lock was taken", "获取这把锁"), &waiter.locked_at)
+        }
+        _ => {
+            let (stack, holder) = (last.at.as_deref().unwrap_or_default(), chain.iter().rev().nth(1));
+            let locked_at = holder
+                .filter(|_| !last.is_self)
+                .map_or(&last.locked_at, |it| &it.locked_at);
+            let place = Place::new(localized!("The wait that never ends is", "永远等不到结果"), stack);
+            place.with_focus(under_lock(sources, stack, locked_at))
+        }
+    };
+    let found = Explanation {
+        headline: localized!("Deadlock on {}", "{} 发生死锁", name(first.server)),
+        evidence: lines.join("\n") + "\n",
+        places: vec![place],
+        ..Explanation::default()
+    };
+    Some((first.server, found.with_causes(causes, chain.len() > 1 || last.is_self)))
+}
+
+/// The function that has taken the lock is the one that should have released it before it waited.
+fn under_lock(sources: &Sources, stack: &[String], locked_at: &[String]) -> Focus {
+    let lockers = sources.frames(locked_at);
+    let is_locker = |frame: &Frame| {
+        let is_the_lock = lockers.first().is_some_and(|it| it.position() == frame.position());
+        !is_the_lock && lockers.iter().any(|it| it.function == frame.function)
+    };
+    sources
+        .frames(stack)
+        .iter()
+        .position(is_locker)
+        .map_or(Focus::Statement, Focus::Slot)
+}
+
+/// Where the goroutine that once ran this stack on the server has been waiting for a long time, if it has.
+pub(super) fn idle_place(idle: &[Wait], server: usize, stack: &[String], sources: &Sources) -> Place {
+    let frames = sources.frames(stack);
+    // Every goroutine that `Make` starts has it on its stack.
+    let is_shared = |frame: &Frame| frame.function != "Make" && frames.iter().any(|it| it.function == frame.function);
+    let mut stacks = idle
+        .iter()
+        .filter(|it| it.server == server)
+        .filter_map(|it| it.at.as_deref());
+    let found = stacks.find(|stack| sources.frames(stack).iter().any(is_shared));
+    let what = localized!(
+        "That goroutine of {} has been waiting ever since",
+        "{} 的这个 goroutine 此后一直等待",
+        name(server)
+    );
+    Place::new(what, found.unwrap_or_default())
 }
 
 impl Wait {
@@ -131,7 +187,7 @@ impl Wait {
         self.at.as_ref()?.first().map(|line| plain(line))
     }
 
-    fn activity(&self) -> String {
+    fn activity(&self, sources: &Sources) -> String {
         let what = match self.what.as_str() {
             "ended" => return localized!("has ended", "已经结束"),
             "lock" => pick("waits for a lock", "等待一把锁"),
@@ -143,12 +199,7 @@ impl Wait {
             "call" => pick("waits for the reply to an RPC", "等待 RPC 的回复"),
             _ => pick("sleeps", "休眠"),
         };
-        let at = positions(self.at.as_deref().unwrap_or_default());
+        let at = sources.describe(self.at.as_deref().unwrap_or_default());
         localized!("{what} at {at}", "在 {at} {what}")
     }
-}
-
-/// The innermost position, and those that have called it.
-fn positions(lines: &[String]) -> String {
-    plain(&lines[..lines.len().min(3)].join(" ← "))
 }
