@@ -6,7 +6,7 @@ import { originOf } from "./address.js";
 
 // Any file larger than this is treated as a trace.
 const SHORT_BYTES = 2_000_000;
-// A trace in a link is gzipped and base64url-encoded. `crates/raft-trace/src/link.rs` uses the same format and limit.
+// A trace in a link is gzipped and base64url-encoded. `crates/raft-trace-check/src/link.rs` uses the same format and limit.
 const LINK = /(?:#|%23)trace(?:=|%3D)([\w-]*)/i;
 export const CODE_LEN_MAX = 16_000;
 

@@ -134,8 +134,8 @@ fn a_lesson_is_read_from_its_link_and_written_again() {
 #[test]
 fn trace_links_open_from_any_writer() {
     let traces = table("traces");
-    assert_eq!(traces["codeLengthMax"], raft_trace::link::LEN_MAX);
-    let fresh = raft_trace::link::to("", text(&traces["text"]).as_bytes()).expect("the trace fits in a link");
+    assert_eq!(traces["codeLengthMax"], raft_trace_check::link::LEN_MAX);
+    let fresh = raft_trace_check::link::to("", text(&traces["text"]).as_bytes()).expect("the trace fits in a link");
     let fresh = fresh.strip_prefix("#trace=").expect("the name of the field");
     for code in [
         text(&traces["codes"]["browser"]),

@@ -269,5 +269,5 @@ fn other_kinds_of_logs_get_a_next_step() {
         assert!(message.contains(step) && !message.contains("rename"), "{message}");
     }
     let trace = "etcdserver: starting\n{\"t\":1,\"server\":\"S1\",\"term\":1}";
-    assert!(raft_trace::read_with_hint(trace.as_bytes()).unwrap().1.is_none());
+    assert!(raft_trace_check::read_with_hint(trace.as_bytes()).unwrap().1.is_none());
 }

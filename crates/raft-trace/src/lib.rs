@@ -6,48 +6,16 @@
 //!
 //! To test a server in virtual time instead, see the `run` module, which is not available on WebAssembly.
 
-mod builder;
-mod cause;
-mod check;
-mod decode;
-pub mod describe;
-mod diagnosis;
-mod doubt;
-mod etcd;
-mod field_aliases;
-mod file;
-mod first_entry;
-mod history;
-mod json;
-mod killed_instances;
-#[doc(hidden)]
-pub mod language;
-mod lines;
-#[cfg(not(target_arch = "wasm32"))]
-pub mod link;
-mod log;
-mod mistake;
-mod native;
-mod objects;
-mod order;
-mod other_logs;
-mod reader;
-mod report;
 #[cfg(not(target_arch = "wasm32"))]
 pub mod run;
-mod runs;
-mod statement;
-mod time;
 
-pub use check::{Checker, Fact, Guarantee, Step, Verdict, Violation, check, verdict};
-pub use diagnosis::{Cause, Diagnosis, diagnose};
-pub use doubt::Doubt;
-pub use file::{read, read_with_hint};
-pub use history::{
-    Change, Entry, EntryId, Event, Flight, History, LogChange, Members, Message, MessageId, MessageKind, Role, Server,
-    ServerId, State, Vote,
+#[cfg(not(target_arch = "wasm32"))]
+pub use raft_trace_check::link;
+pub use raft_trace_check::{
+    Cause, Change, Checker, Diagnosis, Doubt, Entry, EntryId, Event, Fact, Flight, Guarantee, History, Loading, Log,
+    LogChange, Members, Message, MessageId, MessageKind, Mistake, Problem, Reader, Report, Role, Run, Server, ServerId,
+    Skipped, State, Step, Trace, Verdict, Violation, Vote, check, describe, diagnose, first_mistake, read,
+    read_with_hint, report, verdict,
 };
-pub use log::Log;
-pub use mistake::{Mistake, first_mistake};
-pub use reader::{Loading, Problem, Reader, Run, Skipped, Trace};
-pub use report::{Report, report};
+#[doc(hidden)]
+pub use raft_trace_check::{language, localized};

@@ -7,6 +7,7 @@ mod files;
 mod forms;
 mod helpers;
 mod log_mistakes;
+mod public_paths;
 mod recorded;
 mod round_trip;
 mod run;

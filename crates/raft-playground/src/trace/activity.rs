@@ -1,6 +1,6 @@
 //! The logs, tallies and effects in a trace's ring.
 
-use raft_trace::{EntryId, Role as TracedRole, Server, ServerId, State};
+use raft_trace_check::{EntryId, Role as TracedRole, Server, ServerId, State};
 
 use super::PreparedRun;
 use super::logs::label;

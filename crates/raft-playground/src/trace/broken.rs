@@ -3,8 +3,8 @@
 use std::rc::Rc;
 
 use playground_text::{Text, trace as words};
-use raft_trace::describe::{grouped, guarantee, headline};
-use raft_trace::{History, Violation, diagnose};
+use raft_trace_check::describe::{grouped, guarantee, headline};
+use raft_trace_check::{History, Violation, diagnose};
 
 use super::event_id;
 use crate::model::rules::rule_texts;

@@ -1,6 +1,6 @@
 //! A trace's space-time diagram.
 
-use raft_trace::{Flight, MessageId};
+use raft_trace_check::{Flight, MessageId};
 
 use super::messages::{is_lost, kind, text};
 use super::overview::{Note, NoteKind};
@@ -47,7 +47,7 @@ pub(super) fn diagram(run: &PreparedRun, window: &Window, now_us: u64, selected:
         .filter_map(|note| point(run, note));
     let violated = run.violations.iter().map(|violation| Point {
         kind: PointKind::Violated,
-        words: raft_trace::describe::guarantee(violation.guarantee)[0].clone(),
+        words: raft_trace_check::describe::guarantee(violation.guarantee)[0].clone(),
         ..point_at(run, violation.event)
     });
     let violated = violated.filter(|point| (from_us..to_us).contains(&point.at_us));

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use playground_text::Arg;
-use raft_trace::{Entry, EntryId, History, Log, Server, State};
+use raft_trace_check::{Entry, EntryId, History, Log, Server, State};
 
 use super::PreparedRun;
 use super::ring::leaders;
@@ -65,7 +65,7 @@ impl SharedLogs {
             progress: None,
             state: Rc::default(),
             differing_keys: Rc::default(),
-            crashed: server.role == raft_trace::Role::Down,
+            crashed: server.role == raft_trace_check::Role::Down,
         }
     }
 }

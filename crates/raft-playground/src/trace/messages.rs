@@ -1,8 +1,8 @@
 //! A trace's messages.
 
 use playground_text::{Text, trace as words};
-use raft_trace::describe::plain;
-use raft_trace::{Change, Flight, History, MessageId, MessageKind as Kind, State};
+use raft_trace_check::describe::plain;
+use raft_trace_check::{Change, Flight, History, MessageId, MessageKind as Kind, State};
 
 use super::PreparedRun;
 use super::activity::{entry_state, entry_view};
@@ -89,7 +89,7 @@ pub(super) fn kind(flight: &Flight) -> MessageKind {
 
 pub(super) fn text(run: &PreparedRun, flight: &Flight) -> Text {
     let message = &flight.message;
-    let name = |server: Option<raft_trace::ServerId>| server.map_or("?", |id| &*run.names[usize::from(id.0)]);
+    let name = |server: Option<raft_trace_check::ServerId>| server.map_or("?", |id| &*run.names[usize::from(id.0)]);
     let (from, to) = (name(message.from), name(message.to));
     // The variant's name is the message's name in the paper.
     let kind = format!("{:?}", message.kind);

@@ -14,7 +14,7 @@ mod ring;
 use std::rc::Rc;
 
 use playground_text::{Text, trace as words};
-use raft_trace::{History, Skipped, State, Violation, describe};
+use raft_trace_check::{History, Skipped, State, Violation, describe};
 
 use crate::model::diagram::Diagram;
 use crate::model::trace::{OpenTrace, TraceHandle, TraceViolation};
@@ -278,13 +278,13 @@ impl Viewer {
 }
 
 /// An unknown role is drawn as a follower.
-fn role(role: raft_trace::Role) -> Role {
+fn role(role: raft_trace_check::Role) -> Role {
     match role {
-        raft_trace::Role::Unknown | raft_trace::Role::Follower => Role::Follower,
-        raft_trace::Role::PreCandidate => Role::PreCandidate,
-        raft_trace::Role::Candidate => Role::Candidate,
-        raft_trace::Role::Leader => Role::Leader,
-        raft_trace::Role::Down => Role::Crashed,
+        raft_trace_check::Role::Unknown | raft_trace_check::Role::Follower => Role::Follower,
+        raft_trace_check::Role::PreCandidate => Role::PreCandidate,
+        raft_trace_check::Role::Candidate => Role::Candidate,
+        raft_trace_check::Role::Leader => Role::Leader,
+        raft_trace_check::Role::Down => Role::Crashed,
     }
 }
 

@@ -3,8 +3,8 @@
 use std::rc::Rc;
 
 use playground_text::{Text, trace as words};
-use raft_trace::describe::{self, grouped};
-use raft_trace::{Checker, Guarantee, History, Loading, Problem, Reader, Run as TracedRun, Skipped, Verdict};
+use raft_trace_check::describe::{self, grouped};
+use raft_trace_check::{Checker, Guarantee, History, Loading, Problem, Reader, Run as TracedRun, Skipped, Verdict};
 
 use super::overview::OverviewBuilder;
 use super::{PreparedRun, Viewer, broken, names, with_violations};

@@ -4,7 +4,7 @@ use std::collections::HashMap;
 use std::rc::Rc;
 
 use playground_text::{Text, trace as words};
-use raft_trace::{Change, Event, History, Role as TracedRole, State, describe};
+use raft_trace_check::{Change, Event, History, Role as TracedRole, State, describe};
 
 use super::role;
 use crate::model::{Lane, Mark, MarkKind, StoryKind, Stretch};

@@ -5,7 +5,7 @@ use std::cmp::Reverse;
 use std::rc::Rc;
 
 use playground_text::{Text, ring as ring_words, trace as words};
-use raft_trace::{Role as TracedRole, Server as TracedServer, ServerId, State, Vote};
+use raft_trace_check::{Role as TracedRole, Server as TracedServer, ServerId, State, Vote};
 
 use super::{PreparedRun, role};
 use crate::layout::SERVERS_MAX;

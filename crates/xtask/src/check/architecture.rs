@@ -23,7 +23,7 @@ const MAY_USE: &[(&str, &[&str])] = &[
             "raft-core",
             "raft-scenario",
             "raft-sim",
-            "raft-trace",
+            "raft-trace-check",
         ],
     ),
     (
@@ -38,9 +38,21 @@ const MAY_USE: &[(&str, &[&str])] = &[
         ],
     ),
     ("raft-experiments", &["raft-core", "raft-sim"]),
+    ("raft-trace-check", &["playground-text", "raft-core"]),
+    (
+        "raft-trace-run",
+        &["playground-text", "raft-core", "raft-sim", "raft-trace-check"],
+    ),
     (
         "raft-trace",
-        &["playground-text", "raft-core", "raft-scenario", "raft-sim"],
+        &[
+            "playground-text",
+            "raft-core",
+            "raft-scenario",
+            "raft-sim",
+            "raft-trace-check",
+            "raft-trace-run",
+        ],
     ),
     ("page-assets", &["playground-text", "raft-playground", "raft-scenario"]),
     ("web", &["playground-text", "raft-playground"]),
@@ -53,6 +65,8 @@ const LIBRARIES: &[&str] = &[
     "raft-sim",
     "raft-scenario",
     "raft-playground",
+    "raft-trace-check",
+    "raft-trace-run",
     "raft-trace",
     "raft-experiments",
 ];

@@ -121,11 +121,11 @@ fn the_saved_trace_raises_no_alarm() {
     let mut text = String::new();
     recording.write_trace(end, |_, lines| text += lines);
     assert!(text.contains(r#"{"term":7,"value":"z=712"}"#));
-    let trace = raft_trace::read(text.as_bytes()).unwrap();
+    let trace = raft_trace_check::read(text.as_bytes()).unwrap();
     assert_eq!((trace.runs.len(), trace.skipped.len()), (1, 0));
     assert_eq!(
-        raft_trace::verdict(&trace.runs[0].history),
-        raft_trace::Verdict::default()
+        raft_trace_check::verdict(&trace.runs[0].history),
+        raft_trace_check::Verdict::default()
     );
 }
 

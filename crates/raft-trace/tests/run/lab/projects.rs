@@ -128,7 +128,7 @@ impl Project {
 /// solutions only next to our stand-ins.
 pub(super) fn lint() {
     let project = Project::tinykv("lint");
-    let lab = Path::new(CRATE).join("lab");
+    let lab = Path::new(CRATE).join("../raft-trace-run/lab");
     let copy = |name: &Path, text: &str| {
         let text = text.replace("github.com/pingcap-incubator/tinykv", "rafttrace/lab");
         let text = text.replace("github.com/golang/protobuf/proto", "course/proto");

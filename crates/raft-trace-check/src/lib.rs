@@ -1,0 +1,61 @@
+//! Reads traces from any Raft implementation and checks them against Raft's guarantees.
+//!
+//! [`read()`] parses a whole trace, while [`Reader`] parses one in pieces. Both return a [`Trace`], which holds a
+//! [`History`] for each run. [`check()`] finds the violations in a history, and [`report()`] checks all runs and
+//! formats the result for a terminal. The format is described in `docs/traces.md`.
+//!
+//! Other projects should depend on `raft-trace`, which re-exports the stable items. The hidden items are for
+//! `raft-trace-run` and can change.
+
+mod builder;
+mod cause;
+mod check;
+mod decode;
+pub mod describe;
+mod diagnosis;
+mod doubt;
+mod etcd;
+mod field_aliases;
+mod file;
+mod first_entry;
+mod history;
+mod json;
+mod killed_instances;
+#[doc(hidden)]
+pub mod language;
+mod lines;
+#[cfg(not(target_arch = "wasm32"))]
+pub mod link;
+mod log;
+mod mistake;
+mod native;
+mod objects;
+mod order;
+mod other_logs;
+mod reader;
+mod report;
+mod runs;
+mod statement;
+mod time;
+
+pub use check::{Checker, Fact, Guarantee, Step, Verdict, Violation, check, verdict};
+pub use diagnosis::{Cause, Diagnosis, diagnose};
+pub use doubt::Doubt;
+pub use file::{read, read_with_hint};
+pub use history::{
+    Change, Entry, EntryId, Event, Flight, History, LogChange, Members, Message, MessageId, MessageKind, Role, Server,
+    ServerId, State, Vote,
+};
+pub use log::Log;
+pub use mistake::{Mistake, first_mistake};
+pub use reader::{Loading, Problem, Reader, Run, Skipped, Trace};
+pub use report::{Report, report};
+
+/// What `raft-trace-run` needs to explain its own findings.
+#[doc(hidden)]
+pub mod internal {
+    pub use crate::diagnosis::{NO_HINTS, has_led, indexes};
+    pub use crate::mistake::{Reach, Scope, find as find_mistake};
+    pub use crate::native::{letters, role as parse_role};
+    pub use crate::report::{cause_text, conclusion, names, step_line};
+}

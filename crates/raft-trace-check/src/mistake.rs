@@ -1,0 +1,335 @@
+//! Finds the first event at which a server broke one of the rules in the paper's figure 2.
+//!
+//! This only explains a failure that was found in another way. Each check stays silent unless the trace shows all the
+//! facts that it needs.
+
+mod commits;
+mod logs;
+
+use std::ops::RangeInclusive;
+use std::rc::Rc;
+
+use playground_text::{Text, trace as words};
+use raft_core::Rule;
+
+use crate::check::is_completed_at_once;
+use crate::describe;
+use crate::diagnosis::Cause;
+use crate::history::{Change, EntryId, History, Message, MessageKind, Role, Server, ServerId, State, Vote};
+
+/// An event at which a server broke one of Raft's rules.
+#[derive(Clone, Debug)]
+#[non_exhaustive]
+pub struct Mistake {
+    /// The event's index in the history.
+    pub event: u32,
+    /// What the server did.
+    pub what: Text,
+    /// The bugs that fit the evidence. There is at least one.
+    pub causes: Vec<Cause>,
+    #[doc(hidden)]
+    pub reach: Reach,
+}
+
+/// What a mistake can affect. It explains only a failure within its reach.
+#[derive(Clone, Debug)]
+pub enum Reach {
+    /// The server can vote twice in this term.
+    SecondVote(u64),
+    /// The server refuses votes that it should grant.
+    Refusals,
+    /// The server can lead this term without having won it fairly.
+    Leadership(u64),
+    /// These entries can be lost or can differ between servers.
+    Entries(RangeInclusive<u64>),
+}
+
+/// The first mistake that a history shows, even if no guarantee was broken. `names` has one name for each server.
+#[must_use]
+pub fn first_mistake(history: &History, names: &[Rc<str>]) -> Option<Mistake> {
+    find(history, names, u32::MAX, Scope::Everything, &|_| true)
+}
+
+/// The kinds of mistakes that can explain a failure.
+#[derive(Clone, Copy, PartialEq)]
+pub enum Scope {
+    /// Only mistakes about terms and votes.
+    Elections,
+    /// Excludes mistakes that can only delay an election.
+    Logs,
+    /// Mistakes of any kind.
+    Everything,
+}
+
+/// The first wanted mistake that is evident by the event `until`.
+pub fn find(
+    history: &History,
+    names: &[Rc<str>],
+    until: u32,
+    scope: Scope,
+    is_wanted: &dyn Fn(&Mistake) -> bool,
+) -> Option<Mistake> {
+    let mut scan = Scan {
+        history,
+        names,
+        state: history.state(0),
+        event: 0,
+        id: ServerId(0),
+        records: vec![Record::default(); history.servers().len()],
+        commit_checks_left: commits::CHECKS_MAX,
+    };
+    let checks_logs = scope != Scope::Elections && history.logs_in_doubt.is_none();
+    for (event, happened) in (0..=until).zip(history.events()) {
+        (scan.event, scan.id) = (event, happened.server);
+        let before = scan.advance();
+        let mut found = scan.cleared_vote(&before).or_else(|| scan.kept_role(&before));
+        if scope != Scope::Logs {
+            found = found.or_else(|| scan.carried_vote(&before));
+        }
+        if checks_logs {
+            found = found
+                .or_else(|| scan.needless_removal(&before))
+                .or_else(|| scan.mishandled_log(&before))
+                .or_else(|| scan.wrong_acceptance())
+                .or_else(|| scan.early_commit(&before));
+        }
+        if found.as_ref().is_some_and(is_wanted) {
+            return found;
+        }
+    }
+    None
+}
+
+struct Scan<'a> {
+    history: &'a History,
+    names: &'a [Rc<str>],
+    /// The cluster after `event`, which happened on the server `id`.
+    state: State,
+    event: u32,
+    id: ServerId,
+    records: Vec<Record>,
+    commit_checks_left: u32,
+}
+
+/// What the scan remembers about each server.
+#[derive(Clone, Default)]
+struct Record {
+    has_log: bool,
+    /// The event of its last start, if the trace reports starts.
+    started: Option<u32>,
+    /// Whether its last event was a start. The state that it has restored may follow in the next line.
+    is_starting: bool,
+    /// The event that cleared its vote in its current term, and the candidate that had the vote.
+    cleared: Option<(u32, ServerId)>,
+    /// The last request to replicate that it has received, and how many are unanswered.
+    request: Option<Message>,
+    unanswered: u32,
+}
+
+/// The server before the event.
+struct Before {
+    role: Role,
+    term: Option<u64>,
+    vote: Vote,
+    commit: Option<u64>,
+    last_index: u64,
+    last_term: Option<u64>,
+    /// Whether it was running, so that any change is its own doing and not the effect of a restart.
+    is_running: bool,
+}
+
+impl<'a> Scan<'a> {
+    fn advance(&mut self) -> Before {
+        let starts = self.changes().contains(&Change::Started);
+        let was_starting = std::mem::replace(&mut self.record().is_starting, starts);
+        let server = self.server();
+        let is_restoring = starts || server.role == Role::Down || was_starting && !self.history.restates_votes;
+        let before = Before {
+            role: server.role,
+            term: server.term,
+            vote: server.vote,
+            commit: server.commit,
+            last_index: server.log.last_index(),
+            last_term: self.term_at(server, server.log.last_index()),
+            is_running: !is_restoring,
+        };
+        self.state.advance(self.history);
+        let (event, received) = (self.event, self.received());
+        let has_log = self.changes().iter().any(|it| matches!(it, Change::Log(_)));
+        let record = self.record();
+        record.has_log |= has_log;
+        if starts {
+            (record.started, record.request, record.unanswered) = (Some(event), None, 0);
+        }
+        if received.is_some_and(|it| matches!(it.kind, MessageKind::AppendEntries | MessageKind::InstallSnapshot)) {
+            (record.request, record.unanswered) = (received.copied(), record.unanswered + 1);
+        }
+        before
+    }
+
+    /// Reported only once the server votes again, because a line can show a vote cleared just before the term changes.
+    fn cleared_vote(&mut self, before: &Before) -> Option<Mistake> {
+        let Server { term, vote, .. } = *self.server();
+        let is_no_restart = self.received().is_some() || self.record().started.is_some();
+        match (before.vote, vote) {
+            _ if !before.is_running || term != before.term => self.record().cleared = None,
+            (Vote::For(candidate), Vote::None) if is_no_restart => {
+                self.record().cleared = Some((self.event, candidate));
+            }
+            (Vote::None, Vote::For(second)) => {
+                let (event, first) = self.record().cleared.filter(|&(_, first)| first != second)?;
+                let what = words::cleared_vote(self.name(self.id), self.name(first), term?);
+                let mistake = self.mistake(what, Cause::new(words::blame_cleared_vote()), Reach::SecondVote(term?));
+                return Some(Mistake { event, ..mistake });
+            }
+            _ => (),
+        }
+        None
+    }
+
+    fn kept_role(&self, before: &Before) -> Option<Mistake> {
+        let (now, term) = (self.server(), self.new_term(before)?);
+        // A trace can skip a candidacy, but then the server has voted for itself.
+        let is_told = self.received().is_some_and(|message| {
+            message.term == Some(term) && message.accepts != Some(true) && message.kind != MessageKind::PreVote
+        });
+        let has_other_vote = now.vote != Vote::Unknown && now.vote != Vote::For(self.id);
+        let what = match now.role {
+            _ if now.role != before.role => return None,
+            Role::Leader if is_told || has_other_vote => words::stayed_leader(self.name(self.id), term),
+            Role::Candidate if is_told && has_other_vote => words::stayed_candidate(self.name(self.id), term),
+            _ => return None,
+        };
+        Some(self.mistake(what, Cause::new(words::blame_kept_role()), Reach::Leadership(term)))
+    }
+
+    fn carried_vote(&self, before: &Before) -> Option<Mistake> {
+        let (now, term, request) = (self.server(), self.new_term(before)?, self.received()?);
+        let Vote::For(candidate) = now.vote else { return None };
+        let is_asked_by_another =
+            (request.kind, request.term) == (MessageKind::RequestVote, Some(term)) && request.from? != candidate;
+        let may_have_asked = candidate != self.id && self.state.server(candidate).term? >= term;
+        (now.vote == before.vote && now.role == Role::Follower && is_asked_by_another && !may_have_asked).then(|| {
+            let what = words::carried_vote(self.name(self.id), self.name(candidate), term);
+            self.mistake(what, Cause::new(words::blame_carried_vote()), Reach::Refusals)
+        })
+    }
+
+    /// An entry from the current term cannot conflict with a request from that term's leader.
+    fn needless_removal(&self, before: &Before) -> Option<Mistake> {
+        let (now, request) = (self.server(), self.received()?);
+        let rule = match request.kind {
+            MessageKind::AppendEntries => Rule::TruncateOnlyOnConflict,
+            MessageKind::InstallSnapshot => Rule::KeepMatchingSuffix,
+            _ => return None,
+        };
+        let (term, last) = (Some(now.term?), now.log.last_index());
+        (before.is_running && last < before.last_index && before.last_term == term && request.term == term).then(|| {
+            let what = describe::removed(self.name(self.id), last + 1, before.last_index);
+            self.mistake(what, Cause::of(rule), Reach::Entries(last + 1..=before.last_index))
+        })
+    }
+
+    /// A follower accepts a request, but its log does not match the leader's.
+    fn wrong_acceptance(&mut self) -> Option<Mistake> {
+        let reply = self.sent()?;
+        if !is_replication_reply(reply) {
+            return None;
+        }
+        let record = self.record();
+        let unanswered = record.unanswered;
+        record.unanswered = unanswered.saturating_sub(1);
+        // With several requests open, the trace does not show which one this reply answers.
+        let request = record.request.filter(|_| unanswered == 1 && record.has_log)?;
+        let (now, leader, previous) = (self.server(), self.state.server(request.from?), request.index?);
+        let is_accepted =
+            (request.kind, reply.accepts, reply.to) == (MessageKind::AppendEntries, Some(true), request.from);
+        // This also confirms that the program counts its indexes as the trace does.
+        let is_from_leader = leader.term == request.term
+            && (previous == 0 || self.term_at(leader, previous) == Some(request.index_term?));
+        if !is_accepted || !is_from_leader {
+            return None;
+        }
+        let lacks = |index: u64| {
+            let is_acknowledged = reply.index.is_none_or(|last| last >= index);
+            is_acknowledged && leader.log.get(index).is_some_and(|entry| !self.has(now, index, entry))
+        };
+        let (name, last) = (self.name(self.id), previous.saturating_add(request.entries.into()));
+        if lacks(previous) {
+            let what = words::accepted_without(name, previous);
+            return Some(self.mistake(what, Cause::of(Rule::CheckPreviousEntry), Reach::Entries(1..=last)));
+        }
+        (lacks(last) && last <= now.log.last_index()).then(|| {
+            let what = words::acknowledged_without(name, last);
+            // An old, conflicting entry cannot have the term of the request.
+            let is_restamped = self.term_at(now, last) == request.term;
+            let cause = match is_restamped {
+                true => words::blame_altered_entries(),
+                false => words::blame_kept_conflict(),
+            };
+            self.mistake(what, Cause::new(cause), Reach::Entries(previous..=last))
+        })
+    }
+
+    /// The higher term that the server has adopted in this event, unless its next line completes the change.
+    fn new_term(&self, before: &Before) -> Option<u64> {
+        let term = self.server().term?;
+        (before.is_running && before.term? < term && !is_completed_at_once(self.history, self.event)).then_some(term)
+    }
+
+    /// An entry that a snapshot covers counts as present.
+    fn has(&self, server: &Server, index: u64, entry: EntryId) -> bool {
+        let mine = server.log.get(index);
+        index <= server.log.base().max(server.snapshot) || mine.is_some_and(|mine| self.history.are_same(mine, entry))
+    }
+
+    fn term_at(&self, server: &Server, index: u64) -> Option<u64> {
+        self.history.entry(server.log.get(index)?).term
+    }
+
+    fn received(&self) -> Option<&'a Message> {
+        self.changes().iter().find_map(|change| match *change {
+            Change::Received(id) => Some(&self.history.messages()[id.0 as usize].message),
+            _ => None,
+        })
+    }
+
+    fn sent(&self) -> Option<&'a Message> {
+        self.changes().iter().find_map(|change| match *change {
+            Change::Sent(id) => Some(&self.history.messages()[id.0 as usize].message),
+            _ => None,
+        })
+    }
+
+    fn changes(&self) -> &'a [Change] {
+        self.history.changes(self.event as usize)
+    }
+
+    fn server(&self) -> &Server {
+        self.state.server(self.id)
+    }
+
+    fn record(&mut self) -> &mut Record {
+        &mut self.records[usize::from(self.id.0)]
+    }
+
+    fn name(&self, id: ServerId) -> &str {
+        self.names.get(usize::from(id.0)).map_or("?", |name| name)
+    }
+
+    fn mistake(&self, what: Text, cause: Cause, reach: Reach) -> Mistake {
+        Mistake {
+            event: self.event,
+            what,
+            causes: vec![cause],
+            reach,
+        }
+    }
+}
+
+fn is_replication_reply(message: &Message) -> bool {
+    matches!(
+        message.kind,
+        MessageKind::AppendEntriesReply | MessageKind::InstallSnapshotReply
+    )
+}

@@ -1,0 +1,438 @@
+//! Reads a line of the format in `docs/traces.md`.
+
+use std::borrow::Cow;
+
+use crate::history::{Members, Message, MessageKind, Role, ServerId};
+use crate::json::{self, JsonValue, Malformed};
+use crate::reader::Problem;
+use crate::statement::{Claim, StatedEntries, Statements};
+use crate::time;
+
+/// The kinds of readable lines.
+#[derive(Debug, PartialEq)]
+pub(crate) enum ParsedLine {
+    /// Describes a server, optionally in a named run.
+    Statement(Option<String>),
+    /// Begins a run.
+    Run(String),
+    /// Ends a run.
+    End(String),
+    /// Names no server, so it may be in another format. Holds the line's time, if it has one.
+    Foreign(Option<i64>),
+    Unread(Problem),
+}
+
+#[derive(Default)]
+struct NativeFields<'a> {
+    at_ns: Option<i64>,
+    /// The unit in which `t` was read, if it is too large to be in seconds.
+    other_unit: Option<&'static str>,
+    /// The time that a logger has added.
+    logged_ns: Option<i64>,
+    server: Option<JsonValue<'a>>,
+    run: Option<String>,
+    end: Option<String>,
+    event: Option<String>,
+    source: Option<String>,
+    role: Option<Role>,
+    term: Option<u64>,
+    vote: Option<JsonValue<'a>>,
+    commit: Option<u64>,
+    log: Option<JsonValue<'a>>,
+    after: Option<u64>,
+    snapshot: Option<u64>,
+    members: Option<JsonValue<'a>>,
+    old_members: Option<JsonValue<'a>>,
+    cut: Option<JsonValue<'a>>,
+    send: Option<&'a [u8]>,
+    receive: Option<&'a [u8]>,
+    lose: Option<&'a [u8]>,
+}
+
+/// Reads the object at the start of a text, and also returns its length. A logger may have added a timestamp around it.
+/// Unknown and unreadable fields go into `unread`.
+pub(crate) fn read(
+    text: &[u8],
+    logged_ns: Option<i64>,
+    line: u32,
+    to: &mut Statements,
+    unread: &mut Vec<Problem>,
+) -> Result<(ParsedLine, usize), Malformed> {
+    let mut fields = NativeFields {
+        logged_ns,
+        ..NativeFields::default()
+    };
+    let len = json::fields(text, |key, value| {
+        let is_null = value == JsonValue::Null;
+        match fields.set(key, value) {
+            Some(is_read) if is_read || is_null => (),
+            Some(_) => unread.push(wrong(&lower_case(key))),
+            None => unread.push(Problem::UnknownField(key.to_string())),
+        }
+    })?;
+    let (at_ns, run) = (fields.at_ns.or(fields.logged_ns), fields.run.take());
+    let has_wrong_time = || ["t", "ms", "us", "ns"].iter().any(|it| unread.contains(&wrong(it)));
+    let line = match (fields.server.as_ref().map(JsonValue::as_name), at_ns) {
+        (None, _) => fields
+            .end
+            .map(ParsedLine::End)
+            .or(run.map(ParsedLine::Run))
+            .unwrap_or(ParsedLine::Foreign(at_ns)),
+        (Some(None), _) => ParsedLine::Unread(wrong("server")),
+        (_, None) if has_wrong_time() => ParsedLine::Unread(Problem::WrongTime),
+        (_, None) => ParsedLine::Unread(Problem::Lacks("t")),
+        (Some(Some(name)), Some(at_ns)) => match to.server(name) {
+            None => ParsedLine::Unread(Problem::TooManyServers),
+            Some(server) => {
+                unread.extend(fields.other_unit.map(Problem::OtherUnit));
+                fields.add_facts(server, to, unread);
+                to.end_record(at_ns, line, server);
+                ParsedLine::Statement(run)
+            }
+        },
+    };
+    Ok((line, len))
+}
+
+fn wrong(field: &str) -> Problem {
+    Problem::WrongValue(field.to_string())
+}
+
+impl<'a> NativeFields<'a> {
+    /// Returns `None` for an unknown field and `Some(false)` for an unreadable value.
+    fn set(&mut self, key: &str, value: JsonValue<'a>) -> Option<bool> {
+        fn put<T>(field: &mut Option<T>, value: Option<T>) -> Option<bool> {
+            if value.is_some() {
+                *field = value;
+                return Some(true);
+            }
+            Some(false)
+        }
+        let object = |value: &JsonValue<'a>| match value {
+            JsonValue::Object(text) => Some(*text),
+            _ => None,
+        };
+        let name = |value: &JsonValue<'a>| value.as_name().map(str::to_string);
+        let is_list = matches!(value, JsonValue::List(_));
+        match &*lower_case(key) {
+            "t" => {
+                let (at_ns, unit) = time::in_any_unit(&value).unzip();
+                self.other_unit = unit.filter(|&unit| unit != "s");
+                put(&mut self.at_ns, at_ns)
+            }
+            "time" | "ts" | "timestamp" => put(&mut self.logged_ns, time::in_any_unit(&value).map(|(at_ns, _)| at_ns)),
+            "ms" => put(&mut self.at_ns, time::read(&value, 1_000_000)),
+            "us" => put(&mut self.at_ns, time::read(&value, 1_000)),
+            "ns" => put(&mut self.at_ns, time::read(&value, 1)),
+            "server" => put(&mut self.server, Some(value)),
+            "run" => put(&mut self.run, name(&value)),
+            "end" => put(&mut self.end, name(&value)),
+            "event" => put(&mut self.event, name(&value)),
+            "source" => put(&mut self.source, name(&value)),
+            "role" => put(&mut self.role, value.as_name().and_then(role)),
+            "term" => put(&mut self.term, value.as_u64()),
+            "vote" => put(&mut self.vote, Some(value)),
+            "commit" => put(&mut self.commit, value.as_u64()),
+            "log" => put(&mut self.log, (is_list || value.as_u64().is_some()).then_some(value)),
+            "after" => put(&mut self.after, value.as_u64()),
+            "snapshot" => put(&mut self.snapshot, value.as_u64()),
+            "members" => put(&mut self.members, Some(value)),
+            "old_members" => put(&mut self.old_members, Some(value)),
+            "cut" => put(&mut self.cut, is_list.then_some(value)),
+            "send" => put(&mut self.send, object(&value)),
+            "receive" => put(&mut self.receive, object(&value)),
+            "lose" => put(&mut self.lose, object(&value)),
+            _ => None,
+        }
+    }
+
+    /// Adds the line's facts in the order in which they happened.
+    fn add_facts(self, server: ServerId, to: &mut Statements, unread: &mut Vec<Problem>) {
+        match self.event.as_deref().map(str::to_ascii_lowercase).as_deref() {
+            Some("start" | "restart") => to.facts.push(Claim::Started),
+            Some("crash" | "stop") => to.facts.push(Claim::Stopped),
+            Some(_) => {
+                let note = to.note(self.event.as_deref().unwrap_or_default());
+                to.facts.push(Claim::Noted(note));
+            }
+            None => (),
+        }
+        if let Some(source) = self.source {
+            let note = to.note(&source);
+            to.facts.push(Claim::Source(note));
+        }
+        if let Some(text) = self.receive {
+            let message = read_message(text, server, false, to, unread);
+            to.facts.push(Claim::Received(message));
+        }
+        if let Some(text) = self.lose {
+            let message = read_message(text, server, false, to, unread);
+            to.facts.push(Claim::Lost(message));
+        }
+        to.facts.extend(self.role.map(Claim::Role));
+        to.facts.extend(self.term.map(Claim::Term));
+        match self.vote {
+            Some(vote) if is_nobody(&vote) => to.facts.push(Claim::Vote(None)),
+            Some(vote) => match vote.as_name().and_then(|name| to.server(without_some(name))) {
+                Some(vote) => to.facts.push(Claim::Vote(Some(vote))),
+                None => unread.push(wrong("vote")),
+            },
+            None => (),
+        }
+        to.facts.extend(self.snapshot.map(Claim::Snapshot));
+        if let Some(JsonValue::List(text)) = self.log {
+            let mut log = read_entries(text, self.after.unwrap_or(0), to, unread);
+            if let (None, Some(first)) = (self.after, log.first_index) {
+                log.after = first.saturating_sub(1);
+            }
+            to.logs.push(log);
+            to.facts.push(Claim::Log(to.logs.len() as u32 - 1));
+        }
+        let len = self.log.as_ref().and_then(JsonValue::as_u64);
+        to.facts
+            .extend(len.map(|len| Claim::LastIndex(self.after.unwrap_or(0) + len)));
+        to.facts.extend(self.commit.map(Claim::Commit));
+        if let Some(members) = self.members {
+            let members = Members {
+                voters: read_servers(&members, to),
+                old_voters: self.old_members.map_or_else(Vec::new, |old| read_servers(&old, to)),
+            };
+            let members = to.members(members);
+            to.facts.push(Claim::Members(members));
+        }
+        if let Some(cut) = self.cut {
+            let servers = read_servers(&cut, to);
+            to.facts.push(Claim::Cut(to.cuts.len() as u32));
+            to.cuts.push(servers);
+        }
+        if let Some(text) = self.send {
+            let message = read_message(text, server, true, to, unread);
+            to.facts.push(Claim::Sent(message));
+        }
+    }
+}
+
+/// `null`, an empty string and -1 mean no vote. Zero does not, because server IDs can start at 0.
+fn is_nobody(vote: &JsonValue<'_>) -> bool {
+    *vote == JsonValue::Null || matches!(vote.as_name(), Some("" | "-1"))
+}
+
+/// Rust prints an `Option` as `Some(2)`.
+fn without_some(name: &str) -> &str {
+    let inner = name.strip_prefix("Some(").and_then(|rest| rest.strip_suffix(')'));
+    inner.map_or(name, |inner| inner.trim_matches('"'))
+}
+
+/// Go capitalizes a struct's exported fields.
+fn lower_case(key: &str) -> Cow<'_, str> {
+    if key.bytes().any(|letter| letter.is_ascii_uppercase()) {
+        Cow::Owned(key.to_ascii_lowercase())
+    } else {
+        Cow::Borrowed(key)
+    }
+}
+
+/// Normalizes a name to lowercase letters and digits, so that `prev_log_index` matches `PrevLogIndex`.
+pub fn letters(name: &str) -> String {
+    // ASCII lowercasing is enough for the known names, and faster: almost every line has one.
+    let mut letters = name.to_ascii_lowercase();
+    letters.retain(char::is_alphanumeric);
+    letters
+}
+
+/// Recognizes a role however a program spells it, such as `StateLeader`.
+pub fn role(name: &str) -> Option<Role> {
+    // Python prints an enum as `Role.LEADER`.
+    let name = name.rsplit(['.', ':']).find(|part| !part.is_empty())?;
+    match letters(name).trim_start_matches("state") {
+        "follower" | "learner" => Some(Role::Follower),
+        "precandidate" => Some(Role::PreCandidate),
+        "candidate" => Some(Role::Candidate),
+        "leader" => Some(Role::Leader),
+        _ => None,
+    }
+}
+
+pub(crate) fn read_servers(value: &JsonValue<'_>, to: &mut Statements) -> Vec<ServerId> {
+    let mut servers = Vec::new();
+    if let JsonValue::List(text) = value {
+        let _ = json::items(text, |item| {
+            servers.extend(item.as_name().and_then(|name| to.server(name)));
+        });
+    }
+    servers.sort_unstable();
+    servers.dedup();
+    servers
+}
+
+/// An entry is its term, or an object with `term` and `value`.
+fn read_entries(text: &[u8], after: u64, to: &mut Statements, unread: &mut Vec<Problem>) -> StatedEntries {
+    let (start, mut first_index, mut is_wrong) = (to.items.len(), None, false);
+    let items = json::items(text, |item| {
+        let mut index = None;
+        let entry = match &item {
+            JsonValue::Object(text) => read_entry(text, &mut index, to),
+            term => entry_term(term).map(|term| to.entry(term, "")),
+        };
+        let is_first = to.items.len() == start;
+        if is_first {
+            first_index = index;
+        }
+        // `null` before entry 1 is a placeholder.
+        if !(is_first && after == 0 && item == JsonValue::Null) {
+            is_wrong |= entry.is_none();
+            let entry = entry.unwrap_or_else(|| to.unknown_entry());
+            to.items.push(entry);
+        }
+    });
+    if is_wrong || items.is_err() {
+        unread.push(wrong("log"));
+    }
+    StatedEntries {
+        after,
+        start: start as u32,
+        len: (to.items.len() - start) as u32,
+        first_index,
+    }
+}
+
+/// Some programs give their placeholder the term -1.
+fn entry_term(value: &JsonValue<'_>) -> Option<u64> {
+    value.as_u64().or((*value == JsonValue::Number("-1")).then_some(0))
+}
+
+fn read_entry(text: &[u8], index: &mut Option<u64>, to: &mut Statements) -> Option<crate::history::EntryId> {
+    let (mut term, mut content) = (None, String::new());
+    json::fields(text, |key, value| match &*lower_case(key) {
+        "term" => term = entry_term(&value),
+        "index" => *index = value.as_u64(),
+        "value" | "command" => {
+            content = match value {
+                JsonValue::Null => String::new(),
+                JsonValue::Bool(is) => is.to_string(),
+                JsonValue::Number(digits) => digits.to_string(),
+                JsonValue::Text(text) => text.into_owned(),
+                JsonValue::List(_) | JsonValue::Object(_) => json::canonical(&value, 0),
+            }
+        }
+        _ => (),
+    })
+    .ok()?;
+    Some(to.entry(term?, &content))
+}
+
+/// `server` is the sender if `is_sent` is true, and otherwise the receiver.
+fn read_message(text: &[u8], server: ServerId, is_sent: bool, to: &mut Statements, unread: &mut Vec<Problem>) -> u32 {
+    let mut message = Message::default();
+    let (mut id, mut list) = (None, None);
+    let fields = json::fields(text, |key, value| {
+        let is_read = match &*lower_case(key) {
+            "type" => value.as_name().map(|name| message.kind = kind(name)).is_some(),
+            "to" => value.as_name().map(|name| message.to = to.server(name)).is_some(),
+            "from" => value.as_name().map(|name| message.from = to.server(name)).is_some(),
+            "id" => value.as_name().map(|name| id = Some(name.to_string())).is_some(),
+            "term" => value.as_u64().map(|term| message.term = Some(term)).is_some(),
+            "index" => value.as_u64().map(|index| message.index = Some(index)).is_some(),
+            "index_term" => value.as_u64().map(|term| message.index_term = Some(term)).is_some(),
+            "commit" => value.as_u64().map(|commit| message.commit = Some(commit)).is_some(),
+            "ok" => value.as_bool().map(|ok| message.accepts = Some(ok)).is_some(),
+            "entries" => match value {
+                JsonValue::List(text) => {
+                    list = Some(text);
+                    true
+                }
+                other => other.as_u64().map(|count| message.entries = count as u32).is_some(),
+            },
+            _ => false,
+        };
+        if !is_read {
+            unread.push(Problem::UnknownField(key.to_string()));
+        }
+    });
+    if fields.is_err() {
+        unread.push(wrong("message"));
+    }
+    // A lost message can be reported by its sender or by its intended receiver.
+    if is_sent || message.from.is_none() && message.to.is_some() {
+        message.from = Some(server);
+    } else {
+        message.to = Some(server);
+    }
+    let entries = list.map(|text| read_entries(text, message.index.unwrap_or(0), to, unread));
+    if let Some(entries) = &entries {
+        message.entries = entries.len;
+    }
+    to.message(message, id.as_deref(), entries.filter(|_| message.index.is_some()))
+}
+
+/// Accepts the paper's RPC names in any spelling, and any of the usual suffixes for replies.
+fn kind(name: &str) -> MessageKind {
+    let name = letters(name);
+    let name = name.strip_suffix("rpc").unwrap_or(&name);
+    let request = ["reply", "response", "resp", "res", "result", "args"]
+        .iter()
+        .find_map(|ending| Some((name.strip_suffix(ending)?, *ending != "args")));
+    let (name, is_reply) = request.unwrap_or((name.strip_suffix("request").unwrap_or(name), false));
+    let (request, reply) = match name {
+        "prevote" | "requestprevote" => (MessageKind::PreVote, MessageKind::PreVoteReply),
+        "vote" | "requestvote" => (MessageKind::RequestVote, MessageKind::RequestVoteReply),
+        "append" | "appendentries" | "heartbeat" => (MessageKind::AppendEntries, MessageKind::AppendEntriesReply),
+        "snapshot" | "installsnapshot" => (MessageKind::InstallSnapshot, MessageKind::InstallSnapshotReply),
+        "timeoutnow" => (MessageKind::TimeoutNow, MessageKind::Other),
+        _ => (MessageKind::Other, MessageKind::Other),
+    };
+    if is_reply { reply } else { request }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn message_kinds_have_aliases() {
+        for (names, expected) in [
+            (
+                "RequestVote requestVoteArgs request_vote vote",
+                MessageKind::RequestVote,
+            ),
+            (
+                "RequestVoteReply RequestVoteResponse voteResp request_vote_res",
+                MessageKind::RequestVoteReply,
+            ),
+            (
+                "AppendEntries heartbeat append_entries AppendEntriesRPC",
+                MessageKind::AppendEntries,
+            ),
+            ("AppendEntriesReply HeartbeatResponse", MessageKind::AppendEntriesReply),
+            ("InstallSnapshot InstallSnapshotArgs", MessageKind::InstallSnapshot),
+            ("PreVote RequestPreVote", MessageKind::PreVote),
+            ("gossip", MessageKind::Other),
+        ] {
+            for name in names.split(' ') {
+                assert_eq!(kind(name), expected, "{name}");
+            }
+        }
+    }
+
+    #[test]
+    fn line_needs_only_time_and_server() {
+        let line = |text: &str| {
+            let (mut to, mut unread) = (Statements::default(), Vec::new());
+            let (line, _) = read(text.as_bytes(), None, 1, &mut to, &mut unread).unwrap();
+            (line, to.facts, unread)
+        };
+        assert_eq!(
+            line(r#"{"t":1,"server":0}"#),
+            (ParsedLine::Statement(None), vec![], vec![])
+        );
+        assert_eq!(line(r#"{"t":1}"#).0, ParsedLine::Foreign(Some(1_000_000_000)));
+        assert_eq!(
+            line(r#"{"server":"a","t":"soon"}"#).0,
+            ParsedLine::Unread(Problem::WrongTime)
+        );
+        let (_, facts, unread) =
+            line(r#"{"t":1,"server":0,"vote":-1,"role":"boss","Term":3,"colour":"red","commit":null}"#);
+        assert_eq!(facts, [Claim::Term(3), Claim::Vote(None)]);
+        assert_eq!(unread, [wrong("role"), Problem::UnknownField("colour".to_string())]);
+    }
+}

@@ -1,0 +1,134 @@
+//! Lays out the verdict on a trace for a terminal.
+
+use std::rc::Rc;
+
+use playground_text::{Text, trace as words};
+
+use crate::language::{pick, shown};
+use crate::localized;
+use crate::{Cause, History, Problem, Trace, Violation, describe, diagnose};
+
+/// The result of a check, as a text.
+#[derive(Debug, Default)]
+pub struct Report {
+    /// The report for a terminal.
+    pub text: String,
+    /// How many guarantees are broken, in all runs together.
+    pub violations: usize,
+}
+
+/// Checks all runs of a trace, and describes what is broken.
+#[must_use]
+pub fn report(trace: &Trace) -> Report {
+    let (mut lines, mut violations) = (Vec::new(), 0);
+    for (number, run) in (1..).zip(&trace.runs) {
+        let summary = shown(&describe::summary(&run.history));
+        lines.push(match &run.name {
+            Some(name) => format!("{}: {summary}", describe::plain(name)),
+            None if trace.runs.len() > 1 => format!("{}: {summary}", shown(&words::run_number(number))),
+            None => summary,
+        });
+        lines.extend(run.guessed_at.map(|line| indented(&describe::guessed_run(line))));
+        let verdict = crate::verdict(&run.history);
+        violations += verdict.violations.len();
+        for first in verdict.violations.iter().filter(|it| it.follows_from.is_none()) {
+            add_violation(&run.history, first, &verdict.violations, &mut lines);
+        }
+        lines.extend(verdict.doubts.iter().map(|it| indented(&describe::doubt(it))));
+    }
+    if !trace.skipped.is_empty() {
+        lines.push(localized!(
+            "Skipped or only partly read:",
+            "以下内容被跳过或只读取了一部分："
+        ));
+        lines.extend(trace.skipped.iter().map(|it| indented(&describe::skipped(it))));
+    }
+    lines.push(match (trace.runs.len(), violations) {
+        (0, _) if trace.skipped.iter().any(|it| it.problem == Problem::NewestFirst) => {
+            localized!("Nothing was checked.", "没有进行任何检查。")
+        }
+        (0, _) => {
+            shown(&describe::no_events(pick("The file", "文件")))
+                + pick(
+                    "\n`raft-trace --help` lists the fields.",
+                    "\n可用的字段见 `raft-trace --help`。",
+                )
+        }
+        (_, 0) => shown(&describe::all_hold(&trace.skipped)) + pick(".", "。"),
+        (_, 1) => localized!("1 guarantee is broken.", "违反了 1 条保证。"),
+        (_, count) => localized!("{count} guarantees are broken.", "违反了 {count} 条保证。"),
+    });
+    let text = lines.join("\n") + "\n";
+    Report { text, violations }
+}
+
+fn add_violation(history: &History, violation: &Violation, all: &[Violation], lines: &mut Vec<String>) {
+    let names = names(history);
+    let guarantee = shown(&describe::guarantee(violation.guarantee)[0]);
+    let headline = shown(&describe::headline(&names, violation));
+    lines.extend([
+        String::new(),
+        localized!("{guarantee} is broken: {headline}", "{guarantee}不成立：{headline}"),
+    ]);
+    let diagnosis = diagnose(history, &names, violation, all);
+    let steps = diagnosis.steps.iter();
+    lines.extend(steps.map(|(event, what)| step_line(history, *event as usize, &shown(what))));
+    let causes: Vec<String> = diagnosis.causes.iter().map(cause_text).collect();
+    lines.extend(conclusion(&causes, diagnosis.shows_mistake));
+    for later in all.iter().filter(|it| it.follows_from == Some(violation.guarantee)) {
+        let guarantee = shown(&describe::guarantee(later.guarantee)[0]);
+        let headline = shown(&describe::headline(&names, later));
+        let line = history.events()[later.event as usize].line;
+        let label = indented(&words::consequences());
+        lines.push(localized!(
+            "{label}: {guarantee}. {headline}, trace line {line}",
+            "{label}：{guarantee}。{headline}，事件记录第 {line} 行"
+        ));
+    }
+    lines.push(String::new());
+}
+
+/// What happened in an event, between its time and its line.
+pub fn step_line(history: &History, event: usize, what: &str) -> String {
+    let event = &history.events()[event];
+    let (s, ms) = (event.at_us / 1_000_000, event.at_us / 1_000 % 1_000);
+    // A Chinese character takes two columns.
+    let width = 60_usize.saturating_sub(what.chars().filter(|&char| char >= '\u{2e80}').count());
+    let line = localized!("trace line {}", "事件记录第 {} 行", event.line);
+    format!("{s:>6}.{ms:03} s  {what:<width$}  {line}")
+}
+
+/// Formats a cause together with the ID of its rule, if it has one.
+pub fn cause_text(cause: &Cause) -> String {
+    let rule = cause
+        .rule
+        .map(|rule| localized!(" (rule {})", "（规则 {}）", rule.id()));
+    shown(&cause.text) + &rule.unwrap_or_default()
+}
+
+/// Names the only cause, or lists the possible ones.
+pub fn conclusion(causes: &[String], shows_mistake: bool) -> Option<String> {
+    Some(match causes {
+        [] => return None,
+        [cause] if shows_mistake => indented(&words::the_cause(words::name(cause))),
+        [cause] => indented(&words::usually(words::name(cause))),
+        _ => localized!(
+            "  Possible causes:\n    - {}",
+            "  可能的原因：\n    - {}",
+            causes.join("\n    - ")
+        ),
+    })
+}
+
+/// The servers' names. A bare number is prefixed with "server".
+pub fn names(history: &History) -> Vec<Rc<str>> {
+    let name = |name: &String| match name.bytes().all(|byte| byte.is_ascii_digit()) {
+        true => localized!("server {name}", "节点 {name}").into(),
+        false => describe::plain(name).into(),
+    };
+    history.servers().iter().map(name).collect()
+}
+
+fn indented(text: &Text) -> String {
+    format!("  {}", shown(text))
+}

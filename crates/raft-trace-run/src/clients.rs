@@ -1,0 +1,206 @@
+//! The requests of clients and the replies to them, and whether those are linearizable.
+
+use std::sync::Arc;
+
+use raft_core::ReadMode;
+use raft_sim::kv::{Answer, Write};
+use raft_sim::linearizability::{Linearizability, NotLinearizable};
+use raft_sim::{ClientId, Operation, Serial};
+use raft_trace_check::language::pick;
+use raft_trace_check::{Role, localized};
+
+use crate::protocol::role_name;
+use crate::server::{Reply, name};
+
+/// Each request has a client of its own, which never tries again. Ids count from 1.
+#[derive(Default)]
+pub(crate) struct Clients {
+    requests: Vec<ClientRequest>,
+    /// The history: each request's index when it is made (`false`) and when it is answered (`true`).
+    order: Vec<(usize, bool)>,
+}
+
+struct ClientRequest {
+    is_write: bool,
+    server: usize,
+    at_us: u64,
+    /// The time and the value of the first reply.
+    reply: Option<(u64, Option<u64>)>,
+    origin: Option<ReplyOrigin>,
+}
+
+/// The server that replied to a request.
+#[derive(Clone, Copy)]
+pub(crate) struct ReplyOrigin {
+    pub(crate) server: usize,
+    pub(crate) role: Option<Role>,
+    /// Whether it replied in its answer to the request, so without hearing from any other server.
+    pub(crate) is_immediate: bool,
+}
+
+/// A reply that no order of the requests explains.
+pub(crate) struct Contradiction {
+    pub(crate) at_us: u64,
+    pub(crate) server: usize,
+    pub(crate) headline: String,
+    /// The requests that contradict each other.
+    pub(crate) facts: Vec<(u64, String)>,
+    /// Where the reply came from.
+    pub(crate) origin: Option<ReplyOrigin>,
+    /// Whether one of these requests is a write that got an immediate reply.
+    pub(crate) has_immediate_write: bool,
+}
+
+impl Clients {
+    /// Returns the id.
+    pub(crate) fn request(&mut self, at_us: u64, server: usize, is_write: bool) -> u64 {
+        self.order.push((self.requests.len(), false));
+        self.requests.push(ClientRequest {
+            is_write,
+            server,
+            at_us,
+            reply: None,
+            origin: None,
+        });
+        self.requests.len() as u64
+    }
+
+    /// Returns a note for the trace, unless the request has a reply already.
+    pub(crate) fn reply(
+        &mut self,
+        at_us: u64,
+        Reply { id, value }: Reply,
+        origin: ReplyOrigin,
+    ) -> Result<Option<String>, String> {
+        let index = (id as usize).wrapping_sub(1);
+        let Some(request) = self.requests.get_mut(index) else {
+            return Err(localized!(
+                "replied to request {id}, which no client has sent. Does `start` reset all state?",
+                "回复了请求 {id}，但没有客户端发过这个请求。`start` 是否重置了全部状态？"
+            ));
+        };
+        if request.reply.is_some() {
+            return Ok(None);
+        }
+        if !request.is_write && value == Some(0) {
+            return Err(localized!(
+                "replied to read {id} with 0, which no client ever writes. Before the first write, `value` must be null.",
+                "对读请求 {id} 回复了 0，但客户端从不写入 0。第一次写入之前，`value` 必须是 null。"
+            ));
+        }
+        request.origin = Some(origin);
+        request.reply = Some((at_us, value.filter(|_| !request.is_write)));
+        self.order.push((index, true));
+        Ok(Some(self.outcome(index)))
+    }
+
+    pub(crate) fn replies(&self) -> u64 {
+        (self.order.len() - self.requests.len()) as u64
+    }
+
+    /// Whether a write that was made at this time or later has a reply.
+    pub(crate) fn has_written_since(&self, at_us: u64) -> bool {
+        self.requests
+            .iter()
+            .any(|it| it.is_write && it.at_us >= at_us && it.reply.is_some())
+    }
+
+    /// The id of the first request that was made after this time, or that will be made next.
+    pub(crate) fn first_after(&self, at_us: u64) -> u64 {
+        self.requests.partition_point(|it| it.at_us <= at_us) as u64 + 1
+    }
+
+    /// The first reply that is not linearizable.
+    pub(crate) fn contradiction(&self) -> Option<Contradiction> {
+        let text = |value: u64| Arc::<str>::from(value.to_string());
+        let (mut checker, key) = (Linearizability::default(), Arc::<str>::from("x"));
+        let is_read = |id: u64| {
+            self.requests
+                .iter()
+                .any(|it| it.reply.is_some_and(|(_, value)| value == Some(id)))
+        };
+        for &(index, is_reply) in &self.order {
+            let (request, id) = (&self.requests[index], index as u64 + 1);
+            let client = ClientId(id);
+            if is_reply {
+                let value = request.reply.and_then(|(_, value)| value);
+                let answer = if request.is_write {
+                    Answer::Written
+                } else {
+                    Answer::Value(value.map(text))
+                };
+                if let Err(wrong) = checker.returned(client, Serial(1), &answer) {
+                    return Some(self.explain(index, wrong));
+                }
+            // A request without a reply, whose value nobody read, explains nothing. Many would exceed the checker's bounds.
+            } else if request.reply.is_some() || request.is_write && is_read(id) {
+                let (key, mode) = (key.clone(), ReadMode::ReadIndex);
+                let operation = match request.is_write {
+                    true => Operation::Write(Write::Put { key, value: text(id) }),
+                    false => Operation::Read { key, mode },
+                };
+                checker.called(client, Serial(1), &operation);
+            }
+        }
+        None
+    }
+
+    fn explain(&self, index: usize, wrong: NotLinearizable) -> Contradiction {
+        let other = wrong.against.call().map(|call| call.client.0 as usize - 1);
+        let (mut facts, mut has_immediate_write) = (Vec::new(), false);
+        for index in other.into_iter().chain([index]) {
+            let request = &self.requests[index];
+            let kind = if request.is_write {
+                pick("write", "写请求")
+            } else {
+                pick("read", "读请求")
+            };
+            let (server, id) = (name(request.server), index + 1);
+            facts.push((
+                request.at_us,
+                localized!("{server} received {kind} {id}", "{server} 收到{kind} {id}"),
+            ));
+            if let Some(((at_us, _), origin)) = request.reply.zip(request.origin) {
+                let role = origin.role.map_or(String::new(), |role| {
+                    localized!(" as {}", "以 {} 身份", role_name(role))
+                });
+                facts.push((
+                    at_us,
+                    localized!(
+                        "{} replied{role}: {}",
+                        "{} {role}回复：{}",
+                        name(origin.server),
+                        self.outcome(index)
+                    ),
+                ));
+                has_immediate_write |= request.is_write && origin.is_immediate;
+            }
+        }
+        facts.sort_by_key(|&(at_us, _)| at_us);
+        let reason = other.map_or(
+            localized!(
+                "which no ordering of the writes can explain",
+                "无论怎样排列写入都得不到这个结果"
+            ),
+            |other| localized!("although {} earlier", "而在此之前，{}", self.outcome(other)),
+        );
+        let request = &self.requests[index];
+        Contradiction {
+            at_us: request.reply.map_or(request.at_us, |(at_us, _)| at_us),
+            server: request.server,
+            headline: localized!("{}, {reason}", "{}，{reason}", self.outcome(index)),
+            facts,
+            origin: request.origin,
+            has_immediate_write,
+        }
+    }
+
+    fn outcome(&self, index: usize) -> String {
+        let (request, id) = (&self.requests[index], index + 1);
+        match request.reply {
+            _ if request.is_write => localized!("write {id} succeeded", "写请求 {id} 成功"),
+            Some((_, Some(value))) => localized!("read {id} returned {value}", "读请求 {id} 返回 {value}"),
+            _ => localized!("read {id} returned nothing", "读请求 {id} 返回空值"),
+        }
+    }
+}

@@ -1,0 +1,145 @@
+//! The servers under test. A [`Server`] is created on its first call and reused across seeds, but a course's solution
+//! gets a new process for each run.
+
+use std::panic::{self, AssertUnwindSafe};
+
+use raft_trace_check::language::Phrase;
+use raft_trace_check::localized;
+
+use crate::lab::Lab;
+use crate::lab::protocol::{LabProcess, LabRun};
+use crate::protocol::{short, write_input};
+use crate::script::FaultScript;
+use crate::server::{Answer, Error, Failure, Input, Server, name};
+
+/// No Raft timer runs for an hour.
+const WAKE_US_MAX: u64 = 3_600_000_000;
+
+pub(crate) const USE_VIRTUAL_TIME: Phrase = Phrase(
+    "Use each input's `us` field as the only clock; `wake` is a time on that clock, in microseconds.",
+    "请把每个输入的 `us` 字段当作唯一的时钟；`wake` 是这个时钟上的时刻，单位是微秒。",
+);
+
+pub(crate) type ServerFactory<'a> = &'a (dyn Fn() -> Box<dyn Server> + Sync);
+
+/// What a search tests.
+#[derive(Clone, Copy)]
+pub(crate) enum Subject<'a> {
+    Servers(ServerFactory<'a>),
+    Lab(&'a Lab),
+}
+
+pub(crate) struct RunningCluster<'a> {
+    subject: Subject<'a>,
+    servers: Vec<Option<Box<dyn Server>>>,
+    /// The solution's process, during a run.
+    pub(crate) lab: Option<LabProcess>,
+    /// Whether a solution records which line changes which field. That is slow, so only the run for a report does it.
+    pub(crate) keeps_journal: bool,
+    /// How many calls there have been.
+    pub(crate) work: u64,
+    /// Records every call while it is `Some`.
+    pub(crate) calls: Option<Vec<ServerCall>>,
+}
+
+pub(crate) struct ServerCall {
+    pub(crate) server: usize,
+    pub(crate) at_us: u64,
+    pub(crate) input: Input,
+    pub(crate) answer: Answer,
+}
+
+impl<'a> RunningCluster<'a> {
+    pub(crate) fn new(subject: Subject<'a>) -> RunningCluster<'a> {
+        RunningCluster {
+            subject,
+            servers: Vec::new(),
+            lab: None,
+            keeps_journal: false,
+            work: 0,
+            calls: None,
+        }
+    }
+
+    /// Another cluster of the same servers, none of which has run yet.
+    pub(crate) fn fresh(&self) -> RunningCluster<'a> {
+        RunningCluster::new(self.subject)
+    }
+
+    /// A fresh cluster whose runs can say where in a solution's code things happen.
+    pub(crate) fn with_journal(&self) -> RunningCluster<'a> {
+        RunningCluster {
+            keeps_journal: true,
+            ..self.fresh()
+        }
+    }
+
+    pub(crate) fn begin_run(&mut self, script: &FaultScript) {
+        if let Subject::Lab(lab) = self.subject {
+            self.lab = Some(LabProcess::start(lab, script, self.keeps_journal));
+        }
+    }
+
+    pub(crate) fn end_run(&mut self, now_us: u64) -> Option<LabRun> {
+        self.lab.take().map(|lab| lab.end(now_us))
+    }
+
+    pub(crate) fn call(&mut self, server: usize, now_us: u64, input: &Input) -> Result<Answer, Failure> {
+        self.work += 1;
+        let mut answer = match (self.subject, &mut self.lab) {
+            (Subject::Servers(make), _) => self.call_server(make, server, now_us, input),
+            (Subject::Lab(_), Some(lab)) => lab.call(server, now_us, input),
+            (Subject::Lab(_), None) => unreachable!("a solution is called only during a run"),
+        }?;
+        if let Some(wake_us) = answer.wake_us.filter(|us| us.saturating_sub(now_us) > WAKE_US_MAX) {
+            return Err(Failure::Unusable(localized!(
+                "seems to read the real clock: its `wake` is {wake_us}, more than an hour from now. {USE_VIRTUAL_TIME}",
+                "似乎读取了真实时钟：它的 `wake` 是 {wake_us}，在一个多小时之后。{USE_VIRTUAL_TIME}"
+            )));
+        }
+        // Only the order of the messages to each server matters, so a program can iterate over a hash map of its peers.
+        for messages in [&mut answer.send, &mut answer.send_early] {
+            messages.sort_by(|a, b| a["to"].as_str().cmp(&b["to"].as_str()));
+        }
+        if let Some(calls) = &mut self.calls {
+            calls.push(ServerCall {
+                server,
+                at_us: now_us,
+                input: input.clone(),
+                answer: answer.clone(),
+            });
+        }
+        Ok(answer)
+    }
+
+    fn call_server(
+        &mut self,
+        make: ServerFactory<'_>,
+        server: usize,
+        now_us: u64,
+        input: &Input,
+    ) -> Result<Answer, Failure> {
+        if self.servers.len() <= server {
+            self.servers.resize_with(server + 1, || None);
+        }
+        // A server that fails is dropped, so its state after a panic is never seen.
+        let mut called = self.servers[server].take().unwrap_or_else(make);
+        let answer = panic::catch_unwind(AssertUnwindSafe(|| called.call(now_us, input))).unwrap_or_else(|panic| {
+            let text = panic.downcast_ref::<String>().map(String::as_str);
+            let text = text.or(panic.downcast_ref::<&str>().copied()).unwrap_or_default();
+            Err(Failure::Stopped(format!("panic: {}", short(text))))
+        })?;
+        self.servers[server] = Some(called);
+        Ok(answer)
+    }
+}
+
+/// An error that names the server, its problem and the input that exposed it.
+pub(crate) fn error(server: usize, now_us: u64, input: &Input, problem: &str) -> Error {
+    Error(localized!(
+        "{} {problem}\n  input: {}",
+        "{} {problem}\n  输入：{}",
+        name(server),
+        short(&write_input(now_us, input))
+    ))
+}

@@ -1,0 +1,160 @@
+//! Finds and describes the first problem in a run.
+
+use raft_trace_check::{Guarantee, History, Reader, Trace, check, localized, report};
+use serde_json::json;
+
+use crate::recovery::Stuck;
+use crate::server::{Error, name};
+use crate::world::{Halt, PlayedRun};
+use crate::{blame, lab};
+
+/// What is wrong with a server.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Finding {
+    /// It breaks one of Raft's guarantees.
+    Broken(Guarantee),
+    /// No order of the requests explains the replies.
+    NotLinearizable,
+    /// After everything is healed, no leader emerges.
+    NoLeader,
+    /// After everything is healed, there is a leader, but the logs do not agree or writes fail.
+    NoProgress,
+    /// It ended, for example with an exception.
+    Stopped,
+    /// It sends messages endlessly.
+    Flood,
+}
+
+pub(crate) struct Judged {
+    pub(crate) failure: Option<Judgement>,
+    pub(crate) warnings: Vec<Warning>,
+}
+
+/// A mistake that has done no harm. Only the first of each kind is shown.
+pub(crate) struct Warning {
+    pub(crate) kind: String,
+    pub(crate) summary: String,
+    pub(crate) text: String,
+}
+
+pub(crate) struct Judgement {
+    pub(crate) finding: Finding,
+    /// Tells apart the failures of a course's solution that are the same [`Finding`].
+    pub(crate) kind: String,
+    pub(crate) at_us: u64,
+    pub(crate) text: String,
+    /// Other mistakes in the run, and remarks. A report shows them first, so that it ends with the finding.
+    pub(crate) asides: String,
+    /// The server that gets a note in the trace, if the trace alone would not show the finding.
+    pub(crate) noted_at: Option<usize>,
+}
+
+pub(crate) fn judge(played: &PlayedRun) -> Result<Judged, Error> {
+    match &played.lab {
+        Some(run) => lab::verdict::judge(played, run),
+        None => Ok(Judged {
+            failure: first_problem(played)?,
+            warnings: Vec::new(),
+        }),
+    }
+}
+
+/// A broken guarantee comes first: everything else can be its consequence.
+fn first_problem(played: &PlayedRun) -> Result<Option<Judgement>, Error> {
+    let trace = read(&played.trace);
+    let empty = History::default();
+    let history = trace.runs.first().map_or(&empty, |run| &run.history);
+    if let Some(first) = check(history).first() {
+        let text = blame::violation(played, first, report(&trace).text);
+        // Without the lines that count events and violations.
+        let lines: Vec<&str> = text.lines().skip(1).collect();
+        return Ok(Some(Judgement {
+            finding: Finding::Broken(first.guarantee),
+            kind: String::new(),
+            at_us: history.events()[first.event as usize].at_us,
+            text: lines[..lines.len().saturating_sub(1)].join("\n").trim().to_string(),
+            asides: String::new(),
+            noted_at: None,
+        }));
+    }
+    if let Some(wrong) = played.clients.contradiction() {
+        let text = localized!(
+            "Linearizability is broken: {}\n{}{}",
+            "违反了线性一致性：{}\n{}{}",
+            wrong.headline,
+            timed(&wrong.facts),
+            blame::wrong_reply(played, history, &wrong)
+        );
+        return Ok(Some(Judgement {
+            finding: Finding::NotLinearizable,
+            kind: String::new(),
+            at_us: wrong.at_us,
+            text,
+            asides: String::new(),
+            noted_at: Some(wrong.server),
+        }));
+    }
+    let (finding, server, text) = match &played.halt {
+        None | Some(Halt::Harm) => return Ok(None),
+        Some(Halt::Unusable(error)) => return Err(error.clone()),
+        Some(Halt::Stopped(server, text)) => (Finding::Stopped, *server, text.clone()),
+        Some(Halt::Flood(server, text, None)) => (Finding::Flood, *server, text.clone()),
+        Some(Halt::Flood(server, text, Some(cause))) => (
+            Finding::Flood,
+            *server,
+            format!("{text}\n{}", blame::listed(&[cause], true)),
+        ),
+        Some(Halt::Stuck(stuck)) => (
+            stuck.finding(),
+            0,
+            stuck_headline(stuck) + &blame::stuck(played, history, stuck),
+        ),
+    };
+    Ok(Some(Judgement {
+        finding,
+        kind: String::new(),
+        at_us: played.end_us,
+        text,
+        asides: String::new(),
+        noted_at: Some(server),
+    }))
+}
+
+/// Says what the cluster is waiting for, and lists its servers.
+pub(crate) fn stuck_headline(stuck: &Stuck) -> String {
+    localized!(
+        "The cluster does not recover: {}, even {} election timeouts after the faults ended\n     {}\n",
+        "集群无法恢复：{}，而故障结束后已经过了 {} 个选举超时\n     {}\n",
+        stuck.headline,
+        stuck.timeouts,
+        stuck.servers.join("\n     ")
+    )
+}
+
+impl Judgement {
+    /// The trace of the run, with this verdict in it.
+    pub(crate) fn trace(&self, played: &PlayedRun) -> String {
+        let note = |server| {
+            let headline = json!(self.text.lines().next());
+            format!(
+                "{{\"us\":{},\"server\":\"{}\",\"event\":{headline}}}\n",
+                played.end_us,
+                name(server)
+            )
+        };
+        played.trace.clone() + &self.noted_at.map(note).unwrap_or_default()
+    }
+}
+
+pub(crate) fn read(trace: &str) -> Trace {
+    let mut reader = Reader::default();
+    reader.push(trace.as_bytes());
+    reader.finish()
+}
+
+/// One line for each fact, laid out as in the report of a trace.
+pub(crate) fn timed(facts: &[(u64, String)]) -> String {
+    let line =
+        |(at_us, what): &(u64, String)| format!("{:>6}.{:03} s  {what}\n", at_us / 1_000_000, at_us / 1_000 % 1_000);
+    facts.iter().map(line).collect()
+}

@@ -1,0 +1,135 @@
+//! Unpacks our Go sources into a temporary folder, and lets their builder make a program of the solution.
+
+use std::path::{Path, PathBuf};
+use std::process::{Command, Stdio};
+use std::{env, fs, io};
+
+use raft_trace_check::describe::plain;
+use raft_trace_check::language::pick;
+use raft_trace_check::localized;
+use serde::Deserialize;
+use serde_json::Value;
+
+use super::limit::{Limit, indented};
+use super::work_folder::WorkFolder;
+use crate::server::Error;
+
+/// The names and contents of the files in `lab/`.
+const SOURCES: &[(&str, &str)] = &include!(concat!(env!("OUT_DIR"), "/lab_sources.rs"));
+
+/// The same as `goVersionMin` in `lab/builder/module.go`.
+const GO_MINOR_MIN: u32 = 21;
+
+pub(super) struct Built {
+    /// The program's working directory, so that files which a library writes end up here.
+    pub(super) folder: WorkFolder,
+    pub(super) program: PathBuf,
+    pub(super) description: Description,
+}
+
+/// What the builder has read from the solution's sources.
+#[derive(Deserialize)]
+pub(super) struct Description {
+    pub(super) is_tinykv: bool,
+    /// Only the program reads it: `Project` in `lab/sim/settings.go`.
+    pub(super) project: Value,
+    /// Whether the skeleton's function for snapshots has been filled in.
+    pub(super) has_snapshots: bool,
+    limit: Option<Limit>,
+}
+
+pub(super) fn build(package: &Path, debug: bool) -> Result<Built, Error> {
+    let folder = unpack().map_err(|error| {
+        Error(localized!(
+            "cannot write to the temporary folder: {error}",
+            "无法写入临时目录：{error}"
+        ))
+    })?;
+    let (kit, program) = (
+        folder.path().join("kit"),
+        folder.path().join("cluster").with_extension(env::consts::EXE_EXTENSION),
+    );
+    let root = go_root(package, &kit)?;
+    let in_root = root.join("bin/go").with_extension(env::consts::EXE_EXTENSION);
+    let mut builder = go(if in_root.is_file() { &in_root } else { Path::new("go") }, &kit);
+    // An interrupted Go leaves its own temporary folder behind.
+    builder.env("GOROOT", root).env("GOTMPDIR", folder.path());
+    builder.args(["run", "-trimpath", "./builder", &format!("-debug={debug}")]);
+    builder.arg("-from").arg(package).arg("-program").arg(&program);
+    builder.arg("-to").arg(folder.path().join("module"));
+    let output = builder.output().map_err(|error| no_go(&error))?;
+    let description: Description = serde_json::from_slice(&output.stdout).map_err(|_| {
+        let problems = String::from_utf8_lossy(&output.stderr);
+        let lines = indented(&problems);
+        let is_download = problems.contains("GOPROXY") || problems.contains("dial tcp");
+        let advice = match is_download {
+            true => pick(
+                "\nIt imports a library that Go could not download. Run `go mod download` in its folder while you are online.",
+                "\n代码引用了一个 Go 无法下载的库。请联网后在代码目录里运行 `go mod download`。",
+            ),
+            false => "",
+        };
+        Error(localized!("The solution does not build:{lines}{advice}", "你的代码无法编译：{lines}{advice}"))
+    })?;
+    if let Some(limit) = &description.limit {
+        return Err(Error(limit.describe()));
+    }
+    Ok(Built {
+        folder,
+        program,
+        description,
+    })
+}
+
+fn unpack() -> io::Result<WorkFolder> {
+    let folder = WorkFolder::new()?;
+    for (name, text) in SOURCES {
+        let file = folder.path().join("kit").join(name);
+        fs::create_dir_all(file.parent().unwrap_or(folder.path()))?;
+        fs::write(file, text)?;
+    }
+    Ok(folder)
+}
+
+/// The installed Go, whatever the user has configured for other projects.
+fn go(program: &Path, folder: &Path) -> Command {
+    let mut command = Command::new(program);
+    command.current_dir(folder).stdin(Stdio::null());
+    command.env_remove("GOOS").env_remove("GOARCH").envs([
+        ("CGO_ENABLED", "0"),
+        ("GO111MODULE", "on"),
+        ("GOFLAGS", "-buildvcs=false"),
+        ("GOTOOLCHAIN", "local"),
+        ("GOWORK", "off"),
+    ]);
+    command
+}
+
+/// Prefers a newer toolchain that Go has already downloaded for the solution. Also checks the version.
+fn go_root(package: &Path, kit: &Path) -> Result<PathBuf, Error> {
+    let ask = |command: &mut Command| command.args(["env", "GOROOT", "GOVERSION"]).output();
+    let own = ask(go(Path::new("go"), package)
+        .env_remove("GOTOOLCHAIN")
+        .env("GOPROXY", "off"));
+    let own = own.ok().filter(|output| output.status.success());
+    let output = own.map_or_else(|| ask(&mut go(Path::new("go"), kit)), Ok);
+    let text = String::from_utf8_lossy(&output.map_err(|error| no_go(&error))?.stdout).into_owned();
+    let (root, version) = text.split_once('\n').unwrap_or_default();
+    let minor = version.split_once("go1.").map_or("", |(_, rest)| rest);
+    let minor: String = minor.chars().take_while(char::is_ascii_digit).collect();
+    if minor.parse().unwrap_or(0) < GO_MINOR_MIN {
+        return Err(Error(localized!(
+            "This command needs Go 1.{GO_MINOR_MIN} or later, but the installed version is older ({}). See https://go.dev/dl/",
+            "本命令需要 Go 1.{GO_MINOR_MIN} 或更高版本，但已安装的版本较旧（{}）。下载地址：https://go.dev/dl/",
+            plain(version.trim())
+        )));
+    }
+    Ok(root.trim_end().into())
+}
+
+fn no_go(error: &io::Error) -> Error {
+    Error(localized!(
+        "cannot run `go`: {error}. Install Go 1.{GO_MINOR_MIN} or later, and put it on your PATH.",
+        "无法运行 `go`：{error}。请安装 Go 1.{GO_MINOR_MIN} 或更高版本，并把它加入 PATH。"
+    ))
+}

@@ -1,0 +1,198 @@
+//! What a report says about one failure or mistake, and its layout. The cause comes last, below the code.
+
+use raft_trace_check::internal::conclusion;
+use raft_trace_check::language::pick;
+use raft_trace_check::{Change, Flight, History, localized};
+
+use super::journal::Write;
+use super::protocol::LabRun;
+use super::source::{Frame, Sources, chain};
+
+const SETTER_LINES_MAX: usize = 3;
+const ACCESSOR_LINES_MAX: usize = 10;
+
+#[derive(Default)]
+pub(super) struct Explanation {
+    /// One line.
+    pub(super) headline: String,
+    /// What the course's tests could see, in lines that each end with a newline. All that follows is a hint.
+    pub(super) facts: String,
+    /// What has led to it, in the same form.
+    pub(super) evidence: String,
+    /// The first that has a position is where the rule was broken, and is quoted.
+    pub(super) places: Vec<Place>,
+    pub(super) causes: Vec<String>,
+    /// Whether the run shows the cause at work, and not only its effects.
+    pub(super) is_certain: bool,
+}
+
+/// Something that the solution has done, and where.
+#[derive(Clone, Default)]
+pub(super) struct Place {
+    what: String,
+    /// Innermost first. Empty if the place is unknown.
+    stack: Vec<String>,
+    focus: Focus,
+}
+
+/// Which function on a stack has made the decision, as opposed to a helper that has carried it out.
+#[derive(Clone, Copy, Default)]
+pub(super) enum Focus {
+    /// The first that is more than a setter or the wrapper around a call.
+    #[default]
+    Statement,
+    /// The first that is more than an accessor. Those check their arguments, so they are longer than setters.
+    Panic,
+    /// The first that counts votes.
+    Election,
+    /// The outermost method that deals with time.
+    Timer,
+    /// The one in this slot.
+    Slot(usize),
+}
+
+impl Focus {
+    /// That function's slot.
+    pub(super) fn among(self, frames: &[Frame]) -> usize {
+        let longer_than = |lines| frames.iter().position(|it| it.body_lines() > lines);
+        let preferred = match self {
+            Focus::Statement => None,
+            Focus::Timer => frames.iter().rposition(|it| it.is_method() && it.mentions("time")),
+            Focus::Slot(slot) => Some(slot),
+            Focus::Panic => longer_than(ACCESSOR_LINES_MAX),
+            Focus::Election => ["grant", "majority", "quorum", "/2", "/ 2"]
+                .iter()
+                .find_map(|word| frames.iter().position(|it| it.mentions(word))),
+        };
+        preferred.or_else(|| longer_than(SETTER_LINES_MAX)).unwrap_or(0)
+    }
+}
+
+impl Explanation {
+    pub(super) fn with_causes(self, causes: &[impl ToString], is_certain: bool) -> Explanation {
+        Explanation {
+            causes: causes.iter().map(ToString::to_string).collect(),
+            is_certain,
+            ..self
+        }
+    }
+
+    /// Takes the hints from the explanation of what has led to this failure.
+    pub(super) fn because_of(self, earlier: Explanation) -> Explanation {
+        Explanation {
+            headline: self.headline,
+            facts: self.facts,
+            evidence: self.evidence + &earlier.evidence,
+            places: [earlier.places, self.places].concat(),
+            ..earlier
+        }
+    }
+
+    pub(super) fn text(&self, run: &LabRun) -> String {
+        let mut text = format!("{}\n{}", self.headline, self.facts);
+        if !run.withholds_hints {
+            text += &self.evidence;
+            let mut places = self.known_places();
+            let main = places.next();
+            for place in places {
+                text += &place.line(&run.sources);
+            }
+            text.extend(main.map(|place| place.line(&run.sources) + &place.quote(&run.sources)));
+            text.extend(conclusion(&self.causes, self.is_certain));
+        }
+        text.trim_end().to_owned()
+    }
+
+    /// One line, for a mistake that is not the finding.
+    pub(super) fn summary(&self, run: &LabRun) -> String {
+        match self.known_places().next().filter(|_| !run.withholds_hints) {
+            Some(place) => localized!("{} ({})", "{}，见 {}", self.headline, place.position(&run.sources)),
+            None => self.headline.clone(),
+        }
+    }
+
+    fn known_places(&self) -> impl Iterator<Item = &Place> {
+        self.places.iter().filter(|place| !place.stack.is_empty())
+    }
+}
+
+impl Place {
+    pub(super) fn new(what: String, stack: &[String]) -> Place {
+        Place {
+            what,
+            stack: stack.to_vec(),
+            focus: Focus::Statement,
+        }
+    }
+
+    pub(super) fn of_write(what: String, write: Option<&Write>) -> Place {
+        Place::new(what, write.map_or(&[], |it| &it.at))
+    }
+
+    /// Where a request was sent, or a reply was decided.
+    pub(super) fn of_message(history: &History, flight: &Flight) -> Place {
+        let sender = flight.message.from.map_or("?", |id| history.name(id));
+        let kind = format!("{:?}", flight.message.kind);
+        let what = match (kind.strip_suffix("Reply"), flight.message.accepts) {
+            (Some(kind), Some(true)) => localized!("{sender} accepted the {kind}", "{sender} 接受 {kind}"),
+            (Some(kind), Some(false)) => localized!("{sender} refused the {kind}", "{sender} 拒绝 {kind}"),
+            (Some(kind), None) => localized!("{sender} answered the {kind}", "{sender} 回复 {kind}"),
+            _ if kind == "Other" => localized!("{sender} sent the message", "{sender} 发送消息"),
+            _ => localized!("{sender} sent the {kind}", "{sender} 发送 {kind}"),
+        };
+        let source = flight.sent.and_then(|event| history.source(event));
+        Place {
+            what,
+            stack: source
+                .into_iter()
+                .flat_map(|it| it.split(" ← "))
+                .map(str::to_owned)
+                .collect(),
+            focus: Focus::Statement,
+        }
+    }
+
+    /// The source of the message that a server has received in this event.
+    pub(super) fn of_received(history: &History, event: u32) -> Place {
+        let received = history.changes(event as usize).iter().find_map(|change| match change {
+            Change::Received(id) => Some(Place::of_message(history, &history.messages()[id.0 as usize])),
+            _ => None,
+        });
+        received.unwrap_or_default()
+    }
+
+    pub(super) fn named(self, what: String) -> Place {
+        Place { what, ..self }
+    }
+
+    pub(super) fn with_focus(self, focus: Focus) -> Place {
+        Place { focus, ..self }
+    }
+
+    fn position(&self, sources: &Sources) -> String {
+        let frames = sources.frames(&self.stack);
+        frames
+            .get(self.focus.among(&frames))
+            .map(Frame::position)
+            .unwrap_or_default()
+    }
+
+    fn line(&self, sources: &Sources) -> String {
+        let frames = sources.frames(&self.stack);
+        let positions = chain(&frames, self.focus.among(&frames));
+        // Chinese puts a space after a name or a number.
+        let is_spaced = self.what.ends_with(|last: char| last.is_ascii());
+        let what = self.what.clone() + if is_spaced { pick("", " ") } else { "" };
+        localized!("  {what} at {positions}\n", "  {what}的位置：{positions}\n")
+    }
+
+    /// Says whose lines these are if they belong to a caller.
+    fn quote(&self, sources: &Sources) -> String {
+        let frames = sources.frames(&self.stack);
+        match (self.focus.among(&frames), &frames[..]) {
+            (_, []) => String::new(),
+            (0, [first, ..]) => first.quote(),
+            (slot, _) => format!("    {}:\n{}", frames[slot].position(), frames[slot].quote()),
+        }
+    }
+}

@@ -1,0 +1,151 @@
+//! Explains how a server has lost its vote or its entries. A trace shows only that they are gone; the journal shows why.
+
+use playground_text::trace as words;
+use raft_core::Rule;
+use raft_trace_check::internal::cause_text;
+use raft_trace_check::language::Phrase;
+use raft_trace_check::{Cause, Fact, Flight, History, MessageKind, Step, localized};
+
+use super::explanation::{Explanation, Place};
+use super::journal::{Field, Write};
+use super::protocol::LabRun;
+use crate::server::name;
+
+const NOT_RECORDED: Phrase = Phrase(
+    "a server grants its vote without recording it, so it is free to vote again",
+    "节点投了票却没有记下来，于是还能再投一次",
+);
+const OVERWRITTEN: Phrase = Phrase(
+    "a server overwrites its vote even though its term has not changed",
+    "任期没有变，节点却改写了已投出的选票",
+);
+const NOT_RESTORED: Phrase = Phrase(
+    "the state was saved after this change, but the change is missing from what is saved, is not read back, or is overwritten \
+     in Make",
+    "这次修改之后保存过状态，但保存的内容里没有它、启动时没有读回它，或者它又在 Make 里被覆盖了",
+);
+const NOT_IN_READY: Phrase = Phrase(
+    "the change is missing from the Ready, or is not read back from the storage when the server starts",
+    "Ready 里没有包含这次修改，或者节点启动时没有从 Storage 读回它",
+);
+
+/// Two votes of one server in one term, without a restart in between.
+pub(super) fn second_vote(run: &LabRun, history: &History, first: &Step, second: &Step) -> Explanation {
+    let (Fact::Voted { candidate, .. }, Fact::Voted { candidate: other, .. }) = (first.fact, second.fact) else {
+        return Explanation::default();
+    };
+    let (server, voter) = (usize::from(first.server.0), history.name(first.server));
+    let [first_us, second_us] = [first, second].map(|step| history.events()[step.event as usize].at_us);
+    let [candidate, other] = [candidate, other].map(|id| run.journal.id(id.0.into()));
+    let explain = |places: Vec<Place>, cause: String| {
+        Explanation {
+            places,
+            ..Explanation::default()
+        }
+        .with_causes(&[cause], true)
+    };
+    let [granted, granted_again] = [first, second].map(|step| vote_place(history, step));
+    let Some(recorded) = run.journal.last(server, first_us, Field::Vote) else {
+        return Explanation {
+            places: vec![granted_again],
+            ..Explanation::default()
+        };
+    };
+    // The vote field is cleared when the term begins, so what counts is what has happened to it since it was set.
+    let term_us = run.journal.last(server, first_us, Field::Term).map_or(0, |it| it.us);
+    let is_record =
+        |it: &Write| (term_us..=first_us).contains(&it.us) && it.new == candidate || std::ptr::eq(it, recorded);
+    let votes = run.journal.life(server, first_us).into_iter();
+    let votes = votes.filter(|it| it.kind == Field::Vote && it.us <= second_us);
+    let mut votes = votes.skip_while(|it| !is_record(it));
+    let is_recorded = votes.next().is_some_and(|it| it.new == candidate);
+    match votes.next() {
+        _ if !is_recorded && candidate == run.journal.id(server) => {
+            explain(vec![granted], cause_text(&Cause::of(Rule::RecordOwnVote)))
+        }
+        _ if !is_recorded => explain(vec![granted], NOT_RECORDED.to_string()),
+        Some(write) if write.new != other || write.us < second_us => {
+            let what = localized!("{voter} set {} to {}", "{voter} 把 {} 改为 {}", write.field, write.new);
+            let cause = match write.new < run.journal.id(0) {
+                true => cause_text(&Cause::new(words::blame_cleared_vote())),
+                false => OVERWRITTEN.to_string(),
+            };
+            explain(vec![Place::new(what, &write.at), granted_again], cause)
+        }
+        _ => explain(vec![granted_again], cause_text(&Cause::of(Rule::OneVotePerTerm))),
+    }
+}
+
+/// The reply that has granted a vote, or the request with which a candidate has voted for itself.
+pub(super) fn vote_place(history: &History, vote: &Step) -> Place {
+    let Fact::Voted { term, candidate } = vote.fact else {
+        return Place::default();
+    };
+    let is_vote = |flight: &&Flight| {
+        let message = &flight.message;
+        let is_grant =
+            (message.kind, message.accepts, message.to) == (MessageKind::RequestVoteReply, Some(true), Some(candidate));
+        let is_own = message.kind == MessageKind::RequestVote && candidate == vote.server;
+        (message.from, message.term) == (Some(vote.server), Some(term)) && (is_grant || is_own)
+    };
+    let flight = history.messages().iter().find(is_vote);
+    flight.map(|it| Place::of_message(history, it)).unwrap_or_default()
+}
+
+/// What a server had at this time, and no longer had after its next crash. `rule` is the one that demands saving it.
+pub(super) fn after_restart(run: &LabRun, server: usize, at_us: u64, rule: Rule) -> Explanation {
+    let (life, who) = (run.journal.life(server, at_us), name(server));
+    let is_lost = |write: &&Write| match rule {
+        Rule::PersistVote => matches!(write.kind, Field::Vote | Field::Term),
+        _ => write.kind == Field::Log,
+    };
+    let last_save = life.iter().rposition(|it| it.kind == Field::Saves);
+    let unsaved = life[last_save.map_or(0, |slot| slot + 1)..].iter().copied();
+    let mut unsaved = unsaved.filter(|it| !it.at.is_empty() && it.us <= at_us).filter(is_lost);
+    // Of a term and a vote that are both lost, it is the vote that does the harm.
+    let unsaved = unsaved
+        .clone()
+        .rfind(|it| it.kind == Field::Vote && it.new >= 0)
+        .or_else(|| unsaved.next_back());
+    let changed = |write: Option<&Write>| {
+        let field = write.map_or("", |it| &it.field);
+        Place::of_write(localized!("{who} changed {field}", "{who} 修改 {field}"), write)
+    };
+    if let (Some(_), Some(write)) = (last_save, unsaved) {
+        return Explanation {
+            evidence: localized!(
+                "  {who} did not save the change that is marked below before it crashed.\n",
+                "  直到宕机，{who} 都没有保存下面标出的修改。\n"
+            ),
+            places: vec![changed(Some(write))],
+            ..Explanation::default()
+        }
+        .with_causes(&[cause_text(&Cause::of(rule))], true);
+    }
+    let change = run
+        .journal
+        .before(server, at_us)
+        .find(|it| !it.at.is_empty() && is_lost(it));
+    let saved = Place::of_write(
+        localized!("{who} last saved", "{who} 最后一次保存"),
+        last_save.map(|slot| life[slot]),
+    );
+    let explanation = Explanation {
+        places: vec![restoring(run, server), changed(change), saved],
+        ..Explanation::default()
+    };
+    match change {
+        _ if run.is_tinykv => explanation.with_causes(&[NOT_IN_READY], false),
+        Some(_) if last_save.is_some() => explanation.with_causes(&[NOT_RESTORED], true),
+        _ => explanation.with_causes(&[cause_text(&Cause::of(rule))], false),
+    }
+}
+
+/// The function in which a server reads its disk. Both courses' skeletons give it its name.
+pub(super) fn restoring(run: &LabRun, server: usize) -> Place {
+    let server = name(server);
+    Place::new(
+        localized!("{server} restored its state", "{server} 恢复状态"),
+        &run.sources.function(&["readPersist", "Make", "newRaft"]),
+    )
+}

@@ -1,0 +1,146 @@
+//! Finds the Raft package in a student's folder.
+
+use std::fs;
+use std::path::{Path, PathBuf};
+
+use raft_trace_check::describe::plain;
+use raft_trace_check::localized;
+
+use crate::server::Error;
+
+/// Enough for `repository/lab3/6.5840/src/raft`, and not enough to read a whole home folder.
+const DEPTH_MAX: usize = 5;
+
+/// Looks in the folder and below it, and then in the rest of the Go module around it.
+///
+/// # Errors
+///
+/// If there is no such package, or more than one.
+pub fn find_package(folder: &Path) -> Result<PathBuf, Error> {
+    let shown = |folder: &Path| plain(&folder.to_string_lossy());
+    // A user may well name raft.go itself.
+    let folder = match folder.parent().filter(|_| folder.is_file()) {
+        Some(parent) => &Path::new(".").join(parent),
+        None => folder,
+    };
+    let absolute = fs::read_dir(folder).and_then(|_| std::path::absolute(folder));
+    let absolute = absolute.map_err(|error| {
+        Error(localized!(
+            "cannot read {}: {error}",
+            "无法读取 {}：{error}",
+            shown(folder)
+        ))
+    })?;
+    let mut constructors = Vec::new();
+    search(&absolute, DEPTH_MAX, &mut constructors);
+    if !constructors.iter().any(Constructor::has_right_name)
+        && let Some(module) = absolute.ancestors().skip(1).find(|it| it.join("go.mod").is_file())
+    {
+        search(module, DEPTH_MAX, &mut constructors);
+    }
+    constructors.sort();
+    let usable = constructors.iter().filter(|it| it.has_right_name());
+    let mut found: Vec<PathBuf> = usable.filter_map(|it| Some(it.file.parent()?.to_owned())).collect();
+    found.dedup();
+    if let ([], Some(renamed)) = (&found[..], constructors.first()) {
+        let Constructor {
+            name, expected, line, ..
+        } = renamed;
+        return Err(Error(localized!(
+            "The course's tests create a Raft by calling `{expected}`, but the solution has named that function `{}` \
+             ({}:{line}). Rename it to `{expected}`.",
+            "课程的测试通过调用 `{expected}` 来创建 Raft，但代码里这个函数叫 `{}`（{}:{line}）。请把它改名为 `{expected}`。",
+            plain(name),
+            shown(renamed.file.strip_prefix(&absolute).unwrap_or(&renamed.file))
+        )));
+    }
+    match &found[..] {
+        [package] => Ok(package.clone()),
+        [] => Err(Error(localized!(
+            "There is no Raft package in {}. Run the command in the folder that has raft.go, with 6.5840's `func Make` or \
+             TinyKV's `func NewRawNode`.",
+            "{} 里没有 Raft 包。请在 raft.go 所在的目录运行本命令；该目录里应有 6.5840 的 `func Make` 或 TinyKV 的 `func NewRawNode`。",
+            shown(&absolute)
+        ))),
+        _ => {
+            let command = |package: &PathBuf| {
+                let relative = package.strip_prefix(&absolute).map(|rest| folder.join(rest));
+                let path = shown(relative.as_ref().unwrap_or(package));
+                let quote = if path.contains(' ') { "\"" } else { "" };
+                format!("\n  raft-trace lab {quote}{path}{quote}")
+            };
+            let commands: String = found.iter().map(command).collect();
+            Err(Error(localized!(
+                "There are several Raft packages. Choose one:{commands}",
+                "找到了多个 Raft 包，请选择一个：{commands}"
+            )))
+        }
+    }
+}
+
+/// A function that looks like the one with which the course's tests create a Raft.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+struct Constructor {
+    file: PathBuf,
+    line: usize,
+    name: String,
+    expected: &'static str,
+}
+
+impl Constructor {
+    fn has_right_name(&self) -> bool {
+        self.name == self.expected
+    }
+}
+
+fn search(folder: &Path, depth: usize, found: &mut Vec<Constructor>) {
+    let entries: Vec<_> = fs::read_dir(folder).into_iter().flatten().flatten().collect();
+    let here: Vec<Constructor> = entries.iter().flat_map(|entry| constructors(&entry.path())).collect();
+    let is_package = here.iter().any(Constructor::has_right_name);
+    found.extend(here);
+    if is_package {
+        return;
+    }
+    for entry in entries.iter().filter(|_| depth > 0) {
+        let name = entry.file_name().to_string_lossy().into_owned();
+        // Go ignores the first two kinds of folders, too.
+        let is_foreign = name.starts_with(['.', '_']) || ["vendor", "node_modules", "pkg"].contains(&&*name);
+        if !is_foreign && entry.file_type().is_ok_and(|kind| kind.is_dir()) {
+            search(&entry.path(), depth - 1, found);
+        }
+    }
+}
+
+fn constructors(file: &Path) -> Vec<Constructor> {
+    let is_source = file.extension().is_some_and(|it| it == "go") && !file.to_string_lossy().ends_with("_test.go");
+    let bytes = if is_source {
+        fs::read(file).unwrap_or_default()
+    } else {
+        Vec::new()
+    };
+    let text = String::from_utf8_lossy(&bytes);
+    let constructor = |(start, keyword): (usize, &str)| {
+        let declaration = &text[start + keyword.len()..];
+        let name = declaration
+            .split(|it: char| !it.is_alphanumeric() && it != '_')
+            .next()?;
+        let signature = declaration.split('{').next()?;
+        let is_function = keyword.contains("func") && !name.is_empty();
+        let expected = match name {
+            // Paxos, in the course's earlier labs, has a `Make` too.
+            "Make" if text.contains("ApplyMsg") => "Make",
+            "NewRawNode" => "NewRawNode",
+            _ if is_function && signature.contains("ClientEnd") && signature.contains("ApplyMsg") => "Make",
+            _ if is_function && signature.contains("*Config) (*RawNode, error)") => "NewRawNode",
+            _ => return None,
+        };
+        Some(Constructor {
+            file: file.to_owned(),
+            line: text[..=start].matches('\n').count() + 1,
+            name: name.to_owned(),
+            expected,
+        })
+    };
+    let declarations = text.match_indices("\nfunc ").chain(text.match_indices("\nvar "));
+    declarations.filter_map(constructor).collect()
+}

@@ -1,0 +1,334 @@
+//! Talks to the program that runs a solution's cluster. `lab/host` is the other side.
+//!
+//! Each run gets a new process, so package variables never carry over. Messages and disks stay in that process.
+//! A command is a line with a word and numbers, the first of which is the time in microseconds:
+//!
+//! | command | answer |
+//! | --- | --- |
+//! | `start US SERVER SEED SERVERS`, `receive US SERVER KEY`, `write US SERVER ID` | what the server has done |
+//! | `wait US UNTIL_US RUNNING` | the first thing that one of the running servers does by itself, if any |
+//! | `lose US KEY`, `crash US SERVER` | none |
+//! | `end US` | a [`Summary`] |
+
+use std::collections::BTreeMap;
+use std::fmt::{self, Write as _};
+use std::process::Command;
+use std::sync::Arc;
+
+use raft_trace_check::internal::NO_HINTS;
+use raft_trace_check::{internal, localized};
+use serde::de::DeserializeOwned;
+use serde::{Deserialize, Serialize};
+use serde_json::{Value, json};
+
+use super::Lab;
+use super::deadlock::Wait;
+use super::harm::Harm;
+use super::journal::{Journal, Write};
+use super::limit::Limit;
+use super::source::Sources;
+use super::survey::Guess;
+use crate::process::Process;
+use crate::script::{FaultScript, Group};
+use crate::server::{Answer, Entry, Failure, Input, Log, name};
+
+/// One run of the program.
+pub(crate) struct LabProcess {
+    process: Result<Process, Failure>,
+    /// Commands without an answer travel with the next one that has an answer.
+    unsent: String,
+    /// When a server will next do something by itself.
+    next_us: Option<u64>,
+    /// The answer that `wait` has received, until the world asks for it.
+    pending: Option<Result<Answer, Failure>>,
+    /// The newest command that each server has applied since it started.
+    pub(crate) applied: Vec<u64>,
+    /// The leaders whose `GetState` does not admit it yet.
+    pub(crate) unadmitted_leaders: Group,
+    pub(crate) run: LabRun,
+}
+
+/// What only the program knows about a run.
+#[derive(Default)]
+pub(crate) struct LabRun {
+    pub(super) harm: Option<Harm>,
+    pub(super) printed: Vec<Printed>,
+    pub(super) summary: Summary,
+    pub(crate) is_tinykv: bool,
+    pub(super) has_snapshots: bool,
+    pub(super) withholds_hints: bool,
+    /// Empty unless the run is played for a report.
+    pub(super) journal: Journal,
+    pub(super) sources: Arc<Sources>,
+}
+
+#[derive(Default, Deserialize)]
+#[serde(default)]
+pub(super) struct Summary {
+    pub(super) waits: Vec<Wait>,
+    /// Goroutines that have long been waiting for anything but a lock, often with good reason. Only with a journal.
+    pub(super) idle: Vec<Wait>,
+    pub(super) warnings: Vec<Note>,
+    #[serde(flatten)]
+    pub(super) abilities: Abilities,
+    pub(super) guess: Option<Guess>,
+    pub(super) is_guess_wrong: bool,
+}
+
+#[derive(Default, Deserialize)]
+pub(super) struct Abilities {
+    pub(super) replicates: bool,
+    pub(super) saves: bool,
+    pub(super) snapshots: bool,
+}
+
+#[derive(Deserialize)]
+pub(super) struct Note {
+    pub(super) kind: String,
+    pub(super) text: String,
+}
+
+#[derive(Deserialize)]
+pub(super) struct Printed {
+    /// -1 for a goroutine that belongs to no server.
+    pub(super) server: i64,
+    pub(super) us: u64,
+    pub(super) text: String,
+}
+
+#[derive(Serialize)]
+struct Settings<'a> {
+    seed: u64,
+    stalls: bool,
+    snapshot_interval: u64,
+    project: &'a Value,
+    output_file: &'a str,
+    keeps_journal: bool,
+    fields: &'a BTreeMap<String, String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    guess: Option<&'a Guess>,
+}
+
+#[derive(Default, Deserialize)]
+#[serde(default)]
+struct Reply {
+    server: Option<usize>,
+    us: u64,
+    next_us: Option<u64>,
+    state: Option<State>,
+    send: Vec<Value>,
+    applied: u64,
+    harm: Option<Harm>,
+    printed: Vec<Printed>,
+    writes: Vec<Write>,
+}
+
+#[derive(Deserialize)]
+struct State {
+    #[serde(default)]
+    is_unadmitted: bool,
+    role: String,
+    term: u64,
+    vote: i64,
+    commit: u64,
+    log: Option<LogChange>,
+}
+
+#[derive(Deserialize)]
+struct LogChange {
+    snapshot: u64,
+    after: u64,
+    /// Terms and commands.
+    entries: Vec<(u64, u64)>,
+}
+
+impl LabProcess {
+    pub(crate) fn start(lab: &Lab, script: &FaultScript, keeps_journal: bool) -> LabProcess {
+        let (built, conditions) = (&lab.built, script.lab.unwrap_or_default());
+        let output_file = built.folder.path().join("output.txt");
+        // The program appends to it.
+        let _ = std::fs::remove_file(&output_file);
+        let settings = Settings {
+            seed: script.seed,
+            stalls: conditions.stalls,
+            snapshot_interval: conditions.snapshot_interval,
+            project: &built.description.project,
+            output_file: if lab.settings.debug { "output.txt" } else { "" },
+            keeps_journal,
+            fields: &lab.settings.fields,
+            guess: lab.survey.guess.as_ref(),
+        };
+        let mut command = Command::new(&built.program);
+        command.current_dir(built.folder.path());
+        command.env("RAFT_TRACE_LAB", json!(settings).to_string());
+        // Only one goroutine runs at a time.
+        command.env("GOMAXPROCS", "1");
+        LabProcess {
+            process: Process::of(&mut command, lab.settings.wait),
+            unsent: String::new(),
+            next_us: None,
+            pending: None,
+            applied: vec![0; script.servers],
+            unadmitted_leaders: 0,
+            run: LabRun {
+                is_tinykv: built.description.is_tinykv,
+                withholds_hints: lab.settings.withholds_hints,
+                journal: Journal::new(
+                    lab.survey.guess.clone().unwrap_or_default(),
+                    built.description.is_tinykv,
+                ),
+                sources: Arc::clone(&lab.sources),
+                has_snapshots: conditions.snapshot_interval > 0,
+                ..LabRun::default()
+            },
+        }
+    }
+
+    pub(crate) fn call(&mut self, server: usize, now_us: u64, input: &Input) -> Result<Answer, Failure> {
+        let reply = match input {
+            Input::Time => return self.pending.take().unwrap_or_else(|| Ok(Answer::default())),
+            Input::Start { servers, seed, .. } => {
+                self.ask(format_args!("start {now_us} {server} {seed} {}", servers.len()))
+            }
+            Input::Receive(message) => self.ask(format_args!("receive {now_us} {server} {}", message["key"])),
+            Input::Write(id) | Input::Read(id) => self.ask(format_args!("write {now_us} {server} {id}")),
+        };
+        reply.map(|reply| self.accept(reply))
+    }
+
+    /// Lets time pass until a server does something. Returns when and which; its answer is that to [`Input::Time`].
+    pub(crate) fn wait(&mut self, now_us: u64, until_us: u64, running: Group) -> Option<(u64, usize)> {
+        self.next_us.filter(|&next_us| next_us <= until_us)?;
+        match self.ask::<Reply>(format_args!("wait {now_us} {until_us} {running}")) {
+            Ok(reply) => {
+                let actor = reply.server.map(|server| (reply.us, server));
+                self.pending = Some(Ok(self.accept(reply)));
+                actor
+            }
+            Err(failure) => {
+                self.pending = Some(Err(failure));
+                Some((now_us, 0))
+            }
+        }
+    }
+
+    /// Makes the call to which a lost message belongs fail at the given time.
+    pub(crate) fn lose(&mut self, message: &Value, fails_us: u64) {
+        self.tell(format_args!("lose {fails_us} {}", message["key"]), fails_us);
+    }
+
+    /// The calls that the server has not answered fail at once.
+    pub(crate) fn crash(&mut self, server: usize, now_us: u64) {
+        self.tell(format_args!("crash {now_us} {server}"), now_us);
+    }
+
+    pub(crate) fn end(mut self, now_us: u64) -> LabRun {
+        self.run.summary = self.ask(format_args!("end {now_us}")).unwrap_or_default();
+        self.run
+    }
+
+    fn tell(&mut self, command: fmt::Arguments<'_>, takes_effect_us: u64) {
+        let _ = writeln!(self.unsent, "{command}");
+        self.next_us = Some(self.next_us.unwrap_or(u64::MAX).min(takes_effect_us));
+    }
+
+    fn ask<T: DeserializeOwned>(&mut self, command: fmt::Arguments<'_>) -> Result<T, Failure> {
+        let _ = write!(self.unsent, "{command}");
+        let process = self.process.as_mut().map_err(|failure| failure.clone())?;
+        let line = process.exchange(&std::mem::take(&mut self.unsent), || {
+            localized!(
+                "waits for something that is not simulated, such as the network or a goroutine of a library. If the \
+                 machine is just slow, increase --wait.",
+                "在等待没有被模拟的东西，例如真实网络或第三方库里的 goroutine。如果只是机器太慢，请调大 --wait。"
+            )
+        });
+        let reply = line.and_then(|line| {
+            if let Some(limit) = Limit::in_answer(&line) {
+                return Err(Failure::Unusable(limit.describe()));
+            }
+            serde_json::from_slice(&line).map_err(|error| {
+                Failure::Unusable(localized!("gave an invalid answer: {error}.", "的应答无效：{error}。"))
+            })
+        });
+        reply.inspect_err(|failure| self.process = Err(failure.clone()))
+    }
+
+    fn accept(&mut self, mut reply: Reply) -> Answer {
+        (self.next_us, self.run.harm) = (reply.next_us, reply.harm);
+        self.run.printed.extend(reply.printed);
+        self.run.journal.extend(reply.writes);
+        if let (Some(server), Some(state)) = (reply.server, &reply.state) {
+            self.unadmitted_leaders &= !(1 << server);
+            self.unadmitted_leaders |= Group::from(state.is_unadmitted) << server;
+        }
+        if self.run.withholds_hints {
+            for message in reply.send.iter_mut().filter_map(Value::as_object_mut) {
+                message.remove("sent_at");
+            }
+        }
+        if let Some(applied) = reply.server.and_then(|server| self.applied.get_mut(server)) {
+            *applied = reply.applied;
+        }
+        let state = reply.state.map(|state| state.into_answer(self.applied.len()));
+        Answer {
+            send: reply.send,
+            ..state.unwrap_or_default()
+        }
+    }
+}
+
+impl State {
+    fn into_answer(self, servers: usize) -> Answer {
+        let entry = |&(term, command): &(u64, u64)| Entry {
+            term,
+            value: match command {
+                0 => Value::Null,
+                _ => format!("write {command}").into(),
+            },
+        };
+        let vote = usize::try_from(self.vote).ok().filter(|&vote| vote < servers);
+        Answer {
+            role: internal::parse_role(&self.role),
+            term: Some(self.term),
+            vote: Some(vote.map(name)),
+            commit: Some(self.commit),
+            snapshot: self.log.as_ref().map(|log| log.snapshot),
+            log: self.log.map(|log| Log {
+                after: log.after,
+                entries: log.entries.iter().map(entry).collect(),
+            }),
+            ..Answer::default()
+        }
+    }
+}
+
+impl LabRun {
+    pub(crate) fn has_harm(&self) -> bool {
+        self.harm.is_some()
+    }
+
+    /// Removes the guessed state from the trace of a run that contradicts the guess, so that it accuses nobody. Also
+    /// tells the trace's readers if they must not name causes.
+    pub(crate) fn finish_trace(&self, mut trace: String) -> String {
+        // The run's name and S1's start come first.
+        if let Some((end, _)) = trace.match_indices('\n').nth(1).filter(|_| self.withholds_hints) {
+            trace.insert_str(
+                end + 1,
+                &format!("{{\"us\":0,\"server\":\"S1\",\"event\":\"{NO_HINTS}\"}}\n"),
+            );
+        }
+        if !self.summary.is_guess_wrong {
+            return trace;
+        }
+        let without_guesses = |line: &str| {
+            let mut fields: serde_json::Map<String, Value> = serde_json::from_str(line).unwrap_or_default();
+            fields.retain(|key, _| !["log", "after", "snapshot", "commit"].contains(&key.as_str()));
+            // The reader would infer logs from these.
+            if let Some(Value::Object(message)) = fields.get_mut("send") {
+                message.retain(|key, _| !["index", "index_term", "commit"].contains(&key.as_str()));
+            }
+            Value::Object(fields).to_string() + "\n"
+        };
+        trace.lines().map(without_guesses).collect()
+    }
+}

@@ -1,0 +1,84 @@
+//! Plays a saved script again, after a fix or to see the solution's own output.
+
+use raft_trace_check::describe::plain;
+use raft_trace_check::localized;
+
+use super::Lab;
+use super::numbering;
+use super::protocol::Printed;
+use crate::cluster::{RunningCluster, Subject};
+use crate::judge::{judge, timed};
+use crate::script::FaultScript;
+use crate::search::Found;
+use crate::server::{Error, name};
+use crate::shrink::Case;
+use crate::world::play;
+
+/// The outcome of [`Lab::replay`].
+pub struct Replay {
+    /// The script's seed.
+    pub seed: u64,
+    /// What the solution has printed, between the faults and requests; none if it has printed nothing.
+    pub output: Option<String>,
+    /// None if the script passes.
+    pub found: Option<Found>,
+}
+
+impl Lab {
+    /// Plays the result of [`Found::script`].
+    ///
+    /// # Errors
+    ///
+    /// If the text is not such a script, or the solution cannot be tested.
+    pub fn replay(&self, text: &str) -> Result<Replay, Error> {
+        let script = FaultScript::read(text).map_err(|problem| {
+            Error(localized!(
+                "The saved script is damaged: {problem}",
+                "保存的脚本已损坏：{problem}"
+            ))
+        })?;
+        // A shrunk script ends at its failure, so a failure that merely comes later would go unnoticed.
+        let script = FaultScript { heals: true, ..script };
+        let played = play(&script, &mut RunningCluster::new(Subject::Lab(self)).with_journal());
+        let printed = played.lab.iter().flat_map(|run| &run.printed);
+        let mut lines: Vec<(u64, String)> = printed.flat_map(lines).collect();
+        let output = (!lines.is_empty()).then(|| {
+            lines.splice(
+                0..0,
+                played.story.iter().map(|it| (it.at_us, format!("--  {}", it.what))),
+            );
+            lines.sort_by_key(|&(at_us, _)| at_us);
+            format!("{}\n{}", numbering(self.built.description.is_tinykv), timed(&lines))
+        });
+        let (seed, steps) = (script.seed, script.steps.len());
+        let found = judge(&played)?.failure.map(|verdict| {
+            let case = Case {
+                script,
+                played,
+                verdict,
+            };
+            Found::new(&case, steps)
+        });
+        Ok(Replay { seed, output, found })
+    }
+}
+
+fn lines(printed: &Printed) -> impl Iterator<Item = (u64, String)> {
+    let server = usize::try_from(printed.server).map_or("  ".to_owned(), name);
+    let line = move |line: &str| {
+        (
+            printed.us,
+            format!("{server}  {}", plain(&without_colors(line).replace('\t', "    "))),
+        )
+    };
+    printed.text.lines().filter(|line| !line.is_empty()).map(line)
+}
+
+/// Many loggers color their output.
+fn without_colors(line: &str) -> String {
+    let mut pieces = line.split("\x1b[");
+    let first = pieces.next().unwrap_or_default().to_owned();
+    pieces.fold(first, |text, piece| {
+        text + piece.split_once('m').map_or(piece, |(_, rest)| rest)
+    })
+}

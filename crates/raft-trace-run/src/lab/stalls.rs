@@ -1,0 +1,215 @@
+//! Explains a solution's cluster that does not recover, although nothing is deadlocked.
+
+use raft_trace_check::language::Phrase;
+use raft_trace_check::{Flight, History, MessageKind, Role, localized};
+
+use super::deadlock::idle_place;
+use super::explanation::{Explanation, Focus, Place};
+use super::journal::{Field, Write};
+use super::protocol::LabRun;
+use super::rules::Inquiry;
+use super::stricter;
+use crate::blame::Stall;
+use crate::judge::timed;
+use crate::recovery::Stuck;
+use crate::server::name;
+use crate::stall::{Evidence, MATCH_TOO_HIGH, NEXT_NOT_LOWERED};
+
+const NOT_APPLIED: Phrase = Phrase(
+    "committed entries are not sent to applyCh, because the goroutine that sends them is not woken, is blocked or has ended",
+    "已提交的条目没有发送到 applyCh：负责发送的 goroutine 没有被唤醒、被阻塞，或者已经退出",
+);
+const NOT_HANDED_OUT: Phrase = Phrase(
+    "Ready does not contain the committed entries, or HasReady does not notice them",
+    "Ready 里没有包含已提交的条目，或者 HasReady 没有察觉到它们",
+);
+const NO_NEW_ELECTION: Phrase = Phrase(
+    "no server starts another election: the condition for it stays false, or the timer or goroutine behind it has stopped",
+    "没有节点再发起选举：发起选举的条件始终不成立，或者相应的计时器、goroutine 已经停止",
+);
+
+/// The hints for a cluster that is `stuck`, or else floods the network.
+pub(super) fn explain(inquiry: Inquiry<'_>, stall: &Stall, stuck: Option<&Stuck>) -> Explanation {
+    let history = inquiry.history;
+    let found = match (&stall.mistake, &stall.evidence, stuck) {
+        (Some(mistake), ..) => Some(inquiry.mistake(mistake)),
+        (_, _, Some(stuck)) if let Some(found) = unapplied(inquiry, stuck) => return found,
+        (_, Some(evidence), _) => Some(from_evidence(inquiry, evidence, stall)),
+        (_, _, Some(stuck)) if stall.exchange.is_none() => silence(inquiry, stuck),
+        _ => None,
+    };
+    let Some(exchange) = &stall.exchange else {
+        return found.unwrap_or_default();
+    };
+    let mut messages: Vec<Flight> = [Some(exchange.request), exchange.reply].into_iter().flatten().collect();
+    if stall
+        .evidence
+        .as_ref()
+        .map_or(exchange.is_refused(), Evidence::blames_receiver)
+    {
+        messages.reverse();
+    }
+    let repeated = Explanation {
+        facts: exchange.describe(history),
+        places: messages.iter().map(|it| Place::of_message(history, it)).collect(),
+        ..Explanation::default()
+    };
+    repeated.because_of(found.unwrap_or_default())
+}
+
+/// The hints for a server that never stops sending, when no exchange repeats.
+pub(super) fn flood(history: &History, server: usize, cause: Option<Phrase>) -> Explanation {
+    let is_request =
+        |it: &&Flight| it.message.from.is_some_and(|id| usize::from(id.0) == server) && it.message.accepts.is_none();
+    let last = history.messages().iter().rfind(is_request);
+    let found = Explanation {
+        places: Vec::from_iter(last.map(|it| Place::of_message(history, it))),
+        ..Explanation::default()
+    };
+    found.with_causes(cause.as_slice(), true)
+}
+
+fn from_evidence(inquiry: Inquiry<'_>, evidence: &Evidence, stall: &Stall) -> Explanation {
+    let (history, journal) = (inquiry.history, &inquiry.run.journal);
+    let happened = history.events()[evidence.event];
+    let (server, id) = (usize::from(happened.server.0), Some(happened.server));
+    let end_us = history.events().last().map_or(0, |it| it.at_us);
+    let own = || journal.before(server, end_us).filter(|_| !evidence.blames_receiver());
+    let elected_us = journal.last(server, end_us, Field::Role).map_or(0, |it| it.us);
+    let refused = stall
+        .exchange
+        .as_ref()
+        .filter(|it| it.is_refused())
+        .map(|it| it.request.message);
+    let about_follower = |kind| {
+        let follower = refused?.to?.0.into();
+        own().find(|it| it.kind == kind && journal.is_about(it, follower))
+    };
+    let (mut causes, matched) = (&evidence.causes[..], about_follower(Field::Match));
+    let previous = refused.and_then(|it| i64::try_from(it.index?).ok());
+    let is_too_high = matched.zip(previous).map(|(matched, previous)| matched.new >= previous);
+    let culprit = match is_too_high.filter(|_| causes.contains(&MATCH_TOO_HIGH)) {
+        Some(true) => {
+            causes = &[MATCH_TOO_HIGH];
+            matched
+        }
+        _ if evidence.is_about_committing() => own().find(|it| it.kind == Field::Commit && it.us > elected_us),
+        known => {
+            causes = if known.is_some() { &[NEXT_NOT_LOWERED] } else { causes };
+            about_follower(Field::Next).filter(|it| it.us > elected_us && causes.contains(&NEXT_NOT_LOWERED))
+        }
+    };
+    let mut places = Vec::from_iter(culprit.map(|it| {
+        let what = localized!(
+            "{} last set {} to {}",
+            "{} 最后一次把 {} 改为 {}",
+            name(server),
+            it.field,
+            it.new
+        );
+        Place::new(what, &it.at)
+    }));
+    if evidence.is_lockstep() {
+        places.extend(last_campaign(inquiry.run).map(campaign_place));
+    }
+    if stall.exchange.is_none() || evidence.is_about_heartbeats() {
+        let is_related = |it: &&Flight| match evidence.blames_receiver() {
+            true if evidence.is_about_heartbeats() => {
+                (it.message.kind, it.message.from) == (MessageKind::AppendEntriesReply, id)
+            }
+            false if evidence.is_about_heartbeats() => it.message.kind == MessageKind::AppendEntries,
+            true => it.message.from == id && it.message.accepts.is_some(),
+            false => matches!(it.message.kind, MessageKind::AppendEntries | MessageKind::RequestVote),
+        };
+        let mut earlier = history
+            .messages()
+            .iter()
+            .filter(|it| it.sent <= Some(evidence.event as u32));
+        places.extend(earlier.rfind(is_related).map(|it| Place::of_message(history, it)));
+    }
+    let remark = if evidence.is_lockstep() {
+        stricter::simultaneous_start()
+    } else {
+        ""
+    };
+    Explanation {
+        evidence: timed(&[(happened.at_us, evidence.what.clone())]) + remark,
+        places,
+        ..Explanation::default()
+    }
+    .with_causes(causes, true)
+}
+
+/// The lagging server has committed the leader's whole log, so only its state machine is behind.
+fn unapplied(inquiry: Inquiry<'_>, stuck: &Stuck) -> Option<Explanation> {
+    let Inquiry { run, history } = inquiry;
+    let (server, end) = (stuck.lagging?, history.state(history.events().len()));
+    let leader = end.servers().iter().find(|it| it.role == Role::Leader)?;
+    // The newest writes may still be on their way.
+    let commit = end
+        .servers()
+        .get(server)?
+        .commit
+        .filter(|&commit| commit + 2 >= leader.log.last_index())?;
+    let end_us = history.events().last()?.at_us;
+    let applied = run.journal.last(server, end_us, Field::Applied)?;
+    let committed = run.journal.last(server, end_us, Field::Commit)?;
+    let who = name(server);
+    let found = Explanation {
+        evidence: localized!(
+            "  {who} has committed entry {commit}, but its {} stays at {}.\n",
+            "  {who} 已提交条目 {commit}，但 {} 停在 {}。\n",
+            applied.field,
+            applied.new
+        ),
+        places: vec![
+            idle_place(&run.summary.idle, server, &applied.at, &run.sources),
+            Place::new(
+                localized!("{who} last changed {}", "{who} 最后一次修改 {}", applied.field),
+                &applied.at,
+            ),
+            Place::new(
+                localized!("{who} last changed {}", "{who} 最后一次修改 {}", committed.field),
+                &committed.at,
+            ),
+        ],
+        ..Explanation::default()
+    };
+    let cause = if run.is_tinykv { NOT_HANDED_OUT } else { NOT_APPLIED };
+    (applied.new + 2 < committed.new).then(|| found.with_causes(&[cause], true))
+}
+
+/// Nobody leads, and nobody has sent anything for a long time.
+fn silence(inquiry: Inquiry<'_>, stuck: &Stuck) -> Option<Explanation> {
+    let Inquiry { run, history } = inquiry;
+    let last_us = history.events()[history.messages().last()?.sent? as usize].at_us;
+    let what = localized!("the last message of the run was sent", "发出了整次运行的最后一条消息");
+    let campaign = last_campaign(run);
+    let waiting = campaign.map(|it| idle_place(&run.summary.idle, it.server, &it.at, &run.sources));
+    let request = history
+        .messages()
+        .iter()
+        .rfind(|it| it.message.kind == MessageKind::RequestVote);
+    let places = [
+        waiting,
+        campaign.map(campaign_place),
+        request.map(|it| Place::of_message(history, it)),
+    ];
+    let found = Explanation {
+        evidence: timed(&[(last_us, what)]),
+        places: places.into_iter().flatten().collect(),
+        ..Explanation::default()
+    };
+    (!stuck.has_leader && last_us < stuck.at_us / 2).then(|| found.with_causes(&[NO_NEW_ELECTION], true))
+}
+
+/// The last time that a server has voted for itself.
+fn last_campaign(run: &LabRun) -> Option<&Write> {
+    let is_own_vote = |it: &&Write| it.kind == Field::Vote && !it.is_first && it.new == run.journal.id(it.server);
+    run.journal.all().iter().rfind(is_own_vote)
+}
+
+fn campaign_place(vote: &Write) -> Place {
+    let what = localized!("{} decided to campaign", "{} 决定参选", name(vote.server));
+    Place::new(what, &vote.at).with_focus(Focus::Timer)
+}

@@ -1,0 +1,41 @@
+//! Runs a user's server as a cluster in virtual time, with the faults that a seed chooses: `docs/your-own-raft.md`.
+//!
+//! A seed gives a script of faults and requests (`swarm`). The `world` plays it and writes a trace, and `judge` checks
+//! that. `shrink` removes the steps that a finding does not need. Before all this, `probe` measures the election timeout
+//! and makes sure that the server is deterministic. `blame` and `stall` explain findings that break no guarantee.
+//!
+//! Other projects use this crate as `raft_trace::run`, whose documentation has an example.
+//!
+//! The members of the cluster never change, and all clocks are exact.
+
+mod blame;
+mod clients;
+mod cluster;
+mod judge;
+#[doc(hidden)]
+pub mod lab;
+mod maelstrom;
+mod plots;
+mod probe;
+mod process;
+mod program;
+mod protocol;
+mod recorder;
+mod recovery;
+mod script;
+mod search;
+mod server;
+mod shrink;
+mod stall;
+mod swarm;
+mod world;
+
+pub use judge::Finding;
+pub use maelstrom::Maelstrom;
+pub use program::Program;
+#[doc(hidden)]
+pub use search::Warned;
+pub use search::{Found, Options, Outcome, Progress, Search, Totals, search};
+pub use serde_json::{Value, json};
+pub use server::{Answer, Entry, Error, Failure, Input, Log, Reply, Server};
+pub use swarm::Fault;

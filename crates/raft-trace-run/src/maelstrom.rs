@@ -1,0 +1,259 @@
+//! Adapts a node for Maelstrom's `lin-kv` workload to the server interface.
+//!
+//! A shim in the node's language (`shims/`) gives it a virtual clock and seeded random numbers, and runs its threads one
+//! at a time. Such a node does not report its state, so its role, term and commit index are taken from the messages
+//! that it sends, and the trace reader infers its log.
+//!
+//! | the shim reads | and answers |
+//! | --- | --- |
+//! | its own sources, once | `{}` |
+//! | `{"us":…,"seed":…,"line":"…"}`, with a `seed` only at the start | `{"lines":["…"],"wake":…}` when the node waits |
+//! | | or `{"refused":"starts a process","at":"raft.py:7: …"}` |
+//! | `{"restart":true}`, if it can restart | `{}` |
+
+mod names;
+mod shims;
+
+use std::ffi::OsString;
+use std::time::Duration;
+
+use names::Names;
+use raft_trace_check::internal::letters;
+use raft_trace_check::{Role, localized};
+use serde_json::{Map, Value, json};
+use shims::Shim;
+
+use crate::process::Process;
+use crate::protocol::{read_entry, short};
+use crate::server::{Answer, Failure, Input, Reply, Server};
+use crate::swarm::Fault;
+
+/// Maelstrom's error for a key that has no value.
+const KEY_DOES_NOT_EXIST: u64 = 20;
+
+/// The fields of a trace's message, and what nodes call them, without capitals and underscores.
+const FIELDS: [(&str, &[&str]); 5] = [
+    ("term", &["term"]),
+    ("index", &["prevlogindex", "previndex", "lastlogindex"]),
+    ("index_term", &["prevlogterm", "prevterm", "lastlogterm"]),
+    ("commit", &["leadercommit", "commitindex", "leadercommitindex"]),
+    ("ok", &["success", "votegranted", "granted"]),
+];
+
+/// A Maelstrom node in Python or JavaScript. Each start is a new process.
+pub struct Maelstrom {
+    command: Vec<OsString>,
+    wait: Duration,
+    names: Names,
+    process: Option<Process>,
+    node: String,
+    /// The highest term in its messages.
+    term: u64,
+    /// How many lines it has received since it started.
+    received: u64,
+}
+
+impl Maelstrom {
+    /// The faults that nodes need not survive: they have no disk, and Maelstrom repeats no message.
+    pub const WITHOUT: [Fault; 3] = [Fault::Crashes, Fault::SlowDisks, Fault::Repeats];
+
+    /// The command that runs a node in its shim, for words such as `python3 raft.py` or `./raft.js`.
+    ///
+    /// # Errors
+    ///
+    /// If there is no shim for its language.
+    pub fn command(words: &[OsString]) -> Result<Vec<OsString>, String> {
+        shims::command(words).ok_or_else(|| {
+            localized!("--maelstrom needs a file that ends in .py or .js, because the clock can only be replaced in those \
+             languages. A node in any other language must speak the protocol described in `raft-trace run --help`.", "--maelstrom 需要以 .py 或 .js 结尾的文件，因为只有这两种语言的时钟可以替换。用其他语言写的节点必须使用 `raft-trace run --help` 介绍的协议。")
+        })
+    }
+
+    /// `command` comes from [`Maelstrom::command`]; `wait` is how long an answer may take.
+    #[must_use]
+    pub fn new(command: Vec<OsString>, wait: Duration) -> Maelstrom {
+        Maelstrom {
+            command,
+            wait,
+            names: Names::FromOne,
+            process: None,
+            node: String::new(),
+            term: 0,
+            received: 0,
+        }
+    }
+
+    /// Names the nodes from `n0`, as Maelstrom does, so that S1 is `n0`. By default, S1 is `n1`.
+    #[must_use]
+    pub fn named_from_zero(self) -> Maelstrom {
+        Maelstrom {
+            names: Names::FromZero,
+            ..self
+        }
+    }
+
+    /// Leaves a shim waiting for the first call to a fresh node.
+    fn restart(&mut self) -> Result<(), Failure> {
+        let shim = Shim::of(&self.command);
+        let running = self
+            .process
+            .take()
+            .filter(|_| shim.is_some_and(|shim| shim.can_restart));
+        let (mut process, first_line) = match running {
+            Some(process) => (process, Some(json!({ "restart": true }).to_string())),
+            None => (Process::start(&self.command, self.wait)?, shim.map(Shim::sources)),
+        };
+        if let Some(line) = first_line {
+            process.call(&line)?;
+        }
+        (self.process, self.term, self.received) = (Some(process), 0, 0);
+        Ok(())
+    }
+
+    /// Passes a call to the shim. After a failure, the process is not used again.
+    fn exchange(&mut self, call: &Value) -> Result<Value, Failure> {
+        let process = self.process.take();
+        let mut process = process.ok_or_else(|| Failure::Unusable(localized!("was not started.", "尚未启动。")))?;
+        let done = process.call(&call.to_string())?;
+        if let Some(action) = done["refused"].as_str() {
+            let line = done["at"].as_str().map(|line| format!("\n  | {}", short(line)));
+            return Err(Failure::Unusable(localized!(
+                "cannot run in virtual time, because it {action}.{}\n  \
+                 Remove that call, or run the node under Maelstrom itself and have it write a trace: see \
+                 docs/traces.md.",
+                "无法在虚拟时间里运行（it {action}）。{}\n  请去掉这个调用，或者直接用 Maelstrom 运行节点，并让它输出事件记录，参见 docs/traces.md。",
+                line.unwrap_or_default()
+            )));
+        }
+        self.process = Some(process);
+        Ok(done)
+    }
+
+    /// Adds a line that the node has written to the answer.
+    fn add_line(&mut self, line: Value, answer: &mut Answer) -> Result<(), Failure> {
+        let (dest, body) = (line["dest"].as_str().unwrap_or_default(), &line["body"]);
+        if let Some(server) = self.names.server(dest) {
+            let mut message = translate(body);
+            self.infer(&message, answer);
+            message["to"] = server.into();
+            message["line"] = line;
+            answer.send.push(message);
+        } else if dest.starts_with('c') {
+            let is_done = body["type"] == "write_ok" || body["type"] == "read_ok" || body["code"] == KEY_DOES_NOT_EXIST;
+            let id = body["in_reply_to"].as_u64().filter(|_| is_done);
+            answer.replies.extend(id.map(|id| Reply {
+                id,
+                value: body["value"].as_u64(),
+            }));
+        } else {
+            let line = short(&line.to_string());
+            return Err(Failure::Unusable(localized!(
+                "wrote a line whose `dest` is neither a node nor a client: {line}",
+                "输出了一行，其 `dest` 既不是节点也不是客户端：{line}"
+            )));
+        }
+        Ok(())
+    }
+
+    /// What a message shows of its sender.
+    fn infer(&mut self, message: &Value, answer: &mut Answer) {
+        let role = match message["type"].as_str() {
+            Some("RequestVote") => Some(Role::Candidate),
+            Some("AppendEntries") => Some(Role::Leader),
+            Some("AppendEntriesReply") if message["ok"] == true => Some(Role::Follower),
+            Some("RequestVoteReply" | "AppendEntriesReply") => None,
+            _ => return,
+        };
+        let Some(term) = message["term"].as_u64().filter(|&term| term >= self.term) else {
+            return;
+        };
+        answer.role = role.or((term > self.term).then_some(Role::Follower)).or(answer.role);
+        (self.term, answer.term) = (term, Some(term));
+        if role == Some(Role::Leader) {
+            answer.commit = message["commit"].as_u64().or(answer.commit);
+        }
+    }
+}
+
+impl Server for Maelstrom {
+    fn call(&mut self, now_us: u64, input: &Input) -> Result<Answer, Failure> {
+        let names = self.names;
+        let node = |server: &String| names.node(server);
+        let mut call = json!({ "us": now_us });
+        let request =
+            |client: u64, dest: &str, body: Value| json!({ "src": format!("c{client}"), "dest": dest, "body": body });
+        let line = match input {
+            Input::Start {
+                server, servers, seed, ..
+            } => {
+                self.restart()?;
+                (self.node, call["seed"]) = (node(server), json!(seed));
+                let nodes: Vec<String> = servers.iter().map(node).collect();
+                // Maelstrom counts from 1, and some nodes take 0 for a missing id.
+                let body = json!({ "type": "init", "msg_id": 1, "node_id": self.node, "node_ids": nodes });
+                request(0, &self.node, body)
+            }
+            Input::Write(id) => {
+                let body = json!({ "type": "write", "msg_id": id, "key": 0, "value": id });
+                request(*id, &self.node, body)
+            }
+            Input::Read(id) => request(*id, &self.node, json!({ "type": "read", "msg_id": id, "key": 0 })),
+            Input::Receive(message) => message["line"].clone(),
+            Input::Time => Value::Null,
+        };
+        if let Value::Object(mut line) = line {
+            // Maelstrom numbers every message that it delivers, and some nodes require the field.
+            line.insert("id".to_string(), self.received.into());
+            self.received += 1;
+            call["line"] = Value::Object(line).to_string().into();
+        }
+        let done = self.exchange(&call)?;
+        let mut answer = Answer {
+            wake_us: done["wake"].as_u64(),
+            ..Answer::default()
+        };
+        for line in done["lines"].as_array().into_iter().flatten().filter_map(Value::as_str) {
+            let not_json = |_| {
+                Failure::Unusable(localized!(
+                    "wrote a line that is not JSON: {}\n  Write debug output to standard error.",
+                    "输出的一行不是 JSON：{}\n  调试信息请写到标准错误。",
+                    short(line)
+                ))
+            };
+            self.add_line(serde_json::from_str(line).map_err(not_json)?, &mut answer)?;
+        }
+        Ok(answer)
+    }
+}
+
+/// The body of a message with the fields of a trace. A message that is not one of Raft's two calls has none.
+fn translate(body: &Value) -> Value {
+    let kind = letters(body["type"].as_str().unwrap_or_default());
+    let mut message = Map::new();
+    for (key, value) in body.as_object().into_iter().flatten() {
+        let key = letters(key);
+        if let Some((field, _)) = FIELDS.iter().find(|(_, names)| names.contains(&key.as_str())) {
+            message.insert((*field).to_string(), value.clone());
+        } else if let ("entries", Some(entries)) = (key.as_str(), value.as_array()) {
+            let terms: Option<Vec<u64>> = entries.iter().map(|entry| Some(read_entry(entry)?.term)).collect();
+            message.insert(key, terms.map_or(json!(entries.len()), Value::from));
+        }
+    }
+    let kind = match (
+        kind.contains("vote") && !kind.contains("prevote"),
+        kind.contains("append"),
+        message.contains_key("ok"),
+    ) {
+        (true, _, true) => "RequestVoteReply",
+        (true, _, false) if kind == "requestvote" => "RequestVote",
+        (_, true, true) => "AppendEntriesReply",
+        (_, true, false) if message.contains_key("entries") => "AppendEntries",
+        _ => return json!({}),
+    };
+    // In a reply, nodes mean different things by an index.
+    if kind.ends_with("Reply") {
+        message.retain(|key, _| key == "term" || key == "ok");
+    }
+    message.insert("type".to_string(), kind.into());
+    message.into()
+}

@@ -1,0 +1,191 @@
+//! A child process that answers each line with one line of JSON, and what can go wrong with it.
+
+pub(crate) mod children;
+mod pipes;
+
+use std::collections::VecDeque;
+use std::ffi::OsString;
+use std::io::{self, BufRead, BufReader, Read as _};
+use std::process::Command;
+use std::sync::{Arc, Mutex, PoisonError};
+use std::thread::{self, JoinHandle};
+use std::time::{Duration, Instant};
+
+use raft_trace_check::localized;
+use serde_json::Value;
+
+use self::children::Child;
+use self::pipes::Pipes;
+use crate::protocol::short;
+use crate::server::Failure;
+
+const LINE_BYTES_MAX: u64 = 16 << 20;
+/// More lines than this before an answer indicate an endless loop.
+const OTHER_LINES_MAX: usize = 100_000;
+const LAST_LINES: usize = 24;
+
+pub(crate) struct Process {
+    child: Child,
+    pipes: BufReader<Pipes>,
+    output: RecentOutput,
+    errors: JoinHandle<()>,
+    wait: Duration,
+}
+
+enum NoAnswer {
+    Ended,
+    Late,
+    Endless,
+    TwoAnswers,
+}
+
+/// The last lines that the program wrote beside its answers.
+#[derive(Clone, Default)]
+struct RecentOutput(Arc<Mutex<VecDeque<Vec<u8>>>>);
+
+impl Process {
+    /// `wait` is how long an answer may take.
+    pub(crate) fn start(argv: &[OsString], wait: Duration) -> Result<Process, Failure> {
+        let program = argv.first().cloned().unwrap_or_default();
+        Process::of(Command::new(program).args(argv.iter().skip(1)), wait)
+    }
+
+    pub(crate) fn of(command: &mut Command, wait: Duration) -> Result<Process, Failure> {
+        Process::spawn(command, wait).map_err(|error| {
+            let program = short(&command.get_program().to_string_lossy());
+            Failure::Unusable(localized!(
+                "cannot be started as `{program}`: {error}",
+                "无法用 `{program}` 启动：{error}"
+            ))
+        })
+    }
+
+    fn spawn(command: &mut Command, wait: Duration) -> io::Result<Process> {
+        // Otherwise Python orders a set differently in each process, and keeps answers in its buffer.
+        command.env("PYTHONHASHSEED", "0").env("PYTHONUNBUFFERED", "1");
+        // A server in virtual time needs no certificates, and loading them doubles the time that Node takes to start.
+        command.env_remove("NODE_EXTRA_CA_CERTS");
+        let (child, (stdin, stdout, stderr)) = Child::spawn(command)?;
+        let output = RecentOutput::default();
+        let (mut stderr, kept) = (BufReader::new(stderr), output.clone());
+        let errors = thread::Builder::new().spawn(move || {
+            while let Ok(line) = read_line(&mut stderr) {
+                kept.keep(line);
+            }
+        })?;
+        Ok(Process {
+            child,
+            pipes: BufReader::new(Pipes::new(stdin, stdout)?),
+            output,
+            errors,
+            wait,
+        })
+    }
+
+    pub(crate) fn call(&mut self, input: &str) -> Result<Value, Failure> {
+        let seconds = self.wait.as_secs_f64();
+        let line = self.exchange(input, || {
+            localized!(
+                "hangs: it has not answered for {seconds} s. Answer each input with one line of JSON (`{{}}` if nothing \
+                 happens) and flush the output. If the program is just slow, increase --wait.",
+                "卡住了：{seconds} 秒内没有应答。每个输入都要用一行 JSON 应答（没有变化就写 `{{}}`），并刷新输出。如果程序只是慢，请调大 --wait。"
+            )
+        })?;
+        serde_json::from_slice(&line).map_err(|error| {
+            let line = short(String::from_utf8_lossy(&line).trim());
+            let problem = localized!(
+                "answered with a line that is not JSON: {error}. Write debug output to standard error.\n  answer: {line}",
+                "应答的一行不是 JSON：{error}。调试信息请写到标准错误。\n  应答：{line}"
+            );
+            Failure::Unusable(problem + &self.output.text())
+        })
+    }
+
+    /// Returns the line that answers the input. `hangs` describes a process that takes too long.
+    pub(crate) fn exchange(&mut self, input: &str, hangs: impl FnOnce() -> String) -> Result<Vec<u8>, Failure> {
+        let problem = match self.answer_to(input) {
+            Ok(line) => return Ok(line),
+            Err(NoAnswer::Ended) => return Err(self.ended()),
+            Err(NoAnswer::Endless) => localized!(
+                "keeps writing output and never completes its answer.",
+                "不停地输出，却始终没有给出完整的应答。"
+            ),
+            Err(NoAnswer::TwoAnswers) => {
+                localized!(
+                    "answered with more than one line of JSON. Put all messages in the `send` field of a single answer.",
+                    "应答了不止一行 JSON。请把所有消息放进同一个应答的 `send` 字段。"
+                )
+            }
+            Err(NoAnswer::Late) => hangs(),
+        };
+        Err(Failure::Unusable(problem + &self.output.text()))
+    }
+
+    /// Writes an input, and reads up to the first line that begins like an answer.
+    fn answer_to(&mut self, input: &str) -> Result<Vec<u8>, NoAnswer> {
+        // No answer takes a year, and a longer time could overflow.
+        self.pipes.get_mut().deadline = Instant::now() + self.wait.min(Duration::from_secs(365 * 86_400));
+        // If the program has exited, its earlier output is more informative than this error.
+        let _ = self.pipes.get_mut().send(format!("{input}\n").as_bytes());
+        for _ in 0..OTHER_LINES_MAX {
+            let line = read_line(&mut self.pipes)?;
+            if line.len() as u64 == LINE_BYTES_MAX {
+                break;
+            }
+            if line.trim_ascii_start().starts_with(b"{") {
+                return match self.pipes.buffer().starts_with(b"{") {
+                    true => Err(NoAnswer::TwoAnswers),
+                    false => Ok(line),
+                };
+            }
+            self.output.keep(line);
+            if Instant::now() > self.pipes.get_ref().deadline {
+                return Err(NoAnswer::Late);
+            }
+        }
+        Err(NoAnswer::Endless)
+    }
+
+    fn ended(&mut self) -> Failure {
+        // Its final output and exit code arrive a moment after it closes stdout.
+        let deadline = Instant::now() + Duration::from_secs(2);
+        let mut status = None;
+        while (status.is_none() || !self.errors.is_finished()) && Instant::now() < deadline {
+            thread::sleep(Duration::from_millis(1));
+            status = self.child.exit_status();
+        }
+        let status = status.map_or(localized!("it closed its output", "它关闭了输出"), |status| {
+            status.to_string()
+        });
+        Failure::Stopped(status + &self.output.text())
+    }
+}
+
+fn read_line(from: &mut impl BufRead) -> Result<Vec<u8>, NoAnswer> {
+    let mut line = Vec::new();
+    match from.take(LINE_BYTES_MAX).read_until(b'\n', &mut line) {
+        Ok(1..) => Ok(line),
+        Err(error) if error.kind() == io::ErrorKind::TimedOut => Err(NoAnswer::Late),
+        _ => Err(NoAnswer::Ended),
+    }
+}
+
+impl RecentOutput {
+    fn keep(&self, line: Vec<u8>) {
+        let mut lines = self.0.lock().unwrap_or_else(PoisonError::into_inner);
+        if lines.len() == LAST_LINES {
+            lines.pop_front();
+        }
+        lines.push_back(line);
+    }
+
+    /// Each line indented, after a line break.
+    fn text(&self) -> String {
+        let lines = self.0.lock().unwrap_or_else(PoisonError::into_inner);
+        let indented = |line: &Vec<u8>| {
+            let line = String::from_utf8_lossy(line).replace('\t', "    ");
+            format!("\n  | {}", short(line.trim_end()))
+        };
+        lines.iter().map(indented).collect()
+    }
+}

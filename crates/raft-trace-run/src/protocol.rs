@@ -1,0 +1,216 @@
+//! Inputs and answers as JSON.
+
+use raft_trace_check::describe::plain;
+use raft_trace_check::language::pick;
+use raft_trace_check::{Role, internal, localized};
+use serde_json::{Value, json};
+
+use crate::server::{Answer, Entry, Input, Log, Reply};
+
+const FIELDS: &str = "role, term, vote, log, after, snapshot, commit, save, send, send_early, replies";
+
+pub(crate) fn write_input(now_us: u64, input: &Input) -> String {
+    let (key, value) = match input {
+        Input::Time => return format!(r#"{{"us":{now_us}}}"#),
+        Input::Receive(message) => return format!(r#"{{"us":{now_us},"receive":{message}}}"#),
+        Input::Write(id) => ("write", json!(id)),
+        Input::Read(id) => ("read", json!(id)),
+        Input::Start {
+            server,
+            servers,
+            seed,
+            saved,
+        } => (
+            "start",
+            json!({ "server": server, "servers": servers, "seed": seed, "saved": saved }),
+        ),
+    };
+    format!(r#"{{"us":{now_us},"{key}":{value}}}"#)
+}
+
+/// The error says what is wrong with the answer.
+pub(crate) fn read_answer(line: Value) -> Result<Answer, String> {
+    let Value::Object(fields) = line else {
+        return Err(localized!("it is not a JSON object", "它不是 JSON 对象"));
+    };
+    let (mut answer, mut after, mut log) = (Answer::default(), None, None);
+    for (key, value) in fields {
+        match key.as_str() {
+            "vote" => answer.vote = Some(vote(&value)?),
+            _ if value.is_null() => (),
+            "role" => {
+                let role = value.as_str().and_then(internal::parse_role);
+                answer.role = Some(role.ok_or_else(|| {
+                    wrong(
+                        &key,
+                        pick(
+                            "follower, pre-candidate, candidate or leader",
+                            " follower、pre-candidate、candidate 或 leader",
+                        ),
+                        &value,
+                    )
+                })?);
+            }
+            "term" => answer.term = Some(number(&key, &value)?),
+            "snapshot" => answer.snapshot = Some(number(&key, &value)?),
+            "commit" => answer.commit = Some(number(&key, &value)?),
+            "after" => after = Some(number(&key, &value)?),
+            "wake" => {
+                let us = value.as_f64().filter(|us| *us >= 0.0);
+                answer.wake_us = Some(
+                    us.ok_or_else(|| wrong(&key, pick("a time in microseconds", "以微秒计的时间"), &value))?
+                        .ceil() as u64,
+                );
+            }
+            "log" => log = Some(list(&key, value)?),
+            "save" => answer.save = Some(value),
+            "send" => answer.send = list(&key, value)?,
+            "send_early" => answer.send_early = list(&key, value)?,
+            "replies" => answer.replies = list(&key, value)?.iter().map(reply).collect::<Result<_, _>>()?,
+            _ => {
+                return Err(localized!(
+                    "unknown field `{}`; the valid fields are {FIELDS} and wake",
+                    "没有 `{}` 这个字段；可用的字段有 {FIELDS} 和 wake",
+                    short(&key)
+                ));
+            }
+        }
+    }
+    answer.log = log.map(|entries| read_log(after, &entries)).transpose()?;
+    Ok(answer)
+}
+
+fn wrong(field: &str, expected: &str, value: &Value) -> String {
+    localized!(
+        "`{field}` must be {expected}, not {}",
+        "`{field}` 必须是{expected}，不能是 {}",
+        short(&value.to_string())
+    )
+}
+
+fn number(field: &str, value: &Value) -> Result<u64, String> {
+    value
+        .as_u64()
+        .ok_or_else(|| wrong(field, pick("a non-negative integer", "非负整数"), value))
+}
+
+fn list(field: &str, value: Value) -> Result<Vec<Value>, String> {
+    match value {
+        Value::Array(items) => Ok(items),
+        other => Err(wrong(field, pick("a list", "列表"), &other)),
+    }
+}
+
+fn vote(value: &Value) -> Result<Option<String>, String> {
+    match value {
+        Value::String(name) if !name.is_empty() => Ok(Some(name.clone())),
+        _ if value.is_null() || *value == "" || *value == -1 => Ok(None),
+        _ => Err(wrong("vote", pick("a server name or null", "节点名或 null"), value)),
+    }
+}
+
+fn reply(reply: &Value) -> Result<Reply, String> {
+    let id = reply["id"].as_u64().ok_or_else(|| {
+        wrong(
+            "replies",
+            pick(r#"a list of {"id":…,"value":…}"#, r#"由 {"id":…,"value":…} 组成的列表"#),
+            reply,
+        )
+    })?;
+    let value = Some(&reply["value"]).filter(|value| !value.is_null());
+    let value = value.map(|value| number("value", value)).transpose()?;
+    Ok(Reply { id, value })
+}
+
+fn read_log(after: Option<u64>, entries: &[Value]) -> Result<Log, String> {
+    let first_index = entries
+        .first()
+        .and_then(|entry| field(entry, ["index", "Index"]).as_u64());
+    let entries = entries.iter().skip(usize::from(first_index == Some(0)));
+    let entries = entries.map(|entry| {
+        read_entry(entry).ok_or_else(|| {
+            wrong(
+                "log",
+                pick(
+                    "a list of terms or of objects with a `term` field",
+                    "由任期组成的列表，或由带 `term` 字段的对象组成的列表",
+                ),
+                entry,
+            )
+        })
+    });
+    let log = Log {
+        after: after.or(first_index.map(|index| index.saturating_sub(1))).unwrap_or(0),
+        entries: entries.collect::<Result<_, _>>()?,
+    };
+    if first_index.is_none() && log.after == 0 && log.entries.first().is_some_and(|entry| entry.term == 0) {
+        return Err(localized!(
+            r#"`log` begins with term 0: omit that entry if it is a placeholder, or give it "index":1 if it is entry 1"#,
+            r#"`log` 的第一个条目任期为 0：如果它是占位条目，请去掉；如果它是条目 1，请加上 "index":1"#
+        ));
+    }
+    Ok(log)
+}
+
+pub(crate) fn read_entry(entry: &Value) -> Option<Entry> {
+    Some(Entry {
+        term: entry.as_u64().or_else(|| field(entry, ["term", "Term"]).as_u64())?,
+        value: field(entry, ["value", "command", "Value", "Command"]).clone(),
+    })
+}
+
+/// The first of these fields that an object has, or null.
+pub(crate) fn field<'a, const N: usize>(object: &'a Value, names: [&str; N]) -> &'a Value {
+    names.iter().find_map(|name| object.get(name)).unwrap_or(&Value::Null)
+}
+
+pub(crate) fn role_name(role: Role) -> &'static str {
+    match role {
+        Role::Leader => "leader",
+        Role::Candidate => "candidate",
+        Role::PreCandidate => "pre-candidate",
+        Role::Follower | Role::Unknown | Role::Down => "follower",
+    }
+}
+
+pub(crate) fn write_entries(entries: &[Entry]) -> Value {
+    let write = |Entry { term, value }: &Entry| match value {
+        Value::Null => json!(term),
+        _ => json!({ "term": term, "value": value }),
+    };
+    entries.iter().map(write).collect()
+}
+
+/// The first field in which two answers differ, with both values.
+pub(crate) fn difference(answers: [&Answer; 2]) -> Option<(&'static str, [String; 2])> {
+    let [first, second] = answers.map(|answer| {
+        let replies = answer
+            .replies
+            .iter()
+            .map(|it| json!({ "id": it.id, "value": it.value }));
+        [
+            ("role", json!(answer.role.map(role_name))),
+            ("term", json!(answer.term)),
+            ("vote", json!(answer.vote)),
+            ("after", json!(answer.log.as_ref().map(|log| log.after))),
+            ("log", json!(answer.log.as_ref().map(|log| write_entries(&log.entries)))),
+            ("snapshot", json!(answer.snapshot)),
+            ("commit", json!(answer.commit)),
+            ("save", json!(answer.save)),
+            ("send", json!(answer.send)),
+            ("send_early", json!(answer.send_early)),
+            ("replies", replies.collect()),
+            ("wake", json!(answer.wake_us)),
+        ]
+    });
+    let ((field, first), (_, second)) = first.into_iter().zip(second).find(|(a, b)| a != b)?;
+    Some((field, [first, second].map(|value| short(&value.to_string()))))
+}
+
+/// Escapes a program's output and truncates it to fit in a message.
+pub(crate) fn short(text: &str) -> String {
+    match text.char_indices().nth(300) {
+        Some((end, _)) => plain(&text[..end]) + "…",
+        None => plain(text),
+    }
+}

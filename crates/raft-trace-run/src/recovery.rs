@@ -1,0 +1,261 @@
+//! Watches a cluster after everything is healed: a leader must emerge, and all servers that it reaches must
+//! commit its log.
+
+use raft_trace_check::language::pick;
+use raft_trace_check::{Role, localized};
+
+use crate::clients::Clients;
+use crate::judge::Finding;
+use crate::protocol::role_name;
+use crate::recorder::TracedState;
+use crate::script::Group;
+use crate::server::name;
+use crate::world::Habits;
+
+/// How many election timeouts a cluster has for this. A leader that goes back one entry per heartbeat needs about 30.
+const TIMEOUTS_MAX: u64 = 100;
+/// How long a cluster can stay without a leader if its servers are seen to postpone their timers when they refuse a
+/// vote. Random timeouts always end such a wait eventually, so the usual limit would never be reached.
+const POSTPONED_TIMEOUTS_MAX: u64 = 4;
+/// A request can fail, so clients retry after this many checks.
+const CHECKS_PER_RETRY: u64 = 10;
+/// Without clients, a leader shows that it works by lasting for this many checks.
+const STEADY_CHECKS: u64 = 3;
+
+/// Checks the cluster once per election timeout.
+pub(crate) struct Recovery {
+    /// The minority that stays cut off.
+    pub(crate) absent: Group,
+    healed_us: u64,
+    timeout_us: u64,
+    checks: u64,
+    has_had_leader: bool,
+    /// The servers that were candidates at any check.
+    campaigned: Group,
+    /// The leader and its term.
+    leader: Option<(usize, Option<u64>)>,
+    /// The check at which it was first seen.
+    leader_since: u64,
+    /// The last index of its log after the write.
+    goal: Option<u64>,
+}
+
+/// A course's solution is not judged by its log and commit index, because those are only guessed.
+#[derive(Clone, Copy)]
+pub(crate) enum LabGoal<'a> {
+    SteadyLeader,
+    /// Every server applies a new write. These are the newest that each has applied.
+    Applied(&'a [u64]),
+}
+
+pub(crate) enum RecoveryStep {
+    Wait,
+    /// A client reads from this server and writes: a leader commits earlier entries only with one of its own term.
+    SendRequests(usize),
+    Done,
+    Stuck(Stuck),
+}
+
+pub(crate) struct Stuck {
+    pub(crate) has_leader: bool,
+    pub(crate) headline: String,
+    pub(crate) at_us: u64,
+    /// How many election timeouts have passed.
+    pub(crate) timeouts: u64,
+    /// Whether the wait was cut short because of postponed timers.
+    pub(crate) is_postponed: bool,
+    /// Whether the servers reveal their roles.
+    pub(crate) shows_roles: bool,
+    /// The first server that is behind the leader.
+    pub(crate) lagging: Option<usize>,
+    /// The state of each server.
+    pub(crate) servers: Vec<String>,
+}
+
+impl Stuck {
+    pub(crate) fn finding(&self) -> Finding {
+        match self.has_leader {
+            true => Finding::NoProgress,
+            false => Finding::NoLeader,
+        }
+    }
+}
+
+impl Recovery {
+    pub(crate) fn new(healed_us: u64, timeout_us: u64) -> Recovery {
+        Recovery {
+            healed_us,
+            timeout_us,
+            absent: 0,
+            checks: 0,
+            has_had_leader: false,
+            campaigned: 0,
+            leader: None,
+            leader_since: 0,
+            goal: None,
+        }
+    }
+
+    pub(crate) fn check(
+        &mut self,
+        servers: &[TracedState],
+        clients: &Clients,
+        habits: Habits,
+        lab: Option<LabGoal<'_>>,
+    ) -> RecoveryStep {
+        self.checks += 1;
+        let present: Vec<usize> = (0..servers.len())
+            .filter(|server| self.absent >> server & 1 == 0)
+            .collect();
+        let mut leaders = present
+            .iter()
+            .copied()
+            .filter(|&server| servers[server].role == Role::Leader);
+        let leader = leaders.next().filter(|_| leaders.next().is_none());
+        let known = leader.map(|server| (server, servers[server].term));
+        let is_new = std::mem::replace(&mut self.leader, known) != known;
+        self.leader_since = if is_new { self.checks } else { self.leader_since };
+        let is_steady = !matches!(lab, Some(LabGoal::SteadyLeader)) || self.checks >= self.leader_since + STEADY_CHECKS;
+        let last_index = leader.and_then(|server| servers[server].last_index());
+        self.goal = self.goal.or(last_index).filter(|_| !is_new);
+        // A program that never reports its role shows through its replies that it works.
+        let has_role = |server: &TracedState| !matches!(server.role, Role::Unknown | Role::Follower);
+        let reports_roles = servers.iter().any(has_role) || clients.replies() == 0;
+        self.has_had_leader |= present.iter().any(|&server| servers[server].role == Role::Leader);
+        for &server in &present {
+            self.campaigned |= Group::from(has_role(&servers[server])) << server;
+        }
+        let is_postponed = habits.postponed.is_some()
+            && !self.has_had_leader
+            && self.checks == POSTPONED_TIMEOUTS_MAX
+            && self.is_newest_waiting(servers, &present);
+        let lagging = match (leader, lab) {
+            (Some(leader), Some(goal)) => self.unmet(goal, servers, &present, leader, clients),
+            _ => self.lagging(servers, &present),
+        };
+        let (lagging, lag) = lagging.unzip();
+        let problem = match leader {
+            None if clients.replies() == 0 && !habits.shows_roles() => {
+                Some(localized!("no request gets a reply", "任何请求都得不到回复"))
+            }
+            None if reports_roles && habits.shows_roles() => {
+                Some(localized!("there is no single leader", "没有唯一的 Leader"))
+            }
+            Some(_) if is_new || !is_steady => Some(localized!("the leader keeps changing", "Leader 不断更换")),
+            Some(_) if lab.is_some() => lag,
+            _ => lag.or_else(|| {
+                let is_mute = clients.replies() > 0 && !clients.has_written_since(self.healed_us);
+                is_mute.then(|| localized!("no write gets a reply", "写入都得不到回复"))
+            }),
+        };
+        match (problem, leader) {
+            (None, _) => RecoveryStep::Done,
+            (Some(headline), _) if self.checks >= TIMEOUTS_MAX || is_postponed => RecoveryStep::Stuck(Stuck {
+                has_leader: leader.is_some() && !is_new && is_steady,
+                headline,
+                at_us: self.healed_us + self.checks * self.timeout_us,
+                timeouts: self.checks,
+                is_postponed,
+                shows_roles: habits.shows_roles(),
+                lagging,
+                servers: match habits.shows_roles() {
+                    true => servers.iter().enumerate().map(describe).collect(),
+                    false => vec![localized!(
+                        "The servers' roles are unknown, because their output does not reveal them.",
+                        "从节点的输出里看不出它们的角色。"
+                    )],
+                },
+            }),
+            (_, Some(leader)) if is_new || self.checks.is_multiple_of(CHECKS_PER_RETRY) => {
+                RecoveryStep::SendRequests(leader)
+            }
+            (_, None) if self.checks.is_multiple_of(2) => {
+                RecoveryStep::SendRequests(present[self.checks as usize / 2 % present.len()])
+            }
+            _ => RecoveryStep::Wait,
+        }
+    }
+
+    /// Whether the server with the newest log has been a follower at every check.
+    fn is_newest_waiting(&self, servers: &[TracedState], present: &[usize]) -> bool {
+        let newest = present.iter().max_by_key(|&&server| servers[server].last_entry());
+        newest.is_some_and(|server| self.campaigned >> server & 1 == 0)
+    }
+
+    fn unmet(
+        &self,
+        goal: LabGoal<'_>,
+        servers: &[TracedState],
+        present: &[usize],
+        leader: usize,
+        clients: &Clients,
+    ) -> Option<(usize, String)> {
+        let first = |is_behind: &dyn Fn(usize) -> bool| {
+            let found = present.iter().copied().find(|&it| is_behind(it));
+            found.map(|it| (it, name(it)))
+        };
+        match goal {
+            LabGoal::SteadyLeader => {
+                first(&|server| servers[server].term != servers[leader].term).map(|(it, server)| {
+                    (
+                        it,
+                        localized!("{server} is not in the leader's term", "{server} 的任期与 Leader 不同"),
+                    )
+                })
+            }
+            LabGoal::Applied(applied) => {
+                first(&|server| applied[server] < clients.first_after(self.healed_us)).map(|(it, server)| {
+                    (
+                        it,
+                        localized!("{server} applies no new write", "{server} 没有应用任何新的写入"),
+                    )
+                })
+            }
+        }
+    }
+
+    fn lagging(&self, servers: &[TracedState], present: &[usize]) -> Option<(usize, String)> {
+        let goal = self.goal?;
+        let first = |is_behind: &dyn Fn(&TracedState) -> bool| {
+            present
+                .iter()
+                .copied()
+                .find(|&server| is_behind(&servers[server]))
+                .map(|it| (it, name(it)))
+        };
+        let lacks = first(&|server| server.last_index().is_some_and(|last| last < goal));
+        let uncommitted = first(&|server| server.commit.is_some_and(|commit| commit < goal));
+        let lacks = lacks.map(|(it, server)| {
+            (
+                it,
+                localized!("{server} is still missing entry {goal}", "{server} 仍然缺少条目 {goal}"),
+            )
+        });
+        lacks.or(uncommitted.map(|(it, server)| {
+            (
+                it,
+                localized!(
+                    "{server} has not committed entry {goal}",
+                    "{server} 还没有提交条目 {goal}"
+                ),
+            )
+        }))
+    }
+}
+
+fn describe((index, server): (usize, &TracedState)) -> String {
+    let numbers = [
+        (pick("term", "任期"), server.term),
+        (pick("last index", "最后索引"), server.last_index()),
+        (pick("commit index", "提交位置"), server.commit),
+    ];
+    let numbers = numbers
+        .iter()
+        .filter_map(|(what, number)| Some(localized!(", {what} {}", "，{what} {}", (*number)?)));
+    let numbers: String = numbers.collect();
+    let role = match server.has_shown_role {
+        true => role_name(server.role),
+        false => pick("role unknown", "角色未知"),
+    };
+    format!("{}: {role}{numbers}", name(index))
+}

@@ -1,0 +1,146 @@
+//! Scripts: everything that happens to a cluster from outside. With deterministic servers, a script determines the trace.
+
+use serde::{Deserialize, Serialize};
+
+/// No time in a script is longer than this. Sums of such times cannot overflow.
+const US_MAX: u64 = 1 << 40;
+
+/// A saved script is this type as JSON.
+#[derive(Clone, Debug, PartialEq, Deserialize, Serialize)]
+pub(crate) struct FaultScript {
+    pub(crate) seed: u64,
+    pub(crate) servers: usize,
+    /// A typical election timeout: the measure of all other times.
+    pub(crate) timeout_us: u64,
+    pub(crate) network: NetworkFaults,
+    /// How long a write takes.
+    pub(crate) disk_us: u64,
+    /// In the order of their times.
+    pub(crate) steps: Vec<ScriptStep>,
+    /// When the faults end.
+    pub(crate) end_us: u64,
+    /// Whether everything is healed then, and the cluster must recover.
+    pub(crate) heals: bool,
+    /// Whether the servers with the newest logs, as many as the cluster can spare, are cut off while it recovers.
+    pub(crate) loses_minority: bool,
+    /// Whether a commit that a majority lacks is put to the test: the servers that have the entry are cut off, and no
+    /// further steps follow. Such a commit is rare, and random faults would hardly ever turn it into a lost entry.
+    pub(crate) tests_commits: bool,
+    /// Only for a course's solution.
+    pub(crate) lab: Option<LabConditions>,
+}
+
+#[derive(Clone, Copy, Debug, Default, PartialEq, Deserialize, Serialize)]
+pub(crate) struct LabConditions {
+    pub(crate) has_clients: bool,
+    /// Whether a goroutine that holds no lock is sometimes held up, so that a message can arrive between two locks.
+    pub(crate) stalls: bool,
+    /// After how many entries the service takes a snapshot; 0 for never.
+    pub(crate) snapshot_interval: u64,
+}
+
+#[derive(Clone, Copy, Debug, Default, PartialEq, Deserialize, Serialize)]
+pub(crate) struct NetworkFaults {
+    pub(crate) latency_us: u64,
+    /// The most extra delay per message, which reorders messages.
+    pub(crate) jitter_us: u64,
+    pub(crate) loss_percent: u64,
+    pub(crate) repeat_percent: u64,
+    /// A late message takes up to three election timeouts.
+    pub(crate) late_percent: u64,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Deserialize, Serialize)]
+pub(crate) struct ScriptStep {
+    pub(crate) at_us: u64,
+    pub(crate) target: StepTarget,
+    pub(crate) action: StepAction,
+}
+
+/// A set of servers, one bit for each.
+pub(crate) type Group = u64;
+
+/// The servers that a step affects. A role survives shrinking better than a name does.
+#[derive(Clone, Copy, Debug, PartialEq, Deserialize, Serialize)]
+pub(crate) enum StepTarget {
+    Servers(Group),
+    /// Every server that claims to lead, or these servers if none does.
+    Leaders(Group),
+    /// The next server that does this, at that moment.
+    Next(Trigger),
+}
+
+/// The moments at which a fault does the most harm. A random time would hardly ever hit one.
+#[derive(Clone, Copy, Debug, PartialEq, Deserialize, Serialize)]
+pub(crate) enum Trigger {
+    Elected,
+    /// It grants its vote to another server.
+    Voted,
+    /// A follower's log changes.
+    Appended,
+    /// A leader's commit index rises.
+    Committed,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Deserialize, Serialize)]
+pub(crate) enum StepAction {
+    Write,
+    Read,
+    Crash {
+        down_us: u64,
+    },
+    Pause {
+        us: u64,
+    },
+    /// Delays the messages that they send during the next election timeout.
+    Delay {
+        us: u64,
+    },
+    SlowDisk {
+        write_us: u64,
+    },
+    /// Cuts them off from the others, and restores all other links.
+    Isolate,
+    /// Like `Isolate`, and also sends them a write that they cannot replicate.
+    IsolateWithWrite,
+    /// Cuts the links from them to these servers, in that direction only.
+    Cut(Group),
+    Heal,
+}
+
+impl FaultScript {
+    /// The error says what is wrong with the text.
+    pub(crate) fn read(text: &str) -> Result<FaultScript, String> {
+        let script: FaultScript = serde_json::from_str(text).map_err(|error| error.to_string())?;
+        let duration_us = |step: &ScriptStep| match step.action {
+            StepAction::Crash { down_us: us } | StepAction::Pause { us } | StepAction::Delay { us } => us,
+            StepAction::SlowDisk { write_us } => write_us,
+            _ => 0,
+        };
+        let of_steps = script.steps.iter().flat_map(|step| [step.at_us, duration_us(step)]);
+        let network = script.network;
+        let times = [
+            script.timeout_us,
+            script.end_us,
+            script.disk_us,
+            network.latency_us,
+            network.jitter_us,
+        ];
+        let has_times = script.timeout_us > 0 && network.latency_us > 0 && of_steps.chain(times).all(|us| us <= US_MAX);
+        match has_times && (2..=9).contains(&script.servers) {
+            true => Ok(script),
+            false => Err(raft_trace_check::localized!(
+                "a number is out of range",
+                "有数值超出了范围"
+            )),
+        }
+    }
+
+    pub(crate) fn has_clients(&self) -> bool {
+        self.lab.is_none_or(|lab| lab.has_clients)
+    }
+}
+
+pub(crate) fn members(group: Group, servers: usize) -> impl Iterator<Item = usize> {
+    (0..servers).filter(move |server| group >> server & 1 == 1)
+}

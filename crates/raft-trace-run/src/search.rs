@@ -1,0 +1,373 @@
+//! Plays seeds until one has a finding, and shrinks that.
+
+mod interrupt;
+mod outcome;
+mod story;
+
+use std::collections::BTreeMap;
+use std::ops::Range;
+use std::sync::atomic::AtomicBool;
+use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::thread;
+use std::time::{Duration, Instant};
+
+use self::interrupt::Interrupt;
+pub use self::outcome::{Found, Totals, Warned};
+use crate::cluster::{RunningCluster, Subject};
+use crate::judge::{Judged, judge};
+use crate::lab::Lab;
+use crate::probe::{self, in_seed};
+use crate::script::FaultScript;
+use crate::server::{Error, Server};
+use crate::shrink::{Case, shrink};
+use crate::swarm::{Fault, Swarm};
+use crate::world::play;
+use raft_trace_check::localized;
+
+/// What to try.
+#[derive(Clone, Debug)]
+pub struct Options {
+    /// The seeds to play.
+    pub seeds: Range<u64>,
+    /// The size of the cluster, from 2 to 9; none: each seed chooses 3, 4 or 5.
+    pub servers: Option<usize>,
+    /// The faults to leave out.
+    pub without: Vec<Fault>,
+    /// A typical election timeout, from a millisecond to ten minutes; none: it is measured.
+    pub timeout_us: Option<u64>,
+    /// How many seeds are played at once. The outcome does not depend on it.
+    pub jobs: usize,
+}
+
+impl Default for Options {
+    fn default() -> Options {
+        Options {
+            seeds: 1..1_001,
+            servers: None,
+            without: Vec::new(),
+            timeout_us: None,
+            jobs: 1,
+        }
+    }
+}
+
+/// A search's progress.
+#[derive(Clone, Copy, Debug)]
+pub enum Progress {
+    /// The number of seeds that have passed.
+    Played(u64),
+    /// A seed has a finding.
+    Shrinking {
+        /// The seed that failed.
+        seed: u64,
+        /// How many steps are left of its script.
+        steps: usize,
+    },
+}
+
+/// A search's result.
+#[derive(Clone, Debug)]
+pub enum Outcome {
+    /// No seed has a finding.
+    Passed(Totals),
+    /// The first seed that has one.
+    Found(Found),
+}
+
+/// A search that can report a finding before shrinking it, and can end early. [`Options::search`] creates one.
+#[must_use]
+pub struct Search<'a> {
+    options: &'a Options,
+    subject: Subject<'a>,
+    warn: &'a (dyn Fn(&[Warned], bool) + Sync),
+    progress: &'a (dyn Fn(Progress) + Sync),
+    before_shrinking: &'a (dyn Fn(&Found) + Sync),
+    time_limit: Option<Duration>,
+    interrupt: Interrupt,
+}
+
+/// The state that the jobs share.
+struct SharedState {
+    /// The seeds that no job has taken yet. The range ends at the first seed that failed.
+    seeds: Range<u64>,
+    totals: Totals,
+    failed: Option<Result<Case, Error>>,
+    /// The script with the lowest seed, for each kind of warning.
+    warnings: BTreeMap<String, FaultScript>,
+}
+
+/// Tests the servers that `make` returns. Each is reused for many seeds.
+///
+/// # Errors
+///
+/// If an option is out of range, or the server cannot be tested: it breaks the protocol, hangs, or is not deterministic.
+pub fn search(
+    make: &(dyn Fn() -> Box<dyn Server> + Sync),
+    options: &Options,
+    progress: &(dyn Fn(Progress) + Sync),
+) -> Result<Outcome, Error> {
+    options.search(make).on_progress(progress).run()
+}
+
+impl Options {
+    /// Prepares a search of the servers that `make` returns. By default, it does the same as [`search()`].
+    pub fn search<'a>(&'a self, make: &'a (dyn Fn() -> Box<dyn Server> + Sync)) -> Search<'a> {
+        self.search_subject(Subject::Servers(make))
+    }
+
+    /// Prepares a search of a course's solution.
+    #[doc(hidden)]
+    pub fn search_lab<'a>(&'a self, lab: &'a Lab) -> Search<'a> {
+        self.search_subject(Subject::Lab(lab))
+    }
+
+    fn search_subject<'a>(&'a self, subject: Subject<'a>) -> Search<'a> {
+        Search {
+            options: self,
+            subject,
+            warn: &|_, _| (),
+            progress: &|_| (),
+            before_shrinking: &|_| (),
+            time_limit: None,
+            interrupt: Interrupt::default(),
+        }
+    }
+
+    fn validate(&self) -> Result<(), Error> {
+        if self.servers.is_some_and(|servers| !(2..=9).contains(&servers)) {
+            return Err(Error(localized!(
+                "A cluster must have 2 to 9 servers.",
+                "集群必须有 2 到 9 个节点。"
+            )));
+        }
+        if self.timeout_us.is_some_and(|us| !(1_000..=600_000_000).contains(&us)) {
+            return Err(Error(localized!(
+                "The election timeout must be between one millisecond and ten minutes.",
+                "选举超时必须在 1 毫秒到 10 分钟之间。"
+            )));
+        }
+        Ok(())
+    }
+}
+
+impl<'a> Search<'a> {
+    /// Calls `progress` after each seed that passes, and whenever shrinking succeeds.
+    pub fn on_progress(self, progress: &'a (dyn Fn(Progress) + Sync)) -> Self {
+        Search { progress, ..self }
+    }
+
+    /// Passes a finding to `before_shrinking` first, because shrinking can take half a minute.
+    pub fn before_shrinking(self, before_shrinking: &'a (dyn Fn(&Found) + Sync)) -> Self {
+        Search {
+            before_shrinking,
+            ..self
+        }
+    }
+
+    /// Once all seeds have been played, passes the first harmless mistake of each kind to `warn`, and whether a seed has
+    /// failed.
+    #[doc(hidden)]
+    pub fn on_warnings(self, warn: &'a (dyn Fn(&[Warned], bool) + Sync)) -> Self {
+        Search { warn, ..self }
+    }
+
+    /// Starts no further seed after this much wall-clock time. The first seed is always played, and none is skipped.
+    pub fn time_limit(self, time_limit: Option<Duration>) -> Self {
+        Search { time_limit, ..self }
+    }
+
+    /// Ends the search once `flag` is set. The outcome is then the finding, as far as it has been shrunk, or else the
+    /// seeds that have passed. A call that is waiting for a server still has to return.
+    pub fn interrupted_by(self, flag: Arc<AtomicBool>) -> Self {
+        Search {
+            interrupt: Interrupt::new(flag),
+            ..self
+        }
+    }
+
+    /// Plays the seeds, and shrinks the first one that fails.
+    ///
+    /// # Errors
+    ///
+    /// The same as for [`search()`].
+    pub fn run(&self) -> Result<Outcome, Error> {
+        self.options.validate()?;
+        match self.subject {
+            Subject::Servers(make) => self.run_on(Subject::Servers(&|| self.interrupt.guard(make()))),
+            lab @ Subject::Lab(_) => self.run_on(lab),
+        }
+    }
+
+    fn run_on(&self, subject: Subject<'_>) -> Result<Outcome, Error> {
+        let deadline = self.time_limit.and_then(|limit| Instant::now().checked_add(limit));
+        let mut cluster = RunningCluster::new(subject);
+        let swarm = match self.probe(&mut cluster) {
+            Err(_) if self.interrupt.is_set() => return Ok(Outcome::Passed(Totals::default())),
+            swarm => swarm?,
+        };
+        let shared = Mutex::new(SharedState {
+            seeds: self.options.seeds.clone(),
+            totals: Totals::default(),
+            failed: None,
+            warnings: BTreeMap::new(),
+        });
+        if let Subject::Lab(lab) = subject {
+            self.try_script(lab.first_script(), &mut cluster, &shared);
+        }
+        thread::scope(|scope| {
+            for _ in 1..self.options.jobs {
+                // If the system has no more threads, the others play these seeds.
+                let _ = thread::Builder::new().spawn_scoped(scope, || {
+                    self.work(&swarm, &mut RunningCluster::new(subject), &shared, deadline);
+                });
+            }
+            self.work(&swarm, &mut cluster, &shared, deadline);
+        });
+        let SharedState {
+            seeds,
+            totals,
+            failed,
+            warnings,
+        } = shared.into_inner().unwrap_or_else(PoisonError::into_inner);
+        // Whether a seed after the failing one was played depends on the jobs.
+        let warnings = warnings.iter().filter(|(_, script)| script.seed <= seeds.end);
+        let warnings = warnings.filter_map(|(kind, script)| locate_warning(kind, script, &cluster));
+        (self.warn)(&warnings.collect::<Vec<_>>(), failed.is_some());
+        let Some(case) = failed.transpose()? else {
+            return Ok(Outcome::Passed(totals));
+        };
+        if let Err(error) = confirm(&case, &mut cluster)
+            && !self.interrupt.is_set()
+        {
+            return Err(error);
+        }
+        let (seed, steps) = (case.script.seed, case.script.steps.len());
+        (self.before_shrinking)(&Found::new(&case, steps));
+        let progress = |steps| (self.progress)(Progress::Shrinking { seed, steps });
+        let servers = self.options.servers.unwrap_or(3);
+        let case = shrink(case, servers, &mut cluster, &progress, &|| self.interrupt.is_set());
+        Ok(Outcome::Found(Found::new(&locate(case, &cluster), steps)))
+    }
+
+    /// Measures the election timeout, which scales every script, and checks that the servers are deterministic.
+    fn probe(&self, cluster: &mut RunningCluster<'_>) -> Result<Swarm<'a>, Error> {
+        let options = self.options;
+        let (timeout_us, part) = match self.subject {
+            Subject::Lab(lab) => (lab.timeout_us(), Some(lab.part())),
+            Subject::Servers(_) => (options.timeout_us.map_or_else(|| probe::timeout_us(cluster), Ok)?, None),
+        };
+        let swarm = Swarm {
+            servers: options.servers,
+            timeout_us,
+            without: &options.without,
+            part,
+        };
+        probe::check_determinism(&swarm.draw(options.seeds.start), cluster)?;
+        Ok(swarm)
+    }
+
+    fn work(
+        &self,
+        swarm: &Swarm<'_>,
+        cluster: &mut RunningCluster<'_>,
+        shared: &Mutex<SharedState>,
+        deadline: Option<Instant>,
+    ) {
+        loop {
+            let Some(seed) = lock(shared).seeds.next() else { return };
+            self.try_script(swarm.draw(seed), cluster, shared);
+            if self.interrupt.is_set() || deadline.is_some_and(|deadline| Instant::now() >= deadline) {
+                return;
+            }
+        }
+    }
+
+    fn try_script(&self, script: FaultScript, cluster: &mut RunningCluster<'_>, shared: &Mutex<SharedState>) {
+        let (seed, played) = (script.seed, play(&script, cluster));
+        if self.interrupt.is_set() {
+            // The run was cut short, so it has neither passed nor failed.
+            return;
+        }
+        let judged = judge(&played);
+        let mut shared = lock(shared);
+        let failure = match judged {
+            Ok(Judged {
+                failure: None,
+                warnings,
+            }) => {
+                for warning in warnings {
+                    if shared.warnings.get(&warning.kind).is_none_or(|first| seed < first.seed) {
+                        shared.warnings.insert(warning.kind, script.clone());
+                    }
+                }
+                if self.options.seeds.contains(&seed) {
+                    shared.totals.add(&played);
+                    (self.progress)(Progress::Played(shared.totals.seeds));
+                }
+                return;
+            }
+            Ok(Judged {
+                failure: Some(verdict), ..
+            }) => Ok(Case {
+                script,
+                played,
+                verdict,
+            }),
+            Err(error) => Err(in_seed(seed, &error)),
+        };
+        if seed < shared.seeds.end {
+            (shared.seeds.end, shared.failed) = (seed, Some(failure));
+        }
+    }
+}
+
+fn lock(shared: &Mutex<SharedState>) -> MutexGuard<'_, SharedState> {
+    shared.lock().unwrap_or_else(PoisonError::into_inner)
+}
+
+/// Plays a solution's failure once more, to find the lines of code behind it.
+fn locate(case: Case, cluster: &RunningCluster<'_>) -> Case {
+    if case.script.lab.is_none() {
+        return case;
+    }
+    let played = play(&case.script, &mut cluster.with_journal());
+    match judge(&played).ok().and_then(|judged| judged.failure) {
+        Some(verdict) if (verdict.finding, &verdict.kind) == (case.verdict.finding, &case.verdict.kind) => Case {
+            played,
+            verdict,
+            ..case
+        },
+        // An interrupt has ended the process.
+        _ => case,
+    }
+}
+
+fn locate_warning(kind: &str, script: &FaultScript, cluster: &RunningCluster<'_>) -> Option<Warned> {
+    let played = play(script, &mut cluster.with_journal());
+    let warning = judge(&played).ok()?.warnings.into_iter().find(|it| it.kind == kind)?;
+    Some(Warned {
+        seed: script.seed,
+        summary: warning.summary,
+        text: warning.text,
+        trace: played.trace,
+    })
+}
+
+/// Checks that fresh servers fail in the same way.
+fn confirm(case: &Case, used: &mut RunningCluster<'_>) -> Result<(), Error> {
+    if play(&case.script, &mut used.fresh()).trace == case.played.trace {
+        return Ok(());
+    }
+    if case.script.lab.is_some() {
+        return Err(probe::unrepeatable_solution(case.script.seed));
+    }
+    probe::check_determinism(&case.script, used)?;
+    Err(Error(localized!(
+        "Seed {}: the servers are not deterministic. The following problem occurred once but did not recur with \
+         fresh servers. Does `start` reset all state?\n\
+         {}",
+        "种子 {}：节点的行为不确定。下面的问题出现过一次，换用新启动的节点后却没有重现。`start` 是否重置了全部状态？\n{}",
+        case.script.seed,
+        case.verdict.text
+    )))
+}

@@ -1,0 +1,153 @@
+//! What a search has found or has played, in words.
+
+use std::fmt;
+
+use raft_trace_check::describe::grouped;
+use raft_trace_check::language::pick;
+use raft_trace_check::localized;
+
+use super::story;
+use crate::judge::Finding;
+use crate::script::FaultScript;
+use crate::shrink::Case;
+use crate::world::PlayedRun;
+
+/// What happened in all seeds together. It shows whether they tested anything.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct Totals {
+    /// The seeds that were played.
+    pub seeds: u64,
+    /// Virtual time.
+    pub us: u64,
+    /// Crashes of a server.
+    pub crashes: u64,
+    /// Elections that a server won.
+    pub elections: u64,
+    /// How often a leader's commit index rose.
+    pub commits: u64,
+    /// Replies to clients.
+    pub replies: u64,
+}
+
+/// A finding. It is displayed as a report for a person.
+#[derive(Clone, Debug)]
+pub struct Found {
+    /// The seed that failed.
+    pub seed: u64,
+    /// What is wrong.
+    pub finding: Finding,
+    /// How many faults and requests the script had, and how many are left.
+    pub steps: [usize; 2],
+    /// The trace, for the page and for [`read`](raft_trace_check::read).
+    pub trace: String,
+    /// With all steps, and with those that matter most.
+    report: String,
+    short_report: String,
+    script: FaultScript,
+}
+
+/// A mistake of a course's solution that has done no harm.
+#[derive(Clone, Debug)]
+pub struct Warned {
+    /// The first seed that shows it.
+    pub seed: u64,
+    /// The mistake in one line.
+    pub summary: String,
+    /// The mistake, with its cause and its code.
+    pub text: String,
+    /// The trace of that seed.
+    pub trace: String,
+}
+
+impl Found {
+    pub(crate) fn new(case: &Case, steps_before: usize) -> Found {
+        Found {
+            seed: case.script.seed,
+            finding: case.verdict.finding,
+            steps: [steps_before, case.script.steps.len()],
+            trace: case.verdict.trace(&case.played),
+            script: case.script.clone(),
+            report: story::report(case, usize::MAX),
+            short_report: story::report(case, story::STEPS_MAX),
+        }
+    }
+
+    /// The script as JSON, for `raft-trace lab --replay`.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn script(&self) -> String {
+        serde_json::json!(self.script).to_string() + "\n"
+    }
+
+    /// The faults and requests, and what they have led to.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn story(&self) -> &str {
+        &self.report
+    }
+
+    /// The report without its first sentence, which names the seed.
+    #[must_use]
+    pub fn details(&self) -> String {
+        let [before, after] = self.steps;
+        localized!(
+            "Shrinking took it from {before} steps to {after}; one step can combine a fault and a request.\n\n{}",
+            "已从 {before} 步精简到 {after} 步；一步可以同时包含一次故障和一个请求。\n\n{}",
+            self.short_report
+        )
+    }
+}
+
+impl Totals {
+    pub(super) fn add(&mut self, played: &PlayedRun) {
+        self.seeds += 1;
+        self.us = self.us.saturating_add(played.end_us);
+        self.crashes += played.counts.crashes;
+        self.elections += played.counts.elections;
+        self.commits += played.counts.commits;
+        self.replies += played.clients.replies();
+    }
+}
+
+impl fmt::Display for Totals {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let [seeds, seconds, crashes, elections, commits, replies] = [
+            self.seeds,
+            self.us / 1_000_000,
+            self.crashes,
+            self.elections,
+            self.commits,
+            self.replies,
+        ]
+        .map(grouped);
+        f.write_str(&localized!(
+            "Seeds: {seeds}, virtual seconds: {seconds}, crashes: {crashes}, elections: {elections}, commits: \
+             {commits}, replies: {replies}.",
+            "共 {seeds} 个种子，虚拟时间 {seconds} 秒，宕机 {crashes} 次，选举 {elections} 次，提交 {commits} 次，回复 {replies} 次。"
+        ))?;
+        if self.commits == 0 {
+            f.write_str(pick(
+                "\nNo leader's `commit` ever advanced, so replication was not checked.",
+                "\nLeader 的 `commit` 从未前进，所以没有检查日志复制。",
+            ))?;
+        }
+        if self.replies == 0 {
+            f.write_str(pick(
+                "\nNo client request ever succeeded, so linearizability was not checked.",
+                "\n没有任何客户端请求成功，所以没有检查线性一致性。",
+            ))?;
+        }
+        Ok(())
+    }
+}
+
+impl fmt::Display for Found {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(&localized!(
+            "Seed {} fails. {}",
+            "种子 {} 未通过。{}",
+            self.seed,
+            self.details()
+        ))
+    }
+}

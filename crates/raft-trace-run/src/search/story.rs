@@ -1,0 +1,119 @@
+//! Lays out a failing run: its conditions, the steps that matter, and then the finding.
+
+use std::cmp::Reverse;
+
+use raft_trace_check::language::pick;
+use raft_trace_check::localized;
+
+use crate::judge::timed;
+use crate::lab::{numbering, stricter};
+use crate::script::FaultScript;
+use crate::shrink::Case;
+use crate::world::StoryLine;
+
+/// With more steps than this, a report no longer fits on a screen.
+pub(super) const STEPS_MAX: usize = 10;
+
+pub(super) fn report(case: &Case, steps_max: usize) -> String {
+    let Case {
+        script,
+        played,
+        verdict,
+    } = case;
+    let mut text = describe_conditions(script);
+    if let Some(run) = &played.lab {
+        text += &localized!(". {}", "。{}", numbering(run.is_tinykv));
+    }
+    let shown = most_relevant(&played.story, steps_max, verdict.at_us);
+    text += &format!("\n{}", timed(&shown));
+    if shown.len() < played.story.len() {
+        let left_out = played.story.len() - shown.len();
+        let listing = match played.lab {
+            Some(_) => pick("--replay lists them all", "加上 --replay 可以看到全部步骤"),
+            None => pick("the trace has them all", "事件记录里有全部步骤"),
+        };
+        text += &localized!(
+            "  Not shown: {left_out} of {} steps; {listing}.\n",
+            "  共 {} 步，省略了 {left_out} 步；{listing}。\n",
+            played.story.len()
+        );
+    }
+    if let Some(run) = &played.lab {
+        text += &stricter::remark(script, run.is_tinykv);
+    }
+    format!("{text}{}\n{}\n", verdict.asides, verdict.text)
+}
+
+/// Keeps the faults that come last before the failure. Requests only fill the logs, so they take what room is left.
+fn most_relevant(story: &[StoryLine], count: usize, failed_us: u64) -> Vec<(u64, String)> {
+    let mut slots: Vec<usize> = (0..story.len()).collect();
+    slots.sort_by_key(|&slot| (story[slot].at_us > failed_us, story[slot].is_request, Reverse(slot)));
+    slots.truncate(count);
+    slots.sort_unstable();
+    slots
+        .iter()
+        .map(|&slot| (story[slot].at_us, story[slot].what.clone()))
+        .collect()
+}
+
+/// The size of the cluster, and the faults that last for the whole script.
+fn describe_conditions(script: &FaultScript) -> String {
+    let network = script.network;
+    let share = |percent: u64, fate: &str| {
+        (
+            percent,
+            localized!("{percent}% of messages {fate}", "{percent}% 的消息{fate}"),
+        )
+    };
+    let disk_ms = script.disk_us.div_ceil(1_000);
+    let lab = script.lab.unwrap_or_default();
+    let facts = [
+        share(network.loss_percent, pick("are lost", "丢失")),
+        share(network.repeat_percent, pick("arrive twice", "重复送达")),
+        share(network.late_percent, pick("are late", "迟到")),
+        (
+            network.jitter_us,
+            localized!("messages can be reordered", "消息可能乱序"),
+        ),
+        (
+            script.disk_us,
+            localized!("saving takes {disk_ms} ms", "写盘耗时 {disk_ms} ms"),
+        ),
+        (
+            u64::from(lab.stalls),
+            localized!("goroutines can be held up for 20 ms", "goroutine 可能被延迟最多 20 ms"),
+        ),
+        (
+            lab.snapshot_interval,
+            localized!(
+                "a snapshot every {} entries",
+                "每 {} 个条目生成一次快照",
+                lab.snapshot_interval
+            ),
+        ),
+    ];
+    let facts = facts.iter().filter(|(amount, _)| *amount > 0);
+    localized!("{} servers", "{} 个节点", script.servers)
+        + &facts
+            .map(|(_, fact)| localized!("; {fact}", "；{fact}"))
+            .collect::<String>()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_long_story_keeps_its_last_faults_in_order() {
+        let line = |at_us| StoryLine {
+            at_us,
+            what: String::new(),
+            is_request: at_us % 2 == 1,
+        };
+        let story: Vec<StoryLine> = (0..8).map(line).collect();
+        let times = |count| -> Vec<u64> { most_relevant(&story, count, 5).iter().map(|it| it.0).collect() };
+        assert_eq!(times(2), [2, 4]);
+        assert_eq!(times(4), [0, 2, 4, 5]);
+        assert_eq!(times(9).len(), 8);
+    }
+}

@@ -1,0 +1,163 @@
+//! Finds a shorter script with the same finding: delta debugging (Zeller and Hildebrandt, 2002).
+
+use std::time::{Duration, Instant};
+
+use crate::cluster::RunningCluster;
+use crate::judge::{Finding, Judged, Judgement, judge};
+use crate::script::FaultScript;
+use crate::world::{PlayedRun, play};
+
+const PLAYS_MAX: u32 = 600;
+/// For slow programs. Only this makes the result depend on the machine; the finding itself never does.
+const TIME_MAX: Duration = Duration::from_secs(30);
+/// A course's solution has a predictable speed, so its limit is a number of calls, which is the same on every machine.
+const LAB_WORK_MAX: u64 = 200_000;
+
+/// A script with a finding.
+pub(crate) struct Case {
+    pub(crate) script: FaultScript,
+    pub(crate) played: PlayedRun,
+    pub(crate) verdict: Judgement,
+}
+
+enum Limit {
+    Time(Instant),
+    Work(u64),
+}
+
+struct Shrinker<'a, 'b> {
+    best: Case,
+    cluster: &'a mut RunningCluster<'b>,
+    plays: u32,
+    limit: Limit,
+    is_interrupted: &'a dyn Fn() -> bool,
+    /// Receives the number of steps that are left.
+    progress: &'a dyn Fn(usize),
+}
+
+/// `servers` is the smallest cluster size to try.
+pub(crate) fn shrink(
+    case: Case,
+    servers: usize,
+    cluster: &mut RunningCluster<'_>,
+    progress: &dyn Fn(usize),
+    is_interrupted: &dyn Fn() -> bool,
+) -> Case {
+    let limit = match case.script.lab {
+        Some(_) => Limit::Work(cluster.work + LAB_WORK_MAX),
+        None => Limit::Time(Instant::now() + TIME_MAX),
+    };
+    let mut shrinker = Shrinker {
+        best: case,
+        cluster,
+        plays: 0,
+        limit,
+        is_interrupted,
+        progress,
+    };
+    shrinker.cut_end();
+    while shrinker.attempt(|script| script.servers = servers) | shrinker.simplify() | shrinker.remove_steps() {}
+    shrinker.best
+}
+
+impl Shrinker<'_, '_> {
+    /// Returns whether anything is simpler now.
+    fn simplify(&mut self) -> bool {
+        let changes: [fn(&mut FaultScript); 9] = [
+            |script| script.lab.iter_mut().for_each(|lab| lab.snapshot_interval = 0),
+            |script| script.lab.iter_mut().for_each(|lab| lab.stalls = false),
+            |script| script.loses_minority = false,
+            |script| script.network.loss_percent = 0,
+            |script| script.network.repeat_percent = 0,
+            |script| script.network.late_percent = 0,
+            |script| script.network.jitter_us = 0,
+            |script| script.disk_us = 0,
+            |script| {
+                let last_us = script.steps.last().map_or(0, |step| step.at_us);
+                if script.heals {
+                    script.end_us = script.end_us.min(last_us + script.timeout_us);
+                }
+            },
+        ];
+        changes.into_iter().filter(|change| self.attempt(change)).count() > 0
+    }
+
+    /// Returns whether there are fewer steps now.
+    fn remove_steps(&mut self) -> bool {
+        let before = self.best.script.steps.len();
+        let mut size = before;
+        while size > 0 {
+            // From the end, because the history before a removed step stays the same.
+            let mut end = self.best.script.steps.len();
+            while end > 0 {
+                let start = end.saturating_sub(size);
+                self.attempt(|script| _ = script.steps.drain(start..end));
+                end = start.min(self.best.script.steps.len());
+            }
+            size /= 2;
+        }
+        self.best.script.steps.len() < before
+    }
+
+    fn attempt(&mut self, change: impl FnOnce(&mut FaultScript)) -> bool {
+        let mut script = self.best.script.clone();
+        change(&mut script);
+        if script == self.best.script || self.is_exhausted() {
+            return false;
+        }
+        // The finding may come a little later now.
+        if !script.heals {
+            script.end_us += 2 * script.timeout_us;
+        }
+        let is_better = self.adopt(script);
+        if is_better {
+            self.cut_end();
+        }
+        is_better
+    }
+
+    fn is_exhausted(&self) -> bool {
+        let is_over_limit = match self.limit {
+            Limit::Time(deadline) => Instant::now() > deadline,
+            Limit::Work(work) => self.cluster.work > work,
+        };
+        is_over_limit || self.plays >= PLAYS_MAX || (self.is_interrupted)()
+    }
+
+    /// Ends the script at its finding.
+    fn cut_end(&mut self) {
+        let Case { script, verdict, .. } = &self.best;
+        if verdict.at_us < script.end_us && !matches!(verdict.finding, Finding::NoLeader | Finding::NoProgress) {
+            let mut script = FaultScript {
+                end_us: verdict.at_us + 1,
+                heals: false,
+                ..script.clone()
+            };
+            script.steps.retain(|step| step.at_us <= verdict.at_us);
+            self.adopt(script);
+        }
+        (self.progress)(self.best.script.steps.len());
+    }
+
+    /// Plays a script, and keeps it if it has the same finding.
+    fn adopt(&mut self, script: FaultScript) -> bool {
+        self.plays += 1;
+        let played = play(&script, self.cluster);
+        let best = &self.best.verdict;
+        match judge(&played) {
+            // A process that was killed because of an interrupt has not failed.
+            _ if (self.is_interrupted)() => false,
+            Ok(Judged {
+                failure: Some(verdict), ..
+            }) if (verdict.finding, &verdict.kind) == (best.finding, &best.kind) => {
+                self.best = Case {
+                    script,
+                    played,
+                    verdict,
+                };
+                true
+            }
+            _ => false,
+        }
+    }
+}

@@ -1,0 +1,133 @@
+//! Finds the request and the reply that keep repeating in a cluster that makes no progress.
+
+use std::collections::BTreeMap;
+
+use raft_trace_check::describe::grouped;
+use raft_trace_check::language::pick;
+use raft_trace_check::{Flight, History, Message, MessageKind, ServerId, localized};
+
+use super::REPEATS_MIN;
+use crate::judge::timed;
+
+/// The last of several requests that are alike, and its reply.
+pub(crate) struct Exchange {
+    pub(crate) request: Flight,
+    pub(crate) reply: Option<Flight>,
+    count: usize,
+}
+
+impl Exchange {
+    /// Looks at what has happened since `from_us`. It prefers an exchange with the `suspect`, and then a refusal.
+    pub(crate) fn find(history: &History, from_us: u64, suspect: Option<ServerId>) -> Option<Exchange> {
+        let start = history.position_at(from_us) as u32;
+        let recent = || history.messages().iter().filter(|it| it.sent >= Some(start));
+        // Each list is in the order in which its replies were sent.
+        let mut replies: BTreeMap<_, Vec<&Flight>> = BTreeMap::new();
+        for reply in recent().filter(|it| is_reply(it.message.kind)) {
+            replies
+                .entry((reply.message.to, reply.message.from))
+                .or_default()
+                .push(reply);
+        }
+        let mut exchanges = BTreeMap::new();
+        for &request in recent().filter(|it| it.arrived && is_request(it.message.kind)) {
+            let Message {
+                from, to, kind, index, ..
+            } = request.message;
+            let replies = replies.get(&(from, to)).map_or(&[][..], Vec::as_slice);
+            let reply = replies.get(replies.partition_point(|it| it.sent < Some(request.ended)));
+            let reply = reply
+                .filter(|it| reply_kind(kind) == Some(it.message.kind))
+                .map(|it| **it);
+            let key = (from, to, kind as u8, index, reply.map(|it| it.message.accepts));
+            let count = exchanges.get(&key).map_or(0, |it: &Exchange| it.count) + 1;
+            exchanges.insert(key, Exchange { request, reply, count });
+        }
+        // An exchange that has stopped is not what holds the cluster up.
+        let end_us = history.events().last()?.at_us;
+        let goes_on = |it: &Exchange| {
+            history.events()[it.request.ended as usize].at_us >= end_us - end_us.saturating_sub(from_us) / 4
+        };
+        let repeated = exchanges
+            .into_values()
+            .filter(|it| it.count >= REPEATS_MIN && goes_on(it));
+        repeated.max_by_key(|it| {
+            let has_suspect = [it.request.message.from, it.request.message.to].contains(&suspect);
+            (has_suspect, it.is_refused(), it.count)
+        })
+    }
+
+    pub(crate) fn is_refused(&self) -> bool {
+        self.reply.is_some_and(|it| it.message.accepts == Some(false))
+    }
+
+    /// A heading and one line for each message.
+    pub(crate) fn describe(&self, history: &History) -> String {
+        let line = |flight: &Flight| {
+            let name = |id: Option<ServerId>| id.map_or("?", |id| history.name(id));
+            let (from, to) = (name(flight.message.from), name(flight.message.to));
+            let at_us = history.events()[flight.sent.unwrap_or(flight.ended) as usize].at_us;
+            (at_us, format!("{from} → {to}  {}", content(&flight.message)))
+        };
+        let lines: Vec<_> = [Some(self.request), self.reply].iter().flatten().map(line).collect();
+        let count = grouped(self.count as u64);
+        let heading = match self.reply {
+            Some(_) => localized!(
+                "  This exchange has happened {count} times since the faults ended:",
+                "  故障结束后，下面这一问一答重复了 {count} 次："
+            ),
+            None => localized!(
+                "  This request has gone unanswered {count} times since the faults ended:",
+                "  故障结束后，下面这个请求发了 {count} 次，都没有得到回复："
+            ),
+        };
+        format!("{heading}\n{}", timed(&lines))
+    }
+}
+
+fn reply_kind(request: MessageKind) -> Option<MessageKind> {
+    match request {
+        MessageKind::PreVote => Some(MessageKind::PreVoteReply),
+        MessageKind::RequestVote => Some(MessageKind::RequestVoteReply),
+        MessageKind::AppendEntries => Some(MessageKind::AppendEntriesReply),
+        MessageKind::InstallSnapshot => Some(MessageKind::InstallSnapshotReply),
+        _ => None,
+    }
+}
+
+fn is_request(kind: MessageKind) -> bool {
+    reply_kind(kind).is_some()
+}
+
+fn is_reply(kind: MessageKind) -> bool {
+    !is_request(kind) && !matches!(kind, MessageKind::TimeoutNow | MessageKind::Other)
+}
+
+/// The fields that the trace has, by their names in the paper.
+fn content(message: &Message) -> String {
+    let [index, index_term] = match message.kind {
+        MessageKind::AppendEntries => ["prevLogIndex", "prevLogTerm"],
+        MessageKind::InstallSnapshot => ["lastIncludedIndex", "lastIncludedTerm"],
+        MessageKind::PreVote | MessageKind::RequestVote => ["lastLogIndex", "lastLogTerm"],
+        _ => {
+            let verdict = match message.accepts {
+                Some(true) => pick("accepts", "接受"),
+                Some(false) => pick("refuses", "拒绝"),
+                None => pick("replies", "回复"),
+            };
+            return verdict.to_owned() + &message.term.map_or(String::new(), |term| format!(" term={term}"));
+        }
+    };
+    let entries = (message.kind == MessageKind::AppendEntries).then_some(message.entries.into());
+    let fields = [
+        ("term", message.term),
+        (index, message.index),
+        (index_term, message.index_term),
+        ("entries", entries),
+        ("leaderCommit", message.commit),
+    ];
+    let fields = fields
+        .iter()
+        .filter_map(|(name, value)| Some(format!(" {name}={}", (*value)?)));
+    format!("{:?}{}", message.kind, fields.collect::<String>())
+}

@@ -1,0 +1,210 @@
+//! Evidence from what the last leader or a candidate keeps sending, and from the replies that it keeps getting.
+
+use std::collections::BTreeMap;
+
+use raft_trace_check::language::Phrase;
+use raft_trace_check::{Flight, History, MessageKind, Role, ServerId, State, localized};
+
+use super::{Evidence, REJECTS_FIRST, REPEATS_MIN};
+
+const SAME_TERM: Phrase = Phrase(
+    "a candidate that tries again does not increase its term",
+    "Candidate 再次参选时没有增加任期",
+);
+const WRONG_PREVIOUS_TERM: Phrase = Phrase(
+    "a leader's prevLogTerm is not the term of its entry at prevLogIndex",
+    "Leader 发送的 prevLogTerm 不是 prevLogIndex 处条目的任期",
+);
+pub(super) const NOT_COMMITTED: Phrase = Phrase(
+    "a leader does not commit an entry from its own term once a majority, itself included, has it",
+    "包括 Leader 在内的多数节点已有本任期的条目，Leader 却没有提交",
+);
+pub(super) const NOT_RANDOM: Phrase = Phrase(
+    "election timeouts are not randomized, so the candidates split the vote in every term",
+    "选举超时没有随机化，每个任期的选票都被几个 Candidate 瓜分",
+);
+pub(super) const NOT_ADOPTED: Phrase = Phrase(
+    "a follower does not adopt the leader's commit index",
+    "Follower 没有跟进 Leader 的提交位置",
+);
+
+/// A candidate whose term has not changed for many timeouts keeps asking the same server for its vote.
+pub(crate) fn stuck_candidate(history: &History, healed_us: u64) -> Option<Evidence> {
+    let state = history.state(history.events().len());
+    let at_heal = history.state(history.position_at(healed_us));
+    ids(history).find_map(|id| {
+        let (server, voter) = (state.server(id), ids(history).find(|&other| other != id)?);
+        let requests = delivered(history, &state, MessageKind::RequestVote, [id, voter]);
+        let event = requests.last()?.sent? as usize;
+        let has_stayed = server.role == Role::Candidate && server.term? <= at_heal.server(id).term? + 1;
+        (has_stayed && requests.len() >= REPEATS_MIN).then(|| Evidence {
+            event,
+            what: localized!(
+                "{} has asked for votes {} times in the same term",
+                "{} 在同一个任期里请求了 {} 次投票",
+                history.name(id),
+                requests.len()
+            ),
+            causes: vec![SAME_TERM],
+        })
+    })
+}
+
+/// In almost every term since the faults ended, several servers ask for votes at nearly the same time, and nobody wins.
+pub(crate) fn lockstep(history: &History, healed_us: u64, timeout_us: u64) -> Option<Evidence> {
+    let mut terms: BTreeMap<u64, BTreeMap<ServerId, u32>> = BTreeMap::new();
+    let healed = history.position_at(healed_us);
+    for flight in history.messages().iter().filter(|it| it.sent >= Some(healed as u32)) {
+        match (
+            flight.message.kind,
+            flight.message.term,
+            flight.message.from,
+            flight.sent,
+        ) {
+            (MessageKind::RequestVote, Some(term), Some(from), Some(sent)) => {
+                terms.entry(term).or_default().entry(from).or_insert(sent);
+            }
+            (MessageKind::AppendEntries, Some(term), ..) if terms.contains_key(&term) => return None,
+            _ => (),
+        }
+    }
+    let is_tie = |candidates: &&BTreeMap<ServerId, u32>| {
+        let times = candidates.values().map(|&event| history.events()[event as usize].at_us);
+        let spread_us = times.clone().max().unwrap_or(0) - times.min().unwrap_or(0);
+        candidates.len() > 1 && spread_us <= timeout_us / 10
+    };
+    let ties: Vec<_> = terms.values().filter(is_tie).collect();
+    let last = ties
+        .last()
+        .filter(|_| ties.len() >= REPEATS_MIN && ties.len() * 10 >= terms.len() * 9)?;
+    Some(Evidence {
+        event: *last.values().max()? as usize,
+        what: localized!(
+            "{} servers campaigned at the same moment, as in {} earlier terms",
+            "{} 个节点同时参选，此前已有 {} 个任期如此",
+            last.len(),
+            ties.len() - 1
+        ),
+        causes: vec![NOT_RANDOM],
+    })
+}
+
+/// Why a leader whose messages arrive still makes no progress.
+pub(super) fn stuck_leader(history: &History, state: &State, leader: ServerId) -> Option<Evidence> {
+    let followers = || ids(history).filter(|&id| id != leader);
+    followers()
+        .find_map(|follower| wrong_previous_term(history, state, [leader, follower]))
+        .or_else(|| followers().find_map(|follower| not_adopted(history, state, [leader, follower])))
+        .or_else(|| not_committed(history, state, leader))
+}
+
+fn wrong_previous_term(history: &History, state: &State, pair: [ServerId; 2]) -> Option<Evidence> {
+    let requests = delivered(history, state, MessageKind::AppendEntries, pair);
+    let last = repeated(&requests)?;
+    let (index, claimed) = (last.message.index?, last.message.index_term?);
+    let actual = match index {
+        0 => 0,
+        _ => history.entry(state.server(pair[0]).log.get(index)?).term?,
+    };
+    let is_rejected = replies(history, state, pair).last()?.message.accepts == Some(false);
+    (is_rejected && claimed != actual).then_some(Evidence {
+        event: last.sent? as usize,
+        what: localized!(
+            "{} claims term {claimed} for index {index}, where its log has term {actual}",
+            "{} 声称索引 {index} 的任期是 {claimed}，而它的日志里是 {actual}",
+            history.name(pair[0])
+        ),
+        causes: match index {
+            // Programs differ in the term that they give to an empty log.
+            0 => vec![WRONG_PREVIOUS_TERM, REJECTS_FIRST],
+            _ => vec![WRONG_PREVIOUS_TERM],
+        },
+    })
+}
+
+fn not_adopted(history: &History, state: &State, pair: [ServerId; 2]) -> Option<Evidence> {
+    let requests = delivered(history, state, MessageKind::AppendEntries, pair);
+    let (old, own) = (requests.iter().rev().nth(REPEATS_MIN)?, state.server(pair[1]).commit?);
+    let confirmed = old.message.index? + u64::from(old.message.entries);
+    let (told, replies) = (old.message.commit?.min(confirmed), replies(history, state, pair));
+    let is_accepted = replies
+        .iter()
+        .rev()
+        .take(2 * REPEATS_MIN)
+        .all(|it| it.message.accepts == Some(true));
+    (told > own && is_accepted && !replies.is_empty()).then(|| Evidence {
+        event: old.ended as usize,
+        what: localized!(
+            "{} was told that entry {told} is committed, but stayed at {own}",
+            "{} 已得知条目 {told} 已提交，提交位置却停在 {own}",
+            history.name(pair[1])
+        ),
+        causes: vec![NOT_ADOPTED],
+    })
+}
+
+fn not_committed(history: &History, state: &State, leader: ServerId) -> Option<Evidence> {
+    let server = state.server(leader);
+    // The leader has had time to act on these replies.
+    let acknowledged = |follower| {
+        let reply = *replies(history, state, [leader, follower])
+            .iter()
+            .rev()
+            .nth(REPEATS_MIN)?;
+        Some((
+            reply.message.index.filter(|_| reply.message.accepts == Some(true))?,
+            reply.ended,
+        ))
+    };
+    let mut indexes: Vec<(u64, u32)> = ids(history)
+        .filter(|&id| id != leader)
+        .filter_map(acknowledged)
+        .collect();
+    indexes.sort_unstable();
+    let &(index, event) = indexes
+        .iter()
+        .rev()
+        .nth((history.servers().len() / 2).checked_sub(1)?)?;
+    let is_own = history.entry(server.log.get(index)?).term == server.term;
+    (is_own && index > server.commit?).then(|| Evidence {
+        event: event as usize,
+        what: localized!(
+            "a majority has acknowledged entry {index}, but {} does not commit it",
+            "多数节点已确认条目 {index}，{} 却没有提交它",
+            history.name(leader)
+        ),
+        causes: vec![NOT_COMMITTED],
+    })
+}
+
+fn ids(history: &History) -> impl Iterator<Item = ServerId> + use<> {
+    (0..history.servers().len()).map(|slot| ServerId(slot as u16))
+}
+
+/// The messages that have arrived from the sender's last term.
+fn delivered<'a>(history: &'a History, state: &State, kind: MessageKind, [from, to]: [ServerId; 2]) -> Vec<&'a Flight> {
+    let wanted = (kind, Some(from), Some(to), state.server(from).term);
+    let is_wanted = |it: &&Flight| (it.message.kind, it.message.from, it.message.to, it.message.term) == wanted;
+    history
+        .messages()
+        .iter()
+        .filter(|it| it.arrived)
+        .filter(is_wanted)
+        .collect()
+}
+
+fn replies<'a>(history: &'a History, state: &State, [leader, follower]: [ServerId; 2]) -> Vec<&'a Flight> {
+    let mut replies = delivered(history, state, MessageKind::AppendEntriesReply, [follower, leader]);
+    replies.retain(|it| it.message.term == state.server(leader).term);
+    replies
+}
+
+/// The last request, if several in a row have had its index.
+fn repeated<'a>(requests: &[&'a Flight]) -> Option<&'a Flight> {
+    let last = *requests.last()?;
+    let same = requests
+        .iter()
+        .rev()
+        .take_while(|it| it.message.index == last.message.index);
+    (same.count() >= REPEATS_MIN).then_some(last)
+}

@@ -1,0 +1,233 @@
+//! Plays a script: virtual time, and the order of events. The parts below run the servers, the network and the faults.
+
+mod faults;
+mod hosts;
+mod lab;
+mod network;
+
+use std::collections::BTreeMap;
+
+use hosts::ServerHost;
+use lab::WriteSeries;
+use network::Packet;
+use raft_core::Random;
+use raft_trace_check::language::Phrase;
+
+use crate::clients::Clients;
+use crate::cluster::RunningCluster;
+use crate::lab::protocol::LabRun;
+use crate::recorder::Recorder;
+use crate::recovery::{Recovery, RecoveryStep, Stuck};
+use crate::script::{FaultScript, Group, NetworkFaults, StepAction, Trigger};
+use crate::server::Error;
+
+/// The result of playing a script.
+pub(crate) struct PlayedRun {
+    pub(crate) trace: String,
+    pub(crate) end_us: u64,
+    /// Why it ended early or badly.
+    pub(crate) halt: Option<Halt>,
+    pub(crate) clients: Clients,
+    pub(crate) story: Vec<StoryLine>,
+    pub(crate) counts: Counts,
+    pub(crate) habits: Habits,
+    /// When the faults ended, and a typical election timeout.
+    pub(crate) healed_us: u64,
+    pub(crate) timeout_us: u64,
+    pub(crate) lab: Option<LabRun>,
+}
+
+/// A fault or a request that took effect, in words.
+pub(crate) struct StoryLine {
+    pub(crate) at_us: u64,
+    pub(crate) what: String,
+    pub(crate) is_request: bool,
+}
+
+/// What the servers' answers reveal, but the trace does not.
+#[derive(Clone, Copy, Debug, Default)]
+pub(crate) struct Habits {
+    pub(crate) has_saved: bool,
+    /// The time and server at which refusing a vote first postponed an election timer.
+    pub(crate) postponed: Option<(u64, usize)>,
+    has_shown_role: bool,
+    has_shown_leader: bool,
+    /// A Maelstrom node's role is inferred from its messages, and any that we cannot read may be a leader's.
+    has_unreadable_messages: bool,
+}
+
+impl Habits {
+    pub(crate) fn shows_roles(self) -> bool {
+        self.has_shown_leader || self.has_shown_role && !self.has_unreadable_messages
+    }
+}
+
+#[derive(Clone, Copy, Debug, Default)]
+pub(crate) struct Counts {
+    pub(crate) messages: u64,
+    pub(crate) crashes: u64,
+    pub(crate) elections: u64,
+    pub(crate) commits: u64,
+}
+
+pub(crate) enum Halt {
+    /// A server exited with this output.
+    Stopped(usize, String),
+    /// A server sends messages endlessly, perhaps for a known reason.
+    Flood(usize, String, Option<Phrase>),
+    Stuck(Stuck),
+    /// A course's solution has done something that [`PlayedRun::lab`] describes.
+    Harm,
+    Unusable(Error),
+}
+
+enum ScheduledEvent {
+    ScriptStep(usize),
+    /// The action of a step that waited for this server.
+    TriggeredFault(usize, StepAction),
+    /// These servers are the only ones that have a committed entry.
+    TestCommit(Group),
+    Arrive(Packet),
+    /// The server's alarm is due, or its pause is over.
+    Wake(usize),
+    /// The number is the server's crash count when the event was scheduled: a later crash makes the event obsolete.
+    Saved(usize, u64),
+    Start(usize, u64),
+    Heal,
+    CheckRecovery,
+}
+
+struct VirtualWorld<'a, 'b> {
+    script: &'a FaultScript,
+    cluster: &'a mut RunningCluster<'b>,
+    now_us: u64,
+    /// By time, and then in the order in which they were scheduled.
+    queue: BTreeMap<(u64, u64), ScheduledEvent>,
+    scheduled: u64,
+    hosts: Vec<ServerHost>,
+    network: NetworkFaults,
+    /// For each server, those that its messages do not reach.
+    cut: Vec<Group>,
+    in_flight: u64,
+    /// The steps that wait for a server to do something, oldest first.
+    waiting: Vec<(Trigger, StepAction)>,
+    recorder: Recorder,
+    clients: Clients,
+    story: Vec<StoryLine>,
+    counts: Counts,
+    habits: Habits,
+    /// Whether the script's remaining steps are skipped, because a commit is being tested.
+    is_testing_commit: bool,
+    /// For a course's solution: the latest writes to one server, which share a line of the story.
+    write_series: Option<WriteSeries>,
+    /// The number of messages at which the servers count as flooding the network.
+    messages_max: u64,
+}
+
+pub(crate) fn play(script: &FaultScript, cluster: &mut RunningCluster<'_>) -> PlayedRun {
+    cluster.begin_run(script);
+    let mut world = VirtualWorld {
+        script,
+        cluster,
+        now_us: 0,
+        queue: BTreeMap::new(),
+        scheduled: 0,
+        hosts: (0..script.servers).map(|_| ServerHost::new(script)).collect(),
+        network: script.network,
+        cut: vec![0; script.servers],
+        in_flight: 0,
+        waiting: Vec::new(),
+        recorder: Recorder::new(script.seed, script.servers),
+        clients: Clients::default(),
+        story: Vec::new(),
+        counts: Counts::default(),
+        habits: Habits::default(),
+        is_testing_commit: false,
+        write_series: None,
+        messages_max: network::messages_max(script),
+    };
+    let halt = world.run().err();
+    let lab = world.cluster.end_run(world.now_us);
+    PlayedRun {
+        trace: match &lab {
+            Some(lab) => lab.finish_trace(world.recorder.text),
+            None => world.recorder.text,
+        },
+        end_us: world.now_us,
+        halt,
+        clients: world.clients,
+        story: world.story,
+        counts: world.counts,
+        habits: world.habits,
+        healed_us: script.end_us,
+        timeout_us: script.timeout_us,
+        lab,
+    }
+}
+
+impl VirtualWorld<'_, '_> {
+    fn run(&mut self) -> Result<(), Halt> {
+        for server in 0..self.script.servers {
+            self.schedule(0, ScheduledEvent::Start(server, 0));
+        }
+        for (index, step) in self.script.steps.iter().enumerate() {
+            self.schedule(step.at_us, ScheduledEvent::ScriptStep(index));
+        }
+        self.schedule(self.script.end_us, ScheduledEvent::Heal);
+        let mut recovery = Recovery::new(self.script.end_us, self.script.timeout_us);
+        loop {
+            self.run_timers()?;
+            let Some(((at_us, _), event)) = self.queue.pop_first() else {
+                break;
+            };
+            self.now_us = at_us;
+            match event {
+                ScheduledEvent::ScriptStep(_) | ScheduledEvent::TriggeredFault(..) if self.is_testing_commit => (),
+                ScheduledEvent::TestCommit(holders) => self.act(holders, StepAction::Isolate)?,
+                ScheduledEvent::ScriptStep(index) => self.step(self.script.steps[index])?,
+                ScheduledEvent::TriggeredFault(server, action) => self.act(1 << server, action)?,
+                ScheduledEvent::Arrive(packet) => self.arrive(packet)?,
+                ScheduledEvent::Wake(server) => self.work(server)?,
+                ScheduledEvent::Saved(server, crashes) if crashes == self.hosts[server].crashes => {
+                    self.saved(server)?;
+                }
+                ScheduledEvent::Start(server, crashes) if crashes == self.hosts[server].crashes => {
+                    self.start(server)?;
+                }
+                ScheduledEvent::Saved(..) | ScheduledEvent::Start(..) => (),
+                ScheduledEvent::Heal if !self.script.heals => break,
+                ScheduledEvent::Heal => {
+                    self.renew_message_limit();
+                    recovery.absent = self.heal()?;
+                    self.schedule(self.script.timeout_us, ScheduledEvent::CheckRecovery);
+                }
+                ScheduledEvent::CheckRecovery => {
+                    match recovery.check(&self.admitted_states(), &self.clients, self.habits, self.lab_goal()) {
+                        RecoveryStep::Done => break,
+                        RecoveryStep::Stuck(stuck) => return Err(Halt::Stuck(stuck)),
+                        RecoveryStep::SendRequests(server) if self.script.has_clients() => {
+                            // A course's Raft has no reads.
+                            self.request(server, self.script.lab.is_some())?;
+                            self.request(server, true)?;
+                        }
+                        RecoveryStep::SendRequests(_) | RecoveryStep::Wait => (),
+                    }
+                    self.schedule(self.script.timeout_us, ScheduledEvent::CheckRecovery);
+                }
+            }
+        }
+        Ok(())
+    }
+
+    fn schedule(&mut self, after_us: u64, event: ScheduledEvent) {
+        self.scheduled += 1;
+        self.queue.insert((self.now_us + after_us, self.scheduled), event);
+    }
+
+    /// Random numbers for one thing that happens. They do not depend on what happens elsewhere, so most of a history
+    /// stays the same when a step is removed.
+    fn rng_for(&self, key: [u64; 3]) -> Random {
+        let mix = |seed: u64, number: u64| Random::new(seed).next_u64() ^ number;
+        Random::new(key.into_iter().fold(self.script.seed, mix))
+    }
+}

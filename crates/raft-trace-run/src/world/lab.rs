@@ -1,0 +1,98 @@
+//! What is different when the servers are a course's solution: they keep their own timers, and a lost message makes a
+//! call fail.
+
+use std::borrow::Cow;
+
+use raft_trace_check::{Role, localized};
+use serde_json::Value;
+
+use super::hosts::HostTask;
+use super::{Halt, VirtualWorld};
+use crate::recorder::TracedState;
+use crate::recovery::LabGoal;
+use crate::script::members;
+use crate::server::{Input, name};
+
+/// The course's network takes up to this long to fail a call to a server that cannot be reached.
+const FAILURE_US_MAX: u64 = 7_000_000;
+
+#[derive(Clone, Copy)]
+pub(super) struct WriteSeries {
+    server: usize,
+    first_id: u64,
+    /// Its line in the story.
+    slot: usize,
+}
+
+impl VirtualWorld<'_, '_> {
+    /// Lets the servers act by themselves until the next scheduled event.
+    pub(super) fn run_timers(&mut self) -> Result<(), Halt> {
+        loop {
+            let until_us = self
+                .queue
+                .first_key_value()
+                .map_or(self.now_us, |(&(at_us, _), _)| at_us);
+            let running =
+                self.servers_where(|it| self.hosts[it].is_up && self.now_us >= self.hosts[it].paused_until_us);
+            let Some(lab) = &mut self.cluster.lab else {
+                return Ok(());
+            };
+            if lab.run.has_harm() {
+                return Err(Halt::Harm);
+            }
+            let Some((at_us, server)) = lab.wait(self.now_us, until_us, running) else {
+                return Ok(());
+            };
+            self.now_us = at_us;
+            let (input, message) = (Input::Time, None);
+            self.call(server, HostTask { input, message })?;
+        }
+    }
+
+    /// Most calls fail quickly, so that a solution that waits for each reply still gets somewhere in a short run.
+    pub(super) fn fail_call(&mut self, message: &Value, [from, to]: [usize; 2]) {
+        let mut rng = self.rng_for([(from * 16 + to) as u64, u64::MAX - 2, self.now_us]);
+        let delay_us = rng.between(0, FAILURE_US_MAX) >> rng.between(0, 12);
+        if let Some(lab) = &mut self.cluster.lab {
+            lab.lose(message, self.now_us + delay_us);
+        }
+    }
+
+    /// A snapshot takes many writes, and a line for each would bury the faults.
+    pub(super) fn extends_write_series(&mut self, server: usize, id: u64) -> bool {
+        let slot = self.story.len();
+        let Some(series) = self
+            .write_series
+            .filter(|it| it.server == server && it.slot + 1 == slot)
+        else {
+            self.write_series = self.script.lab.map(|_| WriteSeries {
+                server,
+                first_id: id,
+                slot,
+            });
+            return false;
+        };
+        let (first, server) = (series.first_id, name(server));
+        self.story[series.slot].what =
+            localized!("writes {first}–{id} to {server}", "向 {server} 发出写请求 {first}–{id}");
+        true
+    }
+
+    /// The servers' states as the course's tests see them: only `GetState` makes a leader.
+    pub(super) fn admitted_states(&self) -> Cow<'_, [TracedState]> {
+        let mut states = Cow::from(&self.recorder.servers);
+        let unadmitted = self.cluster.lab.as_ref().map_or(0, |lab| lab.unadmitted_leaders);
+        for server in members(unadmitted, self.script.servers) {
+            states.to_mut()[server].role = Role::Candidate;
+        }
+        states
+    }
+
+    pub(super) fn lab_goal(&self) -> Option<LabGoal<'_>> {
+        let lab = self.cluster.lab.as_ref()?;
+        Some(match self.script.has_clients() {
+            true => LabGoal::Applied(&lab.applied),
+            false => LabGoal::SteadyLeader,
+        })
+    }
+}

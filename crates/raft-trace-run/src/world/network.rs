@@ -1,0 +1,134 @@
+//! Carries messages: late, twice, or not at all.
+
+use raft_trace_check::describe::grouped;
+use raft_trace_check::localized;
+use serde_json::Value;
+
+use super::hosts::HostTask;
+use super::{Halt, ScheduledEvent, VirtualWorld};
+use crate::protocol::short;
+use crate::recorder::arrival;
+use crate::script::FaultScript;
+use crate::server::{Input, index_of, name};
+
+/// A typical server's run has about 1,000 messages, with 30 in flight at a time.
+const MESSAGES_MAX: u64 = 200_000;
+const IN_FLIGHT_MAX: u64 = 5_000;
+/// A course's solution gets this many before the faults end, and as many again afterwards.
+const LAB_MESSAGES_MAX: u64 = 40_000;
+
+pub(super) fn messages_max(script: &FaultScript) -> u64 {
+    script.lab.map_or(MESSAGES_MAX, |_| LAB_MESSAGES_MAX)
+}
+
+pub(super) struct Packet {
+    from: usize,
+    to: usize,
+    id: u64,
+    message: Value,
+    is_lost: bool,
+}
+
+impl VirtualWorld<'_, '_> {
+    pub(super) fn send_all(&mut self, from: usize, messages: Vec<Value>) -> Result<(), Halt> {
+        for mut message in messages {
+            let Some(to) = message["to"].as_str().and_then(index_of) else {
+                continue;
+            };
+            self.check_flood(from, &message)?;
+            message["from"] = name(from).into();
+            self.hosts[from].sent[to] += 1;
+            let mut rng = self.rng_for([from as u64, to as u64, self.hosts[from].sent[to]]);
+            let network = self.network;
+            let [is_lost, is_repeated, is_late] = [network.loss_percent, network.repeat_percent, network.late_percent]
+                .map(|percent| rng.between(1, 100) <= percent);
+            let (until_us, extra_us) = self.hosts[from].delay;
+            let extra_us = if self.now_us < until_us { extra_us } else { 0 };
+            let usual_us = network.latency_us + rng.between(0, network.jitter_us) + extra_us;
+            // Short delays are as likely as long ones, because they find different bugs.
+            let late_us = usual_us + (rng.between(0, 3 * self.script.timeout_us) >> rng.between(0, 3));
+            if is_repeated {
+                let delay_us = if network.jitter_us == 0 { usual_us } else { late_us };
+                self.launch([from, to], message.clone(), false, delay_us);
+            }
+            let delay_us = if is_late && !is_lost { late_us } else { usual_us };
+            self.launch([from, to], message, is_lost, delay_us);
+        }
+        Ok(())
+    }
+
+    fn launch(&mut self, [from, to]: [usize; 2], message: Value, is_lost: bool, delay_us: u64) {
+        self.counts.messages += 1;
+        self.in_flight += 1;
+        let id = self.counts.messages;
+        self.recorder.send(self.now_us, [from, to], id, &message);
+        self.schedule(
+            delay_us,
+            ScheduledEvent::Arrive(Packet {
+                from,
+                to,
+                id,
+                message,
+                is_lost,
+            }),
+        );
+    }
+
+    pub(super) fn renew_message_limit(&mut self) {
+        if self.script.lab.is_some() {
+            self.messages_max = self.counts.messages + LAB_MESSAGES_MAX;
+        }
+    }
+
+    fn check_flood(&self, from: usize, message: &Value) -> Result<(), Halt> {
+        let how_many = if self.in_flight >= IN_FLIGHT_MAX {
+            localized!(
+                "{} messages are in flight at once",
+                "同时有 {} 条消息在途中",
+                grouped(IN_FLIGHT_MAX)
+            )
+        } else if self.counts.messages >= self.messages_max {
+            localized!(
+                "the servers have sent {} messages",
+                "各节点已经发出 {} 条消息",
+                grouped(self.counts.messages)
+            )
+        } else {
+            return Ok(());
+        };
+        let last = short(
+            &match [&message["type"], &message["to"], &message["sent_at"]].map(Value::as_str) {
+                [Some(kind), Some(to), Some(source)] => localized!(
+                    "{kind} to {to}, sent at {source}",
+                    "发给 {to} 的 {kind}，发送位置 {source}"
+                ),
+                _ => message.to_string(),
+            },
+        );
+        Err(Halt::Flood(
+            from,
+            localized!(
+                "{} never stops sending: {how_many}\n  last message: {last}",
+                "{} 不停地发送消息：{how_many}\n  最后一条：{last}",
+                name(from)
+            ),
+            None,
+        ))
+    }
+
+    pub(super) fn arrive(&mut self, packet: Packet) -> Result<(), Halt> {
+        let Packet { from, to, id, .. } = packet;
+        self.in_flight -= 1;
+        if packet.is_lost || !self.hosts[to].is_up || self.cut[from] >> to & 1 == 1 {
+            self.lose(&packet.message, [from, to], id);
+            return Ok(());
+        }
+        let (input, message) = (Input::Receive(packet.message), Some((from, id)));
+        self.deliver(to, HostTask { input, message })
+    }
+
+    pub(super) fn lose(&mut self, message: &Value, [from, to]: [usize; 2], id: u64) {
+        self.recorder.line(self.now_us, to, arrival("lose", from, id));
+        self.fail_call(message, [from, to]);
+    }
+}
