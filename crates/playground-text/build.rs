@@ -14,7 +14,7 @@ fn main() -> Result<(), Box<dyn std::error::Error>> {
     let found = fs::read_dir(&root).map_err(|error| format!("{}: {error}", root.display()))?;
     let mut folders: Vec<PathBuf> = found.flatten().map(|it| it.path()).filter(|it| it.is_dir()).collect();
     folders.sort();
-    let (mut added, mut files) = (String::new(), Vec::new());
+    let (mut added, mut files, mut command_files) = (String::new(), Vec::new(), Vec::new());
     for folder in folders {
         let tag = folder.file_name().unwrap_or_default().to_string_lossy();
         let is_tag = tag
@@ -38,10 +38,12 @@ fn main() -> Result<(), Box<dyn std::error::Error>> {
         let and = words.get("language.and").unwrap_or(" and ");
         added += &format!("LangInfo {{ tag: {tag:?}, name: {name:?}, comma: {comma:?}, list: [{comma:?}, {and:?}] }},");
         files.push([texts, examples]);
+        command_files.push(read("command.txt")?);
     }
     let code = format!(
         "const ADDED: &[LangInfo] = &[{added}];\n\
-         #[cfg(not(target_family = \"wasm\"))]\nconst FILES: &[[&str; 2]] = &{files:?};\n"
+         #[cfg(not(target_family = \"wasm\"))]\nconst FILES: &[[&str; 2]] = &{files:?};\n\
+         const COMMAND_FILES: &[&str] = &{command_files:?};\n"
     );
     Ok(fs::write(Path::new(&env::var("OUT_DIR")?).join("added.rs"), code)?)
 }

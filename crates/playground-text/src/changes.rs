@@ -1,6 +1,6 @@
 //! Changes that the element reports to the embedding page but that have no line in the story.
 
-crate::macros::texts! {
+crate::texts! {
     changes;
 
     campaigned(server: crate::Text, term) = "{server} is a candidate in term {term}", "{server} 成为任期 {term} 的 Candidate";

@@ -1,7 +1,7 @@
 //! The editor's cheat sheet. `web/teaching/editor/syntax.json` lists its sections and their script lines. A text whose name
 //! ends in `_line` is a script line that contains prose.
 
-crate::macros::texts! {
+crate::texts! {
     cheat_sheet;
 
     steps = "Steps: when something happens", "步骤：什么时候做";

@@ -1,6 +1,6 @@
 //! The dialog that checks a class's links, `web/teaching/class.js`.
 
-crate::macros::texts! {
+crate::texts! {
     class;
 
     title = "Check a class’s solutions", "批改作业";

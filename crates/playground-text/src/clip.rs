@@ -1,6 +1,6 @@
 //! The dialog that saves a clip or a strip, `web/clips/clip.js`.
 
-crate::macros::texts! {
+crate::texts! {
     clip;
 
     clip = "Save a clip", "保存动图";

@@ -1,6 +1,6 @@
 //! The cluster's options, partitions and dials.
 
-crate::macros::texts! {
+crate::texts! {
     cluster;
 
     // Partitions.

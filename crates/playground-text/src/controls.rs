@@ -1,6 +1,6 @@
 //! Buttons, panel headings, time and speed.
 
-crate::macros::texts! {
+crate::texts! {
     controls;
 
     title = "Raft Playground", "Raft 演练场";

@@ -1,6 +1,6 @@
 //! A message, a link or a client in detail, and what can be done to it.
 
-crate::macros::texts! {
+crate::texts! {
     details;
 
     // Messages.

@@ -1,6 +1,6 @@
 //! The experiment on the time without a leader, `web/experiments/downtime.js`. `*stars*` mark bold text.
 
-crate::macros::texts! {
+crate::texts! {
     downtime;
 
     title = "How long is a cluster without a leader?", "Leader 宕机后，集群多久没有 Leader？";

@@ -1,6 +1,6 @@
 //! The scenario editor, `web/teaching/editor.js`. 
 
-crate::macros::texts! {
+crate::texts! {
     editor;
 
     script = "Scenario script", "场景脚本";

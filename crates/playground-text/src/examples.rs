@@ -2,7 +2,7 @@
 
 use crate::Text;
 
-crate::macros::texts! {
+crate::texts! {
     examples;
 
     examples = "Examples", "示例";

@@ -1,6 +1,6 @@
 //! What both experiments in `web/experiments/` show. The scripts format numbers and times, and `*stars*` mark bold text.
 
-crate::macros::texts! {
+crate::texts! {
     experiments;
 
     // The controls.

@@ -2,7 +2,7 @@
 
 use crate::Text;
 
-crate::macros::texts! {
+crate::texts! {
     failures;
 
     in_line(line, us, message: Text) = "line {line}, at {us:ms} ms: {message}", "第 {line} 行，{us:ms} ms 时：{message}";

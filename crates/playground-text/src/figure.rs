@@ -1,6 +1,6 @@
 //! The rules figure, which paraphrases the paper's figure 2. Each clause must fit on a line of about 40 characters.
 
-crate::macros::texts! {
+crate::texts! {
     figure;
 
     title = "Raft’s rules for servers", "Raft 的节点规则";

@@ -1,6 +1,6 @@
 //! The first steps, for new visitors.
 
-crate::macros::texts! {
+crate::texts! {
     first_steps;
 
     purpose = "Raft keeps servers in sync, even when some fail.", "Raft 让多台机器的数据保持一致，坏几台也不怕。";

@@ -1,6 +1,6 @@
 //! The keys, and what they do.
 
-crate::macros::texts! {
+crate::texts! {
     help;
 
     intro = "Click the leader to crash it, and the others elect a new one. Click it again, and it restarts and catches up. Write something and watch the entry reach every log. Rewind the timeline for another look.",

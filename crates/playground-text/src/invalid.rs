@@ -1,6 +1,6 @@
 //! Why the cluster that a scenario describes cannot be simulated. Invalid zones are described in the topic `zones`.
 
-crate::macros::texts! {
+crate::texts! {
     invalid;
 
     // The cluster.

@@ -1,6 +1,5 @@
 //! The languages of the page: English, Chinese, and one for each folder in `languages/`.
 
-#[cfg(not(target_family = "wasm"))]
 use crate::Translation;
 
 /// A language's tag, name and punctuation.
@@ -127,6 +126,19 @@ impl Lang {
         [("texts", texts), ("examples", examples)].map(|(name, text)| {
             Translation::parse(format!("{}/{name}.txt", self.tag()), text).unwrap_or_else(|error| panic!("{error}"))
         })
+    }
+
+    /// The language's `command.txt`; empty for English and Chinese.
+    ///
+    /// # Panics
+    ///
+    /// If the file has an invalid line.
+    pub fn command_translation(self) -> Translation<'static> {
+        let Lang::Added(index) = self else {
+            return Translation::default();
+        };
+        let file = format!("{}/command.txt", self.tag());
+        Translation::parse(file, COMMAND_FILES[usize::from(index)]).unwrap_or_else(|error| panic!("{error}"))
     }
 }
 

@@ -1,6 +1,6 @@
 //! Lessons and homework: preparing them and presenting them to a class.
 
-crate::macros::texts! {
+crate::texts! {
     lesson;
 
     /// The header's button, and the default title of a lesson.

@@ -24,20 +24,22 @@
 mod lang;
 mod macros;
 mod table;
-mod template;
+pub mod template;
 mod text;
-#[cfg(not(target_family = "wasm"))]
 mod translation;
+#[cfg(not(target_family = "wasm"))]
+mod usage;
 
 pub use lang::Lang;
 #[cfg(not(target_family = "wasm"))]
 pub use table::{SCRIPT_TOPICS, all, missing, names, table};
 pub use table::{install, is_installed};
 pub use text::{Arg, Text};
-#[cfg(not(target_family = "wasm"))]
 pub use translation::Translation;
+#[cfg(not(target_family = "wasm"))]
+pub use usage::unused;
 
-macros::topics! {
+crate::topics! {
     controls,
     first_steps,
     examples,

@@ -1,6 +1,6 @@
 //! What the elements show if their other files cannot be loaded. Their entry scripts contain these texts in all languages.
 
-crate::macros::texts! {
+crate::texts! {
     loading;
 
     not_loaded = "The playground could not be loaded.", "无法加载演练场。";

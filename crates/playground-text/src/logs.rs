@@ -2,7 +2,7 @@
 
 use crate::{Arg, Text};
 
-crate::macros::texts! {
+crate::texts! {
     logs;
 
     // The table.

@@ -1,6 +1,12 @@
-//! The macros that declare texts.
+//! The macros that declare texts. `command-text` uses them too, so `crate` is the catalog that calls them.
+
+#![allow(
+    clippy::crate_in_macro_def,
+    reason = "each catalog has its own topics and its own `text_function!`"
+)]
 
 /// Declares the topics. Each is a module in its own file.
+#[macro_export]
 macro_rules! topics {
     ($( $(#[$about:meta])* $topic:ident, )*) => {
         $( $(#[$about])* pub mod $topic; )*
@@ -25,15 +31,15 @@ macro_rules! topics {
         }
 
         /// All templates by topic, in the order of their numbers.
-        #[cfg(not(target_family = "wasm"))]
+        #[allow(dead_code, reason = "the page loads the templates from a file")]
         pub(crate) const TEMPLATES: &[(&str, &[$crate::template::Template])] =
             &[ $( (stringify!($topic), $topic::TEMPLATES), )* ];
     };
 }
-pub(crate) use topics;
 
-/// Declares the texts of a topic: name, arguments, and the templates in English and Chinese. An argument without a type
-/// is a `u64`.
+/// Declares the texts of a topic: name, arguments, and the templates in English and Chinese. The catalog's
+/// `macros::text_function!` turns each into a function.
+#[macro_export]
 macro_rules! texts {
     (
         $topic:ident;
@@ -45,7 +51,7 @@ macro_rules! texts {
         #[allow(non_camel_case_types, dead_code, reason = "a variant is named after its text, and a topic can be empty")]
         enum TextIndex { $( $name, )* }
 
-        const _: $crate::Topic = $crate::Topic::$topic;
+        const _: crate::Topic = crate::Topic::$topic;
 
         pub(crate) const COUNT: u16 = {
             const INDEXES: &[u16] = &[ $( TextIndex::$name as u16, )* ];
@@ -53,12 +59,10 @@ macro_rules! texts {
         };
 
         $(
-            $(#[$about])*
-            #[doc = concat!("\n\n“", $en, "”")]
-            #[must_use]
-            pub fn $name( $( $( $arg: $crate::macros::texts!(@type $( $type )?) ),+ )? ) -> $crate::Text {
-                const NUMBER: u16 = $crate::Topic::$topic.start() + TextIndex::$name as u16;
-                $crate::macros::texts!(@new NUMBER $( $( $arg )+ )?)
+            crate::macros::text_function! {
+                $(#[$about])*
+                $name( $( $( $arg $( : $type )? ),+ )? ) =
+                    const { crate::Topic::$topic.start() + TextIndex::$name as u16 }, $en
             }
         )*
 
@@ -69,19 +73,31 @@ macro_rules! texts {
             $crate::template::Template {
                 name: stringify!($name),
                 args: &[ $( $( stringify!($arg) ),+ )? ],
-                texts: [$en, $crate::macros::texts!(@chinese $topic $name $( $zh )?)],
+                texts: [$en, $crate::texts!(@chinese $topic $name $( $zh )?)],
             },
         )* ];
     };
-    (@new $number:ident $a:ident) => { $crate::Text::with_one($number, $a) };
-    (@new $number:ident $a:ident $b:ident) => { $crate::Text::with_two($number, $a, $b) };
-    (@new $number:ident $a:ident $b:ident $c:ident) => { $crate::Text::with_three($number, $a, $b, $c) };
-    (@new $number:ident $( $arg:ident )*) => { $crate::Text::new($number, [ $( $crate::Arg::from($arg) ),* ]) };
     (@chinese $topic:ident $name:ident $zh:literal) => { $zh };
     (@chinese $topic:ident $name:ident) => {
         compile_error!(concat!("the text ", stringify!($topic), "::", stringify!($name), " lacks Chinese"))
     };
+}
+
+/// Declares the function that creates one of the page's texts. An argument without a type is a `u64`.
+macro_rules! text_function {
+    ($(#[$about:meta])* $name:ident($( $arg:ident $( : $type:ty )? ),*) = $number:expr, $en:literal) => {
+        $(#[$about])*
+        #[doc = concat!("\n\n“", $en, "”")]
+        #[must_use]
+        pub fn $name($( $arg: $crate::macros::text_function!(@type $( $type )?) ),*) -> $crate::Text {
+            $crate::macros::text_function!(@new $number, $( $arg )*)
+        }
+    };
+    (@new $number:expr, $a:ident) => { $crate::Text::with_one($number, $a) };
+    (@new $number:expr, $a:ident $b:ident) => { $crate::Text::with_two($number, $a, $b) };
+    (@new $number:expr, $a:ident $b:ident $c:ident) => { $crate::Text::with_three($number, $a, $b, $c) };
+    (@new $number:expr, $( $arg:ident )*) => { $crate::Text::new($number, [ $( $crate::Arg::from($arg) ),* ]) };
     (@type) => { u64 };
     (@type $type:ty) => { $type };
 }
-pub(crate) use texts;
+pub(crate) use text_function;

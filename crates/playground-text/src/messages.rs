@@ -2,7 +2,7 @@
 
 use crate::{Arg, Text};
 
-crate::macros::texts! {
+crate::texts! {
     messages;
 
     /// An entry without a command.

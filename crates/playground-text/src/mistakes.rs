@@ -2,7 +2,7 @@
 
 use crate::Text;
 
-crate::macros::texts! {
+crate::texts! {
     mistakes;
 
     at_column(line, column, message: Text) = "line {line}, column {column}: {message}", "第 {line} 行第 {column} 列：{message}";

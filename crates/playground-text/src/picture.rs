@@ -1,6 +1,6 @@
 //! The words inside the ring's picture. Space is tight, so many have a shorter form.
 
-crate::macros::texts! {
+crate::texts! {
     picture;
 
     // Logs.

@@ -2,7 +2,7 @@
 
 use crate::Text;
 
-crate::macros::texts! {
+crate::texts! {
     practice;
 
     /// The tab's name.

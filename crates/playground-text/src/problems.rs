@@ -1,6 +1,6 @@
 //! What went wrong, and what to do.
 
-crate::macros::texts! {
+crate::texts! {
     problems;
 
     // Invalid attributes and URL options.

@@ -1,6 +1,6 @@
 //! What Raft guarantees, and how it was violated.
 
-crate::macros::texts! {
+crate::texts! {
     properties;
 
     /// The one-line summary.

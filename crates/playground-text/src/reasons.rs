@@ -3,7 +3,7 @@
 
 use crate::Text;
 
-crate::macros::texts! {
+crate::texts! {
     reasons;
 
     /// Joins two sentences.

@@ -1,6 +1,6 @@
 //! The ring: servers, what is unusual about them, votes, and the legend.
 
-crate::macros::texts! {
+crate::texts! {
     ring;
 
 

@@ -1,6 +1,6 @@
 //! Why a server acts as it does while a rule is off: one sentence for each rule.
 
-crate::macros::texts! {
+crate::texts! {
     rule_off;
 
     one_vote_per_term = "Because the rule against voting twice is off, it votes again even though it has already voted in this term.",

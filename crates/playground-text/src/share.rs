@@ -1,6 +1,6 @@
 //! Sharing a moment: links, snippets, pictures and files.
 
-crate::macros::texts! {
+crate::texts! {
     share;
 
     share = "Share", "分享";

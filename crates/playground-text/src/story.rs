@@ -3,7 +3,7 @@
 
 use crate::{Arg, Text};
 
-crate::macros::texts! {
+crate::texts! {
     story;
 
     server(server) = "S{server}", "S{server}";

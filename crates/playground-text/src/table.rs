@@ -62,18 +62,14 @@ pub fn table(lang: Lang) -> String {
 pub fn all(lang: Lang) -> impl Iterator<Item = (&'static str, &'static str, String)> {
     let [mut translation, _] = lang.translations();
     let mut all = Vec::new();
-    for (topic, Template { name, args, texts }) in templates() {
-        let key = format!("{topic}.{name}");
-        let text = match translation.get(&key) {
+    for (topic, template @ Template { name, args, texts }) in templates() {
+        let text = match translation.template(topic, template) {
             // The button names the next language in the cycle. After English, that is always Chinese.
             _ if LANGUAGE_BUTTON.contains(name) && lang != Lang::En => match lang.other() {
                 Lang::En => texts[1],
                 next => next.about().name,
             },
-            Some(text) => {
-                crate::template::check_text(&[&translation.location(&key), "", "", ""], text, args);
-                text
-            }
+            Some(text) => text,
             None => texts[usize::from(lang == Lang::Zh)],
         };
         all.push((topic, *name, numbered(text, args)));

@@ -1,18 +1,31 @@
 //! Templates: texts with the names of their arguments in braces.
 
-use crate::{Arg, Lang};
+use crate::{Arg, Lang, Translation};
 
 /// A text as its file declares it.
-#[allow(dead_code, reason = "the page does not need the names")]
-pub(crate) struct Template {
-    pub(crate) name: &'static str,
-    pub(crate) args: &'static [&'static str],
+pub struct Template {
+    pub name: &'static str,
+    pub args: &'static [&'static str],
     /// English and Chinese.
-    pub(crate) texts: [&'static str; 2],
+    pub texts: [&'static str; 2],
+}
+
+impl<'a> Translation<'a> {
+    /// An added language's template for a text, if it has one.
+    ///
+    /// # Panics
+    ///
+    /// If that template names an unknown argument or leaves one out.
+    pub fn template(&mut self, topic: &str, template: &Template) -> Option<&'a str> {
+        let key = format!("{topic}.{}", template.name);
+        let text = self.get(&key)?;
+        check_text(&[&self.location(&key), "", "", ""], text, template.args);
+        Some(text)
+    }
 }
 
 /// Fails at compile time unless the templates of a topic use each of their arguments, and no others.
-pub(crate) const fn check(topic: &str, templates: &[Template]) {
+pub const fn check(topic: &str, templates: &[Template]) {
     let mut index = 0;
     while index < templates.len() {
         let Template { name, args, texts } = &templates[index];
@@ -23,7 +36,7 @@ pub(crate) const fn check(topic: &str, templates: &[Template]) {
 }
 
 /// Error messages begin with `which`, the name of the text.
-pub(crate) const fn check_text(which: &[&str; 4], template: &str, args: &[&str]) {
+const fn check_text(which: &[&str; 4], template: &str, args: &[&str]) {
     let text = template.as_bytes();
     if text.is_empty() {
         fail(which, " is empty");
@@ -100,8 +113,7 @@ const fn arg_index(text: &[u8], from: usize, to: usize, args: &[&str]) -> usize 
 }
 
 /// Replaces the arguments' names with their indexes, as in `{0}`.
-#[cfg(not(target_family = "wasm"))]
-pub(crate) fn numbered(template: &str, args: &[&str]) -> String {
+pub fn numbered(template: &str, args: &[&str]) -> String {
     let mut text = String::new();
     let mut rest = template;
     while let Some((before, after)) = rest.split_once('{') {
@@ -114,7 +126,7 @@ pub(crate) fn numbered(template: &str, args: &[&str]) -> String {
 }
 
 /// Formats a template with its arguments.
-pub(crate) fn fill(template: &str, args: &[Arg], lang: Lang, out: &mut String) {
+pub fn fill(template: &str, args: &[Arg], lang: Lang, out: &mut String) {
     let mut rest = template;
     while let Some((before, (placeholder, after))) = rest
         .split_once('{')

@@ -1,6 +1,6 @@
 //! The experiment on writes under message loss, `web/experiments/throughput.js`. `*stars*` mark bold text.
 
-crate::macros::texts! {
+crate::texts! {
     throughput;
 
     title = "How many writes get through when messages are lost?", "网络丢消息时，每秒还能写入多少次？";

@@ -11,7 +11,12 @@ pub struct Translation<'a> {
 }
 
 impl<'a> Translation<'a> {
-    pub(crate) fn parse(file: String, text: &'a str) -> Result<Self, String> {
+    /// `file` names the file in error messages.
+    ///
+    /// # Errors
+    ///
+    /// If a line has no `=`, or repeats a name.
+    pub fn parse(file: String, text: &'a str) -> Result<Self, String> {
         let mut lines = BTreeMap::new();
         let numbered = (1..).zip(text.trim_start_matches('\u{feff}').lines().map(str::trim));
         for (number, line) in numbered.filter(|(_, line)| !line.is_empty() && !line.starts_with('#')) {
@@ -42,7 +47,7 @@ impl<'a> Translation<'a> {
 
     /// # Panics
     ///
-    /// If the file contains a name that was never looked up. This fails the page's build.
+    /// If the file contains a name that was never looked up. This fails the build.
     pub fn assert_all_used(&self) {
         if let Some(name) = self.unused.first() {
             panic!("{} is not the name of a text", self.location(name));

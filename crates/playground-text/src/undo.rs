@@ -1,6 +1,6 @@
 //! The action that the Undo button reverts, as in "Undo: crash S3".
 
-crate::macros::texts! {
+crate::texts! {
     undo;
 
     crash(server) = "crash S{server}", "S{server} 宕机";

@@ -1,6 +1,6 @@
 //! A write, stage by stage.
 
-crate::macros::texts! {
+crate::texts! {
     write;
 
     heading = "One write, step by step", "跟踪一次写入";

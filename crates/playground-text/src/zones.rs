@@ -1,6 +1,6 @@
 //! Zones: their editor, their buttons and the table of failures.
 
-crate::macros::texts! {
+crate::texts! {
     zones;
 
     zones = "zones", "机房（可用区）";

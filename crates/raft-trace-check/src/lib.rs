@@ -1,8 +1,8 @@
 //! Reads traces from any Raft implementation and checks them against Raft's guarantees.
 //!
 //! [`read()`] parses a whole trace, while [`Reader`] parses one in pieces. Both return a [`Trace`], which holds a
-//! [`History`] for each run. [`check()`] finds the violations in a history, and [`report()`] checks all runs and
-//! formats the result for a terminal. The format is described in `docs/traces.md`.
+//! [`History`] for each run. [`check()`] finds the violations in a history, and with the feature `report`,
+//! `report()` checks all runs and formats the result for a terminal. The format is described in `docs/traces.md`.
 //!
 //! Other projects should depend on `raft-trace`, which re-exports the stable items. The hidden items are for
 //! `raft-trace-run` and can change.
@@ -21,8 +21,6 @@ mod first_entry;
 mod history;
 mod json;
 mod killed_instances;
-#[doc(hidden)]
-pub mod language;
 mod lines;
 #[cfg(not(target_arch = "wasm32"))]
 pub mod link;
@@ -33,6 +31,7 @@ mod objects;
 mod order;
 mod other_logs;
 mod reader;
+#[cfg(feature = "report")]
 mod report;
 mod runs;
 mod statement;
@@ -49,6 +48,7 @@ pub use history::{
 pub use log::Log;
 pub use mistake::{Mistake, first_mistake};
 pub use reader::{Loading, Problem, Reader, Run, Skipped, Trace};
+#[cfg(feature = "report")]
 pub use report::{Report, report};
 
 /// What `raft-trace-run` needs to explain its own findings.
@@ -57,5 +57,6 @@ pub mod internal {
     pub use crate::diagnosis::{NO_HINTS, has_led, indexes};
     pub use crate::mistake::{Reach, Scope, find as find_mistake};
     pub use crate::native::{letters, role as parse_role};
+    #[cfg(feature = "report")]
     pub use crate::report::{cause_text, conclusion, names, step_line};
 }

@@ -2,10 +2,10 @@
 
 use std::rc::Rc;
 
+use command_text::language::shown;
+use command_text::report as texts;
 use playground_text::{Text, trace as words};
 
-use crate::language::{pick, shown};
-use crate::localized;
 use crate::{Cause, History, Problem, Trace, Violation, describe, diagnose};
 
 /// The result of a check, as a text.
@@ -37,26 +37,16 @@ pub fn report(trace: &Trace) -> Report {
         lines.extend(verdict.doubts.iter().map(|it| indented(&describe::doubt(it))));
     }
     if !trace.skipped.is_empty() {
-        lines.push(localized!(
-            "Skipped or only partly read:",
-            "以下内容被跳过或只读取了一部分："
-        ));
+        lines.push(texts::skipped().to_owned());
         lines.extend(trace.skipped.iter().map(|it| indented(&describe::skipped(it))));
     }
     lines.push(match (trace.runs.len(), violations) {
         (0, _) if trace.skipped.iter().any(|it| it.problem == Problem::NewestFirst) => {
-            localized!("Nothing was checked.", "没有进行任何检查。")
+            texts::nothing_checked().to_owned()
         }
-        (0, _) => {
-            shown(&describe::no_events(pick("The file", "文件")))
-                + pick(
-                    "\n`raft-trace --help` lists the fields.",
-                    "\n可用的字段见 `raft-trace --help`。",
-                )
-        }
-        (_, 0) => shown(&describe::all_hold(&trace.skipped)) + pick(".", "。"),
-        (_, 1) => localized!("1 guarantee is broken.", "违反了 1 条保证。"),
-        (_, count) => localized!("{count} guarantees are broken.", "违反了 {count} 条保证。"),
+        (0, _) => shown(&describe::no_events(texts::the_file())) + texts::see_help(),
+        (_, 0) => shown(&describe::all_hold(&trace.skipped)) + texts::period(),
+        (_, count) => texts::broken_count(count as u64),
     });
     let text = lines.join("\n") + "\n";
     Report { text, violations }
@@ -66,10 +56,7 @@ fn add_violation(history: &History, violation: &Violation, all: &[Violation], li
     let names = names(history);
     let guarantee = shown(&describe::guarantee(violation.guarantee)[0]);
     let headline = shown(&describe::headline(&names, violation));
-    lines.extend([
-        String::new(),
-        localized!("{guarantee} is broken: {headline}", "{guarantee}不成立：{headline}"),
-    ]);
+    lines.extend([String::new(), texts::broken(&guarantee, &headline)]);
     let diagnosis = diagnose(history, &names, violation, all);
     let steps = diagnosis.steps.iter();
     lines.extend(steps.map(|(event, what)| step_line(history, *event as usize, &shown(what))));
@@ -80,10 +67,7 @@ fn add_violation(history: &History, violation: &Violation, all: &[Violation], li
         let headline = shown(&describe::headline(&names, later));
         let line = history.events()[later.event as usize].line;
         let label = indented(&words::consequences());
-        lines.push(localized!(
-            "{label}: {guarantee}. {headline}, trace line {line}",
-            "{label}：{guarantee}。{headline}，事件记录第 {line} 行"
-        ));
+        lines.push(texts::consequence(&label, &guarantee, &headline, line));
     }
     lines.push(String::new());
 }
@@ -94,15 +78,13 @@ pub fn step_line(history: &History, event: usize, what: &str) -> String {
     let (s, ms) = (event.at_us / 1_000_000, event.at_us / 1_000 % 1_000);
     // A Chinese character takes two columns.
     let width = 60_usize.saturating_sub(what.chars().filter(|&char| char >= '\u{2e80}').count());
-    let line = localized!("trace line {}", "事件记录第 {} 行", event.line);
+    let line = texts::trace_line(event.line);
     format!("{s:>6}.{ms:03} s  {what:<width$}  {line}")
 }
 
 /// Formats a cause together with the ID of its rule, if it has one.
 pub fn cause_text(cause: &Cause) -> String {
-    let rule = cause
-        .rule
-        .map(|rule| localized!(" (rule {})", "（规则 {}）", rule.id()));
+    let rule = cause.rule.map(|rule| texts::rule(rule.id()));
     shown(&cause.text) + &rule.unwrap_or_default()
 }
 
@@ -112,18 +94,14 @@ pub fn conclusion(causes: &[String], shows_mistake: bool) -> Option<String> {
         [] => return None,
         [cause] if shows_mistake => indented(&words::the_cause(words::name(cause))),
         [cause] => indented(&words::usually(words::name(cause))),
-        _ => localized!(
-            "  Possible causes:\n    - {}",
-            "  可能的原因：\n    - {}",
-            causes.join("\n    - ")
-        ),
+        _ => texts::possible_causes(causes.join("\n    - ")),
     })
 }
 
 /// The servers' names. A bare number is prefixed with "server".
 pub fn names(history: &History) -> Vec<Rc<str>> {
     let name = |name: &String| match name.bytes().all(|byte| byte.is_ascii_digit()) {
-        true => localized!("server {name}", "节点 {name}").into(),
+        true => texts::numbered_server(name).into(),
         false => describe::plain(name).into(),
     };
     history.servers().iter().map(name).collect()

@@ -2,12 +2,12 @@
 
 use std::sync::Arc;
 
+use command_text::clients as texts;
 use raft_core::ReadMode;
 use raft_sim::kv::{Answer, Write};
 use raft_sim::linearizability::{Linearizability, NotLinearizable};
 use raft_sim::{ClientId, Operation, Serial};
-use raft_trace_check::language::pick;
-use raft_trace_check::{Role, localized};
+use raft_trace_check::Role;
 
 use crate::protocol::role_name;
 use crate::server::{Reply, name};
@@ -74,19 +74,13 @@ impl Clients {
     ) -> Result<Option<String>, String> {
         let index = (id as usize).wrapping_sub(1);
         let Some(request) = self.requests.get_mut(index) else {
-            return Err(localized!(
-                "replied to request {id}, which no client has sent. Does `start` reset all state?",
-                "回复了请求 {id}，但没有客户端发过这个请求。`start` 是否重置了全部状态？"
-            ));
+            return Err(texts::unknown_request(id));
         };
         if request.reply.is_some() {
             return Ok(None);
         }
         if !request.is_write && value == Some(0) {
-            return Err(localized!(
-                "replied to read {id} with 0, which no client ever writes. Before the first write, `value` must be null.",
-                "对读请求 {id} 回复了 0，但客户端从不写入 0。第一次写入之前，`value` 必须是 null。"
-            ));
+            return Err(texts::read_zero(id));
         }
         request.origin = Some(origin);
         request.reply = Some((at_us, value.filter(|_| !request.is_write)));
@@ -151,44 +145,29 @@ impl Clients {
         for index in other.into_iter().chain([index]) {
             let request = &self.requests[index];
             let kind = if request.is_write {
-                pick("write", "写请求")
+                texts::write()
             } else {
-                pick("read", "读请求")
+                texts::read()
             };
             let (server, id) = (name(request.server), index + 1);
-            facts.push((
-                request.at_us,
-                localized!("{server} received {kind} {id}", "{server} 收到{kind} {id}"),
-            ));
+            facts.push((request.at_us, texts::received(&server, kind, id)));
             if let Some(((at_us, _), origin)) = request.reply.zip(request.origin) {
-                let role = origin.role.map_or(String::new(), |role| {
-                    localized!(" as {}", "以 {} 身份", role_name(role))
-                });
-                facts.push((
-                    at_us,
-                    localized!(
-                        "{} replied{role}: {}",
-                        "{} {role}回复：{}",
-                        name(origin.server),
-                        self.outcome(index)
-                    ),
-                ));
+                let role = origin
+                    .role
+                    .map_or(String::new(), |role| texts::as_role(role_name(role)));
+                facts.push((at_us, texts::replied(name(origin.server), &role, self.outcome(index))));
                 has_immediate_write |= request.is_write && origin.is_immediate;
             }
         }
         facts.sort_by_key(|&(at_us, _)| at_us);
-        let reason = other.map_or(
-            localized!(
-                "which no ordering of the writes can explain",
-                "无论怎样排列写入都得不到这个结果"
-            ),
-            |other| localized!("although {} earlier", "而在此之前，{}", self.outcome(other)),
-        );
+        let reason = other.map_or(texts::unexplained().to_owned(), |other| {
+            texts::although(self.outcome(other))
+        });
         let request = &self.requests[index];
         Contradiction {
             at_us: request.reply.map_or(request.at_us, |(at_us, _)| at_us),
             server: request.server,
-            headline: localized!("{}, {reason}", "{}，{reason}", self.outcome(index)),
+            headline: texts::contradiction(self.outcome(index), &reason),
             facts,
             origin: request.origin,
             has_immediate_write,
@@ -198,9 +177,9 @@ impl Clients {
     fn outcome(&self, index: usize) -> String {
         let (request, id) = (&self.requests[index], index + 1);
         match request.reply {
-            _ if request.is_write => localized!("write {id} succeeded", "写请求 {id} 成功"),
-            Some((_, Some(value))) => localized!("read {id} returned {value}", "读请求 {id} 返回 {value}"),
-            _ => localized!("read {id} returned nothing", "读请求 {id} 返回空值"),
+            _ if request.is_write => texts::write_succeeded(id),
+            Some((_, Some(value))) => texts::read_returned(id, value),
+            _ => texts::read_returned_nothing(id),
         }
     }
 }

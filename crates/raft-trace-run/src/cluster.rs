@@ -3,8 +3,7 @@
 
 use std::panic::{self, AssertUnwindSafe};
 
-use raft_trace_check::language::Phrase;
-use raft_trace_check::localized;
+use command_text::servers as texts;
 
 use crate::lab::Lab;
 use crate::lab::protocol::{LabProcess, LabRun};
@@ -14,11 +13,6 @@ use crate::server::{Answer, Error, Failure, Input, Server, name};
 
 /// No Raft timer runs for an hour.
 const WAKE_US_MAX: u64 = 3_600_000_000;
-
-pub(crate) const USE_VIRTUAL_TIME: Phrase = Phrase(
-    "Use each input's `us` field as the only clock; `wake` is a time on that clock, in microseconds.",
-    "请把每个输入的 `us` 字段当作唯一的时钟；`wake` 是这个时钟上的时刻，单位是微秒。",
-);
 
 pub(crate) type ServerFactory<'a> = &'a (dyn Fn() -> Box<dyn Server> + Sync);
 
@@ -92,9 +86,9 @@ impl<'a> RunningCluster<'a> {
             (Subject::Lab(_), None) => unreachable!("a solution is called only during a run"),
         }?;
         if let Some(wake_us) = answer.wake_us.filter(|us| us.saturating_sub(now_us) > WAKE_US_MAX) {
-            return Err(Failure::Unusable(localized!(
-                "seems to read the real clock: its `wake` is {wake_us}, more than an hour from now. {USE_VIRTUAL_TIME}",
-                "似乎读取了真实时钟：它的 `wake` 是 {wake_us}，在一个多小时之后。{USE_VIRTUAL_TIME}"
+            return Err(Failure::Unusable(texts::distant_wake(
+                wake_us,
+                texts::use_virtual_time(),
             )));
         }
         // Only the order of the messages to each server matters, so a program can iterate over a hash map of its peers.
@@ -136,10 +130,9 @@ impl<'a> RunningCluster<'a> {
 
 /// An error that names the server, its problem and the input that exposed it.
 pub(crate) fn error(server: usize, now_us: u64, input: &Input, problem: &str) -> Error {
-    Error(localized!(
-        "{} {problem}\n  input: {}",
-        "{} {problem}\n  输入：{}",
+    Error(texts::with_input(
         name(server),
-        short(&write_input(now_us, input))
+        problem,
+        short(&write_input(now_us, input)),
     ))
 }

@@ -1,6 +1,7 @@
 //! Finds and describes the first problem in a run.
 
-use raft_trace_check::{Guarantee, History, Reader, Trace, check, localized, report};
+use command_text::recovery as texts;
+use raft_trace_check::{Guarantee, History, Reader, Trace, check, report};
 use serde_json::json;
 
 use crate::recovery::Stuck;
@@ -78,12 +79,10 @@ fn first_problem(played: &PlayedRun) -> Result<Option<Judgement>, Error> {
         }));
     }
     if let Some(wrong) = played.clients.contradiction() {
-        let text = localized!(
-            "Linearizability is broken: {}\n{}{}",
-            "违反了线性一致性：{}\n{}{}",
-            wrong.headline,
+        let text = command_text::clients::not_linearizable(
+            &wrong.headline,
             timed(&wrong.facts),
-            blame::wrong_reply(played, history, &wrong)
+            blame::wrong_reply(played, history, &wrong),
         );
         return Ok(Some(Judgement {
             finding: Finding::NotLinearizable,
@@ -122,13 +121,7 @@ fn first_problem(played: &PlayedRun) -> Result<Option<Judgement>, Error> {
 
 /// Says what the cluster is waiting for, and lists its servers.
 pub(crate) fn stuck_headline(stuck: &Stuck) -> String {
-    localized!(
-        "The cluster does not recover: {}, even {} election timeouts after the faults ended\n     {}\n",
-        "集群无法恢复：{}，而故障结束后已经过了 {} 个选举超时\n     {}\n",
-        stuck.headline,
-        stuck.timeouts,
-        stuck.servers.join("\n     ")
-    )
+    texts::stuck(&stuck.headline, stuck.timeouts, stuck.servers.join("\n     "))
 }
 
 impl Judgement {

@@ -36,6 +36,8 @@ use std::path::Path;
 use std::sync::Arc;
 use std::time::Duration;
 
+use command_text::lab_verdict as texts;
+
 use self::build::Built;
 pub use self::package::find_package;
 pub use self::replay::Replay;
@@ -43,7 +45,6 @@ use self::source::Sources;
 use self::survey::Survey;
 use crate::server::Error;
 use crate::swarm::Fault;
-use raft_trace_check::language::pick;
 
 /// The faults that the course's network does not have. Its disk takes no time.
 pub const OPTIONAL_FAULTS: [Fault; 2] = [Fault::Pauses, Fault::Repeats];
@@ -136,7 +137,7 @@ impl Lab {
 /// Says how the reports' names map to the solution's own numbers.
 pub(crate) fn numbering(is_tinykv: bool) -> &'static str {
     match is_tinykv {
-        true => pick("S1 is the server whose id is 1.", "S1 是 id 为 1 的节点。"),
-        false => pick("S1 is the server whose `me` is 0.", "S1 是 `me` 为 0 的节点。"),
+        true => texts::numbering_tinykv(),
+        false => texts::numbering_mit(),
     }
 }

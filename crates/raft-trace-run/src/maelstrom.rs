@@ -17,9 +17,10 @@ mod shims;
 use std::ffi::OsString;
 use std::time::Duration;
 
+use command_text::servers as texts;
 use names::Names;
+use raft_trace_check::Role;
 use raft_trace_check::internal::letters;
-use raft_trace_check::{Role, localized};
 use serde_json::{Map, Value, json};
 use shims::Shim;
 
@@ -63,10 +64,7 @@ impl Maelstrom {
     ///
     /// If there is no shim for its language.
     pub fn command(words: &[OsString]) -> Result<Vec<OsString>, String> {
-        shims::command(words).ok_or_else(|| {
-            localized!("--maelstrom needs a file that ends in .py or .js, because the clock can only be replaced in those \
-             languages. A node in any other language must speak the protocol described in `raft-trace run --help`.", "--maelstrom 需要以 .py 或 .js 结尾的文件，因为只有这两种语言的时钟可以替换。用其他语言写的节点必须使用 `raft-trace run --help` 介绍的协议。")
-        })
+        shims::command(words).ok_or_else(|| texts::no_shim().to_owned())
     }
 
     /// `command` comes from [`Maelstrom::command`]; `wait` is how long an answer may take.
@@ -113,17 +111,11 @@ impl Maelstrom {
     /// Passes a call to the shim. After a failure, the process is not used again.
     fn exchange(&mut self, call: &Value) -> Result<Value, Failure> {
         let process = self.process.take();
-        let mut process = process.ok_or_else(|| Failure::Unusable(localized!("was not started.", "尚未启动。")))?;
+        let mut process = process.ok_or_else(|| Failure::Unusable(texts::not_started().to_owned()))?;
         let done = process.call(&call.to_string())?;
         if let Some(action) = done["refused"].as_str() {
             let line = done["at"].as_str().map(|line| format!("\n  | {}", short(line)));
-            return Err(Failure::Unusable(localized!(
-                "cannot run in virtual time, because it {action}.{}\n  \
-                 Remove that call, or run the node under Maelstrom itself and have it write a trace: see \
-                 docs/traces.md.",
-                "无法在虚拟时间里运行（it {action}）。{}\n  请去掉这个调用，或者直接用 Maelstrom 运行节点，并让它输出事件记录，参见 docs/traces.md。",
-                line.unwrap_or_default()
-            )));
+            return Err(Failure::Unusable(texts::refused_call(action, line.unwrap_or_default())));
         }
         self.process = Some(process);
         Ok(done)
@@ -147,10 +139,7 @@ impl Maelstrom {
             }));
         } else {
             let line = short(&line.to_string());
-            return Err(Failure::Unusable(localized!(
-                "wrote a line whose `dest` is neither a node nor a client: {line}",
-                "输出了一行，其 `dest` 既不是节点也不是客户端：{line}"
-            )));
+            return Err(Failure::Unusable(texts::unknown_destination(&line)));
         }
         Ok(())
     }
@@ -213,13 +202,7 @@ impl Server for Maelstrom {
             ..Answer::default()
         };
         for line in done["lines"].as_array().into_iter().flatten().filter_map(Value::as_str) {
-            let not_json = |_| {
-                Failure::Unusable(localized!(
-                    "wrote a line that is not JSON: {}\n  Write debug output to standard error.",
-                    "输出的一行不是 JSON：{}\n  调试信息请写到标准错误。",
-                    short(line)
-                ))
-            };
+            let not_json = |_| Failure::Unusable(texts::line_not_json(short(line)));
             self.add_line(serde_json::from_str(line).map_err(not_json)?, &mut answer)?;
         }
         Ok(answer)

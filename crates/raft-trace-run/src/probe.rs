@@ -3,10 +3,11 @@
 use std::thread;
 use std::time::{Duration, Instant};
 
-use raft_trace_check::{Role, localized};
+use command_text::servers as texts;
+use raft_trace_check::Role;
 use serde_json::Value;
 
-use crate::cluster::{RunningCluster, ServerCall, USE_VIRTUAL_TIME, error};
+use crate::cluster::{RunningCluster, ServerCall, error};
 use crate::protocol::difference;
 use crate::script::FaultScript;
 use crate::server::{Answer, Error, Failure, Input, name};
@@ -36,10 +37,7 @@ pub(crate) fn timeout_us(cluster: &mut RunningCluster<'_>) -> Result<u64, Error>
     // Some servers hurry their first election, so that a cluster starts quickly.
     let retry = retries.get(retries.len() / 2).filter(|&&retry| retry > 2 * first);
     match *retry.unwrap_or(&first) {
-        us @ ..1_000 => Err(Error(localized!(
-            "S1 starts an election after only {us} microseconds. {USE_VIRTUAL_TIME} If that is intended, set --timeout-ms.",
-            "S1 只过了 {us} 微秒就发起选举。{USE_VIRTUAL_TIME}如果确实如此，请指定 --timeout-ms。"
-        ))),
+        us @ ..1_000 => Err(Error(texts::early_election(us, texts::use_virtual_time()))),
         us => Ok(us),
     }
 }
@@ -49,11 +47,7 @@ fn first_election_us(cluster: &mut RunningCluster<'_>, seed: u64) -> Result<Resu
     let (mut now_us, mut wake_us) = (0, call(cluster, 0, &start(seed))?.wake_us);
     for _ in 0..ALARMS_MAX {
         let Some(at_us) = wake_us else {
-            return Ok(Err(localized!(
-                "S1 never starts an election: its answer at {now_us} microseconds has no `wake`, so it is never \
-                 called again.",
-                "S1 从不发起选举：它在 {now_us} 微秒时的应答里没有 `wake`，所以不会再被调用。"
-            )));
+            return Ok(Err(texts::never_wakes(now_us)));
         };
         now_us = at_us.max(now_us + 1);
         if now_us > TIMEOUT_US_MAX {
@@ -65,11 +59,7 @@ fn first_election_us(cluster: &mut RunningCluster<'_>, seed: u64) -> Result<Resu
         }
         wake_us = answer.wake_us;
     }
-    Ok(Err(localized!(
-        "S1 never starts an election: running alone, it has still sent nothing after {now_us} microseconds. \
-         {USE_VIRTUAL_TIME}",
-        "S1 从不发起选举：单独运行 {now_us} 微秒后，它仍然没有发出任何消息。{USE_VIRTUAL_TIME}"
-    )))
+    Ok(Err(texts::never_campaigns(now_us, texts::use_virtual_time())))
 }
 
 /// How long a candidate that hears nothing waits before it tries again in a higher term.
@@ -101,7 +91,7 @@ fn start(seed: u64) -> Input {
 
 fn call(cluster: &mut RunningCluster<'_>, now_us: u64, input: &Input) -> Result<Answer, Error> {
     cluster.call(0, now_us, input).map_err(|failure| match failure {
-        Failure::Stopped(words) => error(0, now_us, input, &localized!("stopped: {words}", "已退出：{words}")),
+        Failure::Stopped(words) => error(0, now_us, input, &texts::stopped(&words)),
         Failure::Unusable(problem) => error(0, now_us, input, &problem),
     })
 }
@@ -119,14 +109,7 @@ pub(crate) fn check_determinism(script: &FaultScript, used: &mut RunningCluster<
     let (first, second) = (calls(used)?, calls(&mut used.fresh())?);
     let differs = |(a, b): (&ServerCall, &ServerCall)| {
         let (field, [once, then]) = (a.answer != b.answer).then(|| difference([&a.answer, &b.answer]))??;
-        let problem = localized!(
-            "is not deterministic: the same inputs produced different values for `{field}`.\n  \
-             first run:  {once}\n  \
-             second run: {then}\n  \
-             The usual causes: random numbers that do not come from `seed`, hash map iteration order, threads, the \
-             real clock, or state that survives `start`.",
-            "的行为不确定：同样的输入得到了不同的 `{field}`。\n  第一次：{once}\n  第二次：{then}\n  常见原因：随机数不是由 `seed` 生成的、哈希表的遍历顺序、线程、真实时钟，或者 `start` 之后残留的状态。"
-        );
+        let problem = texts::not_deterministic(field, &once, &then);
         Some(error(a.server, a.at_us, &a.input, &problem))
     };
     match first.iter().zip(&second).find_map(differs) {
@@ -137,15 +120,11 @@ pub(crate) fn check_determinism(script: &FaultScript, used: &mut RunningCluster<
 }
 
 pub(crate) fn unrepeatable_solution(seed: u64) -> Error {
-    Error(localized!(
-        "Seed {seed} does not give the same run twice. The solution depends on something that is not simulated: a \
-         library's goroutines, clock or random numbers, `maps.Keys`, or the order of a map whose keys are pointers.",
-        "种子 {seed} 两次运行的结果不同。你的代码依赖了没有被模拟的东西：第三方库里的 goroutine、时钟或随机数，`maps.Keys`，或者以指针为键的 map 的遍历顺序。"
-    ))
+    Error(texts::unrepeatable_solution(seed))
 }
 
 pub(crate) fn in_seed(seed: u64, error: &Error) -> Error {
-    Error(localized!("Seed {seed}: {error}", "种子 {seed}：{error}"))
+    Error(texts::in_seed(seed, error))
 }
 
 /// Sleeps while virtual time is frozen, and reports if the server notices. This takes seconds, so it only runs to
@@ -173,10 +152,5 @@ fn real_clock(cluster: &mut RunningCluster<'_>) -> Option<Error> {
     };
     // Rule out a server that counts its alarms: it would campaign even without the sleeps.
     let notices = follows_sleep || !campaigns_after(Duration::ZERO)? && campaigns_after(SLEEP)?;
-    notices.then(|| {
-        Error(localized!(
-            "S1 reads the real clock: its answers change when real time passes. {USE_VIRTUAL_TIME}",
-            "S1 读取了真实时钟：它的应答会随真实时间变化。{USE_VIRTUAL_TIME}"
-        ))
-    })
+    notices.then(|| Error(texts::reads_real_clock(texts::use_virtual_time())))
 }

@@ -11,7 +11,7 @@ use std::sync::{Arc, Mutex, PoisonError};
 use std::thread::{self, JoinHandle};
 use std::time::{Duration, Instant};
 
-use raft_trace_check::localized;
+use command_text::servers as texts;
 use serde_json::Value;
 
 use self::children::Child;
@@ -53,10 +53,7 @@ impl Process {
     pub(crate) fn of(command: &mut Command, wait: Duration) -> Result<Process, Failure> {
         Process::spawn(command, wait).map_err(|error| {
             let program = short(&command.get_program().to_string_lossy());
-            Failure::Unusable(localized!(
-                "cannot be started as `{program}`: {error}",
-                "无法用 `{program}` 启动：{error}"
-            ))
+            Failure::Unusable(texts::cannot_start(&program, &error))
         })
     }
 
@@ -84,19 +81,10 @@ impl Process {
 
     pub(crate) fn call(&mut self, input: &str) -> Result<Value, Failure> {
         let seconds = self.wait.as_secs_f64();
-        let line = self.exchange(input, || {
-            localized!(
-                "hangs: it has not answered for {seconds} s. Answer each input with one line of JSON (`{{}}` if nothing \
-                 happens) and flush the output. If the program is just slow, increase --wait.",
-                "卡住了：{seconds} 秒内没有应答。每个输入都要用一行 JSON 应答（没有变化就写 `{{}}`），并刷新输出。如果程序只是慢，请调大 --wait。"
-            )
-        })?;
+        let line = self.exchange(input, || texts::hangs(seconds, "{}"))?;
         serde_json::from_slice(&line).map_err(|error| {
             let line = short(String::from_utf8_lossy(&line).trim());
-            let problem = localized!(
-                "answered with a line that is not JSON: {error}. Write debug output to standard error.\n  answer: {line}",
-                "应答的一行不是 JSON：{error}。调试信息请写到标准错误。\n  应答：{line}"
-            );
+            let problem = texts::answer_not_json(&error, &line);
             Failure::Unusable(problem + &self.output.text())
         })
     }
@@ -106,16 +94,8 @@ impl Process {
         let problem = match self.answer_to(input) {
             Ok(line) => return Ok(line),
             Err(NoAnswer::Ended) => return Err(self.ended()),
-            Err(NoAnswer::Endless) => localized!(
-                "keeps writing output and never completes its answer.",
-                "不停地输出，却始终没有给出完整的应答。"
-            ),
-            Err(NoAnswer::TwoAnswers) => {
-                localized!(
-                    "answered with more than one line of JSON. Put all messages in the `send` field of a single answer.",
-                    "应答了不止一行 JSON。请把所有消息放进同一个应答的 `send` 字段。"
-                )
-            }
+            Err(NoAnswer::Endless) => texts::endless_output().to_owned(),
+            Err(NoAnswer::TwoAnswers) => texts::two_answers().to_owned(),
             Err(NoAnswer::Late) => hangs(),
         };
         Err(Failure::Unusable(problem + &self.output.text()))
@@ -154,9 +134,7 @@ impl Process {
             thread::sleep(Duration::from_millis(1));
             status = self.child.exit_status();
         }
-        let status = status.map_or(localized!("it closed its output", "它关闭了输出"), |status| {
-            status.to_string()
-        });
+        let status = status.map_or(texts::closed_output().to_owned(), |status| status.to_string());
         Failure::Stopped(status + &self.output.text())
     }
 }

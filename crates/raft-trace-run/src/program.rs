@@ -3,7 +3,7 @@
 use std::ffi::OsString;
 use std::time::Duration;
 
-use raft_trace_check::localized;
+use command_text::servers as texts;
 
 use crate::process::{Process, children};
 use crate::protocol;
@@ -48,11 +48,6 @@ impl Server for Program {
             none => none.insert(Process::start(&self.words, self.wait)?),
         };
         let answer = process.call(&protocol::write_input(now_us, input))?;
-        protocol::read_answer(answer).map_err(|problem| {
-            Failure::Unusable(localized!(
-                "gave an invalid answer: {problem}.",
-                "的应答无效：{problem}。"
-            ))
-        })
+        protocol::read_answer(answer).map_err(|problem| Failure::Unusable(texts::invalid_answer(&problem)))
     }
 }

@@ -1,8 +1,8 @@
 //! Inputs and answers as JSON.
 
+use command_text::protocol as texts;
 use raft_trace_check::describe::plain;
-use raft_trace_check::language::pick;
-use raft_trace_check::{Role, internal, localized};
+use raft_trace_check::{Role, internal};
 use serde_json::{Value, json};
 
 use crate::server::{Answer, Entry, Input, Log, Reply};
@@ -31,7 +31,7 @@ pub(crate) fn write_input(now_us: u64, input: &Input) -> String {
 /// The error says what is wrong with the answer.
 pub(crate) fn read_answer(line: Value) -> Result<Answer, String> {
     let Value::Object(fields) = line else {
-        return Err(localized!("it is not a JSON object", "它不是 JSON 对象"));
+        return Err(texts::not_an_object().to_owned());
     };
     let (mut answer, mut after, mut log) = (Answer::default(), None, None);
     for (key, value) in fields {
@@ -40,16 +40,7 @@ pub(crate) fn read_answer(line: Value) -> Result<Answer, String> {
             _ if value.is_null() => (),
             "role" => {
                 let role = value.as_str().and_then(internal::parse_role);
-                answer.role = Some(role.ok_or_else(|| {
-                    wrong(
-                        &key,
-                        pick(
-                            "follower, pre-candidate, candidate or leader",
-                            " follower、pre-candidate、candidate 或 leader",
-                        ),
-                        &value,
-                    )
-                })?);
+                answer.role = Some(role.ok_or_else(|| wrong(&key, texts::a_role(), &value))?);
             }
             "term" => answer.term = Some(number(&key, &value)?),
             "snapshot" => answer.snapshot = Some(number(&key, &value)?),
@@ -57,10 +48,7 @@ pub(crate) fn read_answer(line: Value) -> Result<Answer, String> {
             "after" => after = Some(number(&key, &value)?),
             "wake" => {
                 let us = value.as_f64().filter(|us| *us >= 0.0);
-                answer.wake_us = Some(
-                    us.ok_or_else(|| wrong(&key, pick("a time in microseconds", "以微秒计的时间"), &value))?
-                        .ceil() as u64,
-                );
+                answer.wake_us = Some(us.ok_or_else(|| wrong(&key, texts::a_time(), &value))?.ceil() as u64);
             }
             "log" => log = Some(list(&key, value)?),
             "save" => answer.save = Some(value),
@@ -68,11 +56,7 @@ pub(crate) fn read_answer(line: Value) -> Result<Answer, String> {
             "send_early" => answer.send_early = list(&key, value)?,
             "replies" => answer.replies = list(&key, value)?.iter().map(reply).collect::<Result<_, _>>()?,
             _ => {
-                return Err(localized!(
-                    "unknown field `{}`; the valid fields are {FIELDS} and wake",
-                    "没有 `{}` 这个字段；可用的字段有 {FIELDS} 和 wake",
-                    short(&key)
-                ));
+                return Err(texts::unknown_field(short(&key), FIELDS));
             }
         }
     }
@@ -81,23 +65,17 @@ pub(crate) fn read_answer(line: Value) -> Result<Answer, String> {
 }
 
 fn wrong(field: &str, expected: &str, value: &Value) -> String {
-    localized!(
-        "`{field}` must be {expected}, not {}",
-        "`{field}` 必须是{expected}，不能是 {}",
-        short(&value.to_string())
-    )
+    texts::wrong_value(field, expected, short(&value.to_string()))
 }
 
 fn number(field: &str, value: &Value) -> Result<u64, String> {
-    value
-        .as_u64()
-        .ok_or_else(|| wrong(field, pick("a non-negative integer", "非负整数"), value))
+    value.as_u64().ok_or_else(|| wrong(field, texts::an_integer(), value))
 }
 
 fn list(field: &str, value: Value) -> Result<Vec<Value>, String> {
     match value {
         Value::Array(items) => Ok(items),
-        other => Err(wrong(field, pick("a list", "列表"), &other)),
+        other => Err(wrong(field, texts::a_list(), &other)),
     }
 }
 
@@ -105,18 +83,14 @@ fn vote(value: &Value) -> Result<Option<String>, String> {
     match value {
         Value::String(name) if !name.is_empty() => Ok(Some(name.clone())),
         _ if value.is_null() || *value == "" || *value == -1 => Ok(None),
-        _ => Err(wrong("vote", pick("a server name or null", "节点名或 null"), value)),
+        _ => Err(wrong("vote", texts::a_vote(), value)),
     }
 }
 
 fn reply(reply: &Value) -> Result<Reply, String> {
-    let id = reply["id"].as_u64().ok_or_else(|| {
-        wrong(
-            "replies",
-            pick(r#"a list of {"id":…,"value":…}"#, r#"由 {"id":…,"value":…} 组成的列表"#),
-            reply,
-        )
-    })?;
+    let id = reply["id"]
+        .as_u64()
+        .ok_or_else(|| wrong("replies", &texts::replies(r#"{"id":…,"value":…}"#), reply))?;
     let value = Some(&reply["value"]).filter(|value| !value.is_null());
     let value = value.map(|value| number("value", value)).transpose()?;
     Ok(Reply { id, value })
@@ -127,27 +101,13 @@ fn read_log(after: Option<u64>, entries: &[Value]) -> Result<Log, String> {
         .first()
         .and_then(|entry| field(entry, ["index", "Index"]).as_u64());
     let entries = entries.iter().skip(usize::from(first_index == Some(0)));
-    let entries = entries.map(|entry| {
-        read_entry(entry).ok_or_else(|| {
-            wrong(
-                "log",
-                pick(
-                    "a list of terms or of objects with a `term` field",
-                    "由任期组成的列表，或由带 `term` 字段的对象组成的列表",
-                ),
-                entry,
-            )
-        })
-    });
+    let entries = entries.map(|entry| read_entry(entry).ok_or_else(|| wrong("log", texts::a_log(), entry)));
     let log = Log {
         after: after.or(first_index.map(|index| index.saturating_sub(1))).unwrap_or(0),
         entries: entries.collect::<Result<_, _>>()?,
     };
     if first_index.is_none() && log.after == 0 && log.entries.first().is_some_and(|entry| entry.term == 0) {
-        return Err(localized!(
-            r#"`log` begins with term 0: omit that entry if it is a placeholder, or give it "index":1 if it is entry 1"#,
-            r#"`log` 的第一个条目任期为 0：如果它是占位条目，请去掉；如果它是条目 1，请加上 "index":1"#
-        ));
+        return Err(texts::term_zero().to_owned());
     }
     Ok(log)
 }

@@ -1,8 +1,8 @@
 //! Watches a cluster after everything is healed: a leader must emerge, and all servers that it reaches must
 //! commit its log.
 
-use raft_trace_check::language::pick;
-use raft_trace_check::{Role, localized};
+use command_text::recovery as texts;
+use raft_trace_check::Role;
 
 use crate::clients::Clients;
 use crate::judge::Finding;
@@ -135,17 +135,13 @@ impl Recovery {
         };
         let (lagging, lag) = lagging.unzip();
         let problem = match leader {
-            None if clients.replies() == 0 && !habits.shows_roles() => {
-                Some(localized!("no request gets a reply", "任何请求都得不到回复"))
-            }
-            None if reports_roles && habits.shows_roles() => {
-                Some(localized!("there is no single leader", "没有唯一的 Leader"))
-            }
-            Some(_) if is_new || !is_steady => Some(localized!("the leader keeps changing", "Leader 不断更换")),
+            None if clients.replies() == 0 && !habits.shows_roles() => Some(texts::no_replies().to_owned()),
+            None if reports_roles && habits.shows_roles() => Some(texts::no_single_leader().to_owned()),
+            Some(_) if is_new || !is_steady => Some(texts::leader_changes().to_owned()),
             Some(_) if lab.is_some() => lag,
             _ => lag.or_else(|| {
                 let is_mute = clients.replies() > 0 && !clients.has_written_since(self.healed_us);
-                is_mute.then(|| localized!("no write gets a reply", "写入都得不到回复"))
+                is_mute.then(|| texts::no_write_replies().to_owned())
             }),
         };
         match (problem, leader) {
@@ -160,10 +156,7 @@ impl Recovery {
                 lagging,
                 servers: match habits.shows_roles() {
                     true => servers.iter().enumerate().map(describe).collect(),
-                    false => vec![localized!(
-                        "The servers' roles are unknown, because their output does not reveal them.",
-                        "从节点的输出里看不出它们的角色。"
-                    )],
+                    false => vec![texts::roles_unknown().to_owned()],
                 },
             }),
             (_, Some(leader)) if is_new || self.checks.is_multiple_of(CHECKS_PER_RETRY) => {
@@ -195,22 +188,10 @@ impl Recovery {
             found.map(|it| (it, name(it)))
         };
         match goal {
-            LabGoal::SteadyLeader => {
-                first(&|server| servers[server].term != servers[leader].term).map(|(it, server)| {
-                    (
-                        it,
-                        localized!("{server} is not in the leader's term", "{server} 的任期与 Leader 不同"),
-                    )
-                })
-            }
-            LabGoal::Applied(applied) => {
-                first(&|server| applied[server] < clients.first_after(self.healed_us)).map(|(it, server)| {
-                    (
-                        it,
-                        localized!("{server} applies no new write", "{server} 没有应用任何新的写入"),
-                    )
-                })
-            }
+            LabGoal::SteadyLeader => first(&|server| servers[server].term != servers[leader].term)
+                .map(|(it, server)| (it, texts::other_term(&server))),
+            LabGoal::Applied(applied) => first(&|server| applied[server] < clients.first_after(self.healed_us))
+                .map(|(it, server)| (it, texts::applies_nothing(&server))),
         }
     }
 
@@ -225,37 +206,24 @@ impl Recovery {
         };
         let lacks = first(&|server| server.last_index().is_some_and(|last| last < goal));
         let uncommitted = first(&|server| server.commit.is_some_and(|commit| commit < goal));
-        let lacks = lacks.map(|(it, server)| {
-            (
-                it,
-                localized!("{server} is still missing entry {goal}", "{server} 仍然缺少条目 {goal}"),
-            )
-        });
-        lacks.or(uncommitted.map(|(it, server)| {
-            (
-                it,
-                localized!(
-                    "{server} has not committed entry {goal}",
-                    "{server} 还没有提交条目 {goal}"
-                ),
-            )
-        }))
+        let lacks = lacks.map(|(it, server)| (it, texts::missing_entry(&server, goal)));
+        lacks.or(uncommitted.map(|(it, server)| (it, texts::uncommitted_entry(&server, goal))))
     }
 }
 
 fn describe((index, server): (usize, &TracedState)) -> String {
     let numbers = [
-        (pick("term", "任期"), server.term),
-        (pick("last index", "最后索引"), server.last_index()),
-        (pick("commit index", "提交位置"), server.commit),
+        (texts::term(), server.term),
+        (texts::last_index(), server.last_index()),
+        (texts::commit_index(), server.commit),
     ];
     let numbers = numbers
         .iter()
-        .filter_map(|(what, number)| Some(localized!(", {what} {}", "，{what} {}", (*number)?)));
+        .filter_map(|(what, number)| Some(texts::number(what, (*number)?)));
     let numbers: String = numbers.collect();
     let role = match server.has_shown_role {
         true => role_name(server.role),
-        false => pick("role unknown", "角色未知"),
+        false => texts::role_unknown(),
     };
     format!("{}: {role}{numbers}", name(index))
 }

@@ -1,5 +1,6 @@
 //! Scripts: everything that happens to a cluster from outside. With deterministic servers, a script determines the trace.
 
+use command_text::search as texts;
 use serde::{Deserialize, Serialize};
 
 /// No time in a script is longer than this. Sums of such times cannot overflow.
@@ -129,10 +130,7 @@ impl FaultScript {
         let has_times = script.timeout_us > 0 && network.latency_us > 0 && of_steps.chain(times).all(|us| us <= US_MAX);
         match has_times && (2..=9).contains(&script.servers) {
             true => Ok(script),
-            false => Err(raft_trace_check::localized!(
-                "a number is out of range",
-                "有数值超出了范围"
-            )),
+            false => Err(texts::out_of_range().to_owned()),
         }
     }
 

@@ -11,6 +11,8 @@ use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::thread;
 use std::time::{Duration, Instant};
 
+use command_text::search as texts;
+
 use self::interrupt::Interrupt;
 pub use self::outcome::{Found, Totals, Warned};
 use crate::cluster::{RunningCluster, Subject};
@@ -22,7 +24,6 @@ use crate::server::{Error, Server};
 use crate::shrink::{Case, shrink};
 use crate::swarm::{Fault, Swarm};
 use crate::world::play;
-use raft_trace_check::localized;
 
 /// What to try.
 #[derive(Clone, Debug)]
@@ -135,16 +136,10 @@ impl Options {
 
     fn validate(&self) -> Result<(), Error> {
         if self.servers.is_some_and(|servers| !(2..=9).contains(&servers)) {
-            return Err(Error(localized!(
-                "A cluster must have 2 to 9 servers.",
-                "集群必须有 2 到 9 个节点。"
-            )));
+            return Err(Error(texts::cluster_size().to_owned()));
         }
         if self.timeout_us.is_some_and(|us| !(1_000..=600_000_000).contains(&us)) {
-            return Err(Error(localized!(
-                "The election timeout must be between one millisecond and ten minutes.",
-                "选举超时必须在 1 毫秒到 10 分钟之间。"
-            )));
+            return Err(Error(texts::timeout_range().to_owned()));
         }
         Ok(())
     }
@@ -362,12 +357,5 @@ fn confirm(case: &Case, used: &mut RunningCluster<'_>) -> Result<(), Error> {
         return Err(probe::unrepeatable_solution(case.script.seed));
     }
     probe::check_determinism(&case.script, used)?;
-    Err(Error(localized!(
-        "Seed {}: the servers are not deterministic. The following problem occurred once but did not recur with \
-         fresh servers. Does `start` reset all state?\n\
-         {}",
-        "种子 {}：节点的行为不确定。下面的问题出现过一次，换用新启动的节点后却没有重现。`start` 是否重置了全部状态？\n{}",
-        case.script.seed,
-        case.verdict.text
-    )))
+    Err(Error(texts::did_not_recur(case.script.seed, &case.verdict.text)))
 }

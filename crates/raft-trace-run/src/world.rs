@@ -11,7 +11,6 @@ use hosts::ServerHost;
 use lab::WriteSeries;
 use network::Packet;
 use raft_core::Random;
-use raft_trace_check::language::Phrase;
 
 use crate::clients::Clients;
 use crate::cluster::RunningCluster;
@@ -74,7 +73,7 @@ pub(crate) enum Halt {
     /// A server exited with this output.
     Stopped(usize, String),
     /// A server sends messages endlessly, perhaps for a known reason.
-    Flood(usize, String, Option<Phrase>),
+    Flood(usize, String, Option<&'static str>),
     Stuck(Stuck),
     /// A course's solution has done something that [`PlayedRun::lab`] describes.
     Harm,

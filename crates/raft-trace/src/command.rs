@@ -11,38 +11,51 @@ mod run;
 mod search;
 mod signals;
 
+use std::env;
 use std::fs::{self, File};
 use std::io::{self, Read, Write as _};
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
 use clap::ArgMatches;
-use raft_trace::language::{self, pick};
-use raft_trace::localized;
+use command_text::{files as texts, language};
 use raft_trace::{Report, Trace, link};
 
 use self::console::{file_name, note, say};
 use self::html::HtmlReport;
-pub(crate) use self::locale::take_language;
 
 /// A command's exit code, or the problem that kept it from doing its work.
 pub(crate) type Done = Result<ExitCode, String>;
 
-/// `raft-trace run`, `raft-trace lab` and `raft-trace link`.
-pub(crate) fn subcommand() -> Done {
-    let flags = flags::subcommands().get_matches();
+/// Parses the command line and does what it asks for.
+pub(crate) fn execute() -> Done {
+    let mut words: Vec<_> = env::args_os().skip(1).collect();
+    locale::take_language(&mut words);
+    // A trace can have the name of a subcommand.
+    if let [file] = &words[..]
+        && Path::new(file).is_file()
+    {
+        return check(Path::new(file));
+    }
+    let flags = flags::command().get_matches();
     // Only now is it clear whether a `--lang` was meant for the user's program.
     locale::choose(flags.get_one::<String>("lang").map(String::as_str));
-    match flags.subcommand() {
-        Some(("run", flags)) => run::run(flags),
-        Some(("lab", flags)) => lab::run(flags),
-        Some((_, flags)) => print_link(flags),
-        None => Err("specify a command".to_string()),
+    match (
+        flags.subcommand(),
+        flags.get_one::<PathBuf>("file"),
+        flags.contains_id("html"),
+    ) {
+        (Some(("run", flags)), None, false) => run::run(flags),
+        (Some(("lab", flags)), None, false) => lab::run(flags),
+        (Some(("link", flags)), None, false) => print_link(flags),
+        (None, Some(file), false) => check(file),
+        (None, Some(file), true) => check_with_report(file, &flags),
+        _ => Err(flags::usage()),
     }
 }
 
 /// `raft-trace FILE`. The file can be far larger than its history, so it is read in pieces.
-pub(crate) fn check(file: &Path) -> Done {
+fn check(file: &Path) -> Done {
     let trace = match file.as_os_str() == "-" {
         true => read(io::stdin().lock()),
         false => File::open(file).and_then(read),
@@ -52,10 +65,8 @@ pub(crate) fn check(file: &Path) -> Done {
 }
 
 /// `raft-trace FILE --html OUT`.
-pub(crate) fn check_with_report() -> Done {
-    let flags = flags::check().get_matches();
-    let file = trace_file(&flags)?;
-    let html = HtmlReport::requested(&flags, file)?;
+fn check_with_report(file: &Path, flags: &ArgMatches) -> Done {
+    let html = HtmlReport::requested(flags, file)?;
     let (bytes, trace) = read_whole(file)?;
     let report = raft_trace::report(&trace);
     let code = print_verdict(&trace, &report);
@@ -76,26 +87,17 @@ fn print_verdict(trace: &Trace, report: &Report) -> ExitCode {
 }
 
 fn print_link(flags: &ArgMatches) -> Done {
-    let file = trace_file(flags)?;
+    let file = flags.get_one::<PathBuf>("file").ok_or("specify a file")?;
     let (bytes, trace) = read_whole(file)?;
     if trace.runs.is_empty() {
         return Err(raft_trace::report(&trace).text.trim_end().to_string());
     }
     let name = file_name(file);
-    say(&link::to(page::address(flags), &bytes).ok_or(localized!("{name} is too long for a link. Share the file instead; it opens when dropped onto the page. To get a report \
-         that opens by itself, run `raft-trace {name} --html report.html`.", "{name} 太长，链接里放不下。请直接分享文件，拖到页面上就能打开。如果想要一份能单独打开的报告，请运行 `raft-trace {name} --html report.html`。"
-    ))?);
+    say(&link::to(page::address(flags), &bytes).ok_or(texts::too_long_for_link(&name))?);
     if !page::is_known(flags) {
-        note(pick(
-            "This link works while `cargo xtask serve` is running. To link to another copy of the page, use --page.",
-            "这个链接只在 `cargo xtask serve` 运行时有效。要链接到别处的页面，请用 --page。",
-        ));
+        note(texts::local_link());
     }
     Ok(ExitCode::SUCCESS)
-}
-
-fn trace_file(flags: &ArgMatches) -> Result<&PathBuf, &'static str> {
-    flags.get_one("file").ok_or("specify a file")
 }
 
 /// Returns the file's bytes, and the trace in them.
@@ -122,5 +124,5 @@ fn read(input: impl Read) -> io::Result<Trace> {
 }
 
 fn cannot_read(file: &Path, error: &io::Error) -> String {
-    localized!("cannot read {}: {error}", "无法读取 {}：{error}", file_name(file))
+    texts::cannot_read(file_name(file), error)
 }

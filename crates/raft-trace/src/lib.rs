@@ -6,6 +6,8 @@
 //!
 //! To test a server in virtual time instead, see the `run` module, which is not available on WebAssembly.
 
+#[doc(hidden)]
+pub mod language;
 #[cfg(not(target_arch = "wasm32"))]
 pub mod run;
 
@@ -17,5 +19,3 @@ pub use raft_trace_check::{
     Skipped, State, Step, Trace, Verdict, Violation, Vote, check, describe, diagnose, first_mistake, read,
     read_with_hint, report, verdict,
 };
-#[doc(hidden)]
-pub use raft_trace_check::{language, localized};

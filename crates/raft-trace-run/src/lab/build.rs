@@ -4,9 +4,8 @@ use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 use std::{env, fs, io};
 
+use command_text::lab_setup as texts;
 use raft_trace_check::describe::plain;
-use raft_trace_check::language::pick;
-use raft_trace_check::localized;
 use serde::Deserialize;
 use serde_json::Value;
 
@@ -39,12 +38,7 @@ pub(super) struct Description {
 }
 
 pub(super) fn build(package: &Path, debug: bool) -> Result<Built, Error> {
-    let folder = unpack().map_err(|error| {
-        Error(localized!(
-            "cannot write to the temporary folder: {error}",
-            "无法写入临时目录：{error}"
-        ))
-    })?;
+    let folder = unpack().map_err(|error| Error(texts::no_temporary_folder(&error)))?;
     let (kit, program) = (
         folder.path().join("kit"),
         folder.path().join("cluster").with_extension(env::consts::EXE_EXTENSION),
@@ -63,13 +57,10 @@ pub(super) fn build(package: &Path, debug: bool) -> Result<Built, Error> {
         let lines = indented(&problems);
         let is_download = problems.contains("GOPROXY") || problems.contains("dial tcp");
         let advice = match is_download {
-            true => pick(
-                "\nIt imports a library that Go could not download. Run `go mod download` in its folder while you are online.",
-                "\n代码引用了一个 Go 无法下载的库。请联网后在代码目录里运行 `go mod download`。",
-            ),
+            true => texts::download_advice(),
             false => "",
         };
-        Error(localized!("The solution does not build:{lines}{advice}", "你的代码无法编译：{lines}{advice}"))
+        Error(texts::does_not_build(&lines, advice))
     })?;
     if let Some(limit) = &description.limit {
         return Err(Error(limit.describe()));
@@ -118,18 +109,11 @@ fn go_root(package: &Path, kit: &Path) -> Result<PathBuf, Error> {
     let minor = version.split_once("go1.").map_or("", |(_, rest)| rest);
     let minor: String = minor.chars().take_while(char::is_ascii_digit).collect();
     if minor.parse().unwrap_or(0) < GO_MINOR_MIN {
-        return Err(Error(localized!(
-            "This command needs Go 1.{GO_MINOR_MIN} or later, but the installed version is older ({}). See https://go.dev/dl/",
-            "本命令需要 Go 1.{GO_MINOR_MIN} 或更高版本，但已安装的版本较旧（{}）。下载地址：https://go.dev/dl/",
-            plain(version.trim())
-        )));
+        return Err(Error(texts::old_go(GO_MINOR_MIN, plain(version.trim()))));
     }
     Ok(root.trim_end().into())
 }
 
 fn no_go(error: &io::Error) -> Error {
-    Error(localized!(
-        "cannot run `go`: {error}. Install Go 1.{GO_MINOR_MIN} or later, and put it on your PATH.",
-        "无法运行 `go`：{error}。请安装 Go 1.{GO_MINOR_MIN} 或更高版本，并把它加入 PATH。"
-    ))
+    Error(texts::no_go(error, GO_MINOR_MIN))
 }

@@ -1,8 +1,8 @@
 //! What a report says about one failure or mistake, and its layout. The cause comes last, below the code.
 
+use command_text::lab_code as texts;
 use raft_trace_check::internal::conclusion;
-use raft_trace_check::language::pick;
-use raft_trace_check::{Change, Flight, History, localized};
+use raft_trace_check::{Change, Flight, History};
 
 use super::journal::Write;
 use super::protocol::LabRun;
@@ -106,7 +106,7 @@ impl Explanation {
     /// One line, for a mistake that is not the finding.
     pub(super) fn summary(&self, run: &LabRun) -> String {
         match self.known_places().next().filter(|_| !run.withholds_hints) {
-            Some(place) => localized!("{} ({})", "{}，见 {}", self.headline, place.position(&run.sources)),
+            Some(place) => texts::summary(&self.headline, place.position(&run.sources)),
             None => self.headline.clone(),
         }
     }
@@ -134,11 +134,11 @@ impl Place {
         let sender = flight.message.from.map_or("?", |id| history.name(id));
         let kind = format!("{:?}", flight.message.kind);
         let what = match (kind.strip_suffix("Reply"), flight.message.accepts) {
-            (Some(kind), Some(true)) => localized!("{sender} accepted the {kind}", "{sender} 接受 {kind}"),
-            (Some(kind), Some(false)) => localized!("{sender} refused the {kind}", "{sender} 拒绝 {kind}"),
-            (Some(kind), None) => localized!("{sender} answered the {kind}", "{sender} 回复 {kind}"),
-            _ if kind == "Other" => localized!("{sender} sent the message", "{sender} 发送消息"),
-            _ => localized!("{sender} sent the {kind}", "{sender} 发送 {kind}"),
+            (Some(kind), Some(true)) => texts::accepted(sender, kind),
+            (Some(kind), Some(false)) => texts::refused(sender, kind),
+            (Some(kind), None) => texts::answered(sender, kind),
+            _ if kind == "Other" => texts::sent_message(sender),
+            _ => texts::sent(sender, &kind),
         };
         let source = flight.sent.and_then(|event| history.source(event));
         Place {
@@ -180,10 +180,7 @@ impl Place {
     fn line(&self, sources: &Sources) -> String {
         let frames = sources.frames(&self.stack);
         let positions = chain(&frames, self.focus.among(&frames));
-        // Chinese puts a space after a name or a number.
-        let is_spaced = self.what.ends_with(|last: char| last.is_ascii());
-        let what = self.what.clone() + if is_spaced { pick("", " ") } else { "" };
-        localized!("  {what} at {positions}\n", "  {what}的位置：{positions}\n")
+        texts::place(&self.what, &positions)
     }
 
     /// Says whose lines these are if they belong to a caller.

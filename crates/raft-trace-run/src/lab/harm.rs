@@ -2,9 +2,8 @@
 
 use std::collections::BTreeSet;
 
+use command_text::harm as texts;
 use raft_trace_check::describe::plain;
-use raft_trace_check::language::Phrase;
-use raft_trace_check::localized;
 use serde::Deserialize;
 
 use super::conventions;
@@ -16,19 +15,6 @@ use super::protocol::LabRun;
 use super::source::Frame;
 use crate::protocol::short;
 use crate::server::{Error, name};
-
-const NOT_ADVANCED: Phrase = Phrase(
-    "Advance does not record everything that the Ready contained",
-    "Advance 没有把 Ready 里已交付的内容全部记下来",
-);
-const STABLED_TOO_HIGH: Phrase = Phrase(
-    "`stabled` is too high, or a snapshot is missing from the Ready",
-    "`stabled` 偏大，或者 Ready 里漏掉了快照",
-);
-const STABLED_NOT_LOWERED: Phrase = Phrase(
-    "`stabled` is not lowered when entries are overwritten",
-    "覆盖条目时没有调低 `stabled`",
-);
 
 /// How many of the fields that a panicking line uses are traced back.
 const INPUTS_MAX: usize = 3;
@@ -70,11 +56,7 @@ impl Harm {
     }
 
     pub(super) fn as_error(&self) -> Error {
-        Error(localized!(
-            "The solution cannot be tested, probably because a signature differs from the course's: {}",
-            "无法测试，可能是某个函数的签名与课程要求的不同：{}",
-            short(&self.text)
-        ))
+        Error(texts::wrong_signature(short(&self.text)))
     }
 }
 
@@ -86,16 +68,11 @@ pub(super) fn stop(harm: &Harm, run: &LabRun, at_us: u64) -> Explanation {
         places: vec![place],
         ..Explanation::default()
     };
-    let function = |name| {
-        Place::new(
-            localized!("{server} ran {name}", "{server} 执行 {name}"),
-            &run.sources.function(&[name]),
-        )
-    };
+    let function = |name| Place::new(texts::ran(&server, name), &run.sources.function(&[name]));
     if let Some(headline) = conventions::headline(&harm.kind, &server, &plain(&harm.text)) {
         let place = match harm.at.is_empty() {
             true => function("newRaft"),
-            false => Place::new(localized!("{server} did that", "{server} 这样做"), &harm.at),
+            false => Place::new(texts::did_that(&server), &harm.at),
         };
         return Explanation {
             headline,
@@ -103,18 +80,18 @@ pub(super) fn stop(harm: &Harm, run: &LabRun, at_us: u64) -> Explanation {
         };
     }
     match harm.kind.as_str() {
-        "ready" => found(function("Advance")).with_causes(&[NOT_ADVANCED], false),
-        "unstable" => found(function("Ready")).with_causes(&[STABLED_TOO_HIGH], false),
+        "ready" => found(function("Advance")).with_causes(&[texts::not_advanced()], false),
+        "unstable" => found(function("Ready")).with_causes(&[texts::stabled_too_high()], false),
         "unsaved" => {
             let cut = run
                 .journal
                 .before(harm.server, at_us)
                 .find(|it| it.kind == Field::Log && it.removes_entries());
-            let what = localized!("{server} last removed entries", "{server} 最后一次删除条目");
-            found(Place::of_write(what, cut)).with_causes(&[STABLED_NOT_LOWERED], false)
+            let what = texts::last_removed(&server);
+            found(Place::of_write(what, cut)).with_causes(&[texts::stabled_not_lowered()], false)
         }
         _ => {
-            let place = Place::new(localized!("{server} stopped", "{server} 停止运行"), &harm.at);
+            let place = Place::new(texts::stopped(&server), &harm.at);
             let mut stopped = found(place.with_focus(Focus::Panic));
             stopped.places.extend(inputs(harm, run, at_us));
             stopped
@@ -161,17 +138,8 @@ fn inputs(harm: &Harm, run: &LabRun, at_us: u64) -> Vec<Place> {
             field.clone()
         };
         match write.at.is_empty() {
-            true => lost_state::restoring(run, harm.server).named(localized!(
-                "{field} has been {new} since the start",
-                "{field} 自启动起一直是 {new}，初始化"
-            )),
-            false => Place::new(
-                localized!(
-                    "{field} last went from {old} to {new}",
-                    "{field} 最后一次从 {old} 变为 {new}"
-                ),
-                &write.at,
-            ),
+            true => lost_state::restoring(run, harm.server).named(texts::unchanged(&field, new)),
+            false => Place::new(texts::last_changed(&field, old, new), &write.at),
         }
     };
     found.truncate(INPUTS_MAX);
@@ -181,45 +149,24 @@ fn inputs(harm: &Harm, run: &LabRun, at_us: u64) -> Vec<Place> {
     let is_stale = |it: &&&Write| {
         matches!(it.kind, Field::Next | Field::Match) && !it.is_first && role.is_some_and(|role| it.us < role.us)
     };
-    places.extend(found.iter().find(is_stale).map(|Write { field, .. }| {
-        Place::of_write(
-            localized!(
-                "{field} was not reset when the role last changed",
-                "{field} 未被重置；最后一次改变角色"
-            ),
-            role,
-        )
-    }));
+    places.extend(
+        found
+            .iter()
+            .find(is_stale)
+            .map(|Write { field, .. }| Place::of_write(texts::not_reset(field), role)),
+    );
     places
 }
 
 fn crash_headline(kind: &str, server: &str, text: &str) -> String {
     match (kind, text.split_once(' ')) {
-        ("exit", _) => localized!("{server} exits: {text}", "{server} 退出了：{text}"),
-        ("loop", _) => localized!(
-            "{server} loops forever while it holds a lock",
-            "{server} 持有锁时陷入了死循环"
-        ),
-        ("rpc", _) => localized!(
-            "{server} cannot encode or decode the RPC {text}",
-            "{server} 无法编码或解码 RPC {text}"
-        ),
-        ("handler", _) => localized!(
-            "{server} has no RPC handler {text}. A handler is an exported method with two pointer arguments and no result",
-            "{server} 没有 RPC 处理函数 {text}。处理函数必须是导出的方法，有两个指针参数，且没有返回值"
-        ),
-        ("ready", _) => localized!(
-            "On {server}, HasReady stays true forever",
-            "{server} 的 HasReady 一直为 true"
-        ),
-        ("unstable", Some((first, last))) => localized!(
-            "{server} asks to save entry {first}, but its storage ends at {last}",
-            "{server} 要求保存条目 {first}，但存储里只到 {last}"
-        ),
-        ("unsaved", _) => localized!(
-            "{server} applies entry {text}, but its storage has a different one there",
-            "{server} 应用了条目 {text}，但存储里该位置是另一个条目"
-        ),
-        _ => localized!("{server} panics: {text}", "{server} 发生 panic：{text}"),
+        ("exit", _) => texts::exits(server, text),
+        ("loop", _) => texts::loops(server),
+        ("rpc", _) => texts::cannot_encode(server, text),
+        ("handler", _) => texts::no_handler(server, text),
+        ("ready", _) => texts::always_ready(server),
+        ("unstable", Some((first, last))) => texts::gap_in_storage(server, first, last),
+        ("unsaved", _) => texts::applies_unsaved(server, text),
+        _ => texts::panics(server, text),
     }
 }

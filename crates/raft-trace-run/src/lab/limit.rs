@@ -1,8 +1,7 @@
 //! Puts into words why a solution cannot be tested although it is valid Go. None of this is a finding.
 
+use command_text::lab_setup as texts;
 use raft_trace_check::describe::plain;
-use raft_trace_check::language::pick;
-use raft_trace_check::localized;
 use serde::Deserialize;
 
 /// Mirrors `limit` in `lab/builder/main.go` and `lab/sim/limits.go`.
@@ -51,44 +50,17 @@ impl Limit {
         let text = plain(&self.text);
         let at = match self.at.as_str() {
             "" => String::new(),
-            line => localized!(" ({})", "（{}）", plain(line)),
+            line => texts::position(plain(line)),
         };
-        let ours = pick(
-            "This is a limit of raft-trace, not a bug in your code.",
-            "这是 raft-trace 的局限，不是你的代码有错。",
-        );
+        let ours = texts::our_limit();
         match self.kind {
-            Kind::Version => localized!(
-                "The solution's go.mod asks for Go {text}, and its loops would mean something else in the older Go that is \
-                 installed. See https://go.dev/dl/",
-                "go.mod 要求 Go {text}，而已安装的 Go 较旧，循环变量的语义不同。下载地址：https://go.dev/dl/"
-            ),
-            Kind::Unsupported => localized!(
-                "The solution uses {text}{at}, which cannot run in virtual time. {ours}",
-                "代码用到了 {text}{at}，它无法在虚拟时间里运行。{ours}"
-            ),
-            Kind::Signature => localized!(
-                "The course's tester cannot call this Make{at}. Make must take peers, me, persister and applyCh, and return \
-                 only the Raft.",
-                "课程的测试程序无法调用这个 Make{at}。Make 的参数必须是 peers、me、persister 和 applyCh，并且只返回 Raft 实例。"
-            ),
-            Kind::Rewriting => localized!(
-                "The solution is valid Go, but our rewritten copy does not build. {ours}{}",
-                "你的代码本身能通过类型检查，但改写后的副本无法编译。{ours}{}",
-                indented(&self.text)
-            ),
-            Kind::Hang => localized!(
-                "cannot be tested: our scheduler hangs, because a goroutine waits for something that is not simulated{at}. {ours}",
-                "无法测试：有 goroutine 在等待没有被模拟的东西{at}，调度器因此卡住了。{ours}"
-            ),
-            Kind::Initializer => localized!(
-                "cannot be tested: a package initializer waits for a goroutine or a timer{at}. {ours}",
-                "无法测试：包的初始化代码在等待 goroutine 或定时器{at}。{ours}"
-            ),
-            Kind::Internal => localized!(
-                "cannot be tested: our own code has failed with \"{text}\". {ours}",
-                "无法测试：raft-trace 自身的代码出错了（{text}）。{ours}"
-            ),
+            Kind::Version => texts::newer_go(&text),
+            Kind::Unsupported => texts::unsupported(&text, &at, ours),
+            Kind::Signature => texts::wrong_make(&at),
+            Kind::Rewriting => texts::rewriting_failed(ours, indented(&self.text)),
+            Kind::Hang => texts::scheduler_hangs(&at, ours),
+            Kind::Initializer => texts::initializer_waits(&at, ours),
+            Kind::Internal => texts::internal_error(&text, ours),
         }
     }
 }

@@ -1,33 +1,15 @@
 //! Explains how a server has lost its vote or its entries. A trace shows only that they are gone; the journal shows why.
 
+use command_text::lab_code as texts;
 use playground_text::trace as words;
 use raft_core::Rule;
 use raft_trace_check::internal::cause_text;
-use raft_trace_check::language::Phrase;
-use raft_trace_check::{Cause, Fact, Flight, History, MessageKind, Step, localized};
+use raft_trace_check::{Cause, Fact, Flight, History, MessageKind, Step};
 
 use super::explanation::{Explanation, Place};
 use super::journal::{Field, Write};
 use super::protocol::LabRun;
 use crate::server::name;
-
-const NOT_RECORDED: Phrase = Phrase(
-    "a server grants its vote without recording it, so it is free to vote again",
-    "节点投了票却没有记下来，于是还能再投一次",
-);
-const OVERWRITTEN: Phrase = Phrase(
-    "a server overwrites its vote even though its term has not changed",
-    "任期没有变，节点却改写了已投出的选票",
-);
-const NOT_RESTORED: Phrase = Phrase(
-    "the state was saved after this change, but the change is missing from what is saved, is not read back, or is overwritten \
-     in Make",
-    "这次修改之后保存过状态，但保存的内容里没有它、启动时没有读回它，或者它又在 Make 里被覆盖了",
-);
-const NOT_IN_READY: Phrase = Phrase(
-    "the change is missing from the Ready, or is not read back from the storage when the server starts",
-    "Ready 里没有包含这次修改，或者节点启动时没有从 Storage 读回它",
-);
 
 /// Two votes of one server in one term, without a restart in between.
 pub(super) fn second_vote(run: &LabRun, history: &History, first: &Step, second: &Step) -> Explanation {
@@ -63,12 +45,12 @@ pub(super) fn second_vote(run: &LabRun, history: &History, first: &Step, second:
         _ if !is_recorded && candidate == run.journal.id(server) => {
             explain(vec![granted], cause_text(&Cause::of(Rule::RecordOwnVote)))
         }
-        _ if !is_recorded => explain(vec![granted], NOT_RECORDED.to_string()),
+        _ if !is_recorded => explain(vec![granted], texts::not_recorded().to_owned()),
         Some(write) if write.new != other || write.us < second_us => {
-            let what = localized!("{voter} set {} to {}", "{voter} 把 {} 改为 {}", write.field, write.new);
+            let what = texts::set(voter, &write.field, write.new);
             let cause = match write.new < run.journal.id(0) {
                 true => cause_text(&Cause::new(words::blame_cleared_vote())),
-                false => OVERWRITTEN.to_string(),
+                false => texts::overwritten().to_owned(),
             };
             explain(vec![Place::new(what, &write.at), granted_again], cause)
         }
@@ -109,14 +91,11 @@ pub(super) fn after_restart(run: &LabRun, server: usize, at_us: u64, rule: Rule)
         .or_else(|| unsaved.next_back());
     let changed = |write: Option<&Write>| {
         let field = write.map_or("", |it| &it.field);
-        Place::of_write(localized!("{who} changed {field}", "{who} 修改 {field}"), write)
+        Place::of_write(texts::changed(&who, field), write)
     };
     if let (Some(_), Some(write)) = (last_save, unsaved) {
         return Explanation {
-            evidence: localized!(
-                "  {who} did not save the change that is marked below before it crashed.\n",
-                "  直到宕机，{who} 都没有保存下面标出的修改。\n"
-            ),
+            evidence: texts::did_not_save(&who),
             places: vec![changed(Some(write))],
             ..Explanation::default()
         }
@@ -126,17 +105,14 @@ pub(super) fn after_restart(run: &LabRun, server: usize, at_us: u64, rule: Rule)
         .journal
         .before(server, at_us)
         .find(|it| !it.at.is_empty() && is_lost(it));
-    let saved = Place::of_write(
-        localized!("{who} last saved", "{who} 最后一次保存"),
-        last_save.map(|slot| life[slot]),
-    );
+    let saved = Place::of_write(texts::last_saved(&who), last_save.map(|slot| life[slot]));
     let explanation = Explanation {
         places: vec![restoring(run, server), changed(change), saved],
         ..Explanation::default()
     };
     match change {
-        _ if run.is_tinykv => explanation.with_causes(&[NOT_IN_READY], false),
-        Some(_) if last_save.is_some() => explanation.with_causes(&[NOT_RESTORED], true),
+        _ if run.is_tinykv => explanation.with_causes(&[texts::not_in_ready()], false),
+        Some(_) if last_save.is_some() => explanation.with_causes(&[texts::not_restored()], true),
         _ => explanation.with_causes(&[cause_text(&Cause::of(rule))], false),
     }
 }
@@ -145,7 +121,7 @@ pub(super) fn after_restart(run: &LabRun, server: usize, at_us: u64, rule: Rule)
 pub(super) fn restoring(run: &LabRun, server: usize) -> Place {
     let server = name(server);
     Place::new(
-        localized!("{server} restored its state", "{server} 恢复状态"),
+        texts::restored(&server),
         &run.sources.function(&["readPersist", "Make", "newRaft"]),
     )
 }

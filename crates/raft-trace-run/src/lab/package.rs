@@ -3,8 +3,8 @@
 use std::fs;
 use std::path::{Path, PathBuf};
 
+use command_text::lab_setup as texts;
 use raft_trace_check::describe::plain;
-use raft_trace_check::localized;
 
 use crate::server::Error;
 
@@ -24,13 +24,7 @@ pub fn find_package(folder: &Path) -> Result<PathBuf, Error> {
         None => folder,
     };
     let absolute = fs::read_dir(folder).and_then(|_| std::path::absolute(folder));
-    let absolute = absolute.map_err(|error| {
-        Error(localized!(
-            "cannot read {}: {error}",
-            "无法读取 {}：{error}",
-            shown(folder)
-        ))
-    })?;
+    let absolute = absolute.map_err(|error| Error(command_text::files::cannot_read(shown(folder), &error)))?;
     let mut constructors = Vec::new();
     search(&absolute, DEPTH_MAX, &mut constructors);
     if !constructors.iter().any(Constructor::has_right_name)
@@ -46,22 +40,16 @@ pub fn find_package(folder: &Path) -> Result<PathBuf, Error> {
         let Constructor {
             name, expected, line, ..
         } = renamed;
-        return Err(Error(localized!(
-            "The course's tests create a Raft by calling `{expected}`, but the solution has named that function `{}` \
-             ({}:{line}). Rename it to `{expected}`.",
-            "课程的测试通过调用 `{expected}` 来创建 Raft，但代码里这个函数叫 `{}`（{}:{line}）。请把它改名为 `{expected}`。",
+        return Err(Error(texts::renamed_constructor(
+            expected,
             plain(name),
-            shown(renamed.file.strip_prefix(&absolute).unwrap_or(&renamed.file))
+            shown(renamed.file.strip_prefix(&absolute).unwrap_or(&renamed.file)),
+            line,
         )));
     }
     match &found[..] {
         [package] => Ok(package.clone()),
-        [] => Err(Error(localized!(
-            "There is no Raft package in {}. Run the command in the folder that has raft.go, with 6.5840's `func Make` or \
-             TinyKV's `func NewRawNode`.",
-            "{} 里没有 Raft 包。请在 raft.go 所在的目录运行本命令；该目录里应有 6.5840 的 `func Make` 或 TinyKV 的 `func NewRawNode`。",
-            shown(&absolute)
-        ))),
+        [] => Err(Error(texts::no_package(shown(&absolute)))),
         _ => {
             let command = |package: &PathBuf| {
                 let relative = package.strip_prefix(&absolute).map(|rest| folder.join(rest));
@@ -70,10 +58,7 @@ pub fn find_package(folder: &Path) -> Result<PathBuf, Error> {
                 format!("\n  raft-trace lab {quote}{path}{quote}")
             };
             let commands: String = found.iter().map(command).collect();
-            Err(Error(localized!(
-                "There are several Raft packages. Choose one:{commands}",
-                "找到了多个 Raft 包，请选择一个：{commands}"
-            )))
+            Err(Error(texts::several_packages(&commands)))
         }
     }
 }

@@ -15,8 +15,9 @@ use std::fmt::{self, Write as _};
 use std::process::Command;
 use std::sync::Arc;
 
+use command_text::lab_setup as texts;
+use raft_trace_check::internal;
 use raft_trace_check::internal::NO_HINTS;
-use raft_trace_check::{internal, localized};
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
@@ -235,20 +236,13 @@ impl LabProcess {
     fn ask<T: DeserializeOwned>(&mut self, command: fmt::Arguments<'_>) -> Result<T, Failure> {
         let _ = write!(self.unsent, "{command}");
         let process = self.process.as_mut().map_err(|failure| failure.clone())?;
-        let line = process.exchange(&std::mem::take(&mut self.unsent), || {
-            localized!(
-                "waits for something that is not simulated, such as the network or a goroutine of a library. If the \
-                 machine is just slow, increase --wait.",
-                "在等待没有被模拟的东西，例如真实网络或第三方库里的 goroutine。如果只是机器太慢，请调大 --wait。"
-            )
-        });
+        let line = process.exchange(&std::mem::take(&mut self.unsent), || texts::hangs().to_owned());
         let reply = line.and_then(|line| {
             if let Some(limit) = Limit::in_answer(&line) {
                 return Err(Failure::Unusable(limit.describe()));
             }
-            serde_json::from_slice(&line).map_err(|error| {
-                Failure::Unusable(localized!("gave an invalid answer: {error}.", "的应答无效：{error}。"))
-            })
+            serde_json::from_slice(&line)
+                .map_err(|error| Failure::Unusable(command_text::servers::invalid_answer(&error)))
         });
         reply.inspect_err(|failure| self.process = Err(failure.clone()))
     }

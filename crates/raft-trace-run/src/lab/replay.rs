@@ -1,7 +1,7 @@
 //! Plays a saved script again, after a fix or to see the solution's own output.
 
+use command_text::lab_setup as texts;
 use raft_trace_check::describe::plain;
-use raft_trace_check::localized;
 
 use super::Lab;
 use super::numbering;
@@ -31,12 +31,7 @@ impl Lab {
     ///
     /// If the text is not such a script, or the solution cannot be tested.
     pub fn replay(&self, text: &str) -> Result<Replay, Error> {
-        let script = FaultScript::read(text).map_err(|problem| {
-            Error(localized!(
-                "The saved script is damaged: {problem}",
-                "保存的脚本已损坏：{problem}"
-            ))
-        })?;
+        let script = FaultScript::read(text).map_err(|problem| Error(texts::damaged_script(&problem)))?;
         // A shrunk script ends at its failure, so a failure that merely comes later would go unnoticed.
         let script = FaultScript { heals: true, ..script };
         let played = play(&script, &mut RunningCluster::new(Subject::Lab(self)).with_journal());

@@ -2,13 +2,14 @@
 
 use std::cmp::Ordering;
 
+use command_text::lab_code as texts;
+use command_text::language::shown;
 use playground_text::trace as words;
 use raft_core::Rule;
 use raft_trace_check::internal::{Reach, cause_text, has_led, indexes, names};
-use raft_trace_check::language::{Phrase, shown};
 use raft_trace_check::{
     Cause, Change, Fact, Flight, Guarantee, History, Log, MessageKind, Mistake, Role, ServerId, Step, Violation,
-    describe, diagnose, localized,
+    describe, diagnose,
 };
 
 use super::explanation::{Explanation, Focus, Place};
@@ -16,20 +17,6 @@ use super::journal::{Field, Write};
 use super::lost_state;
 use super::protocol::LabRun;
 use crate::judge::timed;
-
-const NOT_THE_LEADER: Phrase = Phrase(
-    "a server that is no longer the leader sends requests with its new term. Check the role under the same lock that \
-     builds the request",
-    "已经不是 Leader 的节点带着新任期发出了请求。检查角色和构造请求应当在同一次加锁内完成",
-);
-const WINS_ANOTHER_TERM: Phrase = Phrase(
-    "a candidate changes its term when it wins, so it leads a term in which nobody has voted for it",
-    "Candidate 当选时又改了任期，于是在一个没人给它投过票的任期里当上了 Leader",
-);
-const HEARTBEAT_COMMIT: Phrase = Phrase(
-    "a heartbeat, which a follower cannot check, carries a commit index beyond the follower's Match, or Match is too high",
-    "Follower 无从核对心跳，而心跳里的提交位置超过了它的 Match，或者 Match 本身偏大",
-);
 
 /// The most lines that lead up to a violation.
 const STEPS_MAX: usize = 5;
@@ -67,7 +54,7 @@ impl<'a> Inquiry<'a> {
             shown(&describe::headline(&names, violation)),
         );
         Explanation {
-            headline: localized!("{guarantee} is broken: {headline}", "{guarantee}不成立：{headline}"),
+            headline: command_text::report::broken(&guarantee, &headline),
             facts: timed(&facts),
             ..cause
         }
@@ -100,7 +87,7 @@ impl<'a> Inquiry<'a> {
         }
         let lead_up = timed(&steps[steps.len().saturating_sub(STEPS_MAX)..]);
         if !lead_up.is_empty() {
-            found.evidence = localized!("  What led to it:\n", "  经过：\n") + &lead_up + &found.evidence;
+            found.evidence = texts::lead_up().to_owned() + &lead_up + &found.evidence;
         }
         found
     }
@@ -218,7 +205,7 @@ impl<'a> Inquiry<'a> {
         };
         match (violation.rule, causes) {
             (Some(Rule::BoundCommitByMatch), [cause]) if self.run.is_tinykv => {
-                found.with_causes(&[cause_text(cause), HEARTBEAT_COMMIT.to_string()], false)
+                found.with_causes(&[cause_text(cause), texts::heartbeat_commit().to_owned()], false)
             }
             _ => found,
         }
@@ -254,7 +241,7 @@ impl<'a> Inquiry<'a> {
             places: vec![self.change(event, Field::Term), self.last_campaign(event)],
             ..Explanation::default()
         };
-        (is_elected && has_new_term && was_candidate).then(|| found.with_causes(&[WINS_ANOTHER_TERM], true))
+        (is_elected && has_new_term && was_candidate).then(|| found.with_causes(&[texts::wins_another_term()], true))
     }
 
     /// A request from a server that never led the request's term has changed the entries that the violation is about.
@@ -281,16 +268,13 @@ impl<'a> Inquiry<'a> {
         };
         let flight = history.messages().iter().find(is_culprit)?;
         let (sender, term) = (history.name(flight.message.from?), flight.message.term?);
-        let what = localized!(
-            "{sender} sent AppendEntries in term {term}, which it had not won",
-            "{sender} 并未赢得任期 {term}，却发出了该任期的 AppendEntries"
-        );
+        let what = texts::sent_without_winning(sender, term);
         let found = Explanation {
             evidence: timed(&[(self.at_us(flight.sent?), what)]),
             places: vec![Place::of_message(history, flight)],
             ..Explanation::default()
         };
-        Some(found.with_causes(&[NOT_THE_LEADER], true))
+        Some(found.with_causes(&[texts::not_the_leader()], true))
     }
 
     /// The last change to a field on the event's server, up to that event.
@@ -306,21 +290,12 @@ impl<'a> Inquiry<'a> {
             .run
             .journal
             .last(self.server(event), self.at_us(event), Field::Role);
-        Place::of_write(
-            localized!("{} became the leader", "{} 成为 Leader", self.name(event)),
-            write,
-        )
+        Place::of_write(texts::became_leader(self.name(event)), write)
     }
 
     fn assignment(self, event: u32, write: Option<&Write>) -> Place {
         let place = |it: &Write| {
-            let what = localized!(
-                "{} set {} to {}",
-                "{} 把 {} 改为 {}",
-                self.name(event),
-                it.field,
-                it.new
-            );
+            let what = texts::set(self.name(event), &it.field, it.new);
             Place::new(what, &it.at)
         };
         write.map(place).unwrap_or_default()
@@ -335,8 +310,8 @@ impl<'a> Inquiry<'a> {
             .filter(|it| it.kind == Field::Log);
         let (last, server) = (writes.clone().next(), self.name(event));
         match writes.find(|it| it.removes_entries() && Some(it.us) == last.map(|last| last.us)) {
-            cut @ Some(_) => Place::of_write(localized!("{server} removed entries", "{server} 删除条目"), cut),
-            None => Place::of_write(localized!("{server} appended entries", "{server} 追加条目"), last),
+            cut @ Some(_) => Place::of_write(texts::removed_entries(&server), cut),
+            None => Place::of_write(texts::appended_entries(&server), last),
         }
     }
 

@@ -3,6 +3,7 @@
 use std::fs;
 use std::path::{Path, PathBuf};
 
+use command_text::lab_code as texts;
 use raft_trace_check::describe::plain;
 
 /// A statement's conditions come before it, so a quote has more lines above than below.
@@ -130,7 +131,7 @@ impl Frame {
         let (file, line) = (plain(&self.file), self.line);
         match self.function.as_str() {
             "" => format!("{file}:{line}"),
-            function => raft_trace_check::localized!("{file}:{line} in {}", "{file}:{line}（{}）", plain(function)),
+            function => texts::position(&file, line, plain(function)),
         }
     }
 

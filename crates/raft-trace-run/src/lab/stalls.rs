@@ -1,32 +1,18 @@
 //! Explains a solution's cluster that does not recover, although nothing is deadlocked.
 
-use raft_trace_check::language::Phrase;
-use raft_trace_check::{Flight, History, MessageKind, Role, localized};
+use command_text::stalls as texts;
+use raft_trace_check::{Flight, History, MessageKind, Role};
 
 use super::deadlock::idle_place;
 use super::explanation::{Explanation, Focus, Place};
 use super::journal::{Field, Write};
 use super::protocol::LabRun;
 use super::rules::Inquiry;
-use super::stricter;
 use crate::blame::Stall;
 use crate::judge::timed;
 use crate::recovery::Stuck;
 use crate::server::name;
-use crate::stall::{Evidence, MATCH_TOO_HIGH, NEXT_NOT_LOWERED};
-
-const NOT_APPLIED: Phrase = Phrase(
-    "committed entries are not sent to applyCh, because the goroutine that sends them is not woken, is blocked or has ended",
-    "已提交的条目没有发送到 applyCh：负责发送的 goroutine 没有被唤醒、被阻塞，或者已经退出",
-);
-const NOT_HANDED_OUT: Phrase = Phrase(
-    "Ready does not contain the committed entries, or HasReady does not notice them",
-    "Ready 里没有包含已提交的条目，或者 HasReady 没有察觉到它们",
-);
-const NO_NEW_ELECTION: Phrase = Phrase(
-    "no server starts another election: the condition for it stays false, or the timer or goroutine behind it has stopped",
-    "没有节点再发起选举：发起选举的条件始终不成立，或者相应的计时器、goroutine 已经停止",
-);
+use crate::stall::Evidence;
 
 /// The hints for a cluster that is `stuck`, or else floods the network.
 pub(super) fn explain(inquiry: Inquiry<'_>, stall: &Stall, stuck: Option<&Stuck>) -> Explanation {
@@ -58,7 +44,7 @@ pub(super) fn explain(inquiry: Inquiry<'_>, stall: &Stall, stuck: Option<&Stuck>
 }
 
 /// The hints for a server that never stops sending, when no exchange repeats.
-pub(super) fn flood(history: &History, server: usize, cause: Option<Phrase>) -> Explanation {
+pub(super) fn flood(history: &History, server: usize, cause: Option<&'static str>) -> Explanation {
     let is_request =
         |it: &&Flight| it.message.from.is_some_and(|id| usize::from(id.0) == server) && it.message.accepts.is_none();
     let last = history.messages().iter().rfind(is_request);
@@ -85,28 +71,24 @@ fn from_evidence(inquiry: Inquiry<'_>, evidence: &Evidence, stall: &Stall) -> Ex
         let follower = refused?.to?.0.into();
         own().find(|it| it.kind == kind && journal.is_about(it, follower))
     };
-    let (mut causes, matched) = (&evidence.causes[..], about_follower(Field::Match));
+    let (mut causes, matched) = (evidence.causes.clone(), about_follower(Field::Match));
     let previous = refused.and_then(|it| i64::try_from(it.index?).ok());
     let is_too_high = matched.zip(previous).map(|(matched, previous)| matched.new >= previous);
-    let culprit = match is_too_high.filter(|_| causes.contains(&MATCH_TOO_HIGH)) {
+    let culprit = match is_too_high.filter(|_| causes.contains(&texts::match_too_high())) {
         Some(true) => {
-            causes = &[MATCH_TOO_HIGH];
+            causes = vec![texts::match_too_high()];
             matched
         }
         _ if evidence.is_about_committing() => own().find(|it| it.kind == Field::Commit && it.us > elected_us),
         known => {
-            causes = if known.is_some() { &[NEXT_NOT_LOWERED] } else { causes };
-            about_follower(Field::Next).filter(|it| it.us > elected_us && causes.contains(&NEXT_NOT_LOWERED))
+            if known.is_some() {
+                causes = vec![texts::next_not_lowered()];
+            }
+            about_follower(Field::Next).filter(|it| it.us > elected_us && causes.contains(&texts::next_not_lowered()))
         }
     };
     let mut places = Vec::from_iter(culprit.map(|it| {
-        let what = localized!(
-            "{} last set {} to {}",
-            "{} 最后一次把 {} 改为 {}",
-            name(server),
-            it.field,
-            it.new
-        );
+        let what = texts::last_set(name(server), &it.field, it.new);
         Place::new(what, &it.at)
     }));
     if evidence.is_lockstep() {
@@ -128,7 +110,7 @@ fn from_evidence(inquiry: Inquiry<'_>, evidence: &Evidence, stall: &Stall) -> Ex
         places.extend(earlier.rfind(is_related).map(|it| Place::of_message(history, it)));
     }
     let remark = if evidence.is_lockstep() {
-        stricter::simultaneous_start()
+        command_text::lab_verdict::simultaneous_start()
     } else {
         ""
     };
@@ -137,7 +119,7 @@ fn from_evidence(inquiry: Inquiry<'_>, evidence: &Evidence, stall: &Stall) -> Ex
         places,
         ..Explanation::default()
     }
-    .with_causes(causes, true)
+    .with_causes(&causes, true)
 }
 
 /// The lagging server has committed the leader's whole log, so only its state machine is behind.
@@ -156,26 +138,19 @@ fn unapplied(inquiry: Inquiry<'_>, stuck: &Stuck) -> Option<Explanation> {
     let committed = run.journal.last(server, end_us, Field::Commit)?;
     let who = name(server);
     let found = Explanation {
-        evidence: localized!(
-            "  {who} has committed entry {commit}, but its {} stays at {}.\n",
-            "  {who} 已提交条目 {commit}，但 {} 停在 {}。\n",
-            applied.field,
-            applied.new
-        ),
+        evidence: texts::applied_stays(&who, commit, &applied.field, applied.new),
         places: vec![
             idle_place(&run.summary.idle, server, &applied.at, &run.sources),
-            Place::new(
-                localized!("{who} last changed {}", "{who} 最后一次修改 {}", applied.field),
-                &applied.at,
-            ),
-            Place::new(
-                localized!("{who} last changed {}", "{who} 最后一次修改 {}", committed.field),
-                &committed.at,
-            ),
+            Place::new(texts::last_changed(&who, &applied.field), &applied.at),
+            Place::new(texts::last_changed(&who, &committed.field), &committed.at),
         ],
         ..Explanation::default()
     };
-    let cause = if run.is_tinykv { NOT_HANDED_OUT } else { NOT_APPLIED };
+    let cause = if run.is_tinykv {
+        texts::not_handed_out()
+    } else {
+        texts::not_applied()
+    };
     (applied.new + 2 < committed.new).then(|| found.with_causes(&[cause], true))
 }
 
@@ -183,7 +158,7 @@ fn unapplied(inquiry: Inquiry<'_>, stuck: &Stuck) -> Option<Explanation> {
 fn silence(inquiry: Inquiry<'_>, stuck: &Stuck) -> Option<Explanation> {
     let Inquiry { run, history } = inquiry;
     let last_us = history.events()[history.messages().last()?.sent? as usize].at_us;
-    let what = localized!("the last message of the run was sent", "发出了整次运行的最后一条消息");
+    let what = texts::last_message().to_owned();
     let campaign = last_campaign(run);
     let waiting = campaign.map(|it| idle_place(&run.summary.idle, it.server, &it.at, &run.sources));
     let request = history
@@ -200,7 +175,7 @@ fn silence(inquiry: Inquiry<'_>, stuck: &Stuck) -> Option<Explanation> {
         places: places.into_iter().flatten().collect(),
         ..Explanation::default()
     };
-    (!stuck.has_leader && last_us < stuck.at_us / 2).then(|| found.with_causes(&[NO_NEW_ELECTION], true))
+    (!stuck.has_leader && last_us < stuck.at_us / 2).then(|| found.with_causes(&[texts::no_new_election()], true))
 }
 
 /// The last time that a server has voted for itself.
@@ -210,6 +185,6 @@ fn last_campaign(run: &LabRun) -> Option<&Write> {
 }
 
 fn campaign_place(vote: &Write) -> Place {
-    let what = localized!("{} decided to campaign", "{} 决定参选", name(vote.server));
+    let what = texts::decided_to_campaign(name(vote.server));
     Place::new(what, &vote.at).with_focus(Focus::Timer)
 }

@@ -1,9 +1,10 @@
 //! Decides whether a run of a solution fails. A broken rule that does no harm is only a warning.
 
+use command_text::lab_verdict as texts;
 use raft_trace_check::describe::plain;
 use raft_trace_check::internal::{self, Reach, Scope, cause_text, indexes, names};
 use raft_trace_check::{
-    Change, Fact, Flight, Guarantee, History, MessageKind, Mistake, Role, ServerId, Violation, check, localized,
+    Change, Fact, Flight, Guarantee, History, MessageKind, Mistake, Role, ServerId, Violation, check,
 };
 
 use super::explanation::{Explanation, Place};
@@ -170,9 +171,9 @@ fn asides(inquiry: Inquiry<'_>, found: &Explanation) -> String {
     let others = mistake
         .into_iter()
         .chain(run.summary.warnings.iter().map(|note| explain_note(note, run)));
-    let line = |it: Explanation| localized!("  Also found: {}\n", "  另外还发现：{}\n", it.summary(run));
+    let line = |it: Explanation| texts::also_found(it.summary(run));
     let remark = if run.summary.is_guess_wrong {
-        guess_was_wrong()
+        texts::guess_was_wrong()
     } else {
         ""
     };
@@ -197,11 +198,7 @@ fn warnings(inquiry: Inquiry<'_>, played: &PlayedRun, violations: &[Violation]) 
         let headline = match it.guarantee {
             Guarantee::OneVotePerTerm | Guarantee::TermsNeverFall => withdrawn_vote(history, it),
             _ if run.is_tinykv => None,
-            _ => Some(localized!(
-                "{}, if the guessed fields are right",
-                "{}（前提是字段没有猜错）",
-                found.headline
-            )),
+            _ => Some(texts::if_guessed_right(&found.headline)),
         };
         let headline = headline.unwrap_or_else(|| found.headline.clone());
         warning(it.guarantee.id(), Explanation { headline, ..found })
@@ -260,12 +257,7 @@ fn withdrawn_vote(history: &History, violation: &Violation) -> Option<String> {
         return None;
     };
     let (server, candidate) = (history.name(first.server), history.name(candidate));
-    (own == first.server).then(|| {
-        localized!(
-            "{server} gave up its candidacy in term {term}, and then voted for {candidate} in the same term",
-            "{server} 在任期 {term} 放弃竞选后，又在同一任期投票给了 {candidate}"
-        )
-    })
+    (own == first.server).then(|| texts::withdrawn_vote(server, term, candidate))
 }
 
 fn explain_note(note: &Note, run: &LabRun) -> Explanation {
@@ -274,40 +266,23 @@ fn explain_note(note: &Note, run: &LabRun) -> Explanation {
         let stack = Vec::from_iter((!position.is_empty()).then(|| position.to_owned()));
         return Explanation {
             headline,
-            places: vec![Place::new(localized!("That happened", "发生"), &stack)],
+            places: vec![Place::new(texts::that_happened().to_owned(), &stack)],
             ..Explanation::default()
         };
     }
     match text.split_once(' ') {
         Some((promised, actual)) if note.kind == "promise" => Explanation {
-            headline: localized!(
-                "Start returned index {promised} for a command that was then applied at index {actual}",
-                "Start 为一条命令返回了索引 {promised}，但它后来在索引 {actual} 处被应用"
-            ),
+            headline: texts::broken_promise(promised, actual),
             places: vec![Place::new(
-                localized!("Start is", "Start"),
+                texts::start_is().to_owned(),
                 &run.sources.function(&["Start"]),
             )],
             ..Explanation::default()
         },
         _ => Explanation {
-            headline: localized!(
-                "gob neither sends nor saves the field {text}, because its name begins with a lowercase letter",
-                "字段 {text} 以小写字母开头，gob 既不会发送也不会保存它"
-            ),
-            places: vec![Place::new(
-                localized!("It is declared", "声明该字段"),
-                &run.sources.field(&note.text),
-            )],
+            headline: texts::lowercase_field(&text),
+            places: vec![Place::new(texts::declared().to_owned(), &run.sources.field(&note.text))],
             ..Explanation::default()
         },
     }
-}
-
-fn guess_was_wrong() -> &'static str {
-    raft_trace_check::language::pick(
-        "  After a snapshot in this run, entries were not at the indexes that Start had returned. Either the solution \
-         computes its offset wrongly, or the guessed offset is wrong, so the picture shows no logs.\n",
-        "  这次运行生成快照之后，条目的位置与 Start 返回的索引不符。可能是你的代码算错了偏移，也可能是猜测的 offset 不对，所以图中不显示日志。\n",
-    )
 }

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 
-use raft_trace_check::localized;
+use command_text::servers as texts;
 
 use crate::server::{Answer, Failure, Input, Server};
 
@@ -33,7 +33,7 @@ impl Interrupt {
 
     fn check(&self) -> Result<(), Failure> {
         match self.is_set() {
-            true => Err(Failure::Unusable(localized!("was interrupted.", "被中断。"))),
+            true => Err(Failure::Unusable(texts::interrupted().to_owned())),
             false => Ok(()),
         }
     }

@@ -2,9 +2,8 @@
 
 use std::fmt;
 
+use command_text::search as texts;
 use raft_trace_check::describe::grouped;
-use raft_trace_check::language::pick;
-use raft_trace_check::localized;
 
 use super::story;
 use crate::judge::Finding;
@@ -90,11 +89,7 @@ impl Found {
     #[must_use]
     pub fn details(&self) -> String {
         let [before, after] = self.steps;
-        localized!(
-            "Shrinking took it from {before} steps to {after}; one step can combine a fault and a request.\n\n{}",
-            "已从 {before} 步精简到 {after} 步；一步可以同时包含一次故障和一个请求。\n\n{}",
-            self.short_report
-        )
+        texts::shrunk(before, after, &self.short_report)
     }
 }
 
@@ -120,22 +115,14 @@ impl fmt::Display for Totals {
             self.replies,
         ]
         .map(grouped);
-        f.write_str(&localized!(
-            "Seeds: {seeds}, virtual seconds: {seconds}, crashes: {crashes}, elections: {elections}, commits: \
-             {commits}, replies: {replies}.",
-            "共 {seeds} 个种子，虚拟时间 {seconds} 秒，宕机 {crashes} 次，选举 {elections} 次，提交 {commits} 次，回复 {replies} 次。"
+        f.write_str(&texts::totals(
+            &seeds, &seconds, &crashes, &elections, &commits, &replies,
         ))?;
         if self.commits == 0 {
-            f.write_str(pick(
-                "\nNo leader's `commit` ever advanced, so replication was not checked.",
-                "\nLeader 的 `commit` 从未前进，所以没有检查日志复制。",
-            ))?;
+            f.write_str(texts::no_commits())?;
         }
         if self.replies == 0 {
-            f.write_str(pick(
-                "\nNo client request ever succeeded, so linearizability was not checked.",
-                "\n没有任何客户端请求成功，所以没有检查线性一致性。",
-            ))?;
+            f.write_str(texts::no_replies())?;
         }
         Ok(())
     }
@@ -143,11 +130,6 @@ impl fmt::Display for Totals {
 
 impl fmt::Display for Found {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(&localized!(
-            "Seed {} fails. {}",
-            "种子 {} 未通过。{}",
-            self.seed,
-            self.details()
-        ))
+        f.write_str(&texts::found(self.seed, self.details()))
     }
 }

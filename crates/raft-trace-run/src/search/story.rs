@@ -2,8 +2,7 @@
 
 use std::cmp::Reverse;
 
-use raft_trace_check::language::pick;
-use raft_trace_check::localized;
+use command_text::story as texts;
 
 use crate::judge::timed;
 use crate::lab::{numbering, stricter};
@@ -22,21 +21,17 @@ pub(super) fn report(case: &Case, steps_max: usize) -> String {
     } = case;
     let mut text = describe_conditions(script);
     if let Some(run) = &played.lab {
-        text += &localized!(". {}", "。{}", numbering(run.is_tinykv));
+        text += &texts::next_sentence(numbering(run.is_tinykv));
     }
     let shown = most_relevant(&played.story, steps_max, verdict.at_us);
     text += &format!("\n{}", timed(&shown));
     if shown.len() < played.story.len() {
         let left_out = played.story.len() - shown.len();
         let listing = match played.lab {
-            Some(_) => pick("--replay lists them all", "加上 --replay 可以看到全部步骤"),
-            None => pick("the trace has them all", "事件记录里有全部步骤"),
+            Some(_) => texts::replay_lists_all(),
+            None => texts::trace_has_all(),
         };
-        text += &localized!(
-            "  Not shown: {left_out} of {} steps; {listing}.\n",
-            "  共 {} 步，省略了 {left_out} 步；{listing}。\n",
-            played.story.len()
-        );
+        text += &texts::not_shown(left_out, played.story.len(), listing);
     }
     if let Some(run) = &played.lab {
         text += &stricter::remark(script, run.is_tinykv);
@@ -59,44 +54,20 @@ fn most_relevant(story: &[StoryLine], count: usize, failed_us: u64) -> Vec<(u64,
 /// The size of the cluster, and the faults that last for the whole script.
 fn describe_conditions(script: &FaultScript) -> String {
     let network = script.network;
-    let share = |percent: u64, fate: &str| {
-        (
-            percent,
-            localized!("{percent}% of messages {fate}", "{percent}% 的消息{fate}"),
-        )
-    };
+    let share = |percent: u64, fate: &str| (percent, texts::share_of_messages(percent, fate));
     let disk_ms = script.disk_us.div_ceil(1_000);
     let lab = script.lab.unwrap_or_default();
     let facts = [
-        share(network.loss_percent, pick("are lost", "丢失")),
-        share(network.repeat_percent, pick("arrive twice", "重复送达")),
-        share(network.late_percent, pick("are late", "迟到")),
-        (
-            network.jitter_us,
-            localized!("messages can be reordered", "消息可能乱序"),
-        ),
-        (
-            script.disk_us,
-            localized!("saving takes {disk_ms} ms", "写盘耗时 {disk_ms} ms"),
-        ),
-        (
-            u64::from(lab.stalls),
-            localized!("goroutines can be held up for 20 ms", "goroutine 可能被延迟最多 20 ms"),
-        ),
-        (
-            lab.snapshot_interval,
-            localized!(
-                "a snapshot every {} entries",
-                "每 {} 个条目生成一次快照",
-                lab.snapshot_interval
-            ),
-        ),
+        share(network.loss_percent, texts::lost()),
+        share(network.repeat_percent, texts::repeated()),
+        share(network.late_percent, texts::late()),
+        (network.jitter_us, texts::reordered().to_owned()),
+        (script.disk_us, texts::slow_disks(disk_ms)),
+        (u64::from(lab.stalls), texts::stalls().to_owned()),
+        (lab.snapshot_interval, texts::snapshots(lab.snapshot_interval)),
     ];
     let facts = facts.iter().filter(|(amount, _)| *amount > 0);
-    localized!("{} servers", "{} 个节点", script.servers)
-        + &facts
-            .map(|(_, fact)| localized!("; {fact}", "；{fact}"))
-            .collect::<String>()
+    texts::servers(script.servers) + &facts.map(|(_, fact)| texts::next_condition(fact)).collect::<String>()
 }
 
 #[cfg(test)]

@@ -2,9 +2,9 @@
 
 use std::collections::BTreeMap;
 
+use command_text::stalls as texts;
 use raft_trace_check::describe::grouped;
-use raft_trace_check::language::pick;
-use raft_trace_check::{Flight, History, Message, MessageKind, ServerId, localized};
+use raft_trace_check::{Flight, History, Message, MessageKind, ServerId};
 
 use super::REPEATS_MIN;
 use crate::judge::timed;
@@ -72,14 +72,8 @@ impl Exchange {
         let lines: Vec<_> = [Some(self.request), self.reply].iter().flatten().map(line).collect();
         let count = grouped(self.count as u64);
         let heading = match self.reply {
-            Some(_) => localized!(
-                "  This exchange has happened {count} times since the faults ended:",
-                "  故障结束后，下面这一问一答重复了 {count} 次："
-            ),
-            None => localized!(
-                "  This request has gone unanswered {count} times since the faults ended:",
-                "  故障结束后，下面这个请求发了 {count} 次，都没有得到回复："
-            ),
+            Some(_) => texts::repeated_exchange(&count),
+            None => texts::unanswered_request(&count),
         };
         format!("{heading}\n{}", timed(&lines))
     }
@@ -111,9 +105,9 @@ fn content(message: &Message) -> String {
         MessageKind::PreVote | MessageKind::RequestVote => ["lastLogIndex", "lastLogTerm"],
         _ => {
             let verdict = match message.accepts {
-                Some(true) => pick("accepts", "接受"),
-                Some(false) => pick("refuses", "拒绝"),
-                None => pick("replies", "回复"),
+                Some(true) => texts::accepts(),
+                Some(false) => texts::refuses(),
+                None => texts::replies(),
             };
             return verdict.to_owned() + &message.term.map_or(String::new(), |term| format!(" term={term}"));
         }

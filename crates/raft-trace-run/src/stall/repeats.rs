@@ -2,31 +2,10 @@
 
 use std::collections::BTreeMap;
 
-use raft_trace_check::language::Phrase;
-use raft_trace_check::{Flight, History, MessageKind, Role, ServerId, State, localized};
+use command_text::stalls as texts;
+use raft_trace_check::{Flight, History, MessageKind, Role, ServerId, State};
 
-use super::{Evidence, REJECTS_FIRST, REPEATS_MIN};
-
-const SAME_TERM: Phrase = Phrase(
-    "a candidate that tries again does not increase its term",
-    "Candidate 再次参选时没有增加任期",
-);
-const WRONG_PREVIOUS_TERM: Phrase = Phrase(
-    "a leader's prevLogTerm is not the term of its entry at prevLogIndex",
-    "Leader 发送的 prevLogTerm 不是 prevLogIndex 处条目的任期",
-);
-pub(super) const NOT_COMMITTED: Phrase = Phrase(
-    "a leader does not commit an entry from its own term once a majority, itself included, has it",
-    "包括 Leader 在内的多数节点已有本任期的条目，Leader 却没有提交",
-);
-pub(super) const NOT_RANDOM: Phrase = Phrase(
-    "election timeouts are not randomized, so the candidates split the vote in every term",
-    "选举超时没有随机化，每个任期的选票都被几个 Candidate 瓜分",
-);
-pub(super) const NOT_ADOPTED: Phrase = Phrase(
-    "a follower does not adopt the leader's commit index",
-    "Follower 没有跟进 Leader 的提交位置",
-);
+use super::{Evidence, REPEATS_MIN};
 
 /// A candidate whose term has not changed for many timeouts keeps asking the same server for its vote.
 pub(crate) fn stuck_candidate(history: &History, healed_us: u64) -> Option<Evidence> {
@@ -39,13 +18,8 @@ pub(crate) fn stuck_candidate(history: &History, healed_us: u64) -> Option<Evide
         let has_stayed = server.role == Role::Candidate && server.term? <= at_heal.server(id).term? + 1;
         (has_stayed && requests.len() >= REPEATS_MIN).then(|| Evidence {
             event,
-            what: localized!(
-                "{} has asked for votes {} times in the same term",
-                "{} 在同一个任期里请求了 {} 次投票",
-                history.name(id),
-                requests.len()
-            ),
-            causes: vec![SAME_TERM],
+            what: texts::asks_in_same_term(history.name(id), requests.len()),
+            causes: vec![texts::same_term()],
         })
     })
 }
@@ -79,13 +53,8 @@ pub(crate) fn lockstep(history: &History, healed_us: u64, timeout_us: u64) -> Op
         .filter(|_| ties.len() >= REPEATS_MIN && ties.len() * 10 >= terms.len() * 9)?;
     Some(Evidence {
         event: *last.values().max()? as usize,
-        what: localized!(
-            "{} servers campaigned at the same moment, as in {} earlier terms",
-            "{} 个节点同时参选，此前已有 {} 个任期如此",
-            last.len(),
-            ties.len() - 1
-        ),
-        causes: vec![NOT_RANDOM],
+        what: texts::lockstep(last.len(), ties.len() - 1),
+        causes: vec![texts::not_random()],
     })
 }
 
@@ -109,15 +78,11 @@ fn wrong_previous_term(history: &History, state: &State, pair: [ServerId; 2]) ->
     let is_rejected = replies(history, state, pair).last()?.message.accepts == Some(false);
     (is_rejected && claimed != actual).then_some(Evidence {
         event: last.sent? as usize,
-        what: localized!(
-            "{} claims term {claimed} for index {index}, where its log has term {actual}",
-            "{} 声称索引 {index} 的任期是 {claimed}，而它的日志里是 {actual}",
-            history.name(pair[0])
-        ),
+        what: texts::claims_term(history.name(pair[0]), claimed, index, actual),
         causes: match index {
             // Programs differ in the term that they give to an empty log.
-            0 => vec![WRONG_PREVIOUS_TERM, REJECTS_FIRST],
-            _ => vec![WRONG_PREVIOUS_TERM],
+            0 => vec![texts::wrong_previous_term(), texts::rejects_first()],
+            _ => vec![texts::wrong_previous_term()],
         },
     })
 }
@@ -134,12 +99,8 @@ fn not_adopted(history: &History, state: &State, pair: [ServerId; 2]) -> Option<
         .all(|it| it.message.accepts == Some(true));
     (told > own && is_accepted && !replies.is_empty()).then(|| Evidence {
         event: old.ended as usize,
-        what: localized!(
-            "{} was told that entry {told} is committed, but stayed at {own}",
-            "{} 已得知条目 {told} 已提交，提交位置却停在 {own}",
-            history.name(pair[1])
-        ),
-        causes: vec![NOT_ADOPTED],
+        what: texts::commit_stayed(history.name(pair[1]), told, own),
+        causes: vec![texts::not_adopted()],
     })
 }
 
@@ -168,12 +129,8 @@ fn not_committed(history: &History, state: &State, leader: ServerId) -> Option<E
     let is_own = history.entry(server.log.get(index)?).term == server.term;
     (is_own && index > server.commit?).then(|| Evidence {
         event: event as usize,
-        what: localized!(
-            "a majority has acknowledged entry {index}, but {} does not commit it",
-            "多数节点已确认条目 {index}，{} 却没有提交它",
-            history.name(leader)
-        ),
-        causes: vec![NOT_COMMITTED],
+        what: texts::does_not_commit(index, history.name(leader)),
+        causes: vec![texts::not_committed()],
     })
 }
 

@@ -1,7 +1,7 @@
 //! Applies a script's steps and describes their effects.
 
-use raft_trace_check::language::pick;
-use raft_trace_check::{Role, localized};
+use command_text::story as texts;
+use raft_trace_check::Role;
 use serde_json::Value;
 
 use super::hosts::HostTask;
@@ -35,18 +35,14 @@ impl VirtualWorld<'_, '_> {
                 }
             }
             StepAction::Crash { down_us } => {
-                self.narrate(up, |target| {
-                    localized!("crash {target} for {}", "{target} 宕机 {}", duration(down_us))
-                });
+                self.narrate(up, |target| texts::crash(target, duration(down_us)));
                 for server in members(up, servers) {
                     self.crash(server);
                     self.schedule(down_us, ScheduledEvent::Start(server, self.hosts[server].crashes));
                 }
             }
             StepAction::Pause { us } => {
-                self.narrate(up, |target| {
-                    localized!("pause {target} for {}", "{target} 暂停 {}", duration(us))
-                });
+                self.narrate(up, |target| texts::pause(target, duration(us)));
                 for server in members(up, servers) {
                     self.hosts[server].paused_until_us = self.now_us + us;
                     self.recorder
@@ -56,32 +52,17 @@ impl VirtualWorld<'_, '_> {
             }
             StepAction::Delay { us } => {
                 let window_us = self.script.timeout_us;
-                self.narrate(group, |target| {
-                    localized!(
-                        "for {}, messages from {target} take {}",
-                        "接下来的 {} 内，{target} 发出的消息要走 {}",
-                        duration(window_us),
-                        duration(us)
-                    )
-                });
+                self.narrate(group, |target| texts::delay(duration(window_us), target, duration(us)));
                 members(group, servers).for_each(|server| self.hosts[server].delay = (self.now_us + window_us, us));
             }
             StepAction::SlowDisk { write_us } => {
-                self.narrate(group, |target| {
-                    localized!(
-                        "disk writes on {target} take {}",
-                        "{target} 写盘耗时 {}",
-                        duration(write_us)
-                    )
-                });
+                self.narrate(group, |target| texts::slow_disk(target, duration(write_us)));
                 members(group, servers).for_each(|server| self.hosts[server].disk_us = write_us);
             }
             StepAction::Isolate | StepAction::IsolateWithWrite if group != 0 && group != all => {
                 if self.set_links(|server, _| if group >> server & 1 == 1 { all & !group } else { group }) {
                     let others = self.names(all & !group).join(", ");
-                    self.narrate(group, |target| {
-                        localized!("partition: {target} | {others}", "网络分区：{target} | {others}")
-                    });
+                    self.narrate(group, |target| texts::partition(target, &others));
                 }
                 if action == StepAction::IsolateWithWrite {
                     self.act(group, StepAction::Write)?;
@@ -92,17 +73,12 @@ impl VirtualWorld<'_, '_> {
                 let others = others & all & !group;
                 if self.set_links(|server, cut| if group >> server & 1 == 1 { cut | others } else { cut }) {
                     let others = self.names(others).join(", ");
-                    self.narrate(group, |target| {
-                        localized!(
-                            "messages from {target} no longer reach {others}",
-                            "{target} 的消息到不了 {others}"
-                        )
-                    });
+                    self.narrate(group, |target| texts::cut(target, &others));
                 }
             }
             StepAction::Heal => {
                 if self.set_links(|_, _| 0) {
-                    self.tell(localized!("all links work again", "所有链路恢复"), false);
+                    self.tell(texts::heal().to_owned(), false);
                 }
             }
         }
@@ -112,16 +88,13 @@ impl VirtualWorld<'_, '_> {
     pub(super) fn request(&mut self, server: usize, is_write: bool) -> Result<(), Halt> {
         let id = self.clients.request(self.now_us, server, is_write);
         let (kind, input) = if is_write {
-            (pick("write", "写请求"), Input::Write(id))
+            (command_text::clients::write(), Input::Write(id))
         } else {
-            (pick("read", "读请求"), Input::Read(id))
+            (command_text::clients::read(), Input::Read(id))
         };
         if self.now_us <= self.script.end_us && !self.extends_write_series(server, id) {
             let target = name(server);
-            self.tell(
-                localized!("{kind} {id} to {target}", "向 {target} 发出{kind} {id}"),
-                true,
-            );
+            self.tell(texts::request(kind, id, &target), true);
         }
         self.deliver(server, HostTask { input, message: None })
     }
@@ -147,13 +120,8 @@ impl VirtualWorld<'_, '_> {
         let absent: Group = by_log.iter().rev().take(spare).map(|server| 1 << server).sum();
         let others = self.servers_where(|_| true) & !absent;
         let ending = match absent {
-            0 => localized!("all faults end", "所有故障结束"),
-            _ => localized!(
-                "all faults end, except for a partition: {} | {}",
-                "所有故障结束，只留下网络分区：{} | {}",
-                self.names(absent).join(", "),
-                self.names(others).join(", ")
-            ),
+            0 => texts::faults_end().to_owned(),
+            _ => texts::faults_end_except(self.names(absent).join(", "), self.names(others).join(", ")),
         };
         self.tell(ending, false);
         self.waiting.clear();

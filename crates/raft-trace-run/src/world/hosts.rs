@@ -3,14 +3,14 @@
 
 use std::collections::VecDeque;
 
+use command_text::servers as texts;
+use raft_trace_check::Role;
 use raft_trace_check::describe::grouped;
-use raft_trace_check::language::Phrase;
-use raft_trace_check::{Role, localized};
 use serde_json::Value;
 
 use super::{Halt, ScheduledEvent, VirtualWorld};
 use crate::clients::ReplyOrigin;
-use crate::cluster::{USE_VIRTUAL_TIME, error};
+use crate::cluster::error;
 use crate::protocol::short;
 use crate::recorder::arrival;
 use crate::script::{FaultScript, Trigger};
@@ -21,11 +21,6 @@ const BUSY_ALARMS_MAX: u64 = 1_000;
 const BUSY_US: u64 = 10;
 /// A run lasts less than 150 election timeouts, so a server that waits for its timer never gets near this.
 const CAMPAIGNS_MAX: u64 = 1_000;
-
-const RESTLESS: Phrase = Phrase(
-    "a candidate does not wait for a new election timeout before it tries again",
-    "Candidate 没有等到新的选举超时就再次参选",
-);
 
 #[derive(Default)]
 pub(super) struct ServerHost {
@@ -144,12 +139,7 @@ impl VirtualWorld<'_, '_> {
             Err(Failure::Stopped(output)) => {
                 self.recorder.state(now_us, server, cause(&task), &Answer::default());
                 self.recorder.crash(now_us, server);
-                let error = error(
-                    server,
-                    now_us,
-                    &task.input,
-                    &localized!("stopped: {output}", "已退出：{output}"),
-                );
+                let error = error(server, now_us, &task.input, &texts::stopped(&output));
                 return Err(Halt::Stopped(server, error.0));
             }
         };
@@ -240,14 +230,12 @@ impl VirtualWorld<'_, '_> {
         if host.campaigns < CAMPAIGNS_MAX {
             return Ok(());
         }
-        let text = localized!(
-            "{} has started {} elections within {} election timeouts",
-            "{0} 在 {2} 个选举超时内发起了 {1} 次选举",
+        let text = command_text::recovery::endless_elections(
             name(server),
             grouped(CAMPAIGNS_MAX),
-            self.now_us.div_ceil(self.script.timeout_us)
+            self.now_us.div_ceil(self.script.timeout_us),
         );
-        Err(Halt::Flood(server, text, Some(RESTLESS)))
+        Err(Halt::Flood(server, text, Some(command_text::recovery::restless())))
     }
 
     fn note_habits(&mut self, server: usize, input: &Input, answer: &Answer) {
@@ -281,18 +269,10 @@ impl VirtualWorld<'_, '_> {
         let is_server = |name: &str| index_of(name).is_some_and(|index| index < self.script.servers);
         let mut messages = answer.send.iter().chain(&answer.send_early);
         if let Some(message) = messages.find(|message| !message["to"].as_str().is_some_and(is_server)) {
-            return Err(localized!(
-                "sent a message whose `to` is not listed in `servers`: {}",
-                "发出了一条消息，其 `to` 不在 `servers` 里：{}",
-                short(&message.to_string())
-            ));
+            return Err(texts::unknown_recipient(short(&message.to_string())));
         }
         match answer.vote.iter().flatten().find(|vote| !is_server(vote)) {
-            Some(vote) => Err(localized!(
-                "voted for `{}`, which is not listed in `servers`.",
-                "投票给了 `{}`，但它不在 `servers` 里。",
-                short(vote)
-            )),
+            Some(vote) => Err(texts::unknown_vote(short(vote))),
             None => Ok(()),
         }
     }
@@ -304,10 +284,7 @@ impl VirtualWorld<'_, '_> {
             host.busy_alarms = if after_us < BUSY_US { host.busy_alarms + 1 } else { 0 };
         }
         if host.busy_alarms > BUSY_ALARMS_MAX {
-            return Err(localized!(
-                "keeps asking to be woken immediately: its `wake` is {wake_us}. {USE_VIRTUAL_TIME}",
-                "不断要求立即被唤醒：它的 `wake` 是 {wake_us}。{USE_VIRTUAL_TIME}"
-            ));
+            return Err(texts::busy_loop(wake_us, texts::use_virtual_time()));
         }
         if host.alarm_us.replace(self.now_us + after_us) != Some(self.now_us + after_us) {
             self.schedule(after_us, ScheduledEvent::Wake(server));

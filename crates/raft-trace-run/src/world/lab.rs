@@ -3,7 +3,8 @@
 
 use std::borrow::Cow;
 
-use raft_trace_check::{Role, localized};
+use command_text::story as texts;
+use raft_trace_check::Role;
 use serde_json::Value;
 
 use super::hosts::HostTask;
@@ -73,8 +74,7 @@ impl VirtualWorld<'_, '_> {
             return false;
         };
         let (first, server) = (series.first_id, name(server));
-        self.story[series.slot].what =
-            localized!("writes {first}–{id} to {server}", "向 {server} 发出写请求 {first}–{id}");
+        self.story[series.slot].what = texts::writes(first, id, &server);
         true
     }
 

@@ -1,7 +1,7 @@
 //! Carries messages: late, twice, or not at all.
 
+use command_text::recovery as texts;
 use raft_trace_check::describe::grouped;
-use raft_trace_check::localized;
 use serde_json::Value;
 
 use super::hosts::HostTask;
@@ -82,38 +82,19 @@ impl VirtualWorld<'_, '_> {
 
     fn check_flood(&self, from: usize, message: &Value) -> Result<(), Halt> {
         let how_many = if self.in_flight >= IN_FLIGHT_MAX {
-            localized!(
-                "{} messages are in flight at once",
-                "同时有 {} 条消息在途中",
-                grouped(IN_FLIGHT_MAX)
-            )
+            texts::in_flight(grouped(IN_FLIGHT_MAX))
         } else if self.counts.messages >= self.messages_max {
-            localized!(
-                "the servers have sent {} messages",
-                "各节点已经发出 {} 条消息",
-                grouped(self.counts.messages)
-            )
+            texts::messages_sent(grouped(self.counts.messages))
         } else {
             return Ok(());
         };
         let last = short(
             &match [&message["type"], &message["to"], &message["sent_at"]].map(Value::as_str) {
-                [Some(kind), Some(to), Some(source)] => localized!(
-                    "{kind} to {to}, sent at {source}",
-                    "发给 {to} 的 {kind}，发送位置 {source}"
-                ),
+                [Some(kind), Some(to), Some(source)] => texts::last_message(kind, to, source),
                 _ => message.to_string(),
             },
         );
-        Err(Halt::Flood(
-            from,
-            localized!(
-                "{} never stops sending: {how_many}\n  last message: {last}",
-                "{} 不停地发送消息：{how_many}\n  最后一条：{last}",
-                name(from)
-            ),
-            None,
-        ))
+        Err(Halt::Flood(from, texts::flood(name(from), &how_many, &last), None))
     }
 
     pub(super) fn arrive(&mut self, packet: Packet) -> Result<(), Halt> {

@@ -1,4 +1,4 @@
-// Runs a Maelstrom node in virtual time. The protocol is described in src/run/maelstrom.rs.
+// Runs a Maelstrom node in virtual time. The protocol is described in raft-trace-run/src/maelstrom.rs.
 
 const Module = require("node:module");
 const { resolve } = require("node:path");

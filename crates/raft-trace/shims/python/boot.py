@@ -1,4 +1,4 @@
-"""Loads the Python shim, whose modules arrive as the first line of input: see src/run/maelstrom/shims.rs."""
+"""Loads the Python shim, whose modules arrive as the first line of input: see raft-trace-run/src/maelstrom/shims.rs."""
 
 import sys
 

@@ -1,4 +1,4 @@
-"""Runs a Maelstrom node in virtual time. The protocol is described in src/run/maelstrom.rs.
+"""Runs a Maelstrom node in virtual time. The protocol is described in raft-trace-run/src/maelstrom.rs.
 
 This process prepares everything that all starts have in common, and then forks a fresh node for each of them.
 """

@@ -5,8 +5,8 @@ use std::path::Path;
 use std::sync::{Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 
+use command_text::search as texts;
 use raft_trace::describe::plain;
-use raft_trace::localized;
 
 /// The time between two lines of progress outside a terminal, such as in the log of a CI job.
 const LOG_INTERVAL: Duration = Duration::from_secs(10);
@@ -73,12 +73,7 @@ impl StatusLine {
             return None;
         }
         self.logged_at = elapsed;
-        Some(localized!(
-            "After {} s: {}",
-            "已运行 {} 秒：{}",
-            elapsed.as_secs(),
-            self.text
-        ))
+        Some(texts::progress(elapsed.as_secs(), &self.text))
     }
 }
 

@@ -4,9 +4,8 @@ use std::fs;
 use std::path::{self, Path, PathBuf};
 
 use clap::ArgMatches;
-use raft_trace::language::pick;
-use raft_trace::localized;
-use raft_trace::{language, link};
+use command_text::{files as texts, language};
+use raft_trace::link;
 
 use super::console::file_name;
 use super::{cannot_read, page};
@@ -37,23 +36,13 @@ impl HtmlReport {
             .chain([trace_file])
             .find(|other| is_same_file(file, other))
         {
-            return Err(localized!(
-                "The report would overwrite {}. Give --html another name.",
-                "报告会覆盖 {}。请给 --html 换一个文件名。",
-                file_name(other)
-            ));
+            return Err(texts::would_overwrite(file_name(other)));
         }
         let page = match page_file {
             Some(file) => fs::read_to_string(file).map_err(|error| cannot_read(file, &error))?,
-            None => page::built_in().map(str::to_owned).ok_or(
-                pick("A build from source does not contain the page. For --html, add --page-file raft-playground.html, \
-                 which you can download from a release or build with `cargo xtask site`.", "从源码构建的版本不含页面。使用 --html 时请加上 --page-file raft-playground.html；这个文件可以从发布页下载，也可以用 `cargo xtask site` 构建。"),
-            )?,
+            None => page::built_in().map(str::to_owned).ok_or(texts::no_built_in_page())?,
         };
-        let (head, body) = split(&page).ok_or(
-            pick("That is not the single-file page. --page-file needs raft-playground.html, from a release or from `cargo \
-             xtask site`.", "这不是单文件版的页面。--page-file 需要 raft-playground.html，可以从发布页下载，也可以用 `cargo xtask site` 构建。"),
-        )?;
+        let (head, body) = split(&page).ok_or(texts::not_the_page())?;
         Ok(Some(HtmlReport {
             file: file.clone(),
             head: head.to_owned(),
@@ -77,23 +66,14 @@ impl HtmlReport {
             include_str!("finding.html"),
             lang = language::current().tag(),
             title = escape(title),
-            subtitle = pick(
-                ": what <code>raft-trace</code> found",
-                "：<code>raft-trace</code> 的检查结果"
-            ),
+            subtitle = texts::subtitle(),
             text = escape(text.trim_end()),
             code = link::encode(trace),
         );
         let name = file_name(&self.file);
         match fs::write(&self.file, format!("{}\n{finding}{}", self.head, self.body)) {
-            Ok(()) => Ok(localized!(
-                "The report is in {name}; open it in a browser.",
-                "报告在 {name}，请用浏览器打开。"
-            )),
-            Err(error) => Err(localized!(
-                "The report could not be written to {name}: {error}",
-                "报告无法写入 {name}：{error}"
-            )),
+            Ok(()) => Ok(texts::report_written(&name)),
+            Err(error) => Err(texts::report_not_written(&name, &error)),
         }
     }
 }

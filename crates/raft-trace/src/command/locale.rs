@@ -3,21 +3,24 @@
 use std::env;
 use std::ffi::OsString;
 
+use command_text::language;
 use playground_text::Lang;
-use raft_trace::language;
 
-pub(super) const TAGS: [&str; 2] = ["en", "zh"];
+/// The values of `--lang`.
+pub(super) fn tags() -> [&'static str; Lang::ALL.len()] {
+    Lang::ALL.map(Lang::file_tag)
+}
 
 /// Chooses the language and removes a valid `--lang` from the arguments. Help and errors need it before the other flags
 /// are parsed.
-pub(crate) fn take_language(words: &mut Vec<OsString>) {
+pub(super) fn take_language(words: &mut Vec<OsString>) {
     let own = words.iter().position(|word| word == "--").unwrap_or(words.len());
     let found = (0..own).find_map(|at| {
         let (tag, len) = match words[at].to_str()?.strip_prefix("--lang")? {
             "" => (words.get(at + 1)?.to_str()?, 2),
             rest => (rest.strip_prefix('=')?, 1),
         };
-        Some((TAGS.into_iter().find(|known| *known == tag)?, at..at + len))
+        Some((tags().into_iter().find(|known| *known == tag)?, at..at + len))
     });
     choose(found.as_ref().map(|(tag, _)| *tag));
     if let Some((_, range)) = found {

@@ -5,8 +5,8 @@ use std::fs;
 use std::path::Path;
 
 use clap::ArgMatches;
-use raft_trace::language::pick;
-use raft_trace::{link, localized};
+use command_text::files as texts;
+use raft_trace::link;
 
 use super::console::file_name;
 use super::html::{HtmlReport, escape, is_same_file};
@@ -23,16 +23,13 @@ impl Picture<'_> {
     pub(super) fn save(&self, trace_file: &Path, html: Option<&HtmlReport>, flags: &ArgMatches) -> String {
         let name = file_name(trace_file);
         let mut lines = vec![match fs::write(trace_file, self.trace) {
-            Ok(()) => localized!("The trace is in {name}", "事件记录已保存到 {name}"),
-            Err(error) => localized!(
-                "The trace could not be written to {name}: {error}",
-                "事件记录无法写入 {name}：{error}"
-            ),
+            Ok(()) => texts::trace_written(&name),
+            Err(error) => texts::trace_not_written(&name, &error),
         }];
         lines.extend(html.map(|html| self.write_report(html)));
         if page::is_requested(flags) {
             lines.push(match link::to(page::address(flags), self.trace.as_bytes()) {
-                Some(link) => localized!("View it: {link}", "查看：{link}"),
+                Some(link) => texts::view(&link),
                 None => drop_it(flags),
             });
         } else if html.is_none() {
@@ -71,14 +68,8 @@ impl Picture<'_> {
         fs::write(&file, format!("{head}\n{body}\n")).ok().and(link)?;
         let name = file_name(&file);
         Some(match page::is_known(flags) {
-            true => localized!(
-                "To see the picture, open {name} in a browser.",
-                "要看图示，请用浏览器打开 {name}。"
-            ),
-            false => localized!(
-                "To see the picture, run `cargo xtask serve` in the source tree and open {name} in a browser.",
-                "要看图示，请在源码目录里运行 `cargo xtask serve`，再用浏览器打开 {name}。"
-            ),
+            true => texts::open(&name),
+            false => texts::serve_and_open(&name),
         })
     }
 }
@@ -87,13 +78,7 @@ impl Picture<'_> {
 fn drop_it(flags: &ArgMatches) -> String {
     let page = match page::is_known(flags) {
         true => page::address(flags),
-        false => pick(
-            "a release's raft-playground.html, or the page of `cargo xtask serve`",
-            "发布版的 raft-playground.html 或 `cargo xtask serve` 启动的",
-        ),
+        false => texts::local_page(),
     };
-    localized!(
-        "To see the picture, drop the trace onto {page}",
-        "要看图示，请把事件记录拖到 {page} 页面上"
-    )
+    texts::drop_onto(page)
 }

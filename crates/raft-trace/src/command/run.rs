@@ -7,8 +7,7 @@ use std::fs;
 use std::time::Duration;
 
 use clap::ArgMatches;
-use raft_trace::language::pick;
-use raft_trace::localized;
+use command_text::search as texts;
 use raft_trace::run::{Maelstrom, Outcome, Program, Server};
 
 use super::{Done, search};
@@ -29,11 +28,7 @@ pub(super) fn run(flags: &ArgMatches) -> Done {
         match outcome.map_err(|error| error + missing_flag(flags) + advice)? {
             Outcome::Passed(totals) => Ok(reporter.passed(&totals, &totals.to_string(), &options)),
             Outcome::Found(found) => {
-                let reproduce = localized!(
-                    "To reproduce it, use the same options with --from {} --seeds 1",
-                    "要重现，请在同样的选项后加上 --from {} --seeds 1",
-                    found.seed
-                );
+                let reproduce = texts::reproduce(found.seed);
                 Ok(reporter.failed(&found, &format!("{reproduce}{advice}"), &found.details()))
             }
         }
@@ -48,10 +43,7 @@ fn missing_flag(flags: &ArgMatches) -> &'static str {
         is_script && fs::read_to_string(word).is_ok_and(|text| text.contains("init_ok") || text.contains("node_ids"))
     };
     match !flags.get_flag("maelstrom") && words.any(is_node) {
-        true => pick(
-            "\nThis looks like a Maelstrom node. If it is, add --maelstrom.",
-            "\n这看起来是 Maelstrom 节点。如果是，请加上 --maelstrom。",
-        ),
+        true => texts::looks_like_maelstrom(),
         false => "",
     }
 }

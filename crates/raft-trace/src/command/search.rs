@@ -9,9 +9,8 @@ use std::{fs, thread};
 
 use clap::ArgMatches;
 use clap::parser::ValueSource;
+use command_text::search as texts;
 use raft_trace::describe::grouped;
-use raft_trace::language::pick;
-use raft_trace::localized;
 use raft_trace::run::{Fault, Found, Options, Outcome, Program, Progress, Search, Totals, Warned};
 
 use super::Done;
@@ -41,8 +40,7 @@ pub(super) fn with_reporter(flags: &ArgMatches, command: impl FnOnce(&Reporter<'
         .get_one::<PathBuf>("trace")
         .ok_or("specify a file for the trace")?;
     let html = HtmlReport::requested(flags, trace_file)?;
-    let signals =
-        &Signals::catch().map_err(|error| localized!("cannot handle signals: {error}", "无法处理信号：{error}"))?;
+    let signals = &Signals::catch().map_err(|error| texts::no_signals(&error))?;
     Program::use_process_groups();
     let (began, status) = (Instant::now(), &Status::default());
     let done = thread::scope(|scope| {
@@ -125,22 +123,14 @@ impl Reporter<'_> {
 
     /// `played` describes the totals.
     pub(super) fn passed(&self, totals: &Totals, played: &str, options: &Options) -> ExitCode {
-        let (seconds, passed) = (self.began.elapsed().as_secs_f64(), seeds_passed(totals.seeds, options));
-        let summary = localized!(
-            "Nothing found in {seconds:.1} s. {played}",
-            "用时 {seconds:.1} 秒，没有发现问题。{played}"
-        );
+        let seconds = format!("{:.1}", self.began.elapsed().as_secs_f64());
+        let passed = seeds_passed(totals.seeds, options);
+        let summary = texts::nothing_found(&seconds, played);
         let next = options.seeds.start + totals.seeds;
         say(&match options.seeds.end.saturating_sub(next) {
-            _ if self.is_interrupted() => localized!(
-                "Interrupted after {seconds:.1} s: {passed}.",
-                "运行 {seconds:.1} 秒后被中断：{passed}。"
-            ),
+            _ if self.is_interrupted() => texts::interrupted(&seconds, &passed),
             0 => summary,
-            left => localized!(
-                "{summary}\nStopped at the default time limit: {passed}. To run the rest, use --from {next} --seeds {left}",
-                "{summary}\n已到默认的时间上限：{passed}。要运行其余的种子，请用 --from {next} --seeds {left}"
-            ),
+            left => texts::time_limit(&summary, &passed, next, left),
         });
         ExitCode::SUCCESS
     }
@@ -148,12 +138,9 @@ impl Reporter<'_> {
     /// Saves the trace and its picture, says how to go on (`next`), and ends with the report.
     pub(super) fn failed(&self, found: &Found, next: &str, report: &str) -> ExitCode {
         if self.is_interrupted() {
-            say(pick(
-                "Interrupted before shrinking was complete.",
-                "精简还没完成就被中断了。",
-            ));
+            say(texts::shrinking_interrupted());
         }
-        let title = localized!("Seed {} fails", "种子 {} 未通过", found.seed);
+        let title = texts::title(found.seed);
         let picture = Picture {
             title: &title,
             text: report,
@@ -171,19 +158,13 @@ impl Reporter<'_> {
     fn warn(&self, warnings: &[Warned], has_failed: bool) {
         let in_full = warnings.first().filter(|_| !has_failed);
         for Warned { seed, summary, .. } in &warnings[usize::from(in_full.is_some())..] {
-            say(&localized!(
-                "Warning from seed {seed}: {summary}",
-                "种子 {seed} 的警告：{summary}"
-            ));
+            say(&texts::warning(seed, summary));
         }
         let Some(Warned { seed, text, trace, .. }) = in_full else {
             return;
         };
-        let title = localized!(
-            "Warning from seed {seed}, where no harm followed",
-            "种子 {seed} 的警告（没有造成后果）"
-        );
-        say(&localized!("{title}:\n{text}", "{title}：\n{text}"));
+        let title = texts::warning_title(seed);
+        say(&texts::titled(&title, text));
         // A search that passes leaves no files behind unless the user asks for them.
         let is_asked = |flag| self.flags.value_source(flag) == Some(ValueSource::CommandLine);
         say(&match is_asked("trace") || is_asked("html") {
@@ -196,10 +177,7 @@ impl Reporter<'_> {
                 .save(self.trace_file, self.html.as_ref(), self.flags)
                     + "\n"
             }
-            false => localized!(
-                "To save its trace and picture, add --trace warning.jsonl --from {seed} --seeds 1\n",
-                "要保存它的事件记录和图示，请加上 --trace warning.jsonl --from {seed} --seeds 1\n"
-            ),
+            false => texts::save_warning(seed),
         });
     }
 }
@@ -223,21 +201,13 @@ fn watch(finished: &Receiver<()>, status: &Status, signals: &Signals) {
 fn describe_progress(progress: Progress, options: &Options) -> String {
     match progress {
         Progress::Played(done) => seeds_passed(done, options),
-        Progress::Shrinking { seed, steps } => localized!(
-            "shrinking seed {seed}: {steps} steps",
-            "正在精简种子 {seed}：{steps} 步"
-        ),
+        Progress::Shrinking { seed, steps } => texts::shrinking(seed, steps),
     }
 }
 
 fn seeds_passed(count: u64, options: &Options) -> String {
     let all = options.seeds.end - options.seeds.start;
-    localized!(
-        "{} of {} seeds passed",
-        "{}/{} 个种子已通过",
-        grouped(count),
-        grouped(all)
-    )
+    texts::seeds_passed(grouped(count), grouped(all))
 }
 
 /// Saves a finding before it is shrunk, so that it survives even if this process is killed.
@@ -246,15 +216,8 @@ fn announce(found: &Found, trace_file: &Path) {
     let is_replaceable = fs::metadata(trace_file).map_or(true, |file| file.is_file());
     let seed = found.seed;
     if is_replaceable && fs::write(trace_file, &found.trace).is_ok() {
-        say(&localized!(
-            "Seed {seed} fails. Saved its trace to {}; now shrinking it.",
-            "种子 {seed} 未通过。事件记录已保存到 {}，正在精简。",
-            file_name(trace_file)
-        ));
+        say(&texts::fails_and_saved(seed, file_name(trace_file)));
     } else {
-        say(&localized!(
-            "Seed {seed} fails; now shrinking it.",
-            "种子 {seed} 未通过，正在精简。"
-        ));
+        say(&texts::fails(seed));
     }
 }

@@ -15,6 +15,7 @@ const MAY_USE: &[(&str, &[&str])] = &[
     ),
     ("guess-encoding", &[]),
     ("playground-text", &[]),
+    ("command-text", &["playground-text"]),
     (
         "raft-playground",
         &[
@@ -38,14 +39,21 @@ const MAY_USE: &[(&str, &[&str])] = &[
         ],
     ),
     ("raft-experiments", &["raft-core", "raft-sim"]),
-    ("raft-trace-check", &["playground-text", "raft-core"]),
+    ("raft-trace-check", &["command-text", "playground-text", "raft-core"]),
     (
         "raft-trace-run",
-        &["playground-text", "raft-core", "raft-sim", "raft-trace-check"],
+        &[
+            "command-text",
+            "playground-text",
+            "raft-core",
+            "raft-sim",
+            "raft-trace-check",
+        ],
     ),
     (
         "raft-trace",
         &[
+            "command-text",
             "playground-text",
             "raft-core",
             "raft-scenario",

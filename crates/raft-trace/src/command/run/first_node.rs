@@ -4,7 +4,7 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 
 use clap::ArgMatches;
-use raft_trace::language::pick;
+use command_text::search as texts;
 use raft_trace::run::{Fault, Finding, Options, Outcome};
 
 use super::server_factory;
@@ -38,11 +38,7 @@ pub(super) fn advice(
     // A signal kills the nodes, which looks like a crash.
     let crashes = |from_zero| (!reporter.is_interrupted()).then(|| crashes(flags, &gentle, from_zero));
     match crashes(true) == Some(false) && crashes(false) == Some(true) && !reporter.is_interrupted() {
-        true => pick(
-            "\nThe node seems to expect IDs that start at n0, as in Maelstrom: without faults, it crashes only if they \
-             start at n1. Add --first-node n0.",
-            "\n节点似乎假定 ID 和 Maelstrom 一样从 n0 开始：不注入故障时，只有从 n1 开始编号它才会崩溃。请加上 --first-node n0。",
-        ),
+        true => texts::expects_n0(),
         false => "",
     }
 }

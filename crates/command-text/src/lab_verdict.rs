@@ -1,0 +1,37 @@
+//! The warnings and remarks in a solution's report.
+
+playground_text::texts! {
+    lab_verdict;
+
+    numbering_tinykv = "S1 is the server whose id is 1.", "S1 是 id 为 1 的节点。";
+    numbering_mit = "S1 is the server whose `me` is 0.", "S1 是 `me` 为 0 的节点。";
+    reordering = "reordered messages", "消息乱序";
+    repeats = "repeated messages", "消息重复";
+    pauses = "pauses", "节点暂停";
+    one_way_links = "links that fail in one direction", "单向断开的链路";
+    stalls = "goroutines that are held up", "被延迟的 goroutine";
+    stricter(faults) =
+        "  Stricter than the course: this run has {faults}. Raft must cope with that, but the course's tests may pass.\n",
+        "  比课程更严格：这次运行用到了{faults}。Raft 应当能应对，但课程的测试可能照样通过。\n";
+    and = " and ", "、";
+    simultaneous_start =
+        "  Stricter than the course: here all servers start at the same instant. Its tests start them a moment apart, which can hide this bug.\n",
+        "  比课程更严格：这里所有节点在同一时刻启动。课程的测试里各节点的启动时间略有先后，可能掩盖这个问题。\n";
+    also_found(mistake) = "  Also found: {mistake}\n", "  另外还发现：{mistake}\n";
+    if_guessed_right(headline) = "{headline}, if the guessed fields are right", "{headline}（前提是字段没有猜错）";
+    withdrawn_vote(server, term, candidate) =
+        "{server} gave up its candidacy in term {term}, and then voted for {candidate} in the same term",
+        "{server} 在任期 {term} 放弃竞选后，又在同一任期投票给了 {candidate}";
+    that_happened = "That happened", "发生";
+    broken_promise(promised, actual) =
+        "Start returned index {promised} for a command that was then applied at index {actual}",
+        "Start 为一条命令返回了索引 {promised}，但它后来在索引 {actual} 处被应用";
+    start_is = "Start is", "Start";
+    lowercase_field(text) =
+        "gob neither sends nor saves the field {text}, because its name begins with a lowercase letter",
+        "字段 {text} 以小写字母开头，gob 既不会发送也不会保存它";
+    declared = "It is declared", "声明该字段";
+    guess_was_wrong =
+        "  After a snapshot in this run, entries were not at the indexes that Start had returned. Either the solution computes its offset wrongly, or the guessed offset is wrong, so the picture shows no logs.\n",
+        "  这次运行生成快照之后，条目的位置与 Start 返回的索引不符。可能是你的代码算错了偏移，也可能是猜测的 offset 不对，所以图中不显示日志。\n";
+}

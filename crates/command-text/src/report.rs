@@ -1,0 +1,20 @@
+//! The verdict on a trace, laid out for a terminal.
+
+playground_text::texts! {
+    report;
+
+    broken(guarantee, headline) = "{guarantee} is broken: {headline}", "{guarantee}不成立：{headline}";
+    skipped = "Skipped or only partly read:", "以下内容被跳过或只读取了一部分：";
+    nothing_checked = "Nothing was checked.", "没有进行任何检查。";
+    the_file = "The file", "文件";
+    see_help = "\n`raft-trace --help` lists the fields.", "\n可用的字段见 `raft-trace --help`。";
+    period = ".", "。";
+    broken_count(count: u64) = "{count} {count|guarantee is|guarantees are} broken.", "违反了 {count} 条保证。";
+    consequence(label, guarantee, headline, line) =
+        "{label}: {guarantee}. {headline}, trace line {line}",
+        "{label}：{guarantee}。{headline}，事件记录第 {line} 行";
+    trace_line(line) = "trace line {line}", "事件记录第 {line} 行";
+    rule(id) = " (rule {id})", "（规则 {id}）";
+    possible_causes(causes) = "  Possible causes:\n    - {causes}", "  可能的原因：\n    - {causes}";
+    numbered_server(name) = "server {name}", "节点 {name}";
+}

@@ -1,0 +1,34 @@
+//! The language of the output, and the helpers for inline texts that earlier releases exported. Our own texts are in
+//! `command-text`.
+
+use std::fmt;
+
+pub use command_text::language::{current, set};
+use playground_text::Lang;
+
+/// Whichever of the two fits the chosen language.
+pub fn pick<T>(english: T, chinese: T) -> T {
+    if current() == Lang::Zh { chinese } else { english }
+}
+
+/// A constant text, in English and Chinese.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Phrase(pub &'static str, pub &'static str);
+
+impl fmt::Display for Phrase {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(pick(self.0, self.1))
+    }
+}
+
+/// Like `format!`, but with an English and a Chinese template.
+#[doc(hidden)]
+#[macro_export]
+macro_rules! localized {
+    ($english:literal, $chinese:literal $(, $arg:expr)* $(,)?) => {
+        match $crate::language::pick(false, true) {
+            false => format!($english $(, $arg)*),
+            true => format!($chinese $(, $arg)*),
+        }
+    };
+}
