@@ -26,7 +26,7 @@ pub(crate) fn explain(history: &History, violations: &mut [Violation]) {
             violation.rule = first.rule.or(rule);
         }
     }
-    // The checker knows only when logs begin to differ.
+    // The checker only sees when the logs begin to differ, so date the first step to when its entry was written.
     let matching = violations.iter_mut().find(|it| it.guarantee == Guarantee::LogMatching);
     if let Some([first, _]) = matching.map(|violation| &mut violation.contradiction[..]) {
         first.event = written_at(history, first).unwrap_or(first.event);
@@ -37,14 +37,14 @@ fn installs_snapshot(changes: &[Change]) -> bool {
     changes.iter().any(|change| matches!(change, Change::Snapshot(_)))
 }
 
-/// Whether one mistake explains both: the same rule is to blame, or the proof of the later guarantee rests on the first.
+/// Whether one mistake explains both: the same rule is to blame, or the later guarantee depends on the first.
 fn leads_to(first: &Violation, later: &Violation) -> bool {
     let spoils_logs = first.guarantee == Guarantee::ElectionSafety || first.guarantee.is_about_logs();
     let needs_logs = later.guarantee == Guarantee::CommitsNeverFall || later.guarantee.is_about_logs();
     first.rule.is_some() && first.rule == later.rule || spoils_logs && needs_logs
 }
 
-/// The event in which a server wrote an entry that it has.
+/// The event in which the server wrote the entry that the step `has` refers to.
 fn written_at(history: &History, has: &Step) -> Option<u32> {
     let Fact::Has { index, .. } = has.fact else { return None };
     let writes = |change: &Change| matches!(*change, Change::Log(slot) if history.log_change(slot).0.keeps < index);
@@ -56,7 +56,7 @@ fn written_at(history: &History, has: &Step) -> Option<u32> {
 
 type CauseChain = (Vec<Step>, Option<Rule>);
 
-/// `logs_differ`: Log Matching is broken too, perhaps later.
+/// `logs_differ` says whether Log Matching is broken too, perhaps later.
 fn cause(history: &History, violation: &Violation, earlier: &[Violation], logs_differ: bool) -> CauseChain {
     let last = violation.contradiction.last().copied();
     let inherited = |guarantee: Guarantee| -> Option<CauseChain> {
@@ -152,10 +152,10 @@ fn voted_twice(history: &History, first: &Step, second: &Step) -> CauseChain {
     (steps.into_iter().flatten().collect(), Some(rule))
 }
 
-/// The votes of one term.
+/// The votes cast in one term.
 #[derive(Default)]
 struct Election {
-    /// Each vote once, in order.
+    /// In the order in which they were cast, without duplicates.
     votes: Vec<Step>,
 }
 
@@ -200,7 +200,7 @@ impl Election {
     }
 }
 
-/// The candidate for which a message votes.
+/// The candidate that a message votes for in this term, if any.
 fn vote_in(message: &Message, term: u64) -> Option<ServerId> {
     let candidate = match message.kind {
         MessageKind::RequestVote => message.from,
@@ -237,13 +237,13 @@ fn two_leaders_of_a_term(history: &History, first: &Step, second: &Step) -> Caus
             return voted_twice(history, earlier, later);
         }
     }
-    // A candidate that voted for the other one, and counted its own vote nevertheless.
+    // A candidate voted for its rival but still counted its own vote.
     for (leader, other) in [(first, second), (second, first)] {
         if let Some(vote) = election.vote_of(leader.server, other.server) {
             return (vec![*vote], Some(Rule::RecordOwnVote));
         }
     }
-    // Both have a majority, and nobody voted twice: they count different voters.
+    // Both have a majority and nobody voted twice, so they disagree about who the voters are.
     let has_joint = history.members().iter().any(|members| !members.old_voters.is_empty());
     let rule = if has_joint {
         Rule::OverlappingMajorities
@@ -261,7 +261,7 @@ fn elected_by_minority(history: &History, election: &Election, term: u64, leader
     let voters = voters(history, state.server(leader.server));
     let had = election.for_candidate(leader.server);
     let had = had.filter(|vote| vote.event <= leader.event && vote.server != leader.server);
-    // Its own vote need not be in the trace.
+    // The leader's own vote may be missing from the trace.
     let had = 1 + had.filter(|vote| voters.contains(&vote.server)).count();
     let silent = voters.iter().filter(|&&id| is_silent(state.server(id))).count();
     if (had + silent) * 2 > voters.len() || !reports_votes(history) {
@@ -350,7 +350,7 @@ fn holders(history: &History, committed: &Step, index: u64, entry: EntryId) -> V
     holders
 }
 
-/// For each server the event in which it first had the entry.
+/// For each server, the event in which it first had the entry.
 fn first_written(history: &History, until: u32, index: u64, entry: EntryId) -> Vec<Option<u32>> {
     let mut first = vec![None; history.servers().len()];
     for event in 0..=until {
@@ -374,7 +374,7 @@ fn has(history: &History, server: &Server, index: u64, entry: EntryId) -> bool {
     index <= server.log.base() || mine.is_some_and(|mine| history.are_same(mine, entry))
 }
 
-/// The entry was committed before a majority had it.
+/// Detects an entry that was committed before a majority had it.
 fn counted_wrongly(
     history: &History,
     committed: &Step,
@@ -441,8 +441,8 @@ fn answered_by_minority(
     }
 }
 
-/// Whether leaders commit before a majority has the entry in a quarter of all cases. A wrong majority does that all the
-/// time; a wrong match index only after a rejection.
+/// Whether at least a quarter of all commits come before a majority has the entry. A wrong majority causes that all the
+/// time, but a wrong match index only after a rejection.
 fn often_commits_early(history: &History) -> bool {
     let (mut state, mut early, mut all) = (history.state(0), 0, 0);
     while state.advance(history) {
@@ -492,7 +492,7 @@ fn accepted_late(history: &History, committed: &Step, holders: &[ServerId]) -> O
     None
 }
 
-/// A server that had the committed entry, and removed it before the leader was elected.
+/// Finds a server that had the committed entry but removed it before the leader was elected.
 fn removed(history: &History, holders: &[ServerId], committed: &Step, until: u32) -> Option<CauseChain> {
     let Fact::Committed { index, entry, .. } = committed.fact else {
         return None;
@@ -558,7 +558,7 @@ fn removed(history: &History, holders: &[ServerId], committed: &Step, until: u32
     None
 }
 
-/// A server that acknowledged the entry without having it.
+/// Finds a server that acknowledged the entry without having it.
 fn acknowledged_without(history: &History, committed: &Step, index: u64, entry: EntryId) -> Option<Step> {
     let (until, Fact::Committed { in_term, .. }) = (committed.event, committed.fact) else {
         return None;
@@ -585,7 +585,7 @@ fn acknowledged_without(history: &History, committed: &Step, index: u64, entry: 
     None
 }
 
-/// The voters had the entry, and voted for a candidate without it.
+/// Explains why servers that had the entry voted for a candidate without it.
 fn elected_without(history: &History, lacks: &Step, holders: &[ServerId]) -> CauseChain {
     let state = history.state(lacks.event as usize + 1);
     let Some(term) = state.server(lacks.server).term else {
@@ -628,7 +628,7 @@ fn elected_without(history: &History, lacks: &Step, holders: &[ServerId]) -> Cau
             };
             return (vec![*vote], Some(rule));
         }
-        // It did not have the entry yet: it accepted it later, from a leader of a lower term.
+        // The voter did not have the entry yet. It accepted the entry later, from a leader with a lower term.
         let after = history.state(vote.event as usize + 1);
         let rule = if after.server(vote.server).term < Some(term) {
             Rule::AdoptHigherTerm
@@ -668,8 +668,8 @@ fn votes_for_shorter_log(history: &History) -> bool {
     false
 }
 
-/// Two servers committed different entries, although no leader is known to have lacked one: a follower committed too much,
-/// or one of two leaders too early.
+/// Explains two different committed entries when no leader is known to have lacked one: either a follower committed too
+/// much, or one of two leaders committed too early.
 fn committed_differently(history: &History, first: &Step, second: &Step, logs_differ: bool) -> CauseChain {
     let is_follower = |step: &&Step| {
         let state = history.state(step.event as usize + 1);
@@ -703,7 +703,8 @@ fn committed_differently(history: &History, first: &Step, second: &Step, logs_di
     (written.into_iter().collect(), Some(rule))
 }
 
-/// Whether the follower has accepted a request of this term that begins after the index; none if the trace has no requests.
+/// Whether the follower has accepted a request of this term that begins after the index. `None` if the trace has no
+/// requests.
 fn accepted_after(history: &History, follower: &Step, index: u64, term: Option<u64>) -> Option<bool> {
     let is_request =
         |it: &&Flight| it.arrived && it.message.kind == MessageKind::AppendEntries && it.message.index.is_some();

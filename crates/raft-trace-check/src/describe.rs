@@ -41,7 +41,7 @@ pub fn headline(names: &[Rc<str>], violation: &Violation) -> Text {
     }
 }
 
-/// What happened in a step.
+/// Describes what happened in a step.
 pub fn sentence(history: &History, names: &[Rc<str>], step: &Step) -> Text {
     let name = |server: ServerId| &*names[usize::from(server.0)];
     let server = name(step.server);
@@ -109,7 +109,7 @@ pub fn blame(rule: Rule) -> Option<Text> {
     })
 }
 
-/// A server removed these entries.
+/// Says that a server removed the entries from `first` to `last`.
 pub fn removed(server: &str, first: u64, last: u64) -> Text {
     if first == last {
         words::removed(server, first)
@@ -118,7 +118,7 @@ pub fn removed(server: &str, first: u64, last: u64) -> Text {
     }
 }
 
-/// A problem, and its lines.
+/// Describes a problem and lists the lines that have it.
 pub fn skipped(skipped: &Skipped) -> Text {
     let what = match &skipped.problem {
         Problem::NotJson => words::not_json(),
@@ -154,7 +154,7 @@ pub fn skipped(skipped: &Skipped) -> Text {
     }
 }
 
-/// What a line leaves open, and what would decide it.
+/// Says what a line leaves unclear, and which field would settle it.
 pub fn doubt(&(doubt, line): &(Doubt, u32)) -> Text {
     let line = line.into();
     match doubt {
@@ -170,7 +170,7 @@ pub fn doubt(&(doubt, line): &(Doubt, u32)) -> Text {
     }
 }
 
-/// Says why a run begins in a line that does not announce one.
+/// Explains why a new run was assumed at a line that does not announce one.
 pub fn guessed_run(line: u32) -> Text {
     words::guessed_run(line.into(), r#"{"run":"my test"}"#)
 }
@@ -197,7 +197,7 @@ pub fn plain(text: &str) -> String {
     }
     let is_right_to_left = |letter: char| matches!(letter as u32, 0x590..=0x8ff | 0xfb1d..=0xfdff | 0xfe70..=0xfefc | 0x10800..=0x10fff | 0x1e800..=0x1efff);
     match plain.contains(is_right_to_left) {
-        // Unicode's marks around an isolated direction.
+        // Wrap the text in Unicode's directional isolates.
         true => ["\u{2068}", &plain, "\u{2069}"].concat(),
         false => plain,
     }
@@ -229,7 +229,7 @@ fn seconds(us: u64) -> String {
     }
 }
 
-/// As in `18,204`.
+/// Formats a number with thousands separators, as in `18,204`.
 pub fn grouped(number: u64) -> String {
     let digits = number.to_string();
     let mut text = String::new();

@@ -1,4 +1,4 @@
-//! Puts together the explanation of a violation: its steps, the first mistake behind it, and the bugs that fit.
+//! Assembles a violation's explanation: its steps, the first mistake behind it and the bugs that fit.
 
 use std::ops::RangeInclusive;
 use std::rc::Rc;
@@ -11,7 +11,7 @@ use crate::history::{Change, History, MessageKind, Role, ServerId};
 use crate::mistake::{self, Mistake, Reach, Scope};
 use crate::{Fact, Guarantee, Step, Violation};
 
-/// A trace with this `event` gets no causes, so that a course can let its students see the picture.
+/// A trace with this `event` is shown without causes, so that a course can give its students the picture but no hints.
 pub const NO_HINTS: &str = "no hints";
 
 /// A bug that fits the evidence in a trace.
@@ -20,7 +20,7 @@ pub const NO_HINTS: &str = "no hints";
 pub struct Cause {
     /// What the program does wrong.
     pub text: Text,
-    /// The rule that it lacks, if the simulator has an example for it.
+    /// The rule that the program breaks, if the simulator has an example for it.
     pub rule: Option<Rule>,
 }
 
@@ -154,7 +154,7 @@ impl Cause {
         }
     }
 
-    /// A server took `had` of `all` servers for a majority.
+    /// A server treated `had` of `all` servers as a majority.
     pub(crate) fn too_few(had: usize, all: usize) -> Cause {
         let mut cause = Cause::of(Rule::Majority);
         if had * 2 != all {
@@ -195,7 +195,7 @@ fn inferred_causes(history: &History, violation: &Violation) -> Vec<Cause> {
 fn miscounted_votes(history: &History, elected: &Step, had: usize, all: usize) -> Vec<Cause> {
     let term = history.state(elected.event as usize + 1).server(elected.server).term;
     let (mut stale, mut granted, mut refused) = (0, 0, 0);
-    // Back to the start of its candidacy.
+    // Go back to the start of the candidacy.
     for event in (0..=elected.event as usize).rev() {
         let is_own = history.events()[event].server == elected.server;
         let changes = if is_own { history.changes(event) } else { &[] };

@@ -61,7 +61,7 @@ pub enum Scope {
     Everything,
 }
 
-/// The first wanted mistake that is evident by the event `until`.
+/// Finds the first mistake up to the event `until` that `is_wanted` accepts.
 pub fn find(
     history: &History,
     names: &[Rc<str>],
@@ -115,18 +115,18 @@ struct Scan<'a> {
 #[derive(Clone, Default)]
 struct Record {
     has_log: bool,
-    /// The event of its last start, if the trace reports starts.
+    /// The event at which the server last started, if the trace reports starts.
     started: Option<u32>,
     /// Whether its last event was a start. The state that it has restored may follow in the next line.
     is_starting: bool,
     /// The event that cleared its vote in its current term, and the candidate that had the vote.
     cleared: Option<(u32, ServerId)>,
-    /// The last request to replicate that it has received, and how many are unanswered.
+    /// The last replication request that the server received. `unanswered` counts those without a reply.
     request: Option<Message>,
     unanswered: u32,
 }
 
-/// The server before the event.
+/// A server's state before the event.
 struct Before {
     role: Role,
     term: Option<u64>,
@@ -244,7 +244,7 @@ impl<'a> Scan<'a> {
         let (now, leader, previous) = (self.server(), self.state.server(request.from?), request.index?);
         let is_accepted =
             (request.kind, reply.accepts, reply.to) == (MessageKind::AppendEntries, Some(true), request.from);
-        // This also confirms that the program counts its indexes as the trace does.
+        // This also confirms that the program numbers its entries as the trace does.
         let is_from_leader = leader.term == request.term
             && (previous == 0 || self.term_at(leader, previous) == Some(request.index_term?));
         if !is_accepted || !is_from_leader {

@@ -8,7 +8,7 @@ use playground_text::{Text, trace as words};
 
 use crate::{Cause, History, Problem, Trace, Violation, describe, diagnose};
 
-/// The result of a check, as a text.
+/// The result of a check, formatted for a terminal.
 #[derive(Debug, Default)]
 pub struct Report {
     /// The report for a terminal.
@@ -72,7 +72,7 @@ fn add_violation(history: &History, violation: &Violation, all: &[Violation], li
     lines.push(String::new());
 }
 
-/// What happened in an event, between its time and its line.
+/// Formats an event as one line: its time, what happened and its line in the trace.
 pub fn step_line(history: &History, event: usize, what: &str) -> String {
     let event = &history.events()[event];
     let (s, ms) = (event.at_us / 1_000_000, event.at_us / 1_000 % 1_000);

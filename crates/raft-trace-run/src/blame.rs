@@ -13,7 +13,7 @@ use crate::server::name;
 use crate::stall::{self, Evidence, Exchange};
 use crate::world::PlayedRun;
 
-/// Corrects the report of a violation if the program loses its state because it never saves anything.
+/// If the program never saves anything, replaces the violation's cause with that simpler one.
 pub(crate) fn violation(played: &PlayedRun, violation: &Violation, report: String) -> String {
     match violation.rule {
         Some(rule @ (Rule::PersistVote | Rule::PersistBeforeAcknowledge)) if never_saves(played) => report.replace(
@@ -72,7 +72,7 @@ pub(crate) fn stuck(played: &PlayedRun, history: &History, stuck: &Stuck) -> Str
     (exchange.unwrap_or_default() + &cause).trim_end().to_owned()
 }
 
-/// What the trace shows of why a cluster does not recover.
+/// The evidence for why a cluster does not recover.
 pub(crate) struct Stall {
     /// A mistake whose effect has lasted until the end.
     pub(crate) mistake: Option<Mistake>,
@@ -102,7 +102,7 @@ impl Stall {
         }
     }
 
-    /// Why servers flood the network.
+    /// Collects the evidence for a flood of messages.
     pub(crate) fn of_flood(played: &PlayedRun, history: &History) -> Stall {
         Stall {
             mistake: None,
@@ -112,7 +112,7 @@ impl Stall {
     }
 }
 
-/// Whether a mistake can be what keeps the cluster from recovering.
+/// Whether a mistake's effect can still keep the cluster from recovering.
 fn has_lasted(history: &History, end: &State, mistake: &Mistake, healed_us: u64, has_leader: bool) -> bool {
     let happened = history.events()[mistake.event as usize];
     let (server, is_recent) = (end.server(happened.server), happened.at_us >= healed_us);
@@ -131,7 +131,7 @@ fn has_lasted(history: &History, end: &State, mistake: &Mistake, healed_us: u64,
     }
 }
 
-/// For a cluster in which no exchange repeats.
+/// Lists common bugs for a stuck cluster in which no exchange repeats.
 fn stuck_checklist(stuck: &Stuck) -> String {
     let bugs: &[&str] = match (stuck.shows_roles, stuck.has_leader) {
         (false, _) => &[texts::ignores_requests(), texts::not_answered(), texts::no_leader()],

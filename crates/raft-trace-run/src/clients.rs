@@ -1,4 +1,4 @@
-//! The requests of clients and the replies to them, and whether those are linearizable.
+//! Records clients' requests and the replies, and checks that they are linearizable.
 
 use std::sync::Arc;
 
@@ -12,7 +12,7 @@ use raft_trace_check::Role;
 use crate::protocol::role_name;
 use crate::server::{Reply, name};
 
-/// Each request has a client of its own, which never tries again. Ids count from 1.
+/// Each request has its own client, which never retries. IDs start at 1.
 #[derive(Default)]
 pub(crate) struct Clients {
     requests: Vec<ClientRequest>,
@@ -34,7 +34,7 @@ struct ClientRequest {
 pub(crate) struct ReplyOrigin {
     pub(crate) server: usize,
     pub(crate) role: Option<Role>,
-    /// Whether it replied in its answer to the request, so without hearing from any other server.
+    /// Whether the server replied in its answer to the request, without hearing from any other server.
     pub(crate) is_immediate: bool,
 }
 
@@ -45,14 +45,13 @@ pub(crate) struct Contradiction {
     pub(crate) headline: String,
     /// The requests that contradict each other.
     pub(crate) facts: Vec<(u64, String)>,
-    /// Where the reply came from.
     pub(crate) origin: Option<ReplyOrigin>,
     /// Whether one of these requests is a write that got an immediate reply.
     pub(crate) has_immediate_write: bool,
 }
 
 impl Clients {
-    /// Returns the id.
+    /// Records a request and returns its ID.
     pub(crate) fn request(&mut self, at_us: u64, server: usize, is_write: bool) -> u64 {
         self.order.push((self.requests.len(), false));
         self.requests.push(ClientRequest {
@@ -65,7 +64,7 @@ impl Clients {
         self.requests.len() as u64
     }
 
-    /// Returns a note for the trace, unless the request has a reply already.
+    /// Records a reply. Returns a note for the trace, or `None` if the request was already answered.
     pub(crate) fn reply(
         &mut self,
         at_us: u64,
@@ -99,7 +98,7 @@ impl Clients {
             .any(|it| it.is_write && it.at_us >= at_us && it.reply.is_some())
     }
 
-    /// The id of the first request that was made after this time, or that will be made next.
+    /// The ID of the first request after this time, which may not have been made yet.
     pub(crate) fn first_after(&self, at_us: u64) -> u64 {
         self.requests.partition_point(|it| it.at_us <= at_us) as u64 + 1
     }
@@ -126,7 +125,7 @@ impl Clients {
                 if let Err(wrong) = checker.returned(client, Serial(1), &answer) {
                     return Some(self.explain(index, wrong));
                 }
-            // A request without a reply, whose value nobody read, explains nothing. Many would exceed the checker's bounds.
+            // Unanswered requests only matter if their value was read, and too many would exceed the checker's bounds.
             } else if request.reply.is_some() || request.is_write && is_read(id) {
                 let (key, mode) = (key.clone(), ReadMode::ReadIndex);
                 let operation = match request.is_write {

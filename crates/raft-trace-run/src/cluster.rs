@@ -30,7 +30,7 @@ pub(crate) struct RunningCluster<'a> {
     pub(crate) lab: Option<LabProcess>,
     /// Whether a solution records which line changes which field. That is slow, so only the run for a report does it.
     pub(crate) keeps_journal: bool,
-    /// How many calls there have been.
+    /// The number of calls so far, which limits the shrinking of a solution's script.
     pub(crate) work: u64,
     /// Records every call while it is `Some`.
     pub(crate) calls: Option<Vec<ServerCall>>,
@@ -55,12 +55,12 @@ impl<'a> RunningCluster<'a> {
         }
     }
 
-    /// Another cluster of the same servers, none of which has run yet.
+    /// A new cluster of the same subject, whose servers have not run yet.
     pub(crate) fn fresh(&self) -> RunningCluster<'a> {
         RunningCluster::new(self.subject)
     }
 
-    /// A fresh cluster whose runs can say where in a solution's code things happen.
+    /// A fresh cluster that keeps a journal, so that a report can point to lines of the solution.
     pub(crate) fn with_journal(&self) -> RunningCluster<'a> {
         RunningCluster {
             keeps_journal: true,

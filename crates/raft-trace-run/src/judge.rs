@@ -12,17 +12,17 @@ use crate::{blame, lab};
 /// What is wrong with a server.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Finding {
-    /// It breaks one of Raft's guarantees.
+    /// The server breaks one of Raft's guarantees.
     Broken(Guarantee),
     /// No order of the requests explains the replies.
     NotLinearizable,
-    /// After everything is healed, no leader emerges.
+    /// No leader is elected after the faults end.
     NoLeader,
-    /// After everything is healed, there is a leader, but the logs do not agree or writes fail.
+    /// After the faults end, there is a leader, but the logs do not agree or writes fail.
     NoProgress,
-    /// It ended, for example with an exception.
+    /// The server exited, for example with an exception.
     Stopped,
-    /// It sends messages endlessly.
+    /// The server never stops sending messages.
     Flood,
 }
 
@@ -40,7 +40,7 @@ pub(crate) struct Warning {
 
 pub(crate) struct Judgement {
     pub(crate) finding: Finding,
-    /// Tells apart the failures of a course's solution that are the same [`Finding`].
+    /// Distinguishes a solution's failures that share a [`Finding`].
     pub(crate) kind: String,
     pub(crate) at_us: u64,
     pub(crate) text: String,
@@ -60,14 +60,14 @@ pub(crate) fn judge(played: &PlayedRun) -> Result<Judged, Error> {
     }
 }
 
-/// A broken guarantee comes first: everything else can be its consequence.
+/// Checks the guarantees first, because every other problem can follow from a broken one.
 fn first_problem(played: &PlayedRun) -> Result<Option<Judgement>, Error> {
     let trace = read(&played.trace);
     let empty = History::default();
     let history = trace.runs.first().map_or(&empty, |run| &run.history);
     if let Some(first) = check(history).first() {
         let text = blame::violation(played, first, report(&trace).text);
-        // Without the lines that count events and violations.
+        // Drop the first and last lines, which count events and violations.
         let lines: Vec<&str> = text.lines().skip(1).collect();
         return Ok(Some(Judgement {
             finding: Finding::Broken(first.guarantee),

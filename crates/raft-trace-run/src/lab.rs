@@ -1,11 +1,11 @@
 //! Tests an unedited solution of MIT's 6.5840 or of TinyKV: `docs/course-labs.md`.
 //!
 //! The Go sources in `lab/` rewrite a copy of the solution into a program that runs a whole cluster on a seeded
-//! scheduler. `package` finds the solution, `build` makes that program, and `protocol` talks to it. A `survey` then
+//! scheduler. `package` finds the solution, `build` compiles that program, and `protocol` talks to it. A `survey` then
 //! finds out what the solution implements and where it keeps its state, and the usual search plays the seeds.
 //!
-//! Only what the course's tests can see makes a seed fail (`verdict`), and none of that depends on a guessed field.
-//! The guesses serve the picture and the causes.
+//! Only what the course's tests can see makes a seed fail (`verdict`), and none of that depends on a guessed field. The
+//! guesses are only used to draw the picture and to name causes.
 //!
 //! For its report, a failure is played once more with a `journal` of which line changes which field. `harm`,
 //! `deliveries`, `deadlock`, `stalls`, `rules` and `lost_state` each turn one kind of failure into an `explanation`,
@@ -46,7 +46,7 @@ use self::survey::Survey;
 use crate::server::Error;
 use crate::swarm::Fault;
 
-/// The faults that the course's network does not have. Its disk takes no time.
+/// The faults that the course's tests lack and that `--with` adds. Slow disks cannot be added.
 pub const OPTIONAL_FAULTS: [Fault; 2] = [Fault::Pauses, Fault::Repeats];
 
 /// The fields that a user can name.
@@ -60,12 +60,12 @@ pub struct Lab {
     sources: Arc<Sources>,
 }
 
-/// What the user has chosen.
+/// The options of `raft-trace lab`.
 #[derive(Clone, Debug)]
 pub struct LabOptions {
-    /// The last part to test; none: all that the solution implements.
+    /// The last part to test. `None` tests every part that the solution implements.
     pub part: Option<Part>,
-    /// Corrections of the guesses, by the names in [`FIELDS`].
+    /// The user's corrections to the guessed fields, keyed by the names in [`FIELDS`].
     pub fields: BTreeMap<String, String>,
     /// Whether to switch the solution's `Debug` constant on, and collect what it prints.
     pub debug: bool,

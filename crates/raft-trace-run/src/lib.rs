@@ -1,12 +1,13 @@
 //! Runs a user's server as a cluster in virtual time, with the faults that a seed chooses: `docs/your-own-raft.md`.
 //!
-//! A seed gives a script of faults and requests (`swarm`). The `world` plays it and writes a trace, and `judge` checks
-//! that. `shrink` removes the steps that a finding does not need. Before all this, `probe` measures the election timeout
-//! and makes sure that the server is deterministic. `blame` and `stall` explain findings that break no guarantee.
+//! A seed generates a script of faults and requests (`swarm`). The `world` plays it and writes a trace, and `judge`
+//! checks the trace. `shrink` removes the steps that a finding does not need. Before all this, `probe` measures the
+//! election timeout and makes sure that the server is deterministic. `blame` and `stall` explain findings that break no
+//! guarantee.
 //!
 //! Other projects use this crate as `raft_trace::run`, whose documentation has an example.
 //!
-//! The members of the cluster never change, and all clocks are exact.
+//! The cluster's membership never changes, and all clocks are exact.
 
 mod blame;
 mod clients;

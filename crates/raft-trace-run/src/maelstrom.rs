@@ -32,7 +32,7 @@ use crate::swarm::Fault;
 /// Maelstrom's error for a key that has no value.
 const KEY_DOES_NOT_EXIST: u64 = 20;
 
-/// The fields of a trace's message, and what nodes call them, without capitals and underscores.
+/// Each field of a trace's message and the names that nodes use for it, in lowercase and without underscores.
 const FIELDS: [(&str, &[&str]); 5] = [
     ("term", &["term"]),
     ("index", &["prevlogindex", "previndex", "lastlogindex"]),
@@ -48,9 +48,9 @@ pub struct Maelstrom {
     names: Names,
     process: Option<Process>,
     node: String,
-    /// The highest term in its messages.
+    /// The highest term in the node's messages.
     term: u64,
-    /// How many lines it has received since it started.
+    /// How many lines the node has received since it started.
     received: u64,
 }
 
@@ -90,7 +90,7 @@ impl Maelstrom {
         }
     }
 
-    /// Leaves a shim waiting for the first call to a fresh node.
+    /// Prepares a fresh node, reusing the running shim if it can restart.
     fn restart(&mut self) -> Result<(), Failure> {
         let shim = Shim::of(&self.command);
         let running = self
@@ -144,7 +144,7 @@ impl Maelstrom {
         Ok(())
     }
 
-    /// What a message shows of its sender.
+    /// Infers the sender's role, term and commit index from a message.
     fn infer(&mut self, message: &Value, answer: &mut Answer) {
         let role = match message["type"].as_str() {
             Some("RequestVote") => Some(Role::Candidate),
@@ -209,7 +209,7 @@ impl Server for Maelstrom {
     }
 }
 
-/// The body of a message with the fields of a trace. A message that is not one of Raft's two calls has none.
+/// Converts a message's body to a trace's fields. Returns an empty object unless the message is one of Raft's two RPCs.
 fn translate(body: &Value) -> Value {
     let kind = letters(body["type"].as_str().unwrap_or_default());
     let mut message = Map::new();
@@ -233,7 +233,7 @@ fn translate(body: &Value) -> Value {
         (_, true, false) if message.contains_key("entries") => "AppendEntries",
         _ => return json!({}),
     };
-    // In a reply, nodes mean different things by an index.
+    // Nodes disagree about what an index in a reply means.
     if kind.ends_with("Reply") {
         message.retain(|key, _| key == "term" || key == "ok");
     }

@@ -22,8 +22,8 @@ pub(crate) struct Plot {
 }
 
 impl Plot {
-    /// S1 leads twice, and its log is cut in between. What S2 acknowledged the first time no longer holds the second
-    /// time, whether S1 remembers it or, with `delays`, receives it late.
+    /// S1 leads twice, and its log is truncated in between. S2's acknowledgement from the first term is stale in the
+    /// second, whether S1 remembers it or, with `delays`, receives it late.
     pub(crate) fn second_leadership(timeout_us: u64, stop: Stop, delays: bool) -> Plot {
         let mut plot = Plot::diverging_logs(timeout_us, stop, 1_700);
         if delays {

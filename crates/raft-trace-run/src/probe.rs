@@ -19,7 +19,7 @@ const ALARMS_MAX: usize = 20_000;
 const RETRY_ALARMS_MAX: usize = 500;
 const SLEEP: Duration = Duration::from_millis(300);
 
-/// The median of the times after which a server that hears nothing starts an election.
+/// The median time after which a server that hears nothing starts an election.
 pub(crate) fn timeout_us(cluster: &mut RunningCluster<'_>) -> Result<u64, Error> {
     let (mut times, mut retries) = (Vec::new(), Vec::new());
     for seed in 1..=5 {

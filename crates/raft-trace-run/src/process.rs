@@ -39,7 +39,7 @@ enum NoAnswer {
     TwoAnswers,
 }
 
-/// The last lines that the program wrote beside its answers.
+/// The program's most recent output, other than its answers.
 #[derive(Clone, Default)]
 struct RecentOutput(Arc<Mutex<VecDeque<Vec<u8>>>>);
 
@@ -127,7 +127,7 @@ impl Process {
     }
 
     fn ended(&mut self) -> Failure {
-        // Its final output and exit code arrive a moment after it closes stdout.
+        // The final output and the exit code arrive a moment after the program closes stdout.
         let deadline = Instant::now() + Duration::from_secs(2);
         let mut status = None;
         while (status.is_none() || !self.errors.is_finished()) && Instant::now() < deadline {
@@ -157,7 +157,7 @@ impl RecentOutput {
         lines.push_back(line);
     }
 
-    /// Each line indented, after a line break.
+    /// Returns the lines, each indented and preceded by a newline.
     fn text(&self) -> String {
         let lines = self.0.lock().unwrap_or_else(PoisonError::into_inner);
         let indented = |line: &Vec<u8>| {

@@ -1,4 +1,4 @@
-//! Inputs and answers as JSON.
+//! Converts a program's inputs to JSON, and its answers from JSON.
 
 use command_text::protocol as texts;
 use raft_trace_check::describe::plain;
@@ -28,7 +28,6 @@ pub(crate) fn write_input(now_us: u64, input: &Input) -> String {
     format!(r#"{{"us":{now_us},"{key}":{value}}}"#)
 }
 
-/// The error says what is wrong with the answer.
 pub(crate) fn read_answer(line: Value) -> Result<Answer, String> {
     let Value::Object(fields) = line else {
         return Err(texts::not_an_object().to_owned());

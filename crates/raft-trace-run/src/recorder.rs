@@ -14,11 +14,11 @@ pub(crate) struct Recorder {
     pub(crate) servers: Vec<TracedState>,
 }
 
-/// What the trace says of a server so far.
+/// A server's state as recorded in the trace so far.
 #[derive(Clone, Default)]
 pub(crate) struct TracedState {
     pub(crate) role: Role,
-    /// Until it has, `role` is only the follower that a reader assumes.
+    /// Until the server reports a role, `role` is the follower that a reader would assume.
     pub(crate) has_shown_role: bool,
     pub(crate) term: Option<u64>,
     pub(crate) commit: Option<u64>,
@@ -35,7 +35,7 @@ impl Recorder {
         }
     }
 
-    /// Each of the fields begins with a comma.
+    /// Writes one line. Each field in `fields` must start with a comma.
     pub(crate) fn line(&mut self, at_us: u64, server: usize, fields: impl fmt::Display) {
         let _ = writeln!(self.text, r#"{{"us":{at_us},"server":"S{}"{fields}}}"#, server + 1);
     }
@@ -44,7 +44,7 @@ impl Recorder {
         self.line(at_us, server, format_args!(r#","event":{}"#, json!(note)));
     }
 
-    /// Until it starts again, only its log is remembered.
+    /// Records a crash. Only the server's log is remembered until it restarts.
     pub(crate) fn crash(&mut self, at_us: u64, server: usize) {
         let log = self.servers[server].log.take();
         self.servers[server] = TracedState {
@@ -108,7 +108,7 @@ impl Recorder {
         if starts { Vec::new() } else { done }
     }
 
-    /// Writes the fields of a message that a trace knows.
+    /// Writes a message, keeping only the fields that the trace format defines.
     pub(crate) fn send(&mut self, at_us: u64, [from, to]: [usize; 2], id: u64, message: &Value) {
         let mut line = format!(r#","send":{{"to":"S{}","id":{id}"#, to + 1);
         let mut add = |key: &str, value: &Value| _ = write!(line, r#","{key}":{value}"#);
@@ -159,13 +159,13 @@ impl TracedState {
             .map(|log| log.after.saturating_add(log.entries.len() as u64))
     }
 
-    /// The term and index of its last entry. The term is unknown if a snapshot has replaced the entry.
+    /// The term and index of the server's last entry. The term is unknown if a snapshot has replaced the entry.
     pub(crate) fn last_entry(&self) -> Option<(Option<u64>, u64)> {
         let last = self.last_index()?;
         Some((self.entry(last).map(|entry| entry.term), last))
     }
 
-    /// Whether it is known not to have the last entry that the leader has committed.
+    /// Whether this server is known to lack the leader's last committed entry.
     pub(crate) fn lacks_commit_of(&self, leader: &TracedState) -> bool {
         let (Some(log), Some(index)) = (&self.log, leader.commit) else {
             return false;
@@ -183,7 +183,7 @@ impl TracedState {
         log.entries.get(usize::try_from(offset).ok()?)
     }
 
-    /// Returns the entries that the trace lacks, and the index before them; none if the log is unchanged.
+    /// Returns the entries that the trace lacks, and the index before them, or `None` if the log is unchanged.
     fn take_log<'a>(&mut self, reported: &'a Log, must_rewrite: bool) -> Option<(u64, &'a [Entry])> {
         let offset = |log: &Log| {
             usize::try_from(reported.after.checked_sub(log.after)?)

@@ -1,5 +1,5 @@
-//! Watches a cluster after everything is healed: a leader must emerge, and all servers that it reaches must
-//! commit its log.
+//! Watches a cluster after the faults end: a leader must be elected, and every server that it can reach must commit its
+//! log.
 
 use command_text::recovery as texts;
 use raft_trace_check::Role;
@@ -12,10 +12,10 @@ use crate::script::Group;
 use crate::server::name;
 use crate::world::Habits;
 
-/// How many election timeouts a cluster has for this. A leader that goes back one entry per heartbeat needs about 30.
+/// How many election timeouts recovery can take. A leader that backs up one entry per heartbeat needs about 30.
 const TIMEOUTS_MAX: u64 = 100;
-/// How long a cluster can stay without a leader if its servers are seen to postpone their timers when they refuse a
-/// vote. Random timeouts always end such a wait eventually, so the usual limit would never be reached.
+/// The shorter limit on being leaderless if the servers reset their timers when they refuse a vote. Random timeouts
+/// always end such a wait eventually, so the usual limit would never be reached.
 const POSTPONED_TIMEOUTS_MAX: u64 = 4;
 /// A request can fail, so clients retry after this many checks.
 const CHECKS_PER_RETRY: u64 = 10;
@@ -34,9 +34,9 @@ pub(crate) struct Recovery {
     campaigned: Group,
     /// The leader and its term.
     leader: Option<(usize, Option<u64>)>,
-    /// The check at which it was first seen.
+    /// The check at which the leader was first seen.
     leader_since: u64,
-    /// The last index of its log after the write.
+    /// The last index of the leader's log after the write.
     goal: Option<u64>,
 }
 
@@ -44,7 +44,7 @@ pub(crate) struct Recovery {
 #[derive(Clone, Copy)]
 pub(crate) enum LabGoal<'a> {
     SteadyLeader,
-    /// Every server applies a new write. These are the newest that each has applied.
+    /// Every server must apply a new write. The slice holds the newest write that each server has applied.
     Applied(&'a [u64]),
 }
 
@@ -118,7 +118,7 @@ impl Recovery {
         let is_steady = !matches!(lab, Some(LabGoal::SteadyLeader)) || self.checks >= self.leader_since + STEADY_CHECKS;
         let last_index = leader.and_then(|server| servers[server].last_index());
         self.goal = self.goal.or(last_index).filter(|_| !is_new);
-        // A program that never reports its role shows through its replies that it works.
+        // A program that never reports its role is judged by its replies.
         let has_role = |server: &TracedState| !matches!(server.role, Role::Unknown | Role::Follower);
         let reports_roles = servers.iter().any(has_role) || clients.replies() == 0;
         self.has_had_leader |= present.iter().any(|&server| servers[server].role == Role::Leader);

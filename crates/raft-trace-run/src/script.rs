@@ -11,21 +11,22 @@ const US_MAX: u64 = 1 << 40;
 pub(crate) struct FaultScript {
     pub(crate) seed: u64,
     pub(crate) servers: usize,
-    /// A typical election timeout: the measure of all other times.
+    /// A typical election timeout, which scales all other times.
     pub(crate) timeout_us: u64,
     pub(crate) network: NetworkFaults,
-    /// How long a write takes.
+    /// How long a disk write takes.
     pub(crate) disk_us: u64,
-    /// In the order of their times.
+    /// Sorted by time.
     pub(crate) steps: Vec<ScriptStep>,
     /// When the faults end.
     pub(crate) end_us: u64,
-    /// Whether everything is healed then, and the cluster must recover.
+    /// Whether all faults are healed at `end_us`, after which the cluster must recover.
     pub(crate) heals: bool,
     /// Whether the servers with the newest logs, as many as the cluster can spare, are cut off while it recovers.
     pub(crate) loses_minority: bool,
-    /// Whether a commit that a majority lacks is put to the test: the servers that have the entry are cut off, and no
-    /// further steps follow. Such a commit is rare, and random faults would hardly ever turn it into a lost entry.
+    /// Whether a commit that a majority lacks is provoked into a violation: the servers that have the entry are cut
+    /// off, and no further steps follow. Such a commit is rare, and random faults would hardly ever turn it into a lost
+    /// entry.
     pub(crate) tests_commits: bool,
     /// Only for a course's solution.
     pub(crate) lab: Option<LabConditions>,
@@ -43,7 +44,7 @@ pub(crate) struct LabConditions {
 #[derive(Clone, Copy, Debug, Default, PartialEq, Deserialize, Serialize)]
 pub(crate) struct NetworkFaults {
     pub(crate) latency_us: u64,
-    /// The most extra delay per message, which reorders messages.
+    /// The maximum extra delay per message, which reorders messages.
     pub(crate) jitter_us: u64,
     pub(crate) loss_percent: u64,
     pub(crate) repeat_percent: u64,
@@ -67,7 +68,7 @@ pub(crate) enum StepTarget {
     Servers(Group),
     /// Every server that claims to lead, or these servers if none does.
     Leaders(Group),
-    /// The next server that does this, at that moment.
+    /// The next server that fires this trigger, at the moment it does.
     Next(Trigger),
 }
 
@@ -75,7 +76,7 @@ pub(crate) enum StepTarget {
 #[derive(Clone, Copy, Debug, PartialEq, Deserialize, Serialize)]
 pub(crate) enum Trigger {
     Elected,
-    /// It grants its vote to another server.
+    /// A server grants its vote to another server.
     Voted,
     /// A follower's log changes.
     Appended,
@@ -93,24 +94,24 @@ pub(crate) enum StepAction {
     Pause {
         us: u64,
     },
-    /// Delays the messages that they send during the next election timeout.
+    /// Delays the messages that the targets send during the next election timeout.
     Delay {
         us: u64,
     },
     SlowDisk {
         write_us: u64,
     },
-    /// Cuts them off from the others, and restores all other links.
+    /// Cuts the targets off from the other servers and restores all other links.
     Isolate,
-    /// Like `Isolate`, and also sends them a write that they cannot replicate.
+    /// Like `Isolate`, but also sends the targets a write that they cannot replicate.
     IsolateWithWrite,
-    /// Cuts the links from them to these servers, in that direction only.
+    /// Cuts the links from the targets to these servers, in that direction only.
     Cut(Group),
     Heal,
 }
 
 impl FaultScript {
-    /// The error says what is wrong with the text.
+    /// Parses a saved script and checks that its numbers are in range.
     pub(crate) fn read(text: &str) -> Result<FaultScript, String> {
         let script: FaultScript = serde_json::from_str(text).map_err(|error| error.to_string())?;
         let duration_us = |step: &ScriptStep| match step.action {

@@ -1,4 +1,4 @@
-//! Plays seeds until one has a finding, and shrinks that.
+//! Plays seeds until one fails, and then shrinks its script.
 
 mod interrupt;
 mod outcome;
@@ -25,16 +25,16 @@ use crate::shrink::{Case, shrink};
 use crate::swarm::{Fault, Swarm};
 use crate::world::play;
 
-/// What to try.
+/// The settings of a search.
 #[derive(Clone, Debug)]
 pub struct Options {
     /// The seeds to play.
     pub seeds: Range<u64>,
-    /// The size of the cluster, from 2 to 9; none: each seed chooses 3, 4 or 5.
+    /// The size of the cluster, from 2 to 9. With `None`, each seed chooses 3, 4 or 5.
     pub servers: Option<usize>,
     /// The faults to leave out.
     pub without: Vec<Fault>,
-    /// A typical election timeout, from a millisecond to ten minutes; none: it is measured.
+    /// A typical election timeout, from a millisecond to ten minutes. With `None`, it is measured.
     pub timeout_us: Option<u64>,
     /// How many seeds are played at once. The outcome does not depend on it.
     pub jobs: usize,
@@ -71,7 +71,7 @@ pub enum Progress {
 pub enum Outcome {
     /// No seed has a finding.
     Passed(Totals),
-    /// The first seed that has one.
+    /// The finding of the first seed that failed.
     Found(Found),
 }
 
@@ -159,7 +159,7 @@ impl<'a> Search<'a> {
         }
     }
 
-    /// Once all seeds have been played, passes the first harmless mistake of each kind to `warn`, and whether a seed has
+    /// After the last seed, calls `warn` with the first harmless mistake of each kind and with whether a seed has
     /// failed.
     #[doc(hidden)]
     pub fn on_warnings(self, warn: &'a (dyn Fn(&[Warned], bool) + Sync)) -> Self {
@@ -211,7 +211,7 @@ impl<'a> Search<'a> {
         }
         thread::scope(|scope| {
             for _ in 1..self.options.jobs {
-                // If the system has no more threads, the others play these seeds.
+                // If a thread cannot be started, the other jobs play its seeds.
                 let _ = thread::Builder::new().spawn_scoped(scope, || {
                     self.work(&swarm, &mut RunningCluster::new(subject), &shared, deadline);
                 });
@@ -224,7 +224,7 @@ impl<'a> Search<'a> {
             failed,
             warnings,
         } = shared.into_inner().unwrap_or_else(PoisonError::into_inner);
-        // Whether a seed after the failing one was played depends on the jobs.
+        // Ignore the seeds after the failing one, so that the outcome does not depend on the number of jobs.
         let warnings = warnings.iter().filter(|(_, script)| script.seed <= seeds.end);
         let warnings = warnings.filter_map(|(kind, script)| locate_warning(kind, script, &cluster));
         (self.warn)(&warnings.collect::<Vec<_>>(), failed.is_some());

@@ -18,13 +18,13 @@ pub trait Server {
 /// Why a server is called.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Input {
-    /// It forgets everything and starts: for the first time, after a crash, or for the next seed.
+    /// The server forgets everything and starts: for the first time, after a crash or for the next seed.
     Start {
         /// Its name: `S1`, `S2`, and so on.
         server: String,
-        /// The names of all servers, its own too.
+        /// The names of all servers, including this one.
         servers: Vec<String>,
-        /// For its random numbers.
+        /// The seed for the server's random numbers.
         seed: u64,
         /// The last [`Answer::save`] that reached the disk, or null.
         saved: Value,
@@ -46,7 +46,7 @@ pub struct Answer {
     pub role: Option<Role>,
     /// Its current term.
     pub term: Option<u64>,
-    /// For whom it voted in this term.
+    /// The candidate that it voted for in this term.
     pub vote: Option<Option<String>>,
     /// Its log, or the end of it.
     pub log: Option<Log>,
@@ -69,13 +69,13 @@ pub struct Answer {
 /// All entries of a log after an index.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Log {
-    /// The index before the first of them.
+    /// The index before the first entry.
     pub after: u64,
     /// The entries after that index.
     pub entries: Vec<Entry>,
 }
 
-/// An entry of a log.
+/// A log entry.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Entry {
     /// The term in which the entry was created.
@@ -89,16 +89,16 @@ pub struct Entry {
 pub struct Reply {
     /// The id of the request.
     pub id: u64,
-    /// For a read, the register's value; none if nothing was written yet.
+    /// For a read, the register's value, or `None` if nothing has been written yet.
     pub value: Option<u64>,
 }
 
 /// Why a server has no answer.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Failure {
-    /// It exited with this output. That counts as a finding, and is shrunk.
+    /// The server exited with this output, which counts as a finding.
     Stopped(String),
-    /// It cannot be tested. The text continues a sentence that begins with its name.
+    /// The server cannot be tested. The text continues a sentence that starts with the server's name.
     Unusable(String),
 }
 
@@ -114,12 +114,11 @@ impl fmt::Display for Error {
 
 impl std::error::Error for Error {}
 
-/// The name of the server with this index.
 pub(crate) fn name(server: usize) -> String {
     format!("S{}", server + 1)
 }
 
-/// The index of the server with this name.
+/// The inverse of [`name`].
 pub(crate) fn index_of(name: &str) -> Option<usize> {
     let index = name.strip_prefix('S')?.parse::<usize>().ok()?.checked_sub(1)?;
     (self::name(index) == name).then_some(index)

@@ -8,7 +8,7 @@ use crate::script::FaultScript;
 use crate::world::{PlayedRun, play};
 
 const PLAYS_MAX: u32 = 600;
-/// For slow programs. Only this makes the result depend on the machine; the finding itself never does.
+/// The limit for slow programs. It can make the shrunk script depend on the machine, but never the finding.
 const TIME_MAX: Duration = Duration::from_secs(30);
 /// A course's solution has a predictable speed, so its limit is a number of calls, which is the same on every machine.
 const LAB_WORK_MAX: u64 = 200_000;
@@ -87,7 +87,7 @@ impl Shrinker<'_, '_> {
         let before = self.best.script.steps.len();
         let mut size = before;
         while size > 0 {
-            // From the end, because the history before a removed step stays the same.
+            // Work backwards, because the history before a removed step stays the same.
             let mut end = self.best.script.steps.len();
             while end > 0 {
                 let start = end.saturating_sub(size);

@@ -14,7 +14,7 @@ use raft_trace_check::{Change, Flight, History, Message, MessageKind, Role, Serv
 /// A single occurrence can be the effect of a message that was still delayed.
 const REPEATS_MIN: usize = 5;
 
-/// An event, what happened there, and the bugs that fit.
+/// An event that repeats, its description and the bugs that could cause it.
 pub(crate) struct Evidence {
     pub(crate) event: usize,
     pub(crate) what: String,
@@ -118,7 +118,7 @@ impl Contacts {
     }
 }
 
-/// A server that has not voted refuses a candidate whose log is at least as up to date as its own.
+/// Detects a server that has not voted but refuses a candidate whose log is at least as up to date as its own.
 fn needless_refusal(history: &History, state: &State, reply: &Message) -> Option<Evidence> {
     let (from, to) = (reply.from?, reply.to?);
     let (voter, candidate) = (state.server(from), state.server(to));
@@ -173,7 +173,7 @@ pub(crate) fn without_progress(history: &History) -> Option<Evidence> {
         if let Some(reply) = accepted.clone().find(|it| index > 0 && it.message.index >= Some(index)) {
             let event = reply.sent? as usize;
             let mine = history.state(event + 1).server(follower).log.get(index)?;
-            // If it had the leader's entry, it has lost it since, which these messages do not explain.
+            // If the follower did have the leader's entry, it lost it later, which these messages do not explain.
             return (!history.are_same(mine, state.server(leader).log.get(index)?)).then(|| Evidence {
                 event,
                 what: texts::false_acknowledgement(name, index, leader_name),

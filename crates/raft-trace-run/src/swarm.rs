@@ -1,7 +1,7 @@
-//! Draws the script of a seed.
+//! Generates a seed's script.
 //!
 //! This is swarm testing (Groce and others, 2012), as in the campaigns of `raft-evidence`: a script has only some kinds
-//! of steps, each with a random weight. So rare combinations occur undisturbed by all other faults.
+//! of steps, each with a random weight. Rare combinations can then occur without the other faults getting in the way.
 
 use raft_core::Random;
 
@@ -24,7 +24,7 @@ pub enum Fault {
     Repeats,
     /// Messages are late, and overtake each other.
     Reordering,
-    /// Writes take time.
+    /// Disk writes take time.
     SlowDisks,
 }
 
@@ -66,7 +66,7 @@ pub(crate) struct Swarm<'a> {
 
 type StepSampler = fn(&mut Sampler) -> (StepTarget, StepAction);
 
-/// The kinds of steps.
+/// Each kind of step, and the fault that it needs.
 const KINDS: &[(Fault, StepSampler)] = &[
     (Fault::Crashes, |rng| (StepTarget::Servers(rng.one()), rng.crash())),
     (Fault::Crashes, |rng| (StepTarget::Leaders(0), rng.crash())),
@@ -218,8 +218,8 @@ fn for_lab(mut script: FaultScript, part: Part, rng: &mut Sampler) -> FaultScrip
     script
 }
 
-/// One leader after the other is cut off, before it has replicated anything or just after a commit. The logs then
-/// conflict as in figures 7 and 8 of the paper.
+/// Cuts off each leader in turn, before it has replicated anything or just after a commit. The logs then conflict as in
+/// figures 7 and 8 of the paper.
 fn leader_changes(rng: &mut Sampler, end_us: u64) -> Vec<ScriptStep> {
     let times = rng.times(250, end_us);
     let step = |at_us| {
@@ -272,7 +272,7 @@ impl Sampler {
         self.timeout_us * self.random.between(1, percent) / 100
     }
 
-    /// Times until the end, with pauses of at most this length.
+    /// Random times before `end_us`, at most `pause_percent` apart.
     fn times(&mut self, pause_percent: u64, end_us: u64) -> Vec<u64> {
         let times = std::iter::successors(Some(0), |at_us| Some(at_us + self.up_to(pause_percent).max(1)));
         times.skip(1).take_while(|&at_us| at_us < end_us).collect()
@@ -292,7 +292,7 @@ impl Sampler {
         }
     }
 
-    /// The server is back before the messages that are on their way to it.
+    /// A crash so short that the messages in flight reach the restarted server.
     fn restart(&mut self) -> StepAction {
         StepAction::Crash {
             down_us: self.up_to(2) / 4,

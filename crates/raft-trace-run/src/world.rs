@@ -1,4 +1,4 @@
-//! Plays a script: virtual time, and the order of events. The parts below run the servers, the network and the faults.
+//! Plays a script in virtual time. The submodules run the servers, the network and the faults.
 
 mod faults;
 mod hosts;
@@ -24,19 +24,19 @@ use crate::server::Error;
 pub(crate) struct PlayedRun {
     pub(crate) trace: String,
     pub(crate) end_us: u64,
-    /// Why it ended early or badly.
+    /// Why the run ended early or failed.
     pub(crate) halt: Option<Halt>,
     pub(crate) clients: Clients,
     pub(crate) story: Vec<StoryLine>,
     pub(crate) counts: Counts,
     pub(crate) habits: Habits,
-    /// When the faults ended, and a typical election timeout.
+    /// When the faults ended.
     pub(crate) healed_us: u64,
     pub(crate) timeout_us: u64,
     pub(crate) lab: Option<LabRun>,
 }
 
-/// A fault or a request that took effect, in words.
+/// The description of a fault or a request that took effect.
 pub(crate) struct StoryLine {
     pub(crate) at_us: u64,
     pub(crate) what: String,
@@ -100,12 +100,12 @@ struct VirtualWorld<'a, 'b> {
     script: &'a FaultScript,
     cluster: &'a mut RunningCluster<'b>,
     now_us: u64,
-    /// By time, and then in the order in which they were scheduled.
+    /// Ordered by time, and then by when they were scheduled.
     queue: BTreeMap<(u64, u64), ScheduledEvent>,
     scheduled: u64,
     hosts: Vec<ServerHost>,
     network: NetworkFaults,
-    /// For each server, those that its messages do not reach.
+    /// For each server, the servers that its messages cannot reach.
     cut: Vec<Group>,
     in_flight: u64,
     /// The steps that wait for a server to do something, oldest first.
@@ -223,8 +223,8 @@ impl VirtualWorld<'_, '_> {
         self.queue.insert((self.now_us + after_us, self.scheduled), event);
     }
 
-    /// Random numbers for one thing that happens. They do not depend on what happens elsewhere, so most of a history
-    /// stays the same when a step is removed.
+    /// A generator for one event. It does not depend on other events, so most of a history stays the same when a step
+    /// is removed.
     fn rng_for(&self, key: [u64; 3]) -> Random {
         let mix = |seed: u64, number: u64| Random::new(seed).next_u64() ^ number;
         Random::new(key.into_iter().fold(self.script.seed, mix))

@@ -22,13 +22,13 @@ enum Excuse {
     StaleReply,
     /// An acknowledgement arrived in an earlier term.
     EarlierLeadership,
-    /// The same, but the trace does not show how much it acknowledged.
+    /// Like `EarlierLeadership`, but the trace does not show how much was acknowledged.
     VagueEarlierLeadership,
     /// A rejection mentions the index.
     Rejection,
     /// An acknowledgement of earlier entries arrived when the leader already had the entry.
     ShorterReply,
-    /// In addition, the leader moved on without ever sending the entry.
+    /// Like `ShorterReply`, and the leader moved on without ever sending the entry.
     SkippedEntry,
 }
 
@@ -75,7 +75,8 @@ impl Scan<'_> {
         })
     }
 
-    /// Each excuse at most once. An acknowledgement of the index in this term, true or false, is the only one returned.
+    /// Returns each excuse at most once. If the follower acknowledged the index in this term, truthfully or not, that
+    /// is the only excuse.
     fn excuses(&self, follower: ServerId, term: u64, index: u64, entry: EntryId) -> Vec<Excuse> {
         let history = self.history;
         let last_own = |matches: &dyn Fn(&Change) -> bool| {

@@ -34,7 +34,7 @@ impl Scan<'_> {
         })
     }
 
-    /// An entry of the current term that no leader has.
+    /// Detects an entry from the current term that no leader has.
     fn appended_without_leading(&self, before: &Before) -> Option<Mistake> {
         let (now, last) = (self.server(), self.server().log.last_index());
         let is_request = self.received().is_none() && self.changes().iter().any(|it| matches!(it, Change::Noted(_)));
@@ -74,7 +74,7 @@ impl Scan<'_> {
     fn misreported_last_term(&self) -> Option<Mistake> {
         let (now, request) = (self.server(), self.sent()?);
         let (index, claimed) = (request.index?, request.index_term?);
-        // The index confirms that the program counts as the trace does.
+        // A matching index confirms that the program numbers its entries as the trace does.
         let is_about_log = self.records[usize::from(self.id.0)].has_log && index == now.log.last_index();
         // Some programs give an empty log term 1.
         let actual = if index == 0 { 1 } else { self.term_at(now, index)? };

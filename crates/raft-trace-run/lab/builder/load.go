@@ -28,7 +28,7 @@ type solution struct {
 	debug        bool
 	// kitFiles is the folder of this module.
 	kitFiles fs.FS
-	// packages come after those that they import.
+	// packages is sorted so that each package comes after its imports.
 	packages                    []*pkg
 	byFolder                    map[string]*pkg
 	external                    []string
@@ -49,7 +49,7 @@ type pkg struct {
 }
 
 type file struct {
-	// name is how a report calls it: raft.go, or logger/logger.go in another package.
+	// name is the file's name in reports: raft.go, or logger/logger.go in another package.
 	name, text string
 	syntax     *ast.File
 }
@@ -70,7 +70,7 @@ func newSolution(home, folder string, debug bool) *solution {
 	}
 }
 
-// loadAll starts over until no package needs anything that has been pruned from one that was read before it.
+// loadAll loads the packages, and starts over whenever one needs a declaration that was pruned from an earlier one.
 func (s *solution) loadAll() (raft *pkg, err error) {
 	for known := -1; known != len(s.selected) && err == nil; {
 		known = len(s.selected)
@@ -147,7 +147,7 @@ func (s *solution) offset(position token.Pos) int {
 	return s.positions.PositionFor(position, false).Offset
 }
 
-// lineOf returns a text such as raft.go:12.
+// lineOf returns a string such as raft.go:12.
 func (s *solution) lineOf(position token.Pos) string {
 	at := s.positions.PositionFor(position, false)
 	return fmt.Sprintf("%s:%d", at.Filename, at.Line)
@@ -170,7 +170,7 @@ func (s *solution) redirectImports(p *pkg, f *file) error {
 	for i := len(f.syntax.Imports) - 1; i >= 0; i-- {
 		spec := f.syntax.Imports[i]
 		imported, _ := strconv.Unquote(spec.Path.Value)
-		// A blank import is there for its side effects, such as a profiler. Another harmless one takes its place.
+		// A blank import is only there for its side effects, such as a profiler, so a harmless package replaces it.
 		target := "errors"
 		if spec.Name == nil || spec.Name.Name != "_" || slices.Contains(keptBlankImports, imported) {
 			var err error
@@ -201,7 +201,7 @@ func (s *solution) resolve(importer *pkg, imported string) (string, error) {
 	return imported, nil
 }
 
-// folderOf returns an empty text for a package that is not part of the project.
+// folderOf returns an empty string for a package that is not part of the project.
 func (s *solution) folderOf(importer *pkg, imported string) string {
 	if build.IsLocalImport(imported) {
 		return filepath.Join(importer.folder, imported)
@@ -232,7 +232,7 @@ func isFolder(name string) bool {
 	return err == nil && info.IsDir()
 }
 
-// goRoot is set by the command, because a program built with -trimpath does not know it.
+// goRoot reads GOROOT from the environment, because a program built with -trimpath does not know it.
 func goRoot() string { return os.Getenv("GOROOT") }
 
 type importFunc func(string) (*types.Package, error)

@@ -1,4 +1,4 @@
-// Command builder makes a program that plays runs of a solution. It only reads the solution's files.
+// Command builder compiles a solution into a program that runs a whole cluster. It only reads the solution's files.
 //
 // It runs in the folder of this module, and writes a module of its own into another folder: a rewritten copy of the
 // solution, the packages beside this one, and a main function. The last line of its output describes the result.
@@ -18,7 +18,7 @@ import (
 	"strings"
 )
 
-// description mirrors Description in src/run/lab/build.rs.
+// description mirrors Description in src/lab/build.rs.
 type description struct {
 	IsTinyKV     bool    `json:"is_tinykv"`
 	HasSnapshots bool    `json:"has_snapshots"`
@@ -27,7 +27,7 @@ type description struct {
 	Limit *limit `json:"limit"`
 }
 
-// limit mirrors Limit in src/run/lab/limit.rs.
+// limit mirrors Limit in src/lab/limit.rs.
 type limit struct {
 	// Kind is version, unsupported, signature or rewriting.
 	Kind string `json:"kind"`
@@ -118,7 +118,7 @@ func (s *solution) compile(program string) error {
 	if err := s.writePackages(); err != nil {
 		return err
 	}
-	// The original has passed the type checker, so whatever the compiler rejects now is our doing.
+	// The original has passed the type checker, so whatever the compiler rejects now is our fault.
 	if _, err := s.goCommand("build", "-ldflags=-s -w", "-o", program, "."); err != nil {
 		return &limit{Kind: "rewriting", Text: err.Error()}
 	}
@@ -143,7 +143,7 @@ func (s *solution) checkConstructor(raft *pkg) error {
 	return &limit{Kind: "signature", At: s.lineOf(constructor.Pos())}
 }
 
-// isWritten tells whether the package has a function or a method of this name with at least one statement.
+// isWritten reports whether the package has a function or a method of this name with at least one statement.
 func (p *pkg) isWritten(name string) bool {
 	for _, f := range p.files {
 		for _, declaration := range f.syntax.Decls {

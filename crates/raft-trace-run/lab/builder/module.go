@@ -15,9 +15,9 @@ import (
 const (
 	kitModule = "rafttrace/lab"
 	tinyKV    = "github.com/pingcap-incubator/tinykv"
-	// The rewritten code needs generics, and a file can ask for a newer language than its module since this version.
+	// The rewritten code needs generics, and since this version a file can ask for a newer language than its module.
 	goVersionMin = 21
-	// Since this version, each round of a loop has its own variable.
+	// Since this version, each iteration of a loop has its own variable.
 	loopVariableVersion = 22
 )
 
@@ -27,8 +27,8 @@ var installedVersion = len(build.Default.ReleaseTags)
 // module is the solution's Go module. Solutions of 2020 have none.
 type module struct {
 	folder, name, text string
-	// goVersion is a minor version. It decides whether a loop has one variable or one per round.
-	// wantedVersion is higher if go.mod asks for a newer Go than the installed one.
+	// goVersion is a minor version. It decides whether a loop has one variable or one per iteration. wantedVersion is
+	// higher if go.mod asks for a newer Go than the installed one.
 	goVersion, wantedVersion int
 }
 

@@ -15,7 +15,7 @@ func addProbes(text string) string {
 	p := &prober{positions: token.NewFileSet()}
 	file, err := parser.ParseFile(p.positions, "", text, parser.SkipObjectResolution)
 	if err != nil {
-		// The compiler's message is more useful.
+		// Leave the syntax error to the compiler, whose message is more useful.
 		return text
 	}
 	ast.Inspect(file, p.visit)
@@ -78,7 +78,7 @@ func (p *prober) probeHeader(statement ast.Stmt) {
 	}
 }
 
-// call passes the statement's first line, which can differ from the line of the probe.
+// call returns a probe that passes the statement's first line, which can differ from the probe's own line.
 func (p *prober) call(function string, statement ast.Stmt) string {
 	return fmt.Sprintf("_sim.%s(%d)", function, p.positions.Position(statement.Pos()).Line)
 }
@@ -87,7 +87,7 @@ func (p *prober) insert(position token.Pos, text string) {
 	p.insertions = append(p.insertions, insertion{p.positions.PositionFor(position, false).Offset, text})
 }
 
-// assignsField tells whether a statement assigns to anything but plain variables.
+// assignsField reports whether a statement assigns to anything but plain variables.
 func assignsField(statement ast.Stmt) bool {
 	var targets []ast.Expr
 	switch statement := statement.(type) {
@@ -104,7 +104,7 @@ func assignsField(statement ast.Stmt) bool {
 	return false
 }
 
-// isReturningCall leaves out panic, which must stay the last statement of a function with results.
+// isReturningCall is false for panic, which must stay the last statement of a function with results.
 func isReturningCall(statement ast.Stmt) bool {
 	expression, _ := statement.(*ast.ExprStmt)
 	if expression == nil {

@@ -37,8 +37,8 @@ func (m module) ignoresRandSeed(installed int) bool {
 	return m.hasNewBehavior(24, installed, "randseednop", "1")
 }
 
-// hasNewBehavior tells whether a change that came with a version of Go applies. The version in go.mod decides, unless a
-// godebug line gives the change's setting a value.
+// hasNewBehavior reports whether a change that came with a version of Go applies. The version in go.mod decides, unless
+// a godebug line gives the change's setting a value.
 func (m module) hasNewBehavior(version, installed int, setting, newValue string) bool {
 	// The student's go command fetches the version that go.mod asks for.
 	if max(installed, m.wantedVersion) < version {
@@ -79,7 +79,7 @@ func testerYear(folder string) int {
 	}
 }
 
-// peersReadAt returns the first line that uses the field peers of TinyKV's Config, or an empty text.
+// peersReadAt returns the first line that uses the field peers of TinyKV's Config, or an empty string.
 func (s *solution) peersReadAt(raft *pkg) (line string) {
 	config := raft.types.Scope().Lookup("Config")
 	if config == nil {

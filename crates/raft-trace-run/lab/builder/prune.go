@@ -59,7 +59,7 @@ func (s *solution) fileOf(p *pkg, declaration ast.Decl) *ast.File {
 	return p.files[slices.IndexFunc(p.files, contains)].syntax
 }
 
-// isForAdapter tells whether our adapter for TinyKV uses the file.
+// isForAdapter reports whether our adapter for TinyKV uses the file.
 func isForAdapter(f *file) bool { return strings.HasPrefix(f.name, "eraftpb/") }
 
 func isImport(declaration ast.Decl) bool {
@@ -125,7 +125,7 @@ func (s *solution) blankOut(p *pkg, f *file, unused []ast.Decl) string {
 	text, used := []byte(f.text), map[string]bool{}
 	end := f.syntax.Name.End()
 	for _, declaration := range f.syntax.Decls {
-		// What precedes a declaration goes with it, because a directive such as go:embed must not stay behind.
+		// Remove the text before a declaration too, because a directive such as go:embed must not stay behind.
 		start := end
 		if end = declaration.End(); !slices.Contains(unused, declaration) {
 			s.addNames(used, declaration, f.syntax)
@@ -146,7 +146,7 @@ func (s *solution) blankOut(p *pkg, f *file, unused []ast.Decl) string {
 		if spec.Name != nil {
 			name = spec.Name.Name
 		}
-		// A file that has lost nothing keeps its imports, whatever their packages are called.
+		// An unpruned file keeps all its imports, even if we have guessed a package's name wrongly.
 		if !used[name] && hasLost && name != "." {
 			result = result[:s.offset(spec.Pos())] + "_ " + result[s.offset(spec.Path.Pos()):]
 		}

@@ -26,7 +26,7 @@ var replaced = map[string]string{
 	"time":         "After AfterFunc NewTicker NewTimer Now Since Sleep Tick Ticker Timer Until",
 }
 
-// generators replace the functions of these packages with their methods of the same name.
+// generators maps each of these packages to a generator whose methods replace the package's functions.
 var generators = map[string]string{"math/rand": "_sim.Rand()", "math/rand/v2": "_sim.RandV2()"}
 
 // kept lists the names that neither block nor depend on the clock or on chance, apart from constants. In these packages,
@@ -48,12 +48,12 @@ var refused = []string{
 	"(reflect.Value).Close", "(reflect.Value).Recv", "(reflect.Value).Send", "(reflect.Value).TryRecv", "(reflect.Value).TrySend",
 }
 
-// refusedModules exist to start goroutines or to wait, and libraries are not rewritten.
+// refusedModules lists libraries that start goroutines or wait. Libraries are not rewritten.
 var refusedModules = []string{
 	"github.com/panjf2000/ants", "github.com/sourcegraph/conc", "golang.org/x/sync", "golang.org/x/time",
 }
 
-// replacement returns an empty text for a name that stays.
+// replacement returns an empty string for a name that stays.
 func replacement(object types.Object) string {
 	if !isPackageLevel(object) {
 		return ""
@@ -77,7 +77,7 @@ func isPackageLevel(object types.Object) bool {
 	return object != nil && object.Pkg() != nil && object.Parent() == object.Pkg().Scope()
 }
 
-// refusal returns the full name of something that cannot be simulated, and an empty text for everything else.
+// refusal returns the full name of something that cannot be simulated, and an empty string for everything else.
 func refusal(object types.Object) string {
 	if function, isFunction := object.(*types.Func); isFunction && slices.Contains(refused, function.FullName()) {
 		return function.FullName()

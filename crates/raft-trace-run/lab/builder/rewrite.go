@@ -65,7 +65,7 @@ func (r *rewriter) between(root ast.Node, from, to int) string {
 	return text.String() + r.file.text[from:to]
 }
 
-// replace returns an empty text for a node that stays, although its children may change.
+// replace returns an empty string for a node that stays, although its children may change.
 func (r *rewriter) replace(node ast.Node) string {
 	switch node := node.(type) {
 	case *ast.ImportSpec:
@@ -102,7 +102,7 @@ func (r *rewriter) replace(node ast.Node) string {
 	return ""
 }
 
-// isOnlyReplaced tells whether an import would be unused after the rewriting.
+// isOnlyReplaced reports whether an import would be unused after the rewriting.
 func (r *rewriter) isOnlyReplaced(spec *ast.ImportSpec) bool {
 	path, _ := strconv.Unquote(spec.Path.Value)
 	replacedUses, keptUses := 0, 0
@@ -168,7 +168,7 @@ func (r *rewriter) builtinCall(call *ast.CallExpr) string {
 		return "_sim.Close(" + r.show(call.Args[0]) + ")"
 	case name == "len" && canBe[*types.Chan](r.info.TypeOf(call.Args[0])):
 		return "_sim.Len(" + r.show(call.Args[0]) + ")"
-	// A TinyKV sends a message by appending it to this field.
+	// TinyKV sends a message by appending it to this field.
 	case name == "append" && strings.HasSuffix(types.ExprString(call.Args[0]), ".msgs"):
 		return "_sim.Mark(" + r.inside(call) + ")"
 	}
@@ -191,7 +191,7 @@ func withoutParentheses(expression ast.Expr) ast.Expr {
 	return expression
 }
 
-// canBe tells whether a type is of a kind. For a type parameter, it tells whether the constraint allows that kind.
+// canBe reports whether a type is of a kind. For a type parameter, it reports whether the constraint allows that kind.
 func canBe[T types.Type](t types.Type) bool {
 	if _, isOfKind := t.Underlying().(T); isOfKind {
 		return true
@@ -237,7 +237,7 @@ func (r *rewriter) goStatement(call *ast.CallExpr) string {
 			args = append(args, fmt.Sprint("_simArgument", len(args)))
 		}
 		value := r.show(arg)
-		// Nor does 1<<n, which takes the parameter's type.
+		// An expression such as 1<<n has no type either: it takes the parameter's type.
 		_, isOperation := withoutParentheses(arg).(*ast.BinaryExpr)
 		if basic, isBasic := known.Type.(*types.Basic); isOperation && isBasic && basic.Info()&types.IsInteger != 0 {
 			value = basic.Name() + "(" + value + ")"
@@ -266,8 +266,8 @@ func (r *rewriter) isGeneric(function ast.Expr) bool {
 	return isDeclared && declared.Type().(*types.Signature).TypeParams() != nil
 }
 
-// rangeStatement declares the variables in the head of a three-part loop. There they are shared by all rounds, or not,
-// exactly as in the original.
+// rangeStatement declares the variables in the head of a three-part loop. That way, the iterations share them exactly
+// when they do in the original.
 func (r *rewriter) rangeStatement(loop *ast.RangeStmt) string {
 	targets, start := []ast.Expr{loop.Key, loop.Value}, "_sim.RangeMap"
 	if canBe[*types.Chan](r.info.TypeOf(loop.X)) {
@@ -289,7 +289,7 @@ func (r *rewriter) rangeStatement(loop *ast.RangeStmt) string {
 		strings.Join(names, ","), start, r.show(loop.X), strings.Join(names, ",&"), assignments, r.block(loop.Body))
 }
 
-// selectStatement becomes a switch, in which break means the same.
+// selectStatement rewrites a select as a switch, in which break has the same meaning.
 func (r *rewriter) selectStatement(statement *ast.SelectStmt) string {
 	var names, values, operations []string
 	cases, hasDefault := "", false

@@ -9,7 +9,7 @@ import (
 	"testing"
 )
 
-// TestMain sets up the environment as src/run/lab/build.rs does.
+// TestMain sets up the environment as src/lab/build.rs does.
 func TestMain(m *testing.M) {
 	root, err := exec.Command("go", "env", "GOROOT").Output()
 	if err != nil {
@@ -47,7 +47,7 @@ func newProject(t *testing.T, goVersion int, testdata string) (root, home string
 	return project.folder, filepath.Join(project.folder, "subject")
 }
 
-// prepared reads and checks a package. The error is that of the check.
+// prepared loads and checks a package, and returns the check's error.
 func prepared(t *testing.T, home string) (*solution, error) {
 	t.Helper()
 	s := newSolution(home, t.TempDir(), false)

@@ -14,8 +14,8 @@ var (
 	decoder = labgob.NewDecoder(&stream)
 )
 
-// Transfer sends a value through gob into what the pointer points to. So the receiver shares no memory with the sender,
-// unexported fields are lost, and a zero does not overwrite a field that is already set.
+// Transfer copies a value into the pointer's target through gob. As a result, the receiver shares no memory with the
+// sender, unexported fields are lost, and a zero does not overwrite a field that is already set.
 func Transfer(value, pointer any) error {
 	if err := encoder.Encode(value); err != nil {
 		return err

@@ -13,7 +13,7 @@ import (
 	"rafttrace/lab/sim"
 )
 
-// A wait that lasts this long, in nanoseconds, is not going to end.
+// A wait that lasts this many nanoseconds is assumed never to end.
 const longWait = 8_000_000_000
 
 // Adapter connects the host to one course's Raft.
@@ -34,7 +34,7 @@ type Node interface {
 
 type cluster struct {
 	adapter Adapter
-	// A server that is down is nil.
+	// servers holds nil for a server that is down.
 	servers [9]*Server
 	printed []printed
 }
@@ -98,8 +98,8 @@ func (c *cluster) step(server *Server, now int64, input func()) *answer {
 	return c.report(server, now)
 }
 
-// wait fires the timers of the running servers, one bit for each, until one of them has something to report. So a
-// solution that polls costs no round trips.
+// wait fires the timers of the running servers, one bit for each, until one of them has something to report. A solution
+// that polls therefore costs no round trips.
 func (c *cluster) wait(now, until int64, running int) *answer {
 	for {
 		next, due := sim.Shared, until+1
@@ -149,7 +149,7 @@ func (c *cluster) report(server *Server, now int64) *answer {
 	return c.complete(reported)
 }
 
-// complete adds what concerns the whole cluster.
+// complete adds the fields that concern the whole cluster to an answer.
 func (c *cluster) complete(reported *answer) *answer {
 	reported.Harm, reported.Printed, c.printed = harm(), c.printed, nil
 	reported.Writes, changes.writes = changes.writes, nil

@@ -10,7 +10,7 @@ import (
 )
 
 // Write is a change to one of a server's fields, and the statement that has made it. It mirrors Write in
-// src/run/lab/journal.rs.
+// src/lab/journal.rs.
 type Write struct {
 	Server int    `json:"server"`
 	Us     int64  `json:"us"`
@@ -49,7 +49,7 @@ var verdictPattern = regexp.MustCompile(`grant|succe|^(is)?(ok|voted?|accept(ed)
 
 var changes journal
 
-// Watch has the journal follow the fields of a Raft, and any other structs.
+// Watch adds the fields of a Raft, and of any other structs, to the journal.
 func (s *Server) Watch(roots ...any) {
 	if sim.OnProbe == nil {
 		return
@@ -60,7 +60,7 @@ func (s *Server) Watch(roots ...any) {
 	s.recordChanges(func() []string { return nil })
 }
 
-// WatchNumber has the journal follow a number that is not a field.
+// WatchNumber adds a number that is not a field to the journal.
 func (s *Server) WatchNumber(name string, read func() int) {
 	if sim.OnProbe != nil {
 		s.roots = append(s.roots, watchedRoot{read: read, watched: watched{path: name}})

@@ -6,7 +6,7 @@ import (
 	"rafttrace/lab/sim"
 )
 
-// These types mirror src/run/lab/protocol.rs, which documents the protocol.
+// These types mirror src/lab/protocol.rs, which documents the protocol.
 
 // State is what the picture shows of a server.
 type State struct {
@@ -47,13 +47,13 @@ type Harm struct {
 	Server int      `json:"server"`
 	Text   string   `json:"text,omitempty"`
 	At     []string `json:"at,omitempty"`
-	// This is the delivery that does not fit, and Other is the one that it contradicts.
+	// The field This holds the offending delivery, and Other holds the one that it contradicts.
 	This  *Delivery `json:"this,omitempty"`
 	Other *Delivery `json:"other,omitempty"`
-	// IsOvertaken is set if what a gap has skipped arrives later, from LateAt.
+	// IsOvertaken is set if the skipped entry or snapshot arrives later, from LateAt.
 	LateAt      []string `json:"late_at,omitempty"`
 	IsOvertaken bool     `json:"is_overtaken,omitempty"`
-	// SendersDiffer is set if This comes from another goroutine than the late delivery, or else than Other.
+	// SendersDiffer is set if different goroutines sent This and the late delivery (or Other, if there is none).
 	SendersDiffer bool `json:"senders_differ,omitempty"`
 }
 
@@ -87,7 +87,7 @@ type Summary struct {
 	Waits    []sim.Wait `json:"waits,omitempty"`
 	Idle     []sim.Wait `json:"idle,omitempty"`
 	Warnings []Warning  `json:"warnings,omitempty"`
-	// What the solution has shown that it implements.
+	// These record which features the run has shown the solution to implement.
 	Replicates bool `json:"replicates"`
 	Saves      bool `json:"saves"`
 	Snapshots  bool `json:"snapshots"`

@@ -12,15 +12,15 @@ type Server struct {
 	node    Node
 	outbox  []*Message
 	hasNews bool
-	// reportedLog is the log that the command knows.
+	// reportedLog is the log as it was last reported to the command.
 	reportedLog *Log
-	// The journal follows these.
+	// The journal watches these values.
 	roots   []watchedRoot
 	replies []*Reply
 	service
 }
 
-// Parcel is a message on its way.
+// Parcel is a message in flight.
 type Parcel struct {
 	Arrive func(receiver Node)
 	// Fail tells the caller, at the given time, that the message was lost.

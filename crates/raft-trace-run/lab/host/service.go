@@ -7,7 +7,7 @@ import (
 	"rafttrace/lab/sim"
 )
 
-// This is longer than two stalls, in nanoseconds.
+// gapDelay is how long to wait before reporting a gap, in nanoseconds. It is longer than two stalls.
 const gapDelay = 50_000_000
 
 // service checks what a Raft hands to its state machine. None of this depends on a guess.
@@ -27,7 +27,7 @@ type Delivery struct {
 	Server int    `json:"server"`
 	Us     int64  `json:"us"`
 	Index  int    `json:"index"`
-	// Shown is the command as a text, and Promised is the index that Start has returned for it, if any.
+	// Shown is the command as a string, and Promised is the index that Start has returned for it, if any.
 	Shown    string   `json:"command,omitempty"`
 	Promised int      `json:"promised,omitempty"`
 	At       []string `json:"at,omitempty"`
@@ -84,7 +84,7 @@ func (s *Server) Apply(index int, command any, sent sim.Sent) {
 	case isKnown && !reflect.DeepEqual(first.command, command):
 		Report(*misdelivery("disagreement", this, first))
 	case index <= last.Index:
-		// Some solutions begin with their placeholder, which the course's tests overlook.
+		// Some solutions apply their placeholder entry first, which the course's tests overlook.
 		if last.Index > 0 {
 			judgeRepeat(this, last)
 		}
@@ -99,7 +99,7 @@ func (s *Server) Apply(index int, command any, sent sim.Sent) {
 	}
 }
 
-// judgeRepeat follows the course's tester. That of 6.5840 has rejected a repeated entry only since 2022, and only in the
+// judgeRepeat follows the course's tester. 6.5840's has rejected a repeated entry only since 2022, and only in the
 // tests that take snapshots.
 func judgeRepeat(this, last Delivery) {
 	switch year := sim.Settings.Project.TesterYear; {

@@ -8,7 +8,7 @@ import (
 	"strings"
 )
 
-// A slice or a map with more elements than this is not indexed by server.
+// A slice or a map with more elements than this is assumed not to be indexed by server.
 const peersMax = 10
 
 // watched remembers a value, to tell what has changed in it. Its parts are created as they are first seen.
@@ -26,7 +26,7 @@ type watched struct {
 	terms     []int
 }
 
-// compare passes each number, flag or log that has changed since the last call to found.
+// compare calls found for each number, flag or log that has changed since the last call.
 func (w *watched) compare(value reflect.Value, found func(Write)) {
 	for value.Kind() == reflect.Pointer {
 		value = value.Elem()

@@ -24,7 +24,7 @@ type slot struct {
 
 var pathPattern = regexp.MustCompile(`^(?:rf\.)?(.*?)\+?(-?\b\d+)?$`)
 
-// parsePath returns nil for an empty text.
+// parsePath returns nil for an empty string.
 func parsePath(text string) *path {
 	if text == "" {
 		return nil
@@ -36,7 +36,8 @@ func parsePath(text string) *path {
 	return parsed
 }
 
-// in returns an invalid value if the path leads through a nil pointer or an empty slice, or does not exist.
+// in returns the field at the path. The value is invalid if the path leads through a nil pointer or an empty slice, or
+// does not exist.
 func (p *path) in(value reflect.Value) reflect.Value {
 	if p == nil {
 		return reflect.Value{}
@@ -139,7 +140,7 @@ func fieldsOf(root reflect.Type) (fields []field) {
 	return fields
 }
 
-// matching returns the fields of a fitting type whose names match a pattern, those of the first pattern first.
+// matching returns the fields of a suitable type whose names match a pattern, in the order of the patterns.
 func matching(fields []field, fits func(reflect.Type) bool, patterns ...string) (found []field) {
 	ranks := map[string]int{}
 	for _, candidate := range fields {

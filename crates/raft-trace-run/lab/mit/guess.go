@@ -9,8 +9,8 @@ import (
 	"rafttrace/lab/sim"
 )
 
-// guess names the fields that hold a server's state. It serves the picture and the causes, but never a verdict.
-// An empty name means that no field fits.
+// guess names the fields that hold a server's state. It is used for the picture and the causes, but never for a
+// verdict. An empty name means that no field fits.
 type guess struct {
 	Log    string `json:"log"`
 	Offset string `json:"offset"`
@@ -129,7 +129,7 @@ func (g *guesser) read(known evidence) (*host.Log, int) {
 	if !fitsPromises {
 		g.misplaced[known.server]++
 	}
-	// Before any snapshot, the survey leaves no doubt: a misplaced entry is the solution's doing.
+	// Before the first snapshot, the guess is certain, so a misplaced entry is the solution's fault.
 	if len(snapshotIndexes) > 0 && (!fitsPromises || g.IsOffsetUnsure) {
 		g.isContradicted = true
 	}
@@ -159,7 +159,7 @@ func (g *guesser) eliminate(known evidence) {
 	if len(g.logs) == 0 || g.IsOffsetUnsure {
 		return
 	}
-	// Until the offset is settled, the longest reading of the log gets the benefit of the doubt.
+	// Until the offset is known, assume the longest reading of the log.
 	var lastIndexes []int
 	for _, layout := range g.logs {
 		log, _ := layout.read(known.raft, known.savedSnapshot)
@@ -187,7 +187,7 @@ func (g *guesser) eliminate(known evidence) {
 	}
 }
 
-// checkChoices looks at a leader with entries, in which no path leads through an empty log.
+// checkChoices validates the user's fields on a leader with entries, so that no path leads through an empty log.
 func (g *guesser) checkChoices(raft reflect.Value) {
 	for role, chosen := range sim.Settings.Fields {
 		path, fits := parsePath(chosen), isInt
@@ -202,7 +202,7 @@ func (g *guesser) checkChoices(raft reflect.Value) {
 	}
 }
 
-// allows tells whether a layout yields a log that has what the server has started and applied.
+// allows reports whether a layout yields a log that has what the server has started and applied.
 func (known evidence) allows(layout logLayout) bool {
 	log, fitsPromises := layout.read(known.raft, known.savedSnapshot)
 	isCovered := known.applied <= known.savedSnapshot

@@ -11,7 +11,7 @@ type logLayout struct {
 	entries *path
 	// offset is the index of the slice's first element, or nil if that is the index of the snapshot on the disk.
 	offset *path
-	// last is the index of the last entry, for a log that keeps dead entries behind it.
+	// last is the field with the last entry's index, for a log that keeps stale entries beyond it.
 	last *path
 }
 

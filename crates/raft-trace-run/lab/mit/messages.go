@@ -107,7 +107,7 @@ func (n *node) describeReply(c *call, reply reflect.Value) *host.Message {
 	return described
 }
 
-// agreesWith tells whether the request's indexes mean what the paper says, given where the sender's log may end.
+// agreesWith reports whether the request's indexes mean what the paper says, given where the sender's log may end.
 func (r sentRequest) agreesWith(lastIndexes []int, shift int) bool {
 	if r.index == nil {
 		return true

@@ -62,8 +62,8 @@ func (n *node) Observe() *host.State {
 	return state
 }
 
-// actsAsLeader tells whether the server has won the term and sends entries in it. Some solutions' GetState admits that
-// only after a first commit.
+// actsAsLeader reports whether the server has won the term and sends entries in it. Some solutions' GetState admits
+// that only after a first commit.
 func (n *node) actsAsLeader(term int) bool {
 	for _, request := range n.sent {
 		if message := request.described; message.Type == "AppendEntries" && message.Term != nil {
@@ -74,7 +74,7 @@ func (n *node) actsAsLeader(term int) bool {
 	return hasWon && term == n.campaignedIn && term == n.replicatedIn && term > max(n.ledIn, n.followedIn)
 }
 
-// noteCandidacy tells real requests for votes from pre-votes, which are about a term that the server has not reached.
+// noteCandidacy distinguishes real vote requests from pre-votes, which are for a term that the server has not reached.
 func (n *node) noteCandidacy(term int) {
 	for _, request := range n.sent {
 		message := request.described
@@ -89,7 +89,7 @@ func (n *node) noteCandidacy(term int) {
 	}
 }
 
-// voteIn returns -1 if the server has not voted, or has forgotten its vote. The field alone would not do, because many
+// voteIn returns -1 if the server has not voted, or has forgotten its vote. The field alone is not enough, because many
 // solutions also keep the leader in it.
 func (n *node) voteIn(term int) int {
 	last := n.granted[n.server.Index]

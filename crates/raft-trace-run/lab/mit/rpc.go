@@ -67,7 +67,7 @@ func (n *node) handle(c *call) {
 		sim.Yield()
 		reply := reflect.New(found.function.Type().In(2).Elem())
 		watched := n.server.WatchReply(c.method, reply)
-		// A request that arrives twice must not share memory with its twin.
+		// A request that arrives twice must not share memory with its duplicate.
 		found.function.Call([]reflect.Value{reflect.ValueOf(n.raft), c.argsFor(found), reply})
 		slot := slices.Index(n.handling, c)
 		n.handling = slices.Delete(n.handling, slot, slot+1)

@@ -19,7 +19,7 @@ type conditionalInstaller interface {
 	CondInstallSnapshot(term, index int, snapshot []byte) bool
 }
 
-// These know every snapshot that a service has made, and every one that has been seen on a disk.
+// These map each snapshot that a service has taken, and each one seen on a disk, to its index.
 var snapshotIndexes, savedIndexes = map[string]int{}, map[string]int{}
 
 // serve is the service on top of the Raft: it reads applyCh, and takes a snapshot now and then.

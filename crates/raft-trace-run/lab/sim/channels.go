@@ -6,13 +6,13 @@ import (
 	"unsafe"
 )
 
-// A real channel serves only as a name with a capacity. Its contents are kept here.
+// channel holds a channel's contents. The real channel only provides an identity and a capacity.
 type channel struct {
 	capacity int
 	buffer   []any
 	isClosed bool
 	waiting  []*Operation
-	// isWatched wraps each value in a Sent.
+	// If isWatched is set, each value is wrapped in a Sent.
 	isWatched bool
 	// alarm is set for the channel of a timer or a ticker.
 	alarm *alarm
@@ -206,7 +206,6 @@ func ReceiveCase[T any](c <-chan T) Receiving[T] {
 	return Receiving[T]{&Operation{channel: channelOf(c)}}
 }
 
-// Value returns what was received.
 func (r Receiving[T]) Value() T {
 	received := r.value
 	if sent, isWrapped := received.(Sent); isWrapped {
@@ -237,7 +236,6 @@ func RangeChannel[T any](c <-chan T) (loop ChannelRange[T], value T) {
 	return ChannelRange[T]{c}, value
 }
 
-// Next receives the next value.
 func (r ChannelRange[T]) Next(value *T) bool {
 	received, ok := ReceiveOK(r.channel)
 	if ok {
@@ -259,7 +257,6 @@ func Len(real any) int {
 	return 0
 }
 
-// Close replaces close.
 func Close(real any) {
 	c := channelOf(real)
 	if c == nil {

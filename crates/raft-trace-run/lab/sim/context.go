@@ -21,34 +21,28 @@ type cancelContext struct {
 // cancelContextKey makes Value return the nearest cancelContext.
 type cancelContextKey struct{}
 
-// WithCancel replaces context.WithCancel.
 func WithCancel(parent context.Context) (context.Context, context.CancelFunc) {
 	c := newCancelContext(parent)
 	return c, func() { c.cancel(context.Canceled, nil) }
 }
 
-// WithCancelCause replaces context.WithCancelCause.
 func WithCancelCause(parent context.Context) (context.Context, context.CancelCauseFunc) {
 	c := newCancelContext(parent)
 	return c, func(cause error) { c.cancel(context.Canceled, cause) }
 }
 
-// WithTimeout replaces context.WithTimeout.
 func WithTimeout(parent context.Context, d time.Duration) (context.Context, context.CancelFunc) {
 	return WithDeadlineCause(parent, Now().Add(d), nil)
 }
 
-// WithTimeoutCause replaces context.WithTimeoutCause.
 func WithTimeoutCause(parent context.Context, d time.Duration, cause error) (context.Context, context.CancelFunc) {
 	return WithDeadlineCause(parent, Now().Add(d), cause)
 }
 
-// WithDeadline replaces context.WithDeadline.
 func WithDeadline(parent context.Context, deadline time.Time) (context.Context, context.CancelFunc) {
 	return WithDeadlineCause(parent, deadline, nil)
 }
 
-// WithDeadlineCause replaces context.WithDeadlineCause.
 func WithDeadlineCause(parent context.Context, deadline time.Time, cause error) (context.Context, context.CancelFunc) {
 	c := newCancelContext(parent)
 	if inherited, exists := parent.Deadline(); !exists || !inherited.Before(deadline) {
@@ -64,7 +58,6 @@ func WithDeadlineCause(parent context.Context, deadline time.Time, cause error) 
 	return c, func() { c.cancel(context.Canceled, nil) }
 }
 
-// Cause replaces context.Cause.
 func Cause(ctx context.Context) error {
 	if c, exists := ctx.Value(cancelContextKey{}).(*cancelContext); exists && ctx.Err() != nil && c.cause != nil {
 		return c.cause
@@ -107,7 +100,7 @@ func whenDone(ctx context.Context, f func()) (stop func() bool) {
 			c.callbacks = slices.DeleteFunc(c.callbacks, func(other *func()) bool { return other == &callback })
 		}
 	default:
-		// The solution has a kind of context of its own, so only its channel tells when it ends.
+		// The solution has its own kind of context, so only the channel shows when it ends.
 		stopped := make(chan struct{})
 		Go(func() {
 			Select(false, ReceiveCase(ctx.Done()).Operation, ReceiveCase(stopped).Operation)

@@ -12,7 +12,7 @@ import (
 )
 
 // limit is something that this package cannot simulate. It is never the solution's fault. It mirrors Limit in
-// src/run/lab/limit.rs.
+// src/lab/limit.rs.
 type limit struct {
 	// Kind is hang, initializer or internal.
 	Kind string `json:"kind"`
@@ -21,7 +21,7 @@ type limit struct {
 	At string `json:"at"`
 }
 
-// giveUp takes the place of the next answer, and ends the process.
+// giveUp reports a limit instead of the next answer and ends the process.
 func giveUp(kind, text, at string) {
 	_ = json.NewEncoder(Answers).Encode(map[string]limit{"limit": {kind, text, at}})
 	os.Exit(2)
@@ -34,7 +34,7 @@ func GiveUpOnPanic() {
 	}
 }
 
-// The interval is in real time. It decides only how soon a hang is noticed.
+// hangCheckInterval is in real time. It only affects how soon a hang is noticed.
 const hangCheckInterval = 200 * time.Millisecond
 
 // choices counts how often the scheduler has chosen a task.
@@ -87,10 +87,10 @@ func findHang(stacks string) (at string, areAllBlocked bool) {
 	return at, true
 }
 
-// Here returns the innermost line of the solution on the running task's stack, or an empty text.
+// Here returns the innermost line of the solution on the running task's stack, or an empty string.
 func Here() string { return Innermost(fullStack()) }
 
-// Innermost returns the first line of a stack, or an empty text.
+// Innermost returns the first line of a stack, or an empty string.
 func Innermost(lines []string) string {
 	if len(lines) == 0 {
 		return ""

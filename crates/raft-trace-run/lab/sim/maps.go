@@ -57,7 +57,6 @@ func MapsEqualFunc[M1 ~map[K]V1, M2 ~map[K]V2, K comparable, V1, V2 any](first M
 	return true
 }
 
-// Map replaces sync.Map.
 type Map struct{ sync.Map }
 
 // Range visits the entries in an order that comes from the seed.
@@ -75,7 +74,7 @@ func (m *Map) Range(visit func(key, value any) bool) {
 	}
 }
 
-// shuffle first sorts the keys, to get rid of the order in which Go has listed them.
+// shuffle sorts the keys first, so that Go's random map order does not affect the result.
 func shuffle[K comparable](keys []K) {
 	if len(keys) < 2 {
 		return

@@ -1,6 +1,5 @@
 package sim
 
-// Once replaces sync.Once.
 type Once struct {
 	mutex  Mutex
 	isDone bool
@@ -29,7 +28,6 @@ func (o *Once) DoShared(f func()) {
 	})
 }
 
-// OnceFunc replaces sync.OnceFunc.
 func OnceFunc(f func()) func() {
 	var once Once
 	var problem any
@@ -51,7 +49,6 @@ func OnceFunc(f func()) func() {
 	}
 }
 
-// OnceValue replaces sync.OnceValue.
 func OnceValue[T any](f func() T) func() T {
 	var value T
 	compute := OnceFunc(func() { value = f() })
@@ -61,7 +58,6 @@ func OnceValue[T any](f func() T) func() T {
 	}
 }
 
-// OnceValues replaces sync.OnceValues.
 func OnceValues[T1, T2 any](f func() (T1, T2)) func() (T1, T2) {
 	var first T1
 	var second T2

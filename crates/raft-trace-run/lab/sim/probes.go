@@ -40,7 +40,7 @@ func (p Probe) Lines() []string {
 	return lines
 }
 
-// IsIn tells whether the statement belongs to the named method, or to a closure in it.
+// IsIn reports whether the statement belongs to the named method, or to a closure in it.
 func (p Probe) IsIn(method string) bool {
 	counters := make([]uintptr, 8)
 	frames := runtime.CallersFrames(counters[:runtime.Callers(2, counters)])

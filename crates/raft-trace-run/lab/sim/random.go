@@ -22,7 +22,7 @@ func (s *splitMix) Int63() int64 { return int64(s.Uint64() >> 1) }
 
 func (s *splitMix) Seed(seed int64) { *s = splitMix(seed) }
 
-// A seed from this size on is taken to come from the clock.
+// A seed at least this large is assumed to come from the clock.
 const clockSeedMin = 1_000_000_000
 
 // seeded is set while the solution has asked for one particular sequence. As in the course, all servers share it.

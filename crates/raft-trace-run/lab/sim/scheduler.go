@@ -1,5 +1,6 @@
 // Package sim runs a solution's goroutines one at a time, in an order that a seed chooses, on a virtual clock. The
-// builder rewrites the solution so that its concurrency, clocks, random numbers and files come from this package.
+// builder rewrites the solution so that its concurrency, clocks, random numbers and files come from this package. An
+// exported name without a comment replaces the name in the standard library that builder/replacements.go maps to it.
 //
 // One process plays one run with all of its servers. Nothing is ever unwound or reset: the goroutines of a crashed
 // server are simply never resumed.
@@ -19,7 +20,7 @@ const (
 	// A task that spins with a lock keeps everyone else out. It may just be computing, so time passes only after this
 	// many rounds, in case it waits for the clock or for another task.
 	lockedSpinsFree = 1_000_000
-	// It is given up after this many rounds, which take two seconds.
+	// A task that spins with a lock fails after this many rounds, which take two seconds.
 	lockedSpinsMax = 3_000_000
 	// A loop that counts up to a limit computes rather than waits, so this many of its rounds take no time.
 	countedRoundsFree = 1_000_000
@@ -136,7 +137,6 @@ func Go(body func()) {
 	})
 }
 
-// Current returns the running task.
 func Current() *Task { return current }
 
 // Settle runs tasks until all of them wait.
@@ -162,7 +162,7 @@ func Yield() {
 	}
 }
 
-// Loop is called in every round of a loop. It lets time pass for a task that spins.
+// Loop is called in every iteration of a loop. It lets time pass for a task that spins.
 func Loop() {
 	task := current
 	task.spins++

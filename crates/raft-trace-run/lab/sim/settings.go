@@ -8,7 +8,7 @@ import (
 // Settings describe the run. They come from the environment, because the solution's initializers already need them.
 var Settings = readSettings()
 
-// RunSettings mirrors Settings in src/run/lab/protocol.rs.
+// RunSettings mirrors Settings in src/lab/protocol.rs.
 type RunSettings struct {
 	Seed   uint64
 	Stalls bool
@@ -33,7 +33,7 @@ type Project struct {
 	IgnoresRandSeed      bool
 	// TesterYear is the first year of the course whose tester behaves like the solution's, or 0 for TinyKV.
 	TesterYear int
-	// PeersReadAt is the line at which a TinyKV reads Config.peers.
+	// PeersReadAt is the line at which a TinyKV solution reads Config.peers.
 	PeersReadAt string
 }
 

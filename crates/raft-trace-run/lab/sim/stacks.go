@@ -16,7 +16,7 @@ type Site [3]uintptr
 
 var siteLines = map[Site][]string{}
 
-// Caller returns the site that called the function that calls it, after skipping that many further frames.
+// Caller returns the site from which the calling function was called, after skipping skip further frames.
 func Caller(skip int) (site Site) {
 	runtime.Callers(3+skip, site[:])
 	return site
@@ -30,7 +30,7 @@ func (s Site) Lines() []string {
 	return siteLines[s]
 }
 
-// Mark remembers the site that appends to a TinyKV's list of messages, and returns that list.
+// Mark remembers the site that appends to TinyKV's list of messages, and returns that list.
 func Mark[T any](messages T) T {
 	current.server.marks = append(current.server.marks, Caller(0))
 	return messages

@@ -123,14 +123,12 @@ func (t *Task) abandonLocks() {
 	}
 }
 
-// Mutex replaces sync.Mutex.
 type Mutex struct{ state lockState }
 
 func (m *Mutex) Lock()         { m.state.lock(true) }
 func (m *Mutex) TryLock() bool { return m.state.tryLock(true) }
 func (m *Mutex) Unlock()       { m.state.unlock(true) }
 
-// RWMutex replaces sync.RWMutex.
 type RWMutex struct{ state lockState }
 
 func (m *RWMutex) Lock()                { m.state.lock(true) }
@@ -146,13 +144,11 @@ type readLocker RWMutex
 func (m *readLocker) Lock()   { m.state.lock(false) }
 func (m *readLocker) Unlock() { m.state.unlock(false) }
 
-// Cond replaces sync.Cond.
 type Cond struct {
 	L       sync.Locker
 	waiting waitList
 }
 
-// NewCond replaces sync.NewCond.
 func NewCond(l sync.Locker) *Cond { return &Cond{L: l} }
 
 func (c *Cond) Wait() {
@@ -169,7 +165,6 @@ func (c *Cond) Wait() {
 func (c *Cond) Signal()    { c.waiting.wakeOne() }
 func (c *Cond) Broadcast() { c.waiting.wakeAll() }
 
-// WaitGroup replaces sync.WaitGroup.
 type WaitGroup struct {
 	count   int
 	waiting waitList
@@ -201,7 +196,7 @@ func (g *WaitGroup) Wait() {
 	}
 }
 
-// Pool replaces sync.Pool, whose contents depend on the garbage collector. This one forgets nothing.
+// Pool replaces sync.Pool, whose contents depend on the garbage collector. This pool never drops an item.
 type Pool struct {
 	New   func() any
 	items []any

@@ -51,13 +51,10 @@ func OpenFile(name string, flag int, _ os.FileMode) (*os.File, error) {
 	}
 }
 
-// Open replaces os.Open.
 func Open(name string) (*os.File, error) { return os.Open(inProject(name)) }
 
-// ReadFile replaces os.ReadFile.
 func ReadFile(name string) ([]byte, error) { return os.ReadFile(inProject(name)) }
 
-// Stat replaces os.Stat.
 func Stat(name string) (os.FileInfo, error) { return os.Stat(inProject(name)) }
 
 // inProject lets a solution read the files beside it, although this program runs in another folder.
@@ -68,10 +65,8 @@ func inProject(name string) string {
 	return filepath.Join(Settings.Project.Folder, name)
 }
 
-// Create replaces os.Create.
 func Create(name string) (*os.File, error) { return OpenFile(name, os.O_RDWR, 0) }
 
-// WriteFile replaces os.WriteFile.
 func WriteFile(string, []byte, os.FileMode) error { return nil }
 
 // Mkdir replaces os.Mkdir and os.MkdirAll.
@@ -80,10 +75,8 @@ func Mkdir(string, os.FileMode) error { return nil }
 // Remove replaces os.Remove and os.RemoveAll.
 func Remove(string) error { return nil }
 
-// Rename replaces os.Rename.
 func Rename(string, string) error { return nil }
 
-// Truncate replaces os.Truncate.
 func Truncate(string, int64) error { return nil }
 
 // ListenAndServe replaces the function of net/http, with which solutions offer a profiler.
@@ -92,11 +85,9 @@ func ListenAndServe(string, any) error {
 	return nil
 }
 
-// Exit replaces os.Exit.
 func Exit(code int) { Fail("exit", fmt.Sprintf("os.Exit(%d)", code)) }
 
 // Fatal replaces log.Fatal and log.Fatalln.
 func Fatal(values ...any) { Fail("exit", "log.Fatal: "+fmt.Sprint(values...)) }
 
-// Fatalf replaces log.Fatalf.
 func Fatalf(format string, values ...any) { Fatal(fmt.Sprintf(format, values...)) }

@@ -13,13 +13,10 @@ func Now() time.Time {
 	return epoch.Add(time.Duration(current.server.clock + 131*int64(current.server.Index)))
 }
 
-// Since replaces time.Since.
 func Since(t time.Time) time.Duration { return Now().Sub(t) }
 
-// Until replaces time.Until.
 func Until(t time.Time) time.Duration { return t.Sub(Now()) }
 
-// Sleep replaces time.Sleep.
 func Sleep(d time.Duration) {
 	if d <= 0 {
 		Yield()
@@ -29,10 +26,8 @@ func Sleep(d time.Duration) {
 	}
 }
 
-// After replaces time.After.
 func After(d time.Duration) <-chan time.Time { return NewTimer(d).C }
 
-// Tick replaces time.Tick.
 func Tick(d time.Duration) <-chan time.Time {
 	if d <= 0 {
 		return nil
@@ -40,20 +35,17 @@ func Tick(d time.Duration) <-chan time.Time {
 	return NewTicker(d).C
 }
 
-// Timer replaces time.Timer.
 type Timer struct {
 	C     <-chan time.Time
 	alarm *alarm
 }
 
-// NewTimer replaces time.NewTimer.
 func NewTimer(d time.Duration) *Timer {
 	a := newChannelAlarm()
 	a.set(d)
 	return &Timer{C: a.ticks, alarm: a}
 }
 
-// AfterFunc replaces time.AfterFunc.
 func AfterFunc(d time.Duration, f func()) *Timer {
 	a := &alarm{action: func() { Go(f) }}
 	a.set(d)
@@ -74,13 +66,11 @@ func (t *Timer) Reset(d time.Duration) bool {
 	return t.alarm.set(d)
 }
 
-// Ticker replaces time.Ticker.
 type Ticker struct {
 	C     <-chan time.Time
 	alarm *alarm
 }
 
-// NewTicker replaces time.NewTicker.
 func NewTicker(d time.Duration) *Ticker {
 	if d <= 0 {
 		panic("non-positive interval for NewTicker")

@@ -21,7 +21,6 @@ type timer struct {
 // At calls fire at the given time. It runs outside any task, so it must not block.
 func (s *Server) At(at int64, fire func()) { s.addTimer(at, fire) }
 
-// Clock returns the server's time.
 func (s *Server) Clock() int64 { return s.clock }
 
 // NextTimer returns when the server's next timer is due.
@@ -47,7 +46,7 @@ func (s *Server) addTimer(at int64, fire func()) *timer {
 	return scheduled
 }
 
-// after is always a little late, like a real timer.
+// after schedules a timer that always fires a little late, like a real one.
 func after(delay int64, fire func()) *timer {
 	server := current.server
 	delay = min(max(delay, timerMin), delayMax)

@@ -5,7 +5,7 @@ type wait struct {
 	what  string
 	since int64
 	lock  *lockState
-	// The task fills in at when it is resumed only to be asked for it.
+	// isAsked resumes the task only so that it can record its stack in the field at.
 	isAsked bool
 	at      []string
 }
@@ -67,7 +67,7 @@ func (s *Server) IdleWaits(before int64) (waits []Wait) {
 	return waits
 }
 
-// describe follows the chain of holders until it closes.
+// describe follows the chain of lock holders until it ends or forms a cycle.
 func (t *Task) describe(seen map[*Task]bool) Wait {
 	described := Wait{Server: t.server.Index, Name: t.Name, What: "ended"}
 	reason := t.waiting

@@ -26,12 +26,12 @@ func newRawNode(id uint64, disk *storage) (*raft.RawNode, error) {
 	return raft.NewRawNode(config)
 }
 
-// checkConfState tries both ways on nodes outside the cluster, and tells whether the raftstore's way works. Ignoring the
-// ConfState is a failure only from project 2C on, because 2B, which needs it, comes between 2A and 2C.
+// checkConfState tries both ways on nodes outside the cluster, and reports whether the raftstore's way works. Ignoring
+// the ConfState is a failure only from project 2C on, because 2B, which needs it, comes between 2A and 2C.
 func checkConfState(server int, peers []uint64) bool {
 	works := reachesPeers(&storage{peers: peers, hasConfState: true})
 	isIgnored := !works && reachesPeers(&storage{peers: peers})
-	// What those nodes have printed or sent is no part of the run.
+	// Discard what those nodes printed or sent, because it is not part of the run.
 	sim.NewOutput()
 	sim.TakeMarks()
 	switch at := sim.Settings.Project.PeersReadAt; {
@@ -43,7 +43,7 @@ func checkConfState(server int, peers []uint64) bool {
 	return works
 }
 
-// reachesPeers tells whether a node that has restarted sends anything to another one when it times out.
+// reachesPeers reports whether a node that has restarted sends anything to another one when it times out.
 func reachesPeers(disk *storage) (reaches bool) {
 	// A node without peers often panics. If it has another reason, the cluster's nodes will panic too.
 	defer func() { _ = recover() }()

@@ -23,7 +23,7 @@ const (
 	heartbeatTick = 2
 )
 
-// A RawNode that has this many Readys in a row does not forget what it has handed out.
+// A RawNode that returns this many Readys in a row is assumed never to advance.
 const readysMax = 100
 
 type adapter struct {
@@ -93,7 +93,7 @@ func (n *node) run() {
 		n.isBusy = false
 		input := sim.Receive(n.inbox)
 		n.isBusy = true
-		// Like the raftstore, it takes everything that has piled up before it asks for a Ready.
+		// Like the raftstore, handle all queued inputs before asking for a Ready.
 		for input(); sim.Len(n.inbox) > 0; {
 			sim.Receive(n.inbox)()
 		}

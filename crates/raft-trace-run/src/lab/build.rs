@@ -1,4 +1,4 @@
-//! Unpacks our Go sources into a temporary folder, and lets their builder make a program of the solution.
+//! Unpacks the Go module into a temporary folder and runs its builder, which compiles the solution into a program.
 
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
@@ -30,7 +30,7 @@ pub(super) struct Built {
 #[derive(Deserialize)]
 pub(super) struct Description {
     pub(super) is_tinykv: bool,
-    /// Only the program reads it: `Project` in `lab/sim/settings.go`.
+    /// Passed on to the program unread; see `Project` in `lab/sim/settings.go`.
     pub(super) project: Value,
     /// Whether the skeleton's function for snapshots has been filled in.
     pub(super) has_snapshots: bool,
@@ -82,7 +82,7 @@ fn unpack() -> io::Result<WorkFolder> {
     Ok(folder)
 }
 
-/// The installed Go, whatever the user has configured for other projects.
+/// A `go` command that ignores the settings the user has made for other projects.
 fn go(program: &Path, folder: &Path) -> Command {
     let mut command = Command::new(program);
     command.current_dir(folder).stdin(Stdio::null());

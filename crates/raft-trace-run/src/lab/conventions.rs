@@ -1,4 +1,4 @@
-//! Puts into words where a solution breaks a convention of its course's libraries, rather than a rule of Raft.
+//! Describes how a solution breaks a convention of its course's libraries, as opposed to a rule of Raft.
 
 use command_text::harm as texts;
 

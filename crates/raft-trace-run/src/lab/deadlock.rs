@@ -28,9 +28,9 @@ pub(super) struct Wait {
     is_self: bool,
 }
 
-/// The server and the explanation, if the waits amount to a deadlock.
+/// Returns the deadlocked server and an explanation, or `None` if the waits are not a deadlock.
 pub(super) fn explain(waits: &[Wait], sources: &Sources) -> Option<(usize, Explanation)> {
-    // The service explains the most, because it is what a send on applyCh waits for.
+    // Prefer the service's call to `Snapshot`, because a send on applyCh waits for the service.
     let rank = |wait: &&Wait| (wait.what != "lock", !wait.name.ends_with("Snapshot"), !wait.is_self);
     let counts = |wait: &&Wait| wait.what == "lock" || API.contains(&&*wait.name) || waits.len() >= HANDLERS_MIN;
     let first = waits.iter().filter(counts).min_by_key(rank)?;
@@ -97,7 +97,7 @@ pub(super) fn explain(waits: &[Wait], sources: &Sources) -> Option<(usize, Expla
     Some((first.server, found.with_causes(causes, chain.len() > 1 || last.is_self)))
 }
 
-/// The function that has taken the lock is the one that should have released it before it waited.
+/// Focuses on the function that took the lock, because it should have released the lock before waiting.
 fn under_lock(sources: &Sources, stack: &[String], locked_at: &[String]) -> Focus {
     let lockers = sources.frames(locked_at);
     let is_locker = |frame: &Frame| {
@@ -111,7 +111,7 @@ fn under_lock(sources: &Sources, stack: &[String], locked_at: &[String]) -> Focu
         .map_or(Focus::Statement, Focus::Slot)
 }
 
-/// Where the goroutine that once ran this stack on the server has been waiting for a long time, if it has.
+/// Finds where the goroutine that ran `stack` has been waiting since. The place is empty if it is not waiting.
 pub(super) fn idle_place(idle: &[Wait], server: usize, stack: &[String], sources: &Sources) -> Place {
     let frames = sources.frames(stack);
     // Every goroutine that `Make` starts has it on its stack.

@@ -28,7 +28,7 @@ pub(super) struct Delivery {
     is_outdated: bool,
 }
 
-/// Two servers have applied different commands. The cause is usually in the logs, which this does not look at.
+/// Explains why two servers applied different commands. The cause is usually in the logs, which the caller examines.
 pub(super) fn disagreement(harm: &Harm, run: &LabRun) -> Explanation {
     let index = harm.this.index;
     let found = Explanation {
@@ -50,7 +50,7 @@ pub(super) fn disagreement(harm: &Harm, run: &LabRun) -> Explanation {
     }
 }
 
-/// The change after which a log first had an entry at the wrong index. Other servers only copy that.
+/// Finds the change that first put an entry at the wrong index. Other servers only copy the mistake.
 fn misplacement(run: &LabRun) -> Place {
     let writes = run.journal.all();
     let noticed = writes.iter().position(|it| it.kind == Field::Misplaced && it.new == 1);
@@ -62,7 +62,7 @@ fn misplacement(run: &LabRun) -> Place {
     Place::of_write(texts::misplaced(&server), change)
 }
 
-/// A gap or a repeat.
+/// Explains a skipped or repeated entry.
 pub(super) fn disorder(harm: &Harm, run: &LabRun) -> Explanation {
     let (server, this, next) = (name(harm.server), harm.this.index, harm.other.index + 1);
     let channel = if run.is_tinykv { "CommittedEntries" } else { "applyCh" };
@@ -77,7 +77,7 @@ pub(super) fn disorder(harm: &Harm, run: &LabRun) -> Explanation {
     }
 }
 
-/// A snapshot whose data does not fit its index.
+/// Explains a snapshot whose data does not match its index.
 pub(super) fn damaged_snapshot(harm: &Harm, run: &LabRun) -> Explanation {
     let (server, index) = (name(harm.server), harm.this.index);
     let content = match harm.other.index {
@@ -162,7 +162,7 @@ fn gap(harm: &Harm, run: &LabRun) -> Explanation {
     }
 }
 
-/// After a restart, the Raft goes on from a later index than that of the snapshot on its disk.
+/// Explains a server that resumes after a restart from a later index than its saved snapshot's.
 fn lost_snapshot(harm: &Harm, run: &LabRun) -> Explanation {
     let (server, started) = (harm.server, &harm.other);
     let restored = lost_state::restoring(run, server);
@@ -240,7 +240,7 @@ fn repeat(harm: &Harm, run: &LabRun) -> Explanation {
             &[texts::two_senders(), texts::not_advanced()],
             false,
         ),
-        // The last applied index is in order, so the bug is between it and the channel.
+        // The last applied index is correct, so the bug is in the code that sends on the channel.
         _ if has_reached => explain(vec![this], &[], false),
         _ => explain(vec![this], &[texts::not_advanced()], false),
     }

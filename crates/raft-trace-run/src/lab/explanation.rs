@@ -13,13 +13,12 @@ const ACCESSOR_LINES_MAX: usize = 10;
 
 #[derive(Default)]
 pub(super) struct Explanation {
-    /// One line.
     pub(super) headline: String,
-    /// What the course's tests could see, in lines that each end with a newline. All that follows is a hint.
+    /// What the course's tests could see, as newline-terminated lines. The fields below are hints.
     pub(super) facts: String,
-    /// What has led to it, in the same form.
+    /// What led to the failure, as newline-terminated lines.
     pub(super) evidence: String,
-    /// The first that has a position is where the rule was broken, and is quoted.
+    /// The first place with a known position is where the rule was broken. The report quotes its code.
     pub(super) places: Vec<Place>,
     pub(super) causes: Vec<String>,
     /// Whether the run shows the cause at work, and not only its effects.
@@ -38,21 +37,22 @@ pub(super) struct Place {
 /// Which function on a stack has made the decision, as opposed to a helper that has carried it out.
 #[derive(Clone, Copy, Default)]
 pub(super) enum Focus {
-    /// The first that is more than a setter or the wrapper around a call.
+    /// The innermost function that is more than a setter or a wrapper.
     #[default]
     Statement,
-    /// The first that is more than an accessor. Those check their arguments, so they are longer than setters.
+    /// The innermost function that is more than an accessor. Accessors check their arguments, so they are longer than
+    /// setters.
     Panic,
-    /// The first that counts votes.
+    /// The innermost function that counts votes.
     Election,
     /// The outermost method that deals with time.
     Timer,
-    /// The one in this slot.
+    /// The function at this position in the stack.
     Slot(usize),
 }
 
 impl Focus {
-    /// That function's slot.
+    /// Returns the position of the function to focus on.
     pub(super) fn among(self, frames: &[Frame]) -> usize {
         let longer_than = |lines| frames.iter().position(|it| it.body_lines() > lines);
         let preferred = match self {
@@ -77,7 +77,7 @@ impl Explanation {
         }
     }
 
-    /// Takes the hints from the explanation of what has led to this failure.
+    /// Takes the hints from `earlier`, which explains what led to this failure.
     pub(super) fn because_of(self, earlier: Explanation) -> Explanation {
         Explanation {
             headline: self.headline,
@@ -103,7 +103,7 @@ impl Explanation {
         text.trim_end().to_owned()
     }
 
-    /// One line, for a mistake that is not the finding.
+    /// A one-line summary, for a mistake that is not the finding.
     pub(super) fn summary(&self, run: &LabRun) -> String {
         match self.known_places().next().filter(|_| !run.withholds_hints) {
             Some(place) => texts::summary(&self.headline, place.position(&run.sources)),
@@ -183,7 +183,7 @@ impl Place {
         texts::place(&self.what, &positions)
     }
 
-    /// Says whose lines these are if they belong to a caller.
+    /// Quotes the code, and names its function if that is not the innermost one.
     fn quote(&self, sources: &Sources) -> String {
         let frames = sources.frames(&self.stack);
         match (self.focus.among(&frames), &frames[..]) {

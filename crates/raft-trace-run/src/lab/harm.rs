@@ -1,4 +1,4 @@
-//! What a solution has done that the course's tests would reject, and the explanation of a server that stops.
+//! Behavior that the course's tests would reject, and the explanation for a server that stops.
 
 use std::collections::BTreeSet;
 
@@ -29,14 +29,14 @@ pub(super) struct Harm {
     pub(super) at: Vec<String>,
     pub(super) this: Delivery,
     pub(super) other: Delivery,
-    /// Where the skipped entry or snapshot was handed over after all.
+    /// Where the skipped entry or snapshot was eventually handed over.
     pub(super) late_at: Vec<String>,
     pub(super) is_overtaken: bool,
     pub(super) senders_differ: bool,
 }
 
 impl Harm {
-    /// Whether it is a panic outside the solution's code.
+    /// Whether the harm is a panic outside the solution's code.
     pub(super) fn is_ours(&self) -> bool {
         self.kind == "panic" && self.at.is_empty()
     }
@@ -45,7 +45,7 @@ impl Harm {
         self.other.kind == "snapshot"
     }
 
-    /// Whether it is a panic over an index that comes from the commit index or the last applied one.
+    /// Whether the harm is an out-of-range panic whose index comes from the commit index or the last applied index.
     pub(super) fn fails_to_read_committed(&self, run: &LabRun, at_us: u64) -> bool {
         let frames = run.sources.frames(&self.at);
         let is_input = |write: &Write| frames.iter().any(|it| it.inputs().contains(&write.name()));
@@ -60,7 +60,7 @@ impl Harm {
     }
 }
 
-/// A panic, an exit, an endless loop, or a TinyKV's `Ready` that cannot be carried out.
+/// Explains a panic, an exit, an endless loop or a TinyKV `Ready` that cannot be carried out.
 pub(super) fn stop(harm: &Harm, run: &LabRun, at_us: u64) -> Explanation {
     let (server, text) = (name(harm.server), short(&harm.text));
     let found = |place| Explanation {
@@ -118,7 +118,7 @@ fn inputs(harm: &Harm, run: &LabRun, at_us: u64) -> Vec<Place> {
         .before(harm.server, at_us)
         .filter(|it| fields.insert(&it.field));
     let mut writes: Vec<&Write> = latest.filter(is_index).collect();
-    // Of a slice such as nextIndex, the element that fits the number in the panic's message comes first.
+    // In a slice such as nextIndex, prefer the element closest to the number in the panic's message.
     let mut numbers = harm
         .text
         .split(|letter: char| !letter.is_ascii_digit() && letter != '-');

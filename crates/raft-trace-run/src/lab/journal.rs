@@ -9,7 +9,7 @@ pub(super) struct Journal {
     /// Oldest first.
     writes: Vec<Write>,
     guess: Guess,
-    /// The number by which the solution calls S1.
+    /// S1's ID in the solution.
     first_id: i64,
 }
 
@@ -25,9 +25,9 @@ pub(super) struct Write {
     pub(super) new: i64,
     pub(super) is_log: bool,
     pub(super) kept: i64,
-    /// Whether this is the field's first value in a life of the server.
+    /// Whether this is the field's first value since the server started.
     pub(super) is_first: bool,
-    /// Empty for the values that a server has when it has started.
+    /// The stack of the write. Empty for a field's initial value.
     pub(super) at: Vec<String>,
     #[serde(skip)]
     pub(super) kind: Field,
@@ -70,7 +70,7 @@ impl Journal {
         }
     }
 
-    /// The writes of the server's life at this time, from its start to its crash.
+    /// The server's writes between the start before `at_us` and the next crash.
     pub(super) fn life(&self, server: usize, at_us: u64) -> Vec<&Write> {
         let mut life: Vec<&Write> = Vec::new();
         for write in self.writes.iter().filter(|it| it.server == server) {
@@ -86,7 +86,7 @@ impl Journal {
         life
     }
 
-    /// The writes of that life up to this time, newest first.
+    /// The server's writes from its last start until `at_us`, newest first.
     pub(super) fn before(&self, server: usize, at_us: u64) -> impl Iterator<Item = &Write> + Clone {
         self.life(server, at_us)
             .into_iter()
@@ -94,7 +94,7 @@ impl Journal {
             .filter(move |it| it.us <= at_us)
     }
 
-    /// If that value was only copied from another field of the same kind, this is the write to the original.
+    /// The last write to a field of this kind. If it only copied another such field, returns the write to the original.
     pub(super) fn last(&self, server: usize, at_us: u64, kind: Field) -> Option<&Write> {
         let mut writes = self.before(server, at_us).filter(|it| it.kind == kind);
         let last = writes.next()?;
@@ -107,7 +107,7 @@ impl Journal {
         &self.writes
     }
 
-    /// The number by which the solution calls a server.
+    /// A server's ID in the solution.
     pub(super) fn id(&self, server: usize) -> i64 {
         self.first_id + i64::try_from(server).unwrap_or(0)
     }

@@ -1,4 +1,4 @@
-//! Puts into words why a solution cannot be tested although it is valid Go. None of this is a finding.
+//! Describes why a solution cannot be tested even though it is valid Go. A limit is never a finding.
 
 use command_text::lab_setup as texts;
 use raft_trace_check::describe::plain;
@@ -16,11 +16,11 @@ pub(super) struct Limit {
 #[derive(Clone, Copy, Deserialize)]
 #[serde(rename_all = "snake_case")]
 enum Kind {
-    /// The installed Go would give the solution another meaning.
+    /// The solution would behave differently under the installed Go.
     Version,
     /// The solution uses something that is not simulated.
     Unsupported,
-    /// `Make` is not the course's.
+    /// `Make` does not have the course's signature.
     Signature,
     /// The rewritten copy does not compile.
     Rewriting,
@@ -33,7 +33,7 @@ enum Kind {
 }
 
 impl Limit {
-    /// The running program sends one in place of an answer.
+    /// Parses the limit that the running program can send instead of an answer.
     pub(super) fn in_answer(line: &[u8]) -> Option<Limit> {
         #[derive(Deserialize)]
         struct Answer {
@@ -45,7 +45,7 @@ impl Limit {
         Some(answer?.ok()?.limit)
     }
 
-    /// The text of a limit from the running program follows a server's name.
+    /// If the limit comes from the running program, the text continues a sentence that starts with a server's name.
     pub(super) fn describe(&self) -> String {
         let text = plain(&self.text);
         let at = match self.at.as_str() {

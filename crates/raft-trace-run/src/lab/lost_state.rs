@@ -11,7 +11,7 @@ use super::journal::{Field, Write};
 use super::protocol::LabRun;
 use crate::server::name;
 
-/// Two votes of one server in one term, without a restart in between.
+/// Explains why a server voted twice in one term without restarting in between.
 pub(super) fn second_vote(run: &LabRun, history: &History, first: &Step, second: &Step) -> Explanation {
     let (Fact::Voted { candidate, .. }, Fact::Voted { candidate: other, .. }) = (first.fact, second.fact) else {
         return Explanation::default();
@@ -33,7 +33,7 @@ pub(super) fn second_vote(run: &LabRun, history: &History, first: &Step, second:
             ..Explanation::default()
         };
     };
-    // The vote field is cleared when the term begins, so what counts is what has happened to it since it was set.
+    // The vote is cleared when a term begins, so only the writes since the first vote matter.
     let term_us = run.journal.last(server, first_us, Field::Term).map_or(0, |it| it.us);
     let is_record =
         |it: &Write| (term_us..=first_us).contains(&it.us) && it.new == candidate || std::ptr::eq(it, recorded);
@@ -74,7 +74,7 @@ pub(super) fn vote_place(history: &History, vote: &Step) -> Place {
     flight.map(|it| Place::of_message(history, it)).unwrap_or_default()
 }
 
-/// What a server had at this time, and no longer had after its next crash. `rule` is the one that demands saving it.
+/// Explains state that a server had at `at_us` but lost in its next crash. `rule` is the rule that requires saving it.
 pub(super) fn after_restart(run: &LabRun, server: usize, at_us: u64, rule: Rule) -> Explanation {
     let (life, who) = (run.journal.life(server, at_us), name(server));
     let is_lost = |write: &&Write| match rule {
@@ -84,7 +84,7 @@ pub(super) fn after_restart(run: &LabRun, server: usize, at_us: u64, rule: Rule)
     let last_save = life.iter().rposition(|it| it.kind == Field::Saves);
     let unsaved = life[last_save.map_or(0, |slot| slot + 1)..].iter().copied();
     let mut unsaved = unsaved.filter(|it| !it.at.is_empty() && it.us <= at_us).filter(is_lost);
-    // Of a term and a vote that are both lost, it is the vote that does the harm.
+    // If both the term and the vote are lost, the vote does the harm.
     let unsaved = unsaved
         .clone()
         .rfind(|it| it.kind == Field::Vote && it.new >= 0)
@@ -117,7 +117,7 @@ pub(super) fn after_restart(run: &LabRun, server: usize, at_us: u64, rule: Rule)
     }
 }
 
-/// The function in which a server reads its disk. Both courses' skeletons give it its name.
+/// The function in which a server restores its state. Its name comes from the course's skeleton.
 pub(super) fn restoring(run: &LabRun, server: usize) -> Place {
     let server = name(server);
     Place::new(

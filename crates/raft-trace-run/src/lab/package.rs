@@ -8,7 +8,7 @@ use raft_trace_check::describe::plain;
 
 use crate::server::Error;
 
-/// Enough for `repository/lab3/6.5840/src/raft`, and not enough to read a whole home folder.
+/// Deep enough for `repository/lab3/6.5840/src/raft`, but not so deep that a whole home folder is read.
 const DEPTH_MAX: usize = 5;
 
 /// Looks in the folder and below it, and then in the rest of the Go module around it.
@@ -18,7 +18,7 @@ const DEPTH_MAX: usize = 5;
 /// If there is no such package, or more than one.
 pub fn find_package(folder: &Path) -> Result<PathBuf, Error> {
     let shown = |folder: &Path| plain(&folder.to_string_lossy());
-    // A user may well name raft.go itself.
+    // The user may have named raft.go instead of its folder.
     let folder = match folder.parent().filter(|_| folder.is_file()) {
         Some(parent) => &Path::new(".").join(parent),
         None => folder,
@@ -63,7 +63,7 @@ pub fn find_package(folder: &Path) -> Result<PathBuf, Error> {
     }
 }
 
-/// A function that looks like the one with which the course's tests create a Raft.
+/// A function that looks like the constructor that the course's tests call.
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
 struct Constructor {
     file: PathBuf,

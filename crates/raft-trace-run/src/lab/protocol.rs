@@ -36,15 +36,15 @@ use crate::server::{Answer, Entry, Failure, Input, Log, name};
 /// One run of the program.
 pub(crate) struct LabProcess {
     process: Result<Process, Failure>,
-    /// Commands without an answer travel with the next one that has an answer.
+    /// Commands that need no answer are sent together with the next command that does.
     unsent: String,
-    /// When a server will next do something by itself.
+    /// When the next timer fires on any server.
     next_us: Option<u64>,
     /// The answer that `wait` has received, until the world asks for it.
     pending: Option<Result<Answer, Failure>>,
     /// The newest command that each server has applied since it started.
     pub(crate) applied: Vec<u64>,
-    /// The leaders whose `GetState` does not admit it yet.
+    /// The servers that act as leaders although their `GetState` does not say so yet.
     pub(crate) unadmitted_leaders: Group,
     pub(crate) run: LabRun,
 }
@@ -67,7 +67,7 @@ pub(crate) struct LabRun {
 #[serde(default)]
 pub(super) struct Summary {
     pub(super) waits: Vec<Wait>,
-    /// Goroutines that have long been waiting for anything but a lock, often with good reason. Only with a journal.
+    /// Goroutines that have waited a long time for something other than a lock. Empty without a journal.
     pub(super) idle: Vec<Wait>,
     pub(super) warnings: Vec<Note>,
     #[serde(flatten)]
@@ -147,7 +147,7 @@ impl LabProcess {
     pub(crate) fn start(lab: &Lab, script: &FaultScript, keeps_journal: bool) -> LabProcess {
         let (built, conditions) = (&lab.built, script.lab.unwrap_or_default());
         let output_file = built.folder.path().join("output.txt");
-        // The program appends to it.
+        // The program appends to this file, so remove the last run's output.
         let _ = std::fs::remove_file(&output_file);
         let settings = Settings {
             seed: script.seed,
@@ -197,7 +197,8 @@ impl LabProcess {
         reply.map(|reply| self.accept(reply))
     }
 
-    /// Lets time pass until a server does something. Returns when and which; its answer is that to [`Input::Time`].
+    /// Advances time until a server acts, and returns the time and the server. The next [`Input::Time`] gets its
+    /// answer.
     pub(crate) fn wait(&mut self, now_us: u64, until_us: u64, running: Group) -> Option<(u64, usize)> {
         self.next_us.filter(|&next_us| next_us <= until_us)?;
         match self.ask::<Reply>(format_args!("wait {now_us} {until_us} {running}")) {
@@ -213,7 +214,7 @@ impl LabProcess {
         }
     }
 
-    /// Makes the call to which a lost message belongs fail at the given time.
+    /// Makes the RPC of a lost message fail at the given time.
     pub(crate) fn lose(&mut self, message: &Value, fails_us: u64) {
         self.tell(format_args!("lose {fails_us} {}", message["key"]), fails_us);
     }
@@ -301,8 +302,8 @@ impl LabRun {
         self.harm.is_some()
     }
 
-    /// Removes the guessed state from the trace of a run that contradicts the guess, so that it accuses nobody. Also
-    /// tells the trace's readers if they must not name causes.
+    /// Removes the guessed state from the trace of a run that contradicts the guess, so that no server is blamed
+    /// wrongly. Also tells the trace's readers if they must not name causes.
     pub(crate) fn finish_trace(&self, mut trace: String) -> String {
         // The run's name and S1's start come first.
         if let Some((end, _)) = trace.match_indices('\n').nth(1).filter(|_| self.withholds_hints) {

@@ -18,9 +18,9 @@ use crate::world::play;
 pub struct Replay {
     /// The script's seed.
     pub seed: u64,
-    /// What the solution has printed, between the faults and requests; none if it has printed nothing.
+    /// The solution's output, interleaved with the faults and requests. `None` if it printed nothing.
     pub output: Option<String>,
-    /// None if the script passes.
+    /// `None` if the script passes.
     pub found: Option<Found>,
 }
 

@@ -18,10 +18,9 @@ use super::lost_state;
 use super::protocol::LabRun;
 use crate::judge::timed;
 
-/// The most lines that lead up to a violation.
+/// The maximum number of steps shown before a violation.
 const STEPS_MAX: usize = 5;
 
-/// A run and its history.
 #[derive(Clone, Copy)]
 pub(super) struct Inquiry<'a> {
     pub(super) run: &'a LabRun,
@@ -39,7 +38,7 @@ impl<'a> Inquiry<'a> {
             )
         };
         let facts: Vec<_> = violation.contradiction.iter().map(sentence).collect();
-        // Its votes have their own story, even if the same bug has struck before.
+        // A violation about votes is explained on its own, even if it follows from an earlier one.
         let follows_from = violation.follows_from.filter(|_| violation.guarantee.is_about_logs());
         let cause = self.cause(
             &Violation {
@@ -60,7 +59,7 @@ impl<'a> Inquiry<'a> {
         }
     }
 
-    /// The hints for a violation. The steps that the report has already `shown` are left out.
+    /// Builds the hints for a violation, leaving out the `shown_steps`.
     pub(super) fn cause(self, violation: &Violation, all: &[Violation], shown_steps: &[(u64, String)]) -> Explanation {
         // A harmless second vote would be taken for the cause of whatever follows.
         let is_related =
@@ -92,7 +91,7 @@ impl<'a> Inquiry<'a> {
         found
     }
 
-    /// Explains a mistake by itself.
+    /// Explains a mistake that is not tied to a violation.
     pub(super) fn mistake(self, mistake: &Mistake) -> Explanation {
         Explanation {
             headline: shown(&mistake.what),
@@ -126,7 +125,8 @@ impl<'a> Inquiry<'a> {
         .with_causes(&causes, true)
     }
 
-    /// The trace leaves several causes open for a commit without a majority. When matchIndex was set decides between them.
+    /// The trace leaves several causes open for a commit without a majority. The time at which matchIndex was set
+    /// decides between them.
     fn early_commit(self, event: u32, index: u64, mut causes: Vec<String>) -> Explanation {
         let counted = self.false_match(event, index);
         let elected = self
@@ -159,8 +159,8 @@ impl<'a> Inquiry<'a> {
         .with_causes(&causes, true)
     }
 
-    /// For a violation in whose trace no mistake is evident. Its rule says which step broke it. The result has causes
-    /// only if the journal tells more than the trace.
+    /// Explains a violation whose trace shows no mistake, using its rule to find the step at fault. The result has
+    /// causes only if the journal reveals more than the trace.
     fn infer(self, violation: &Violation, causes: &[Cause]) -> Explanation {
         let steps = violation.steps();
         let last = |is_wanted: &dyn Fn(&Step) -> bool| steps.iter().rfind(|step| is_wanted(step));
@@ -232,7 +232,7 @@ impl<'a> Inquiry<'a> {
         }
     }
 
-    /// A server has become the leader and moved to a new term in the same step.
+    /// Detects a candidate that became the leader and moved to a new term in the same step.
     fn term_without_campaign(self, event: u32) -> Option<Explanation> {
         let is_elected = self.has(event, |it| *it == Change::Role(Role::Leader));
         let has_new_term = self.has(event, |it| matches!(it, Change::Term(_)));
@@ -244,7 +244,7 @@ impl<'a> Inquiry<'a> {
         (is_elected && has_new_term && was_candidate).then(|| found.with_causes(&[texts::wins_another_term()], true))
     }
 
-    /// A request from a server that never led the request's term has changed the entries that the violation is about.
+    /// Detects a request that changed the violation's entries although its sender never led the request's term.
     fn request_of_non_leader(self, violation: &Violation, until: u32) -> Option<Explanation> {
         let (history, indexes) = (self.history, indexes(violation)?);
         let steps = violation.steps();
@@ -301,7 +301,7 @@ impl<'a> Inquiry<'a> {
         write.map(place).unwrap_or_default()
     }
 
-    /// A follower can cut its log and append to it in one step. Then the cut is what matters.
+    /// If a follower truncates its log and appends to it in one step, this points to the truncation.
     fn log_change(self, event: u32) -> Place {
         let mut writes = self
             .run
@@ -332,7 +332,7 @@ impl<'a> Inquiry<'a> {
         self.message(|it| it.sent == Some(event))
     }
 
-    /// A handler that is held up acts in a later event than that of its request.
+    /// The last request that the server received. A delayed handler can act several events after its request arrived.
     fn last_request(self, event: u32) -> Place {
         let is_request = |it: &&Flight| {
             let replicates = matches!(
@@ -359,7 +359,6 @@ impl<'a> Inquiry<'a> {
         })
     }
 
-    /// The last message that fits.
     fn message(self, fits: impl Fn(&Flight) -> bool) -> Place {
         let flight = self.history.messages().iter().rfind(|it| fits(it));
         flight.map(|it| Place::of_message(self.history, it)).unwrap_or_default()

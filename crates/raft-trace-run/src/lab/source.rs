@@ -39,7 +39,7 @@ impl Sources {
         if frames.iter().any(|it| !COURSE_FILES.contains(&&*it.file)) {
             frames.retain(|it| !COURSE_FILES.contains(&&*it.file));
         }
-        // A closure and the function around it are one place to the reader.
+        // Show a closure and its enclosing function as one place.
         let mut seen = Vec::new();
         frames.retain(|frame| {
             let is_new = frame.function.is_empty() || !seen.contains(&frame.function);
@@ -168,7 +168,7 @@ impl Frame {
         let Some(slot) = self.code.iter().position(|(number, _)| *number == self.line) else {
             return String::new();
         };
-        // Below a signature, there is nothing above to show.
+        // A signature has no lines above it, so show more below.
         let below = if slot == 0 { LINES_ABOVE } else { LINES_BELOW };
         let lines = &self.code[slot.saturating_sub(LINES_ABOVE)..self.code.len().min(slot + 1 + below)];
         let indents = lines

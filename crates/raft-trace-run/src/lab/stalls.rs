@@ -122,7 +122,7 @@ fn from_evidence(inquiry: Inquiry<'_>, evidence: &Evidence, stall: &Stall) -> Ex
     .with_causes(&causes, true)
 }
 
-/// The lagging server has committed the leader's whole log, so only its state machine is behind.
+/// Detects a lagging server that has committed the leader's whole log but has not applied it.
 fn unapplied(inquiry: Inquiry<'_>, stuck: &Stuck) -> Option<Explanation> {
     let Inquiry { run, history } = inquiry;
     let (server, end) = (stuck.lagging?, history.state(history.events().len()));
@@ -154,7 +154,7 @@ fn unapplied(inquiry: Inquiry<'_>, stuck: &Stuck) -> Option<Explanation> {
     (applied.new + 2 < committed.new).then(|| found.with_causes(&[cause], true))
 }
 
-/// Nobody leads, and nobody has sent anything for a long time.
+/// Detects a cluster that has no leader and has been silent for a long time.
 fn silence(inquiry: Inquiry<'_>, stuck: &Stuck) -> Option<Explanation> {
     let Inquiry { run, history } = inquiry;
     let last_us = history.events()[history.messages().last()?.sent? as usize].at_us;

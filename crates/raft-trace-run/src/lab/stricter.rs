@@ -4,7 +4,7 @@ use command_text::lab_verdict as texts;
 
 use crate::script::{FaultScript, StepAction};
 
-/// A line that ends with a newline, or nothing.
+/// Returns a newline-terminated remark, or an empty string if the course's tests have all of the script's faults.
 pub(crate) fn remark(script: &FaultScript, is_tinykv: bool) -> String {
     let has = |is_wanted: fn(&StepAction) -> bool| script.steps.iter().any(|step| is_wanted(&step.action));
     let network = script.network;

@@ -1,4 +1,4 @@
-//! Gets to know a solution in two gentle runs: its election timeout, the parts that it implements, and its fields.
+//! Surveys a solution in two gentle runs to find its election timeout, the parts that it implements and its fields.
 
 use std::collections::BTreeMap;
 
@@ -12,7 +12,7 @@ use crate::script::{FaultScript, LabConditions, NetworkFaults, ScriptStep, StepA
 use crate::server::Error;
 use crate::world::{Halt, PlayedRun, play};
 
-/// For a solution that fails before its first election. The search then says why.
+/// The fallback for a solution that fails before its first election. The search then reports that failure.
 const USUAL_TIMEOUT_US: u64 = 400_000;
 /// How long the servers are watched while they hear nothing.
 const SILENCE_US: u64 = 10_000_000;
@@ -20,7 +20,7 @@ const SILENCE_US: u64 = 10_000_000;
 pub(super) struct Survey {
     pub(super) timeout_us: u64,
     pub(super) part: Part,
-    /// None while the survey is running.
+    /// `None` while the survey is running.
     pub(super) guess: Option<Guess>,
 }
 
@@ -68,7 +68,7 @@ pub(super) fn take(lab: &Lab) -> Result<Survey, Error> {
     let shows_nothing = played.counts.elections == 0 || matches!(played.halt, Some(Halt::Harm | Halt::Stopped(..)));
     let summary = played.lab.unwrap_or_default().summary;
     let implemented = match summary.abilities {
-        // The search has to run into the same trouble.
+        // Test everything, so that the search reproduces the failure.
         _ if shows_nothing => written,
         ref it if !it.replicates => Part::A,
         ref it if !it.saves => Part::B,
@@ -223,7 +223,7 @@ fn describe_guess(guess: &Guess, lab: &Lab) -> String {
     text
 }
 
-/// Why the survey has not kept the user's choice for this name.
+/// Why the survey rejected the field that the user chose for `name`.
 fn rejection(guess: &Guess, name: &str) -> &'static str {
     match (guess.rejected.get(name).map_or("", String::as_str), name) {
         ("missing", _) => texts::no_such_field(),

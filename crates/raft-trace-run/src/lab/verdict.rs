@@ -81,7 +81,7 @@ pub(crate) fn judge(played: &PlayedRun, run: &LabRun) -> Result<Judged, Error> {
     })
 }
 
-/// The logs explain a harm only through what has happened to the entries that it is about.
+/// Explains a harm, using only the mistakes that affect the entries involved.
 fn explain_harm(inquiry: Inquiry<'_>, harm: &Harm, violations: &[Violation], at_us: u64) -> Explanation {
     let Inquiry { run, history } = inquiry;
     let arrival_us = |flight: &Flight| history.events()[flight.ended as usize].at_us;
@@ -136,7 +136,7 @@ fn explain_harm(inquiry: Inquiry<'_>, harm: &Harm, violations: &[Violation], at_
     }
 }
 
-/// The mistake with which a server has removed the committed entry that it then fails to read.
+/// Finds the mistake by which a server removed a committed entry that it then fails to read.
 fn cut_below_commit(inquiry: Inquiry<'_>, harm: &Harm, at_us: u64) -> Option<Mistake> {
     let Inquiry { run, history } = inquiry;
     let (end, id) = (history.state(history.events().len()), ServerId(harm.server as u16));
@@ -151,7 +151,7 @@ fn cut_below_commit(inquiry: Inquiry<'_>, harm: &Harm, at_us: u64) -> Option<Mis
     })
 }
 
-/// What else is wrong in a failing run, in lines that each end with a newline.
+/// Lists the other mistakes in a failing run, as newline-terminated lines.
 fn asides(inquiry: Inquiry<'_>, found: &Explanation) -> String {
     let Inquiry { run, history } = inquiry;
     if run.withholds_hints {
@@ -225,8 +225,9 @@ fn beneath(text: &str, found: Explanation) -> Explanation {
     }
 }
 
-/// Two leaders in a term, or two votes that can both count. These need no guessed field. A candidate that has given up
-/// cannot win anymore, so it does no harm by voting for another one. Nor does a vote for a server that has already won.
+/// Whether the violation is two leaders in a term, or two votes that can both count. Neither depends on a guessed
+/// field. A second vote is harmless if the voter has only given up its own candidacy, or if it goes to a server that
+/// has already won.
 fn is_harmful(violation: &Violation, history: &History) -> bool {
     match (violation.guarantee, &violation.contradiction[..]) {
         (Guarantee::ElectionSafety, _) => true,

@@ -1,4 +1,4 @@
-//! A private temporary folder. The usual crate would bring the system's random numbers into a library that must not use them.
+//! A private temporary folder. `tempfile` would add `getrandom`, which our libraries must not depend on.
 
 use std::path::{Path, PathBuf};
 use std::{env, fs, io, process};
@@ -14,7 +14,7 @@ impl WorkFolder {
         let (parent, mut attempt) = (std::path::absolute(env::temp_dir())?, 0_u64);
         loop {
             let path = parent.join(format!("raft-trace-{}-{attempt}", process::id()));
-            // Creating fails for anything that exists, so the folder is ours alone.
+            // Creation fails if the path exists, so no one else has this folder.
             match builder.create(&path) {
                 Err(error) if error.kind() == io::ErrorKind::AlreadyExists => attempt += 1,
                 created => return created.map(|()| WorkFolder(path)),

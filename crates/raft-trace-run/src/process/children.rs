@@ -48,7 +48,7 @@ impl Child {
         Ok((Child { key }, (stdin, stdout, stderr)))
     }
 
-    /// None while the process is running.
+    /// `None` while the process is running.
     pub(super) fn exit_status(&self) -> Option<ExitStatus> {
         running().get_mut(&self.key)?.process.try_wait().ok()?
     }

@@ -1,4 +1,4 @@
-//! What a search has found or has played, in words.
+//! The results of a search, and how they are displayed.
 
 use std::fmt;
 
@@ -11,12 +11,12 @@ use crate::script::FaultScript;
 use crate::shrink::Case;
 use crate::world::PlayedRun;
 
-/// What happened in all seeds together. It shows whether they tested anything.
+/// Totals over all seeds, which show whether the seeds tested anything.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Totals {
     /// The seeds that were played.
     pub seeds: u64,
-    /// Virtual time.
+    /// Virtual time, in microseconds.
     pub us: u64,
     /// Crashes of a server.
     pub crashes: u64,
@@ -39,13 +39,13 @@ pub struct Found {
     pub steps: [usize; 2],
     /// The trace, for the page and for [`read`](raft_trace_check::read).
     pub trace: String,
-    /// With all steps, and with those that matter most.
+    /// The report with every step. `short_report` has only the most relevant steps.
     report: String,
     short_report: String,
     script: FaultScript,
 }
 
-/// A mistake of a course's solution that has done no harm.
+/// A harmless mistake in a course's solution.
 #[derive(Clone, Debug)]
 pub struct Warned {
     /// The first seed that shows it.

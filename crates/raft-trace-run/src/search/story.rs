@@ -39,7 +39,7 @@ pub(super) fn report(case: &Case, steps_max: usize) -> String {
     format!("{text}{}\n{}\n", verdict.asides, verdict.text)
 }
 
-/// Keeps the faults that come last before the failure. Requests only fill the logs, so they take what room is left.
+/// Keeps the last faults before the failure. Requests only fill the logs, so they get any room that is left.
 fn most_relevant(story: &[StoryLine], count: usize, failed_us: u64) -> Vec<(u64, String)> {
     let mut slots: Vec<usize> = (0..story.len()).collect();
     slots.sort_by_key(|&slot| (story[slot].at_us > failed_us, story[slot].is_request, Reverse(slot)));

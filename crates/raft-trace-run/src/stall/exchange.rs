@@ -9,7 +9,7 @@ use raft_trace_check::{Flight, History, Message, MessageKind, ServerId};
 use super::REPEATS_MIN;
 use crate::judge::timed;
 
-/// The last of several requests that are alike, and its reply.
+/// The last of several identical requests, and its reply.
 pub(crate) struct Exchange {
     pub(crate) request: Flight,
     pub(crate) reply: Option<Flight>,
@@ -17,7 +17,7 @@ pub(crate) struct Exchange {
 }
 
 impl Exchange {
-    /// Looks at what has happened since `from_us`. It prefers an exchange with the `suspect`, and then a refusal.
+    /// Searches the messages since `from_us`, preferring an exchange with `suspect` and then a refusal.
     pub(crate) fn find(history: &History, from_us: u64, suspect: Option<ServerId>) -> Option<Exchange> {
         let start = history.position_at(from_us) as u32;
         let recent = || history.messages().iter().filter(|it| it.sent >= Some(start));
@@ -97,7 +97,7 @@ fn is_reply(kind: MessageKind) -> bool {
     !is_request(kind) && !matches!(kind, MessageKind::TimeoutNow | MessageKind::Other)
 }
 
-/// The fields that the trace has, by their names in the paper.
+/// Formats a message's known fields with the names that the paper uses.
 fn content(message: &Message) -> String {
     let [index, index_term] = match message.kind {
         MessageKind::AppendEntries => ["prevLogIndex", "prevLogTerm"],

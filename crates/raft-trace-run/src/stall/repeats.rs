@@ -7,7 +7,7 @@ use raft_trace_check::{Flight, History, MessageKind, Role, ServerId, State};
 
 use super::{Evidence, REPEATS_MIN};
 
-/// A candidate whose term has not changed for many timeouts keeps asking the same server for its vote.
+/// Detects a candidate that keeps asking for votes without increasing its term.
 pub(crate) fn stuck_candidate(history: &History, healed_us: u64) -> Option<Evidence> {
     let state = history.state(history.events().len());
     let at_heal = history.state(history.position_at(healed_us));
@@ -24,7 +24,7 @@ pub(crate) fn stuck_candidate(history: &History, healed_us: u64) -> Option<Evide
     })
 }
 
-/// In almost every term since the faults ended, several servers ask for votes at nearly the same time, and nobody wins.
+/// Detects split votes: in almost every term since the faults ended, several servers campaign at once and none wins.
 pub(crate) fn lockstep(history: &History, healed_us: u64, timeout_us: u64) -> Option<Evidence> {
     let mut terms: BTreeMap<u64, BTreeMap<ServerId, u32>> = BTreeMap::new();
     let healed = history.position_at(healed_us);
@@ -138,7 +138,7 @@ fn ids(history: &History) -> impl Iterator<Item = ServerId> + use<> {
     (0..history.servers().len()).map(|slot| ServerId(slot as u16))
 }
 
-/// The messages that have arrived from the sender's last term.
+/// The delivered messages of this kind from the sender's last term.
 fn delivered<'a>(history: &'a History, state: &State, kind: MessageKind, [from, to]: [ServerId; 2]) -> Vec<&'a Flight> {
     let wanted = (kind, Some(from), Some(to), state.server(from).term);
     let is_wanted = |it: &&Flight| (it.message.kind, it.message.from, it.message.to, it.message.term) == wanted;

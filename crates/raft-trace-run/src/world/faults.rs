@@ -143,7 +143,7 @@ impl VirtualWorld<'_, '_> {
         Ok(absent)
     }
 
-    /// Replaces the group that each server does not reach. Returns whether anything changed.
+    /// Updates the set of servers that each server cannot reach. Returns whether anything changed.
     fn set_links(&mut self, cut: impl Fn(usize, Group) -> Group) -> bool {
         let mut has_changed = false;
         for server in 0..self.script.servers {

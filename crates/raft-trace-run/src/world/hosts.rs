@@ -1,4 +1,4 @@
-//! Runs each server as a machine would: one input at a time, none while it waits for its disk, and nothing but the disk
+//! Runs each server like a real machine. It handles one input at a time and blocks on its disk, and only the disk
 //! survives a crash.
 
 use std::collections::VecDeque;
@@ -72,7 +72,7 @@ impl VirtualWorld<'_, '_> {
         let input = Input::Start {
             server: name(server),
             servers: (0..self.script.servers).map(name).collect(),
-            // Every language can hold 31 bits.
+            // A 31-bit seed fits an integer in every language.
             seed: self.rng_for(key).next_u64() >> 33,
             saved: self.hosts[server].disk.clone(),
         };
@@ -111,7 +111,7 @@ impl VirtualWorld<'_, '_> {
         self.work(server)
     }
 
-    /// Gives a server all inputs that wait for it, the alarm first.
+    /// Passes a server its pending inputs, starting with the alarm.
     pub(super) fn work(&mut self, server: usize) -> Result<(), Halt> {
         loop {
             let host = &mut self.hosts[server];
@@ -223,7 +223,8 @@ impl VirtualWorld<'_, '_> {
         }
     }
 
-    /// Such a server would reach the limit on messages too, but only after many seconds.
+    /// Stops a candidate that campaigns without pause. It would reach the message limit too, but only after many
+    /// seconds.
     fn count_campaign(&mut self, server: usize, answer: &Answer) -> Result<(), Halt> {
         let (before, host) = (&self.recorder.servers[server], &mut self.hosts[server]);
         host.campaigns += u64::from(answer.role.unwrap_or(before.role) == Role::Candidate && answer.term > before.term);

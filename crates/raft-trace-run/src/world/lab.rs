@@ -1,5 +1,4 @@
-//! What is different when the servers are a course's solution: they keep their own timers, and a lost message makes a
-//! call fail.
+//! The special cases for a course's solution: its servers keep their own timers, and a lost message makes an RPC fail.
 
 use std::borrow::Cow;
 
@@ -21,12 +20,12 @@ const FAILURE_US_MAX: u64 = 7_000_000;
 pub(super) struct WriteSeries {
     server: usize,
     first_id: u64,
-    /// Its line in the story.
+    /// The index of the series' line in the story.
     slot: usize,
 }
 
 impl VirtualWorld<'_, '_> {
-    /// Lets the servers act by themselves until the next scheduled event.
+    /// Fires the servers' timers until the next scheduled event.
     pub(super) fn run_timers(&mut self) -> Result<(), Halt> {
         loop {
             let until_us = self
@@ -50,7 +49,7 @@ impl VirtualWorld<'_, '_> {
         }
     }
 
-    /// Most calls fail quickly, so that a solution that waits for each reply still gets somewhere in a short run.
+    /// Most calls fail quickly, so that a solution that waits for each reply still makes progress in a short run.
     pub(super) fn fail_call(&mut self, message: &Value, [from, to]: [usize; 2]) {
         let mut rng = self.rng_for([(from * 16 + to) as u64, u64::MAX - 2, self.now_us]);
         let delay_us = rng.between(0, FAILURE_US_MAX) >> rng.between(0, 12);
@@ -59,7 +58,7 @@ impl VirtualWorld<'_, '_> {
         }
     }
 
-    /// A snapshot takes many writes, and a line for each would bury the faults.
+    /// Merges consecutive writes into one line of the story, because a line for each would bury the faults.
     pub(super) fn extends_write_series(&mut self, server: usize, id: u64) -> bool {
         let slot = self.story.len();
         let Some(series) = self
@@ -78,7 +77,7 @@ impl VirtualWorld<'_, '_> {
         true
     }
 
-    /// The servers' states as the course's tests see them: only `GetState` makes a leader.
+    /// The servers' states as the course's tests see them: a server leads only if its `GetState` says so.
     pub(super) fn admitted_states(&self) -> Cow<'_, [TracedState]> {
         let mut states = Cow::from(&self.recorder.servers);
         let unadmitted = self.cluster.lab.as_ref().map_or(0, |lab| lab.unadmitted_leaders);

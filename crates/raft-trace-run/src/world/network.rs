@@ -1,4 +1,4 @@
-//! Carries messages: late, twice, or not at all.
+//! Delivers, delays, duplicates and drops messages.
 
 use command_text::recovery as texts;
 use raft_trace_check::describe::grouped;
@@ -14,7 +14,7 @@ use crate::server::{Input, index_of, name};
 /// A typical server's run has about 1,000 messages, with 30 in flight at a time.
 const MESSAGES_MAX: u64 = 200_000;
 const IN_FLIGHT_MAX: u64 = 5_000;
-/// A course's solution gets this many before the faults end, and as many again afterwards.
+/// A course's solution can send this many messages before the faults end, and as many again afterwards.
 const LAB_MESSAGES_MAX: u64 = 40_000;
 
 pub(super) fn messages_max(script: &FaultScript) -> u64 {

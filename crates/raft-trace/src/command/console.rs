@@ -19,12 +19,12 @@ pub(super) fn note(text: &str) {
     let _ = writeln!(io::stderr(), "{text}");
 }
 
-/// A path without characters that a terminal would act on.
+/// Formats a path with its control characters escaped.
 pub(super) fn file_name(file: &Path) -> String {
     plain(&file.to_string_lossy())
 }
 
-/// What the command is doing. A terminal shows it in its last line, and a log gets a line now and then.
+/// What the command is doing. A terminal shows the status in its last line, and a log gets a line every `LOG_INTERVAL`.
 #[derive(Default)]
 pub(super) struct Status(Mutex<StatusLine>);
 
@@ -40,7 +40,7 @@ impl Status {
         self.line().text = text;
     }
 
-    /// Makes room for other output, until the next call to `set`.
+    /// Hides the status until the next call to `set`, so that other output can be printed.
     pub(super) fn clear(&self) {
         let mut line = self.line();
         line.text.clear();

@@ -88,7 +88,7 @@ fn lab() -> Command {
         .args(search(lab::TIME_LIMIT, texts::lab_sizes()))
 }
 
-/// The lab has been number 2 and number 3, so `2A` and `3A` work too.
+/// The course has numbered this lab both 2 and 3, so `2A` and `3A` are accepted too.
 fn part(text: &str) -> Result<Part, &'static str> {
     match text.trim_start_matches(['2', '3']).to_ascii_uppercase().as_str() {
         "A" => Ok(Part::A),

@@ -60,7 +60,7 @@ impl HtmlReport {
         })
     }
 
-    /// Writes the report. Either way, the result is a sentence for the user.
+    /// Writes the report. Both `Ok` and `Err` hold a sentence for the user.
     pub(super) fn write(&self, title: &str, text: &str, trace: &[u8]) -> Result<String, String> {
         let finding = format!(
             include_str!("finding.html"),
@@ -92,7 +92,7 @@ pub(super) fn is_same_file(a: &Path, b: &Path) -> bool {
     resolve(a).is_some_and(|a| Some(a) == resolve(b))
 }
 
-/// For the content of an element, or an attribute in double quotes.
+/// Escapes text for an element's content or a double-quoted attribute.
 pub(super) fn escape(text: &str) -> String {
     text.replace('&', "&amp;")
         .replace('<', "&lt;")

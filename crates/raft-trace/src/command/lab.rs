@@ -38,7 +38,7 @@ pub(super) fn run(flags: &ArgMatches) -> Done {
             say(&remark);
         }
         let lab = match Lab::prepare(&package, settings) {
-            // The signal has probably ended Go or the solution.
+            // The signal has probably killed Go or the solution, so ignore the error.
             _ if reporter.is_interrupted() => return Ok(ExitCode::SUCCESS),
             lab => lab.map_err(|error| error.to_string())?,
         };
@@ -70,7 +70,7 @@ fn search(lab: &Lab, script_file: &Path, flags: &ArgMatches, reporter: &Reporter
     Ok(reporter.failed(&found, &format!("{about_seed}{next}"), &found.details()))
 }
 
-/// For a user who has named another lab's folder, such as `kvraft`, and may think that its code is tested.
+/// Warns a user who has named another lab's folder, such as `kvraft`, that its code is not tested.
 fn only_raft(folder: &Path, package: &Path) -> Option<String> {
     let (folder, package) = (fs::canonicalize(folder).ok()?, fs::canonicalize(package).ok()?);
     let name = file_name(Path::new(folder.file_name()?));

@@ -74,7 +74,7 @@ impl Picture<'_> {
     }
 }
 
-/// For a trace that has no link.
+/// Tells the user to drop the trace onto the page, for when there is no link.
 fn drop_it(flags: &ArgMatches) -> String {
     let page = match page::is_known(flags) {
         true => page::address(flags),

@@ -12,7 +12,8 @@ use raft_trace::run::{Maelstrom, Outcome, Program, Server};
 
 use super::{Done, search};
 
-/// Without `--seeds`, no seed starts after this time. Add the 30 seconds of shrinking, and a run stays under two minutes.
+/// Without `--seeds`, no seed starts after this time. Even with 30 seconds of shrinking, a run then stays under two
+/// minutes.
 pub(super) const TIME_LIMIT: Duration = Duration::from_secs(80);
 
 pub(super) fn run(flags: &ArgMatches) -> Done {
@@ -35,7 +36,7 @@ pub(super) fn run(flags: &ArgMatches) -> Done {
     })
 }
 
-/// Advice for a program that cannot be tested because it is a Maelstrom node, or else nothing.
+/// Suggests `--maelstrom` if the program looks like a Maelstrom node. Otherwise returns an empty string.
 fn missing_flag(flags: &ArgMatches) -> &'static str {
     let mut words = flags.get_many::<OsString>("program").into_iter().flatten();
     let is_node = |word: &OsString| {

@@ -121,7 +121,7 @@ impl Reporter<'_> {
         self.signals.has_arrived()
     }
 
-    /// `played` describes the totals.
+    /// Reports a search that found nothing. `played` describes the totals.
     pub(super) fn passed(&self, totals: &Totals, played: &str, options: &Options) -> ExitCode {
         let seconds = format!("{:.1}", self.began.elapsed().as_secs_f64());
         let passed = seeds_passed(totals.seeds, options);
@@ -135,7 +135,7 @@ impl Reporter<'_> {
         ExitCode::SUCCESS
     }
 
-    /// Saves the trace and its picture, says how to go on (`next`), and ends with the report.
+    /// Saves the trace and its picture, prints what to do `next` and ends with the report.
     pub(super) fn failed(&self, found: &Found, next: &str, report: &str) -> ExitCode {
         if self.is_interrupted() {
             say(texts::shrinking_interrupted());
@@ -154,7 +154,8 @@ impl Reporter<'_> {
         ExitCode::FAILURE
     }
 
-    /// Next to a failure, each warning gets one line. Otherwise the first is shown in full, and its trace is saved.
+    /// If a seed has failed, each warning gets one line. Otherwise the first is shown in full, and its trace is saved
+    /// on request.
     fn warn(&self, warnings: &[Warned], has_failed: bool) {
         let in_full = warnings.first().filter(|_| !has_failed);
         for Warned { seed, summary, .. } in &warnings[usize::from(in_full.is_some())..] {

@@ -34,7 +34,7 @@ impl Signals {
         self.has_arrived.load(Ordering::SeqCst)
     }
 
-    /// Lets the signal end the process after all. An ordinary exit code would not stop a shell's loop.
+    /// Re-raises the signal to end the process. An ordinary exit code would not stop a shell's loop.
     pub(super) fn exit(&self) -> ! {
         let signal = self.number.load(Ordering::SeqCst) as c_int;
         let _ = low_level::emulate_default_handler(signal);

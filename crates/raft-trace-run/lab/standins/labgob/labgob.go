@@ -7,10 +7,8 @@ import (
 	"reflect"
 )
 
-// LabEncoder encodes values.
 type LabEncoder struct{ *gob.Encoder }
 
-// LabDecoder decodes values.
 type LabDecoder struct{ *gob.Decoder }
 
 // Unexported lists the fields that gob has skipped because their names begin with a lowercase letter.

@@ -1,7 +1,7 @@
 // Package labrpc stands in for the course's RPC package. A Raft only ever calls one of its methods.
 package labrpc
 
-// ClientEnd leads to one server.
+// ClientEnd is a connection to one server.
 type ClientEnd struct {
 	call func(method string, args, reply any) bool
 }

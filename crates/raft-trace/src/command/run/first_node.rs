@@ -14,7 +14,8 @@ pub(super) fn is_zero(flags: &ArgMatches) -> bool {
     flags.get_one::<String>("first-node").is_some_and(|id| id == "n0")
 }
 
-/// Advice for a node that crashes without any faults, but only if the names start at `n1`. Otherwise nothing.
+/// Suggests `--first-node n0` if, without faults, the node crashes only when IDs start at `n1`. Otherwise returns an
+/// empty string.
 pub(super) fn advice(
     flags: &ArgMatches,
     options: &Options,
