@@ -1,4 +1,4 @@
-// Loads the JavaScript shim, whose modules arrive as the first line of input: see raft-trace-run/src/maelstrom/shims.rs.
+// Loads the JavaScript shim from the first line of input: see raft-trace-run/src/maelstrom/shims.rs.
 
 {
   const { readSync } = require("node:fs");

@@ -1,0 +1,265 @@
+//! Explains two leaders in a term, a second vote, and a leader that was elected without a committed entry.
+
+use raft_core::Rule;
+
+use super::{CauseChain, is_silent, last_restart, voters};
+use crate::check::{Fact, Step};
+use crate::history::{Change, Flight, History, Message, MessageKind, Role, Server, ServerId, State, Vote};
+
+pub(super) fn two_leaders_of_a_term(history: &History, first: &Step, second: &Step) -> CauseChain {
+    let Fact::Elected { term } = second.fact else {
+        return (Vec::new(), None);
+    };
+    let election = Election::of(history, term, second.event);
+    for leader in [second, first] {
+        if let Some(cause) = elected_by_minority(history, &election, term, leader) {
+            return cause;
+        }
+    }
+    for vote in election.for_candidate(first.server) {
+        if let Some(other) = election.vote_of(vote.server, second.server) {
+            let (earlier, later) = if vote.event <= other.event {
+                (vote, other)
+            } else {
+                (other, vote)
+            };
+            return voted_twice(history, earlier, later);
+        }
+    }
+    // A candidate voted for its rival but still counted its own vote.
+    for (leader, other) in [(first, second), (second, first)] {
+        if let Some(vote) = election.vote_of(leader.server, other.server) {
+            return (vec![*vote], Some(Rule::RecordOwnVote));
+        }
+    }
+    // Both have a majority and nobody voted twice, so they disagree about who the voters are.
+    let has_joint = history.members().iter().any(|members| !members.old_voters.is_empty());
+    let rule = if has_joint {
+        Rule::OverlappingMajorities
+    } else if history.members().len() > 1 {
+        Rule::ConfigurationWhenAppended
+    } else {
+        Rule::OneVotePerTerm
+    };
+    (election.votes, Some(rule))
+}
+
+pub(super) fn voted_twice(history: &History, first: &Step, second: &Step) -> CauseChain {
+    let Fact::Voted { term, candidate } = first.fact else {
+        return (Vec::new(), None);
+    };
+    // A restart after which the server still knows its vote is not to blame.
+    let kept = Fact::Restarted {
+        term: Some(term),
+        vote: Vote::For(candidate),
+    };
+    let restart = last_restart(history, first.server, first.event + 1, second.event);
+    let restart = restart.filter(|restart| restart.fact != kept || !history.restates_votes);
+    let state = history.state(first.event as usize + 1);
+    let then = state.server(first.server);
+    // A candidate that asks for votes has voted for itself, whether it remembers that or not.
+    let own = candidate == first.server && then.vote != Vote::For(candidate);
+    let rule = match restart {
+        _ if then.term < Some(term) => Rule::AdoptHigherTerm,
+        Some(_) => Rule::PersistVote,
+        None if own => Rule::RecordOwnVote,
+        None => Rule::OneVotePerTerm,
+    };
+    let steps = [Some(*first), restart, Some(*second)];
+    (steps.into_iter().flatten().collect(), Some(rule))
+}
+
+/// Explains why servers that had the entry voted for a candidate without it.
+pub(super) fn elected_without(history: &History, lacks: &Step, holders: &[ServerId]) -> CauseChain {
+    let state = history.state(lacks.event as usize + 1);
+    let Some(term) = state.server(lacks.server).term else {
+        return (Vec::new(), None);
+    };
+    let last = |state: &State, server: ServerId| {
+        let log = &state.server(server).log;
+        let term = log.get(log.last_index()).and_then(|id| history.entry(id).term);
+        (term, log.last_index())
+    };
+    let election = Election::of(history, term, lacks.event);
+    // An entry can be committed after the election of a leader that lacks it.
+    let is_election = |&event: &u32| {
+        let event = event as usize;
+        history.events()[event].server == lacks.server && history.changes(event).contains(&Change::Role(Role::Leader))
+    };
+    let event = (0..=lacks.event).rfind(is_election);
+    let event = event.filter(|&it| history.state(it as usize + 1).server(lacks.server).term == Some(term));
+    let elected = Step {
+        event: event.unwrap_or(lacks.event),
+        ..*lacks
+    };
+    if let Some(cause) = elected_by_minority(history, &election, term, &elected) {
+        return cause;
+    }
+    let candidacy = election.for_candidate(lacks.server).map(|vote| vote.event).min();
+    let theirs = last(&history.state(candidacy.unwrap_or(lacks.event) as usize), lacks.server);
+    for vote in election.for_candidate(lacks.server) {
+        if vote.server == lacks.server || !holders.contains(&vote.server) {
+            continue;
+        }
+        let before = history.state(vote.event as usize);
+        let mine = last(&before, vote.server);
+        if mine > theirs {
+            let is_longer = mine.0 > theirs.0 && mine.1 <= theirs.1;
+            let rule = if is_longer && !votes_for_shorter_log(history) {
+                Rule::CompareTermFirst
+            } else {
+                Rule::LogUpToDate
+            };
+            return (vec![*vote], Some(rule));
+        }
+        // The voter did not have the entry yet. It accepted the entry later, from a leader with a lower term.
+        let after = history.state(vote.event as usize + 1);
+        let rule = if after.server(vote.server).term < Some(term) {
+            Rule::AdoptHigherTerm
+        } else {
+            Rule::RefuseLowerTerm
+        };
+        return (vec![*vote], Some(rule));
+    }
+    // No voter had the entry: the leader was elected by different servers from those that committed it.
+    let has_changed = history.members().len() > 1;
+    let rule = if has_changed {
+        Rule::OwnTermBeforeMembership
+    } else {
+        Rule::LogUpToDate
+    };
+    (Vec::new(), Some(rule))
+}
+
+/// Explains a leader that was elected without a majority, as far as the trace reports votes.
+fn elected_by_minority(history: &History, election: &Election, term: u64, leader: &Step) -> Option<CauseChain> {
+    let state = history.state(leader.event as usize + 1);
+    let voters = voters(history, state.server(leader.server));
+    let had = election.for_candidate(leader.server);
+    let had = had.filter(|vote| vote.event <= leader.event && vote.server != leader.server);
+    // The leader's own vote may be missing from the trace.
+    let had = 1 + had.filter(|vote| voters.contains(&vote.server)).count();
+    let silent = voters.iter().filter(|&&id| is_silent(state.server(id))).count();
+    if (had + silent) * 2 > voters.len() || !reports_votes(history) {
+        return None;
+    }
+    let fact = Fact::Counted {
+        had: had as u32,
+        voters: voters.len() as u32,
+    };
+    let mut steps: Vec<Step> = election.for_candidate(leader.server).copied().collect();
+    steps.push(Step { fact, ..*leader });
+    let replies = || {
+        let received = history.messages().iter().filter(|flight| {
+            flight.arrived && flight.ended <= leader.event && flight.message.to == Some(leader.server)
+        });
+        received.filter(|flight| is_grant(&flight.message))
+    };
+    let in_term = replies().filter(|flight| flight.message.term == Some(term)).count();
+    let candidacy = election.for_candidate(leader.server).map(|vote| vote.event).min();
+    let is_late = |flight: &Flight| flight.message.term < Some(term) && Some(flight.ended) >= candidacy;
+    let rule = if had * 2 == voters.len() {
+        Rule::Majority
+    } else if (in_term + 1) * 2 > voters.len() {
+        Rule::DistinctVotes
+    } else if replies().any(is_late) {
+        Rule::MatchVoteTerm
+    } else {
+        Rule::Majority
+    };
+    Some((steps, Some(rule)))
+}
+
+/// The votes cast in one term.
+#[derive(Default)]
+struct Election {
+    /// In the order in which they were cast, without duplicates.
+    votes: Vec<Step>,
+}
+
+impl Election {
+    fn of(history: &History, term: u64, until: u32) -> Election {
+        let mut election = Election::default();
+        let mut state = State::new(history.servers().len());
+        while state.position() <= until as usize && state.advance(history) {
+            let event = state.position() - 1;
+            let server = history.events()[event].server;
+            let now = state.server(server);
+            if let (Some(now), Vote::For(candidate)) = (now.term, now.vote)
+                && now == term
+            {
+                election.add(event as u32, server, term, candidate);
+            }
+            for change in history.changes(event) {
+                let Change::Sent(id) = change else { continue };
+                let message = &history.messages()[id.0 as usize].message;
+                if let Some(candidate) = vote_in(message, term) {
+                    election.add(event as u32, server, term, candidate);
+                }
+            }
+        }
+        election
+    }
+
+    fn add(&mut self, event: u32, server: ServerId, term: u64, candidate: ServerId) {
+        let fact = Fact::Voted { term, candidate };
+        if !self.votes.iter().any(|vote| (vote.server, vote.fact) == (server, fact)) {
+            self.votes.push(Step { event, server, fact });
+        }
+    }
+
+    fn vote_of(&self, voter: ServerId, candidate: ServerId) -> Option<&Step> {
+        self.for_candidate(candidate).find(|vote| vote.server == voter)
+    }
+
+    fn for_candidate(&self, leader: ServerId) -> impl Iterator<Item = &Step> {
+        let is_for = move |vote: &&Step| matches!(vote.fact, Fact::Voted { candidate, .. } if candidate == leader);
+        self.votes.iter().filter(is_for)
+    }
+}
+
+/// The candidate that a message votes for in this term, if any.
+fn vote_in(message: &Message, term: u64) -> Option<ServerId> {
+    let candidate = match message.kind {
+        MessageKind::RequestVote => message.from,
+        MessageKind::RequestVoteReply if message.accepts == Some(true) => message.to,
+        _ => None,
+    };
+    candidate.filter(|_| message.term == Some(term))
+}
+
+/// Whether any server is known to have voted for another one.
+fn reports_votes(history: &History) -> bool {
+    let votes_for_another = |event: usize| {
+        let server = history.events()[event].server;
+        let is_for_another = |change: &Change| matches!(change, Change::Vote(Some(candidate)) if *candidate != server);
+        history.changes(event).iter().any(is_for_another)
+    };
+    history.messages().iter().any(|flight| is_grant(&flight.message))
+        || (0..history.events().len()).any(votes_for_another)
+}
+
+fn is_grant(message: &Message) -> bool {
+    message.kind == MessageKind::RequestVoteReply && message.accepts == Some(true)
+}
+
+/// Whether any server votes for a candidate whose log is behind its own by every measure.
+fn votes_for_shorter_log(history: &History) -> bool {
+    let mut state = history.state(0);
+    while state.advance(history) {
+        let event = state.position() - 1;
+        let voter = state.server(history.events()[event].server);
+        let last_term = |server: &Server| history.entry(server.log.get(server.log.last_index())?).term;
+        let is_new_vote = |change: &Change| matches!(change, Change::Vote(_) | Change::Term(_));
+        if let Vote::For(id) = voter.vote
+            && history.changes(event).iter().any(is_new_vote)
+            && let candidate = state.server(id)
+            && (candidate.role, candidate.term) == (Role::Candidate, voter.term)
+            && candidate.log.last_index() < voter.log.last_index()
+            && last_term(candidate) <= last_term(voter)
+        {
+            return true;
+        }
+    }
+    false
+}
