@@ -181,7 +181,7 @@ pub(crate) fn without_progress(history: &History) -> Option<Evidence> {
             });
         }
         let most = accepted.filter_map(|it| it.message.index).max();
-        let most = most.map_or(String::new(), |most| texts::acknowledged_only(most));
+        let most = most.map_or(String::new(), texts::acknowledged_only);
         // After an acknowledgement, the leader knows where the logs match, so it has misread that reply.
         let is_misread = !most.is_empty();
         Some(Evidence {

@@ -29,9 +29,9 @@ pub(super) fn command() -> Command {
         .version(env!("CARGO_PKG_VERSION"))
         .override_help(usage())
         .disable_help_subcommand(true)
+        .arg(lang().global(true))
         .arg(trace_file())
         .args(html())
-        .arg(lang().global(true))
         .subcommands([run(), lab(), link])
 }
 
