@@ -1,36 +1,14 @@
-//! The language of the command's output. Like a locale, it applies to the whole process.
-//!
-//! Texts that the page shows too come from `playground-text`. The others are written where they are used, in both
-//! languages, so that the page does not have to download them.
+//! The language of the output, and the helpers for inline texts that earlier releases exported. Our own texts are in
+//! `command-text`.
 
 use std::fmt;
-use std::sync::atomic::{AtomicBool, Ordering};
 
-use playground_text::{Lang, Text};
-
-static IS_CHINESE: AtomicBool = AtomicBool::new(false);
-
-/// Chooses Chinese, or English for any other language. The default is English.
-pub fn set(lang: Lang) {
-    IS_CHINESE.store(lang == Lang::Zh, Ordering::Relaxed);
-}
-
-/// The chosen language.
-#[must_use]
-pub fn current() -> Lang {
-    match IS_CHINESE.load(Ordering::Relaxed) {
-        true => Lang::Zh,
-        false => Lang::En,
-    }
-}
+pub use command_text::language::{current, set};
+use playground_text::Lang;
 
 /// Whichever of the two fits the chosen language.
 pub fn pick<T>(english: T, chinese: T) -> T {
     if current() == Lang::Zh { chinese } else { english }
-}
-
-pub(crate) fn shown(text: &Text) -> String {
-    text.text(current())
 }
 
 /// A constant text, in English and Chinese.

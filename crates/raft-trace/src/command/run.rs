@@ -7,13 +7,13 @@ use std::fs;
 use std::time::Duration;
 
 use clap::ArgMatches;
-use raft_trace::language::pick;
-use raft_trace::localized;
+use command_text::search as texts;
 use raft_trace::run::{Maelstrom, Outcome, Program, Server};
 
 use super::{Done, search};
 
-/// Without `--seeds`, no seed starts after this time. Add the 30 seconds of shrinking, and a run stays under two minutes.
+/// Without `--seeds`, no seed starts after this time. Even with 30 seconds of shrinking, a run then stays under two
+/// minutes.
 pub(super) const TIME_LIMIT: Duration = Duration::from_secs(80);
 
 pub(super) fn run(flags: &ArgMatches) -> Done {
@@ -29,18 +29,14 @@ pub(super) fn run(flags: &ArgMatches) -> Done {
         match outcome.map_err(|error| error + missing_flag(flags) + advice)? {
             Outcome::Passed(totals) => Ok(reporter.passed(&totals, &totals.to_string(), &options)),
             Outcome::Found(found) => {
-                let reproduce = localized!(
-                    "To reproduce it, use the same options with --from {} --seeds 1",
-                    "要重现，请在同样的选项后加上 --from {} --seeds 1",
-                    found.seed
-                );
+                let reproduce = texts::reproduce(found.seed);
                 Ok(reporter.failed(&found, &format!("{reproduce}{advice}"), &found.details()))
             }
         }
     })
 }
 
-/// Advice for a program that cannot be tested because it is a Maelstrom node, or else nothing.
+/// Suggests `--maelstrom` if the program looks like a Maelstrom node. Otherwise returns an empty string.
 fn missing_flag(flags: &ArgMatches) -> &'static str {
     let mut words = flags.get_many::<OsString>("program").into_iter().flatten();
     let is_node = |word: &OsString| {
@@ -48,10 +44,7 @@ fn missing_flag(flags: &ArgMatches) -> &'static str {
         is_script && fs::read_to_string(word).is_ok_and(|text| text.contains("init_ok") || text.contains("node_ids"))
     };
     match !flags.get_flag("maelstrom") && words.any(is_node) {
-        true => pick(
-            "\nThis looks like a Maelstrom node. If it is, add --maelstrom.",
-            "\n这看起来是 Maelstrom 节点。如果是，请加上 --maelstrom。",
-        ),
+        true => texts::looks_like_maelstrom(),
         false => "",
     }
 }

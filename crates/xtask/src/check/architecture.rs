@@ -15,6 +15,7 @@ const MAY_USE: &[(&str, &[&str])] = &[
     ),
     ("guess-encoding", &[]),
     ("playground-text", &[]),
+    ("command-text", &["playground-text"]),
     (
         "raft-playground",
         &[
@@ -23,7 +24,7 @@ const MAY_USE: &[(&str, &[&str])] = &[
             "raft-core",
             "raft-scenario",
             "raft-sim",
-            "raft-trace",
+            "raft-trace-check",
         ],
     ),
     (
@@ -38,9 +39,28 @@ const MAY_USE: &[(&str, &[&str])] = &[
         ],
     ),
     ("raft-experiments", &["raft-core", "raft-sim"]),
+    ("raft-trace-check", &["command-text", "playground-text", "raft-core"]),
+    (
+        "raft-trace-run",
+        &[
+            "command-text",
+            "playground-text",
+            "raft-core",
+            "raft-sim",
+            "raft-trace-check",
+        ],
+    ),
     (
         "raft-trace",
-        &["playground-text", "raft-core", "raft-scenario", "raft-sim"],
+        &[
+            "command-text",
+            "playground-text",
+            "raft-core",
+            "raft-scenario",
+            "raft-sim",
+            "raft-trace-check",
+            "raft-trace-run",
+        ],
     ),
     ("page-assets", &["playground-text", "raft-playground", "raft-scenario"]),
     ("web", &["playground-text", "raft-playground"]),
@@ -53,6 +73,8 @@ const LIBRARIES: &[&str] = &[
     "raft-sim",
     "raft-scenario",
     "raft-playground",
+    "raft-trace-check",
+    "raft-trace-run",
     "raft-trace",
     "raft-experiments",
 ];

@@ -1,0 +1,135 @@
+//! Finds what led to a violation, and the Raft rule that is usually to blame.
+//!
+//! Rules that leave clear evidence, such as a double vote, are tried first.
+
+mod commits;
+mod elections;
+mod lost_entries;
+
+use raft_core::Rule;
+
+use self::commits::committed_differently;
+use self::elections::{two_leaders_of_a_term, voted_twice};
+use self::lost_entries::{lost_entry, overwritten_by_another, removed_committed};
+use crate::check::{Fact, Guarantee, Step, Violation};
+use crate::history::{Change, EntryId, History, Role, Server, ServerId};
+
+pub(crate) fn explain(history: &History, violations: &mut [Violation]) {
+    // After a snapshot, logs can differ although no follower has appended without comparing.
+    let has_snapshot = |event: u32| installs_snapshot(history.changes(event as usize));
+    let logs_differ = violations
+        .iter()
+        .any(|it| it.guarantee == Guarantee::LogMatching && !has_snapshot(it.event));
+    for slot in 0..violations.len() {
+        let (earlier, rest) = violations.split_at_mut(slot);
+        let violation = &mut rest[0];
+        let (mut led_to, rule) = cause(history, violation, earlier, logs_differ);
+        led_to.sort_by_key(|step| step.event);
+        led_to.dedup();
+        led_to.retain(|step| !violation.contradiction.contains(step));
+        (violation.led_to, violation.rule) = (led_to, rule);
+        if let Some(first) = earlier.iter().find(|first| leads_to(first, violation)) {
+            violation.follows_from = first.follows_from.or(Some(first.guarantee));
+            violation.rule = first.rule.or(rule);
+        }
+    }
+    // The checker only sees when the logs begin to differ, so date the first step to when its entry was written.
+    let matching = violations.iter_mut().find(|it| it.guarantee == Guarantee::LogMatching);
+    if let Some([first, _]) = matching.map(|violation| &mut violation.contradiction[..]) {
+        first.event = written_at(history, first).unwrap_or(first.event);
+    }
+}
+
+fn installs_snapshot(changes: &[Change]) -> bool {
+    changes.iter().any(|change| matches!(change, Change::Snapshot(_)))
+}
+
+/// Whether one mistake explains both: the same rule is to blame, or the later guarantee depends on the first.
+fn leads_to(first: &Violation, later: &Violation) -> bool {
+    let spoils_logs = first.guarantee == Guarantee::ElectionSafety || first.guarantee.is_about_logs();
+    let needs_logs = later.guarantee == Guarantee::CommitsNeverFall || later.guarantee.is_about_logs();
+    first.rule.is_some() && first.rule == later.rule || spoils_logs && needs_logs
+}
+
+/// The event in which the server wrote the entry that the step `has` refers to.
+fn written_at(history: &History, has: &Step) -> Option<u32> {
+    let Fact::Has { index, .. } = has.fact else { return None };
+    let writes = |change: &Change| matches!(*change, Change::Log(slot) if history.log_change(slot).0.keeps < index);
+    (0..=has.event).rev().find(|&event| {
+        let event = event as usize;
+        history.events()[event].server == has.server && history.changes(event).iter().any(writes)
+    })
+}
+
+type CauseChain = (Vec<Step>, Option<Rule>);
+
+/// `logs_differ` says whether Log Matching is broken too, perhaps later.
+fn cause(history: &History, violation: &Violation, earlier: &[Violation], logs_differ: bool) -> CauseChain {
+    let last = violation.contradiction.last().copied();
+    let inherited = |guarantee: Guarantee| -> Option<CauseChain> {
+        let cause = earlier.iter().find(|violation| violation.guarantee == guarantee)?;
+        let steps = cause.led_to.iter().chain(&cause.contradiction).copied();
+        Some((steps.collect(), cause.rule))
+    };
+    let two_leaders = || inherited(Guarantee::ElectionSafety);
+    match (violation.guarantee, &violation.contradiction[..]) {
+        (Guarantee::ElectionSafety, [first, second]) => two_leaders_of_a_term(history, first, second),
+        (Guarantee::OneVotePerTerm, [first, second]) => voted_twice(history, first, second),
+        (Guarantee::LeaderCompleteness, [committed, lacks]) => lost_entry(history, committed, lacks),
+        (Guarantee::StateMachineSafety, [first, second]) => inherited(Guarantee::LeaderCompleteness)
+            .or_else(two_leaders)
+            .or_else(|| inherited(Guarantee::LeaderAppendOnly))
+            .unwrap_or_else(|| committed_differently(history, first, second, logs_differ)),
+        (Guarantee::LogMatching, _) => two_leaders()
+            .or_else(|| inherited(Guarantee::LeaderAppendOnly))
+            .unwrap_or((Vec::new(), Some(Rule::CheckPreviousEntry))),
+        (Guarantee::LeaderAppendOnly, [removed]) => {
+            two_leaders().unwrap_or_else(|| (Vec::new(), overwritten_by_another(history, removed)))
+        }
+        (Guarantee::TermsNeverFall, _) => {
+            let restart = last.and_then(|last| last_restart(history, last.server, 0, last.event));
+            match restart {
+                // The term and the vote are saved together.
+                Some(restart) => (vec![restart], Some(Rule::PersistVote)),
+                None => (Vec::new(), Some(Rule::RefuseLowerTerm)),
+            }
+        }
+        (Guarantee::CommitsNeverFall, [fell]) => (Vec::new(), removed_committed(history, fell)),
+        _ => (Vec::new(), None),
+    }
+}
+
+/// The last restart of a server between two events.
+fn last_restart(history: &History, server: ServerId, after: u32, until: u32) -> Option<Step> {
+    let mut events = (after..=until).rev();
+    let event = events.find(|&event| {
+        let happened = history.events().get(event as usize);
+        let is_here = happened.is_some_and(|event| event.server == server);
+        is_here && history.changes(event as usize).contains(&Change::Started)
+    })?;
+    // The first start is not a restart.
+    let has_run = history.events()[..event as usize]
+        .iter()
+        .any(|event| event.server == server);
+    let state = history.state(event as usize + 1);
+    let Server { term, vote, .. } = *state.server(server);
+    let fact = Fact::Restarted { term, vote };
+    has_run.then_some(Step { event, server, fact })
+}
+
+pub(crate) fn voters(history: &History, server: &Server) -> Vec<ServerId> {
+    match server.members {
+        Some(members) => history.members()[members as usize].voters.clone(),
+        None => (0..history.servers().len()).map(|slot| ServerId(slot as u16)).collect(),
+    }
+}
+
+/// Whether the trace says nothing about a server, whose file may be missing.
+fn is_silent(server: &Server) -> bool {
+    server.role == Role::Unknown && server.log.last_index() == 0
+}
+
+fn has(history: &History, server: &Server, index: u64, entry: EntryId) -> bool {
+    let mine = server.log.get(index);
+    index <= server.log.base() || mine.is_some_and(|mine| history.are_same(mine, entry))
+}

@@ -1,0 +1,243 @@
+//! Describes a trace's findings. The command and the page share these texts, each with its own server `names`.
+
+use std::rc::Rc;
+
+use playground_text::{Text, properties, trace as words};
+use raft_core::Rule;
+
+use crate::{
+    Doubt, EntryId, Fact, Guarantee, History, Problem, ServerId, Skipped, Step, Violation, Vote, field_aliases,
+};
+
+/// The name of a guarantee, and what it says.
+pub fn guarantee(guarantee: Guarantee) -> [Text; 2] {
+    let name = match guarantee {
+        Guarantee::ElectionSafety => properties::election_safety(),
+        Guarantee::LeaderAppendOnly => properties::leader_append_only(),
+        Guarantee::LogMatching => properties::log_matching(),
+        Guarantee::LeaderCompleteness => properties::leader_completeness(),
+        Guarantee::StateMachineSafety => properties::state_machine_safety(),
+        Guarantee::OneVotePerTerm => words::one_vote_per_term(),
+        Guarantee::TermsNeverFall => words::terms_never_fall(),
+        Guarantee::CommitsNeverFall => words::commits_never_fall(),
+    };
+    name.row(0)
+}
+
+/// A violation in a few words.
+pub fn headline(names: &[Rc<str>], violation: &Violation) -> Text {
+    let last = violation.contradiction.last();
+    let server = last.map_or("", |last| &names[usize::from(last.server.0)]);
+    match last.map(|last| last.fact) {
+        Some(Fact::Elected { term }) => words::two_leaders(term),
+        Some(Fact::Voted { term, .. }) => words::voted_twice(server, term),
+        Some(Fact::TermFell { .. }) => words::term_fell(server),
+        Some(Fact::CommitFell { .. }) => words::commit_fell(server),
+        Some(Fact::Removed { .. }) => words::leader_removed(server),
+        Some(Fact::Has { index, .. }) => words::logs_differ(index),
+        Some(Fact::Lacks { index }) => words::leader_lacks(server, index),
+        Some(Fact::Committed { index, .. }) => words::committed_differently(index),
+        _ => guarantee(violation.guarantee)[0].clone(),
+    }
+}
+
+/// Describes what happened in a step.
+pub fn sentence(history: &History, names: &[Rc<str>], step: &Step) -> Text {
+    let name = |server: ServerId| &*names[usize::from(server.0)];
+    let server = name(step.server);
+    match step.fact {
+        Fact::Elected { term } => words::elected(server, term),
+        Fact::Voted { term, candidate } if candidate == step.server => words::voted_for_itself(server, term),
+        Fact::Voted { term, candidate } => words::voted(server, name(candidate), term),
+        Fact::Restarted { term: None, .. } => words::restarted(server),
+        Fact::Restarted { term: Some(term), vote } => match vote {
+            Vote::Unknown => words::restarted_in(server, term),
+            Vote::None => words::restarted_without_vote(server, term),
+            Vote::For(candidate) => words::restarted_with_vote(server, term, name(candidate)),
+        },
+        Fact::TermFell { from, to } => words::term_went_back(server, from, to),
+        Fact::CommitFell { from, to } => words::commit_went_back(server, from, to),
+        Fact::Committed { index, entry, .. } => words::committed(server, index, entry_text(history, entry)),
+        Fact::Lacks { index } => words::lacks(server, index),
+        Fact::Has { index, entry, previous } => match previous {
+            None => words::has(server, index, entry_text(history, entry)),
+            Some(previous) => {
+                words::has_after(server, index, entry_text(history, entry), entry_text(history, previous))
+            }
+        },
+        Fact::Removed { first, last } => removed(server, first, last),
+        Fact::AcknowledgedWithout { index } => words::acknowledged_without(server, index),
+        Fact::Counted { had, voters } => words::counted(server, had.into(), voters.into()),
+    }
+}
+
+fn entry_text(history: &History, id: EntryId) -> Text {
+    let entry = history.entry(id);
+    match (&*entry.value, entry.term) {
+        (_, None) => words::some_entry(),
+        ("", Some(term)) => words::entry_of(term),
+        (value, Some(term)) => words::value_of(&plain(value), term),
+    }
+}
+
+/// The usual bug in a program that breaks this rule.
+pub fn blame(rule: Rule) -> Option<Text> {
+    Some(match rule {
+        Rule::OneVotePerTerm => words::blame_one_vote_per_term(),
+        Rule::PersistVote => words::blame_persist_vote(),
+        Rule::RecordOwnVote => words::blame_record_own_vote(),
+        Rule::MatchVoteTerm => words::blame_match_vote_term(),
+        Rule::DistinctVotes => words::blame_distinct_votes(),
+        Rule::Majority => words::blame_majority(),
+        Rule::LogUpToDate => words::blame_log_up_to_date(),
+        Rule::CompareTermFirst => words::blame_compare_term_first(),
+        Rule::CommitOwnTermOnly => words::blame_commit_own_term_only(),
+        Rule::AdoptHigherTerm => words::blame_adopt_higher_term(),
+        Rule::RefuseLowerTerm => words::blame_refuse_lower_term(),
+        Rule::CheckPreviousEntry => words::blame_check_previous_entry(),
+        Rule::TruncateOnlyOnConflict => words::blame_truncate_only_on_conflict(),
+        Rule::BoundCommitByMatch => words::blame_bound_commit_by_match(),
+        Rule::AcknowledgeOnlyTheRequest => words::blame_acknowledge_only_the_request(),
+        Rule::HintIsNotMatch => words::blame_hint_is_not_match(),
+        Rule::PersistBeforeAcknowledge => words::blame_persist_before_acknowledge(),
+        Rule::OverlappingMajorities => words::blame_overlapping_majorities(),
+        Rule::KeepMatchingSuffix => words::blame_keep_matching_suffix(),
+        Rule::ConfigurationWhenAppended => words::blame_configuration_when_appended(),
+        Rule::OnlyVotersCount => words::blame_only_voters_count(),
+        Rule::OwnTermBeforeMembership => words::blame_own_term_before_membership(),
+        _ => return None,
+    })
+}
+
+/// Says that a server removed the entries from `first` to `last`.
+pub fn removed(server: &str, first: u64, last: u64) -> Text {
+    if first == last {
+        words::removed(server, first)
+    } else {
+        words::removed_many(server, first, last)
+    }
+}
+
+/// Describes a problem and lists the lines that have it.
+pub fn skipped(skipped: &Skipped) -> Text {
+    let what = match &skipped.problem {
+        Problem::NotJson => words::not_json(),
+        Problem::CutOff => words::cut_off(),
+        Problem::Malformed => words::malformed(),
+        Problem::Lacks(field) => words::lacks_field(field),
+        Problem::TooManyServers => words::too_many_servers(),
+        Problem::UnknownField(field) => match field_aliases::resolve(field) {
+            Some(meant) => words::misnamed_field(&plain(field), meant),
+            None => words::unknown_field(&plain(field)),
+        },
+        Problem::WrongValue(field) => words::wrong_value(field),
+        Problem::WrongTime => words::wrong_time(),
+        Problem::OtherUnit(unit) => words::other_unit(unit),
+        Problem::OtherNames(names) => words::other_names(&plain(names)),
+        Problem::OtherQuotes => words::other_quotes(),
+        Problem::NotUtf8 => words::not_utf_8(),
+        Problem::AfterEnd => words::after_end(),
+        Problem::NewestFirst => words::newest_first("tac"),
+        Problem::Damaged => words::damaged(),
+        Problem::Archive(kind) => return words::archive(kind),
+    };
+    let lines: Vec<String> = skipped.lines.iter().map(|&line| grouped(line.into())).collect();
+    let more = if skipped.count > lines.len() as u64 {
+        ", …"
+    } else {
+        ""
+    };
+    let named = lines.join(", ") + more;
+    match skipped.count {
+        1 => words::skipped(what, &named),
+        count => words::skipped_lines(what, &grouped(count), &named),
+    }
+}
+
+/// Says what a line leaves unclear, and which field would settle it.
+pub fn doubt(&(doubt, line): &(Doubt, u32)) -> Text {
+    let line = line.into();
+    match doubt {
+        Doubt::Unsaved => words::doubt_unsaved(line, r#""send":{"type":"RequestVote","to":…}"#),
+        Doubt::HalfChanged => words::doubt_half_changed(line),
+        Doubt::KilledInstance => words::doubt_killed(line, r#""event":"crash""#),
+        Doubt::FirstEntry => words::doubt_first_entry(line, r#""log":[{"term":0,"index":1},…]"#),
+        Doubt::WhichCheck => words::doubt_check(line, r#""receive":{"type":"AppendEntries","index":…}"#),
+        Doubt::Restart => words::doubt_restart(line, r#""event":"start""#),
+        Doubt::LogStart => words::doubt_log_start(line, r#""after":…"#),
+        Doubt::Snapshot => words::doubt_snapshot(line, r#""snapshot":…"#),
+        Doubt::UnknownLogs => words::doubt_logs(line, r#""log":[1,1,2]"#),
+    }
+}
+
+/// Explains why a new run was assumed at a line that does not announce one.
+pub fn guessed_run(line: u32) -> Text {
+    words::guessed_run(line.into(), r#"{"run":"my test"}"#)
+}
+
+/// The verdict if nothing is broken. It says whether events may be missing.
+pub fn all_hold(skipped: &[Skipped]) -> Text {
+    let loses_nothing =
+        |it: &Skipped| matches!(it.problem, Problem::NotJson | Problem::OtherUnit(_) | Problem::AfterEnd);
+    match skipped.iter().all(loses_nothing) {
+        true => words::all_hold(),
+        false => words::all_read_hold(),
+    }
+}
+
+/// Escapes text from a file, so that it can neither control a terminal nor change the direction of the text around it.
+pub fn plain(text: &str) -> String {
+    let mut plain = String::new();
+    for letter in text.chars() {
+        if letter.is_control() || matches!(letter, '\u{200f}' | '\u{2028}'..='\u{202e}' | '\u{2066}'..='\u{2069}') {
+            plain.extend(letter.escape_default());
+        } else {
+            plain.push(letter);
+        }
+    }
+    let is_right_to_left = |letter: char| matches!(letter as u32, 0x590..=0x8ff | 0xfb1d..=0xfdff | 0xfe70..=0xfefc | 0x10800..=0x10fff | 0x1e800..=0x1efff);
+    match plain.contains(is_right_to_left) {
+        // Wrap the text in Unicode's directional isolates.
+        true => ["\u{2068}", &plain, "\u{2069}"].concat(),
+        false => plain,
+    }
+}
+
+/// Says that a file has no events, and what a line needs.
+pub fn no_events(file: &str) -> Text {
+    words::no_events(file, r#"{"t":0.15,"server":"S1","role":"leader","term":1}"#)
+}
+
+/// How many servers and events a run has, and how long it takes.
+pub fn summary(history: &History) -> Text {
+    let (servers, events) = (history.servers().len() as u64, history.events().len() as u64);
+    let end_us = history.events().last().map_or(0, |event| event.at_us);
+    let events = if events == 1 {
+        words::one_event()
+    } else {
+        words::events(&grouped(events))
+    };
+    words::summary(servers, events, &seconds(end_us))
+}
+
+/// Times under ten seconds include milliseconds.
+fn seconds(us: u64) -> String {
+    let whole = grouped(us / 1_000_000);
+    match us {
+        0..10_000_000 => format!("{whole}.{:03}", us / 1_000 % 1_000),
+        _ => whole,
+    }
+}
+
+/// Formats a number with thousands separators, as in `18,204`.
+pub fn grouped(number: u64) -> String {
+    let digits = number.to_string();
+    let mut text = String::new();
+    for (offset, digit) in digits.chars().enumerate() {
+        if offset > 0 && (digits.len() - offset).is_multiple_of(3) {
+            text.push(',');
+        }
+        text.push(digit);
+    }
+    text
+}

@@ -1,0 +1,112 @@
+//! Lays out the verdict on a trace for a terminal.
+
+use std::rc::Rc;
+
+use command_text::language::shown;
+use command_text::report as texts;
+use playground_text::{Text, trace as words};
+
+use crate::{Cause, History, Problem, Trace, Violation, describe, diagnose};
+
+/// The result of a check, formatted for a terminal.
+#[derive(Debug, Default)]
+pub struct Report {
+    /// The report for a terminal.
+    pub text: String,
+    /// How many guarantees are broken, in all runs together.
+    pub violations: usize,
+}
+
+/// Checks all runs of a trace, and describes what is broken.
+#[must_use]
+pub fn report(trace: &Trace) -> Report {
+    let (mut lines, mut violations) = (Vec::new(), 0);
+    for (number, run) in (1..).zip(&trace.runs) {
+        let summary = shown(&describe::summary(&run.history));
+        lines.push(match &run.name {
+            Some(name) => format!("{}: {summary}", describe::plain(name)),
+            None if trace.runs.len() > 1 => format!("{}: {summary}", shown(&words::run_number(number))),
+            None => summary,
+        });
+        lines.extend(run.guessed_at.map(|line| indented(&describe::guessed_run(line))));
+        let verdict = crate::verdict(&run.history);
+        violations += verdict.violations.len();
+        for first in verdict.violations.iter().filter(|it| it.follows_from.is_none()) {
+            add_violation(&run.history, first, &verdict.violations, &mut lines);
+        }
+        lines.extend(verdict.doubts.iter().map(|it| indented(&describe::doubt(it))));
+    }
+    if !trace.skipped.is_empty() {
+        lines.push(texts::skipped().to_owned());
+        lines.extend(trace.skipped.iter().map(|it| indented(&describe::skipped(it))));
+    }
+    lines.push(match (trace.runs.len(), violations) {
+        (0, _) if trace.skipped.iter().any(|it| it.problem == Problem::NewestFirst) => {
+            texts::nothing_checked().to_owned()
+        }
+        (0, _) => shown(&describe::no_events(texts::the_file())) + texts::see_help(),
+        (_, 0) => shown(&describe::all_hold(&trace.skipped)) + texts::period(),
+        (_, count) => texts::broken_count(count as u64),
+    });
+    let text = lines.join("\n") + "\n";
+    Report { text, violations }
+}
+
+fn add_violation(history: &History, violation: &Violation, all: &[Violation], lines: &mut Vec<String>) {
+    let names = names(history);
+    let guarantee = shown(&describe::guarantee(violation.guarantee)[0]);
+    let headline = shown(&describe::headline(&names, violation));
+    lines.extend([String::new(), texts::broken(&guarantee, &headline)]);
+    let diagnosis = diagnose(history, &names, violation, all);
+    let steps = diagnosis.steps.iter();
+    lines.extend(steps.map(|(event, what)| step_line(history, *event as usize, &shown(what))));
+    let causes: Vec<String> = diagnosis.causes.iter().map(cause_text).collect();
+    lines.extend(conclusion(&causes, diagnosis.shows_mistake));
+    for later in all.iter().filter(|it| it.follows_from == Some(violation.guarantee)) {
+        let guarantee = shown(&describe::guarantee(later.guarantee)[0]);
+        let headline = shown(&describe::headline(&names, later));
+        let line = history.events()[later.event as usize].line;
+        let label = indented(&words::consequences());
+        lines.push(texts::consequence(&label, &guarantee, &headline, line));
+    }
+    lines.push(String::new());
+}
+
+/// Formats an event as one line: its time, what happened and its line in the trace.
+pub fn step_line(history: &History, event: usize, what: &str) -> String {
+    let event = &history.events()[event];
+    let (s, ms) = (event.at_us / 1_000_000, event.at_us / 1_000 % 1_000);
+    // A Chinese character takes two columns.
+    let width = 60_usize.saturating_sub(what.chars().filter(|&char| char >= '\u{2e80}').count());
+    let line = texts::trace_line(event.line);
+    format!("{s:>6}.{ms:03} s  {what:<width$}  {line}")
+}
+
+/// Formats a cause together with the ID of its rule, if it has one.
+pub fn cause_text(cause: &Cause) -> String {
+    let rule = cause.rule.map(|rule| texts::rule(rule.id()));
+    shown(&cause.text) + &rule.unwrap_or_default()
+}
+
+/// Names the only cause, or lists the possible ones.
+pub fn conclusion(causes: &[String], shows_mistake: bool) -> Option<String> {
+    Some(match causes {
+        [] => return None,
+        [cause] if shows_mistake => indented(&words::the_cause(words::name(cause))),
+        [cause] => indented(&words::usually(words::name(cause))),
+        _ => texts::possible_causes(causes.join("\n    - ")),
+    })
+}
+
+/// The servers' names. A bare number is prefixed with "server".
+pub fn names(history: &History) -> Vec<Rc<str>> {
+    let name = |name: &String| match name.bytes().all(|byte| byte.is_ascii_digit()) {
+        true => texts::numbered_server(name).into(),
+        false => describe::plain(name).into(),
+    };
+    history.servers().iter().map(name).collect()
+}
+
+fn indented(text: &Text) -> String {
+    format!("  {}", shown(text))
+}

@@ -1,0 +1,181 @@
+// Command builder compiles a solution into a program that runs a whole cluster. It only reads the solution's files.
+//
+// It runs in the folder of this module, and writes a module of its own into another folder: a rewritten copy of the
+// solution, the packages beside this one, and a main function. The last line of its output describes the result.
+package main
+
+import (
+	"encoding/json"
+	"errors"
+	"flag"
+	"fmt"
+	"go/ast"
+	"go/types"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"strconv"
+	"strings"
+)
+
+// description mirrors Description in src/lab/build.rs.
+type description struct {
+	IsTinyKV     bool    `json:"is_tinykv"`
+	HasSnapshots bool    `json:"has_snapshots"`
+	Project      project `json:"project"`
+	// Limit is set if nothing could be built, although the solution is valid Go.
+	Limit *limit `json:"limit"`
+}
+
+// limit mirrors Limit in src/lab/limit.rs.
+type limit struct {
+	// Kind is version, unsupported, signature or rewriting.
+	Kind string `json:"kind"`
+	Text string `json:"text"`
+	At   string `json:"at"`
+}
+
+func (l *limit) Error() string { return fmt.Sprintf("%s: %s %s", l.Kind, l.Text, l.At) }
+
+func main() {
+	from := flag.String("from", "", "the folder of the solution's raft package")
+	to := flag.String("to", "", "the folder for the module")
+	program := flag.String("program", "", "the program to write")
+	debug := flag.Bool("debug", false, "switch the solution's Debug constant on")
+	flag.Parse()
+	result, err := buildProgram(newSolution(*from, *to, *debug), *program)
+	if errors.As(err, &result.Limit) {
+		err = nil
+	}
+	if err == nil {
+		err = json.NewEncoder(os.Stdout).Encode(result)
+	}
+	if err != nil {
+		fmt.Fprintln(os.Stderr, err)
+		os.Exit(1)
+	}
+}
+
+func buildProgram(s *solution, program string) (result description, err error) {
+	if m := s.module; m.goVersion < loopVariableVersion && m.wantedVersion >= loopVariableVersion {
+		return result, &limit{Kind: "version", Text: fmt.Sprint("1.", m.wantedVersion)}
+	}
+	raft, err := s.loadAll()
+	if err != nil {
+		return result, err
+	}
+	result = description{IsTinyKV: raft.isWritten("NewRawNode"), Project: s.project()}
+	adapter := harness{
+		folders: []string{"mit"}, imports: fmt.Sprintf("raft %q; %q", raft.path, s.kit("mit")), call: "mit.Main(raft.Make)",
+	}
+	if result.IsTinyKV {
+		adapter = harness{
+			folders: []string{"tinykv"}, imports: strconv.Quote(s.kit("tinykv")), call: "tinykv.Main()",
+			renames: []string{tinyKV + "/raft", raft.path, tinyKV + "/proto/pkg/eraftpb", s.pathOf("eraftpb")},
+		}
+	}
+	if err := s.prepare(adapter); err != nil {
+		return result, err
+	}
+	if result.IsTinyKV {
+		result.HasSnapshots, result.Project.PeersReadAt = raft.isWritten("handleSnapshot"), s.peersReadAt(raft)
+	} else {
+		result.HasSnapshots, result.Project.TesterYear = raft.isWritten("Snapshot"), testerYear(s.home)
+		if err := s.checkConstructor(raft); err != nil {
+			return result, err
+		}
+	}
+	return result, s.compile(program)
+}
+
+// harness is the part of the program that calls the solution.
+type harness struct {
+	// folders names its packages in this module.
+	folders []string
+	// renames holds pairs of an import path in those packages and its replacement.
+	renames []string
+	// imports and call make up the main function.
+	imports, call string
+}
+
+// prepare writes everything but the solution, and checks the solution.
+func (s *solution) prepare(h harness) error {
+	renames := strings.NewReplacer(append([]string{kitModule + "/", s.kit("")}, h.renames...)...)
+	main := fmt.Sprintf("package main\n\nimport (%q; %s)\n\nfunc main() { defer sim.GiveUpOnPanic(); %s }\n", s.kit("sim"), h.imports, h.call)
+	for _, step := range []func() error{
+		func() error { return s.copyKit(append([]string{"sim", "host", "standins"}, h.folders...), renames) },
+		func() error { return s.write("main.go", main) },
+		s.writeModule, s.checkImports, s.checkTypes, s.checkNames,
+	} {
+		if err := step(); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func (s *solution) compile(program string) error {
+	if err := s.writePackages(); err != nil {
+		return err
+	}
+	// The original has passed the type checker, so whatever the compiler rejects now is our fault.
+	if _, err := s.goCommand("build", "-ldflags=-s -w", "-o", program, "."); err != nil {
+		return &limit{Kind: "rewriting", Text: err.Error()}
+	}
+	return nil
+}
+
+// checkConstructor refuses a Make that the course's tester could not call either.
+func (s *solution) checkConstructor(raft *pkg) error {
+	constructor := raft.types.Scope().Lookup("Make")
+	if constructor == nil {
+		return &limit{Kind: "signature"}
+	}
+	if signature, isFunction := constructor.Type().Underlying().(*types.Signature); isFunction {
+		required := signature.Params().Len()
+		if signature.Variadic() {
+			required--
+		}
+		if required == 4 && signature.Results().Len() == 1 {
+			return nil
+		}
+	}
+	return &limit{Kind: "signature", At: s.lineOf(constructor.Pos())}
+}
+
+// isWritten reports whether the package has a function or a method of this name with at least one statement.
+func (p *pkg) isWritten(name string) bool {
+	for _, f := range p.files {
+		for _, declaration := range f.syntax.Decls {
+			function, ok := declaration.(*ast.FuncDecl)
+			if ok && function.Name.Name == name && function.Body != nil && len(function.Body.List) > 0 {
+				return true
+			}
+		}
+	}
+	return false
+}
+
+// goCommand runs go in the new module. With -trimpath, Go's cache works although the folder is new each time.
+func (s *solution) goCommand(name string, args ...string) (string, error) {
+	mode := "-mod=mod"
+	if s.isVendored {
+		mode = "-mod=vendor"
+	}
+	command := exec.Command("go", append([]string{name, "-trimpath", mode}, args...)...)
+	var problems strings.Builder
+	command.Dir, command.Stderr = s.folder, &problems
+	output, err := command.Output()
+	if err != nil {
+		return "", fmt.Errorf("%s", strings.TrimSpace(markerPattern.ReplaceAllString(problems.String(), "")))
+	}
+	return string(output), nil
+}
+
+func (s *solution) write(name, text string) error {
+	name = filepath.Join(s.folder, name)
+	if err := os.MkdirAll(filepath.Dir(name), 0o755); err != nil {
+		return err
+	}
+	return os.WriteFile(name, []byte(text), 0o644)
+}

@@ -1,0 +1,160 @@
+package sim
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"time"
+)
+
+// cancelContext replaces the contexts that can end. The real ones use real timers, locks and goroutines.
+type cancelContext struct {
+	// Context is the parent.
+	context.Context
+	done       chan struct{}
+	err, cause error
+	deadline   *time.Time
+	// callbacks run when the context ends, oldest first.
+	callbacks []*func()
+}
+
+// cancelContextKey makes Value return the nearest cancelContext.
+type cancelContextKey struct{}
+
+func WithCancel(parent context.Context) (context.Context, context.CancelFunc) {
+	c := newCancelContext(parent)
+	return c, func() { c.cancel(context.Canceled, nil) }
+}
+
+func WithCancelCause(parent context.Context) (context.Context, context.CancelCauseFunc) {
+	c := newCancelContext(parent)
+	return c, func(cause error) { c.cancel(context.Canceled, cause) }
+}
+
+func WithTimeout(parent context.Context, d time.Duration) (context.Context, context.CancelFunc) {
+	return WithDeadlineCause(parent, Now().Add(d), nil)
+}
+
+func WithTimeoutCause(parent context.Context, d time.Duration, cause error) (context.Context, context.CancelFunc) {
+	return WithDeadlineCause(parent, Now().Add(d), cause)
+}
+
+func WithDeadline(parent context.Context, deadline time.Time) (context.Context, context.CancelFunc) {
+	return WithDeadlineCause(parent, deadline, nil)
+}
+
+func WithDeadlineCause(parent context.Context, deadline time.Time, cause error) (context.Context, context.CancelFunc) {
+	c := newCancelContext(parent)
+	if inherited, exists := parent.Deadline(); !exists || !inherited.Before(deadline) {
+		c.deadline = &deadline
+		expire := func() { c.cancel(context.DeadlineExceeded, cause) }
+		if left := Until(deadline); left <= 0 {
+			expire()
+		} else {
+			expiry := after(int64(left), expire)
+			whenDone(c, func() { expiry.stop() })
+		}
+	}
+	return c, func() { c.cancel(context.Canceled, nil) }
+}
+
+func Cause(ctx context.Context) error {
+	if c, exists := ctx.Value(cancelContextKey{}).(*cancelContext); exists && ctx.Err() != nil && c.cause != nil {
+		return c.cause
+	}
+	return ctx.Err()
+}
+
+// AfterContext replaces context.AfterFunc.
+func AfterContext(ctx context.Context, f func()) (stop func() bool) {
+	return whenDone(ctx, func() { Go(f) })
+}
+
+func newCancelContext(parent context.Context) *cancelContext {
+	if parent == nil {
+		panic("cannot create context from nil parent")
+	}
+	c := &cancelContext{Context: parent, done: make(chan struct{})}
+	detach := whenDone(parent, func() { c.cancel(parent.Err(), Cause(parent)) })
+	whenDone(c, func() { detach() })
+	return c
+}
+
+// whenDone calls a function that must not block. Stopping reports whether it has prevented the call.
+func whenDone(ctx context.Context, f func()) (stop func() bool) {
+	isPending := true
+	callback := func() {
+		if isPending {
+			isPending = false
+			f()
+		}
+	}
+	forget := func() {}
+	switch c, exists := ctx.Value(cancelContextKey{}).(*cancelContext); {
+	case ctx.Done() == nil:
+	case ctx.Err() != nil:
+		callback()
+	case exists && c.Done() == ctx.Done():
+		c.callbacks = append(c.callbacks, &callback)
+		forget = func() {
+			c.callbacks = slices.DeleteFunc(c.callbacks, func(other *func()) bool { return other == &callback })
+		}
+	default:
+		// The solution has its own kind of context, so only the channel shows when it ends.
+		stopped := make(chan struct{})
+		Go(func() {
+			Select(false, ReceiveCase(ctx.Done()).Operation, ReceiveCase(stopped).Operation)
+			callback()
+		})
+		forget = func() { Close(stopped) }
+	}
+	return func() bool {
+		wasPending := isPending
+		if isPending = false; wasPending {
+			forget()
+		}
+		return wasPending
+	}
+}
+
+func (c *cancelContext) cancel(err, cause error) {
+	if c.err != nil {
+		return
+	}
+	if cause == nil {
+		cause = err
+	}
+	c.err, c.cause = err, cause
+	Close(c.done)
+	// A library sees only the real channel.
+	close(c.done)
+	callbacks := c.callbacks
+	c.callbacks = nil
+	for _, callback := range callbacks {
+		(*callback)()
+	}
+}
+
+func (c *cancelContext) Done() <-chan struct{} { return c.done }
+func (c *cancelContext) Err() error            { return c.err }
+
+func (c *cancelContext) Deadline() (time.Time, bool) {
+	if c.deadline == nil {
+		return c.Context.Deadline()
+	}
+	return *c.deadline, true
+}
+
+func (c *cancelContext) Value(key any) any {
+	if key == (cancelContextKey{}) {
+		return c
+	}
+	return c.Context.Value(key)
+}
+
+func (c *cancelContext) String() string {
+	if c.deadline == nil {
+		return fmt.Sprint(c.Context, ".WithCancel")
+	}
+	return fmt.Sprintf("%v.WithDeadline(%v [%v])", c.Context, *c.deadline, Until(*c.deadline))
+}

@@ -1,0 +1,157 @@
+package sim
+
+import "time"
+
+// Solutions often seed their random numbers with the time, so each run has its own date.
+var epoch = time.Unix(1_700_000_000, 0).UTC().Add(time.Duration(newRandom(Settings.Seed).Int63n(1e16)))
+
+// The machine's time zone must not change a run.
+func init() { time.Local = time.UTC }
+
+// Now replaces time.Now. The servers' clocks differ by a few nanoseconds, so that they do not draw the same numbers.
+func Now() time.Time {
+	return epoch.Add(time.Duration(current.server.clock + 131*int64(current.server.Index)))
+}
+
+func Since(t time.Time) time.Duration { return Now().Sub(t) }
+
+func Until(t time.Time) time.Duration { return t.Sub(Now()) }
+
+func Sleep(d time.Duration) {
+	if d <= 0 {
+		Yield()
+	} else if current != driver {
+		current.spins, current.rounds = 0, 0
+		pause(int64(d))
+	}
+}
+
+func After(d time.Duration) <-chan time.Time { return NewTimer(d).C }
+
+func Tick(d time.Duration) <-chan time.Time {
+	if d <= 0 {
+		return nil
+	}
+	return NewTicker(d).C
+}
+
+type Timer struct {
+	C     <-chan time.Time
+	alarm *alarm
+}
+
+func NewTimer(d time.Duration) *Timer {
+	a := newChannelAlarm()
+	a.set(d)
+	return &Timer{C: a.ticks, alarm: a}
+}
+
+func AfterFunc(d time.Duration, f func()) *Timer {
+	a := &alarm{action: func() { Go(f) }}
+	a.set(d)
+	return &Timer{alarm: a}
+}
+
+func (t *Timer) Stop() bool {
+	if t.alarm == nil {
+		panic("time: Stop called on uninitialized Timer")
+	}
+	return t.alarm.stop()
+}
+
+func (t *Timer) Reset(d time.Duration) bool {
+	if t.alarm == nil {
+		panic("time: Reset called on uninitialized Timer")
+	}
+	return t.alarm.set(d)
+}
+
+type Ticker struct {
+	C     <-chan time.Time
+	alarm *alarm
+}
+
+func NewTicker(d time.Duration) *Ticker {
+	if d <= 0 {
+		panic("non-positive interval for NewTicker")
+	}
+	a := newChannelAlarm()
+	ticker := &Ticker{C: a.ticks, alarm: a}
+	ticker.Reset(d)
+	return ticker
+}
+
+func (t *Ticker) Stop() {
+	if t.alarm != nil {
+		t.alarm.stop()
+	}
+}
+
+func (t *Ticker) Reset(d time.Duration) {
+	if d <= 0 {
+		panic("non-positive interval for Ticker.Reset")
+	}
+	if t.alarm == nil {
+		panic("time: Reset called on uninitialized Ticker")
+	}
+	t.alarm.period = int64(min(d, delayMax))
+	t.alarm.set(d)
+}
+
+// alarm is what a Timer and a Ticker have in common.
+type alarm struct {
+	action func()
+	// ticks is nil for AfterFunc.
+	ticks chan time.Time
+	// period is 0 for a Timer.
+	period int64
+	// due is the exact time, and pending fires a little later.
+	due     int64
+	pending *timer
+}
+
+func newChannelAlarm() *alarm {
+	a := &alarm{ticks: make(chan time.Time, 1)}
+	if Settings.Project.HasSynchronousTimers {
+		// As in Go, the channel only looks unbuffered.
+		a.ticks = make(chan time.Time)
+	}
+	a.action = func() { offer(a.ticks, Now()) }
+	c := channelOf(a.ticks)
+	c.capacity, c.alarm = 1, a
+	return a
+}
+
+func (a *alarm) set(d time.Duration) (wasPending bool) {
+	wasPending = a.stop()
+	delay := int64(min(max(d, 0), delayMax))
+	a.due, a.pending = current.server.clock+delay, after(delay, a.ring)
+	return wasPending
+}
+
+// stop leaves an unread tick in the channel, unless timers are synchronous.
+func (a *alarm) stop() (wasPending bool) {
+	a.ringIfDue()
+	wasPending = a.pending.stop()
+	if c := channelOf(a.ticks); c != nil && Settings.Project.HasSynchronousTimers && len(c.buffer) > 0 {
+		c.buffer, wasPending = nil, true
+	}
+	return wasPending
+}
+
+func (a *alarm) ring() {
+	a.action()
+	if a.period > 0 {
+		// A late tick does not delay the next one, and ticks that were missed are dropped.
+		now := current.server.clock
+		a.due += a.period * (1 + (now-a.due)/a.period)
+		a.pending = after(a.due-now, a.ring)
+	}
+}
+
+// ringIfDue makes sure that nobody finds a timer pending after its exact time. The alarm can be nil.
+func (a *alarm) ringIfDue() {
+	if a != nil && a.pending != nil && a.pending.server == current.server && a.due <= current.server.clock && a.pending.stop() {
+		a.ring()
+	}
+}

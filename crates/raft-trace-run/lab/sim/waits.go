@@ -1,0 +1,134 @@
+package sim
+
+// wait is the reason why a task is parked.
+type wait struct {
+	what  string
+	since int64
+	lock  *lockState
+	// isAsked resumes the task only so that it can record its stack in the field at.
+	isAsked bool
+	at      []string
+}
+
+// Wait describes a task that has been parked for a long time, or that holds a lock for which such a task waits.
+type Wait struct {
+	Server int    `json:"server"`
+	Name   string `json:"name"`
+	// What is lock, send, receive, select, condition, group, sleep, call, or ended for a task that has returned.
+	What string   `json:"what"`
+	At   []string `json:"at"`
+	// Holder is the task that has the lock, and LockedAt is where it took it.
+	Holder   *Wait    `json:"holder,omitempty"`
+	LockedAt []string `json:"locked_at,omitempty"`
+	IsSelf   bool     `json:"is_self,omitempty"`
+}
+
+// Park blocks the running task until something wakes it.
+func Park(what string) {
+	current.spins, current.rounds = 0, 0
+	park(what, nil)
+}
+
+func park(what string, lock *lockState) {
+	task := current
+	if task == driver {
+		giveUp("initializer", "", Here())
+	}
+	reason := wait{what: what, since: task.server.clock, lock: lock}
+	task.waiting = &reason
+	for handOver(); reason.isAsked; handOver() {
+		reason.isAsked, reason.at = false, fullStack()
+	}
+	task.waiting = nil
+}
+
+// LongWaits lists the tasks that have waited since before the given time for one holder of a lock, or in a function that
+// was called from outside. The solution's own goroutines often wait that long for anything else, with good reason.
+func (s *Server) LongWaits(before int64) (waits []Wait) {
+	for _, task := range s.tasks {
+		reason := task.waiting
+		if reason == nil || reason.since > before {
+			continue
+		}
+		if reason.lock == nil && task.Name != "" || reason.lock != nil && reason.lock.isHeldSince(before) {
+			waits = append(waits, task.describe(map[*Task]bool{}))
+		}
+	}
+	return waits
+}
+
+// IdleWaits lists the solution's own goroutines that have waited since before the given time for anything but a lock.
+func (s *Server) IdleWaits(before int64) (waits []Wait) {
+	for _, task := range s.tasks {
+		if reason := task.waiting; reason != nil && reason.since <= before && reason.lock == nil && task.Name == "" {
+			waits = append(waits, task.describe(map[*Task]bool{}))
+		}
+	}
+	return waits
+}
+
+// describe follows the chain of lock holders until it ends or forms a cycle.
+func (t *Task) describe(seen map[*Task]bool) Wait {
+	described := Wait{Server: t.server.Index, Name: t.Name, What: "ended"}
+	reason := t.waiting
+	if reason == nil {
+		return described
+	}
+	reason.isAsked = true
+	t.Wake()
+	Settle()
+	described.What, described.At = reason.what, reason.at
+	seen[t] = true
+	if reason.lock != nil && reason.lock.holds != nil {
+		hold := reason.lock.holds
+		described.LockedAt, described.IsSelf = hold.site.Lines(), hold.task == t
+		if !seen[hold.task] {
+			holder := hold.task.describe(seen)
+			described.Holder = &holder
+		}
+	}
+	return described
+}
+
+// waitList is a queue of parked tasks.
+type waitList struct{ first, last *waiter }
+
+type waiter struct {
+	// task is nil until it parks.
+	task    *Task
+	isWoken bool
+	next    *waiter
+}
+
+func (l *waitList) add(task *Task) { l.push(&waiter{task: task}) }
+
+func (l *waitList) push(added *waiter) {
+	if l.first == nil {
+		l.first = added
+	} else {
+		l.last.next = added
+	}
+	l.last = added
+}
+
+func (l *waitList) wakeOne() {
+	for l.first != nil {
+		oldest := l.first
+		if l.first = oldest.next; l.first == nil {
+			l.last = nil
+		}
+		// A copy of the list may have woken it.
+		if !oldest.isWoken {
+			if oldest.isWoken = true; oldest.task != nil {
+				oldest.task.Wake()
+			}
+			return
+		}
+	}
+}
+
+func (l *waitList) wakeAll() {
+	for l.first != nil {
+		l.wakeOne()
+	}
+}

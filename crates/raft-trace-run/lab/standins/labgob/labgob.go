@@ -1,0 +1,78 @@
+// Package labgob stands in for the course's wrapper around encoding/gob. The encoding is gob's own.
+package labgob
+
+import (
+	"encoding/gob"
+	"io"
+	"reflect"
+)
+
+type LabEncoder struct{ *gob.Encoder }
+
+type LabDecoder struct{ *gob.Decoder }
+
+// Unexported lists the fields that gob has skipped because their names begin with a lowercase letter.
+var Unexported []string
+
+// OnReuse is called with the name of a field that is already set when a value is decoded into it.
+var OnReuse = func(field string) {}
+
+var checked = map[reflect.Type]bool{}
+
+func NewEncoder(w io.Writer) *LabEncoder  { return &LabEncoder{gob.NewEncoder(w)} }
+func NewDecoder(r io.Reader) *LabDecoder  { return &LabDecoder{gob.NewDecoder(r)} }
+func Register(value any)                  { gob.Register(value) }
+func RegisterName(name string, value any) { gob.RegisterName(name, value) }
+
+// Encode also notes unexported fields.
+func (e *LabEncoder) Encode(value any) error {
+	check(reflect.TypeOf(value))
+	return e.Encoder.Encode(value)
+}
+
+// Decode also notes fields that are already set.
+func (d *LabDecoder) Decode(pointer any) error {
+	if field := setField(reflect.ValueOf(pointer)); field != "" {
+		OnReuse(field)
+	}
+	return d.Decoder.Decode(pointer)
+}
+
+// setField returns the first number, string or bool in a struct that is not zero. The course also warns about such a
+// value outside a struct, but gob always overwrites that one.
+func setField(pointer reflect.Value) string {
+	target := reflect.Indirect(pointer)
+	if target.Kind() != reflect.Struct {
+		return ""
+	}
+	for i := 0; i < target.NumField(); i++ {
+		field := target.Field(i)
+		isScalar := field.CanInt() || field.CanUint() || field.CanFloat() || field.Kind() == reflect.Bool || field.Kind() == reflect.String
+		if isScalar && !field.IsZero() && field.CanInterface() {
+			return target.Type().Name() + "." + target.Type().Field(i).Name
+		}
+	}
+	return ""
+}
+
+func check(t reflect.Type) {
+	if t == nil || checked[t] {
+		return
+	}
+	checked[t] = true
+	switch t.Kind() {
+	case reflect.Pointer, reflect.Slice, reflect.Array, reflect.Map:
+		check(t.Elem())
+	case reflect.Struct:
+		if _, encodesItself := reflect.PointerTo(t).MethodByName("GobEncode"); encodesItself {
+			return
+		}
+		for i := 0; i < t.NumField(); i++ {
+			if field := t.Field(i); field.IsExported() {
+				check(field.Type)
+			} else {
+				Unexported = append(Unexported, t.Name()+"."+field.Name)
+			}
+		}
+	}
+}

@@ -1,0 +1,168 @@
+//! Names the cause of a finding, from the trace and from what only a run reveals: saves, timers and replies.
+
+use command_text::causes as texts;
+use command_text::language::shown;
+use raft_core::Rule;
+use raft_trace_check::internal::{self, Reach, Scope, cause_text, conclusion, names, step_line};
+use raft_trace_check::{Cause, History, Mistake, Role, ServerId, State, Violation};
+
+use crate::clients::Contradiction;
+use crate::judge::timed;
+use crate::recovery::Stuck;
+use crate::server::name;
+use crate::stall::{self, Evidence, Exchange};
+use crate::world::PlayedRun;
+
+/// If the program never saves anything, replaces the violation's cause with that simpler one.
+pub(crate) fn violation(played: &PlayedRun, violation: &Violation, report: String) -> String {
+    match violation.rule {
+        Some(rule @ (Rule::PersistVote | Rule::PersistBeforeAcknowledge)) if never_saves(played) => report.replace(
+            &listed(&[cause_text(&Cause::of(rule))], false),
+            &listed(&[texts::never_saves()], true),
+        ),
+        _ => report,
+    }
+}
+
+pub(crate) fn wrong_reply(played: &PlayedRun, history: &History, wrong: &Contradiction) -> String {
+    let immediate = wrong.origin.filter(|origin| origin.is_immediate);
+    if wrong.has_immediate_write {
+        return listed(&[texts::early_write()], true);
+    }
+    match immediate.map(|origin| origin.role) {
+        Some(Some(Role::Follower | Role::Candidate)) => listed(&[texts::follower_reads()], true),
+        Some(Some(Role::Leader)) => listed(&[texts::unconfirmed_read()], true),
+        Some(_) => listed(&[texts::follower_reads(), texts::unconfirmed_read()], false),
+        None => {
+            let until = history.position_at(wrong.at_us) as u32;
+            let can_lose_writes = |it: &Mistake| !matches!(it.reach, Reach::SecondVote(_));
+            if let Some(mistake) =
+                internal::find_mistake(history, &names(history), until, Scope::Logs, &can_lose_writes)
+            {
+                return describe_mistake(history, &mistake);
+            }
+            let mut causes = vec![
+                texts::early_write(),
+                texts::unconfirmed_read(),
+                texts::wrong_request(),
+                texts::wrong_apply(),
+            ];
+            causes.extend(never_saves(played).then_some(texts::never_saves()));
+            checklist(&causes)
+        }
+    }
+}
+
+pub(crate) fn stuck(played: &PlayedRun, history: &History, stuck: &Stuck) -> String {
+    if let Some((at_us, server)) = played.habits.postponed.filter(|_| stuck.is_postponed) {
+        let what = texts::postponed_wake(name(server));
+        return timed(&[(at_us, what)]) + &listed(&[texts::postponed()], true);
+    }
+    let stall = Stall::of(played, history, stuck);
+    let exchange = stall.exchange.as_ref().map(|it| it.describe(history));
+    let cause = match (&stall.mistake, &stall.evidence) {
+        (Some(mistake), _) => describe_mistake(history, mistake),
+        (_, Some(evidence)) => {
+            step_line(history, evidence.event, &evidence.what) + "\n" + &listed(&evidence.causes, true)
+        }
+        _ if never_saves(played) => listed(&[texts::never_saves()], false),
+        _ if exchange.is_some() => String::new(),
+        _ => stuck_checklist(stuck),
+    };
+    (exchange.unwrap_or_default() + &cause).trim_end().to_owned()
+}
+
+/// The evidence for why a cluster does not recover.
+pub(crate) struct Stall {
+    /// A mistake whose effect has lasted until the end.
+    pub(crate) mistake: Option<Mistake>,
+    pub(crate) evidence: Option<Evidence>,
+    pub(crate) exchange: Option<Exchange>,
+}
+
+impl Stall {
+    pub(crate) fn of(played: &PlayedRun, history: &History, stuck: &Stuck) -> Stall {
+        let (healed_us, timeout_us) = (played.healed_us, played.timeout_us);
+        let evidence = match stuck.has_leader {
+            true => stall::without_progress(history),
+            false => {
+                stall::stuck_candidate(history, healed_us).or_else(|| stall::lockstep(history, healed_us, timeout_us))
+            }
+        };
+        // The last check can happen to fall between two elections.
+        let evidence = evidence.or_else(|| stall::without_leader(history, healed_us, timeout_us));
+        let end = history.state(history.events().len());
+        let is_cause = |mistake: &Mistake| has_lasted(history, &end, mistake, healed_us, stuck.has_leader);
+        let suspect = evidence.as_ref().map(|it| history.events()[it.event].server);
+        let lagging = stuck.lagging.map(|server| ServerId(server as u16));
+        Stall {
+            mistake: internal::find_mistake(history, &names(history), u32::MAX, Scope::Everything, &is_cause),
+            exchange: Exchange::find(history, healed_us, lagging.or(suspect)),
+            evidence,
+        }
+    }
+
+    /// Collects the evidence for a flood of messages.
+    pub(crate) fn of_flood(played: &PlayedRun, history: &History) -> Stall {
+        Stall {
+            mistake: None,
+            evidence: stall::without_progress(history),
+            exchange: Exchange::find(history, played.healed_us, None),
+        }
+    }
+}
+
+/// Whether a mistake's effect can still keep the cluster from recovering.
+fn has_lasted(history: &History, end: &State, mistake: &Mistake, healed_us: u64, has_leader: bool) -> bool {
+    let happened = history.events()[mistake.event as usize];
+    let (server, is_recent) = (end.server(happened.server), happened.at_us >= healed_us);
+    match &mistake.reach {
+        Reach::SecondVote(_) => false,
+        Reach::Refusals => is_recent && !has_leader,
+        Reach::Leadership(term) => server.term == Some(*term) || is_recent && !has_leader,
+        Reach::Entries(reached) => {
+            let leader = end.servers().iter().find(|it| it.role == Role::Leader);
+            let mut entries = leader.into_iter().flat_map(|it| it.log.iter_from(*reached.start()));
+            let lacks = |index, entry| {
+                index > server.log.base() && server.log.get(index).is_none_or(|own| !history.are_same(own, entry))
+            };
+            has_leader && entries.any(|(index, entry)| reached.contains(&index) && lacks(index, entry))
+        }
+    }
+}
+
+/// Lists common bugs for a stuck cluster in which no exchange repeats.
+fn stuck_checklist(stuck: &Stuck) -> String {
+    let bugs: &[&str] = match (stuck.shows_roles, stuck.has_leader) {
+        (false, _) => &[texts::ignores_requests(), texts::not_answered(), texts::no_leader()],
+        (_, true) => &[texts::no_resend(), texts::commit_stuck(), texts::not_answered()],
+        (_, false) => &[
+            texts::not_randomized(),
+            texts::timer_not_reset(),
+            texts::votes_missing(),
+            texts::never_steps_down(),
+        ],
+    };
+    checklist(bugs)
+}
+
+/// The line of a mistake, followed by its causes.
+fn describe_mistake(history: &History, mistake: &Mistake) -> String {
+    let causes: Vec<String> = mistake.causes.iter().map(cause_text).collect();
+    step_line(history, mistake.event as usize, &shown(&mistake.what)) + "\n" + &listed(&causes, true)
+}
+
+fn never_saves(played: &PlayedRun) -> bool {
+    played.counts.crashes > 0 && !played.habits.has_saved
+}
+
+/// Common bugs, for a failure whose cause the run does not show.
+fn checklist(bugs: &[&str]) -> String {
+    let heading = texts::checklist().to_owned();
+    bugs.iter().fold(heading, |text, bug| format!("{text}\n    - {bug}"))
+}
+
+pub(crate) fn listed(causes: &[impl ToString], shows_mistake: bool) -> String {
+    let causes: Vec<String> = causes.iter().map(ToString::to_string).collect();
+    conclusion(&causes, shows_mistake).unwrap_or_default()
+}

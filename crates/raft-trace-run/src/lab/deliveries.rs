@@ -1,0 +1,307 @@
+//! Explains entries and snapshots that a server hands to its state machine in the wrong order, or with the wrong content.
+
+use command_text::deliveries as texts;
+use serde::Deserialize;
+
+use super::explanation::{Explanation, Place};
+use super::harm::Harm;
+use super::journal::{Field, Write};
+use super::lost_state;
+use super::protocol::LabRun;
+use crate::judge::timed;
+use crate::protocol::short;
+use crate::server::name;
+
+/// An entry or a snapshot that a server has handed to its state machine, or the snapshot from which it has started.
+#[derive(Default, Deserialize)]
+#[serde(default)]
+pub(super) struct Delivery {
+    pub(super) kind: String,
+    server: usize,
+    us: u64,
+    pub(super) index: i64,
+    command: String,
+    /// The index that `Start` has returned for the command, or 0.
+    promised: i64,
+    at: Vec<String>,
+    /// Whether a snapshot has replaced later entries.
+    is_outdated: bool,
+}
+
+/// Explains why two servers applied different commands. The cause is usually in the logs, which the caller examines.
+pub(super) fn disagreement(harm: &Harm, run: &LabRun) -> Explanation {
+    let index = harm.this.index;
+    let found = Explanation {
+        headline: texts::disagreement(index),
+        facts: deliveries(harm),
+        ..Explanation::default()
+    };
+    let is_misplaced = |it: &&Delivery| it.promised != 0 && it.promised != it.index;
+    match [&harm.this, &harm.other].into_iter().find(is_misplaced) {
+        Some(delivery) => Explanation {
+            places: vec![misplacement(run), delivery.place()],
+            ..found
+        }
+        .with_causes(&[texts::wrong_index()], false),
+        None => Explanation {
+            places: vec![harm.this.place()],
+            ..found
+        },
+    }
+}
+
+/// Finds the change that first put an entry at the wrong index. Other servers only copy the mistake.
+fn misplacement(run: &LabRun) -> Place {
+    let writes = run.journal.all();
+    let noticed = writes.iter().position(|it| it.kind == Field::Misplaced && it.new == 1);
+    let change = noticed.and_then(|slot| {
+        let is_change = |it: &&Write| it.server == writes[slot].server && it.kind == Field::Log && !it.at.is_empty();
+        writes[..slot].iter().rfind(is_change)
+    });
+    let server = change.map_or(String::new(), |it| name(it.server));
+    Place::of_write(texts::misplaced(&server), change)
+}
+
+/// Explains a skipped or repeated entry.
+pub(super) fn disorder(harm: &Harm, run: &LabRun) -> Explanation {
+    let (server, this, next) = (name(harm.server), harm.this.index, harm.other.index + 1);
+    let channel = if run.is_tinykv { "CommittedEntries" } else { "applyCh" };
+    let (headline, found) = match harm.kind.as_str() {
+        "gap" => (texts::skips(&server, channel), gap(harm, run)),
+        _ => (texts::repeats(&server, channel), repeat(harm, run)),
+    };
+    Explanation {
+        headline: texts::out_of_order(&headline, this, next),
+        facts: deliveries(harm),
+        ..found
+    }
+}
+
+/// Explains a snapshot whose data does not match its index.
+pub(super) fn damaged_snapshot(harm: &Harm, run: &LabRun) -> Explanation {
+    let (server, index) = (name(harm.server), harm.this.index);
+    let content = match harm.other.index {
+        0 => texts::data_damaged().to_owned(),
+        other => texts::data_ends_at(other),
+    };
+    let handed = Place::new(texts::handed_it_over(&server), &harm.at);
+    let found = match run.journal.all().iter().rfind(|it| drops_snapshot(it)) {
+        Some(write) if harm.other.index == 0 => {
+            explain(vec![dropped(write), handed], &[texts::snapshot_not_saved()], false)
+        }
+        _ => explain(vec![handed], &[texts::wrong_snapshot()], false),
+    };
+    Explanation {
+        headline: texts::damaged_snapshot(&server, index, &content),
+        ..found
+    }
+}
+
+fn gap(harm: &Harm, run: &LabRun) -> Explanation {
+    let (this, before, journal) = (harm.this.place(), &harm.other, &run.journal);
+    if harm.is_overtaken {
+        let what = texts::handed_over_late(name(harm.server));
+        let cause = if harm.senders_differ {
+            texts::two_senders()
+        } else {
+            texts::wrong_order()
+        };
+        return explain(vec![Place::new(what, &harm.late_at), this], &[cause], true);
+    }
+    if before.is_outdated {
+        let causes: &[&str] = if harm.senders_differ {
+            &[texts::old_snapshot(), texts::two_senders()]
+        } else {
+            &[texts::old_snapshot()]
+        };
+        return explain(vec![before.place(), this], causes, true);
+    }
+    let mut applied = journal
+        .before(harm.server, harm.this.us)
+        .filter(|it| it.kind == Field::Applied);
+    let passed = applied.find(|it| (it.is_first || it.old <= before.index) && it.new > before.index);
+    let is_restart = before.kind == "start" && before.us > 0;
+    match passed {
+        Some(write) if write.is_first && is_restart => lost_snapshot(harm, run),
+        Some(write) if installs_snapshot(run, write) => {
+            explain(vec![moved(write), this], &[texts::snapshot_not_sent()], true)
+        }
+        Some(write) if before.kind == "snapshot" => explain(
+            vec![moved(write), this],
+            &[texts::snapshot_index(), texts::advances_unsent()],
+            false,
+        ),
+        Some(write) if is_restart && run.has_snapshots && before.index == 0 => {
+            let lost = lost_snapshot(harm, run);
+            match lost.is_certain {
+                true => lost,
+                false => explain(
+                    vec![moved(write), this],
+                    &[texts::snapshot_not_sent(), texts::snapshot_not_saved()],
+                    false,
+                ),
+            }
+        }
+        Some(write) if run.has_snapshots => explain(
+            vec![moved(write), this],
+            &[texts::snapshot_not_sent(), texts::advances_unsent()],
+            false,
+        ),
+        Some(write) => explain(vec![moved(write), this], &[texts::advances_unsent()], false),
+        None if is_restart && run.has_snapshots => lost_snapshot(harm, run),
+        None if run.has_snapshots => explain(
+            vec![this],
+            &[
+                texts::snapshot_not_sent(),
+                texts::advances_unsent(),
+                texts::wrong_index(),
+            ],
+            false,
+        ),
+        None => explain(vec![this], &[texts::advances_unsent(), texts::wrong_index()], false),
+    }
+}
+
+/// Explains a server that resumes after a restart from a later index than its saved snapshot's.
+fn lost_snapshot(harm: &Harm, run: &LabRun) -> Explanation {
+    let (server, started) = (harm.server, &harm.other);
+    let restored = lost_state::restoring(run, server);
+    let is_earlier = |it: &&Write| it.server == server && it.us <= started.us && !it.is_first;
+    let on_disk = run
+        .journal
+        .all()
+        .iter()
+        .filter(is_earlier)
+        .rfind(|it| it.kind == Field::SavedSnapshot);
+    match on_disk {
+        Some(write) if drops_snapshot(write) => {
+            explain(vec![dropped(write), restored], &[texts::snapshot_not_saved()], true)
+        }
+        _ if !run.has_snapshots || run.is_tinykv => {
+            explain(vec![restored, harm.this.place()], &[texts::restart_index()], false)
+        }
+        _ => {
+            let cause = if started.index == 0 {
+                texts::snapshot_not_saved()
+            } else {
+                texts::wrong_snapshot()
+            };
+            let trimmed = run
+                .journal
+                .all()
+                .iter()
+                .filter(is_earlier)
+                .rfind(|it| it.removes_entries());
+            let trimmed = Place::of_write(texts::last_trimmed(name(server)), trimmed);
+            explain(vec![restored, trimmed], &[texts::restart_index(), cause], false)
+        }
+    }
+}
+
+fn repeat(harm: &Harm, run: &LabRun) -> Explanation {
+    let (this, before) = (harm.this.place(), &harm.other);
+    let applied = run
+        .journal
+        .before(harm.server, harm.this.us)
+        .filter(|it| it.kind == Field::Applied);
+    let fell = applied
+        .clone()
+        .find(|it| it.new < it.old && it.new <= harm.this.index && it.old >= harm.this.index);
+    let has_reached = applied.clone().any(|it| it.new >= before.index);
+    let is_known = applied.clone().next().is_some();
+    match (before.kind.as_str(), fell) {
+        (_, Some(write)) => explain(vec![moved(write), this], &[texts::moves_back()], true),
+        ("start", _) => {
+            let cause = if run.is_tinykv {
+                texts::ignores_applied()
+            } else {
+                texts::restart_index()
+            };
+            explain(vec![lost_state::restoring(run, harm.server), this], &[cause], true)
+        }
+        ("snapshot", _) if is_known && !has_reached => {
+            explain(vec![before.place(), this], &[texts::snapshot_index()], true)
+        }
+        ("snapshot", _) if harm.senders_differ && is_known => {
+            explain(vec![before.place(), this], &[texts::two_senders()], true)
+        }
+        ("snapshot", _) if harm.senders_differ => explain(
+            vec![before.place(), this],
+            &[texts::two_senders(), texts::snapshot_index()],
+            false,
+        ),
+        ("snapshot", _) => explain(
+            vec![this, before.place()],
+            &[texts::snapshot_index(), texts::wrong_order()],
+            false,
+        ),
+        _ if harm.senders_differ => explain(
+            vec![this, before.place()],
+            &[texts::two_senders(), texts::not_advanced()],
+            false,
+        ),
+        // The last applied index is correct, so the bug is in the code that sends on the channel.
+        _ if has_reached => explain(vec![this], &[], false),
+        _ => explain(vec![this], &[texts::not_advanced()], false),
+    }
+}
+
+fn explain(places: Vec<Place>, causes: &[&str], is_certain: bool) -> Explanation {
+    Explanation {
+        places,
+        ..Explanation::default()
+    }
+    .with_causes(causes, is_certain)
+}
+
+fn drops_snapshot(write: &Write) -> bool {
+    write.kind == Field::SavedSnapshot && write.old > 0 && write.new == 0
+}
+
+fn installs_snapshot(run: &LabRun, write: &Write) -> bool {
+    let frames = run.sources.frames(&write.at);
+    frames
+        .iter()
+        .any(|it| it.function.ends_with("InstallSnapshot") || it.function == "handleSnapshot")
+}
+
+fn dropped(write: &Write) -> Place {
+    let what = texts::saved_without_snapshot(name(write.server));
+    Place::new(what, &write.at)
+}
+
+fn moved(write: &Write) -> Place {
+    let Write { field, old, new, .. } = write;
+    let server = name(write.server);
+    Place::new(texts::moved(&server, field, old, new), &write.at)
+}
+
+impl Delivery {
+    fn place(&self) -> Place {
+        let (server, index) = (name(self.server), self.index);
+        let what = match self.kind.as_str() {
+            "snapshot" => texts::handed_over_snapshot(&server),
+            _ => texts::handed_over_entry(&server, index),
+        };
+        Place::new(what, &self.at)
+    }
+}
+
+fn deliveries(harm: &Harm) -> String {
+    let line = |delivery: &Delivery| {
+        let (server, index) = (name(delivery.server), delivery.index);
+        let command = match delivery.promised {
+            0 if delivery.command == "<nil>" => texts::no_command().to_owned(),
+            0 => short(&delivery.command),
+            _ => format!("write {}", delivery.command),
+        };
+        let what = match delivery.kind.as_str() {
+            "start" if index == 0 => texts::started_empty(&server),
+            "start" => texts::started_from(&server, index),
+            "snapshot" => texts::handed_over_up_to(&server, index),
+            _ => texts::applied(&server, index, &command),
+        };
+        (delivery.us, what)
+    };
+    timed(&[line(&harm.other), line(&harm.this)])
+}

@@ -1,0 +1,74 @@
+//! Describes why a solution cannot be tested even though it is valid Go. A limit is never a finding.
+
+use command_text::lab_setup as texts;
+use raft_trace_check::describe::plain;
+use serde::Deserialize;
+
+/// Mirrors `limit` in `lab/builder/main.go` and `lab/sim/limits.go`.
+#[derive(Deserialize)]
+pub(super) struct Limit {
+    kind: Kind,
+    text: String,
+    /// A line of the solution, or empty.
+    at: String,
+}
+
+#[derive(Clone, Copy, Deserialize)]
+#[serde(rename_all = "snake_case")]
+enum Kind {
+    /// The solution would behave differently under the installed Go.
+    Version,
+    /// The solution uses something that is not simulated.
+    Unsupported,
+    /// `Make` does not have the course's signature.
+    Signature,
+    /// The rewritten copy does not compile.
+    Rewriting,
+    /// A goroutine is blocked in the real runtime.
+    Hang,
+    /// A package initializer waits.
+    Initializer,
+    /// Our own Go code has panicked.
+    Internal,
+}
+
+impl Limit {
+    /// Parses the limit that the running program can send instead of an answer.
+    pub(super) fn in_answer(line: &[u8]) -> Option<Limit> {
+        #[derive(Deserialize)]
+        struct Answer {
+            limit: Limit,
+        }
+        let answer = line
+            .starts_with(br#"{"limit""#)
+            .then(|| serde_json::from_slice::<Answer>(line));
+        Some(answer?.ok()?.limit)
+    }
+
+    /// If the limit comes from the running program, the text continues a sentence that starts with a server's name.
+    pub(super) fn describe(&self) -> String {
+        let text = plain(&self.text);
+        let at = match self.at.as_str() {
+            "" => String::new(),
+            line => texts::position(plain(line)),
+        };
+        let ours = texts::our_limit();
+        match self.kind {
+            Kind::Version => texts::newer_go(&text),
+            Kind::Unsupported => texts::unsupported(&text, &at, ours),
+            Kind::Signature => texts::wrong_make(&at),
+            Kind::Rewriting => texts::rewriting_failed(ours, indented(&self.text)),
+            Kind::Hang => texts::scheduler_hangs(&at, ours),
+            Kind::Initializer => texts::initializer_waits(&at, ours),
+            Kind::Internal => texts::internal_error(&text, ours),
+        }
+    }
+}
+
+/// The compiler's messages, each after a line break.
+pub(super) fn indented(problems: &str) -> String {
+    let lines = problems.lines().filter(|line| !line.starts_with("exit status "));
+    let mut lines: Vec<String> = lines.map(|line| format!("\n  {}", plain(line.trim()))).collect();
+    lines.dedup();
+    lines.concat()
+}

@@ -1,0 +1,25 @@
+//! Says when a failure needs a fault that the course's own tests lack, so that a student knows why those tests pass.
+
+use command_text::lab_verdict as texts;
+
+use crate::script::{FaultScript, StepAction};
+
+/// Returns a newline-terminated remark, or an empty string if the course's tests have all of the script's faults.
+pub(crate) fn remark(script: &FaultScript, is_tinykv: bool) -> String {
+    let has = |is_wanted: fn(&StepAction) -> bool| script.steps.iter().any(|step| is_wanted(&step.action));
+    let network = script.network;
+    let reorders =
+        network.jitter_us > 0 || network.late_percent > 0 || has(|it| matches!(it, StepAction::Delay { .. }));
+    let faults = [
+        (is_tinykv && reorders, texts::reordering()),
+        (network.repeat_percent > 0, texts::repeats()),
+        (has(|it| matches!(it, StepAction::Pause { .. })), texts::pauses()),
+        (has(|it| matches!(it, StepAction::Cut(_))), texts::one_way_links()),
+        (script.lab.is_some_and(|lab| lab.stalls), texts::stalls()),
+    ];
+    let faults: Vec<&str> = faults.iter().filter(|(is_used, _)| *is_used).map(|it| it.1).collect();
+    match faults.is_empty() {
+        true => String::new(),
+        false => texts::stricter(faults.join(texts::and())),
+    }
+}

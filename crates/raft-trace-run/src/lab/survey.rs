@@ -1,0 +1,237 @@
+//! Surveys a solution in two gentle runs to find its election timeout, the parts that it implements and its fields.
+
+use std::collections::BTreeMap;
+
+use command_text::survey as texts;
+use raft_trace_check::describe::plain;
+use serde::{Deserialize, Serialize};
+
+use super::{Lab, Part};
+use crate::cluster::{RunningCluster, Subject};
+use crate::script::{FaultScript, LabConditions, NetworkFaults, ScriptStep, StepAction, StepTarget};
+use crate::server::Error;
+use crate::world::{Halt, PlayedRun, play};
+
+/// The fallback for a solution that fails before its first election. The search then reports that failure.
+const USUAL_TIMEOUT_US: u64 = 400_000;
+/// How long the servers are watched while they hear nothing.
+const SILENCE_US: u64 = 10_000_000;
+
+pub(super) struct Survey {
+    pub(super) timeout_us: u64,
+    pub(super) part: Part,
+    /// `None` while the survey is running.
+    pub(super) guess: Option<Guess>,
+}
+
+/// Mirrors `guess` in `lab/mit/guess.go`. An empty name means that no field fits.
+#[derive(Clone, Default, Deserialize, Serialize)]
+pub(super) struct Guess {
+    pub(super) log: String,
+    offset: String,
+    last: String,
+    pub(super) commit: String,
+    pub(super) vote: String,
+    is_offset_unsure: bool,
+    has_indexes: bool,
+    #[serde(default)]
+    rejected: BTreeMap<String, String>,
+}
+
+impl Default for Survey {
+    fn default() -> Survey {
+        Survey {
+            timeout_us: USUAL_TIMEOUT_US,
+            part: Part::A,
+            guess: None,
+        }
+    }
+}
+
+pub(super) fn take(lab: &Lab) -> Result<Survey, Error> {
+    let (mut cluster, description) = (RunningCluster::new(Subject::Lab(lab)), &lab.built.description);
+    let timeout_us = election_timeout_us(&mut cluster)?;
+    let written = if description.has_snapshots { Part::D } else { Part::C };
+    let asked = match lab.settings.part {
+        // TinyKV's 2A includes everything but snapshots, which are 2C.
+        Some(Part::A) if description.is_tinykv => Some(Part::C),
+        Some(Part::C) if description.is_tinykv => Some(Part::D),
+        Some(_) if description.is_tinykv => {
+            return Err(Error(texts::tinykv_parts().to_owned()));
+        }
+        part => part,
+    };
+    let played = usable(play(
+        &script(timeout_us, asked.unwrap_or(written).min(written)),
+        &mut cluster,
+    ))?;
+    let shows_nothing = played.counts.elections == 0 || matches!(played.halt, Some(Halt::Harm | Halt::Stopped(..)));
+    let summary = played.lab.unwrap_or_default().summary;
+    let implemented = match summary.abilities {
+        // Test everything, so that the search reproduces the failure.
+        _ if shows_nothing => written,
+        ref it if !it.replicates => Part::A,
+        ref it if !it.saves => Part::B,
+        ref it if !it.snapshots => Part::C,
+        _ => written,
+    };
+    if asked.is_some_and(|asked| asked > implemented) {
+        return Err(Error(texts::untestable_part(missing(implemented))));
+    }
+    Ok(Survey {
+        timeout_us,
+        part: asked.unwrap_or(implemented).min(implemented),
+        guess: Some(summary.guess.unwrap_or_default()),
+    })
+}
+
+fn usable(played: PlayedRun) -> Result<PlayedRun, Error> {
+    let harm = played.lab.as_ref().and_then(|run| run.harm.as_ref());
+    match played.halt {
+        _ if harm.is_some_and(|harm| harm.kind == "unfinished") => Err(Error(texts::no_raw_node().to_owned())),
+        Some(Halt::Unusable(error)) => Err(error),
+        _ => Ok(played),
+    }
+}
+
+/// The median time between two elections of a server whose messages are all lost. With pre-vote the term never rises,
+/// so the time until the first message counts.
+fn election_timeout_us(cluster: &mut RunningCluster<'_>) -> Result<u64, Error> {
+    let mut silence = script(USUAL_TIMEOUT_US, Part::A);
+    (silence.steps, silence.end_us, silence.heals) = (Vec::new(), SILENCE_US, false);
+    silence.network.loss_percent = 100;
+    cluster.calls = Some(Vec::new());
+    let played = usable(play(&silence, cluster))?;
+    let is_blocked = played.lab.is_some_and(|run| !run.summary.waits.is_empty());
+    if played.counts.messages == 0 && played.halt.is_none() && !is_blocked {
+        return Err(Error(texts::nothing_to_test().to_owned()));
+    }
+    let calls = cluster.calls.take().unwrap_or_default();
+    let mut intervals = Vec::new();
+    for server in 0..silence.servers {
+        let (mut term, mut since_us) = (None, 0);
+        for call in calls
+            .iter()
+            .filter(|it| it.server == server && !it.answer.send.is_empty())
+        {
+            if call.answer.term > term {
+                intervals.push(call.at_us - since_us);
+                (term, since_us) = (call.answer.term, call.at_us);
+            }
+        }
+    }
+    intervals.sort_unstable();
+    let median = intervals.get(intervals.len() / 2);
+    Ok(median.map_or(USUAL_TIMEOUT_US, |&us| us.max(10_000)))
+}
+
+/// A steady stream of writes, during which the leader is replaced and falls behind by more than a snapshot.
+pub(super) fn script(timeout_us: u64, part: Part) -> FaultScript {
+    let step = |quarters: u64, action| ScriptStep {
+        at_us: timeout_us * quarters / 4,
+        target: StepTarget::Leaders(0),
+        action,
+    };
+    let mut steps = vec![step(30, StepAction::Isolate), step(64, StepAction::Heal)];
+    steps.extend(
+        (16..72)
+            .filter(|_| part > Part::A)
+            .map(|at| step(at, StepAction::Write)),
+    );
+    steps.sort_by_key(|step| step.at_us);
+    FaultScript {
+        seed: 0,
+        servers: 3,
+        timeout_us,
+        network: NetworkFaults {
+            latency_us: timeout_us / 50 + 1,
+            ..NetworkFaults::default()
+        },
+        disk_us: 0,
+        steps,
+        end_us: timeout_us * 20,
+        heals: true,
+        loses_minority: false,
+        tests_commits: false,
+        lab: Some(LabConditions {
+            has_clients: part > Part::A,
+            stalls: false,
+            snapshot_interval: if part == Part::D { 10 } else { 0 },
+        }),
+    }
+}
+
+/// Why the part after this one is not tested.
+fn missing(part: Part) -> &'static str {
+    match part {
+        Part::A => texts::no_commands(),
+        Part::B => texts::no_saves(),
+        Part::C | Part::D => texts::no_snapshots(),
+    }
+}
+
+pub(super) fn describe(lab: &Lab) -> String {
+    let (part, is_tinykv) = (lab.part(), lab.built.description.is_tinykv);
+    let parts = match part {
+        Part::D if is_tinykv => texts::tinykv_a_and_c(),
+        _ if is_tinykv => texts::tinykv_a(),
+        Part::A => texts::part_a(),
+        Part::B => texts::parts_a_and_b(),
+        Part::C => texts::parts_a_to_c(),
+        Part::D => texts::parts_a_to_d(),
+    };
+    let mut text = match lab.settings.part.is_none() && part < Part::D {
+        true => texts::testing_because(parts, missing(part)),
+        false => texts::testing(parts),
+    };
+    if let Some(guess) = lab.survey.guess.as_ref().filter(|_| !is_tinykv && part > Part::A) {
+        text += &describe_guess(guess, lab);
+    } else if !lab.settings.fields.is_empty() {
+        text += match is_tinykv {
+            true => texts::fields_ignored_for_tinykv(),
+            false => texts::fields_ignored_in_part_a(),
+        };
+    }
+    text
+}
+
+fn describe_guess(guess: &Guess, lab: &Lab) -> String {
+    let is_unsure = |name: &str| match name {
+        "log" => guess.log.is_empty(),
+        "commit" => guess.commit.is_empty(),
+        _ => guess.log.is_empty() || guess.is_offset_unsure,
+    };
+    let offset = match guess.offset.as_str() {
+        "" => texts::snapshot_offset(),
+        offset => offset,
+    };
+    let known = [("log", &*guess.log), ("commit", &guess.commit), ("offset", offset)];
+    let known = known.iter().filter(|(name, _)| !is_unsure(name));
+    let known: Vec<String> = known.map(|(name, field)| format!("{name}={}", plain(field))).collect();
+    let mut text = String::new();
+    if !known.is_empty() {
+        text += &texts::agreeing_fields(known.join(","));
+    }
+    let is_rejected = |(name, field): &(&String, &String)| !known.contains(&format!("{name}={}", plain(field)));
+    for (name, field) in lab.settings.fields.iter().filter(is_rejected) {
+        text += &texts::field_ignored(name, plain(field), rejection(guess, name));
+    }
+    let unsure: Vec<&str> = super::FIELDS.into_iter().filter(|name| is_unsure(name)).collect();
+    if !unsure.is_empty() {
+        text += &texts::unsure(unsure.join(", "), unsure[0]);
+    }
+    text
+}
+
+/// Why the survey rejected the field that the user chose for `name`.
+fn rejection(guess: &Guess, name: &str) -> &'static str {
+    match (guess.rejected.get(name).map_or("", String::as_str), name) {
+        ("missing", _) => texts::no_such_field(),
+        ("type", "log") => texts::not_a_log(),
+        ("type", _) => texts::not_an_integer(),
+        ("ahead", _) => texts::beyond_the_log(),
+        ("behind", _) => texts::below_applied(),
+        (_, "commit" | "offset") if guess.log.is_empty() => texts::needs_the_log(),
+        _ => texts::wrong_indexes(),
+    }
+}

@@ -1,0 +1,135 @@
+//! The results of a search, and how they are displayed.
+
+use std::fmt;
+
+use command_text::search as texts;
+use raft_trace_check::describe::grouped;
+
+use super::story;
+use crate::judge::Finding;
+use crate::script::FaultScript;
+use crate::shrink::Case;
+use crate::world::PlayedRun;
+
+/// Totals over all seeds, which show whether the seeds tested anything.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct Totals {
+    /// The seeds that were played.
+    pub seeds: u64,
+    /// Virtual time, in microseconds.
+    pub us: u64,
+    /// Crashes of a server.
+    pub crashes: u64,
+    /// Elections that a server won.
+    pub elections: u64,
+    /// How often a leader's commit index rose.
+    pub commits: u64,
+    /// Replies to clients.
+    pub replies: u64,
+}
+
+/// A finding. It is displayed as a report for a person.
+#[derive(Clone, Debug)]
+pub struct Found {
+    /// The seed that failed.
+    pub seed: u64,
+    /// What is wrong.
+    pub finding: Finding,
+    /// How many faults and requests the script had, and how many are left.
+    pub steps: [usize; 2],
+    /// The trace, for the page and for [`read`](raft_trace_check::read).
+    pub trace: String,
+    /// The report with every step. `short_report` has only the most relevant steps.
+    report: String,
+    short_report: String,
+    script: FaultScript,
+}
+
+/// A harmless mistake in a course's solution.
+#[derive(Clone, Debug)]
+pub struct Warned {
+    /// The first seed that shows it.
+    pub seed: u64,
+    /// The mistake in one line.
+    pub summary: String,
+    /// The mistake, with its cause and its code.
+    pub text: String,
+    /// The trace of that seed.
+    pub trace: String,
+}
+
+impl Found {
+    pub(crate) fn new(case: &Case, steps_before: usize) -> Found {
+        Found {
+            seed: case.script.seed,
+            finding: case.verdict.finding,
+            steps: [steps_before, case.script.steps.len()],
+            trace: case.verdict.trace(&case.played),
+            script: case.script.clone(),
+            report: story::report(case, usize::MAX),
+            short_report: story::report(case, story::STEPS_MAX),
+        }
+    }
+
+    /// The script as JSON, for `raft-trace lab --replay`.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn script(&self) -> String {
+        serde_json::json!(self.script).to_string() + "\n"
+    }
+
+    /// The faults and requests, and what they have led to.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn story(&self) -> &str {
+        &self.report
+    }
+
+    /// The report without its first sentence, which names the seed.
+    #[must_use]
+    pub fn details(&self) -> String {
+        let [before, after] = self.steps;
+        texts::shrunk(before, after, &self.short_report)
+    }
+}
+
+impl Totals {
+    pub(super) fn add(&mut self, played: &PlayedRun) {
+        self.seeds += 1;
+        self.us = self.us.saturating_add(played.end_us);
+        self.crashes += played.counts.crashes;
+        self.elections += played.counts.elections;
+        self.commits += played.counts.commits;
+        self.replies += played.clients.replies();
+    }
+}
+
+impl fmt::Display for Totals {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let [seeds, seconds, crashes, elections, commits, replies] = [
+            self.seeds,
+            self.us / 1_000_000,
+            self.crashes,
+            self.elections,
+            self.commits,
+            self.replies,
+        ]
+        .map(grouped);
+        f.write_str(&texts::totals(
+            &seeds, &seconds, &crashes, &elections, &commits, &replies,
+        ))?;
+        if self.commits == 0 {
+            f.write_str(texts::no_commits())?;
+        }
+        if self.replies == 0 {
+            f.write_str(texts::no_replies())?;
+        }
+        Ok(())
+    }
+}
+
+impl fmt::Display for Found {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(&texts::found(self.seed, self.details()))
+    }
+}

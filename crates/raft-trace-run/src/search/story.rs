@@ -1,0 +1,90 @@
+//! Lays out a failing run: its conditions, the steps that matter, and then the finding.
+
+use std::cmp::Reverse;
+
+use command_text::story as texts;
+
+use crate::judge::timed;
+use crate::lab::{numbering, stricter};
+use crate::script::FaultScript;
+use crate::shrink::Case;
+use crate::world::StoryLine;
+
+/// With more steps than this, a report no longer fits on a screen.
+pub(super) const STEPS_MAX: usize = 10;
+
+pub(super) fn report(case: &Case, steps_max: usize) -> String {
+    let Case {
+        script,
+        played,
+        verdict,
+    } = case;
+    let mut text = describe_conditions(script);
+    if let Some(run) = &played.lab {
+        text += &texts::next_sentence(numbering(run.is_tinykv));
+    }
+    let shown = most_relevant(&played.story, steps_max, verdict.at_us);
+    text += &format!("\n{}", timed(&shown));
+    if shown.len() < played.story.len() {
+        let left_out = played.story.len() - shown.len();
+        let listing = match played.lab {
+            Some(_) => texts::replay_lists_all(),
+            None => texts::trace_has_all(),
+        };
+        text += &texts::not_shown(left_out, played.story.len(), listing);
+    }
+    if let Some(run) = &played.lab {
+        text += &stricter::remark(script, run.is_tinykv);
+    }
+    format!("{text}{}\n{}\n", verdict.asides, verdict.text)
+}
+
+/// Keeps the last faults before the failure. Requests only fill the logs, so they get any room that is left.
+fn most_relevant(story: &[StoryLine], count: usize, failed_us: u64) -> Vec<(u64, String)> {
+    let mut slots: Vec<usize> = (0..story.len()).collect();
+    slots.sort_by_key(|&slot| (story[slot].at_us > failed_us, story[slot].is_request, Reverse(slot)));
+    slots.truncate(count);
+    slots.sort_unstable();
+    slots
+        .iter()
+        .map(|&slot| (story[slot].at_us, story[slot].what.clone()))
+        .collect()
+}
+
+/// The size of the cluster, and the faults that last for the whole script.
+fn describe_conditions(script: &FaultScript) -> String {
+    let network = script.network;
+    let share = |percent: u64, fate: &str| (percent, texts::share_of_messages(percent, fate));
+    let disk_ms = script.disk_us.div_ceil(1_000);
+    let lab = script.lab.unwrap_or_default();
+    let facts = [
+        share(network.loss_percent, texts::lost()),
+        share(network.repeat_percent, texts::repeated()),
+        share(network.late_percent, texts::late()),
+        (network.jitter_us, texts::reordered().to_owned()),
+        (script.disk_us, texts::slow_disks(disk_ms)),
+        (u64::from(lab.stalls), texts::stalls().to_owned()),
+        (lab.snapshot_interval, texts::snapshots(lab.snapshot_interval)),
+    ];
+    let facts = facts.iter().filter(|(amount, _)| *amount > 0);
+    texts::servers(script.servers) + &facts.map(|(_, fact)| texts::next_condition(fact)).collect::<String>()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_long_story_keeps_its_last_faults_in_order() {
+        let line = |at_us| StoryLine {
+            at_us,
+            what: String::new(),
+            is_request: at_us % 2 == 1,
+        };
+        let story: Vec<StoryLine> = (0..8).map(line).collect();
+        let times = |count| -> Vec<u64> { most_relevant(&story, count, 5).iter().map(|it| it.0).collect() };
+        assert_eq!(times(2), [2, 4]);
+        assert_eq!(times(4), [0, 2, 4, 5]);
+        assert_eq!(times(9).len(), 8);
+    }
+}

@@ -1,0 +1,198 @@
+//! Looks for evidence of why a cluster does not recover. Only behavior that repeats after the faults have ended counts.
+
+mod exchange;
+mod repeats;
+
+use std::collections::BTreeMap;
+
+use command_text::stalls as texts;
+
+pub(crate) use self::exchange::Exchange;
+pub(crate) use self::repeats::{lockstep, stuck_candidate};
+use raft_trace_check::{Change, Flight, History, Message, MessageKind, Role, Server, ServerId, State, Vote};
+
+/// A single occurrence can be the effect of a message that was still delayed.
+const REPEATS_MIN: usize = 5;
+
+/// An event that repeats, its description and the bugs that could cause it.
+pub(crate) struct Evidence {
+    pub(crate) event: usize,
+    pub(crate) what: String,
+    pub(crate) causes: Vec<&'static str>,
+}
+
+impl Evidence {
+    /// Whether the likeliest bug is in the server that answers the requests, rather than in their sender.
+    pub(crate) fn blames_receiver(&self) -> bool {
+        let of_receivers = [
+            texts::timer_not_reset(),
+            texts::both_term_and_length(),
+            texts::refuses_up_to_date(),
+            texts::before_snapshot(),
+            texts::rejects_first(),
+            texts::acknowledges_too_much(),
+            texts::not_adopted(),
+        ];
+        self.causes.first().is_some_and(|cause| of_receivers.contains(cause))
+    }
+
+    /// Whether followers time out although there is a leader.
+    pub(crate) fn is_about_heartbeats(&self) -> bool {
+        self.causes.contains(&texts::no_heartbeats()) || self.causes.contains(&texts::timer_not_reset())
+    }
+
+    pub(crate) fn is_lockstep(&self) -> bool {
+        self.causes == [texts::not_random()]
+    }
+
+    pub(crate) fn is_about_committing(&self) -> bool {
+        self.causes == [texts::not_committed()]
+    }
+}
+
+/// Why leaders are not elected, or do not last.
+pub(crate) fn without_leader(history: &History, healed_us: u64, timeout_us: u64) -> Option<Evidence> {
+    let mut state = history.state(history.position_at(healed_us));
+    let mut found: Vec<Evidence> = Vec::new();
+    let mut contacts = Contacts::default();
+    while let Some(happened) = history.events().get(state.position()) {
+        let (event, id, now_us) = (state.position(), happened.server, happened.at_us);
+        let before = state.server(id).clone();
+        state.advance(history);
+        for change in history.changes(event) {
+            match *change {
+                Change::Role(Role::Leader) => _ = contacts.elected_us.insert(id, now_us),
+                Change::Role(Role::Candidate) if before.role == Role::Follower => {
+                    let leads = |server: &Server| (server.role, server.term) == (Role::Leader, before.term);
+                    let leader = state.servers().iter().position(leads).map(|slot| ServerId(slot as u16));
+                    found.extend(leader.and_then(|leader| contacts.explain(history, event, leader, timeout_us)));
+                }
+                Change::Sent(sent) => {
+                    let message = &history.messages()[sent.0 as usize].message;
+                    contacts.sent_us.extend(message.to.map(|to| ((id, to), now_us)));
+                    found.extend(needless_refusal(history, &state, message));
+                }
+                Change::Received(received) => {
+                    let message = &history.messages()[received.0 as usize].message;
+                    if message.kind == MessageKind::AppendEntries && message.term == state.server(id).term {
+                        contacts.heard_us.insert(id, now_us);
+                    }
+                }
+                _ => (),
+            }
+        }
+    }
+    let count = |evidence: &Evidence| found.iter().filter(|it| it.causes == evidence.causes).count();
+    let most = found.iter().map(count).max().filter(|&most| most >= REPEATS_MIN)?;
+    let first = found.iter().position(|it| count(it) == most)?;
+    Some(found.swap_remove(first))
+}
+
+/// When each server was last elected, last sent anything to another server, and last heard from its leader.
+#[derive(Default)]
+struct Contacts {
+    elected_us: BTreeMap<ServerId, u64>,
+    sent_us: BTreeMap<(ServerId, ServerId), u64>,
+    heard_us: BTreeMap<ServerId, u64>,
+}
+
+impl Contacts {
+    /// Why a follower started an election although its term has a leader.
+    fn explain(&self, history: &History, event: usize, leader: ServerId, timeout_us: u64) -> Option<Evidence> {
+        let happened = history.events()[event];
+        let since = |at_us: &u64| happened.at_us.saturating_sub(*at_us);
+        let last_us = self.sent_us.get(&(leader, happened.server));
+        let silence_us = since(last_us.max(self.elected_us.get(&leader))?);
+        let (follower, leader) = (history.name(happened.server), history.name(leader));
+        let (what, causes) = if silence_us > timeout_us / 2 {
+            let ms = silence_us / 1_000;
+            let what = texts::timed_out_in_silence(follower, leader, ms);
+            (what, vec![texts::no_heartbeats()])
+        } else {
+            let heard_us = self.heard_us.get(&happened.server).map(since);
+            let ms = heard_us.filter(|&us| us < timeout_us / 3)? / 1_000;
+            let what = texts::timed_out_early(follower, ms, leader);
+            (what, vec![texts::timer_not_reset(), texts::timeout_too_short()])
+        };
+        Some(Evidence { event, what, causes })
+    }
+}
+
+/// Detects a server that has not voted but refuses a candidate whose log is at least as up to date as its own.
+fn needless_refusal(history: &History, state: &State, reply: &Message) -> Option<Evidence> {
+    let (from, to) = (reply.from?, reply.to?);
+    let (voter, candidate) = (state.server(from), state.server(to));
+    let is_refusal = (reply.kind, reply.accepts) == (MessageKind::RequestVoteReply, Some(false));
+    if !is_refusal || voter.vote != Vote::None || (candidate.role, candidate.term) != (Role::Candidate, voter.term) {
+        return None;
+    }
+    // The log of a server that reports no state only looks empty.
+    voter.commit.and(candidate.commit)?;
+    let last = |server: &Server| match server.log.last_index() {
+        0 => Some((0, 0)),
+        index => Some((history.entry(server.log.get(index)?).term?, index)),
+    };
+    let (mine, theirs) = (last(voter)?, last(candidate)?);
+    (theirs >= mine).then(|| Evidence {
+        event: state.position() - 1,
+        what: texts::needless_refusal(history.name(from), mine.1, mine.0, history.name(to), theirs.1, theirs.0),
+        causes: vec![if theirs.1 < mine.1 {
+            texts::both_term_and_length()
+        } else {
+            texts::refuses_up_to_date()
+        }],
+    })
+}
+
+/// Why the leader commits nothing, or keeps sending a request that a follower rejects.
+pub(crate) fn without_progress(history: &History) -> Option<Evidence> {
+    let state = history.state(history.events().len());
+    let ids = || (0..history.servers().len()).map(|slot| ServerId(slot as u16));
+    let leaders = ids().filter(|&id| state.server(id).role == Role::Leader);
+    let leader = leaders.max_by_key(|&id| state.server(id).term)?;
+    if let Some(evidence) = repeats::stuck_leader(history, &state, leader) {
+        return Some(evidence);
+    }
+    let term = state.server(leader).term;
+    let between = |kind: MessageKind, from: ServerId, to: ServerId| -> Vec<&Flight> {
+        let is_between = |it: &Message| (it.kind, it.from, it.to, it.term) == (kind, Some(from), Some(to), term);
+        let flights = history.messages().iter();
+        flights.filter(|it| it.arrived && is_between(&it.message)).collect()
+    };
+    ids().find_map(|follower| {
+        let requests = between(MessageKind::AppendEntries, leader, follower);
+        let replies = between(MessageKind::AppendEntriesReply, follower, leader);
+        let index = requests.last()?.message.index?;
+        let repeats = requests.iter().rev().take_while(|it| it.message.index == Some(index));
+        let rejections = replies.iter().rev().take_while(|it| it.message.accepts == Some(false));
+        if repeats.count().min(rejections.clone().count()) < REPEATS_MIN {
+            return None;
+        }
+        let (name, leader_name) = (history.name(follower), history.name(leader));
+        let accepted = replies.iter().filter(|it| it.message.accepts == Some(true));
+        if let Some(reply) = accepted.clone().find(|it| index > 0 && it.message.index >= Some(index)) {
+            let event = reply.sent? as usize;
+            let mine = history.state(event + 1).server(follower).log.get(index)?;
+            // If the follower did have the leader's entry, it lost it later, which these messages do not explain.
+            return (!history.are_same(mine, state.server(leader).log.get(index)?)).then(|| Evidence {
+                event,
+                what: texts::false_acknowledgement(name, index, leader_name),
+                causes: vec![texts::acknowledges_too_much()],
+            });
+        }
+        let most = accepted.filter_map(|it| it.message.index).max();
+        let most = most.map_or(String::new(), texts::acknowledged_only);
+        // After an acknowledgement, the leader knows where the logs match, so it has misread that reply.
+        let is_misread = !most.is_empty();
+        Some(Evidence {
+            event: rejections.last()?.ended as usize,
+            what: texts::keeps_sending(leader_name, index, name, &most),
+            causes: match is_misread {
+                _ if index < state.server(follower).snapshot => vec![texts::before_snapshot()],
+                _ if index == 0 => vec![texts::rejects_first()],
+                true => vec![texts::match_too_high(), texts::next_not_lowered()],
+                false => vec![texts::next_not_lowered(), texts::match_too_high()],
+            },
+        })
+    })
+}

@@ -1,0 +1,167 @@
+//! Evidence from what the last leader or a candidate keeps sending, and from the replies that it keeps getting.
+
+use std::collections::BTreeMap;
+
+use command_text::stalls as texts;
+use raft_trace_check::{Flight, History, MessageKind, Role, ServerId, State};
+
+use super::{Evidence, REPEATS_MIN};
+
+/// Detects a candidate that keeps asking for votes without increasing its term.
+pub(crate) fn stuck_candidate(history: &History, healed_us: u64) -> Option<Evidence> {
+    let state = history.state(history.events().len());
+    let at_heal = history.state(history.position_at(healed_us));
+    ids(history).find_map(|id| {
+        let (server, voter) = (state.server(id), ids(history).find(|&other| other != id)?);
+        let requests = delivered(history, &state, MessageKind::RequestVote, [id, voter]);
+        let event = requests.last()?.sent? as usize;
+        let has_stayed = server.role == Role::Candidate && server.term? <= at_heal.server(id).term? + 1;
+        (has_stayed && requests.len() >= REPEATS_MIN).then(|| Evidence {
+            event,
+            what: texts::asks_in_same_term(history.name(id), requests.len()),
+            causes: vec![texts::same_term()],
+        })
+    })
+}
+
+/// Detects split votes: in almost every term since the faults ended, several servers campaign at once and none wins.
+pub(crate) fn lockstep(history: &History, healed_us: u64, timeout_us: u64) -> Option<Evidence> {
+    let mut terms: BTreeMap<u64, BTreeMap<ServerId, u32>> = BTreeMap::new();
+    let healed = history.position_at(healed_us);
+    for flight in history.messages().iter().filter(|it| it.sent >= Some(healed as u32)) {
+        match (
+            flight.message.kind,
+            flight.message.term,
+            flight.message.from,
+            flight.sent,
+        ) {
+            (MessageKind::RequestVote, Some(term), Some(from), Some(sent)) => {
+                terms.entry(term).or_default().entry(from).or_insert(sent);
+            }
+            (MessageKind::AppendEntries, Some(term), ..) if terms.contains_key(&term) => return None,
+            _ => (),
+        }
+    }
+    let is_tie = |candidates: &&BTreeMap<ServerId, u32>| {
+        let times = candidates.values().map(|&event| history.events()[event as usize].at_us);
+        let spread_us = times.clone().max().unwrap_or(0) - times.min().unwrap_or(0);
+        candidates.len() > 1 && spread_us <= timeout_us / 10
+    };
+    let ties: Vec<_> = terms.values().filter(is_tie).collect();
+    let last = ties
+        .last()
+        .filter(|_| ties.len() >= REPEATS_MIN && ties.len() * 10 >= terms.len() * 9)?;
+    Some(Evidence {
+        event: *last.values().max()? as usize,
+        what: texts::lockstep(last.len(), ties.len() - 1),
+        causes: vec![texts::not_random()],
+    })
+}
+
+/// Why a leader whose messages arrive still makes no progress.
+pub(super) fn stuck_leader(history: &History, state: &State, leader: ServerId) -> Option<Evidence> {
+    let followers = || ids(history).filter(|&id| id != leader);
+    followers()
+        .find_map(|follower| wrong_previous_term(history, state, [leader, follower]))
+        .or_else(|| followers().find_map(|follower| not_adopted(history, state, [leader, follower])))
+        .or_else(|| not_committed(history, state, leader))
+}
+
+fn wrong_previous_term(history: &History, state: &State, pair: [ServerId; 2]) -> Option<Evidence> {
+    let requests = delivered(history, state, MessageKind::AppendEntries, pair);
+    let last = repeated(&requests)?;
+    let (index, claimed) = (last.message.index?, last.message.index_term?);
+    let actual = match index {
+        0 => 0,
+        _ => history.entry(state.server(pair[0]).log.get(index)?).term?,
+    };
+    let is_rejected = replies(history, state, pair).last()?.message.accepts == Some(false);
+    (is_rejected && claimed != actual).then_some(Evidence {
+        event: last.sent? as usize,
+        what: texts::claims_term(history.name(pair[0]), claimed, index, actual),
+        causes: match index {
+            // Programs differ in the term that they give to an empty log.
+            0 => vec![texts::wrong_previous_term(), texts::rejects_first()],
+            _ => vec![texts::wrong_previous_term()],
+        },
+    })
+}
+
+fn not_adopted(history: &History, state: &State, pair: [ServerId; 2]) -> Option<Evidence> {
+    let requests = delivered(history, state, MessageKind::AppendEntries, pair);
+    let (old, own) = (requests.iter().rev().nth(REPEATS_MIN)?, state.server(pair[1]).commit?);
+    let confirmed = old.message.index? + u64::from(old.message.entries);
+    let (told, replies) = (old.message.commit?.min(confirmed), replies(history, state, pair));
+    let is_accepted = replies
+        .iter()
+        .rev()
+        .take(2 * REPEATS_MIN)
+        .all(|it| it.message.accepts == Some(true));
+    (told > own && is_accepted && !replies.is_empty()).then(|| Evidence {
+        event: old.ended as usize,
+        what: texts::commit_stayed(history.name(pair[1]), told, own),
+        causes: vec![texts::not_adopted()],
+    })
+}
+
+fn not_committed(history: &History, state: &State, leader: ServerId) -> Option<Evidence> {
+    let server = state.server(leader);
+    // The leader has had time to act on these replies.
+    let acknowledged = |follower| {
+        let reply = *replies(history, state, [leader, follower])
+            .iter()
+            .rev()
+            .nth(REPEATS_MIN)?;
+        Some((
+            reply.message.index.filter(|_| reply.message.accepts == Some(true))?,
+            reply.ended,
+        ))
+    };
+    let mut indexes: Vec<(u64, u32)> = ids(history)
+        .filter(|&id| id != leader)
+        .filter_map(acknowledged)
+        .collect();
+    indexes.sort_unstable();
+    let &(index, event) = indexes
+        .iter()
+        .rev()
+        .nth((history.servers().len() / 2).checked_sub(1)?)?;
+    let is_own = history.entry(server.log.get(index)?).term == server.term;
+    (is_own && index > server.commit?).then(|| Evidence {
+        event: event as usize,
+        what: texts::does_not_commit(index, history.name(leader)),
+        causes: vec![texts::not_committed()],
+    })
+}
+
+fn ids(history: &History) -> impl Iterator<Item = ServerId> + use<> {
+    (0..history.servers().len()).map(|slot| ServerId(slot as u16))
+}
+
+/// The delivered messages of this kind from the sender's last term.
+fn delivered<'a>(history: &'a History, state: &State, kind: MessageKind, [from, to]: [ServerId; 2]) -> Vec<&'a Flight> {
+    let wanted = (kind, Some(from), Some(to), state.server(from).term);
+    let is_wanted = |it: &&Flight| (it.message.kind, it.message.from, it.message.to, it.message.term) == wanted;
+    history
+        .messages()
+        .iter()
+        .filter(|it| it.arrived)
+        .filter(is_wanted)
+        .collect()
+}
+
+fn replies<'a>(history: &'a History, state: &State, [leader, follower]: [ServerId; 2]) -> Vec<&'a Flight> {
+    let mut replies = delivered(history, state, MessageKind::AppendEntriesReply, [follower, leader]);
+    replies.retain(|it| it.message.term == state.server(leader).term);
+    replies
+}
+
+/// The last request, if several in a row have had its index.
+fn repeated<'a>(requests: &[&'a Flight]) -> Option<&'a Flight> {
+    let last = *requests.last()?;
+    let same = requests
+        .iter()
+        .rev()
+        .take_while(|it| it.message.index == last.message.index);
+    (same.count() >= REPEATS_MIN).then_some(last)
+}
