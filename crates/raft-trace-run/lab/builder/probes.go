@@ -56,6 +56,9 @@ func (p *prober) visit(node ast.Node) bool {
 		p.probeHeader(node.Post)
 	case *ast.IfStmt:
 		p.probeHeader(node.Init)
+		if hasCall(node.Init) || hasCall(node.Cond) {
+			p.insert(node.Body.Lbrace+1, p.call("Wrote", node)+";")
+		}
 	}
 	return true
 }
@@ -64,7 +67,7 @@ func (p *prober) probeList(statements []ast.Stmt) {
 	for _, statement := range statements {
 		if exit, isReturn := statement.(*ast.ReturnStmt); isReturn && len(exit.Results) == 0 && statement != p.last {
 			p.insert(exit.Pos(), p.call("Returns", exit)+";")
-		} else if assignsField(statement) || isReturningCall(statement) {
+		} else if assignsField(statement) || isReturningCall(statement) || storesResult(statement) {
 			p.insert(statement.End(), ";"+p.call("Wrote", statement))
 		}
 	}
@@ -102,6 +105,27 @@ func assignsField(statement ast.Stmt) bool {
 		}
 	}
 	return false
+}
+
+// storesResult reports whether a statement keeps the result of a call. The callee can change a field in its return
+// statement, which no probe can follow.
+func storesResult(statement ast.Stmt) bool {
+	switch statement.(type) {
+	case *ast.AssignStmt, *ast.DeclStmt:
+		return hasCall(statement)
+	}
+	return false
+}
+
+func hasCall(root ast.Node) (found bool) {
+	if root != nil {
+		ast.Inspect(root, func(node ast.Node) bool {
+			_, isCall := node.(*ast.CallExpr)
+			found = found || isCall
+			return !found
+		})
+	}
+	return found
 }
 
 // isReturningCall is false for panic, which must stay the last statement of a function with results.
