@@ -70,10 +70,13 @@ playground_text::texts! {
         "There is no script to replay: cannot read {file}: {error}. A search that fails writes one to the current folder; --trace names a trace in another folder.",
         "没有可重放的脚本：无法读取 {file}：{error}。搜索发现问题时，脚本会写到当时所在的目录；可以用 --trace 指定其他目录里的事件记录。";
     printed_nothing =
-        "The solution printed nothing in this run, although any constant called Debug was switched on.\n",
-        "这次运行中你的代码没有任何输出（名为 Debug 的常量已自动打开）。\n";
+        "The solution printed nothing in this run, although any constant called Debug was switched on. If an environment variable switches your logging on, set it for this command, as in VERBOSE=1 raft-trace lab --debug.\n",
+        "这次运行中你的代码没有任何输出（名为 Debug 的常量已自动打开）。如果你的日志由环境变量控制，请在运行这条命令时设置它，例如 VERBOSE=1 raft-trace lab --debug。\n";
     replay_passes(seed) =
         "The script of seed {seed} passes now. Any change to the code can shift the timing, so run the whole search again to be sure.",
         "种子 {seed} 的脚本现在通过了。代码的任何改动都可能改变时序，请再完整搜索一遍以确认。";
+    replay_warns(seed, warnings) =
+        "The script of seed {seed} does not fail, but it shows a mistake:\n\n{warnings}",
+        "种子 {seed} 的脚本可以通过，但运行中有错误：\n\n{warnings}";
     replay_fails(seed, story) = "The script of seed {seed} fails.\n\n{story}", "种子 {seed} 的脚本未通过。\n\n{story}";
 }

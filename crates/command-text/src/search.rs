@@ -12,8 +12,12 @@ playground_text::texts! {
         "Seed {seed}: the servers are not deterministic. The following problem occurred once but did not recur with fresh servers. Does `start` reset all state?\n{problem}",
         "种子 {seed}：节点的行为不确定。下面的问题出现过一次，换用新启动的节点后却没有重现。`start` 是否重置了全部状态？\n{problem}";
     shrunk(before, after, report) =
-        "Shrinking took it from {before} steps to {after}; one step can combine a fault and a request.\n\n{report}",
-        "已从 {before} 步精简到 {after} 步；一步可以同时包含一次故障和一个请求。\n\n{report}";
+        "Shrinking took it from {before} steps to {after}; one step can cause several of the lines below.\n\n{report}",
+        "已从 {before} 步精简到 {after} 步；一步可能对应下面的好几行。\n\n{report}";
+    needs_no_faults(report) = "No faults are needed for this failure.\n\n{report}", "不注入任何故障也会失败。\n\n{report}";
+    needs_only_conditions(report) =
+        "This failure needs only the conditions below.\n\n{report}",
+        "只要有下面这些条件就会失败。\n\n{report}";
     totals(seeds, seconds, crashes, elections, commits, replies) =
         "Seeds: {seeds}, virtual seconds: {seconds}, crashes: {crashes}, elections: {elections}, commits: {commits}, replies: {replies}.",
         "共 {seeds} 个种子，虚拟时间 {seconds} 秒，宕机 {crashes} 次，选举 {elections} 次，提交 {commits} 次，回复 {replies} 次。";
@@ -45,11 +49,13 @@ playground_text::texts! {
     shrinking_interrupted = "Interrupted before shrinking was complete.", "精简还没完成就被中断了。";
     title(seed) = "Seed {seed} fails", "种子 {seed} 未通过";
     warning(seed, summary) = "Warning from seed {seed}: {summary}", "种子 {seed} 的警告：{summary}";
-    warning_title(seed) = "Warning from seed {seed}, where no harm followed", "种子 {seed} 的警告（没有造成后果）";
+    warning_title(seed) =
+        "Warning from seed {seed}, which shows a mistake but does not fail",
+        "种子 {seed} 的警告（有错误，但这次运行仍算通过）";
     titled(title, text) = "{title}:\n{text}", "{title}：\n{text}";
     save_warning(seed) =
-        "To save its trace and picture, add --trace warning.jsonl --from {seed} --seeds 1\n",
-        "要保存它的事件记录和图示，请加上 --trace warning.jsonl --from {seed} --seeds 1\n";
+        "To save this warning's trace and picture, add --trace warning.jsonl --from {seed} --seeds 1\n",
+        "要保存这条警告的事件记录和图示，请加上 --trace warning.jsonl --from {seed} --seeds 1\n";
     shrinking(seed, steps) = "shrinking seed {seed}: {steps} steps", "正在精简种子 {seed}：{steps} 步";
     seeds_passed(passed, all) = "{passed} of {all} seeds passed", "{passed}/{all} 个种子已通过";
     fails_and_saved(seed, file) =

@@ -4,11 +4,11 @@ playground_text::texts! {
     story;
 
     next_sentence(sentence) = ". {sentence}", "。{sentence}";
-    replay_lists_all = "--replay lists them all", "加上 --replay 可以看到全部步骤";
-    trace_has_all = "the trace has them all", "事件记录里有全部步骤";
-    not_shown(left_out, steps, listing) =
-        "  Not shown: {left_out} of {steps} steps; {listing}.\n",
-        "  共 {steps} 步，省略了 {left_out} 步；{listing}。\n";
+    replay_lists_all = "--replay lists them all", "加上 --replay 可以看到全部";
+    trace_has_all = "the trace has them all", "事件记录里都有";
+    not_shown(left_out: u64, listing) =
+        "  Not shown: {left_out} more {left_out|fault or request|faults and requests}; {listing}.\n",
+        "  另有 {left_out} 条故障和请求没有列出；{listing}。\n";
     share_of_messages(percent, fate) = "{percent}% of messages {fate}", "{percent}% 的消息{fate}";
     lost = "are lost", "丢失";
     repeated = "arrive twice", "重复送达";

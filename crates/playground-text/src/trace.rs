@@ -118,8 +118,10 @@ crate::texts! {
     commits_never_fall = "Monotonic Commits", "提交不倒退";
     commits_never_fall_says = "A running server’s commit index never decreases.", "节点运行期间，提交索引从不减小。";
     what_led_to_it = "What led to it", "事情的经过";
-    line(line: &str) = "line {line}", "第 {line} 行";
-    also_broken = "Also broken later", "之后还违反了";
+    line(line: &str) = "trace line {line}", "记录第 {line} 行";
+    also_broken = "Also broken", "还违反了";
+    expectations = "Test Expectations", "测试的预期";
+    test_failed = "The test that recorded this trace failed here.", "生成这份记录的测试在这里失败。";
     consequences = "Broken as a consequence", "由此还违反了";
     usually(what: Text) = "The usual cause: {what}.", "通常是因为{what}。";
     the_cause(what: Text) = "The cause: {what}.", "原因是{what}。";
@@ -204,7 +206,7 @@ crate::texts! {
 
     // What is usually wrong in a program that breaks a rule.
     blame_one_vote_per_term = "a server grants its vote even though it has voted for another candidate", "节点已经投票给别的 Candidate，却又投了一次";
-    blame_persist_vote = "a server replies without having saved its term and vote", "节点还没有保存任期和选票就响应了";
+    blame_persist_vote = "a server replies or requests votes without having saved its term and vote", "节点还没有保存任期和选票就发出了响应或投票请求";
     blame_record_own_vote = "a candidate does not record its vote for itself", "Candidate 没有记录投给自己的一票";
     blame_match_vote_term = "a candidate counts votes from earlier terms", "Candidate 把旧任期的选票也算了进去";
     blame_distinct_votes = "a candidate counts a vote twice when the reply is duplicated", "响应重复送达时，同一票被算了两次";

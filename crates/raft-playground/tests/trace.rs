@@ -271,3 +271,28 @@ fn other_kinds_of_logs_get_a_next_step() {
     let trace = "etcdserver: starting\n{\"t\":1,\"server\":\"S1\",\"term\":1}";
     assert!(raft_trace_check::read_with_hint(trace.as_bytes()).unwrap().1.is_none());
 }
+
+#[test]
+fn a_trace_opens_where_its_test_failed() {
+    let start = r#"{"t":0,"server":"S1","role":"leader","term":2}
+        {"t":1,"server":"S1","role":"follower","term":1}"#;
+    let panic = r#"{"t":3,"server":"S1","event":"test failed: S1 panics"}"#;
+    let two_leaders = r#"{"t":3,"server":"S2","role":"leader","term":2}
+        {"t":3,"server":"S2","event":"test failed: Election Safety is broken"}"#;
+    let no_hints = r#"{"t":2,"server":"S1","event":"no hints"}"#;
+    for (lines, expected) in [
+        (&[start, panic][..], &["S1 panics", "S1’s term decreased"][..]),
+        (&[start, no_hints, panic], &["S1 panics"]),
+        (&[start, two_leaders], &["Two leaders in term 2", "S1’s term decreased"]),
+    ] {
+        let mut viewer = open(&(lines.join("\n") + "\n{\"t\":4,\"server\":\"S1\",\"term\":5}")).expect("a trace");
+        let scene = viewer.scene();
+        let broken = trace_view(&scene).broken.iter();
+        assert_eq!(
+            broken.map(|it| it.headline.text(Lang::En)).collect::<Vec<_>>(),
+            expected
+        );
+        assert_eq!(viewer.time_us()[0], 3_000_000);
+        assert!(scene.properties[0].violation.is_some());
+    }
+}

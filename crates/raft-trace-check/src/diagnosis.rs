@@ -9,10 +9,8 @@ use raft_core::Rule;
 use crate::describe::{blame, sentence};
 use crate::history::{Change, History, MessageKind, Role, ServerId};
 use crate::mistake::{self, Mistake, Reach, Scope};
+use crate::test_notes::withholds_hints;
 use crate::{Fact, Guarantee, Step, Violation};
-
-/// A trace with this `event` is shown without causes, so that a course can give its students the picture but no hints.
-pub const NO_HINTS: &str = "no hints";
 
 /// A bug that fits the evidence in a trace.
 #[derive(Clone, Debug)]
@@ -41,7 +39,7 @@ pub struct Diagnosis {
 /// Explains one of `all` violations in a history. `names` has one name for each server.
 #[must_use]
 pub fn diagnose(history: &History, names: &[Rc<str>], violation: &Violation, all: &[Violation]) -> Diagnosis {
-    if history.notes.iter().any(|note| note == NO_HINTS) {
+    if withholds_hints(history) {
         let steps = violation.contradiction.iter();
         return Diagnosis {
             steps: steps.map(|step| (step.event, sentence(history, names, step))).collect(),

@@ -35,6 +35,7 @@ mod reader;
 mod report;
 mod runs;
 mod statement;
+mod test_notes;
 mod time;
 
 pub use check::{Checker, Fact, Guarantee, Step, Verdict, Violation, check, verdict};
@@ -51,12 +52,13 @@ pub use reader::{Loading, Problem, Reader, Run, Skipped, Trace};
 #[cfg(feature = "report")]
 pub use report::{Report, report};
 
-/// What `raft-trace-run` needs to explain its own findings.
+/// What `raft-trace-run` and the page need to explain a test's findings.
 #[doc(hidden)]
 pub mod internal {
-    pub use crate::diagnosis::{NO_HINTS, has_led, indexes};
+    pub use crate::diagnosis::{has_led, indexes};
     pub use crate::mistake::{Reach, Scope, find as find_mistake};
     pub use crate::native::{letters, role as parse_role};
     #[cfg(feature = "report")]
     pub use crate::report::{cause_text, conclusion, names, step_line};
+    pub use crate::test_notes::{NO_HINTS, TEST_FAILED, TestFailure, withhold_verdict};
 }

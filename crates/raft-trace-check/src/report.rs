@@ -6,6 +6,7 @@ use command_text::language::shown;
 use command_text::report as texts;
 use playground_text::{Text, trace as words};
 
+use crate::test_notes::{TestFailure, withhold_verdict};
 use crate::{Cause, History, Problem, Trace, Violation, describe, diagnose};
 
 /// The result of a check, formatted for a terminal.
@@ -21,6 +22,7 @@ pub struct Report {
 #[must_use]
 pub fn report(trace: &Trace) -> Report {
     let (mut lines, mut violations) = (Vec::new(), 0);
+    let (mut has_failed, mut is_withheld) = (false, false);
     for (number, run) in (1..).zip(&trace.runs) {
         let summary = shown(&describe::summary(&run.history));
         lines.push(match &run.name {
@@ -29,12 +31,18 @@ pub fn report(trace: &Trace) -> Report {
             None => summary,
         });
         lines.extend(run.guessed_at.map(|line| indented(&describe::guessed_run(line))));
-        let verdict = crate::verdict(&run.history);
+        let mut verdict = crate::verdict(&run.history);
         violations += verdict.violations.len();
+        is_withheld |= withhold_verdict(&run.history, &mut verdict);
         for first in verdict.violations.iter().filter(|it| it.follows_from.is_none()) {
             add_violation(&run.history, first, &verdict.violations, &mut lines);
         }
         lines.extend(verdict.doubts.iter().map(|it| indented(&describe::doubt(it))));
+        if let Some(TestFailure { event, headline }) = TestFailure::find(&run.history) {
+            has_failed = true;
+            let step = step_line(&run.history, event as usize, &describe::plain(headline));
+            lines.push(texts::test_failed(&step));
+        }
     }
     if !trace.skipped.is_empty() {
         lines.push(texts::skipped().to_owned());
@@ -45,6 +53,8 @@ pub fn report(trace: &Trace) -> Report {
             texts::nothing_checked().to_owned()
         }
         (0, _) => shown(&describe::no_events(texts::the_file())) + texts::see_help(),
+        _ if is_withheld => texts::no_hints().to_owned(),
+        (_, 0) if has_failed => texts::failed_anyway().to_owned(),
         (_, 0) => shown(&describe::all_hold(&trace.skipped)) + texts::period(),
         (_, count) => texts::broken_count(count as u64),
     });

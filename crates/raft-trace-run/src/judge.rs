@@ -1,8 +1,9 @@
 //! Finds and describes the first problem in a run.
 
 use command_text::recovery as texts;
+use raft_trace_check::internal::TEST_FAILED;
 use raft_trace_check::{Guarantee, History, Reader, Trace, check, report};
-use serde_json::json;
+use serde_json::{Value, json};
 
 use crate::recovery::Stuck;
 use crate::server::{Error, name};
@@ -46,7 +47,7 @@ pub(crate) struct Judgement {
     pub(crate) text: String,
     /// Other mistakes in the run, and remarks. A report shows them first, so that it ends with the finding.
     pub(crate) asides: String,
-    /// The server that gets a note in the trace, if the trace alone would not show the finding.
+    /// The server that gets a note in the trace, if the trace alone would not show which finding failed the run.
     pub(crate) noted_at: Option<usize>,
 }
 
@@ -127,16 +128,27 @@ pub(crate) fn stuck_headline(stuck: &Stuck) -> String {
 impl Judgement {
     /// The trace of the run, with this verdict in it.
     pub(crate) fn trace(&self, played: &PlayedRun) -> String {
-        let note = |server| {
-            let headline = json!(self.text.lines().next());
-            format!(
-                "{{\"us\":{},\"server\":\"{}\",\"event\":{headline}}}\n",
-                played.end_us,
-                name(server)
-            )
+        let mut trace = played.trace.clone();
+        let Some(server) = self.noted_at.map(name) else {
+            return trace;
         };
-        played.trace.clone() + &self.noted_at.map(note).unwrap_or_default()
+        // A run goes on after a violation, but ends at any other failure.
+        let (at_us, offset) = match self.finding {
+            Finding::Broken(_) => (self.at_us, offset_after(&trace, self.at_us)),
+            _ => (played.end_us, trace.len()),
+        };
+        let event = json!(format!("{TEST_FAILED}{}", self.text.lines().next().unwrap_or_default()));
+        let note = format!("{{\"us\":{at_us},\"server\":\"{server}\",\"event\":{event}}}\n");
+        trace.insert_str(offset, &note);
+        trace
     }
+}
+
+/// Where the first line after `at_us` starts.
+fn offset_after(trace: &str, at_us: u64) -> usize {
+    let is_later = |line: &str| serde_json::from_str::<Value>(line).is_ok_and(|it| it["us"].as_u64() > Some(at_us));
+    let lines = trace.split_inclusive('\n').take_while(|line| !is_later(line));
+    lines.map(str::len).sum()
 }
 
 pub(crate) fn read(trace: &str) -> Trace {

@@ -6,6 +6,8 @@ use serde::{Deserialize, Serialize};
 /// No time in a script is longer than this. Sums of such times cannot overflow.
 const US_MAX: u64 = 1 << 40;
 
+pub(crate) const NO_HINTS_KEY: &str = "no_hints";
+
 /// A saved script is this type as JSON.
 #[derive(Clone, Debug, PartialEq, Deserialize, Serialize)]
 pub(crate) struct FaultScript {
@@ -133,6 +135,15 @@ impl FaultScript {
             true => Ok(script),
             false => Err(texts::out_of_range().to_owned()),
         }
+    }
+
+    /// The script as JSON. It remembers `--no-hints`, so that a replay does not give hints by accident.
+    pub(crate) fn write(&self, withholds_hints: bool) -> String {
+        let mut saved = serde_json::json!(self);
+        if withholds_hints {
+            saved[NO_HINTS_KEY] = true.into();
+        }
+        saved.to_string() + "\n"
     }
 
     pub(crate) fn has_clients(&self) -> bool {

@@ -344,6 +344,7 @@ fn locate_warning(kind: &str, script: &FaultScript, cluster: &RunningCluster<'_>
         seed: script.seed,
         summary: warning.summary,
         text: warning.text,
+        script: played.saved_script(script),
         trace: played.trace,
     })
 }

@@ -41,6 +41,15 @@ pub(crate) struct StoryLine {
     pub(crate) at_us: u64,
     pub(crate) what: String,
     pub(crate) is_request: bool,
+    /// When the fault ends, or `u64::MAX` for links that are still cut.
+    pub(crate) until_us: u64,
+}
+
+impl PlayedRun {
+    /// The script of this run, for `raft-trace lab --replay`.
+    pub(crate) fn saved_script(&self, script: &FaultScript) -> String {
+        script.write(self.lab.as_ref().is_some_and(|run| run.withholds_hints))
+    }
 }
 
 /// What the servers' answers reveal, but the trace does not.

@@ -300,3 +300,20 @@ mod signals {
         assert!(!folder.join("raft-failure.html").exists());
     }
 }
+
+#[test]
+fn a_failed_test_is_shown_but_keeps_the_exit_code() {
+    let folder = folder("failed-test");
+    let note = |event| format!("\n{{\"t\":9,\"server\":\"S1\",\"event\":\"{event}\"}}\n");
+    fs::write(folder.join("panic"), note("test failed: S1 panics")).unwrap();
+    expect(&folder, "panic", 0, "S1 panics");
+    expect(&folder, "panic", 0, "The test failed, although");
+
+    let trace = two_leaders("S2") + &note("no hints") + &note("test failed: S1 panics");
+    let report = raft_trace::report(&raft_trace::read(trace.as_bytes()).unwrap());
+    assert!(
+        report.text.contains("S1 panics") && !report.text.contains("leaders"),
+        "{report:?}"
+    );
+    assert_eq!(report.violations, 1);
+}

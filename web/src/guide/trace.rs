@@ -90,8 +90,10 @@ fn broken(broken: &TraceViolation, ui: &Ui) -> Html {
         <>
             <h2>{ broken.headline.text(lang) }</h2>
             <p><b>{ broken.name.text(lang) }</b>{ " " }{ broken.meaning.text(lang) }</p>
-            <h3>{ words::what_led_to_it().text(lang) }</h3>
-            <ol role="list">{ for broken.steps.iter().map(|step| self::step(step, ui)) }</ol>
+            if !broken.steps.is_empty() {
+                <h3>{ words::what_led_to_it().text(lang) }</h3>
+                <ol role="list">{ for broken.steps.iter().map(|step| self::step(step, ui)) }</ol>
+            }
             if let Some(usually) = &broken.usually {
                 <p class="look">
                     { usually.text(lang) }

@@ -3,14 +3,22 @@
 use std::rc::Rc;
 
 use playground_text::{Text, trace as words};
-use raft_trace_check::describe::{grouped, guarantee, headline};
-use raft_trace_check::{History, Violation, diagnose};
+use raft_trace_check::describe::{grouped, guarantee, headline, plain};
+use raft_trace_check::internal::TestFailure;
+use raft_trace_check::{Guarantee, History, Violation, diagnose};
 
 use super::event_id;
 use crate::model::rules::rule_texts;
 use crate::model::trace::{TraceCause, TraceViolation};
 
-pub(super) fn broken(history: &History, names: &[Rc<str>], violation: &Violation, all: &[Violation]) -> TraceViolation {
+/// `leading` is the guarantee that the page shows first.
+pub(super) fn broken(
+    history: &History,
+    names: &[Rc<str>],
+    violation: &Violation,
+    all: &[Violation],
+    leading: Option<Guarantee>,
+) -> TraceViolation {
     let [name, meaning] = guarantee(violation.guarantee);
     let diagnosis = diagnose(history, names, violation, all);
     let step = |(number, what): &(u32, Text)| {
@@ -28,13 +36,24 @@ pub(super) fn broken(history: &History, names: &[Rc<str>], violation: &Violation
     };
     TraceViolation {
         headline: headline(names, violation),
-        is_consequence: all
-            .first()
-            .is_some_and(|first| violation.follows_from == Some(first.guarantee)),
+        is_consequence: leading.is_some() && violation.follows_from == leading,
         name,
         meaning,
         steps: diagnosis.steps.iter().map(step).collect(),
         usually: diagnosis.conclusion(),
         rule: rule.map(|rule| (rule_texts(rule)[0].clone(), rule.id())),
+    }
+}
+
+/// A failure such as a panic, which only the test has seen.
+pub(super) fn failed_test(failure: TestFailure<'_>) -> TraceViolation {
+    TraceViolation {
+        headline: words::name(&plain(failure.headline)),
+        is_consequence: false,
+        name: words::expectations(),
+        meaning: words::test_failed(),
+        steps: std::iter::empty().collect(),
+        usually: None,
+        rule: None,
     }
 }

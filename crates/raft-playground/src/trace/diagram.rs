@@ -45,11 +45,15 @@ pub(super) fn diagram(run: &PreparedRun, window: &Window, now_us: u64, selected:
     let points = notes[index(from_us)..index(to_us)]
         .iter()
         .filter_map(|note| point(run, note));
-    let violated = run.violations.iter().map(|violation| Point {
-        kind: PointKind::Violated,
-        words: raft_trace_check::describe::guarantee(violation.guarantee)[0].clone(),
-        ..point_at(run, violation.event)
-    });
+    let violated = run
+        .broken
+        .iter()
+        .zip(&run.failing_events)
+        .map(|(broken, &event)| Point {
+            kind: PointKind::Violated,
+            words: broken.name.clone(),
+            ..point_at(run, event)
+        });
     let violated = violated.filter(|point| (from_us..to_us).contains(&point.at_us));
     let mut points: Vec<Point> = points.chain(violated).collect();
     hidden += points.len();

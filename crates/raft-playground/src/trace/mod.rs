@@ -69,6 +69,8 @@ struct PreparedRun {
     guessed: Option<Text>,
     doubts: Rc<[Text]>,
     violations: Vec<Violation>,
+    /// The event of each element of `broken`.
+    failing_events: Vec<u32>,
     broken: Rc<[TraceViolation]>,
     properties: Rc<[Property]>,
     marks: Rc<[Mark]>,
@@ -87,9 +89,9 @@ impl PreparedRun {
         first.map_or(self.history.events().len(), |note| note.event as usize + 1)
     }
 
-    /// The number of events up to and including the first violation.
+    /// The number of events up to and including the failure that the page leads with.
     fn first_broken(&self) -> Option<usize> {
-        self.violations.first().map(|violation| violation.event as usize + 1)
+        self.failing_events.first().map(|&event| event as usize + 1)
     }
 }
 
@@ -188,8 +190,8 @@ impl Viewer {
             self.state.advance(&history);
             self.dirty = Dirty::ALL;
             let position = self.state.position();
-            let is_broken = |violation: &Violation| violation.event as usize + 1 == position;
-            if self.current_run().violations.iter().any(is_broken) {
+            let is_broken = |&event: &u32| event as usize + 1 == position;
+            if self.current_run().failing_events.iter().any(is_broken) {
                 self.now_us = history.events()[position - 1].at_us;
                 self.playback.pause();
                 return;
@@ -428,9 +430,9 @@ pub fn write(recording: &Recording, end: Moment) -> String {
 }
 
 /// A run's marks, plus one for each violation.
-fn with_violations(marks: &[Mark], history: &History, violations: &[Violation]) -> Rc<[Mark]> {
-    let violated = violations.iter().map(|violation| Mark {
-        at_us: history.events()[violation.event as usize].at_us,
+fn with_violations(marks: &[Mark], history: &History, events: &[u32]) -> Rc<[Mark]> {
+    let violated = events.iter().map(|&event| Mark {
+        at_us: history.events()[event as usize].at_us,
         server: 0,
         kind: MarkKind::Violated,
     });

@@ -4,7 +4,10 @@ use std::rc::Rc;
 
 use playground_text::{Text, trace as words};
 use raft_trace_check::describe::{self, grouped};
-use raft_trace_check::{Checker, Guarantee, History, Loading, Problem, Reader, Run as TracedRun, Skipped, Verdict};
+use raft_trace_check::internal::{TestFailure, withhold_verdict};
+use raft_trace_check::{
+    Checker, Guarantee, History, Loading, Problem, Reader, Run as TracedRun, Skipped, Verdict, Violation,
+};
 
 use super::overview::OverviewBuilder;
 use super::{PreparedRun, Viewer, broken, names, with_violations};
@@ -181,41 +184,57 @@ impl RunCheck {
         } = self;
         let names = names::short(history.servers());
         let names: Vec<Rc<str>> = names.iter().map(|name| describe::plain(name).into()).collect();
-        let Verdict { violations, doubts } = checker.verdict(&history);
+        let mut verdict = checker.verdict(&history);
+        let is_withheld = withhold_verdict(&history, &mut verdict);
+        let Verdict { violations, doubts } = verdict;
         let end_us = history.events().last().map_or(1, |event| event.at_us.max(1));
         let overview = overview_builder.finish(&names, end_us);
-        // List the guarantees in the order in which they were violated.
-        let mut guarantees = Guarantee::ALL.to_vec();
-        let index = |guarantee: &Guarantee| violations.iter().position(|it| it.guarantee == *guarantee);
-        guarantees.sort_by_key(|guarantee| index(guarantee).unwrap_or(violations.len()));
-        let properties = guarantees.into_iter().map(|guarantee| {
+        // The page leads with what has failed the test, as the test's own report does. The rest is in order of time.
+        let failure = TestFailure::find(&history);
+        let seen = failure.and_then(|failure| violations.iter().position(|it| failure.is(it, &history)));
+        let mut listed: Vec<&Violation> = violations.iter().collect();
+        if let Some(slot) = seen {
+            listed[..=slot].rotate_right(1);
+        }
+        let failure = failure.filter(|_| seen.is_none());
+        let leading = listed.first().filter(|_| failure.is_none()).map(|it| it.guarantee);
+        let failed_test = failure.map(|it| (broken::failed_test(it), it.event));
+        let broken_guarantees = listed
+            .iter()
+            .map(|it| (broken::broken(&history, &names, it, &violations, leading), it.event));
+        let (broken, failing_events): (Vec<_>, Vec<_>) = failed_test.into_iter().chain(broken_guarantees).unzip();
+        let violated = broken.iter().zip(&failing_events).map(|(broken, &event)| Property {
+            violation: Some(ViolationView {
+                at_us: history.events()[event as usize].at_us,
+                event: super::event_id(event),
+                facts: broken.meaning.clone(),
+                answers: Rc::default(),
+                without: Rc::default(),
+            }),
+            name: broken.name.clone(),
+            meaning: broken.meaning.clone(),
+        });
+        let holds = |it: &&Guarantee| !is_withheld && violations.iter().all(|violation| violation.guarantee != **it);
+        let held = Guarantee::ALL.iter().filter(holds).map(|&guarantee| {
             let [name, meaning] = describe::guarantee(guarantee);
-            let found = violations.iter().find(|violation| violation.guarantee == guarantee);
             Property {
-                violation: found.map(|found| ViolationView {
-                    at_us: history.events()[found.event as usize].at_us,
-                    event: super::event_id(found.event),
-                    facts: meaning.clone(),
-                    answers: Rc::default(),
-                    without: Rc::default(),
-                }),
+                violation: None,
                 name,
                 meaning,
             }
         });
+        let properties = violated.chain(held).collect();
         PreparedRun {
             title: run.name.map_or_else(
                 || words::run_number(number),
                 |name| words::name(&describe::plain(&name)),
             ),
             guessed: run.guessed_at.map(describe::guessed_run),
-            broken: violations
-                .iter()
-                .map(|violation| broken::broken(&history, &names, violation, &violations))
-                .collect(),
+            broken: broken.into(),
             doubts: doubts.iter().map(describe::doubt).collect(),
-            properties: properties.collect(),
-            marks: with_violations(&overview.marks, &history, &violations),
+            properties,
+            marks: with_violations(&overview.marks, &history, &failing_events),
+            failing_events,
             violations,
             overview,
             names,

@@ -4,6 +4,7 @@ use std::collections::HashMap;
 use std::rc::Rc;
 
 use playground_text::{Text, trace as words};
+use raft_trace_check::internal::{NO_HINTS, TEST_FAILED};
 use raft_trace_check::{Change, Event, History, Role as TracedRole, State, describe};
 
 use super::role;
@@ -109,7 +110,7 @@ impl OverviewBuilder {
                 }
                 Change::Snapshot(index) => Some(NoteKind::Snapshot(index)),
                 Change::Members(members) => Some(NoteKind::Members(members)),
-                Change::Noted(note) => Some(NoteKind::Noted(note)),
+                Change::Noted(note) if history.note(note) != NO_HINTS => Some(NoteKind::Noted(note)),
                 _ => None,
             });
         }
@@ -201,7 +202,10 @@ impl NoteKind {
                 let voters: Vec<&str> = voters.iter().map(|id| &*names[usize::from(id.0)]).collect();
                 words::switched_members(server, &voters.join(", "))
             }
-            NoteKind::Noted(note) => words::noted(server, &describe::plain(history.note(note))),
+            NoteKind::Noted(note) => {
+                let note = history.note(note);
+                words::noted(server, &describe::plain(note.strip_prefix(TEST_FAILED).unwrap_or(note)))
+            }
         }
     }
 

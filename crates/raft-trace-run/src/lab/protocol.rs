@@ -57,7 +57,7 @@ pub(crate) struct LabRun {
     pub(super) summary: Summary,
     pub(crate) is_tinykv: bool,
     pub(super) has_snapshots: bool,
-    pub(super) withholds_hints: bool,
+    pub(crate) withholds_hints: bool,
     /// Empty unless the run is played for a report.
     pub(super) journal: Journal,
     pub(super) sources: Arc<Sources>,

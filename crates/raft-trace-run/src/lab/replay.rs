@@ -8,7 +8,7 @@ use super::numbering;
 use super::protocol::Printed;
 use crate::cluster::{RunningCluster, Subject};
 use crate::judge::{judge, timed};
-use crate::script::FaultScript;
+use crate::script::{FaultScript, NO_HINTS_KEY};
 use crate::search::Found;
 use crate::server::{Error, name};
 use crate::shrink::Case;
@@ -22,9 +22,17 @@ pub struct Replay {
     pub output: Option<String>,
     /// `None` if the script passes.
     pub found: Option<Found>,
+    /// The harmless mistakes in the run, each with its cause and its code.
+    pub warnings: Vec<String>,
 }
 
 impl Lab {
+    /// Whether a search with `--no-hints` has saved this script.
+    #[must_use]
+    pub fn script_withholds_hints(text: &str) -> bool {
+        serde_json::from_str::<serde_json::Value>(text).is_ok_and(|saved| saved[NO_HINTS_KEY] == true)
+    }
+
     /// Plays the result of [`Found::script`].
     ///
     /// # Errors
@@ -46,7 +54,9 @@ impl Lab {
             format!("{}\n{}", numbering(self.built.description.is_tinykv), timed(&lines))
         });
         let (seed, steps) = (script.seed, script.steps.len());
-        let found = judge(&played)?.failure.map(|verdict| {
+        let judged = judge(&played)?;
+        let warnings = judged.warnings.into_iter().map(|it| it.text).collect();
+        let found = judged.failure.map(|verdict| {
             let case = Case {
                 script,
                 played,
@@ -54,7 +64,12 @@ impl Lab {
             };
             Found::new(&case, steps)
         });
-        Ok(Replay { seed, output, found })
+        Ok(Replay {
+            seed,
+            output,
+            found,
+            warnings,
+        })
     }
 }
 

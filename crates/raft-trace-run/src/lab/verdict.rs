@@ -42,7 +42,7 @@ pub(crate) fn judge(played: &PlayedRun, run: &LabRun) -> Result<Judged, Error> {
             ..judgement(
                 Finding::Broken(violation.guarantee),
                 "",
-                None,
+                Some(history.events()[violation.event as usize].server.0.into()),
                 inquiry.violation(violation, &violations),
             )
         }),

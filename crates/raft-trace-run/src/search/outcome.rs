@@ -7,7 +7,6 @@ use raft_trace_check::describe::grouped;
 
 use super::story;
 use crate::judge::Finding;
-use crate::script::FaultScript;
 use crate::shrink::Case;
 use crate::world::PlayedRun;
 
@@ -42,7 +41,8 @@ pub struct Found {
     /// The report with every step. `short_report` has only the most relevant steps.
     report: String,
     short_report: String,
-    script: FaultScript,
+    script: String,
+    has_faults: bool,
 }
 
 /// A harmless mistake in a course's solution.
@@ -56,6 +56,8 @@ pub struct Warned {
     pub text: String,
     /// The trace of that seed.
     pub trace: String,
+    /// The script of that seed, for `raft-trace lab --replay`.
+    pub script: String,
 }
 
 impl Found {
@@ -65,7 +67,8 @@ impl Found {
             finding: case.verdict.finding,
             steps: [steps_before, case.script.steps.len()],
             trace: case.verdict.trace(&case.played),
-            script: case.script.clone(),
+            script: case.played.saved_script(&case.script),
+            has_faults: story::has_lasting_faults(&case.script),
             report: story::report(case, usize::MAX),
             short_report: story::report(case, story::STEPS_MAX),
         }
@@ -75,7 +78,7 @@ impl Found {
     #[doc(hidden)]
     #[must_use]
     pub fn script(&self) -> String {
-        serde_json::json!(self.script).to_string() + "\n"
+        self.script.clone()
     }
 
     /// The faults and requests, and what they have led to.
@@ -88,8 +91,11 @@ impl Found {
     /// The report without its first sentence, which names the seed.
     #[must_use]
     pub fn details(&self) -> String {
-        let [before, after] = self.steps;
-        texts::shrunk(before, after, &self.short_report)
+        match self.steps {
+            [_, 0] if self.has_faults => texts::needs_only_conditions(&self.short_report),
+            [_, 0] => texts::needs_no_faults(&self.short_report),
+            [before, after] => texts::shrunk(before, after, &self.short_report),
+        }
     }
 }
 

@@ -31,7 +31,7 @@ pub(super) fn report(case: &Case, steps_max: usize) -> String {
             Some(_) => texts::replay_lists_all(),
             None => texts::trace_has_all(),
         };
-        text += &texts::not_shown(left_out, played.story.len(), listing);
+        text += &texts::not_shown(left_out as u64, listing);
     }
     if let Some(run) = &played.lab {
         text += &stricter::remark(script, run.is_tinykv);
@@ -39,16 +39,38 @@ pub(super) fn report(case: &Case, steps_max: usize) -> String {
     format!("{text}{}\n{}\n", verdict.asides, verdict.text)
 }
 
-/// Keeps the last faults before the failure. Requests only fill the logs, so they get any room that is left.
+/// Keeps the faults that are in force at the failure, and then the last ones before it. Requests only fill the logs, so
+/// they get any room that is left.
 fn most_relevant(story: &[StoryLine], count: usize, failed_us: u64) -> Vec<(u64, String)> {
     let mut slots: Vec<usize> = (0..story.len()).collect();
-    slots.sort_by_key(|&slot| (story[slot].at_us > failed_us, story[slot].is_request, Reverse(slot)));
+    slots.sort_by_key(|&slot| {
+        let line = &story[slot];
+        (
+            line.at_us > failed_us,
+            line.is_request,
+            line.until_us < failed_us,
+            Reverse(slot),
+        )
+    });
     slots.truncate(count);
     slots.sort_unstable();
     slots
         .iter()
         .map(|&slot| (story[slot].at_us, story[slot].what.clone()))
         .collect()
+}
+
+/// Whether the script has faults other than its steps.
+pub(super) fn has_lasting_faults(script: &FaultScript) -> bool {
+    let network = script.network;
+    let amounts = [
+        network.loss_percent,
+        network.repeat_percent,
+        network.late_percent,
+        network.jitter_us,
+        script.disk_us,
+    ];
+    amounts != [0; 5] || script.lab.is_some_and(|lab| lab.stalls) || script.heals && script.loses_minority
 }
 
 /// The size of the cluster, and the faults that last for the whole script.
@@ -80,11 +102,21 @@ mod tests {
             at_us,
             what: String::new(),
             is_request: at_us % 2 == 1,
+            until_us: at_us,
         };
         let story: Vec<StoryLine> = (0..8).map(line).collect();
         let times = |count| -> Vec<u64> { most_relevant(&story, count, 5).iter().map(|it| it.0).collect() };
         assert_eq!(times(2), [2, 4]);
         assert_eq!(times(4), [0, 2, 4, 5]);
         assert_eq!(times(9).len(), 8);
+
+        let mut story = story;
+        story[0].until_us = 6;
+        let shown = most_relevant(&story, 2, 5);
+        assert_eq!(
+            [shown[0].0, shown[1].0],
+            [0, 4],
+            "a fault that is still in force is kept"
+        );
     }
 }

@@ -35,14 +35,14 @@ impl VirtualWorld<'_, '_> {
                 }
             }
             StepAction::Crash { down_us } => {
-                self.narrate(up, |target| texts::crash(target, duration(down_us)));
+                self.narrate(up, down_us, |target| texts::crash(target, duration(down_us)));
                 for server in members(up, servers) {
                     self.crash(server);
                     self.schedule(down_us, ScheduledEvent::Start(server, self.hosts[server].crashes));
                 }
             }
             StepAction::Pause { us } => {
-                self.narrate(up, |target| texts::pause(target, duration(us)));
+                self.narrate(up, us, |target| texts::pause(target, duration(us)));
                 for server in members(up, servers) {
                     self.hosts[server].paused_until_us = self.now_us + us;
                     self.recorder
@@ -52,17 +52,20 @@ impl VirtualWorld<'_, '_> {
             }
             StepAction::Delay { us } => {
                 let window_us = self.script.timeout_us;
-                self.narrate(group, |target| texts::delay(duration(window_us), target, duration(us)));
+                self.narrate(group, window_us + us, |target| {
+                    texts::delay(duration(window_us), target, duration(us))
+                });
                 members(group, servers).for_each(|server| self.hosts[server].delay = (self.now_us + window_us, us));
             }
             StepAction::SlowDisk { write_us } => {
-                self.narrate(group, |target| texts::slow_disk(target, duration(write_us)));
+                self.narrate(group, 0, |target| texts::slow_disk(target, duration(write_us)));
                 members(group, servers).for_each(|server| self.hosts[server].disk_us = write_us);
             }
             StepAction::Isolate | StepAction::IsolateWithWrite if group != 0 && group != all => {
                 if self.set_links(|server, _| if group >> server & 1 == 1 { all & !group } else { group }) {
                     let others = self.names(all & !group).join(", ");
-                    self.narrate(group, |target| texts::partition(target, &others));
+                    self.end_link_faults();
+                    self.narrate(group, u64::MAX, |target| texts::partition(target, &others));
                 }
                 if action == StepAction::IsolateWithWrite {
                     self.act(group, StepAction::Write)?;
@@ -73,11 +76,12 @@ impl VirtualWorld<'_, '_> {
                 let others = others & all & !group;
                 if self.set_links(|server, cut| if group >> server & 1 == 1 { cut | others } else { cut }) {
                     let others = self.names(others).join(", ");
-                    self.narrate(group, |target| texts::cut(target, &others));
+                    self.narrate(group, u64::MAX, |target| texts::cut(target, &others));
                 }
             }
             StepAction::Heal => {
                 if self.set_links(|_, _| 0) {
+                    self.end_link_faults();
                     self.tell(texts::heal().to_owned(), false);
                 }
             }
@@ -123,6 +127,9 @@ impl VirtualWorld<'_, '_> {
             0 => texts::faults_end().to_owned(),
             _ => texts::faults_end_except(self.names(absent).join(", "), self.names(others).join(", ")),
         };
+        for line in &mut self.story {
+            line.until_us = line.until_us.min(self.now_us);
+        }
         self.tell(ending, false);
         self.waiting.clear();
         self.set_links(|server, _| if absent >> server & 1 == 1 { others } else { absent });
@@ -169,9 +176,17 @@ impl VirtualWorld<'_, '_> {
         members(group, self.script.servers).map(name).collect()
     }
 
-    fn narrate(&mut self, group: Group, describe: impl FnOnce(&str) -> String) {
+    fn narrate(&mut self, group: Group, lasts_us: u64, describe: impl FnOnce(&str) -> String) {
         if group != 0 {
             self.tell(describe(&self.names(group).join(", ")), false);
+            let slot = self.story.len() - 1;
+            self.story[slot].until_us = self.now_us.saturating_add(lasts_us);
+        }
+    }
+
+    fn end_link_faults(&mut self) {
+        for line in self.story.iter_mut().filter(|line| line.until_us == u64::MAX) {
+            line.until_us = self.now_us;
         }
     }
 
@@ -181,6 +196,7 @@ impl VirtualWorld<'_, '_> {
             at_us,
             what,
             is_request,
+            until_us: at_us,
         });
     }
 }

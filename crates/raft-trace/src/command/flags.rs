@@ -29,9 +29,12 @@ pub(super) fn command() -> Command {
         .version(env!("CARGO_PKG_VERSION"))
         .override_help(usage())
         .disable_help_subcommand(true)
+        // Reports advise adding flags such as `--seeds 1`, which the command line may already have.
+        .args_override_self(true)
         .arg(lang().global(true))
         .arg(trace_file())
         .args(html())
+        .mut_arg("page-file", |arg| arg.requires("html"))
         .subcommands([run(), lab(), link])
 }
 
@@ -138,10 +141,7 @@ fn page_address() -> Arg {
 }
 
 fn html() -> [Arg; 2] {
-    [
-        file("html", texts::html()),
-        file("page-file", texts::page_file()).requires("html"),
-    ]
+    [file("html", texts::html()), file("page-file", texts::page_file())]
 }
 
 fn number(name: &'static str, min: u64, max: u64, help: &str) -> Arg {

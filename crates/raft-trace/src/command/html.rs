@@ -27,10 +27,11 @@ pub(super) struct HtmlReport {
 impl HtmlReport {
     /// The report that the flags ask for, if any. Call this first, so that a mistake does not waste a search.
     pub(super) fn requested(flags: &ArgMatches, trace_file: &Path) -> Result<Option<HtmlReport>, String> {
-        let Some(file) = flags.get_one::<PathBuf>("html") else {
+        let page_file = flags.get_one::<PathBuf>("page-file").map(PathBuf::as_path);
+        let beside_trace = page_file.map(|_| trace_file.with_extension("html"));
+        let Some(file) = flags.get_one::<PathBuf>("html").or(beside_trace.as_ref()) else {
             return Ok(None);
         };
-        let page_file = flags.get_one::<PathBuf>("page-file").map(PathBuf::as_path);
         if let Some(other) = page_file
             .into_iter()
             .chain([trace_file])

@@ -22,7 +22,7 @@ pub(super) fn run(flags: &ArgMatches) -> Done {
     let folder = flags.get_one::<PathBuf>("folder").ok_or("specify a folder")?;
     let package = find_package(folder).map_err(|error| error.to_string())?;
     let debug = flags.get_flag("debug");
-    let settings = LabOptions {
+    let mut settings = LabOptions {
         part: flags.get_one("part").copied(),
         fields: flags.get_many("fields").into_iter().flatten().cloned().collect(),
         debug,
@@ -30,9 +30,9 @@ pub(super) fn run(flags: &ArgMatches) -> Done {
         wait: Duration::from_secs(flags.get_one("wait").copied().unwrap_or_default()),
     };
     search::with_reporter(flags, |reporter| {
-        let script_file = reporter.trace_file.with_extension("script");
-        let script = (debug || flags.get_flag("replay")).then(|| read_script(&script_file));
+        let script = (debug || flags.get_flag("replay")).then(|| read_script(&reporter.script_file()));
         let script = script.transpose()?;
+        settings.withholds_hints |= script.as_deref().is_some_and(Lab::script_withholds_hints);
         say(&texts::building(file_name(&package)));
         if let Some(remark) = only_raft(folder, &package) {
             say(&remark);
@@ -44,12 +44,12 @@ pub(super) fn run(flags: &ArgMatches) -> Done {
         };
         match script {
             Some(script) => replay(&lab, &script, debug, reporter),
-            None => search(&lab, &script_file, flags, reporter),
+            None => search(&lab, flags, reporter),
         }
     })
 }
 
-fn search(lab: &Lab, script_file: &Path, flags: &ArgMatches, reporter: &Reporter<'_>) -> Done {
+fn search(lab: &Lab, flags: &ArgMatches, reporter: &Reporter<'_>) -> Done {
     say(&(lab.introduction() + "\n"));
     let (mut options, added) = (search::options(flags), search::named_faults(flags, "with"));
     let left_out = OPTIONAL_FAULTS.into_iter().filter(|fault| !added.contains(fault));
@@ -58,11 +58,7 @@ fn search(lab: &Lab, script_file: &Path, flags: &ArgMatches, reporter: &Reporter
         Outcome::Passed(totals) => return Ok(reporter.passed(&totals, &describe(&totals), &options)),
         Outcome::Found(found) => found,
     };
-    let name = file_name(script_file);
-    let next = match fs::write(script_file, found.script()) {
-        Ok(()) => texts::script_written(&name),
-        Err(error) => texts::script_not_written(&name, &error),
-    };
+    let next = reporter.save_script(&found.script());
     let about_seed = match found.seed {
         0 => texts::seed_zero(),
         _ => "",
@@ -103,7 +99,10 @@ fn replay(lab: &Lab, script: &str, debug: bool, reporter: &Reporter<'_>) -> Done
     }
     let seed = replay.seed;
     let Some(found) = replay.found else {
-        say(&texts::replay_passes(seed));
+        say(&match &replay.warnings[..] {
+            [] => texts::replay_passes(seed),
+            warnings => texts::replay_warns(seed, warnings.join("\n\n")),
+        });
         return Ok(ExitCode::SUCCESS);
     };
     let text = texts::replay_fails(seed, found.story());

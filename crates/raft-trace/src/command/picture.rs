@@ -26,6 +26,8 @@ impl Picture<'_> {
             Ok(()) => texts::trace_written(&name),
             Err(error) => texts::trace_not_written(&name, &error),
         }];
+        // With only `--page-file`, the report goes next to the trace, which a pipe or a device does not allow.
+        let html = html.filter(|_| flags.contains_id("html") || is_regular(trace_file));
         lines.extend(html.map(|html| self.write_report(html)));
         if page::is_requested(flags) {
             lines.push(match link::to(page::address(flags), self.trace.as_bytes()) {
@@ -46,8 +48,7 @@ impl Picture<'_> {
     /// A release writes a whole report. A build from source lacks the page, so its file only redirects to the link.
     fn write_beside(&self, trace_file: &Path, flags: &ArgMatches) -> Option<String> {
         let file = trace_file.with_extension("html");
-        // The trace may have gone to a pipe or a device.
-        if !fs::symlink_metadata(trace_file).is_ok_and(|it| it.is_file()) || is_same_file(&file, trace_file) {
+        if !is_regular(trace_file) || is_same_file(&file, trace_file) {
             return None;
         }
         if let Some(html) = HtmlReport::built_in(&file) {
@@ -72,6 +73,11 @@ impl Picture<'_> {
             false => texts::serve_and_open(&name),
         })
     }
+}
+
+/// A trace can also go to a pipe or a device.
+fn is_regular(file: &Path) -> bool {
+    fs::symlink_metadata(file).is_ok_and(|it| it.is_file())
 }
 
 /// Tells the user to drop the trace onto the page, for when there is no link.

@@ -9,7 +9,7 @@ use std::{fs, thread};
 
 use clap::ArgMatches;
 use clap::parser::ValueSource;
-use command_text::search as texts;
+use command_text::{lab_setup, search as texts};
 use raft_trace::describe::grouped;
 use raft_trace::run::{Fault, Found, Options, Outcome, Program, Progress, Search, Totals, Warned};
 
@@ -95,7 +95,7 @@ impl Reporter<'_> {
         let show_progress = |progress| status.set(describe_progress(progress, options));
         let warn = |warnings: &[Warned], has_failed| {
             status.clear();
-            self.warn(warnings, has_failed);
+            self.warn(warnings, has_failed, options.seeds.start);
         };
         let announce = |found: &Found| {
             status.clear();
@@ -154,32 +154,52 @@ impl Reporter<'_> {
         ExitCode::FAILURE
     }
 
-    /// If a seed has failed, each warning gets one line. Otherwise the first is shown in full, and its trace is saved
-    /// on request.
-    fn warn(&self, warnings: &[Warned], has_failed: bool) {
-        let in_full = warnings.first().filter(|_| !has_failed);
-        for Warned { seed, summary, .. } in &warnings[usize::from(in_full.is_some())..] {
-            say(&texts::warning(seed, summary));
+    /// The script is saved next to the trace.
+    pub(super) fn script_file(&self) -> PathBuf {
+        self.trace_file.with_extension("script")
+    }
+
+    /// Returns a sentence for the user.
+    pub(super) fn save_script(&self, script: &str) -> String {
+        let file = self.script_file();
+        match fs::write(&file, script) {
+            Ok(()) => lab_setup::script_written(file_name(&file)),
+            Err(error) => lab_setup::script_not_written(file_name(&file), &error),
         }
-        let Some(Warned { seed, text, trace, .. }) = in_full else {
+    }
+
+    /// Unless a seed has failed, one warning is shown in full and saved on request. The others get a line each, and
+    /// the flags that save them.
+    fn warn(&self, warnings: &[Warned], has_failed: bool, first_seed: u64) {
+        // Seed 0 is part of every search, so its warnings must not displace the one that `--from` asks for.
+        let in_full = (0..warnings.len()).min_by_key(|&slot| warnings[slot].seed != first_seed);
+        let in_full = in_full.filter(|_| !has_failed);
+        for (slot, Warned { seed, summary, .. }) in warnings.iter().enumerate() {
+            if Some(slot) != in_full {
+                say(&texts::warning(seed, summary));
+                say(&texts::save_warning(seed));
+            }
+        }
+        let Some(Warned {
+            seed,
+            text,
+            trace,
+            script,
+            ..
+        }) = in_full.map(|slot| &warnings[slot])
+        else {
             return;
         };
-        let title = texts::warning_title(seed);
-        say(&texts::titled(&title, text));
+        let title = &texts::warning_title(seed);
+        say(&texts::titled(title, text));
         // A search that passes leaves no files behind unless the user asks for them.
         let is_asked = |flag| self.flags.value_source(flag) == Some(ValueSource::CommandLine);
-        say(&match is_asked("trace") || is_asked("html") {
-            true => {
-                Picture {
-                    title: &title,
-                    text,
-                    trace,
-                }
-                .save(self.trace_file, self.html.as_ref(), self.flags)
-                    + "\n"
-            }
-            false => texts::save_warning(seed),
-        });
+        if is_asked("trace") || is_asked("html") {
+            say(&Picture { title, text, trace }.save(self.trace_file, self.html.as_ref(), self.flags));
+            say(&(self.save_script(script) + "\n"));
+        } else {
+            say(&texts::save_warning(seed));
+        }
     }
 }
 

@@ -101,14 +101,15 @@ fn another_labs_folder_is_not_tested_in_a_lab() {
 fn no_hints_withholds_causes_and_lines_in_a_lab() {
     let project = Project::new("no-hints", Style::Polling);
     project.edit("raft.go", "rf.persist() // the vote", "");
-    for words in ["--no-hints --seeds 1000", "--no-hints --replay"] {
+    for words in ["--no-hints --seeds 1000", "--no-hints --replay", "--replay"] {
         let text = project.expect(words, 1, "voted twice");
         assert!(!text.contains("cause") && !text.contains(".go:"), "{text}");
         let trace = project.read("raft-failure.jsonl");
         let report = raft_trace::report(&raft_trace::read(trace.as_bytes()).unwrap()).text;
         assert!(report.contains("voted twice") && !report.contains("cause"), "{report}");
-        assert!(!trace.contains(".go:"));
+        assert!(!trace.contains(".go:") && !report.contains("restarted"), "{report}");
     }
+    project.expect("--seeds 1000", 1, "The cause:");
     project.expect("--replay", 1, "The cause:");
 }
 
@@ -168,6 +169,16 @@ fn a_withdrawn_candidacy_is_only_a_warning_in_a_lab() {
     assert!(text.contains(&project.position("rf.votedFor = -1")), "{text}");
     let trace = raft_trace::read(project.read("warning.jsonl").as_bytes()).unwrap();
     assert!(raft_trace::report(&trace).text.contains("voted twice"));
+    project.expect("--trace warning.jsonl --replay", 0, "gave up its candidacy");
+
+    // The advice can be added to a command line that already has these flags.
+    let text = project.expect("--seeds 60", 0, "gave up its candidacy");
+    let advice = text
+        .lines()
+        .find_map(|line| line.split_once("picture, add "))
+        .unwrap()
+        .1;
+    project.expect(&format!("--seeds 60 {advice}"), 0, "The script is in warning.script");
 }
 
 #[test]

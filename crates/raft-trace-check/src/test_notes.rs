@@ -1,0 +1,56 @@
+//! The two notes with which a test says where it has failed, and that its trace must give no hints.
+
+use crate::history::{Change, History};
+use crate::{Guarantee, Verdict, Violation};
+
+/// A trace with this `event` is shown without causes, so that a course can give its students the picture but no hints.
+pub const NO_HINTS: &str = "no hints";
+
+/// The start of an `event` that records a test's failure. Panics and deadlocks break no guarantee.
+pub const TEST_FAILED: &str = "test failed: ";
+
+/// Where the test that recorded a trace has failed.
+#[derive(Clone, Copy, Debug)]
+pub struct TestFailure<'a> {
+    /// The note's index in the history.
+    pub event: u32,
+    /// What went wrong.
+    pub headline: &'a str,
+}
+
+impl<'a> TestFailure<'a> {
+    /// The first failure that a history records.
+    #[must_use]
+    pub fn find(history: &'a History) -> Option<TestFailure<'a>> {
+        let mut notes = (0..).zip(&history.notes);
+        let (slot, headline) = notes.find_map(|(slot, note)| Some((slot, note.strip_prefix(TEST_FAILED)?)))?;
+        let is_noted = |&event: &usize| history.changes(event).contains(&Change::Noted(slot));
+        let event = (0..history.events().len()).rfind(is_noted)? as u32;
+        Some(TestFailure { event, headline })
+    }
+
+    /// Whether this violation is what the test has seen, as opposed to something that has led up to it.
+    #[must_use]
+    pub fn is(&self, violation: &Violation, history: &History) -> bool {
+        let at_us = |event: u32| history.events()[event as usize].at_us;
+        let is_visible = matches!(
+            violation.guarantee,
+            Guarantee::ElectionSafety | Guarantee::OneVotePerTerm | Guarantee::StateMachineSafety
+        );
+        is_visible && at_us(violation.event) == at_us(self.event)
+    }
+}
+
+pub(crate) fn withholds_hints(history: &History) -> bool {
+    history.notes.iter().any(|note| note == NO_HINTS)
+}
+
+/// Empties the verdict on a failed test that allows no hints, because its violations would explain the failure.
+/// Returns whether it did.
+pub fn withhold_verdict(history: &History, verdict: &mut Verdict) -> bool {
+    let is_withheld = withholds_hints(history) && TestFailure::find(history).is_some();
+    if is_withheld {
+        *verdict = Verdict::default();
+    }
+    is_withheld
+}
