@@ -12,7 +12,7 @@ playground_text::texts! {
         "Seed {seed}: the servers are not deterministic. The following problem occurred once but did not recur with fresh servers. Does `start` reset all state?\n{problem}",
         "种子 {seed}：节点的行为不确定。下面的问题出现过一次，换用新启动的节点后却没有重现。`start` 是否重置了全部状态？\n{problem}";
     shrunk(before, after, report) =
-        "Shrinking took it from {before} steps to {after}; one step can cause several of the lines below.\n\n{report}",
+        "Shrinking took it from {before} steps to {after}; one step can produce several of the lines below.\n\n{report}",
         "已从 {before} 步精简到 {after} 步；一步可能对应下面的好几行。\n\n{report}";
     needs_no_faults(report) = "No faults are needed for this failure.\n\n{report}", "不注入任何故障也会失败。\n\n{report}";
     needs_only_conditions(report) =

@@ -39,7 +39,7 @@ pub(super) fn report(case: &Case, steps_max: usize) -> String {
     format!("{text}{}\n{}\n", verdict.asides, verdict.text)
 }
 
-/// Keeps the faults that are in force at the failure, and then the last ones before it. Requests only fill the logs, so
+/// Keeps the faults that end last, so that no long crash is hidden behind short ones. Requests only fill the logs, so
 /// they get any room that is left.
 fn most_relevant(story: &[StoryLine], count: usize, failed_us: u64) -> Vec<(u64, String)> {
     let mut slots: Vec<usize> = (0..story.len()).collect();
@@ -48,7 +48,7 @@ fn most_relevant(story: &[StoryLine], count: usize, failed_us: u64) -> Vec<(u64,
         (
             line.at_us > failed_us,
             line.is_request,
-            line.until_us < failed_us,
+            Reverse(line.until_us),
             Reverse(slot),
         )
     });
