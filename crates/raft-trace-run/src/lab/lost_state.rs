@@ -34,7 +34,8 @@ pub(super) fn second_vote(run: &LabRun, history: &History, first: &Step, second:
         };
     };
     // The vote is cleared when a term begins, so only the writes since the first vote matter.
-    let term_us = run.journal.last(server, first_us, Field::Term).map_or(0, |it| it.us);
+    let new_term = run.journal.last(server, first_us, Field::Term);
+    let term_us = new_term.map_or(0, |it| it.us);
     let is_record =
         |it: &Write| (term_us..=first_us).contains(&it.us) && it.new == candidate || std::ptr::eq(it, recorded);
     let votes = run.journal.life(server, first_us).into_iter();
@@ -43,7 +44,10 @@ pub(super) fn second_vote(run: &LabRun, history: &History, first: &Step, second:
     let is_recorded = votes.next().is_some_and(|it| it.new == candidate);
     match votes.next() {
         _ if !is_recorded && candidate == run.journal.id(server) => {
-            explain(vec![granted], cause_text(&Cause::of(Rule::RecordOwnVote)))
+            // A candidate's vote belongs where it raises its term, which can be far from its requests.
+            let raised = new_term.map(|it| Place::new(texts::set(voter, &it.field, it.new), &it.at));
+            let places = vec![raised.unwrap_or_default(), granted];
+            explain(places, cause_text(&Cause::of(Rule::RecordOwnVote)))
         }
         _ if !is_recorded => explain(vec![granted], texts::not_recorded().to_owned()),
         Some(write) if write.new != other || write.us < second_us => {

@@ -71,6 +71,8 @@ bugs! {
         ["panics: runtime error: index out of range", "at raft.go:", "in InstallSnapshot", "rf.termAt(index)"];
     a_vote_that_is_not_recorded_in_a_lab: Polling, "raft.go", "rf.votedFor, reply.Success = args.Candidate, true" => "if reply.Success = true; rf.term%2 == 1 {\nrf.votedFor = args.Candidate\n}",
         ["voted twice", "The cause: a server grants its vote without recording it", "if reply.Success = true"];
+    an_own_vote_that_is_not_recorded_in_a_lab: Polling, "raft.go", "rf.term+1, rf.me" => "rf.term+1, -1",
+        ["(rule record-own-vote)", "sent the RequestVote at", "in campaignIfDue", "rf.term+1, -1"];
     a_vote_that_is_not_checked_in_a_lab: Polling, "raft.go", " && (rf.votedFor == -1 || rf.votedFor == args.Candidate)" => " && rf.votedFor != rf.me",
         ["voted twice", "(rule one-vote-per-term)", "reply.Success = args.Candidate, true"];
     a_vote_that_is_not_restored_in_a_lab: Polling, "raft.go", "rf.snapshot = persister.ReadSnapshot()" => "rf.snapshot, rf.votedFor = persister.ReadSnapshot(), -1",
