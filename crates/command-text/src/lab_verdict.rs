@@ -17,6 +17,9 @@ playground_text::texts! {
     simultaneous_start =
         "  Stricter than the course: here all servers start at the same instant. Its tests start them a moment apart, which can hide this bug.\n",
         "  比课程更严格：这里所有节点在同一时刻启动。课程的测试里各节点的启动时间略有先后，可能掩盖这个问题。\n";
+    empty_after_restart =
+        "  Stricter than the course: here a restarted server's state machine is empty and needs every entry again. The course's tests may remember what it applied before the crash, and pass.\n",
+        "  比课程更严格：这里节点重启后状态机是空的，所有条目都要重新交付。课程的测试可能还记着宕机前应用过的条目，因而照样通过。\n";
     also_found(mistake) = "  Also found: {mistake}\n", "  另外还发现：{mistake}\n";
     if_guessed_right(headline) = "{headline}, if the guessed fields are right", "{headline}（前提是字段没有猜错）";
     withdrawn_vote(server, term, candidate) =

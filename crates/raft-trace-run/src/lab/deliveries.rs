@@ -6,8 +6,8 @@ use serde::Deserialize;
 use super::explanation::{Explanation, Place};
 use super::harm::Harm;
 use super::journal::{Field, Write};
-use super::lost_state;
 use super::protocol::LabRun;
+use super::{lost_state, stricter};
 use crate::judge::timed;
 use crate::protocol::short;
 use crate::server::name;
@@ -72,7 +72,7 @@ pub(super) fn disorder(harm: &Harm, run: &LabRun) -> Explanation {
     };
     Explanation {
         headline: texts::out_of_order(&headline, this, next),
-        facts: deliveries(harm),
+        facts: deliveries(harm) + stricter::gap_remark(harm, run),
         ..found
     }
 }
@@ -120,7 +120,7 @@ fn gap(harm: &Harm, run: &LabRun) -> Explanation {
         .before(harm.server, harm.this.us)
         .filter(|it| it.kind == Field::Applied);
     let passed = applied.find(|it| (it.is_first || it.old <= before.index) && it.new > before.index);
-    let is_restart = before.kind == "start" && before.us > 0;
+    let is_restart = before.is_restart();
     match passed {
         Some(write) if write.is_first && is_restart => lost_snapshot(harm, run),
         Some(write) if installs_snapshot(run, write) => {
@@ -277,6 +277,10 @@ fn moved(write: &Write) -> Place {
 }
 
 impl Delivery {
+    pub(super) fn is_restart(&self) -> bool {
+        self.kind == "start" && self.us > 0
+    }
+
     fn place(&self) -> Place {
         let (server, index) = (name(self.server), self.index);
         let what = match self.kind.as_str() {

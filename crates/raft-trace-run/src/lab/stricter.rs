@@ -1,7 +1,9 @@
-//! Says when a failure needs a fault that the course's own tests lack, so that a student knows why those tests pass.
+//! Says when a failure needs a fault or a check that the course's tests lack, so that a student knows why those tests pass.
 
 use command_text::lab_verdict as texts;
 
+use super::harm::Harm;
+use super::protocol::LabRun;
 use crate::script::{FaultScript, StepAction};
 
 /// Returns a newline-terminated remark, or an empty string if the course's tests have all of the script's faults.
@@ -21,5 +23,15 @@ pub(crate) fn remark(script: &FaultScript, is_tinykv: bool) -> String {
     match faults.is_empty() {
         true => String::new(),
         false => texts::stricter(faults.join(texts::and())),
+    }
+}
+
+/// Like [`remark`], for a gap right after a restart. Without snapshots, 6.5840's `config.go` keeps a server's applied
+/// entries across a crash, so it accepts a server that resumes where it had stopped.
+pub(super) fn gap_remark(harm: &Harm, run: &LabRun) -> &'static str {
+    let resumes = harm.kind == "gap" && harm.other.is_restart() && !harm.is_overtaken;
+    match resumes && !run.is_tinykv && !run.has_snapshots {
+        true => texts::empty_after_restart(),
+        false => "",
     }
 }

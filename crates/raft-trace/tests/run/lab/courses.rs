@@ -21,6 +21,17 @@ fn a_repeated_entry_fails_only_where_the_tester_rejects_it_in_a_lab() {
 
 #[test]
 #[ignore = "needs Go 1.21"]
+fn a_saved_applied_index_fails_with_a_remark_in_a_lab() {
+    let project = Project::new("saved-applied", Style::Polling);
+    project.edit("raft.go", "&rf.base, &rf.log}", "&rf.base, &rf.log, &rf.lastApplied}");
+    project.edit("raft.go", "rf.base, rf.log}", "rf.base, rf.log, rf.lastApplied}");
+    project.edit("raft.go", "rf.lastApplied = rf.base, rf.base", "_ = rf.lastApplied, 0");
+    let text = project.expect("--part C --seeds 100", 1, "skips an entry on applyCh");
+    assert!(text.contains("Stricter than the course: here a restarted"), "{text}");
+}
+
+#[test]
+#[ignore = "needs Go 1.21"]
 fn the_tester_of_2020_reads_apply_ch_during_make_in_a_lab() {
     let project = Project::new("early", Style::Polling);
     project.edit("raft.go", "rf.run()", "applyCh <- ApplyMsg{}\nrf.run()");
