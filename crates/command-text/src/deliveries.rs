@@ -42,6 +42,12 @@ playground_text::texts! {
     wrong_snapshot =
         "a snapshot's data and its index are not kept, saved or restored together",
         "快照的数据和索引没有一起更新、保存或恢复";
+    data_not_kept =
+        "a follower takes a snapshot's index from InstallSnapshot, but does not keep its data or hands over other data",
+        "Follower 采用了 InstallSnapshot 里的快照索引，却没有保留快照数据，或者交付的不是这份数据";
+    data_not_sent =
+        "the leader's InstallSnapshot does not carry the data that belongs to its index",
+        "Leader 发出的 InstallSnapshot 没有带上与索引对应的快照数据";
     disagreement(index) = "Two different commands are applied at index {index}", "索引 {index} 处应用了两条不同的命令";
     misplaced(server) = "{server}'s entries first got out of place", "{server} 的条目开始错位";
     skips(server, channel) = "{server} skips an entry on {channel}", "{server} 在 {channel} 上跳过了条目";

@@ -85,16 +85,30 @@ pub(super) fn damaged_snapshot(harm: &Harm, run: &LabRun) -> Explanation {
         other => texts::data_ends_at(other),
     };
     let handed = Place::new(texts::handed_it_over(&server), &harm.at);
-    let found = match run.journal.all().iter().rfind(|it| drops_snapshot(it)) {
-        Some(write) if harm.other.index == 0 => {
+    let dropping = run.journal.all().iter().rfind(|it| drops_snapshot(it));
+    let found = match (dropping, installation(harm, run)) {
+        (Some(write), _) if harm.other.index == 0 => {
             explain(vec![dropped(write), handed], &[texts::snapshot_not_saved()], false)
         }
+        // The journal does not follow the data, so either end of the RPC can be at fault.
+        (_, Some(write)) => explain(
+            vec![moved(write), handed],
+            &[texts::data_not_kept(), texts::data_not_sent()],
+            false,
+        ),
         _ => explain(vec![handed], &[texts::wrong_snapshot()], false),
     };
     Explanation {
         headline: texts::damaged_snapshot(&server, index, &content),
         ..found
     }
+}
+
+/// Finds the write with which a follower took over the damaged snapshot's index from its leader.
+fn installation<'a>(harm: &Harm, run: &'a LabRun) -> Option<&'a Write> {
+    let is_index = |it: &&Write| it.new == harm.this.index && is_snapshot_index(it);
+    let mut writes = run.journal.before(harm.server, u64::MAX).filter(is_index);
+    writes.find(|it| installs_snapshot(run, it))
 }
 
 fn gap(harm: &Harm, run: &LabRun) -> Explanation {
@@ -256,6 +270,12 @@ fn explain(places: Vec<Place>, causes: &[&str], is_certain: bool) -> Explanation
 
 fn drops_snapshot(write: &Write) -> bool {
     write.kind == Field::SavedSnapshot && write.old > 0 && write.new == 0
+}
+
+/// Whether the field could be the index of the server's snapshot.
+fn is_snapshot_index(write: &Write) -> bool {
+    let is_number = write.kind == Field::Other && !write.is_log && !write.field.contains('[');
+    is_number && !write.name().to_lowercase().contains("term")
 }
 
 fn installs_snapshot(run: &LabRun, write: &Write) -> bool {

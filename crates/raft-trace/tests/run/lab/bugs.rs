@@ -67,6 +67,8 @@ bugs! {
         ["started without a snapshot", "the disk has no snapshot", "in persist", "rf.persister.Save("];
     a_snapshot_that_is_not_applied_in_a_lab: Channels, "raft.go", "rf.snapshot = index, index, args.Data" => "rf.snapshot, rf.lastApplied = index, index, args.Data, index",
         ["skips an entry on applyCh", "installs a snapshot without handing it over", "in InstallSnapshot", "rf.lastApplied = index"];
+    a_snapshot_whose_data_is_dropped_in_a_lab: Polling, "raft.go", ", rf.snapshot = index, index, args.Data" => " = index, index",
+        ["hands over a snapshot with index", "Possible causes", "in InstallSnapshot", "rf.base, rf.commitIndex = index, index"];
     an_outdated_snapshot_in_a_lab: Conditions, "raft.go", " || index <= rf.commitIndex" => "",
         ["panics: runtime error: index out of range", "at raft.go:", "in InstallSnapshot", "rf.termAt(index)"];
     a_vote_that_is_not_recorded_in_a_lab: Polling, "raft.go", "rf.votedFor, reply.Success = args.Candidate, true" => "if reply.Success = true; rf.term%2 == 1 {\nrf.votedFor = args.Candidate\n}",
