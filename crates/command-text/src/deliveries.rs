@@ -48,6 +48,12 @@ playground_text::texts! {
     data_not_sent =
         "the leader's InstallSnapshot does not carry the data that belongs to its index",
         "Leader 发出的 InstallSnapshot 没有带上与索引对应的快照数据";
+    wrong_trim =
+        "Snapshot removes more or fewer entries than the snapshot covers, which shifts the rest of the log",
+        "Snapshot 删掉的条目数与快照覆盖的条目数不一致，剩下的日志因此整体错位";
+    trimmed_unevenly(server, field, old, new, removed) =
+        "{server} moved {field} from {old} to {new}, but shortened its log by {removed},",
+        "{server} 把 {field} 从 {old} 改为 {new}，却把日志缩短了 {removed} 条";
     disagreement(index) = "Two different commands are applied at index {index}", "索引 {index} 处应用了两条不同的命令";
     misplaced(server) = "{server}'s entries first got out of place", "{server} 的条目开始错位";
     skips(server, channel) = "{server} skips an entry on {channel}", "{server} 在 {channel} 上跳过了条目";

@@ -37,13 +37,19 @@ pub(super) fn disagreement(harm: &Harm, run: &LabRun) -> Explanation {
         ..Explanation::default()
     };
     let is_misplaced = |it: &&Delivery| it.promised != 0 && it.promised != it.index;
-    match [&harm.this, &harm.other].into_iter().find(is_misplaced) {
-        Some(delivery) => Explanation {
+    let misplaced = [&harm.this, &harm.other].into_iter().find(is_misplaced);
+    match (misplaced, uneven_trim(run)) {
+        (Some(delivery), Some(trim)) => Explanation {
+            places: vec![trim, misplacement(run), delivery.place()],
+            ..found
+        }
+        .with_causes(&[texts::wrong_trim(), texts::wrong_index()], false),
+        (Some(delivery), None) => Explanation {
             places: vec![misplacement(run), delivery.place()],
             ..found
         }
         .with_causes(&[texts::wrong_index()], false),
-        None => Explanation {
+        (None, _) => Explanation {
             places: vec![harm.this.place()],
             ..found
         },
@@ -60,6 +66,29 @@ fn misplacement(run: &LabRun) -> Place {
     });
     let server = change.map_or(String::new(), |it| name(it.server));
     Place::of_write(texts::misplaced(&server), change)
+}
+
+/// Finds the first call to `Snapshot` that shortened the log by a different amount than it advanced its index. This
+/// needs no guessed offset, which such a bug spoils. A single call in which the two agree clears the function.
+fn uneven_trim(run: &LabRun) -> Option<Place> {
+    let is_in_snapshot = |it: &&Write| run.sources.frames(&it.at).iter().any(|it| it.function == "Snapshot");
+    let is_relevant = |it: &&Write| it.kind == Field::Log || is_snapshot_index(it);
+    let writes = run.journal.all().iter().filter(is_relevant);
+    let writes: Vec<&Write> = writes.filter(is_in_snapshot).collect();
+    let mut first = None;
+    for call in writes.chunk_by(|a, b| (a.server, a.us) == (b.server, b.us)) {
+        let (trims, indexes): (Vec<&Write>, Vec<&Write>) = call.iter().partition(|it| it.is_log);
+        let (Some(trim), Some(index)) = (trims.first(), indexes.iter().max_by_key(|it| it.new)) else {
+            continue;
+        };
+        let removed: i64 = trims.iter().map(|it| it.old - it.new).sum();
+        if indexes.iter().any(|it| it.new - it.old == removed) {
+            return None;
+        }
+        let what = texts::trimmed_unevenly(name(trim.server), &index.field, index.old, index.new, removed);
+        first.get_or_insert(Place::new(what, &trim.at));
+    }
+    first
 }
 
 /// Explains a skipped or repeated entry.

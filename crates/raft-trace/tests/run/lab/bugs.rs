@@ -69,6 +69,8 @@ bugs! {
         ["skips an entry on applyCh", "installs a snapshot without handing it over", "in InstallSnapshot", "rf.lastApplied = index"];
     a_snapshot_whose_data_is_dropped_in_a_lab: Polling, "raft.go", ", rf.snapshot = index, index, args.Data" => " = index, index",
         ["hands over a snapshot with index", "Possible causes", "in InstallSnapshot", "rf.base, rf.commitIndex = index, index"];
+    a_trim_that_is_off_by_one_in_a_lab: Polling, "raft.go", "rf.log[index-rf.base:], index" => "rf.log[index-rf.base-1:], index",
+        ["but shortened its log by", "Possible causes", "in Snapshot", "rf.log[index-rf.base-1:]"];
     an_outdated_snapshot_in_a_lab: Conditions, "raft.go", " || index <= rf.commitIndex" => "",
         ["panics: runtime error: index out of range", "at raft.go:", "in InstallSnapshot", "rf.termAt(index)"];
     a_vote_that_is_not_recorded_in_a_lab: Polling, "raft.go", "rf.votedFor, reply.Success = args.Candidate, true" => "if reply.Success = true; rf.term%2 == 1 {\nrf.votedFor = args.Candidate\n}",
