@@ -12,6 +12,9 @@ playground_text::texts! {
     snapshot_not_saved =
         "the log was trimmed, but the disk has no snapshot. Every call to Save must pass the current snapshot, also after a restart",
         "日志已被截断，磁盘上却没有快照。每次调用 Save 都必须带上当前快照，重启之后也是如此";
+    snapshot_not_read =
+        "a restarted server does not read its snapshot back with ReadSnapshot, so its next Save erases it",
+        "节点重启后没有用 ReadSnapshot 读回快照，下一次 Save 就把它抹掉了";
     restart_index =
         "after a restart, the last applied index does not begin at the index of the saved snapshot, or at 0 without one",
         "重启后，lastApplied 没有从已保存快照的索引开始（没有快照时应从 0 开始）";

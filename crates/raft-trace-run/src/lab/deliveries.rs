@@ -3,10 +3,11 @@
 use command_text::deliveries as texts;
 use serde::Deserialize;
 
-use super::explanation::{Explanation, Place};
+use super::explanation::{Explanation, Focus, Place};
 use super::harm::Harm;
 use super::journal::{Field, Write};
 use super::protocol::LabRun;
+use super::source::Frame;
 use super::{lost_state, stricter};
 use crate::judge::timed;
 use crate::protocol::short;
@@ -117,7 +118,12 @@ pub(super) fn damaged_snapshot(harm: &Harm, run: &LabRun) -> Explanation {
     let dropping = run.journal.all().iter().rfind(|it| drops_snapshot(it));
     let found = match (dropping, installation(harm, run)) {
         (Some(write), _) if harm.other.index == 0 => {
-            explain(vec![dropped(write), handed], &[texts::snapshot_not_saved()], false)
+            let mut found = erasure(run, write);
+            found.places.push(handed);
+            Explanation {
+                is_certain: false,
+                ..found
+            }
         }
         // The journal does not follow the data, so either end of the RPC can be at fault.
         (_, Some(write)) => explain(
@@ -217,9 +223,7 @@ fn lost_snapshot(harm: &Harm, run: &LabRun) -> Explanation {
         .filter(is_earlier)
         .rfind(|it| it.kind == Field::SavedSnapshot);
     match on_disk {
-        Some(write) if drops_snapshot(write) => {
-            explain(vec![dropped(write), restored], &[texts::snapshot_not_saved()], true)
-        }
+        Some(write) if drops_snapshot(write) => erasure(run, write),
         _ if !run.has_snapshots || run.is_tinykv => {
             explain(vec![restored, harm.this.place()], &[texts::restart_index()], false)
         }
@@ -238,6 +242,31 @@ fn lost_snapshot(harm: &Harm, run: &LabRun) -> Explanation {
             let trimmed = Place::of_write(texts::last_trimmed(name(server)), trimmed);
             explain(vec![restored, trimmed], &[texts::restart_index(), cause], false)
         }
+    }
+}
+
+/// Explains a save that has erased the snapshot on the disk. If it is the first save since a restart, and the same line
+/// has saved a snapshot before, then the server has probably not restored what that line passes.
+fn erasure(run: &LabRun, write: &Write) -> Explanation {
+    let restored = lost_state::restoring(run, write.server);
+    let life = run.journal.life(write.server, write.us);
+    let earlier = life.into_iter().take_while(|it| !std::ptr::eq(*it, write));
+    let is_first_save = earlier.filter(|it| it.kind == Field::Saves && !it.is_first).count() <= 1;
+    let line = |it: &Write| {
+        let frames = run.sources.frames(&it.at);
+        frames.get(Focus::Statement.among(&frames)).map(Frame::position)
+    };
+    let saves_snapshot = |it: &Write| it.kind == Field::SavedSnapshot && it.new > 0 && line(it) == line(write);
+    let reads_snapshot = |function: &str| {
+        let frames = run.sources.frames(&run.sources.function(&[function]));
+        frames.iter().any(|it| it.mentions("readsnapshot"))
+    };
+    let is_read = reads_snapshot("Make") || reads_snapshot("readPersist");
+    if is_first_save && !is_read && run.journal.all().iter().any(saves_snapshot) {
+        let causes = [texts::snapshot_not_read(), texts::snapshot_not_saved()];
+        explain(vec![restored, dropped(write)], &causes, false)
+    } else {
+        explain(vec![dropped(write), restored], &[texts::snapshot_not_saved()], true)
     }
 }
 

@@ -64,7 +64,9 @@ bugs! {
     an_entry_that_is_applied_twice_in_a_lab: Channels, "style.go", "batch = nil" => "batch = batch[len(batch)-1:]; if batch[0].CommandIndex != 3 { batch = nil }",
         ["repeats an entry on applyCh", "it hands over entry 3 when 4 is next", "rf.deliver(batch)"];
     a_snapshot_that_is_not_restored_in_a_lab: Polling, "raft.go", "rf.snapshot = persister.ReadSnapshot()" => "",
-        ["started without a snapshot", "the disk has no snapshot", "in persist", "rf.persister.Save("];
+        ["started without a snapshot", "does not read its snapshot back", "in persist", "func Make("];
+    a_snapshot_that_is_not_always_saved_in_a_lab: Polling, "raft.go", "rf.persister.Save(saved.Bytes(), rf.snapshot)" => "if len(rf.log) > 2 {\nrf.persister.Save(saved.Bytes(), nil)\nreturn\n}\nrf.persister.Save(saved.Bytes(), rf.snapshot)",
+        ["the disk has no snapshot", "in persist", "rf.persister.Save(saved.Bytes(), nil)"];
     a_snapshot_that_is_not_applied_in_a_lab: Channels, "raft.go", "rf.snapshot = index, index, args.Data" => "rf.snapshot, rf.lastApplied = index, index, args.Data, index",
         ["skips an entry on applyCh", "installs a snapshot without handing it over", "in InstallSnapshot", "rf.lastApplied = index"];
     a_snapshot_whose_data_is_dropped_in_a_lab: Polling, "raft.go", ", rf.snapshot = index, index, args.Data" => " = index, index",
