@@ -35,6 +35,13 @@ playground_text::texts! {
     wins_another_term =
         "a candidate changes its term when it wins, so it leads a term in which nobody has voted for it",
         "Candidate 当选时又改了任期，于是在一个没人给它投过票的任期里当上了 Leader";
+    wrong_snapshot_term =
+        "a snapshot is stored or restored with another term than that of its last entry, so the log looks newer than it is",
+        "保存或恢复快照时，记下的任期不是快照最后一个条目的任期，日志因此显得比实际更新";
+    overstates_snapshot(server, index, term) =
+        "{server}, whose log ends with its snapshot, asked for votes as if entry {index} were from term {term}",
+        "{server} 的日志止于快照，拉票时却声称条目 {index} 来自任期 {term}";
+    stored_snapshot(server) = "{server} stored that snapshot", "{server} 记下该快照";
     heartbeat_commit =
         "a heartbeat, which a follower cannot check, carries a commit index beyond the follower's Match, or Match is too high",
         "Follower 无从核对心跳，而心跳里的提交位置超过了它的 Match，或者 Match 本身偏大";

@@ -199,6 +199,11 @@ impl<'a> Inquiry<'a> {
         if let Some(found) = culprit.and_then(|step| self.term_without_campaign(step.event)) {
             return found;
         }
+        if matches!(violation.rule, Some(Rule::LogUpToDate | Rule::CompareTermFirst))
+            && let Some(found) = culprit.and_then(|vote| self.overstated_snapshot(vote))
+        {
+            return found;
+        }
         let found = Explanation {
             places: culprit.map(|step| self.step(step)).unwrap_or_default(),
             ..Explanation::default()
@@ -242,6 +247,38 @@ impl<'a> Inquiry<'a> {
             ..Explanation::default()
         };
         (is_elected && has_new_term && was_candidate).then(|| found.with_causes(&[texts::wins_another_term()], true))
+    }
+
+    /// Detects a vote that was right for its request, because the candidate overstated the term of its snapshot.
+    fn overstated_snapshot(self, vote: &Step) -> Option<Explanation> {
+        let (history, Fact::Voted { term, candidate }) = (self.history, vote.fact) else {
+            return None;
+        };
+        let request = history.messages().iter().find(|Flight { message, .. }| {
+            (message.kind, message.from, message.term) == (MessageKind::RequestVote, Some(candidate), Some(term))
+        })?;
+        let (sent, index, claimed) = (request.sent?, request.message.index?, request.message.index_term?);
+        let (asking, voting) = (history.state(sent as usize), history.state(vote.event as usize));
+        let (theirs, own) = (&asking.server(candidate).log, &voting.server(vote.server).log);
+        let own_term = history.entry(own.get(own.last_index())?).term?;
+        let ends_with_snapshot = index > 0 && [theirs.base(), theirs.last_index()] == [index; 2];
+        if !ends_with_snapshot || (claimed, index) < (own_term, own.last_index()) {
+            return None;
+        }
+        // The candidate may have restarted since it stored the snapshot.
+        let (server, at_us, who) = (self.server(sent), self.at_us(sent), self.name(sent));
+        let is_trim = |it: &&Write| it.server == server && it.us <= at_us && it.kind == Field::Log && !it.at.is_empty();
+        let stored = self.run.journal.all().iter().rfind(is_trim);
+        let found = Explanation {
+            evidence: timed(&[(at_us, texts::overstates_snapshot(&who, index, claimed))]),
+            places: vec![
+                Place::of_write(texts::stored_snapshot(&who), stored),
+                Place::of_message(history, request),
+            ],
+            ..Explanation::default()
+        };
+        let misreported = shown(&words::blame_wrong_last_term());
+        Some(found.with_causes(&[texts::wrong_snapshot_term(), &misreported], false))
     }
 
     /// Detects a request that changed the violation's entries although its sender never led the request's term.
