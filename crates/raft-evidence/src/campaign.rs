@@ -748,6 +748,9 @@ mod tests {
         run(740018561).expect("a removed server that is added again may depose the leader");
         run(850078104).expect("each leader begins with a full window");
         run(850091622).expect("a removed server is told although another change follows at once");
+        run(1530000581).expect("duplicated replies make the leader repeat a window");
+        run(1610019764).expect("a new leader first replicates a long backlog, one entry per round trip");
+        run(1610029330).expect("the leader compacts just before its final message to a removed server");
     }
 
     #[test]

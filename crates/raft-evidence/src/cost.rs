@@ -22,8 +22,10 @@
 //! | chunks | 1 + copies of each: the network may duplicate them, too |
 //! | vote requests | from each other server two in a heartbeat interval, until there must be a leader |
 //!
-//! A network that duplicates messages does not raise the bound, except for chunks. So the messages and bytes for each
-//! committed entry stay limited, whatever the core does.
+//! A network that duplicates messages raises the bound only for chunks and for the bytes of those windows, which count four
+//! times. A request can then draw four replies, and while late acknowledgements alternate with late rejections, each reply
+//! makes the leader send the missing entries again. These copies are accepted, so they cause no further ones. The messages
+//! and bytes for each committed entry stay limited.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -286,6 +288,8 @@ impl CostChecker {
         let probes = copies * account.conflicts.len() as u64;
         let window = raft.in_flight_max as u64;
         let halvings = u64::from(window.ilog2()) + 2;
+        let is_duplicating = world.network().all().duplication_ppm > 0;
+        let replies = if is_duplicating { 4 } else { 1 };
         let chunks = |count: fn(&Chunks) -> u64| account.snapshots.values().map(count).sum::<u64>();
         // A leader that hands over or is removed causes another election.
         let election_us = us.min(world.liveness_timeout_us() * (1 + self.handed_over));
@@ -305,7 +309,7 @@ impl CostChecker {
             Usage {
                 spent: account.entries.bytes,
                 allowed: (3 * copies * leaders + probes + account.unanswered) * entry_bytes
-                    + halvings * window * leaders * largest_entry,
+                    + replies * halvings * window * leaders * largest_entry,
             },
             Usage {
                 spent: account.snapshots_of_one_leader(),

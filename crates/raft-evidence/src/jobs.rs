@@ -169,8 +169,8 @@ fn progress(done: u64, of: u64, events: u64, seconds: f64) -> String {
     let left = match done {
         0 => String::new(),
         _ => {
-            let left = seconds * (of - done) as f64 / done as f64;
-            format!(", about {:.0}:{:02.0} left", (left / 60.0).floor(), left % 60.0)
+            let left = (seconds * (of - done) as f64 / done as f64).round() as u64;
+            format!(", about {}:{:02} left", left / 60, left % 60)
         }
     };
     format!("{done} of {of} seeds, {rate:.2} million events per second{left}")

@@ -114,8 +114,8 @@ pub struct LivenessChecker {
     unsettled_until: Index,
     /// When the cluster last made progress.
     progress_at: Instant,
-    /// How far it was then: see [`progress`].
-    progress: (u64, u64),
+    /// How far it was then.
+    progress: Progress,
     /// Whether the whole group follows one of its servers, or the successor after a transfer.
     is_led: bool,
     /// Whether this has been true since the last disturbance.
@@ -251,7 +251,7 @@ impl LivenessChecker {
         if is_disturbed || self.guarantee == Guarantee::Nothing {
             self.reset();
             self.cost = None;
-            (self.progress_at, self.progress) = (world.now(), (0, 0));
+            (self.progress_at, self.progress) = (world.now(), Progress::default());
             self.disturbed_at = world.now();
             return Ok(());
         }
@@ -268,7 +268,7 @@ impl LivenessChecker {
             self.was_led |= self.is_led;
         }
         self.leader = leader_of(world, &self.group);
-        let progress = progress(world);
+        let progress = Progress::of(world);
         if progress > self.progress || is_idle(world) {
             (self.progress_at, self.progress) = (world.now(), progress);
         }
@@ -405,7 +405,8 @@ impl LivenessChecker {
             .removed_at
             .get(&server)
             .is_some_and(|&index| index <= self.unsettled_until);
-        let is_expected = is_removed && (was_away || self.leader.is_none_or(|(_, term)| term.next() != next_term));
+        let has_new_leader = self.leader.is_none_or(|(_, term)| term.next() != next_term);
+        let is_expected = is_removed && (was_away || has_new_leader || is_behind_leaders_snapshot(world, server));
         if self.is_led && (is_in_group || raised) && !is_expected {
             return Err(Outage::NeedlessTimeout);
         }
@@ -549,6 +550,15 @@ fn leads(server: &Server) -> bool {
     server.node().is_some_and(|node| matches!(node.role(), Role::Leader(_)))
 }
 
+/// Whether the leader has compacted entries that a server lacks. If the server has been removed, it may then reject the
+/// leader's final message, and learns of the removal only when it campaigns.
+fn is_behind_leaders_snapshot(world: &World, id: NodeId) -> bool {
+    let leader = world.leader().and_then(|leader| world.node_of(leader));
+    leader
+        .zip(world.node_of(id))
+        .is_some_and(|(leader, node)| node.log().last_index().next() < leader.log().first_index())
+}
+
 /// The leader and its term, if it is in the group.
 fn leader_of(world: &World, group: &BTreeSet<NodeId>) -> Option<(NodeId, Term)> {
     let leader = world.leader().filter(|leader| group.contains(leader))?;
@@ -579,13 +589,37 @@ fn can_campaign(node: &raft_core::Node<raft_sim::kv::Command>) -> bool {
         || uncommitted.any(|(_, entry)| matches!(entry.payload, Payload::Configuration(_)))
 }
 
-/// The progress of all servers: the sum of the commit indexes, and the bytes of snapshots that are arriving. A new
-/// voter with an empty log can have to catch up before anything else is committed.
-fn progress(world: &World) -> (u64, u64) {
-    let nodes = || world.running_nodes();
-    let committed = nodes().map(|node| node.commit_index().0).sum();
-    let received = nodes().map(raft_core::Node::snapshot_bytes_received).sum();
-    (committed, received)
+/// How far the cluster is. Servers that are far behind may have to catch up before anything else is committed.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
+struct Progress {
+    /// The sum of the commit indexes.
+    committed: u64,
+    /// The bytes of the snapshots that are arriving.
+    snapshot_bytes: u64,
+    /// How many entries of earlier terms the leader has replicated. It commits nothing until a majority has them all
+    /// (§5.4.2). Entries of its own term do not count, because a leader that never commits still gets more of them.
+    inherited: u64,
+}
+
+impl Progress {
+    fn of(world: &World) -> Progress {
+        let nodes = || world.running_nodes();
+        let leader = world.leader().and_then(|leader| world.node_of(leader));
+        Progress {
+            committed: nodes().map(|node| node.commit_index().0).sum(),
+            snapshot_bytes: nodes().map(raft_core::Node::snapshot_bytes_received).sum(),
+            inherited: leader.map_or(0, inherited_entries_replicated),
+        }
+    }
+}
+
+/// The sum of the followers' match indexes, each counted only up to the leader's last uncommitted entry of an earlier term.
+fn inherited_entries_replicated(node: &raft_core::Node<raft_sim::kv::Command>) -> u64 {
+    let Role::Leader(leader) = node.role() else { return 0 };
+    let uncommitted = node.log().iter_from(node.commit_index().next());
+    let inherited = uncommitted.take_while(|(_, entry)| entry.term < node.current_term());
+    let Some((last, _)) = inherited.last() else { return 0 };
+    leader.progress.values().map(|peer| peer.match_index.min(last).0).sum()
 }
 
 /// Whether there is a leader that has committed all its entries and accepts new ones.
