@@ -66,7 +66,11 @@ func newSolution(home, folder string, debug bool) *solution {
 	return &solution{
 		module: findModule(home), home: home, folder: folder, debug: debug, kitFiles: os.DirFS("."),
 		selected: map[string]bool{}, positions: token.NewFileSet(),
-		info: &types.Info{Types: map[ast.Expr]types.TypeAndValue{}, Uses: map[*ast.Ident]types.Object{}},
+		info: &types.Info{
+			Types: map[ast.Expr]types.TypeAndValue{},
+			Defs:  map[*ast.Ident]types.Object{},
+			Uses:  map[*ast.Ident]types.Object{},
+		},
 	}
 }
 

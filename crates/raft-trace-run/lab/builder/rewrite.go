@@ -27,8 +27,8 @@ type rewriter struct {
 func (s *solution) rewriteFile(f *file) string {
 	r := &rewriter{solution: s, file: f}
 	body := r.between(f.syntax, s.offset(f.syntax.Name.End()), len(f.text))
-	return fmt.Sprintf("//go:build go1.%d\n\npackage %s; import _sim %q%s%s\nvar _ = _sim.Go\n",
-		s.module.versionOf(f.syntax), f.syntax.Name.Name, s.kit("sim"), r.line(f.syntax.Name.End()), body)
+	return fmt.Sprintf("//go:build go1.%d\n\npackage %s; import _sim %q%s%s\nvar _ = _sim.Go\n%s",
+		s.module.versionOf(f.syntax), f.syntax.Name.Name, s.kit("sim"), r.line(f.syntax.Name.End()), body, r.shareVariables())
 }
 
 func (r *rewriter) line(position token.Pos) string {
@@ -76,9 +76,6 @@ func (r *rewriter) replace(node ast.Node) string {
 		// After `import . "time"`, a name needs no qualifier.
 		return replacement(r.info.Uses[node])
 	case *ast.SelectorExpr:
-		if r.isSharedOnce(node) {
-			return r.show(node.X) + ".DoShared"
-		}
 		return replacement(r.info.Uses[node.Sel])
 	case *ast.SendStmt:
 		return "_sim.Send(" + r.show(node.Chan) + ")(" + r.show(node.Value) + ")"
@@ -134,11 +131,34 @@ func (r *rewriter) isOnlyReplaced(spec *ast.ImportSpec) bool {
 	return replacedUses > 0 && keptUses == 0
 }
 
-// isSharedOnce recognizes the method Do of a sync.Once in a package variable.
-func (r *rewriter) isSharedOnce(selector *ast.SelectorExpr) bool {
-	method, isMethod := r.info.Uses[selector.Sel].(*types.Func)
-	variable, _ := selector.X.(*ast.Ident)
-	return isMethod && method.FullName() == "(*sync.Once).Do" && isPackageLevel(r.info.Uses[variable])
+// shareVariables returns an initializer that shows package sim the file's package variables that can lead to a sync.Once.
+func (r *rewriter) shareVariables() string {
+	var addresses []string
+	for _, declaration := range r.file.syntax.Decls {
+		group, isGroup := declaration.(*ast.GenDecl)
+		if !isGroup || group.Tok != token.VAR {
+			continue
+		}
+		for _, spec := range group.Specs {
+			for _, name := range spec.(*ast.ValueSpec).Names {
+				if name.Name != "_" && canHoldOnce(r.info.TypeOf(name)) {
+					addresses = append(addresses, "&"+name.Name)
+				}
+			}
+		}
+	}
+	if len(addresses) == 0 {
+		return ""
+	}
+	return "func init() { _sim.Share(" + strings.Join(addresses, ", ") + ") }\n"
+}
+
+func canHoldOnce(t types.Type) bool {
+	switch t.Underlying().(type) {
+	case *types.Basic, *types.Chan, *types.Signature:
+		return false
+	}
+	return true
 }
 
 func (r *rewriter) forStatement(loop *ast.ForStmt) string {

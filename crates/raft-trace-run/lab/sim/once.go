@@ -13,23 +13,20 @@ func (o *Once) Do(f func()) {
 	defer o.mutex.Unlock()
 	if !o.isDone {
 		defer func() { o.isDone = true }()
+		if isShared[o] {
+			task, owner := current, current.server
+			task.server, Shared.clock = Shared, max(Shared.clock, owner.clock)
+			defer func() { task.server = owner }()
+		}
 		f()
 	}
 }
 
-// DoShared replaces Do for a package variable. What f starts, such as a logger's goroutine, serves all servers, so it
-// must outlive the one that happens to call first.
-func (o *Once) DoShared(f func()) {
-	o.Do(func() {
-		task, owner := current, current.server
-		task.server, Shared.clock = Shared, max(Shared.clock, owner.clock)
-		defer func() { task.server = owner }()
-		f()
-	})
-}
-
 func OnceFunc(f func()) func() {
 	var once Once
+	if current.server == Shared {
+		isShared[&once] = true
+	}
 	var problem any
 	hasReturned := false
 	return func() {

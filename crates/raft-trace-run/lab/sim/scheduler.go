@@ -91,6 +91,7 @@ func init() {
 
 // NewServer returns a server without tasks.
 func NewServer(index int, seed uint64, now int64) *Server {
+	findShared()
 	return &Server{Index: index, clock: now, seed: seed, schedule: newRandom(seed), random: newRandom(^seed)}
 }
 

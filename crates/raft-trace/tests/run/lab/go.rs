@@ -54,6 +54,30 @@ fn a_crash_leaves_shared_goroutines_and_locks_usable_in_a_lab() {
 
 #[test]
 #[ignore = "needs Go 1.21"]
+fn a_crash_spares_what_any_shared_once_has_started_in_a_lab() {
+    let source = r#"import "sync"
+        type logger struct { once sync.Once; lines chan string; self *logger }
+        func (l *logger) drain() { go func() { for range l.lines {} }() }
+        func (l *logger) print() { l.once.Do(l.drain); l.lines <- "started" }
+        func newLogger() *logger { l := &logger{lines: make(chan string)}; l.self = l; return l }
+        var plain, pointer, lazy = logger{lines: make(chan string)}, newLogger(), newLogger()
+        var byTopic map[string]interface{ print() }
+        var start = sync.OnceFunc(lazy.drain)
+        var get = sync.OnceValue(func() *logger { l := newLogger(); l.drain(); return l })
+        func init() { byTopic = map[string]interface{ print() }{"votes": newLogger()} }
+        func probe() {
+            plain.print()
+            pointer.print()
+            byTopic["votes"].print()
+            start()
+            lazy.lines <- "started"
+            get().lines <- "started"
+        }"#;
+    probed("shared-once", Style::Polling, source).expect("--seeds 20", 0, "Nothing found");
+}
+
+#[test]
+#[ignore = "needs Go 1.21"]
 fn our_limits_are_not_the_students_bugs_in_a_lab() {
     let project = probed("limits", Style::Polling, "");
     let check = |source: &str, expected: &str| {

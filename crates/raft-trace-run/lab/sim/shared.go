@@ -1,0 +1,79 @@
+package sim
+
+import "reflect"
+
+var (
+	// isShared holds each Once that belongs to the process rather than to a server. What it starts, such as a
+	// logger's goroutine, serves all servers, so it must outlive the one that happens to call first.
+	isShared = map[*Once]bool{}
+	// packageVariables holds pointers to the variables that have not been searched yet.
+	packageVariables []any
+)
+
+// Share takes pointers to package variables.
+func Share(variables ...any) { packageVariables = append(packageVariables, variables...) }
+
+// findShared searches the package variables as the initializers have left them. Later, they may also lead to the
+// state of a single server, which must not outlive its crash.
+func findShared() {
+	seen := onceSearch{}
+	for _, variable := range packageVariables {
+		seen.visit(reflect.ValueOf(variable))
+	}
+	packageVariables = nil
+}
+
+// onceSearch holds the references that have been followed.
+type onceSearch map[reference]bool
+
+type reference struct {
+	of      reflect.Type
+	address uintptr
+	length  int
+}
+
+func (s onceSearch) visit(value reflect.Value) {
+	if !value.IsValid() || !s.isNew(value) {
+		return
+	}
+	switch value.Kind() {
+	case reflect.Pointer, reflect.Interface:
+		s.visit(value.Elem())
+	case reflect.Struct:
+		if value.Type() == reflect.TypeOf((*Once)(nil)).Elem() && value.CanAddr() {
+			isShared[(*Once)(value.Addr().UnsafePointer())] = true
+			return
+		}
+		for i := 0; i < value.NumField(); i++ {
+			s.visit(value.Field(i))
+		}
+	case reflect.Array, reflect.Slice:
+		// A buffer of numbers can be large.
+		if value.Type().Elem().Kind() <= reflect.Complex128 {
+			return
+		}
+		for i := 0; i < value.Len(); i++ {
+			s.visit(value.Index(i))
+		}
+	case reflect.Map:
+		for entry := value.MapRange(); entry.Next(); {
+			s.visit(entry.Value())
+		}
+	}
+}
+
+// isNew records a value that can be part of a cycle.
+func (s onceSearch) isNew(value reflect.Value) bool {
+	key := reference{of: value.Type()}
+	switch value.Kind() {
+	case reflect.Pointer, reflect.Map:
+		key.address = value.Pointer()
+	case reflect.Slice:
+		key.address, key.length = value.Pointer(), value.Len()
+	default:
+		return true
+	}
+	wasSeen := s[key]
+	s[key] = true
+	return !wasSeen
+}
