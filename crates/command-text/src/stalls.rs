@@ -44,6 +44,12 @@ playground_text::texts! {
     match_too_high =
         "a leader's matchIndex is higher than what the follower acknowledged",
         "Leader 的 matchIndex 超过了 Follower 确认过的位置";
+    keeps_conflicting_log =
+        "a follower answers InstallSnapshot, but its log still does not match the snapshot. It must discard a log that has another term at lastIncludedIndex",
+        "Follower 回复了 InstallSnapshot，日志却没有与快照衔接上。如果日志在 lastIncludedIndex 处的任期与快照不同，就必须丢弃整个日志";
+    wrong_snapshot_term =
+        "a follower compares prevLogTerm with something other than its snapshot's lastIncludedTerm, or loses that term in a restart",
+        "Follower 没有拿快照的 lastIncludedTerm 与 prevLogTerm 比较，或者重启后丢失了这个任期";
     acknowledges_too_much =
         "a follower acknowledges more than the request contained (rule acknowledge-only-the-request)",
         "Follower 确认的范围超出了请求所含的条目（规则 acknowledge-only-the-request）";
@@ -59,6 +65,10 @@ playground_text::texts! {
     false_acknowledgement(name, index, leader) =
         "{name} acknowledged entry {index}, but its entry there is not {leader}'s",
         "{name} 确认了条目 {index}，但它在该位置的条目与 {leader} 的不同";
+    refuses_after_snapshot(name, index, leader) =
+        "{name} acknowledged {leader}'s snapshot up to {index}, but rejects the entries after it",
+        "{name} 确认了 {leader} 截至 {index} 的快照，却一直拒绝紧随其后的条目";
+    installed_snapshot(name) = "{name} changed its log for the snapshot", "{name} 安装快照时修改日志";
     acknowledged_only(most) = " and has acknowledged only up to {most}", "，而且只确认到 {most}";
     keeps_sending(leader, index, name, most) =
         "{leader} keeps sending the entries after {index}, though {name} rejects them{most}",

@@ -97,7 +97,7 @@ impl Stall {
         let lagging = stuck.lagging.map(|server| ServerId(server as u16));
         Stall {
             mistake: internal::find_mistake(history, &names(history), u32::MAX, Scope::Everything, &is_cause),
-            exchange: Exchange::find(history, healed_us, lagging.or(suspect)),
+            exchange: Exchange::find(history, healed_us, lagging.or(suspect), stuck.absent),
             evidence,
         }
     }
@@ -107,7 +107,7 @@ impl Stall {
         Stall {
             mistake: None,
             evidence: stall::without_progress(history),
-            exchange: Exchange::find(history, played.healed_us, None),
+            exchange: Exchange::find(history, played.healed_us, None, 0),
         }
     }
 }

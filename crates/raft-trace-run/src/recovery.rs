@@ -66,6 +66,8 @@ pub(crate) struct Stuck {
     pub(crate) is_postponed: bool,
     /// Whether the servers reveal their roles.
     pub(crate) shows_roles: bool,
+    /// The minority that stays cut off.
+    pub(crate) absent: Group,
     /// The first server that is behind the leader.
     pub(crate) lagging: Option<usize>,
     /// The state of each server.
@@ -153,6 +155,7 @@ impl Recovery {
                 timeouts: self.checks,
                 is_postponed,
                 shows_roles: habits.shows_roles(),
+                absent: self.absent,
                 lagging,
                 servers: match habits.shows_roles() {
                     true => servers.iter().enumerate().map(describe).collect(),

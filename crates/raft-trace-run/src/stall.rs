@@ -3,6 +3,7 @@
 mod exchange;
 mod repeats;
 
+use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
 use command_text::stalls as texts;
@@ -32,6 +33,7 @@ impl Evidence {
             texts::rejects_first(),
             texts::acknowledges_too_much(),
             texts::not_adopted(),
+            texts::keeps_conflicting_log(),
         ];
         self.causes.first().is_some_and(|cause| of_receivers.contains(cause))
     }
@@ -39,6 +41,11 @@ impl Evidence {
     /// Whether followers time out although there is a leader.
     pub(crate) fn is_about_heartbeats(&self) -> bool {
         self.causes.contains(&texts::no_heartbeats()) || self.causes.contains(&texts::timer_not_reset())
+    }
+
+    /// Whether a follower refuses the index of a snapshot that it has acknowledged. The event is that acknowledgement.
+    pub(crate) fn is_about_installing(&self) -> bool {
+        self.causes.contains(&texts::keeps_conflicting_log())
     }
 
     pub(crate) fn is_lockstep(&self) -> bool {
@@ -180,7 +187,31 @@ pub(crate) fn without_progress(history: &History) -> Option<Evidence> {
                 causes: vec![texts::acknowledges_too_much()],
             });
         }
-        let most = accepted.filter_map(|it| it.message.index).max();
+        let snapshot = acknowledged_snapshot(
+            &between(MessageKind::InstallSnapshot, leader, follower),
+            &between(MessageKind::InstallSnapshotReply, follower, leader),
+        );
+        let mut installed = None;
+        if let Some((snapshot, event)) = snapshot {
+            // Without the snapshot's index, nothing shows how much the follower has acknowledged.
+            installed = Some(snapshot.index?);
+            if installed == Some(index) {
+                let request = requests.last()?;
+                return Some(match request.message.index_term.zip(snapshot.index_term) {
+                    Some((claimed, actual)) if claimed != actual => Evidence {
+                        event: request.sent? as usize,
+                        what: texts::claims_term(leader_name, claimed, index, actual),
+                        causes: vec![texts::wrong_previous_term()],
+                    },
+                    _ => Evidence {
+                        event,
+                        what: texts::refuses_after_snapshot(name, index, leader_name),
+                        causes: vec![texts::keeps_conflicting_log(), texts::wrong_snapshot_term()],
+                    },
+                });
+            }
+        }
+        let most = accepted.filter_map(|it| it.message.index).max().max(installed);
         let most = most.map_or(String::new(), texts::acknowledged_only);
         // After an acknowledgement, the leader knows where the logs match, so it has misread that reply.
         let is_misread = !most.is_empty();
@@ -188,11 +219,28 @@ pub(crate) fn without_progress(history: &History) -> Option<Evidence> {
             event: rejections.last()?.ended as usize,
             what: texts::keeps_sending(leader_name, index, name, &most),
             causes: match is_misread {
-                _ if index < state.server(follower).snapshot => vec![texts::before_snapshot()],
+                _ if index < state.server(follower).snapshot.max(installed.unwrap_or(0)) => {
+                    vec![texts::before_snapshot()]
+                }
                 _ if index == 0 => vec![texts::rejects_first()],
                 true => vec![texts::match_too_high(), texts::next_not_lowered()],
                 false => vec![texts::next_not_lowered(), texts::match_too_high()],
             },
         })
     })
+}
+
+/// The newest snapshot that a follower has acknowledged, and the event in which it first did. In the paper, the reply
+/// has only a term, so any reply in the request's term counts unless it says no.
+fn acknowledged_snapshot(requests: &[&Flight], replies: &[&Flight]) -> Option<(Message, usize)> {
+    let accepted = replies.iter().filter(|it| it.message.accepts != Some(false));
+    let acknowledged = accepted.filter_map(|reply| {
+        let sent = reply.sent?;
+        let request = requests
+            .iter()
+            .filter(|it| it.ended <= sent)
+            .max_by_key(|it| it.ended)?;
+        Some((request.message, sent as usize))
+    });
+    acknowledged.min_by_key(|(snapshot, _)| Reverse(snapshot.index))
 }

@@ -108,7 +108,7 @@ fn under_lock(sources: &Sources, stack: &[String], locked_at: &[String]) -> Focu
         .frames(stack)
         .iter()
         .position(is_locker)
-        .map_or(Focus::Statement, Focus::Slot)
+        .map_or(Focus::Statement, Focus::Locker)
 }
 
 /// Finds where the goroutine that ran `stack` has been waiting since. The place is empty if it is not waiting.

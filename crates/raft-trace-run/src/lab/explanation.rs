@@ -47,8 +47,8 @@ pub(super) enum Focus {
     Election,
     /// The outermost method that deals with time.
     Timer,
-    /// The function at this position in the stack.
-    Slot(usize),
+    /// The function at this position, which holds a lock. The innermost function, which waits, is quoted too.
+    Locker(usize),
 }
 
 impl Focus {
@@ -58,7 +58,7 @@ impl Focus {
         let preferred = match self {
             Focus::Statement => None,
             Focus::Timer => frames.iter().rposition(|it| it.is_method() && it.mentions("time")),
-            Focus::Slot(slot) => Some(slot),
+            Focus::Locker(slot) => Some(slot),
             Focus::Panic => longer_than(ACCESSOR_LINES_MAX),
             Focus::Election => ["grant", "majority", "quorum", "/2", "/ 2"]
                 .iter()
@@ -186,10 +186,12 @@ impl Place {
     /// Quotes the code, and names its function if that is not the innermost one.
     fn quote(&self, sources: &Sources) -> String {
         let frames = sources.frames(&self.stack);
+        let named = |frame: &Frame| format!("    {}:\n{}", frame.position(), frame.quote());
         match (self.focus.among(&frames), &frames[..]) {
             (_, []) => String::new(),
             (0, [first, ..]) => first.quote(),
-            (slot, _) => format!("    {}:\n{}", frames[slot].position(), frames[slot].quote()),
+            (slot, [first, ..]) if matches!(self.focus, Focus::Locker(_)) => named(&frames[slot]) + &named(first),
+            (slot, _) => named(&frames[slot]),
         }
     }
 }

@@ -8,6 +8,7 @@ use super::explanation::{Explanation, Focus, Place};
 use super::journal::{Field, Write};
 use super::protocol::LabRun;
 use super::rules::Inquiry;
+use super::source::Frame;
 use crate::blame::Stall;
 use crate::judge::timed;
 use crate::recovery::Stuck;
@@ -91,6 +92,9 @@ fn from_evidence(inquiry: Inquiry<'_>, evidence: &Evidence, stall: &Stall) -> Ex
         let what = texts::last_set(name(server), &it.field, it.new);
         Place::new(what, &it.at)
     }));
+    if evidence.is_about_installing() {
+        places.extend(installation(inquiry, server, evidence.event));
+    }
     if evidence.is_lockstep() {
         places.extend(last_campaign(inquiry.run).map(campaign_place));
     }
@@ -120,6 +124,24 @@ fn from_evidence(inquiry: Inquiry<'_>, evidence: &Evidence, stall: &Stall) -> Ex
         ..Explanation::default()
     }
     .with_causes(&causes, true)
+}
+
+/// Where a follower has last changed its log for a snapshot, and where it has sent the acknowledgement in `event`.
+fn installation(inquiry: Inquiry<'_>, server: usize, event: usize) -> Vec<Place> {
+    let Inquiry { run, history } = inquiry;
+    let is_installing = |it: &&Write| {
+        let is_handler = |frame: &Frame| frame.function.to_lowercase().contains("installsnap");
+        it.kind == Field::Log && run.sources.frames(&it.at).iter().any(is_handler)
+    };
+    let write = run
+        .journal
+        .before(server, history.events()[event].at_us)
+        .find(is_installing);
+    let is_reply = |it: &&Flight| (it.sent, it.message.kind) == (Some(event as u32), MessageKind::InstallSnapshotReply);
+    let reply = history.messages().iter().find(is_reply);
+    let mut places = vec![Place::of_write(texts::installed_snapshot(name(server)), write)];
+    places.extend(reply.map(|it| Place::of_message(history, it)));
+    places
 }
 
 /// Detects a lagging server that has committed the leader's whole log but has not applied it.

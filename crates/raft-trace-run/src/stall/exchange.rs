@@ -8,6 +8,7 @@ use raft_trace_check::{Flight, History, Message, MessageKind, ServerId};
 
 use super::REPEATS_MIN;
 use crate::judge::timed;
+use crate::script::Group;
 
 /// The last of several identical requests, and its reply.
 pub(crate) struct Exchange {
@@ -17,10 +18,17 @@ pub(crate) struct Exchange {
 }
 
 impl Exchange {
-    /// Searches the messages since `from_us`, preferring an exchange with `suspect` and then a refusal.
-    pub(crate) fn find(history: &History, from_us: u64, suspect: Option<ServerId>) -> Option<Exchange> {
+    /// Searches the messages since `from_us`, preferring an exchange with `suspect` and then a refusal. The
+    /// `absent` servers are cut off on purpose, so what they repeat says nothing.
+    pub(crate) fn find(history: &History, from_us: u64, suspect: Option<ServerId>, absent: Group) -> Option<Exchange> {
         let start = history.position_at(from_us) as u32;
-        let recent = || history.messages().iter().filter(|it| it.sent >= Some(start));
+        let is_present = |it: &Flight| it.message.from.is_none_or(|id| absent >> id.0 & 1 == 0);
+        let recent = || {
+            history
+                .messages()
+                .iter()
+                .filter(|it| it.sent >= Some(start) && is_present(it))
+        };
         // Each list is in the order in which its replies were sent.
         let mut replies: BTreeMap<_, Vec<&Flight>> = BTreeMap::new();
         for reply in recent().filter(|it| is_reply(it.message.kind)) {

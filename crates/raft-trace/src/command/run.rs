@@ -30,7 +30,8 @@ pub(super) fn run(flags: &ArgMatches) -> Done {
             Outcome::Passed(totals) => Ok(reporter.passed(&totals, &totals.to_string(), &options)),
             Outcome::Found(found) => {
                 let reproduce = texts::reproduce(found.seed);
-                Ok(reporter.failed(&found, &format!("{reproduce}{advice}"), &found.details()))
+                let report = found.details().trim_end().to_owned() + advice;
+                Ok(reporter.failed(&found, &reproduce, &report))
             }
         }
     })

@@ -181,3 +181,24 @@ fn a_snapshot_that_is_not_handed_out_in_tinykv_in_a_lab() {
         &["installs a snapshot without handing it over", "r.Applied"],
     );
 }
+
+#[test]
+#[ignore = "needs Go 1.21"]
+fn a_snapshot_that_leaves_the_wrong_term_in_a_lab() {
+    let bug = (
+        "raft.go",
+        "[]entry{{Term: args.LastIncludedTerm}}",
+        "[]entry{{Term: -1}}",
+    );
+    let project = Project::new("snapshot-term", Style::Polling);
+    // After a refusal, the leader sends the same snapshot again.
+    project.edit(
+        "raft.go",
+        "rf.next[peer] = rf.match[peer] + 1",
+        "rf.next[peer] = max(1, rf.match[peer])",
+    );
+    project.edit("raft.go", "case last > rf.match[peer]:", "case last >= rf.match[peer]:");
+    let words = ["snapshot up to", "in InstallSnapshot", "rf.log = []entry{{Term: -1}}"];
+    let text = check(&project, bug, &words);
+    assert!(!text.contains("matchIndex is higher"), "{text}");
+}

@@ -19,7 +19,8 @@ fn node(name: &str, statement: &str) -> PathBuf {
 #[test]
 fn a_node_that_indexes_by_its_id_passes_with_the_suggested_flag() {
     let folder = node("indexes", "init.node_ids[init.node_id.slice(1)].length");
-    expect(&folder, &format!("{RUN} -- node node.cjs"), 1, ADVICE);
+    let text = expect(&folder, &format!("{RUN} -- node node.cjs"), 1, ADVICE);
+    assert!(text.find("TypeError").unwrap() < text.find(ADVICE).unwrap(), "{text}");
     expect(
         &folder,
         &format!("{RUN} --lang zh -- node node.cjs"),
