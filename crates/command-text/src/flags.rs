@@ -22,6 +22,8 @@ playground_text::texts! {
     fields =
         "Correct the guessed fields, as in log=entries,commit=commitIndex,offset=lastIncludedIndex+1. The offset is the index of the log's first element",
         "更正猜测的字段，例如 log=entries,commit=commitIndex,offset=lastIncludedIndex+1。offset 是日志切片第一个元素的索引";
+    unknown_part = "the parts are A, B, C and D", "只有 A、B、C、D 四个部分";
+    unknown_field = "write log=NAME, commit=NAME or offset=NAME", "请写成 log=字段名、commit=字段名 或 offset=字段名";
     with = "Add faults that the course's tests do not have", "加入课程测试里没有的故障";
     replay =
         "Play the script that the last failure has saved next to its trace",

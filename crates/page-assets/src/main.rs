@@ -1,4 +1,4 @@
-//! Writes the page's generated data to a folder: the examples, their scenarios, the scripts' texts, the colours, and the tutorial's
+//! Writes the page's generated data to a folder: the examples, their scenarios, the scripts' texts, the colors, and the tutorial's
 //! pictures and signs. `web/build.mjs` turns them into the page's files.
 
 mod pictures;
@@ -6,15 +6,20 @@ mod signs;
 
 use std::collections::BTreeMap;
 use std::error::Error;
+use std::fs;
 use std::path::PathBuf;
-use std::{env, fs};
 
+use clap::{Arg, Command, value_parser};
 use playground_text::{Lang, SCRIPT_TOPICS};
 use raft_playground::palette::{Theme, custom_properties, forced_properties, term_rules};
 use raft_playground::view::library;
 
 fn main() -> Result<(), Box<dyn Error>> {
-    let folder = PathBuf::from(env::args_os().nth(1).ok_or("name the folder to write to")?);
+    let arg = Arg::new("FOLDER").required(true).value_parser(value_parser!(PathBuf));
+    let matches = Command::new("page-assets")
+        .arg(arg.help("The folder to write to"))
+        .get_matches();
+    let folder: &PathBuf = matches.get_one("FOLDER").expect("clap requires it");
     for lang in Lang::ALL {
         let name = format!("examples.{}.bin", lang.file_tag());
         fs::write(folder.join(name), library(lang).to_bytes())?;

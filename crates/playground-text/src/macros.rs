@@ -90,13 +90,9 @@ macro_rules! text_function {
         #[doc = concat!("\n\n“", $en, "”")]
         #[must_use]
         pub fn $name($( $arg: $crate::macros::text_function!(@type $( $type )?) ),*) -> $crate::Text {
-            $crate::macros::text_function!(@new $number, $( $arg )*)
+            $crate::Text::new($number, [ $( $crate::Arg::from($arg) ),* ])
         }
     };
-    (@new $number:expr, $a:ident) => { $crate::Text::with_one($number, $a) };
-    (@new $number:expr, $a:ident $b:ident) => { $crate::Text::with_two($number, $a, $b) };
-    (@new $number:expr, $a:ident $b:ident $c:ident) => { $crate::Text::with_three($number, $a, $b, $c) };
-    (@new $number:expr, $( $arg:ident )*) => { $crate::Text::new($number, [ $( $crate::Arg::from($arg) ),* ]) };
     (@type) => { u64 };
     (@type $type:ty) => { $type };
 }

@@ -30,18 +30,17 @@ crate::texts! {
     /// Explains a vote.
     vote_free(to) = "It has recorded no other vote in this term (first come, first served), and S{to}’s log is at least as up-to-date as its own.",
         "它在本任期没有投给别人的记录（先到先得），而且 S{to} 的日志至少和它自己的一样新。";
-    /// Explains a denied vote.
+
+    // These explain a denied vote.
     candidate_in_lower_term(to, mine, theirs) = "S{to} is a candidate in term {theirs}, but the current term is already {mine}.",
         "S{to} 在任期 {theirs} 竞选，而现在已是任期 {mine}。";
-    /// Explains a denied vote.
     voted_for_another(candidate) = "It has already voted for S{candidate}: one vote per term, first come, first served.",
         "它已经投票给 S{candidate}：每个任期只有一票，先到先得。";
-    /// Explains a denied vote.
     voted_for_itself = "It has already voted for itself: one vote per term, first come, first served.",
         "它已经投票给自己：每个任期只有一票，先到先得。";
-    /// Explains a denied vote.
     log_behind(to, mine: Text, theirs: Text) = "Its own log is more up-to-date: it {mine}, while S{to}’s saved log {theirs}.",
         "它自己的日志更新一些：它的日志{mine}，而 S{to} 已落盘的日志{theirs}。";
+
     /// Explains a new leader.
     majority_voted(votes, servers) = "{votes} of {servers} servers voted for it, which is a majority.", "{servers} 个节点中有 {votes} 个投票给它，已过半。";
     vote_restarts_timer(why: Text) = "{why} Voting resets its election timer.", "{why}投票会重置它的选举定时器。";
@@ -112,18 +111,17 @@ crate::texts! {
     conflict(from) = "The old entries conflicted with S{from}’s log: same index, different term.",
         "它们与 S{from} 的日志冲突：索引相同，任期不同。";
     never_committed(why: Text) = "{why} They were never committed, so it is safe to delete them.", "{why}被删除的条目从未提交，所以可以丢弃。";
-    /// Explains rejected entries.
+
+    // These explain rejected entries.
     leader_in_lower_term(from, mine, theirs) = "S{from} is the leader of term {theirs}, but the current term is already {mine}.",
         "S{from} 是任期 {theirs} 的 Leader，而现在已是任期 {mine}。";
-    /// Explains rejected entries.
     previous_missing(previous_index, last) = "The leader’s message starts after entry {previous_index}, but the follower’s log ends with entry {last}.",
         "发来的内容应接在条目 {previous_index} 之后，而它的日志只到条目 {last}。";
-    /// Explains rejected entries.
     log_empty(previous_index) = "The leader’s message starts after entry {previous_index}, but the follower’s log is empty.", "发来的内容应接在条目 {previous_index} 之后，而它的日志是空的。";
-    /// Explains rejected entries.
     previous_differs(previous_index, previous_term, mine) =
         "The leader’s message starts after entry {previous_index} from term {previous_term}, but the follower’s entry {previous_index} is from term {mine}.",
         "发来的内容应接在任期 {previous_term} 的条目 {previous_index} 之后，而它的条目 {previous_index} 属于任期 {mine}。";
+
     /// Explains why a leader retries from an earlier index.
     follower_differs(to) = "The logs do not match at that index, so the leader looks for the last entry it has in common with S{to}.",
         "两者的日志在那里不一致：Leader 逐步回退，直到找到与 S{to} 一致的条目。";
@@ -140,16 +138,15 @@ crate::texts! {
         "它已在过半节点上落盘，但属于任期 {entry_term}：要等本任期（{current_term}）的条目过半，才能随之提交。";
     /// Explains applied entries.
     leader_committed(from, index) = "S{from} told it that all entries up to {index} are committed.", "S{from} 通知它：条目 {index} 及之前的条目都已提交。";
-    /// Explains an ignored message.
+
+    // These explain an ignored message.
     second_leader = "This term already has a different leader, and a term must never have two.", "这个任期已有 Leader：同一任期不该有第二个。";
-    /// Explains an ignored message.
     deletes_committed(commit_index) = "That would delete committed entries: everything up to entry {commit_index} is committed.",
         "这会删除已提交的条目：条目 {commit_index} 及之前的都已提交。";
-    /// Explains an ignored message.
     not_a_voter = "It is not a voter, so it cannot become leader.", "它不是投票成员，不能竞选。";
-    /// Explains an ignored message.
     piece_out_of_order(next_offset) = "That snapshot chunk is out of order: the next one starts at byte {next_offset}.",
         "这一块快照的顺序不对：下一块应从第 {next_offset} 字节开始。";
+
     for_another_server = "The message is for another server.", "这条消息是发给其他节点的。";
     from_no_member = "The sender is not one of the cluster’s other members.", "发送方不是集群的其他成员。";
     invalid_message = "A correct server would never send this message.", "正常的节点不会发出这样的消息。";
@@ -158,27 +155,25 @@ crate::texts! {
 
     // Crashes.
 
-    /// Explains a crash.
+    // These explain a crash.
     log_was_empty = "Its role and its state are lost; its log was empty.", "它的角色和状态机内容丢失；日志本来就是空的。";
-    /// Explains a crash.
     log_lost(had) = "Its log ({had} {had|entry|entries}) was not on disk yet and is lost, along with its role and its state.",
         "日志中的 {had} 个条目都尚未落盘，全部丢失；角色和状态机内容也丢失。";
-    /// Explains a crash.
     log_kept(had) = "Its whole log ({had} {had|entry|entries}) is on disk; its role and its state are lost.",
         "日志中的 {had} 个条目都已落盘，不会丢失；角色和状态机内容丢失。";
-    /// Explains a crash.
     log_partly_kept(kept, had) = "{kept} of its {had} entries {kept|is|are} on disk; the rest of the log is lost, along with its role and its state.",
         "{had} 个条目中有 {kept} 个已落盘，其余丢失；角色和状态机内容也丢失。";
+
     /// Explains a crash: deleted entries come back.
     deletion_lost(kept, back) = "It had deleted entries, but the deletion was not on disk yet: it keeps {kept} of its entries and gets {back} deleted {back|entry|entries} back. Its role and its state are lost.",
         "条目的删除尚未落盘：{kept} 个条目保留，{back} 个已删除的条目又恢复了；角色和状态机内容丢失。";
-    /// Explains a crash, besides what happened to the log.
+
+    // These explain a crash, besides what happened to the log.
     term_and_vote_lost(term, candidate) = "Term {term} and its vote for S{candidate} were not on disk yet, so both are lost.",
         "任期 {term} 和投给 S{candidate} 的选票尚未落盘，也丢失了。";
-    /// Explains a crash, besides what happened to the log.
     term_lost(term) = "Term {term} was not on disk yet and is lost.", "任期 {term} 尚未落盘，也丢失了。";
-    /// Explains a crash, besides what happened to the log.
     vote_lost(candidate) = "Its vote for S{candidate} was not on disk yet and is lost.", "投给 S{candidate} 的选票尚未落盘，也丢失了。";
+
     /// Explains a restart.
     restarted(term, entries) = "It comes back as a follower with the state on its disk: term {term}, {entries} {entries|entry|entries}.",
         "它重新成为 Follower，从磁盘恢复：任期 {term}，{entries} 个条目。";
@@ -199,13 +194,13 @@ crate::texts! {
     /// Explains a configuration that is not joint.
     configuration_deleted = "The entry that changed the configuration was deleted, so the previous configuration applies again.",
         "变更配置的条目已被删除，之前的配置重新生效。";
-    /// Explains a transfer of leadership.
+
+    // These explain a transfer of leadership.
     successor_catches_up(to) = "First, S{to} receives the entries it is missing. Meanwhile, the leader rejects writes.",
         "先让 S{to} 补齐日志；在此期间 Leader 拒绝写入。";
-    /// Explains a transfer of leadership.
     successor_has_all(to) = "S{to} has the whole log, so it can win an election right away.", "S{to} 的日志已经补齐，可以立即当选。";
-    /// Explains a transfer of leadership.
     successor_silent(to) = "S{to} did not take over within an election timeout, so the current leader stays in charge.", "S{to} 没有在一个选举超时内接任：原来的 Leader 继续工作。";
+
     /// Explains a snapshot.
     entries_compacted(to) = "The entries that S{to} is missing have been compacted into the leader’s snapshot.",
         "S{to} 缺少的条目已不在 Leader 的日志里，只能改发快照。";
@@ -226,34 +221,27 @@ crate::texts! {
     /// Explains a leader that confirms its leadership.
     may_be_deposed = "The others may have elected a new leader without its knowledge, so a majority has to confirm that it is still the leader.",
         "其他节点可能已选出新的 Leader 而它还不知道，所以要由过半节点确认（ReadIndex）。";
-    /// Explains an answered read.
+
+    // These explain an answered read.
     leadership_confirmed = "After the request arrived, a majority confirmed that it is still the leader.", "收到请求之后，过半节点确认了它仍是 Leader。";
-    /// Explains an answered read.
     lease_valid(left_ms) = "By its own clock, its lease lasts another {left_ms} ms, during which no other leader should be elected.",
         "按它的时钟，租约还剩 {left_ms} ms：在此之前不应有别的 Leader 当选。";
-    /// Explains an answered read.
     local_read = "It answered from its own state without asking the others, so the value may be outdated.",
         "它没有向其他节点确认，直接读取自己的状态：可能是旧值。";
+
     /// Explains a read that waits, or a rejected request.
     nothing_committed_in_term = "It has not committed an entry from its own term yet, so it does not know which entries are committed.",
         "它还没有提交过本任期的条目，因此不清楚哪些条目已提交。";
-    /// Explains a rejected request.
+
+    // These explain a rejected request.
     not_leader(leader) = "It is not the leader; as far as it knows, S{leader} is.", "它不是 Leader；据它所知，S{leader} 是。";
-    /// Explains a rejected request.
     not_leader_either = "It is not the leader and does not know who is.", "它不是 Leader，也不知道谁是。";
-    /// Explains a rejected request.
     transferring(to) = "It is transferring leadership to S{to}: try that server shortly.", "它正在把领导权移交给 S{to}：请稍后向 S{to} 重试。";
-    /// Explains a rejected request.
     too_much_uncommitted(bytes) = "{bytes} bytes are already waiting to be committed: try again later.", "已有 {bytes} 字节在等待提交：请稍后再试。";
-    /// Explains a rejected request.
     leases_off = "Lease reads are switched off.", "没有开启租约读。";
-    /// Explains a rejected request.
     change_under_way(index) = "The change in entry {index} is not complete yet, and only one change is allowed at a time.", "条目 {index} 的成员变更尚未完成：一次只能做一项变更。";
-    /// Explains a rejected request.
     already_in_effect = "The change is already in effect.", "变更已经生效。";
-    /// Explains a rejected request.
     no_voters_left = "There would be no voters left.", "这样就没有投票成员了。";
-    /// Explains a rejected request.
     only_voters_lead = "Leadership can only be transferred to another voter.", "只有其他投票成员才能接任。";
 
     // Clients.

@@ -193,8 +193,7 @@ fn formatted(number: u64, form: &str) -> String {
 
 /// Formats thousandths with three decimal places.
 fn fixed(milli: u64) -> String {
-    let digits = (1_000 + milli % 1_000).to_string();
-    (milli / 1_000).to_string() + "." + &digits[1..]
+    format!("{}.{:03}", milli / 1_000, milli % 1_000)
 }
 
 #[cfg(test)]

@@ -37,6 +37,7 @@ crate::texts! {
     leadership_transferred(server) = "leadership transferred to S{server}", "领导权移交给 S{server}";
     snapshot_taken(server) = "snapshot taken on S{server}", "S{server} 生成快照";
     rule_changed = "a rule switched on or off", "开启或关闭一条规则";
+    fault(server) = "a fault on S{server}", "S{server} 发生故障";
     setting_changed = "a setting changed", "修改设置";
 
     // Two branches side by side.

@@ -176,7 +176,7 @@ fn build_with(texts: &str) -> Result<[String; 2], String> {
     fs::create_dir_all(folder.join("languages/de")).unwrap();
     fs::write(folder.join("languages/de/texts.txt"), texts).unwrap();
     let output = Command::new(env!("CARGO"))
-        .args(["run", "--offline", "--bin", "text-tables"])
+        .args(["run", "--offline", "--example", "text-tables"])
         .arg(&folder)
         .env("PLAYGROUND_LANGUAGES", folder.join("languages"))
         .env("CARGO_TARGET_DIR", folder.join("target"))

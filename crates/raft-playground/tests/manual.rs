@@ -45,9 +45,10 @@ fn the_manual_lists_each_example_with_its_steps() {
     );
 }
 
-/// The first sentences of a caption, enough to recognise it.
+/// The first clauses of a caption, enough to recognize it.
 fn beginning(caption: &str) -> String {
     let caption = caption.replace('\n', " ");
-    let mut ends = caption.match_indices(". ").map(|(offset, _)| offset + 1);
-    caption[..ends.find(|&end| end > 30).unwrap_or(caption.len())].to_owned()
+    let ends = [". ", ", ", ": "].iter().flat_map(|mark| caption.match_indices(mark));
+    let end = ends.map(|(offset, _)| offset).filter(|&end| end > 24).min();
+    caption[..end.unwrap_or(caption.len())].trim_end_matches('.').to_owned()
 }

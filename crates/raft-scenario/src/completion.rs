@@ -30,7 +30,7 @@ pub fn completions(text_before_cursor: &str) -> Completions {
     if typed.is_empty() && !word.is_empty() {
         return Completions::default();
     }
-    let probed = [&text[..text.len() - typed.len()], PROBE].concat();
+    let probed = format!("{}{PROBE}", &text[..text.len() - typed.len()]);
     let mut parser = Parser::new(&probed);
     let mut tried = Vec::new();
     let mut beginning = "";
@@ -67,12 +67,16 @@ fn is_in_word(char: char) -> bool {
 
 /// Adds a colon to the words if the parser requires one after them.
 fn with_colon(parser: &Parser, beginning: &str, words: &str) -> String {
-    let written = [beginning, words, PROBE].concat();
+    let written = format!("{beginning}{words}{PROBE}");
     let column = written.chars().count() - PROBE.len() + 1;
     let error = parser
         .context()
         .parse_line(&SourceLine::new(1, &written).without_hints())
         .err();
     let needs_colon = error.is_some_and(|error| error.kind == ParseErrorKind::NoColon && error.column == column);
-    [words, if needs_colon { ":" } else { "" }].concat()
+    if needs_colon {
+        format!("{words}:")
+    } else {
+        words.to_owned()
+    }
 }

@@ -23,7 +23,7 @@ macro_rules! guarantees {
         }
 
         impl Guarantee {
-            /// All guarantees.
+            /// Every guarantee, in the order of its declaration.
             pub const ALL: &[Guarantee] = &[$(Guarantee::$name,)*];
 
             /// The guarantee's ID in the text catalog. It matches the simulator's ID if the simulator checks the

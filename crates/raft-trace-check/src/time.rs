@@ -35,7 +35,7 @@ pub(crate) fn logged(before: &[u8]) -> Option<i64> {
                 .filter_map(move |(at, _)| text.get(at.checked_sub(len)?..))
         })
     };
-    let of_day = |text: &str| date(&["1970-01-01 ", &text[..text.floor_char_boundary(18)]].concat());
+    let of_day = |text: &str| date(&format!("1970-01-01 {}", &text[..text.floor_char_boundary(18)]));
     starts(13).find_map(date).or_else(|| starts(2).find_map(of_day))
 }
 

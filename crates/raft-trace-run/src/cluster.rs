@@ -11,7 +11,7 @@ use crate::protocol::{short, write_input};
 use crate::script::FaultScript;
 use crate::server::{Answer, Error, Failure, Input, Server, name};
 
-/// No Raft timer runs for an hour.
+/// A server that asks to be woken more than an hour from now is probably using the real clock.
 const WAKE_US_MAX: u64 = 3_600_000_000;
 
 pub(crate) type ServerFactory<'a> = &'a (dyn Fn() -> Box<dyn Server> + Sync);

@@ -87,7 +87,7 @@ fn print_verdict(trace: &Trace, report: &Report) -> ExitCode {
 }
 
 fn print_link(flags: &ArgMatches) -> Done {
-    let file = flags.get_one::<PathBuf>("file").ok_or("specify a file")?;
+    let file = flags.get_one::<PathBuf>("file").expect("clap requires it");
     let (bytes, trace) = read_whole(file)?;
     if trace.runs.is_empty() {
         return Err(raft_trace::report(&trace).text.trim_end().to_string());

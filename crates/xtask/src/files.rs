@@ -57,7 +57,7 @@ pub(crate) fn without_hash(name: &str) -> String {
     };
     let ending = rest.trim_start_matches(|letter: char| letter.is_ascii_hexdigit());
     match rest.len() - ending.len() {
-        8.. => [stem, ending].concat(),
+        8.. => format!("{stem}{ending}"),
         _ => name.to_owned(),
     }
 }

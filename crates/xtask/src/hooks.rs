@@ -19,7 +19,7 @@ const SMALL_PROGRAMS: [(&str, &str); 2] = [
 pub(crate) fn assets(_: &Flags) -> TaskResult {
     let folder = assets_folder()?;
     files::write(&folder, &Files::new())?;
-    for program in ["playground-text", "page-assets"] {
+    for program in ["playground-text --example text-tables", "page-assets"] {
         process::run(process::cargo(&format!("run --quiet --locked --package {program} --")).arg(&folder))?;
     }
     Ok(())

@@ -121,6 +121,7 @@ fn position(menu: &HtmlElement, root: &Element, x: f64, y: f64) {
     let size = |size: Result<wasm_bindgen::JsValue, _>| size.ok().and_then(|size| size.as_f64()).unwrap_or(f64::MAX);
     let (width, height) = (size(window.inner_width()), size(window.inner_height()));
     let (bounds, own) = (root.get_bounding_client_rect(), menu.get_bounding_client_rect());
+    // Not `clamp`, because the bounds cross if the menu does not fit.
     let within = |at: f64, length: f64, from: f64, to: f64| at.min(to - MARGIN - length).max(from + MARGIN);
     let left = within(x, own.width(), bounds.left().max(0.0), bounds.right().min(width));
     // If the playground is shorter than the menu, the menu may overflow it, but never the window.

@@ -51,6 +51,7 @@ fn follow_text_size(root: &Element, width: f64, height: f64) -> Option<f64> {
     let style = web_sys::window()?.get_computed_style(&mount).ok()??;
     let wanted = js_sys::parse_float(&style.get_property_value("font-size").ok()?) / 16.0;
     let room = f64::max((width / 320.0).min(height / 568.0), (width / 600.0).min(height / 320.0));
+    // Not `clamp`, because `room` can be less than 1.
     let factor = wanted.min(room).max(1.0);
     set(&mount, "--text", factor);
     Some(factor)

@@ -27,9 +27,9 @@ pub(crate) struct Props {
     pub(crate) shows_branches: bool,
     pub(crate) shows_diagram: bool,
     pub(crate) ui: Ui,
-    /// An embed has a button that opens the full page instead of the other controls.
+    /// Whether the playground is embedded. If so, a button that opens the full page replaces the other controls.
     pub(crate) is_in_article: bool,
-    /// The lanes' history and their marks.
+    /// The parts of the lanes that rarely change: the finished stretches, and the marks for events.
     pub(crate) history: [Part; 2],
 }
 

@@ -50,7 +50,7 @@ impl HandIn {
     pub fn suffix(&self) -> Option<String> {
         let mut record = String::new();
         records::write(&mut record, &[self.name.trim(), self.answer.trim()]);
-        (!self.is_empty()).then(|| [FIELD, VERSION, &pack(&record)].concat())
+        (!self.is_empty()).then(|| format!("{FIELD}{VERSION}{}", pack(&record)))
     }
 
     /// The name and the answer in a link, if it has any.

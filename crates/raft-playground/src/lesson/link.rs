@@ -55,7 +55,8 @@ impl Lesson {
         for Moment { target, title, note } in &self.moments {
             records::write(&mut text, &[&target.to_string(), title, note]);
         }
-        [VERSION, &pack(&format!("{}\n{text}", hash(&text)))].concat()
+        let hashed = format!("{}\n{text}", hash(&text));
+        format!("{VERSION}{}", pack(&hashed))
     }
 
     /// Fails unless the text is exactly what [`Lesson::encode`] wrote.
@@ -78,7 +79,7 @@ impl Lesson {
 
 /// The suffix that is added to every link to the cluster while homework is open, so that the link keeps the task.
 pub fn homework_suffix(lesson: &Lesson) -> Option<String> {
-    lesson.is_homework().then(|| [FIELD, &lesson.encode()].concat())
+    lesson.is_homework().then(|| format!("{FIELD}{}", lesson.encode()))
 }
 
 /// The value that follows a field's name in a link. A trailing period belongs to the surrounding sentence and is

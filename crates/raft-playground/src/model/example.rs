@@ -78,7 +78,7 @@ impl Example {
 
     /// The ID of the variant with the rule on.
     pub fn id_with_rule(&self) -> Rc<str> {
-        [WITH, &self.id].concat().into()
+        format!("{WITH}{}", self.id).into()
     }
 
     /// The ID of the variant with the rule off, if this is the variant with the rule on.

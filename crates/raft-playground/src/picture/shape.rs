@@ -142,7 +142,7 @@ pub(super) fn polygon(points: impl IntoIterator<Item = Point>) -> String {
     polyline(points) + "Z"
 }
 
-/// A polygon whose corners are rounded off over a distance.
+/// A polygon with rounded corners. Each curve starts `rounding` away from its corner.
 pub(super) fn rounded_polygon(corners: &[Point], rounding: f64) -> String {
     let mut d = String::new();
     for (nth, &corner) in corners.iter().enumerate() {

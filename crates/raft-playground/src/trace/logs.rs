@@ -75,7 +75,7 @@ pub(super) fn label(entry: &Entry) -> Rc<str> {
     shortened(&entry.value, LABEL_EMS_MAX).into()
 }
 
-/// The indexes at which the leader has a different entry.
+/// The indexes at which the leader has a different entry, among the last [`COMPARED`] that both logs have.
 fn differing(run: &PreparedRun, log: &Log, leader: &Log) -> Rc<[u64]> {
     let last = log.last_index().min(leader.last_index());
     let both = log.iter_from(last.saturating_sub(COMPARED));

@@ -76,7 +76,10 @@ fn describe_command(command: &Command) -> Text {
             time::leadership_transferred(to.0)
         }
         Command::SetRule { .. } => time::rule_changed(),
-        _ => time::setting_changed(),
+        Command::SetServerSettings { .. } | Command::SetDisk { .. } => time::setting_changed(),
+        other => other
+            .server()
+            .map_or_else(time::setting_changed, |server| time::fault(server.0)),
     }
 }
 

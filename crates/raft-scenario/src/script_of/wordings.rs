@@ -69,7 +69,7 @@ pub(super) fn wordings(command: &Command, world: &World) -> Vec<String> {
             format!("{name} of S{server}:{rest}")
         }
         // The remaining commands act on one server, and take their words from the table that the parser uses.
-        _ => ServerAction::instruction_for(command, world).unwrap_or_default(),
+        _ => ServerAction::instruction_for(command, world).expect("the table has a row for the command"),
     }]
 }
 
@@ -140,8 +140,8 @@ fn call(operation: &Operation) -> String {
 pub(super) fn read_mode(mode: ReadMode, separator: &str) -> String {
     match mode {
         ReadMode::ReadIndex => String::new(),
-        ReadMode::Lease => [separator, "with lease"].concat(),
-        ReadMode::Local => [separator, "locally"].concat(),
+        ReadMode::Lease => format!("{separator}with lease"),
+        ReadMode::Local => format!("{separator}locally"),
     }
 }
 

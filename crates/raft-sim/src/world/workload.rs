@@ -8,7 +8,6 @@ use crate::client::{Operation, QueuedCall};
 use crate::event_queue::Scheduled;
 use crate::{Observer, Server, Workload, kv};
 
-/// The keys that the workload uses.
 const KEYS: [&str; 8] = ["a", "b", "c", "d", "e", "f", "g", "h"];
 
 impl World {

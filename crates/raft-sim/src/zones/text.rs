@@ -188,7 +188,7 @@ impl Zones {
         let text = text.trim().trim_end_matches("ms").trim_end();
         let (whole, fraction) = text.split_once('.').unwrap_or((text, ""));
         let padding = "000".get(fraction.len()..).filter(|_| !matches!(text, "" | "."))?;
-        let us = [whole, fraction, padding].concat().parse().ok()?;
+        let us = format!("{whole}{fraction}{padding}").parse().ok()?;
         (us <= Zones::ROUND_TRIP_US_MAX).then_some(us)
     }
 

@@ -25,11 +25,11 @@ pub(super) struct Explanation {
     pub(super) is_certain: bool,
 }
 
-/// Something that the solution has done, and where.
+/// An action of the solution, such as sending a reply, and the code that performed it.
 #[derive(Clone, Default)]
 pub(super) struct Place {
     what: String,
-    /// Innermost first. Empty if the place is unknown.
+    /// The call stack, innermost function first. Empty if the place is unknown.
     stack: Vec<String>,
     focus: Focus,
 }

@@ -98,14 +98,14 @@ fn part(text: &str) -> Result<Part, &'static str> {
         "B" => Ok(Part::B),
         "C" => Ok(Part::C),
         "D" => Ok(Part::D),
-        _ => Err("the parts are A, B, C and D"),
+        _ => Err(texts::unknown_part()),
     }
 }
 
 fn field(text: &str) -> Result<(String, String), &'static str> {
     match text.split_once('=') {
         Some((name, path)) if FIELDS.contains(&name) && !path.is_empty() => Ok((name.to_owned(), path.to_owned())),
-        _ => Err("write log=NAME, commit=NAME or offset=NAME"),
+        _ => Err(texts::unknown_field()),
     }
 }
 

@@ -1,4 +1,4 @@
-//! `raft-trace lab`: searches a solution of 6.5840 or TinyKV, or replays the script that a search has saved.
+//! `raft-trace lab`: searches for bugs in a 6.5840 or TinyKV solution, or replays a saved failure.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -19,7 +19,7 @@ use super::search::{self, Reporter};
 pub(super) const TIME_LIMIT: Duration = Duration::from_secs(35);
 
 pub(super) fn run(flags: &ArgMatches) -> Done {
-    let folder = flags.get_one::<PathBuf>("folder").ok_or("specify a folder")?;
+    let folder = flags.get_one::<PathBuf>("folder").expect("it has a default");
     let package = find_package(folder).map_err(|error| error.to_string())?;
     let debug = flags.get_flag("debug");
     let mut settings = LabOptions {

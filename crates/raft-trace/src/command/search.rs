@@ -36,9 +36,7 @@ pub(super) struct Reporter<'a> {
 
 /// Runs a command while its progress is shown and signals are caught. After a signal, this does not return.
 pub(super) fn with_reporter(flags: &ArgMatches, command: impl FnOnce(&Reporter<'_>) -> Done) -> Done {
-    let trace_file = flags
-        .get_one::<PathBuf>("trace")
-        .ok_or("specify a file for the trace")?;
+    let trace_file = flags.get_one::<PathBuf>("trace").expect("it has a default");
     let html = HtmlReport::requested(flags, trace_file)?;
     let signals = &Signals::catch().map_err(|error| texts::no_signals(&error))?;
     Program::use_process_groups();

@@ -157,7 +157,7 @@ pub(super) fn stem(word: &str) -> Rc<str> {
     }
     let shortened = ENDINGS.iter().find_map(|(ending, replacement, letters_min)| {
         let start = word.strip_suffix(ending).filter(|start| start.len() >= *letters_min)?;
-        Some([start, replacement].concat())
+        Some(format!("{start}{replacement}"))
     });
     let mut stem = shortened.unwrap_or_else(|| word.to_owned());
     // Drop a doubled final letter, so that "committed" matches "commit".
