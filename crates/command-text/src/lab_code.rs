@@ -10,6 +10,12 @@ playground_text::texts! {
     sent_message(sender) = "{sender} sent the message", "{sender} 发送消息";
     sent(sender, kind) = "{sender} sent the {kind}", "{sender} 发送 {kind}";
     place(what, positions) = "  {what} at {positions}\n", "  {what}的位置：{positions}\n";
+    reply_has_old_term(server, actual, claimed) =
+        "{server} was already in term {actual}, but its reply says term {claimed}",
+        "{server} 此时已进入任期 {actual}，响应里写的却是任期 {claimed}";
+    replies_with_old_term =
+        "a server fills in its reply's term before it adopts the request's, so its vote belongs to the wrong term",
+        "节点先填好了响应的任期，之后才更新为请求中的任期，于是这一票算到了错误的任期里";
     not_recorded =
         "a server grants its vote without recording it, so it is free to vote again",
         "节点投了票却没有记下来，于是还能再投一次";

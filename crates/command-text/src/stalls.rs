@@ -4,8 +4,10 @@ playground_text::texts! {
     stalls;
 
     not_applied =
-        "committed entries are not sent to applyCh, because the goroutine that sends them is not woken, is blocked or has ended",
-        "已提交的条目没有发送到 applyCh：负责发送的 goroutine 没有被唤醒、被阻塞，或者已经退出";
+        "committed entries are not sent to applyCh, because the goroutine that sends them is not started, is not woken, is blocked or has ended",
+        "已提交的条目没有发送到 applyCh：负责发送的 goroutine 没有启动、没有被唤醒、被阻塞，或者已经退出";
+    builds_apply_message = "The message for applyCh is built", "构造发往 applyCh 的消息";
+    starts_goroutines = "A server starts its goroutines", "节点启动各个 goroutine";
     not_handed_out =
         "Ready does not contain the committed entries, or HasReady does not notice them",
         "Ready 里没有包含已提交的条目，或者 HasReady 没有察觉到它们";
@@ -89,6 +91,9 @@ playground_text::texts! {
     not_committed =
         "a leader does not commit an entry from its own term once a majority, itself included, has it",
         "包括 Leader 在内的多数节点已有本任期的条目，Leader 却没有提交";
+    campaign_keeps_timer =
+        "a candidate does not restart its election timer, so it campaigns again at every check",
+        "Candidate 参选时没有重置选举计时器，于是每次检查都会再次参选";
     not_random =
         "election timeouts are not randomized, so the candidates split the vote in every term",
         "选举超时没有随机化，每个任期的选票都被几个 Candidate 瓜分";

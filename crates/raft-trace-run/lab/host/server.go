@@ -62,3 +62,6 @@ func (s *Server) changes(state *State) *State {
 	}
 	return state
 }
+
+// Announce makes the server report its state after this step, even if it has sent and applied nothing.
+func (s *Server) Announce() { s.hasNews = true }

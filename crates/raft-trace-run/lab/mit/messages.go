@@ -26,7 +26,7 @@ func messageLayoutOf(t reflect.Type) messageLayout {
 		fields, isBool := fieldsOf(t), isKind(reflect.Bool)
 		messageLayouts[t] = messageLayout{
 			term:      best(fields, isInt, `^term$`, `^(leader|candidate|follower|current|cur|my|reply|response)term$`),
-			ok:        best(fields, isBool, `^(vote|is)?granted$|^succe(ss|ed|eded)$`, `^(is)?(ok|voted?|accept(ed)?|agree|success)$`),
+			ok:        best(fields, isBool, `^(voted?|is)?grant(ed)?$|^succe(ss|ed|eded)$`, `^(is)?(ok|voted?|accept(ed)?|agree|success)$`, `grant|succe`),
 			index:     best(fields, isInt, `(prev?|last)(log|included?)?(index|idx)$`, `^snapshot(index|idx)$`, `^indexbefore`),
 			indexTerm: best(fields, isInt, `(prev?|last)(log|included?)?term$`, `^snapshotterm$`, `^termbefore`),
 			commit:    best(fields, isInt, `commit`),

@@ -12,6 +12,8 @@ import (
 type observer struct {
 	// isAsking is set while a call to GetState has not returned.
 	isAsking bool
+	// late is the state at the moment when a call to GetState returned after its step, if it has not been reported yet.
+	late *host.State
 	// sent holds the requests since the last observation.
 	sent []sentRequest
 	// hasNewVote is set if the server has voted since the last observation.
@@ -30,19 +32,32 @@ func (n *node) cast(v vote) {
 }
 
 func (n *node) Observe() *host.State {
+	late := n.late
+	n.late = nil
 	if n.raft == nil || n.isAsking {
-		return nil
+		return late
 	}
 	n.isAsking = true
-	term, isLeader, saved := 0, false, 0
+	term, isLeader, saved, isLate := 0, false, 0, false
 	n.server.Go("GetState", func() {
 		term, isLeader = n.raft.GetState()
 		saved = n.savedSnapshot()
 		n.isAsking = false
+		// A solution that sleeps while it holds its lock may never answer at once.
+		if isLate {
+			n.late = n.state(term, isLeader, saved)
+			n.server.Announce()
+		}
 	})
 	if sim.Settle(); n.isAsking {
-		return nil
+		isLate = true
+		return late
 	}
+	return n.state(term, isLeader, saved)
+}
+
+// state combines an answer of GetState with the messages and the fields. saved is the index of the saved snapshot.
+func (n *node) state(term int, isLeader bool, saved int) *host.State {
 	n.noteCandidacy(term)
 	state := &host.State{Role: "follower", Term: max(term, 0), Vote: n.voteIn(term)}
 	known := evidence{server: n.server.Index, raft: reflect.ValueOf(n.raft), applied: n.server.Applied(), savedSnapshot: saved, sent: n.sent, newVote: -1}

@@ -9,11 +9,12 @@ use raft_trace_check::{Cause, Fact, Flight, History, MessageKind, Step};
 use super::explanation::{Explanation, Place};
 use super::journal::{Field, Write};
 use super::protocol::LabRun;
+use crate::judge::timed;
 use crate::server::name;
 
 /// Explains why a server voted twice in one term without restarting in between.
 pub(super) fn second_vote(run: &LabRun, history: &History, first: &Step, second: &Step) -> Explanation {
-    let (Fact::Voted { candidate, .. }, Fact::Voted { candidate: other, .. }) = (first.fact, second.fact) else {
+    let (Fact::Voted { term, candidate }, Fact::Voted { candidate: other, .. }) = (first.fact, second.fact) else {
         return Explanation::default();
     };
     let (server, voter) = (usize::from(first.server.0), history.name(first.server));
@@ -27,6 +28,13 @@ pub(super) fn second_vote(run: &LabRun, history: &History, first: &Step, second:
         .with_causes(&[cause], true)
     };
     let [granted, granted_again] = [first, second].map(|step| vote_place(history, step));
+    let reached = history.state(second.event as usize + 1).server(second.server).term;
+    if let Some(reached) = reached.filter(|&reached| reached > term) {
+        return Explanation {
+            evidence: timed(&[(second_us, texts::reply_has_old_term(voter, reached, term))]),
+            ..explain(vec![granted_again], texts::replies_with_old_term().to_owned())
+        };
+    }
     let Some(recorded) = run.journal.last(server, first_us, Field::Vote) else {
         return Explanation {
             places: vec![granted_again],

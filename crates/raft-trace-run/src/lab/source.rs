@@ -71,6 +71,15 @@ impl Sources {
         found.into_iter().collect()
     }
 
+    /// The position of the first line that sets the field `name` to true, or nothing.
+    pub(super) fn setting(&self, name: &str) -> Vec<String> {
+        let sets = |line: &str| {
+            let code = line.split_once("//").map_or(line, |(code, _)| code);
+            [name, "true"].iter().all(|it| words(code).any(|word| word == *it))
+        };
+        self.find(sets).into_iter().collect()
+    }
+
     fn find(&self, mut is_wanted: impl FnMut(&str) -> bool) -> Option<String> {
         let entries = fs::read_dir(&self.0).ok()?.flatten();
         let mut names: Vec<String> = entries.filter_map(|it| it.file_name().into_string().ok()).collect();

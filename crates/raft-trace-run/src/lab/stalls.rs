@@ -97,6 +97,7 @@ fn from_evidence(inquiry: Inquiry<'_>, evidence: &Evidence, stall: &Stall) -> Ex
     }
     if evidence.is_lockstep() {
         places.extend(last_campaign(inquiry.run).map(campaign_place));
+        causes.push(texts::campaign_keeps_timer());
     }
     if stall.exchange.is_none() || evidence.is_about_heartbeats() {
         let is_related = |it: &&Flight| match evidence.blames_receiver() {
@@ -112,6 +113,11 @@ fn from_evidence(inquiry: Inquiry<'_>, evidence: &Evidence, stall: &Stall) -> Ex
             .iter()
             .filter(|it| it.sent <= Some(evidence.event as u32));
         places.extend(earlier.rfind(is_related).map(|it| Place::of_message(history, it)));
+    }
+    if evidence.is_about_heartbeats() && evidence.blames_receiver() {
+        let is_own_vote = |it: &&Write| it.kind == Field::Vote && it.new == journal.id(server);
+        let campaign = journal.before(server, happened.at_us).find(is_own_vote);
+        places.extend(campaign.map(campaign_place));
     }
     let remark = if evidence.is_lockstep() {
         command_text::lab_verdict::simultaneous_start()
@@ -150,17 +156,19 @@ fn unapplied(inquiry: Inquiry<'_>, stuck: &Stuck) -> Option<Explanation> {
     let (server, end) = (stuck.lagging?, history.state(history.events().len()));
     let leader = end.servers().iter().find(|it| it.role == Role::Leader)?;
     // The newest writes may still be on their way.
-    let commit = end
-        .servers()
+    end.servers()
         .get(server)?
         .commit
         .filter(|&commit| commit + 2 >= leader.log.last_index())?;
     let end_us = history.events().last()?.at_us;
     let applied = run.journal.last(server, end_us, Field::Applied)?;
     let committed = run.journal.last(server, end_us, Field::Commit)?;
+    if applied.new + 2 >= committed.new {
+        return None;
+    }
     let who = name(server);
-    let found = Explanation {
-        evidence: texts::applied_stays(&who, commit, &applied.field, applied.new),
+    let mut found = Explanation {
+        evidence: texts::applied_stays(&who, committed.new, &applied.field, applied.new),
         places: vec![
             idle_place(&run.summary.idle, server, &applied.at, &run.sources),
             Place::new(texts::last_changed(&who, &applied.field), &applied.at),
@@ -168,12 +176,20 @@ fn unapplied(inquiry: Inquiry<'_>, stuck: &Stuck) -> Option<Explanation> {
         ],
         ..Explanation::default()
     };
-    let cause = if run.is_tinykv {
-        texts::not_handed_out()
-    } else {
-        texts::not_applied()
-    };
-    (applied.new + 2 < committed.new).then(|| found.with_causes(&[cause], true))
+    if run.is_tinykv {
+        return Some(found.with_causes(&[texts::not_handed_out()], true));
+    }
+    // If nothing has ever been applied, the journal has no stack of the applier, so look for it in the source.
+    if applied.at.is_empty() {
+        let (applier, make) = (run.sources.setting("CommandValid"), run.sources.function(&["Make"]));
+        let places = [
+            idle_place(&run.summary.idle, server, &applier, &run.sources),
+            Place::new(texts::builds_apply_message().to_owned(), &applier),
+            Place::new(texts::starts_goroutines().to_owned(), &make),
+        ];
+        found.places.splice(..0, places);
+    }
+    Some(found.with_causes(&[texts::not_applied()], true))
 }
 
 /// Detects a cluster that has no leader and has been silent for a long time.

@@ -87,6 +87,8 @@ bugs! {
         ["no server starts another election", "in campaignIfDue", "rf.votedFor = rf.term+1"];
     an_applier_that_blocks_in_a_lab: Polling, "style.go", "rf.deliver(messages)" => "if rf.deliver(messages); len(messages) > 1 {\nselect {}\n}",
         ["applies no new write", "lastApplied stays at", "are not sent to applyCh", "select {}"];
+    an_applier_that_is_not_started_in_a_lab: Conditions, "style.go", "go rf.applier()" => "",
+        ["lastApplied stays at 0", "is not started", "in Make", "in takeCommitted", "CommandValid: true"];
     a_former_leader_that_replicates_in_a_lab: Polling, "raft.go", "if !rf.isLeader {" => "if rf.next == nil || rf.next[peer] > rf.last()+1 {",
         ["which it had not won", "no longer the leader", "Call(method"];
     a_new_term_for_the_winner_in_a_lab: Polling, "raft.go", "func (rf *Raft) lead() {" => "func (rf *Raft) lead() {\nrf.term++\nrf.persist()",
@@ -143,6 +145,34 @@ fn candidates_in_lockstep_in_a_lab() {
         "rf.votedFor = rf.term+1",
     ];
     check(&project, bug, &words);
+}
+
+#[test]
+#[ignore = "needs Go 1.21"]
+fn late_votes_with_an_unusual_field_name_in_a_lab() {
+    let project = Project::new("voted-granted", Style::Polling);
+    project.edit(
+        "raft.go",
+        "rf.sees(reply.Term) && rf.term == args.Term && reply",
+        "reply",
+    );
+    let words = ["Two leaders in term", "(rule match-vote-term)", "rf.lead()"];
+    check(&project, ("raft.go", "Success", "WasGranted"), &words);
+}
+
+#[test]
+#[ignore = "needs Go 1.21"]
+fn a_vote_with_the_old_term_in_tinykv_in_a_lab() {
+    let project = Project::tinykv("tinykv-old-term");
+    project.edit(
+        "raft.go",
+        "if m.Term > r.Term {",
+        "before := r.Term\nif m.Term > r.Term {",
+    );
+    let reply = "Reject: !grants})";
+    let stale = format!("{reply}\nif before > 0 {{\nr.msgs[len(r.msgs)-1].Term = before\n}}");
+    let words = ["but its reply says term", "before it adopts the request's", "r."];
+    check(&project, ("raft.go", reply, &stale), &words);
 }
 
 #[test]

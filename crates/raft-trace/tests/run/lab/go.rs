@@ -39,6 +39,15 @@ fn the_testers_colors_and_embedded_files_build_in_a_lab() {
 
 #[test]
 #[ignore = "needs Go 1.21"]
+fn a_solution_that_sleeps_with_its_lock_passes_in_a_lab() {
+    let project = Project::new("sleeps-with-lock", Style::Polling);
+    let hog = "go func() {\nfor {\nrf.locked(func() { time.Sleep(2 * time.Millisecond) })\n}\n}()";
+    project.edit("style.go", "go every(100,", &format!("{hog}\ngo every(100,"));
+    project.expect("--seeds 5", 0, "Nothing found");
+}
+
+#[test]
+#[ignore = "needs Go 1.21"]
 fn a_crash_leaves_shared_goroutines_and_locks_usable_in_a_lab() {
     let source = r#"import ("sync"; "time")
         var once, lines, shared = sync.Once{}, make(chan string), sync.RWMutex{}
