@@ -108,8 +108,10 @@ before(async () => {
     env: {
       ...process.env,
       DISPLAY: `:${String(number).trim()}`,
-      // On x86-64 Linux, replacing a running WebAssembly function with compiled code crashes at random (WebKit bug 289009).
+      // On x86-64 Linux, moving a WebAssembly function up to a faster tier crashes at random (WebKit bug 289009).
       JSC_useWasmOSR: '0',
+      JSC_useBBQTierUpChecks: '0',
+      JSC_useOMGJIT: '0',
       // Root, as in containers, has no sandbox.
       ...(process.getuid() === 0 && { WEBKIT_DISABLE_SANDBOX_THIS_IS_DANGEROUS: '1' }),
     },
