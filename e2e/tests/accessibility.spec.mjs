@@ -20,7 +20,7 @@ async function findings(page, part) {
     .map(({ id, help, nodes }) => ({ id, help, nodes: nodes.map(({ target, failureSummary }) => ({ target, failureSummary })) }));
 }
 
-// The theme affects colours and the language affects names, so two of the four pairs cover both.
+// The theme affects colors and the language affects names, so two of the four pairs cover both.
 for (const [theme, lang] of [['light', 'en'], ['dark', 'zh-CN']]) {
   test(`axe finds nothing serious on the page, ${theme}, ${lang}`, async ({ page }) => {
     const text = textsIn(lang);

@@ -5,10 +5,10 @@ import { expect, Playground, test } from './playground.mjs';
 
 /** How light the background is, from 0 to 255. */
 async function lightness(playground) {
-  const colour = await playground.host
+  const color = await playground.host
     .locator('.playground')
     .evaluate((element) => getComputedStyle(element).backgroundColor);
-  const [red, green, blue] = colour.match(/[\d.]+/g).map(Number);
+  const [red, green, blue] = color.match(/[\d.]+/g).map(Number);
   return (red + green + blue) / 3;
 }
 

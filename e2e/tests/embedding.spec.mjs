@@ -264,11 +264,11 @@ test('methods have the same effect as the controls', async ({ page }) => {
   const [first] = await openBoth(page);
   await first.call('seek', 1_000_000);
   const leader = await first.leader();
-  await first.call('write', 'colour', 'blue');
+  await first.call('write', 'color', 'blue');
   // The request takes a while to reach the leader.
   await first.call('seek', 1_020_000);
   await showLogs(first);
-  await expect(first.entry(leader, 2)).toContainText('colour=blue');
+  await expect(first.entry(leader, 2)).toContainText('color=blue');
   await first.call('crash', leader);
   await expect(first.label(leader)).toContainText(t('ring.crashed'));
   await first.call('restart', leader);

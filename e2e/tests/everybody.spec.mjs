@@ -1,4 +1,4 @@
-// Using the page with a keyboard, a screen reader, touch, and the reader's own colours and text size.
+// Using the page with a keyboard, a screen reader, touch, and the reader's own colors and text size.
 
 import { ANY, t } from '../texts.mjs';
 import { expect, isolated, Playground, test } from './playground.mjs';

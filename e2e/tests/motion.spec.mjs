@@ -97,7 +97,7 @@ test('an arrow shows its entry count even in heavy traffic', async ({ page }) =>
   await playground.drawnAtLast();
   expect(arrows.length).toBeGreaterThan(2);
   for (const arrow of arrows) {
-    // The letters use the background colour, and the arrow uses the text colour.
+    // The letters use the background color, and the arrow uses the text color.
     const reds = (await playground.pixelsAt(arrow, 10)).map(([red]) => red);
     expect(Math.max(...reds) - Math.min(...reds), arrow.text).toBeGreaterThan(120);
   }

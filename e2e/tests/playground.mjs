@@ -11,7 +11,7 @@ export { expect };
 
 /** Gives each test its own page, for testing page loads and other browser settings. */
 export const isolated = base.extend({
-  /** Preferences of Firefox: it has no other way to ask for a language or a colour scheme. */
+  /** Preferences of Firefox: it has no other way to ask for a language or a color scheme. */
   prefs: [{}, { option: true, scope: 'worker' }],
 
   launchOptions: [

@@ -9,7 +9,7 @@ test.use({
   prefs: { 'intl.accept_languages': 'zh-CN', 'layout.css.prefers-color-scheme.content-override': 0 },
 });
 
-test('the page uses the language and colour scheme of the browser @firefox', async ({ page }) => {
+test('the page uses the language and color scheme of the browser @firefox', async ({ page }) => {
   const playground = await Playground.openPaused(page, 'index.html?seed=7');
   await expect(page.locator('html')).toHaveAttribute('lang', /^zh/);
   await expect(playground.button(zh('controls.play'))).toBeVisible();

@@ -1,4 +1,4 @@
-// Encodes a planned clip as a GIF. All frames share one palette, so that no colour flickers, and each frame holds only
+// Encodes a planned clip as a GIF. All frames share one palette, so that no color flickers, and each frame holds only
 // the pixels that have changed.
 
 import { GIFEncoder, nearestColorIndex, quantize } from "gifenc/dist/gifenc.esm.js";
@@ -10,8 +10,8 @@ const UNCHANGED = 255;
 const KEEP_FRAME = 1;
 // The palette is made from this many evenly spaced frames, and from the frames that are shown longest.
 const SAMPLES = 12;
-// This many of the most common colours are kept exactly: backgrounds, fills and text. The rest are blends at the edges.
-const EXACT_COLOURS = 40;
+// This many of the most common colors are kept exactly: backgrounds, fills and text. The rest are blends at the edges.
+const EXACT_COLORS = 40;
 // A blend is not repainted if no channel would change by more than this.
 const TOLERANCE = 8;
 
@@ -49,7 +49,7 @@ export async function encode(clip, [width, height, delays], { signal, onProgress
     for (let at = 0; at < pixels.length; at++) {
       if (pixels[at] === before[at]) continue;
       const index = indexOf(pixels[at]);
-      if (index >= EXACT_COLOURS && frame > 0 && distance(palette[index], palette[shown[at]]) <= TOLERANCE) continue;
+      if (index >= EXACT_COLORS && frame > 0 && distance(palette[index], palette[shown[at]]) <= TOLERANCE) continue;
       if (index !== shown[at]) changes[at] = shown[at] = index;
     }
     before = pixels;
@@ -82,7 +82,7 @@ function sampled(delays) {
 
 /**
  * @param {Uint32Array} pixels
- * @param {Map<number, number>} counts How often each colour occurs.
+ * @param {Map<number, number>} counts How often each color occurs.
  */
 function count(pixels, counts) {
   for (let start = 0, end = 0; start < pixels.length; start = end) {
@@ -99,18 +99,18 @@ const distance = (one, other) => Math.max(Math.abs(one[0] - other[0]), Math.abs(
 
 /** @param {Map<number, number>} counts */
 function paletteOf(counts) {
-  const colours = [...counts].sort(([, one], [, other]) => other - one);
+  const colors = [...counts].sort(([, one], [, other]) => other - one);
   // A wrong tint is noticeable in an area, such as a fading halo, but hardly in the few pixels of an edge.
-  const weighted = colours.slice(EXACT_COLOURS).flatMap(([colour, count]) => Array(Math.ceil(Math.sqrt(count))).fill(colour));
-  const blends = weighted.length ? quantize(new Uint8Array(Uint32Array.from(weighted).buffer), UNCHANGED - EXACT_COLOURS) : [];
-  return [...colours.slice(0, EXACT_COLOURS).map(([colour]) => channels(colour)), ...blends];
+  const weighted = colors.slice(EXACT_COLORS).flatMap(([color, count]) => Array(Math.ceil(Math.sqrt(count))).fill(color));
+  const blends = weighted.length ? quantize(new Uint8Array(Uint32Array.from(weighted).buffer), UNCHANGED - EXACT_COLORS) : [];
+  return [...colors.slice(0, EXACT_COLORS).map(([color]) => channels(color)), ...blends];
 }
 
 /** @param {number[][]} palette */
 const padded = (palette) => Array.from({ length: UNCHANGED + 1 }, (_, index) => palette[index] ?? palette[0]);
 
 /**
- * Maps a pixel to the nearest entry of a palette. The library's own mapping rounds colours first, which tints flat areas.
+ * Maps a pixel to the nearest entry of a palette. The library's own mapping rounds colors first, which tints flat areas.
  * @param {number[][]} palette
  */
 function indexer(palette) {

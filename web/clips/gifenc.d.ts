@@ -14,6 +14,6 @@ declare module "gifenc/dist/gifenc.esm.js" {
     finish(): void;
     bytes(): Uint8Array<ArrayBuffer>;
   };
-  export function quantize(rgba: Uint8Array, colours: number): Palette;
-  export function nearestColorIndex(palette: Palette, colour: number[]): number;
+  export function quantize(rgba: Uint8Array, colors: number): Palette;
+  export function nearestColorIndex(palette: Palette, color: number[]): number;
 }

@@ -8,23 +8,23 @@ const TOP = -Math.PI / 2;
  * How to draw a sprite; see `web/src/ring/sprites.rs`.
  * @typedef {{ half: [number, number], scale: number, steps: Step[] }} Drawing
  * @typedef {{ content: string, font?: string, place: [number, number, number], fill?: number, pen?: Pen, opacity: number }} Step
- * @typedef {[colour: number, width: number, dash: number, gap: number]} Pen
+ * @typedef {[color: number, width: number, dash: number, gap: number]} Pen
  */
 
 export class CanvasRenderer {
   /** @type {OffscreenCanvasRenderingContext2D | null} */
   #context = null;
   /** @type {string[]} */
-  #colours = [];
+  #colors = [];
   /** @type {ImageBitmap[]} */
   #pictures = [];
   // All sprites are drawn here, because creating a canvas takes longer than drawing on it.
   #scratch = new OffscreenCanvas(1, 1);
 
   /**
-   * Accepts a canvas, a size with colours (which discards all sprites), the next sprite, or the marks to draw.
+   * Accepts a canvas, a size with colors (which discards all sprites), the next sprite, or the marks to draw.
    * Named after `Worker.postMessage`, so that callers can use either.
-   * @param {OffscreenCanvas | [width: number, height: number, ...colours: string[]] | Drawing | Float32Array} message
+   * @param {OffscreenCanvas | [width: number, height: number, ...colors: string[]] | Drawing | Float32Array} message
    */
   postMessage(message) {
     if (message instanceof Float32Array) this.#draw(message);
@@ -32,7 +32,7 @@ export class CanvasRenderer {
     else if (message instanceof OffscreenCanvas) this.#context = message.getContext("2d");
     else if (this.#context) {
       const { canvas } = this.#context;
-      [canvas.width, canvas.height, ...this.#colours] = message;
+      [canvas.width, canvas.height, ...this.#colors] = message;
       for (const picture of this.#pictures.splice(0)) picture.close();
     }
   }
@@ -45,7 +45,7 @@ export class CanvasRenderer {
     Object.assign(context, { lineCap: "round", lineJoin: "round", textAlign: "center" });
     for (const { content, font, place, fill, pen, opacity } of steps) {
       context.globalAlpha = opacity;
-      if (fill !== undefined) context.fillStyle = this.#colours[fill];
+      if (fill !== undefined) context.fillStyle = this.#colors[fill];
       if (pen) this.#takePen(context, pen);
       if (font) {
         context.font = font;
@@ -64,8 +64,8 @@ export class CanvasRenderer {
    * @param {OffscreenCanvasRenderingContext2D} context
    * @param {Pen} pen
    */
-  #takePen(context, [colour, width, dash, gap]) {
-    context.strokeStyle = this.#colours[colour];
+  #takePen(context, [color, width, dash, gap]) {
+    context.strokeStyle = this.#colors[color];
     context.lineWidth = width;
     context.setLineDash(gap ? [dash, gap] : []);
   }
@@ -87,7 +87,7 @@ export class CanvasRenderer {
       }
       context.beginPath();
       if (what === TRIANGLE) {
-        context.fillStyle = this.#colours[next()];
+        context.fillStyle = this.#colors[next()];
         for (let corner = 0; corner < 3; corner++) context.lineTo(next(), next());
         context.fill();
         continue;

@@ -46,25 +46,25 @@ export function followTheme(instance, signal) {
 }
 
 /**
- * Caches each colour's lightness, from 0 to 1; undefined for a transparent colour.
+ * Caches each color's lightness, from 0 to 1; undefined for a transparent color.
  * @type {Map<string, number | undefined>}
  */
 const lights = new Map();
 
-/** @param {string} colour */
-function lightness(colour) {
-  if (!lights.has(colour)) lights.set(colour, measuredLightness(colour));
-  return lights.get(colour);
+/** @param {string} color */
+function lightness(color) {
+  if (!lights.has(color)) lights.set(color, measuredLightness(color));
+  return lights.get(color);
 }
 
 /**
- * Measures a colour's lightness with a canvas, which can parse every CSS colour notation.
- * @param {string} colour
+ * Measures a color's lightness with a canvas, which can parse every CSS color notation.
+ * @param {string} color
  */
-function measuredLightness(colour) {
+function measuredLightness(color) {
   const pixel = new OffscreenCanvas(1, 1).getContext("2d", { willReadFrequently: true });
   if (!pixel) return undefined;
-  pixel.fillStyle = colour;
+  pixel.fillStyle = color;
   pixel.fillRect(0, 0, 1, 1);
   const [red, green, blue, alpha] = pixel.getImageData(0, 0, 1, 1).data;
   return alpha < 128 ? undefined : (0.2126 * red + 0.7152 * green + 0.0722 * blue) / 255;
@@ -79,7 +79,7 @@ const isElement = (node) => node.nodeType === Node.ELEMENT_NODE;
 
 /**
  * The page's theme at an element, judged by the background behind it. Sites mark a dark theme in many ways, but all of
- * them end up setting a colour.
+ * them end up setting a color.
  * @param {Element} element
  * @returns {"light" | "dark"}
  */
@@ -95,7 +95,7 @@ export function themeAround(element) {
       node = /** @type {Partial<ShadowRoot>} */ (node).host ?? null;
     }
   }
-  // A page without a background colour gets the browser's default for its colour scheme.
+  // A page without a background color gets the browser's default for its color scheme.
   const { ownerDocument } = element;
   const { colorScheme } = getComputedStyle(ownerDocument.documentElement);
   /** @type {HTMLMetaElement | null} */

@@ -4,7 +4,7 @@ import { FONT_PX, LINE_PX, layOutLabels } from "./labels.js";
 
 /** @import { Axis, Pair, Plot, Series, Shape } from "./types.js" */
 
-// One hue per run. Mixed with 30% of the page's text colour, each is legible on light and dark backgrounds.
+// One hue per run. Mixed with 30% of the page's text color, each is legible on light and dark backgrounds.
 export const HUES = ["#2f86dd", "#e0661a", "#1f9d5f", "#b85bcb"];
 
 // Below this width a plot has fewer labels.
@@ -59,14 +59,14 @@ export class Chart {
   /**
    * Marks a chosen point, with lines to both axes.
    * @param {Pair} values
-   * @param {number} colour
+   * @param {number} color
    * @returns {Shape}
    */
-  marker(values, colour) {
+  marker(values, color) {
     const [x, y] = this.pixel(values);
     return [
       "g",
-      { class: `run-${colour}`, stroke: "currentColor" },
+      { class: `run-${color}`, stroke: "currentColor" },
       ["path", { d: `M${this.#area.left} ${y}H${x}V${this.#area.bottom}`, fill: "none", opacity: 0.45, ...BESIDE_LABELS }],
       ["circle", { cx: x, cy: y, r: 9, fill: "currentColor", "fill-opacity": 0.15 }],
       ["circle", { cx: x, cy: y, r: 4, fill: "currentColor" }],
@@ -121,7 +121,7 @@ export class Chart {
  * @param {import("./labels.js").LabelBox | undefined} labelBox
  * @returns {Shape}
  */
-function drawSeries({ line, dots = [], colour, isDashed }, labelBox) {
+function drawSeries({ line, dots = [], color, isDashed }, labelBox) {
   /** @type {Shape[1]} */
   const style = isDashed ? { "stroke-width": 1.4, "stroke-dasharray": "4 3" } : { "stroke-width": 2.4 };
   /** @type {Shape[]} */
@@ -136,7 +136,7 @@ function drawSeries({ line, dots = [], colour, isDashed }, labelBox) {
       shapes.push(["text", { x, y, "text-anchor": labelBox.anchor, "font-weight": nth === 0 && !isDashed ? 600 : 400 }, words]);
     }
   }
-  return ["g", { fill: "currentColor", "font-size": FONT_PX, ...(colour === undefined ? { opacity: 0.7 } : { class: `run-${colour}` }) }, ...shapes];
+  return ["g", { fill: "currentColor", "font-size": FONT_PX, ...(color === undefined ? { opacity: 0.7 } : { class: `run-${color}` }) }, ...shapes];
 }
 
 /**

@@ -46,16 +46,16 @@ export const downtime = {
     const name = (/** @type {Settings | Published} */ range) => (isNarrow ? `${range.timeoutMin}–${range.timeoutMax}` : timeouts(range));
     /** @type {Series[]} */
     const theirs = shown.map((curve) => {
-      // If a run has the same settings, the curve takes that run's colour and needs no label of its own.
+      // If a run has the same settings, the curve takes that run's color and needs no label of its own.
       const run = runs.find((run) => publishedFor(run, [curve]) && run.figures.medianUs);
       const label = run ? [] : [name(curve)];
-      return { id: timeouts(curve), line: curve.line, isDashed: true, colour: run?.colour, label };
+      return { id: timeouts(curve), line: curve.line, isDashed: true, color: run?.color, label };
     });
     /** @type {Series[]} */
     const ours = runs.map((run) => ({
-      id: `run ${run.colour}`,
+      id: `run ${run.color}`,
       line: steps(run),
-      colour: run.colour,
+      color: run.color,
       marked: downtime.typical(points(run)).at,
       label: [name(run.settings), ...particulars(run, runs, words)],
       note: run.figures.medianUs && !isNarrow ? words("median", figure(run, "medianUs", words)) : undefined,

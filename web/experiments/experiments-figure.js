@@ -188,7 +188,7 @@ export class Figure {
     this.#buttons.clear.disabled = this.#buttons.table.disabled = !runs.length;
     this.#progress.value = last ? last.trials.length / last.planned : 0;
     this.#result.replaceChildren(...marked(this.#failure || this.#sentence(last)));
-    this.#result.className = last ? `result run-${last.colour}` : "result";
+    this.#result.className = last ? `result run-${last.color}` : "result";
     this.#table.replaceChildren(...(runs.length ? [table(this.#experiment.table(runs, this.#words, this.#published), this.#words("caption"))] : []));
     const curves = runs.map((run) => ({ run, points: this.#experiment.points(run) }));
     this.#picker.show(curves);
@@ -207,7 +207,7 @@ export class Figure {
     const { choice, element } = this.#picker;
     const words = choice ? this.#experiment.describe(choice.point, choice.run, this.#words) : this.#words("hint");
     this.#chosen.replaceChildren(...marked(words));
-    this.#chosen.className = choice ? `run-${choice.run.colour}` : "";
+    this.#chosen.className = choice ? `run-${choice.run.color}` : "";
     this.#buttons.watch.disabled = !choice;
     for (const [name, value] of Object.entries({ "aria-valuetext": plain(words), "aria-describedby": "keys" })) {
       if (choice) element.setAttribute(name, value);

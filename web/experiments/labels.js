@@ -47,8 +47,8 @@ export function layOutLabels(curves, area, chosen) {
   const labelBoxes = [];
   // The reader's own runs come last in the plot, but their labels are placed first.
   const order = [...curves.entries()].sort(([, one], [, other]) => Number(one.isDashed ?? false) - Number(other.isDashed ?? false));
-  for (const [nth, { id, label, note, colour }] of order.filter(([, curve]) => curve.label.length)) {
-    const others = curves.reduce((bits, curve, at) => (at === nth || (colour !== undefined && curve.colour === colour) ? bits : bits | (1 << at)), 0);
+  for (const [nth, { id, label, note, color }] of order.filter(([, curve]) => curve.label.length)) {
+    const others = curves.reduce((bits, curve, at) => (at === nth || (color !== undefined && curve.color === color) ? bits : bits | (1 << at)), 0);
     const all = [...(note ? candidates(samples[nth], [...label, note], 0) : []), ...candidates(samples[nth], label, note ? COSTS.noNote : 0)];
     /** @type {{ labelBox?: LabelBox, choice: number, cost: number }} */
     let best = { choice: 0, cost: Infinity };

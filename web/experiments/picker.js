@@ -74,7 +74,7 @@ export class Picker {
 
   #mark() {
     const { element, choice } = this;
-    this.#marker.replaceChildren(...(choice && this.#chart ? [svg(this.#chart.marker(choice.point.at, choice.run.colour))] : []));
+    this.#marker.replaceChildren(...(choice && this.#chart ? [svg(this.#chart.marker(choice.point.at, choice.run.color))] : []));
     const { points } = this.#chosenCurve() ?? {};
     const slider = { tabindex: 0, "aria-valuemin": 1, "aria-valuemax": points?.length, "aria-valuenow": this.#chosenIndex() + 1 || 1 };
     element.setAttribute("role", points ? "slider" : "img");

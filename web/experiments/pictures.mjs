@@ -23,7 +23,7 @@ const PICTURES = [
 const [WIDTH, CHART_HEIGHT, PADDING, LEGEND_LINE] = [440, 300, 10, 18];
 const ZOOM = 1.25;
 
-// An image cannot see its page's colours, so it needs its own background.
+// An image cannot see its page's colors, so it needs its own background.
 const LIGHT = { paper: "#ffffff", ink: "#1a1d24" };
 const DARK = { paper: "#1b1e24", ink: "#eceff3" };
 
@@ -61,7 +61,7 @@ function picture(name, plot, lang, words) {
     ["text", { x: 24, y: 9, fill: "currentColor", "font-size": 12 }, label + licence],
   ]);
   const [width, height] = [WIDTH + 2 * PADDING, CHART_HEIGHT + legend.length * LEGEND_LINE + 2 * PADDING];
-  // The light colours are attributes, because a strict policy may block the style sheet.
+  // The light colors are attributes, because a strict policy may block the style sheet.
   /** @type {Shape[]} */
   const curves = new Chart(plot, WIDTH, CHART_HEIGHT).shapes().map(([tag, attributes, ...children]) => {
     const hue = HUES[Number(String(attributes.class).at(-1))];
@@ -80,11 +80,11 @@ function picture(name, plot, lang, words) {
 }
 
 /**
- * The same colour mix as in the element's style sheet.
+ * The same color mix as in the element's style sheet.
  * @type {(hue: string, theme: typeof LIGHT) => string}
  */
 function tinted(hue, { ink }) {
-  const channel = (/** @type {string} */ colour, /** @type {number} */ at) => parseInt(colour.slice(at, at + 2), 16);
+  const channel = (/** @type {string} */ color, /** @type {number} */ at) => parseInt(color.slice(at, at + 2), 16);
   return `rgb(${[1, 3, 5].map((at) => Math.round(0.7 * channel(hue, at) + 0.3 * channel(ink, at)))})`;
 }
 

@@ -2,7 +2,7 @@
 
 /** @import { Report, Run, Settings } from "./types.js" */
 
-// Each run has its own colour. More runs would leave no room for their labels.
+// Each run has its own color. More runs would leave no room for their labels.
 const RUNS_MAX = 4;
 
 /**
@@ -14,8 +14,8 @@ const RUNS_MAX = 4;
 export function withNewRun(runs, settings) {
   const same = runs.find((run) => Object.keys(settings).every((name) => name === "crashes" || run.settings[name] === settings[name]));
   const kept = runs.filter((run) => run !== same).slice(1 - RUNS_MAX);
-  const colour = same?.colour ?? [...Array(RUNS_MAX).keys()].findIndex((free) => kept.every((run) => run.colour !== free));
-  return [...kept, { settings, colour, state: "running", trials: [], planned: 1, trialUsMax: 0, figures: {} }];
+  const color = same?.color ?? [...Array(RUNS_MAX).keys()].findIndex((free) => kept.every((run) => run.color !== free));
+  return [...kept, { settings, color, state: "running", trials: [], planned: 1, trialUsMax: 0, figures: {} }];
 }
 
 /**

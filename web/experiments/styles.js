@@ -1,4 +1,4 @@
-// A figure's style sheet. It has no background and derives all colours from the page's text colour, so it fits any theme
+// A figure's style sheet. It has no background and derives all colors from the page's text color, so it fits any theme
 // and prints well.
 
 import { HUES } from "./chart.js";

@@ -28,7 +28,7 @@ export const throughput = {
       const label = (different.length ? different : ["clients", "servers"]).map((name) => names[name]);
       const all = points(run);
       const [dots, marked] = [all.map(({ at }) => at), throughput.typical(all).at];
-      return { id: `run ${run.colour}`, colour: run.colour, line: means(run), dots, marked, label };
+      return { id: `run ${run.color}`, color: run.color, line: means(run), dots, marked, label };
     });
     // Before the first run, scale the axis to the ideal rate, at four message delays per write.
     const expected = (settings.clients * 1_000) / (4 * settings.latency);

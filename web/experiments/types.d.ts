@@ -31,7 +31,7 @@ export interface Report {
 /** All reports for one choice of settings. */
 export interface Run extends Omit<Report, "isLast"> {
   settings: Settings;
-  colour: number;
+  color: number;
   state: "running" | "stopped" | "complete";
 }
 
@@ -68,7 +68,7 @@ export interface Series {
   /** The marker's position after a run. Labels keep clear of it. */
   marked?: Pair;
   /** The series is grey if this is absent. */
-  colour?: number;
+  color?: number;
   isDashed?: boolean;
   label: string[];
   /** An extra line for the label, shown if there is room. */

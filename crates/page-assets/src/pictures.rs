@@ -10,7 +10,7 @@ use std::rc::Rc;
 
 use playground_text::Lang;
 use raft_playground::model::Highlight;
-use raft_playground::picture::svg::Colours;
+use raft_playground::picture::svg::Colors;
 use raft_playground::picture::{Arrangement, Still, rules_still};
 use raft_playground::session::{Action, Session, Wait};
 use raft_playground::view::{Layers, ScenarioRun};
@@ -43,7 +43,7 @@ pub(crate) fn all() -> impl Iterator<Item = Result<(String, String), String>> {
 
 fn picture(figure: &Figure, lang: Lang) -> Result<String, String> {
     if figure.parts.contains("rules") {
-        return Ok(rules_still(Colours::Variable, lang).to_string());
+        return Ok(rules_still(Colors::Variable, lang).to_string());
     }
     for commands in &figure.button_commands {
         check_button(figure, commands, lang).map_err(|why| format!("`{commands}`: {why}"))?;
@@ -66,7 +66,7 @@ fn picture(figure: &Figure, lang: Lang) -> Result<String, String> {
             [false, true] => Arrangement::LogsOnly,
             [_, false] => Arrangement::RingOnly,
         },
-        colours: Colours::Variable,
+        colors: Colors::Variable,
         layers: Layers::parse(&figure.layers).map_err(|why| why.text(lang))?,
         highlight: highlight(figure, figure.picture.as_deref().or(figure.exercise.as_deref()), lang)?,
         lang,

@@ -1,4 +1,4 @@
-//! The marks and the colours that the tutorial's text shares with its figures.
+//! The marks and the colors that the tutorial's text shares with its figures.
 
 use std::collections::BTreeMap;
 
@@ -6,7 +6,7 @@ use playground_text::Lang;
 use raft_playground::layout::tenths;
 use raft_playground::model::{MessageKind, Role, Sign, VoteState};
 use raft_playground::palette::{Theme, custom_properties, forced_properties, term_rules};
-use raft_playground::picture::svg::{Colours, Element};
+use raft_playground::picture::svg::{Colors, Element};
 use raft_playground::picture::{Sample, sample};
 
 /// The values of `data-sign`. None of these signs contains words, so both languages use the same drawings.
@@ -35,7 +35,7 @@ pub(crate) fn drawings() -> BTreeMap<&'static str, String> {
 fn drawing(sign: Sign) -> String {
     let Sample { shapes, bounds } = sample(sign, Lang::En);
     let view_box = [bounds.left, bounds.top, bounds.width, bounds.height].map(|it| tenths(it).to_string());
-    let element = |shape| Element::of(shape, Colours::Variable).to_string();
+    let element = |shape| Element::of(shape, Colors::Variable).to_string();
     format!(
         r#"<svg class="sign" viewBox="{}" aria-hidden="true">{}</svg>"#,
         view_box.join(" "),

@@ -12,7 +12,7 @@ use clap::{Arg, Command, value_parser};
 use playground_text::Lang;
 use raft_playground::model::Highlight;
 use raft_playground::palette::Theme;
-use raft_playground::picture::svg::Colours;
+use raft_playground::picture::svg::Colors;
 use raft_playground::picture::{Arrangement, Still};
 use raft_playground::session::{Action, Session};
 use raft_playground::view::{Layers, ScenarioRun};
@@ -112,7 +112,7 @@ fn main() -> Result<(), Box<dyn Error>> {
                 size,
                 highlight: Highlight::default(),
                 arrangement: Arrangement::RingOnly,
-                colours: Colours::Fixed(theme),
+                colors: Colors::Fixed(theme),
                 layers: Layers::DEFAULT,
                 lang,
             };

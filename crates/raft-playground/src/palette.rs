@@ -25,7 +25,7 @@ pub struct Shade {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct TermColour {
+pub struct TermColor {
     /// Used for outlines, lanes and text on a panel, and as the background of leaders and committed entries.
     pub line: Shade,
     /// The background of other entries and servers.
@@ -33,7 +33,7 @@ pub struct TermColour {
 }
 
 /// The colors repeat after this many terms, alternating between normal and deeper shades.
-pub const TERM_COLOURS: usize = 8;
+pub const TERM_COLORS: usize = 8;
 
 const fn shade(name: &'static str, light: u32, dark: u32) -> Shade {
     Shade {
@@ -47,13 +47,13 @@ const fn rgb(hex: u32) -> Rgb {
     Rgb((hex >> 16) as u8, (hex >> 8) as u8, hex as u8)
 }
 
-const fn term(line: Shade, fill: Shade) -> TermColour {
-    TermColour { line, fill }
+const fn term(line: Shade, fill: Shade) -> TermColor {
+    TermColor { line, fill }
 }
 
 /// The deeper variant of a color. Its fill stays lighter than its line, because a solid entry means "committed".
-const fn strong([line_name, fill_name]: [&'static str; 2], TermColour { line, fill }: TermColour) -> TermColour {
-    TermColour {
+const fn strong([line_name, fill_name]: [&'static str; 2], TermColor { line, fill }: TermColor) -> TermColor {
+    TermColor {
         line: Shade {
             name: line_name,
             light: mix(line.light, INK.light, 50),
@@ -69,14 +69,14 @@ const fn strong([line_name, fill_name]: [&'static str; 2], TermColour { line, fi
 }
 
 /// Mixes `percent` percent of `other` into a color.
-const fn mix(colour: Rgb, other: Rgb, percent: u16) -> Rgb {
+const fn mix(color: Rgb, other: Rgb, percent: u16) -> Rgb {
     const fn channel(one: u8, other: u8, percent: u16) -> u8 {
         ((one as u16 * (100 - percent) + other as u16 * percent) / 100) as u8
     }
     Rgb(
-        channel(colour.0, other.0, percent),
-        channel(colour.1, other.1, percent),
-        channel(colour.2, other.2, percent),
+        channel(color.0, other.0, percent),
+        channel(color.1, other.1, percent),
+        channel(color.2, other.2, percent),
     )
 }
 
@@ -105,13 +105,13 @@ pub const FAINT: Shade = shade("faint", 0xdfded8, 0x32363e);
 pub const SPOT: Shade = shade("spot", 0xffe873, 0x574b00);
 
 /// The colors of term 0, before a server has seen an election.
-pub const NO_TERM: TermColour = term(
+pub const NO_TERM: TermColor = term(
     shade("term-none-line", 0x6b7280, 0x9aa3af),
     shade("term-none-fill", 0xeeeeec, 0x2a2e35),
 );
 
 /// The colors of terms 1 to 8.
-pub const TERMS: [TermColour; TERM_COLOURS] = [
+pub const TERMS: [TermColor; TERM_COLORS] = [
     term(
         shade("term-1-line", 0x1f6fb0, 0x74b4ee),
         shade("term-1-fill", 0xd3e5f5, 0x254360),
@@ -147,7 +147,7 @@ pub const TERMS: [TermColour; TERM_COLOURS] = [
 ];
 
 /// The colors of terms 9 to 16.
-pub const STRONG_TERMS: [TermColour; TERM_COLOURS] = [
+pub const STRONG_TERMS: [TermColor; TERM_COLORS] = [
     strong(["term-1-strong", "term-1-strong-fill"], TERMS[0]),
     strong(["term-2-strong", "term-2-strong-fill"], TERMS[1]),
     strong(["term-3-strong", "term-3-strong-fill"], TERMS[2]),
@@ -158,18 +158,18 @@ pub const STRONG_TERMS: [TermColour; TERM_COLOURS] = [
     strong(["term-8-strong", "term-8-strong-fill"], TERMS[7]),
 ];
 
-pub fn term_colour(term: u64) -> TermColour {
-    let nth = (term.saturating_sub(1) % (2 * TERM_COLOURS as u64)) as usize;
+pub fn term_color(term: u64) -> TermColor {
+    let nth = (term.saturating_sub(1) % (2 * TERM_COLORS as u64)) as usize;
     match term {
         0 => NO_TERM,
-        _ if nth < TERM_COLOURS => TERMS[nth],
-        _ => STRONG_TERMS[nth - TERM_COLOURS],
+        _ if nth < TERM_COLORS => TERMS[nth],
+        _ => STRONG_TERMS[nth - TERM_COLORS],
     }
 }
 
 /// The CSS class that sets `--term-line` and `--term-fill` to a term's colors.
 pub fn term_class(term: u64) -> &'static str {
-    const CLASSES: [&str; 2 * TERM_COLOURS] = [
+    const CLASSES: [&str; 2 * TERM_COLORS] = [
         "term-1", "term-2", "term-3", "term-4", "term-5", "term-6", "term-7", "term-8", "term-9", "term-10", "term-11",
         "term-12", "term-13", "term-14", "term-15", "term-16",
     ];
@@ -191,8 +191,8 @@ pub fn custom_properties(theme: Theme) -> String {
 /// The CSS rules for all classes of [`term_class`].
 pub fn term_rules() -> String {
     let mut css = String::new();
-    let colours = std::iter::once(&NO_TERM).chain(&TERMS).chain(&STRONG_TERMS);
-    for (class, TermColour { line, fill }) in (0..).map(term_class).zip(colours) {
+    let colors = std::iter::once(&NO_TERM).chain(&TERMS).chain(&STRONG_TERMS);
+    for (class, TermColor { line, fill }) in (0..).map(term_class).zip(colors) {
         let (line, fill) = (line.name, fill.name);
         let _ = write!(css, ".{class}{{--term-line:var(--{line});--term-fill:var(--{fill})}}");
     }
@@ -222,19 +222,19 @@ pub fn shades() -> impl Iterator<Item = Shade> {
     let terms = std::iter::once(NO_TERM).chain(TERMS).chain(STRONG_TERMS);
     grounds
         .into_iter()
-        .chain(terms.flat_map(|colour| [colour.line, colour.fill]))
+        .chain(terms.flat_map(|color| [color.line, color.fill]))
 }
 
 /// The declarations that replace every color with a system color in forced-colors mode.
 pub fn forced_properties() -> String {
     let declaration = |shade: Shade| {
         let is_ground = [PAPER, PANEL, STAGE, FAINT, SPOT].contains(&shade) || shade.name.ends_with("-fill");
-        let colour = match shade {
+        let color = match shade {
             LINK => "Highlight",
             _ if is_ground => "Canvas",
             _ => "CanvasText",
         };
-        format!("--{}:{colour};", shade.name)
+        format!("--{}:{color};", shade.name)
     };
     shades().map(declaration).collect()
 }
@@ -289,19 +289,19 @@ mod tests {
             for text in [INK, MUTED, LINK, GOOD, BAD] {
                 check(text, ground, 4.5);
             }
-            for colour in TERMS.into_iter().chain(STRONG_TERMS).chain([NO_TERM]) {
-                check(colour.line, ground, 4.5 - f64::from(u8::from(colour == NO_TERM)));
+            for color in TERMS.into_iter().chain(STRONG_TERMS).chain([NO_TERM]) {
+                check(color.line, ground, 4.5 - f64::from(u8::from(color == NO_TERM)));
             }
         }
-        for colour in TERMS.into_iter().chain([NO_TERM]) {
-            check(INK, colour.fill, 4.5);
-            check(MUTED, colour.fill, 4.5);
-            check(colour.line, colour.fill, 3.0);
+        for color in TERMS.into_iter().chain([NO_TERM]) {
+            check(INK, color.fill, 4.5);
+            check(MUTED, color.fill, 4.5);
+            check(color.line, color.fill, 3.0);
         }
         check(PANEL, INK, 4.5);
-        for colour in TERMS.into_iter().chain(STRONG_TERMS).chain([NO_TERM]) {
-            check(INK, colour.fill, 4.5);
-            check(PANEL, colour.line, 4.5);
+        for color in TERMS.into_iter().chain(STRONG_TERMS).chain([NO_TERM]) {
+            check(INK, color.fill, 4.5);
+            check(PANEL, color.line, 4.5);
         }
     }
 
@@ -328,7 +328,7 @@ mod tests {
         };
         for theme in THEMES {
             let (_, red) = chroma_and_hue(BAD.of(theme));
-            for TermColour { line, .. } in TERMS {
+            for TermColor { line, .. } in TERMS {
                 let (chroma, hue) = chroma_and_hue(line.of(theme));
                 assert!(chroma > 50.0 && (hue - red).abs() > 30.0, "{} in {theme:?}", line.name);
             }
@@ -336,7 +336,7 @@ mod tests {
     }
 
     #[test]
-    fn terms_of_one_colour_differ_in_strength() {
+    fn terms_of_one_color_differ_in_strength() {
         for (weak, strong) in TERMS.into_iter().zip(STRONG_TERMS) {
             // The fills of entries and servers, and the lines of lanes.
             check(strong.fill, weak.fill, 1.25);
@@ -345,7 +345,7 @@ mod tests {
     }
 
     #[test]
-    fn term_colours_wrap_around() {
+    fn term_colors_wrap_around() {
         assert_eq!(term_class(0), "term-none");
         assert_eq!(term_class(1), "term-1");
         assert_eq!(term_class(8), "term-8");

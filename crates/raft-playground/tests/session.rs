@@ -159,11 +159,11 @@ fn a_write_reaches_every_log_and_every_map() {
     play_until(&mut session, |scene| scene.leader.is_some());
     session.update(Action::WriteNext);
     play_until(&mut session, |scene| scene.clients[0].call.is_none());
-    write(&mut session, "colour", "blue");
+    write(&mut session, "color", "blue");
     let scene = play_until(&mut session, |scene| scene.logs.iter().all(|row| row.commit_index == 3));
     for row in scene.logs.iter() {
-        assert_eq!(labels(row), "— x=1 colour=blue");
-        assert_eq!(state(row), "colour=blue x=1");
+        assert_eq!(labels(row), "— x=1 color=blue");
+        assert_eq!(state(row), "color=blue x=1");
         assert!(row.entries.iter().all(|entry| entry.committed && entry.durable));
     }
     let leader = scene.leader.unwrap();

@@ -1,4 +1,4 @@
-//! Splits text into lines with any line ending, and strips colour codes. JSON spread over several lines is joined into
+//! Splits text into lines with any line ending, and strips color codes. JSON spread over several lines is joined into
 //! one.
 
 use std::borrow::Cow;
@@ -62,7 +62,7 @@ impl Lines {
 
     fn end_line(&mut self, line: &[u8], out: LineSink<'_>) {
         self.count = self.count.saturating_add(1);
-        let line = without_colours(line.strip_prefix("\u{feff}".as_bytes()).unwrap_or(line));
+        let line = without_colors(line.strip_prefix("\u{feff}".as_bytes()).unwrap_or(line));
         let line = line.trim_ascii();
         if let Some(mut open) = self.open.take() {
             let continues = open.continues_with(line);
@@ -122,7 +122,7 @@ fn depth(line: &[u8]) -> i64 {
     depth
 }
 
-fn without_colours(line: &[u8]) -> Cow<'_, [u8]> {
+fn without_colors(line: &[u8]) -> Cow<'_, [u8]> {
     if !line.contains(&ESCAPE) {
         return Cow::Borrowed(line);
     }

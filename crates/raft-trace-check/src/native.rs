@@ -431,8 +431,8 @@ mod tests {
             ParsedLine::Unread(Problem::WrongTime)
         );
         let (_, facts, unread) =
-            line(r#"{"t":1,"server":0,"vote":-1,"role":"boss","Term":3,"colour":"red","commit":null}"#);
+            line(r#"{"t":1,"server":0,"vote":-1,"role":"boss","Term":3,"color":"red","commit":null}"#);
         assert_eq!(facts, [Claim::Term(3), Claim::Vote(None)]);
-        assert_eq!(unread, [wrong("role"), Problem::UnknownField("colour".to_string())]);
+        assert_eq!(unread, [wrong("role"), Problem::UnknownField("color".to_string())]);
     }
 }

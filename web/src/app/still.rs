@@ -3,7 +3,7 @@
 use playground_text::Lang;
 use raft_playground::clip::{Clip, Look};
 use raft_playground::palette::Theme;
-use raft_playground::picture::svg::{Colours, Element};
+use raft_playground::picture::svg::{Colors, Element};
 use raft_playground::picture::{Arrangement, Still};
 
 use super::App;
@@ -58,7 +58,7 @@ impl App {
                 Purpose::Slide => Arrangement::Slide,
                 Purpose::Script | Purpose::Print => Arrangement::LogsBelow,
             },
-            colours: Colours::Fixed(if is_dark { Theme::Dark } else { Theme::Light }),
+            colors: Colors::Fixed(if is_dark { Theme::Dark } else { Theme::Light }),
             layers: self.appearance.layers,
             highlight: self.drawing.picture.highlight.clone(),
             lang: self.ui.lang,

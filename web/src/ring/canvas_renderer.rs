@@ -26,10 +26,10 @@ impl CanvasRenderer {
         self.post(canvas, &Array::of1(canvas));
     }
 
-    /// Sets the canvas's size and colours and discards all sprites.
+    /// Sets the canvas's size and colors and discards all sprites.
     pub(crate) fn set_style(&self, style: &CanvasStyle) {
         let message = [style.width, style.height].into_iter().map(JsValue::from);
-        let message: Array = message.chain(style.colours.iter().map(JsValue::from)).collect();
+        let message: Array = message.chain(style.colors.iter().map(JsValue::from)).collect();
         self.post(&message, &Array::new());
     }
 

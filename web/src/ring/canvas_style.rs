@@ -1,4 +1,4 @@
-//! The ring canvas's size in pixels, and the colours that it gets from the style sheet.
+//! The ring canvas's size in pixels, and the colors that it gets from the style sheet.
 
 use std::collections::HashMap;
 
@@ -21,7 +21,7 @@ pub(crate) struct CanvasStyle {
     /// Where the ring's origin is on the canvas.
     origin: Point,
     /// The palette in the current theme, and the position of each name in it.
-    pub(crate) colours: Vec<String>,
+    pub(crate) colors: Vec<String>,
     positions: HashMap<&'static str, usize>,
 }
 
@@ -36,15 +36,15 @@ impl CanvasStyle {
         }
         let style = window.get_computed_style(picture).ok()??;
         let value = |name: &str| style.get_property_value(name).unwrap_or_default();
-        // With forced colours, the palette names system colours, which a worker cannot look up.
-        let resolved = |colour: String| {
-            if colour.starts_with('#') {
-                return Some(colour);
+        // With forced colors, the palette names system colors, which a worker cannot look up.
+        let resolved = |color: String| {
+            if color.starts_with('#') {
+                return Some(color);
             }
-            canvas.style().set_property("fill", &colour).ok()?;
+            canvas.style().set_property("fill", &color).ok()?;
             window.get_computed_style(canvas).ok()??.get_property_value("fill").ok()
         };
-        let colours = shades().map(|shade| resolved(value(&format!("--{}", shade.name)).trim().to_owned()));
+        let colors = shades().map(|shade| resolved(value(&format!("--{}", shade.name)).trim().to_owned()));
         let width_before_zoom = js_sys::parse_float(&value("width"));
         let unit = ring.scale_in(area) * density;
         Some(CanvasStyle {
@@ -58,7 +58,7 @@ impl CanvasStyle {
                 1.0
             },
             origin: Point::new(width, height) * 0.5 - ring.frame.center() * unit,
-            colours: colours.collect::<Option<_>>()?,
+            colors: colors.collect::<Option<_>>()?,
             positions: shades().map(|shade| shade.name).zip(0..).collect(),
         })
     }
@@ -72,11 +72,11 @@ impl CanvasStyle {
         self.positions[shade.name]
     }
 
-    /// A pen in the renderer's format: colour, width, dash length and gap length.
+    /// A pen in the renderer's format: color, width, dash length and gap length.
     pub(crate) fn pen(&self, pen: Pen, scale: f64) -> [f64; 4] {
         let [dash, gap] = pen.dashes().unwrap_or_default();
         [
-            self.position(pen.colour) as f64,
+            self.position(pen.color) as f64,
             pen.width.get() * scale,
             dash * scale,
             gap * scale,

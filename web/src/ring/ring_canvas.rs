@@ -43,7 +43,7 @@ pub(crate) struct RingCanvas {
     /// The message under the mouse.
     pointed: Option<u64>,
     drawn: DisplayList,
-    /// Triggers a redraw when sizes, colours or the screen resolution may have changed.
+    /// Triggers a redraw when sizes, colors or the screen resolution may have changed.
     observer: Option<Observer>,
 }
 

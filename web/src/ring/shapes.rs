@@ -2,7 +2,7 @@
 
 use raft_playground::layout::{Rect, tenths};
 use raft_playground::picture::Shape;
-use raft_playground::picture::svg::{self, Colours, Element};
+use raft_playground::picture::svg::{self, Colors, Element};
 use yew::prelude::*;
 use yew::virtual_dom::VTag;
 
@@ -16,7 +16,7 @@ pub(crate) fn group<'a>(class: &'static str, shapes: impl IntoIterator<Item = &'
     group.add_children(
         shapes
             .into_iter()
-            .map(|shape| html_of(Element::of(shape, Colours::Variable))),
+            .map(|shape| html_of(Element::of(shape, Colors::Variable))),
     );
     group.into()
 }

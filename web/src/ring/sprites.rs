@@ -55,7 +55,7 @@ impl Sprites {
     }
 }
 
-/// How to draw a sprite; see `Drawing` in `element/canvas-renderer.js`. Colours are positions in the palette.
+/// How to draw a sprite; see `Drawing` in `element/canvas-renderer.js`. Colors are positions in the palette.
 #[derive(Serialize)]
 struct Drawing {
     half: [f64; 2],
@@ -72,7 +72,7 @@ struct Step {
     /// A text's centre, baseline and width. A fallback typeface is squeezed to that width.
     place: [f64; 3],
     fill: Option<usize>,
-    /// The colour, the width, and the lengths of a dash and a gap.
+    /// The color, the width, and the lengths of a dash and a gap.
     pen: Option<[f64; 4]>,
     opacity: f64,
 }
@@ -93,7 +93,7 @@ impl Step {
                 Step {
                     font: Some(format!("{weight} {size}px {FONT_FAMILY}")),
                     place: [label.center.x, label.baseline(), label.width()],
-                    fill: Some(style.position(label.colour)),
+                    fill: Some(style.position(label.color)),
                     pen: label.halo.map(|halo| style.pen(Pen::new(halo, Label::HALO_WIDTH), 1.0)),
                     opacity: 1.0,
                     content: label.text,

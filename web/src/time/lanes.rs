@@ -178,7 +178,7 @@ fn empty(row: u64) -> Html {
 
 /// A period that a server spends in one role and term.
 fn stretch(Stretch { from_us, role, term }: Stretch, until_us: u64, row: u64, span_us: u64) -> Html {
-    // Roles differ in height as well as in colour.
+    // Roles differ in height as well as in color.
     let height = match role {
         Role::Leader => 11,
         Role::PreCandidate | Role::Candidate => 8,

@@ -20,7 +20,7 @@ use crate::lesson::LinkTarget;
 use crate::model::example::Example;
 use crate::model::{Highlight, Scene, Target};
 use crate::palette::Theme;
-use crate::picture::svg::{Colours, Element};
+use crate::picture::svg::{Colors, Element};
 use crate::picture::{Arrangement, Caption, Still, sheet};
 use crate::session::{Player, Position, Session};
 use crate::view::Layers;
@@ -241,7 +241,7 @@ impl Clip {
         Still {
             size,
             arrangement: look.arrangement,
-            colours: Colours::Fixed(look.theme),
+            colors: Colors::Fixed(look.theme),
             layers: look.layers,
             highlight: look.highlight.targets().chain(targets.iter().copied()).collect(),
             lang: self.lang,

@@ -1,4 +1,5 @@
-//! Estimates the width of a text.
+//! Estimates the width of a text in the system's font, which the page uses outside the ring. The ring's font has known
+//! widths; see `font.rs`.
 
 use std::borrow::Cow;
 

@@ -41,7 +41,7 @@ impl Picture {
                 continue;
             };
             if let Some((tally, row)) = self.tally(scene, server).zip(self.tally_row(server)) {
-                Pips::new(&tally, row).draw(self.colour(server.term).line, marks);
+                Pips::new(&tally, row).draw(self.color(server.term).line, marks);
             }
             marks.extend(self.leaders_countdown(scene, server, clock));
             if let Some(note) = self.note(scene, server, clock).filter(|_| card.note.height > 0.0) {
@@ -83,10 +83,10 @@ impl Picture {
 
     fn title_label(&self, server: &ServerView) -> Option<Label> {
         let row = self.ring.seat(server.id).card?.title;
-        let (is_bold, colour) = match server.role {
+        let (is_bold, color) = match server.role {
             Role::Follower => (false, MUTED),
             Role::Crashed => (true, BAD),
-            Role::Leader | Role::Candidate | Role::PreCandidate => (true, self.colour(server.term).line),
+            Role::Leader | Role::Candidate | Role::PreCandidate => (true, self.color(server.term).line),
         };
         let has_tally = self.has_tally_row(server);
         let width_max = if has_tally { row.width * 0.6 } else { row.width };
@@ -105,7 +105,7 @@ impl Picture {
         };
         Some(Label {
             halo: Some(STAGE),
-            ..Label::new(text, Point::new(x, row.center().y), font, colour)
+            ..Label::new(text, Point::new(x, row.center().y), font, color)
         })
     }
 

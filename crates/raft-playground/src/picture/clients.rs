@@ -36,8 +36,8 @@ impl Picture {
                 Glyph::plain_text(name, bold, INK),
                 place.center() - half_line,
             ));
-            if let Some((wordings, colour)) = status {
-                let status = Glyph::plain_text(font.fitting(wordings, width_max), font, colour);
+            if let Some((wordings, color)) = status {
+                let status = Glyph::plain_text(font.fitting(wordings, width_max), font, color);
                 marks.push(Mark::stamp(status, place.center() + half_line));
             }
         }

@@ -46,16 +46,16 @@ impl Picture {
     /// Draws the rings that spread out from servers, behind everything else.
     pub(super) fn draw_ripples(&self, scene: &Scene, clock: Clock, marks: &mut Vec<Mark>) {
         for (effect, progress) in self.effects(scene, clock) {
-            let Some(colour) = self.ripple_colour(scene, effect) else {
+            let Some(color) = self.ripple_color(scene, effect) else {
                 continue;
             };
             let (center, reach) = (self.ring.center(effect.server), self.ring.reach);
             let spread = reach * (0.16 + 0.3 * eased(progress));
             let inner = self.ring.radius * 1.14;
             let outer = reach + spread;
-            let glow = Mark::arc(center, inner.midpoint(outer), 1.0, Pen::new(colour, outer - inner));
+            let glow = Mark::arc(center, inner.midpoint(outer), 1.0, Pen::new(color, outer - inner));
             marks.push(glow.faded(0.2 * (1.0 - progress)));
-            marks.push(Mark::arc(center, outer, 1.0, Pen::new(colour, 1.6)).faded(0.7 * (1.0 - progress)));
+            marks.push(Mark::arc(center, outer, 1.0, Pen::new(color, 1.6)).faded(0.7 * (1.0 - progress)));
         }
     }
 
@@ -101,10 +101,10 @@ impl Picture {
         }
     }
 
-    fn ripple_colour(&self, scene: &Scene, effect: &Effect) -> Option<Shade> {
+    fn ripple_color(&self, scene: &Scene, effect: &Effect) -> Option<Shade> {
         match effect.kind {
             EffectKind::TimedOut | EffectKind::Elected => {
-                Some(self.colour(scene.servers[effect.server as usize - 1].term).line)
+                Some(self.color(scene.servers[effect.server as usize - 1].term).line)
             }
             EffectKind::Committed { .. } => Some(GOOD),
             EffectKind::Crashed => Some(BAD),
@@ -126,7 +126,7 @@ impl Picture {
             None,
             self.words(&word),
             self.ring.metrics().note,
-            self.ripple_colour(scene, effect)?,
+            self.ripple_color(scene, effect)?,
         );
         let at = seat.callout(self.ring.reach)?.center();
         Some(Mark::stamp(Glyph::Pill(pill.filled()), at))

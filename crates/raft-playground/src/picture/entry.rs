@@ -22,7 +22,7 @@ pub struct Chip {
     pub(super) lines: Vec<(String, Font)>,
     pub(super) size: [Tenths; 2],
     /// The term's line and fill colors.
-    pub(super) colours: [Shade; 2],
+    pub(super) colors: [Shade; 2],
     pub(super) state: EntryState,
     pub(super) differs: bool,
     /// Whether more entries follow this one in the same message.
@@ -32,7 +32,7 @@ pub struct Chip {
 impl Picture {
     /// An entry at its natural width, but no wider than `width_max`.
     pub(super) fn chip(&self, entry: &EntryView, detail: Detail, names_term: bool, width_max: f64) -> Chip {
-        let (metrics, colour) = (detail.metrics(), self.colour(entry.term));
+        let (metrics, color) = (detail.metrics(), self.color(entry.term));
         let has_term = entry.term > 0 && self.layers.has(Layers::TERMS);
         let mut lines = match (&*entry.label, detail) {
             (_, Detail::Mini) => Vec::new(),
@@ -79,7 +79,7 @@ impl Picture {
         Chip {
             lines,
             size: [widest.max(width_min), height].map(tenths),
-            colours: [colour.line, colour.fill],
+            colors: [color.line, color.fill],
             state: self.shown_state(entry.state),
             differs: entry.differs && self.layers.has(Layers::DETAILS),
             is_stack: false,
@@ -112,7 +112,7 @@ impl Chip {
         Chip {
             lines: Vec::new(),
             size: [width, height].map(tenths),
-            colours: [NO_TERM.line, NO_TERM.fill],
+            colors: [NO_TERM.line, NO_TERM.fill],
             state,
             differs: false,
             is_stack: false,
@@ -131,7 +131,7 @@ impl Chip {
     }
 
     pub(super) fn shapes(&self) -> Vec<Shape> {
-        let ((width, height), [line, fill]) = (self.size(), self.colours);
+        let ((width, height), [line, fill]) = (self.size(), self.colors);
         let bounds = Rect::around(Point::ORIGIN, width, height);
         let outline = |offset: f64| shape::rounded(bounds.grown(-0.6).moved(Point::new(offset, -offset)), height / 6.0);
         let pen = Pen::new(line, 1.3);

@@ -77,7 +77,7 @@ impl Picture {
                 ..row
             }
         });
-        Pips::new(&tally, pips_at).draw(self.colour(server.term).line, marks);
+        Pips::new(&tally, pips_at).draw(self.color(server.term).line, marks);
         marks.extend([Mark::stamp(name, name_at.center()), Mark::stamp(note, note_at.center())]);
         true
     }

@@ -12,7 +12,7 @@ pub enum Glyph {
     Text {
         text: String,
         font: Font,
-        colour: Shade,
+        color: Shade,
         halo: Option<Shade>,
     },
     Plate(Plate),
@@ -21,13 +21,13 @@ pub enum Glyph {
     Icon {
         icon: Icon,
         size: Tenths,
-        colour: Shade,
+        color: Shade,
     },
     /// One voter in a tally.
     Pip {
         state: VoteState,
         size: Tenths,
-        colour: Shade,
+        color: Shade,
     },
 }
 
@@ -46,7 +46,7 @@ pub struct Pill {
     pub(super) icon: Option<Icon>,
     pub(super) text: String,
     pub(super) font: Font,
-    pub(super) colour: Shade,
+    pub(super) color: Shade,
     pub(super) is_filled: bool,
     pub(super) dash: Dash,
 }
@@ -70,28 +70,28 @@ pub enum Icon {
 }
 
 impl Glyph {
-    pub(super) fn text(text: String, font: Font, colour: Shade) -> Glyph {
+    pub(super) fn text(text: String, font: Font, color: Shade) -> Glyph {
         Glyph::Text {
             text,
             font,
-            colour,
+            color,
             halo: Some(STAGE),
         }
     }
 
     /// Text on a plate, which needs no halo.
-    pub(super) fn plain_text(text: String, font: Font, colour: Shade) -> Glyph {
+    pub(super) fn plain_text(text: String, font: Font, color: Shade) -> Glyph {
         Glyph::Text {
             text,
             font,
-            colour,
+            color,
             halo: None,
         }
     }
 
-    pub(super) fn icon(icon: Icon, size: f64, colour: Shade) -> Glyph {
+    pub(super) fn icon(icon: Icon, size: f64, color: Shade) -> Glyph {
         let size = tenths(size);
-        Glyph::Icon { icon, size, colour }
+        Glyph::Icon { icon, size, color }
     }
 
     /// The width and height, excluding outlines and halos, which stick out by up to [`Glyph::BLEED`].
@@ -117,11 +117,11 @@ impl Glyph {
             Glyph::Text {
                 ref text,
                 font,
-                colour,
+                color,
                 halo,
             } => vec![Shape::Label(Label {
                 halo,
-                ..Label::new(text.clone(), Point::ORIGIN, font, colour)
+                ..Label::new(text.clone(), Point::ORIGIN, font, color)
             })],
             Glyph::Plate(Plate { radius, fill, pen, .. }) => {
                 vec![Shape::path(
@@ -132,19 +132,19 @@ impl Glyph {
             }
             Glyph::Entry(ref chip) => chip.shapes(),
             Glyph::Pill(ref pill) => pill.shapes(),
-            Glyph::Icon { icon, size, colour } => vec![icon.shape(Point::ORIGIN, size.get(), colour)],
-            Glyph::Pip { state, size, colour } => pip(state, size.get(), colour),
+            Glyph::Icon { icon, size, color } => vec![icon.shape(Point::ORIGIN, size.get(), color)],
+            Glyph::Pip { state, size, color } => pip(state, size.get(), color),
         }
     }
 }
 
 impl Pill {
-    pub(super) fn new(icon: Option<Icon>, text: String, font: Font, colour: Shade) -> Pill {
+    pub(super) fn new(icon: Option<Icon>, text: String, font: Font, color: Shade) -> Pill {
         Pill {
             icon,
             text,
             font: font.with_weight(true),
-            colour,
+            color,
             is_filled: false,
             dash: Dash::Solid,
         }
@@ -179,9 +179,9 @@ impl Pill {
     fn shapes(&self) -> Vec<Shape> {
         let (width, height) = self.size();
         let (ground, ink) = if self.is_filled {
-            (self.colour, PANEL)
+            (self.color, PANEL)
         } else {
-            (PANEL, self.colour)
+            (PANEL, self.color)
         };
         let outline = shape::rounded(Rect::around(Point::ORIGIN, width, height), height);
         let half = self.content_width() / 2.0;
@@ -190,7 +190,7 @@ impl Pill {
         let mut shapes = vec![Shape::path(
             outline,
             Some(ground),
-            Some(Pen::new(self.colour, 1.3).with(self.dash)),
+            Some(Pen::new(self.color, 1.3).with(self.dash)),
         )];
         shapes.extend(self.icon.map(|icon| icon.shape(icon_at, self.icon_size(), ink)));
         shapes.extend((!self.text.is_empty()).then(|| Shape::text(self.text.clone(), text_at, self.font, ink)));
@@ -200,7 +200,7 @@ impl Pill {
 
 impl Icon {
     /// The icon within a square of this size.
-    pub(super) fn shape(self, center: Point, size: f64, colour: Shade) -> Shape {
+    pub(super) fn shape(self, center: Point, size: f64, color: Shade) -> Shape {
         // The coordinates below go from -5 to 5.
         let at = |(x, y): (f64, f64)| center + Point::new(x, y) * (size / 10.0);
         let line = |points: &[(f64, f64)]| shape::polyline(points.iter().copied().map(at));
@@ -211,13 +211,13 @@ impl Icon {
             [rim(-3.0, -2.4), rim(-3.0, 2.4), rim(3.0, 2.4), sides].concat()
         };
         let clock = |hand| shape::circle(center, size * 0.55) + &line(&[(0.0, -3.4), (0.0, 0.0), hand]);
-        let (thin, thick) = (Pen::new(colour, size * 0.13), Pen::new(colour, size * 0.21));
+        let (thin, thick) = (Pen::new(color, size * 0.13), Pen::new(color, size * 0.21));
         match self {
             Icon::Tick => Shape::stroked(line(&[(-4.0, 0.4), (-1.2, 3.4), (4.0, -3.4)]), thick),
             Icon::Cross => Shape::stroked(shape::cross(center, size * 0.34), thick),
             Icon::Heart => {
                 let lobe = |side: f64| bow([(0.0, -2.2), (side * 2.6, -7.4), (side * 10.4, -1.6), (0.0, 4.8)]) + "Z";
-                Shape::path(lobe(1.0) + &lobe(-1.0), Some(colour), Some(Pen::new(colour, 0.6)))
+                Shape::path(lobe(1.0) + &lobe(-1.0), Some(color), Some(Pen::new(color, 0.6)))
             }
             Icon::Crown => {
                 let corners = [
@@ -229,7 +229,7 @@ impl Icon {
                     (5.0, -2.2),
                     (4.2, 3.0),
                 ];
-                Shape::path(line(&corners) + "Z", Some(colour), Some(Pen::new(colour, 1.0)))
+                Shape::path(line(&corners) + "Z", Some(color), Some(Pen::new(color, 1.0)))
             }
             Icon::Disk => Shape::stroked(disk(), thin),
             Icon::StalledDisk => Shape::stroked(disk() + &line(&[(-5.0, 5.0), (5.0, -5.0)]), thin),
@@ -247,24 +247,24 @@ impl Icon {
                 [-4.0, 0.0, 4.0]
                     .map(|x| shape::circle(at((x, 0.0)), size * 0.12))
                     .concat(),
-                colour,
+                color,
             ),
             Icon::Burst => {
                 let ray = |nth: u8| {
                     let direction = Point::at_turn((f64::from(nth) + 0.5) / 8.0);
                     shape::polyline([0.27, 0.5].map(|share| center + direction * (share * size)))
                 };
-                Shape::stroked((0..8).map(ray).collect::<String>(), Pen::new(colour, 2.0))
+                Shape::stroked((0..8).map(ray).collect::<String>(), Pen::new(color, 2.0))
             }
         }
     }
 }
 
-fn pip(state: VoteState, size: f64, colour: Shade) -> Vec<Shape> {
+fn pip(state: VoteState, size: f64, color: Shade) -> Vec<Shape> {
     let disc = |radius| shape::circle(Point::ORIGIN, radius);
     match state {
         VoteState::Granted => vec![
-            Shape::filled(disc(size / 2.0), colour),
+            Shape::filled(disc(size / 2.0), color),
             Icon::Tick.shape(Point::ORIGIN, size * 0.6, PANEL),
         ],
         VoteState::Pending => vec![Shape::path(

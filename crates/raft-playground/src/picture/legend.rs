@@ -10,7 +10,7 @@ use super::servers::{body, disk_write, not_on_disk};
 use super::shape::{self, Dash, Pen, Shape};
 use crate::layout::{Curve, Font, Point, Rect, tenths};
 use crate::model::{EntryState, Membership, MessageKind, Role, Sign};
-use crate::palette::{BAD, INK, MUTED, NO_TERM, PANEL, WIRE, term_colour};
+use crate::palette::{BAD, INK, MUTED, NO_TERM, PANEL, WIRE, term_color};
 
 /// The height of a sample.
 const SIZE: f64 = 22.0;
@@ -42,7 +42,7 @@ impl Sample {
 pub fn sample(sign: Sign, lang: Lang) -> Sample {
     let origin = Point::ORIGIN;
     let server = |role, membership| body(role, membership, NO_TERM, 8.5, 11.0);
-    let badge = |icon, colour| Sample::of(&Glyph::Pill(Pill::new(Some(icon), String::new(), FONT, colour)));
+    let badge = |icon, color| Sample::of(&Glyph::Pill(Pill::new(Some(icon), String::new(), FONT, color)));
     let text = |text: Text| Glyph::plain_text(text.text(lang), FONT, INK);
     let blank = |state| Chip::blank(state, 20.0, 16.0);
     let entry = |chip| Sample::of(&Glyph::Entry(chip));
@@ -64,7 +64,7 @@ pub fn sample(sign: Sign, lang: Lang) -> Sample {
         Sign::Term => {
             let patch = |term: u8| {
                 let place = Rect::new(7.0 * f64::from(term) - 17.5, -8.0, 7.0, 16.0);
-                Shape::filled(shape::rounded(place, 1.0), term_colour(term.into()).line)
+                Shape::filled(shape::rounded(place, 1.0), term_color(term.into()).line)
             };
             Sample::square([1, 2, 3].map(patch))
         }
@@ -77,7 +77,7 @@ pub fn sample(sign: Sign, lang: Lang) -> Sample {
         Sign::Vote(state) => Sample::of(&Glyph::Pip {
             state,
             size: tenths(14.0),
-            colour: NO_TERM.line,
+            color: NO_TERM.line,
         }),
         Sign::Majority => Sample::square([Shape::stroked(line(&[(0.0, -8.0), (0.0, 8.0)]), Pen::new(INK, 1.5))]),
         Sign::Client => {

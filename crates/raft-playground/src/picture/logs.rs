@@ -202,7 +202,7 @@ impl Picture {
         let text = Glyph::Text {
             text,
             font,
-            colour: MUTED,
+            color: MUTED,
             halo: Some(PANEL),
         };
         Some(Mark::stamp(text, tray.center()))

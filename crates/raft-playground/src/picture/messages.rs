@@ -51,7 +51,7 @@ pub struct Flight<'a> {
     pub glyph: Glyph,
     pub route: Route,
     /// The color of the trail and the arrowhead.
-    colour: Shade,
+    color: Shade,
     /// How many more entries follow the one that is shown.
     more: u64,
 }
@@ -114,7 +114,7 @@ impl Flight<'_> {
             },
             t,
         ) = (self.route, self.parameter(now_us));
-        let is_routine = matches!(self.glyph, Glyph::Icon { .. }) || self.colour == MUTED;
+        let is_routine = matches!(self.glyph, Glyph::Icon { .. }) || self.color == MUTED;
         let (width, strength) = if is_routine { (1.4, 0.6) } else { (2.0, 1.0) };
         let (at, direction, (glyph_width, glyph_height)) = (curve.at(t), curve.direction(t), self.glyph.size());
         let to_edge = f64::min(
@@ -124,9 +124,9 @@ impl Flight<'_> {
         // A curve's speed can be close to zero near its ends, which would make the tail arbitrarily long.
         let speed = (100.0 * curve.at(t + 0.01).distance(at)).max(0.7 * curve.at(0.0).distance(curve.at(1.0)));
         let per_unit = 1.0 / speed.max(1.0);
-        let pen = Pen::new(self.colour, width);
+        let pen = Pen::new(self.color, width);
         if trail == Trail::Line {
-            marks.push(Mark::curve(curve.between(start, end), Pen::new(self.colour, 1.2)).faded(0.42 * strength));
+            marks.push(Mark::curve(curve.between(start, end), Pen::new(self.color, 1.2)).faded(0.42 * strength));
         }
         let behind = (t - (to_edge + TAIL) * per_unit).max(start);
         if trail != Trail::None && behind < t.min(end) {
@@ -137,7 +137,7 @@ impl Flight<'_> {
             let ahead = (t + (to_edge + 2.0 + ARROWHEAD) * per_unit).min(1.0);
             marks.push(Mark::Triangle {
                 corners: shape::arrowhead(curve.at(ahead), curve.direction(ahead), ARROWHEAD),
-                fill: self.colour,
+                fill: self.color,
                 opacity: strength.max(0.8),
             });
         }
@@ -170,7 +170,7 @@ impl Picture {
         };
         let flight = |message: &'a MessageView| {
             let worded = |wording| {
-                let (glyph, colour) = self.message_glyph(message, wording, columns);
+                let (glyph, color) = self.message_glyph(message, wording, columns);
                 let more = match (message.kind, &glyph) {
                     (MessageKind::Entries(count), Glyph::Entry(chip)) if !chip.lines.is_empty() => {
                         count.saturating_sub(1)
@@ -181,7 +181,7 @@ impl Picture {
                     message,
                     route: self.route(message, &glyph, columns, &barriers),
                     glyph,
-                    colour,
+                    color,
                     more,
                 }
             };
@@ -225,7 +225,7 @@ impl Picture {
 
     pub(super) fn draw_flights(&self, scene: &Scene, flights: &[Flight], clock: Clock, marks: &mut Vec<Mark>) {
         for flight in flights {
-            let trail = match flight.colour {
+            let trail = match flight.color {
                 _ if is_busy(scene) => Trail::None,
                 MUTED if self.is_crowded(scene) => Trail::Tail,
                 _ => Trail::Line,
@@ -260,7 +260,7 @@ impl Picture {
     }
 
     fn message_glyph(&self, message: &MessageView, wording: Wording, columns: &Columns) -> (Glyph, Shade) {
-        let (colour, metrics) = (self.colour(message.term).line, self.ring.metrics());
+        let (color, metrics) = (self.color(message.term).line, self.ring.metrics());
         let (is_long, is_terse) = (wording == Wording::Long, wording <= Wording::Icon);
         let is_roomy = is_long && self.ring.shortest_link() >= ROOMY_LINK;
         let shortened = |text: &str| metrics.note.abridged(text, REQUEST_WIDTH_MAX);
@@ -269,14 +269,14 @@ impl Picture {
                 let detail = self.ring.detail.max(Detail::Compact);
                 let mut chip = self.column_chip(entry, detail, columns, detail.metrics().card_width * COLUMN_SHARE_MAX);
                 chip.is_stack = kind != MessageKind::Entries(1);
-                return (Glyph::Entry(chip), colour);
+                return (Glyph::Entry(chip), color);
             }
             (Cargo::Confirms(index, label), _) if !is_terse => {
                 let name = self.entry_name(label, *index);
                 let text = if is_roomy { self.words(&words::has(&name)) } else { name };
                 return (
-                    Glyph::Pill(Pill::new(Some(Icon::Tick), text, metrics.note, colour)),
-                    colour,
+                    Glyph::Pill(Pill::new(Some(Icon::Tick), text, metrics.note, color)),
+                    color,
                 );
             }
             _ if wording == Wording::Busy && matches!(message.kind, MessageKind::Request | MessageKind::Answer) => {
@@ -295,7 +295,7 @@ impl Picture {
             // The icon is enough.
             _ => is_terse.then(String::new),
         };
-        kind_glyph(message.kind, text, colour, metrics.note, self.lang)
+        kind_glyph(message.kind, text, color, metrics.note, self.lang)
     }
 
     /// An answer in words. Each key and value is shortened to `width_max`.
@@ -328,7 +328,7 @@ pub(super) fn kind_glyph(
     lang: Lang,
 ) -> (Glyph, Shade) {
     use MessageKind as M;
-    let (icon, word, colour): (_, Text, _) = match kind {
+    let (icon, word, color): (_, Text, _) = match kind {
         M::Heartbeat => return (Glyph::icon(Icon::Heart, font.size() + 5.0, term), term),
         M::Entries(count) => (None, words::entries(count), term),
         M::Accepted | M::SnapshotReceived => (Some(Icon::Tick), words::ack(), MUTED),
@@ -352,8 +352,8 @@ pub(super) fn kind_glyph(
     let pill = Pill {
         is_filled: matches!(kind, M::VoteGranted | M::VoteDenied | M::Request),
         dash: if is_pre_vote { Dash::Dashed } else { Dash::Solid },
-        font: font.with_weight(colour != MUTED),
-        ..Pill::new(icon, text, font, colour)
+        font: font.with_weight(color != MUTED),
+        ..Pill::new(icon, text, font, color)
     };
-    (Glyph::Pill(pill), colour)
+    (Glyph::Pill(pill), color)
 }

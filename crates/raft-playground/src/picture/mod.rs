@@ -40,7 +40,7 @@ pub use still::{Arrangement, Still, rules_still};
 use crate::layout::{Ring, RingSpec, ZoneSpec};
 use crate::model::zones::ZoneView;
 use crate::model::{Highlight, Scene};
-use crate::palette::{TermColour, term_colour};
+use crate::palette::{TermColor, term_color};
 use crate::view::Layers;
 
 /// Draws scenes using one layout. The scenes must have passed through [`Layers::ring_of`].
@@ -128,8 +128,8 @@ impl Picture {
     }
 
     /// Without the "terms" layer, everything has the first term's color.
-    fn colour(&self, term: u64) -> TermColour {
-        term_colour(if self.layers.has(Layers::TERMS) { term } else { 1 })
+    fn color(&self, term: u64) -> TermColor {
+        term_color(if self.layers.has(Layers::TERMS) { term } else { 1 })
     }
 }
 

@@ -15,13 +15,13 @@ const COUNTDOWN_STEP_MS: u64 = 10;
 /// A line of text in several wordings, from the longest to the shortest.
 pub(super) struct Note {
     pub(super) wordings: Vec<Text>,
-    pub(super) colour: Shade,
+    pub(super) color: Shade,
 }
 
 impl Note {
-    fn new(colour: Shade, wordings: impl Into<Vec<Text>>) -> Note {
+    fn new(color: Shade, wordings: impl Into<Vec<Text>>) -> Note {
         let wordings = wordings.into();
-        Note { wordings, colour }
+        Note { wordings, color }
     }
 }
 
@@ -40,7 +40,7 @@ impl Picture {
     pub(super) fn note_glyph(&self, note: &Note, width_max: f64) -> Glyph {
         let font = self.ring.metrics().note;
         let text = font.fitting(note.wordings.iter().map(|it| self.words(it)), width_max);
-        Glyph::text(text, font, note.colour)
+        Glyph::text(text, font, note.color)
     }
 
     /// The note that explains what a server's tally counts.

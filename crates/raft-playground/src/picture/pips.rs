@@ -46,10 +46,10 @@ impl Pips {
         (groups.sum::<f64>() - BETWEEN_GROUPS).max(1.0)
     }
 
-    pub(super) fn draw(&self, colour: Shade, marks: &mut Vec<Mark>) {
+    pub(super) fn draw(&self, color: Shade, marks: &mut Vec<Mark>) {
         let size = tenths(self.pitch * 0.88);
         let pip =
-            |&(VoteMark { state, .. }, at): &(VoteMark, Point)| Mark::stamp(Glyph::Pip { state, size, colour }, at);
+            |&(VoteMark { state, .. }, at): &(VoteMark, Point)| Mark::stamp(Glyph::Pip { state, size, color }, at);
         let half = Point::new(0.0, self.pitch * 0.55);
         let bar = |&at: &Point| Mark::curve(Curve::straight(at - half, at + half), Pen::new(INK, 1.3));
         marks.extend(self.marks.iter().map(pip).chain(self.bars.iter().map(bar)));

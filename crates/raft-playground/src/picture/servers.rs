@@ -7,7 +7,7 @@ use super::shape::{self, Dash, Pen, Shape};
 use super::{Clock, Mark, Picture};
 use crate::layout::{Detail, Font, Point, Rect, regular_polygon, timer_left};
 use crate::model::{DiskState, Membership, Role, Scene, ServerView, TimerKind};
-use crate::palette::{BAD, INK, LINK, MUTED, PANEL, STAGE, Shade, TermColour};
+use crate::palette::{BAD, INK, LINK, MUTED, PANEL, STAGE, Shade, TermColor};
 use crate::view::Layers;
 
 /// The smallest font size to which text is shrunk to make it fit.
@@ -24,7 +24,7 @@ impl Picture {
         let mut shapes = vec![body(
             server.role,
             server.membership,
-            self.server_colour(server),
+            self.server_color(server),
             radius,
             reach,
         )];
@@ -70,14 +70,14 @@ impl Picture {
             shapes.push(Shape::text(text, center, font, ink));
         }
         shapes.extend(cross.map(|size| Icon::Cross.shape(next_row(size), size, BAD)));
-        for (turn, icon, colour) in badges(server) {
+        for (turn, icon, color) in badges(server) {
             let (at, size) = (Point::at_turn(turn) * (radius + 5.0), metrics.note.size());
             shapes.push(Shape::path(
                 shape::circle(at, size * 0.75),
                 Some(PANEL),
-                Some(Pen::new(colour, 1.3)),
+                Some(Pen::new(color, 1.3)),
             ));
-            shapes.push(icon.shape(at, size * 0.8, colour));
+            shapes.push(icon.shape(at, size * 0.8, color));
         }
         shapes
     }
@@ -88,8 +88,8 @@ impl Picture {
         for server in scene.servers.iter() {
             let center = self.ring.center(server.id);
             if let Some(timer) = &server.timer {
-                let line = self.server_colour(server).line;
-                let (width, colour, opacity) = match timer.kind {
+                let line = self.server_color(server).line;
+                let (width, color, opacity) = match timer.kind {
                     TimerKind::Heartbeat => (1.5, line, 0.55),
                     TimerKind::ElectionDelay => (radius / 9.0, LINK, 1.0),
                     TimerKind::Election => (radius / 9.0, line, 0.55),
@@ -106,7 +106,7 @@ impl Picture {
                 // Round the arc to whole units, so that a timer that has barely moved needs no redraw.
                 let length = std::f64::consts::TAU * orbit;
                 let left = ((timer_left(timer, clock.timers_us) * length).ceil() / length).min(1.0);
-                marks.push(Mark::arc(center, orbit, left, Pen::new(colour, width)).faded(opacity));
+                marks.push(Mark::arc(center, orbit, left, Pen::new(color, width)).faded(opacity));
             }
             if server.writing && server.role != Role::Crashed && server.disk == DiskState::Normal {
                 let at = center + Point::at_turn(DISK_BADGE) * (radius + 5.0);
@@ -155,31 +155,31 @@ impl Picture {
         Some((font.fitting(wordings, width_max), font))
     }
 
-    fn server_colour(&self, server: &ServerView) -> TermColour {
+    fn server_color(&self, server: &ServerView) -> TermColor {
         match server.paused {
-            true => TermColour {
+            true => TermColor {
                 line: MUTED,
                 fill: PANEL,
             },
-            false => self.colour(server.term),
+            false => self.color(server.term),
         }
     }
 }
 
 /// The outline that shows a role: a solid hexagon for a leader, a diamond for a candidate, and otherwise a circle.
-pub(super) fn body(role: Role, membership: Membership, colour: TermColour, radius: f64, reach: f64) -> Shape {
-    let (circle, pen) = (shape::circle(Point::ORIGIN, radius), Pen::new(colour.line, 1.8));
+pub(super) fn body(role: Role, membership: Membership, color: TermColor, radius: f64, reach: f64) -> Shape {
+    let (circle, pen) = (shape::circle(Point::ORIGIN, radius), Pen::new(color.line, 1.8));
     let diamond = || shape::rounded_polygon(&regular_polygon(4, reach), reach * 0.4);
     let (outline, fill, pen) = match (role, membership) {
         (Role::Crashed, _) => (circle, STAGE, Pen::new(BAD, 1.6).with(Dash::Dashed)),
         (Role::Leader, _) => {
             let hexagon = shape::rounded_polygon(&regular_polygon(6, reach * 0.93), reach * 0.14);
-            (hexagon, if colour.fill == PANEL { PANEL } else { colour.line }, pen)
+            (hexagon, if color.fill == PANEL { PANEL } else { color.line }, pen)
         }
-        (Role::Candidate, _) => (diamond(), colour.fill, Pen::new(colour.line, 2.4)),
-        (Role::PreCandidate, _) => (diamond(), colour.fill, pen.with(Dash::Dashed)),
-        (Role::Follower, Membership::Voter) => (circle, colour.fill, pen),
-        (Role::Follower, Membership::Learner) => (circle, colour.fill, pen.with(Dash::Dotted)),
+        (Role::Candidate, _) => (diamond(), color.fill, Pen::new(color.line, 2.4)),
+        (Role::PreCandidate, _) => (diamond(), color.fill, pen.with(Dash::Dashed)),
+        (Role::Follower, Membership::Voter) => (circle, color.fill, pen),
+        (Role::Follower, Membership::Learner) => (circle, color.fill, pen.with(Dash::Dotted)),
         (Role::Follower, Membership::NotAMember | Membership::Unknown) => {
             (circle, STAGE, Pen::new(MUTED, 1.4).with(Dash::Dotted))
         }
@@ -188,9 +188,9 @@ pub(super) fn body(role: Role, membership: Membership, colour: TermColour, radiu
 }
 
 /// The frame around a value that a crash would lose. It is dotted like an entry that is not on disk.
-pub(super) fn not_on_disk(text: Rect, colour: Shade) -> Shape {
+pub(super) fn not_on_disk(text: Rect, color: Shade) -> Shape {
     let frame = Rect::around(text.center(), text.width + 5.0, text.height + 2.0);
-    Shape::stroked(shape::rounded(frame, 3.0), Pen::new(colour, 1.2).with(Dash::Dotted))
+    Shape::stroked(shape::rounded(frame, 3.0), Pen::new(color, 1.2).with(Dash::Dotted))
 }
 
 pub(super) fn disk_write(font: Font) -> Glyph {

@@ -23,7 +23,7 @@ pub struct Label {
     pub text: String,
     pub center: Point,
     pub font: Font,
-    pub colour: Shade,
+    pub color: Shade,
     /// An outline in the background's color, which keeps the text readable when something passes behind it.
     pub halo: Option<Shade>,
 }
@@ -31,7 +31,7 @@ pub struct Label {
 /// How a line is drawn. Ends and corners are always rounded.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Pen {
-    pub colour: Shade,
+    pub color: Shade,
     pub width: Tenths,
     pub dash: Dash,
 }
@@ -44,9 +44,9 @@ pub enum Dash {
 }
 
 impl Pen {
-    pub const fn new(colour: Shade, width: f64) -> Pen {
+    pub const fn new(color: Shade, width: f64) -> Pen {
         Pen {
-            colour,
+            color,
             width: tenths(width),
             dash: Dash::Solid,
         }
@@ -71,12 +71,12 @@ impl Pen {
 impl Label {
     pub const HALO_WIDTH: f64 = 3.5;
 
-    pub(super) fn new(text: String, center: Point, font: Font, colour: Shade) -> Label {
+    pub(super) fn new(text: String, center: Point, font: Font, color: Shade) -> Label {
         Label {
             text,
             center,
             font,
-            colour,
+            color,
             halo: None,
         }
     }
@@ -112,8 +112,8 @@ impl Shape {
         Shape::path(d, None, Some(pen))
     }
 
-    pub(super) fn text(text: String, center: Point, font: Font, colour: Shade) -> Shape {
-        Shape::Label(Label::new(text, center, font, colour))
+    pub(super) fn text(text: String, center: Point, font: Font, color: Shade) -> Shape {
+        Shape::Label(Label::new(text, center, font, color))
     }
 
     /// Makes a path translucent. Text is never faded, so that it keeps its contrast.

@@ -86,16 +86,16 @@ fn caption_width(frame_width: f64) -> f64 {
 
 /// Draws one frame of a clip.
 pub fn frame(still: &Still, scene: &Rc<Scene>, now_us: u64, caption: Option<&Caption>, layout: FrameLayout) -> Element {
-    let (whole, colours) = (Rect::new(0.0, 0.0, layout.area.0, layout.height), still.colours);
+    let (whole, colors) = (Rect::new(0.0, 0.0, layout.area.0, layout.height), still.colors);
     let mut shapes = Vec::new();
     if let Some(caption) = caption {
         let (top, small) = (layout.caption_top + MARGIN, Font::regular(13.0));
-        let colour = if caption.is_past { MUTED } else { INK };
+        let color = if caption.is_past { MUTED } else { INK };
         shapes.extend(paragraph(
             caption.text,
             Point::new(MARGIN, top),
             caption_width(whole.width),
-            colour,
+            color,
         ));
         let clock = Point::new(
             whole.width - MARGIN - small.width(caption.clock) / 2.0,
@@ -112,10 +112,10 @@ pub fn frame(still: &Still, scene: &Rc<Scene>, now_us: u64, caption: Option<&Cap
         whole.width - MARGIN,
         KEY_HEIGHT,
     );
-    image(whole, layout.scale, colours, still.lang)
-        .containing([ground(whole, PANEL, colours), picture])
+    image(whole, layout.scale, colors, still.lang)
+        .containing([ground(whole, PANEL, colors), picture])
         .containing(key(still, &[scene], key_row))
-        .containing(shapes.iter().map(|shape| Element::of(shape, colours)))
+        .containing(shapes.iter().map(|shape| Element::of(shape, colors)))
 }
 
 /// One step of a strip.
@@ -130,7 +130,7 @@ pub struct Panel<'a> {
 pub fn strip(panels: &[Panel], title: &str) -> Element {
     let Still {
         arrangement,
-        colours,
+        colors,
         layers,
         lang,
         ..
@@ -188,13 +188,13 @@ pub fn strip(panels: &[Panel], title: &str) -> Element {
     let scenes: Vec<&Scene> = panels.iter().map(|panel| &*panel.scene).collect();
     let key_row = Rect::new(GAP, top - MARGIN, whole.width - 2.0 * GAP, KEY_HEIGHT);
     pictures.extend(key(&panels[0].still, &scenes, key_row));
-    image(whole, 1.0, colours, lang)
+    image(whole, 1.0, colors, lang)
         .containing([
             Element::new("title").with_text(title.to_owned()),
-            ground(whole, PANEL, colours),
+            ground(whole, PANEL, colors),
         ])
         .containing(pictures)
-        .containing(shapes.iter().map(|shape| Element::of(shape, colours)))
+        .containing(shapes.iter().map(|shape| Element::of(shape, colors)))
 }
 
 /// Each panel's label and caption. If all captions begin with labels of their own, such as "(a)" or "1.", those are used.
@@ -230,7 +230,7 @@ fn key(still: &Still, scenes: &[&Scene], row: Rect) -> Vec<Element> {
         return Vec::new();
     }
     let marks = Picture::new(scenes[0], PANEL_SIZE, still.layers, still.lang).table_key(scenes, row);
-    marks.iter().map(|it| mark(it, still.colours)).collect()
+    marks.iter().map(|it| mark(it, still.colors)).collect()
 }
 
 /// Returns a still as a group whose top left corner is at `corner`, together with its height.
@@ -249,10 +249,10 @@ fn outline(area: Rect) -> Shape {
     Shape::stroked(shape::rounded(area, 0.0), Pen::new(EDGE, 1.0))
 }
 
-fn paragraph(text: &str, corner: Point, width: f64, colour: Shade) -> Vec<Shape> {
+fn paragraph(text: &str, corner: Point, width: f64, color: Shade) -> Vec<Shape> {
     let line = |(nth, text): (usize, String)| {
         let center = corner + Point::new(FONT.width(&text) / 2.0, (nth as f64 + 0.5) * LINE);
-        Shape::text(text, center, FONT, colour)
+        Shape::text(text, center, FONT, color)
     };
     wrapped(text, width).into_iter().enumerate().map(line).collect()
 }

@@ -5,7 +5,7 @@ use std::rc::Rc;
 use playground_text::{Lang, Text, ring as words};
 
 use super::shape::Shape;
-use super::svg::{self, Colours, Element};
+use super::svg::{self, Colors, Element};
 use super::{Clock, Mark, Picture, table};
 use crate::layout::{Font, Point, Rect, tenths};
 use crate::model::figure::FIGURE;
@@ -28,7 +28,7 @@ pub struct Still {
     /// The width and height of the ring's area, in pixels.
     pub size: (f64, f64),
     pub arrangement: Arrangement,
-    pub colours: Colours,
+    pub colors: Colors,
     pub layers: Layers,
     pub highlight: Highlight,
     pub lang: Lang,
@@ -41,7 +41,7 @@ impl Still {
     /// Draws a complete scene; the layers are applied here.
     pub fn draw(&self, scene: &Rc<Scene>, now_us: u64) -> Element {
         let (content, frame, scale) = self.content(scene, now_us);
-        image(frame, scale, self.colours, self.lang).containing(content)
+        image(frame, scale, self.colors, self.lang).containing(content)
     }
 
     /// The elements of the image, the area that they fill, and its scale in pixels per unit.
@@ -49,7 +49,7 @@ impl Still {
         let scene = &self.layers.ring_of(scene);
         let mut picture = Picture::new(scene, self.size, self.layers, self.lang);
         picture.highlight = self.highlight.clone();
-        let (ring, colours) = (picture.ring.frame, self.colours);
+        let (ring, colors) = (picture.ring.frame, self.colors);
         let table_height = table::height(scene.logs.len());
         let (frame, table) = match self.arrangement {
             Arrangement::RingOnly => (ring, None),
@@ -91,12 +91,12 @@ impl Still {
         };
         let table = table.map(|place| {
             let marks = picture.table(scene, place.width);
-            Element::group_at(Point::new(place.left, place.top)).containing(marks.iter().map(|it| mark(it, colours)))
+            Element::group_at(Point::new(place.left, place.top)).containing(marks.iter().map(|it| mark(it, colors)))
         });
         let title = Element::new("title").with_text(picture.summary(&scene.servers).text(self.lang));
-        let mut content = vec![title, ground(frame, PANEL, colours)];
+        let mut content = vec![title, ground(frame, PANEL, colors)];
         if self.arrangement != Arrangement::LogsOnly {
-            content.extend([ground(stage, STAGE, colours), picture.element(scene, now_us, colours)]);
+            content.extend([ground(stage, STAGE, colors), picture.element(scene, now_us, colors)]);
         }
         content.extend(table);
         let scale = if self.arrangement == Arrangement::LogsOnly {
@@ -123,9 +123,9 @@ impl Picture {
     }
 
     /// The whole ring, in the order of the page's layers.
-    fn element(&self, scene: &Scene, now_us: u64, colours: Colours) -> Element {
+    fn element(&self, scene: &Scene, now_us: u64, colors: Colors) -> Element {
         let group = |origin, shapes: Vec<Shape>| {
-            Element::group_at(origin).containing(shapes.iter().map(|it| Element::of(it, colours)))
+            Element::group_at(origin).containing(shapes.iter().map(|it| Element::of(it, colors)))
         };
         let links = if self.layers.has(Layers::LINKS) {
             &scene.links[..]
@@ -152,22 +152,22 @@ impl Picture {
         Element::new("g")
             .containing([group(Point::ORIGIN, behind)])
             .containing(each_server(Picture::server))
-            .containing(self.marks(scene, Clock::at(now_us)).iter().map(|it| mark(it, colours)))
+            .containing(self.marks(scene, Clock::at(now_us)).iter().map(|it| mark(it, colors)))
             .containing(each_server(Picture::server_face))
             .containing([group(Point::ORIGIN, above)])
     }
 }
 
 /// Draws the figure of Raft's rules in two columns.
-pub fn rules_still(colours: Colours, lang: Lang) -> Element {
+pub fn rules_still(colors: Colors, lang: Lang) -> Element {
     const COLUMN: f64 = 480.0;
     const LINE: f64 = 28.0;
     const MARGIN: f64 = 20.0;
     let (mut labels, mut bottom) = (Vec::new(), 0.0_f64);
-    let mut write = |text: Text, left: f64, y: f64, font: Font, colour: Shade| {
+    let mut write = |text: Text, left: f64, y: f64, font: Font, color: Shade| {
         let text = text.text(lang);
         let width = font.width(&text);
-        labels.push(Shape::text(text, Point::new(left + width / 2.0, y), font, colour));
+        labels.push(Shape::text(text, Point::new(left + width / 2.0, y), font, color));
         left + width
     };
     for (groups, left) in [(&FIGURE[..4], MARGIN), (&FIGURE[4..], COLUMN)] {
@@ -184,14 +184,14 @@ pub fn rules_still(colours: Colours, lang: Lang) -> Element {
         bottom = bottom.max(y);
     }
     let frame = Rect::new(0.0, 0.0, 2.0 * COLUMN, bottom + LINE);
-    let labels = labels.iter().map(|label| Element::of(label, colours));
-    image(frame, 1.0, colours, lang)
-        .containing([ground(frame, STAGE, colours)])
+    let labels = labels.iter().map(|label| Element::of(label, colors));
+    image(frame, 1.0, colors, lang)
+        .containing([ground(frame, STAGE, colors)])
         .containing(labels)
 }
 
 /// The root of an image. `scale` is in pixels per unit.
-pub(super) fn image(frame: Rect, scale: f64, colours: Colours, lang: Lang) -> Element {
+pub(super) fn image(frame: Rect, scale: f64, colors: Colors, lang: Lang) -> Element {
     let [light, dark] = [Theme::Light, Theme::Dark].map(custom_properties);
     let themes = format!("svg{{{light}}}@media(prefers-color-scheme:dark){{svg{{{dark}}}}}");
     let root = Element::new("svg")
@@ -208,19 +208,19 @@ pub(super) fn image(frame: Rect, scale: f64, colours: Colours, lang: Lang) -> El
     let root = svg::INHERITED
         .into_iter()
         .fold(root, |root, (name, value)| root.with(name, value));
-    root.containing((colours == Colours::Variable).then(|| Element::new("style").with_text(themes)))
+    root.containing((colors == Colors::Variable).then(|| Element::new("style").with_text(themes)))
 }
 
-pub(super) fn ground(area: Rect, colour: Shade, colours: Colours) -> Element {
+pub(super) fn ground(area: Rect, color: Shade, colors: Colors) -> Element {
     let rect = Element::new("rect")
         .with("width", tenths(area.width))
         .with("height", tenths(area.height));
-    rect.with("fill", colours.of(colour))
+    rect.with("fill", colors.of(color))
 }
 
-pub(super) fn mark(mark: &Mark, colours: Colours) -> Element {
+pub(super) fn mark(mark: &Mark, colors: Colors) -> Element {
     let (shapes, origin, opacity) = mark.shapes();
-    let mut elements = shapes.iter().map(|shape| Element::of(shape, colours));
+    let mut elements = shapes.iter().map(|shape| Element::of(shape, colors));
     match mark {
         Mark::Stamp { message, .. } => Element::group_at(origin)
             .with_some("opacity", svg::fraction(opacity))

@@ -18,18 +18,18 @@ pub struct Element {
 
 /// How colors are written.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Colours {
+pub enum Colors {
     /// As numbers, which every program understands.
     Fixed(Theme),
     /// As CSS custom properties, which follow the reader's theme.
     Variable,
 }
 
-impl Colours {
+impl Colors {
     pub(super) fn of(self, shade: Shade) -> String {
         match self {
-            Colours::Fixed(theme) => shade.of(theme).to_string(),
-            Colours::Variable => format!("var(--{})", shade.name),
+            Colors::Fixed(theme) => shade.of(theme).to_string(),
+            Colors::Variable => format!("var(--{})", shade.name),
         }
     }
 }
@@ -70,22 +70,22 @@ impl Element {
         Element::new("g").with_some("transform", (origin != Point::ORIGIN).then(|| translate(origin)))
     }
 
-    pub fn of(shape: &Shape, colours: Colours) -> Element {
+    pub fn of(shape: &Shape, colors: Colors) -> Element {
         match shape {
             Shape::Path { d, fill, pen, opacity } => {
                 let path = Element::new("path")
                     .with("d", d)
-                    .with("fill", fill.map_or_else(|| "none".to_owned(), |fill| colours.of(fill)))
+                    .with("fill", fill.map_or_else(|| "none".to_owned(), |fill| colors.of(fill)))
                     .with_some("opacity", fraction(*opacity));
                 let Some(pen) = pen else { return path };
                 let dashes = pen
                     .dashes()
                     .map(|[dash, gap]| format!("{} {}", tenths(dash), tenths(gap)));
-                path.with("stroke", colours.of(pen.colour))
+                path.with("stroke", colors.of(pen.color))
                     .with("stroke-width", pen.width)
                     .with_some("stroke-dasharray", dashes)
             }
-            Shape::Label(label) => text(label, colours),
+            Shape::Label(label) => text(label, colors),
         }
     }
 }
@@ -108,7 +108,7 @@ pub(super) fn fraction(opacity: f64) -> Option<String> {
     (opacity < 0.995).then(|| format!("{opacity:.2}"))
 }
 
-fn text(label: &Label, colours: Colours) -> Element {
+fn text(label: &Label, colors: Colors) -> Element {
     // A fallback typeface is squeezed to the width that the layout has reserved.
     let width = (label.font.knows(&label.text) && label.text.chars().count() > 1).then(|| tenths(label.width()));
     Element::new("text")
@@ -116,10 +116,10 @@ fn text(label: &Label, colours: Colours) -> Element {
         .with("y", tenths(label.baseline()))
         .with("font-size", tenths(label.font.size()))
         .with("font-weight", if label.font.is_bold { "700" } else { "400" })
-        .with("fill", colours.of(label.colour))
+        .with("fill", colors.of(label.color))
         .with_some("textLength", width)
         .with_some("lengthAdjust", width.map(|_| "spacingAndGlyphs"))
-        .with_some("stroke", label.halo.map(|halo| colours.of(halo)))
+        .with_some("stroke", label.halo.map(|halo| colors.of(halo)))
         .with_some("stroke-width", label.halo.map(|_| tenths(Label::HALO_WIDTH)))
         .with_some("paint-order", label.halo.map(|_| "stroke"))
         .with_text(label.text.clone())

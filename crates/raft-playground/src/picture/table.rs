@@ -98,13 +98,13 @@ impl Picture {
             let font = FONT.with_weight(server.role == Role::Leader);
             marks.push(at_left(Glyph::plain_text(name(server), font, INK), top + ROW / 2.0));
             if let Some(title) = self.row_title(server) {
-                let colour = match server.role {
-                    Role::Leader | Role::Candidate => self.colour(server.term).line,
+                let color = match server.role {
+                    Role::Leader | Role::Candidate => self.color(server.term).line,
                     Role::Crashed => BAD,
                     Role::Follower | Role::PreCandidate => MUTED,
                 };
                 let center = Point::new(title_left + font.width(&title) / 2.0, top + ROW / 2.0);
-                marks.push(Mark::stamp(Glyph::plain_text(title, font, colour), center));
+                marks.push(Mark::stamp(Glyph::plain_text(title, font, color), center));
             }
             self.draw_row(scene, row, &grid, top, &mut marks);
         }

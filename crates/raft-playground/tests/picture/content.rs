@@ -3,7 +3,7 @@
 use playground_text::Lang;
 use raft_playground::layout::{Barriers, Rect};
 use raft_playground::model::{EffectKind, Highlight, MessageKind};
-use raft_playground::picture::svg::Colours;
+use raft_playground::picture::svg::Colors;
 use raft_playground::picture::{Arrangement, Clock, Picture, Still};
 use raft_playground::session::{Action, Session, read_options};
 use raft_playground::view::Layers;
@@ -312,7 +312,7 @@ fn each_highlighted_thing_gets_a_ground_in_the_ring_and_in_the_table() {
         let still = Still {
             highlight: Highlight::parse(targets).unwrap(),
             arrangement,
-            colours: Colours::Variable,
+            colors: Colors::Variable,
             ..still(Still::SIZE, Lang::En)
         };
         draw(&mut session, &still).to_string().matches("var(--spot)").count()

@@ -9,7 +9,7 @@ use playground_text::Lang;
 use raft_playground::layout::{Font, Point, Rect};
 use raft_playground::model::Highlight;
 use raft_playground::palette::Theme;
-use raft_playground::picture::svg::{Colours, Element};
+use raft_playground::picture::svg::{Colors, Element};
 use raft_playground::picture::{Arrangement, Still};
 use raft_playground::session::{Action, Session};
 use raft_playground::view::{Layers, ScenarioRun};
@@ -28,7 +28,7 @@ fn still(size: (f64, f64), lang: Lang) -> Still {
         size,
         highlight: Highlight::default(),
         arrangement: Arrangement::RingOnly,
-        colours: Colours::Fixed(Theme::Light),
+        colors: Colors::Fixed(Theme::Light),
         layers: Layers::DEFAULT,
         lang,
     }
