@@ -42,6 +42,9 @@ playground_text::texts! {
     wrong_index =
         "an entry is stored or applied at a different index than the leader gave it; check how indexes map to the log's slice",
         "条目存放或应用的位置与 Leader 分配的索引不同；请检查索引与日志切片下标的换算";
+    no_snapshot_yet =
+        "a server sends or hands over a snapshot although none has been taken. Check that nextIndex never falls below 1",
+        "还没有生成过快照，节点却发送或交付了快照。请检查 nextIndex 是否会降到 1 以下";
     wrong_snapshot =
         "a snapshot's data and its index are not kept, saved or restored together",
         "快照的数据和索引没有一起更新、保存或恢复";

@@ -26,14 +26,18 @@ playground_text::texts! {
         "the state was saved after this change, but the change is missing from what is saved, is not read back, or is overwritten in Make",
         "这次修改之后保存过状态，但保存的内容里没有它、启动时没有读回它，或者它又在 Make 里被覆盖了";
     not_in_ready =
-        "the change is missing from the Ready, or is not read back from the storage when the server starts",
-        "Ready 里没有包含这次修改，或者节点启动时没有从 Storage 读回它";
+        "the change is missing from the Ready, is not read back from the storage, or is overwritten in newRaft or NewRawNode",
+        "Ready 里没有包含这次修改，节点启动时没有从 Storage 读回它，或者它在 newRaft、NewRawNode 里被覆盖了";
     set(server, field, value) = "{server} set {field} to {value}", "{server} 把 {field} 改为 {value}";
     changed(server, field) = "{server} changed {field}", "{server} 修改 {field}";
     did_not_save(server) =
         "  {server} did not save the change that is marked below before it crashed.\n",
         "  直到宕机，{server} 都没有保存下面标出的修改。\n";
     last_saved(server) = "{server} last saved", "{server} 最后一次保存";
+    started(server) = "{server} started", "{server} 启动";
+    lowers_term =
+        "a server goes back to an earlier term, and forgets its vote on the way",
+        "节点退回到了更早的任期，同时丢掉了自己投过的票";
     restored(server) = "{server} restored its state", "{server} 恢复状态";
     not_the_leader =
         "a server that is no longer the leader sends requests with its new term. Check the role under the same lock that builds the request",

@@ -93,6 +93,7 @@ fn explains(history: &History, mistake: &Mistake, violation: &Violation) -> bool
         Guarantee::ElectionSafety | Guarantee::OneVotePerTerm
     );
     match &mistake.reach {
+        Reach::Leadership(_) if is_about_votes && has_stayed_leader(history, mistake, violation) => true,
         Reach::SecondVote(term) | Reach::Leadership(term) if is_about_votes => Some(*term) == contested_term,
         Reach::Leadership(term) => has_led(history, history.events()[mistake.event as usize].server, *term),
         Reach::Entries(reached) => {
@@ -100,6 +101,21 @@ fn explains(history: &History, mistake: &Mistake, violation: &Violation) -> bool
         }
         Reach::SecondVote(_) | Reach::Refusals => false,
     }
+}
+
+/// Whether one of a term's two leaders has kept its role from the mistake until that term.
+fn has_stayed_leader(history: &History, mistake: &Mistake, violation: &Violation) -> bool {
+    let server = history.events()[mistake.event as usize].server;
+    let changes_role = |event: u32| {
+        let is_role = |change: &Change| matches!(change, Change::Role(_));
+        history.events()[event as usize].server == server && history.changes(event as usize).iter().any(is_role)
+    };
+    violation.contradiction.iter().any(|step| {
+        matches!(step.fact, Fact::Elected { .. })
+            && step.server == server
+            && mistake.event <= step.event
+            && !(mistake.event..=step.event).any(changes_role)
+    })
 }
 
 /// The entries that a violation is about.

@@ -43,6 +43,11 @@ pub(crate) struct LabConditions {
     pub(crate) snapshot_interval: u64,
 }
 
+impl LabConditions {
+    /// 6.5840's network delays a message by up to 27 ms, and a solution may stop waiting for replies that take longer.
+    pub(crate) const LATENCY_US_MAX: u64 = 25_000;
+}
+
 #[derive(Clone, Copy, Debug, Default, PartialEq, Deserialize, Serialize)]
 pub(crate) struct NetworkFaults {
     pub(crate) latency_us: u64,

@@ -210,6 +210,7 @@ fn for_lab(mut script: FaultScript, part: Part, rng: &mut Sampler) -> FaultScrip
         };
         has_clients || step.action != StepAction::Write
     });
+    script.network.latency_us = script.network.latency_us.min(LabConditions::LATENCY_US_MAX);
     script.lab = Some(LabConditions {
         has_clients,
         stalls: rng.pick([false, true]),

@@ -134,10 +134,19 @@ fn removed(history: &History, holders: &[ServerId], committed: &Step, until: u32
 
 /// Why a server removed committed entries, if that is how its commit index fell.
 pub(super) fn removed_committed(history: &History, fell: &Step) -> Option<Rule> {
+    let Fact::CommitFell { from, .. } = fell.fact else {
+        return None;
+    };
     let changes = history.changes(fell.event as usize);
-    changes
-        .iter()
-        .find(|it| matches!(**it, Change::Log(slot) if history.log_change(slot).0.removes_from.is_some()))?;
+    let removes_committed = |change: &&Change| match **change {
+        Change::Log(slot) => history
+            .log_change(slot)
+            .0
+            .removes_from
+            .is_some_and(|first| first <= from),
+        _ => false,
+    };
+    changes.iter().find(removes_committed)?;
     let is_received = |it: &&Flight| it.arrived && it.message.to == Some(fell.server) && it.ended <= fell.event;
     let received = history.messages().iter().filter(is_received);
     let request = received.max_by_key(|flight| flight.ended);

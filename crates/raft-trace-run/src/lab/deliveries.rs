@@ -1,6 +1,6 @@
 //! Explains entries and snapshots that a server hands to its state machine in the wrong order, or with the wrong content.
 
-use command_text::deliveries as texts;
+use command_text::{deliveries as texts, lab_code};
 use serde::Deserialize;
 
 use super::explanation::{Explanation, Focus, Place};
@@ -117,6 +117,16 @@ pub(super) fn damaged_snapshot(harm: &Harm, run: &LabRun) -> Explanation {
     let handed = Place::new(texts::handed_it_over(&server), &harm.at);
     let dropping = run.journal.all().iter().rfind(|it| drops_snapshot(it));
     let found = match (dropping, installation(harm, run)) {
+        _ if index == 0 => {
+            let is_next = |it: &&Write| it.kind == Field::Next && run.journal.is_about(it, harm.server);
+            let next = run.journal.all().iter().rfind(is_next).filter(|it| it.new <= 0);
+            let lowered = next.map(|it| Place::new(lab_code::set(name(it.server), &it.field, it.new), &it.at));
+            explain(
+                vec![lowered.unwrap_or_default(), handed],
+                &[texts::no_snapshot_yet()],
+                true,
+            )
+        }
         (Some(write), _) if harm.other.index == 0 => {
             let mut found = erasure(run, write);
             found.places.push(handed);

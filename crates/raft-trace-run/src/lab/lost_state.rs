@@ -35,6 +35,11 @@ pub(super) fn second_vote(run: &LabRun, history: &History, first: &Step, second:
             ..explain(vec![granted_again], texts::replies_with_old_term().to_owned())
         };
     }
+    let is_fall = |it: &&Write| it.kind == Field::Term && it.new < it.old && it.us >= first_us;
+    if let Some(fall) = run.journal.before(server, second_us).find(is_fall) {
+        let fell = Place::new(texts::set(voter, &fall.field, fall.new), &fall.at);
+        return explain(vec![fell, granted_again], texts::lowers_term().to_owned());
+    }
     let Some(recorded) = run.journal.last(server, first_us, Field::Vote) else {
         return Explanation {
             places: vec![granted_again],
@@ -118,8 +123,10 @@ pub(super) fn after_restart(run: &LabRun, server: usize, at_us: u64, rule: Rule)
         .before(server, at_us)
         .find(|it| !it.at.is_empty() && is_lost(it));
     let saved = Place::of_write(texts::last_saved(&who), last_save.map(|slot| life[slot]));
+    // The journal begins only once the server has started, so it cannot show what overwrites the restored state.
+    let started = Place::new(texts::started(&who), &run.sources.function(&["Make", "NewRawNode"]));
     let explanation = Explanation {
-        places: vec![restoring(run, server), changed(change), saved],
+        places: vec![restoring(run, server), changed(change), saved, started],
         ..Explanation::default()
     };
     match change {

@@ -204,6 +204,12 @@ impl<'a> Inquiry<'a> {
         {
             return found;
         }
+        if violation.rule == Some(Rule::BoundCommitByMatch)
+            && self.run.is_tinykv
+            && let Some(found) = culprit.and_then(|commit| self.misled_by_match(commit))
+        {
+            return found;
+        }
         let found = Explanation {
             places: culprit.map(|step| self.step(step)).unwrap_or_default(),
             ..Explanation::default()
@@ -235,6 +241,24 @@ impl<'a> Inquiry<'a> {
             Fact::AcknowledgedWithout { .. } => vec![self.sent(event), self.last_request(event)],
             Fact::Restarted { .. } => vec![lost_state::restoring(self.run, step.server.0.into())],
         }
+    }
+
+    /// Detects a follower that committed too much because the leader's Match for it was too high.
+    fn misled_by_match(self, commit: &Step) -> Option<Explanation> {
+        let Fact::Committed { index, .. } = commit.fact else {
+            return None;
+        };
+        let mut messages = self.history.messages().iter();
+        let sent = messages.find(|it| it.arrived && it.ended == commit.event)?.sent?;
+        let is_about_follower = |it: &&Write| self.run.journal.is_about(it, commit.server.0.into());
+        let mut writes = self.run.journal.before(self.server(sent), self.at_us(sent));
+        let matched = writes.find(|it| it.kind == Field::Match && is_about_follower(it));
+        let matched = matched.filter(|it| u64::try_from(it.new).is_ok_and(|new| new >= index))?;
+        let found = Explanation {
+            places: [vec![self.assignment(sent, Some(matched))], self.step(commit)].concat(),
+            ..Explanation::default()
+        };
+        Some(found.with_causes(&[shown(&words::blame_match_too_high())], false))
     }
 
     /// Detects a candidate that became the leader and moved to a new term in the same step.

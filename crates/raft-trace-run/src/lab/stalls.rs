@@ -1,7 +1,8 @@
 //! Explains a solution's cluster that does not recover, although nothing is deadlocked.
 
 use command_text::stalls as texts;
-use raft_trace_check::{Flight, History, MessageKind, Role};
+use raft_trace_check::internal::{Reach, indexes};
+use raft_trace_check::{Flight, Guarantee, History, MessageKind, Role, Violation};
 
 use super::deadlock::idle_place;
 use super::explanation::{Explanation, Focus, Place};
@@ -42,6 +43,32 @@ pub(super) fn explain(inquiry: Inquiry<'_>, stall: &Stall, stuck: Option<&Stuck>
         ..Explanation::default()
     };
     repeated.because_of(found.unwrap_or_default())
+}
+
+/// The hints for a follower that cannot catch up because it has committed an entry that the leader lacks. It is right
+/// to keep that entry, so the bug is whatever let the two logs diverge.
+pub(super) fn after_lost_commit(inquiry: Inquiry<'_>, stall: &Stall, violations: &[Violation]) -> Option<Explanation> {
+    let mistake = stall.mistake.as_ref()?;
+    let Reach::Entries(reached) = &mistake.reach else {
+        return None;
+    };
+    let state = inquiry.history.state(mistake.event as usize);
+    let commit = state
+        .server(inquiry.history.events()[mistake.event as usize].server)
+        .commit?;
+    let is_cause = |it: &&Violation| {
+        matches!(
+            it.guarantee,
+            Guarantee::LeaderCompleteness | Guarantee::StateMachineSafety
+        ) && it.event < mistake.event
+            && indexes(it).is_some_and(|it| *it.start() <= commit.min(*reached.end()))
+    };
+    let lost = violations.iter().find(is_cause)?;
+    let exchange = stall.exchange.as_ref().map(|it| it.describe(inquiry.history));
+    Some(Explanation {
+        facts: exchange.unwrap_or_default(),
+        ..inquiry.cause(lost, violations, &[])
+    })
 }
 
 /// The hints for a server that never stops sending, when no exchange repeats.

@@ -144,7 +144,7 @@ pub(super) fn script(timeout_us: u64, part: Part) -> FaultScript {
         servers: 3,
         timeout_us,
         network: NetworkFaults {
-            latency_us: timeout_us / 50 + 1,
+            latency_us: (timeout_us / 50 + 1).min(LabConditions::LATENCY_US_MAX),
             ..NetworkFaults::default()
         },
         disk_us: 0,

@@ -69,7 +69,9 @@ pub(crate) fn judge(played: &PlayedRun, run: &LabRun) -> Result<Judged, Error> {
         (_, Some(Halt::Stuck(stuck)), _) => Some(match deadlock::explain(&run.summary.waits, &run.sources) {
             Some((server, found)) => judgement(Finding::NoProgress, "deadlock", Some(server), found),
             None => {
-                let found = stalls::explain(inquiry, &Stall::of(played, history, stuck), Some(stuck));
+                let stall = Stall::of(played, history, stuck);
+                let found = stalls::after_lost_commit(inquiry, &stall, &violations)
+                    .unwrap_or_else(|| stalls::explain(inquiry, &stall, Some(stuck)));
                 judgement(stuck.finding(), "", Some(0), beneath(&stuck_headline(stuck), found))
             }
         }),

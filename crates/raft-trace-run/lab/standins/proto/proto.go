@@ -12,7 +12,9 @@ import (
 // The generated code checks for one of these.
 const (
 	ProtoPackageIsVersion2     = true
+	ProtoPackageIsVersion3     = true
 	GoGoProtoPackageIsVersion2 = true
+	GoGoProtoPackageIsVersion3 = true
 )
 
 // Message is a generated type.

@@ -149,6 +149,25 @@ fn candidates_in_lockstep_in_a_lab() {
 
 #[test]
 #[ignore = "needs Go 1.21"]
+fn a_snapshot_that_was_never_taken_in_a_lab() {
+    let project = Project::new("never-taken", Style::Polling);
+    let handed = "if index == 0 {\ngo rf.deliver([]ApplyMsg{{SnapshotValid: true}})\nreturn\n}\nif !reply.Success ||";
+    project.edit("raft.go", "if !reply.Success ||", handed);
+    let bug = (
+        "raft.go",
+        "rf.next[peer] = rf.match[peer] + 1",
+        "rf.next[peer] = rf.match[peer]",
+    );
+    let words = [
+        "although none has been taken",
+        "in replicate",
+        "rf.next[peer] = rf.match[peer]",
+    ];
+    check(&project, bug, &words);
+}
+
+#[test]
+#[ignore = "needs Go 1.21"]
 fn late_votes_with_an_unusual_field_name_in_a_lab() {
     let project = Project::new("voted-granted", Style::Polling);
     project.edit(

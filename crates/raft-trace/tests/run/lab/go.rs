@@ -48,6 +48,21 @@ fn a_solution_that_sleeps_with_its_lock_passes_in_a_lab() {
 
 #[test]
 #[ignore = "needs Go 1.21"]
+fn long_election_timeouts_do_not_slow_down_the_network_in_a_lab() {
+    let project = Project::new("long-timeouts", Style::Polling);
+    project.edit("raft.go", "300+rand.Intn(300)", "3000+rand.Intn(3000)");
+    let impatient = "asked := time.Now()\nif !rf.peers[peer].Call(\"Raft.RequestVote\", &args, &reply) \
+                     || time.Since(asked) > 100*time.Millisecond {";
+    project.edit(
+        "raft.go",
+        "if !rf.peers[peer].Call(\"Raft.RequestVote\", &args, &reply) {",
+        impatient,
+    );
+    project.expect("--seeds 2", 0, "Nothing found");
+}
+
+#[test]
+#[ignore = "needs Go 1.21"]
 fn a_crash_leaves_shared_goroutines_and_locks_usable_in_a_lab() {
     let source = r#"import ("sync"; "time")
         var once, lines, shared = sync.Once{}, make(chan string), sync.RWMutex{}
