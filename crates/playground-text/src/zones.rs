@@ -46,7 +46,7 @@ crate::texts! {
     writes = "Can write?", "能否写入";
     write_time = "Write time in ms, by leader’s zone", "写入耗时（ms），按 Leader 所在机房";
     no_failure = "None", "无故障";
-    servers_down(servers) = "{servers} {servers|server|servers} down", "{servers} 个节点宕机";
+    servers_down(servers) = "{servers} {servers|server|servers} down", "{servers} 节点宕机";
     is_down(name: &str) = "{name} down", "{name} 宕机";
     is_cut_off(name: &str) = "{name} cut off", "{name} 断网";
     and_server(server) = "+ S{server} down", "+ S{server} 宕机";
