@@ -52,7 +52,7 @@ impl Measurement {
 impl std::fmt::Display for Measurement {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         let Measurement { name, figure, unit, .. } = self;
-        write!(f, "{name:<48} {figure:>12.1} {unit:<28}")?;
+        write!(f, "{name:<48} {figure:>12.1} {unit:<29}")?;
         let verdict = if self.meets_budget() { "met" } else { "MISSED" };
         match self.budget {
             Budget::AtLeast(least) => write!(f, "at least {least:>8}  {verdict}"),
