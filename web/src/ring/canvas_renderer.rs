@@ -15,33 +15,52 @@ extern "C" {
     #[derive(Clone)]
     pub(crate) type CanvasRenderer;
 
+    #[wasm_bindgen(method, js_name = postMessage)]
+    fn post(this: &CanvasRenderer, message: &JsValue);
+
     /// The objects in `transfer` are moved to a worker instead of being copied.
     #[wasm_bindgen(method, js_name = postMessage)]
-    fn post(this: &CanvasRenderer, message: &JsValue, transfer: &Array);
+    fn post_moving(this: &CanvasRenderer, message: &JsValue, transfer: &Array);
 }
 
 impl CanvasRenderer {
     /// Hands over the canvas to draw on.
     pub(crate) fn take(&self, canvas: &OffscreenCanvas) {
-        self.post(canvas, &Array::of1(canvas));
+        self.post_moving(canvas, &Array::of1(canvas));
     }
 
     /// Sets the canvas's size and colors and discards all sprites.
     pub(crate) fn set_style(&self, style: &CanvasStyle) {
         let message = [style.width, style.height].into_iter().map(JsValue::from);
         let message: Array = message.chain(style.colors.iter().map(JsValue::from)).collect();
-        self.post(&message, &Array::new());
+        self.post(&message);
     }
 
     /// Registers the next sprite. `drawing` holds the instructions for drawing it.
     pub(crate) fn add(&self, drawing: &JsValue) {
-        self.post(drawing, &Array::new());
+        self.post(drawing);
     }
 
     /// Clears the canvas and draws these marks.
-    pub(crate) fn draw(&self, marks: &DisplayList) {
-        let marks = Float32Array::from(&marks.0[..]);
-        self.post(&marks, &Array::of1(&marks.buffer()));
+    pub(crate) fn draw(&self, marks: &DisplayList, buffer: &mut TransferBuffer) {
+        self.post(&buffer.holding(&marks.0));
+    }
+}
+
+/// Carries a display list out of WebAssembly's memory. It is reused, because a new one in each frame costs more than the
+/// copy that a worker gets.
+#[derive(Default)]
+pub(crate) struct TransferBuffer(Float32Array);
+
+impl TransferBuffer {
+    fn holding(&mut self, numbers: &[f32]) -> Float32Array {
+        let length = numbers.len() as u32;
+        if self.0.length() < length {
+            self.0 = Float32Array::new_with_length(length.next_power_of_two());
+        }
+        let used = self.0.subarray(0, length);
+        used.copy_from(numbers);
+        used
     }
 }
 

@@ -1,10 +1,9 @@
 //! The ring canvas's size in pixels, and the colors that it gets from the style sheet.
 
-use std::collections::HashMap;
-
 use raft_playground::layout::{Point, Ring};
 use raft_playground::palette::{Shade, shades};
 use raft_playground::picture::Pen;
+use rustc_hash::FxHashMap;
 use web_sys::{Element, HtmlElement};
 
 use crate::ring::area_of;
@@ -22,7 +21,7 @@ pub(crate) struct CanvasStyle {
     origin: Point,
     /// The palette in the current theme, and the position of each name in it.
     pub(crate) colors: Vec<String>,
-    positions: HashMap<&'static str, usize>,
+    positions: FxHashMap<&'static str, usize>,
 }
 
 impl CanvasStyle {

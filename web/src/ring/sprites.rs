@@ -1,10 +1,9 @@
 //! The glyphs on the ring's canvas. The [renderer](crate::ring::canvas_renderer) draws each one once as a small picture
 //! and then copies it, which takes a browser much less time than drawing its outlines and text in every frame.
 
-use std::collections::HashMap;
-
 use raft_playground::layout::{FONT_FAMILY, Point, tenths};
 use raft_playground::picture::{Glyph, Label, Pen, Shape};
+use rustc_hash::FxHashMap;
 use serde::Serialize;
 
 use crate::ring::canvas_renderer::CanvasRenderer;
@@ -22,7 +21,7 @@ pub(crate) struct Sprite {
 
 #[derive(Default)]
 pub(crate) struct Sprites {
-    drawn: HashMap<Glyph, Sprite>,
+    drawn: FxHashMap<Glyph, Sprite>,
 }
 
 impl Sprites {

@@ -3,7 +3,8 @@
 //! Finding a route is too slow to do on every frame, so each ring caches its routes.
 
 use std::cell::RefCell;
-use std::collections::HashMap;
+
+use rustc_hash::FxHashMap;
 
 use super::course::{Course, End, ON_LABEL, ON_MARGIN, ON_SERVER};
 use super::{Curve, Point, Rect, Ring};
@@ -54,7 +55,7 @@ impl Route {
 type Key = (Actor, Destination, [u16; 2]);
 
 #[derive(Debug, Default)]
-pub(super) struct RouteCache(RefCell<HashMap<Key, Route>>);
+pub(super) struct RouteCache(RefCell<FxHashMap<Key, Route>>);
 
 impl Ring {
     /// The route of a message of a given size.
