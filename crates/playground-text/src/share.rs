@@ -43,6 +43,7 @@ crate::texts! {
     // Clips and strips.
     a_cluster = "A Raft cluster", "一个 Raft 集群";
     sentence(text: &str) = "{text}.", "{text}。";
+    next_sentence(one: &str, next: &str) = "{one} {next}", "{one}{next}";
     and_then(one: &str, next: &str) = "{one}; {next}", "{one}；{next}";
     ends_before_start = "The end is before the start.", "终点在起点之前。";
     too_long(seconds, max) = "This clip would last {seconds} seconds, and the limit is {max}. Choose a shorter range.", "这段动图会有 {seconds} 秒，上限是 {max} 秒。请缩短范围。";

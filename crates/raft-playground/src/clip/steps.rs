@@ -248,6 +248,7 @@ pub(super) fn sentences(captions: impl IntoIterator<Item = String>, lang: Lang) 
             words::sentence(&caption).text(lang)
         }
     };
-    let sentences: Vec<String> = captions.into_iter().map(finished).collect();
-    sentences.join(if lang == Lang::Zh { "" } else { " " })
+    let sentences = captions.into_iter().map(finished);
+    let text = sentences.reduce(|one, next| words::next_sentence(&one, &next).text(lang));
+    text.unwrap_or_default()
 }

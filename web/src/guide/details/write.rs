@@ -1,6 +1,6 @@
 //! The stages of a write, from the request to the answer, each with a button that seeks to it.
 
-use playground_text::{Lang, controls, write};
+use playground_text::{controls, situations, write};
 use raft_playground::model::Selection;
 use raft_playground::model::details::{WriteDetails, WriteOutcome, WriteStage};
 use raft_playground::session::Action;
@@ -55,13 +55,15 @@ fn item(stage: &WriteStage, number: u64, props: &Props) -> Html {
         _ => "later",
     };
     let what = stage.what.text(lang);
-    let notes: Vec<String> = stage.notes.iter().map(|note| note.text(lang)).collect();
+    let notes = stage
+        .done
+        .and(stage.notes.iter().cloned().reduce(situations::semicolon));
     html! {
         <li key={number} {class} aria-current={stage.is_next.then_some("step")}>
             <span class="number">{ number }</span>
             <div>
                 <p>{ &what }</p>
-                if stage.done.is_some() && !notes.is_empty() { <p class="note">{ notes.join(if lang == Lang::Zh { "；" } else { "; " }) }</p> }
+                if let Some(notes) = notes { <p class="note">{ notes.text(lang) }</p> }
             </div>
             if let Some((event, at_us)) = stage.done {
                 <button class="when" aria-label={format!("{} {what}", controls::clock(at_us).text(lang))}
