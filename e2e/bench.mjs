@@ -138,7 +138,8 @@ async function reading() {
       }
     }, selector);
   const rounds = { one: [], all: [] };
-  for (let round = 0; round < 3; round++) {
+  // A single round varies by as much as the budget allows.
+  for (let round = 0; round < 7; round++) {
     rounds.one.push(await busy(at(dist, 'learn.html'), play('#timers')));
     rounds.all.push(await busy(at(dist, 'learn.html'), play('#heartbeats ~ section figcaption + raft-playground, #timers')));
   }
