@@ -48,6 +48,11 @@ impl Evidence {
         self.causes.contains(&texts::keeps_conflicting_log())
     }
 
+    /// Whether a follower has acknowledged an entry that differs from the leader's. The event is that acknowledgement.
+    pub(crate) fn is_false_acknowledgement(&self) -> bool {
+        self.causes == [texts::acknowledges_too_much()]
+    }
+
     pub(crate) fn is_lockstep(&self) -> bool {
         self.causes == [texts::not_random()]
     }

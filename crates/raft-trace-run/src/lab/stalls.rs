@@ -2,7 +2,7 @@
 
 use command_text::stalls as texts;
 use raft_trace_check::internal::{Reach, indexes};
-use raft_trace_check::{Flight, Guarantee, History, MessageKind, Role, Violation};
+use raft_trace_check::{Flight, Guarantee, History, MessageKind, Mistake, Role, Violation};
 
 use super::deadlock::idle_place;
 use super::explanation::{Explanation, Focus, Place};
@@ -48,20 +48,27 @@ pub(super) fn explain(inquiry: Inquiry<'_>, stall: &Stall, stuck: Option<&Stuck>
 /// The hints for a follower that cannot catch up because it has committed an entry that the leader lacks. It is right
 /// to keep that entry, so the bug is whatever let the two logs diverge.
 pub(super) fn after_lost_commit(inquiry: Inquiry<'_>, stall: &Stall, violations: &[Violation]) -> Option<Explanation> {
-    let mistake = stall.mistake.as_ref()?;
-    let Reach::Entries(reached) = &mistake.reach else {
-        return None;
+    // The event in which the follower seems to be at fault, and the last entry that this can concern.
+    let (event, last) = match (&stall.mistake, &stall.evidence) {
+        (
+            Some(Mistake {
+                event,
+                reach: Reach::Entries(reached),
+                ..
+            }),
+            _,
+        ) => (*event as usize, *reached.end()),
+        (None, Some(evidence)) if evidence.is_false_acknowledgement() => (evidence.event, u64::MAX),
+        _ => return None,
     };
-    let state = inquiry.history.state(mistake.event as usize);
-    let commit = state
-        .server(inquiry.history.events()[mistake.event as usize].server)
-        .commit?;
+    let follower = inquiry.history.events()[event].server;
+    let commit = inquiry.history.state(event).server(follower).commit?;
     let is_cause = |it: &&Violation| {
         matches!(
             it.guarantee,
             Guarantee::LeaderCompleteness | Guarantee::StateMachineSafety
-        ) && it.event < mistake.event
-            && indexes(it).is_some_and(|it| *it.start() <= commit.min(*reached.end()))
+        ) && (it.event as usize) < event
+            && indexes(it).is_some_and(|it| *it.start() <= commit.min(last))
     };
     let lost = violations.iter().find(is_cause)?;
     let exchange = stall.exchange.as_ref().map(|it| it.describe(inquiry.history));

@@ -251,3 +251,76 @@ fn a_snapshot_that_leaves_the_wrong_term_in_a_lab() {
     let text = check(&project, bug, &words);
     assert!(!text.contains("matchIndex is higher"), "{text}");
 }
+
+#[test]
+#[ignore = "needs Go 1.21"]
+fn a_late_request_that_lowers_the_term_in_a_lab() {
+    let lowers =
+        "if args.Term < rf.term && !rf.isLeader {\nrf.term, rf.votedFor = args.Term, -1\nrf.persist()\n}\nlastTerm :=";
+    let words = [
+        "voted twice",
+        "goes back to an earlier term",
+        "rf.term, rf.votedFor = args.Term, -1",
+    ];
+    check(
+        &Project::new("lowered-term", Style::Polling),
+        ("raft.go", "lastTerm :=", lowers),
+        &words,
+    );
+}
+
+#[test]
+#[ignore = "needs Go 1.21"]
+fn a_heartbeat_that_trusts_a_wrong_match_in_tinykv_in_a_lab() {
+    let project = Project::tinykv("tinykv-match");
+    project.edit(
+        "../proto/pkg/eraftpb/eraftpb.go",
+        "MessageType_MsgSnapshot",
+        "MessageType_MsgSnapshot\nMessageType_MsgHeartbeat",
+    );
+    let sends = "for peer, next := range r.next {\nif r.match[peer] <= r.Commit {\n\
+                 r.send(peer, pb.Message{MsgType: pb.MessageType_MsgHeartbeat, Commit: r.match[peer]})\n}";
+    project.edit("raft.go", "for peer, next := range r.next {", sends);
+    let handles = "case m.MsgType == pb.MessageType_MsgHeartbeat:\n\
+                   if r.Commit < m.Commit && m.Commit <= r.last().Index {\nr.Commit = m.Commit\n}\ncase m.MsgType == pb.MessageType_MsgSnapshot:";
+    project.edit("raft.go", "case m.MsgType == pb.MessageType_MsgSnapshot:", handles);
+    project.edit(
+        "raft.go",
+        " || m.Index < r.match[m.From]",
+        " || !m.Reject && m.Index < r.match[m.From]",
+    );
+    let bug = (
+        "raft.go",
+        "r.next[peer] = r.last().Index + 1",
+        "r.next[peer] = r.last().Index + 1\nr.match[peer] = r.Applied",
+    );
+    check(&project, bug, &["matchIndex higher", "r.match[peer] = r.Applied"]);
+}
+
+#[test]
+#[ignore = "needs Go 1.21"]
+fn a_stall_after_a_lost_commit_in_tinykv_in_a_lab() {
+    let bug = ("raft.go", " && isUpToDate", " && (isUpToDate || true)");
+    let project = Project::tinykv("tinykv-lost-commit");
+    // A follower that refuses to replace committed entries stalls the cluster before any command differs.
+    project.edit(
+        "raft.go",
+        "m.Index < r.Commit || m.Index > r.last().Index",
+        "m.Index > r.last().Index",
+    );
+    project.edit(
+        "raft.go",
+        "Reject: m.Index >= r.Commit, Index: r.Commit",
+        "Reject: true, Index: r.log[0].Index",
+    );
+    project.edit(
+        "raft.go",
+        "for _, entry := range m.Entries {",
+        "for _, entry := range m.Entries {\nif entry.Index <= r.Commit {\ncontinue\n}",
+    );
+    check(
+        &project,
+        bug,
+        &["applies no new write", "(rule compare-term-first)", "Reject: !grants"],
+    );
+}
