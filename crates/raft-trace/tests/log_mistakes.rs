@@ -3,6 +3,8 @@
 use std::rc::Rc;
 
 use playground_text::Lang;
+use raft_core::Rule;
+use raft_trace::Guarantee;
 
 /// Three servers in term 2. S1 leads, and S2 also has its entry.
 const START: &str = r#"{"t":0,"server":"S1","role":"leader","term":2,"log":[{"term":2,"value":7}],"commit":0}
@@ -88,4 +90,36 @@ fn a_mistake_explains_only_the_entries_that_it_touches() {
     };
     assert!(shows_mistake(2), "S2 has removed the entry that the new leader lacks");
     assert!(!shows_mistake(1), "S2 has removed another entry");
+}
+
+#[test]
+fn a_lower_commit_index_is_blamed_on_a_removal_only_if_that_took_committed_entries() {
+    let rule = |request: &str, log: &str| {
+        let lines = format!(
+            r#"{{"t":1,"server":"S1","log":[2,2,2]}}
+{{"t":2,"server":"S2","event":"start","log":[2,2,2]}}
+{{"t":3,"server":"S1","commit":2}}
+{{"t":4,"server":"S2","commit":2}}
+{{"t":5,"server":"S2","receive":{{"from":"S1","type":"{request}","term":2,"index":1}},"log":{log},"commit":1}}
+"#
+        );
+        let trace = raft_trace::read(format!("{START}{lines}").as_bytes()).unwrap();
+        let violations = raft_trace::check(&trace.runs[0].history);
+        let fell = violations.iter().find(|it| it.guarantee == Guarantee::CommitsNeverFall);
+        fell.unwrap().rule
+    };
+    assert_eq!(rule("AppendEntries", "[2]"), Some(Rule::TruncateOnlyOnConflict));
+    assert_eq!(rule("InstallSnapshot", "[2]"), Some(Rule::KeepMatchingSuffix));
+    assert_eq!(rule("AppendEntries", "[2,2]"), None);
+}
+
+#[test]
+fn a_leader_that_kept_its_role_in_an_earlier_term_explains_two_leaders() {
+    let lines = r#"{"t":1,"server":"S1","receive":{"from":"S2","type":"RequestVote","term":3},"role":"leader","term":3}
+{"t":2,"server":"S1","role":"leader","term":4}
+{"t":3,"server":"S2","role":"leader","term":4}
+"#;
+    let report = raft_trace::report(&raft_trace::read(format!("{START}{lines}").as_bytes()).unwrap());
+    assert!(report.text.contains("Two leaders in term 4"), "{}", report.text);
+    assert!(report.text.contains("does not become a follower"), "{}", report.text);
 }
