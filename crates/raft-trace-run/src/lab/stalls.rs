@@ -2,7 +2,7 @@
 
 use command_text::stalls as texts;
 use raft_trace_check::internal::{Reach, indexes};
-use raft_trace_check::{Flight, Guarantee, History, MessageKind, Mistake, Role, Violation};
+use raft_trace_check::{Flight, Guarantee, History, MessageKind, Role, Violation};
 
 use super::deadlock::idle_place;
 use super::explanation::{Explanation, Focus, Place};
@@ -48,27 +48,13 @@ pub(super) fn explain(inquiry: Inquiry<'_>, stall: &Stall, stuck: Option<&Stuck>
 /// The hints for a follower that cannot catch up because it has committed an entry that the leader lacks. It is right
 /// to keep that entry, so the bug is whatever let the two logs diverge.
 pub(super) fn after_lost_commit(inquiry: Inquiry<'_>, stall: &Stall, violations: &[Violation]) -> Option<Explanation> {
-    // The event in which the follower seems to be at fault, and the last entry that this can concern.
-    let (event, last) = match (&stall.mistake, &stall.evidence) {
-        (
-            Some(Mistake {
-                event,
-                reach: Reach::Entries(reached),
-                ..
-            }),
-            _,
-        ) => (*event as usize, *reached.end()),
-        (None, Some(evidence)) if evidence.is_false_acknowledgement() => (evidence.event, u64::MAX),
-        _ => return None,
-    };
-    let follower = inquiry.history.events()[event].server;
-    let commit = inquiry.history.state(event).server(follower).commit?;
+    let (event, last) = kept_entries(inquiry.history, stall)?;
     let is_cause = |it: &&Violation| {
         matches!(
             it.guarantee,
             Guarantee::LeaderCompleteness | Guarantee::StateMachineSafety
         ) && (it.event as usize) < event
-            && indexes(it).is_some_and(|it| *it.start() <= commit.min(last))
+            && indexes(it).is_some_and(|it| *it.start() <= last)
     };
     let lost = violations.iter().find(is_cause)?;
     let exchange = stall.exchange.as_ref().map(|it| it.describe(inquiry.history));
@@ -76,6 +62,26 @@ pub(super) fn after_lost_commit(inquiry: Inquiry<'_>, stall: &Stall, violations:
         facts: exchange.unwrap_or_default(),
         ..inquiry.cause(lost, violations, &[])
     })
+}
+
+/// If a follower is suspected of keeping wrong entries: the suspicious event, and the last such entry that it had committed.
+fn kept_entries(history: &History, stall: &Stall) -> Option<(usize, u64)> {
+    let commit_at = |event: usize| history.state(event).server(history.events()[event].server).commit;
+    if let Some(mistake) = &stall.mistake {
+        let (event, Reach::Entries(reached)) = (mistake.event as usize, &mistake.reach) else {
+            return None;
+        };
+        return Some((event, commit_at(event)?.min(*reached.end())));
+    }
+    let event = stall
+        .evidence
+        .as_ref()
+        .filter(|it| it.is_false_acknowledgement())?
+        .event;
+    let reply = history.messages().iter().find(|it| it.sent == Some(event as u32))?;
+    // Acknowledging an entry beyond the commit index is a bug of its own.
+    let acknowledged = reply.message.index.filter(|&index| Some(index) <= commit_at(event))?;
+    Some((event, acknowledged))
 }
 
 /// The hints for a server that never stops sending, when no exchange repeats.
