@@ -13,6 +13,7 @@ crate::texts! {
     puzzle_of(nth, of) = "Puzzle {nth} of {of}", "谜题 {nth}/{of}";
     goals = "Goals", "目标";
     percent(percent) = "{percent}%", "{percent}%";
+    next_move(moves: Text, next: Text) = "{moves}; {next}", "{moves}、{next}";
     you_may(what: Vec<Text>) = "Allowed moves: {what}.", "允许的操作：{what}。";
     moves(moves, fewest) = "Moves: {moves} · best known: {fewest}", "已走 {moves} 步 · 已知最少 {fewest} 步";
     moves_so_far(moves) = "Moves: {moves}", "已走 {moves} 步";

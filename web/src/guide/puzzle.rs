@@ -4,7 +4,7 @@
 use std::cmp::Ordering;
 use std::rc::Rc;
 
-use playground_text::{Lang, Text, examples, practice as words, story};
+use playground_text::{Lang, Text, examples, practice as words, situations};
 use raft_playground::lesson::HandIn;
 use raft_playground::model::example::{Example, Library, OpenExample};
 use raft_playground::model::practice::{Attempt, AttemptResult, ExerciseInput, Hint, Puzzle};
@@ -80,16 +80,13 @@ pub(crate) fn view(props: &Props) -> Html {
 
 /// Moves can contain commas and "or", so they are joined here and passed on as a single item.
 fn allowed_moves(moves: &[Text], lang: Lang) -> String {
-    let moves: Vec<String> = moves.iter().map(|it| it.text(lang)).collect();
-    let separator = if lang != Lang::Zh {
-        "; "
-    } else if moves.iter().any(|it| it.contains('、')) {
-        "；"
+    let has_inner_list = moves.iter().any(|it| it.text(lang).contains('、'));
+    let join = if has_inner_list {
+        situations::semicolon
     } else {
-        "、"
+        words::next_move
     };
-    let list = story::entry(moves.join(separator).as_str().into());
-    words::you_may(vec![list]).text(lang)
+    words::you_may(Vec::from_iter(moves.iter().cloned().reduce(join))).text(lang)
 }
 
 /// "Puzzle 3 of 16", or just "Puzzle" for a user's own.
