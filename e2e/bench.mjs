@@ -125,7 +125,7 @@ async function load() {
   note('messages in flight among 9 servers, at most', inFlight, 'on average', ['at most', 100]);
 }
 
-/** The tutorial with all its clusters started and told to play, beside the same with only the one in sight. */
+/** Compares the tutorial with every figure set to play against the tutorial with only the visible one playing. */
 async function reading() {
   const play = (selector) => (page) =>
     page.evaluate(async (selector) => {
@@ -138,7 +138,7 @@ async function reading() {
       }
     }, selector);
   const rounds = { one: [], all: [] };
-  // A single round varies by as much as the budget allows.
+  // The two costs should be equal and one round varies by a tenth, so this needs more rounds than the other comparisons.
   for (let round = 0; round < 7; round++) {
     rounds.one.push(await busy(at(dist, 'learn.html'), play('#timers')));
     rounds.all.push(await busy(at(dist, 'learn.html'), play('#heartbeats ~ section figcaption + raft-playground, #timers')));
@@ -149,7 +149,7 @@ async function reading() {
   note('main thread, all figures to one', median(rounds.all) / median(rounds.one), 'times', ['at most', 1.1]);
 }
 
-/** Notes what playing costs the main thread, beside so many circles. */
+/** Compares the main-thread time of playback with that of moving `shapes` circles. */
 async function compare(what, shapes, address, prepare) {
   const rounds = { page: [], circles: [] };
   for (let round = 0; round < 5; round++) {

@@ -1,5 +1,5 @@
-//! How long the reader waits who drags the slider: the slowest of two hundred random places in ten minutes, with the
-//! story and the scene. Each is visited three times, and the best counts. Called by `cargo xtask bench`.
+//! Times a seek together with its story and scene, and prints the slowest of 200 random times in ten minutes of history.
+//! Each seek is repeated three times, and the fastest counts. `cargo xtask bench` runs this.
 
 use std::time::{Duration, Instant as Clock};
 

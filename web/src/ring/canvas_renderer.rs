@@ -42,17 +42,17 @@ impl CanvasRenderer {
     }
 
     /// Clears the canvas and draws these marks.
-    pub(crate) fn draw(&self, marks: &DisplayList, buffer: &mut TransferBuffer) {
+    pub(crate) fn draw(&self, marks: &DisplayList, buffer: &mut SendBuffer) {
         self.post(&buffer.holding(&marks.0));
     }
 }
 
-/// Carries a display list out of WebAssembly's memory. It is reused, because a new one in each frame costs more than the
-/// copy that a worker gets.
+/// Carries a display list out of WebAssembly's memory. It is reused, which is cheaper than allocating one in each frame,
+/// so a renderer must draw or copy the list before it returns.
 #[derive(Default)]
-pub(crate) struct TransferBuffer(Float32Array);
+pub(crate) struct SendBuffer(Float32Array);
 
-impl TransferBuffer {
+impl SendBuffer {
     fn holding(&mut self, numbers: &[f32]) -> Float32Array {
         let length = numbers.len() as u32;
         if self.0.length() < length {

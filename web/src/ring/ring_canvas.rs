@@ -13,7 +13,7 @@ use raft_playground::picture::{Clock, Flight, Mark, Picture};
 use wasm_bindgen::prelude::*;
 use web_sys::{Element, HtmlCanvasElement, ResizeObserver};
 
-use crate::ring::canvas_renderer::{CanvasRenderer, DisplayList, TransferBuffer};
+use crate::ring::canvas_renderer::{CanvasRenderer, DisplayList, SendBuffer};
 use crate::ring::canvas_style::CanvasStyle;
 use crate::ring::point_in;
 use crate::ring::sprites::Sprites;
@@ -43,7 +43,7 @@ pub(crate) struct RingCanvas {
     /// The message under the mouse.
     pointed: Option<u64>,
     drawn: DisplayList,
-    buffer: TransferBuffer,
+    buffer: SendBuffer,
     /// Triggers a redraw when sizes, colors or the screen resolution may have changed.
     observer: Option<Observer>,
 }
@@ -83,7 +83,7 @@ impl RingCanvas {
             pointer: None,
             pointed: None,
             drawn: DisplayList::default(),
-            buffer: TransferBuffer::default(),
+            buffer: SendBuffer::default(),
             observer: None,
         };
         Rc::new_cyclic(|this| {
