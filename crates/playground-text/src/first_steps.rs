@@ -53,7 +53,7 @@ crate::texts! {
     has_asked_again = "The client retried, and the write committed.", "客户端重发了请求，这次提交了。";
     // What comes next in a step. Each must fit on one line on a phone, so that the steps do not shift.
     await_leader = "First the servers have to elect a leader", "先等节点选出 Leader";
-    await_write = "The leader is copying it to a majority", "Leader 正在把它复制到过半节点";
+    await_write = "Copying your write to a majority", "正在把你的写入复制到过半节点";
     await_election(crashed) = "S{crashed} is down. Another server will time out", "S{crashed} 没有心跳了，很快会有节点请求投票";
     await_second_leader(old) = "S{old} is cut off. The others will elect a leader", "S{old} 被隔离，其他节点会选出新的 Leader";
     write_to_both(new, old) = "S{new} and S{old} both act as leader. Write to each", "S{new} 和 S{old} 都是 Leader，各写入一个值";

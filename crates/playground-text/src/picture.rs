@@ -33,11 +33,11 @@ crate::texts! {
     joint_votes(old: &str, new: &str) = "votes: {old} old, {new} new", "选票：旧配置 {old}，新配置 {new}";
     joint_copies(old: &str, new: &str) = "copies: {old} old, {new} new", "副本：旧配置 {old}，新配置 {new}";
     joint(old: &str, new: &str) = "{old} old, {new} new", "旧 {old}，新 {new}";
-    committed(entry: &str) = "{entry} is committed", "{entry} 已提交";
+    committed(entry: &str) = "{entry} is committed", "{entry}已提交";
     all_committed = "all committed", "全部已提交";
-    old_term(entry: &str) = "{entry} waits: it is from an old term", "{entry} 来自旧任期，暂不提交";
+    old_term(entry: &str) = "{entry} waits: it is from an old term", "{entry}来自旧任期，暂不提交";
     old_term_in_short = "old term: must wait", "旧任期，暂不提交";
-    stranded(entry: &str) = "{entry} is stuck: no majority", "{entry} 无法提交：凑不齐多数派";
+    stranded(entry: &str) = "{entry} is stuck: no majority", "{entry}无法提交：凑不齐多数派";
     stranded_idle = "cannot reach a majority", "联系不上多数派";
     stranded_in_short = "no majority", "凑不齐多数派";
     no_majority(connected, voters, needed) = "No majority: {connected} of {voters} {voters|voter|voters} connected, {needed} needed",
@@ -47,7 +47,7 @@ crate::texts! {
     timed_out = "timed out", "超时";
     elected = "elected", "当选";
     overwritten(count) = "{count} {count|entry|entries} overwritten", "{count} 个条目被覆盖";
-    overwritten_entry(entry: &str) = "{entry} overwritten", "{entry} 被覆盖";
+    overwritten_entry(entry: &str) = "{entry} overwritten", "{entry}被覆盖";
     overwritten_in_short(count) = "{count} overwritten", "覆盖 {count} 条";
     partition = "partition", "网络分区";
 
@@ -60,7 +60,7 @@ crate::texts! {
     would_vote = "would vote", "会投";
     would_not_vote = "would not", "不会投";
     ack = "ack", "确认";
-    has(entry: &str) = "has {entry}", "已存 {entry}";
+    has(entry: &str) = "has {entry}", "已存{entry}";
     rejected = "rejected", "拒绝";
     entries(count) = "{count} {count|entry|entries}", "{count} 个条目";
     take_over = "take over", "接任";

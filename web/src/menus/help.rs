@@ -89,10 +89,10 @@ fn key_labels(control: &Control, lang: Lang) -> String {
         " " => help::space().text(lang),
         "enter" => "Enter".into(),
         "escape" => "Esc".into(),
-        "ctrl+z" => "Ctrl+Z, ⌘Z".into(),
+        "ctrl+z" => ["Ctrl+Z", "⌘Z"].join(lang.comma()),
         "pagedown" => "Page ↓".into(),
         "pageup" => "Page ↑".into(),
         key => key.to_ascii_uppercase(),
     });
-    signs.collect::<Vec<_>>().join(", ")
+    signs.collect::<Vec<_>>().join(lang.comma())
 }

@@ -18,7 +18,7 @@ pub(super) fn view(details: &WriteDetails, props: &Props) -> Html {
                 html! {
                     <>
                         { write::heading().text(lang) }
-                        if let Some((label, client)) = &details.request { { " " }<b>{ label.to_string() }</b><span class="way-of">{ " " }{ write::from_client(*client).text(lang) }</span> }
+                        if let Some((label, client)) = &details.request { { " · " }<b>{ label.to_string() }</b><span class="way-of">{ " " }{ write::from_client(*client).text(lang) }</span> }
                     </>
                 },
                 html! {
