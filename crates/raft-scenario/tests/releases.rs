@@ -44,6 +44,11 @@ fn scenarios_of_dc2a0e0c_keep_their_histories() {
     assert_eq!(play_release("dc2a0e0c"), (109, Vec::new()));
 }
 
+#[test]
+fn scenarios_of_129c5561_keep_their_histories() {
+    assert_eq!(play_release("129c5561"), (109, Vec::new()));
+}
+
 /// S3 misses a write, and returns right after the leader has taken a snapshot by hand.
 fn after_a_manual_snapshot(steps: &str) -> Play {
     let text = format!(
