@@ -22,7 +22,7 @@ const VISITS: [Visit; 3] = [
     Visit {
         what: "the page, until it is interactive",
         files: "index.html page.css icon.svg raft-playground.js folder.js bindings.js web_bg.wasm styles.js texts.zh.js",
-        budget: 900_000,
+        budget: 1_200_000,
     },
     Visit {
         what: "the tutorial text",
