@@ -1,13 +1,16 @@
 // How the functional tests in tests/ load the page: in this machine's browsers,
-// served from ../dist as `cargo xtask build` left it. Playwright's own browsers are
+// served from ../dist or from PLAYGROUND_DIST. Playwright's own browsers are
 // never downloaded.
 //
 // Every test runs in Chromium. A test with `@firefox` in its title also runs in Firefox, which takes twice as long. The tag is
 // for what browsers do differently: input events, focus, fonts, the canvas, workers, loading and security policies.
 
 import { existsSync } from 'node:fs';
+import { availableParallelism } from 'node:os';
 
 import { defineConfig } from '@playwright/test';
+
+import { pageFolder } from './machine.mjs';
 
 export const port = Number(process.env.PLAYGROUND_PORT ?? 4173);
 
@@ -39,12 +42,11 @@ export const firefox = {
 
 export default defineConfig({
   testDir: 'tests',
-  outputDir: 'results',
   // A test that only passes on a retry has failed.
   retries: 0,
   forbidOnly: true,
-  // The page animates in real time: two workers are fine, but more would overload a small machine.
-  workers: 2,
+  // The page animates in real time: a browser needs a core to itself, and a larger machine keeps some for the rest.
+  workers: Math.min(8, Math.ceil(availableParallelism() * 0.75)),
   timeout: 60_000,
   expect: { timeout: 15_000 },
   reporter: [['list'], ['./failures.mjs']],
@@ -55,11 +57,11 @@ export default defineConfig({
     screenshot: 'only-on-failure',
   },
   projects: [
-    { name: 'chromium', use: chromium },
-    { name: 'firefox', use: firefox, grep: /@firefox/ },
+    { name: 'chromium', use: chromium, outputDir: 'results/chromium' },
+    { name: 'firefox', use: firefox, outputDir: 'results/firefox', grep: /@firefox/ },
   ],
   webServer: {
-    command: `node server.mjs ../dist ${port}`,
+    command: `node server.mjs "${pageFolder}" ${port}`,
     url: `http://127.0.0.1:${port}/`,
     reuseExistingServer: false,
     timeout: 20_000,

@@ -2,7 +2,6 @@
 // describes it. `cargo xtask systems` has made the package in target/npm, and names the systems to try in PLAYGROUND_SYSTEMS.
 
 import assert from 'node:assert/strict';
-import { spawnSync } from 'node:child_process';
 import { cpSync, mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -12,6 +11,7 @@ import { fileURLToPath } from 'node:url';
 import { chromium } from 'playwright-core';
 
 import { chromium as settings } from './playwright.config.mjs';
+import { npm, pack } from './programs.mjs';
 import { serve } from './server.mjs';
 import { t, zh } from './texts.mjs';
 
@@ -22,19 +22,13 @@ const work = mkdtempSync(join(tmpdir(), 'raft-playground-'));
 /** Further arguments for the build, for systems with several bundlers. */
 const VARIANTS = { next: [['--turbopack'], ['--webpack']] };
 
-function npm(cwd, ...args) {
-  const env = { ...process.env, NEXT_TELEMETRY_DISABLED: '1' };
-  const { status, stdout, stderr } = spawnSync('npm', args, { cwd, env, encoding: 'utf8', shell: process.platform === 'win32' });
-  assert.equal(status, 0, `npm ${args.join(' ')}\n${stdout}${stderr}`);
-  return stdout;
-}
+process.env.NEXT_TELEMETRY_DISABLED = '1';
 
 let packed;
 let browser;
 
 before(async () => {
-  npm(join(systems, '../../target/npm'), 'pack', '--pack-destination', work);
-  packed = join(work, readdirSync(work)[0]);
+  packed = pack(work);
   browser = await chromium.launch(settings.launchOptions);
 });
 

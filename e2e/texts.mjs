@@ -43,11 +43,11 @@ export const anyOf = (...parts) => new RegExp(parts.map(sourceOf).join('|'));
 
 const templates = readCatalog();
 
-/** Each build profile writes its own catalog. The latest one belongs to the page in `dist/`. */
+/** Each build profile writes its own catalog. The latest one has the current texts. */
 function readCatalog() {
   const writtenMs = (file) => statSync(file, { throwIfNoEntry: false })?.mtimeMs ?? 0;
-  const [latest] = ['release', 'debug']
-    .map((profile) => new URL(`../target/page-assets/${profile}/catalog.tsv`, import.meta.url))
+  const [latest] = ['optimized', 'quick']
+    .map((profile) => new URL(`../target/web/${profile}/assets/catalog.tsv`, import.meta.url))
     .sort((one, other) => writtenMs(other) - writtenMs(one));
   if (!writtenMs(latest)) throw new Error('the catalog of texts is missing: run `cargo xtask build`');
   const rows = readFileSync(latest, 'utf8').split('\n').map((line) => line.split('\t'));

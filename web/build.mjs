@@ -1,4 +1,5 @@
-// Adds the scripts, the style sheets and the tutorial to the page that Trunk has built. `cargo xtask finish` runs it:
+// Turns a folder with `index.html` and the compiled programs into the page, by adding the scripts, the style sheets and the
+// tutorial. Both `cargo xtask` and Trunk run it as their last step:
 //
 //     node build.mjs <page> <assets> <version> <commit>
 //
@@ -6,8 +7,8 @@
 // hash as a query string. This way a cache cannot mix files from two builds.
 
 import { createHash } from "node:crypto";
-import { readFileSync, readdirSync, writeFileSync } from "node:fs";
-import { join } from "node:path";
+import { readFileSync, readdirSync, rmSync, writeFileSync } from "node:fs";
+import { basename, join } from "node:path";
 import { fileURLToPath } from "node:url";
 
 import { build } from "esbuild";
@@ -31,9 +32,10 @@ const TARGET = ["chrome120", "firefox128", "safari17.4"];
  * Maps each file's unhashed name to its actual name.
  * @type {Record<string, string>}
  */
-const names = Object.fromEntries(readdirSync(page).map((name) => [name.replace(/-[\da-f]{8,}/, ""), name]));
+const names = {};
 
 await addPlayground();
+await addPages();
 await addExperiments();
 await addFrame();
 await addTutorial();
@@ -47,16 +49,23 @@ async function addPlayground() {
     return name;
   });
   // wasm-bindgen's script, minified. We never use its default WebAssembly URL, but a bundler would look for that file.
-  const bindings = { entryPoints: [join(page, names["web.js"])], format: /** @type {const} */ ("esm") };
+  const bindings = { stdin: { contents: take("web.js") }, format: /** @type {const} */ ("esm") };
   addHashed("bindings.js", await run({ ...bindings, define: { "import.meta.url": "location.href" } }));
+  addHashed("web_bg.wasm", take("web_bg.wasm"));
   addHashed("styles.js", `export default ${JSON.stringify(await styleSheet())};\n`);
   addHashed("canvas-worker.js", await bundle("element/canvas-worker.js"));
   for (const [tool, folder] of Object.entries(TOOLS)) addHashed(tool, await bundleTool(join(folder, tool)));
-  addHashed("encoding.wasm", readFileSync(join(assets, "encoding.wasm")));
+  addHashed("encoding.wasm", take("guess_encoding.wasm"));
   add("folder.js", await bundle("element/folder.js"));
   const files = { imported: ["bindings.js", "web_bg.wasm", "encoding.wasm", "styles.js", ...data, ...Object.keys(TOOLS)], named: ["canvas-worker.js"] };
   add("raft-playground.js", await bundle("element/raft-playground.js", { format: "iife", entry: "raft-playground.js", ...files }));
+}
+
+async function addPages() {
+  for (const path of ["page/icon.svg", "page/example.css", "article.html", "example.html"]) add(basename(path), readFileSync(join(web, path)));
   add("article.js", await bundle("page/article.js"));
+  addHashed("page.css", await bundle("page/page.css"));
+  addHtml("index.html", take("index.html").toString().replace(/\s*<link data-trunk[^>]*>/, ""));
 }
 
 /**
@@ -96,7 +105,7 @@ function joinedSheets(paths) {
 }
 
 async function addExperiments() {
-  const [program, published] = [readFileSync(join(assets, "experiments.wasm")), readPublished()];
+  const [program, published] = [take("raft_experiments.wasm"), readPublished()];
   const credit = "// Figure 16, by Diego Ongaro, CC BY 4.0: https://creativecommons.org/licenses/by/4.0/";
   const entry = "experiments.js";
   addHashed("experiments.wasm", program);
@@ -126,7 +135,7 @@ async function addTutorial() {
   }
   for (const name of readdirSync(assets).filter((name) => name.endsWith(".svg"))) add(name, readFileSync(join(assets, name)));
   // The service worker comes last, because it lists the other files.
-  const saved = Object.values(names).filter((name) => !["article.html", "example.html", names["web.js"]].includes(name)).sort();
+  const saved = Object.values(names).filter((name) => !["article.html", "example.html"].includes(name)).sort();
   const cache = hash(Buffer.concat(saved.map((name) => readFileSync(join(page, name)))));
   add("learn-worker.js", readFileSync(join(web, "learn/worker/learn-worker.js"), "utf8").replace("<files>", [cache, ...saved].join(" ")));
 }
@@ -196,17 +205,36 @@ async function run(options) {
 }
 
 /**
- * Adds an HTML page whose script and style sheet URLs are pinned to this build.
+ * Adds an HTML page whose scripts, style sheets and program are pinned to this build.
  * @param {string} name
  * @param {string} html
  */
 function addHtml(name, html) {
-  add(name, html.replace(/(?<=(?:src|href)=")[\w-]+\.(?:js|css)(?=")/g, (file) => `${file}?${hash(readFileSync(join(page, file)))}`));
+  add(name, html.replace(/(?<=(?:src|href)=")[\w-]+\.(?:js|css|wasm)(?=")/g, pinned));
+}
+
+/**
+ * A file's URL, with a hash in either its name or its query string.
+ * @param {string} name
+ */
+function pinned(name) {
+  const file = names[name] ?? name;
+  return file === name ? `${name}?${hash(readFileSync(join(page, name)))}` : file;
+}
+
+/**
+ * Removes an input from the page's folder and returns its contents.
+ * @param {string} name
+ */
+function take(name) {
+  const content = readFileSync(join(page, name));
+  rmSync(join(page, name));
+  return content;
 }
 
 /** @type {(name: string, content: string | Uint8Array) => void} */
 function addHashed(name, content) {
-  add(name, content, name.replace(/\.\w+$/, `-${hash(content)}$&`));
+  add(name, content, name.replace(/(_bg)?\.\w+$/, `-${hash(content)}$&`));
 }
 
 /** @type {(name: string, content: string | Uint8Array, file?: string) => void} */

@@ -1,4 +1,4 @@
-//! Embeds the page for `--html`, and checks the command's catalog.
+//! Embeds the page for `--html`.
 
 use std::path::PathBuf;
 use std::{env, fs};
@@ -6,19 +6,6 @@ use std::{env, fs};
 fn main() {
     let folder = PathBuf::from(env::var_os("OUT_DIR").expect("Cargo sets OUT_DIR"));
     fs::write(folder.join("page.html"), page()).expect("OUT_DIR is writable");
-    check_catalog();
-}
-
-/// Fails the build if a text is never used, or if an added language's `command.txt` has a mistake.
-fn check_catalog() {
-    let sources = ["src", "../raft-trace-check/src", "../raft-trace-run/src"];
-    for folder in sources {
-        println!("cargo::rerun-if-changed={folder}");
-    }
-    for (topic, name) in playground_text::unused(command_text::names(), &sources) {
-        println!("cargo::error=the text `{topic}::{name}` is used nowhere: remove it from crates/command-text");
-    }
-    command_text::assert_translations_are_valid();
 }
 
 /// Only a release sets the variable, so that a build from source needs neither Node.js nor the WebAssembly tools.

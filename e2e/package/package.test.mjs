@@ -2,7 +2,6 @@
 // TypeScript. `cargo xtask test` builds it in target/npm.
 
 import assert from 'node:assert/strict';
-import { spawnSync } from 'node:child_process';
 import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -11,33 +10,25 @@ import { fileURLToPath, pathToFileURL } from 'node:url';
 
 import { chromium } from 'playwright-core';
 
+import { needs } from '../machine.mjs';
+import { failOnce } from '../network.mjs';
 import { chromium as settings } from '../playwright.config.mjs';
+import { npm, pack, packageFolder, run } from '../programs.mjs';
 import { serve } from '../server.mjs';
 import { t } from '../texts.mjs';
 
 const app = fileURLToPath(new URL('.', import.meta.url));
-const made = join(app, '../../target/npm');
 const installed = join(app, 'node_modules/raft-playground');
 const work = mkdtempSync(join(tmpdir(), 'raft-playground-'));
 
-/** Runs a program and returns its output, which is also the error message if it fails. */
-function run(program, args, cwd = app) {
-  const { status, stdout, stderr } = spawnSync(program, args, { cwd, encoding: 'utf8', shell: process.platform === 'win32' });
-  assert.equal(status, 0, `${program} ${args.join(' ')}\n${stdout}${stderr}`);
-  return stdout;
-}
-
 /** Installs the package from the given source without changing the app's manifest. */
-const install = (source) => run('npm', ['install', '--no-save', '--silent', '--allow-git=all', source]);
+const install = (source) => npm(app, 'install', '--no-save', '--silent', '--allow-git=all', source);
 
-let packed;
 let browser;
 
 before(async () => {
-  const [{ filename }] = JSON.parse(run('npm', ['pack', '--json', '--pack-destination', work], made));
-  packed = join(work, filename);
-  install(packed);
-  browser = await chromium.launch(settings.launchOptions);
+  install(pack(work));
+  if (!needs('Chromium').skip) browser = await chromium.launch(settings.launchOptions);
 });
 
 after(async () => {
@@ -59,16 +50,16 @@ test('the tarball contains the required files and nothing else', () => {
   }
 });
 
-test('the package installs from a git URL', () => {
+test('the package installs from a git URL', needs('git'), () => {
   const repository = join(work, 'repository');
-  const git = (...args) => run('git', ['-c', 'user.name=A', '-c', 'user.email=a@example.org', ...args], repository);
-  cpSync(made, repository, { recursive: true });
+  const git = (...args) => run(repository, 'git', '-c', 'user.name=A', '-c', 'user.email=a@example.org', ...args);
+  cpSync(packageFolder, repository, { recursive: true });
   git('init', '--quiet');
   git('add', '.');
   git('commit', '--quiet', '--message', 'The package');
   rmSync(installed, { recursive: true });
   install(`git+${pathToFileURL(repository)}`);
-  assert.deepEqual(readdirSync(installed), readdirSync(made));
+  assert.deepEqual(readdirSync(installed), readdirSync(packageFolder));
 });
 
 test('the element can be rendered on a server', async () => {
@@ -80,10 +71,10 @@ test('the element can be rendered on a server', async () => {
 });
 
 test('the types pass a strict TypeScript check', () => {
-  run(process.execPath, [join(app, '../../node_modules/typescript/bin/tsc'), '--project', app]);
+  run(app, process.execPath, join(app, '../../node_modules/typescript/bin/tsc'), '--project', app);
 });
 
-test('the package folder can be served as a site', async (context) => {
+test('the package folder can be served as a site', needs('Chromium'), async (context) => {
   const server = await serve(installed, 0);
   context.after(() => server.close());
   const page = await browser.newPage();
@@ -107,7 +98,7 @@ async function open(address) {
   await page.close();
 }
 
-test("Vite's development server resolves every file", async () => {
+test("Vite's development server resolves every file", needs('Chromium'), async () => {
   const { createServer } = await import('vite');
   const server = await createServer({ root: app, logLevel: 'warn', server: { host: '127.0.0.1', port: 0 } });
   await server.listen();
@@ -115,7 +106,7 @@ test("Vite's development server resolves every file", async () => {
   await server.close();
 });
 
-test('Vite bundles the package', async () => {
+test('Vite bundles the package', needs('Chromium'), async () => {
   const { build, preview } = await import('vite');
   const settings = { root: app, base: './', logLevel: 'warn', build: { outDir: join(work, 'built'), emptyOutDir: true } };
   await build(settings);
@@ -124,7 +115,7 @@ test('Vite bundles the package', async () => {
 
   // A download that fails can be tried again, although the bundler has renamed the file.
   const page = await browser.newPage();
-  await page.route('**/bindings-*.js', (route) => route.abort(), { times: 1 });
+  await failOnce(page, '**/bindings-*.js');
   await page.goto(server.resolvedUrls.local[0]);
   await page.getByRole('button', { name: t('loading.try_again') }).click();
   await page.waitForFunction(() => document.title === '3 servers, term 0');

@@ -10,6 +10,7 @@ import { brotliDecompressSync, gunzipSync } from 'node:zlib';
 
 import { chromium, firefox } from 'playwright-core';
 
+import { needs } from '../machine.mjs';
 import * as settings from '../playwright.config.mjs';
 import { serve } from '../server.mjs';
 import { t, zh } from '../texts.mjs';
@@ -22,7 +23,7 @@ let browser;
 
 before(async () => {
   server = await serve(target, 0);
-  browser = await chromium.launch(settings.chromium.launchOptions);
+  if (!needs('Chromium').skip) browser = await chromium.launch(settings.chromium.launchOptions);
 });
 
 after(async () => {
@@ -30,13 +31,13 @@ after(async () => {
   server?.close();
 });
 
-test('the site runs under a subpath', async () => {
+test('the site runs under a subpath', needs('Chromium'), async () => {
   const page = await browser.newPage();
   await page.goto(`http://127.0.0.1:${server.address().port}/site/`);
   await page.locator('.playground').waitFor();
 });
 
-test('the single-file build opens a trace next to it', async () => {
+test('the single-file build opens a trace next to it', needs('Chromium'), async () => {
   writeFileSync(`${target}site/.run.jsonl`, '{"t":0,"server":"S1","term":1,"role":"leader"}\n{"t":1,"server":"S2","term":1,"role":"leader"}\n');
   const page = await browser.newPage();
   await page.goto(`http://127.0.0.1:${server.address().port}/site/raft-playground.html?trace=.run.jsonl`);
@@ -56,7 +57,7 @@ for (const [name, launch] of Object.entries({
   Chromium: () => chromium.launch(settings.chromium.launchOptions),
   Firefox: () => firefox.launch({ channel: settings.firefox.channel, ...settings.firefox.launchOptions }),
 })) {
-  test(`the single-file build runs from disk in ${name}, alone and in a slide`, async (context) => {
+  test(`the single-file build runs from disk in ${name}, alone and in a slide`, needs(name), async (context) => {
     const folder = mkdtempSync(join(tmpdir(), 'raft-playground-'));
     context.after(() => rmSync(folder, { recursive: true }));
     copyFileSync(`${target}site/raft-playground.html`, join(folder, 'raft-playground.html'));
@@ -85,7 +86,7 @@ for (const [name, launch] of Object.entries({
   });
 }
 
-test('the tutorial runs from a local folder', async () => {
+test('the tutorial runs from a local folder', needs('Chromium'), async () => {
   const page = await browser.newPage();
   await page.goto(pathToFileURL(`${target}site/learn.html`).href);
   await page.getByRole('button', { name: 'It waits for a third server' }).click();

@@ -4,7 +4,7 @@ import AxeBuilder from '@axe-core/playwright';
 
 import { goToLivelyMoment } from '../moment.mjs';
 import { ANY, t, textsIn } from '../texts.mjs';
-import { expect, Playground, test } from './playground.mjs';
+import { expect, needsChineseFont, Playground, test } from './playground.mjs';
 
 /** Axe's serious and critical findings, plus skipped heading levels, for the page or one part: the rule and the elements. */
 async function findings(page, part) {
@@ -122,6 +122,7 @@ const WINDOWS = [
 
 for (const lang of ['en', 'zh-CN']) {
   test(`everything is visible, unclipped and large enough at any window size, ${lang}`, async ({ page }) => {
+    if (lang !== 'en') needsChineseFont();
     const text = textsIn(lang);
     const playground = await Playground.openPaused(page);
     await playground.set('lang', lang);
@@ -152,6 +153,7 @@ for (const lang of ['en', 'zh-CN']) {
 }
 
 test('nothing overflows, overlaps or is too small in an embedding page of any width @firefox', async ({ page }) => {
+  needsChineseFont();
   const playground = await Playground.openPaused(page, 'example.html');
   await playground.host.evaluate(goToLivelyMoment);
   for (const lang of ['en', 'zh-CN']) {

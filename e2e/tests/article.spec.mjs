@@ -2,6 +2,7 @@
 
 import { readdirSync } from 'node:fs';
 
+import { pageFolder } from '../machine.mjs';
 import { t } from '../texts.mjs';
 import { expect, frames, Playground, test } from './playground.mjs';
 
@@ -107,7 +108,7 @@ test('removed elements do not leak', async ({ page }) => {
     }
     return last;
   };
-  const bindings = readdirSync(new URL('../../dist', import.meta.url)).find((name) => name.startsWith('bindings-'));
+  const bindings = readdirSync(pageFolder).find((name) => name.startsWith('bindings-'));
   const round = async () => {
     await page.evaluate(async () => {
       for (let nth = 0; nth < 25; nth++) {

@@ -247,6 +247,22 @@ test('F toggles lecture mode, with fewer controls and text large enough for the 
   await expect(root).not.toHaveClass(/\blecture\b/);
 });
 
+/** The ring's texts whose letters reach beyond it. A text's box would not do: some fonts leave much empty space above and below. */
+function clippedLabels(ring) {
+  const frame = ring.getBoundingClientRect();
+  const canvas = new OffscreenCanvas(1, 1).getContext('2d');
+  const isClipped = (text) => {
+    const { fontWeight, fontSize, fontFamily } = getComputedStyle(text);
+    canvas.font = `${fontWeight} ${fontSize} ${fontFamily}`;
+    const ink = canvas.measureText(text.textContent);
+    const onScreen = (belowBaseline) => new DOMPoint(0, text.y.baseVal[0].value + belowBaseline).matrixTransform(text.getScreenCTM()).y;
+    const { left, right } = text.getBoundingClientRect();
+    return left < frame.left || right > frame.right
+      || onScreen(-ink.actualBoundingBoxAscent) < frame.top || onScreen(ink.actualBoundingBoxDescent) > frame.bottom;
+  };
+  return [...ring.querySelectorAll('text')].filter(isClipped).map((text) => text.textContent);
+}
+
 isolated('lecture mode splits a portrait screen between the ring and the guide, and clips nothing on a phone', async ({ page }) => {
   // As on an iPhone. A fullscreen window cannot be resized.
   await page.addInitScript(() => delete Element.prototype.requestFullscreen);
@@ -263,9 +279,10 @@ isolated('lecture mode splits a portrait screen between the ring and the guide, 
   await expect.poll(() => playground.host.evaluate(smallestLetter), 'with the help').toBeGreaterThanOrEqual(0.0179);
   await page.keyboard.press('Escape');
   await page.setViewportSize({ width: 390, height: 844 });
-  for (const part of ['.verdict', '.label', '.speed output']) {
+  for (const part of ['.verdict', '.ring', '.speed output']) {
     for (const shown of await playground.host.locator(part).all()) await expect(shown).toBeInViewport({ ratio: 0.99 });
   }
+  await expect.poll(() => playground.host.locator('.ring').evaluate(clippedLabels)).toEqual([]);
   // Readers without a keyboard leave with this button.
   await playground.button(t('controls.lecture')).click();
   await expect(playground.host.locator('.playground')).not.toHaveClass(/\blecture\b/);

@@ -2,10 +2,12 @@
 
 import { readdirSync, readFileSync } from 'node:fs';
 import { createServer } from 'node:http';
-import { extname } from 'node:path';
+import { extname, join } from 'node:path';
 
 import { test as base } from '@playwright/test';
 
+import { pageFolder } from '../machine.mjs';
+import { failOnce } from '../network.mjs';
 import { TYPES } from '../server.mjs';
 import { ANY, inOrder, t } from '../texts.mjs';
 import { expect, isolated, Playground } from './playground.mjs';
@@ -84,7 +86,7 @@ isolated('a damaged file of examples is reported', async ({ page }) => {
 
 isolated('a language that failed to load can be tried again, and its error goes away', async ({ page, watch }) => {
   watch.expects(/ERR_FAILED|failed: /);
-  await page.route('**/texts.zh-*', (route) => route.abort(), { times: 1 });
+  await failOnce(page, '**/texts.zh-*');
   const playground = await Playground.open(page);
   await playground.button(t('controls.other_language')).click();
   await expect(page.getByRole('alert')).toContainText(t('problems.language_not_loaded'));
@@ -96,8 +98,7 @@ isolated('a language that failed to load can be tried again, and its error goes 
 const test = base.extend({
   /** A host that lets browsers cache everything except pages for an hour. `publish` deploys a build with new hashes. */
   site: async ({ page }, use) => {
-    const dist = new URL('../../dist/', import.meta.url);
-    let files = new Map(readdirSync(dist).map((name) => [name, readFileSync(new URL(name, dist))]));
+    let files = new Map(readdirSync(pageFolder).map((name) => [name, readFileSync(join(pageFolder, name))]));
     const server = createServer(({ url }, response) => {
       const [name, type] = [url.slice(1).split('?')[0], extname(url.split('?')[0])];
       if (!files.has(name)) response.writeHead(404).end();

@@ -3,6 +3,7 @@
 
 import { test as base, expect } from '@playwright/test';
 
+import { needs } from '../machine.mjs';
 import { port } from '../playwright.config.mjs';
 import { startingWith, t } from '../texts.mjs';
 import { timersIn } from './timers.mjs';
@@ -61,6 +62,12 @@ export const test = isolated.extend({
     if (!isFullPage(sharedPage)) await sharedPage.goto('about:blank');
   },
 });
+
+/** Skips the rest of a test that measures Chinese text, if this machine has no font for it. */
+export function needsChineseFont() {
+  const { skip } = needs('a Chinese font');
+  if (skip) base.info().skip(true, skip);
+}
 
 class Watch {
   #all = [];

@@ -1,7 +1,7 @@
 // The ring's links and the ways to cut them: clicks, lines, menus, sliders and keys. Also checks that nine servers fit.
 
 import { containing, inOrder, t } from '../texts.mjs';
-import { expect, finger, Playground, test } from './playground.mjs';
+import { expect, finger, needsChineseFont, Playground, test } from './playground.mjs';
 
 const link = (playground, a, b) => playground.host.locator(`[data-link="${a} ${b}"]`);
 const cut = (playground) => playground.host.locator('.link.cut');
@@ -152,6 +152,7 @@ test('the mouse hits nothing beside a link or a server, and on a phone an open m
 });
 
 test('no button below the ring moves when a second leader appears', async ({ page }) => {
+  needsChineseFont();
   const playground = await Playground.openPaused(page);
   const buttons = () =>
     playground.host.locator('.actions').evaluate((row) => {

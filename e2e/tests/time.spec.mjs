@@ -1,7 +1,7 @@
 // Time travel: the slider by mouse and keyboard, stepping, the story, and changing the past.
 
 import { ANY, t } from '../texts.mjs';
-import { expect, Playground, test } from './playground.mjs';
+import { expect, needsChineseFont, Playground, test } from './playground.mjs';
 
 /** Two seconds with a write in each, paused at the end. */
 async function twoWrites(page) {
@@ -264,6 +264,7 @@ test('the story renders only visible lines until it is scrolled, and the focus s
 });
 
 test('the speed control, buttons and lanes fit at every width', async ({ page }) => {
+  needsChineseFont();
   const playground = await Playground.openPaused(page);
   // Branches add a button to the row.
   await playground.host.evaluate((element) => {

@@ -1,4 +1,4 @@
-//! Finds the texts that no source file uses, so that a build script can reject them.
+//! Finds the texts that no source file uses.
 
 use std::collections::{HashMap, HashSet};
 use std::fs;

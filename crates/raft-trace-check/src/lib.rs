@@ -1,11 +1,11 @@
 //! Reads traces from any Raft implementation and checks them against Raft's guarantees.
 //!
 //! [`read()`] parses a whole trace, while [`Reader`] parses one in pieces. Both return a [`Trace`], which holds a
-//! [`History`] for each run. [`check()`] finds the violations in a history, and with the feature `report`,
-//! `report()` checks all runs and formats the result for a terminal. The format is described in `docs/traces.md`.
+//! [`History`] for each run. [`check()`] finds the violations in a history. The format is described in
+//! `docs/traces.md`.
 //!
 //! Other projects should depend on `raft-trace`, which re-exports the stable items. The hidden items are for
-//! `raft-trace-run` and can change.
+//! our own crates and can change.
 
 mod builder;
 mod cause;
@@ -31,8 +31,6 @@ mod objects;
 mod order;
 mod other_logs;
 mod reader;
-#[cfg(feature = "report")]
-mod report;
 mod runs;
 mod statement;
 mod test_notes;
@@ -49,16 +47,12 @@ pub use history::{
 pub use log::Log;
 pub use mistake::{Mistake, first_mistake};
 pub use reader::{Loading, Problem, Reader, Run, Skipped, Trace};
-#[cfg(feature = "report")]
-pub use report::{Report, report};
 
-/// What `raft-trace-run` and the page need to explain a test's findings.
+/// What the command and the page need to explain a test's findings.
 #[doc(hidden)]
 pub mod internal {
     pub use crate::diagnosis::{has_led, indexes};
     pub use crate::mistake::{Reach, Scope, find as find_mistake};
     pub use crate::native::{letters, role as parse_role};
-    #[cfg(feature = "report")]
-    pub use crate::report::{cause_text, conclusion, names, step_line};
     pub use crate::test_notes::{NO_HINTS, TEST_FAILED, TestFailure, withhold_verdict};
 }

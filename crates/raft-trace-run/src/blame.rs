@@ -3,8 +3,9 @@
 use command_text::causes as texts;
 use command_text::language::shown;
 use raft_core::Rule;
-use raft_trace_check::internal::{self, Reach, Scope, cause_text, conclusion, names, step_line};
+use raft_trace_check::internal::{self, Reach, Scope};
 use raft_trace_check::{Cause, History, Mistake, Role, ServerId, State, Violation};
+use raft_trace_report::{cause_text, conclusion, names, step_line};
 
 use crate::clients::Contradiction;
 use crate::judge::timed;

@@ -2,7 +2,8 @@
 
 use command_text::recovery as texts;
 use raft_trace_check::internal::TEST_FAILED;
-use raft_trace_check::{Guarantee, History, Reader, Trace, check, report};
+use raft_trace_check::{Guarantee, History, Reader, Trace, check};
+use raft_trace_report::report;
 use serde_json::{Value, json};
 
 use crate::recovery::Stuck;

@@ -15,7 +15,8 @@ pub mod run;
 pub use raft_trace_check::link;
 pub use raft_trace_check::{
     Cause, Change, Checker, Diagnosis, Doubt, Entry, EntryId, Event, Fact, Flight, Guarantee, History, Loading, Log,
-    LogChange, Members, Message, MessageId, MessageKind, Mistake, Problem, Reader, Report, Role, Run, Server, ServerId,
+    LogChange, Members, Message, MessageId, MessageKind, Mistake, Problem, Reader, Role, Run, Server, ServerId,
     Skipped, State, Step, Trace, Verdict, Violation, Vote, check, describe, diagnose, first_mistake, read,
-    read_with_hint, report, verdict,
+    read_with_hint, verdict,
 };
+pub use raft_trace_report::{Report, report};

@@ -1,6 +1,7 @@
 //! All integration tests of this crate are one program, so that they are compiled and linked once.
 
 mod bugs;
+mod catalog;
 mod command;
 mod correct;
 mod files;

@@ -8,8 +8,8 @@ use clap::{Arg, ArgAction, Command, Error, value_parser};
 
 use crate::process::TaskResult;
 use crate::{
-    bench, check, figure16, fuzz, hooks, libraries, package, page, play, rules, screenshots, serve, servers, site,
-    size, systems, test, trace, verify,
+    bench, check, figure16, fuzz, libraries, package, page, play, rules, screenshots, serve, servers, site, size,
+    systems, test, trace, trunk, verify,
 };
 
 /// The options that were given to a command.
@@ -41,6 +41,13 @@ fn commands() -> Vec<(Command, CommandFn)> {
         (
             Command::new("test")
                 .about("Run all native and browser tests")
+                .arg(
+                    switch(
+                        "quick",
+                        "Run the native tests, and the journeys in Chromium on the page that `serve` builds",
+                    )
+                    .conflicts_with_all(["native", "browser"]),
+                )
                 .arg(switch("native", "Run only the tests that don't need a browser"))
                 .arg(switch("browser", "Build the page and run only the browser tests"))
                 .arg(no_skip()),
@@ -95,16 +102,26 @@ fn commands() -> Vec<(Command, CommandFn)> {
             systems::run,
         ),
         (
+            Command::new("prepare")
+                .about("Install the tools that the page needs (called by Trunk)")
+                .hide(true),
+            trunk::prepare,
+        ),
+        (
             Command::new("assets")
                 .about("Write the page's text and examples (called by Trunk)")
                 .hide(true),
-            hooks::assets,
+            trunk::write_assets,
         ),
         (
             Command::new("finish")
                 .about("Add the scripts and licenses to the page (called by Trunk)")
                 .hide(true),
-            hooks::finish,
+            trunk::finish,
+        ),
+        (
+            Command::new("test-trunk").about("Install Trunk, build the page with it and open the result in Chromium"),
+            trunk::test,
         ),
         (
             Command::new("size").about("Build the page and check the first visit's download size against the budget"),
@@ -253,7 +270,7 @@ fn switch(name: &'static str, help: &'static str) -> Arg {
 fn no_skip() -> Arg {
     switch(
         "no-skip",
-        "Fail instead of skipping tests whose toolchain is not installed",
+        "Fail instead of skipping tests whose toolchain, browser or font is missing",
     )
 }
 

@@ -6,8 +6,10 @@
 use std::path::PathBuf;
 
 use crate::args::Flags;
+use crate::artifacts::Artifacts;
 use crate::browser;
 use crate::page;
+use crate::page::profile::Profile;
 use crate::process::{self, TaskResult};
 use crate::say;
 use crate::tools;
@@ -16,20 +18,19 @@ use crate::tools;
 pub(crate) const PEER: &str = "crates/raft-evidence/peer/Cargo.toml";
 
 /// Selects the simulation that is measured as WebAssembly.
-pub(crate) const TURN: &str =
-    "--locked --profile page --target wasm32-unknown-unknown --package raft-experiments --example turn";
+pub(crate) const TURN: &str = "--package raft-experiments --example turn";
 
 pub(crate) fn run(flags: &Flags) -> TaskResult {
     if flags.get_flag("browser") {
         return in_browser();
     }
+    tools::require(&[tools::FOR_PAGE, &[&tools::PROTOC]].concat())?;
     let simulation = simulation();
     let peer = peer();
     simulation.and(peer)
 }
 
 fn simulation() -> TaskResult {
-    tools::require(&[&tools::WASM_TARGET, &tools::WASM_OPT])?;
     say::step("benchmarking the simulation: about 4 minutes to build, 1 minute to run");
     let wasm = world_as_wasm()?;
     let bench = "run --release --locked --package raft-evidence -- bench --wasm";
@@ -40,7 +41,8 @@ fn simulation() -> TaskResult {
 
 /// Builds the simulation as WebAssembly with the profile and the optimisations of the page.
 fn world_as_wasm() -> Result<PathBuf, String> {
-    let built = process::artifact(&format!("build {TURN}"), &[], "turn.wasm")?;
+    let mut cargo = process::cargo(&format!("build {} {TURN}", Profile::Optimized.cargo_options()));
+    let built = Artifacts::build(cargo.envs(Profile::Optimized.environment()))?.file("turn.wasm")?;
     let small = built.with_extension("opt.wasm");
     let mut wasm_opt = process::script("wasm-opt");
     wasm_opt
@@ -52,7 +54,6 @@ fn world_as_wasm() -> Result<PathBuf, String> {
 }
 
 fn peer() -> TaskResult {
-    tools::require(&[&tools::PROTOC])?;
     say::step("comparing the core with the `raft` crate: about 2 minutes to build and run");
     process::run(process::cargo(&format!(
         "run --release --locked --manifest-path {PEER} --target-dir target/peer"
@@ -60,8 +61,7 @@ fn peer() -> TaskResult {
 }
 
 fn in_browser() -> TaskResult {
-    tools::require(tools::FOR_PAGE)?;
-    tools::require(tools::FOR_BROWSERS)?;
+    tools::require(&[tools::FOR_PAGE, tools::FOR_CHROMIUM].concat())?;
     page::build()?;
     browser::script("bench", "about 10 minutes")
 }

@@ -16,22 +16,8 @@ pub(crate) fn script(name: &str, takes: &str) -> TaskResult {
 /// Announces such a script, and returns the command that runs it.
 pub(crate) fn command(name: &str, takes: &str) -> Result<Command, String> {
     say::step(&format!("running the e2e script `{name}` in browsers: {takes}"));
-    let mut command = process::npm("e2e", &format!("run --silent {name}"));
+    let mut command = tools::e2e_script(name)?;
     command.env("PLAYGROUND_PORT", free_port()?.to_string());
-    let browsers = [
-        ("PLAYGROUND_CHROMIUM", tools::CHROMIUM.program()),
-        ("PLAYGROUND_FIREFOX", tools::FIREFOX.program()),
-    ];
-    for (variable, program) in browsers {
-        if let Some(program) = program {
-            command.env(variable, program);
-        }
-    }
-    if tools::CHROMIUM.is_snap() || tools::FIREFOX.is_snap() {
-        let folder = process::root().join("target/browsers");
-        std::fs::create_dir_all(&folder).map_err(|error| format!("cannot create {}: {error}", folder.display()))?;
-        command.env("TMPDIR", folder);
-    }
     Ok(command)
 }
 

@@ -15,6 +15,7 @@ use crate::args::Flags;
 use crate::bench::{PEER, TURN};
 use crate::fuzz::{FuzzTarget, TARGETS};
 use crate::metadata::{Metadata, npm_libraries};
+use crate::page::profile::Profile;
 use crate::process::{self, TaskResult};
 use crate::say;
 use crate::toolchains::GO_FOR_LABS;
@@ -103,16 +104,18 @@ const OTHER_WORKSPACES: Check = Check {
 };
 
 pub(crate) fn run(flags: &Flags) -> TaskResult {
-    tools::require(&[
-        &tools::RUSTFMT,
-        &tools::CLIPPY,
-        &tools::WASM_TARGET,
-        &tools::TYPOS,
-        &tools::CARGO_SHEAR,
-        &tools::JAVASCRIPT_CHECKS,
-        // For the types of esbuild.
-        &tools::WASM_OPT,
-    ])?;
+    if flags.get_flag("all") {
+        tools::require(&[&tools::PROTOC])?;
+    }
+    tools::require(
+        &[
+            tools::FOR_PAGE,
+            &[&tools::RUSTFMT, &tools::CLIPPY, &tools::JAVASCRIPT_CHECKS],
+        ]
+        .concat(),
+    )?;
+    // Last, because they take minutes to install.
+    tools::require(&[&tools::TYPOS, &tools::CARGO_SHEAR])?;
     let mut failed = Vec::new();
     for check in CHECKS.iter().chain(flags.get_flag("all").then_some(&OTHER_WORKSPACES)) {
         say::step(check.name);
@@ -172,12 +175,15 @@ fn lints() -> TaskResult {
     ))
 }
 
-/// The page is only built for WebAssembly. Using its profile lets the build reuse the macros compiled here.
+/// The page is only built for WebAssembly. This profile shares the compiled macros with `serve`.
 fn web_lints() -> TaskResult {
-    process::run(process::cargo(
-        "clippy -q --locked -p web --profile page --target wasm32-unknown-unknown -- --deny warnings",
-    ))?;
-    process::run(process::cargo(&format!("clippy -q {TURN} -- --deny warnings")))
+    let options = Profile::Quick.cargo_options();
+    let lint = |target| {
+        process::run(process::cargo(&format!(
+            "clippy -q {options} {target} -- --deny warnings"
+        )))
+    };
+    ["--package web", TURN].into_iter().try_for_each(lint)
 }
 
 /// Go is optional. The adapter for TinyKV compiles only next to a solution, so a test vets it.
@@ -200,7 +206,6 @@ fn go_lints() -> TaskResult {
 
 /// Compiles what `bench`, `libraries`, `fuzz core` and `fuzz code` run.
 fn other_workspaces() -> TaskResult {
-    tools::require(&[&tools::PROTOC])?;
     let fuzz = TARGETS.iter().map(FuzzTarget::manifest);
     for manifest in fuzz.chain([PEER.to_owned()]) {
         let mut clippy = process::cargo(&format!(

@@ -50,6 +50,28 @@ pub(crate) fn write(folder: &Path, files: &Files) -> TaskResult {
     write().map_err(|error: io::Error| format!("cannot write {}: {error}", folder.display()))
 }
 
+/// Like [`write()`], for a folder without subfolders that is being served. Files that have not changed stay in place.
+pub(crate) fn update(folder: &Path, files: &Files) -> TaskResult {
+    let Ok(old) = read(folder) else {
+        return write(folder, files);
+    };
+    let update = || {
+        for (name, content) in files.iter().filter(|&(name, content)| old.get(name) != Some(content)) {
+            fs::write(folder.join(name), content)?;
+        }
+        let mut stale = old.keys().filter(|name| !files.contains_key(*name));
+        stale.try_for_each(|name| fs::remove_file(folder.join(name)))
+    };
+    update().map_err(|error| format!("cannot write {}: {error}", folder.display()))
+}
+
+/// Copies a file into a folder.
+pub(crate) fn copy(file: &Path, folder: &Path) -> TaskResult {
+    fs::copy(file, folder.join(file.file_name().unwrap_or_default()))
+        .map_err(|error| format!("cannot copy {}: {error}", file.display()))?;
+    Ok(())
+}
+
 /// A file name without the hash of its content: `web.js` for `web-0123456789abcdef.js`.
 pub(crate) fn without_hash(name: &str) -> String {
     let Some((stem, rest)) = name.rsplit_once('-') else {
@@ -102,6 +124,20 @@ mod tests {
         let (first, second): (Files, Files) = (files(&["a", "b/c/d"]), files(&["b/c/e"]));
         for files in [first, second] {
             write(&folder, &files).expect("a writable folder");
+            assert_eq!(read(&folder), Ok(files));
+        }
+        fs::remove_dir_all(folder).expect("the folder exists");
+    }
+
+    #[test]
+    fn an_update_adds_changes_and_removes_files() {
+        let folder = process::root().join("target/test-update");
+        for version in [
+            [("a", "1"), ("b", "1"), ("c", "1")],
+            [("a", "1"), ("b", "2"), ("d", "1")],
+        ] {
+            let files = Files::from(version.map(|(name, content)| (name.to_owned(), content.into())));
+            update(&folder, &files).expect("a writable folder");
             assert_eq!(read(&folder), Ok(files));
         }
         fs::remove_dir_all(folder).expect("the folder exists");

@@ -4,6 +4,7 @@
 //! wrong. This program depends on no other crate of the workspace, so it builds even when they do not.
 
 mod args;
+mod artifacts;
 mod bench;
 mod browser;
 mod campaign;
@@ -11,7 +12,6 @@ mod check;
 mod figure16;
 mod files;
 mod fuzz;
-mod hooks;
 mod libraries;
 mod metadata;
 mod notices;
@@ -32,6 +32,7 @@ mod test;
 mod toolchains;
 mod tools;
 mod trace;
+mod trunk;
 mod verify;
 
 use std::process::ExitCode;

@@ -128,6 +128,19 @@ mod tests {
     use super::*;
 
     #[test]
+    fn no_package_is_left_out_of_the_native_tests_by_accident() {
+        let metadata = MetadataCommand::new()
+            .current_dir(process::root())
+            .no_deps()
+            .exec()
+            .expect("cargo runs this test");
+        let packages = metadata.packages.iter();
+        let left_out = packages.filter(|package| !metadata.workspace_default_members.contains(&package.id));
+        let names: BTreeSet<&str> = left_out.map(|package| package.name.as_str()).collect();
+        assert_eq!(names, ["page-bindings", "web"].into());
+    }
+
+    #[test]
     fn metadata_of_this_workspace_is_read() {
         let metadata = Metadata::read().expect("cargo runs this test");
         let xtask = metadata

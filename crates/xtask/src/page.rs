@@ -1,62 +1,69 @@
-//! `cargo xtask build`: builds the optimised page into `dist/`.
+//! `cargo xtask build`: builds the page into `dist/`.
 //!
-//! This module knows how to call Trunk. `Trunk.toml` and `index.html` define what Trunk builds.
+//! The program and the assets are built side by side, and `web/build.mjs` then makes the page from them. Trunk replaces only
+//! `program`; its hooks call the other steps.
+
+pub(crate) mod assets;
+pub(crate) mod bundle;
+pub(crate) mod helpers;
+pub(crate) mod profile;
+mod program;
+mod stamp;
 
 use std::path::PathBuf;
-use std::process::Command;
+use std::thread;
 
 use crate::args::Flags;
+use crate::files::{self, Files};
 use crate::process::{self, TaskResult};
 use crate::say;
 use crate::tools;
+use helpers::Helpers;
+use profile::Profile;
 
 pub(crate) fn run(flags: &Flags) -> TaskResult {
     tools::require(tools::FOR_PAGE)?;
-    process::run(trunk("build", !flags.get_flag("quick"))?)?;
+    let profile = match flags.get_flag("quick") {
+        true => Profile::Quick,
+        false => Profile::Optimized,
+    };
+    files::write(&dist_folder(), &build_with(profile)?)?;
     say::line(&format!("\nThe page is in {}.", dist_folder().display()));
     Ok(())
 }
 
-/// Builds what visitors get. The tools must be installed.
+/// Builds what visitors get into `dist/`. The tools must be installed.
 pub(crate) fn build() -> TaskResult {
-    process::run(trunk("build", true)?)
+    files::write(&dist_folder(), &build_with(Profile::Optimized)?)
 }
 
 pub(crate) fn dist_folder() -> PathBuf {
     process::root().join("dist")
 }
 
-/// Keeps the path of cargo's crate folder out of the program, whose panic messages name source files.
-fn without_home() -> Option<String> {
-    let home = std::env::var_os("CARGO_HOME").map(PathBuf::from);
-    let home = home.or_else(|| Some(std::env::home_dir()?.join(".cargo")))?;
-    let sources = home.join("registry").join("src").into_os_string().into_string().ok()?;
-    // Cargo would take a path with spaces for several flags.
-    (!sources.contains(' ')).then(|| format!("--remap-path-prefix={sources}=crates"))
-}
-
-/// A Trunk command that does not download anything.
-///
-/// Trunk passes `--offline` on to cargo, so this fetches the crates first.
-pub(crate) fn trunk(command: &str, is_release: bool) -> Result<Command, String> {
-    process::run(process::cargo("fetch --locked --quiet --target wasm32-unknown-unknown"))?;
-    let mut trunk = process::program("trunk");
-    trunk.args([command, "--locked", "--offline", "--skip-version-check"]);
-    if is_release {
-        say::step("building the optimized page: about 4 minutes the first time, 3 minutes after that");
-        trunk.arg("--release");
-    } else {
-        say::step("building the unoptimized page: about 3 minutes the first time, 20 seconds after that");
-    }
-    // Trunk and the tools that it calls are found on this path.
-    trunk.env("PATH", tools::path());
-    if let Some(flag) = without_home() {
-        trunk.env("CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_RUSTFLAGS", flag);
-    }
-    // Otherwise Trunk prints its own backtrace after each compiler error. It also rejects NO_COLOR=1.
-    trunk.env("RUST_BACKTRACE", "0");
-    if std::env::var_os("NO_COLOR").is_some() {
-        trunk.env_remove("NO_COLOR").args(["--color", "never"]);
-    }
-    Ok(trunk)
+/// Builds the page into [`Profile::page_folder`] and returns its files. A failed build leaves that folder as it was.
+pub(crate) fn build_with(profile: Profile) -> Result<Files, String> {
+    say::step(match profile {
+        Profile::Quick => "building the page: about 4 minutes the first time, seconds after that",
+        Profile::Optimized => "building the optimized page: up to 5 minutes",
+    });
+    let _lock = profile.lock()?;
+    let environment = profile.environment();
+    let (compiled, helpers) = thread::scope(|scope| {
+        let helpers = scope.spawn(|| {
+            let helpers = Helpers::build()?;
+            assets::write(profile, &helpers).map(|()| helpers)
+        });
+        (
+            program::compile(profile),
+            helpers.join().expect("the helpers' build does not panic"),
+        )
+    });
+    let staging = profile.folder().join("staging");
+    files::write(&staging, &program::bind(profile, &compiled?, &helpers?)?)?;
+    files::copy(&process::root().join("index.html"), &staging)?;
+    bundle::finish(profile, environment.as_slice(), &staging)?;
+    let page = files::read(&staging)?;
+    files::update(&profile.page_folder(), &page)?;
+    Ok(page)
 }

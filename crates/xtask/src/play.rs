@@ -27,7 +27,8 @@ pub(crate) fn run(flags: &Flags) -> TaskResult {
 
 fn command(file: &Path, flags: &Flags) -> Command {
     let manifest = process::root().join("Cargo.toml");
-    let mut command = process::cargo("run --quiet --locked --package raft-playground --example play --manifest-path");
+    // Without `--package`, cargo chooses the same features as for the tests and reuses their build.
+    let mut command = process::cargo("run --quiet --locked --example play --manifest-path");
     command.arg(manifest).arg("--").arg(file);
     for name in ["all-rules", "events", "code"] {
         if flags.get_flag(name) {

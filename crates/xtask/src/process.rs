@@ -49,26 +49,6 @@ pub(crate) fn script(name: &str) -> Command {
     })
 }
 
-/// On Linux, makes the kernel end the command when this program ends, even if it is killed. Otherwise a server would
-/// keep running and occupy its port.
-pub(crate) fn killed_with_us(command: Command) -> Command {
-    if !cfg!(target_os = "linux") || find("setpriv", &path()).is_none() {
-        return command;
-    }
-    let mut bound = program("setpriv");
-    bound
-        .args(["--pdeathsig", "TERM"])
-        .arg(command.get_program())
-        .args(command.get_args());
-    for (name, value) in command.get_envs() {
-        match value {
-            Some(value) => bound.env(name, value),
-            None => bound.env_remove(name),
-        };
-    }
-    bound
-}
-
 /// Runs a program with its output on the terminal.
 pub(crate) fn run(mut command: impl BorrowMut<Command>) -> TaskResult {
     let command = command.borrow_mut();
@@ -127,20 +107,6 @@ fn line(command: &Command) -> String {
 fn name(command: &Command) -> String {
     let name = Path::new(command.get_program()).file_name().unwrap_or_default();
     name.to_string_lossy().into_owned()
-}
-
-/// Runs a build command of cargo, and returns the path of the file with this name that it made.
-pub(crate) fn artifact(build: &str, last_args: &[&str], name: &str) -> Result<PathBuf, String> {
-    let messages = read(
-        cargo(build)
-            .arg("--message-format=json-render-diagnostics")
-            .args(last_args),
-    )?;
-    // Only the message about this artifact contains such a path, in quotes.
-    let built = messages.split('"').find(|word| word.ends_with(name));
-    built
-        .map(PathBuf::from)
-        .ok_or(format!("cargo did not report the path of {name}"))
 }
 
 #[cfg(test)]

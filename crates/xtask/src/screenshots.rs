@@ -8,8 +8,14 @@ use crate::process::TaskResult;
 use crate::tools;
 
 pub(crate) fn run(_: &Flags) -> TaskResult {
-    tools::require(tools::FOR_PAGE)?;
-    tools::require(tools::FOR_BROWSERS)?;
+    tools::require(
+        &[
+            tools::FOR_PAGE,
+            tools::FOR_CHROMIUM,
+            &[&tools::FIREFOX, &tools::CHINESE_FONT],
+        ]
+        .concat(),
+    )?;
     page::build()?;
     browser::script("screenshots", "about 1 minute")
 }

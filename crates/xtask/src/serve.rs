@@ -1,62 +1,84 @@
 //! `cargo xtask serve`: serves the page on this machine, and rebuilds it when a file changes.
 //!
-//! Trunk builds, watches and serves. This module chooses the port, and prints the address when the page is ready.
+//! `web/serve.mjs` serves, watches and reloads; its libraries need no compiling. This module chooses the port and runs the builds.
 
+use std::io::{BufRead, BufReader, Write};
 use std::net::{IpAddr, Ipv4Addr, Ipv6Addr, TcpListener, TcpStream};
-use std::process::Child;
+use std::process::{ChildStdout, Stdio};
+use std::sync::mpsc::{self, Receiver};
 use std::thread;
-use std::time::{Duration, SystemTime};
+use std::time::{Duration, Instant};
 
 use crate::args::Flags;
+use crate::files::Files;
 use crate::page;
+use crate::page::profile::Profile;
 use crate::process::{self, TaskResult};
 use crate::say;
 use crate::tools;
 
 pub(crate) const DEFAULT_PORT: u16 = 8080;
-/// Not `dist/`, because Trunk adds its script for reloading to the page.
-const FOLDER: &str = "target/serve";
 /// How many ports after the default one to try.
 const OTHER_PORTS: u16 = 20;
-/// Trunk logs each build, but not its address, which [`report_address`] prints.
-const LOG: &str = "info,trunk::serve=warn";
+const SOURCES: [&str; 5] = ["index.html", "web", "crates", "Cargo.toml", "Cargo.lock"];
 
 pub(crate) fn run(flags: &Flags) -> TaskResult {
     let port = choose_port(flags.get_one("port").copied())?;
     tools::require(tools::FOR_PAGE)?;
-    let trunk = page::trunk("serve", flags.get_flag("optimised"))?;
-    let mut trunk = process::killed_with_us(trunk);
-    trunk.args(["--address", "127.0.0.1", "--port", &port.to_string(), "--dist", FOLDER]);
-    if std::env::var_os("RUST_LOG").is_none() {
-        trunk.env("RUST_LOG", LOG);
+    let profile = match flags.get_flag("optimised") {
+        true => Profile::Optimized,
+        false => Profile::Quick,
+    };
+    let mut node = process::program("node");
+    node.arg("web/serve.mjs")
+        .arg(profile.page_folder())
+        .arg(port.to_string())
+        .args(SOURCES);
+    let server = node.stdin(Stdio::piped()).stdout(Stdio::piped()).spawn();
+    let mut server = server.map_err(|error| format!("cannot start the web server: {error}"))?;
+    let mut to_server = server.stdin.take().expect("the input is piped");
+    let mut served = Files::new();
+    for () in build_requests(server.stdout.take().expect("the output is piped"), port) {
+        if let Some(page) = build(profile).filter(|page| *page != served) {
+            served = page;
+            // If the server has stopped, the requests end too.
+            let _ = writeln!(to_server, "changed");
+        }
     }
-    let started = SystemTime::now();
-    let mut trunk = trunk.spawn().map_err(|error| format!("cannot start Trunk: {error}"))?;
-    report_address(port, started, &mut trunk)?;
-    let status = trunk
+    let status = server
         .wait()
-        .map_err(|error| format!("cannot wait for Trunk: {error}"))?;
-    Err(format!("Trunk stopped serving ({status})"))
+        .map_err(|error| format!("cannot wait for the web server: {error}"))?;
+    Err(format!("the web server stopped ({status})"))
 }
 
-/// Waits until Trunk listens, which is after the first build, and prints the address.
-fn report_address(port: u16, started: SystemTime, trunk: &mut Child) -> TaskResult {
-    while TcpStream::connect((Ipv4Addr::LOCALHOST, port)).is_err() {
-        if let Ok(Some(status)) = trunk.try_wait() {
-            return Err(format!("Trunk exited before serving the page ({status})"));
-        }
-        thread::sleep(Duration::from_millis(200));
-    }
-    let built = std::fs::metadata(process::root().join(FOLDER).join("index.html"))
-        .and_then(|file| file.modified())
-        .is_ok_and(|modified| modified >= started);
-    say::step(&match built {
-        true => format!("the playground is running at http://127.0.0.1:{port}/ (press Ctrl-C to stop)"),
-        false => {
-            "the build failed (see above) and will be retried when a file changes; press Ctrl-C to stop".to_owned()
+/// Reads the server's output until it exits. All changes during one build lead to a single further request.
+fn build_requests(from_server: ChildStdout, port: u16) -> Receiver<()> {
+    let (sender, requests) = mpsc::sync_channel(1);
+    thread::spawn(move || {
+        for line in BufReader::new(from_server).lines().map_while(Result::ok) {
+            if line == "listening" {
+                say::step(&format!(
+                    "the playground is running at http://127.0.0.1:{port}/ (press Ctrl-C to stop)"
+                ));
+            } else {
+                let _ = sender.try_send(());
+            }
         }
     });
-    Ok(())
+    requests
+}
+
+fn build(profile: Profile) -> Option<Files> {
+    let started = Instant::now();
+    let page = page::build_with(profile);
+    match &page {
+        Ok(_) => say::line(&format!("built in {}", say::duration(started.elapsed()))),
+        Err(reason) => {
+            say::error(reason);
+            say::step("the build failed (see above) and will be retried when a file changes; press Ctrl-C to stop");
+        }
+    }
+    page.ok()
 }
 
 fn choose_port(wanted: Option<u16>) -> Result<u16, String> {

@@ -17,8 +17,11 @@ pub(crate) fn run(flags: &Flags) -> TaskResult {
             "unknown system `{name}`: use the name of a folder in e2e/systems"
         ));
     }
-    tools::require(tools::FOR_PAGE)?;
-    tools::require(&[&tools::BROWSER_TESTS, &tools::CHROMIUM])?;
+    // Some systems also build with an older Node.js.
+    if chosen.is_empty() {
+        tools::require(&[&tools::NODE_24])?;
+    }
+    tools::require(&[tools::FOR_PAGE, tools::FOR_CHROMIUM].concat())?;
     page::build()?;
     package::make(None)?;
     process::run(

@@ -48,7 +48,7 @@ pub(crate) const ABSENT: Toolchain = Toolchain {
 };
 
 /// With the same packages as the native tests, so that cargo compiles nothing again.
-const TEST: &str = "test --quiet --locked --no-fail-fast --workspace --exclude web --test integration -- --ignored";
+const TEST: &str = "test --quiet --locked --no-fail-fast --test integration -- --ignored";
 
 impl Toolchain {
     /// Why its tests cannot run, if they cannot.

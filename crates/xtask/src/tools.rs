@@ -1,23 +1,29 @@
 //! The tools that the commands need, with pinned versions, and their installation.
 //!
 //! Missing tools are announced and installed. If that fails, the error tells the user how to install
-//! the tool by hand. Each module below is for one installer.
+//! the tool by hand. Each module below is for one kind of tool.
 //!
 //! The user's own programs stay as they are: tools go into a cache folder of this project, and npm packages
 //! into the repository. Only root on Debian or Ubuntu gets system packages.
 
 mod apt;
+mod browsers;
 mod crates;
+mod font;
+mod node;
 mod npm;
 mod rustup;
 
+use std::collections::BTreeSet;
 use std::ffi::OsString;
 use std::fmt;
+use std::process::Command;
 
 use crate::process::{self, TaskResult};
 use crate::say;
 use apt::Package;
 use crates::Program;
+use node::Node;
 use npm::Folder;
 use rustup::{Component, RustTarget};
 
@@ -37,7 +43,25 @@ enum Source {
     Program(Program),
     Folder(Folder),
     Package(Package),
+    /// A package that Playwright must be able to drive, under this name.
+    Browser(Package, &'static str),
+    /// Any font for Chinese will do; this is the package to install if there is none.
+    Font(Package),
+    Node(Node),
 }
+
+pub(crate) const NODE: Tool = Tool {
+    name: "Node.js 20.19 or later",
+    purpose: "runs the build's scripts and the tests",
+    takes: "a minute",
+    source: Source::Node(Node { oldest: [20, 19] }),
+};
+
+pub(crate) const NODE_24: Tool = Tool {
+    name: "Node.js 24 or later",
+    source: Source::Node(Node { oldest: [24, 0] }),
+    ..NODE
+};
 
 pub(crate) const WASM_TARGET: Tool = Tool {
     name: "the Rust target wasm32-unknown-unknown",
@@ -69,14 +93,13 @@ pub(crate) const CLIPPY: Tool = Tool {
 
 pub(crate) const TRUNK: Tool = Tool {
     name: "Trunk 0.21.14",
-    purpose: "builds and serves the page",
-    takes: "about 3 minutes, once per machine",
+    purpose: "builds the page for those who prefer it",
+    takes: "about 5 minutes, once per machine",
     source: Source::Program(Program {
         package: "trunk",
         version: "0.21.14",
         programs: &["trunk"],
         options: " --no-default-features",
-        is_optimised: false,
         has_version_flag: true,
     }),
 };
@@ -84,14 +107,13 @@ pub(crate) const TRUNK: Tool = Tool {
 /// Must have exactly the version of the crate `wasm-bindgen` in Cargo.lock.
 pub(crate) const WASM_BINDGEN: Tool = Tool {
     name: "wasm-bindgen 0.2.129",
-    purpose: "connects WebAssembly to JavaScript",
+    purpose: "Trunk needs this command",
     takes: "about 2 minutes, once per machine",
     source: Source::Program(Program {
         package: "wasm-bindgen-cli",
         version: "0.2.129",
         programs: &["wasm-bindgen"],
         options: " --no-default-features --bin wasm-bindgen",
-        is_optimised: true,
         has_version_flag: true,
     }),
 };
@@ -105,7 +127,6 @@ pub(crate) const TYPOS: Tool = Tool {
         version: "1.52.0",
         programs: &["typos"],
         options: "",
-        is_optimised: false,
         has_version_flag: true,
     }),
 };
@@ -119,7 +140,6 @@ pub(crate) const CARGO_SHEAR: Tool = Tool {
         version: "1.13.0",
         programs: &["cargo-shear"],
         options: "",
-        is_optimised: false,
         has_version_flag: false,
     }),
 };
@@ -133,7 +153,6 @@ pub(crate) const CARGO_FUZZ: Tool = Tool {
         version: "0.13.1",
         programs: &["cargo-fuzz"],
         options: "",
-        is_optimised: false,
         has_version_flag: true,
     }),
 };
@@ -149,7 +168,7 @@ pub(crate) const JAVASCRIPT_CHECKS: Tool = Tool {
 /// Their versions are pinned by web/package-lock.json.
 pub(crate) const WASM_OPT: Tool = Tool {
     name: "esbuild with wasm-opt 132",
-    purpose: "optimize the WebAssembly and bundle the scripts",
+    purpose: "optimize the WebAssembly, bundle the scripts and serve the page",
     takes: "about 10 seconds",
     source: Source::Folder(Folder("web")),
 };
@@ -174,39 +193,43 @@ pub(crate) const CHROMIUM: Tool = Tool {
     name: "Chromium",
     purpose: "used to test the page",
     takes: "about 2 minutes",
-    source: Source::Package(Package {
-        // It has no browser UI, and runs the tests about 20% faster.
-        name: "chromium-headless-shell",
-        on_ubuntu: Some("chromium-browser"),
-        programs: &[
-            "chromium-headless-shell",
-            "chromium",
-            "chromium-browser",
-            "google-chrome",
-            "/Applications/Chromium.app/Contents/MacOS/Chromium",
-            "/Applications/Google Chrome.app/Contents/MacOS/Google Chrome",
-            "C:/Program Files/Google/Chrome/Application/chrome",
-            "C:/Program Files (x86)/Microsoft/Edge/Application/msedge",
-        ],
-        variable: Some("PLAYGROUND_CHROMIUM"),
-    }),
+    source: Source::Browser(
+        Package {
+            // The first has no browser UI, and runs the tests about 20% faster.
+            names: &["chromium-headless-shell", "chromium", "chromium-browser"],
+            programs: &[
+                "chromium-headless-shell",
+                "chromium",
+                "chromium-browser",
+                "google-chrome",
+                "/Applications/Chromium.app/Contents/MacOS/Chromium",
+                "/Applications/Google Chrome.app/Contents/MacOS/Google Chrome",
+                "C:/Program Files/Google/Chrome/Application/chrome",
+                "C:/Program Files (x86)/Microsoft/Edge/Application/msedge",
+            ],
+            variable: Some("PLAYGROUND_CHROMIUM"),
+        },
+        "chromium",
+    ),
 };
 
 pub(crate) const FIREFOX: Tool = Tool {
     name: "Firefox",
     purpose: "used to test the page",
     takes: "about 1 minute",
-    source: Source::Package(Package {
-        name: "firefox-esr",
-        on_ubuntu: Some("firefox"),
-        programs: &[
-            "firefox-esr",
-            "firefox",
-            "/Applications/Firefox.app/Contents/MacOS/firefox",
-            "C:/Program Files/Mozilla Firefox/firefox",
-        ],
-        variable: Some("PLAYGROUND_FIREFOX"),
-    }),
+    source: Source::Browser(
+        Package {
+            names: &["firefox-esr", "firefox"],
+            programs: &[
+                "firefox-esr",
+                "firefox",
+                "/Applications/Firefox.app/Contents/MacOS/firefox",
+                "C:/Program Files/Mozilla Firefox/firefox",
+            ],
+            variable: Some("PLAYGROUND_FIREFOX"),
+        },
+        "firefox",
+    ),
 };
 
 #[cfg(target_os = "linux")]
@@ -215,8 +238,7 @@ pub(crate) const WEBKIT: Tool = Tool {
     purpose: "used to test the page in the iPhone's browser engine",
     takes: "about 1 minute",
     source: Source::Package(Package {
-        name: "webkit2gtk-driver",
-        on_ubuntu: None,
+        names: &["webkit2gtk-driver", "webkitgtk-webdriver"],
         programs: &["WebKitWebDriver"],
         variable: None,
     }),
@@ -228,8 +250,7 @@ pub(crate) const SCREEN: Tool = Tool {
     purpose: "WebKit needs a display",
     takes: "about 10 seconds",
     source: Source::Package(Package {
-        name: "xvfb",
-        on_ubuntu: None,
+        names: &["xvfb"],
         programs: &["Xvfb"],
         variable: None,
     }),
@@ -239,10 +260,20 @@ pub(crate) const CHINESE_FONT: Tool = Tool {
     name: "a font with Chinese characters",
     purpose: "needed for the Chinese version of the page",
     takes: "about 1 minute",
-    source: Source::Package(Package {
-        name: "fonts-noto-cjk",
-        on_ubuntu: None,
+    source: Source::Font(Package {
+        names: &["fonts-noto-cjk"],
         programs: &[],
+        variable: None,
+    }),
+};
+
+pub(crate) const GIT: Tool = Tool {
+    name: "git",
+    purpose: "used to test installing the npm package from a repository",
+    takes: "about 20 seconds",
+    source: Source::Package(Package {
+        names: &["git"],
+        programs: &["git"],
         variable: None,
     }),
 };
@@ -252,20 +283,19 @@ pub(crate) const PROTOC: Tool = Tool {
     purpose: "needed to build the `raft` crate for the benchmark",
     takes: "about 20 seconds",
     source: Source::Package(Package {
-        name: "protobuf-compiler",
-        on_ubuntu: None,
+        names: &["protobuf-compiler"],
         programs: &["protoc"],
         variable: Some("PROTOC"),
     }),
 };
 
 /// The tools that build the page.
-pub(crate) const FOR_PAGE: &[&Tool] = &[&WASM_TARGET, &TRUNK, &WASM_BINDGEN, &WASM_OPT];
+pub(crate) const FOR_PAGE: &[&Tool] = &[&NODE, &WASM_TARGET, &WASM_OPT];
 
-/// The tools that run the page in browsers.
-pub(crate) const FOR_BROWSERS: &[&Tool] = &[&BROWSER_TESTS, &CHROMIUM, &FIREFOX, &CHINESE_FONT];
+/// The tools that run the page in Chromium. Playwright must come before a browser, because it is used to try the browser out.
+pub(crate) const FOR_CHROMIUM: &[&Tool] = &[&BROWSER_TESTS, &CHROMIUM];
 
-/// A tool that could not be installed.
+/// A tool that could not be installed, or that does not work.
 #[derive(Debug)]
 pub(crate) struct Missing {
     tool: &'static str,
@@ -276,7 +306,7 @@ pub(crate) struct Missing {
 impl fmt::Display for Missing {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let Missing { tool, reason, by_hand } = self;
-        write!(f, "{tool} is missing: {reason}. To install it manually: {by_hand}")
+        write!(f, "needs {tool} ({reason}). To get it: {by_hand}")
     }
 }
 
@@ -286,13 +316,18 @@ pub(crate) fn require(tools: &[&Tool]) -> TaskResult {
     if missing.is_empty() {
         return Ok(());
     }
-    let lines: Vec<String> = missing.iter().map(Missing::to_string).collect();
+    let lines: Vec<String> = missing
+        .iter()
+        .map(|missing| format!("this command {missing}"))
+        .collect();
     Err(lines.join("\n       "))
 }
 
 /// Installs missing tools, and returns those that could not be installed.
 pub(crate) fn install(tools: &[&Tool]) -> Vec<Missing> {
-    tools.iter().filter_map(|tool| tool.ensure().err()).collect()
+    let mut seen = BTreeSet::new();
+    let distinct = tools.iter().filter(|tool| seen.insert(tool.name));
+    distinct.filter_map(|tool| tool.ensure().err()).collect()
 }
 
 /// The search path, with the installed tools first.
@@ -317,40 +352,42 @@ pub(crate) fn path() -> OsString {
     std::env::join_paths(folders).unwrap_or(theirs)
 }
 
-impl Tool {
-    /// The path of the program, if it is installed.
-    pub(crate) fn program(&self) -> Option<OsString> {
-        match &self.source {
-            Source::Package(package) => package.program(),
-            Source::Program(program) => process::find(program.programs[0], &path()).map(Into::into),
-            _ => None,
+/// Runs a script of `e2e/package.json`, and tells it where the browsers are.
+pub(crate) fn e2e_script(name: &str) -> Result<Command, String> {
+    let mut command = process::npm("e2e", &format!("run --silent {name}"));
+    for browser in [&CHROMIUM, &FIREFOX] {
+        if let Source::Browser(package, _) = &browser.source {
+            browsers::locate(package, &mut command)?;
         }
     }
+    Ok(command)
+}
 
-    /// Whether the program sees no files in the folder for temporary files.
-    pub(crate) fn is_snap(&self) -> bool {
-        matches!(&self.source, Source::Package(package) if package.is_snap())
+impl Tool {
+    pub(crate) fn find_in<'a>(&self, missing: &'a [Missing]) -> Option<&'a Missing> {
+        missing.iter().find(|missing| missing.tool == self.name)
     }
 
-    pub(crate) fn is(&self, missing: &Missing) -> bool {
-        self.name == missing.tool
+    /// Whether it is a system package, which most users' commands cannot install.
+    pub(crate) fn is_from_system(&self) -> bool {
+        matches!(self.source, Source::Package(_) | Source::Browser(..) | Source::Font(_))
     }
 
     fn ensure(&self) -> Result<(), Missing> {
-        if self.is_ready() {
-            return Ok(());
+        if !self.is_ready() {
+            self.install().map_err(|reason| self.missing(reason))?;
+            // An interrupted installation may have left a program that does not run.
+            if !self.is_ready() {
+                return Err(self.missing("it was installed but does not run".to_owned()));
+            }
         }
-        say::step(&format!("installing {}: {} ({})", self.name, self.purpose, self.takes));
-        let installed = self.install();
-        // Checks again, because an interrupted installation may have left a program that does not run.
-        match installed {
-            Ok(()) if self.is_ready() => Ok(()),
-            Ok(()) => Err(self.missing("it was installed but does not run".to_owned())),
-            Err(reason) => Err(self.missing(reason)),
+        match &self.source {
+            Source::Browser(package, name) => browsers::try_out(package, name).map_err(|reason| self.missing(reason)),
+            _ => Ok(()),
         }
     }
 
-    fn missing(&self, reason: String) -> Missing {
+    pub(crate) fn missing(&self, reason: String) -> Missing {
         Missing {
             tool: self.name,
             reason,
@@ -364,17 +401,30 @@ impl Tool {
             Source::Component(component) => component.is_ready(),
             Source::Program(program) => program.is_ready(&path()),
             Source::Folder(folder) => folder.is_ready(),
-            Source::Package(package) => package.is_ready(),
+            Source::Package(package) | Source::Browser(package, _) => package.program().is_some(),
+            Source::Font(package) => font::has_chinese(package),
+            Source::Node(node) => node.check().is_ok(),
         }
     }
 
     fn install(&self) -> TaskResult {
+        let announced = |install: &dyn Fn() -> TaskResult| {
+            say::step(&format!("installing {}: {} ({})", self.name, self.purpose, self.takes));
+            install()
+        };
         match &self.source {
-            Source::Target(target) => target.install(),
-            Source::Component(component) => component.install(),
-            Source::Program(program) => program.install(),
-            Source::Folder(folder) => folder.install(),
-            Source::Package(package) => package.install(),
+            Source::Target(target) => announced(&|| target.install()),
+            Source::Component(component) => announced(&|| component.install()),
+            Source::Program(program) => announced(&|| program.install()),
+            Source::Folder(_) if !NODE.is_ready() => Err("it needs Node.js".to_owned()),
+            Source::Folder(folder) => announced(&|| folder.install()),
+            Source::Package(package) | Source::Browser(package, _) | Source::Font(package) => {
+                match apt::can_install() {
+                    true => announced(&|| package.install()),
+                    false => Err("not installed".to_owned()),
+                }
+            }
+            Source::Node(node) => node.check(),
         }
     }
 
@@ -384,7 +434,8 @@ impl Tool {
             Source::Component(component) => component.by_hand(),
             Source::Program(program) => program.by_hand(),
             Source::Folder(folder) => folder.by_hand(),
-            Source::Package(package) => package.by_hand(),
+            Source::Package(package) | Source::Browser(package, _) | Source::Font(package) => package.by_hand(),
+            Source::Node(_) => "see https://nodejs.org".to_owned(),
         }
     }
 }
@@ -413,11 +464,10 @@ mod tests {
     fn missing_tool_is_named_with_the_command_that_installs_it() {
         let text = BROWSER_TESTS.missing("npm is not there".to_owned()).to_string();
         assert!(
-            text.contains("Playwright 1.64.1 with axe is missing: npm is not there"),
+            text.contains("needs Playwright 1.64.1 with axe (npm is not there)"),
             "{text}"
         );
         assert!(text.contains("cd e2e && npm ci"), "{text}");
-        assert!(CHROMIUM.by_hand().contains("install chromium"));
         assert!(CHROMIUM.by_hand().contains("PLAYGROUND_CHROMIUM"));
         assert!(TRUNK.by_hand().contains("cargo install trunk --version 0.21.14"));
     }

@@ -8,7 +8,7 @@ import { readFileSync } from 'node:fs';
 import { test } from '@playwright/test';
 
 import { startingWith, t, zh } from '../../texts.mjs';
-import { expect, Playground } from '../playground.mjs';
+import { expect, needsChineseFont, Playground } from '../playground.mjs';
 import { journey } from './journey.mjs';
 
 const LANGUAGES = {
@@ -140,6 +140,7 @@ test('the figures that both languages share have the same commands', () => {
 
 journey('the tutorial, with its marked words in any order', async ({ page, stop, isPhone }) => {
   const lang = isPhone ? 'zh' : 'en';
+  if (lang === 'zh') needsChineseFont();
   const labels = LANGUAGES[lang];
   await open(page, labels.file);
   await new Playground(page.locator('#one')).ready();

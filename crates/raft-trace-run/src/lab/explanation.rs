@@ -1,8 +1,8 @@
 //! What a report says about one failure or mistake, and its layout. The cause comes last, below the code.
 
 use command_text::lab_code as texts;
-use raft_trace_check::internal::conclusion;
 use raft_trace_check::{Change, Flight, History};
+use raft_trace_report::conclusion;
 
 use super::journal::Write;
 use super::protocol::LabRun;

@@ -3,8 +3,8 @@
 use command_text::lab_code as texts;
 use playground_text::trace as words;
 use raft_core::Rule;
-use raft_trace_check::internal::cause_text;
 use raft_trace_check::{Cause, Fact, Flight, History, MessageKind, Step};
+use raft_trace_report::cause_text;
 
 use super::explanation::{Explanation, Place};
 use super::journal::{Field, Write};

@@ -6,11 +6,12 @@ use command_text::lab_code as texts;
 use command_text::language::shown;
 use playground_text::trace as words;
 use raft_core::Rule;
-use raft_trace_check::internal::{Reach, cause_text, has_led, indexes, names};
+use raft_trace_check::internal::{Reach, has_led, indexes};
 use raft_trace_check::{
     Cause, Change, Fact, Flight, Guarantee, History, Log, MessageKind, Mistake, Role, ServerId, Step, Violation,
     describe, diagnose,
 };
+use raft_trace_report::{cause_text, names};
 
 use super::explanation::{Explanation, Focus, Place};
 use super::journal::{Field, Write};

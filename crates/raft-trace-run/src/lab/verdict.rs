@@ -2,10 +2,11 @@
 
 use command_text::lab_verdict as texts;
 use raft_trace_check::describe::plain;
-use raft_trace_check::internal::{self, Reach, Scope, cause_text, indexes, names};
+use raft_trace_check::internal::{self, Reach, Scope, indexes};
 use raft_trace_check::{
     Change, Fact, Flight, Guarantee, History, MessageKind, Mistake, Role, ServerId, Violation, check,
 };
+use raft_trace_report::{cause_text, names};
 
 use super::explanation::{Explanation, Place};
 use super::harm::{self, Harm};

@@ -1,5 +1,5 @@
 //! What this build knows about the page. A release has the page's address and a copy of it; a build from source has
-//! neither. `docs/contributing/development.md` describes the two variables that provide them.
+//! neither. `docs/contributing/publishing.md` describes the two variables that provide them.
 
 use clap::ArgMatches;
 use clap::parser::ValueSource;

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use crate::metadata::{Metadata, Package};
 
 /// For each of our packages, the others on which it may depend, dev-dependencies included. Nothing may depend on `web`,
-/// `page-assets`, `raft-evidence` or `xtask`.
+/// `page-assets`, `page-bindings`, `raft-evidence` or `xtask`.
 const MAY_USE: &[(&str, &[&str])] = &[
     ("raft-core", &[]),
     ("raft-sim", &["raft-core"]),
@@ -39,7 +39,11 @@ const MAY_USE: &[(&str, &[&str])] = &[
         ],
     ),
     ("raft-experiments", &["raft-core", "raft-sim"]),
-    ("raft-trace-check", &["command-text", "playground-text", "raft-core"]),
+    ("raft-trace-check", &["playground-text", "raft-core"]),
+    (
+        "raft-trace-report",
+        &["command-text", "playground-text", "raft-trace-check"],
+    ),
     (
         "raft-trace-run",
         &[
@@ -48,6 +52,7 @@ const MAY_USE: &[(&str, &[&str])] = &[
             "raft-core",
             "raft-sim",
             "raft-trace-check",
+            "raft-trace-report",
         ],
     ),
     (
@@ -59,10 +64,12 @@ const MAY_USE: &[(&str, &[&str])] = &[
             "raft-scenario",
             "raft-sim",
             "raft-trace-check",
+            "raft-trace-report",
             "raft-trace-run",
         ],
     ),
     ("page-assets", &["playground-text", "raft-playground", "raft-scenario"]),
+    ("page-bindings", &[]),
     ("web", &["playground-text", "raft-playground"]),
     ("xtask", &[]),
 ];
@@ -74,6 +81,7 @@ const LIBRARIES: &[&str] = &[
     "raft-scenario",
     "raft-playground",
     "raft-trace-check",
+    "raft-trace-report",
     "raft-trace-run",
     "raft-trace",
     "raft-experiments",

@@ -10,9 +10,8 @@ use std::sync::Once;
 use crate::process::{self, TaskResult};
 
 pub(super) struct Package {
-    pub(super) name: &'static str,
-    /// Its name on Ubuntu, if that differs.
-    pub(super) on_ubuntu: Option<&'static str>,
+    /// Its names in different releases of Debian and Ubuntu. The first one that apt offers is installed.
+    pub(super) names: &'static [&'static str],
     /// Alternative names of its program, or absolute paths; empty for a package without programs.
     pub(super) programs: &'static [&'static str],
     /// The environment variable that names the program if it is not on the PATH.
@@ -20,13 +19,6 @@ pub(super) struct Package {
 }
 
 impl Package {
-    pub(super) fn is_ready(&self) -> bool {
-        match self.programs {
-            [] => self.is_installed(),
-            _ => self.program().is_some(),
-        }
-    }
-
     /// The program from the environment variable, or else the first one on the PATH.
     pub(super) fn program(&self) -> Option<OsString> {
         let named = self.variable.and_then(std::env::var_os).filter(|name| !name.is_empty());
@@ -41,15 +33,9 @@ impl Package {
     }
 
     pub(super) fn install(&self) -> TaskResult {
-        if process::find("apt-get", &process::path()).is_none() {
-            return Err("automatic installation requires Debian or Ubuntu".to_owned());
-        }
-        if !is_root() {
-            return Err("only root can install it".to_owned());
-        }
         update();
         process::run(apt_get().args(["install", "--yes", "--no-install-recommends", self.name()]))?;
-        match self.has_stub() && !self.is_ready() {
+        match self.has_stub() && self.program().is_none() {
             true => Err("the package is only a wrapper for a snap that is not installed".to_owned()),
             false => Ok(()),
         }
@@ -57,9 +43,12 @@ impl Package {
 
     pub(super) fn by_hand(&self) -> String {
         let install = match process::find("apt-get", &process::path()) {
-            _ if self.has_stub() => format!("sudo snap install {}", self.name.split('-').next().unwrap_or_default()),
+            _ if self.has_stub() => format!(
+                "sudo snap install {}",
+                self.names[0].split('-').next().unwrap_or_default()
+            ),
             Some(_) => format!("sudo apt-get update && sudo apt-get install {}", self.name()),
-            None => format!("install {}", self.name),
+            None => "install the current version".to_owned(),
         };
         match self.variable {
             Some(variable) => format!("{install}, or set {variable} to the program's path"),
@@ -76,25 +65,26 @@ impl Package {
     }
 
     fn name(&self) -> &'static str {
-        let system = std::fs::read_to_string("/etc/os-release").unwrap_or_default();
-        self.name_on(&system)
+        let is_offered = |name: &&str| {
+            let mut policy = process::program("apt-cache");
+            process::try_read(policy.args(["policy", name]).env("LC_ALL", "C")).is_some_and(|text| has_candidate(&text))
+        };
+        self.names.iter().copied().find(is_offered).unwrap_or(self.names[0])
     }
 
-    /// The name on the system that this `/etc/os-release` describes.
-    fn name_on(&self, system: &str) -> &'static str {
-        let is_ubuntu = system.lines().any(|line| line == "ID=ubuntu");
-        self.on_ubuntu.filter(|_| is_ubuntu).unwrap_or(self.name)
-    }
-
-    fn is_installed(&self) -> bool {
-        if process::find("dpkg-query", &process::path()).is_none() {
-            // The only package without a program is a font, and other systems come with fonts.
-            return true;
-        }
+    pub(super) fn is_installed(&self) -> bool {
         let mut query = process::program("dpkg-query");
         query.args(["--show", "--showformat=${db:Status-Status}", self.name()]);
         process::try_read(&mut query).is_some_and(|status| status == "installed")
     }
+}
+
+/// Whether the output of `apt-cache policy` names a version to install.
+fn has_candidate(policy: &str) -> bool {
+    let mut candidates = policy
+        .lines()
+        .filter_map(|line| line.trim().strip_prefix("Candidate: "));
+    candidates.any(|version| version != "(none)")
 }
 
 /// A link to the program `snap`, or Ubuntu's script that starts one.
@@ -120,6 +110,10 @@ fn snap_started_by(script: &Path) -> Option<PathBuf> {
     words.find(|word| word.contains("/snap/bin/")).map(PathBuf::from)
 }
 
+pub(super) fn can_install() -> bool {
+    process::find("apt-get", &process::path()).is_some() && is_root()
+}
+
 fn is_root() -> bool {
     process::try_read(process::program("id").arg("-u")).is_some_and(|id| id.trim() == "0")
 }
@@ -143,19 +137,12 @@ mod tests {
     use super::*;
 
     #[test]
-    fn ubuntu_can_use_a_different_package_name() {
-        let package = Package {
-            name: "chromium",
-            on_ubuntu: Some("chromium-browser"),
-            programs: &[],
-            variable: None,
-        };
-        assert_eq!(
-            package.name_on("NAME=\"Ubuntu\"\nID=ubuntu\nID_LIKE=debian\n"),
-            "chromium-browser"
-        );
-        assert_eq!(package.name_on("NAME=\"Debian GNU/Linux\"\nID=debian\n"), "chromium");
-        assert_eq!(package.name_on(""), "chromium");
+    fn unknown_and_replaced_packages_are_not_offered() {
+        assert!(has_candidate("xvfb:\n  Installed: (none)\n  Candidate: 2:21.1.7-3\n"));
+        assert!(!has_candidate(
+            "webkit2gtk-driver:\n  Installed: (none)\n  Candidate: (none)\n"
+        ));
+        assert!(!has_candidate(""));
     }
 
     #[cfg(unix)]

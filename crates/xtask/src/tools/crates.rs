@@ -17,8 +17,6 @@ pub(super) struct Program {
     pub(super) programs: &'static [&'static str],
     /// Further options of `cargo install`, each after a space: they select only what this project needs.
     pub(super) options: &'static str,
-    /// Whether it runs long enough in each build to be worth compiling with optimisation.
-    pub(super) is_optimised: bool,
     /// Whether the programs support `--version`. If not, only programs in the folder of this version are accepted.
     pub(super) has_version_flag: bool,
 }
@@ -49,10 +47,7 @@ impl Program {
         // Outside the repository, so that its cargo settings do not apply.
         command.current_dir(cache).env_remove("CARGO_TARGET_DIR");
         // Tools run only for seconds, so a fast build matters more than a fast program.
-        command.env(
-            "CARGO_PROFILE_RELEASE_OPT_LEVEL",
-            if self.is_optimised { "1" } else { "0" },
-        );
+        command.env("CARGO_PROFILE_RELEASE_OPT_LEVEL", "0");
         command.env("CARGO_PROFILE_RELEASE_LTO", "off");
         command.env("CARGO_PROFILE_RELEASE_CODEGEN_UNITS", "16");
         command.env("CARGO_PROFILE_RELEASE_DEBUG", "0");
@@ -106,7 +101,6 @@ mod tests {
             version,
             programs: &["cargo"],
             options: "",
-            is_optimised: false,
             has_version_flag: true,
         };
         let text = process::try_read(process::program("cargo").arg("--version"));

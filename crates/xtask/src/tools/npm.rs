@@ -28,10 +28,7 @@ impl Folder {
     }
 
     pub(super) fn by_hand(&self) -> String {
-        format!(
-            "install Node 20.19 or newer with npm, then run: cd {} && npm ci",
-            self.0
-        )
+        format!("cd {} && npm ci", self.0)
     }
 
     pub(super) fn programs(&self) -> PathBuf {

@@ -1,13 +1,14 @@
 //! Lays out the verdict on a trace for a terminal.
+//!
+//! This is not part of `raft-trace-check`, because the page uses that crate and must not contain the command's catalog.
 
 use std::rc::Rc;
 
 use command_text::language::shown;
 use command_text::report as texts;
 use playground_text::{Text, trace as words};
-
-use crate::test_notes::{TestFailure, withhold_verdict};
-use crate::{Cause, History, Problem, Trace, Violation, describe, diagnose};
+use raft_trace_check::internal::{TestFailure, withhold_verdict};
+use raft_trace_check::{Cause, History, Problem, Trace, Violation, describe, diagnose, verdict};
 
 /// The result of a check, formatted for a terminal.
 #[derive(Debug, Default)]
@@ -31,7 +32,7 @@ pub fn report(trace: &Trace) -> Report {
             None => summary,
         });
         lines.extend(run.guessed_at.map(|line| indented(&describe::guessed_run(line))));
-        let mut verdict = crate::verdict(&run.history);
+        let mut verdict = verdict(&run.history);
         violations += verdict.violations.len();
         is_withheld |= withhold_verdict(&run.history, &mut verdict);
         for first in verdict.violations.iter().filter(|it| it.follows_from.is_none()) {

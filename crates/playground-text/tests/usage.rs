@@ -1,30 +1,30 @@
-//! Makes the build fail if a text is never used.
+//! The page downloads the whole catalog, so every text in it must be used.
 
 use std::fs;
 use std::path::Path;
 
-fn main() {
-    let sources = [
-        "src",
-        "../crates/raft-playground/src",
-        "../crates/raft-scenario/src",
-        "../crates/raft-trace-check/src",
-        "../crates/raft-trace-run/src",
-    ];
-    for folder in sources {
-        println!("cargo::rerun-if-changed={folder}");
-    }
-    let mut scripts = String::new();
-    for folder in ["element", "teaching", "clips", "experiments"] {
-        println!("cargo::rerun-if-changed={folder}");
-        scripts += &scripts_in(Path::new(folder));
-    }
-    for (topic, name) in playground_text::unused(playground_text::names(), &sources) {
+const RUST_FOLDERS: &[&str] = &[
+    "../../web/src",
+    "../raft-playground/src",
+    "../raft-scenario/src",
+    "../raft-trace-check/src",
+    "../raft-trace-report/src",
+    "../raft-trace-run/src",
+];
+
+/// Relative to `web/`.
+const SCRIPT_FOLDERS: [&str; 4] = ["element", "teaching", "clips", "experiments"];
+
+#[test]
+fn every_text_is_used() {
+    let web = Path::new("../../web");
+    let scripts = SCRIPT_FOLDERS.map(|folder| scripts_in(&web.join(folder))).concat();
+    let mut unused = playground_text::unused(playground_text::names(), RUST_FOLDERS);
+    unused.retain(|&(topic, name)| {
         let is_in_script = playground_text::SCRIPT_TOPICS.contains(&topic) && scripts.contains(&format!("\"{name}\""));
-        if !is_in_script && !is_in_table(topic, name) {
-            println!("cargo::error=the text `{topic}::{name}` is used nowhere: remove it from crates/playground-text");
-        }
-    }
+        !is_in_script && !is_in_table(topic, name)
+    });
+    assert_eq!(unused, [], "remove these texts from the catalog");
 }
 
 /// Whether a text is one of a pair about a rule or a guarantee. `Text::row` finds them by their index.

@@ -1,0 +1,56 @@
+//! The last step of the page's build, which adds the small programs, the scripts and the licenses.
+
+use std::path::Path;
+
+use super::assets;
+use super::profile::{Profile, Variable};
+use crate::artifacts::Artifacts;
+use crate::process::{self, TaskResult};
+use crate::{files, notices};
+
+/// The packages that the page loads on first use, as programs of their own.
+const SMALL_PROGRAMS: [&str; 2] = ["raft-experiments", "guess-encoding"];
+
+/// Completes a folder that has `index.html` and the main program. The assets must have been written.
+///
+/// `environment` is what the main program was compiled with, so that the small ones can reuse its core and simulator.
+pub(crate) fn finish(profile: Profile, environment: &[Variable], page: &Path) -> TaskResult {
+    for package in SMALL_PROGRAMS {
+        let options = profile.cargo_options();
+        let mut cargo = process::cargo(&format!(
+            "rustc --quiet {options} --package {package} --crate-type cdylib"
+        ));
+        let built = Artifacts::build_with(cargo.envs(environment.iter().cloned()), &["--", "-Cstrip=symbols"])?;
+        files::copy(&built.file(&format!("{}.wasm", package.replace('-', "_")))?, page)?;
+    }
+    let mut build = process::program("node");
+    build.arg("web/build.mjs").arg(page).arg(assets::folder(profile));
+    process::run(build.args([env!("CARGO_PKG_VERSION"), &commit()]))?;
+    notices::write(page)
+}
+
+/// Empty outside a repository.
+fn commit() -> String {
+    let mut git = process::program("git");
+    // In a container the repository often belongs to another user.
+    git.args(["-c", "safe.directory=*", "rev-parse", "--short", "HEAD"]);
+    process::try_read(git).unwrap_or_default().trim().to_owned()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// If the features of any dependency differ, cargo compiles the simulator once for each program.
+    #[test]
+    fn the_experiments_reuse_the_simulator_of_the_page() {
+        let dependencies = |package| {
+            let tree = "tree --locked --target wasm32-unknown-unknown --edges normal --prefix none --format {p}[{f}]";
+            process::read(process::cargo(tree).args(["--package", package])).expect("cargo runs this test")
+        };
+        let page = dependencies("web");
+        for dependency in dependencies("raft-experiments").lines().skip(1) {
+            assert!(page.contains(dependency), "the page does not use {dependency}");
+        }
+    }
+}

@@ -1,0 +1,252 @@
+//! Decides whether a stage can run, and collects the results.
+//!
+//! Tests that need a missing system package or toolchain are skipped, which is a failure only with `--no-skip`. It is always a
+//! failure if one of our own tools cannot be installed, or if a stage depends on one that has failed.
+
+use std::fmt;
+use std::time::{Duration, Instant};
+
+use super::stages::Stage;
+use crate::process::TaskResult;
+use crate::say;
+use crate::toolchains::Toolchain;
+use crate::tools::Missing;
+
+pub(super) struct Report<'a> {
+    missing: &'a [Missing],
+    forbids_skips: bool,
+    rows: Vec<Row>,
+}
+
+struct Row {
+    stage: &'static str,
+    verdict: Verdict,
+}
+
+pub(super) enum Verdict {
+    Passed(Duration),
+    Failed(Duration, String),
+    NotRun(String),
+    Skipped(String),
+}
+
+impl<'a> Report<'a> {
+    pub(super) fn new(missing: &'a [Missing], forbids_skips: bool) -> Report<'a> {
+        Report {
+            missing,
+            forbids_skips,
+            rows: Vec::new(),
+        }
+    }
+
+    /// The rows for the tests that this machine cannot run, which are known before any stage starts.
+    pub(super) fn forecast(&self, stages: &[&Stage]) -> String {
+        let row = |stage: &&Stage| {
+            let verdict = self.obstacle(stage).or_else(|| self.gap(stage))?;
+            Some(Row::new(stage, verdict).to_string())
+        };
+        stages.iter().filter_map(row).collect()
+    }
+
+    /// Adds a stage's result. Calls `run` only if the stage can run.
+    pub(super) fn add(&mut self, stage: &Stage, run: impl FnOnce() -> Verdict) {
+        if let Some(verdict) = self.obstacle(stage).or_else(|| self.failed_dependency(stage)) {
+            self.rows.push(Row::new(stage, verdict));
+        } else {
+            self.rows.push(Row::new(stage, run()));
+            self.rows
+                .extend(self.gap(stage).map(|verdict| Row::new(stage, verdict)));
+        }
+    }
+
+    /// The verdict on a stage that this machine cannot run at all.
+    pub(super) fn obstacle(&self, stage: &Stage) -> Option<Verdict> {
+        let mut reasons = Vec::from_iter(stage.toolchain.and_then(Toolchain::absence));
+        for tool in stage.needs.concat() {
+            match tool.find_in(self.missing) {
+                Some(missing) if tool.is_from_system() => reasons.push(missing.to_string()),
+                Some(missing) => return Some(Verdict::NotRun(missing.to_string())),
+                None => {}
+            }
+        }
+        self.skip(&reasons)
+    }
+
+    /// The verdict on the tests that a stage has to leave out.
+    fn gap(&self, stage: &Stage) -> Option<Verdict> {
+        let missing = stage
+            .some_tests_need
+            .iter()
+            .filter_map(|tool| tool.find_in(self.missing));
+        let reasons: Vec<String> = missing.map(|missing| format!("the part that {missing}")).collect();
+        self.skip(&reasons)
+    }
+
+    fn skip(&self, reasons: &[String]) -> Option<Verdict> {
+        (!reasons.is_empty()).then(|| match self.forbids_skips {
+            true => Verdict::NotRun(reasons.join("\n")),
+            false => Verdict::Skipped(reasons.join("\n")),
+        })
+    }
+
+    fn failed_dependency(&self, stage: &Stage) -> Option<Verdict> {
+        let before = stage.after?;
+        let passed = |row: &Row| row.stage == before && row.verdict.is_pass();
+        (!self.rows.iter().any(passed)).then(|| Verdict::NotRun(format!("requires the `{before}` stage")))
+    }
+
+    pub(super) fn table(&self) -> String {
+        self.rows.iter().map(Row::to_string).collect()
+    }
+
+    /// A line that CI programs can parse.
+    pub(super) fn totals(&self) -> String {
+        let failures = self.failures();
+        let passes = self.rows.iter().filter(|row| row.verdict.is_pass()).count();
+        let skips = match self.rows.len() - passes - failures {
+            0 => String::new(),
+            skips => format!(", {skips} skipped"),
+        };
+        format!("stages: {passes} passed, {failures} failed{skips}")
+    }
+
+    fn failures(&self) -> usize {
+        let has_failed = |row: &&Row| matches!(row.verdict, Verdict::Failed(..) | Verdict::NotRun(_));
+        self.rows.iter().filter(has_failed).count()
+    }
+
+    pub(super) fn outcome(&self) -> TaskResult {
+        match self.failures() {
+            0 => Ok(()),
+            1 => Err("one stage did not pass".to_owned()),
+            failures => Err(format!("{failures} stages did not pass")),
+        }
+    }
+}
+
+impl Row {
+    fn new(stage: &Stage, verdict: Verdict) -> Row {
+        Row {
+            stage: stage.name,
+            verdict,
+        }
+    }
+}
+
+impl fmt::Display for Row {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let (word, details) = match &self.verdict {
+            Verdict::Passed(took) => ("passed", say::duration(*took)),
+            Verdict::Failed(took, reason) => ("FAILED", format!("{}: {reason}", say::duration(*took))),
+            Verdict::NotRun(reason) => ("NOT RUN", reason.clone()),
+            Verdict::Skipped(reason) => ("SKIPPED", reason.clone()),
+        };
+        let head = format!("{word:<8} {:<14} ", self.stage);
+        let next_line = format!("\n{}", " ".repeat(head.len()));
+        writeln!(f, "{head}{}", details.replace('\n', &next_line))
+    }
+}
+
+impl Verdict {
+    /// Runs a stage.
+    pub(super) fn of(stage: &Stage, missing: &[Missing]) -> Verdict {
+        let started = Instant::now();
+        match (stage.run)(missing) {
+            Ok(()) => Verdict::Passed(started.elapsed()),
+            Err(reason) => Verdict::Failed(started.elapsed(), reason),
+        }
+    }
+
+    fn is_pass(&self) -> bool {
+        matches!(self, Verdict::Passed(_))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::super::stages::Suite;
+    use super::*;
+    use crate::tools::{CHINESE_FONT, CHROMIUM, FIREFOX, WASM_TARGET};
+
+    const PASSES: Stage = Stage::new("passes", Suite::Native, |_| Ok(()));
+    const FAILS: Stage = Stage::new("fails", Suite::Native, |_| Err("it must".to_owned()));
+
+    /// Runs the stages on a machine that lacks three tools, checks the totals and returns the table.
+    fn check(stages: &[&Stage], forbids_skips: bool, totals: &str) -> String {
+        let missing = [&FIREFOX, &CHINESE_FONT, &WASM_TARGET].map(|tool| tool.missing("too old".to_owned()));
+        let mut report = Report::new(&missing, forbids_skips);
+        for stage in stages {
+            report.add(stage, || Verdict::of(stage, &missing));
+        }
+        assert_eq!(report.totals(), format!("stages: {totals}"));
+        assert_eq!(report.outcome().is_ok(), totals.contains(" 0 failed"));
+        assert!(report.table().contains(&report.forecast(stages)));
+        report.table()
+    }
+
+    #[test]
+    fn one_failure_fails_the_run() {
+        check(&[&PASSES, &PASSES], false, "2 passed, 0 failed");
+        check(&[&FAILS, &PASSES], false, "1 passed, 1 failed");
+    }
+
+    #[test]
+    fn a_stage_without_its_toolchain_is_skipped_and_never_passes() {
+        let stage = Stage {
+            toolchain: Some(&crate::toolchains::ABSENT),
+            ..PASSES
+        };
+        let table = check(&[&stage], false, "0 passed, 0 failed, 1 skipped");
+        assert_eq!(table, "SKIPPED  passes         Cobol is not installed\n");
+        check(&[&stage], true, "0 passed, 1 failed");
+    }
+
+    #[test]
+    fn a_missing_browser_skips_only_its_own_stage() {
+        let chromium = Stage {
+            needs: &[&[&CHROMIUM]],
+            ..PASSES
+        };
+        let firefox = Stage {
+            needs: &[&[&FIREFOX]],
+            ..FAILS
+        };
+        let table = check(&[&chromium, &firefox], false, "1 passed, 0 failed, 1 skipped");
+        assert!(table.contains("needs Firefox (too old)"), "{table}");
+        check(&[&chromium, &firefox], true, "1 passed, 1 failed");
+    }
+
+    #[test]
+    fn a_missing_font_skips_part_of_a_stage() {
+        let stage = Stage {
+            some_tests_need: &[&CHINESE_FONT],
+            ..PASSES
+        };
+        check(&[&stage], false, "1 passed, 0 failed, 1 skipped");
+        check(&[&stage], true, "1 passed, 1 failed");
+    }
+
+    #[test]
+    fn a_tool_that_we_failed_to_install_is_a_failure() {
+        let stage = Stage {
+            needs: &[&[&FIREFOX, &WASM_TARGET]],
+            ..PASSES
+        };
+        check(&[&stage], false, "0 passed, 1 failed");
+    }
+
+    #[test]
+    fn a_stage_after_a_failed_stage_does_not_run_and_counts_as_failed() {
+        let after = |before| Stage {
+            name: "after",
+            after: Some(before),
+            ..PASSES
+        };
+        check(&[&PASSES, &after("passes")], false, "2 passed, 0 failed");
+        let table = check(&[&FAILS, &after("fails")], false, "0 passed, 2 failed");
+        assert!(
+            table.ends_with("NOT RUN  after          requires the `fails` stage\n"),
+            "{table}"
+        );
+    }
+}

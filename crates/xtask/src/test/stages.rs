@@ -1,0 +1,194 @@
+//! The stages of `cargo xtask test`: what each one needs, and what it runs.
+
+use std::process::Command;
+
+use crate::page::profile::Profile;
+use crate::process::{self, TaskResult};
+use crate::toolchains::{GO, GO_FOR_LABS, JAVA, PYTHON, Toolchain};
+use crate::tools::{self, Missing, Tool};
+use crate::{bench, browser, package, page, say, site, size};
+
+pub(super) struct Stage {
+    pub(super) name: &'static str,
+    pub(super) suite: Suite,
+    pub(super) needs: &'static [&'static [&'static Tool]],
+    /// If one of these is missing, the stage runs without the tests that need it.
+    pub(super) some_tests_need: &'static [&'static Tool],
+    pub(super) toolchain: Option<&'static Toolchain>,
+    /// The stage that has to pass first.
+    pub(super) after: Option<&'static str>,
+    pub(super) run: fn(&[Missing]) -> TaskResult,
+}
+
+impl Stage {
+    /// A stage that needs nothing.
+    pub(super) const fn new(name: &'static str, suite: Suite, run: fn(&[Missing]) -> TaskResult) -> Stage {
+        Stage {
+            name,
+            suite,
+            needs: &[],
+            some_tests_need: &[],
+            toolchain: None,
+            after: None,
+            run,
+        }
+    }
+}
+
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub(super) enum Suite {
+    Native,
+    /// The journeys alone, on the page that `serve` builds.
+    Journeys,
+    /// Every test of the optimized page, including the journeys.
+    Browser,
+}
+
+pub(super) const PAGE_BUILD: &str = "page build";
+
+pub(super) const STAGES: &[Stage] = &[
+    Stage::new("native tests", Suite::Native, |_| native()),
+    Stage {
+        toolchain: Some(&PYTHON),
+        ..Stage::new("Python tests", Suite::Native, |_| PYTHON.test())
+    },
+    Stage {
+        toolchain: Some(&GO),
+        ..Stage::new("Go tests", Suite::Native, |_| GO.test())
+    },
+    Stage {
+        toolchain: Some(&GO_FOR_LABS),
+        ..Stage::new("lab tests", Suite::Native, |_| GO_FOR_LABS.test())
+    },
+    Stage {
+        toolchain: Some(&JAVA),
+        ..Stage::new("Java tests", Suite::Native, |_| JAVA.test())
+    },
+    Stage {
+        needs: &[&[&tools::BARE_METAL_TARGET]],
+        ..Stage::new("no_std build", Suite::Native, |_| bare_metal())
+    },
+    Stage::new("packaged core", Suite::Native, |_| packaged()),
+    Stage {
+        needs: &[tools::FOR_PAGE],
+        ..Stage::new(PAGE_BUILD, Suite::Journeys, |_| {
+            page::build_with(Profile::Quick).map(drop)
+        })
+    },
+    Stage {
+        needs: &[tools::FOR_CHROMIUM],
+        some_tests_need: &[&tools::CHINESE_FONT],
+        after: Some(PAGE_BUILD),
+        ..Stage::new("journeys", Suite::Journeys, journeys)
+    },
+    Stage {
+        needs: &[tools::FOR_PAGE],
+        ..Stage::new(PAGE_BUILD, Suite::Browser, |_| page::build())
+    },
+    Stage {
+        after: Some(PAGE_BUILD),
+        ..Stage::new("size budgets", Suite::Browser, |_| size::check())
+    },
+    Stage {
+        needs: &[tools::FOR_CHROMIUM],
+        after: Some(PAGE_BUILD),
+        ..Stage::new("benchmark load", Suite::Browser, |_| bench::check_load())
+    },
+    Stage {
+        needs: &[tools::FOR_CHROMIUM],
+        some_tests_need: &[&tools::CHINESE_FONT],
+        after: Some(PAGE_BUILD),
+        ..Stage::new("Chromium tests", Suite::Browser, |missing| {
+            playwright("chromium", script("test", "about 6 minutes", missing)?, &[])
+        })
+    },
+    Stage {
+        needs: &[&[&tools::BROWSER_TESTS, &tools::FIREFOX]],
+        some_tests_need: &[&tools::CHINESE_FONT],
+        after: Some(PAGE_BUILD),
+        ..Stage::new("Firefox tests", Suite::Browser, |missing| {
+            playwright("firefox", script("test", "about 2 minutes", missing)?, &[])
+        })
+    },
+    Stage {
+        needs: &[&[&tools::BROWSER_TESTS, &tools::JAVASCRIPT_CHECKS, &tools::PACKAGE_TESTS]],
+        some_tests_need: &[&tools::CHROMIUM, &tools::FIREFOX, &tools::GIT],
+        after: Some(PAGE_BUILD),
+        ..Stage::new("npm package", Suite::Browser, published)
+    },
+    // Elsewhere there is no driver for it.
+    #[cfg(target_os = "linux")]
+    Stage {
+        needs: &[&[&tools::WEBKIT, &tools::SCREEN]],
+        after: Some(PAGE_BUILD),
+        ..Stage::new("WebKit test", Suite::Browser, |_| {
+            browser::script("webkit", "about 10 seconds")
+        })
+    },
+];
+
+/// `web` is built only for WebAssembly. Its unit tests run in `crates/raft-playground/tests/web_units.rs`.
+fn native() -> TaskResult {
+    say::step("running every crate's native tests: about 7 minutes from a cold build");
+    process::run(process::cargo("test --locked --no-fail-fast"))
+}
+
+fn bare_metal() -> TaskResult {
+    say::step("building raft-core without the standard library: about 10 seconds");
+    let build = "build --locked -p raft-core --target thumbv7em-none-eabihf";
+    process::run(process::cargo(build))?;
+    process::run(process::cargo(&format!("{build} --features serde")))
+}
+
+/// Packs `raft-core` as for publishing. Outside the workspace, it runs the tests that depend on files or features; the
+/// others have run already.
+fn packaged() -> TaskResult {
+    say::step("packing raft-core and testing the package: about 1 minute");
+    let target = process::root().join("target");
+    let mut package = process::cargo("package --quiet --locked --allow-dirty -p raft-core");
+    process::run(package.env("CARGO_TARGET_DIR", &target))?;
+    let mut test =
+        process::cargo("test --quiet --locked --all-features --test integration -- encoding:: transcripts::");
+    test.current_dir(target.join(concat!("package/raft-core-", env!("CARGO_PKG_VERSION"))))
+        .env("CARGO_TARGET_DIR", &target)
+        .env("CARGO_PROFILE_DEV_DEBUG", "0");
+    process::run(&mut test)
+}
+
+fn journeys(missing: &[Missing]) -> TaskResult {
+    let mut script = script("test", "about 2 minutes", missing)?;
+    script.env("PLAYGROUND_DIST", Profile::Quick.page_folder());
+    playwright("chromium", script, &["journeys/"])
+}
+
+/// The failure message names the tests, because the end of a run is what people see first.
+fn playwright(browser: &str, mut script: Command, filters: &[&str]) -> TaskResult {
+    let failed = process::root().join("e2e/results/failed.txt");
+    let _ = std::fs::remove_file(&failed);
+    process::run(script.args(["--", &format!("--project={browser}")]).args(filters)).map_err(|reason| {
+        let tests = std::fs::read_to_string(failed).unwrap_or_default();
+        tests.lines().fold(reason, |reason, test| reason + "\n" + test)
+    })
+}
+
+/// What others get: the npm package, and the folder for a public address.
+fn published(missing: &[Missing]) -> TaskResult {
+    package::make(None)?;
+    site::make(None)?;
+    process::run(script("package", "about 1 minute", missing)?)
+}
+
+/// A script in `e2e/` that skips the tests whose tools are missing; see `e2e/machine.mjs`.
+fn script(name: &str, takes: &str, missing: &[Missing]) -> Result<Command, String> {
+    let names = [
+        (&tools::CHROMIUM, "Chromium"),
+        (&tools::FIREFOX, "Firefox"),
+        (&tools::CHINESE_FONT, "a Chinese font"),
+        (&tools::GIT, "git"),
+    ];
+    let lacking = names.iter().filter(|(tool, _)| tool.find_in(missing).is_some());
+    let lacking: Vec<&str> = lacking.map(|&(_, name)| name).collect();
+    let mut script = browser::command(name, takes)?;
+    script.env("PLAYGROUND_MISSING", lacking.join(","));
+    Ok(script)
+}

@@ -1,0 +1,11 @@
+// What `cargo xtask` tells the tests: which build to open, and what this machine lacks.
+
+import { fileURLToPath } from 'node:url';
+
+/** The folder of the page under test. */
+export const pageFolder = process.env.PLAYGROUND_DIST ?? fileURLToPath(new URL('../dist', import.meta.url));
+
+const missing = process.env.PLAYGROUND_MISSING?.split(',') ?? [];
+
+/** The options of a test that is skipped without 'Chromium', 'Firefox', 'a Chinese font' or 'git'. */
+export const needs = (tool) => ({ skip: missing.includes(tool) && `needs ${tool}` });
