@@ -1,4 +1,5 @@
-# Runs the native tests of each commit on every supported system, with the oldest supported toolchains. No test may be skipped.
+# Runs the README's test command for each commit on every supported system, with the oldest supported toolchains. It builds the page
+# and opens it in the runner's Chrome. No test may be skipped.
 
 name: platforms
 
@@ -12,7 +13,7 @@ concurrency:
   cancel-in-progress: true
 
 jobs:
-  native:
+  quick:
     strategy:
       fail-fast: false
       matrix:
@@ -23,7 +24,7 @@ jobs:
           # This covers the newest Go. Current macOS refuses to start programs that older versions have linked.
           - { os: macos-26, go: stable }
     runs-on: ${{ matrix.os }}
-    timeout-minutes: 45
+    timeout-minutes: 60
     env:
       RUSTUP_TOOLCHAIN: "1.95"
     steps:
@@ -50,7 +51,12 @@ jobs:
         with:
           distribution: temurin
           java-version: 11
-      - run: cargo xtask test --native --no-skip
+      - if: runner.os == 'Linux'
+        run: sudo apt-get update && sudo apt-get install --yes fonts-noto-cjk fonts-liberation
+      - run: cargo xtask test --quick --no-skip
+      # `publish` builds the optimized page on Linux.
+      - if: runner.os != 'Linux'
+        run: cargo xtask site
       # The helpers and the example server work with an older Go than `raft-trace lab` does.
       - if: runner.os == 'Linux'
         uses: actions/setup-go@v6
@@ -58,4 +64,4 @@ jobs:
           go-version: "1.19"
           cache: false
       - if: runner.os == 'Linux'
-        run: cargo test --locked --workspace --exclude web --test integration -- --ignored _in_go
+        run: cargo test --locked --test integration -- --ignored _in_go

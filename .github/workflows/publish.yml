@@ -1,5 +1,5 @@
 # Tests each commit. Those of `main` it also publishes: the page on GitHub Pages, and the npm package on the branch `npm`.
-# In the settings of the repository, choose "GitHub Actions" as the source of Pages.
+# docs/contributing/publishing.md has the checklist.
 
 name: publish
 
@@ -7,6 +7,7 @@ on:
   push:
     branches-ignore: [npm]
   pull_request:
+  workflow_dispatch:
 
 concurrency:
   group: ${{ github.ref }}
@@ -59,6 +60,14 @@ jobs:
       name: github-pages
       url: ${{ steps.deploy.outputs.page_url }}
     steps:
+      - name: Check that GitHub Pages is turned on
+        env:
+          GH_TOKEN: ${{ github.token }}
+        run: |
+          if [ "$(gh api "repos/$GITHUB_REPOSITORY/pages" --jq .build_type)" != workflow ]; then
+            echo "::error::Under Settings > Pages, choose GitHub Actions as the source, then re-run this job. See docs/contributing/publishing.md."
+            exit 1
+          fi
       - id: deploy
         uses: actions/deploy-pages@v5
 
