@@ -17,8 +17,9 @@ try {
   await browser.newPage();
   if (Number.parseInt(browser.version()) < OLDEST[name]) console.log(`version ${browser.version()} is too old`);
 } catch (error) {
-  const problem = browser ? `Playwright cannot drive version ${browser.version()}` : `${launchOptions.executablePath} does not start`;
-  console.log(`${problem}: ${error.message.split('\n')[0]}`);
+  const [reason] = error.message.split('\n');
+  const problem = reason.includes('unknown command') ? 'is too old for Playwright to drive' : `does not work: ${reason}`;
+  console.log(`${launchOptions.executablePath} ${problem}`);
 } finally {
   await browser?.close();
 }

@@ -23,7 +23,15 @@ const IGNORED = /^(node_modules|target|tests|\..+|.+~)$/;
 // Saving several files at once should start only one build.
 const SETTLE_MS = 100;
 // A WebSocket, because event streams in six tabs would use up the browser's connections to this server.
-const RELOAD = '<script>new WebSocket(location.origin.replace("http", "ws")).onmessage = () => location.reload();</script>';
+const RELOAD = `<script type="module">
+  function connect(isAgain) {
+    const socket = new WebSocket(location.origin.replace("http", "ws"));
+    socket.onopen = () => isAgain && location.reload();
+    socket.onmessage = () => location.reload();
+    socket.onclose = () => setTimeout(connect, 3000, true);
+  }
+  connect(false);
+</script>`;
 
 /** @type {NodeJS.Timeout | undefined} */
 let settling;

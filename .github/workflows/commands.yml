@@ -36,10 +36,15 @@ jobs:
           - name: serve
             run: |
               cargo xtask serve --port 8080 &
-              until curl --silent --fail --output /dev/null http://127.0.0.1:8080/learn.html; do
-                kill -0 $!
-                sleep 5
-              done
+              wait_for() { timeout 900 sh -c "until curl --silent http://127.0.0.1:8080/learn.html | grep --quiet '$1'; do sleep 5; done"; }
+              wait_for raft-playground
+              echo '<!-- rebuilt -->' >> web/learn/learn.html
+              wait_for '<!-- rebuilt -->'
+          # `publish` runs the same tests without these fonts.
+          - name: browser tests with Helvetica's look-alikes
+            run: |
+              apt-get update && apt-get install --yes fonts-liberation
+              cargo xtask test --browser --no-skip
           - name: scenarios and traces
             run: |
               cargo xtask play crates/raft-scenario/scenarios/puzzles/not-yet.raft --search 2000

@@ -4,7 +4,7 @@ import AxeBuilder from '@axe-core/playwright';
 
 import { goToLivelyMoment } from '../moment.mjs';
 import { ANY, t, textsIn } from '../texts.mjs';
-import { expect, needsChineseFont, Playground, test } from './playground.mjs';
+import { expect, measurable, needsChineseFont, Playground, test } from './playground.mjs';
 
 /** Axe's serious and critical findings, plus skipped heading levels, for the page or one part: the rule and the elements. */
 async function findings(page, part) {
@@ -153,10 +153,9 @@ for (const lang of ['en', 'zh-CN']) {
 }
 
 test('nothing overflows, overlaps or is too small in an embedding page of any width @firefox', async ({ page }) => {
-  needsChineseFont();
   const playground = await Playground.openPaused(page, 'example.html');
   await playground.host.evaluate(goToLivelyMoment);
-  for (const lang of ['en', 'zh-CN']) {
+  for (const lang of measurable(['en', 'zh-CN'])) {
     await playground.set('lang', lang);
     await expect(playground.host.locator('.playground')).toHaveAttribute('lang', lang);
     for (const show of ['ring headline controls', 'ring guide controls']) {

@@ -3,7 +3,7 @@
 import { readFile } from 'node:fs/promises';
 
 import { ANY, inOrder, t, zh } from '../texts.mjs';
-import { expect, isolated, needsChineseFont, Playground, test } from './playground.mjs';
+import { expect, isolated, measurable, Playground, test } from './playground.mjs';
 
 const guide = (playground) => playground.host.locator('.example');
 const search = (playground) => playground.host.getByRole('searchbox');
@@ -109,11 +109,10 @@ test('a rule example shows a violation with the rule off and none with it on', a
 });
 
 test('on a phone, the tour shows the entries that it mentions', async ({ page }) => {
-  needsChineseFont();
   await page.setViewportSize({ width: 390, height: 844 });
   for (const step of [3, 7, 8]) {
     const playground = await Playground.openPaused(page, `index.html#example=tour&step=${step}`);
-    for (const lang of ['en', 'zh-CN']) {
+    for (const lang of measurable(['en', 'zh-CN'])) {
       await playground.set('lang', lang);
       await expect(playground.host.locator('.playground')).toHaveAttribute('lang', lang);
       const last = guide(playground).locator('.few-entries tr').last();

@@ -282,7 +282,7 @@ isolated('lecture mode splits a portrait screen between the ring and the guide, 
   for (const part of ['.verdict', '.ring', '.speed output']) {
     for (const shown of await playground.host.locator(part).all()) await expect(shown).toBeInViewport({ ratio: 0.99 });
   }
-  await expect.poll(() => playground.host.locator('.ring').evaluate(clippedLabels)).toEqual([]);
+  await expect.poll(() => playground.host.locator('svg.words').evaluate(clippedLabels)).toEqual([]);
   // Readers without a keyboard leave with this button.
   await playground.button(t('controls.lecture')).click();
   await expect(playground.host.locator('.playground')).not.toHaveClass(/\blecture\b/);

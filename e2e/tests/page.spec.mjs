@@ -1,7 +1,7 @@
 // The full page: the first minute, the URL, and startup failures.
 
 import { ANY, t, zh } from '../texts.mjs';
-import { expect, isolated, needsChineseFont, Playground, test } from './playground.mjs';
+import { expect, isolated, measurable, Playground, test } from './playground.mjs';
 
 test('a first step describes its action, and shows a shortcut only if it has the same effect', async ({ page }) => {
   const playground = await Playground.openPaused(page);
@@ -38,10 +38,9 @@ test('a first step clicked too early waits for a leader', async ({ page }) => {
 });
 
 test('all four first steps are visible on a small phone', async ({ page }) => {
-  needsChineseFont();
   const playground = await Playground.openPaused(page);
   await playground.writeButton().click();
-  for (const lang of ['en', 'zh-CN']) {
+  for (const lang of measurable(['en', 'zh-CN'])) {
     await playground.set('lang', lang);
     await expect(playground.host.locator('.playground')).toHaveAttribute('lang', lang);
     for (const [width, height] of [[320, 568], [360, 640], [390, 844]]) {

@@ -69,6 +69,9 @@ export function needsChineseFont() {
   if (skip) base.info().skip(true, skip);
 }
 
+/** Leaves Chinese out of a list of languages if this machine has no font for it. */
+export const measurable = (languages) => languages.filter((lang) => !lang.startsWith('zh') || !needs('a Chinese font').skip);
+
 class Watch {
   #all = [];
   #expected = [];

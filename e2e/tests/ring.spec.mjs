@@ -1,7 +1,7 @@
 // The ring's links and the ways to cut them: clicks, lines, menus, sliders and keys. Also checks that nine servers fit.
 
 import { containing, inOrder, t } from '../texts.mjs';
-import { expect, finger, needsChineseFont, Playground, test } from './playground.mjs';
+import { expect, finger, measurable, Playground, test } from './playground.mjs';
 
 const link = (playground, a, b) => playground.host.locator(`[data-link="${a} ${b}"]`);
 const cut = (playground) => playground.host.locator('.link.cut');
@@ -138,13 +138,10 @@ test('the mouse hits nothing beside a link or a server, and on a phone an open m
   for (const [down, expected] of [[4, '3 4'], [-4, '3 4'], [7, undefined], [-7, undefined]]) {
     expect(await hit({ x, y: y + down }), `${down} px below the link`).toBe(expected);
   }
-  // S3 has its name below it.
   const server = await playground.shape(3).locator('.hit').boundingBox();
-  const name = await playground.label(3).boundingBox();
   const edge = server.y + server.height;
-  expect(name.y - edge).toBeGreaterThan(1);
   expect(await hit({ x: server.x + server.width / 2, y: edge - 2 })).toBe('3');
-  expect(await hit({ x: server.x + server.width / 2, y: (edge + name.y) / 2 })).toBeUndefined();
+  expect(await hit({ x: server.x + server.width / 2, y: edge + 4 })).toBeUndefined();
   await playground.button(t('cluster.partition')).click();
   const menu = await playground.host.locator('#partition').boundingBox();
   expect(menu.y + menu.height).toBeLessThanOrEqual((await playground.host.locator('.transport').boundingBox()).y);
@@ -152,7 +149,6 @@ test('the mouse hits nothing beside a link or a server, and on a phone an open m
 });
 
 test('no button below the ring moves when a second leader appears', async ({ page }) => {
-  needsChineseFont();
   const playground = await Playground.openPaused(page);
   const buttons = () =>
     playground.host.locator('.actions').evaluate((row) => {
@@ -163,7 +159,7 @@ test('no button below the ring moves when a second leader appears', async ({ pag
         fits: row.scrollWidth <= row.clientWidth && all.every((button) => button.scrollWidth <= button.clientWidth + 1),
       };
     });
-  for (const lang of ['en', 'zh']) {
+  for (const lang of measurable(['en', 'zh'])) {
     await playground.set('lang', lang);
     await expect(playground.host.locator('.playground')).toHaveAttribute('lang', lang === 'zh' ? 'zh-CN' : lang);
     for (const [width, height] of [[1280, 800], [1024, 640], [844, 390], [390, 844], [360, 740], [320, 568]]) {

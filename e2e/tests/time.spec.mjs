@@ -1,7 +1,7 @@
 // Time travel: the slider by mouse and keyboard, stepping, the story, and changing the past.
 
 import { ANY, t } from '../texts.mjs';
-import { expect, needsChineseFont, Playground, test } from './playground.mjs';
+import { expect, measurable, Playground, test } from './playground.mjs';
 
 /** Two seconds with a write in each, paused at the end. */
 async function twoWrites(page) {
@@ -264,7 +264,6 @@ test('the story renders only visible lines until it is scrolled, and the focus s
 });
 
 test('the speed control, buttons and lanes fit at every width', async ({ page }) => {
-  needsChineseFont();
   const playground = await Playground.openPaused(page);
   // Branches add a button to the row.
   await playground.host.evaluate((element) => {
@@ -286,7 +285,7 @@ test('the speed control, buttons and lanes fit at every width', async ({ page })
       const least = { '.lanes': 100, '.speed input': 48 };
       return [...tooLong, ...Object.keys(least).filter((part) => find(part).clientWidth < least[part])];
     });
-  for (const lang of ['en', 'zh']) {
+  for (const lang of measurable(['en', 'zh'])) {
     await playground.set('lang', lang);
     await expect(playground.host.locator('.playground')).toHaveAttribute('lang', new RegExp(`^${lang}`));
     for (const [width, height] of [[320, 640], [500, 900], [640, 360], [640, 900], [715, 480], [740, 900], [1024, 640]]) {

@@ -1,7 +1,7 @@
 // Zones in embeds, and the page that compares Raft with other protocols.
 
 import { ANY, t, zh } from '../texts.mjs';
-import { expect, isolated as test, needsChineseFont, Playground } from './playground.mjs';
+import { expect, isolated as test, Playground } from './playground.mjs';
 
 test('a frame shows the failure table, and a reader who can only watch opens its runs', async ({ page }) => {
   await page.setViewportSize({ width: 360, height: 740 });
@@ -45,7 +45,6 @@ test('an example with zones can open on its table', async ({ page }) => {
 });
 
 test('both comparisons fit a phone, cite the same sources and open real examples', async ({ page }) => {
-  needsChineseFont();
   await page.setViewportSize({ width: 390, height: 844 });
   const links = [];
   for (const address of ['compare.html', 'compare.zh.html']) {

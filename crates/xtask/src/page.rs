@@ -44,7 +44,8 @@ pub(crate) fn dist_folder() -> PathBuf {
 /// Builds the page into [`Profile::page_folder`] and returns its files. A failed build leaves that folder as it was.
 pub(crate) fn build_with(profile: Profile) -> Result<Files, String> {
     say::step(match profile {
-        Profile::Quick => "building the page: about 4 minutes the first time, seconds after that",
+        Profile::Quick if profile.page_folder().is_dir() => "rebuilding the page",
+        Profile::Quick => "building the page: about 4 minutes the first time",
         Profile::Optimized => "building the optimized page: up to 5 minutes",
     });
     let _lock = profile.lock()?;

@@ -22,11 +22,14 @@ pub(crate) fn run(flags: &Flags) -> TaskResult {
     let tools_of = |stage: &&Stage| [&stage.needs.concat(), stage.some_tests_need].concat();
     let needs: Vec<&Tool> = stages.iter().flat_map(tools_of).collect();
     let missing = &tools::install(&needs);
-    let mut report = Report::new(missing, flags.get_flag("no-skip"));
+    let mut report = Report::new(missing);
     let forecast = report.forecast(&stages);
     if !forecast.is_empty() {
         say::step("some tests cannot run on this machine");
         say::line(&forecast);
+        if flags.get_flag("no-skip") {
+            return Err("--no-skip requires every test to run".to_owned());
+        }
     }
     thread::scope(|scope| {
         // The page is built during the native stages, because much of its build can use only one core.

@@ -28,7 +28,7 @@ pub(crate) const GO: Toolchain = Toolchain {
 };
 
 pub(crate) const GO_FOR_LABS: Toolchain = Toolchain {
-    name: "Go 1.21",
+    name: "Go 1.21 or later",
     // This package came with that version.
     probes: &["go list slices"],
     suffix: "_in_a_lab",

@@ -221,8 +221,9 @@ pub(crate) const FIREFOX: Tool = Tool {
         Package {
             names: &["firefox-esr", "firefox"],
             programs: &[
-                "firefox-esr",
+                // If both are installed, the first is newer.
                 "firefox",
+                "firefox-esr",
                 "/Applications/Firefox.app/Contents/MacOS/firefox",
                 "C:/Program Files/Mozilla Firefox/firefox",
             ],
@@ -382,7 +383,10 @@ impl Tool {
             }
         }
         match &self.source {
-            Source::Browser(package, name) => browsers::try_out(package, name).map_err(|reason| self.missing(reason)),
+            Source::Browser(package, name) => browsers::try_out(package, name).map_err(|reason| Missing {
+                by_hand: package.or_variable("update it"),
+                ..self.missing(reason)
+            }),
             _ => Ok(()),
         }
     }

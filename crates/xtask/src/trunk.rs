@@ -70,3 +70,22 @@ fn variable(name: &str) -> Result<String, String> {
     env::var(name)
         .map_err(|_| "Trunk calls this command while building the page; run `cargo xtask build` instead".to_owned())
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// Otherwise `trunk serve` refuses to start.
+    #[test]
+    fn a_fresh_clone_has_every_watched_path() {
+        let settings = std::fs::read_to_string(process::root().join("Trunk.toml")).expect("the repository");
+        let (_, rest) = settings.split_once("[watch]").expect("a section");
+        let (section, _) = rest.split_once("\n[").expect("another section");
+        for path in section.split('"').skip(1).step_by(2) {
+            assert!(
+                process::root().join(path).exists() && !path.contains("node_modules"),
+                "{path}"
+            );
+        }
+    }
+}

@@ -1,7 +1,7 @@
 //! Decides whether a stage can run, and collects the results.
 //!
-//! Tests that need a missing system package or toolchain are skipped, which is a failure only with `--no-skip`. It is always a
-//! failure if one of our own tools cannot be installed, or if a stage depends on one that has failed.
+//! Tests that need a missing system package or toolchain are skipped. It is a failure if one of our own tools
+//! cannot be installed, or if a stage depends on one that has failed.
 
 use std::fmt;
 use std::time::{Duration, Instant};
@@ -14,7 +14,6 @@ use crate::tools::Missing;
 
 pub(super) struct Report<'a> {
     missing: &'a [Missing],
-    forbids_skips: bool,
     rows: Vec<Row>,
 }
 
@@ -31,10 +30,9 @@ pub(super) enum Verdict {
 }
 
 impl<'a> Report<'a> {
-    pub(super) fn new(missing: &'a [Missing], forbids_skips: bool) -> Report<'a> {
+    pub(super) fn new(missing: &'a [Missing]) -> Report<'a> {
         Report {
             missing,
-            forbids_skips,
             rows: Vec::new(),
         }
     }
@@ -69,7 +67,15 @@ impl<'a> Report<'a> {
                 None => {}
             }
         }
-        self.skip(&reasons)
+        if !reasons.is_empty() {
+            // Name everything at once, so that one round of installing is enough.
+            let others = stage
+                .some_tests_need
+                .iter()
+                .filter_map(|tool| tool.find_in(self.missing));
+            reasons.extend(others.map(|missing| format!("also {missing}")));
+        }
+        Verdict::skipped(&reasons)
     }
 
     /// The verdict on the tests that a stage has to leave out.
@@ -79,14 +85,7 @@ impl<'a> Report<'a> {
             .iter()
             .filter_map(|tool| tool.find_in(self.missing));
         let reasons: Vec<String> = missing.map(|missing| format!("the part that {missing}")).collect();
-        self.skip(&reasons)
-    }
-
-    fn skip(&self, reasons: &[String]) -> Option<Verdict> {
-        (!reasons.is_empty()).then(|| match self.forbids_skips {
-            true => Verdict::NotRun(reasons.join("\n")),
-            false => Verdict::Skipped(reasons.join("\n")),
-        })
+        Verdict::skipped(&reasons)
     }
 
     fn failed_dependency(&self, stage: &Stage) -> Option<Verdict> {
@@ -157,6 +156,10 @@ impl Verdict {
         }
     }
 
+    fn skipped(reasons: &[String]) -> Option<Verdict> {
+        (!reasons.is_empty()).then(|| Verdict::Skipped(reasons.join("\n")))
+    }
+
     fn is_pass(&self) -> bool {
         matches!(self, Verdict::Passed(_))
     }
@@ -172,9 +175,9 @@ mod tests {
     const FAILS: Stage = Stage::new("fails", Suite::Native, |_| Err("it must".to_owned()));
 
     /// Runs the stages on a machine that lacks three tools, checks the totals and returns the table.
-    fn check(stages: &[&Stage], forbids_skips: bool, totals: &str) -> String {
+    fn check(stages: &[&Stage], totals: &str) -> String {
         let missing = [&FIREFOX, &CHINESE_FONT, &WASM_TARGET].map(|tool| tool.missing("too old".to_owned()));
-        let mut report = Report::new(&missing, forbids_skips);
+        let mut report = Report::new(&missing);
         for stage in stages {
             report.add(stage, || Verdict::of(stage, &missing));
         }
@@ -186,8 +189,8 @@ mod tests {
 
     #[test]
     fn one_failure_fails_the_run() {
-        check(&[&PASSES, &PASSES], false, "2 passed, 0 failed");
-        check(&[&FAILS, &PASSES], false, "1 passed, 1 failed");
+        check(&[&PASSES, &PASSES], "2 passed, 0 failed");
+        check(&[&FAILS, &PASSES], "1 passed, 1 failed");
     }
 
     #[test]
@@ -196,9 +199,8 @@ mod tests {
             toolchain: Some(&crate::toolchains::ABSENT),
             ..PASSES
         };
-        let table = check(&[&stage], false, "0 passed, 0 failed, 1 skipped");
+        let table = check(&[&stage], "0 passed, 0 failed, 1 skipped");
         assert_eq!(table, "SKIPPED  passes         Cobol is not installed\n");
-        check(&[&stage], true, "0 passed, 1 failed");
     }
 
     #[test]
@@ -211,9 +213,8 @@ mod tests {
             needs: &[&[&FIREFOX]],
             ..FAILS
         };
-        let table = check(&[&chromium, &firefox], false, "1 passed, 0 failed, 1 skipped");
+        let table = check(&[&chromium, &firefox], "1 passed, 0 failed, 1 skipped");
         assert!(table.contains("needs Firefox (too old)"), "{table}");
-        check(&[&chromium, &firefox], true, "1 passed, 1 failed");
     }
 
     #[test]
@@ -222,8 +223,7 @@ mod tests {
             some_tests_need: &[&CHINESE_FONT],
             ..PASSES
         };
-        check(&[&stage], false, "1 passed, 0 failed, 1 skipped");
-        check(&[&stage], true, "1 passed, 1 failed");
+        check(&[&stage], "1 passed, 0 failed, 1 skipped");
     }
 
     #[test]
@@ -232,7 +232,7 @@ mod tests {
             needs: &[&[&FIREFOX, &WASM_TARGET]],
             ..PASSES
         };
-        check(&[&stage], false, "0 passed, 1 failed");
+        check(&[&stage], "0 passed, 1 failed");
     }
 
     #[test]
@@ -242,8 +242,8 @@ mod tests {
             after: Some(before),
             ..PASSES
         };
-        check(&[&PASSES, &after("passes")], false, "2 passed, 0 failed");
-        let table = check(&[&FAILS, &after("fails")], false, "0 passed, 2 failed");
+        check(&[&PASSES, &after("passes")], "2 passed, 0 failed");
+        let table = check(&[&FAILS, &after("fails")], "0 passed, 2 failed");
         assert!(
             table.ends_with("NOT RUN  after          requires the `fails` stage\n"),
             "{table}"

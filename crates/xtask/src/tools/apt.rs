@@ -50,9 +50,14 @@ impl Package {
             Some(_) => format!("sudo apt-get update && sudo apt-get install {}", self.name()),
             None => "install the current version".to_owned(),
         };
+        self.or_variable(&install)
+    }
+
+    /// Adds the alternative to some advice.
+    pub(super) fn or_variable(&self, advice: &str) -> String {
         match self.variable {
-            Some(variable) => format!("{install}, or set {variable} to the program's path"),
-            None => install,
+            Some(variable) => format!("{advice}, or set {variable} to the program's path"),
+            None => advice.to_owned(),
         }
     }
 
