@@ -20,7 +20,7 @@ test('the attribute and the command highlight servers, indexes and entries', asy
     expect(ground.x + ground.width / 2, 'the ground is behind S2').toBeCloseTo(server.x + server.width / 2, -1);
   };
   await expectAttribute();
-  expect(await playground.call('toSVG')).toContain('#ffe873');
+  expect(await playground.call('toSVG')).toContain('#fcec9a');
 
   await playground.call('command', '--highlight=index 1');
   await expect(column).toHaveCount(5);
@@ -28,7 +28,7 @@ test('the attribute and the command highlight servers, indexes and entries', asy
   await expect(grounds).toHaveCount(0);
   await playground.call('command', '--highlight=none');
   await expect(column).toHaveCount(0);
-  expect(await playground.call('toSVG')).not.toContain('#ffe873');
+  expect(await playground.call('toSVG')).not.toContain('#fcec9a');
   await playground.call('command', '--reset');
   await expectAttribute();
 

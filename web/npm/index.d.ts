@@ -156,7 +156,7 @@ export type Part = "ring" | "logs" | "headline" | "guide" | "rules" | "guarantee
 
 /** A kind of mark in the ring, the logs or the controls. */
 export type Layer =
-  | "logs" | "copies" | "quorum" | "effects" | "key"
+  | "logs" | "copies" | "quorum" | "members" | "effects" | "key"
   | "values" | "leader" | "roles" | "timers" | "countdowns" | "terms" | "votes" | "clients" | "links"
   | "messages" | "heartbeats" | "entries" | "replies" | "elections" | "requests"
   | "commits" | "progress" | "details" | "actions" | "timeline";

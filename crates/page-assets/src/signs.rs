@@ -10,7 +10,7 @@ use raft_playground::picture::svg::{Colors, Element};
 use raft_playground::picture::{Sample, sample};
 
 /// The values of `data-sign`. None of these signs contains words, so both languages use the same drawings.
-const SIGNS: [(&str, Sign); 14] = [
+const SIGNS: [(&str, Sign); 15] = [
     ("leader", Sign::Role(Role::Leader)),
     ("candidate", Sign::Role(Role::Candidate)),
     ("pre-candidate", Sign::Role(Role::PreCandidate)),
@@ -18,6 +18,7 @@ const SIGNS: [(&str, Sign); 14] = [
     ("removed", Sign::NotAMember),
     ("timer", Sign::Timer),
     ("heartbeat", Sign::Message(MessageKind::Heartbeat)),
+    ("routine-reply", Sign::RoutineReply),
     ("granted", Sign::Vote(VoteState::Granted)),
     ("majority", Sign::Majority),
     ("client", Sign::Client),

@@ -6,7 +6,6 @@ crate::texts! {
     // Logs.
     term_word = "term", "任期";
     term_in_short(term) = "T{term}", "T{term}";
-    members = "members", "成员";
     entry(index) = "entry {index}", "条目 {index}";
     has_and_behind(has, count) = "← has {has} {has|entry|entries}, {count} behind", "← 已有 {has} 条，落后 {count} 条";
     behind(count) = "← {count} {count|entry|entries} behind", "← 落后 {count} 个条目";
@@ -16,25 +15,45 @@ crate::texts! {
     /// Joins two notes about a server.
     both(first: crate::Text, second: crate::Text) = "{first} · {second}", "{first}，{second}";
 
+    // Membership. An entry's label is split into two lines at its space.
+    add(server) = "add S{server}", "添加 S{server}";
+    promote(server) = "promote S{server}", "提升 S{server}";
+    demote(server) = "demote S{server}", "降级 S{server}";
+    remove(server) = "remove S{server}", "移除 S{server}";
+    replace(old, new) = "replace S{old}→S{new}", "替换 S{old}→S{new}";
+    enter_joint = "old+new voters", "联合配置";
+    leave_joint = "new voters", "新配置";
+    new_members = "change config", "变更配置";
+    the_change = "change", "变更";
+    does_not_vote = "does not vote", "没有投票权";
+    not_added_yet = "not added yet", "尚未加入";
+    voters(voters, needed) = "{voters} {voters|voter|voters} · a majority is {needed}", "{voters} 个投票成员 · 多数派为 {needed} 个";
+    /// With the rule for majorities switched off.
+    voters_and_quorum(voters, needed) = "{voters} {voters|voter|voters} · {needed} must agree", "{voters} 个投票成员 · 需 {needed} 个同意";
+    /// Two leaders may disagree about the members.
+    according_to(server: crate::Text, voters: crate::Text) = "for {server}: {voters}", "在 {server} 看来：{voters}";
+    joint_voters(old_needed, old, new_needed, new) = "needs {old_needed} of {old} old voters and {new_needed} of {new} new voters",
+        "需旧配置 {old} 个中的 {old_needed} 个，以及新配置 {new} 个中的 {new_needed} 个";
+
     // Tallies.
-    votes(votes, needed) = "has {votes} {votes|vote|votes}, needs {needed}", "已得 {votes} 票，需要 {needed} 票";
-    votes_in_short(votes, needed) = "{votes} {votes|vote|votes}, needs {needed}", "已得 {votes} 票，需 {needed} 票";
+    votes(votes, needed) = "{votes} {votes|vote|votes}, needs {needed}", "已得 {votes} 票，需 {needed} 票";
     saving_vote = "saving its own vote", "自己的选票正在落盘";
-    pre_votes(votes, needed) = "{votes} would vote, needs {needed}", "{votes} 个同意，需要 {needed} 个";
+    pre_votes(votes, needed) = "{votes} in favor, needs {needed}", "{votes} 个同意，需 {needed} 个";
     copies_of(entry: &str, copies, needed) = "{entry}: knows of {copies} {copies|copy|copies}, needs {needed}",
         "{entry}：已确认 {copies} 份，需要 {needed} 份";
-    confirmed_of(entry: &str, copies, needed) = "{entry}: {copies} confirmed, needs {needed}", "{entry}：确认 {copies} 份，需 {needed} 份";
-    confirmed(copies, needed) = "{copies} confirmed, needs {needed}", "确认 {copies} 份，需 {needed} 份";
+    known_copies_and_needed(copies, needed) = "knows of {copies} {copies|copy|copies}, needs {needed}", "已确认 {copies} 份，需要 {needed} 份";
+    known_copies(copies) = "knows of {copies} {copies|copy|copies}", "已确认 {copies} 份";
+    saving_entry(entry: &str) = "saving {entry} to disk", "{entry}正在落盘";
+    own_copy_does_not_count = "its own copy does not count", "自己的副本不计入";
+    no_longer_a_voter = "no longer a voter", "已不是投票成员";
+    saving = "saving to disk", "正在落盘";
     /// A trace does not say what the leader knows, so these two count the copies that exist.
     copies_of_in_short(entry: &str, copies, needed) = "{entry}: {copies} {copies|copy|copies}, needs {needed}",
         "{entry}：已有 {copies} 份，需 {needed} 份";
     copies(copies, needed) = "{copies} {copies|copy|copies}, needs {needed}", "已有 {copies} 份，需 {needed} 份";
     /// Joint consensus. Each argument looks like `1/2`: the votes received and the votes needed.
-    joint_votes(old: &str, new: &str) = "votes: {old} old, {new} new", "选票：旧配置 {old}，新配置 {new}";
-    joint_copies(old: &str, new: &str) = "copies: {old} old, {new} new", "副本：旧配置 {old}，新配置 {new}";
     joint(old: &str, new: &str) = "{old} old, {new} new", "旧 {old}，新 {new}";
     committed(entry: &str) = "{entry} is committed", "{entry}已提交";
-    all_committed = "all committed", "全部已提交";
     old_term(entry: &str) = "{entry} waits: it is from an old term", "{entry}来自旧任期，暂不提交";
     old_term_in_short = "old term: must wait", "旧任期，暂不提交";
     stranded(entry: &str) = "{entry} is stuck: no majority", "{entry}无法提交：凑不齐多数派";
@@ -46,13 +65,16 @@ crate::texts! {
     // Effects.
     timed_out = "timed out", "超时";
     elected = "elected", "当选";
+    won(votes) = "won with {votes} {votes|vote|votes}", "以 {votes} 票当选";
+    won_both = "won both majorities", "新旧配置均过半";
+    refused = "refused a request", "拒绝了请求";
+    installed_snapshot = "installed a snapshot", "已安装快照";
     overwritten(count) = "{count} {count|entry|entries} overwritten", "{count} 个条目被覆盖";
     overwritten_entry(entry: &str) = "{entry} overwritten", "{entry}被覆盖";
     overwritten_in_short(count) = "{count} overwritten", "覆盖 {count} 条";
     partition = "partition", "网络分区";
 
     // Messages.
-    vote_for(candidate) = "vote for S{candidate}?", "投给 S{candidate}？";
     vote_request = "vote?", "求票";
     pre_vote_request = "pre-vote?", "预投票？";
     vote = "vote", "投票";
@@ -74,6 +96,12 @@ crate::texts! {
     client(client) = "client C{client}", "客户端 C{client}";
     waiting_for(request: &str) = "waiting for {request}", "等待 {request}";
     waiting = "waiting", "等待中";
+    client_waits_for(client, request: &str) = "C{client} awaits {request}", "C{client} 等待 {request}";
+    client_waits(client) = "C{client} waits", "C{client} 等待中";
+    refused_by(server) = "refused by S{server}", "被 S{server} 拒绝";
+    stale(answer: &str) = "{answer} (stale)", "{answer}（旧值）";
+    wrong(answer: &str) = "{answer} (wrong)", "{answer}（有误）";
+    lost(answer: &str) = "{answer} (lost)", "{answer}（丢失）";
     written(write: &str) = "{write} written", "{write} 已写入";
     not_written(write: &str) = "{write} not written", "{write} 未写入";
     value(key: &str, value: &str) = "{key} is {value}", "{key} 是 {value}";
@@ -82,11 +110,22 @@ crate::texts! {
     // The key.
     key_committed = "committed", "已提交";
     key_uncommitted = "not known to be committed", "尚不知是否提交";
-    key_uncommitted_in_short = "not yet", "未提交";
+    key_uncommitted_in_short = "pending", "待确认";
     key_differs = "differs from the leader", "与 Leader 不一致";
     key_kept = "on a crashed server's disk", "在宕机节点的磁盘上";
     key_timer = "election timer", "选举定时器";
     key_heartbeat = "heartbeat", "心跳";
-    key_entries(first, last) = "log entries {first}–{last}", "日志条目 {first}–{last}";
-    key_entry(index) = "log entry {index}", "日志条目 {index}";
+    key_heartbeat_and_reply = "heartbeat, reply", "心跳及回复";
+    key_timer_in_short = "timer", "定时器";
+    key_differs_in_short = "conflict", "冲突";
+    key_no_op = "a new leader's empty entry", "新 Leader 的首条日志";
+    key_no_op_in_short = "empty entry", "不含命令";
+    key_not_durable = "not on disk yet", "尚未落盘";
+    key_vote_request = "vote request", "请求投票";
+    key_no_vote = "vote denied", "拒绝投票";
+    key_pre_vote = "pre-vote, replies", "预投票及回复";
+    key_lost = "lost message", "丢失的消息";
+    key_stored = "stored", "已存下";
+    key_slow_link = "link with its own delay or loss", "单独设置的链路";
+    key_slow_link_in_short = "altered link", "特殊链路";
 }

@@ -3,7 +3,6 @@
 crate::texts! {
     ring;
 
-
     // Roles, in a word.
     follower = "follower", "Follower";
     pre_candidate = "pre-candidate", "PreCandidate";
@@ -29,7 +28,6 @@ crate::texts! {
     /// The entries left on a crashed server's disk.
     kept(kept, had) = "kept {kept} of {had} {had|entry|entries}", "磁盘保留 {kept}/{had} 条";
     kept_in_short(kept, had) = "kept {kept} of {had}", "保留 {kept}/{had}";
-    empty_log = "empty log", "日志为空";
 
     // What is unusual about a server.
     paused = "paused", "已暂停";
@@ -74,7 +72,7 @@ crate::texts! {
     // The legend of the ring.
     legend_term = "each term has its own color", "每个任期一种颜色";
     legend_timer = "time left until a timeout, or until the next heartbeat", "距超时或下一次心跳的剩余时间";
-    legend_writing = "writing to disk", "正在落盘";
+    legend_routine_reply = "reply to a heartbeat", "心跳的回复";
     legend_transferring = "transferring leadership", "正在移交领导权";
     legend_accused = "broke a guarantee", "违反了保证";
     legend_client = "client; dashed while waiting", "客户端；虚线表示正在等待";

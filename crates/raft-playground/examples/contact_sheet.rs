@@ -1,10 +1,11 @@
-//! Writes a contact sheet: the same moments at the sizes of a laptop, an embed and a phone, as one HTML page each.
+//! Writes a contact sheet: the same moments at the sizes of a laptop, an article and a phone, as one HTML page each.
 //!
-//! `cargo run -p raft-playground --example contact_sheet -- FOLDER [zh] [dark]`
+//! `cargo run --example contact_sheet -- FOLDER [zh] [dark] [--seed N]`
 
 use std::error::Error;
 use std::fmt::Write as _;
 use std::fs;
+use std::hash::{BuildHasher, BuildHasherDefault, DefaultHasher};
 use std::path::PathBuf;
 use std::rc::Rc;
 
@@ -15,12 +16,12 @@ use raft_playground::palette::Theme;
 use raft_playground::picture::svg::Colors;
 use raft_playground::picture::{Arrangement, Still};
 use raft_playground::session::{Action, Session};
-use raft_playground::view::{Layers, ScenarioRun};
+use raft_playground::view::{Layers, ScenarioRun, library};
 
 const SIZES: [(&str, (f64, f64)); 3] = [
-    ("laptop", (632.0, 580.0)),
-    ("embed", (710.0, 478.0)),
-    ("phone", (352.0, 371.0)),
+    ("laptop", (838.0, 453.0)),
+    ("article", (443.0, 503.0)),
+    ("phone", (382.0, 316.0)),
 ];
 
 const START: &str = "at 0 ms: time out S2
@@ -78,6 +79,38 @@ fn behind() -> String {
     )
 }
 
+fn chosen_moments(lang: Lang) -> Result<Vec<(String, Session)>, String> {
+    let mut sessions = Vec::new();
+    for (name, scenario, ms) in moments() {
+        let played =
+            ScenarioRun::new(&format!("title: {name}\n{scenario}\nat 2 s: heal")).and_then(|run| run.finish(lang));
+        let example = Rc::new(played.map_err(|why| format!("{name}: {}", why.text(lang)))?.example);
+        let mut session = Session::new(0);
+        session.update(Action::OpenExample { example, stop: 0 });
+        session.update(Action::SeekTo { us: ms * 1_000 });
+        sessions.push((name.to_owned(), session));
+    }
+    Ok(sessions)
+}
+
+/// Twelve stops, each with its caption.
+fn random_stops(seed: u64, lang: Lang) -> Vec<(String, Session)> {
+    let chapters = library(lang).chapters.into_iter().filter(|chapter| !chapter.is_course);
+    let examples = chapters.flat_map(|chapter| chapter.examples);
+    let mut stops: Vec<_> = examples
+        .flat_map(|example| (0..example.stops.len()).map(move |stop| (example.clone(), stop)))
+        .collect();
+    stops.sort_by_key(|(example, stop)| BuildHasherDefault::<DefaultHasher>::new().hash_one((seed, &example.id, stop)));
+    let sessions = stops.into_iter().take(12).map(|(example, stop)| {
+        let caption = format!("{}, step {}: {}", example.id, stop + 1, example.stops[stop].text);
+        let mut session = Session::new(0);
+        session.update(Action::OpenExample { example, stop: 0 });
+        session.update(Action::GoToStop(stop));
+        (caption, session)
+    });
+    sessions.collect()
+}
+
 fn main() -> Result<(), Box<dyn Error>> {
     let matches = Command::new("contact_sheet")
         .arg(
@@ -92,6 +125,13 @@ fn main() -> Result<(), Box<dyn Error>> {
                 .value_parser(["en", "zh", "light", "dark"])
                 .help("The language and the theme"),
         )
+        .arg(
+            Arg::new("seed")
+                .long("seed")
+                .value_name("N")
+                .value_parser(value_parser!(u64))
+                .help("Draw random stops of the examples instead"),
+        )
         .get_matches();
     let folder: &PathBuf = matches.get_one("FOLDER").expect("clap requires it");
     let styles: Vec<&String> = matches.get_many("STYLE").unwrap_or_default().collect();
@@ -100,13 +140,11 @@ fn main() -> Result<(), Box<dyn Error>> {
     let theme = if has("dark") { Theme::Dark } else { Theme::Light };
     let mut pages = SIZES
         .map(|_| String::from("<!doctype html><meta charset=utf-8><body style='display:flex;flex-wrap:wrap;gap:8px'>"));
-    for (name, scenario, ms) in moments() {
-        let played =
-            ScenarioRun::new(&format!("title: {name}\n{scenario}\nat 2 s: heal")).and_then(|run| run.finish(lang));
-        let example = Rc::new(played.map_err(|why| format!("{name}: {}", why.text(lang)))?.example);
-        let mut session = Session::new(0);
-        session.update(Action::OpenExample { example, stop: 0 });
-        session.update(Action::SeekTo { us: ms * 1_000 });
+    let sessions = match matches.get_one("seed") {
+        Some(&seed) => random_stops(seed, lang),
+        None => chosen_moments(lang)?,
+    };
+    for (caption, mut session) in sessions {
         for (page, (_, size)) in pages.iter_mut().zip(SIZES) {
             let still = Still {
                 size,
@@ -118,8 +156,10 @@ fn main() -> Result<(), Box<dyn Error>> {
             };
             write!(
                 page,
-                "<div title='{name}'>{}</div>",
-                still.draw(&session.scene(), session.now_us())
+                "<div style='width:{}px;font:13px sans-serif'>{}<br>{}</div>",
+                size.0,
+                still.draw(&session.scene(), session.now_us()),
+                caption.replace('<', "&lt;")
             )?;
         }
     }

@@ -1,8 +1,8 @@
 //! The page's colors in both themes. `web` generates its style sheet from them.
 //!
-//! The term colors are based on the Okabe–Ito palette, which color-blind people can distinguish; the page also shows
-//! each term's number. Gray and red are left out, because they mean "crashed". The tests check the contrast of every
-//! text on every background.
+//! Consecutive terms have very different hues, and the page also shows each term's number. Gray and red are left out
+//! because they mean "crashed", and green because it means success. The tests check the contrast of every text on every
+//! background.
 
 use std::fmt::{self, Write as _};
 
@@ -102,7 +102,12 @@ pub const WIRE: Shade = shade("wire", 0x8b8a84, 0x656b76);
 pub const FAINT: Shade = shade("faint", 0xdfded8, 0x32363e);
 
 /// The background of what an author or a caption points at, like a highlighter pen.
-pub const SPOT: Shade = shade("spot", 0xffe873, 0x574b00);
+pub const SPOT: Shade = shade("spot", 0xfcec9a, 0x4d4410);
+/// The edge of a highlight. It stands out only in forced-colors mode, which removes backgrounds.
+pub const SPOT_EDGE: Shade = Shade {
+    name: "spot-edge",
+    ..SPOT
+};
 
 /// The colors of term 0, before a server has seen an election.
 pub const NO_TERM: TermColor = term(
@@ -121,28 +126,28 @@ pub const TERMS: [TermColor; TERM_COLORS] = [
         shade("term-2-fill", 0xfbdfb0, 0x543e10),
     ),
     term(
-        shade("term-3-line", 0x1f7d4d, 0x69c895),
-        shade("term-3-fill", 0xd0e8d6, 0x224b35),
+        shade("term-3-line", 0x8c4792, 0xd39ada),
+        shade("term-3-fill", 0xecd6ed, 0x4e3050),
     ),
     term(
-        shade("term-4-line", 0x8c4792, 0xd39ada),
-        shade("term-4-fill", 0xecd6ed, 0x4e3050),
+        shade("term-4-line", 0x00708a, 0x4cc9e0),
+        shade("term-4-fill", 0xc8ebf2, 0x134450),
     ),
     term(
-        shade("term-5-line", 0x736800, 0xd2d866),
-        shade("term-5-fill", 0xf2ecb4, 0x474211),
+        shade("term-5-line", 0xb02a80, 0xf78ed2),
+        shade("term-5-fill", 0xfad4ec, 0x5c2548),
     ),
     term(
-        shade("term-6-line", 0x0b7478, 0x4ccfcb),
-        shade("term-6-fill", 0xcbeceb, 0x134747),
+        shade("term-6-line", 0x6b4c10, 0xdcc48e),
+        shade("term-6-fill", 0xe8dcc2, 0x473c24),
     ),
     term(
         shade("term-7-line", 0x5548c8, 0xaaa2f8),
         shade("term-7-fill", 0xdedbfa, 0x38346e),
     ),
     term(
-        shade("term-8-line", 0xb02a80, 0xf78ed2),
-        shade("term-8-fill", 0xfad4ec, 0x5c2548),
+        shade("term-8-line", 0x24407f, 0xb4cbff),
+        shade("term-8-fill", 0xd2dbf0, 0x2c3a5c),
     ),
 ];
 
@@ -217,7 +222,7 @@ impl Shade {
 /// Every color, in a fixed order.
 pub fn shades() -> impl Iterator<Item = Shade> {
     let grounds = [
-        INK, MUTED, LINK, GOOD, BAD, PAPER, PANEL, STAGE, EDGE, WIRE, FAINT, SPOT,
+        INK, MUTED, LINK, GOOD, BAD, PAPER, PANEL, STAGE, EDGE, WIRE, FAINT, SPOT, SPOT_EDGE,
     ];
     let terms = std::iter::once(NO_TERM).chain(TERMS).chain(STRONG_TERMS);
     grounds
@@ -230,7 +235,7 @@ pub fn forced_properties() -> String {
     let declaration = |shade: Shade| {
         let is_ground = [PAPER, PANEL, STAGE, FAINT, SPOT].contains(&shade) || shade.name.ends_with("-fill");
         let color = match shade {
-            LINK => "Highlight",
+            LINK | SPOT_EDGE => "Highlight",
             _ if is_ground => "Canvas",
             _ => "CanvasText",
         };
@@ -318,9 +323,9 @@ mod tests {
         }
     }
 
-    /// A crashed server is gray, with a red cross and a red label.
+    /// A crashed server is gray, with a red cross and a red label. Green means success.
     #[test]
-    fn no_term_is_gray_or_red() {
+    fn no_term_is_gray_red_or_green() {
         let chroma_and_hue = |Rgb(r, g, b): Rgb| {
             let [r, g, b] = [r, g, b].map(f64::from);
             let (x, y) = (r - (g + b) / 2.0, (g - b) * 0.75_f64.sqrt());
@@ -331,6 +336,7 @@ mod tests {
             for TermColor { line, .. } in TERMS {
                 let (chroma, hue) = chroma_and_hue(line.of(theme));
                 assert!(chroma > 50.0 && (hue - red).abs() > 30.0, "{} in {theme:?}", line.name);
+                assert!(!(60.0..=180.0).contains(&hue), "{} in {theme:?}", line.name);
             }
         }
     }

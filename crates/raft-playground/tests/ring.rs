@@ -8,7 +8,9 @@ use raft_playground::layout::Point;
 use raft_playground::model::cluster::Switch;
 use raft_playground::model::details::Details;
 use raft_playground::model::network::{Dial, Preset, partition_of_sides};
-use raft_playground::model::{DiskState, LinkView, Membership, Role, Scene, Selection, ServerView, Sign, TimerKind};
+use raft_playground::model::{
+    DiskState, EntryState, LinkView, Membership, Role, Scene, Selection, ServerView, Sign, TimerKind,
+};
 use raft_playground::picture::{Picture, Still};
 use raft_playground::session::{Action, Session};
 use raft_playground::view::Layers;
@@ -489,12 +491,16 @@ fn a_transferring_leader_names_its_target() {
 fn a_write_on_its_way_to_the_disk_is_shown() {
     let mut session = with_leader();
     let leads = leader(&mut session);
-    assert!(!server(&session.scene(), leads).writing);
+    let is_writing = |session: &mut Session| {
+        let tail = &session.scene().activity.tails[leads as usize - 1];
+        tail.entries.iter().any(|entry| entry.state == EntryState::NotDurable)
+    };
+    assert!(!is_writing(&mut session));
     session.update(Action::WriteNext);
     let mut seen = false;
     for _ in 0..20 {
         session.update(Action::StepForward);
-        seen |= server(&session.scene(), leads).writing;
+        seen |= is_writing(&mut session);
     }
     assert!(seen, "the pending write is never shown");
 }

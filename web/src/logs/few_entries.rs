@@ -52,7 +52,7 @@ fn entry(row: &LogRow, index: u64, has_term: bool, lang: Lang) -> Option<Html> {
     let title = words::entry_facts(index, row.entries.name(index), entry.term, state).text(lang);
     Some(html! {
         <span class={classes!("entry", term_class(entry.term), class)} role="img" aria-label={title.clone()} {title}>
-            { super::label(&entry.label, lang) }if has_term { <small class="of-term">{ entry.term }</small> }
+            { super::label(&entry, lang) }if has_term { <small class="of-term">{ entry.term }</small> }
         </span>
     })
 }

@@ -64,7 +64,12 @@ pub(crate) fn view(props: &Props) -> Html {
     let columns = props.columns;
     let entries = logs.iter().flat_map(|row| row.entries.latest(LABELS_MEASURED));
     let longest = entries
-        .map(|entry| entry.label.len() + entry.term.checked_ilog10().unwrap_or(0) as usize)
+        .map(|entry| {
+            entry
+                .change
+                .map_or(entry.label.len(), |change| change.text().text(ui.lang).len())
+                + entry.term.checked_ilog10().unwrap_or(0) as usize
+        })
         .max();
     let width = match longest.unwrap_or(0) {
         _ if props.is_terms_only => Some("terms-only"),
@@ -346,14 +351,16 @@ fn entry_button(entry: &LogEntry, index: u64, props: &RowProps) -> Html {
     }
     html! {
         <button {class} tabindex={if is_tab_stop { "0" } else { "-1" }} aria-label={title.clone()} {title} onclick={on_click}>
-            { label(&entry.label, lang) }
+            { label(entry, lang) }
             if term > 0 { <small class="of-term">{ term }</small> }
         </button>
     }
 }
 
 /// An entry's label. A no-op's dash would look like a minus sign before the term.
-fn label(label: &str, lang: Lang) -> Html {
+fn label(entry: &LogEntry, lang: Lang) -> Html {
+    let change = entry.change.map(|change| change.text().text(lang));
+    let label = change.as_deref().unwrap_or(&entry.label);
     match label {
         NO_OP_LABEL => html! { <b class="no-op">{ controls::no_op().text(lang) }</b> },
         _ if layout::ems(label) <= LABEL_EMS_MAX => html! { <b>{ label }</b> },

@@ -225,9 +225,7 @@ impl PressedMessage {
             return 0;
         }
         // The message keeps its distance from the pointer.
-        let Some((flight, now_us)) = canvas.flight(&self.message) else {
-            return 0;
-        };
+        let (flight, now_us) = canvas.flight(&self.message);
         flight.held_back_us(now_us, flight.at(now_us) + Point::new(x, y))
     }
 }

@@ -64,6 +64,7 @@ pub(crate) fn view(props: &Props) -> Html {
             onpointerup={drawing(|_, _| Some(PartitionGesture::End))} onpointercancel={drawing(|_, _| Some(PartitionGesture::Cancel))}>
             { shapes::group("highlights", &picture.highlights(&props.pointed)) }
             { shapes::group("zone-bands", &bands) }
+            { shapes::group("empty-seats", &picture.empty_seats()) }
             { Part::new(links::view, links::Props {
                 picture: picture.clone(),
                 links: if picture.layers.has(Layers::LINKS) { props.links.clone() } else { Rc::default() },

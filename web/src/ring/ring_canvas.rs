@@ -206,7 +206,7 @@ impl RingCanvas {
         } else {
             0
         };
-        let flights = picture.flights(scene);
+        let flights = picture.flights(scene, *clock);
         let away_px = |flight: &Flight| flight.distance(point, clock.now_us, moved_us) * style.unit / style.density;
         // Where messages overlap, the one whose middle is nearest wins.
         let rank = |flight: &Flight| away_px(flight) + flight.at(clock.now_us).distance(point) / 1_000.0;
@@ -228,9 +228,9 @@ impl RingCanvas {
     }
 
     /// A message's flight at the displayed moment, and that moment's time.
-    pub(crate) fn flight<'a>(&self, message: &'a MessageView) -> Option<(Flight<'a>, u64)> {
+    pub(crate) fn flight<'a>(&self, message: &'a MessageView) -> (Flight<'a>, u64) {
         let CanvasMoment { scene, picture, clock } = &self.shown;
-        Some((picture.flight(scene, message)?, clock.now_us))
+        (picture.flight(scene, message), clock.now_us)
     }
 
     /// Sets the mouse's window position, which highlights a nearby message.
@@ -293,16 +293,13 @@ impl CanvasMoment {
         let CanvasMoment { scene, picture, clock } = self;
         let mut marks = picture.marks(scene, *clock);
         let selected = scene.selected_message().map(|message| message.id);
-        for message in scene
-            .in_flight()
-            .filter(|it| [selected, pointed].contains(&Some(it.id)))
-        {
-            let flight = picture.flight(scene, message);
-            marks.extend(
-                flight
-                    .iter()
-                    .flat_map(|it| it.highlight(clock.now_us, selected == Some(message.id))),
-            );
+        if selected.or(pointed).is_some() {
+            for flight in picture.flights(scene, *clock) {
+                let id = Some(flight.message.id);
+                if id == selected || id == pointed {
+                    marks.extend(flight.highlight(clock.now_us, id == selected));
+                }
+            }
         }
         marks
     }

@@ -161,7 +161,10 @@ impl Clip {
             is_past,
             clock: &playground_text::controls::seconds(position.us).text(self.lang),
         };
-        let scene = self.scene_at(position);
+        let mut scene = self.scene_at(position);
+        // A paused picture moves its messages apart, which would make them jerk from frame to frame.
+        let is_moving = film.frame(nth + 1).is_some_and(|(next, ..)| next.us != position.us);
+        Rc::make_mut(&mut scene).playing = is_moving && position.us != step.pose.us;
         Some(sheet::frame(
             &still,
             &scene,

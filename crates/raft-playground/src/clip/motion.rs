@@ -95,7 +95,7 @@ impl Motion {
 }
 
 fn is_plain_reply(message: &MessageView) -> bool {
-    message.kind == MessageKind::Accepted && message.cargo == Cargo::Nothing
+    message.kind == MessageKind::Accepted && !matches!(message.cargo, Cargo::Confirms(..))
 }
 
 fn length(flight: &Range) -> u64 {

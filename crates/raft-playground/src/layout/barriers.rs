@@ -29,7 +29,9 @@ impl Barriers {
         if !links.iter().any(LinkView::is_cut) {
             return Barriers::default();
         }
-        let group = groups(ring.seats.len(), links);
+        let mut group = groups(ring.spec.servers, links);
+        // Empty seats get no walls of their own.
+        group.resize(ring.seats.len(), group[ring.spec.servers - 1]);
         let walls = walls(ring, &group);
         let is_walled =
             |link: &&LinkView| !walls.is_empty() && group[link.a as usize - 1] != group[link.b as usize - 1];

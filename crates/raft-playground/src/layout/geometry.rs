@@ -182,6 +182,14 @@ impl Curve {
         Curve([from, from.toward(to, 1.0 / 3.0), from.toward(to, 2.0 / 3.0), to])
     }
 
+    /// Moves the two control points to the right of the direction of travel.
+    #[must_use]
+    pub fn bent(self, offsets: [f64; 2]) -> Curve {
+        let Curve([from, first, second, to]) = self;
+        let right = from.direction(to).right();
+        Curve([from, first + right * offsets[0], second + right * offsets[1], to])
+    }
+
     pub fn at(&self, t: f64) -> Point {
         self.blossom(t, t, t)
     }

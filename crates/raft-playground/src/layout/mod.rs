@@ -3,7 +3,6 @@
 //! Lengths in the ring are in its own units, which [`Ring::scale`] converts to pixels. Shares go from 0 to 1.
 
 mod barriers;
-mod course;
 mod diagram;
 mod font;
 mod frame;
@@ -20,7 +19,7 @@ pub use font::{FONT_FAMILY, Font};
 pub use frame::Frame;
 pub use geometry::{Curve, Point, Rect, regular_polygon};
 pub use numbers::{Tenths, percent, tenths};
-pub use ring::{Card, Detail, Metrics, Ring, RingSpec, SERVERS_MAX, Seat, ZoneSpec, is_dense};
-pub use routes::{Destination, Route};
+pub use ring::{Card, Detail, FOOTER_ROW, Metrics, Ring, RingSpec, SERVERS_MAX, Seat, ZoneSpec, is_dense};
+pub use routes::Route;
 pub use time::{mark_at, share, time_at, timer_left};
 pub use words::{ems, shortened};

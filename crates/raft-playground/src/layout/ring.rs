@@ -9,22 +9,51 @@ use super::{Font, Point, Rect, seating};
 pub const SERVERS_MAX: usize = 9;
 /// At most this many clients get a place in the picture.
 const CLIENTS_MAX: usize = 16;
-/// This many clients have room for a status line about their request.
+/// The height of one line below the ring.
+pub const FOOTER_ROW: f64 = 18.0;
+/// At least this many clients have a line for their answers, if there is room.
 const CLIENTS_WITH_STATUS: usize = 2;
 /// The free space along the edge of the picture.
 pub(super) const MARGIN: f64 = 4.0;
 
 /// What a ring has to make room for.
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, Debug, Default, PartialEq)]
 pub struct RingSpec {
     /// The area, in pixels.
     pub width: f64,
     pub height: f64,
     pub servers: usize,
+    /// The number of further seats, for servers that join later.
+    pub newcomers: usize,
     pub has_logs: bool,
     pub has_footer: bool,
-    pub has_clients: bool,
+    /// Whether the footer begins with a line about the voters.
+    pub has_members: bool,
+    /// The width of the key on one line: with the signs of messages, and without them.
+    pub key_widths: [f64; 2],
+    /// Whether there can be so many messages that they have no room for words.
+    pub is_busy: bool,
+    /// How many clients are expected, not counting automatic ones. With none, the picture has no clients.
+    pub clients: usize,
+    /// The number of automatic clients. They have the lowest numbers, but get the last places.
+    pub automatic_clients: usize,
     pub zones: Vec<ZoneSpec>,
+}
+
+impl RingSpec {
+    pub(super) fn seats(&self) -> usize {
+        self.servers + self.newcomers
+    }
+
+    /// Whether messages have words at this level of detail. Otherwise, most are only signs.
+    pub(super) fn has_words(&self, detail: Detail) -> bool {
+        match self.seats() {
+            _ if self.is_busy => false,
+            ..=3 => detail >= Detail::Compact,
+            4 | 5 => detail == Detail::Full,
+            _ => false,
+        }
+    }
 }
 
 #[derive(Clone, Debug, PartialEq)]
@@ -40,6 +69,8 @@ pub struct ZoneSpec {
 pub enum Detail {
     /// Entries are colored blocks, and cards have no notes.
     Mini,
+    /// Like `Compact`, in the smallest readable size.
+    Small,
     /// Short wordings, such as "T2" on an entry.
     Compact,
     Full,
@@ -53,6 +84,7 @@ pub struct Metrics {
     /// The radius within which a server's shape and timer stay.
     pub reach: f64,
     pub card_width: f64,
+    pub index_height: f64,
     pub log_height: f64,
     pub title_height: f64,
     pub note_height: f64,
@@ -73,10 +105,11 @@ impl Detail {
             radius: 33.0,
             reach: 43.0,
             card_width: 180.0,
-            log_height: 36.0,
+            index_height: 13.0,
+            log_height: 34.0,
             title_height: 20.0,
             note_height: 16.0,
-            path_min: 94.0,
+            path_min: 86.0,
             client: (112.0, 42.0),
             name: Font::bold(18.0),
             title: Font::regular(14.0),
@@ -87,20 +120,34 @@ impl Detail {
             radius: 24.0,
             reach: 31.0,
             card_width: 116.0,
+            index_height: 12.0,
             log_height: 30.0,
             title_height: 17.0,
             note_height: 14.0,
-            path_min: 44.0,
-            client: (88.0, 36.0),
+            path_min: 62.0,
+            client: (94.0, 36.0),
             name: Font::bold(15.0),
             title: Font::regular(12.5),
             note: Font::regular(12.0),
             entry: Font::bold(12.0),
         };
+        const SMALL: Metrics = Metrics {
+            radius: 21.0,
+            reach: 26.0,
+            card_width: 100.0,
+            index_height: 11.0,
+            log_height: 27.0,
+            title_height: 14.0,
+            note_height: 12.0,
+            path_min: 42.0,
+            client: (86.0, 30.0),
+            ..MINI
+        };
         const MINI: Metrics = Metrics {
             radius: 21.0,
             reach: 27.0,
             card_width: 62.0,
+            index_height: 0.0,
             log_height: 14.0,
             title_height: 15.0,
             note_height: 0.0,
@@ -113,6 +160,7 @@ impl Detail {
         };
         match self {
             Detail::Mini => &MINI,
+            Detail::Small => &SMALL,
             Detail::Compact => &COMPACT,
             Detail::Full => &FULL,
         }
@@ -131,12 +179,14 @@ pub struct Ring {
     /// As in [`Metrics`], but smaller if there are more than [`SERVERS_MAX`] servers.
     pub radius: f64,
     pub reach: f64,
+    /// As in [`Metrics`], but larger if there is room to spare.
+    pub card_width: f64,
     pub seats: Vec<Seat>,
-    /// One line for the legend or a warning.
+    /// The lines for the voters and the key.
     pub footer: Option<Rect>,
     /// The place and name of each zone, in order. Names are shortened to fit.
     pub zone_names: Vec<(Rect, String)>,
-    /// The places of the clients, by ascending number.
+    /// The places of the clients, largest first.
     pub clients: Vec<Rect>,
     pub(super) routes: RouteCache,
 }
@@ -154,26 +204,19 @@ pub struct Seat {
     pub card: Option<Card>,
 }
 
-/// The rows beside a server. The log faces the middle of the ring, so that entries can fly into it. An omitted row has
-/// zero height.
+/// The rows beside a server. An omitted row has zero height.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Card {
     pub bounds: Rect,
+    /// Empty unless a caption or a highlight names an index.
+    pub indexes: Rect,
     pub log: Rect,
     pub title: Rect,
     pub note: Rect,
 }
 
-impl Seat {
-    /// The place for a short label about what has just happened. It is on the server's edge, opposite the card.
-    pub fn callout(&self, reach: f64) -> Option<Rect> {
-        let center = self.center + Point::new(0.0, self.card?.open_side() * (reach - 3.0));
-        Some(Rect::around(center, 76.0, 20.0))
-    }
-}
-
 impl Card {
-    /// 1 if entries come in from below, and -1 if they come from above.
+    /// 1 if the log is below the title, and -1 if it is above.
     pub fn open_side(&self) -> f64 {
         (self.log.center().y - self.title.center().y).signum()
     }
@@ -182,11 +225,9 @@ impl Card {
 impl Ring {
     pub fn new(spec: RingSpec) -> Ring {
         let mut ring = seating::best(spec);
-        if ring.spec.has_clients {
-            ring.place_clients(1);
-        }
+        ring.place_clients(ring.spec.clients);
         ring.place_zone_names();
-        if ring.spec.has_clients {
+        if ring.spec.clients > 0 {
             ring.place_clients(CLIENTS_MAX);
         }
         ring
@@ -209,8 +250,9 @@ impl Ring {
         self.seat(server).center
     }
 
-    pub fn shortest_link(&self) -> f64 {
-        seating::spacing(&self.seats) - 2.0 * self.reach
+    /// Whether messages have room for words. It never changes during playback, so no message changes its form.
+    pub fn has_words(&self) -> bool {
+        self.spec.has_words(self.detail)
     }
 
     /// The middle of the ring.
@@ -221,7 +263,17 @@ impl Ring {
 
     /// The place of a client, numbered from 1, if there is room for it.
     pub fn client(&self, client: u64) -> Option<Rect> {
-        self.clients.get(usize::try_from(client.checked_sub(1)?).ok()?).copied()
+        let RingSpec {
+            clients,
+            automatic_clients,
+            ..
+        } = self.spec;
+        let place = match usize::try_from(client.checked_sub(1)?).ok()? {
+            nth if nth < automatic_clients => nth + clients,
+            nth if nth < automatic_clients + clients => nth - automatic_clients,
+            nth => nth,
+        };
+        self.clients.get(place).copied()
     }
 
     /// Converts a point on the screen to the ring's units. The picture is centered in `area` and scaled to fit it.
@@ -251,13 +303,14 @@ impl Ring {
     pub fn link_at(&self, point: Point) -> Option<(u64, u64)> {
         let distance = |(a, b): (u64, u64)| self.distance_to_link(a, b, point);
         self.pairs()
+            .filter(|&(_, b)| b <= self.spec.servers as u64)
             .min_by(|&one, &other| distance(one).total_cmp(&distance(other)))
     }
 
     /// Which side of the line through two points each server is on.
     pub fn sides(&self, from: Point, to: Point) -> Vec<bool> {
         let side = |seat: &Seat| (to - from).right().dot(seat.center - from) > 0.0;
-        self.seats.iter().map(side).collect()
+        self.seats[..self.spec.servers].iter().map(side).collect()
     }
 
     /// The nearest free spot for a label, avoiding the links if possible.
@@ -274,13 +327,17 @@ impl Ring {
             for turn in (0..DIRECTIONS).map(|nth| f64::from(nth) / f64::from(DIRECTIONS)) {
                 let spot = Rect::around(near + Point::at_turn(turn) * distance, width, height);
                 if self.is_free(spot) {
-                    let is_on_link = |(a, b)| spot.grown(8.0).is_crossed_by(self.center(a), self.center(b));
-                    let cost = distance + if self.pairs().any(is_on_link) { ON_LINK } else { 0.0 };
+                    let cost = distance + if self.is_on_link(spot) { ON_LINK } else { 0.0 };
                     best = best.filter(|(least, _)| *least <= cost).or(Some((cost, spot)));
                 }
             }
         }
         best.map(|(_, spot)| spot)
+    }
+
+    pub fn is_on_link(&self, spot: Rect) -> bool {
+        self.pairs()
+            .any(|(a, b)| spot.grown(8.0).is_crossed_by(self.center(a), self.center(b)))
     }
 
     /// The cards, the zones' names, the clients and the footer.
@@ -294,14 +351,12 @@ impl Ring {
     }
 
     fn is_free(&self, spot: Rect) -> bool {
-        let mut callouts = self.seats.iter().filter_map(|seat| seat.callout(self.reach));
         self.frame.grown(0.01 - MARGIN).overhang(spot) == 0.0
             && self
                 .seats
                 .iter()
                 .all(|seat| spot.distance(seat.center) >= self.reach + 2.0)
             && self.labels().all(|label| !label.grown(3.0).overlaps(spot))
-            && (self.detail == Detail::Mini || !callouts.any(|callout| callout.overlaps(spot)))
     }
 
     /// A free place for a client of this size, preferably in the top left corner.
@@ -371,7 +426,7 @@ impl Ring {
             self.metrics().note.size() + 9.0,
         );
         while self.clients.len() < count {
-            let large = (self.clients.len() < CLIENTS_WITH_STATUS).then(|| self.gateway());
+            let large = (self.clients.len() < self.spec.clients.max(CLIENTS_WITH_STATUS)).then(|| self.gateway());
             let spot = large.flatten().or_else(|| self.free_at_edge(small));
             let Some(spot) = spot else { return };
             self.clients.push(spot);

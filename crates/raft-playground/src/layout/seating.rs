@@ -4,24 +4,27 @@
 //! stretches the ring until something touches the frame, and keeps the roomiest ring in which nothing overlaps.
 
 use super::ring::MARGIN;
-use super::{Card, Detail, Point, Rect, Ring, RingSpec, SERVERS_MAX, Seat};
+use super::{Card, Detail, FOOTER_ROW, Point, Rect, Ring, RingSpec, SERVERS_MAX, Seat};
 
 /// The levels of detail, each with its largest and smallest scale. A smaller level is enlarged only until the next
 /// level fits, and only the smallest level is drawn much smaller than designed.
-const SIZES: [(Detail, f64, f64); 3] = [
-    (Detail::Full, 2.0, 0.94),
+const SIZES: [(Detail, f64, f64); 4] = [
+    (Detail::Full, 2.0, 0.92),
     (Detail::Compact, 1.18, 0.92),
+    (Detail::Small, 1.13, 0.955),
     (Detail::Mini, 1.09, 0.5),
 ];
 /// The ratio between one scale and the previous one.
 const SCALE_STEP: f64 = 0.96;
 /// The limits for the ring's width relative to its height.
 const ASPECT_MIN: f64 = 0.72;
-const ASPECT_MAX: f64 = 1.7;
+const ASPECT_MAX: f64 = 1.9;
 /// Neighbors are at most this far apart, in multiples of a server's reach, so that a few servers still look like one
 /// cluster.
 const SPREAD_MAX: f64 = 7.5;
-const FOOTER_HEIGHT: f64 = 22.0;
+/// The factors by which cards can be wider than designed.
+const WIDER_CARDS: [f64; 4] = [1.5, 1.3, 1.13, 1.06];
+const KEY_ROWS_MAX: f64 = 2.0;
 
 /// Where a card is, relative to its server.
 #[derive(Clone, Copy, PartialEq)]
@@ -56,29 +59,50 @@ pub(super) fn best(spec: RingSpec) -> Ring {
             .take_while(move |&scale| scale >= smallest)
             .map(move |scale| (detail, scale))
     });
-    let mut sizes = sizes.filter(|_| spec.servers <= SERVERS_MAX);
+    let mut sizes = sizes.filter(|_| spec.seats() <= SERVERS_MAX);
     let found = sizes.find_map(|(detail, scale)| roomiest(empty(spec.clone(), detail, scale)));
-    found.unwrap_or_else(|| crowded(spec))
+    found.map_or_else(|| crowded(spec), with_wider_cards)
+}
+
+/// Gives spare width to the narrow cards of a small ring, so that their trays show more entries.
+fn with_wider_cards(ring: Ring) -> Ring {
+    if !ring.spec.has_logs || ring.detail == Detail::Full {
+        return ring;
+    }
+    let widened = |factor: f64| {
+        roomiest(Ring {
+            card_width: ring.card_width * factor,
+            ..empty(ring.spec.clone(), ring.detail, ring.scale)
+        })
+    };
+    let mut candidates = WIDER_CARDS.into_iter().filter_map(widened);
+    candidates
+        .find(|wider| spacing(&wider.seats) >= 0.9 * spacing(&ring.seats))
+        .unwrap_or(ring)
 }
 
 /// A ring without seats.
 fn empty(spec: RingSpec, detail: Detail, scale: f64) -> Ring {
     let frame = Rect::new(0.0, 0.0, spec.width.max(1.0) / scale, spec.height.max(1.0) / scale);
-    let footer = Rect::new(
-        MARGIN,
-        frame.height - FOOTER_HEIGHT,
-        frame.width - 2.0 * MARGIN,
-        FOOTER_HEIGHT - 2.0,
-    );
-    Ring {
+    let width = frame.width - 2.0 * MARGIN;
+    let key_rows = match detail {
         // The smallest cards have no notes, so the footer shows the tallies instead.
-        footer: (spec.has_footer || detail == Detail::Mini).then_some(footer),
+        Detail::Mini => 1.0,
+        _ => (spec.key_widths[usize::from(spec.has_words(detail))] / width)
+            .ceil()
+            .min(KEY_ROWS_MAX),
+    };
+    let rows = (key_rows + f64::from(spec.has_members)).max(f64::from(spec.has_footer));
+    let footer = Rect::new(MARGIN, frame.height - 2.0 - rows * FOOTER_ROW, width, rows * FOOTER_ROW);
+    Ring {
+        footer: (rows > 0.0).then_some(footer),
         spec,
         scale,
         frame,
         detail,
         radius: detail.metrics().radius,
         reach: detail.metrics().reach,
+        card_width: detail.metrics().card_width,
         seats: Vec::new(),
         zone_names: Vec::new(),
         clients: Vec::new(),
@@ -100,7 +124,7 @@ fn room(ring: &Ring) -> Rect {
 }
 
 fn roomiest(mut ring: Ring) -> Option<Ring> {
-    let servers = ring.spec.servers;
+    let servers = ring.spec.seats();
     // With an even number of servers, turning the ring saves height.
     let turns: &[bool] = match servers {
         2 | 4 => &[true],
@@ -140,9 +164,12 @@ fn roomiest(mut ring: Ring) -> Option<Ring> {
 fn card(ring: &Ring, direction: Point, placement: Placement) -> Card {
     let metrics = ring.metrics();
     let log_height = if ring.spec.has_logs { metrics.log_height } else { 0.0 };
+    let index_height = if ring.spec.has_logs { metrics.index_height } else { 0.0 };
+    // The row of indexes is usually empty, so it doubles as the gap between the card and the server.
+    let gap = if index_height > 0.0 { 0.01 } else { 3.0 };
     let (width, height) = (
-        metrics.card_width,
-        log_height + metrics.title_height + metrics.note_height,
+        ring.card_width,
+        index_height + log_height + metrics.title_height + metrics.note_height,
     );
     let is_upper = direction.y < 0.01;
     let outward = if direction.x < -0.01 { -1.0 } else { 1.0 };
@@ -150,20 +177,21 @@ fn card(ring: &Ring, direction: Point, placement: Placement) -> Card {
     let center = match placement {
         Placement::Stacked(shift) => Point::new(
             outward * shift * width / 2.0,
-            upward * (ring.reach + 3.0 + height / 2.0),
+            upward * (ring.reach + gap + height / 2.0),
         ),
         Placement::Beside => Point::new(outward * (ring.reach + 4.0 + width / 2.0), 0.0),
     };
     let bounds = Rect::around(center, width, height);
-    let row = |from_log: f64, height: f64| match is_upper {
-        true => Rect::new(bounds.left, bounds.bottom() - from_log - height, width, height),
-        false => Rect::new(bounds.left, bounds.top + from_log, width, height),
+    let row = |from_server: f64, height: f64| match is_upper {
+        true => Rect::new(bounds.left, bounds.bottom() - from_server - height, width, height),
+        false => Rect::new(bounds.left, bounds.top + from_server, width, height),
     };
     Card {
         bounds,
-        log: row(0.0, log_height),
-        title: row(log_height, metrics.title_height),
-        note: row(log_height + metrics.title_height, metrics.note_height),
+        indexes: row(0.0, index_height),
+        log: row(index_height, log_height),
+        title: row(index_height + log_height, metrics.title_height),
+        note: row(index_height + log_height + metrics.title_height, metrics.note_height),
     }
 }
 
@@ -188,11 +216,13 @@ fn stretched(ring: &Ring, directions: &[Point], cards: &[Card]) -> Vec<Seat> {
     let hub = room.center() - Point::new(middle(&across, x), middle(&down, y));
     let seat = |(direction, card): (&Point, &Card)| {
         let center = hub + Point::new(direction.x * x, direction.y * y);
-        let [bounds, log, title, note] = [card.bounds, card.log, card.title, card.note].map(|row| row.moved(center));
+        let [bounds, indexes, log, title, note] =
+            [card.bounds, card.indexes, card.log, card.title, card.note].map(|row| row.moved(center));
         Seat {
             center,
             card: Some(Card {
                 bounds,
+                indexes,
                 log,
                 title,
                 note,
@@ -239,7 +269,7 @@ pub(super) fn neighbors(seats: &[Seat]) -> impl Iterator<Item = (Point, Point)> 
 }
 
 /// The distance between the closest neighbors.
-pub(super) fn spacing(seats: &[Seat]) -> f64 {
+fn spacing(seats: &[Seat]) -> f64 {
     neighbors(seats)
         .map(|(one, next)| one.distance(next))
         .fold(f64::INFINITY, f64::min)
@@ -250,16 +280,23 @@ fn is_clear(ring: &Ring) -> bool {
     let (metrics, room) = (ring.metrics(), room(ring).grown(0.01));
     let (path_share, beside_links) = match (ring.seats.len(), ring.detail) {
         (..=3, Detail::Full) => (1.5, 10.0),
+        (..=3, Detail::Compact | Detail::Small) => (1.5, 6.0),
         (..=5, Detail::Full) => (1.0, 10.0),
         (..=5, _) => (1.0, 4.0),
         (_, Detail::Mini) => (0.3, 0.0),
         (6, _) => (0.75, 4.0),
         _ => (0.5, 0.0),
     };
+    // Long links are worth more than enlarged letters.
+    let path_share = if ring.detail < Detail::Full {
+        path_share * ring.scale.max(1.0).powi(2)
+    } else {
+        path_share
+    };
     let cards = || ring.seats.iter().filter_map(|seat| Some(seat.card?.bounds));
     let is_card_clear = |(nth, card): (usize, Rect)| {
         room.overhang(card) == 0.0
-            && cards().take(nth).all(|other| !other.grown(5.0).overlaps(card))
+            && cards().take(nth).all(|other| !other.grown(4.0).overlaps(card))
             && ring.seats.iter().all(|seat| card.distance(seat.center) >= ring.reach)
             && neighbors(&ring.seats).all(|(from, to)| !card.grown(beside_links).is_crossed_by(from, to))
     };
@@ -267,7 +304,7 @@ fn is_clear(ring: &Ring) -> bool {
     spacing(&ring.seats) >= 2.0 * ring.reach + path_share * metrics.path_min
         && ring.seats.iter().all(is_inside)
         && cards().enumerate().all(is_card_clear)
-        && (!ring.spec.has_clients || ring.free_at_edge(metrics.client).is_some())
+        && (ring.spec.clients == 0 || ring.free_at_edge(metrics.client).is_some())
 }
 
 /// A ring for any number of servers, labeled only with their names. A name that would overlap another is omitted.
@@ -275,7 +312,7 @@ fn crowded(spec: RingSpec) -> Ring {
     const NAME: (f64, f64) = (104.0, 15.0);
     let scale = (spec.width / 420.0).min(spec.height / 300.0).clamp(0.1, 1.3);
     let mut ring = empty(spec, Detail::Mini, scale);
-    let (room, directions) = (room(&ring), directions(ring.spec.servers, false));
+    let (room, directions) = (room(&ring), directions(ring.spec.seats(), false));
     let orbit = f64::min(room.width / 2.0 - NAME.0, room.height / 2.0 - NAME.1) - ring.reach - 2.0;
     let shrink = (orbit * 2.9 / directions.len() as f64 / ring.reach).clamp(0.1, 1.0);
     (ring.radius, ring.reach) = (ring.radius * shrink, ring.reach * shrink);
@@ -298,6 +335,7 @@ fn crowded(spec: RingSpec) -> Ring {
         {
             ring.seats[nth].card = Some(Card {
                 bounds: title,
+                indexes: nothing,
                 log: nothing,
                 title,
                 note: nothing,

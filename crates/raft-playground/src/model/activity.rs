@@ -3,7 +3,7 @@
 
 use std::rc::Rc;
 
-use super::{ClientView, Tally};
+use super::{ClientView, Electorate, MemberChange, Tally};
 
 /// The maximum number of entries that the ring shows from each log.
 pub const TAIL_ENTRIES: u64 = 8;
@@ -14,7 +14,15 @@ pub struct Activity {
     pub tails: Vec<LogTail>,
     /// One per server that acts as a leader and has entries.
     pub copies: Vec<Copies>,
+    /// The tallies behind the commits in `effects`. The leader may already be counting the next entry.
+    pub commits: Vec<Copies>,
+    /// Whose votes count, according to the leader or else the most up-to-date server.
+    pub electorate: Electorate,
+    /// Whether the members differ from those at the start.
+    pub has_new_members: bool,
     pub clients: Vec<ClientView>,
+    /// How many clients the workload has, including those that have not written yet.
+    pub automatic_clients: usize,
     /// Oldest first. Some may have ended already.
     pub effects: Vec<Effect>,
 }
@@ -73,6 +81,8 @@ pub struct EntryView {
     pub term: u64,
     /// As in [`LogEntry::label`](super::LogEntry::label). Empty if a trace does not report the command.
     pub label: Rc<str>,
+    /// For a configuration, what the ring shows instead of the label.
+    pub change: Option<MemberChange>,
     pub state: EntryState,
     /// Whether the leader has a different entry at this index.
     pub differs: bool,
@@ -96,8 +106,8 @@ pub enum EntryState {
 pub struct Copies {
     pub leader: u64,
     pub index: u64,
-    /// Empty if the entry is compacted, or if a trace does not report the command.
-    pub label: Rc<str>,
+    /// `None` if the entry is compacted.
+    pub entry: Option<EntryView>,
     pub tally: Tally,
     pub outlook: Outlook,
     /// Whether the leader cannot reach a majority.
@@ -114,7 +124,7 @@ pub enum Outlook {
     OldTerm,
 }
 
-/// A brief highlight of an important moment.
+/// An important moment, which the picture mentions briefly.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Effect {
     pub at_us: u64,
@@ -127,7 +137,9 @@ pub struct Effect {
 pub enum EffectKind {
     TimedOut,
     Elected,
-    Crashed,
+    /// The server refused a request from a client or an administrator.
+    Refused,
+    InstalledSnapshot,
     /// The leader committed the entries up to this index.
     Committed {
         index: u64,

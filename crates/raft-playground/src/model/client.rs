@@ -12,10 +12,24 @@ pub struct ClientView {
     pub is_own: bool,
     /// The last answer that the client received, unless that event is no longer recorded.
     pub answer: Option<AnswerView>,
+    pub flaw: Option<Flaw>,
+    /// The server that has turned the client away since that answer.
+    pub refused_by: Option<u64>,
     /// The request that is awaiting an answer.
     pub call: Option<PendingCall>,
     /// How many requests are queued behind `call`. A client sends only one at a time.
     pub queued: u64,
+}
+
+/// What is wrong with a client's last answer.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Flaw {
+    /// A local read returned a value that had already been replaced.
+    Stale,
+    /// The answer violates linearizability.
+    Wrong,
+    /// A later leader lacks the acknowledged write.
+    Lost,
 }
 
 /// A request that has not been answered yet.

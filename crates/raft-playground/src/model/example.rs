@@ -6,6 +6,7 @@ use std::rc::Rc;
 use raft_sim::{Instant, Moment};
 use serde::{Deserialize, Serialize};
 
+use super::Cast;
 use super::example_search::SearchIndex;
 use super::practice::{Exercise, Hint, Puzzle, Subject};
 
@@ -55,6 +56,7 @@ pub struct Example {
     pub with_rule: Option<Rc<Example>>,
     /// How the two variants end. Each row is a name, the outcome without the rule and the outcome with it.
     pub outcomes: Vec<[Rc<str>; 3]>,
+    pub cast: Cast,
 }
 
 impl Example {

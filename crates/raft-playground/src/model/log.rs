@@ -7,6 +7,7 @@ use raft_core::{Index, Log};
 use raft_sim::kv;
 
 use super::label;
+use super::members::{KnownMembers, MemberChange};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LogRow {
@@ -164,6 +165,7 @@ pub struct SimulatedLog {
     pub(crate) durable_index: Index,
     /// Whether the server also applies retried writes instead of skipping them.
     pub(crate) applies_copies: bool,
+    pub(crate) members: KnownMembers,
 }
 
 impl SimulatedLog {
@@ -178,6 +180,7 @@ impl SimulatedLog {
         Some(LogEntry {
             term: entry.term.0,
             label: label::entry(entry),
+            change: MemberChange::at(&self.log, index, &self.members),
             committed: index <= self.commit_index,
             durable: index <= self.durable_index,
             is_copy: label::original(index, |index| self.log.get(index)).is_some(),
@@ -200,6 +203,8 @@ pub struct LogEntry {
     pub term: u64,
     /// `x=3`, a dash for a no-op, or the members as in `{1–3}`. Empty if a trace does not report the command.
     pub label: Rc<str>,
+    /// For a configuration, what the table shows instead of the label.
+    pub change: Option<MemberChange>,
     /// Whether this server knows that the entry is committed.
     pub committed: bool,
     /// Whether the entry is on this server's disk.

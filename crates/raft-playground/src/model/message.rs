@@ -32,16 +32,12 @@ pub struct MessageView {
 pub enum Cargo {
     #[default]
     Nothing,
-    /// The first entry of an AppendEntries request.
-    Entry {
-        entry: EntryView,
-        index: u64,
-        /// Whether the receiver is expected to append the entry.
-        lands: bool,
-    },
-    /// An acknowledgment that tells the leader something new, with the index and label of the last entry that it
-    /// confirms.
-    Confirms(u64, Rc<str>),
+    /// The first entry of an AppendEntries request, with its index.
+    Entry(u64, EntryView),
+    /// An acknowledgment that tells the leader something new, with the last entry that it confirms and that entry's index.
+    Confirms(u64, EntryView),
+    /// An acknowledgment that tells the leader nothing new, such as the reply to a heartbeat.
+    NoNews,
     /// A client's write, as in `x=3`.
     Write(Rc<str>),
     /// The key that a client reads.
@@ -58,6 +54,11 @@ impl MessageView {
             MessageKind::Answer | MessageKind::RequestRejected => (Actor::Server(from), Actor::Client(to)),
             _ => (Actor::Server(from), Actor::Server(to)),
         }
+    }
+
+    /// Whether the message only keeps the cluster as it is.
+    pub fn is_routine(&self) -> bool {
+        self.kind == MessageKind::Heartbeat || self.cargo == Cargo::NoNews
     }
 
     /// When the message arrives or, if it will be lost, when it gets halfway.

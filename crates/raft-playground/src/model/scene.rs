@@ -16,8 +16,8 @@ use super::practice::{AttemptResult, Hint, Practice, Prediction, Subject};
 use super::trace::TraceHandle;
 use super::zones::{Quorum, ZoneView};
 use super::{
-    Activity, ClientView, Lane, LinkView, LogRow, Mark, MessageView, Property, ServerView, SometimesProperty, Story,
-    Target,
+    Activity, Cast, ClientView, Lane, LinkView, LogRow, Mark, MessageView, Property, ServerView, SometimesProperty,
+    Story, Target,
 };
 
 #[derive(Clone, Debug, Default, Eq)]
@@ -206,6 +206,11 @@ impl Scene {
             .stop()
     }
 
+    /// What appears in the open example.
+    pub fn cast(&self) -> Option<&Cast> {
+        self.example.as_ref().map(|open| &open.example.cast)
+    }
+
     /// What the current caption points at. In the tour, the servers depend on what the user has done.
     pub fn pointed_at(&self) -> Vec<Target> {
         let Some((open, stop)) = self.example.as_ref().zip(self.current_stop()) else {
@@ -267,8 +272,7 @@ impl Scene {
         self.in_flight().find(|message| message.id == id)
     }
 
-    /// Whether two scenes differ only in what is animated: messages in flight, timers, disk writes and the
-    /// [`Activity`].
+    /// Whether two scenes differ only in what is animated: messages in flight, timers and the [`Activity`].
     pub fn differs_in_motion_only(&self, other: &Scene) -> bool {
         let servers = self.servers.iter().zip(other.servers.iter());
         self.servers.len() == other.servers.len()

@@ -40,8 +40,6 @@ pub struct ServerView {
     /// How fast the server's clock runs, in parts per million; negative if it runs slow.
     pub drift_ppm: i64,
     pub disk: DiskState,
-    /// Whether a disk write is in progress.
-    pub writing: bool,
     /// The server that this leader is transferring leadership to.
     pub transferring_to: Option<u64>,
     /// Whether the server violated a property or sent an answer that violates one.
@@ -53,13 +51,12 @@ pub struct ServerView {
 }
 
 impl ServerView {
-    /// Whether two views differ only in the timer's progress and in disk activity.
+    /// Whether two views differ only in the timer's progress.
     pub fn differs_in_motion_only(&self, other: &ServerView) -> bool {
         self.timer.map(|timer| timer.kind) == other.timer.map(|timer| timer.kind)
             && *other
                 == ServerView {
                     timer: other.timer,
-                    writing: other.writing,
                     ..self.clone()
                 }
     }

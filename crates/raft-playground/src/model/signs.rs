@@ -17,6 +17,7 @@ pub enum Sign {
     Timer,
     /// A message in flight. [`MessageKind::Entries`] stands for any number of entries.
     Message(MessageKind),
+    RoutineReply,
     /// One voter in a tally of votes or copies.
     Vote(VoteState),
     /// The bar in a tally.
@@ -32,8 +33,6 @@ pub enum Sign {
     Transferring,
     /// The server violated a property.
     Accused,
-    /// A disk write is in progress.
-    Writing,
     DiskSlow,
     DiskStalled,
     Clock,
@@ -77,7 +76,7 @@ impl Sign {
             Sign::Paused => ring::paused(),
             Sign::Transferring => ring::legend_transferring(),
             Sign::Accused => ring::legend_accused(),
-            Sign::Writing => ring::legend_writing(),
+            Sign::RoutineReply => ring::legend_routine_reply(),
             Sign::Wall => ring::legend_wall(),
             Sign::Majority => ring::legend_majority(),
             Sign::Kept => ring::legend_kept(),
@@ -151,6 +150,8 @@ impl Scene {
             MessageKind::Entries(_) => Sign::Message(MessageKind::Entries(1)),
             kind => Sign::Message(kind),
         }));
+        let has_replies = signs.contains(&Sign::Message(MessageKind::Accepted));
+        signs.extend((has_replies && self.trace.is_none()).then_some(Sign::RoutineReply));
         let votes = self.servers.iter().flat_map(|server| server.votes.iter());
         let groups = self.activity.copies.iter().flat_map(|copies| &copies.tally.groups);
         for mark in votes.chain(groups.flat_map(|group| &group.marks)) {
@@ -188,7 +189,6 @@ fn unusual(server: &ServerView) -> impl Iterator<Item = Sign> {
         server.paused.then_some(Sign::Paused),
         (!is_crashed && !server.paused && server.transferring_to.is_some()).then_some(Sign::Transferring),
         server.violates_property.then_some(Sign::Accused),
-        (!is_crashed && server.writing && server.disk == DiskState::Normal).then_some(Sign::Writing),
         (server.disk == DiskState::Slow).then_some(Sign::DiskSlow),
         (server.disk == DiskState::Stalled).then_some(Sign::DiskStalled),
         (server.drift_ppm != 0).then_some(Sign::Clock),

@@ -7,7 +7,7 @@ use super::servers::{SIZE_MIN, not_on_disk};
 use super::shape::{Label, Shape};
 use super::{Clock, Mark, Picture};
 use crate::layout::{Detail, Point, Rect};
-use crate::model::{Copies, Role, Scene, ServerView, Tally, VoteMark};
+use crate::model::{Role, Scene, ServerView, Tally, VoteMark};
 use crate::palette::{BAD, MUTED, STAGE};
 use crate::view::Layers;
 
@@ -40,26 +40,19 @@ impl Picture {
             let Some(card) = self.ring.seat(server.id).card else {
                 continue;
             };
-            if let Some((tally, row)) = self.tally(scene, server).zip(self.tally_row(server)) {
-                Pips::new(&tally, row).draw(self.color(server.term).line, marks);
+            let counter = self.counter(scene, server, clock);
+            if let Some((counter, row)) = counter.as_ref().zip(self.tally_row(server)) {
+                Pips::new(&counter.tally, row).draw(self.color(server.term).line, marks);
             }
-            marks.extend(self.leaders_countdown(scene, server, clock));
-            if let Some(note) = self.note(scene, server, clock).filter(|_| card.note.height > 0.0) {
+            if let Some(note) = self
+                .note(scene, server, counter, clock)
+                .filter(|_| card.note.height > 0.0)
+            {
                 let glyph = self.note_glyph(&note, card.note.width);
                 let x = self.line_x(server, card.note, glyph.size().0);
                 marks.push(Mark::stamp(glyph, Point::new(x, card.note.center().y)));
             }
         }
-    }
-
-    /// A candidate's votes, or a leader's copies.
-    pub(super) fn tally(&self, scene: &Scene, server: &ServerView) -> Option<Tally> {
-        Tally::of_votes(server).or_else(|| Some(self.copies(scene, server)?.tally.clone()))
-    }
-
-    pub(super) fn copies<'a>(&self, scene: &'a Scene, server: &ServerView) -> Option<&'a Copies> {
-        let mut copies = scene.activity.copies.iter().filter(|_| self.layers.has(Layers::COPIES));
-        copies.find(|copies| copies.leader == server.id)
     }
 
     fn has_tally_row(&self, server: &ServerView) -> bool {

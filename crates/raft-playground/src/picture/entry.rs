@@ -1,7 +1,7 @@
 //! One log entry. It looks the same in a server's log, in a message and in the table below a still, and the page's own
 //! table repeats this look in `logs/entry.css`.
 
-use playground_text::{controls, picture as words, ring};
+use playground_text::{Lang, controls, picture as words, ring};
 
 use super::Picture;
 use super::shape::{self, Dash, Pen, Shape};
@@ -12,7 +12,8 @@ use crate::view::Layers;
 
 /// The total padding on the two sides of a label.
 const PADDING: f64 = 5.6;
-const TERM_FONT: Font = Font::regular(12.0);
+/// The width and height of a message whose entries have no room for words.
+const SIGN: [f64; 2] = [12.0, 14.0];
 /// How far the next entry of a batch peeks out from behind the first.
 const STACK_OFFSET: f64 = 3.0;
 
@@ -25,6 +26,8 @@ pub struct Chip {
     pub(super) colors: [Shade; 2],
     pub(super) state: EntryState,
     pub(super) differs: bool,
+    /// A no-op stays pale when it is committed, so that the writes stand out.
+    pub(super) is_no_op: bool,
     /// Whether more entries follow this one in the same message.
     pub(super) is_stack: bool,
 }
@@ -33,36 +36,32 @@ impl Picture {
     /// An entry at its natural width, but no wider than `width_max`.
     pub(super) fn chip(&self, entry: &EntryView, detail: Detail, names_term: bool, width_max: f64) -> Chip {
         let (metrics, color) = (detail.metrics(), self.color(entry.term));
+        let small = Font::regular(metrics.note.size().min(12.0));
         let has_term = entry.term > 0 && self.layers.has(Layers::TERMS);
         let mut lines = match (&*entry.label, detail) {
             (_, Detail::Mini) => Vec::new(),
             ("", Detail::Full) if has_term => {
                 vec![
-                    (self.words(&words::term_word()), TERM_FONT),
+                    (self.words(&words::term_word()), small),
                     (entry.term.to_string(), metrics.entry),
                 ]
             }
             ("", _) if has_term => vec![(self.words(&words::term_in_short(entry.term)), metrics.entry)],
             ("", _) => Vec::new(),
-            (NO_OP_LABEL, _) => vec![(self.words(&controls::no_op()), metrics.entry.with_weight(false))],
+            (NO_OP_LABEL, _) => vec![(self.words(&controls::no_op()), small)],
             (label, _) => vec![(label.to_owned(), metrics.entry)],
         };
-        let is_configuration = entry.label.starts_with('{') && !entry.label.contains('=') && !self.is_trace;
-        if let Some((text, font)) = lines.first_mut().filter(|_| is_configuration) {
-            // If the label does not fit, keep the new members or the learners, which matter most.
-            *font = font.shrunk_for(text, width_max - PADDING, TERM_FONT.size());
-            let new = text.find(['→', '+']).filter(|_| font.width(text) > width_max - PADDING);
-            text.drain(..new.unwrap_or(0));
-        }
-        if names_term && has_term && detail > Detail::Mini && !entry.label.is_empty() {
+        if let Some(change) = entry.change.filter(|_| detail > Detail::Mini) {
+            lines = in_two_lines(&self.words(&change.text()))
+                .map(|line| (line.to_owned(), small))
+                .collect();
+        } else if names_term && has_term && detail > Detail::Mini && !entry.label.is_empty() {
             let term = if detail == Detail::Full {
                 ring::term
             } else {
                 words::term_in_short
             };
-            lines.push((self.words(&term(entry.term)), TERM_FONT));
-        } else if is_configuration && detail == Detail::Full {
-            lines.push((self.words(&words::members()), TERM_FONT));
+            lines.push((self.words(&term(entry.term)), small));
         }
         for (text, font) in &mut lines {
             *text = font.abridged(text, width_max - PADDING);
@@ -70,6 +69,7 @@ impl Picture {
         let (width_min, height) = match detail {
             Detail::Full => (31.0, 30.0),
             Detail::Compact => (22.0, if lines.len() > 1 { 27.0 } else { 21.0 }),
+            Detail::Small => (20.0, if lines.len() > 1 { 24.5 } else { 19.0 }),
             Detail::Mini => (9.0, 10.0),
         };
         let widest = lines
@@ -82,16 +82,39 @@ impl Picture {
             colors: [color.line, color.fill],
             state: self.shown_state(entry.state),
             differs: entry.differs && self.layers.has(Layers::DETAILS),
+            is_no_op: &*entry.label == NO_OP_LABEL,
             is_stack: false,
         }
     }
 
+    /// The first of `count` entries in a message. Its color is enough to show its term.
+    pub(super) fn chip_in_flight(&self, entry: &EntryView, count: u64, is_sign: bool) -> Chip {
+        let detail = if is_sign {
+            Detail::Mini
+        } else {
+            self.ring.detail.clamp(Detail::Small, Detail::Compact)
+        };
+        let mut chip = self.chip(entry, detail, false, detail.metrics().card_width / 2.0);
+        chip.is_stack = count > 1;
+        match chip.lines[..] {
+            [] => chip.size = SIGN.map(tenths),
+            [(_, font)] if chip.is_stack => {
+                let more = format!("+{}", count - 1);
+                chip.size = [chip.size().0.max(font.width(&more) + PADDING), 2.0 * font.size() + 3.0].map(tenths);
+                chip.lines.push((more, font.with_weight(false)));
+            }
+            _ => {}
+        }
+        chip
+    }
+
     /// An entry's name within a phrase.
-    pub(super) fn entry_name(&self, label: &str, index: u64) -> String {
-        match label {
-            "" => self.words(&words::entry(index)),
-            NO_OP_LABEL => self.words(&controls::no_op()),
-            label => self.ring.metrics().note.abridged(label, 64.0),
+    pub(super) fn entry_name(&self, entry: Option<&EntryView>, index: u64) -> String {
+        match entry.map_or((None, ""), |entry| (entry.change, &*entry.label)) {
+            (Some(_), _) => self.words(&words::the_change()),
+            (None, "") => self.words(&words::entry(index)),
+            (None, NO_OP_LABEL) => self.words(&controls::no_op()),
+            (None, label) => self.ring.metrics().note.abridged(label, 64.0),
         }
     }
 
@@ -106,6 +129,18 @@ impl Picture {
     }
 }
 
+/// Splits a label at its space or, if it has none and is long, in the middle.
+fn in_two_lines(label: &str) -> impl Iterator<Item = &str> {
+    let letters = label.chars().count();
+    let middle = label
+        .char_indices()
+        .nth(letters / 2)
+        .filter(|_| letters > 3)
+        .map_or(label.len(), |(at, _)| at);
+    let (first, second) = label.split_once(' ').unwrap_or(label.split_at(middle));
+    [first, second].into_iter().filter(|line| !line.is_empty())
+}
+
 impl Chip {
     /// An entry with no particular term, for use in a key.
     pub(super) fn blank(state: EntryState, width: f64, height: f64) -> Chip {
@@ -115,7 +150,19 @@ impl Chip {
             colors: [NO_TERM.line, NO_TERM.fill],
             state,
             differs: false,
+            is_no_op: false,
             is_stack: false,
+        }
+    }
+
+    /// A committed no-op with no particular term.
+    pub(super) fn no_op(font: Font, lang: Lang) -> Chip {
+        let text = controls::no_op().text(lang);
+        let blank = Chip::blank(EntryState::Committed, font.width(&text) + PADDING, font.size() + 4.0);
+        Chip {
+            lines: vec![(text, font)],
+            is_no_op: true,
+            ..blank
         }
     }
 
@@ -136,6 +183,7 @@ impl Chip {
         let outline = |offset: f64| shape::rounded(bounds.grown(-0.6).moved(Point::new(offset, -offset)), height / 6.0);
         let pen = Pen::new(line, 1.3);
         let (ground, pen, ink) = match self.state {
+            EntryState::Committed if self.is_no_op => (fill, Some(pen), MUTED),
             EntryState::Committed => (line, Some(pen), PANEL),
             EntryState::Uncommitted => (fill, Some(pen.with(Dash::Dashed)), INK),
             EntryState::NotDurable => (fill, Some(pen.with(Dash::Dotted)), MUTED),
@@ -158,7 +206,7 @@ impl Chip {
         if self.differs {
             let (corner, side) = (
                 Point::new(bounds.right() + 1.0, bounds.top - 1.0),
-                (height * 0.32).max(6.0),
+                (height * 0.26).max(6.0),
             );
             let corners = [corner, corner - Point::new(side, 0.0), corner + Point::new(0.0, side)];
             shapes.push(Shape::filled(shape::polygon(corners), BAD));

@@ -40,7 +40,7 @@ pub struct Plate {
     pub(super) pen: Option<Pen>,
 }
 
-/// An icon or a few words in a capsule: a message that carries no entry, or a callout.
+/// An icon or a few words in a capsule: a message that carries no entry, or a warning.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Pill {
     pub(super) icon: Option<Icon>,
@@ -65,8 +65,9 @@ pub enum Icon {
     SlowClock,
     /// Stands for the entries before those that are shown.
     Dots,
-    /// Marks the spot where a message is lost.
-    Burst,
+    /// The reply to a heartbeat.
+    HollowHeart,
+    Question,
 }
 
 impl Glyph {
@@ -102,6 +103,14 @@ impl Glyph {
             Glyph::Entry(chip) => chip.size(),
             Glyph::Pill(pill) => pill.size(),
             Glyph::Icon { size, .. } | Glyph::Pip { size, .. } => (size.get(), size.get()),
+        }
+    }
+
+    pub fn has_text(&self) -> bool {
+        match self {
+            Glyph::Text { text, .. } | Glyph::Pill(Pill { text, .. }) => !text.is_empty(),
+            Glyph::Entry(chip) => !chip.lines.is_empty(),
+            Glyph::Plate(_) | Glyph::Icon { .. } | Glyph::Pip { .. } => false,
         }
     }
 
@@ -158,7 +167,7 @@ impl Pill {
     }
 
     fn icon_size(&self) -> f64 {
-        self.icon.map_or(0.0, |_| self.font.size() - 2.0)
+        self.icon.map_or(0.0, |_| self.font.size() - 2.5)
     }
 
     fn content_width(&self) -> f64 {
@@ -171,8 +180,8 @@ impl Pill {
     }
 
     fn size(&self) -> (f64, f64) {
-        let height = self.font.size() + 7.0;
-        let padding = if self.text.chars().count() > 1 { 12.0 } else { 0.0 };
+        let height = self.font.size() + if self.text.is_empty() { 4.5 } else { 6.0 };
+        let padding = if self.text.chars().count() > 1 { 10.0 } else { 0.0 };
         ((self.content_width() + padding).max(height), height)
     }
 
@@ -210,15 +219,18 @@ impl Icon {
             let sides = line(&[(-4.5, -3.0), (-4.5, 3.0)]) + &line(&[(4.5, -3.0), (4.5, 3.0)]);
             [rim(-3.0, -2.4), rim(-3.0, 2.4), rim(3.0, 2.4), sides].concat()
         };
+        let lobe = |side: f64| bow([(0.0, -2.2), (side * 2.6, -7.4), (side * 10.4, -1.6), (0.0, 4.8)]);
         let clock = |hand| shape::circle(center, size * 0.55) + &line(&[(0.0, -3.4), (0.0, 0.0), hand]);
         let (thin, thick) = (Pen::new(color, size * 0.13), Pen::new(color, size * 0.21));
         match self {
             Icon::Tick => Shape::stroked(line(&[(-4.0, 0.4), (-1.2, 3.4), (4.0, -3.4)]), thick),
             Icon::Cross => Shape::stroked(shape::cross(center, size * 0.34), thick),
-            Icon::Heart => {
-                let lobe = |side: f64| bow([(0.0, -2.2), (side * 2.6, -7.4), (side * 10.4, -1.6), (0.0, 4.8)]) + "Z";
-                Shape::path(lobe(1.0) + &lobe(-1.0), Some(color), Some(Pen::new(color, 0.6)))
-            }
+            Icon::Heart => Shape::path(
+                lobe(1.0) + "Z" + &lobe(-1.0) + "Z",
+                Some(color),
+                Some(Pen::new(color, 0.6)),
+            ),
+            Icon::HollowHeart => Shape::stroked(lobe(1.0) + &lobe(-1.0), thin),
             Icon::Crown => {
                 let corners = [
                     (-4.2, 3.0),
@@ -249,12 +261,10 @@ impl Icon {
                     .concat(),
                 color,
             ),
-            Icon::Burst => {
-                let ray = |nth: u8| {
-                    let direction = Point::at_turn((f64::from(nth) + 0.5) / 8.0);
-                    shape::polyline([0.27, 0.5].map(|share| center + direction * (share * size)))
-                };
-                Shape::stroked((0..8).map(ray).collect::<String>(), Pen::new(color, 2.0))
+            Icon::Question => {
+                let hook = bow([(-2.7, -2.4), (-2.4, -5.8), (2.9, -5.6), (2.7, -2.4)])
+                    + &bow([(2.7, -2.4), (2.5, -0.6), (0.0, -0.6), (0.0, 1.4)]);
+                Shape::stroked(hook + &line(&[(0.0, 4.5), (0.0, 4.7)]), Pen::new(color, size * 0.19))
             }
         }
     }

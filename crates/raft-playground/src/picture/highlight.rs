@@ -1,12 +1,12 @@
-//! Highlights: a yellow background with an outline, a look that no other mark has.
+//! Highlights: a soft yellow background, a look that no other mark has.
 
 use super::shape::{self, Pen, Shape};
 use super::{Mark, Picture};
 use crate::layout::Rect;
 use crate::model::{Highlight, Scene, Target};
-use crate::palette::{INK, SPOT};
+use crate::palette::{SPOT, SPOT_EDGE};
 
-const OUTLINE_WIDTH: f64 = 1.4;
+const EDGE: Pen = Pen::new(SPOT_EDGE, 1.6);
 /// How far a highlight extends beyond an entry or a client.
 const MARGIN: f64 = 3.5;
 
@@ -21,27 +21,17 @@ impl Picture {
         let outline = |target| match target {
             Target::Server(server) => {
                 let seat = self.ring.seats.get(usize::try_from(server).ok()?.checked_sub(1)?)?;
-                Some(shape::circle(seat.center, self.ring.reach + MARGIN))
+                Some(shape::circle(seat.center, self.ring.reach + 2.0))
             }
             Target::Client(client) => Some(shape::rounded(self.ring.client(client)?.grown(MARGIN), 10.0)),
             Target::Index(_) | Target::Entry { .. } => None,
         };
-        let ground = |outline| Shape::path(outline, Some(SPOT), Some(Pen::new(INK, OUTLINE_WIDTH)));
+        let ground = |outline| Shape::path(outline, Some(SPOT), Some(EDGE));
         highlight.targets().filter_map(outline).map(ground).collect()
     }
 }
 
 /// The background of a highlighted entry, column or name.
 pub(super) fn spot(area: Rect) -> Mark {
-    Mark::plate(area.grown(MARGIN), 6.0, Some(SPOT), Some(Pen::new(INK, OUTLINE_WIDTH)))
-}
-
-/// The background of a [`spot`] without its [`outline`]. The two are drawn separately so that an arriving entry can
-/// pass between them.
-pub(super) fn ground(area: Rect) -> Mark {
-    Mark::plate(area.grown(MARGIN), 6.0, Some(SPOT), None)
-}
-
-pub(super) fn outline(area: Rect) -> Mark {
-    Mark::plate(area.grown(MARGIN), 6.0, None, Some(Pen::new(INK, OUTLINE_WIDTH)))
+    Mark::plate(area.grown(MARGIN), 6.0, Some(SPOT), Some(EDGE))
 }

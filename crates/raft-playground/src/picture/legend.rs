@@ -1,12 +1,12 @@
 //! Samples of the ring's marks, for the legend and the details. They are drawn by the same code as the ring.
 
-use playground_text::{Lang, Text, controls, ring};
+use playground_text::{Lang, Text, ring};
 
 use super::entry::Chip;
 use super::glyph::{Glyph, Icon, Pill};
-use super::messages::kind_glyph;
+use super::messages::{kind_glyph, routine_reply};
 use super::network::{barrier, wall};
-use super::servers::{body, disk_write, not_on_disk};
+use super::servers::{body, not_on_disk};
 use super::shape::{self, Dash, Pen, Shape};
 use crate::layout::{Curve, Font, Point, Rect, tenths};
 use crate::model::{EntryState, Membership, MessageKind, Role, Sign};
@@ -72,7 +72,7 @@ pub fn sample(sign: Sign, lang: Lang) -> Sample {
             shape::arc(origin, 8.5, 0.7),
             Pen::new(NO_TERM.line, 3.0),
         )]),
-        Sign::Message(MessageKind::Entries(_)) => entry_sample("x=1".to_owned(), true, EntryState::Uncommitted),
+        Sign::Message(MessageKind::Entries(_)) => entry_sample("x=1".to_owned()),
         Sign::Message(kind) => Sample::of(&kind_glyph(kind, None, NO_TERM.line, FONT, lang).0),
         Sign::Vote(state) => Sample::of(&Glyph::Pip {
             state,
@@ -96,7 +96,7 @@ pub fn sample(sign: Sign, lang: Lang) -> Sample {
         Sign::LinkSetAlone => Sample::square([Shape::stroked(across, Pen::new(WIRE, 2.8))]),
         Sign::Paused => badge(Icon::Pause, INK),
         Sign::Transferring => badge(Icon::Handoff, INK),
-        Sign::Writing => Sample::of(&disk_write(FONT)),
+        Sign::RoutineReply => Sample::of(&routine_reply()),
         Sign::DiskSlow => badge(Icon::Disk, INK),
         Sign::DiskStalled => badge(Icon::StalledDisk, BAD),
         Sign::Clock => badge(Icon::FastClock, INK),
@@ -116,7 +116,7 @@ pub fn sample(sign: Sign, lang: Lang) -> Sample {
             differs: true,
             ..blank(EntryState::Uncommitted)
         }),
-        Sign::NoOp => entry_sample(controls::no_op().text(lang), false, EntryState::Committed),
+        Sign::NoOp => entry(Chip::no_op(FONT, lang)),
         // The remaining signs appear only in the page's log table.
         Sign::Copy => Sample::of(&Glyph::plain_text("𝑥".to_owned(), FONT, INK)),
         Sign::Applied => Sample::square([Shape::stroked(line(&[(0.0, -7.0), (0.0, 7.0)]), Pen::new(INK, 3.0))]),
@@ -135,9 +135,9 @@ pub fn sample(sign: Sign, lang: Lang) -> Sample {
     }
 }
 
-fn entry_sample(text: String, is_bold: bool, state: EntryState) -> Sample {
-    let font = FONT.with_weight(is_bold);
-    let chip = Chip::blank(state, font.width(&text) + 8.0, 20.0);
+fn entry_sample(text: String) -> Sample {
+    let font = FONT.with_weight(true);
+    let chip = Chip::blank(EntryState::Uncommitted, font.width(&text) + 8.0, 20.0);
     Sample::of(&Glyph::Entry(Chip {
         lines: vec![(text, font)],
         ..chip

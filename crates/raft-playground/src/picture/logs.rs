@@ -1,14 +1,15 @@
 //! The logs in the ring: a tray beside each server, with the same indexes in the same columns on every server.
 
-use playground_text::{logs, picture as words, ring};
+use playground_text::{logs, picture as words};
 
 use super::entry::Chip;
 use super::glyph::{Glyph, Icon};
+use super::highlight::spot;
 use super::shape::Pen;
 use super::{Mark, Picture, has_heavy_workload};
 use crate::layout::{Detail, Font, Point, Rect, tenths};
-use crate::model::{EntryView, LogTail, Scene, TAIL_ENTRIES};
-use crate::palette::{EDGE, MUTED, PANEL, WIRE};
+use crate::model::{EntryView, LogTail, Scene, TAIL_ENTRIES, Target};
+use crate::palette::{EDGE, FAINT, MUTED, PANEL, WIRE};
 
 /// The space between two entries, and between an entry and the edge of its tray.
 const GAP: f64 = 2.0;
@@ -16,8 +17,8 @@ const GAP: f64 = 2.0;
 const DOTS_WIDTH: f64 = 7.0;
 /// The width and height of an entry without words.
 const BLOCK: [f64; 2] = [10.0, 21.0];
-/// One entry takes at most this share of a tray, so that two entries always fit.
-pub(super) const COLUMN_SHARE_MAX: f64 = 0.45;
+/// A write takes at most this share of a tray, so that two always fit.
+const COLUMN_SHARE_MAX: f64 = 0.45;
 
 /// The indexes that the trays show.
 #[derive(Debug, Default)]
@@ -55,10 +56,13 @@ impl Columns {
         ))
     }
 
-    /// The middle of an index's column, or of the nearest column if the index is not shown.
-    pub(super) fn x(&self, index: u64) -> Option<f64> {
-        let tray = Rect::default();
-        Some(self.slot(tray, index.min(self.last()).max(self.first))?.center().x)
+    /// The place of a run of indexes in a tray, if all of them are shown.
+    fn block(&self, tray: Rect, first: u64, last: u64) -> Option<Rect> {
+        let (first, last) = (self.slot(tray, first)?, self.slot(tray, last)?);
+        Some(Rect {
+            width: last.right() - first.left,
+            ..first
+        })
     }
 }
 
@@ -66,7 +70,7 @@ impl Picture {
     /// Chooses as many of the last indexes as fit. Each column is as wide as its widest entry on any server.
     pub(super) fn columns(&self, scene: &Scene) -> Columns {
         let activity = &scene.activity;
-        let (last, room) = (activity.last_index(), self.ring.metrics().card_width - 2.0 * GAP - 2.0);
+        let (last, room) = (activity.last_index(), self.ring.card_width - 2.0 * GAP - 2.0);
         let entries = |index| activity.tails.iter().filter_map(move |tail| tail.get(index));
         let indexes = || (last.saturating_sub(TAIL_ENTRIES) + 1..=last).rev();
         let newest_term = scene.servers.iter().map(|server| server.term).max();
@@ -84,13 +88,21 @@ impl Picture {
             // Most servers have the same entry, so skip the duplicates before measuring.
             let mut distinct: Vec<&EntryView> = entries(index).collect();
             distinct.dedup_by_key(|entry| (entry.term, &entry.label));
-            let width = |entry| {
-                self.column_chip(entry, self.ring.detail, &style, room * COLUMN_SHARE_MAX)
-                    .size()
-                    .0
+            let width = |entry: &EntryView| {
+                let width_max = if entry.change.is_some() {
+                    room
+                } else {
+                    room * COLUMN_SHARE_MAX
+                };
+                self.column_chip(entry, self.ring.detail, &style, width_max).size().0
             };
             let widest = distinct.into_iter().map(width).reduce(f64::max);
-            widest.unwrap_or(room / 3.0).ceil()
+            // A snapshot's last column has room for its label.
+            let has_label = self.ring.detail > Detail::Mini
+                && !style.are_blocks
+                && activity.tails.iter().any(|tail| tail.compacted_index == index);
+            let label = has_label.then(|| self.ring.metrics().note.width(&self.words(&logs::snapshot())) + 6.0);
+            widest.unwrap_or(room / 3.0).max(label.unwrap_or(0.0)).ceil()
         };
         let (mut widths, mut used) = (Vec::new(), -GAP);
         for index in indexes() {
@@ -123,20 +135,52 @@ impl Picture {
             .filter(|log| log.height > 0.0)
     }
 
-    pub(super) fn draw_trays(&self, marks: &mut Vec<Mark>) {
-        let trays = (1..=self.ring.seats.len() as u64).filter_map(|server| self.tray(server));
-        marks.extend(trays.map(|tray| Mark::plate(tray, tray.height / 5.0, Some(PANEL), Some(Pen::new(EDGE, 1.0)))));
+    /// Draws the trays, and the highlights in them. While every log is empty, the trays are barely visible.
+    pub(super) fn draw_trays(&self, scene: &Scene, columns: &Columns, marks: &mut Vec<Mark>) {
+        let pointed = self.pointed_at(scene);
+        for (server, tail) in (1..).zip(&scene.activity.tails) {
+            let Some(tray) = self.tray(server) else { continue };
+            marks.push(match columns.spans.is_empty() {
+                true => Mark::plate(tray, tray.height / 5.0, Some(FAINT), None).faded(0.35),
+                false => Mark::plate(tray, tray.height / 5.0, Some(PANEL), Some(Pen::new(EDGE, 1.0))),
+            });
+            let indexes = columns.first.max(tail.compacted_index + 1)..=columns.last();
+            let indexes: Vec<u64> = indexes
+                .filter(|&index| columns.shows(tail) && pointed.covers(server, index))
+                .collect();
+            let runs = indexes.chunk_by(|one, next| one + 1 == *next);
+            marks.extend(
+                runs.filter_map(|run| columns.block(tray, *run.first()?, *run.last()?))
+                    .map(spot),
+            );
+        }
     }
 
-    /// The slots of the highlighted entries.
-    pub(super) fn highlighted_slots(&self, scene: &Scene, columns: &Columns) -> Vec<Rect> {
-        let (pointed, mut slots) = (self.pointed_at(scene), Vec::new());
-        for (server, tail) in (1..).zip(&scene.activity.tails).filter(|(_, tail)| columns.shows(tail)) {
-            let indexes = columns.first.max(tail.compacted_index + 1)..=columns.last();
-            let indexes = indexes.filter(|&index| pointed.covers(server, index));
-            slots.extend(indexes.filter_map(|index| columns.slot(self.tray(server)?, index)));
+    /// Numbers the columns if a caption or a highlight names an index.
+    pub(super) fn draw_indexes(&self, scene: &Scene, columns: &Columns, marks: &mut Vec<Mark>) {
+        let is_index = |target| matches!(target, Target::Index(_) | Target::Entry { .. });
+        if !scene.cast().is_some_and(|cast| cast.names_indexes) && !self.highlight.targets().any(is_index) {
+            return;
         }
-        slots
+        let font = Font::regular(self.ring.metrics().note.size().min(12.0));
+        let seats = self
+            .ring
+            .seats
+            .iter()
+            .zip(&scene.activity.tails)
+            .filter(|(_, tail)| columns.shows(tail));
+        for row in seats
+            .filter_map(|(seat, _)| Some(seat.card?.indexes))
+            .filter(|row| row.height > 0.0)
+        {
+            marks.extend((columns.first..=columns.last()).filter_map(|index| {
+                let number = index.to_string();
+                let slot = columns
+                    .slot(row, index)
+                    .filter(|slot| font.width(&number) <= slot.width)?;
+                Some(Mark::stamp(Glyph::plain_text(number, font, MUTED), slot.center()))
+            }));
+        }
     }
 
     pub(super) fn draw_logs(&self, scene: &Scene, columns: &Columns, marks: &mut Vec<Mark>) {
@@ -165,8 +209,8 @@ impl Picture {
         }
     }
 
-    /// An entry in the style of the columns, whether it is stored or in flight.
-    pub(super) fn column_chip(&self, entry: &EntryView, detail: Detail, columns: &Columns, width_max: f64) -> Chip {
+    /// An entry in the style of the columns.
+    fn column_chip(&self, entry: &EntryView, detail: Detail, columns: &Columns, width_max: f64) -> Chip {
         let names_term = columns.names_terms || Some(entry.term) != columns.newest_term;
         let chip = self.chip(entry, detail, names_term, width_max);
         match columns.are_blocks && detail > Detail::Mini {
@@ -184,12 +228,10 @@ impl Picture {
         Glyph::Entry(chip.widened(slot.width))
     }
 
-    /// The text that a tray shows when its log is empty or ends before the first column.
+    /// The text that a tray shows when its log ends before the first column.
     fn instead_of_entries(&self, tray: Rect, has: u64, behind: u64) -> Option<Mark> {
         let wordings = match behind {
-            // A trace may simply not report the logs.
-            0 if self.ring.detail == Detail::Mini || self.is_trace => return None,
-            0 => vec![ring::empty_log()],
+            0 => return None,
             _ => vec![
                 words::has_and_behind(has, behind),
                 words::behind(behind),
@@ -210,15 +252,10 @@ impl Picture {
 
     /// One block for all the columns that a snapshot has replaced.
     fn snapshot(&self, tray: Rect, tail: &LogTail, columns: &Columns) -> Vec<Mark> {
-        let ends = columns
-            .slot(tray, columns.first)
-            .zip(columns.slot(tray, tail.compacted_index));
-        let Some((first, last)) = ends else { return Vec::new() };
-        let block = Rect {
-            width: last.right() - first.left,
-            ..first
-        };
-        self.snapshot_block(block.grown(-1.0), self.ring.metrics().note)
+        let block = columns.block(tray, columns.first, tail.compacted_index);
+        block.map_or_else(Vec::new, |block| {
+            self.snapshot_block(block.grown(-1.0), self.ring.metrics().note)
+        })
     }
 
     pub(super) fn snapshot_block(&self, block: Rect, font: Font) -> Vec<Mark> {

@@ -6,11 +6,14 @@
 
 mod cards;
 mod clients;
+mod counters;
 mod effects;
 mod entry;
+mod flight;
 mod footer;
 mod glyph;
 mod highlight;
+mod key;
 mod legend;
 mod logs;
 mod mark;
@@ -21,6 +24,7 @@ mod pips;
 mod servers;
 mod shape;
 pub mod sheet;
+mod spacing;
 mod still;
 pub mod svg;
 mod table;
@@ -29,19 +33,24 @@ use std::rc::Rc;
 
 use playground_text::{Lang, Text, zones};
 
+pub use flight::Flight;
 pub use glyph::Glyph;
 pub use legend::{Sample, sample};
 pub use mark::Mark;
-pub use messages::Flight;
 pub use shape::{Dash, Label, Pen, Shape};
 pub use sheet::Caption;
 pub use still::{Arrangement, Still, rules_still};
 
-use crate::layout::{Ring, RingSpec, ZoneSpec};
+use crate::layout::{Font, Ring, RingSpec, ZoneSpec};
 use crate::model::zones::ZoneView;
 use crate::model::{Highlight, Scene};
 use crate::palette::{TermColor, term_color};
 use crate::view::Layers;
+use key::Key;
+
+const KEY_FONT: Font = Font::regular(12.0);
+/// At most this many clients get room for their answers.
+const CLIENTS_MAX: usize = 6;
 
 /// Draws scenes using one layout. The scenes must have passed through [`Layers::ring_of`].
 #[derive(Clone, Debug, PartialEq)]
@@ -52,6 +61,20 @@ pub struct Picture {
     /// What the author points at. Captions can add more targets.
     pub highlight: Highlight,
     is_trace: bool,
+    key: Rc<DrawnKey>,
+}
+
+/// The key is laid out once, together with the ring.
+#[derive(Debug)]
+struct DrawnKey {
+    source: Key,
+    marks: Vec<Mark>,
+}
+
+impl PartialEq for DrawnKey {
+    fn eq(&self, other: &DrawnKey) -> bool {
+        self.source == other.source
+    }
 }
 
 /// The time to draw, and how things move.
@@ -77,49 +100,60 @@ impl Clock {
 impl Picture {
     /// The picture for a scene in an area of this many pixels.
     pub fn new(scene: &Scene, size: (f64, f64), layers: Layers, lang: Lang) -> Picture {
+        let key = Key::new(scene, layers, lang);
+        let forms = [&key, &key.without_message_signs()];
+        let ring = Ring::new(spec(scene, size, layers, lang, forms.map(|key| key.width(KEY_FONT))));
+        let font = Font::regular(ring.metrics().note.size().min(KEY_FONT.size()));
+        let marks = forms[usize::from(ring.has_words())].marks(footer::key_area(&ring), font);
         Picture {
-            ring: Rc::new(Ring::new(spec(scene, size, layers, lang))),
+            ring: Rc::new(ring),
             layers,
             lang,
             highlight: Highlight::default(),
             is_trace: scene.trace.is_some(),
+            key: Rc::new(DrawnKey { source: key, marks }),
         }
     }
 
-    /// Like [`Picture::new`], but keeps this picture's layout if it still fits.
+    /// Like [`Picture::new`], but keeps this picture's highlight, and its layout if that still fits.
     #[must_use]
     pub fn updated(&self, scene: &Scene, size: (f64, f64), layers: Layers, lang: Lang) -> Picture {
-        let spec = spec(scene, size, layers, lang);
-        let ring = match spec == self.ring.spec {
-            true => Rc::clone(&self.ring),
-            false => Rc::new(Ring::new(spec)),
-        };
-        Picture {
-            ring,
-            layers,
-            lang,
-            highlight: self.highlight.clone(),
-            is_trace: scene.trace.is_some(),
+        let fits = Key::new(scene, layers, lang) == self.key.source
+            && spec(scene, size, layers, lang, self.ring.spec.key_widths) == self.ring.spec;
+        match fits {
+            true => Picture {
+                layers,
+                is_trace: scene.trace.is_some(),
+                ..self.clone()
+            },
+            false => Picture {
+                highlight: self.highlight.clone(),
+                ..Picture::new(scene, size, layers, lang)
+            },
         }
     }
 
     /// Everything that moves, from back to front. Logs and labels come after the messages, so they stay on top.
     pub fn marks(&self, scene: &Scene, clock: Clock) -> Vec<Mark> {
-        let columns = self.columns(scene);
-        let flights = self.flights_of(scene, scene.in_flight(), &columns);
+        let labels = self.labels(scene, clock);
         let mut marks = Vec::new();
-        self.draw_ripples(scene, clock, &mut marks);
-        self.draw_trays(&mut marks);
-        let highlighted = self.highlighted_slots(scene, &columns);
-        marks.extend(highlighted.iter().copied().map(highlight::ground));
         self.draw_timers(scene, clock, &mut marks);
-        self.draw_flights(scene, &flights, clock, &mut marks);
+        self.draw_flights(scene, &self.flights_among(scene, &labels, clock), clock, &mut marks);
+        marks.extend(labels);
+        marks
+    }
+
+    /// The marks around the ring: cards, clients and the footer.
+    fn labels(&self, scene: &Scene, clock: Clock) -> Vec<Mark> {
+        let columns = self.columns(scene);
+        let mut marks = Vec::new();
+        self.draw_trays(scene, &columns, &mut marks);
         self.draw_logs(scene, &columns, &mut marks);
-        marks.extend(highlighted.into_iter().map(highlight::outline));
+        self.draw_indexes(scene, &columns, &mut marks);
         self.draw_effects(scene, &columns, clock, &mut marks);
         self.draw_cards(scene, clock, &mut marks);
         self.draw_clients(scene, &mut marks);
-        self.draw_footer(scene, &columns, &mut marks);
+        self.draw_footer(scene, clock, &mut marks);
         marks
     }
 
@@ -138,7 +172,7 @@ fn has_heavy_workload(scene: &Scene) -> bool {
     scene.cluster.writes_per_second >= 50
 }
 
-fn spec(scene: &Scene, (width, height): (f64, f64), layers: Layers, lang: Lang) -> RingSpec {
+fn spec(scene: &Scene, (width, height): (f64, f64), layers: Layers, lang: Lang, key_widths: [f64; 2]) -> RingSpec {
     let zone = |zone: &ZoneView| ZoneSpec {
         first: zone.first,
         last: zone.last,
@@ -148,13 +182,30 @@ fn spec(scene: &Scene, (width, height): (f64, f64), layers: Layers, lang: Lang) 
             _ => zone.name.to_string(),
         },
     };
+    let (cast, clients) = (scene.cast(), &scene.activity.clients);
+    let members_change = scene.activity.has_new_members || cast.is_some_and(|cast| cast.members_change);
+    let automatic_clients = scene.activity.automatic_clients;
+    let own_clients = clients
+        .len()
+        .max(cast.map_or(0, |cast| cast.clients))
+        .saturating_sub(automatic_clients);
+    let has_clients = layers.has(Layers::CLIENTS) && scene.trace.is_none();
     RingSpec {
         width,
         height,
         servers: scene.servers.len(),
+        newcomers: cast.map_or(0, |cast| cast.servers.saturating_sub(scene.servers.len())),
         has_logs: layers.has(Layers::LOGS),
         has_footer: layers.has(Layers::KEY) || layers.has(Layers::QUORUM),
-        has_clients: layers.has(Layers::CLIENTS) && scene.trace.is_none(),
+        has_members: layers.has(Layers::MEMBERS) || layers.has(Layers::CHANGING_MEMBERS) && members_change,
+        key_widths,
+        is_busy: has_heavy_workload(scene) || cast.is_some_and(|cast| cast.is_busy),
+        clients: if has_clients {
+            own_clients.clamp(1, CLIENTS_MAX)
+        } else {
+            0
+        },
+        automatic_clients,
         zones: scene.zones.iter().map(zone).collect(),
     }
 }

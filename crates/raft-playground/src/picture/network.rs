@@ -18,7 +18,7 @@ impl Picture {
         } else if link.has_own_settings {
             Shape::stroked(line, Pen::new(WIRE, 2.8)).faded(0.55)
         } else {
-            Shape::stroked(line, Pen::new(WIRE, 1.0)).faded(if self.ring.seats.len() > 6 { 0.14 } else { 0.22 })
+            Shape::stroked(line, Pen::new(WIRE, 1.0)).faded(if self.ring.seats.len() > 6 { 0.18 } else { 0.3 })
         }
     }
 

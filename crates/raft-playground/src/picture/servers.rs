@@ -1,13 +1,13 @@
 //! A server: its shape, its badges, its timer, and the words inside it.
 
-use playground_text::{picture, ring as words};
+use playground_text::{picture, ring as words, story};
 
-use super::glyph::{Glyph, Icon, Pill};
+use super::glyph::Icon;
 use super::shape::{self, Dash, Pen, Shape};
 use super::{Clock, Mark, Picture};
 use crate::layout::{Detail, Font, Point, Rect, regular_polygon, timer_left};
 use crate::model::{DiskState, Membership, Role, Scene, ServerView, TimerKind};
-use crate::palette::{BAD, INK, LINK, MUTED, PANEL, STAGE, Shade, TermColor};
+use crate::palette::{BAD, INK, LINK, MUTED, PANEL, STAGE, Shade, TermColor, WIRE};
 use crate::view::Layers;
 
 /// The smallest font size to which text is shrunk to make it fit.
@@ -82,7 +82,30 @@ impl Picture {
         shapes
     }
 
-    /// Draws the timers, and a badge for each disk with a write in progress.
+    /// The seats of the servers that join later in the example.
+    pub fn empty_seats(&self) -> Vec<Shape> {
+        let metrics = self.ring.metrics();
+        let mut shapes = Vec::new();
+        for (server, seat) in (1..).zip(&self.ring.seats).skip(self.ring.spec.servers) {
+            let pen = Pen::new(WIRE, 1.2).with(Dash::Dotted);
+            shapes.push(Shape::stroked(shape::circle(seat.center, self.ring.radius), pen));
+            shapes.push(Shape::text(
+                self.words(&story::server(server)),
+                seat.center,
+                metrics.title,
+                MUTED,
+            ));
+            if let Some(card) = seat.card.filter(|_| self.ring.detail > Detail::Mini) {
+                let text = self.words(&picture::not_added_yet());
+                let row = if card.log.height > 0.0 { card.log } else { card.title };
+                let half = metrics.note.width(&text) / 2.0;
+                let x = seat.center.x.min(row.right() - half).max(row.left + half);
+                shapes.push(Shape::text(text, Point::new(x, row.center().y), metrics.note, MUTED));
+            }
+        }
+        shapes
+    }
+
     pub(super) fn draw_timers(&self, scene: &Scene, clock: Clock, marks: &mut Vec<Mark>) {
         let (radius, reach) = (self.ring.radius, self.ring.reach);
         for server in scene.servers.iter() {
@@ -107,10 +130,6 @@ impl Picture {
                 let length = std::f64::consts::TAU * orbit;
                 let left = ((timer_left(timer, clock.timers_us) * length).ceil() / length).min(1.0);
                 marks.push(Mark::arc(center, orbit, left, Pen::new(color, width)).faded(opacity));
-            }
-            if server.writing && server.role != Role::Crashed && server.disk == DiskState::Normal {
-                let at = center + Point::at_turn(DISK_BADGE) * (radius + 5.0);
-                marks.push(Mark::stamp(disk_write(self.ring.metrics().note), at));
             }
         }
     }
@@ -179,7 +198,7 @@ pub(super) fn body(role: Role, membership: Membership, color: TermColor, radius:
         (Role::Candidate, _) => (diamond(), color.fill, Pen::new(color.line, 2.4)),
         (Role::PreCandidate, _) => (diamond(), color.fill, pen.with(Dash::Dashed)),
         (Role::Follower, Membership::Voter) => (circle, color.fill, pen),
-        (Role::Follower, Membership::Learner) => (circle, color.fill, pen.with(Dash::Dotted)),
+        (Role::Follower, Membership::Learner) => (circle, PANEL, pen.with(Dash::Dotted)),
         (Role::Follower, Membership::NotAMember | Membership::Unknown) => {
             (circle, STAGE, Pen::new(MUTED, 1.4).with(Dash::Dotted))
         }
@@ -191,15 +210,6 @@ pub(super) fn body(role: Role, membership: Membership, color: TermColor, radius:
 pub(super) fn not_on_disk(text: Rect, color: Shade) -> Shape {
     let frame = Rect::around(text.center(), text.width + 5.0, text.height + 2.0);
     Shape::stroked(shape::rounded(frame, 3.0), Pen::new(color, 1.2).with(Dash::Dotted))
-}
-
-pub(super) fn disk_write(font: Font) -> Glyph {
-    Glyph::Pill(Pill::new(
-        Some(Icon::Disk),
-        String::new(),
-        Font::regular(font.size() - 2.0),
-        MUTED,
-    ))
 }
 
 /// The position, icon and color of each badge.

@@ -38,9 +38,13 @@ impl Still {
     /// A size at which the ring shows all its details.
     pub const SIZE: (f64, f64) = (680.0, 630.0);
 
-    /// Draws a complete scene; the layers are applied here.
+    /// Draws a complete scene as if it were paused; the layers are applied here.
     pub fn draw(&self, scene: &Rc<Scene>, now_us: u64) -> Element {
-        let (content, frame, scale) = self.content(scene, now_us);
+        let paused = Rc::new(Scene {
+            playing: false,
+            ..(**scene).clone()
+        });
+        let (content, frame, scale) = self.content(&paused, now_us);
         image(frame, scale, self.colors, self.lang).containing(content)
     }
 
@@ -134,6 +138,7 @@ impl Picture {
         };
         let mut behind = self.highlights(&self.pointed_at(scene));
         behind.extend(scene.zones.iter().map(|zone| self.zone_band(zone)));
+        behind.extend(self.empty_seats());
         behind.extend(links.iter().map(|link| self.link(link)).chain(self.barriers(links)));
         let mut above: Vec<Shape> = scene.servers.iter().flat_map(|server| self.title(server)).collect();
         above.extend(

@@ -224,6 +224,7 @@ fn entry(scene: &Scene, row: &LogRow, index: u64) -> Option<EntryView> {
         } else {
             entry.label
         },
+        change: entry.change,
         state: match (entry.durable, entry.committed) {
             _ if row.crashed => EntryState::Kept,
             (false, _) => EntryState::NotDurable,

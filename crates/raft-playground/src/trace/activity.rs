@@ -20,11 +20,14 @@ const NOTES_MAX: usize = 100;
 
 pub(super) fn activity(run: &PreparedRun, state: &State) -> Activity {
     let leaders = leaders(state);
+    let leader = leaders.first().map(|&id| server(state, id));
+    let witness = leader.or_else(|| state.servers().iter().max_by_key(|server| server.log.last_index()));
     Activity {
-        tails: tails(run, state, leaders.first().map(|&id| server(state, id))),
+        tails: tails(run, state, leader),
         copies: leaders.iter().filter_map(|&id| copies(run, state, id)).collect(),
-        clients: Vec::new(),
+        electorate: witness.map(|server| electorate(run, state, server)).unwrap_or_default(),
         effects: effects(run, state),
+        ..Activity::default()
     }
 }
 
@@ -44,6 +47,7 @@ pub(super) fn entry_view(run: &PreparedRun, id: EntryId, state: EntryState) -> E
     EntryView {
         term: entry.term.unwrap_or(0),
         label: label(entry),
+        change: None,
         state,
         differs: false,
     }
@@ -113,7 +117,7 @@ fn copies(run: &PreparedRun, state: &State, id: u64) -> Option<Copies> {
         leader: id,
         is_stranded: !reach(run, state, id).is_met(),
         index,
-        label: label(run.history.entry(entry)),
+        entry: Some(entry_view(run, entry, EntryState::Unknown)),
         outlook: if index <= commit {
             Outlook::Committed
         } else if is_old && tally.is_met() {
@@ -134,7 +138,6 @@ fn effects(run: &PreparedRun, state: &State) -> Vec<Effect> {
         let kind = match note.what {
             NoteKind::BecameCandidate(_) | NoteKind::BeganPreVote => EffectKind::TimedOut,
             NoteKind::Elected(_) => EffectKind::Elected,
-            NoteKind::Stopped => EffectKind::Crashed,
             NoteKind::Committed(index) => EffectKind::Committed { index },
             NoteKind::Removed(first, last) => EffectKind::Overwritten {
                 first,

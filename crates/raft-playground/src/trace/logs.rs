@@ -95,6 +95,7 @@ impl RecordedLog for TraceEntries {
         let index = self.log.base() + 1 + offset as u64;
         let entry = self.history.entry(self.log.get(index)?);
         Some(LogEntry {
+            change: None,
             term: entry.term.unwrap_or(0),
             label: label(entry),
             committed: index <= self.commit,

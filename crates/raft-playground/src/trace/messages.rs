@@ -47,20 +47,14 @@ pub(super) fn message(run: &PreparedRun, id: MessageId, flight: &Flight) -> Opti
 /// A message's first entry, if the sender's log still has it.
 fn cargo(run: &PreparedRun, state: &State, flight: &Flight) -> Option<Cargo> {
     let message = &flight.message;
-    let (sender, receiver) = (state.server(message.from?), state.server(message.to?));
+    let sender = state.server(message.from?);
     let previous = message
         .index
         .filter(|_| message.kind == Kind::AppendEntries && message.entries > 0)?;
     let index = previous.checked_add(1)?;
     let entry = sender.log.get(index).filter(|_| sender.term == message.term)?;
-    let has_previous = previous <= receiver.log.base()
-        || (sender.log.get(previous).zip(receiver.log.get(previous)))
-            .is_some_and(|(one, other)| run.history.are_same(one, other));
-    Some(Cargo::Entry {
-        entry: entry_view(run, entry, entry_state(index, message.commit.or(sender.commit))),
-        index,
-        lands: flight.arrived && has_previous,
-    })
+    let state = entry_state(index, message.commit.or(sender.commit));
+    Some(Cargo::Entry(index, entry_view(run, entry, state)))
 }
 
 /// Whether the trace reports the message as lost.

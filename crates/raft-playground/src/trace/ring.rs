@@ -124,7 +124,6 @@ pub(super) fn servers(run: &PreparedRun, state: &State) -> Vec<ServerView> {
             is_isolated,
             drift_ppm: 0,
             disk: DiskState::Normal,
-            writing: false,
             transferring_to: None,
             violates_property: violators.contains(&id),
         }

@@ -15,9 +15,10 @@ use super::in_flight::in_flight;
 use super::lanes::{lanes, thinned};
 use super::links::{self, links};
 use super::logs::LogRowBuilder;
-use super::majorities::{copies, quorum};
+use super::majorities::{commits, copies, current_members, electorate, quorum};
 use super::marks::marks;
 use super::properties::{properties, seen};
+use super::queries::workload_clients;
 use super::servers::{keep_entry_counts, servers};
 use super::shared::{shared, shared_rc, shared_str};
 use super::tails::tails;
@@ -112,11 +113,17 @@ impl SceneBuilder {
             keep_entry_counts(&mut servers, &last.servers);
         }
         self.answers.update(timeline);
+        let effects = effects(timeline, known.map_or(&[], |known| &known.activity.effects));
+        let members = current_members(world);
         let activity = Activity {
             tails: tails(world),
             copies: copies(world),
+            automatic_clients: workload_clients(world) as usize,
+            commits: commits(world, &effects),
+            electorate: electorate(&members, world.settings().rules),
+            has_new_members: members != world.config().initial_members(),
             clients: clients_with_answers(timeline, &self.answers),
-            effects: effects(timeline, known.map_or(&[], |known| &known.activity.effects)),
+            effects,
         };
         Scene {
             servers: shared(&last.servers, servers),

@@ -1,11 +1,10 @@
 //! What a message in flight carries.
 
-use raft_core::{Body, Index, Message};
+use raft_core::{Body, Index, Message, Node};
 use raft_sim::{InFlight, Operation, Packet, Timeline, World, kv};
 
 use super::clients::answer_to;
 use super::tails::entry_view;
-use crate::explain::flight;
 use crate::model::{Cargo, EntryState, label};
 
 pub(super) fn cargo(timeline: &Timeline, in_flight: &InFlight) -> Cargo {
@@ -23,7 +22,6 @@ pub(super) fn cargo(timeline: &Timeline, in_flight: &InFlight) -> Cargo {
 }
 
 fn between_servers(world: &World, message: &Message<kv::Command>) -> Option<Cargo> {
-    let receiver = world.node_of(message.to);
     match &message.body {
         Body::AppendEntries(request) => {
             let (entry, index) = (request.entries.first()?, Index(request.previous.index.0 + 1));
@@ -31,40 +29,22 @@ fn between_servers(world: &World, message: &Message<kv::Command>) -> Option<Carg
                 true => EntryState::Committed,
                 false => EntryState::Uncommitted,
             };
-            let lands = receiver.is_some_and(|node| {
-                !world.is_paused(message.to)
-                    && node.current_term() <= message.term
-                    && (node.log().term_at(request.previous.index) == Some(request.previous.term)
-                        || is_on_its_way(world, message, request.previous.index))
-            });
-            Some(Cargo::Entry {
-                entry: entry_view(world, entry, state),
-                index: index.0,
-                lands,
-            })
+            Some(Cargo::Entry(index.0, entry_view(world, index, entry, state)))
         }
         Body::AppendEntriesReply { match_index, .. } => {
-            let leader = receiver?;
-            let known = leader.leader_state()?.progress.get(message.from)?.match_index;
-            let entry = leader.log().get(*match_index).filter(|_| known < *match_index)?;
-            let label = entry_view(world, entry, EntryState::Unknown).label;
-            Some(Cargo::Confirms(match_index.0, label))
+            let follower = world.node_of(message.from);
+            let leader = world.node_of(message.to).and_then(Node::leader_state);
+            let matched = leader.and_then(|leader| Some(leader.progress.get(message.from)?.match_index));
+            // If the leader is gone, it at least knew what it had committed.
+            if *match_index <= matched.or(follower.map(Node::commit_index))? {
+                return Some(Cargo::NoNews);
+            }
+            let entry = world.server(message.from)?.log().get(*match_index)?;
+            Some(Cargo::Confirms(
+                match_index.0,
+                entry_view(world, *match_index, entry, EntryState::Unknown),
+            ))
         }
         _ => None,
     }
-}
-
-/// Whether the entry that precedes a message's entries is itself still in flight on the same link.
-fn is_on_its_way(world: &World, message: &Message<kv::Command>, previous: Index) -> bool {
-    let mut others = world
-        .in_flight()
-        .filter(|it| !it.lost)
-        .filter_map(flight::between_servers);
-    others.any(|(_, other)| match &other.body {
-        Body::AppendEntries(request) if (other.from, other.to) == (message.from, message.to) => {
-            let first = request.previous.index.0 + 1;
-            (first..first + request.entries.len() as u64).contains(&previous.0)
-        }
-        _ => false,
-    })
 }

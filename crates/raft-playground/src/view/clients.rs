@@ -1,8 +1,10 @@
 //! The clients, each with its pending request and its last answer.
 
-use raft_sim::{ClientId, Event, EventKind, Operation, Serial, Timeline, kv};
+use std::collections::BTreeMap;
 
-use crate::model::{AnswerView, ClientView, PendingCall, label};
+use raft_sim::{ClientId, Event, EventKind, Fact, Operation, Properties, RetryReason, Serial, Timeline, World, kv};
+
+use crate::model::{AnswerView, ClientView, Flaw, PendingCall, label};
 use crate::view::queries::workload_clients;
 
 pub(super) fn clients(timeline: &Timeline) -> Vec<ClientView> {
@@ -17,7 +19,11 @@ pub(super) fn clients_with_answers(timeline: &Timeline, answers: &LatestAnswers)
     let client = |client: &raft_sim::Client| ClientView {
         id: client.id().0,
         is_own: client.id().0 > workload,
-        answer: answers.of(client.id()),
+        answer: answers.of(client.id()).map(|last| last.answer.clone()),
+        flaw: answers.of(client.id()).and_then(|last| flaw(world, last)),
+        refused_by: client
+            .call()
+            .and_then(|call| answers.refusals.get(&(client.id(), call.serial)).copied()),
         call: client.call().map(|call| PendingCall {
             label: label::operation(&call.operation),
             asked: call.asked.0,
@@ -28,19 +34,39 @@ pub(super) fn clients_with_answers(timeline: &Timeline, answers: &LatestAnswers)
     world.clients().iter().map(client).collect()
 }
 
+fn flaw(world: &World, last: &LastAnswer) -> Option<Flaw> {
+    let violations = world.properties().into_iter().flat_map(Properties::violations);
+    let facts = violations.flat_map(|violation| &violation.facts);
+    let mut about_answer = facts.filter(|fact| fact.call() == Some((last.client, last.serial)));
+    let violation = about_answer.find_map(|fact| match fact {
+        Fact::Returned { .. } => Some(Flaw::Wrong),
+        Fact::Told { .. } => Some(Flaw::Lost),
+        _ => None,
+    });
+    violation.or(last.is_stale.then_some(Flaw::Stale))
+}
+
+#[derive(Debug)]
+struct LastAnswer {
+    client: ClientId,
+    serial: Serial,
+    answer: AnswerView,
+    is_stale: bool,
+}
+
 /// The last answer that each client received, updated incrementally.
 #[derive(Debug, Default)]
 pub(super) struct LatestAnswers {
-    latest: Vec<(ClientId, AnswerView)>,
+    latest: Vec<LastAnswer>,
+    /// The server that last refused each call.
+    refusals: BTreeMap<(ClientId, Serial), u64>,
     /// The last event that has been processed.
     seen: Option<Event>,
 }
 
 impl LatestAnswers {
-    fn of(&self, client: ClientId) -> Option<AnswerView> {
-        let mut latest = self.latest.iter();
-        let (_, answer) = latest.find(|(who, _)| *who == client)?;
-        Some(answer.clone())
+    fn of(&self, client: ClientId) -> Option<&LastAnswer> {
+        self.latest.iter().find(|last| last.client == client)
     }
 
     /// Processes the events since the last call or, after a jump in time, all events before the cursor.
@@ -55,25 +81,43 @@ impl LatestAnswers {
         });
         let from = known.unwrap_or_else(|| {
             self.latest.clear();
+            self.refusals.clear();
             0
         });
         // Search backward, because only each client's latest answer counts.
         let clients = timeline.world().clients().len();
-        let mut newer: Vec<(ClientId, AnswerView)> = Vec::new();
+        let mut newer: Vec<LastAnswer> = Vec::new();
+        let mut refusals = BTreeMap::new();
+        let lacks = |answers: &[LastAnswer], client| answers.iter().all(|last| last.client != client);
         for event in events[from..].iter().rev() {
-            if newer.len() == clients {
-                break;
-            }
-            if let EventKind::Returned {
-                client, serial, answer, ..
-            } = &event.kind
-                && newer.iter().all(|(who, _)| who != client)
-            {
-                newer.push((*client, answer_to(timeline, *client, *serial, answer)));
+            match event.kind {
+                _ if newer.len() == clients => break,
+                EventKind::Returned {
+                    client,
+                    serial,
+                    ref answer,
+                    stale,
+                    ..
+                } if lacks(&newer, client) => newer.push(LastAnswer {
+                    client,
+                    serial,
+                    answer: answer_to(timeline, client, serial, answer),
+                    is_stale: stale,
+                }),
+                EventKind::TurnedAway {
+                    client,
+                    serial,
+                    from,
+                    why: RetryReason::Refused(_),
+                } if lacks(&newer, client) => {
+                    refusals.entry((client, serial)).or_insert(from.0);
+                }
+                _ => {}
             }
         }
-        self.latest
-            .retain(|(client, _)| newer.iter().all(|(who, _)| who != client));
+        self.refusals.retain(|&(client, _), _| lacks(&newer, client));
+        self.refusals.append(&mut refusals);
+        self.latest.retain(|last| lacks(&newer, last.client));
         self.latest.append(&mut newer);
         self.seen = events.last().cloned();
     }

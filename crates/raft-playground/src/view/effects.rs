@@ -1,4 +1,4 @@
-//! The important moments just before the cursor, which the ring highlights.
+//! The important moments just before the cursor, which the ring mentions.
 //!
 //! They are read from the events that a timeline always remembers, so they do not depend on how the cursor got there.
 
@@ -32,15 +32,27 @@ pub(super) fn effects(timeline: &Timeline, known: &[Effect]) -> Vec<Effect> {
         .filter_map(|event| effect(timeline, event, known))
         .collect();
     let mut effects = calmed(&all);
-    effects.retain(|effect| effect.at_us + effect.lasts_us > latest.at.0);
+    effects.retain(|effect| effect.at_us + effect.lasts_us > latest.at.0 && !is_overtaken(effect, recent));
     effects
+}
+
+/// An election or a commit stops being the news once the leader appends another entry.
+fn is_overtaken(effect: &Effect, events: &[Event]) -> bool {
+    let mut later = events.iter().rev().take_while(|event| event.at.0 > effect.at_us);
+    let is_append = |event: &Event| matches!(event.kind, EventKind::Because(Reason::Appended { .. }));
+    matches!(effect.kind, EffectKind::Elected | EffectKind::Committed { .. })
+        && later.any(|event| event.server == Some(NodeId(effect.server)) && is_append(event))
 }
 
 fn effect(timeline: &Timeline, event: &Event, known: &[Effect]) -> Option<Effect> {
     let server = event.server?;
     let kind = match event.kind {
-        EventKind::Crashed { .. } => EffectKind::Crashed,
-        EventKind::Lost { from, .. } => EffectKind::Lost { from: from.0 },
+        EventKind::Refused { .. } | EventKind::ReadRefused { .. } => EffectKind::Refused,
+        EventKind::Because(Reason::SnapshotInstalled { .. }) => EffectKind::InstalledSnapshot,
+        // On a cut link, the barrier already says that nothing gets through.
+        EventKind::Lost { from, .. } if !timeline.world().network().is_cut(from, server) => {
+            EffectKind::Lost { from: from.0 }
+        }
         EventKind::Because(
             Reason::ElectionTimedOut { .. } | Reason::PreVoteBegan { .. } | Reason::HeartbeatTimedOut { .. },
         ) => EffectKind::TimedOut,
@@ -88,7 +100,7 @@ fn overwritten(timeline: &Timeline, event: &Event, server: NodeId, count: u64) -
     });
     let last = before.last_index().0;
     let shown = before.iter_from(raft_core::Index((last + 1).saturating_sub(count.min(TAIL_ENTRIES))));
-    let old = shown.map(|(_, entry)| entry_view(timeline.world(), entry, EntryState::Uncommitted));
+    let old = shown.map(|(index, entry)| entry_view(timeline.world(), index, entry, EntryState::Uncommitted));
     Some(EffectKind::Overwritten {
         first: (last + 1).saturating_sub(count),
         count,

@@ -51,15 +51,19 @@ impl Layers {
     pub const COPIES: Layers = Layers(1 << 21 | Layers::LEADER.0 | Layers::COMMITS.0);
     /// The warning that no majority is left.
     pub const QUORUM: Layers = Layers(1 << 22);
-    /// Highlights of important moments.
+    /// Brief notes on important moments.
     pub const EFFECTS: Layers = Layers(1 << 23);
     /// The line below the ring that explains its marks.
     pub const KEY: Layers = Layers(1 << 24);
+    /// The number of voters and the majority, in a cluster whose members change.
+    pub const CHANGING_MEMBERS: Layers = Layers(1 << 25);
+    /// The number of voters and the majority, in any cluster.
+    pub const MEMBERS: Layers = Layers(1 << 26 | Layers::CHANGING_MEMBERS.0);
 
     /// Everything but the values, which would replace the terms.
-    pub const ALL: Layers = Layers(((1 << 25) - 1) & !Layers::VALUES.0);
-    /// Everything but the values, the countdowns and the votes of past elections.
-    pub const DEFAULT: Layers = Layers(Layers::ALL.0 & !(1 << 4 | 1 << 19));
+    pub const ALL: Layers = Layers(((1 << 27) - 1) & !Layers::VALUES.0);
+    /// Everything but the values, the countdowns, the votes of past elections and members that never change.
+    pub const DEFAULT: Layers = Layers(Layers::ALL.0 & !(1 << 4 | 1 << 19 | 1 << 26));
 
     /// The names that [`Layers::without`] accepts.
     pub const OPTIONAL: [&str; 8] = [
@@ -76,7 +80,7 @@ impl Layers {
     const MESSAGES: Layers =
         Layers(Layers::HEARTBEATS.0 | Layers::ENTRIES.0 | Layers::REPLIES.0 | Layers::ELECTIONS.0 | Layers::REQUESTS.0);
 
-    const NAMES: [(&str, Layers); 27] = [
+    const NAMES: [(&str, Layers); 28] = [
         ("values", Layers::VALUES),
         ("leader", Layers::LEADER),
         ("roles", Layers::ROLES),
@@ -100,6 +104,7 @@ impl Layers {
         ("logs", Layers::LOGS),
         ("copies", Layers::COPIES),
         ("quorum", Layers::QUORUM),
+        ("members", Layers::MEMBERS),
         ("effects", Layers::EFFECTS),
         ("key", Layers::KEY),
         ("all", Layers::ALL),
@@ -218,7 +223,7 @@ impl Layers {
         }
         server.is_isolated &= self.has(Layers::LINKS);
         if !self.has(Layers::DETAILS) {
-            (server.disk, server.writing, server.log_after_crash) = (DiskState::Normal, false, None);
+            (server.disk, server.log_after_crash) = (DiskState::Normal, None);
             (server.term_is_volatile, server.vote_is_volatile) = (false, false);
             (server.drift_ppm, server.transferring_to, server.violates_property) = (0, None, false);
         }
@@ -252,7 +257,7 @@ fn votes_won(leader: &ServerView, scene: &Scene) -> Option<(Electorate, Rc<[Vote
     has_won.then_some((electorate, votes))
 }
 
-fn layer_of(kind: MessageKind) -> Layers {
+pub(crate) fn layer_of(kind: MessageKind) -> Layers {
     use MessageKind as M;
     match kind {
         M::Heartbeat => Layers::HEARTBEATS,
@@ -301,7 +306,7 @@ mod tests {
     #[test]
     fn all_includes_every_layer_but_the_values() {
         let every = "roles countdowns terms votes messages links commits progress details actions timeline \
-            logs copies quorum effects key";
+            logs copies quorum members effects key";
         for layers in [" all ", every] {
             assert_eq!(Layers::parse(layers), Ok(Layers::ALL), "{layers}");
         }
@@ -319,7 +324,7 @@ mod tests {
                 assert_eq!(server.role == Role::Crashed, whole.role == Role::Crashed);
                 assert!(matches!(server.role, Role::Follower | Role::Crashed));
                 assert!(server.timer.is_none() && server.votes.is_empty() && server.voted_for.is_none());
-                assert!(server.value.is_none() && !server.writing);
+                assert!(server.value.is_none());
             }
         }
     }

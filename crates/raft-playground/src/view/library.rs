@@ -3,9 +3,10 @@
 use std::rc::Rc;
 
 use playground_text::{Lang, examples as words};
-use raft_scenario::{LocalizedText, Scenario};
+use raft_scenario::{LocalizedText, Play, Scenario};
 use raft_sim::Moment;
 
+use super::cast::cast;
 use crate::model::example::{Example, Stop};
 use crate::model::practice::{Exercise, Puzzle};
 
@@ -19,11 +20,11 @@ mod included {
 
     use playground_text::Translation;
     use raft_core::Rule;
-    use raft_scenario::Play;
     use raft_scenario::included::{CHAPTERS, Included, SYNONYMS};
     use raft_sim::{Code, Timeline};
 
     use super::*;
+    use crate::model::Cast;
     use crate::model::example::{Chapter, Library};
     use crate::model::rules::rule_texts;
     use crate::view::outcomes::{HistoryEnd, outcomes};
@@ -134,7 +135,7 @@ mod included {
         }
 
         fn to_example(&self, scenario: &Scenario, lang: Lang) -> Example {
-            to_example(scenario, &self.play.stops, self.play.end, self.code.clone(), lang)
+            to_example(scenario, &self.play, self.play.end, self.code.clone(), lang)
         }
     }
 
@@ -150,6 +151,7 @@ mod included {
     struct WithRule {
         rule: Rule,
         stop: Stop,
+        cast: Cast,
         code: Rc<str>,
         /// The final states of the two histories, first without the rule and then with it.
         ends: [HistoryEnd; 2],
@@ -169,6 +171,7 @@ mod included {
             WithRule {
                 rule,
                 code: code(&play, with.moment()),
+                cast: cast(&play, std::slice::from_ref(&stop)),
                 stop,
                 ends: [without, with],
             }
@@ -188,6 +191,10 @@ mod included {
                     ..self.stop.clone()
                 }],
                 outcomes: example.outcomes.clone(),
+                cast: Cast {
+                    names_indexes: example.cast.names_indexes,
+                    ..self.cast.clone()
+                },
                 ..Example::default()
             }));
         }
@@ -195,13 +202,7 @@ mod included {
 }
 
 /// Converts a played scenario into an example. `code` is its recording, positioned at the first stop.
-pub(super) fn to_example(
-    scenario: &Scenario,
-    stops: &[raft_scenario::Stop],
-    end: Moment,
-    code: Rc<str>,
-    lang: Lang,
-) -> Example {
+pub(super) fn to_example(scenario: &Scenario, play: &Play, end: Moment, code: Rc<str>, lang: Lang) -> Example {
     let in_lang = |text: &LocalizedText, lang: Lang| -> Rc<str> {
         match lang {
             Lang::En | Lang::Added(_) => text.en.as_str(),
@@ -237,7 +238,7 @@ pub(super) fn to_example(
         clients: stop.clients.iter().map(|client| client.0).collect(),
         ..at(stop.moment)
     };
-    let mut stops: Vec<Stop> = stops.iter().map(stop).collect();
+    let mut stops: Vec<Stop> = play.stops.iter().map(stop).collect();
     let has_captions = !stops.is_empty();
     if !has_captions {
         // A scenario without captions gets a single stop at its end.
@@ -273,6 +274,7 @@ pub(super) fn to_example(
         also: also.join("\n").into(),
         with_rule: None,
         outcomes: Vec::new(),
+        cast: cast(play, &stops),
         stops,
     }
 }

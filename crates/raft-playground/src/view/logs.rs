@@ -7,7 +7,7 @@ use raft_sim::{World, kv};
 
 use super::differences;
 use crate::model::{LogEntries, LogRow, ProgressView, SimulatedLog};
-use crate::view::queries::leader_node;
+use crate::view::queries::{known_members, leader_node};
 
 /// Builds the rows and remembers which leader they were compared with.
 #[derive(Debug, Default)]
@@ -20,7 +20,9 @@ impl LogRowBuilder {
         let leader = leader_node(world);
         let before = last.iter().map(Some).chain(std::iter::repeat(None));
         let rows = world.servers().iter().zip(before);
-        let mut rows: Vec<LogRow> = rows.map(|(server, last)| log_row(server, leader, last)).collect();
+        let mut rows: Vec<LogRow> = rows
+            .map(|(server, last)| log_row(world, server, leader, last))
+            .collect();
         let leader = leader.map(Node::id);
         let is_same = std::mem::replace(&mut self.compared_with, leader) == leader;
         if let Some(leader) = leader {
@@ -30,7 +32,12 @@ impl LogRowBuilder {
     }
 }
 
-fn log_row(server: &raft_sim::Server, leader: Option<&Node<kv::Command>>, last: Option<&LogRow>) -> LogRow {
+fn log_row(
+    world: &World,
+    server: &raft_sim::Server,
+    leader: Option<&Node<kv::Command>>,
+    last: Option<&LogRow>,
+) -> LogRow {
     let (node, log) = (server.node(), server.log());
     let commit_index = node.map_or(Index(0), Node::commit_index);
     let durable_index = node.map_or(log.last_index(), Node::durable_index);
@@ -43,6 +50,7 @@ fn log_row(server: &raft_sim::Server, leader: Option<&Node<kv::Command>>, last: 
             commit_index,
             durable_index,
             applies_copies,
+            members: known_members(world, server),
         }),
         first_index: log.first_index().0,
         commit_index: commit_index.0,

@@ -1,12 +1,12 @@
 //! Majorities: whose votes count, how many copies a leader knows of, and whether any majority is left.
 
-use raft_core::{Configuration, Index, Node, NodeId, Rule, Rules, Term};
-use raft_sim::{Config, World, kv};
+use raft_core::{Configuration, Index, Node, NodeId, Payload, Rule, Rules, Term};
+use raft_sim::{Config, Server, World, kv};
 
-use super::queries::running_nodes;
+use super::queries::{known_members, leader_node, running_nodes};
 use super::tails::entry_view;
 use crate::model::zones::Quorum;
-use crate::model::{Copies, Electorate, EntryState, Outlook, Tally, VoteState};
+use crate::model::{Copies, Effect, EffectKind, Electorate, EntryState, Outlook, Tally, VoteState};
 
 /// The groups whose agreement a server needs under the given rules.
 pub(super) fn electorate(configuration: &Configuration, rules: Rules) -> Electorate {
@@ -30,13 +30,50 @@ pub(super) fn electorate(configuration: &Configuration, rules: Rules) -> Elector
     }
 }
 
-pub(super) fn copies(world: &World) -> Vec<Copies> {
-    running_nodes(world).filter_map(|node| copies_of(world, node)).collect()
+/// The configuration of the leader or, without one, of the server with the most up-to-date log.
+pub(super) fn current_members(world: &World) -> Configuration {
+    let newest = || {
+        let last = |server: &&Server| (server.log().last_position().term, server.log().last_index());
+        // Among equals, take the first: a server that has just been added may not know the members.
+        world.servers().iter().rev().max_by_key(last).map(Server::configuration)
+    };
+    leader_node(world)
+        .map(|leader| leader.configuration().clone())
+        .or_else(newest)
+        .unwrap_or_default()
 }
 
-fn copies_of(world: &World, node: &Node<kv::Command>) -> Option<Copies> {
-    let (leader, last) = (node.leader_state()?, node.log().last_index());
-    let index = Index(node.commit_index().0 + 1).min(last);
+pub(super) fn copies(world: &World) -> Vec<Copies> {
+    let of_node = |node: &Node<_>| {
+        let index = Index(node.commit_index().0 + 1).min(node.log().last_index());
+        copies_of(world, node, index, node.configuration())
+    };
+    running_nodes(world).filter_map(of_node).collect()
+}
+
+/// The copies of the entries that have just been committed.
+pub(super) fn commits(world: &World, effects: &[Effect]) -> Vec<Copies> {
+    let of_effect = |effect: &Effect| {
+        let EffectKind::Committed { index } = effect.kind else {
+            return None;
+        };
+        let (server, index) = (world.server(NodeId(effect.server))?, Index(index));
+        let node = server.node().filter(|node| node.commit_index() == index)?;
+        // A leader leaves joint consensus in the step that commits it, but the commit needed both majorities (§6).
+        let has_moved_on = node
+            .log()
+            .iter_from(Index(index.0 + 1))
+            .any(|(_, entry)| matches!(entry.payload, Payload::Configuration(_)));
+        let known = known_members(world, server);
+        let earlier = has_moved_on.then(|| known.in_force_at(node.log(), index)).flatten();
+        let joint = earlier.filter(|configuration| configuration.is_joint());
+        copies_of(world, node, index, joint.unwrap_or(node.configuration())).filter(|copies| copies.tally.is_met())
+    };
+    effects.iter().filter_map(of_effect).collect()
+}
+
+fn copies_of(world: &World, node: &Node<kv::Command>, index: Index, configuration: &Configuration) -> Option<Copies> {
+    let leader = node.leader_state()?;
     let state_of = |voter: u64| {
         let voter = NodeId(voter);
         let matched = match voter == node.id() {
@@ -51,7 +88,7 @@ fn copies_of(world: &World, node: &Node<kv::Command>) -> Option<Copies> {
             VoteState::Missing
         }
     };
-    let tally = electorate(node.configuration(), node.settings().rules).tally(state_of);
+    let tally = electorate(configuration, node.settings().rules).tally(state_of);
     let entry = node.log().get(index);
     let outlook = if index <= node.commit_index() {
         Outlook::Committed
@@ -65,7 +102,7 @@ fn copies_of(world: &World, node: &Node<kv::Command>) -> Option<Copies> {
     Some(Copies {
         leader: node.id().0,
         index: index.0,
-        label: entry.map_or_else(Default::default, |it| entry_view(world, it, EntryState::Unknown).label),
+        entry: entry.map(|entry| entry_view(world, index, entry, EntryState::Unknown)),
         // An old entry's full tally would contradict the note that there is no majority.
         tally: if is_stranded && outlook == Outlook::Committed {
             reach

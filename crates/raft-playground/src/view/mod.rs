@@ -3,6 +3,7 @@
 mod branches;
 mod builder;
 mod cargo;
+mod cast;
 mod changes;
 mod clients;
 mod cluster;
@@ -52,6 +53,7 @@ pub use editing::{Remark, ScriptLines};
 pub use file::OpenedFile;
 pub(crate) use in_flight::{in_flight, latest_kinds};
 pub use layers::Layers;
+pub(crate) use layers::layer_of;
 #[cfg(not(target_family = "wasm"))]
 pub use library::library;
 pub use lights::lights;

@@ -1,7 +1,9 @@
 //! Queries about the simulated cluster that are shared by several parts of the view and the session.
 
-use raft_core::{Node, NodeId, Rule, Rules};
+use raft_core::{Index, Node, NodeId, Rule, Rules};
 use raft_sim::{Server, World, kv};
+
+use crate::model::members::KnownMembers;
 
 /// The running leader with the highest term.
 pub(crate) fn leader_node(world: &World) -> Option<&Node<kv::Command>> {
@@ -35,4 +37,19 @@ pub(super) fn is_isolated(world: &World, id: NodeId) -> bool {
 /// The nodes of the servers that are up, including paused ones.
 pub(crate) fn running_nodes(world: &World) -> impl Iterator<Item = &Node<kv::Command>> + Clone {
     world.servers().iter().filter_map(Server::node)
+}
+
+/// The earliest members that apply to what is left of a server's log.
+pub(crate) fn known_members(world: &World, server: &Server) -> KnownMembers {
+    let snapshot = server.node().map_or(&*server.disk().stable().snapshot, Node::snapshot);
+    match server.log().base().index {
+        index @ Index(0) => KnownMembers {
+            index,
+            configuration: world.config().initial_members(),
+        },
+        _ => KnownMembers {
+            index: snapshot.last.index,
+            configuration: snapshot.configuration.clone(),
+        },
+    }
 }

@@ -135,7 +135,7 @@ impl ScenarioRun {
             Some(failure) => describe(failure),
             None => problems::bad_file(why_undecodable(&error)),
         })?;
-        let mut example = to_example(self.attempts.scenario(), &play.stops, last, code.into(), lang);
+        let mut example = to_example(self.attempts.scenario(), &play, last, code.into(), lang);
         if let ([], [.., end]) = (&*play.stops, &mut *example.stops) {
             let result = match failure {
                 Some(_) if is_stopped => words::stopped_before(),

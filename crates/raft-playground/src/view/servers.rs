@@ -130,7 +130,6 @@ fn common_fields(world: &World, server: &raft_sim::Server) -> ServerView {
         } else {
             DiskState::Normal
         },
-        writing: server.disk().pending() > 0,
         transferring_to: None,
         violates_property: violates_property(world, server.id()),
         value: None,

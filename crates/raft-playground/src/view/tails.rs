@@ -1,10 +1,10 @@
 //! The ends of the logs, for the ring.
 
-use raft_core::{Entry, Index, Node};
+use raft_core::{Entry, Index, Node, Payload};
 use raft_sim::{Server, World, kv};
 
-use super::queries::{has_initial_logs, leader_node};
-use crate::model::{EntryState, EntryView, LogTail, label};
+use super::queries::{has_initial_logs, known_members, leader_node};
+use crate::model::{EntryState, EntryView, LogTail, MemberChange, label};
 
 pub(super) fn tails(world: &World) -> Vec<LogTail> {
     let last_index = |server: &Server| server.log().last_index().0;
@@ -17,7 +17,7 @@ pub(super) fn tails(world: &World) -> Vec<LogTail> {
             let leaders_entry = leader.and_then(|leader| leader.log().get(index));
             Some(EntryView {
                 differs: leaders_entry.is_some_and(|other| other != entry),
-                ..entry_view(world, entry, state(server.node(), index))
+                ..entry_view(world, index, entry, state(server.node(), index))
             })
         })
     };
@@ -34,14 +34,27 @@ fn state(node: Option<&Node<kv::Command>>, index: Index) -> EntryState {
 }
 
 /// In a cluster that starts from given logs, entries show only their terms, as in the paper's figures.
-pub(super) fn entry_view(world: &World, entry: &Entry<kv::Command>, state: EntryState) -> EntryView {
+pub(super) fn entry_view(world: &World, index: Index, entry: &Entry<kv::Command>, state: EntryState) -> EntryView {
     EntryView {
         term: entry.term.0,
         label: match has_initial_logs(world) {
             true => "".into(),
             false => label::entry(entry),
         },
+        change: matches!(entry.payload, Payload::Configuration(_)).then(|| member_change(world, index, entry)),
         state,
         differs: false,
     }
+}
+
+/// Asks every server that has the entry, because some may have compacted the configuration before it.
+fn member_change(world: &World, index: Index, entry: &Entry<kv::Command>) -> MemberChange {
+    let holders = world
+        .servers()
+        .iter()
+        .filter(|server| server.log().get(index) == Some(entry));
+    let mut changes = holders.filter_map(|server| MemberChange::at(server.log(), index, &known_members(world, server)));
+    changes
+        .find(|&change| change != MemberChange::Other)
+        .unwrap_or(MemberChange::Other)
 }

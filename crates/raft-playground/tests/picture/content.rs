@@ -1,12 +1,14 @@
 //! What a still says.
 
+use std::collections::BTreeSet;
+
 use playground_text::Lang;
 use raft_playground::layout::{Barriers, Rect};
 use raft_playground::model::{EffectKind, Highlight, MessageKind};
 use raft_playground::picture::svg::Colors;
-use raft_playground::picture::{Arrangement, Clock, Picture, Still};
+use raft_playground::picture::{Arrangement, Clock, Glyph, Picture, Still};
 use raft_playground::session::{Action, Session, read_options};
-use raft_playground::view::Layers;
+use raft_playground::view::{Layers, library};
 
 use super::{draw, session_at, still, words};
 
@@ -66,9 +68,10 @@ fn a_write_can_be_followed_from_the_client_and_back() {
     let mut session = after_start("at 320 ms: write z=9 by c1 to S2", 321);
     assert_says(
         &mut session,
-        &["write z=9", "waiting for z=9", "leader", "term 1", "x=3 is committed"],
+        &["write z=9", "C1 awaits z=9", "leader", "term 1", "x=3 is committed"],
     );
     for text in [
+        "saving z=9 to disk",
         "z=9: knows of 1 copy, needs 3",
         "has z=9",
         "z=9: knows of 2 copies, needs 3",
@@ -80,19 +83,94 @@ fn a_write_can_be_followed_from_the_client_and_back() {
 }
 
 #[test]
-fn an_entry_lands_where_it_then_stands_in_the_log() {
-    let mut session = after_start("at 320 ms: write z=9 by c1 to S2", 338);
-    let (scene, picture) = (session.scene(), picture(&mut session));
-    let mut flights = picture.flights(&scene);
-    flights.retain(|flight| flight.message.kind == MessageKind::Entries(1));
-    assert_eq!(flights.len(), 4);
-    for flight in flights {
-        let us = flight.message.arrives_us;
+fn a_heartbeats_reply_never_looks_like_the_acknowledgment_of_a_write() {
+    let mut session = after_start("at 320 ms: write z=9 by c1 to S2", 200);
+    let (mut worded, mut plain) = (BTreeSet::new(), BTreeSet::new());
+    for us in (200_000..500_000).step_by(2_000) {
         session.update(Action::SeekTo { us });
-        let stored = words(&draw(&mut session, &still(Still::SIZE, Lang::En)));
-        let is_there = |word: &super::Word| word.text == "z=9" && word.bounds.center().distance(flight.at(us)) < 1.5;
-        assert!(stored.iter().any(is_there), "S{}", flight.message.to);
+        let (scene, picture) = (session.scene(), picture(&mut session));
+        for message in scene
+            .messages
+            .iter()
+            .filter(|message| message.kind == MessageKind::Accepted)
+        {
+            match picture.flight(&scene, message).glyph {
+                Glyph::Icon { .. } => plain.insert(message.id),
+                _ => worded.insert(message.id),
+            };
+        }
     }
+    assert!(
+        worded.len() == 4 && plain.len() >= 16 && worded.is_disjoint(&plain),
+        "{worded:?} {plain:?}"
+    );
+}
+
+#[test]
+fn a_newcomer_has_its_seat_from_the_start_and_its_entries_say_what_they_do() {
+    let script = format!("servers: 3\n{START}at 300 ms: add learner S4\nat 600 ms: add S4");
+    let [mut before, mut learning, mut voting] = [200, 500, 800].map(|ms| session_at(&script, ms));
+    assert_says(&mut before, &["S4", "not added yet", "3 voters · a majority is 2"]);
+    assert_says(
+        &mut learning,
+        &["add", "learner", "does not vote", "3 voters · a majority is 2"],
+    );
+    assert_says(&mut voting, &["promote", "4 voters · a majority is 3"]);
+    assert_eq!(picture(&mut before).ring.seats, picture(&mut voting).ring.seats);
+}
+
+#[test]
+fn members_that_never_change_are_stated_only_on_request() {
+    let (mut session, line) = (after_start("", 200), "5 voters · a majority is 3".to_owned());
+    assert!(!texts(&mut session).contains(&line));
+    assert!(texts_with(&mut session, "members").contains(&line));
+}
+
+#[test]
+fn a_client_shows_a_refusal_and_keeps_its_last_answer_while_it_waits() {
+    let mut session = after_start("at 320 ms: write z=9 by c1 to S3", 321);
+    assert_says(&mut session, &["C1 awaits z=9", "x=3 written"]);
+    for text in ["refused a request", "refused by S3", "z=9 written"] {
+        step_until(&mut session, text);
+    }
+}
+
+#[test]
+fn the_key_lists_what_an_example_uses_and_stays_the_same() {
+    let example = library(Lang::En).find("split-vote").unwrap();
+    let (stops, mut session) = (example.stops.len(), Session::new(0));
+    session.update(Action::OpenExample { example, stop: 0 });
+    let key_at = |stop| {
+        session.update(Action::GoToStop(stop));
+        let footer = picture(&mut session).ring.footer.unwrap();
+        let words = words(&draw(&mut session, &still(Still::SIZE, Lang::En))).into_iter();
+        words
+            .filter(|word| footer.overlaps(word.bounds))
+            .map(|word| word.text)
+            .collect()
+    };
+    let keys: Vec<BTreeSet<String>> = (0..stops).map(key_at).collect();
+    assert!(keys.iter().all(|key| *key == keys[0]), "{keys:?}");
+    assert!(
+        keys[0].contains("vote request") && !keys[0].contains("committed"),
+        "{keys:?}"
+    );
+}
+
+#[test]
+fn trays_are_numbered_when_an_index_is_highlighted() {
+    let mut session = after_start("", 300);
+    let numbers = ["S1", "S1 index 2"].map(|targets| {
+        let still = Still {
+            highlight: Highlight::parse(targets).unwrap(),
+            ..still(Still::SIZE, Lang::En)
+        };
+        words(&draw(&mut session, &still))
+            .iter()
+            .filter(|word| word.text == "2")
+            .count()
+    });
+    assert_eq!(numbers, [0, 5]);
 }
 
 #[test]
@@ -117,15 +195,14 @@ fn an_election_shows_its_requests_votes_and_tally() {
     let mut session = after_start("at 300 ms: crash S2\nat 340 ms: time out S4", 347);
     assert_says(
         &mut session,
-        &[
-            "crashed",
-            "candidate",
-            "timed out",
-            "vote for S4?",
-            "has 1 vote, needs 3",
-        ],
+        &["crashed", "candidate", "timed out · 1 vote, needs 3", "vote?"],
     );
-    for text in ["follower · voted for S4", "vote", "has 2 votes, needs 3", "elected"] {
+    for text in [
+        "follower · voted for S4",
+        "vote",
+        "2 votes, needs 3",
+        "won with 3 votes",
+    ] {
         step_until(&mut session, text);
     }
 }
@@ -133,7 +210,13 @@ fn an_election_shows_its_requests_votes_and_tally() {
 #[test]
 fn joint_consensus_has_two_tallies() {
     let mut session = session_at(&format!("servers: 3\n{START}at 300 ms: replace S3 by S4"), 306);
-    assert_says(&mut session, &["copies: 1/2 old, 1/2 new"]);
+    assert_says(
+        &mut session,
+        &["1/2 old, 1/2 new", "needs 2 of 3 old voters and 2 of 3 new voters"],
+    );
+    step_until(&mut session, "change is committed");
+    let tally = &session.scene().activity.commits[0].tally;
+    assert!(tally.groups.len() == 2 && tally.is_met(), "{tally:?}");
 }
 
 #[test]
@@ -219,20 +302,23 @@ fn a_moment_looks_the_same_however_it_was_reached() {
 
 #[test]
 fn effects_stand_still_under_reduced_motion() {
-    let mut session = after_start("at 300 ms: crash S1, S2, S3, S4, S5", 325);
+    let mut session = after_start(REPAIR, 450);
+    step_until(&mut session, "z=9 overwritten");
+    let start_us = session.now_us();
     let (scene, picture) = (session.scene(), picture(&mut session));
-    let marks = |now_us, is_calm| {
+    let without_messages = Layers::parse("logs effects").unwrap().ring_of(&scene);
+    let marks = |age_us, is_calm| {
         picture.marks(
-            &scene,
+            &without_messages,
             Clock {
                 is_calm,
-                ..Clock::at(now_us)
+                ..Clock::at(start_us + age_us)
             },
         )
     };
-    assert_ne!(marks(325_000, false), marks(329_000, false));
-    assert_eq!(marks(325_000, true), marks(329_000, true));
-    assert_ne!(marks(325_000, true), marks(340_000, true), "the effect ends");
+    assert_ne!(marks(40_000, false), marks(55_000, false));
+    assert_eq!(marks(40_000, true), marks(55_000, true));
+    assert_ne!(marks(40_000, true), marks(70_000, true), "the effect ends");
 }
 
 #[test]
@@ -290,7 +376,7 @@ fn without_the_commits_layer_no_entry_looks_committed() {
         );
         svg.to_string().matches("Z\" fill=\"#1f6fb0\"").count()
     };
-    assert_eq!([solid_entries("logs commits"), solid_entries("logs")], [10, 0]);
+    assert_eq!([solid_entries("logs commits"), solid_entries("logs")], [5, 0]);
 }
 
 #[test]
@@ -322,6 +408,7 @@ fn each_highlighted_thing_gets_a_ground_in_the_ring_and_in_the_table() {
         ("S2", 1, 1),
         ("index 2", 5, 1),
         ("S1 index 1, S4 index 2", 2, 2),
+        ("S1 index 1, S1 index 2", 1, 2),
         ("S9, index 99, S9 index 1", 0, 0),
     ] {
         let found = [Arrangement::RingOnly, Arrangement::LogsOnly].map(|it| grounds(targets, it));

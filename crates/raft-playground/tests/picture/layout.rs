@@ -1,24 +1,30 @@
-//! No label overlaps another or leaves the frame.
+//! No text is covered or leaves the frame, and messages keep to their links.
 
 use playground_text::Lang;
-use raft_playground::layout::{Detail, Point, Rect, Ring, RingSpec, SERVERS_MAX};
-use raft_playground::model::{Cargo, MessageKind, Scene};
+use raft_playground::layout::{Detail, Point, Ring, RingSpec, SERVERS_MAX};
+use raft_playground::model::{Actor, Scene};
 use raft_playground::picture::svg::Element;
-use raft_playground::picture::{Arrangement, Clock, Flight, Glyph, Mark, Picture, Shape, Still};
+use raft_playground::picture::{Arrangement, Clock, Glyph, Mark, Picture, Shape, Still};
 use raft_playground::session::{Action, Session};
 use raft_playground::view::{Layers, library};
 
 use super::{Word, draw, frame, session_at, still, words};
 
-/// A projector, a laptop, the default embed, an embed with a guide, and two phones.
-const SIZES: [(f64, f64); 6] = [
+/// A projector, two laptops, the default embed, an example in an article, and three phones.
+const SIZES: [(f64, f64); 8] = [
     (950.0, 860.0),
     (632.0, 580.0),
+    LAPTOP,
     (710.0, 478.0),
-    (470.0, 478.0),
-    (382.0, 388.0),
+    ARTICLE,
+    (382.0, 371.0),
+    PHONE,
     (312.0, 260.0),
 ];
+/// The ring's area in a 1366x650 window, in a 680-pixel column and in a 390x664 window.
+const LAPTOP: (f64, f64) = (838.0, 453.0);
+const ARTICLE: (f64, f64) = (443.0, 503.0);
+const PHONE: (f64, f64) = (382.0, 316.0);
 
 fn spec((width, height): (f64, f64), servers: usize) -> RingSpec {
     RingSpec {
@@ -27,18 +33,13 @@ fn spec((width, height): (f64, f64), servers: usize) -> RingSpec {
         servers,
         has_logs: true,
         has_footer: true,
-        has_clients: true,
-        zones: Vec::new(),
+        clients: 1,
+        ..RingSpec::default()
     }
 }
 
-/// The count beside a batch of entries travels with it.
-fn is_label(word: &Word) -> bool {
-    word.message.is_none() && !word.text.starts_with('+')
-}
-
 fn collisions(svg: &Element) -> Vec<String> {
-    let labels: Vec<Word> = words(svg).into_iter().filter(is_label).collect();
+    let labels: Vec<Word> = words(svg);
     let mut found = Vec::new();
     for (nth, label) in labels.iter().enumerate() {
         if frame(svg).overhang(label.bounds) > 0.0 {
@@ -103,107 +104,136 @@ fn chinese_labels_are_clear_at_every_stop() {
     labels_are_clear(Lang::Zh);
 }
 
-#[test]
-fn no_caption_stops_on_a_hidden_message() {
-    at_every_stop(Lang::En, |session| {
-        let (scene, now_us) = (session.scene(), session.now_us());
-        let picture = Picture::new(&scene, SIZES[1], Layers::DEFAULT, Lang::En);
-        let mut flights = picture.flights(&scene);
-        // In a storm of messages, the storm is the point.
-        if flights.len() > 50 {
-            return Vec::new();
-        }
-        // Routine messages are drawn below the others. Those that have arrived pile up because their receiver is paused.
-        flights.retain(|it| {
-            !matches!(it.message.kind, MessageKind::Heartbeat | MessageKind::Accepted) && it.message.arrives_us > now_us
-        });
-        let mut found = Vec::new();
-        for (nth, flight) in flights.iter().enumerate() {
-            // Messages that queue up on one link may touch.
-            let others = flights[..nth]
-                .iter()
-                .filter(|it| it.message.ends() != flight.message.ends());
-            let hidden = others
-                .filter(|it| it.message.kind != flight.message.kind && it.at(now_us).distance(flight.at(now_us)) < 8.0);
-            found.extend(hidden.map(|it| format!("{:?} covers {:?}", flight.message.ends(), it.message.ends())));
-        }
-        found
-    });
-}
-
-/// The boxes of all text, stored entries and tallies.
-fn labels(picture: &Picture, scene: &Scene, now_us: u64) -> Vec<Rect> {
-    let mut boxes = Vec::new();
-    for mark in picture.marks(scene, Clock::at(now_us)) {
-        if let Mark::Stamp {
-            glyph: glyph @ (Glyph::Text { .. } | Glyph::Entry(_) | Glyph::Pip { .. }),
-            at,
-            message: None,
-            ..
-        } = mark
-        {
-            boxes.push(glyph.bounds(at));
+/// Every text in the picture, with the message that it belongs to.
+fn texts(picture: &Picture, scene: &Scene, marks: &[Mark]) -> Vec<Word> {
+    let mut groups = vec![
+        (Point::ORIGIN, picture.barriers(&scene.links), None),
+        (Point::ORIGIN, picture.empty_seats(), None),
+    ];
+    for mark in marks {
+        if let Mark::Stamp { glyph, at, message, .. } = mark {
+            groups.push((*at, glyph.shapes(), *message));
         }
     }
     for server in scene.servers.iter() {
-        for (origin, shapes) in [
-            (picture.ring.center(server.id), picture.server_face(server)),
-            (Point::ORIGIN, picture.title(server)),
-        ] {
-            boxes.extend(shapes.iter().filter_map(|shape| match shape {
-                Shape::Label(label) => Some(label.bounds().moved(origin)),
-                Shape::Path { .. } => None,
-            }));
+        groups.push((picture.ring.center(server.id), picture.server_face(server), None));
+        groups.push((Point::ORIGIN, picture.title(server), None));
+    }
+    let mut words = Vec::new();
+    for (origin, shapes, message) in groups {
+        for shape in shapes {
+            if let Shape::Label(label) = shape {
+                words.push(Word {
+                    bounds: label.bounds().moved(origin).grown(-0.5),
+                    text: label.text,
+                    message,
+                });
+            }
         }
     }
-    boxes
+    words
+}
+
+/// The texts that a message, an arrowhead or the mark of a lost message covers.
+fn covered_texts(picture: &Picture, scene: &Scene, now_us: u64) -> Vec<String> {
+    let marks = picture.marks(scene, Clock::at(now_us));
+    let covers = |mark: &Mark, word: &Word| match mark {
+        Mark::Stamp { glyph, at, message, .. } => {
+            let is_other_message = message.is_some() && *message != word.message;
+            (is_other_message || matches!(glyph, Glyph::Icon { .. })) && glyph.bounds(*at).overlaps(word.bounds)
+        }
+        Mark::Triangle { corners, .. } => corners.iter().any(|&corner| word.bounds.distance(corner) == 0.0),
+        Mark::Arc { .. } | Mark::Curve { .. } => false,
+    };
+    let covered = texts(picture, scene, &marks)
+        .into_iter()
+        .filter(|word| marks.iter().any(|mark| covers(mark, word)));
+    covered
+        .map(|word| format!("“{}” is covered at a width of {}", word.text, picture.ring.spec.width))
+        .collect()
 }
 
 #[test]
-fn with_five_servers_messages_keep_clear_of_labels() {
-    let mut problems = Vec::new();
+fn no_message_or_effect_covers_text_at_any_stop() {
+    for lang in [Lang::En, Lang::Zh] {
+        at_every_stop(lang, |session| {
+            let scene = session.scene();
+            let check = |size| {
+                covered_texts(
+                    &Picture::new(&scene, size, Layers::DEFAULT, lang),
+                    &scene,
+                    session.now_us(),
+                )
+            };
+            [LAPTOP, ARTICLE, PHONE].map(check).concat()
+        });
+    }
+}
+
+#[test]
+fn no_text_is_covered_wherever_an_election_or_a_write_is_paused() {
     for leader in 1..=5 {
-        let writes = (0..5).map(|nth| format!("at {} ms: write x={nth} by c1 to S{leader}\n", 110 + 70 * nth));
+        let writes = (0..3).map(|nth| format!("at {} ms: write x={nth} by c1 to S{leader}\n", 110 + 70 * nth));
         let mut session = session_at(
             &format!("at 0 ms: time out S{leader}\n{}", writes.collect::<String>()),
             0,
         );
-        for size in &SIZES[..5] {
-            let picture = Picture::new(&session.scene(), *size, Layers::DEFAULT, Lang::En);
-            for us in (0..460_000).step_by(700) {
+        for size in [LAPTOP, ARTICLE, PHONE] {
+            let picture = Picture::new(&session.scene(), size, Layers::DEFAULT, Lang::En);
+            for us in (0..320_000).step_by(700) {
                 session.update(Action::SeekTo { us });
                 let scene = session.ring_scene();
-                let labels = labels(&picture, &scene, us);
-                // In a small ring, the gap between two cards can be narrower than a client's message.
-                let has_room =
-                    |flight: &Flight| picture.ring.detail == Detail::Full || scene.messages.contains(flight.message);
-                for flight in picture.flights(&scene).into_iter().filter(has_room) {
-                    let (bounds, message) = (flight.glyph.bounds(flight.at(us)), flight.message);
-                    // An entry slides into its receiver's log, through a gap that is barely higher than the entry.
-                    let lands = matches!(message.cargo, Cargo::Entry { lands: true, .. });
-                    let is_receiver = |label: &Rect| lands && label.distance(picture.ring.center(message.to)) < 5.0;
-                    let tolerance = |label: &Rect| if is_receiver(label) { 6.0 } else { 2.5 };
-                    let is_passed =
-                        |label: &&Rect| !lands || !picture.ring.seat(message.to).card.unwrap().log.overlaps(**label);
-                    if let Some(label) = labels
-                        .iter()
-                        .filter(is_passed)
-                        .find(|label| label.overlap(bounds) > tolerance(label))
-                    {
-                        problems.push(format!(
-                            "{size:?}: {:?} {:?} covers {:.0?}",
-                            message.kind,
-                            message.ends(),
-                            label.center()
-                        ));
-                    }
+                assert_eq!(covered_texts(&picture, &scene, us), [""; 0], "S{leader} at {us} µs");
+                for flight in picture.flights(&scene, Clock::at(us)) {
+                    let while_playing = picture.flight(&scene, flight.message).glyph;
+                    assert_eq!(flight.glyph, while_playing, "S{leader} at {us} µs and {size:?}");
                 }
             }
         }
     }
-    problems.sort();
-    problems.dedup();
-    assert!(problems.is_empty(), "{}", problems.join("\n"));
+}
+
+#[test]
+fn a_message_follows_its_link_and_passes_oncoming_traffic() {
+    for (size, servers) in [LAPTOP, ARTICLE, PHONE]
+        .into_iter()
+        .flat_map(|size| (2..=9).map(move |servers| (size, servers)))
+    {
+        let ring = Ring::new(spec(size, servers));
+        for (a, b) in (1..=servers as u64).flat_map(|b| (1..b).map(move |a| (a, b))) {
+            let lane = |from, to| ring.route(Actor::Server(from), Actor::Server(to), (16.0, 16.0)).curve;
+            let (there, back) = (lane(a, b).at(0.5), lane(b, a).at(0.5));
+            let right = ring.center(a).direction(ring.center(b)).right();
+            assert!((there - back).dot(right) >= 16.0);
+            assert!(
+                ring.distance_to_link(a, b, there)
+                    .max(ring.distance_to_link(a, b, back))
+                    < 17.0
+            );
+        }
+    }
+}
+
+#[test]
+fn every_example_with_up_to_five_servers_shows_its_values_and_answers() {
+    at_every_stop(Lang::En, |session| {
+        let scene = session.scene();
+        let check = |size| {
+            let ring = Picture::new(&scene, size, Layers::DEFAULT, Lang::En).ring;
+            let has_answer = |client| {
+                ring.client(client)
+                    .is_some_and(|place| place.height == ring.metrics().client.1)
+            };
+            let shows_all = ring.detail > Detail::Mini
+                && scene
+                    .clients
+                    .iter()
+                    .all(|client| !client.is_own || has_answer(client.id));
+            (ring.seats.len() <= 5 && !shows_all)
+                .then(|| format!("{:?} with {} clients at {size:?}", ring.detail, scene.clients.len()))
+        };
+        [LAPTOP, ARTICLE, PHONE].into_iter().filter_map(check).collect()
+    });
 }
 
 #[test]
@@ -227,9 +257,10 @@ fn every_server_has_a_log_and_the_first_client_has_a_place() {
 
 #[test]
 fn five_servers_show_their_values_on_a_phone_and_all_details_in_an_embed() {
-    let detail = |size| Ring::new(spec(size, 5)).detail;
-    assert_eq!([(632.0, 580.0), (710.0, 478.0)].map(detail), [Detail::Full; 2]);
-    assert_eq!([(382.0, 388.0), (352.0, 358.0)].map(detail), [Detail::Compact; 2]);
+    let scene = Session::new(1).scene();
+    let detail = |size| Picture::new(&scene, size, Layers::DEFAULT, Lang::En).ring.detail;
+    assert_eq!([LAPTOP, (632.0, 580.0), (710.0, 478.0)].map(detail), [Detail::Full; 3]);
+    assert_eq!([PHONE, (352.0, 316.0)].map(detail), [Detail::Small; 2]);
 }
 
 #[test]

@@ -46,6 +46,7 @@ fn session_at(scenario: &str, ms: u64) -> Session {
     let mut session = Session::new(0);
     session.update(Action::OpenExample { example, stop: 0 });
     session.update(Action::SeekTo { us: ms * 1_000 });
+    session.update(Action::Pause);
     session
 }
 

@@ -1,0 +1,150 @@
+//! What a candidate or a leader is counting at the moment, as a tally and in words.
+
+use playground_text::{picture as words, ring};
+
+use super::notes::Note;
+use super::{Clock, Picture};
+use crate::layout::Detail;
+use crate::model::{Copies, EffectKind, Outlook, Role, Scene, ServerView, Tally, TallyGroup, VoteState};
+use crate::palette::{BAD, GOOD, INK, MUTED};
+use crate::view::Layers;
+
+pub(super) struct Counter {
+    pub(super) tally: Tally,
+    pub(super) note: Note,
+    /// Whether everything was committed a while ago, so that other notes are more important.
+    pub(super) is_settled: bool,
+}
+
+impl Picture {
+    /// A candidate's votes. For a leader: the votes that have just elected it, the copies that have just committed an entry,
+    /// or else the copies of its oldest uncommitted entry.
+    pub(super) fn counter(&self, scene: &Scene, server: &ServerView, clock: Clock) -> Option<Counter> {
+        let news = |tally: Tally, note| {
+            Some(Counter {
+                tally,
+                note,
+                is_settled: false,
+            })
+        };
+        if let Some(tally) = Tally::of_votes(server) {
+            let note = votes_note(server, &tally);
+            return news(tally, note);
+        }
+        let (activity, is_own) = (&scene.activity, |copies: &&Copies| copies.leader == server.id);
+        let copies = activity
+            .copies
+            .iter()
+            .find(is_own)
+            .filter(|_| self.layers.has(Layers::COPIES))?;
+        let has_just = |kind: EffectKind| {
+            let mut effects = activity.effects_at(clock.now_us);
+            !copies.is_stranded && effects.any(|(effect, _)| effect.server == server.id && effect.kind == kind)
+        };
+        if let Some(commit) = activity
+            .commits
+            .iter()
+            .find(is_own)
+            .filter(|commit| has_just(EffectKind::Committed { index: commit.index }))
+        {
+            return news(commit.tally.clone(), self.copies_note(commit));
+        }
+        let mut marks = copies.tally.groups.iter().flat_map(|group| &group.marks);
+        let has_replies = marks.any(|mark| mark.from != server.id && mark.state == VoteState::Granted);
+        // A traced server may have taken office without a majority.
+        if has_just(EffectKind::Elected) && !has_replies && !self.is_trace {
+            let tally = winning_votes(&copies.tally);
+            let note = votes_note(server, &tally);
+            return news(tally, note);
+        }
+        let is_settled = copies.outlook == Outlook::Committed && !copies.is_stranded;
+        let mut note = self.copies_note(copies);
+        if is_settled && !has_just(EffectKind::Committed { index: copies.index }) {
+            note.color = MUTED;
+        }
+        Some(Counter {
+            tally: copies.tally.clone(),
+            note,
+            is_settled,
+        })
+    }
+
+    fn copies_note(&self, copies: &Copies) -> Note {
+        let entry = self.entry_name(copies.entry.as_ref(), copies.index);
+        let groups = &copies.tally.groups[..];
+        match (copies.outlook, groups) {
+            (Outlook::Committed, _) if copies.is_stranded => {
+                Note::new(BAD, [words::stranded_idle(), words::stranded_in_short()])
+            }
+            (Outlook::Committed, _) => Note::new(GOOD, [words::committed(&entry), words::key_committed()]),
+            (Outlook::OldTerm, _) => Note::new(INK, [words::old_term(&entry), words::old_term_in_short()]),
+            _ if copies.is_stranded => Note::new(BAD, [words::stranded(&entry), words::stranded_in_short()]),
+            // The leader's own copy counts only once it is on disk.
+            _ if groups.iter().all(|group| group.count() == 0) => {
+                let mut marks = groups.iter().flat_map(|group| &group.marks);
+                match marks.any(|mark| mark.from == copies.leader) {
+                    true => Note::new(INK, [words::saving_entry(&entry), words::saving()]),
+                    false => Note::new(INK, [words::own_copy_does_not_count(), words::no_longer_a_voter()]),
+                }
+            }
+            (_, [old, new]) => joint_note(old, new),
+            _ => {
+                let (count, needed) = (groups[0].count(), groups[0].needed);
+                match self.ring.detail {
+                    _ if self.is_trace => Note::new(
+                        INK,
+                        [
+                            words::copies_of_in_short(&entry, count, needed),
+                            words::copies(count, needed),
+                        ],
+                    ),
+                    Detail::Compact | Detail::Small => Note::new(INK, [words::known_copies(count)]),
+                    Detail::Full | Detail::Mini => Note::new(
+                        INK,
+                        [
+                            words::copies_of(&entry, count, needed),
+                            words::known_copies_and_needed(count, needed),
+                        ],
+                    ),
+                }
+            }
+        }
+    }
+}
+
+/// A candidate stops counting as soon as it has the votes that it needs, so those are the votes that it won with.
+fn winning_votes(voters: &Tally) -> Tally {
+    let mut tally = voters.clone();
+    for group in &mut tally.groups {
+        for mark in group.marks.iter_mut().take(group.needed as usize) {
+            mark.state = VoteState::Granted;
+        }
+    }
+    tally
+}
+
+fn votes_note(server: &ServerView, tally: &Tally) -> Note {
+    // A candidate's own vote counts only once it is on disk, so the candidate waits for that first.
+    let mut votes = server.votes.iter();
+    if votes.any(|mark| mark.from == server.id && mark.state == VoteState::Pending) {
+        return Note::new(INK, [words::saving_vote(), ring::writing_own_vote()]);
+    }
+    let (count, needed) = tally
+        .groups
+        .first()
+        .map_or((0, 0), |group| (group.count(), group.needed));
+    // An election that broke a guarantee is no success.
+    let outcome = if server.violates_property { BAD } else { GOOD };
+    match (server.role, &tally.groups[..]) {
+        (Role::Leader, [_, _]) => Note::new(outcome, [words::won_both()]),
+        (Role::Leader, _) => Note::new(outcome, [words::won(count)]),
+        (_, [old, new]) => joint_note(old, new),
+        (Role::PreCandidate, _) => Note::new(INK, [words::pre_votes(count, needed)]),
+        _ => Note::new(INK, [words::votes(count, needed)]),
+    }
+}
+
+fn joint_note(old: &TallyGroup, new: &TallyGroup) -> Note {
+    let [old, new] = [old, new].map(|group| format!("{}/{}", group.count(), group.needed));
+    Note::new(INK, [words::joint(&old, &new)])
+}

@@ -1,0 +1,228 @@
+//! The key, which explains the marks that have no label. It depends on the example and the layout, never on the moment.
+
+use playground_text::{Lang, Text, picture as words};
+
+use super::Mark;
+use super::entry::Chip;
+use super::glyph::{Glyph, Plate};
+use super::messages::{kind_glyph, lost_message, routine_reply};
+use super::shape::Pen;
+use crate::layout::{FOOTER_ROW, Font, Point, Rect, SERVERS_MAX, tenths};
+use crate::model::{EntryState, MessageKind, Scene, Symbol};
+use crate::palette::{MUTED, NO_TERM, WIRE};
+use crate::view::{Layers, layer_of};
+
+/// The space after each sign of an item, and between items.
+const GAP: f64 = 4.0;
+const BETWEEN_ITEMS: f64 = 11.0;
+const TIMER_SIZE: f64 = 13.0;
+const SIGN_FONT: Font = Font::regular(10.0);
+
+#[derive(Clone, Debug, PartialEq)]
+pub(super) struct Key {
+    /// The most important come first.
+    pub(super) symbols: Vec<Symbol>,
+    pub(super) has_routine_replies: bool,
+    pub(super) lang: Lang,
+}
+
+#[derive(Clone, Copy)]
+enum Wording {
+    Long,
+    Short,
+}
+
+impl Key {
+    /// The key for a ring: the symbols that the scene's example uses and the layers show.
+    pub(super) fn new(scene: &Scene, layers: Layers, lang: Lang) -> Key {
+        let is_trace = scene.trace.is_some();
+        let has_logs = layers.has(Layers::LOGS) && scene.servers.len() <= SERVERS_MAX;
+        let is_shown = |symbol: &Symbol| match symbol {
+            _ if !layers.has(Layers::KEY) => false,
+            Symbol::Committed | Symbol::Uncommitted => has_logs && layers.has(Layers::COMMITS),
+            Symbol::NoOp => has_logs && !is_trace && !scene.cluster.has_initial_logs,
+            Symbol::Differs | Symbol::NotDurable | Symbol::Kept => has_logs && layers.has(Layers::DETAILS),
+            Symbol::Lost => layers.has(Layers::LINKS) && layers.has(Layers::EFFECTS),
+            Symbol::SlowLink => layers.has(Layers::LINKS),
+            Symbol::Timer => layers.has(Layers::TIMERS) && !is_trace,
+            _ => messages(*symbol).iter().all(|&kind| layers.has(layer_of(kind))),
+        };
+        let symbols = scene.cast().map_or(&Symbol::USUAL[..], |cast| &cast.symbols);
+        Key {
+            symbols: symbols.iter().copied().filter(is_shown).collect(),
+            has_routine_replies: layers.has(Layers::REPLIES) && !is_trace,
+            lang,
+        }
+    }
+
+    /// The key for a ring whose messages have words.
+    pub(super) fn without_message_signs(&self) -> Key {
+        let mut key = self.clone();
+        key.symbols
+            .retain(|&symbol| symbol == Symbol::Heartbeat || messages(symbol).is_empty());
+        key
+    }
+
+    /// The least width at which the whole key fits on one line.
+    pub(super) fn width(&self, font: Font) -> f64 {
+        self.symbols
+            .iter()
+            .map(|&symbol| self.item(symbol, Wording::Short, font).width() + BETWEEN_ITEMS)
+            .sum()
+    }
+
+    /// Uses the long wordings if they all fit. Otherwise, draws as many short ones as it can.
+    pub(super) fn marks(&self, area: Rect, font: Font) -> Vec<Mark> {
+        let mut rows = self.rows(area, Wording::Long, font);
+        if rows.iter().flatten().count() < self.symbols.len() {
+            rows = self.rows(area, Wording::Short, font);
+        }
+        let height = area.height / rows.len() as f64;
+        let mut marks = Vec::new();
+        for (nth, row) in rows.into_iter().enumerate() {
+            let mut left = Point::new(
+                area.center().x - width_of(&row) / 2.0,
+                area.top + (nth as f64 + 0.5) * height,
+            );
+            for item in row {
+                item.draw(left, &mut marks);
+                left.x += item.width() + BETWEEN_ITEMS;
+            }
+        }
+        marks
+    }
+
+    /// Puts each item into the first row that has room for it.
+    fn rows(&self, area: Rect, wording: Wording, font: Font) -> Vec<Vec<Item>> {
+        let mut rows = vec![Vec::new(); (area.height / FOOTER_ROW + 0.01) as usize];
+        for item in self.symbols.iter().map(|&symbol| self.item(symbol, wording, font)) {
+            if let Some(row) = rows
+                .iter_mut()
+                .find(|row| width_of(row) + BETWEEN_ITEMS + item.width() <= area.width)
+            {
+                row.push(item);
+            }
+        }
+        rows
+    }
+
+    fn item(&self, symbol: Symbol, wording: Wording, font: Font) -> Item {
+        let entry = |state| Chip::blank(state, 15.0, 12.0);
+        let sign = |&kind| kind_glyph(kind, Some(String::new()), NO_TERM.line, SIGN_FONT, self.lang).0;
+        let mut glyphs: Vec<Glyph> = messages(symbol).iter().map(sign).collect();
+        glyphs.extend(match symbol {
+            Symbol::Committed => Some(Glyph::Entry(entry(EntryState::Committed))),
+            Symbol::Uncommitted => Some(Glyph::Entry(entry(EntryState::Uncommitted))),
+            Symbol::NotDurable => Some(Glyph::Entry(entry(EntryState::NotDurable))),
+            Symbol::Kept => Some(Glyph::Entry(entry(EntryState::Kept))),
+            Symbol::Differs => Some(Glyph::Entry(Chip {
+                differs: true,
+                ..entry(EntryState::Unknown)
+            })),
+            Symbol::NoOp => Some(Glyph::Entry(Chip::no_op(font, self.lang))),
+            Symbol::SlowLink => Some(Glyph::Plate(Plate {
+                size: [16.0, 2.8].map(tenths),
+                radius: tenths(1.4),
+                fill: Some(WIRE),
+                pen: None,
+            })),
+            Symbol::Lost => Some(lost_message()),
+            Symbol::Heartbeat => self.has_routine_replies.then(routine_reply),
+            _ => None,
+        });
+        glyphs.push(Glyph::plain_text(
+            self.meaning(symbol, wording).text(self.lang),
+            font,
+            MUTED,
+        ));
+        Item {
+            has_timer: symbol == Symbol::Timer,
+            glyphs,
+        }
+    }
+
+    fn meaning(&self, symbol: Symbol, wording: Wording) -> Text {
+        match (symbol, wording) {
+            (Symbol::Committed, _) => words::key_committed(),
+            (Symbol::Uncommitted, Wording::Long) => words::key_uncommitted(),
+            (Symbol::Uncommitted, Wording::Short) => words::key_uncommitted_in_short(),
+            (Symbol::NotDurable, _) => words::key_not_durable(),
+            (Symbol::Lost, _) => words::key_lost(),
+            (Symbol::Kept, _) => words::key_kept(),
+            (Symbol::Differs, Wording::Long) => words::key_differs(),
+            (Symbol::Differs, Wording::Short) => words::key_differs_in_short(),
+            (Symbol::NoOp, Wording::Long) => words::key_no_op(),
+            (Symbol::NoOp, Wording::Short) => words::key_no_op_in_short(),
+            (Symbol::SlowLink, Wording::Long) => words::key_slow_link(),
+            (Symbol::SlowLink, Wording::Short) => words::key_slow_link_in_short(),
+            (Symbol::Timer, Wording::Long) => words::key_timer(),
+            (Symbol::Timer, Wording::Short) => words::key_timer_in_short(),
+            (Symbol::Heartbeat, Wording::Long) if self.has_routine_replies => words::key_heartbeat_and_reply(),
+            (Symbol::Heartbeat, _) => words::key_heartbeat(),
+            (Symbol::VoteRequest, _) => words::key_vote_request(),
+            (Symbol::Vote, _) => words::vote(),
+            (Symbol::NoVote, Wording::Long) => words::key_no_vote(),
+            (Symbol::NoVote, Wording::Short) => words::no_vote(),
+            (Symbol::PreVote, _) => words::key_pre_vote(),
+            (Symbol::Stored, _) if self.has_routine_replies => words::key_stored(),
+            (Symbol::Stored, _) => words::ack(),
+            (Symbol::Rejected, _) => words::rejected(),
+            (Symbol::TakeOver, _) => words::take_over(),
+        }
+    }
+}
+
+/// The messages whose signs stand for a symbol.
+fn messages(symbol: Symbol) -> &'static [MessageKind] {
+    use MessageKind as M;
+    match symbol {
+        Symbol::Heartbeat => &[M::Heartbeat],
+        Symbol::VoteRequest => &[M::VoteRequest],
+        Symbol::Vote => &[M::VoteGranted],
+        Symbol::NoVote => &[M::VoteDenied],
+        Symbol::PreVote => &[M::PreVoteRequest, M::PreVoteGranted, M::PreVoteDenied],
+        Symbol::Stored => &[M::Accepted],
+        Symbol::Rejected => &[M::Rejected],
+        Symbol::TakeOver => &[M::TimeoutNow],
+        _ => &[],
+    }
+}
+
+/// A symbol's signs, followed by its meaning.
+#[derive(Clone)]
+struct Item {
+    /// A timer is an arc, not a glyph.
+    has_timer: bool,
+    glyphs: Vec<Glyph>,
+}
+
+impl Item {
+    fn width(&self) -> f64 {
+        let widths = self
+            .glyphs
+            .iter()
+            .map(|glyph| glyph.size().0)
+            .chain(self.has_timer.then_some(TIMER_SIZE));
+        widths.map(|width| width + GAP).sum::<f64>() - GAP
+    }
+
+    fn draw(&self, mut left: Point, marks: &mut Vec<Mark>) {
+        let mut next = |width: f64| {
+            let center = left + Point::new(width / 2.0, 0.0);
+            left.x += width + GAP;
+            center
+        };
+        if self.has_timer {
+            marks.push(Mark::arc(next(TIMER_SIZE), 5.5, 0.7, Pen::new(NO_TERM.line, 2.4)).faded(0.7));
+        }
+        marks.extend(
+            self.glyphs
+                .iter()
+                .map(|glyph| Mark::stamp(glyph.clone(), next(glyph.size().0))),
+        );
+    }
+}
+
+fn width_of(row: &[Item]) -> f64 {
+    row.iter().map(|item| item.width() + BETWEEN_ITEMS).sum::<f64>() - BETWEEN_ITEMS
+}

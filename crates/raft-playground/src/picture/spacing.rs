@@ -1,0 +1,158 @@
+//! Slides the messages of a paused picture along their routes until they cover neither a label nor each other.
+//!
+//! During playback, messages pass each other instead, because dodging would make them jerk.
+
+use super::flight::Flight;
+use crate::layout::{Curve, Rect, Ring};
+
+/// The number of places along a route that are tried.
+const PLACES: u32 = 32;
+/// If a route has no free place, it bends to the right by each of these distances in turn.
+const BENDS: [f64; 5] = [0.0, 12.0, -12.0, 26.0, -26.0];
+/// A message that was placed early can be in the way of a later one, so all are placed again up to this many times.
+const ROUNDS_MAX: usize = 4;
+/// With more messages than this, signs may overlap each other.
+const SEPARATED_MAX: usize = 24;
+
+// The cost of a place. Moving a message along its whole route costs 1.
+const COVERS_TEXT: f64 = 1_000.0;
+const OVERTAKES: f64 = 100.0;
+const COVERS_SIGN: f64 = 1.0;
+
+/// Moves the messages apart, and returns the positions in `flights` of those that still cover text or have text covered.
+pub(super) fn spread(flights: &mut [Flight], ring: &Ring, labels: &[Rect], now_us: u64) -> Vec<usize> {
+    let due: Vec<f64> = flights.iter().map(|flight| flight.parameter(now_us)).collect();
+    let mut board = Board {
+        flights,
+        ring,
+        labels,
+        due,
+        places: vec![None; flights.len()],
+    };
+    // The messages with the least freedom choose first.
+    let mut order: Vec<usize> = (0..flights.len()).collect();
+    order.sort_by_key(|&nth| {
+        let Flight {
+            message, glyph, route, ..
+        } = &flights[nth];
+        let [first, last] = route.clear.map(|t| route.curve.at(t));
+        (!glyph.has_text(), message.is_routine(), first.distance(last) as u64)
+    });
+    for _ in 0..ROUNDS_MAX {
+        for &nth in &order {
+            board.places[nth] = Some(board.best_place(nth));
+        }
+        if board.conflicts(COVERS_SIGN).is_empty() {
+            break;
+        }
+    }
+    let (conflicts, places) = (board.conflicts(COVERS_TEXT), board.places);
+    for (flight, place) in flights.iter_mut().zip(places.into_iter().flatten()) {
+        flight.route.curve = place.curve;
+        flight.resting = Some(place.t);
+    }
+    conflicts
+}
+
+struct Board<'a> {
+    flights: &'a [Flight<'a>],
+    ring: &'a Ring,
+    labels: &'a [Rect],
+    /// The curve parameter at which each message would be during playback.
+    due: Vec<f64>,
+    places: Vec<Option<Place>>,
+}
+
+#[derive(Clone, Copy)]
+struct Place {
+    curve: Curve,
+    t: f64,
+    /// The message and its arrowhead.
+    boxes: [Rect; 2],
+}
+
+impl Board<'_> {
+    fn best_place(&self, nth: usize) -> Place {
+        let (flight, due) = (&self.flights[nth], self.due[nth]);
+        // A client's message has no link to keep to.
+        let (from, to) = flight.message.ends();
+        let freedom = if from.server().and(to.server()).is_some() {
+            1.0
+        } else {
+            4.0
+        };
+        let priced = |t: f64, bend: f64| {
+            let curve = flight.route.curve.bent([bend * freedom; 2]);
+            let place = Place {
+                curve,
+                t,
+                boxes: flight.footprint(curve, t),
+            };
+            (self.cost(nth, place) + (t - due).abs(), place)
+        };
+        let [first, last] = flight.route.clear;
+        let mut best = priced(due, 0.0);
+        for bend in BENDS {
+            for t in (0..=PLACES).map(|step| first + (last - first) * f64::from(step) / f64::from(PLACES)) {
+                if (t - due).abs() < best.0 {
+                    best = std::cmp::min_by(best, priced(t, bend), |one, other| one.0.total_cmp(&other.0));
+                }
+            }
+            if best.0 < COVERS_TEXT {
+                break;
+            }
+        }
+        best.1
+    }
+
+    fn conflicts(&self, cost_min: f64) -> Vec<usize> {
+        let is_conflict = |&nth: &usize| self.places[nth].is_some_and(|place| self.cost(nth, place) >= cost_min);
+        (0..self.flights.len()).filter(is_conflict).collect()
+    }
+
+    fn cost(&self, nth: usize, place: Place) -> f64 {
+        let (flight, [body, arrowhead]) = (&self.flights[nth], place.boxes);
+        // Deeper overlaps cost a little more, which pushes two messages apart over several rounds.
+        let price = |depth: f64, weight: f64| {
+            if depth > 0.0 {
+                weight * (1.0 + depth / 10.0)
+            } else {
+                0.0
+            }
+        };
+        let mut cost = price(self.ring.frame.overhang(body), COVERS_TEXT);
+        for label in self.labels {
+            cost += price(label.overlap(body).max(label.overlap(arrowhead)), COVERS_TEXT);
+        }
+        for seat in &self.ring.seats {
+            cost += price(
+                self.ring.radius - body.distance(seat.center).min(arrowhead.distance(seat.center) + 2.0),
+                COVERS_TEXT,
+            );
+        }
+        for (position, (other, taken)) in self.flights.iter().zip(&self.places).enumerate() {
+            let Some(taken) = taken.filter(|_| position != nth) else {
+                continue;
+            };
+            let (has_text, other_has_text) = (flight.glyph.has_text(), other.glyph.has_text());
+            if !has_text && !other_has_text && self.flights.len() > SEPARATED_MAX {
+                continue;
+            }
+            let weight = |is_text| if is_text { COVERS_TEXT } else { COVERS_SIGN };
+            let [other_body, other_arrowhead] = taken.boxes;
+            cost += price(body.overlap(other_body), weight(has_text || other_has_text))
+                + price(body.overlap(other_arrowhead), weight(has_text))
+                + price(arrowhead.overlap(other_body), weight(other_has_text))
+                + price(body.grown(3.0).overlap(other_body), COVERS_SIGN / 5.0);
+            let is_swapped = (place.t - taken.t) * (self.due[nth] - self.due[position]) < 0.0;
+            if is_swapped
+                && flight.message.ends() == other.message.ends()
+                && !flight.message.is_routine()
+                && !other.message.is_routine()
+            {
+                cost += OVERTAKES;
+            }
+        }
+        cost
+    }
+}

@@ -1,0 +1,113 @@
+//! Looks through an example in advance to find out what appears in it.
+
+use std::collections::BTreeSet;
+
+use raft_scenario::Play;
+use raft_sim::{Command, Moment, Timeline};
+
+use super::effects::effects;
+use super::in_flight::in_flight;
+use super::links::links;
+use super::tails::tails;
+use crate::model::example::Stop;
+use crate::model::{Cast, EffectKind, EntryState, EntryView, NO_OP_LABEL, Symbol};
+
+/// A longer history would take too long to replay, so it gets the usual symbols.
+const STEPS_MAX: u64 = 20_000;
+/// How many moments between two stops are examined.
+const SAMPLES: u64 = 12;
+
+pub(super) fn cast(play: &Play, stops: &[Stop]) -> Cast {
+    let mut commands = play.recording.commands.iter().map(|(_, command)| command);
+    let mut cast = Cast {
+        servers: play.world.servers().len(),
+        clients: play.world.clients().len(),
+        members_change: commands
+            .any(|command| matches!(command, Command::ChangeMembers { .. } | Command::ChangeMembersAt { .. })),
+        names_indexes: stops
+            .iter()
+            .any(|stop| !stop.entries.is_empty() || names_an_index(&stop.text)),
+        ..Cast::default()
+    };
+    let mut timeline = Timeline::replay(play.recording.clone());
+    let (mut at_stops, mut between) = (BTreeSet::from([Symbol::Timer]), BTreeSet::new());
+    let mut previous = None;
+    for stop in stops.iter().take_while(|stop| stop.step <= STEPS_MAX && !stop.is_end) {
+        let from = previous.replace(stop.step).unwrap_or(stop.step);
+        for step in (from..stop.step).step_by(1 + (stop.step.saturating_sub(from) / SAMPLES) as usize) {
+            timeline.seek(Moment { step, ..stop.moment() });
+            add_symbols(&timeline, &mut between);
+        }
+        timeline.seek(stop.moment());
+        cast.is_busy |= add_symbols(&timeline, &mut at_stops) > cast.servers + 1;
+    }
+    // Without captions, or with goals to reach, the reader decides what happens.
+    let is_open = stops
+        .iter()
+        .any(|stop| stop.is_end || !stop.goals().is_empty() || stop.step > STEPS_MAX);
+    let usual = Symbol::USUAL.into_iter().filter(|_| is_open);
+    at_stops.retain(|&symbol| !is_open || symbol != Symbol::Timer);
+    // A write takes so little time that nobody would see it between stops.
+    between.remove(&Symbol::NotDurable);
+    for symbol in at_stops.into_iter().chain(usual).chain(between) {
+        if !cast.symbols.contains(&symbol) {
+            cast.symbols.push(symbol);
+        }
+    }
+    cast
+}
+
+/// Adds the symbols at the timeline's cursor, and returns how many messages between servers are not routine.
+fn add_symbols(timeline: &Timeline, symbols: &mut BTreeSet<Symbol>) -> usize {
+    let (messages, _) = in_flight(timeline, None, None);
+    symbols.extend(messages.iter().filter_map(|message| match message.is_routine() {
+        true => Some(Symbol::Heartbeat),
+        false => Symbol::of_message(message.kind),
+    }));
+    let has_lost = effects(timeline, &[])
+        .iter()
+        .any(|effect| matches!(effect.kind, EffectKind::Lost { .. }));
+    symbols.extend(has_lost.then_some(Symbol::Lost));
+    let world = timeline.world();
+    symbols.extend(
+        tails(world)
+            .iter()
+            .flat_map(|tail| &tail.entries)
+            .flat_map(symbols_of)
+            .flatten(),
+    );
+    symbols.extend(
+        links(world)
+            .iter()
+            .any(|link| link.has_own_settings && !link.is_cut())
+            .then_some(Symbol::SlowLink),
+    );
+    messages.iter().filter(|message| !message.is_routine()).count()
+}
+
+fn symbols_of(entry: &EntryView) -> [Option<Symbol>; 3] {
+    let is_no_op = &*entry.label == NO_OP_LABEL;
+    let state = match entry.state {
+        EntryState::Committed => (!is_no_op).then_some(Symbol::Committed),
+        EntryState::Uncommitted => Some(Symbol::Uncommitted),
+        EntryState::NotDurable => Some(Symbol::NotDurable),
+        EntryState::Kept | EntryState::Unknown => None,
+    };
+    [
+        state,
+        is_no_op.then_some(Symbol::NoOp),
+        entry.differs.then_some(Symbol::Differs),
+    ]
+}
+
+/// Whether a caption says something like "entry 2".
+fn names_an_index(caption: &str) -> bool {
+    let caption = caption.to_lowercase();
+    let is_numbered = |word| {
+        let mut rests = caption.split(word).skip(1);
+        rests.any(|rest: &str| rest.trim_start().starts_with(|letter: char| letter.is_ascii_digit()))
+    };
+    ["entry", "entries", "index", "indexes", "条目", "索引"]
+        .into_iter()
+        .any(is_numbered)
+}
