@@ -37,6 +37,8 @@ crate::texts! {
 
     // Tallies.
     votes(votes, needed) = "{votes} {votes|vote|votes}, needs {needed}", "已得 {votes} 票，需 {needed} 票";
+    pre_candidate_in_short = "pre-vote", "预投票";
+    not_a_member_in_short = "outsider", "非成员";
     saving_vote = "saving its own vote", "自己的选票正在落盘";
     pre_votes(votes, needed) = "{votes} in favor, needs {needed}", "{votes} 个同意，需 {needed} 个";
     copies_of(entry: &str, copies, needed) = "{entry}: knows of {copies} {copies|copy|copies}, needs {needed}",
@@ -85,6 +87,7 @@ crate::texts! {
     has(entry: &str) = "has {entry}", "已存{entry}";
     rejected = "rejected", "拒绝";
     entries(count) = "{count} {count|entry|entries}", "{count} 个条目";
+    removed = "removed", "已移除";
     take_over = "take over", "接任";
     write(write: &str) = "write {write}", "写 {write}";
     read(key: &str) = "read {key}", "读 {key}";

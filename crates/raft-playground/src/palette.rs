@@ -102,7 +102,7 @@ pub const WIRE: Shade = shade("wire", 0x8b8a84, 0x656b76);
 pub const FAINT: Shade = shade("faint", 0xdfded8, 0x32363e);
 
 /// The background of what an author or a caption points at, like a highlighter pen.
-pub const SPOT: Shade = shade("spot", 0xfcec9a, 0x4d4410);
+pub const SPOT: Shade = shade("spot", 0xfcec9a, 0x574b00);
 /// The edge of a highlight. It stands out only in forced-colors mode, which removes backgrounds.
 pub const SPOT_EDGE: Shade = Shade {
     name: "spot-edge",

@@ -27,8 +27,8 @@ pub struct RingSpec {
     pub newcomers: usize,
     pub has_logs: bool,
     pub has_footer: bool,
-    /// Whether the footer begins with a line about the voters.
-    pub has_members: bool,
+    /// Whether the footer begins with a line for the voters or a warning.
+    pub has_status: bool,
     /// The width of the key on one line: with the signs of messages, and without them.
     pub key_widths: [f64; 2],
     /// Whether there can be so many messages that they have no room for words.

@@ -92,7 +92,7 @@ fn empty(spec: RingSpec, detail: Detail, scale: f64) -> Ring {
             .ceil()
             .min(KEY_ROWS_MAX),
     };
-    let rows = (key_rows + f64::from(spec.has_members)).max(f64::from(spec.has_footer));
+    let rows = (key_rows + f64::from(spec.has_status)).max(f64::from(spec.has_footer));
     let footer = Rect::new(MARGIN, frame.height - 2.0 - rows * FOOTER_ROW, width, rows * FOOTER_ROW);
     Ring {
         footer: (rows > 0.0).then_some(footer),

@@ -11,6 +11,8 @@ pub struct Cast {
     pub servers: usize,
     pub clients: usize,
     pub members_change: bool,
+    /// Whether no majority is left at some stop.
+    pub loses_majority: bool,
     /// Whether a caption names or points at an index.
     pub names_indexes: bool,
     /// Whether some stop has too many messages in flight to label them all.
@@ -24,6 +26,7 @@ pub struct Cast {
 pub enum Symbol {
     Committed,
     Uncommitted,
+    Accused,
     VoteRequest,
     Vote,
     NoVote,
@@ -31,6 +34,7 @@ pub enum Symbol {
     Stored,
     Rejected,
     TakeOver,
+    Snapshot,
     NoOp,
     Differs,
     Heartbeat,
@@ -56,7 +60,7 @@ impl Symbol {
         Symbol::Rejected,
     ];
 
-    /// The symbol for a message that is not routine. Entries, snapshots and clients' messages have labels instead.
+    /// The symbol for a message that is not routine. Entries and clients' messages have labels instead.
     pub(crate) fn of_message(kind: MessageKind) -> Option<Symbol> {
         use MessageKind as M;
         Some(match kind {
@@ -68,7 +72,8 @@ impl Symbol {
             M::Accepted | M::SnapshotReceived => Symbol::Stored,
             M::Rejected => Symbol::Rejected,
             M::TimeoutNow => Symbol::TakeOver,
-            M::Entries(_) | M::Snapshot | M::Request | M::Answer | M::RequestRejected => return None,
+            M::Snapshot => Symbol::Snapshot,
+            M::Entries(_) | M::Request | M::Answer | M::RequestRejected => return None,
         })
     }
 }

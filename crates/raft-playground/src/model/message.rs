@@ -32,12 +32,14 @@ pub struct MessageView {
 pub enum Cargo {
     #[default]
     Nothing,
-    /// The first entry of an AppendEntries request, with its index.
+    /// The entry that stands for an AppendEntries request, with its index.
     Entry(u64, EntryView),
     /// An acknowledgment that tells the leader something new, with the last entry that it confirms and that entry's index.
     Confirms(u64, EntryView),
     /// An acknowledgment that tells the leader nothing new, such as the reply to a heartbeat.
     NoNews,
+    /// An empty snapshot that only tells a server that it has been removed.
+    Removal,
     /// A client's write, as in `x=3`.
     Write(Rc<str>),
     /// The key that a client reads.

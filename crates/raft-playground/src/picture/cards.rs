@@ -1,13 +1,13 @@
 //! A server's card: its title, followed by a tally if it has one, and the place of its note.
 
-use playground_text::ring;
+use playground_text::{picture, ring};
 
 use super::pips::Pips;
 use super::servers::{SIZE_MIN, not_on_disk};
 use super::shape::{Label, Shape};
 use super::{Clock, Mark, Picture};
 use crate::layout::{Detail, Point, Rect};
-use crate::model::{Role, Scene, ServerView, Tally, VoteMark};
+use crate::model::{Membership, Role, Scene, ServerView, Tally, VoteMark};
 use crate::palette::{BAD, MUTED, STAGE};
 use crate::view::Layers;
 
@@ -134,6 +134,16 @@ impl Picture {
             .into_iter()
             .flatten()
             .reduce(|first, second| first + " · " + &second);
-        both.into_iter().chain(essential).collect()
+        // A tally or a tiny card leaves room for only one short word.
+        let short = match server.role {
+            _ if self.name_inside(server).is_none() => None,
+            Role::PreCandidate => Some(self.words(&picture::pre_candidate_in_short())),
+            Role::Follower if server.membership == Membership::NotAMember => {
+                Some(self.words(&picture::not_a_member_in_short()))
+            }
+            Role::Candidate => Some(self.words(&server.role.word())),
+            _ => None,
+        };
+        both.into_iter().chain(essential).chain(short).collect()
     }
 }

@@ -6,7 +6,7 @@ use super::notes::Note;
 use super::{Clock, Picture};
 use crate::layout::Detail;
 use crate::model::{Copies, EffectKind, Outlook, Role, Scene, ServerView, Tally, TallyGroup, VoteState};
-use crate::palette::{BAD, GOOD, INK, MUTED};
+use crate::palette::{BAD, GOOD, INK, MUTED, Shade};
 use crate::view::Layers;
 
 pub(super) struct Counter {
@@ -47,7 +47,7 @@ impl Picture {
             .find(is_own)
             .filter(|commit| has_just(EffectKind::Committed { index: commit.index }))
         {
-            return news(commit.tally.clone(), self.copies_note(commit));
+            return news(commit.tally.clone(), self.copies_note(server, commit));
         }
         let mut marks = copies.tally.groups.iter().flat_map(|group| &group.marks);
         let has_replies = marks.any(|mark| mark.from != server.id && mark.state == VoteState::Granted);
@@ -58,7 +58,7 @@ impl Picture {
             return news(tally, note);
         }
         let is_settled = copies.outlook == Outlook::Committed && !copies.is_stranded;
-        let mut note = self.copies_note(copies);
+        let mut note = self.copies_note(server, copies);
         if is_settled && !has_just(EffectKind::Committed { index: copies.index }) {
             note.color = MUTED;
         }
@@ -69,14 +69,17 @@ impl Picture {
         })
     }
 
-    fn copies_note(&self, copies: &Copies) -> Note {
+    fn copies_note(&self, server: &ServerView, copies: &Copies) -> Note {
         let entry = self.entry_name(copies.entry.as_ref(), copies.index);
         let groups = &copies.tally.groups[..];
         match (copies.outlook, groups) {
             (Outlook::Committed, _) if copies.is_stranded => {
                 Note::new(BAD, [words::stranded_idle(), words::stranded_in_short()])
             }
-            (Outlook::Committed, _) => Note::new(GOOD, [words::committed(&entry), words::key_committed()]),
+            (Outlook::Committed, _) => Note::new(
+                success_color(server),
+                [words::committed(&entry), words::key_committed()],
+            ),
             (Outlook::OldTerm, _) => Note::new(INK, [words::old_term(&entry), words::old_term_in_short()]),
             _ if copies.is_stranded => Note::new(BAD, [words::stranded(&entry), words::stranded_in_short()]),
             // The leader's own copy counts only once it is on disk.
@@ -112,7 +115,8 @@ impl Picture {
     }
 }
 
-/// A candidate stops counting as soon as it has the votes that it needs, so those are the votes that it won with.
+/// A candidate stops counting as soon as it has the votes that it needs, so those are the votes that it won with. In joint
+/// consensus, one of the two groups may have given it more.
 fn winning_votes(voters: &Tally) -> Tally {
     let mut tally = voters.clone();
     for group in &mut tally.groups {
@@ -133,8 +137,7 @@ fn votes_note(server: &ServerView, tally: &Tally) -> Note {
         .groups
         .first()
         .map_or((0, 0), |group| (group.count(), group.needed));
-    // An election that broke a guarantee is no success.
-    let outcome = if server.violates_property { BAD } else { GOOD };
+    let outcome = success_color(server);
     match (server.role, &tally.groups[..]) {
         (Role::Leader, [_, _]) => Note::new(outcome, [words::won_both()]),
         (Role::Leader, _) => Note::new(outcome, [words::won(count)]),
@@ -142,6 +145,11 @@ fn votes_note(server: &ServerView, tally: &Tally) -> Note {
         (Role::PreCandidate, _) => Note::new(INK, [words::pre_votes(count, needed)]),
         _ => Note::new(INK, [words::votes(count, needed)]),
     }
+}
+
+/// Nothing that a server does after breaking a guarantee counts as a success.
+fn success_color(server: &ServerView) -> Shade {
+    if server.violates_property { INK } else { GOOD }
 }
 
 fn joint_note(old: &TallyGroup, new: &TallyGroup) -> Note {

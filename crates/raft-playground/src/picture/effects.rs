@@ -6,7 +6,7 @@ use super::messages::lost_message;
 use super::shape::Pen;
 use super::{Clock, Mark, Picture};
 use crate::layout::{Curve, Point, Rect};
-use crate::model::{Effect, EffectKind, EntryView, Role, Scene};
+use crate::model::{Effect, EffectKind, EntryState, EntryView, Role, Scene};
 use crate::palette::{BAD, GOOD};
 use crate::view::Layers;
 
@@ -20,13 +20,18 @@ impl Picture {
     pub(super) fn effects<'a>(&self, scene: &'a Scene, clock: Clock) -> impl Iterator<Item = (&'a Effect, f64)> {
         let layers = self.layers;
         let is_shown = move |(effect, _): &(&Effect, f64)| {
-            let role = scene.servers[effect.server as usize - 1].role;
+            let server = &scene.servers[effect.server as usize - 1];
+            let role = server.role;
             layers.has(Layers::EFFECTS)
                 && match effect.kind {
                     // The server's role may have changed since it timed out.
                     EffectKind::TimedOut => !matches!(role, Role::Leader | Role::Crashed),
                     EffectKind::Elected => role == Role::Leader,
-                    EffectKind::Committed { .. } => role == Role::Leader && layers.has(Layers::COMMITS),
+                    EffectKind::Committed { index } => {
+                        let next = scene.activity.tails[effect.server as usize - 1].get(index.saturating_add(1));
+                        let is_latest = next.is_none_or(|entry| entry.state != EntryState::Committed);
+                        role == Role::Leader && !server.violates_property && is_latest && layers.has(Layers::COMMITS)
+                    }
                     EffectKind::Refused | EffectKind::InstalledSnapshot => role != Role::Crashed,
                     EffectKind::Overwritten { .. } => true,
                     EffectKind::Lost { .. } => layers.has(Layers::LINKS),

@@ -118,6 +118,13 @@ impl Flight<'_> {
             ARROWHEAD
         };
         let (direction, (width, height)) = (curve.direction(t), self.glyph.size());
+        // The back of a stack sticks out at the top right.
+        let is_stack = matches!(&self.glyph, Glyph::Entry(chip) if chip.is_stack);
+        let gap = if is_stack && direction.x > direction.y {
+            3.5
+        } else {
+            0.5
+        };
         let (across, down) = (direction.x.abs(), direction.y.abs());
         let to_edge = match self.glyph {
             Glyph::Icon { .. } => width / 2.0 + 1.5,
@@ -126,6 +133,6 @@ impl Flight<'_> {
             // At a slant, one of the arrowhead's back corners meets the box first.
             _ => f64::min((width + length * down) / across, (height + length * across) / down) / 2.0,
         };
-        shape::arrowhead(curve.at(t) + direction * (to_edge + 0.5 + length), direction, length)
+        shape::arrowhead(curve.at(t) + direction * (to_edge + gap + length), direction, length)
     }
 }

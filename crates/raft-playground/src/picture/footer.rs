@@ -15,7 +15,7 @@ use crate::view::Layers;
 /// The part of the footer below the line about the voters.
 pub(super) fn key_area(ring: &Ring) -> Rect {
     let footer = ring.footer.unwrap_or_default();
-    let above = if ring.spec.has_members { FOOTER_ROW } else { 0.0 };
+    let above = if ring.spec.has_status { FOOTER_ROW } else { 0.0 };
     Rect {
         top: footer.top + above,
         height: footer.height - above,
@@ -23,11 +23,16 @@ pub(super) fn key_area(ring: &Ring) -> Rect {
     }
 }
 
+pub(super) fn states_voters(scene: &Scene, layers: Layers) -> bool {
+    let members_change = scene.activity.has_new_members || scene.cast().is_some_and(|cast| cast.members_change);
+    layers.has(Layers::MEMBERS) || layers.has(Layers::CHANGING_MEMBERS) && members_change
+}
+
 impl Picture {
     pub(super) fn draw_footer(&self, scene: &Scene, clock: Clock, marks: &mut Vec<Mark>) {
         let Some(footer) = self.ring.footer else { return };
         let warning = self.warning(scene, footer.width);
-        if self.ring.spec.has_members {
+        if self.ring.spec.has_status {
             let row = Rect {
                 height: FOOTER_ROW,
                 ..footer
@@ -63,6 +68,7 @@ impl Picture {
         let groups = scene.activity.electorate.groups.iter();
         let sizes: Vec<(u64, u64)> = groups.map(|(voters, needed)| (voters.len() as u64, *needed)).collect();
         let text = match sizes[..] {
+            _ if !states_voters(scene, self.layers) => return None,
             [(voters, needed)] if needed == voters / 2 + 1 => words::voters(voters, needed),
             [(voters, needed)] => words::voters_and_quorum(voters, needed),
             [(old, old_needed), (new, new_needed)] => words::joint_voters(old_needed, old, new_needed, new),

@@ -5,6 +5,7 @@ use super::{Mark, Picture};
 use crate::layout::Rect;
 use crate::model::{Highlight, Scene, Target};
 use crate::palette::{SPOT, SPOT_EDGE};
+use crate::view::Layers;
 
 const EDGE: Pen = Pen::new(SPOT_EDGE, 1.6);
 /// How far a highlight extends beyond an entry or a client.
@@ -13,7 +14,16 @@ const MARGIN: f64 = 3.5;
 impl Picture {
     /// Everything that the author and the current caption point at.
     pub fn pointed_at(&self, scene: &Scene) -> Highlight {
-        self.highlight.targets().chain(scene.pointed_at()).collect()
+        let mut by_caption = scene.pointed_at();
+        // The red ring around a server that broke a guarantee is emphasis enough.
+        for server in scene
+            .servers
+            .iter()
+            .filter(|server| server.violates_property && self.layers.has(Layers::DETAILS))
+        {
+            by_caption.retain(|&target| target != Target::Server(server.id));
+        }
+        self.highlight.targets().chain(by_caption).collect()
     }
 
     /// The backgrounds of the highlighted servers and clients.
@@ -21,7 +31,7 @@ impl Picture {
         let outline = |target| match target {
             Target::Server(server) => {
                 let seat = self.ring.seats.get(usize::try_from(server).ok()?.checked_sub(1)?)?;
-                Some(shape::circle(seat.center, self.ring.reach + 2.0))
+                Some(shape::circle(seat.center, self.ring.reach + 1.0))
             }
             Target::Client(client) => Some(shape::rounded(self.ring.client(client)?.grown(MARGIN), 10.0)),
             Target::Index(_) | Target::Entry { .. } => None,

@@ -1,6 +1,6 @@
 //! The key, which explains the marks that have no label. It depends on the example and the layout, never on the moment.
 
-use playground_text::{Lang, Text, picture as words};
+use playground_text::{Lang, Text, logs, picture as words, ring};
 
 use super::Mark;
 use super::entry::Chip;
@@ -9,7 +9,7 @@ use super::messages::{kind_glyph, lost_message, routine_reply};
 use super::shape::Pen;
 use crate::layout::{FOOTER_ROW, Font, Point, Rect, SERVERS_MAX, tenths};
 use crate::model::{EntryState, MessageKind, Scene, Symbol};
-use crate::palette::{MUTED, NO_TERM, WIRE};
+use crate::palette::{BAD, MUTED, NO_TERM, WIRE};
 use crate::view::{Layers, layer_of};
 
 /// The space after each sign of an item, and between items.
@@ -43,6 +43,7 @@ impl Key {
             Symbol::NoOp => has_logs && !is_trace && !scene.cluster.has_initial_logs,
             Symbol::Differs | Symbol::NotDurable | Symbol::Kept => has_logs && layers.has(Layers::DETAILS),
             Symbol::Lost => layers.has(Layers::LINKS) && layers.has(Layers::EFFECTS),
+            Symbol::Accused => layers.has(Layers::DETAILS),
             Symbol::SlowLink => layers.has(Layers::LINKS),
             Symbol::Timer => layers.has(Layers::TIMERS) && !is_trace,
             _ => messages(*symbol).iter().all(|&kind| layers.has(layer_of(kind))),
@@ -126,6 +127,12 @@ impl Key {
                 fill: Some(WIRE),
                 pen: None,
             })),
+            Symbol::Accused => Some(Glyph::Plate(Plate {
+                size: [12.0; 2].map(tenths),
+                radius: tenths(6.0),
+                fill: None,
+                pen: Some(Pen::new(BAD, 2.0)),
+            })),
             Symbol::Lost => Some(lost_message()),
             Symbol::Heartbeat => self.has_routine_replies.then(routine_reply),
             _ => None,
@@ -148,6 +155,8 @@ impl Key {
             (Symbol::Uncommitted, Wording::Short) => words::key_uncommitted_in_short(),
             (Symbol::NotDurable, _) => words::key_not_durable(),
             (Symbol::Lost, _) => words::key_lost(),
+            (Symbol::Accused, _) => ring::legend_accused(),
+            (Symbol::Snapshot, _) => logs::snapshot(),
             (Symbol::Kept, _) => words::key_kept(),
             (Symbol::Differs, Wording::Long) => words::key_differs(),
             (Symbol::Differs, Wording::Short) => words::key_differs_in_short(),
@@ -184,6 +193,7 @@ fn messages(symbol: Symbol) -> &'static [MessageKind] {
         Symbol::Stored => &[M::Accepted],
         Symbol::Rejected => &[M::Rejected],
         Symbol::TakeOver => &[M::TimeoutNow],
+        Symbol::Snapshot => &[M::Snapshot],
         _ => &[],
     }
 }

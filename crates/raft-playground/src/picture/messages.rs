@@ -54,7 +54,7 @@ impl Picture {
         let mut shrunk = Vec::new();
         loop {
             let mut flights = launch_all(&shrunk);
-            let conflicts = spacing::spread(&mut flights, &self.ring, &labels, clock.now_us);
+            let conflicts = spacing::spread(&mut flights, &self.ring, &labels, &barriers, clock.now_us);
             let worded = conflicts
                 .iter()
                 .map(|&nth| &flights[nth])
@@ -91,7 +91,7 @@ impl Picture {
         let is_small = self.ring.detail < Detail::Compact;
         match kind {
             _ if has_heavy_workload(scene) || is_small && is_dense(self.ring.seats.len()) => true,
-            M::Entries(_) | M::Snapshot | M::Request => false,
+            M::Entries(_) | M::Request => false,
             // The client spells the answer out when it arrives.
             M::Answer | M::RequestRejected => is_small,
             _ => !self.ring.has_words(),
@@ -153,6 +153,14 @@ impl Picture {
                 return (Glyph::Entry(self.chip_in_flight(entry, count, is_sign)), color);
             }
             (Cargo::NoNews, _) => return (routine_reply(), MUTED),
+            (Cargo::Removal, _) => {
+                let text = if is_sign {
+                    String::new()
+                } else {
+                    self.words(&words::removed())
+                };
+                return kind_glyph(MessageKind::Rejected, Some(text), color, font, self.lang);
+            }
             _ if is_sign => Some(String::new()),
             (Cargo::Confirms(index, entry), _) => {
                 let name = self.entry_name(Some(entry), *index);

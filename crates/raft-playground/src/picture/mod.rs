@@ -183,7 +183,6 @@ fn spec(scene: &Scene, (width, height): (f64, f64), layers: Layers, lang: Lang, 
         },
     };
     let (cast, clients) = (scene.cast(), &scene.activity.clients);
-    let members_change = scene.activity.has_new_members || cast.is_some_and(|cast| cast.members_change);
     let automatic_clients = scene.activity.automatic_clients;
     let own_clients = clients
         .len()
@@ -197,7 +196,8 @@ fn spec(scene: &Scene, (width, height): (f64, f64), layers: Layers, lang: Lang, 
         newcomers: cast.map_or(0, |cast| cast.servers.saturating_sub(scene.servers.len())),
         has_logs: layers.has(Layers::LOGS),
         has_footer: layers.has(Layers::KEY) || layers.has(Layers::QUORUM),
-        has_members: layers.has(Layers::MEMBERS) || layers.has(Layers::CHANGING_MEMBERS) && members_change,
+        has_status: footer::states_voters(scene, layers)
+            || layers.has(Layers::QUORUM) && cast.is_some_and(|cast| cast.loses_majority),
         key_widths,
         is_busy: has_heavy_workload(scene) || cast.is_some_and(|cast| cast.is_busy),
         clients: if has_clients {

@@ -63,6 +63,15 @@ impl Picture {
             .map(|text| Note::new(MUTED, [text]));
         let is_counting = counter.as_ref().is_some_and(|counter| !counter.is_settled);
         let tally = counter.map(|counter| counter.note);
+        // With a rule switched off, learners count too.
+        let is_counted = || {
+            scene
+                .activity
+                .electorate
+                .groups
+                .iter()
+                .any(|(voters, _)| voters.contains(&server.id))
+        };
         let conditions = server.conditions();
         match (server.log_after_crash, &server.status) {
             _ if event.is_some() => event,
@@ -79,7 +88,7 @@ impl Picture {
                 Some(Note::new(INK, Vec::from_iter(both.into_iter().chain([first]))))
             }
             (_, Some(status)) if tally.is_none() => Some(Note::new(MUTED, [status.clone()])),
-            _ if server.membership == Membership::Learner && server.role == Role::Follower => {
+            _ if server.membership == Membership::Learner && server.role == Role::Follower && !is_counted() => {
                 Some(Note::new(MUTED, [words::does_not_vote()]))
             }
             _ => countdown.or(tally),

@@ -3,7 +3,7 @@
 //! During playback, messages pass each other instead, because dodging would make them jerk.
 
 use super::flight::Flight;
-use crate::layout::{Curve, Rect, Ring};
+use crate::layout::{Barriers, Curve, Rect, Ring};
 
 /// The number of places along a route that are tried.
 const PLACES: u32 = 32;
@@ -20,12 +20,19 @@ const OVERTAKES: f64 = 100.0;
 const COVERS_SIGN: f64 = 1.0;
 
 /// Moves the messages apart, and returns the positions in `flights` of those that still cover text or have text covered.
-pub(super) fn spread(flights: &mut [Flight], ring: &Ring, labels: &[Rect], now_us: u64) -> Vec<usize> {
+pub(super) fn spread(
+    flights: &mut [Flight],
+    ring: &Ring,
+    labels: &[Rect],
+    barriers: &Barriers,
+    now_us: u64,
+) -> Vec<usize> {
     let due: Vec<f64> = flights.iter().map(|flight| flight.parameter(now_us)).collect();
     let mut board = Board {
         flights,
         ring,
         labels,
+        barriers,
         due,
         places: vec![None; flights.len()],
     };
@@ -58,6 +65,7 @@ struct Board<'a> {
     flights: &'a [Flight<'a>],
     ring: &'a Ring,
     labels: &'a [Rect],
+    barriers: &'a Barriers,
     /// The curve parameter at which each message would be during playback.
     due: Vec<f64>,
     places: Vec<Option<Place>>,
@@ -123,6 +131,9 @@ impl Board<'_> {
         let mut cost = price(self.ring.frame.overhang(body), COVERS_TEXT);
         for label in self.labels {
             cost += price(label.overlap(body).max(label.overlap(arrowhead)), COVERS_TEXT);
+        }
+        for barrier in &self.barriers.on_links {
+            cost += price(0.3 * self.ring.radius - body.distance(barrier.at), COVERS_SIGN);
         }
         for seat in &self.ring.seats {
             cost += price(

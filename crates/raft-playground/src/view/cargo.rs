@@ -1,6 +1,6 @@
 //! What a message in flight carries.
 
-use raft_core::{Body, Index, Message, Node};
+use raft_core::{Body, Index, Message, Node, Payload};
 use raft_sim::{InFlight, Operation, Packet, Timeline, World, kv};
 
 use super::clients::answer_to;
@@ -24,7 +24,11 @@ pub(super) fn cargo(timeline: &Timeline, in_flight: &InFlight) -> Cargo {
 fn between_servers(world: &World, message: &Message<kv::Command>) -> Option<Cargo> {
     match &message.body {
         Body::AppendEntries(request) => {
-            let (entry, index) = (request.entries.first()?, Index(request.previous.index.0 + 1));
+            // A write says more than the no-op before it.
+            let entries = (request.previous.index.0 + 1..).map(Index).zip(request.entries.iter());
+            let (index, entry) = entries
+                .take(3)
+                .min_by_key(|(_, entry)| matches!(entry.payload, Payload::NoOp))?;
             let state = match index <= request.commit {
                 true => EntryState::Committed,
                 false => EntryState::Uncommitted,
@@ -45,6 +49,7 @@ fn between_servers(world: &World, message: &Message<kv::Command>) -> Option<Carg
                 entry_view(world, *match_index, entry, EntryState::Unknown),
             ))
         }
+        Body::InstallSnapshot(piece) if piece.reports_removal() => Some(Cargo::Removal),
         _ => None,
     }
 }

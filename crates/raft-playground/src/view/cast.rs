@@ -8,9 +8,11 @@ use raft_sim::{Command, Moment, Timeline};
 use super::effects::effects;
 use super::in_flight::in_flight;
 use super::links::links;
+use super::majorities::quorum;
+use super::servers::servers;
 use super::tails::tails;
 use crate::model::example::Stop;
-use crate::model::{Cast, EffectKind, EntryState, EntryView, NO_OP_LABEL, Symbol};
+use crate::model::{Cargo, Cast, EffectKind, EntryState, EntryView, NO_OP_LABEL, Symbol};
 
 /// A longer history would take too long to replay, so it gets the usual symbols.
 const STEPS_MAX: u64 = 20_000;
@@ -39,6 +41,7 @@ pub(super) fn cast(play: &Play, stops: &[Stop]) -> Cast {
             add_symbols(&timeline, &mut between);
         }
         timeline.seek(stop.moment());
+        cast.loses_majority |= quorum(timeline.world()).is_some_and(|quorum| !quorum.is_met());
         cast.is_busy |= add_symbols(&timeline, &mut at_stops) > cast.servers + 1;
     }
     // Without captions, or with goals to reach, the reader decides what happens.
@@ -60,15 +63,25 @@ pub(super) fn cast(play: &Play, stops: &[Stop]) -> Cast {
 /// Adds the symbols at the timeline's cursor, and returns how many messages between servers are not routine.
 fn add_symbols(timeline: &Timeline, symbols: &mut BTreeSet<Symbol>) -> usize {
     let (messages, _) = in_flight(timeline, None, None);
-    symbols.extend(messages.iter().filter_map(|message| match message.is_routine() {
-        true => Some(Symbol::Heartbeat),
-        false => Symbol::of_message(message.kind),
-    }));
+    for message in &messages {
+        match &message.cargo {
+            Cargo::Entry(_, entry) => symbols.extend(symbols_of(entry).into_iter().flatten()),
+            Cargo::NoNews => symbols.extend([Symbol::Heartbeat]),
+            Cargo::Removal => symbols.extend([Symbol::Rejected]),
+            _ => symbols.extend(Symbol::of_message(message.kind)),
+        }
+    }
     let has_lost = effects(timeline, &[])
         .iter()
         .any(|effect| matches!(effect.kind, EffectKind::Lost { .. }));
     symbols.extend(has_lost.then_some(Symbol::Lost));
     let world = timeline.world();
+    symbols.extend(
+        servers(world, &[])
+            .iter()
+            .any(|server| server.violates_property)
+            .then_some(Symbol::Accused),
+    );
     symbols.extend(
         tails(world)
             .iter()

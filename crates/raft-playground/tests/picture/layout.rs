@@ -237,6 +237,22 @@ fn every_example_with_up_to_five_servers_shows_its_values_and_answers() {
 }
 
 #[test]
+fn no_role_is_cut_off_on_a_phone() {
+    for lang in [Lang::En, Lang::Zh] {
+        at_every_stop(lang, |session| {
+            let scene = session.scene();
+            let picture = Picture::new(&scene, PHONE, Layers::DEFAULT, lang);
+            let titles = scene.servers.iter().flat_map(|server| picture.title(server));
+            let cut_off = titles.filter_map(|shape| match shape {
+                Shape::Label(label) if label.text.ends_with('…') => Some(label.text),
+                _ => None,
+            });
+            cut_off.collect()
+        });
+    }
+}
+
+#[test]
 fn every_server_has_a_log_and_the_first_client_has_a_place() {
     for width in (280..1_400).step_by(73) {
         for height in (200..1_000).step_by(67) {
