@@ -118,8 +118,9 @@ func (s *solution) compile(program string) error {
 	if err := s.writePackages(); err != nil {
 		return err
 	}
+	args := append(s.loopFlags(), "-ldflags=-s -w", "-o", program, ".")
 	// The original has passed the type checker, so whatever the compiler rejects now is our fault.
-	if _, err := s.goCommand("build", "-ldflags=-s -w", "-o", program, "."); err != nil {
+	if _, err := s.goCommand("build", args...); err != nil {
 		return &limit{Kind: "rewriting", Text: err.Error()}
 	}
 	return nil

@@ -8,6 +8,7 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strconv"
 	"strings"
 )
@@ -54,6 +55,22 @@ func findModule(folder string) module {
 		found.goVersion = min(found.wantedVersion, installedVersion)
 	}
 	return found
+}
+
+// After a line directive, these compilers can forget a file's version, and give each iteration of a loop its own variable.
+var forgetsFileVersions = installedVersion >= loopVariableVersion && installedVersion < 26
+
+// loopFlags makes such a compiler share loop variables in the packages whose files all ask for that. Otherwise, a goroutine
+// that captures a loop variable by mistake would work here and fail under the course's tester.
+func (s *solution) loopFlags() (flags []string) {
+	isNew := func(f *file) bool { return s.module.versionOf(f.syntax) >= loopVariableVersion }
+	for _, p := range s.packages {
+		if forgetsFileVersions && !slices.ContainsFunc(p.files, isNew) {
+			// The pattern selects no loop for the new behavior, quietly.
+			flags = append(flags, "-gcflags="+p.path+"=-d=loopvarhash=qn")
+		}
+	}
+	return flags
 }
 
 // versionOf returns the version of a file's language, which a build constraint can change.

@@ -20,6 +20,11 @@ func TestProgramsBehaveAsUnderTheRealRuntime(t *testing.T) {
 		t.Run(fmt.Sprint("go1.", version), func(t *testing.T) {
 			t.Parallel()
 			root, home := newProject(t, version, "programs")
+			if forgetsFileVersions && version < loopVariableVersion {
+				// loopFlags cannot help a package that mixes both kinds of loops.
+				check(t, os.Remove(filepath.Join(home, "go123.go")))
+				check(t, os.Remove(filepath.Join(home, "go125.go")))
+			}
 			s, err := prepared(t, home)
 			check(t, err)
 			program := filepath.Join(t.TempDir(), "program.exe")
