@@ -57,6 +57,7 @@ function readCatalog() {
 /** The formats of `crates/playground-text/src/template.rs`. */
 const FORMATS = {
   '': String,
+  ':name': (server) => `S${server}`,
   ':s': (us) => (Math.floor(us / 1_000) / 1_000).toFixed(3),
   ':ms': (us) => String(us / 1_000),
   ':n': (milli) => String(milli / 1_000),
@@ -67,6 +68,7 @@ const FORMATS = {
 function fill(placeholder, args) {
   const [, index, format] = /(\d+)(.*)/.exec(placeholder);
   const value = args[index];
+  if (format === ':name' && value instanceof RegExp) return new RegExp(`S${sourceOf(value)}`);
   if (!format.startsWith('|')) return value instanceof RegExp ? value : FORMATS[format](value);
   const [, one, many] = format.split('|');
   if (value instanceof RegExp) return new RegExp(`${sourceOf(many)}|${sourceOf(one)}`);

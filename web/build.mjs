@@ -39,7 +39,8 @@ await addPages();
 await addExperiments();
 await addFrame();
 await addTutorial();
-// Only chat programs fetch these, so they come after the service worker has listed its files.
+// Browsers fetch neither the command nor the previews, so they come after the service worker has listed its files.
+add("cli.mjs", await bundle("cli.mjs", { named: Object.keys(names).filter((name) => /^(bindings|web_bg|texts)\./.test(name)) }));
 for (const name of readdirSync(join(web, "previews"))) add(name, readFileSync(join(web, "previews", name)));
 
 async function addPlayground() {
@@ -173,7 +174,7 @@ function bundle(source, { format = "esm", entry = "", imported = [], named = [] 
     onResolve({ filter: /\/built\.js$/ }, () => ({ path: "built.js", namespace: "built" }));
     onLoad({ filter: /./, namespace: "built" }, () => ({ contents }));
   };
-  return run({ entryPoints: [join(web, source)], format, plugins: [{ name: "built", setup }, textsPlugin()] });
+  return run({ entryPoints: [join(web, source)], format, external: ["node:*"], plugins: [{ name: "built", setup }, textsPlugin()] });
 }
 
 /**

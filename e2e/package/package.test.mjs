@@ -2,7 +2,8 @@
 // TypeScript. `cargo xtask test` builds it in target/npm.
 
 import assert from 'node:assert/strict';
-import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import { spawnSync } from 'node:child_process';
+import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { after, before, test } from 'node:test';
@@ -40,7 +41,7 @@ test('the tarball contains the required files and nothing else', () => {
   const files = readdirSync(installed).sort();
   const texts = files.filter((name) => !name.endsWith('.wasm')).map((name) => readFileSync(join(installed, name), 'utf8'));
   const others = files.filter((name) => !/\.(js|wasm|html|css|svg)$/.test(name));
-  assert.deepEqual(others, ['LICENSES.txt', 'README.md', 'frame.d.ts', 'index.d.ts', 'package.json']);
+  assert.deepEqual(others, ['LICENSES.txt', 'README.md', 'cli.mjs', 'frame.d.ts', 'index.d.ts', 'package.json']);
   for (const name of files.filter((name) => name.endsWith('.wasm'))) {
     assert.ok(texts.some((text) => text.includes(`import("./packed.${name}.js")`)), `no bundle would have ${name}`);
   }
@@ -120,4 +121,25 @@ test('Vite bundles the package', needs('Chromium'), async () => {
   await page.getByRole('button', { name: t('loading.try_again') }).click();
   await page.waitForFunction(() => document.title === '3 servers, term 0');
   await server.close();
+});
+
+test('the command draws the first recipe, and leaves the old picture alone if the script is wrong', () => {
+  const [, script] = /```text\n(.*?)```/s.exec(readFileSync(new URL('../../docs/recipes.md', import.meta.url), 'utf8').replaceAll('\r', ''));
+  const [source, picture] = ['learner.raft', 'learner.svg'].map((name) => join(work, name));
+  const render = (...flags) => spawnSync(process.execPath, [join(installed, 'cli.mjs'), 'render', source, ...flags], { encoding: 'utf8' });
+  writeFileSync(source, script);
+  npm(app, 'exec', '--no', '--', 'raft-playground', 'render', source, '-o', picture);
+  const svg = readFileSync(picture, 'utf8');
+  assert.match(svg, /<title>infra1 leads/);
+  assert.equal(render().stdout, svg);
+  assert.match(render('--step', '2', '--lang', 'zh', '--theme', 'dark').stdout, /lang="zh-CN".*>member add --learner</);
+  assert.match(render('--strip').stdout, /<title>Add a learner\. infra1 leads.*After member add/);
+  assert.deepEqual([render('--step', '3').status, render('--theme', 'blue').status], [1, 2]);
+  for (const [right, wrong, line] of [['time out', 'tmie out', 6], ['is a learner', 'is a voter', 11]]) {
+    writeFileSync(source, script.replace(right, wrong));
+    const { status, stderr } = render('-o', picture);
+    assert.equal(status, 1);
+    assert.match(stderr, new RegExp(`learner.raft: .*line ${line}\\b`, 'i'));
+    assert.equal(readFileSync(picture, 'utf8'), svg);
+  }
 });

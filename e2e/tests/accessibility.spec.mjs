@@ -67,7 +67,7 @@ test('axe finds nothing serious in an embedding page or an error message', async
   expect(await findings(page, '.problem')).toEqual([]);
   const playground = await Playground.openPaused(page, 'example.html');
   await playground.host.evaluate(goToLivelyMoment);
-  await expect(playground.host.locator('.headline b')).not.toBeEmpty();
+  await expect(playground.host.locator('.headline p')).not.toBeEmpty();
   expect(await findings(page)).toEqual([]);
   await playground.set('show', 'ring guide controls');
   await expect(playground.story().nth(5)).toBeAttached();
@@ -190,7 +190,8 @@ async function faults(element) {
   // The parts that must be visible, and the minimum visible share of each.
   const isArticle = root.querySelector('.article') !== null;
   for (const [part, width, height] of [
-    ['.ring', 200, 150], ['.actions', 200, 24], isArticle ? ['.full', 12, 24] : ['.tabs', 200, 24], ['.play', 24, 24], ['.clock', 24, 10],
+    ['.ring', 200, 150], isArticle ? ['.full', 12, 24] : ['.tabs', 200, 24],
+    ...(all('.figure-row').length > 0 ? [['.actions', 120, 24], ['.buttons > .primary', 24, 24]] : [['.actions', 200, 24], ['.play', 24, 24], ['.clock', 24, 10]]),
     all('.headline').length > 0 ? ['.headline', 200, 40] : ['.first-steps, .story, .figure, .logs, .diagram', 200, 60],
   ]) {
     const box = all(part)[0]?.getBoundingClientRect();

@@ -49,11 +49,11 @@ test('the element is at most 600 px high and shows Play, the ring and the headli
 test('`show` selects the visible parts, even at run time', async ({ page }) => {
   const first = await openFirst(page);
   const shown = async () => {
-    const parts = ['.picture', '.logs', '.headline', '.story', '.verdict', '.lane-names', '.play', 'header'];
+    const parts = ['.picture', '.logs', '.headline', '.story', '.verdict', '.lane-names', '.play', '.buttons', 'header'];
     const seen = await Promise.all(parts.map((part) => first.host.locator(part).isVisible()));
     return parts.filter((_, index) => seen[index]);
   };
-  expect(await shown()).toEqual(['.picture', '.headline', '.play']);
+  expect(await shown()).toEqual(['.picture', '.headline', '.buttons']);
   for (const [show, parts] of [
     ['ring guide controls', ['.picture', '.story', '.play']],
     ['ring logs', ['.picture', '.logs']],
@@ -65,15 +65,15 @@ test('`show` selects the visible parts, even at run time', async ({ page }) => {
     await expect.poll(shown).toEqual(parts);
   }
   await first.host.evaluate((element) => element.removeAttribute('show'));
-  await expect.poll(shown).toEqual(['.picture', '.headline', '.play']);
+  await expect.poll(shown).toEqual(['.picture', '.headline', '.buttons']);
 });
 
 test('the example is already open when `ready` resolves', async ({ page }) => {
   await page.goto('example.html');
   const added = await add(page, { example: 'split-vote&step=2' });
   await added.ready();
-  await expect(added.host.locator('.example h2')).toHaveText('A winner or a split vote?');
-  await expect(added.host.locator('.progress .reached')).toHaveCount(2);
+  await expect(added.host.locator('.caption > .now')).toContainText(/two votes/i);
+  await expect(added.host.locator('.buttons')).toContainText(t('examples.step_in_short', 2, 3));
 });
 
 test('an off-screen element loads only when the reader scrolls near it or a script awaits `ready`', async ({ page }) => {

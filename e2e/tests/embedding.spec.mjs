@@ -72,7 +72,7 @@ test('without JavaScript the page shows its fallback content', async ({ browser,
   await page.goto('example.html');
   for (const fallback of await page.locator('.fallback').all()) await expect(fallback).toBeVisible();
   await page.goto('index.html');
-  await expect(page.locator('svg.first-picture')).toBeVisible();
+  await expect(page.locator('img.first-picture')).toBeVisible();
   await expect(page.locator('noscript p:lang(en)')).toBeVisible();
   await expect(page.locator('noscript p:lang(zh)')).toBeVisible();
   await context.close();

@@ -105,7 +105,7 @@ test('a rule example shows a violation with the rule off and none with it on', a
   // With two leaders in one term, the first steps do not promise that one of them steps down.
   await playground.call('setState', violation);
   await playground.host.getByRole('tab', { name: t('controls.first_steps') }).click();
-  await expect(playground.host.locator('.first-steps .now')).toContainText(t('first_steps.heading_violated'));
+  await expect(playground.host.locator('.first-steps .now')).toContainText(t('headline.violated', /.+/));
 });
 
 test('on a phone, the tour shows the entries that it mentions', async ({ page }) => {
@@ -135,6 +135,8 @@ isolated('a moment can be shared as a link, a picture and a file', async ({ page
   await expect(playground.host.locator('#share .shared')).toHaveText(t('share.copied'));
   const link = await copied();
   await share(t('share.element'));
+  await playground.button(t('clip.copy_code')).click();
+  await page.keyboard.press('Escape');
   await expect.poll(copied).toMatch(/^<script type="module" src="http.*raft-playground\.js"><\/script>\n<raft-playground state="v1\./);
   await share(t('share.frame'));
   await expect.poll(copied).toMatch(/^<iframe src="http.*#v1\./);
@@ -215,7 +217,7 @@ isolated('a custom example is shared and saved with its captions', async ({ page
 });
 
 test('a caption shows the entries it mentions when the logs are hidden', async ({ page }) => {
-  await page.goto('embed.html?example=commit-own-term-only&lang=en&speed=1');
+  await page.goto('embed.html?example=commit-own-term-only&lang=en&speed=1&show=ring+guide+rules');
   const playground = new Playground(page.locator('raft-playground'));
   await playground.ready();
   await expect(guide(playground).locator('.few-entries')).toContainText('x=1');

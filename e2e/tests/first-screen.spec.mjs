@@ -21,7 +21,7 @@ async function expectCalm(playground, controlsMax) {
 }
 
 async function expectResult(playground) {
-  await expect(playground.host.locator('.first-steps .now')).toContainText(t('first_steps.in_every_log', 'x=1', 1));
+  await expect(playground.host.locator('.first-steps .now')).toContainText(t('headline.in_every_log', 'x=1', 1));
   await expect(playground.host.locator('.invitation')).toHaveText(t('first_steps.invitation', 1));
   const { servers } = await playground.snapshot();
   expect(servers.map(({ term, commitIndex }) => [term, commitIndex])).toEqual(Array(5).fill([1, 2]));
@@ -56,7 +56,7 @@ test('the checklist’s ticks belong to the current cluster', async ({ page }) =
   await playground.hurry();
   await expectResult(playground);
   await playground.writeButton().click();
-  await expect(guide.locator('.done')).toHaveText([containing(t('first_steps.written'))]);
+  await expect(guide.locator('.done')).toHaveText([containing(t('first_steps.write'))]);
   await playground.fromMore(t('controls.new_cluster'));
   await playground.host.getByRole('tab', { name: t('controls.first_steps') }).click();
   await expect(guide.locator('li')).toHaveCount(4);

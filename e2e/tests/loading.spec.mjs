@@ -20,7 +20,7 @@ isolated('a first visit requests each required file once, and nothing else @fire
   await expect(playground.label(3)).toContainText(t('ring.crashed'));
   const files = watch.requests.map((address) => new URL(address).pathname.slice(1).replace(HASH, '#'));
   expect(files.filter((name) => !/^(icon|canvas-worker)/.test(name)).sort()).toEqual(
-    ['', 'bindings-#.js', 'folder.js', 'page-#.css', 'raft-playground.js', 'styles-#.js', 'texts.en-#.js', 'web-#_bg.wasm'],
+    ['', 'bindings-#.js', 'first-wide.svg', 'folder.js', 'page-#.css', 'raft-playground.js', 'styles-#.js', 'texts.en-#.js', 'web-#_bg.wasm'],
   );
 });
 
@@ -52,7 +52,7 @@ isolated('the button and `ready` both retry a failed load', async ({ page, watch
   await expect.poll(isReady).toBe(true);
   await first.button(t('loading.try_again')).click();
   await first.button(t('controls.play')).click();
-  await expect(first.host.locator('.headline')).toContainText(t('story.elected', ANY, ANY));
+  await expect(first.host.locator('.headline')).toContainText(t('headline.has_won', ANY));
 });
 
 isolated('an example link hides the cluster until the example has loaded', async ({ page }) => {
@@ -129,7 +129,7 @@ test('a cached script whose files are gone offers a reload, which loads the new 
   await expect(first.host.getByRole('alert')).toContainText(t('loading.outdated'));
   await first.button(t('loading.reload')).click();
   await first.button(t('controls.play')).click();
-  await expect(first.host.locator('.headline')).toContainText(t('story.elected', ANY, ANY));
+  await expect(first.host.locator('.headline')).toContainText(t('headline.has_won', ANY));
 });
 
 test('an open page survives a new build, and offers a reload when a file is missing', async ({ page, site }) => {

@@ -14,13 +14,13 @@ test('a first step describes its action, and shows a shortcut only if it has the
   await expect(steps.nth(0).locator('small')).toHaveText('X');
   await playground.shape(follower).click();
   await expect(steps.nth(0).locator('small'), 'X would restart the follower').toHaveCount(0);
+  await expect(steps.nth(2)).toContainText(t('first_steps.restart_and_cut_off'));
   await steps.nth(2).click();
   const guide = playground.host.locator('.first-steps');
-  await expect(guide).toContainText(t('first_steps.heading_cut_off', leader, 2, 5));
-  await expect(guide).toContainText(t('first_steps.has_restarted'));
+  await expect(guide).toContainText(t('headline.cut_off', leader, 2, 5));
   await page.setViewportSize({ width: 390, height: 844 });
   await playground.button(t('cluster.heal')).click();
-  await expect(guide.locator('.now')).toContainText(t('first_steps.copying', leader, ANY));
+  await expect(guide.locator('.now')).toContainText(t('headline.copying', leader, ANY));
   await expect(guide.locator('.now')).toBeInViewport({ ratio: 0.99 });
 });
 
@@ -66,7 +66,7 @@ isolated('a still picture holds the place of the ring until the program runs', a
       await route.continue();
     });
     await page.goto('index.html?seed=7', { waitUntil: 'domcontentloaded' });
-    const picture = page.locator('svg.first-picture');
+    const picture = page.locator('img.first-picture');
     const first = await picture.boundingBox();
     await expect(page.locator('.playground')).toHaveCount(0);
     letGo();
@@ -87,7 +87,7 @@ isolated('a failed load shows an error, keeps the still picture and fires an eve
   await page.route('**/*.wasm', (route) => route.fulfill({ status: 404, contentType: 'text/plain', body: 'not found' }));
   await page.goto('');
   await expect(page.getByRole('alert')).toContainText(t('loading.not_loaded'));
-  await expect(page.locator('svg.first-picture')).toBeVisible();
+  await expect(page.locator('img.first-picture')).toBeVisible();
   expect(await page.evaluate(() => globalThis.seen)).toContain(t('loading.not_loaded'));
   const refusal = page.locator('raft-playground').evaluate((element) => element.ready.catch((error) => error.name));
   expect(await refusal).toBe('Error');

@@ -27,10 +27,10 @@ test('the default embed shows the logs and a headline, and `guide` shows the lis
   const leader = await playground.leader();
   await playground.shape(leader).click();
   const headline = playground.host.locator('.headline');
-  await expect(headline).toContainText(t('story.crashed', leader));
+  await expect(headline).toContainText(`S${leader} is down`);
   await expect(playground.story()).toHaveCount(0);
   await playground.set('show', 'ring guide controls');
-  await expect(playground.story().first()).toContainText(t('story.crashed', leader));
+  await expect(playground.story().filter({ hasText: t('story.crashed', leader) })).toHaveCount(1);
   await expect(headline).toHaveCount(0);
 });
 

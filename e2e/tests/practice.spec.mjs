@@ -67,8 +67,8 @@ test('a click makes a puzzle’s only move, and a miss says what happened instea
   await playground.hurry();
   await playground.button(t('controls.play')).click();
   const news = panel(playground).locator('.news p');
-  await expect(news).toHaveText(t('practice.not_solved_after', t('story.elected', 1, ANY)));
-  await expect(news).toHaveCSS('color', await panel(playground).locator('h2').evaluate((title) => getComputedStyle(title).color));
+  await expect(news).toHaveText(t('practice.next_move_after', t('story.elected', 1, ANY)));
+  await expect(news, 'it reads as a task, not as a failure').toHaveClass('task');
 });
 
 test('a solved built-in puzzle asks for a name on the full page, but not in an embed', async ({ page }) => {

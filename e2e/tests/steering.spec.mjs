@@ -37,6 +37,8 @@ test('command buttons and links need no script, and a live sentence stays up to 
   expect(new URL(page.url()).hash).toBe('');
   await one.call('command', '--seek=2s --pause');
   await expect(sentence).toContainText(/S\d is the leader/);
+  await one.set('layers', 'all');
+  await one.slider().scrollIntoViewIfNeeded();
   const start = await one.onSlider(0.01);
   await page.mouse.click(start.x, start.y);
   await expect(sentence).toContainText('there is no leader');
@@ -46,7 +48,7 @@ test('the text inside an element is its scenario', async ({ page }) => {
   const three = await open(page, 'three');
   await three.hurry();
   await page.getByRole('link', { name: 'Start again' }).click();
-  await expect(three.host.locator('.example')).toContainText('S1 is cut off and is the only server with x=1');
+  await expect(three.host.locator('.caption > .now')).toContainText('S1 is cut off and is the only server with x=1');
   expect((await three.snapshot()).cut).toHaveLength(8);
   await three.hurry();
   await page.getByRole('link', { name: 'Heal the network' }).click();
@@ -66,7 +68,7 @@ test('an example that fails to load shows an error and can be retried', async ({
   await playground.button(t('problems.try_again')).waitFor();
   await page.unroute('**/examples.en-*.js*');
   await playground.button(t('problems.try_again')).click();
-  await expect(playground.host.locator('.example')).toContainText('Two votes each');
+  await expect(playground.host.locator('.caption > .now')).toContainText(/two votes/i);
 });
 
 test('a failed command explains why', async ({ page }) => {
@@ -171,10 +173,11 @@ test('`show="all"` in an article offers examples and includes the language when 
   await expect(all.clock()).toHaveCSS('direction', 'ltr');
   await page.evaluate(() => (navigator.clipboard.writeText = async (text) => void (globalThis.copied = text)));
   await all.button(zh('share.share')).click();
-  for (const [item, code] of [[zh('share.element'), 'lang="zh-CN"'], [zh('share.frame'), 'embed.html?lang=zh-CN#v1.']]) {
-    await all.host.getByRole('button', { name: item }).click();
-    await expect.poll(() => page.evaluate(() => globalThis.copied)).toContain(code);
-  }
+  await all.host.getByRole('button', { name: zh('share.frame') }).click();
+  await expect.poll(() => page.evaluate(() => globalThis.copied)).toContain('embed.html?lang=zh-CN#v1.');
+  await all.host.getByRole('button', { name: zh('share.element') }).click();
+  await expect(all.host.getByLabel(zh('clip.code'))).toHaveValue(/lang="zh-CN"/);
+  await page.keyboard.press('Escape');
   await all.button(zh('examples.examples')).click();
   await all.host.locator('#examples summary').last().click();
   await all.host.locator('#examples [popovertargetaction=hide]:visible').first().click();

@@ -1,4 +1,4 @@
-// The dialog that previews and saves a clip or a strip. This file is loaded on first use.
+// The dialog that previews and saves a clip, a strip or a figure. This file is loaded on first use.
 
 import clipTexts from "texts:clip";
 
@@ -9,6 +9,7 @@ import { wordsOf } from "../element/words.js";
 import { button, html } from "../experiments/dom.js";
 import { adoptSheet } from "../teaching/sheet.js";
 import css from "./clip.css";
+import { FigureContent } from "./figure.js";
 import { toGIF, toStrip } from "./files.js";
 import { Choices } from "./form.js";
 import { fileName, inLanguage, isLocal, markdown } from "./markdown.js";
@@ -18,7 +19,8 @@ export { toGIF, toStrip };
 
 /**
  * @typedef {object} Subject
- * @property {"clip" | "strip"} kind
+ * @property {"clip" | "strip" | "figure"} kind
+ * @property {import("./embed-code.js").Figure} [figure]
  * @property {import("../element/web.js").Clip} clip The dialog frees it when it closes.
  * @property {string} lang
  * @property {(fragment: string) => string} linkTo
@@ -44,12 +46,15 @@ export class ClipDialog {
       return;
     }
     if (subject.isInFolder) keepOffline();
-    const content = new Content(this.#dialog, subject);
+    const words = wordsOf(subject.lang, clipTexts);
+    this.#dialog.ariaLabel = words(subject.kind);
+    this.#dialog.replaceChildren(html("form", { method: "dialog" }, html("h2", {}, words(subject.kind)), html("button", {}, words("close"))));
+    const content = subject.figure ? new FigureContent(this.#dialog, subject, subject.figure, words) : new Content(this.#dialog, subject);
     this.#dialog.addEventListener("close", () => content.close(), { once: true });
   }
 }
 
-/** The dialog's content, which lives from opening to closing. */
+/** The dialog's content for a clip or a strip, which lives from opening to closing. */
 class Content {
   #subject;
   #words;
@@ -85,10 +90,8 @@ class Content {
     const save = formats.map((format, nth) => button(nth ? "" : "primary", words("save_as", format.toUpperCase()), () => this.#save(format)));
     this.#buttons.append(...save, button("", words("markdown"), () => this.#copy()));
     this.#preview.canvas.ariaLabel = words("preview");
-    dialog.ariaLabel = words(subject.kind);
-    dialog.replaceChildren(
-      html("form", { method: "dialog" }, html("h2", {}, words(subject.kind)), html("button", {}, words("close"))),
-      html("div", { class: "preview" }, html("div", {}, this.#preview.canvas), ...(subject.kind === "clip" ? [this.#pause] : [])),
+    dialog.append(
+      html("div", { class: subject.kind === "clip" ? "preview" : "preview as-in-article" }, html("div", subject.kind === "clip" ? {} : { tabindex: "0" }, this.#preview.canvas), ...(subject.kind === "clip" ? [this.#pause] : [])),
       this.#inputs,
       html("div", { class: "outcome" }, this.#buttons, this.#status),
     );
@@ -129,7 +132,7 @@ class Content {
   async #save(format) {
     const { signal } = (this.#saving = new AbortController());
     const { clip } = this.#subject;
-    const { width, ...options } = this.#choices.options();
+    const options = this.#choices.options();
     const focused = /** @type {ShadowRoot} */ (this.#buttons.getRootNode()).activeElement;
     const progress = html("progress", { "aria-label": this.#words("saving") });
     const cancel = button("", this.#words("cancel"), () => this.#saving?.abort());
@@ -142,7 +145,7 @@ class Content {
     let outcome;
     try {
       const job = { signal, onProgress: (/** @type {number} */ share) => (progress.value = share) };
-      const file = await (format === "gif" ? toGIF(clip, { ...options, width }, job) : toStrip(clip, { ...options, format }));
+      const file = await (format === "gif" ? toGIF(clip, options, job) : toStrip(clip, { ...options, format }));
       signal.throwIfAborted();
       download(file, file.type, (this.#savedName = name));
       outcome = () => this.#say(this.#words("saved", name, Math.ceil(file.size / 1_000)));

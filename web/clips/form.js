@@ -5,6 +5,8 @@ import { html } from "../experiments/dom.js";
 /** @typedef {import("../element/words.js").Words} Words */
 
 const WIDTHS = ["480", "640", "960", "1280"];
+// For an article, and for slides.
+const STRIP_WIDTHS = ["680", "1100", "1600"];
 const LAYERS = ["heartbeats", "replies", "timers", "logs", "clients", "links", "key", "progress"];
 
 export class Choices {
@@ -15,7 +17,7 @@ export class Choices {
 
   /**
    * @param {import("../element/web.js").Clip} clip
-   * @param {"clip" | "strip"} kind
+   * @param {string} kind
    * @param {Words} words
    */
   constructor(clip, kind, words) {
@@ -47,7 +49,7 @@ export class Choices {
       startRow,
       endRow,
       group(words("show"), "radio", "show", [["ring", words("ring")], ["ring logs", words("both")], ["logs", words("table")]], [show]),
-      ...(kind === "clip" ? [group(words("size"), "radio", "width", WIDTHS.map((width) => [width, width]), ["640"])] : []),
+      group(words("size"), "radio", "width", (kind === "clip" ? WIDTHS : STRIP_WIDTHS).map((width) => [width, width]), ["640", "680"]),
       group(words("theme"), "radio", "theme", named(["light", "dark"]), [theme]),
       group(words("include"), "checkbox", "include", named(["captions", ...optional]), ["captions", ...optional.filter((layer) => layer !== "progress")]),
     );
@@ -63,7 +65,7 @@ export class Choices {
       toUs,
       show: /** @type {"ring"} */ (show),
       theme: /** @type {"light"} */ (theme),
-      width: width ? Number(width) : undefined,
+      width: Number(width),
       captions: included.includes("captions"),
       hide: this.#optional.filter((layer) => !included.includes(layer)).join(" "),
     };
@@ -80,7 +82,7 @@ const slider = (name, input) => html("div", { class: "end" }, html("label", {}, 
  * @param {string[][]} choices The value and label of each choice.
  * @param {string[]} chosen
  */
-function group(legend, type, name, choices, chosen) {
+export function group(legend, type, name, choices, chosen) {
   const inputs = choices.map(([value, label]) => html("label", {}, html("input", { type, name, value, ...(chosen.includes(value) && { checked: "" }) }), label));
   return html("fieldset", {}, html("legend", {}, legend), ...inputs);
 }

@@ -6,9 +6,10 @@
  * @param {string} fragment The fragment of the link to the picture's start.
  * @param {unknown} choices Everything else that determines the picture.
  * @param {string} extension
+ * @param {string} kind What to call a picture that shows no built-in example.
  */
-export function fileName(fragment, choices, extension) {
-  const example = /^example=([a-z\d-]+)&/.exec(fragment)?.[1] ?? (extension === "gif" ? "clip" : "steps");
+export function fileName(fragment, choices, extension, kind = extension === "gif" ? "clip" : "steps") {
+  const example = /^example=([a-z\d-]+)&/.exec(fragment)?.[1] ?? kind;
   let hash = 0;
   for (const letter of JSON.stringify([fragment, choices])) hash = (hash * 31 + letter.charCodeAt(0)) % 36 ** 4;
   return `raft-${example}-${hash.toString(36).padStart(4, "0")}.${extension}`;

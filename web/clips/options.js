@@ -18,11 +18,12 @@ const SHARED = {
   captions: ["boolean", () => true, "true or false"],
   layers: NAMES,
   hide: NAMES,
+  width: ["number", (width) => Number.isInteger(width) && width >= 320 && width <= 1600, "a whole number from 320 to 1600"],
 };
 
 /** @type {Record<string, Record<string, Rule>>} */
 const RULES = {
-  toGIF: { ...SHARED, width: ["number", (width) => Number.isInteger(width) && width >= 320 && width <= 1600, "a whole number from 320 to 1600"] },
+  toGIF: SHARED,
   toStrip: { ...SHARED, format: oneOf("svg", "png") },
 };
 

@@ -7,16 +7,16 @@ import { followsPage, themeAround } from "./theme.js";
 // The attributes that start a new cluster when they change.
 export const CLUSTER = ["nodes", "zones", "election-timeout", "writes-per-second"];
 // The attributes that are passed straight to the program.
-const LIVE = ["state", "seed", "speed", ...CLUSTER, "show", "layers", "highlight", "theme", "lang"];
-export const OBSERVED = [...LIVE, "example", "puzzle", "scenario", "trace", "at", "readonly", "failure-table", "loading"];
+const LIVE = ["state", "seed", "speed", ...CLUSTER, "show", "layers", "names", "highlight", "theme", "lang"];
+export const OBSERVED = [...LIVE, "example", "puzzle", "scenario", "src", "trace", "step", "at", "readonly", "failure-table", "loading"];
 const FLAGS = { autoplay: "autoplay", readonly: "readOnly", "failure-table": "failureTable" };
 // The attributes that determine which history is shown.
-export const HISTORY = ["state", "example", "puzzle", "scenario", "trace", "at", "seed", ...CLUSTER];
+export const HISTORY = ["state", "example", "puzzle", "scenario", "src", "trace", "step", "at", "seed", ...CLUSTER];
 // The options allowed in the page's query string: the language, the seed and the cluster options; see `session/options.rs`.
 const ASKED = [
   "lang", "seed", "nodes", "writes-per-second", "snapshot-every", "two-stage", "pre-vote", "check-quorum", "lease-reads",
   "announce-commits", "rules-off", "latency-min", "latency-max", "loss", "duplication", "reordering", "disk-write",
-  "zones", "election-timeout",
+  "zones", "election-timeout", "names",
 ];
 
 /**
@@ -59,7 +59,8 @@ export function asked(element) {
   const example = puzzle || other;
   const text = element.getAttribute("scenario") ?? element.querySelector("script[type='text/x-raft']")?.textContent;
   const scenario = state ? "" : unindented(text ?? "");
-  return { trace, scenario, ...parseLink(example ? `#example=${example.replace(/^.*#\w+=/, "")}` : state) };
+  const src = state ? "" : (element.getAttribute("src") ?? "").trim();
+  return { trace, src, scenario, ...parseLink(example ? `#example=${example.replace(/^.*#\w+=/, "")}` : state) };
 }
 
 /**
@@ -121,17 +122,24 @@ function distance(one, other) {
  * @param {HTMLElement} prototype
  */
 export function defineProperties(prototype) {
-  for (const name of [...LIVE, "example", "puzzle", "scenario", "trace", "at", "loading"].filter((name) => name !== "lang")) {
+  for (const name of [...LIVE, "example", "puzzle", "scenario", "src", "trace", "at", "loading"].filter((name) => name !== "lang")) {
     Object.defineProperty(prototype, name.replace(/-./g, ([, letter]) => letter.toUpperCase()), {
       get() { return this.getAttribute(name); },
-      set(value) {
-        if (value === undefined || value === null) this.removeAttribute(name);
-        else this.setAttribute(name, value);
-      },
+      set(value) { reflect(this, name, value); },
       configurable: true,
       enumerable: true,
     });
   }
+  // `step` is a method too. Frameworks assign to a property if there is one, so that has to set the attribute.
+  const step = Reflect.get(prototype, "step");
+  Object.defineProperty(prototype, "step", {
+    get: () => step,
+    set(value) {
+      if (typeof value === "function") Object.defineProperty(this, "step", { value, writable: true, configurable: true });
+      else reflect(this, "step", value);
+    },
+    configurable: true,
+  });
   for (const [name, property] of Object.entries(FLAGS)) {
     Object.defineProperty(prototype, property, {
       get() { return this.hasAttribute(name); },
@@ -140,4 +148,10 @@ export function defineProperties(prototype) {
       enumerable: true,
     });
   }
+}
+
+/** @type {(element: HTMLElement, name: string, value: unknown) => void} */
+function reflect(element, name, value) {
+  if (value === undefined || value === null) element.removeAttribute(name);
+  else element.setAttribute(name, String(value));
 }

@@ -1,7 +1,9 @@
 // Loads the code for clips and strips (`web/clips/`) when it is first used, and connects it to the program.
 
-import { fragmentLink, link, traceLink } from "./links.js";
+import { kindOf } from "./address.js";
+import { embedding, fragmentLink, link, traceLink } from "./links.js";
 import { loadScript } from "./loader.js";
+import { unpack } from "./scenario.js";
 import { withTool } from "./teaching.js";
 
 /** @typedef {import("./lifecycle.js").Lifecycle} Lifecycle */
@@ -11,7 +13,7 @@ const dialogs = new WeakMap();
 
 /**
  * @param {Lifecycle} instance
- * @param {"clip" | "strip"} kind
+ * @param {"clip" | "strip" | "figure"} kind
  * @param {boolean} wasPlaying Whether to resume when the dialog closes.
  */
 export async function openClipDialog(instance, kind, wasPlaying) {
@@ -22,10 +24,28 @@ export async function openClipDialog(instance, kind, wasPlaying) {
   await withTool(instance, "dialog.clip", async (box, playground) => {
     const { ClipDialog } = await loadScript("clip.js");
     if (!dialogs.has(box)) dialogs.set(box, new ClipDialog(box));
+    const figure = kind === "figure" ? await figureOf(instance) : undefined;
     const isInFolder = Boolean(box.closest(".in-folder"));
-    dialogs.get(box).open({ kind, clip: playground.clip(), lang: instance.locale.lang, linkTo, isInFolder });
+    dialogs.get(box).open({ kind, clip: playground.clip(), lang: instance.locale.lang, linkTo, isInFolder, figure });
     if (wasPlaying) box.addEventListener("close", () => element.play(), { once: true });
   });
+}
+
+/**
+ * The open example from its first caption, with its script if it is the reader's own; or else this moment.
+ * @param {Lifecycle} instance
+ */
+export async function figureOf({ element, opener }) {
+  const [id] = opener.example.split("&");
+  const isPuzzle = kindOf(opener.example) === "puzzle";
+  const embedded = embedding(element, id && (isPuzzle ? id : `${id}&step=1`));
+  // Only a link can carry a task.
+  if (!id || embedded.hasTask) return { ...embedded, script: undefined };
+  const script = id.includes(".") ? await unpack(id) : undefined;
+  const attributes = Object.entries(embedded.attributes).filter(([name]) => name !== "example" && name !== "puzzle");
+  if (!script) attributes.unshift([kindOf(opener.example), id]);
+  if (!isPuzzle) attributes.push(["step", "1"]);
+  return { ...embedded, attributes: Object.fromEntries(attributes), script };
 }
 
 /**

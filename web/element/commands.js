@@ -23,6 +23,10 @@ const MOVES = {
   speed: ({ playground }, slowdown) => playground?.change("speed", slowdown),
   highlight: ({ playground }, targets) => playground?.change("highlight", targets),
   until: (instance, goal) => wait(instance, goal),
+  "skip-to"(instance, goal) {
+    ask(instance, "skip-to", goal);
+    instance.element.pause();
+  },
   do(instance, instruction) {
     ask(instance, "do", instruction);
     instance.element.play();
@@ -33,7 +37,7 @@ const MOVES = {
   },
   example({ element, opener }, example) {
     // These attributes would override the example.
-    for (const name of ["at", "puzzle"]) element.removeAttribute(name);
+    for (const name of ["at", "step", "puzzle"]) element.removeAttribute(name);
     element.setAttribute("example", example);
     return opener.done;
   },
@@ -44,11 +48,11 @@ const MOVES = {
  * @type {Record<string, (element: Element, value: string) => unknown>}
  */
 const CHANGES = {
-  crash: (element, servers) => numbers(servers).forEach((server) => element.crash(server)),
-  restart: (element, servers) => numbers(servers).forEach((server) => element.restart(server)),
+  crash: (element, servers) => numbers(element, servers).forEach((server) => element.crash(server)),
+  restart: (element, servers) => numbers(element, servers).forEach((server) => element.restart(server)),
   "crash-leader": async (element) => element.crash(await leader(element)),
   "restart-all": (element) => servers(element).forEach((server) => element.restart(server)),
-  partition: (element, groups) => element.partition(groups.split("/").map(numbers)),
+  partition: (element, groups) => element.partition(groups.split("/").map((group) => numbers(element, group))),
   async "isolate-leader"(element) {
     const alone = await leader(element);
     element.partition([servers(element).filter((server) => server !== alone)]);
@@ -81,8 +85,15 @@ class NoRule extends RangeError {
 // Waits for a jump's events, which would hide anything else that happens at the same time.
 const afterEvents = () => new Promise((done) => setTimeout(done));
 
-/** @param {string} list For example, `1,2` or `S1,S2`. */
-const numbers = (list) => list.split(",").map((server) => Number(server.trim().replace(/^s/i, "")));
+/**
+ * @param {Element} element
+ * @param {string} list For example, `1,2`, `S1,S2` or `infra1`.
+ */
+function numbers(element, list) {
+  const named = (/** @type {string} */ word) => element.snapshot().servers.find(({ name }) => name.toLowerCase() === word.toLowerCase());
+  return list.split(",").map((server) => named(server.trim())?.id ?? Number(server.trim().replace(/^s/i, "")));
+}
+
 /** @param {Element} element */
 const servers = (element) => element.snapshot().servers.map(({ id }) => id);
 
@@ -146,7 +157,10 @@ export async function run(instance, words) {
   const commands = words.trim().split(/\s*(?=--[a-z])/);
   const signal = takeOver(instance);
   instance.playground?.report("", "");
-  for (const command of commands) {
+  // Everything up to the last skip happens at once, so that the reader sees none of it.
+  const unseen = commands.findLastIndex((command) => command.startsWith("--skip-to="));
+  for (const [nth, command] of commands.entries()) {
+    if (nth < unseen && command === "--reset" && instance.opener.rewind()) continue;
     signal.throwIfAborted();
     let hasFailed = false;
     try {
@@ -154,9 +168,10 @@ export async function run(instance, words) {
       const act = [MOVES, CHANGES].find((table) => Object.hasOwn(table, name))?.[name];
       if (act?.length !== (value ? 2 : 1)) throw new TypeError(`"${command}" is not a command.`);
       if (name in MOVES) {
-        hasFailed = (await MOVES[name](instance, value)) === false;
+        const result = MOVES[name](instance, value);
+        hasFailed = (nth < unseen && !(result instanceof Promise) ? result : await result) === false;
         // Don't yield after these: an animation frame would advance time between two of them.
-        if (!["do", "speed", "highlight"].includes(name)) await afterEvents();
+        if (nth >= unseen && !["do", "speed", "highlight"].includes(name)) await afterEvents();
       } else {
         await CHANGES[name](instance.element, value);
         instance.element.play();

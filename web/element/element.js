@@ -9,6 +9,7 @@ import { run } from "./commands.js";
 import { Lifecycle } from "./lifecycle.js";
 import { link } from "./links.js";
 import { ask } from "./phrases.js";
+import { prepareToPrint } from "./print.js";
 import { updateTheme } from "./theme.js";
 
 // Server-side rendering runs this module without `HTMLElement`.
@@ -61,11 +62,13 @@ export class RaftPlayground extends (globalThis.HTMLElement ?? Object) {
     if (!playground) {
       if (HISTORY.includes(name)) this.#lifecycle.detachedState = undefined;
       if (name === "loading" && this.isConnected && isEager) this.#lifecycle.start();
+      else if (this.isConnected && HISTORY.includes(name)) prepareToPrint(this.#lifecycle);
       return;
     }
     if (name === "theme") updateTheme(this.#lifecycle);
     else if (name === "lang") playground.change(name, value ?? languages(this)[0]);
-    else if (["example", "puzzle", "scenario", "state", "trace"].includes(name)) this.#lifecycle.whenReady(() => this.reset());
+    else if (["example", "puzzle", "scenario", "src", "state", "trace"].includes(name)) this.#lifecycle.whenReady(() => this.reset());
+    else if (name === "step") this.#lifecycle.whenReady(() => opener.done.then(() => this.#lifecycle.playground?.change(name, value || "1")));
     else if (name === "failure-table") playground.change(name, String(value !== null));
     else if (["nodes", "zones"].includes(name)) {
       // Zones override the number of servers.

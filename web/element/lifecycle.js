@@ -12,11 +12,12 @@ import { pageAddress } from "./links.js";
 import { LoadError, folder, loadScript } from "./loader.js";
 import { onNotice } from "./notices.js";
 import { Opener } from "./opener.js";
+import { prepareToPrint } from "./print.js";
 import { loadProgram, loadTexts, stopped, stoppedWords } from "./program.js";
 import { Shadow, blocked, box } from "./shadow.js";
 import { instances } from "./styles.js";
 import { beOneTabStop } from "./tab-stop.js";
-import { followTheme } from "./theme.js";
+import { followTheme, followsPage } from "./theme.js";
 import { closestLanguage, wordsOf } from "./words.js";
 
 /** @typedef {import("./web.js").Playground} Playground */
@@ -70,7 +71,7 @@ export class Lifecycle {
   #reject = () => {};
   ready = this.#promise();
 
-  #shadow;
+  shadow;
   /** Whether a script wants the playground to start as soon as it is in a document. */
   #isWanted = false;
   /** Whether `ready` has to wait for an example, a trace or a recording. */
@@ -87,7 +88,7 @@ export class Lifecycle {
   /** @param {Element} element */
   constructor(element) {
     this.element = element;
-    this.#shadow = new Shadow(element);
+    this.shadow = new Shadow(element);
   }
 
   get isPage() {
@@ -108,12 +109,15 @@ export class Lifecycle {
     if (stopped) this.stopped(stopped);
     else if (this.playground) this.playground.connected(true);
     else if (this.#isWanted || this.isEager || linkedFigure(this.element)) this.start();
-    else near.observe(this.element);
+    else {
+      near.observe(this.element);
+      prepareToPrint(this);
+    }
   }
 
   /** Called when the element has moved to another document, such as an iframe's or a popup's. */
   adopted() {
-    this.#shadow.adoptStyles();
+    this.shadow.adoptStyles();
     if (this.#listening) this.#listenToPage();
   }
 
@@ -138,7 +142,7 @@ export class Lifecycle {
     this.#stage = "loading";
     near.unobserve(this.element);
     try {
-      const web = await this.#load();
+      const web = await this.load();
       if (stopped) return;
       if (this.element.isConnected) this.#run(web);
       else this.#stage = "idle";
@@ -149,8 +153,9 @@ export class Lifecycle {
     }
   }
 
-  async #load() {
-    const { lang, languages } = this.#attributes();
+  /** Loads the program and its texts, without starting a playground. */
+  async load() {
+    const { lang, languages } = this.attributes();
     const likely = (this.locale.lang = closestLanguage(String(lang ?? languages[0]), loadingTexts).replace("zh-CN", "zh"));
     // Prefetch these in parallel with the program. A failure is reported when they are needed.
     const early = [`texts.${likely}.js`, ...(this.isPage && linkedExample() ? [`examples.${likely}.js`] : [])];
@@ -159,19 +164,20 @@ export class Lifecycle {
     // An inline scenario may not be fully parsed yet.
     if (document.readyState === "loading") await new Promise((parsed) => document.addEventListener("readystatechange", parsed));
     // The author can change the language while the texts load.
-    do await loadTexts((this.locale.lang = web.languageOf(this.#attributes())));
-    while (this.locale.lang !== web.languageOf(this.#attributes()));
+    do await loadTexts((this.locale.lang = web.languageOf(this.attributes())));
+    while (this.locale.lang !== web.languageOf(this.attributes()));
     return web;
   }
 
   /** @param {typeof import("./web.js")} web */
   #run(web) {
-    const [reused, { detachedState }, attributes] = [free.pop(), this, this.#attributes()];
+    const [reused, { detachedState }, attributes] = [free.pop(), this, this.attributes()];
     if (detachedState) Object.assign(attributes, { state: detachedState.code, speed: String(detachedState.snapshot.slowdown) });
     this.mount = reused?.mount ?? box("mount");
+    this.mount.classList.toggle("on-host", followsPage(this.element));
     this.mount.classList.toggle("without-page", !pageAddress());
     this.mount.classList.toggle("in-folder", folder === location.origin + location.pathname.replace(/[^/]*$/, ""));
-    this.#shadow.prepare(this.mount);
+    this.shadow.prepare(this.mount);
     this.#stage = "starting";
     this.playground = reused?.playground ?? new web.Playground(this.mount);
     // Notices are deferred so that listeners can call methods: the program is not re-entrant.
@@ -213,7 +219,7 @@ export class Lifecycle {
   }
 
   #reveal() {
-    this.#shadow.reveal();
+    this.shadow.reveal();
     if (!this.#listening && !this.isPage) this.#listenToPage();
   }
 
@@ -243,7 +249,7 @@ export class Lifecycle {
   #becomeIdle() {
     this.#stage = "idle";
     this.ready = this.#promise();
-    this.#shadow.showFallback();
+    this.shadow.showFallback();
   }
 
   #clearFailure() {
@@ -279,7 +285,7 @@ export class Lifecycle {
     this.#stage = "failed";
     this.#failedAt = performance.now();
     this.mount?.remove();
-    this.#shadow.showFailure([...lines, reason], button, act);
+    this.shadow.showFailure([...lines, reason], button, act);
     this.#reject(new Error(reason));
     this.dispatch("error", { message: [...lines, reason].join(" ") });
   }
@@ -313,7 +319,7 @@ export class Lifecycle {
     this.element.dispatchEvent(new CustomEvent(`raft-${event}`, { detail, bubbles: true, composed: true }));
   }
 
-  #attributes() {
+  attributes() {
     return readAttributes(this.element, this.#seed);
   }
 

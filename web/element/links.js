@@ -1,6 +1,6 @@
 // Builds the link to an element's current state, and the HTML that embeds that state in another page.
 
-import { kindOf, namedFolder } from "./address.js";
+import { kindOf, namedFolder, query } from "./address.js";
 import { folder } from "./loader.js";
 
 /** @typedef {import("./element.js").RaftPlayground} Element */
@@ -26,7 +26,8 @@ export function link(element, example, trace) {
   if (trace?.includes("#trace=")) return page ? page + trace.slice(trace.indexOf("#trace=")) : here;
   if (trace) return page ? `${page}?trace=${encodeURIComponent(new URL(trace, document.baseURI).href)}` : here;
   if (page && !example && showsTable(element)) return `${page}${moment(element, "")}&failure-table`;
-  return page ? page + moment(element, example) : `${here}${moment(element, example)}&figure=${figure(element)}`;
+  const names = namesOf(element) && `?names=${encodeURIComponent(namesOf(element))}`;
+  return page ? page + names + moment(element, example) : `${here}${moment(element, example)}&figure=${figure(element)}`;
 }
 
 /**
@@ -60,6 +61,9 @@ function tableLink(element, options) {
 }
 
 /** @param {Element} element */
+const namesOf = (element) => (element.hasAttribute("full-page") && query().get("names")) || element.getAttribute("names") || "";
+
+/** @param {Element} element */
 const showsTable = (element) => Boolean(element.shadowRoot?.querySelector(".failures"));
 
 /** @param {Element} element */
@@ -73,24 +77,32 @@ const escaped = (text) => text.replaceAll("&", "&amp;");
  * @param {string} example
  */
 function frame(element, example) {
-  const [table, height] = showsTable(element) ? ["&failure-table", 700] : ["", 590];
-  const query = `?lang=${element.snapshot().lang}${table}`;
-  const address = `${isOneFile ? pageAddress() : new URL("embed.html", pageAddress())}${query}${moment(element, example)}`;
+  const [table, height] = showsTable(element) ? ["&failure-table", 700] : ["", kindOf(example) === "puzzle" ? 590 : 500];
+  const options = `?lang=${element.snapshot().lang}${table}`;
+  const address = `${isOneFile ? pageAddress() : new URL("embed.html", pageAddress())}${options}${moment(element, example)}`;
   return `<iframe src="${escaped(address)}" title="Raft Playground" width="100%" height="${height}" frameborder="0" loading="lazy"></iframe>`;
 }
 
 /**
+ * What the dialog for figures needs in order to embed an element's content in another page.
  * @param {Element} element
- * @param {string} example
+ * @param {string} example The open example or puzzle, if the cluster is still that example's.
  */
-function tag(element, example) {
-  const history = example ? `${kindOf(example)}="${escaped(example)}` : `state="${element.getState()}`;
-  return `<script type="module" src="${new URL("raft-playground.js", pageAddress())}"></script>\n` +
-    `<raft-playground ${history}${escaped(task(element))}" lang="${element.snapshot().lang}"${showsTable(element) ? " failure-table" : ""}></raft-playground>`;
+export function embedding(element, example) {
+  const history = example ? { [kindOf(example)]: example + task(element) } : { state: element.getState() + task(element) };
+  const names = namesOf(element);
+  return {
+    scriptAddress: new URL("raft-playground.js", pageAddress()).href,
+    /** @type {Record<string, string>} */
+    attributes: { ...history, ...(names && { names }), ...(showsTable(element) && { "failure-table": "" }) },
+    hasTask: Boolean(task(element)),
+    link: link(element, example),
+    frame: isOneFile ? frame(element, example) : undefined,
+  };
 }
 
 /**
  * The texts that the Share menu copies.
  * @type {Record<string, (element: Element, example: string) => string>}
  */
-export const texts = { link, table: tableLink, lesson: (_, lesson) => fragmentLink(lesson), frame, element: isOneFile ? frame : tag };
+export const texts = { link, table: tableLink, lesson: (_, lesson) => fragmentLink(lesson), frame };

@@ -58,6 +58,12 @@ export function onNotice(instance, [event, detail]) {
       opener.opened(detail);
       if (detail !== "example") instance.opened();
       break;
+    case "unopened":
+      if (!instance.isReady) instance.shadow.setUnopened(true);
+      break;
+    case "start-over":
+      instance.element.reset();
+      break;
     case "busy":
       instance.busy();
       break;

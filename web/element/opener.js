@@ -1,12 +1,16 @@
 // Opens an element's content: an example, a scenario, a recording or a trace.
 
-import { keep, linkedExample, linksToTable, parseLink, query, restored } from "./address.js";
+import loadingTexts from "texts:loading";
+
+import { keep, linkedExample, linksToTable, originOf, parseLink, query, restored } from "./address.js";
 import { asked } from "./attributes.js";
 import { guessEncoding } from "./encoding.js";
 import { openAddress } from "./files.js";
 import { addEntry } from "./history.js";
 import { opened, pack, unpack } from "./scenario.js";
+import { decodeScript } from "./script-file.js";
 import { openClass } from "./teaching.js";
+import { wordsOf } from "./words.js";
 
 export class Opener {
   // The open example and its step, as in `split-vote&step=2`.
@@ -23,6 +27,8 @@ export class Opener {
   #onDone;
   // Whether the link to the latest recording asks for the failure table.
   #opensTable = false;
+  /** @type {{ src: string, text: string } | undefined} */
+  #script;
   #instance;
 
   /** @param {import("./lifecycle.js").Lifecycle} instance */
@@ -61,12 +67,52 @@ export class Opener {
     this.opened(isValid ? "recording" : undefined);
   }
 
+  /** Like `reset`, but synchronous. Returns false unless the attributes' scenario is still open. */
+  rewind() {
+    const { element, playground, mount } = this.#instance;
+    const { src, scenario, example } = asked(element);
+    const isOwn = (src || scenario) && !example && !this.#onDone && mount?.querySelector(".article");
+    if (!isOwn || !playground?.change("step", "1")) return false;
+    playground.change("highlight", element.getAttribute("highlight") ?? "");
+    this.goToStart();
+    return true;
+  }
+
   /** @param {Partial<ReturnType<typeof asked>>} wanted */
-  #open({ trace, example, scenario }) {
+  #open({ trace, example, src, scenario }) {
     if (trace) openAddress(trace, this);
     else if (example) this.goTo(example);
+    else if (src) this.#openScript(src);
     else if (scenario) this.scenario(scenario);
-    return Boolean(trace || example || scenario);
+    return Boolean(trace || example || src || scenario);
+  }
+
+  /** @param {string} src */
+  #openScript(src) {
+    // The element may be reset to something else while the file loads.
+    const { done } = this;
+    this.fetchScript(src).then(
+      (text) => done === this.done && this.scenario(text),
+      ({ message }) => done === this.done && this.#instance.playground?.notOpened(message),
+    );
+  }
+
+  /**
+   * Loads a scenario from the page's own origin. Starting over needs no second download.
+   * @param {string} src
+   */
+  async fetchScript(src) {
+    if (this.#script?.src === src) return this.#script.text;
+    const words = wordsOf(this.#instance.locale.lang, loadingTexts);
+    if ((originOf(src, document.baseURI) ?? location.origin) !== location.origin) throw new Error(words("script_elsewhere", src));
+    try {
+      const answer = await fetch(src);
+      if (!answer.ok) throw new Error(`${answer.status} ${answer.statusText}`);
+      this.#script = { src, text: decodeScript(new Uint8Array(await answer.arrayBuffer()), words) };
+      return this.#script.text;
+    } catch (cause) {
+      throw new Error(words("script_not_read", src, /** @type {Error} */ (cause).message), { cause });
+    }
   }
 
   /**
@@ -75,6 +121,7 @@ export class Opener {
    */
   opened(kind) {
     const { element, playground, detachedState } = this.#instance;
+    if (kind) this.#instance.shadow.setUnopened(false);
     if (kind === "trace") {
       this.hasTrace = true;
       const speed = element.getAttribute("speed");
@@ -91,11 +138,15 @@ export class Opener {
     onDone?.(Boolean(kind));
   }
 
-  /** Seeks to the time in the `at` attribute, and opens the failure table if requested. */
+  /** Goes to the `step` and the time `at` in the attributes, and opens the failure table if requested. */
   goToStart() {
     const { element, playground, isPage } = this.#instance;
     const isLinked = isPage && (location.hash ? linksToTable() : query().has("zones"));
     if (isLinked || element.hasAttribute("failure-table")) playground?.change("failure-table", "true");
+    // A figure that is a file or has a poster holds still at its first caption, instead of playing up to it.
+    const isStill = (element.hasAttribute("src") || this.#instance.shadow.poster) && !element.hasAttribute("autoplay");
+    const step = element.getAttribute("step") || (isStill && playground?.snapshot().playing && "1");
+    if (step) playground?.change("step", step);
     const at = element.getAttribute("at");
     // Otherwise an example would keep playing to its next caption.
     if (at && playground?.change("at", at) && !element.hasAttribute("autoplay")) playground.pause();

@@ -1,10 +1,21 @@
-// In print, each playground is replaced by a picture of its current state.
+// In print, each playground is replaced by a picture with its caption.
+//
+// A browser does not wait for downloads before it prints. So an element that has neither started nor a poster fetches what
+// it needs once the page has loaded, and draws its picture when the reader prints.
 
+import { asked } from "./attributes.js";
+import { loadScript } from "./loader.js";
+import { requested } from "./program.js";
+import { opened, unpack } from "./scenario.js";
 import { box } from "./shadow.js";
 import { instances } from "./styles.js";
 
+/** @typedef {import("./lifecycle.js").Lifecycle} Lifecycle */
+
 /** @type {HTMLElement[]} */
 const sheets = [];
+/** @type {WeakMap<Lifecycle, () => Element | undefined>} */
+const painters = new WeakMap();
 
 export function listenToPrinting() {
   globalThis.addEventListener?.("afterprint", clear);
@@ -14,17 +25,55 @@ export function listenToPrinting() {
   });
 }
 
-/**
- * Adds the picture that replaces an element in print.
- * @param {import("./lifecycle.js").Lifecycle} instance
- */
-function addSheet({ isReady, playground, mount }) {
-  const picture = isReady && playground?.sheet();
-  if (!picture) return;
-  const sheet = box("sheet");
-  sheet.append(picture);
-  mount?.closest(".sized-box")?.before(sheet);
-  sheets.push(sheet);
+/** @param {Lifecycle} instance */
+export async function prepareToPrint(instance) {
+  const { element } = instance;
+  await (document.readyState === "complete" || new Promise((loaded) => addEventListener("load", loaded, { once: true })));
+  // An author who writes `loading="lazy"` wants no download on this element's account.
+  if (element.getAttribute("loading") === "lazy") await requested;
+  if (instance.playground || instance.shadow.poster || !element.isConnected) return;
+  // A trace is read in the background, which only a running playground can do.
+  if (asked(element).trace) instance.start();
+  // The element reports a failure when it starts.
+  else await painterOf(instance).then((paint) => painters.set(instance, paint), () => painters.delete(instance));
+}
+
+/** @param {Lifecycle} instance */
+async function painterOf(instance) {
+  const { element, opener, locale } = instance;
+  const web = await instance.load();
+  const { example, src, scenario } = asked(element);
+  const isBuiltIn = example && !example.id.includes(".");
+  const library = isBuiltIn && (await loadScript(`examples.${locale.lang}.js`)).default;
+  const file = opened((example ? !isBuiltIn && (await unpack(example.id)) : src ? await opener.fetchScript(src) : scenario) || "");
+  return () => {
+    const step = element.getAttribute("step") || String(example?.step ?? file.step);
+    const at = element.getAttribute("at") || example?.at;
+    const figure = new web.Figure({ ...instance.attributes(), theme: "light" });
+    try {
+      if (isBuiltIn) figure.openExample(library, example.id, step);
+      else if (file.text) figure.play(file.text, step);
+      if (at) figure.seek(String(at));
+      return figure.sheet();
+    } finally {
+      figure.free();
+    }
+  };
+}
+
+/** @param {Lifecycle} instance */
+function addSheet(instance) {
+  try {
+    const picture = instance.isReady ? instance.playground?.sheet() : painters.get(instance)?.();
+    if (!picture) return;
+    const sheet = box("sheet");
+    sheet.append(picture);
+    instance.shadow.addSheet(sheet);
+    sheets.push(sheet);
+  } catch (reason) {
+    // This element prints its fallback, and the others still print their pictures.
+    console.warn("<raft-playground> cannot be printed:", reason);
+  }
 }
 
 function clear() {

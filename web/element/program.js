@@ -18,7 +18,13 @@ export let stopped;
  */
 export const stoppedWords = {};
 
+/** @type {(value?: unknown) => void} */
+let onRequest;
+/** Resolves once any element has asked for the program. */
+export const requested = new Promise((resolve) => (onRequest = resolve));
+
 export function loadProgram() {
+  onRequest();
   program ??= start();
   // After a failure, the next call tries again.
   program.catch(() => (program = undefined));

@@ -15,6 +15,8 @@ globalThis.document?.addEventListener("securitypolicyviolation", ({ effectiveDir
   }
 });
 
+const COLUMN_WIDTH = 680;
+
 /** @param {string} className */
 export const box = (className) => Object.assign(document.createElement("div"), { className });
 
@@ -31,6 +33,32 @@ export class Shadow {
     this.adoptStyles();
     this.#width.append(this.#sizedBox);
     this.showFallback();
+    this.#slot.addEventListener("slotchange", () => this.#measurePoster());
+    element.addEventListener("load", () => this.#measurePoster(), true);
+  }
+
+  /** The image that stands in for the figure. */
+  get poster() {
+    return this.#root.host.hasAttribute("full-page") ? null : this.#root.host.querySelector("img");
+  }
+
+  /** Reserves the height that the poster has in an article's column. */
+  #measurePoster() {
+    const { poster } = this;
+    const width = Number(poster?.getAttribute("width")) || poster?.naturalWidth;
+    const height = Number(poster?.getAttribute("height")) || poster?.naturalHeight;
+    this.#sizedBox.classList.toggle("with-poster", Boolean(width && height));
+    if (width && height) this.#sizedBox.style.setProperty("--poster", `${height * Math.min(1, COLUMN_WIDTH / width)}px`);
+  }
+
+  /** @param {boolean} hasFailed Whether the requested figure could not be opened. Its poster then stays. */
+  setUnopened(hasFailed) {
+    this.#sizedBox.classList.toggle("unopened", hasFailed && Boolean(this.poster));
+  }
+
+  /** @param {Element} sheet The picture that replaces the element in print. */
+  addSheet(sheet) {
+    if (!this.#sizedBox.classList.contains("unopened")) this.#sizedBox.before(sheet);
   }
 
   adoptStyles() {
@@ -38,6 +66,7 @@ export class Shadow {
   }
 
   showFallback() {
+    this.#sizedBox.classList.remove("live", "unopened");
     this.#sizedBox.replaceChildren(this.#slot);
     this.#root.replaceChildren(this.#width);
   }
@@ -51,7 +80,7 @@ export class Shadow {
   }
 
   reveal() {
-    this.#slot.remove();
+    this.#sizedBox.classList.add("live");
   }
 
   /**

@@ -12,7 +12,7 @@ import { copyLater, homeworkLink } from "./teaching.js";
  * @param {string} kind
  * @param {string} example Depends on the kind. It is usually the open example's step, if exactly that step is shown.
  *   For `trace` it is the trace, for a lesson the end of its link, for homework the puzzle's ID, and for the failure
- *   table the cluster's options. For a clip or a strip, it is `playing` if the cluster was playing.
+ *   table the cluster's options. For a clip, a strip or a figure, it is `playing` if the cluster was playing.
  */
 export async function share(instance, kind, example) {
   const { element, playground, mount, opener } = instance;
@@ -39,7 +39,7 @@ export async function share(instance, kind, example) {
   }
   // The menu only stays open to confirm a copy.
   mount?.querySelectorAll(":popover-open").forEach((menu) => /** @type {HTMLElement} */ (menu).hidePopover());
-  if (kind === "clip" || kind === "strip") {
+  if (kind === "clip" || kind === "strip" || kind === "figure") {
     await openClipDialog(instance, kind, example === "playing");
   } else if (kind === "full") {
     open(link(element, example, opener.traceAddress()), "_blank", "noopener");

@@ -16,7 +16,8 @@ export function followsPage(element) {
  * Applies the page's theme, or the one in the `theme` attribute.
  * @param {Lifecycle} instance
  */
-export function updateTheme({ element, playground }) {
+export function updateTheme({ element, playground, mount }) {
+  mount?.classList.toggle("on-host", followsPage(element));
   playground?.change("theme", (followsPage(element) ? themeAround(element) : element.getAttribute("theme")) ?? "auto");
 }
 
@@ -29,7 +30,9 @@ export function followTheme(instance, signal) {
   const { element } = instance;
   let last = "";
   const look = () => {
-    const theme = signal.aborted ? last : themeAround(element);
+    if (signal.aborted) return;
+    const theme = themeAround(element);
+    instance.mount?.style.setProperty("--host", colorBehind(element) ?? "Canvas");
     // The reader's own choice stays until the page's theme changes.
     if (theme !== last && followsPage(element)) updateTheme(instance);
     last = theme;
@@ -84,17 +87,8 @@ const isElement = (node) => node.nodeType === Node.ELEMENT_NODE;
  * @returns {"light" | "dark"}
  */
 export function themeAround(element) {
-  /** @type {Node | null} */
-  let node = element.assignedSlot ?? element.parentNode;
-  while (node) {
-    if (isElement(node)) {
-      const light = lightness(getComputedStyle(node).backgroundColor);
-      if (light !== undefined) return light < 0.5 ? "dark" : "light";
-      node = node.assignedSlot ?? node.parentNode;
-    } else {
-      node = /** @type {Partial<ShadowRoot>} */ (node).host ?? null;
-    }
-  }
+  const light = lightness(colorBehind(element) ?? "transparent");
+  if (light !== undefined) return light < 0.5 ? "dark" : "light";
   // A page without a background color gets the browser's default for its color scheme.
   const { ownerDocument } = element;
   const { colorScheme } = getComputedStyle(ownerDocument.documentElement);
@@ -102,4 +96,23 @@ export function themeAround(element) {
   const meta = ownerDocument.querySelector("meta[name=color-scheme]");
   const schemes = colorScheme === "normal" ? (meta?.content ?? "") : colorScheme;
   return schemes.includes("dark") && (matchMedia(PREFERS_DARK).matches || !schemes.includes("light")) ? "dark" : "light";
+}
+
+/**
+ * The background color of the nearest ancestor that has one.
+ * @param {Element} element
+ */
+function colorBehind(element) {
+  /** @type {Node | null} */
+  let node = element.assignedSlot ?? element.parentNode;
+  while (node) {
+    if (isElement(node)) {
+      const color = getComputedStyle(node).backgroundColor;
+      if (lightness(color) !== undefined) return color;
+      node = node.assignedSlot ?? node.parentNode;
+    } else {
+      node = /** @type {Partial<ShadowRoot>} */ (node).host ?? null;
+    }
+  }
+  return undefined;
 }

@@ -1,7 +1,7 @@
 // The types of web.js, which wasm-bindgen generates from `web/src/element/mod.rs`.
 
 /** Starts the program. */
-export default function init(from: { module_or_path: Response }): Promise<unknown>;
+export default function init(from: { module_or_path: Uint8Array | Response }): Promise<unknown>;
 
 /** The initial language of an element with these attributes: `en` or `zh`. */
 export function languageOf(attributes: Attributes): string;
@@ -44,6 +44,19 @@ export interface Grade {
   answer: string;
 }
 
+/** Draws a figure without a playground. Its methods throw errors in the figure's language. */
+export class Figure {
+  constructor(attributes: Attributes);
+  /** Returns the scenario's first failure, if any. */
+  play(scenario: string, step: string): string | undefined;
+  openExample(library: Uint8Array, id: string, step: string): void;
+  seek(time: string): void;
+  poster(): string;
+  strip(): string;
+  sheet(): Element | undefined;
+  free(): void;
+}
+
 export class Playground {
   /** A mount point that successive playgrounds can reuse. */
   constructor(root: Element);
@@ -70,6 +83,8 @@ export class Playground {
   change(name: string, value: string): boolean;
   /** Shows an error and sends the `error` notice. An empty `kind` clears the error. */
   report(kind: "" | "command" | "rule" | "no-leader" | "not-loaded" | "png", detail: string): void;
+  /** Shows why the requested file could not be loaded. */
+  notOpened(why: string): void;
   /** The current moment as the text of an SVG file. */
   svg(isSlide: boolean): string;
   /** The current moment as an SVG element for printing. */
@@ -118,7 +133,7 @@ export interface Attributes {
 }
 
 /** A request in the scenario language. `until` pauses playback when a goal is met, and `forget` cancels that. */
-export type PhraseKind = "do" | "holds" | "until" | "forget";
+export type PhraseKind = "do" | "holds" | "until" | "skip-to" | "forget";
 
 /** A trace file. The program never overlaps calls to its methods. */
 export interface TraceSource {
@@ -163,7 +178,7 @@ export type Notice =
   // Content that loads asynchronously has opened.
   | ["opened", "example" | "trace" | "recording"]
   // A slow, cancellable operation has started.
-  | ["busy", null]
+  | ["busy" | "unopened" | "start-over", null]
   // The user wants to edit an example, or else this script, which reproduces the cluster.
   | ["edit", [example: string, script: string]]
   | ["played", DraftOutcome]
@@ -261,6 +276,7 @@ export interface Clip {
   /** Renders a frame of the most recently planned clip as SVG. */
   frame(nth: number): string;
   /** Throws if the range is too long. */
+  poster(options: ClipOptions): [svg: string, alternative: string];
   strip(options: ClipOptions): string;
   describe(options: ClipOptions): [alternative: string, fragment: string];
   free(): void;

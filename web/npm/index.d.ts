@@ -17,6 +17,12 @@ export interface RaftPlaygroundElement extends HTMLElement {
   /** The marks to draw, separated by spaces: any of {@link Layer}, `all`, or `none`. */
   get layers(): string | null;
   set layers(layers: Layer | "all" | "none" | (string & {}) | null | undefined);
+  /** The servers' names, separated by commas. */
+  get names(): string | null;
+  set names(names: string | null | undefined);
+  /** The URL of a scenario on the same origin. */
+  get src(): string | null;
+  set src(url: string | null | undefined);
   /** What to highlight, such as `S1, index 2, S3 index 4`. */
   get highlight(): string | null;
   set highlight(targets: string | null | undefined);
@@ -148,6 +154,8 @@ export interface GIFOptions extends ClipOptions {
 }
 
 export interface StripOptions extends ClipOptions {
+  /** In pixels, from 320 to 1600. The default is 680. */
+  width?: number | undefined;
   /** The default is `svg`. */
   format?: "svg" | "png" | undefined;
 }
@@ -302,6 +310,9 @@ export interface RaftPlaygroundProps {
   show?: Part | "all" | (string & {}) | undefined;
   layers?: Layer | "all" | "none" | (string & {}) | undefined;
   highlight?: string | undefined;
+  names?: string | undefined;
+  src?: string | undefined;
+  step?: number | string | undefined;
   example?: string | undefined;
   puzzle?: string | undefined;
   scenario?: string | undefined;

@@ -17,7 +17,7 @@ pub(crate) fn template(number: u16) -> &'static str {
 
 pub(crate) fn format(number: u16, args: &[Arg]) -> String {
     let mut text = String::new();
-    template::fill(template(number), args, language::current(), &mut text);
+    template::fill(template(number), args, language::current().into(), &mut text);
     text
 }
 

@@ -1,6 +1,7 @@
-//! Writes the page's generated data to a folder: the examples, their scenarios, the scripts' texts, the colors, and the tutorial's
-//! pictures and signs. `web/build.mjs` turns them into the page's files.
+//! Writes the page's generated data to a folder: the examples, their scenarios, the scripts' texts, the colors, the first picture,
+//! and the tutorial's pictures and signs. `web/build.mjs` turns them into the page's files.
 
+mod first_picture;
 mod pictures;
 mod signs;
 
@@ -35,6 +36,9 @@ fn main() -> Result<(), Box<dyn Error>> {
     fs::write(folder.join("palette.css"), palette())?;
     fs::write(folder.join("learn-palette.css"), signs::palette())?;
     fs::write(folder.join("learn-signs"), serde_json::to_string(&signs::drawings())?)?;
+    for (name, size) in first_picture::FILES {
+        fs::write(folder.join(name), first_picture::draw(size))?;
+    }
     for picture in pictures::all() {
         let (name, picture) = picture?;
         fs::write(folder.join(name), picture)?;

@@ -9,7 +9,7 @@ mod markup;
 use std::rc::Rc;
 
 use playground_text::Lang;
-use raft_playground::model::Highlight;
+use raft_playground::model::{Highlight, PartSet};
 use raft_playground::picture::svg::Colors;
 use raft_playground::picture::{Arrangement, Still, rules_still};
 use raft_playground::session::{Action, Session, Wait};
@@ -43,7 +43,7 @@ pub(crate) fn all() -> impl Iterator<Item = Result<(String, String), String>> {
 
 fn picture(figure: &Figure, lang: Lang) -> Result<String, String> {
     if figure.parts.contains("rules") {
-        return Ok(rules_still(Colors::Variable, lang).to_string());
+        return Ok(rules_still(Colors::Variable, lang.into()).to_string());
     }
     for commands in &figure.button_commands {
         check_button(figure, commands, lang).map_err(|why| format!("`{commands}`: {why}"))?;
@@ -61,15 +61,11 @@ fn picture(figure: &Figure, lang: Lang) -> Result<String, String> {
     }
     let still = Still {
         size: SIZE,
-        arrangement: match ["ring", "logs"].map(|part| figure.parts.contains(part)) {
-            [true, true] => Arrangement::LogsBelow,
-            [false, true] => Arrangement::LogsOnly,
-            [_, false] => Arrangement::RingOnly,
-        },
+        arrangement: Arrangement::of(PartSet::parse(&figure.parts).map_err(|why| why.text(lang))?),
         colors: Colors::Variable,
         layers: Layers::parse(&figure.layers).map_err(|why| why.text(lang))?,
         highlight: highlight(figure, figure.picture.as_deref().or(figure.exercise.as_deref()), lang)?,
-        lang,
+        locale: lang.into(),
     };
     Ok(still.draw(&session.scene(), session.now_us()).to_string())
 }
@@ -117,6 +113,7 @@ fn play(figure: &Figure, commands: Option<&str>, lang: Lang) -> Result<Session, 
                     return Err(format!("`{goal}` does not come true in time"));
                 }
             }
+            Some(("skip-to", goal)) => session.skip_to(goal).map_err(|why| why.text(lang))?,
             Some(("highlight", targets)) => drop(Highlight::parse(targets).map_err(|why| why.text(lang))?),
             Some(("speed", _)) => {}
             None if matches!(command, "" | "reset") => {}

@@ -42,6 +42,7 @@ crate::texts! {
     choice_line = "choice: S2 leads | S2 wins", "choice: S2 leads | S2 当选";
     choice = "Add two to four after a question; the one whose condition holds is correct",
         "在问题下面写 2 到 4 个；条件成立的就是正确答案";
+    note = "A few words beside a server, during the caption above", "显示上面那条解说时，在节点旁加一句简短的标注";
     look_at = "Highlights what the caption is about", "标出解说提到的对象";
     expect = "Flags this line if the condition is false", "条件不成立时，这一行会被标出来";
 
@@ -60,6 +61,8 @@ crate::texts! {
     header = "The header, above the first step", "文件头：写在第一步之前";
     title_line = "title: My scenario", "标题: 我的场景";
     title = "Required", "必填";
+    names = "Your own names for S1, S2 and so on", "给 S1、S2 等节点起自己的名字";
+    layers = "Hides marks that don’t matter here", "隐藏与本例无关的标记";
     servers = "From 1 to 9; the default is 5", "1 到 9 个，默认 5 个";
     zones = "Places the servers in zones; then “crash zone east” or “isolate zone west”",
         "把节点分到机房；之后可以“crash zone east”“isolate zone west”";

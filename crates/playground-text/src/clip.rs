@@ -44,4 +44,13 @@ crate::texts! {
         "其中的链接只能在这台电脑上打开。要让读者也能打开，请到已发布的页面上复制。";
     cannot_copy = "The browser blocked copying. Copy the text from here:", "浏览器不允许复制，请在这里手动复制：";
     cannot_draw(needed: &str) = "This page cannot draw the picture because its Content Security Policy lacks “{needed}”.", "这个网页不允许生成图片：它的内容安全策略缺少“{needed}”。";
+
+    // A figure for a web page.
+    figure = "Embed as a figure", "嵌入为插图";
+    code = "HTML for your page", "放进网页的 HTML";
+    with_poster = "Use a poster, which shows at once, in print and without JavaScript", "使用封面图：立即显示，打印或禁用脚本时也能看到";
+    copy_code = "Copy the code", "复制代码";
+    save_poster = "Save the poster", "保存封面图";
+    code_copied = "Copied.", "已复制。";
+    open_live = "Open it in the Raft Playground.", "在 Raft 演练场中打开。";
 }

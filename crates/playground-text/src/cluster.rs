@@ -6,16 +6,16 @@ crate::texts! {
     // Partitions.
     partition = "Partition", "网络分区";
     partition_hint = "Split the cluster (or drag a line across the ring)", "把节点隔开；也可以在节点之间划一条线";
-    leader_alone(leader) = "Leader S{leader} alone", "隔离 Leader S{leader}";
-    server_alone(server) = "S{server} alone", "隔离 S{server}";
-    leader_in_minority(leader) = "Leader S{leader} in a minority", "Leader S{leader} 在少数派一侧";
-    server_in_minority(server) = "S{server} in a minority", "S{server} 在少数派一侧";
+    leader_alone(leader) = "Leader {leader:name} alone", "隔离 Leader {leader:name}";
+    server_alone(server) = "{server:name} alone", "隔离 {server:name}";
+    leader_in_minority(leader) = "Leader {leader:name} in a minority", "Leader {leader:name} 在少数派一侧";
+    server_in_minority(server) = "{server:name} in a minority", "{server:name} 在少数派一侧";
     halves = "Two halves", "分成两组";
     three_groups = "Three groups", "分成三组";
     bridge = "Two sides linked by one server", "两侧仅靠一个节点相连";
     each_alone = "Every server alone", "所有节点互相隔离";
-    leader_deaf(leader) = "Leader S{leader} receives nothing", "Leader S{leader} 收不到任何消息";
-    server_deaf(server) = "S{server} receives nothing", "S{server} 收不到任何消息";
+    leader_deaf(leader) = "Leader {leader:name} receives nothing", "Leader {leader:name} 收不到任何消息";
+    server_deaf(server) = "{server:name} receives nothing", "{server:name} 收不到任何消息";
     draw_line = "Draw a line", "划一条线";
     draw_line_where = "across the ring, in any direction", "从节点之间划过，方向不限";
     draw_line_now = "Draw a line across the ring to split the cluster in two.", "在节点之间划一条线，把集群分成两侧。";
@@ -25,10 +25,10 @@ crate::texts! {
 
     // Links.
     links = "Links", "链路";
-    link(a, b) = "Link S{a} – S{b}", "链路 S{a} – S{b}";
+    link(a, b) = "Link {a:name} – {b:name}", "链路 {a:name} – {b:name}";
     link_works = "works", "畅通";
     link_cut = "cut", "已断开";
-    link_cut_one_way(from, to) = "no messages from S{from} to S{to}", "S{from} 发往 S{to} 的消息无法送达";
+    link_cut_one_way(from, to) = "no messages from {from:name} to {to:name}", "{from:name} 发往 {to:name} 的消息无法送达";
     link_set_alone = "has its own delay or loss", "单独设置了延迟或丢包";
     click_to_cut = "click to cut", "点击断开";
     click_to_heal = "click to heal", "点击恢复";

@@ -71,8 +71,7 @@ crate::texts! {
 
     // Below the ring.
     write(key: &str, value: &str) = "Write {key}={value}", "写入 {key}={value}";
-    write_to_leader(leader) = "The client sends the write to the leader, S{leader}.", "客户端把写请求发给 Leader S{leader}。";
-    before_first_election = "There is no leader yet. The first server to time out will ask for votes.", "还没有 Leader。最先超时的节点会发起选举。";
+    write_to_leader(leader) = "The client sends the write to the leader, {leader:name}.", "客户端把写请求发给 Leader {leader:name}。";
     show_countdowns = "Show countdowns", "显示倒计时";
     hide_countdowns = "Hide countdowns", "隐藏倒计时";
     countdowns_hint = "The milliseconds left on each timer", "每个定时器还剩多少毫秒";
@@ -80,14 +79,14 @@ crate::texts! {
     follow_write_hint = "Follow the latest write step by step, from request to response",
         "从请求到响应，一步步跟踪最近一次写入";
     read(key: &str) = "Read {key}", "读取 {key}";
-    read_from_leader(leader) = "The leader, S{leader}, answers once a majority confirms that it is still the leader (ReadIndex).",
-        "Leader S{leader} 先向过半节点确认自己仍是 Leader，再响应（ReadIndex）。";
+    read_from_leader(leader) = "The leader, {leader:name}, answers once a majority confirms that it is still the leader (ReadIndex).",
+        "Leader {leader:name} 先向过半节点确认自己仍是 Leader，再响应（ReadIndex）。";
     no_leader = "There is no leader right now, so the client tries each server in turn.",
         "现在没有 Leader：客户端会逐个询问节点。";
     /// Writes to an old leader that has not yet heard of the new one.
-    write_to(server) = "Write to S{server}", "写到 S{server}";
-    write_to_old_leader(server) = "S{server} still thinks it is the leader. A second client sends it this write.",
-        "S{server} 仍以为自己是 Leader：由另一个客户端向它写入。";
+    write_to(server) = "Write to {server:name}", "写到 {server:name}";
+    write_to_old_leader(server) = "{server:name} still thinks it is the leader. A second client sends it this write.",
+        "{server:name} 仍以为自己是 Leader：由另一个客户端向它写入。";
     undo(what: crate::Text) = "Undo: {what}", "撤销：{what}";
     nothing_to_undo = "Nothing to undo", "没有可撤销的操作";
     // For screen readers.

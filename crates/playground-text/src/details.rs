@@ -29,11 +29,11 @@ crate::texts! {
 
     // Links.
 
-    direction(from, to) = "S{from} → S{to}", "S{from} → S{to}";
+    direction(from, to) = "{from:name} → {to:name}", "{from:name} → {to:name}";
     cut = "Cut", "断开";
     heal = "Heal", "恢复";
-    cut_direction(from, to) = "Cut S{from} → S{to}", "断开 S{from} → S{to}";
-    heal_direction(from, to) = "Heal S{from} → S{to}", "恢复 S{from} → S{to}";
+    cut_direction(from, to) = "Cut {from:name} → {to:name}", "断开 {from:name} → {to:name}";
+    heal_direction(from, to) = "Heal {from:name} → {to:name}", "恢复 {from:name} → {to:name}";
     both_directions = "In both directions", "两个方向";
 
     // Clients.

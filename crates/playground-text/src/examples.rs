@@ -29,14 +29,14 @@ crate::texts! {
     show_me = "Show me", "演示给我看";
     // What to do now, in the tour.
     to_play = "Now press Play.", "现在点“播放”。";
-    to_try_more = "Not solved yet. Make another move or start again.", "还没有解开。可以再走一步，或者重新开始。";
+    to_try_more = "What is your next move?", "下一步怎么走？";
     to_play_before_writing = "There is no leader to handle requests yet. Press Play first.", "还没有 Leader，没有节点能处理请求。先点“播放”。";
     to_watch = "Watch…", "看……";
     to_write = "Now press Write.", "现在点“写入”。";
-    to_write_to(server) = "Now press “Write to S{server}”: it still thinks it is the leader.", "现在点“写到 S{server}”：它还以为自己是 Leader。";
-    to_crash_leader(server) = "Now click the leader, S{server}.", "现在点一下 Leader S{server}。";
+    to_write_to(server) = "Now press “Write to {server:name}”: it still thinks it is the leader.", "现在点“写到 {server:name}”：它还以为自己是 Leader。";
+    to_crash_leader(server) = "Now click the leader, {server:name}.", "现在点一下 Leader {server:name}。";
     to_crash_another = "Now click any server to crash it.", "现在点任意一个节点，让它宕机。";
-    to_restart(server) = "S{server} is down. Click it to restart it.", "S{server} 宕机了。点一下，让它重启。";
+    to_restart(server) = "{server:name} is down. Click it to restart it.", "{server:name} 宕机了。点一下，让它重启。";
     to_cut_leader_off = "Now choose Partition, then “Leader … in a minority”.", "现在点“网络分区”，选“Leader … 在少数派一侧”。";
     to_heal = "Now press Heal.", "现在点“恢复网络”。";
     empty_entry = "A “no-op” is a leader’s empty first entry.", "每个新 Leader 上任，都先写一个空条目。";
@@ -82,7 +82,7 @@ crate::texts! {
         "第 {line} 行等待的事没有发生，所以这段解说不适用：“{caption}”";
     chosen_terms(terms: Vec<Text>) = "The script gives no terms, so the servers start with the lowest that explain these logs: {terms}. A candidate may need several timeouts to get past them.",
         "脚本没有给出任期，各节点的初始任期取能解释这些日志的最小值：{terms}。Candidate 可能要超时几次，任期才能超过它们。";
-    term_of(server, term) = "S{server} in term {term}", "S{server} 为 {term}";
+    term_of(server, term) = "{server:name} in term {term}", "{server:name} 为 {term}";
     as_expected = "The script has finished.", "脚本到此结束。";
     not_as_expected = "The script has finished, but not everything happened as expected.", "脚本到此结束，但有的地方不符合预期。";
     stopped_before = "The script was stopped because its next line is too expensive to run. Press Play to see what happens.", "下一行的运行量过大，脚本已停止。点“播放”可以看到后续过程。";
@@ -91,4 +91,15 @@ crate::texts! {
     preparing(percent) = "Preparing the example: {percent}%", "正在准备示例：{percent}%";
     cancel = "Cancel", "取消";
     with_rule(rule: Text) = "Here is the same run with the rule on. {rule} Every guarantee holds.", "过程不变，这次开启规则“{rule}”所有保证都成立。";
+
+    // The row below a figure.
+    click_to_crash = "Click a server to crash it", "点击节点，让它宕机";
+    tap_to_crash = "Tap a server to crash it", "轻点节点，让它宕机";
+    click_to_restart = "Click a server to crash or restart it", "点击节点，让它宕机或重启";
+    tap_to_restart = "Tap a server to crash or restart it", "轻点节点，让它宕机或重启";
+    start_over = "Start over", "重新开始";
+    replay = "Replay", "重播";
+    step_in_short(step, steps) = "{step} of {steps}", "{step} / {steps}";
+
+    weak_match = "No example matches closely. These may be related:", "没有很贴切的示例，下面这些也许相关：";
 }

@@ -14,11 +14,11 @@ crate::texts! {
     true_too_early(script: &str) = "this happened before the last \"when\" started waiting, but not since: {script}",
         "“{script}”在上一个“when”开始等待之前就已发生，之后没有再发生";
     time_passed(script: &str) = "this time had already passed: {script}", "“{script}”的时刻已经过去";
-    no_server(server, script: &str) = "there is no S{server}: {script}", "没有 S{server} 这个节点：“{script}”";
+    no_server(server, script: &str) = "there is no {server:name}: {script}", "没有 {server:name} 这个节点：“{script}”";
     no_zone(script: &str) = "there is no such zone: {script}", "没有这个机房：“{script}”";
-    not_active(server, script: &str) = "S{server} is down or paused: {script}", "S{server} 已宕机或暂停：“{script}”";
-    not_writing(server, script: &str) = "S{server} is not writing; wait with \"when S{server} is writing\": {script}",
-        "S{server} 没有在写磁盘；请先用“when S{server} is writing”等待，再执行“{script}”";
+    not_active(server, script: &str) = "{server:name} is down or paused: {script}", "{server:name} 已宕机或暂停：“{script}”";
+    not_writing(server, script: &str) = "{server:name} is not writing; wait with \"when {server:name} is writing\": {script}",
+        "{server:name} 没有在写磁盘；请先用“when {server:name} is writing”等待，再执行“{script}”";
     no_match(script: &str) = "no server matches at this time: {script}", "此时没有节点符合“{script}”";
     no_message(script: &str) = "no such message is in flight; \"the next\" selects one that is sent later: {script}",
         "传输中没有符合“{script}”的消息；之后才发出的消息要用“the next”来选";
@@ -36,10 +36,10 @@ crate::texts! {
 
     // Refused requests. "It" is the server that refused.
     no_leader_to(request: &str) = "there is no leader to {request}", "没有 Leader 来执行“{request}”";
-    refused(server, request: &str, why: Text) = "S{server} refused to {request}: {why}", "S{server} 拒绝执行“{request}”：{why}";
-    other_leader(leader) = "it is not the leader; the leader is S{leader}", "它不是 Leader；Leader 是 S{leader}";
+    refused(server, request: &str, why: Text) = "{server:name} refused to {request}: {why}", "{server:name} 拒绝执行“{request}”：{why}";
+    other_leader(leader) = "it is not the leader; the leader is {leader:name}", "它不是 Leader；Leader 是 {leader:name}";
     unknown_leader = "it is not the leader and does not know who is", "它不是 Leader，也不知道谁是";
-    transferring(to) = "it is transferring leadership to S{to}", "它正在把领导权转移给 S{to}";
+    transferring(to) = "it is transferring leadership to {to:name}", "它正在把领导权转移给 {to:name}";
     change_under_way(index) = "the membership change in entry {index} is still in progress", "条目 {index} 中的成员变更还没有完成";
     nothing_committed = "it has not committed an entry in its term yet", "它还没有提交本任期的条目";
     no_voters = "no voters would be left", "那样就没有投票成员了";
@@ -59,7 +59,7 @@ crate::texts! {
     // The kinds for `too_many_messages`.
     requests = "client requests", "客户端的请求";
     replies = "replies to clients", "给客户端的答复";
-    between(kind: Text, from, to) = "{kind} from S{from} to S{to}", "S{from} 发给 S{to} 的{kind}";
+    between(kind: Text, from, to) = "{kind} from {from:name} to {to:name}", "{from:name} 发给 {to:name} 的{kind}";
     append_entries = "AppendEntries", "AppendEntries";
     append_entries_replies = "replies to AppendEntries", "AppendEntries 答复";
     snapshot_chunks = "snapshot chunks", "快照分块";

@@ -29,34 +29,34 @@ crate::texts! {
     lease_drift = "the clock drift allowed for lease reads must be less than 100%", "租约读允许的时钟漂移必须小于 100%";
 
     // Initial logs, terms and votes.
-    unknown_server(server, last) = "there is no S{server}: the last server is S{last}", "没有 S{server}：最后一个节点是 S{last}";
-    repeated_server(server) = "S{server} has more than one initial disk", "S{server} 的初始状态写了不止一次";
-    log_too_long(server, entries, max) = "S{server}'s log has {entries} entries, but the limit is {max}",
-        "S{server} 的日志有 {entries} 个条目，但最多只能有 {max} 个";
-    entry_in_term_zero(server, index) = "S{server}'s entry {index} is from term 0, but terms start at 1",
-        "S{server} 的条目 {index} 属于任期 0，但任期从 1 开始";
+    unknown_server(server, last) = "there is no {server:name}: the last server is {last:name}", "没有 {server:name}：最后一个节点是 {last:name}";
+    repeated_server(server) = "{server:name} has more than one initial disk", "{server:name} 的初始状态写了不止一次";
+    log_too_long(server, entries, max) = "{server:name}'s log has {entries} entries, but the limit is {max}",
+        "{server:name} 的日志有 {entries} 个条目，但最多只能有 {max} 个";
+    entry_in_term_zero(server, index) = "{server:name}'s entry {index} is from term 0, but terms start at 1",
+        "{server:name} 的条目 {index} 属于任期 0，但任期从 1 开始";
     terms_decrease(server, index, term, previous) =
-        "S{server}'s entry {index} is from term {term} and follows an entry from term {previous}, but terms in a log never decrease",
-        "S{server} 的条目 {index} 属于任期 {term}，前一个条目却属于任期 {previous}；日志中的任期不会减小";
-    term_behind_log(server, term, index, entry_term) = "S{server} is in term {term}, so it cannot have entry {index} from term {entry_term}",
-        "S{server} 处于任期 {term}，不可能有任期 {entry_term} 的条目 {index}";
-    term_too_high(server, term, max) = "S{server} is in term {term}, but the limit is {max}", "S{server} 处于任期 {term}，但任期最大只能是 {max}";
-    unknown_candidate(server, candidate, last) = "S{server} cannot have voted for S{candidate}: the last server is S{last}",
-        "S{server} 不可能投票给 S{candidate}：最后一个节点是 S{last}";
-    vote_in_term_zero(server) = "S{server} cannot have voted in term 0, which has no election", "S{server} 不可能在任期 0 投票：任期 0 没有选举";
+        "{server:name}'s entry {index} is from term {term} and follows an entry from term {previous}, but terms in a log never decrease",
+        "{server:name} 的条目 {index} 属于任期 {term}，前一个条目却属于任期 {previous}；日志中的任期不会减小";
+    term_behind_log(server, term, index, entry_term) = "{server:name} is in term {term}, so it cannot have entry {index} from term {entry_term}",
+        "{server:name} 处于任期 {term}，不可能有任期 {entry_term} 的条目 {index}";
+    term_too_high(server, term, max) = "{server:name} is in term {term}, but the limit is {max}", "{server:name} 处于任期 {term}，但任期最大只能是 {max}";
+    unknown_candidate(server, candidate, last) = "{server:name} cannot have voted for {candidate:name}: the last server is {last:name}",
+        "{server:name} 不可能投票给 {candidate:name}：最后一个节点是 {last:name}";
+    vote_in_term_zero(server) = "{server:name} cannot have voted in term 0, which has no election", "{server:name} 不可能在任期 0 投票：任期 0 没有选举";
     logs_do_not_match(server, other, index, term) =
-        "S{server} and S{other} both have entry {index} from term {term}, so their logs must be identical up to that entry (Log Matching)",
-        "S{server} 和 S{other} 都有任期 {term} 的条目 {index}，所以两份日志到该条目为止必须完全相同（日志匹配）";
+        "{server:name} and {other:name} both have entry {index} from term {term}, so their logs must be identical up to that entry (Log Matching)",
+        "{server:name} 和 {other:name} 都有任期 {term} 的条目 {index}，所以两份日志到该条目为止必须完全相同（日志匹配）";
     term_starts_twice(term, server, index, other, other_index) =
-        "term {term} starts at index {index} on S{server} and at index {other_index} on S{other}, but a term has only one leader",
-        "任期 {term} 的条目在 S{server} 上从索引 {index} 开始，在 S{other} 上却从索引 {other_index} 开始，但一个任期只有一个 Leader";
+        "term {term} starts at index {index} on {server:name} and at index {other_index} on {other:name}, but a term has only one leader",
+        "任期 {term} 的条目在 {server:name} 上从索引 {index} 开始，在 {other:name} 上却从索引 {other_index} 开始，但一个任期只有一个 Leader";
     term_not_reached(server, term, needed, reached) =
-        "S{server} has an entry from term {term}, so at least {needed} servers must be in that term or a later one to have elected its leader, not just {reached}",
-        "S{server} 有任期 {term} 的条目；要选出该任期的 Leader，至少要有 {needed} 个节点处于该任期或更晚的任期，现在只有 {reached} 个";
+        "{server:name} has an entry from term {term}, so at least {needed} servers must be in that term or a later one to have elected its leader, not just {reached}",
+        "{server:name} 有任期 {term} 的条目；要选出该任期的 Leader，至少要有 {needed} 个节点处于该任期或更晚的任期，现在只有 {reached} 个";
     leader_behind(server, term, index, entry_term, voter) =
-        "S{server} has an entry from term {term}, but that term's leader could not have won a majority: it lacked entry {index} from term {entry_term}, so S{voter} would have refused to vote for it",
-        "S{server} 有任期 {term} 的条目，但该任期的 Leader 不可能得到过半选票：它缺少任期 {entry_term} 的条目 {index}，S{voter} 会拒绝投票给它";
+        "{server:name} has an entry from term {term}, but that term's leader could not have won a majority: it lacked entry {index} from term {entry_term}, so {voter:name} would have refused to vote for it",
+        "{server:name} 有任期 {term} 的条目，但该任期的 Leader 不可能得到过半选票：它缺少任期 {entry_term} 的条目 {index}，{voter:name} 会拒绝投票给它";
     votes_contradict(server, candidate, term) =
-        "S{server} voted for S{candidate} in term {term}, which leaves too few votes for any server that could have created that term's entries",
-        "S{server} 在任期 {term} 投票给了 S{candidate}，这样一来，可能写下该任期条目的节点都得不到过半选票";
+        "{server:name} voted for {candidate:name} in term {term}, which leaves too few votes for any server that could have created that term's entries",
+        "{server:name} 在任期 {term} 投票给了 {candidate:name}，这样一来，可能写下该任期条目的节点都得不到过半选票";
 }

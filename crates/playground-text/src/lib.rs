@@ -11,7 +11,8 @@
 //!
 //! | in a template | becomes |
 //! | --- | --- |
-//! | `{server}` | the argument: a number, a word, a text, or a list of texts |
+//! | `{key}` | the argument: a number, a word, a text, or a list of texts |
+//! | `{from:name}` | the server with this number: `S2`, or its name in the [`Locale`] |
 //! | `{entries\|entry\|entries}` | one of two words, depending on whether the number or the list's length is 1 |
 //! | `{us:s}` | microseconds as seconds, to the millisecond: `3.412` |
 //! | `{us:ms}` | microseconds as milliseconds: `2.5` |
@@ -22,6 +23,7 @@
 #![allow(missing_docs, reason = "the words of a text explain it")]
 
 mod lang;
+mod locale;
 mod macros;
 mod table;
 pub mod template;
@@ -31,6 +33,7 @@ mod translation;
 mod usage;
 
 pub use lang::Lang;
+pub use locale::{Locale, ServerNames};
 #[cfg(not(target_family = "wasm"))]
 pub use table::{SCRIPT_TOPICS, all, missing, names, table};
 pub use table::{install, is_installed};
@@ -42,6 +45,7 @@ pub use usage::unused;
 crate::topics! {
     controls,
     first_steps,
+    headline,
     examples,
     practice,
     lesson,
@@ -79,6 +83,7 @@ crate::topics! {
     situations,
     trace,
     loading,
+    render,
     experiments,
     downtime,
     throughput,

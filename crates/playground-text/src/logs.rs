@@ -22,10 +22,10 @@ crate::texts! {
     value_differs = "different on the leader", "与 Leader 上的值不同";
     log_facts(entries, committed) = "log: {entries} {entries|entry|entries}, {committed} committed",
         "日志：{entries} 个条目，{committed} 个已提交";
-    progress(server, match_index, next_index) = "S{server}: matches up to entry {match_index}, next is entry {next_index}",
-        "S{server}：条目 {match_index} 及之前的都一致，下一个发送条目 {next_index}";
-    progress_without_match(server, next_index) = "S{server}: no known match, next is entry {next_index}",
-        "S{server}：尚不知哪些条目一致，下一个发送条目 {next_index}";
+    progress(server, match_index, next_index) = "{server:name}: matches up to entry {match_index}, next is entry {next_index}",
+        "{server:name}：条目 {match_index} 及之前的都一致，下一个发送条目 {next_index}";
+    progress_without_match(server, next_index) = "{server:name}: no known match, next is entry {next_index}",
+        "{server:name}：尚不知哪些条目一致，下一个发送条目 {next_index}";
     snapshot = "snapshot", "快照";
     snapshot_of(last_index, term) = "Snapshot of entries 1 to {last_index}; the last entry is from term {term}",
         "快照：包含条目 1–{last_index}，最后一个条目的任期是 {term}";
@@ -87,17 +87,17 @@ crate::texts! {
 
     // What happened to an entry that a server does not have.
 
-    overwritten(leader, term, server) = "S{leader}, the leader of term {term}, overwrote it on S{server}.",
-        "它在 S{server} 上已被任期 {term} 的 Leader S{leader} 覆盖。";
-    removed(leader, term, server) = "S{leader}, the leader of term {term}, removed it from S{server}’s log.",
-        "任期 {term} 的 Leader S{leader} 已把它从 S{server} 的日志中删除。";
-    replaced_before(term, server) = "It is no longer in S{server}’s log: an entry from term {term} replaced it.",
-        "S{server} 的日志中已经没有它：任期 {term} 的条目取代了它。";
-    lost_in_crash(server) = "S{server} lost it in a crash because it was not on disk yet.", "它尚未落盘，S{server} 宕机时丢失了它。";
-    now_in_snapshot(server) = "S{server} has compacted this part of its log, so the entry is now covered by its snapshot.",
-        "S{server} 已压缩到此处的日志，由快照代替这个条目。";
-    not_there(server) = "S{server} does not have it at this moment.", "此刻 S{server} 的日志中没有它。";
+    overwritten(leader, term, server) = "{leader:name}, the leader of term {term}, overwrote it on {server:name}.",
+        "它在 {server:name} 上已被任期 {term} 的 Leader {leader:name} 覆盖。";
+    removed(leader, term, server) = "{leader:name}, the leader of term {term}, removed it from {server:name}’s log.",
+        "任期 {term} 的 Leader {leader:name} 已把它从 {server:name} 的日志中删除。";
+    replaced_before(term, server) = "It is no longer in {server:name}’s log: an entry from term {term} replaced it.",
+        "{server:name} 的日志中已经没有它：任期 {term} 的条目取代了它。";
+    lost_in_crash(server) = "{server:name} lost it in a crash because it was not on disk yet.", "它尚未落盘，{server:name} 宕机时丢失了它。";
+    now_in_snapshot(server) = "{server:name} has compacted this part of its log, so the entry is now covered by its snapshot.",
+        "{server:name} 已压缩到此处的日志，由快照代替这个条目。";
+    not_there(server) = "{server:name} does not have it at this moment.", "此刻 {server:name} 的日志中没有它。";
 
-    committed_by(server) = "S{server} committed it", "由 S{server} 提交";
-    appended_by(server) = "S{server} appended it first", "最先由 S{server} 追加到日志";
+    committed_by(server) = "{server:name} committed it", "由 {server:name} 提交";
+    appended_by(server) = "{server:name} appended it first", "最先由 {server:name} 追加到日志";
 }

@@ -15,53 +15,53 @@ crate::texts! {
     log_ends_with(index, term) = "ends with entry {index} from term {term}", "末尾是任期 {term} 的条目 {index}";
     log_is_empty = "is empty", "是空的";
 
-    requests_vote(from, to, term, log: Text) = "S{from} asks S{to} for its vote in term {term}; S{from}’s log {log}",
-        "S{from} 在任期 {term} 请求 S{to} 投票；S{from} 的日志{log}";
-    grants_vote(from, to, term) = "S{from} votes for S{to} in term {term}", "S{from} 在任期 {term} 投票给 S{to}";
-    denies_vote(from, to, term) = "S{from}, in term {term}, refuses to vote for S{to}", "S{from} 处于任期 {term}，拒绝投票给 S{to}";
-    sends_heartbeat(from, to, term, commit_index) = "S{from} sends S{to} a heartbeat: term {term}, commit index {commit_index}",
-        "S{from} 向 S{to} 发送心跳：任期 {term}，提交索引 {commit_index}";
+    requests_vote(from, to, term, log: Text) = "{from:name} asks {to:name} for its vote in term {term}; {from:name}’s log {log}",
+        "{from:name} 在任期 {term} 请求 {to:name} 投票；{from:name} 的日志{log}";
+    grants_vote(from, to, term) = "{from:name} votes for {to:name} in term {term}", "{from:name} 在任期 {term} 投票给 {to:name}";
+    denies_vote(from, to, term) = "{from:name}, in term {term}, refuses to vote for {to:name}", "{from:name} 处于任期 {term}，拒绝投票给 {to:name}";
+    sends_heartbeat(from, to, term, commit_index) = "{from:name} sends {to:name} a heartbeat: term {term}, commit index {commit_index}",
+        "{from:name} 向 {to:name} 发送心跳：任期 {term}，提交索引 {commit_index}";
     sends_entries(from, to, entries: Arg, previous_index, previous_term) =
-        "S{from} sends {entries} to S{to}, following entry {previous_index} from term {previous_term}",
-        "S{from} 向 S{to} 复制{entries}，接在任期 {previous_term} 的条目 {previous_index} 之后";
-    sends_first_entries(from, to, entries: Arg) = "S{from} sends {entries} to S{to}, from the start of the log",
-        "S{from} 从日志开头起向 S{to} 复制{entries}";
-    acknowledges(from, to) = "S{from} acknowledges S{to}’s heartbeat", "S{from} 向 S{to} 确认心跳";
-    acknowledges_entries(from, to, match_index) = "S{from} acknowledges S{to}’s entries up to index {match_index}",
-        "S{from} 向 S{to} 确认：条目 {match_index} 及之前的都已落盘";
-    rejects_entries(from, to, previous_index) = "S{from} rejects S{to}’s entries: S{from} has no matching entry {previous_index}",
-        "S{from} 响应 S{to}：自己的日志中没有匹配的条目 {previous_index}";
+        "{from:name} sends {entries} to {to:name}, following entry {previous_index} from term {previous_term}",
+        "{from:name} 向 {to:name} 复制{entries}，接在任期 {previous_term} 的条目 {previous_index} 之后";
+    sends_first_entries(from, to, entries: Arg) = "{from:name} sends {entries} to {to:name}, from the start of the log",
+        "{from:name} 从日志开头起向 {to:name} 复制{entries}";
+    acknowledges(from, to) = "{from:name} acknowledges {to:name}’s heartbeat", "{from:name} 向 {to:name} 确认心跳";
+    acknowledges_entries(from, to, match_index) = "{from:name} acknowledges {to:name}’s entries up to index {match_index}",
+        "{from:name} 向 {to:name} 确认：条目 {match_index} 及之前的都已落盘";
+    rejects_entries(from, to, previous_index) = "{from:name} rejects {to:name}’s entries: {from:name} has no matching entry {previous_index}",
+        "{from:name} 响应 {to:name}：自己的日志中没有匹配的条目 {previous_index}";
     requests_pre_vote(from, to, term, log: Text) =
-        "S{from} asks whether S{to} would vote for it in term {term}; S{from}’s log {log}",
-        "S{from} 向 S{to} 请求预投票，准备在任期 {term} 竞选；S{from} 的日志{log}";
-    grants_pre_vote(from, to, term) = "S{from} would vote for S{to} in term {term}", "S{from} 预投票同意 S{to} 在任期 {term} 竞选";
-    denies_pre_vote(from, to) = "S{from} would not vote for S{to}", "S{from} 预投票拒绝 S{to} 竞选";
+        "{from:name} asks whether {to:name} would vote for it in term {term}; {from:name}’s log {log}",
+        "{from:name} 向 {to:name} 请求预投票，准备在任期 {term} 竞选；{from:name} 的日志{log}";
+    grants_pre_vote(from, to, term) = "{from:name} would vote for {to:name} in term {term}", "{from:name} 预投票同意 {to:name} 在任期 {term} 竞选";
+    denies_pre_vote(from, to) = "{from:name} would not vote for {to:name}", "{from:name} 预投票拒绝 {to:name} 竞选";
     sends_snapshot(from, to, last_index, bytes) =
-        "S{from} sends S{to} a chunk of its snapshot up to entry {last_index}: {bytes} bytes so far",
-        "S{from} 向 S{to} 发送快照（截至条目 {last_index}）的一块：累计 {bytes} 字节";
+        "{from:name} sends {to:name} a chunk of its snapshot up to entry {last_index}: {bytes} bytes so far",
+        "{from:name} 向 {to:name} 发送快照（截至条目 {last_index}）的一块：累计 {bytes} 字节";
     sends_last_piece(from, to, last_index, bytes) =
-        "S{from} sends S{to} the last chunk of its snapshot up to entry {last_index}: {bytes} bytes in total",
-        "S{from} 向 S{to} 发送快照（截至条目 {last_index}）的最后一块：共 {bytes} 字节";
-    acknowledges_snapshot(from, to, bytes) = "S{from} acknowledges {bytes} bytes of S{to}’s snapshot",
-        "S{from} 向 S{to} 确认：已收到快照的 {bytes} 字节";
-    reports_removal(from, to) = "S{from} tells S{to} that it is no longer a member", "S{from} 告知 S{to}：它已不是集群成员";
-    transfers_leadership(from, to) = "S{from} transfers leadership to S{to}: start an election now",
-        "S{from} 向 S{to} 移交领导权：请立即竞选";
+        "{from:name} sends {to:name} the last chunk of its snapshot up to entry {last_index}: {bytes} bytes in total",
+        "{from:name} 向 {to:name} 发送快照（截至条目 {last_index}）的最后一块：共 {bytes} 字节";
+    acknowledges_snapshot(from, to, bytes) = "{from:name} acknowledges {bytes} bytes of {to:name}’s snapshot",
+        "{from:name} 向 {to:name} 确认：已收到快照的 {bytes} 字节";
+    reports_removal(from, to) = "{from:name} tells {to:name} that it is no longer a member", "{from:name} 告知 {to:name}：它已不是集群成员";
+    transfers_leadership(from, to) = "{from:name} transfers leadership to {to:name}: start an election now",
+        "{from:name} 向 {to:name} 移交领导权：请立即竞选";
     /// Wraps any of the texts above.
     will_be_lost(message: Text) = "{message} (will be lost in transit)", "{message}（将在途中丢失）";
 
     // Short forms, for lists.
 
-    vote_request(from, to) = "S{from} asks S{to} for its vote", "S{from} 请求 S{to} 投票";
-    vote(from, to) = "S{from} votes for S{to}", "S{from} 投票给 S{to}";
-    vote_denial(from, to) = "S{from} refuses to vote for S{to}", "S{from} 拒绝投票给 S{to}";
-    heartbeat(from, to) = "S{from} sends S{to} a heartbeat", "S{from} 向 S{to} 发送心跳";
-    append_entries(from, to) = "S{from} sends entries to S{to}", "S{from} 向 S{to} 复制条目";
-    acknowledgement(from, to) = "S{from} acknowledges S{to}’s message", "S{from} 向 S{to} 确认";
-    rejection(from, to) = "S{from} rejects AppendEntries from S{to}", "S{from} 拒绝 S{to} 的复制请求";
-    pre_vote_request(from, to) = "S{from} asks whether S{to} would vote for it", "S{from} 向 S{to} 请求预投票";
-    pre_vote(from, to) = "S{from} would vote for S{to}", "S{from} 预投票同意 S{to} 竞选";
-    snapshot_piece(from, to) = "S{from} sends S{to} a snapshot chunk", "S{from} 向 S{to} 发送快照分块";
-    snapshot_acknowledgement(from, to) = "S{from} acknowledges S{to}’s snapshot chunk", "S{from} 向 S{to} 确认快照分块";
-    timeout_now(from, to) = "S{from} tells S{to} to start an election", "S{from} 让 S{to} 立即竞选";
+    vote_request(from, to) = "{from:name} asks {to:name} for its vote", "{from:name} 请求 {to:name} 投票";
+    vote(from, to) = "{from:name} votes for {to:name}", "{from:name} 投票给 {to:name}";
+    vote_denial(from, to) = "{from:name} refuses to vote for {to:name}", "{from:name} 拒绝投票给 {to:name}";
+    heartbeat(from, to) = "{from:name} sends {to:name} a heartbeat", "{from:name} 向 {to:name} 发送心跳";
+    append_entries(from, to) = "{from:name} sends entries to {to:name}", "{from:name} 向 {to:name} 复制条目";
+    acknowledgement(from, to) = "{from:name} acknowledges {to:name}’s message", "{from:name} 向 {to:name} 确认";
+    rejection(from, to) = "{from:name} rejects AppendEntries from {to:name}", "{from:name} 拒绝 {to:name} 的复制请求";
+    pre_vote_request(from, to) = "{from:name} asks whether {to:name} would vote for it", "{from:name} 向 {to:name} 请求预投票";
+    pre_vote(from, to) = "{from:name} would vote for {to:name}", "{from:name} 预投票同意 {to:name} 竞选";
+    snapshot_piece(from, to) = "{from:name} sends {to:name} a snapshot chunk", "{from:name} 向 {to:name} 发送快照分块";
+    snapshot_acknowledgement(from, to) = "{from:name} acknowledges {to:name}’s snapshot chunk", "{from:name} 向 {to:name} 确认快照分块";
+    timeout_now(from, to) = "{from:name} tells {to:name} to start an election", "{from:name} 让 {to:name} 立即竞选";
 }

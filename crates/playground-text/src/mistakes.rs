@@ -50,4 +50,12 @@ crate::texts! {
         "文件已损坏，有一部分不是 {encoding} 编码；请另存为 UTF-8";
     unreadable(line: &str) = "\"{line}\" has characters that cannot be read; save the file as UTF-8",
         "“{line}”中有无法识别的字符；请另存为 UTF-8";
+
+    // Names and notes.
+    empty_name = "a name is empty (separate names with single commas)", "有一个名字是空的（名字之间只用一个逗号）";
+    too_many_names(max) = "there are more than {max} names", "名字超过了 {max} 个";
+    too_wide(text: &str, max) = "“{text}” is longer than {max} characters (a Chinese character counts as two)", "“{text}”超过了 {max} 个字符（一个汉字算两个）";
+    sign_in_name(name: &str, sign: &str) = "the name “{name}” cannot contain “{sign}”", "名字“{name}”中不能有“{sign}”";
+    repeated_name(name: &str) = "two servers are named “{name}” (capitalization doesn’t count)", "有两个节点都叫“{name}”（不区分大小写）";
+    ambiguous_name(name: &str) = "the name “{name}” is ambiguous, because it already means something else in instructions", "名字“{name}”有歧义：它在指令中已有别的含义";
 }

@@ -16,11 +16,11 @@ crate::texts! {
     both(first: crate::Text, second: crate::Text) = "{first} · {second}", "{first}，{second}";
 
     // Membership. An entry's label is split into two lines at its space.
-    add(server) = "add S{server}", "添加 S{server}";
-    promote(server) = "promote S{server}", "提升 S{server}";
-    demote(server) = "demote S{server}", "降级 S{server}";
-    remove(server) = "remove S{server}", "移除 S{server}";
-    replace(old, new) = "replace S{old}→S{new}", "替换 S{old}→S{new}";
+    add(server) = "add {server:name}", "添加 {server:name}";
+    promote(server) = "promote {server:name}", "提升 {server:name}";
+    demote(server) = "demote {server:name}", "降级 {server:name}";
+    remove(server) = "remove {server:name}", "移除 {server:name}";
+    replace(old, new) = "replace {old:name}→{new:name}", "替换 {old:name}→{new:name}";
     enter_joint = "old+new voters", "联合配置";
     leave_joint = "new voters", "新配置";
     new_members = "change config", "变更配置";
@@ -101,7 +101,7 @@ crate::texts! {
     waiting = "waiting", "等待中";
     client_waits_for(client, request: &str) = "C{client} awaits {request}", "C{client} 等待 {request}";
     client_waits(client) = "C{client} waits", "C{client} 等待中";
-    refused_by(server) = "refused by S{server}", "被 S{server} 拒绝";
+    refused_by(server) = "refused by {server:name}", "被 {server:name} 拒绝";
     stale(answer: &str) = "{answer} (stale)", "{answer}（旧值）";
     wrong(answer: &str) = "{answer} (wrong)", "{answer}（有误）";
     lost(answer: &str) = "{answer} (lost)", "{answer}（丢失）";
@@ -131,4 +131,6 @@ crate::texts! {
     key_stored = "stored", "已存下";
     key_slow_link = "link with its own delay or loss", "单独设置的链路";
     key_slow_link_in_short = "altered link", "特殊链路";
+    majority_lost = "No majority", "无法过半";
+    connected(connected, needed) = "{connected} connected, needs {needed}", "{connected} 个连通，需 {needed} 个";
 }

@@ -50,7 +50,7 @@ crate::texts! {
     in_move(nth, why: Text) = "Move {nth}: {why}", "第 {nth} 步：{why}";
     not_allowed(what: Text) = "This puzzle does not let you {what}.", "这道题不能{what}。";
     used_up(what: Text, times: Text) = "This puzzle only lets you {what} {times}.", "这道题只能{what}{times}。";
-    leave_alone(what: Text, server) = "This puzzle lets you {what}, but you must leave S{server} alone.", "这道题可以{what}，但不能涉及 S{server}。";
+    leave_alone(what: Text, server) = "This puzzle lets you {what}, but you must leave {server:name} alone.", "这道题可以{what}，但不能涉及 {server:name}。";
     // What a puzzle allows.
     limited(what: Text, times: Text) = "{what} (at most {times})", "{what}（限{times}）";
     except(what: Text, servers: Vec<Text>) = "{what} (not {servers})", "{what}（{servers} 除外）";
@@ -83,27 +83,27 @@ crate::texts! {
     wrong(guess: &str, right: &str) = "You said “{guess}”. The answer: “{right}”", "你选了“{guess}”，答案是“{right}”";
     ask_me = "Ask me what happens next", "让我猜猜接下来会怎样";
     ask_me_hint = "After a crash, a timeout, a write to a broken cluster, or a repair", "在宕机、超时、带故障写入或修复之后提问";
-    nothing_allowed(server) = "This puzzle doesn’t let you do anything to S{server} right now.", "这道题现在不能对 S{server} 做任何操作。";
+    nothing_allowed(server) = "This puzzle doesn’t let you do anything to {server:name} right now.", "这道题现在不能对 {server:name} 做任何操作。";
     questions_are_on = "Predictions are on. Crash the leader, time a server out, or write to a broken cluster, and you’ll be asked what happens next.",
         "已开启提问。让 Leader 宕机、让某个节点超时，或者向有故障的集群写入，页面就会请你猜接下来会怎样。";
     asking = "Asking", "提问中";
-    not_solved_after(what: Text) = "Not solved yet: {what}. Make another move or start again.", "还没有解开：{what}。可以再走一步，或者重新开始。";
+    next_move_after(what: Text) = "{what}. What is your next move?", "{what}。下一步怎么走？";
     dead_end_after(what: Text) = "Not solved: {what}. You are out of moves.", "没有解开：{what}。步数已经用完。";
     stop_asking = "Stop asking", "不再提问";
     go_on = "Continue", "继续";
     what_next = "What happens next?", "接下来会怎样？";
-    who_asks_first(leader) = "S{leader}’s heartbeats have stopped. Who will ask for votes first?", "S{leader} 的心跳收不到了。谁会最先请求投票？";
-    asked_first(server) = "S{server}’s timer expired first. Each heartbeat resets a follower’s timer to a random timeout.", "S{server} 最先超时。每收到一次心跳，定时器都会重新随机设定。";
+    who_asks_first(leader) = "{leader:name}’s heartbeats have stopped. Who will ask for votes first?", "{leader:name} 的心跳收不到了。谁会最先请求投票？";
+    asked_first(server) = "{server:name}’s timer expired first. Each heartbeat resets a follower’s timer to a random timeout.", "{server:name} 最先超时。每收到一次心跳，定时器都会重新随机设定。";
     who_leads(term) = "Who will lead term {term}?", "谁会成为任期 {term} 的 Leader？";
     nobody = "Nobody", "谁也不会";
-    won(server) = "S{server} won a majority of the votes.", "S{server} 得到了过半选票。";
+    won(server) = "{server:name} won a majority of the votes.", "{server:name} 得到了过半选票。";
     nobody_won = "No candidate won a majority before the next term began.", "直到下一个任期开始，也没有 Candidate 得到过半选票。";
     is_answered(client, write: &str, us) = "C{client} writes {write}. Will it get a reply within {us:ms} ms?", "C{client} 写入 {write}。{us:ms} ms 之内能得到响应吗？";
     yes = "Yes", "能";
     no = "No", "不能";
-    was_answered(server) = "S{server} committed the entry and replied.", "S{server} 提交了条目，并响应了客户端。";
+    was_answered(server) = "{server:name} committed the entry and replied.", "{server:name} 提交了条目，并响应了客户端。";
     still_waits(client) = "C{client} is still waiting: it has not reached a leader that can commit the write.", "C{client} 还在等：它没能找到一个提交得了这次写入的 Leader。";
-    what_becomes_of(write: &str, server) = "What happens to the entry {write} on S{server}?", "S{server} 上的条目 {write} 会怎样？";
+    what_becomes_of(write: &str, server) = "What happens to the entry {write} on {server:name}?", "{server:name} 上的条目 {write} 会怎样？";
     stays = "It stays", "保留";
     is_deleted = "It is deleted", "被删掉";
     has_stayed = "The leader also has this entry and has committed it.", "Leader 也有这个条目，并且提交了它。";

@@ -93,4 +93,8 @@ crate::texts! {
     out_of_order = "two moments are out of order", "时刻的先后顺序不对";
     impossible_cluster = "there are invalid values", "有无效的值";
     impossible_settings = "there are invalid settings", "有无效的设置";
+    bad_names(why: crate::Text) = "Invalid names: {why}.", "节点的名字有误：{why}。";
+    bad_step(given: &str, steps) = "There is no step “{given}”: this figure has {steps} {steps|step|steps}.", "没有第“{given}”步：这张图共有 {steps} 步。";
+    other_example(given: &str, id: &str, title: &str) = "There is no example named “{given}”. Did you mean “{id}” ({title})?", "没有“{given}”这个示例。是不是想找“{id}”（{title}）？";
+    never_met(goal: &str) = "“{goal}” does not come true within a minute.", "“{goal}”在一分钟内不会成立。";
 }

@@ -58,28 +58,28 @@ crate::texts! {
     members_changed_says = "A membership change is committed.", "成员变更得以提交。";
 
     // Two facts that contradict each other.
-    two_leaders(one, other, term) = "S{one} and S{other} were both elected leader of term {term}.",
-        "S{one} 和 S{other} 都当选了任期 {term} 的 Leader。";
+    two_leaders(one, other, term) = "{one:name} and {other:name} were both elected leader of term {term}.",
+        "{one:name} 和 {other:name} 都当选了任期 {term} 的 Leader。";
     contradiction(one: crate::Text, other: crate::Text) = "{one}, but {other}.", "{one}；但是，{other}。";
-    leads(server, term) = "S{server} was elected leader of term {term}", "S{server} 当选任期 {term} 的 Leader";
-    rewrote(server, index, last_index) = "S{server} wrote at index {index} even though its log already extended to entry {last_index}",
-        "S{server} 在索引 {index} 处写入，而它的日志已到条目 {last_index}";
-    has_entry(server, index, term, previous_term) = "S{server}’s entry {index} is from term {term} and follows an entry from term {previous_term}",
-        "S{server} 的条目 {index} 属于任期 {term}，前一个条目属于任期 {previous_term}";
+    leads(server, term) = "{server:name} was elected leader of term {term}", "{server:name} 当选任期 {term} 的 Leader";
+    rewrote(server, index, last_index) = "{server:name} wrote at index {index} even though its log already extended to entry {last_index}",
+        "{server:name} 在索引 {index} 处写入，而它的日志已到条目 {last_index}";
+    has_entry(server, index, term, previous_term) = "{server:name}’s entry {index} is from term {term} and follows an entry from term {previous_term}",
+        "{server:name} 的条目 {index} 属于任期 {term}，前一个条目属于任期 {previous_term}";
     committed(index, term, in_term) = "entry {index} from term {term} was committed in term {in_term}",
         "任期 {term} 的条目 {index} 已在任期 {in_term} 提交";
-    lacks(server, term, index) = "S{server}, the leader of term {term}, does not have entry {index}",
-        "任期 {term} 的 Leader S{server} 没有条目 {index}";
-    applied(server, index, term) = "S{server} applied an entry from term {term} at index {index}",
-        "S{server} 在索引 {index} 应用了任期 {term} 的条目";
+    lacks(server, term, index) = "{server:name}, the leader of term {term}, does not have entry {index}",
+        "任期 {term} 的 Leader {server:name} 没有条目 {index}";
+    applied(server, index, term) = "{server:name} applied an entry from term {term} at index {index}",
+        "{server:name} 在索引 {index} 应用了任期 {term} 的条目";
     told(client, serial, index) = "client {client} was told that its request {serial} is stored in entry {index}",
         "客户端 {client} 已得知请求 {serial} 写入成功，位于条目 {index}";
     answered(client, serial) = "client {client} got a reply to its request {serial}", "客户端 {client} 的请求 {serial} 得到响应";
     no_write_explains = "no write explains this", "没有任何写入能解释这一点";
     works_since(us) = "everything has been working since {us:s} s", "自第 {us:s} 秒起一切正常";
     no_common_leader = "there is no leader that all servers follow", "还没有一个所有节点都跟随的 Leader";
-    behind(server, applied, of) = "S{server} has applied its log only up to entry {applied}, not {of}",
-        "S{server} 只应用到条目 {applied}，没有到条目 {of}";
+    behind(server, applied, of) = "{server:name} has applied its log only up to entry {applied}, not {of}",
+        "{server:name} 只应用到条目 {applied}，没有到条目 {of}";
 
     // Why an answer is not linearizable.
     told_otherwise(client, serial, before, told) =

@@ -25,31 +25,31 @@ crate::texts! {
     no_reply = "No reply has arrived: a message may have been lost, or the other server may be down.",
         "没有收到响应：消息可能丢失了，对方也可能宕机了。";
     /// Explains a new term.
-    higher_term(from, mine, theirs) = "It was in term {mine} and learned of term {theirs} from S{from}: the higher term wins.",
-        "它还在任期 {mine}，而 S{from} 已在任期 {theirs}：以更高的任期为准。";
+    higher_term(from, mine, theirs) = "It was in term {mine} and learned of term {theirs} from {from:name}: the higher term wins.",
+        "它还在任期 {mine}，而 {from:name} 已在任期 {theirs}：以更高的任期为准。";
     /// Explains a vote.
-    vote_free(to) = "It has recorded no other vote in this term (first come, first served), and S{to}’s log is at least as up-to-date as its own.",
-        "它在本任期没有投给别人的记录（先到先得），而且 S{to} 的日志至少和它自己的一样新。";
+    vote_free(to) = "It has recorded no other vote in this term (first come, first served), and {to:name}’s log is at least as up-to-date as its own.",
+        "它在本任期没有投给别人的记录（先到先得），而且 {to:name} 的日志至少和它自己的一样新。";
 
     // These explain a denied vote.
-    candidate_in_lower_term(to, mine, theirs) = "S{to} is a candidate in term {theirs}, but the current term is already {mine}.",
-        "S{to} 在任期 {theirs} 竞选，而现在已是任期 {mine}。";
-    voted_for_another(candidate) = "It has already voted for S{candidate}: one vote per term, first come, first served.",
-        "它已经投票给 S{candidate}：每个任期只有一票，先到先得。";
+    candidate_in_lower_term(to, mine, theirs) = "{to:name} is a candidate in term {theirs}, but the current term is already {mine}.",
+        "{to:name} 在任期 {theirs} 竞选，而现在已是任期 {mine}。";
+    voted_for_another(candidate) = "It has already voted for {candidate:name}: one vote per term, first come, first served.",
+        "它已经投票给 {candidate:name}：每个任期只有一票，先到先得。";
     voted_for_itself = "It has already voted for itself: one vote per term, first come, first served.",
         "它已经投票给自己：每个任期只有一票，先到先得。";
-    log_behind(to, mine: Text, theirs: Text) = "Its own log is more up-to-date: it {mine}, while S{to}’s saved log {theirs}.",
-        "它自己的日志更新一些：它的日志{mine}，而 S{to} 已落盘的日志{theirs}。";
+    log_behind(to, mine: Text, theirs: Text) = "Its own log is more up-to-date: it {mine}, while {to:name}’s saved log {theirs}.",
+        "它自己的日志更新一些：它的日志{mine}，而 {to:name} 已落盘的日志{theirs}。";
 
     /// Explains a new leader.
     majority_voted(votes, servers) = "{votes} of {servers} servers voted for it, which is a majority.", "{servers} 个节点中有 {votes} 个投票给它，已过半。";
     vote_restarts_timer(why: Text) = "{why} Voting resets its election timer.", "{why}投票会重置它的选举定时器。";
     /// Explains a timer that is reset although the leader is gone.
-    late_heartbeat(from) = "An earlier heartbeat from S{from} was still in flight. Each heartbeat resets the timer.",
-        "S{from} 此前发出的心跳这时才送到。每收到一次心跳，都要重新计时。";
+    late_heartbeat(from) = "An earlier heartbeat from {from:name} was still in flight. Each heartbeat resets the timer.",
+        "{from:name} 此前发出的心跳这时才送到。每收到一次心跳，都要重新计时。";
     entries_restart_timer(ms) = "The message reset its election timer to {ms} ms.", "这条消息也重置了它的选举定时器：{ms} ms。";
     /// Explains why a candidate gives up.
-    another_won(leader, term) = "S{leader} has won the election for term {term}.", "S{leader} 已赢得任期 {term} 的选举。";
+    another_won(leader, term) = "{leader:name} has won the election for term {term}.", "{leader:name} 已赢得任期 {term} 的选举。";
     /// Explains a pre-vote request.
     checks_before_election(waited_ms) = "No heartbeat for {waited_ms} ms: it checks whether it could win before incrementing its term.",
         "{waited_ms} ms 内没有收到心跳：先确认自己能否当选，再增加任期。";
@@ -57,8 +57,8 @@ crate::texts! {
     majority_would_vote(votes, servers) = "{votes} of {servers} servers would vote for it. That is a majority, so it starts the election.",
         "{servers} 个节点中有 {votes} 个同意，已过半：正式竞选。";
     /// Explains a pre-vote.
-    no_leader_heard(to) = "It has not heard from a leader either, and S{to}’s log is at least as up-to-date as its own.",
-        "它同样没有收到 Leader 的心跳，而且 S{to} 的日志至少和它自己的一样新。";
+    no_leader_heard(to) = "It has not heard from a leader either, and {to:name}’s log is at least as up-to-date as its own.",
+        "它同样没有收到 Leader 的心跳，而且 {to:name} 的日志至少和它自己的一样新。";
     /// Explains a denied vote.
     has_leader = "There is a leader, so no election is needed.", "Leader 仍在工作，不需要选举。";
     /// Explains a denied vote.
@@ -69,11 +69,11 @@ crate::texts! {
     /// Explains the second stage.
     wait_ended = "Its random wait has ended, and it has not heard from a leader.", "随机等待结束，仍没有收到 Leader 的心跳。";
     /// Explains the second stage if the server has voted in between.
-    wait_ended_after_vote(candidate) = "Its random wait has ended; it has already voted for S{candidate} in this term.",
-        "随机等待结束；它在本任期已经投票给 S{candidate}。";
+    wait_ended_after_vote(candidate) = "Its random wait has ended; it has already voted for {candidate:name} in this term.",
+        "随机等待结束；它在本任期已经投票给 {candidate:name}。";
     /// Explains an election after a TimeoutNow.
-    leader_transfers(from) = "S{from} is transferring leadership to it, so it does not have to wait for a timeout.",
-        "S{from} 把领导权移交给它，不必等待超时。";
+    leader_transfers(from) = "{from:name} is transferring leadership to it, so it does not have to wait for a timeout.",
+        "{from:name} 把领导权移交给它，不必等待超时。";
     /// Explains a leader that steps down.
     quorum_lost = "It has not heard from a majority for a full election timeout, so the others may have elected a new leader.",
         "它在整个选举超时内都联系不到过半节点：其他节点可能已选出新的 Leader。";
@@ -81,8 +81,8 @@ crate::texts! {
     removed(index) = "The configuration in entry {index} is committed, and this server is not a voter in it.",
         "条目 {index} 中的配置已提交，它不再是投票成员。";
     /// Explains why a removed server starts no more elections.
-    removal_reported(from, index) = "S{from} reports that a configuration without this server is committed (as of entry {index}). A removed server no longer starts elections.",
-        "S{from} 知道一份截至条目 {index} 已提交的配置，其中没有它。被移除的节点不再发起选举。";
+    removal_reported(from, index) = "{from:name} reports that a configuration without this server is committed (as of entry {index}). A removed server no longer starts elections.",
+        "{from:name} 知道一份截至条目 {index} 已提交的配置，其中没有它。被移除的节点不再发起选举。";
     /// Explains why a server with a slow disk starts no election.
     disk_is_busy = "It is still writing its latest term and vote to disk, so it cannot save a vote in a new term yet.",
         "磁盘还没写完上一次的任期和选票，新任期的选票也存不下来。";
@@ -99,22 +99,22 @@ crate::texts! {
     new_leader = "A new leader starts its term with a no-op. Committing the no-op also commits all earlier entries.",
         "新 Leader 先追加一个本任期的空条目（no-op）：它提交时，之前任期的条目随之提交。";
     /// Explains entries that a follower appends.
-    previous_matches(from, index, term) = "Its log matches S{from}’s up to that point: both have entry {index} from term {term}.",
-        "双方都有任期 {term} 的条目 {index}，所以此前的日志与 S{from} 一致。";
+    previous_matches(from, index, term) = "Its log matches {from:name}’s up to that point: both have entry {index} from term {term}.",
+        "双方都有任期 {term} 的条目 {index}，所以此前的日志与 {from:name} 一致。";
     /// Explains appended entries if the logs may differ further back.
-    has_previous(from, index, term) = "S{from}’s message starts after entry {index} from term {term}, and this server has that entry.",
-        "S{from} 发来的内容接在任期 {term} 的条目 {index} 之后，而它有这个条目。";
+    has_previous(from, index, term) = "{from:name}’s message starts after entry {index} from term {term}, and this server has that entry.",
+        "{from:name} 发来的内容接在任期 {term} 的条目 {index} 之后，而它有这个条目。";
     /// Explains the first entries that a follower appends.
-    from_first_entry(from) = "S{from} sent its log starting at the first entry, so there is nothing earlier that could differ.",
-        "S{from} 从第一个条目开始发送，前面没有可能不一致的内容。";
+    from_first_entry(from) = "{from:name} sent its log starting at the first entry, so there is nothing earlier that could differ.",
+        "{from:name} 从第一个条目开始发送，前面没有可能不一致的内容。";
     /// Explains entries that a follower replaces.
-    conflict(from) = "The old entries conflicted with S{from}’s log: same index, different term.",
-        "它们与 S{from} 的日志冲突：索引相同，任期不同。";
+    conflict(from) = "The old entries conflicted with {from:name}’s log: same index, different term.",
+        "它们与 {from:name} 的日志冲突：索引相同，任期不同。";
     never_committed(why: Text) = "{why} They were never committed, so it is safe to delete them.", "{why}被删除的条目从未提交，所以可以丢弃。";
 
     // These explain rejected entries.
-    leader_in_lower_term(from, mine, theirs) = "S{from} is the leader of term {theirs}, but the current term is already {mine}.",
-        "S{from} 是任期 {theirs} 的 Leader，而现在已是任期 {mine}。";
+    leader_in_lower_term(from, mine, theirs) = "{from:name} is the leader of term {theirs}, but the current term is already {mine}.",
+        "{from:name} 是任期 {theirs} 的 Leader，而现在已是任期 {mine}。";
     previous_missing(previous_index, last) = "The leader’s message starts after entry {previous_index}, but the follower’s log ends with entry {last}.",
         "发来的内容应接在条目 {previous_index} 之后，而它的日志只到条目 {last}。";
     log_empty(previous_index) = "The leader’s message starts after entry {previous_index}, but the follower’s log is empty.", "发来的内容应接在条目 {previous_index} 之后，而它的日志是空的。";
@@ -123,8 +123,8 @@ crate::texts! {
         "发来的内容应接在任期 {previous_term} 的条目 {previous_index} 之后，而它的条目 {previous_index} 属于任期 {mine}。";
 
     /// Explains why a leader retries from an earlier index.
-    follower_differs(to) = "The logs do not match at that index, so the leader looks for the last entry it has in common with S{to}.",
-        "两者的日志在那里不一致：Leader 逐步回退，直到找到与 S{to} 一致的条目。";
+    follower_differs(to) = "The logs do not match at that index, so the leader looks for the last entry it has in common with {to:name}.",
+        "两者的日志在那里不一致：Leader 逐步回退，直到找到与 {to:name} 一致的条目。";
     /// Explains a commit.
     stored_on_majority(index, servers: Vec<Text>, count, of) = "Entry {index}, from its current term, is stored on {servers}: {count} of {of} servers, which is a majority.",
         "本任期的条目 {index} 已在{servers}上落盘：{of} 个节点中的 {count} 个，已过半。";
@@ -137,7 +137,7 @@ crate::texts! {
     of_earlier_term(entry_term, current_term) = "The entry is stored on a majority but is from term {entry_term}, so it can only be committed along with an entry from the leader’s current term, {current_term}.",
         "它已在过半节点上落盘，但属于任期 {entry_term}：要等本任期（{current_term}）的条目过半，才能随之提交。";
     /// Explains applied entries.
-    leader_committed(from, index) = "S{from} told it that all entries up to {index} are committed.", "S{from} 通知它：条目 {index} 及之前的条目都已提交。";
+    leader_committed(from, index) = "{from:name} told it that all entries up to {index} are committed.", "{from:name} 通知它：条目 {index} 及之前的条目都已提交。";
 
     // These explain an ignored message.
     second_leader = "This term already has a different leader, and a term must never have two.", "这个任期已有 Leader：同一任期不该有第二个。";
@@ -169,10 +169,10 @@ crate::texts! {
         "条目的删除尚未落盘：{kept} 个条目保留，{back} 个已删除的条目又恢复了；角色和状态机内容丢失。";
 
     // These explain a crash, besides what happened to the log.
-    term_and_vote_lost(term, candidate) = "Term {term} and its vote for S{candidate} were not on disk yet, so both are lost.",
-        "任期 {term} 和投给 S{candidate} 的选票尚未落盘，也丢失了。";
+    term_and_vote_lost(term, candidate) = "Term {term} and its vote for {candidate:name} were not on disk yet, so both are lost.",
+        "任期 {term} 和投给 {candidate:name} 的选票尚未落盘，也丢失了。";
     term_lost(term) = "Term {term} was not on disk yet and is lost.", "任期 {term} 尚未落盘，也丢失了。";
-    vote_lost(candidate) = "Its vote for S{candidate} was not on disk yet and is lost.", "投给 S{candidate} 的选票尚未落盘，也丢失了。";
+    vote_lost(candidate) = "Its vote for {candidate:name} was not on disk yet and is lost.", "投给 {candidate:name} 的选票尚未落盘，也丢失了。";
 
     /// Explains a restart.
     restarted(term, entries) = "It comes back as a follower with the state on its disk: term {term}, {entries} {entries|entry|entries}.",
@@ -196,14 +196,14 @@ crate::texts! {
         "变更配置的条目已被删除，之前的配置重新生效。";
 
     // These explain a transfer of leadership.
-    successor_catches_up(to) = "First, S{to} receives the entries it is missing. Meanwhile, the leader rejects writes.",
-        "先让 S{to} 补齐日志；在此期间 Leader 拒绝写入。";
-    successor_has_all(to) = "S{to} has the whole log, so it can win an election right away.", "S{to} 的日志已经补齐，可以立即当选。";
-    successor_silent(to) = "S{to} did not take over within an election timeout, so the current leader stays in charge.", "S{to} 没有在一个选举超时内接任：原来的 Leader 继续工作。";
+    successor_catches_up(to) = "First, {to:name} receives the entries it is missing. Meanwhile, the leader rejects writes.",
+        "先让 {to:name} 补齐日志；在此期间 Leader 拒绝写入。";
+    successor_has_all(to) = "{to:name} has the whole log, so it can win an election right away.", "{to:name} 的日志已经补齐，可以立即当选。";
+    successor_silent(to) = "{to:name} did not take over within an election timeout, so the current leader stays in charge.", "{to:name} 没有在一个选举超时内接任：原来的 Leader 继续工作。";
 
     /// Explains a snapshot.
-    entries_compacted(to) = "The entries that S{to} is missing have been compacted into the leader’s snapshot.",
-        "S{to} 缺少的条目已不在 Leader 的日志里，只能改发快照。";
+    entries_compacted(to) = "The entries that {to:name} is missing have been compacted into the leader’s snapshot.",
+        "{to:name} 缺少的条目已不在 Leader 的日志里，只能改发快照。";
     /// Explains an installed snapshot.
     snapshot_replaced_log = "The snapshot replaces its state and its whole log.", "快照取代它的状态机内容和全部日志。";
     /// Explains an installed snapshot.
@@ -234,9 +234,9 @@ crate::texts! {
         "它还没有提交过本任期的条目，因此不清楚哪些条目已提交。";
 
     // These explain a rejected request.
-    not_leader(leader) = "It is not the leader; as far as it knows, S{leader} is.", "它不是 Leader；据它所知，S{leader} 是。";
+    not_leader(leader) = "It is not the leader; as far as it knows, {leader:name} is.", "它不是 Leader；据它所知，{leader:name} 是。";
     not_leader_either = "It is not the leader and does not know who is.", "它不是 Leader，也不知道谁是。";
-    transferring(to) = "It is transferring leadership to S{to}: try that server shortly.", "它正在把领导权移交给 S{to}：请稍后向 S{to} 重试。";
+    transferring(to) = "It is transferring leadership to {to:name}: try that server shortly.", "它正在把领导权移交给 {to:name}：请稍后向 {to:name} 重试。";
     too_much_uncommitted(bytes) = "{bytes} bytes are already waiting to be committed: try again later.", "已有 {bytes} 字节在等待提交：请稍后再试。";
     leases_off = "Lease reads are switched off.", "没有开启租约读。";
     change_under_way(index) = "The change in entry {index} is not complete yet, and only one change is allowed at a time.", "条目 {index} 的成员变更尚未完成：一次只能做一项变更。";
@@ -258,21 +258,21 @@ crate::texts! {
     one_request_at_a_time = "A client makes one request at a time, and this client is still waiting for a reply.",
         "客户端一次只发一个请求，它还在等待上一个请求的响应。";
     /// Explains a redirected client.
-    leader_named(from, leader) = "S{from} named S{leader} as the leader.", "S{from} 说 Leader 是 S{leader}。";
+    leader_named(from, leader) = "{from:name} named {leader:name} as the leader.", "{from:name} 说 Leader 是 {leader:name}。";
     /// Explains a client that waits.
-    no_leader_named(from) = "S{from} could not complete the request and did not name another leader.", "S{from} 无法完成请求，也没有告知谁是 Leader。";
+    no_leader_named(from) = "{from:name} could not complete the request and did not name another leader.", "{from:name} 无法完成请求，也没有告知谁是 Leader。";
     /// Explains why a former leader does not say that a write has failed.
     may_still_commit = "It stepped down before the write was committed and cannot know whether another leader will commit it. The retry uses the same request number, so the write is applied only once.",
         "这条写入还没提交，它就退位了，无从知道别的 Leader 会不会提交它。重试沿用原来的请求编号，所以写入只会执行一次。";
     /// Explains why a leader sends its log again.
-    follower_lost_entries(from, matched) = "S{from} acknowledged entry {matched} but no longer has it, so it must have lost the data on its disk. The paper assumes that this never happens. Such a server should rejoin with a new ID, because it could vote twice in one term.",
-        "S{from} 确认过条目 {matched}，现在却没有了，说明它的磁盘数据已丢失。论文假定这种情况不会发生。这样的节点可能在同一任期投两次票，应当换一个新编号重新加入。";
+    follower_lost_entries(from, matched) = "{from:name} acknowledged entry {matched} but no longer has it, so it must have lost the data on its disk. The paper assumes that this never happens. Such a server should rejoin with a new ID, because it could vote twice in one term.",
+        "{from:name} 确认过条目 {matched}，现在却没有了，说明它的磁盘数据已丢失。论文假定这种情况不会发生。这样的节点可能在同一任期投两次票，应当换一个新编号重新加入。";
     /// Explains a client that tries again.
     no_answer_in_time = "No reply arrived in time. The retry uses the same request number, so the request is executed only once.",
         "没有及时收到响应。请求的编号不变，因此不会重复执行。";
     /// Explains an outdated value.
-    server_behind(from) = "When the client asked, S{from} had not yet applied entries that other servers had already applied.",
-        "客户端发出请求时，S{from} 还没有应用其他节点已应用的条目。";
+    server_behind(from) = "When the client asked, {from:name} had not yet applied entries that other servers had already applied.",
+        "客户端发出请求时，{from:name} 还没有应用其他节点已应用的条目。";
     /// Explains an answered write.
     committed_and_applied = "The entry is committed, and the leader has applied it to its state machine.", "条目已提交，Leader 也已把它应用到状态机。";
     /// Explains an answered write.
@@ -293,7 +293,7 @@ crate::texts! {
     /// Explains a lost request.
     client_will_retry = "Networks lose messages, so the client will retry.", "网络会丢失消息：客户端会重试。";
     /// Explains a lost request.
-    server_down(server) = "S{server} is down, so the client will try another server.", "S{server} 已宕机：客户端会改试其他节点。";
+    server_down(server) = "{server:name} is down, so the client will try another server.", "{server:name} 已宕机：客户端会改试其他节点。";
     /// Explains a lost answer.
     retry_is_safe = "Networks lose messages. The client will retry, and its write will still be executed only once.",
         "网络会丢失消息：客户端会重试，而同一写入只执行一次。";
@@ -345,13 +345,13 @@ crate::texts! {
     log_matches(index) = "Its log matches the leader’s up to entry {index}, and those entries are on disk.",
         "条目 {index} 及之前的条目都与 Leader 一致，并且已经落盘。";
     /// Explains what a leader sends after an acknowledgement.
-    follower_acknowledged(from, index) = "S{from} has acknowledged entry {index}, so the leader sends the next entries or the new commit index.",
-        "S{from} 已确认条目 {index}：Leader 接着发送后面的条目，或新的提交索引。";
+    follower_acknowledged(from, index) = "{from:name} has acknowledged entry {index}, so the leader sends the next entries or the new commit index.",
+        "{from:name} 已确认条目 {index}：Leader 接着发送后面的条目，或新的提交索引。";
     /// Explains a message that brings a new commit index.
     entry_committed(index) = "Entry {index} is committed, so the leader tells its followers.", "条目 {index} 已提交，Leader 通知各 Follower。";
     /// Explains entries that are sent again.
-    resends_from(to, index) = "S{to}’s log differs at that index, so the leader backs up and sends its log starting at entry {index}.",
-        "S{to} 的日志在那里不一致：Leader 回退，从条目 {index} 起重新发送。";
+    resends_from(to, index) = "{to:name}’s log differs at that index, so the leader backs up and sends its log starting at entry {index}.",
+        "{to:name} 的日志在那里不一致：Leader 回退，从条目 {index} 起重新发送。";
     /// Explains a request for a vote.
     is_candidate(term) = "It is a candidate in term {term} and needs votes from a majority.", "它在任期 {term} 竞选，需要过半选票。";
     /// Explains a request for a pre-vote.
@@ -362,8 +362,8 @@ crate::texts! {
     /// Explains a snapshot chunk.
     next_piece = "A snapshot is sent in chunks: once one is acknowledged, the next one follows.", "快照分块发送：一块得到确认后，再发下一块。";
     /// Explains what a leader sends to its successor.
-    hands_over(to) = "The leader is transferring leadership to S{to}: it first sends any missing entries and then tells S{to} to start an election.",
-        "Leader 要把领导权移交给 S{to}：先补齐它的日志，再让它立即竞选。";
+    hands_over(to) = "The leader is transferring leadership to {to:name}: it first sends any missing entries and then tells {to:name} to start an election.",
+        "Leader 要把领导权移交给 {to:name}：先补齐它的日志，再让它立即竞选。";
     /// Explains a heartbeat.
     read_waits = "Before answering a read, the leader asks a majority to confirm that it is still the leader.", "响应读请求之前，Leader 要由过半节点确认自己仍是 Leader。";
 }

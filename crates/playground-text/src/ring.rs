@@ -32,26 +32,26 @@ crate::texts! {
     // What is unusual about a server.
     paused = "paused", "已暂停";
     isolated = "isolated", "已隔离";
-    transferring_to(to) = "handoff to S{to}", "移交给 S{to}";
+    transferring_to(to) = "handoff to {to:name}", "移交给 {to:name}";
     clock_fast(percent) = "clock +{percent}%", "时钟快 {percent}%";
     clock_slow(percent) = "clock −{percent}%", "时钟慢 {percent}%";
     disk_slow = "slow disk", "磁盘慢";
     disk_stalled = "disk stalled", "磁盘卡住";
-    voted_for(candidate) = "voted for S{candidate}", "投票给 S{candidate}";
+    voted_for(candidate) = "voted for {candidate:name}", "投票给 {candidate:name}";
     term_not_on_disk = "term not on disk", "任期未落盘";
     vote_not_on_disk = "vote not on disk", "选票未落盘";
 
     // A candidate's votes.
-    vote_granted(voter) = "S{voter}: vote granted", "S{voter}：已投票";
-    vote_denied(voter) = "S{voter}: vote denied", "S{voter}：拒绝投票";
-    vote_pending(voter) = "S{voter}: no reply yet", "S{voter}：等待响应";
-    vote_missing(voter) = "S{voter}: no reply, nothing in flight", "S{voter}：无响应，没有在途消息";
+    vote_granted(voter) = "{voter:name}: vote granted", "{voter:name}：已投票";
+    vote_denied(voter) = "{voter:name}: vote denied", "{voter:name}：拒绝投票";
+    vote_pending(voter) = "{voter:name}: no reply yet", "{voter:name}：等待响应";
+    vote_missing(voter) = "{voter:name}: no reply, nothing in flight", "{voter:name}：无响应，没有在途消息";
 
     // A server's tooltip.
-    shape(server, role: crate::Text, term) = "S{server}, {role}, term {term}. The outer circle is its timer. Click to crash it",
-        "S{server}，{role}，任期 {term}。外圈是它的定时器。点击：让它宕机";
-    plain_shape(server) = "Click to crash S{server}", "点击：让 S{server} 宕机";
-    crashed_shape(server) = "S{server} has crashed. Click to restart it", "S{server} 已宕机。点击：重启它";
+    shape(server, role: crate::Text, term) = "{server:name}, {role}, term {term}. The outer circle is its timer. Click to crash it",
+        "{server:name}，{role}，任期 {term}。外圈是它的定时器。点击：让它宕机";
+    plain_shape(server) = "Click to crash {server:name}", "点击：让 {server:name} 宕机";
+    crashed_shape(server) = "{server:name} has crashed. Click to restart it", "{server:name} 已宕机。点击：重启它";
 
     // For screen readers.
     log_facts(entries, committed) = "{entries} {entries|entry|entries}, {committed} committed", "{entries} 个条目，{committed} 个已提交";

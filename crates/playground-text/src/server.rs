@@ -8,7 +8,7 @@ crate::texts! {
     // The menu.
 
     actions = "Actions", "操作";
-    actions_for(server) = "Actions for S{server}", "对 S{server} 的操作";
+    actions_for(server) = "Actions for {server:name}", "对 {server:name} 的操作";
     crash = "Crash", "宕机";
     restart = "Restart", "重启";
     pause = "Pause (keeps its memory)", "暂停（内存不丢失）";
@@ -22,7 +22,7 @@ crate::texts! {
     make_learner = "Make it a learner", "改为 Learner（只复制日志，不投票）";
     make_voter = "Make it a voter", "改为投票成员";
     remove = "Remove from the cluster", "移出集群";
-    add(server) = "Add a server, S{server}", "添加节点 S{server}";
+    add(server) = "Add a server, {server:name}", "添加节点 {server:name}";
     add_none = "Add a server", "添加节点";
     write_here = "Write here", "向它写入";
     read_here = "Read here", "从它读取";
@@ -124,7 +124,7 @@ crate::texts! {
     crash_lost = "the last crash lost", "上次宕机丢失了";
 
     vote_for_itself = "its vote for itself", "投给自己的选票";
-    vote_for(candidate) = "its vote for S{candidate}", "投给 S{candidate} 的选票";
+    vote_for(candidate) = "its vote for {candidate:name}", "投给 {candidate:name} 的选票";
     snapshot(last_index) = "the snapshot up to entry {last_index}", "快照（截至条目 {last_index}）";
     truncation(last_index) = "the deletion of all entries after {last_index}", "删除条目 {last_index} 之后的日志";
     leadership = "its leadership, with nextIndex and matchIndex", "领导权，以及 nextIndex 和 matchIndex";
@@ -149,8 +149,8 @@ crate::texts! {
     crashed = "It crashed.", "它宕机了。";
     majority_would_vote = "A majority would vote for it, so it becomes a candidate.", "过半节点预投票同意：正式竞选。";
     won(votes, needed) = "It won {votes} {votes|vote|votes} and needed {needed}.", "获得 {votes} 票，需要 {needed} 票。";
-    leader_elected(leader, term) = "S{leader} is the leader of term {term}, so this server follows it.", "S{leader} 已是任期 {term} 的 Leader：跟随它。";
-    voted_for_another(candidate) = "It voted for S{candidate}, so it is no longer waiting to become a candidate.",
-        "它投票给了 S{candidate}，不再等待竞选。";
+    leader_elected(leader, term) = "{leader:name} is the leader of term {term}, so this server follows it.", "{leader:name} 已是任期 {term} 的 Leader：跟随它。";
+    voted_for_another(candidate) = "It voted for {candidate:name}, so it is no longer waiting to become a candidate.",
+        "它投票给了 {candidate:name}，不再等待竞选。";
     long_ago = "The reason is no longer recorded.", "原因已没有记录。";
 }

@@ -12,8 +12,8 @@ crate::texts! {
     edit = "Edit as a script", "编辑脚本";
     edit_hint = "to write your own example or puzzle", "用来编写自己的示例或谜题";
     for_your_page = "For a web page", "放进网页";
-    element = "Copy the element", "复制元素代码";
-    element_hint = "two lines of HTML", "两行 HTML";
+    element = "Embed as a figure…", "嵌入为插图…";
+    element_hint = "a few lines of HTML, and a poster", "几行 HTML，可配封面图";
     frame = "Copy iframe", "复制 iframe 代码";
     frame_hint = "for sites that block scripts", "适合不允许脚本的网站";
     for_an_article = "For a README or an article", "放进 README 或文章";

@@ -6,20 +6,20 @@ use crate::Text;
 crate::texts! {
     situations;
 
-    server(server) = "S{server}", "S{server}";
+    server(server) = "{server:name}", "{server:name}";
     comma(first: Text, second: Text) = "{first}, {second}", "{first}，{second}";
     semicolon(first: Text, second: Text) = "{first}; {second}", "{first}；{second}";
     and(first: Text, second: Text) = "{first} and {second}", "{first}，{second}";
 
     // Roles.
-    leads(server, term) = "S{server} leads term {term}", "S{server} 是任期 {term} 的 Leader";
-    is_candidate(server, term) = "S{server} is a candidate in term {term}", "S{server} 是任期 {term} 的 Candidate";
-    asks_for_pre_votes(server, term) = "S{server} is asking for pre-votes in term {term}", "S{server} 正在任期 {term} 请求预投票";
-    follows(server, leader, term) = "S{server} follows S{leader} in term {term}", "S{server} 跟随 S{leader}（任期 {term}）";
-    knows_no_leader(server, term) = "S{server} knows of no leader in term {term}", "S{server} 还不知道任期 {term} 的 Leader";
+    leads(server, term) = "{server:name} leads term {term}", "{server:name} 是任期 {term} 的 Leader";
+    is_candidate(server, term) = "{server:name} is a candidate in term {term}", "{server:name} 是任期 {term} 的 Candidate";
+    asks_for_pre_votes(server, term) = "{server:name} is asking for pre-votes in term {term}", "{server:name} 正在任期 {term} 请求预投票";
+    follows(server, leader, term) = "{server:name} follows {leader:name} in term {term}", "{server:name} 跟随 {leader:name}（任期 {term}）";
+    knows_no_leader(server, term) = "{server:name} knows of no leader in term {term}", "{server:name} 还不知道任期 {term} 的 Leader";
     paused(role: Text) = "{role} (paused)", "{role}（已暂停）";
     down(who: Vec<Text>) = "{who} {who|is|are} down", "{who} 已宕机";
-    voted_for(who: Vec<Text>, candidate) = "{who} voted for S{candidate}", "{who} 投票给了 S{candidate}";
+    voted_for(who: Vec<Text>, candidate) = "{who} voted for {candidate:name}", "{who} 投票给了 {candidate:name}";
     not_voted(who: Vec<Text>) = "{who} voted for nobody", "{who} 没有投票";
 
     // Logs and state machines.
@@ -50,12 +50,12 @@ crate::texts! {
     servers(servers: Option<Text>) = "the servers are {servers}", "现有的节点是 {servers}";
     members(servers: Option<Text>) = "the members are {servers}", "成员是 {servers}";
     joint(members: Text) = "{members}, in joint consensus", "{members}，处于联合共识阶段";
-    is_learner(server) = "S{server} is a learner", "S{server} 是 Learner";
+    is_learner(server) = "{server:name} is a learner", "{server:name} 是 Learner";
     believe(who: Vec<Text>, belief: Text) = "{who} {who|believes|believe} {belief}", "{who} 认为：{belief}";
-    is_leader(server) = "S{server} is the leader", "S{server} 是 Leader";
+    is_leader(server) = "{server:name} is the leader", "{server:name} 是 Leader";
     no_leader = "there is no leader", "没有 Leader";
     not_leader(who: Vec<Text>) = "{who} {who|is|are} not the leader", "{who} 不是 Leader";
-    has_entry(server, index) = "S{server} has entry {index}", "S{server} 有条目 {index}";
+    has_entry(server, index) = "{server:name} has entry {index}", "{server:name} 有条目 {index}";
     no_followers(who: Vec<Text>) = "{who} {who|has|have} no followers", "{who} 没有 Follower";
 
     // Clients. `answer` is in the words of a script.

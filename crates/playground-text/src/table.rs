@@ -34,6 +34,7 @@ pub const SCRIPT_TOPICS: &[&str] = &[
     "class",
     "clip",
     "loading",
+    "render",
     "experiments",
     "downtime",
     "throughput",

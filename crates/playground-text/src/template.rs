@@ -1,6 +1,6 @@
 //! Templates: texts with the names of their arguments in braces.
 
-use crate::{Arg, Lang, Translation};
+use crate::{Arg, Lang, Locale, Translation};
 
 /// A text as its file declares it.
 pub struct Template {
@@ -126,7 +126,8 @@ pub fn numbered(template: &str, args: &[&str]) -> String {
 }
 
 /// Formats a template with its arguments.
-pub fn fill(template: &str, args: &[Arg], lang: Lang, out: &mut String) {
+pub fn fill(template: &str, args: &[Arg], locale: Locale, out: &mut String) {
+    let lang = locale.lang;
     let mut rest = template;
     while let Some((before, (placeholder, after))) = rest
         .split_once('{')
@@ -136,7 +137,7 @@ pub fn fill(template: &str, args: &[Arg], lang: Lang, out: &mut String) {
         rest = after;
         let (digits, form) = placeholder.split_at(placeholder.find([':', '|']).unwrap_or(placeholder.len()));
         if let Some(arg) = digits.parse().ok().and_then(|index: usize| args.get(index)) {
-            write(arg, form, lang, out);
+            write(arg, form, locale, out);
         }
     }
     append(rest, lang, out);
@@ -156,11 +157,13 @@ fn append(text: &str, lang: Lang, out: &mut String) {
     out.push_str(text);
 }
 
-fn write(arg: &Arg, form: &str, lang: Lang, out: &mut String) {
+fn write(arg: &Arg, form: &str, locale: Locale, out: &mut String) {
+    let lang = locale.lang;
     match arg {
+        Arg::Number(server) if form == ":name" => append(&locale.names.of(*server), lang, out),
         Arg::Number(number) => append(&formatted(*number, form), lang, out),
         Arg::Word(word) => append(word, lang, out),
-        Arg::Text(text) => text.write(lang, out),
+        Arg::Text(text) => text.write(locale, out),
         Arg::List(texts) if form.starts_with('|') => append(&formatted(texts.len() as u64, form), lang, out),
         Arg::List(texts) => {
             let [comma, and] = lang.about().list;
@@ -168,7 +171,7 @@ fn write(arg: &Arg, form: &str, lang: Lang, out: &mut String) {
                 if index > 0 {
                     append(if index + 1 == texts.len() { and } else { comma }, lang, out);
                 }
-                text.write(lang, out);
+                text.write(locale, out);
             }
         }
     }
@@ -228,7 +231,7 @@ mod tests {
 
     fn filled(template: &str, args: &[Arg]) -> String {
         let mut text = String::new();
-        fill(template, args, Lang::En, &mut text);
+        fill(template, args, Lang::En.into(), &mut text);
         text
     }
 
@@ -259,7 +262,7 @@ mod tests {
             ("{1–3}", "追加{1–3}后"),
         ] {
             let mut text = String::new();
-            fill("追加{0}后", &[arg.into()], Lang::Zh, &mut text);
+            fill("追加{0}后", &[arg.into()], Lang::Zh.into(), &mut text);
             assert_eq!(text, expected);
         }
     }

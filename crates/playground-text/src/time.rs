@@ -14,7 +14,7 @@ crate::texts! {
     branch(number) = "Branch {number}", "分支 {number}";
     shown_now = "Shown now", "当前显示";
     reaches(us, leader: Text) = "runs to {us:s} s · {leader}", "到 {us:s} 秒 · {leader}";
-    led_by(server, term) = "S{server} leads term {term}", "S{server} 是任期 {term} 的 Leader";
+    led_by(server, term) = "{server:name} leads term {term}", "{server:name} 是任期 {term} 的 Leader";
     no_leader = "no leader", "没有 Leader";
     begins_at = "branches off at", "分岔于";
     there(what: Text) = "there: {what}", "该分支：{what}";
@@ -34,10 +34,10 @@ crate::texts! {
     message_delayed = "a message delayed", "延迟一条消息";
     message_duplicated = "a message duplicated", "复制一条消息";
     members_changed = "members changed", "变更成员";
-    leadership_transferred(server) = "leadership transferred to S{server}", "领导权移交给 S{server}";
-    snapshot_taken(server) = "snapshot taken on S{server}", "S{server} 生成快照";
+    leadership_transferred(server) = "leadership transferred to {server:name}", "领导权移交给 {server:name}";
+    snapshot_taken(server) = "snapshot taken on {server:name}", "{server:name} 生成快照";
     rule_changed = "a rule switched on or off", "开启或关闭一条规则";
-    fault(server) = "a fault on S{server}", "S{server} 发生故障";
+    fault(server) = "a fault on {server:name}", "{server:name} 发生故障";
     setting_changed = "a setting changed", "修改设置";
 
     // Two branches side by side.
@@ -77,9 +77,9 @@ crate::texts! {
     lost = "lost in transit", "途中丢失";
     receiver_down = "the receiver was down", "到达时对方已宕机";
     turn(us, what: Text) = "{us:s} {what}", "{us:s} {what}";
-    became_candidate(server, term) = "S{server} became a candidate in term {term}", "S{server} 在任期 {term} 开始竞选";
-    committed_up_to(server, index) = "S{server} committed up to entry {index}", "S{server} 提交到条目 {index}";
-    violated_on(server) = "A guarantee was violated on S{server}", "S{server} 违反了一条保证";
+    became_candidate(server, term) = "{server:name} became a candidate in term {term}", "{server:name} 在任期 {term} 开始竞选";
+    committed_up_to(server, index) = "{server:name} committed up to entry {index}", "{server:name} 提交到条目 {index}";
+    violated_on(server) = "A guarantee was violated on {server:name}", "{server:name} 违反了一条保证";
 
     legend_entries = "entries, a heartbeat or a snapshot", "条目、心跳或快照";
     legend_vote = "vote requested or granted", "请求投票，或投票";

@@ -141,15 +141,15 @@ crate::texts! {
 
     // What happened. Each begins with the name of a server and a space.
     elected(server: &str, term) = "{server} became the leader of term {term}", "{server} 当选任期 {term} 的 Leader";
-    leads(server: &str) = "{server} became the leader", "{server} 当选 Leader";
-    became_candidate(server: &str, term) = "{server} became a candidate in term {term}", "{server} 在任期 {term} 开始竞选";
-    began_pre_vote(server: &str) = "{server} asked whether it could win an election", "{server} 发起预投票";
-    stepped_down(server: &str) = "{server} stepped down as leader", "{server} 退位";
-    gave_up(server: &str) = "{server} gave up its candidacy", "{server} 放弃竞选";
+    leads(server) = "{server:name} became the leader", "{server:name} 当选 Leader";
+    became_candidate(server, term) = "{server:name} became a candidate in term {term}", "{server:name} 在任期 {term} 开始竞选";
+    began_pre_vote(server) = "{server:name} asked whether it could win an election", "{server:name} 发起预投票";
+    stepped_down(server) = "{server:name} stepped down as leader", "{server:name} 退位";
+    gave_up(server) = "{server:name} gave up its candidacy", "{server:name} 放弃竞选";
     voted(server: &str, candidate: &str, term) = "{server} voted for {candidate} in term {term}", "{server} 在任期 {term} 投票给 {candidate}";
     voted_for_itself(server: &str, term) = "{server} voted for itself in term {term}", "{server} 在任期 {term} 投票给自己";
-    started(server: &str) = "{server} started", "{server} 启动";
-    stopped(server: &str) = "{server} stopped", "{server} 停止运行";
+    started(server) = "{server:name} started", "{server:name} 启动";
+    stopped(server) = "{server:name} stopped", "{server:name} 停止运行";
     restarted(server: &str) = "{server} restarted", "{server} 重启";
     restarted_in(server: &str, term) = "{server} restarted in term {term}", "{server} 重启，任期为 {term}";
     restarted_without_vote(server: &str, term) = "{server} restarted in term {term} without a vote", "{server} 重启，任期为 {term}，没有选票";
@@ -159,7 +159,7 @@ crate::texts! {
     commit_went_back(server: &str, from, to) = "{server} lowered its commit index from {from} to {to}",
         "{server} 曾提交到条目 {from}，现在只到 {to}";
     committed(server: &str, index, entry: Text) = "{server} committed entry {index}: {entry}", "{server} 提交条目 {index}：{entry}";
-    committed_up_to(server: &str, index) = "{server} committed up to entry {index}", "{server} 提交到条目 {index}";
+    committed_up_to(server, index) = "{server:name} committed up to entry {index}", "{server:name} 提交到条目 {index}";
     lacks(server: &str, index) = "{server} is the leader but does not have entry {index}", "{server} 是 Leader，却没有条目 {index}";
     has(server: &str, index, entry: Text) = "{server} has {entry} at index {index}", "{server} 的条目 {index} 是{entry}";
     has_after(server: &str, index, entry: Text, previous: Text) = "{server} has {entry} at index {index}, after {previous}",
@@ -182,12 +182,12 @@ crate::texts! {
         "{server} 没有请求所要求的前一个条目 {index}，却接受了请求";
     committed_early(server: &str, index, had, voters) = "{server} committed entry {index}, which only {had} of {voters} servers had",
         "{server} 提交了条目 {index}，但 {voters} 个节点中只有 {had} 个有它";
-    took_snapshot(server: &str, index) = "{server} has a snapshot up to entry {index}", "{server} 有了快照（截至条目 {index}）";
-    switched_members(server: &str, members: &str) = "{server} switched to a configuration of {members}", "{server} 启用新的成员：{members}";
+    took_snapshot(server, index) = "{server:name} has a snapshot up to entry {index}", "{server:name} 有了快照（截至条目 {index}）";
+    switched_members(server, members: &str) = "{server:name} switched to a configuration of {members}", "{server:name} 启用新的成员：{members}";
     sent_from(message: Text, source: &str) = "{message}, sent at {source}", "{message}，发送位置 {source}";
     after_message(source: &str) = "It received a message that was sent at {source}.", "它收到了一条消息，发送位置是 {source}。";
     in_code(source: &str) = "This happened at {source}.", "代码位置：{source}。";
-    noted(server: &str, note: &str) = "{server} noted: {note}", "{server} 记录：{note}";
+    noted(server, note: &str) = "{server:name} noted: {note}", "{server:name} 记录：{note}";
 
     // Entries.
     entry_of(term) = "an entry from term {term}", "任期 {term} 的条目";
@@ -201,7 +201,6 @@ crate::texts! {
     // Below a server in the ring.
     name(name: &str) = "{name}", "{name}";
     since(us) = "since {us:s} s", "自第 {us:s} 秒";
-    voted_for(candidate: &str) = "voted for {candidate}", "投票给 {candidate}";
     not_heard_of = "not seen", "未出现";
 
     // What is usually wrong in a program that breaks a rule.

@@ -26,18 +26,18 @@ crate::texts! {
 
     // A stage's details.
 
-    to(server) = "to S{server}", "发给 S{server}";
+    to(server) = "to {server:name}", "发给 {server:name}";
     tries(tries) = "sent {tries} times", "共发送 {tries} 次";
-    rejected(server) = "S{server} is not the leader and rejected it", "S{server} 不是 Leader，拒绝了请求";
-    outcome_unknown(server) = "S{server} stepped down before committing it", "S{server} 还没提交这条写入就退位了";
-    redirected(server, leader) = "S{server} rejected it and named S{leader} as the leader",
-        "S{server} 拒绝了请求，并说出 Leader 是 S{leader}";
-    entry(server, index, term) = "on S{server}, as entry {index} in term {term}", "位于 S{server}，条目 {index}，任期 {term}";
+    rejected(server) = "{server:name} is not the leader and rejected it", "{server:name} 不是 Leader，拒绝了请求";
+    outcome_unknown(server) = "{server:name} stepped down before committing it", "{server:name} 还没提交这条写入就退位了";
+    redirected(server, leader) = "{server:name} rejected it and named {leader:name} as the leader",
+        "{server:name} 拒绝了请求，并说出 Leader 是 {leader:name}";
+    entry(server, index, term) = "on {server:name}, as entry {index} in term {term}", "位于 {server:name}，条目 {index}，任期 {term}";
     copies(copies) = "appended {copies} times", "共追加 {copies} 次";
     messages(messages) = "{messages} {messages|message|messages}", "{messages} 条消息";
     followers(some, all) = "{some} of {all} {all|follower|followers}", "{all} 个 Follower 中的 {some} 个";
     others(some, all) = "{some} of {all} other {all|server|servers}", "其他 {all} 个节点中的 {some} 个";
-    by(server) = "by S{server}", "由 S{server} 完成";
+    by(server) = "by {server:name}", "由 {server:name} 完成";
 
     // What happened to the write.
 

@@ -26,7 +26,7 @@ crate::texts! {
     needed(needed) = "Elections and writes need {needed}.", "选主和写入都需要 {needed} 个。";
     needed_with_learners(needed) = "Elections, writes and promoting a learner all need {needed}.", "选主、写入和提升 Learner 都需要 {needed} 个。";
     votes_come_late = "But elections can fail: the timeout is too short for the round trips.", "但选举可能失败：相对于往返时间，选举超时太短。";
-    stranded_leader(server) = "S{server} still thinks it leads, but cannot commit.", "S{server} 仍自认为是 Leader，但无法提交。";
+    stranded_leader(server) = "{server:name} still thinks it leads, but cannot commit.", "{server:name} 仍自认为是 Leader，但无法提交。";
 
     // The table.
     question = "Which failures does it survive?", "哪些故障扛得住？";
@@ -49,7 +49,7 @@ crate::texts! {
     servers_down(servers) = "{servers} {servers|server|servers} down", "{servers} 节点宕机";
     is_down(name: &str) = "{name} down", "{name} 宕机";
     is_cut_off(name: &str) = "{name} cut off", "{name} 断网";
-    and_server(server) = "+ S{server} down", "+ S{server} 宕机";
+    and_server(server) = "+ {server:name} down", "+ {server:name} 宕机";
     yes = "Yes", "能";
     only_in(name: &str) = "Only in {name}", "仅 {name}";
     no = "No", "不能";

@@ -192,15 +192,15 @@ fn build_with(texts: &str) -> Result<[String; 2], String> {
 #[test]
 fn added_languages_fall_back_to_english() {
     let [chinese, german] =
-        build_with("language.name = Deutsch\nstory.elected = S{server} führt in Term {term}").unwrap();
-    assert!(german.contains("\nS{0} führt in Term {1}\n") && german.contains("\nS{0} crashed\n"));
+        build_with("language.name = Deutsch\nstory.elected = {server:name} führt in Term {term}").unwrap();
+    assert!(german.contains("\n{0:name} führt in Term {1}\n") && german.contains("\n{0:name} crashed\n"));
     assert!(
         chinese.contains("\nDeutsch\n") && german.contains("\nEnglish\n"),
         "the language button cycles through all languages"
     );
     for (texts, expected) in [
         (
-            "\nstory.elected = S{server}",
+            "\nstory.elected = {server:name}",
             "de/texts.txt:2: story.elected leaves out an argument",
         ),
         (

@@ -20,7 +20,7 @@ use raft_playground::view::{Layers, ScenarioRun, library};
 
 const SIZES: [(&str, (f64, f64)); 3] = [
     ("laptop", (838.0, 453.0)),
-    ("article", (443.0, 503.0)),
+    ("article", (670.0, 365.0)),
     ("phone", (382.0, 316.0)),
 ];
 
@@ -151,8 +151,8 @@ fn main() -> Result<(), Box<dyn Error>> {
                 highlight: Highlight::default(),
                 arrangement: Arrangement::RingOnly,
                 colors: Colors::Fixed(theme),
-                layers: Layers::DEFAULT,
-                lang,
+                layers: session.scene().presentation().layers.unwrap_or(Layers::DEFAULT),
+                locale: lang.into(),
             };
             write!(
                 page,

@@ -2,6 +2,7 @@
 
 mod authoring;
 mod changes;
+mod claims;
 mod clips;
 mod figure;
 mod formats;

@@ -152,7 +152,7 @@ fn presets_are_offered_where_there_are_enough_servers_for_them() {
                 .collect();
             assert_eq!(plans.is_empty(), servers == 1, "{servers}");
             for plan in plans {
-                let all = (1..=servers).all(|id| plan.groups.contains(&format!("S{id}")));
+                let all = (1..=servers).all(|id| plan.groups.text(Lang::En).contains(&format!("S{id}")));
                 assert!(all && !plan.commands.is_empty(), "{plan:?}");
             }
         }
@@ -162,7 +162,7 @@ fn presets_are_offered_where_there_are_enough_servers_for_them() {
 #[test]
 fn nine_servers_in_three_groups_have_no_majority() {
     let plan = Preset::ThreeGroups.plan(9, Some(1)).expect("nine are enough");
-    assert_eq!(&*plan.groups, "S1 S2 S3 | S4 S5 S6 | S7 S8 S9");
+    assert_eq!(plan.groups.text(Lang::En), "S1 S2 S3 | S4 S5 S6 | S7 S8 S9");
 }
 
 #[test]

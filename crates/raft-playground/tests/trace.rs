@@ -35,7 +35,11 @@ fn trace_view(scene: &Scene) -> &OpenTrace {
 }
 
 fn names(scene: &Scene) -> Vec<String> {
-    scene.servers.iter().map(|server| server.name.text(Lang::En)).collect()
+    scene
+        .servers
+        .iter()
+        .map(|server| server.name.text(scene.locale(Lang::En)))
+        .collect()
 }
 
 #[test]

@@ -5,18 +5,23 @@
 //!     say: Now there are two leaders, but in different terms.
 //!     说: 现在有两个 Leader，不过任期不同。
 //!     look at S1, S3 and entry 3
+//!     note on S1: knows no better | 还蒙在鼓里
 //! ```
 
 use raft_core::session::ClientId;
 use raft_core::{Index, NodeId};
 
 use crate::LocalizedText;
-use crate::error::ParseError;
+use crate::error::{ParseError, ParseErrorKind};
 use crate::failure::FailureKind;
 use crate::line::Line;
+use crate::presentation::check_width;
 use crate::server_selector::ServerSelector;
 use crate::task::{Choice, Task};
 use raft_sim::{Moment, World};
+
+/// The longest note that fits on two lines of the smallest card.
+const NOTE_COLUMNS_MAX: u64 = 30;
 
 /// The narration of one moment.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -25,6 +30,8 @@ pub struct Caption {
     /// Whether it is a question that the next caption answers.
     pub is_question: bool,
     pub look_at: Vec<Highlight>,
+    /// A few words to show beside these servers.
+    pub notes: Vec<(ServerSelector, LocalizedText)>,
     /// The possible answers to the question.
     pub choices: Vec<Choice>,
     /// The reader's task from here on. It has no goals if there is no task.
@@ -53,6 +60,7 @@ pub struct Stop {
     pub servers: Vec<NodeId>,
     pub entries: Vec<Index>,
     pub clients: Vec<ClientId>,
+    pub notes: Vec<(NodeId, LocalizedText)>,
     /// The possible answers to the question.
     pub choices: Vec<LocalizedText>,
     /// The position of the correct choice; `None` unless exactly one came true.
@@ -69,6 +77,7 @@ pub(crate) enum CaptionLine {
         is_question: bool,
     },
     Highlights(Vec<Highlight>),
+    Note(ServerSelector, LocalizedText),
     /// A possible answer, in the rest of the line.
     Choice,
     /// A goal, in the rest of the line.
@@ -109,6 +118,16 @@ impl CaptionLine {
             if line.accept(name) {
                 return line.expect_colon(&start).map(|()| Some(kind));
             }
+        }
+        if line.accept_any(&["note on", "note"]) {
+            let who = ServerSelector::parse_joined(line)?;
+            line.expect_colon(&start)?;
+            let words = line.rest_as_written();
+            let (en, zh) = words.split_once(['|', '｜']).unwrap_or((words, words));
+            for text in [en, zh] {
+                check_width(text.trim(), NOTE_COLUMNS_MAX).map_err(|why| line.error(ParseErrorKind::Invalid(why)))?;
+            }
+            return Ok(Some(CaptionLine::Note(who, LocalizedText::of(en, zh))));
         }
         if !line.accept("look at") {
             return Ok(None);
@@ -152,7 +171,7 @@ impl Caption {
     ///
     /// # Errors
     ///
-    /// If a highlight matches no server.
+    /// If a highlight or a note matches no server.
     pub(crate) fn at(&self, world: &World) -> Result<Stop, FailureKind> {
         let mut stop = Stop {
             moment: world.moment(),
@@ -162,6 +181,7 @@ impl Caption {
             servers: Vec::new(),
             entries: Vec::new(),
             clients: Vec::new(),
+            notes: Vec::new(),
             choices: self.choices.iter().map(|choice| choice.words.clone()).collect(),
             right_choice: None,
             task: self.task.clone(),
@@ -172,6 +192,10 @@ impl Caption {
                 Highlight::Entry(index) => stop.entries.push(*index),
                 Highlight::Client(client) => stop.clients.push(*client),
             }
+        }
+        for (who, note) in &self.notes {
+            stop.notes
+                .extend(who.resolve(world)?.into_iter().map(|server| (server, note.clone())));
         }
         Ok(stop)
     }

@@ -1,10 +1,10 @@
 //! Completions for an editor.
 //!
 //! There is no second grammar. The word that is being typed is replaced by a character that matches nothing, so the
-//! parser tries every keyword that is valid at that position, and [`SourceLine`] records them.
+//! parser tries every keyword that is valid at that position, and `SourceLine` records them.
 
 use crate::error::ParseErrorKind;
-use crate::line::{Offer, SourceLine};
+use crate::line::Offer;
 use crate::parse::{Parser, lines, without_byte_order_mark};
 use crate::spelling::in_ascii;
 
@@ -36,7 +36,7 @@ pub fn completions(text_before_cursor: &str) -> Completions {
     let mut beginning = "";
     let mut lines = lines(&probed).peekable();
     while let Some(written) = lines.next() {
-        let source = SourceLine::new(1, written).without_hints();
+        let source = parser.source(1, written).without_hints();
         if lines.peek().is_some() {
             let _may_fail = parser.parse_line(&source);
         } else {
@@ -71,7 +71,7 @@ fn with_colon(parser: &Parser, beginning: &str, words: &str) -> String {
     let column = written.chars().count() - PROBE.len() + 1;
     let error = parser
         .context()
-        .parse_line(&SourceLine::new(1, &written).without_hints())
+        .parse_line(&parser.source(1, &written).without_hints())
         .err();
     let needs_colon = error.is_some_and(|error| error.kind == ParseErrorKind::NoColon && error.column == column);
     if needs_colon {

@@ -72,6 +72,8 @@ pub enum ParseErrorKind {
     NumberOfChoices,
     /// A puzzle has no caption before its solution, or several.
     NumberOfTasks,
+    /// A name, a note or a [`PageSetting`](crate::PageSetting) is not valid.
+    Invalid(Text),
     /// The cluster cannot be simulated. The error points to the first setting that made it invalid.
     Config(ConfigError),
 }
@@ -121,6 +123,7 @@ impl ParseErrorKind {
         match self {
             Self::Expected { what, found } if found.is_empty() => mistakes::line_ends(what.clone()),
             Self::Expected { what, found } => mistakes::unexpected(what.clone(), found),
+            Self::Invalid(why) => why.clone(),
             Self::Unknown { what, name } => match what {
                 NameKind::Rule => mistakes::unknown_rule(name),
                 NameKind::Property => mistakes::unknown_property(name),

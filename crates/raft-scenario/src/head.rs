@@ -8,6 +8,7 @@ use crate::error::{ParseError, ParseErrorKind};
 use crate::instruction::Instruction;
 use crate::line::Line;
 use crate::lists::one_of;
+use crate::presentation::Presentation;
 use crate::setting::Setting;
 use crate::task::Task;
 use crate::{Caption, LocalizedText, Puzzle, Question, Scenario, ScriptAction, ScriptStep, When};
@@ -30,6 +31,7 @@ pub(crate) struct Head {
     /// Settings of single servers and links, each with its line and text. They are carried out before the script.
     initial_actions: Vec<(usize, String, ScriptAction)>,
     disks: DiskLines,
+    presentation: Presentation,
     seed: Option<u64>,
     wait_us_max: Option<u64>,
     puzzle: PuzzleLines,
@@ -104,7 +106,9 @@ fn last(texts: &mut Vec<Option<String>>) -> &mut Option<String> {
 /// The names of all headings. A line that begins with one belongs to the header.
 pub(crate) fn heading_names() -> impl Iterator<Item = &'static str> {
     let once = HEADINGS.iter().flat_map(|(names, ..)| *names);
-    once.chain(REPEATABLE.iter().flat_map(|(names, _)| *names)).copied()
+    once.chain(REPEATABLE.iter().flat_map(|(names, _)| *names))
+        .copied()
+        .chain(Presentation::HEADINGS)
 }
 
 /// What an indented line continues.
@@ -151,7 +155,7 @@ impl Head {
         }
         // Without a colon, "My crash" is more likely a title than a misspelt "may".
         let is_prose = !line.rest_as_written().contains([':', '：']);
-        if !is_prose && self.puzzle.task.parse_line(line)? {
+        if !is_prose && (self.puzzle.task.parse_line(line)? || self.presentation.parse_line(line)?) {
             return Ok(Continuation::Nothing);
         }
         if line.accept("idea") {
@@ -283,6 +287,7 @@ impl Head {
             text: self.text.words().unwrap_or_default(),
             questions,
             keywords: self.keywords.words().unwrap_or_default(),
+            presentation: self.presentation,
             config,
             has_chosen_terms,
             seed: self.seed.unwrap_or(1),

@@ -1,7 +1,7 @@
 //! Removes everything from a puzzle that could give its solution away, so that it can be set as homework.
 
 use crate::head::heading_names;
-use crate::line::{Line, SourceLine};
+use crate::line::Line;
 use crate::parse::{Parser, lines_with_endings, without_byte_order_mark};
 use crate::setting::reserve_line;
 use crate::{Scenario, ScriptAction, ScriptStep};
@@ -31,7 +31,7 @@ pub fn without_solution(text: &str) -> Option<String> {
     let mut gap = "";
     let mut is_secret = false;
     for (number, (written, ending)) in (1..solution_line).zip(lines_with_endings(text)) {
-        let source = SourceLine::new(number, written);
+        let source = parser.source(number, written);
         parser.parse_line(&source).ok()?;
         if written.trim().is_empty() {
             gap = ending;

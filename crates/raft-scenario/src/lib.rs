@@ -49,7 +49,8 @@
 //! failure.
 //!
 //! **Captions** narrate a moment: `say: …` or `说: …` in Chinese, `ask: …` or `问: …` for a question that the
-//! next caption answers, and `look at S1, entry 3 and c1`. More deeply indented lines continue their text. Each caption
+//! next caption answers, `look at S1, entry 3 and c1`, and `note on S4: never started`.
+//! More deeply indented lines continue their text. Each caption
 //! becomes a stop in the [`Play`], at which the page pauses.
 //!
 //! **Choices** below a question, `choice: nobody leads | Nobody | 谁也没有`, are its possible answers. At the next caption
@@ -106,6 +107,7 @@ mod message_filter;
 mod parse;
 mod phrase;
 mod play;
+mod presentation;
 mod progress;
 mod puzzle;
 mod refusal;
@@ -142,6 +144,7 @@ pub use judge::{Judge, Verdict};
 pub use message_filter::{Endpoint, MessageFilter, MessageKind};
 pub use phrase::{Phrase, PhraseError};
 pub use play::{Play, PlayProgress, Playing};
+pub use presentation::{PageSetting, Presentation, parse_names};
 pub use puzzle::Puzzle;
 pub use script_of::script_of;
 #[cfg(not(target_family = "wasm"))]
@@ -163,6 +166,7 @@ pub struct Scenario {
     pub questions: Vec<Question>,
     /// Additional search terms: words and questions, separated by commas.
     pub keywords: LocalizedText,
+    pub presentation: Presentation,
     pub config: Config,
     /// Whether the servers' initial terms had to be chosen, because the terms of their last entries do not explain the
     /// logs.

@@ -6,7 +6,7 @@ mod numbers;
 use std::cell::{Cell, OnceCell, RefCell};
 use std::collections::HashMap;
 
-use playground_text::{Text, grammar, hints};
+use playground_text::{ServerNames, Text, grammar, hints};
 
 use crate::advice::advice;
 use crate::error::{NameKind, ParseError, ParseErrorKind};
@@ -19,6 +19,7 @@ pub(crate) use numbers::TIME_US_MAX;
 pub(crate) struct SourceLine<'a> {
     number: usize,
     written: &'a str,
+    names: ServerNames,
     /// The same line with ASCII characters instead of their typographic variants. Both versions have the same number of
     /// characters.
     ascii: String,
@@ -50,6 +51,7 @@ impl<'a> SourceLine<'a> {
         SourceLine {
             number,
             written,
+            names: ServerNames::default(),
             end: ascii.trim_end().len(),
             ascii,
             offsets: OnceCell::new(),
@@ -57,6 +59,11 @@ impl<'a> SourceLine<'a> {
             hides_errors: Cell::new(false),
             comment: Cell::new(None),
         }
+    }
+
+    /// Lets the line refer to servers by these names too.
+    pub(crate) fn with_names(self, names: ServerNames) -> SourceLine<'a> {
+        SourceLine { names, ..self }
     }
 
     pub(crate) fn written(&self) -> &'a str {
@@ -336,6 +343,10 @@ impl<'a> Line<'a> {
             }
             ahead.skip(token.len());
             missing = missing[word.len()..].trim_start();
+        }
+        // In "leader@east", the first word is only the beginning of a name.
+        if self.given_name().is_some_and(|(_, len)| self.at + len > ahead.at) {
+            return false;
         }
         *self = ahead;
         true

@@ -1,6 +1,6 @@
 //! Parses the text of a scenario, line by line.
 
-use playground_text::{grammar, hints};
+use playground_text::{ServerNames, grammar, hints};
 use raft_core::Instant;
 
 use crate::caption::{Caption, CaptionLine};
@@ -11,6 +11,7 @@ use crate::head::{Continuation, Head, heading_names, hint_at_time};
 use crate::instruction::Instruction;
 use crate::line::{Line, SourceLine};
 use crate::lists::one_of_or_end;
+use crate::presentation::declared_names;
 use crate::setting::Setting;
 use crate::task::Choice;
 use crate::{Scenario, ScriptAction, ScriptStep, When};
@@ -22,12 +23,22 @@ impl Scenario {
     ///
     /// The first error, with its position.
     pub fn parse(text: &str) -> Result<Scenario, ParseError> {
+        Scenario::parse_with_names(text, ServerNames::default())
+    }
+
+    /// Like [`Scenario::parse`]. If the scenario has no names of its own, its instructions can use these.
+    ///
+    /// # Errors
+    ///
+    /// The first error, with its position.
+    pub fn parse_with_names(text: &str, names: ServerNames) -> Result<Scenario, ParseError> {
         let text = without_byte_order_mark(text);
         let mut parser = Parser::new(text);
+        parser.names = parser.names.or(names);
         let mut last_line = 1;
         for (position, written) in lines(text).enumerate() {
             last_line = position + 1;
-            parser.parse_line(&SourceLine::new(last_line, written))?;
+            parser.parse_line(&parser.source(last_line, written))?;
         }
         check_choices(&parser.script)?;
         parser.head.finish(parser.script, last_line)
@@ -50,16 +61,25 @@ pub(crate) struct Parser {
     script: Vec<ScriptStep>,
     continues: Continuation,
     margin: usize,
+    /// Read in advance, because the header can use the names above the line that declares them.
+    names: ServerNames,
 }
 
 impl Parser {
     pub(crate) fn new(text: &str) -> Parser {
+        let margin = margin(text);
+        let mut headings = lines(text).filter(|line| indentation(line) <= margin);
         Parser {
             head: Head::default(),
             script: Vec::new(),
             continues: Continuation::Nothing,
-            margin: margin(text),
+            margin,
+            names: headings.find_map(declared_names).unwrap_or_default(),
         }
+    }
+
+    pub(crate) fn source<'a>(&self, number: usize, written: &'a str) -> SourceLine<'a> {
+        SourceLine::new(number, written).with_names(self.names)
     }
 
     /// A cheap copy that accepts the same keywords in the next line but leaves out the earlier lines.
@@ -335,6 +355,7 @@ fn add_to_caption(
     };
     match caption_line {
         CaptionLine::Highlights(highlights) => last.ok_or_else(no_caption)?.look_at.extend(highlights),
+        CaptionLine::Note(who, note) => last.ok_or_else(no_caption)?.notes.push((who, note)),
         CaptionLine::Goal => last.ok_or_else(no_caption)?.task.parse_goal(&mut line)?,
         CaptionLine::Choice => {
             let no_question = || {

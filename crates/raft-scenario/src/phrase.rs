@@ -1,6 +1,6 @@
 //! Single instructions and conditions for a cluster that is already running. Command buttons and links use them.
 
-use playground_text::{Text, mistakes};
+use playground_text::{ServerNames, Text, mistakes};
 
 use crate::condition::Condition;
 use crate::error::ParseError;
@@ -18,7 +18,19 @@ use raft_sim::{Command, Timeline};
 
 /// A part of a line of a scenario, such as `time out S3` or `two servers lead`.
 #[derive(Clone, Copy, Debug)]
-pub struct Phrase<'a>(pub &'a str);
+pub struct Phrase<'a> {
+    pub text: &'a str,
+    pub names: ServerNames,
+}
+
+impl<'a, T: AsRef<str> + ?Sized> From<&'a T> for Phrase<'a> {
+    fn from(text: &'a T) -> Phrase<'a> {
+        Phrase {
+            text: text.as_ref(),
+            names: ServerNames::default(),
+        }
+    }
+}
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum PhraseError {
@@ -48,7 +60,7 @@ impl Phrase<'_> {
         let failed = |kind: FailureKind| {
             PhraseError::Failed(Box::new(Failure {
                 line: 0,
-                text: self.0.to_string(),
+                text: self.text.to_string(),
                 at: timeline.world().now(),
                 kind,
                 situation: describe_roles(timeline.world()),
@@ -93,7 +105,7 @@ impl Phrase<'_> {
     }
 
     fn parse<T>(self, parse: impl FnOnce(&mut Line<'_>) -> Result<T, ParseError>) -> Result<T, PhraseError> {
-        let source = SourceLine::new(1, self.0);
+        let source = SourceLine::new(1, self.text).with_names(self.names);
         let mut line = source.line();
         let parsed = parse(&mut line).and_then(|parsed| line.expect_end().map(|()| parsed));
         parsed.map_err(PhraseError::Parse)

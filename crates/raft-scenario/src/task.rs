@@ -6,7 +6,7 @@
 //! may: write, crash once, change the members except S4
 //! ```
 
-use playground_text::{grammar, hints};
+use playground_text::{ServerNames, grammar, hints};
 
 use crate::LocalizedText;
 use crate::allowed::Allowed;
@@ -14,6 +14,7 @@ use crate::condition::Condition;
 use crate::error::{ParseError, ParseErrorKind};
 use crate::line::{Line, SourceLine};
 use crate::lists::{one_of, one_of_or_end};
+use crate::presentation::declared_names;
 
 /// Goals, and what the reader may do to reach them.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -48,15 +49,16 @@ pub struct Choice {
 }
 
 impl Task {
-    /// Parses lines that begin with `goal:` or `may:`.
+    /// Parses lines that begin with `goal:` or `may:`, after an optional line of `names:`.
     ///
     /// # Errors
     ///
     /// The first error, with its position.
     pub fn parse(text: &str) -> Result<Task, ParseError> {
         let mut task = Task::default();
-        for (position, written) in text.lines().enumerate() {
-            let source = SourceLine::new(position + 1, written);
+        let names = text.lines().next().and_then(declared_names);
+        for (position, written) in text.lines().enumerate().skip(usize::from(names.is_some())) {
+            let source = SourceLine::new(position + 1, written).with_names(names.unwrap_or_default());
             let mut line = source.line();
             if !task.parse_line(&mut line)? {
                 return Err(line.expected(one_of(&["goal", "may"])));
@@ -77,11 +79,18 @@ impl Task {
                 let error = start.error(ParseErrorKind::Repeated(grammar::quoted("may")));
                 return Err(error.with_hint(hints::remove_one()));
             }
-            self.source.extend([line.written_since(&start), "\n"]);
+            self.add_to_source(line.written_since(&start), line.names());
         } else {
             return Ok(false);
         }
         Ok(true)
+    }
+
+    fn add_to_source(&mut self, line: &str, names: ServerNames) {
+        if self.source.is_empty() && !names.given().is_empty() {
+            self.source = format!("names: {}\n", names.given().join(", "));
+        }
+        self.source.extend([line, "\n"]);
     }
 
     /// Parses what follows `goal:` and adds the goal.
@@ -94,7 +103,7 @@ impl Task {
         let conditions = Condition::parse_all(line, true)?;
         let lasts_us = if line.accept("for") { line.time_us()? } else { 0 };
         let written = line.written_since(&start);
-        self.source.extend(["goal: ", written, "\n"]);
+        self.add_to_source(&format!("goal: {written}"), line.names());
         self.goals.push(Goal {
             follows,
             conditions,

@@ -23,7 +23,7 @@ async function takeFirstSteps(visitor, stop) {
   const guide = visitor.host.locator('.first-steps');
   const steps = guide.locator('li button');
   await visitor.speedUp();
-  await expect(guide).toContainText(t('first_steps.in_every_log', 'x=1', ANY));
+  await expect(guide).toContainText(t('headline.in_every_log', 'x=1', ANY));
   const first = await visitor.leader();
   await expect(guide).toContainText(t('first_steps.invitation', first));
   await expect(steps, 'the steps wait for the first action').toHaveCount(0);
@@ -32,7 +32,7 @@ async function takeFirstSteps(visitor, stop) {
   await visitor.button(t('controls.pause')).click();
   await visitor.shape(first).click();
   await expect(steps).toHaveCount(4);
-  await expect(steps.nth(0)).toContainText(t('first_steps.await_election', first));
+  await expect(steps.nth(0)).toContainText(t('first_steps.await_leader'));
   await expect(guide.locator('.done'), 'nobody has been elected, and x=1 is not the visitor’s write').toHaveCount(0);
   await stop('a crashed leader');
   await visitor.button(t('controls.play')).click();
@@ -57,8 +57,8 @@ async function takeFirstSteps(visitor, stop) {
   await expect(visitor.button(t('cluster.heal'))).toHaveCSS('outline-style', 'dashed');
   await steps.nth(2).click();
   await expect(visitor.host.locator('.link.cut')).toHaveCount(0);
-  await expect(guide).toContainText(t('first_steps.heading_overwritten', ANY, second));
-  await expect(guide).toContainText(t('first_steps.has_asked_again'));
+  await expect(guide).toContainText(t('headline.in_every_log', ANY, ANY));
+  await expect(guide).toContainText(t('headline.committed_on_retry', second, ANY));
   await stop('a healed network');
 
   await steps.nth(3).click();
@@ -66,7 +66,7 @@ async function takeFirstSteps(visitor, stop) {
   await stop('the past');
   await visitor.writeButton().click();
   await expect(steps.nth(3)).toHaveClass('done');
-  await expect(steps.nth(1), 'this write is not committed yet').not.toHaveClass('done');
+  await expect(steps.nth(1), 'a tick stays').toHaveClass('done');
   await visitor.button(t('controls.play')).click();
   await expect(guide.locator('.done')).toHaveCount(4);
   await stop('all first steps done');
@@ -113,7 +113,7 @@ async function takeTour(visitor, stop) {
   const crashed = await visitor.leader();
   await visitor.shape(crashed).click();
   await play();
-  await reach(5, 'It survived.');
+  await reach(5, 'Your write survived.');
   await visitor.shape(crashed).click();
   await play();
   await reach(6, 'Now choose Partition');

@@ -1,7 +1,7 @@
 //! Announces actions and events to screen readers through a live region, at most once a second.
 
 use gloo_timers::callback::Timeout;
-use playground_text::{Lang, Text};
+use playground_text::{Locale, Text};
 use yew::{AttrValue, Callback};
 
 const PAUSE_MS: u32 = 1_000;
@@ -30,8 +30,8 @@ impl Announcer {
     }
 
     /// Queues sentences without duplicates. Returns whether the text has changed.
-    pub(crate) fn say(&mut self, texts: &[Text], lang: Lang) -> bool {
-        for sentence in texts.iter().map(|text| text.whole_sentence(lang)) {
+    pub(crate) fn say(&mut self, texts: &[Text], locale: Locale) -> bool {
+        for sentence in texts.iter().map(|text| text.whole_sentence(locale)) {
             if !self.queue.contains(&sentence) {
                 self.queue.push(sentence);
             }

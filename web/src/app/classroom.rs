@@ -42,7 +42,7 @@ impl App {
         classroom: &mut Classroom,
         intent: LessonIntent,
     ) -> Option<Navigation> {
-        let (lang, scene) = (self.ui.lang, self.player().scene());
+        let (lang, scene) = (self.ui.locale.lang, self.player().scene());
         let open = scene.example.as_ref();
         let share = |kind: &str, lesson: &Lesson| {
             if let Some(link) = lesson.link() {
@@ -114,7 +114,7 @@ impl App {
             LessonSource::Mine => LessonProgress::new((*classroom.mine).clone()),
             LessonSource::Last => classroom.last.clone(),
             LessonSource::Course(nth) => {
-                let course = self.examples.library(self.ui.lang)?.courses().nth(nth)?;
+                let course = self.examples.library(self.ui.locale.lang)?.courses().nth(nth)?;
                 LessonProgress::new(Lesson::of_course(course))
             }
         }
@@ -163,7 +163,7 @@ impl App {
         let remote = Remote {
             session: &self.session.borrow(),
             open,
-            library: self.examples.library(self.ui.lang).map(|library| &**library),
+            library: self.examples.library(self.ui.locale.lang).map(|library| &**library),
             has_audience,
         };
         match is_forward {

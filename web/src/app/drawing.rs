@@ -106,10 +106,12 @@ impl App {
     /// Fetches the session's current scene. Returns whether a render is needed.
     pub(super) fn refresh(&mut self, ctx: &Context<App>, pace: Pace) -> bool {
         let scene = self.next_scene(pace);
-        let mut changed = !Rc::ptr_eq(&scene, &self.drawing.scene);
+        self.ui.locale = self.locale_for(&scene);
+        let has_new_look = self.appearance.present(&scene);
+        let mut changed = has_new_look || !Rc::ptr_eq(&scene, &self.drawing.scene);
         if changed {
             let ring = self.appearance.layers.ring_of(&scene);
-            if scene.differs_in_motion_only(&self.drawing.scene) {
+            if !has_new_look && scene.differs_in_motion_only(&self.drawing.scene) {
                 self.drawing.painter.update_motion(&ring);
                 changed = false;
             } else if !have_same_structure(&ring.servers, &self.drawing.servers) {
@@ -119,7 +121,9 @@ impl App {
                 self.drawing.servers = Rc::clone(&ring.servers);
             }
         }
-        if scene.diagram.is_some() != self.drawing.scene.diagram.is_some() {
+        if scene.diagram.is_some() != self.drawing.scene.diagram.is_some()
+            || scene.seats() != self.drawing.scene.seats()
+        {
             ctx.link().send_message(Msg::Resized);
         }
         let before = std::mem::replace(&mut self.drawing.scene, scene);

@@ -60,13 +60,13 @@ impl App {
             .map_or("", |open| &open.example.id);
         let script = id.is_empty().then(|| {
             let (recording, end) = self.session.borrow().recorded();
-            script_of(&recording, end, &words::my_scenario().text(self.ui.lang))
+            script_of(&recording, end, &words::my_scenario().text(self.ui.locale))
         });
         host.notify("edit", &[id, script.as_deref().unwrap_or_default()]);
     }
 
     pub(super) fn update_editor(&mut self, ctx: &Context<App>, msg: Msg) {
-        let (host, lang) = (&ctx.props().host, self.ui.lang);
+        let (host, lang) = (&ctx.props().host, self.ui.locale.lang);
         match msg {
             Msg::Show(is_shown) => {
                 (self.editor, self.panels.is_editing) = (Editor::default(), is_shown);
@@ -126,7 +126,8 @@ impl App {
         let Some(draft) = &self.editor.draft else { return };
         let (example, to_line) = (draft.example.clone(), draft.lines.action_for(line));
         if opens {
-            self.examples.remember_scenario(draft.scenario.clone(), self.ui.lang);
+            self.examples
+                .remember_scenario(draft.scenario.clone(), self.ui.locale.lang);
             self.problems = Rc::new([]);
             self.act(Action::OpenExample { example, stop: 0 });
         }

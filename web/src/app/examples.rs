@@ -121,14 +121,14 @@ impl Examples {
         self.pending = Some((id, position));
     }
 
-    /// Takes the pending example once the library has loaded. `Err` holds an unknown ID.
-    pub(crate) fn take_pending(&mut self, lang: Lang) -> Option<Result<(Rc<Example>, Position), String>> {
+    /// Takes the pending example once the library has loaded. Fails if its ID is unknown.
+    pub(crate) fn take_pending(&mut self, lang: Lang) -> Option<Result<(Rc<Example>, Position), Text>> {
         let library = self.library(lang)?.clone();
         let (id, position) = self.pending.take()?;
         Some(
             practice::find(&library, &id)
                 .map(|example| (example, position))
-                .ok_or(id),
+                .ok_or_else(|| library.unknown_id(&id)),
         )
     }
 }

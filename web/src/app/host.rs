@@ -1,6 +1,6 @@
 //! Notifications from the program to the element's script. `Notice` in `web.d.ts` lists them.
 
-use playground_text::{Lang, controls};
+use playground_text::{Lang, Locale, controls};
 use raft_playground::model::MarkKind;
 use raft_playground::session::Notice;
 use raft_playground::view::SceneChange;
@@ -56,7 +56,7 @@ pub(crate) struct ChangeEvent {
 }
 
 impl ChangeEvent {
-    pub(crate) fn of(notice: &Notice, lang: Lang) -> ChangeEvent {
+    pub(crate) fn of(notice: &Notice, locale: Locale) -> ChangeEvent {
         let kind = match notice.kind {
             MarkKind::Elected => "elected",
             MarkKind::Crashed => "crashed",
@@ -68,32 +68,32 @@ impl ChangeEvent {
             kind,
             server: notice.who.server(),
             at_us: notice.at_us,
-            text: notice.text.text(lang),
+            text: notice.text.text(locale),
         }
     }
 
-    pub(crate) fn between_scenes(change: &SceneChange, at_us: u64, lang: Lang) -> ChangeEvent {
+    pub(crate) fn between_scenes(change: &SceneChange, at_us: u64, locale: Locale) -> ChangeEvent {
         ChangeEvent {
             kind: change.kind,
             server: change.server,
             at_us,
-            text: change.text.text(lang),
+            text: change.text.text(locale),
         }
     }
 }
 
 /// The payload of the `shown` and `lang` notices.
 #[derive(Serialize)]
-pub(super) struct Locale {
+pub(super) struct PageLanguage {
     lang: &'static str,
     /// The page's title, translated.
     title: String,
 }
 
-impl Locale {
-    pub(super) fn of(lang: Lang) -> Locale {
+impl PageLanguage {
+    pub(super) fn of(lang: Lang) -> PageLanguage {
         let title = controls::title().text(lang);
-        Locale {
+        PageLanguage {
             lang: lang.tag(),
             title,
         }

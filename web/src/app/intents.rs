@@ -14,7 +14,7 @@ use yew::prelude::*;
 
 use super::drawing::Pace;
 use super::examples::{self, Position};
-use super::host::Locale;
+use super::host::PageLanguage;
 use super::{App, Msg};
 use crate::guide::story;
 use crate::menus::share::ShareStatus;
@@ -52,7 +52,7 @@ impl App {
                 self.on_action(ctx, Action::Reset { seed: random_seed() });
             }
             Intent::ToggleLanguage => {
-                self.appearance.next_lang = Some((self.ui.lang.other(), true));
+                self.appearance.next_lang = Some((self.ui.locale.lang.other(), true));
                 self.change_language(ctx);
             }
             Intent::ToggleTheme => {
@@ -101,7 +101,7 @@ impl App {
                 let (recording, until) = self.session.get_mut().recorded();
                 host.notify("share", &["trace", &trace::write(&recording, until)]);
             }
-            Intent::Share(kind @ ("clip" | "strip")) => {
+            Intent::Share(kind @ ("clip" | "strip" | "figure")) => {
                 let state = if self.drawing.scene.playing { "playing" } else { "" };
                 self.act(Action::Pause);
                 self.refresh(ctx, Pace::Whole);
@@ -130,7 +130,11 @@ impl App {
                 }
                 return before != self.partitioning;
             }
-            Intent::ShowCountdowns(is_on) => self.appearance.layers = self.appearance.layers.with_countdowns(is_on),
+            Intent::ShowCountdowns(is_on) => {
+                self.appearance.has_countdowns = Some(is_on);
+                self.refresh(ctx, Pace::Whole);
+            }
+            Intent::StartOver => host.notify("start-over", &()),
             Intent::DrawLine => self.partitioning.is_drawing_mode ^= true,
             Intent::ChooseSide(server) => self.partitioning.side ^= 1 << server,
             Intent::LogsFocused(index) => {
@@ -173,7 +177,7 @@ impl App {
                 // Point the address back at what is open, and stop scripts from waiting for `ready`.
                 host.setting_changed("example", &self.address.example);
                 host.setting_changed("state", "");
-                host.error(&problems::cancelled().text(self.ui.lang));
+                host.error(&problems::cancelled().text(self.ui.locale));
             }
             Intent::CloseTrace => {
                 self.trace.take();
@@ -217,8 +221,9 @@ impl App {
         let leaves_address = changes_cluster || closes_outage || matches!(action, Action::OpenOutage(_));
         // A click on a server focuses it first.
         let is_focus = matches!(action, Action::Mark { .. } | Action::Select(_));
+        let plays_on = self.note_action(&action);
         self.act(action);
-        if self.awaits_play && is_first_try {
+        if plays_on || self.awaits_play && is_first_try {
             self.session.get_mut().update(Action::Play);
         }
         self.awaits_play &= is_focus;
@@ -241,9 +246,9 @@ impl App {
             return;
         }
         self.appearance.next_lang = None;
-        self.ui.lang = lang;
+        self.ui.locale.lang = lang;
         self.announcer.text = AttrValue::default();
-        host.notify("lang", &Locale::of(lang));
+        host.notify("lang", &PageLanguage::of(lang));
         if self.drawing.scene.example.is_some() {
             ctx.link().send_message(Msg::Examples(examples::Msg::Load));
         }

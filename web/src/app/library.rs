@@ -2,7 +2,8 @@
 
 use std::rc::Rc;
 
-use playground_text::problems;
+use playground_text::{Locale, problems};
+use raft_playground::model::PartSet;
 use raft_playground::model::example::Example;
 use raft_playground::session::Action;
 use yew::platform::spawn_local;
@@ -17,12 +18,14 @@ impl App {
     pub(super) fn update_examples(&mut self, ctx: &Context<App>, msg: examples::Msg) {
         let host = &ctx.props().host;
         let tries_again = matches!(msg, examples::Msg::Load | examples::Msg::Open(..));
+        // The language may have changed in the meantime.
+        let has_arrived = matches!(msg, examples::Msg::Arrived(_, Some(_)));
         match msg {
             examples::Msg::Load => {}
             examples::Msg::FileNote(note) => return self.examples.file_note = note,
             examples::Msg::Arrived(lang, library) => self.examples.arrived(lang, library),
             examples::Msg::Play(Some(scenario), position) => {
-                self.examples.remember_scenario(scenario.clone(), self.ui.lang);
+                self.examples.remember_scenario(scenario.clone(), self.ui.locale.lang);
                 self.play_scenario(ctx, scenario, Some(position));
             }
             examples::Msg::Play(None, _) => {
@@ -46,12 +49,14 @@ impl App {
                 self.examples.open_when_loaded(id, position);
             }
         }
-        if (tries_again || self.examples.state != Loading::Failed) && self.examples.needs_file(self.ui.lang) {
-            host.ask_for_examples(self.ui.lang);
+        // The whole page suggests other examples, but a figure with its own script needs none.
+        let suggests_others = self.appearance.show == PartSet::ALL && self.examples.state != Loading::Failed;
+        if (tries_again || has_arrived || suggests_others) && self.examples.needs_file(self.ui.locale.lang) {
+            host.ask_for_examples(self.ui.locale.lang);
         }
-        match self.examples.take_pending(self.ui.lang) {
+        match self.examples.take_pending(self.ui.locale.lang) {
             Some(Ok((example, position))) => open_example(ctx, example, position),
-            Some(Err(id)) => self.report_problems(ctx, Rc::new([problems::no_example(&id)])),
+            Some(Err(problem)) => ctx.link().send_message(Msg::Failed(problem)),
             None => self.translate_example(ctx),
         }
         self.refresh(ctx, Pace::Whole);
@@ -59,7 +64,11 @@ impl App {
 
     fn play_scenario(&self, ctx: &Context<App>, scenario: UserScenario, position: Option<Position>) {
         let runner = self.job.begin(ctx.link());
-        spawn_local(script::play(scenario, self.ui.lang, position, runner));
+        let locale = Locale {
+            names: self.appearance.asked.names,
+            ..self.ui.locale
+        };
+        spawn_local(script::play(scenario, locale, position, runner));
     }
 
     /// Translates the open example once the current language's library has loaded.
@@ -67,10 +76,13 @@ impl App {
         let Some(open) = &self.drawing.scene.example else {
             return;
         };
-        if let Some(scenario) = self.examples.scenario_to_translate(&open.example.id, self.ui.lang) {
+        if let Some(scenario) = self
+            .examples
+            .scenario_to_translate(&open.example.id, self.ui.locale.lang)
+        {
             return self.play_scenario(ctx, scenario, None);
         }
-        let Some(library) = self.examples.library(self.ui.lang) else {
+        let Some(library) = self.examples.library(self.ui.locale.lang) else {
             return;
         };
         let found = practice::find(library, &open.example.id);

@@ -18,6 +18,7 @@ pub(crate) mod links;
 pub(crate) mod mount_point;
 mod phrases;
 mod practice;
+mod reader;
 mod reporting;
 mod root;
 mod script;
@@ -27,12 +28,12 @@ mod traces;
 mod viewport_observer;
 mod visits;
 
-use std::cell::{RefCell, RefMut};
+use std::cell::{Cell, RefCell, RefMut};
 use std::rc::Rc;
 
-use playground_text::{Lang, Text, problems};
+use playground_text::{Lang, Locale, ServerNames, Text, problems};
 use raft_playground::layout::Frame;
-use raft_playground::model::{Highlight, Scene};
+use raft_playground::model::{Highlight, PartSet, Scene};
 use raft_playground::picture::{Clock, Picture};
 use raft_playground::session::{Action, Player, Session};
 use raft_playground::view::{DrawScheduler, Layers};
@@ -46,12 +47,13 @@ use crate::app::announcer::Announcer;
 use crate::app::drawing::{Drawing, Pace, Phase};
 use crate::app::examples::{Examples, Loading};
 use crate::app::frames::Frames;
-use crate::app::host::{ElementScript, Locale};
+use crate::app::host::{ElementScript, PageLanguage};
 use crate::app::job::Job;
+use crate::app::reader::Reader;
 use crate::app::root::Root;
 use crate::app::viewport_observer::ViewportObserver;
 use crate::menus::share::ShareStatus;
-use crate::page::options::{Options, PartSet, Theme};
+use crate::page::options::{Options, Theme};
 use crate::page::painter::{PaintTime, Painter};
 use crate::page::state::{Appearance, Panels};
 use crate::page::{Page, frame};
@@ -118,7 +120,7 @@ pub(crate) enum Msg {
     Progress {
         is_first: bool,
     },
-    /// The job has failed.
+    /// The job has failed, or a file could not be loaded.
     Failed(Text),
     Shared(ShareStatus),
     /// A file is missing because a newer build has been published.
@@ -138,8 +140,9 @@ pub(crate) enum AttributeChange {
     Moved,
     Lang(Lang),
     Theme(Theme),
-    Show(PartSet),
-    Layers(Layers),
+    Show(Option<PartSet>),
+    Layers(Option<Layers>),
+    Names(ServerNames),
     Highlight(Highlight),
     Readonly(bool),
     /// The value is invalid.
@@ -154,6 +157,7 @@ pub(crate) struct App {
     /// Whether the page opened paused on the first steps and has not played yet. If so, the first write or crash starts
     /// playback.
     awaits_play: bool,
+    reader: Cell<Reader>,
     examples: Examples,
     job: Job,
     editor: editor::Editor,
@@ -204,9 +208,13 @@ impl Component for App {
         let plays = options.autoplay && !reduced_motion && !starts_paused;
         session.update(if plays { Action::Play } else { Action::Pause });
         let (scene, ran_to_us) = (session.scene(), Some(session.now_us()).into());
-        let ring = options.layers.ring_of(&scene);
         let appearance = Appearance::new(options, Frame::of(size.0, size.1, scene.servers.len()));
-        let mut picture = Picture::new(&scene, appearance.ring_size, options.layers, options.lang);
+        let ring = appearance.layers.ring_of(&scene);
+        let locale = Locale {
+            lang: options.lang,
+            names: options.presentation.names,
+        };
+        let mut picture = Picture::new(&scene, appearance.ring_size, appearance.layers, locale);
         picture.highlight = options.highlight.clone();
         let first_moment = CanvasMoment {
             scene: Rc::clone(&ring),
@@ -215,7 +223,7 @@ impl Component for App {
         };
         let canvas = RingCanvas::new(first_moment, ctx.props().renderer.clone());
         let app = link.clone();
-        let ui = Ui::new(options.lang, Callback::from(move |intent| intents::send(&app, intent)));
+        let ui = Ui::new(locale, Callback::from(move |intent| intents::send(&app, intent)));
         App {
             address: Address {
                 seed: session.seed().to_string(),
@@ -226,6 +234,7 @@ impl Component for App {
             session: RefCell::new(session),
             trace: RefCell::default(),
             awaits_play: options.is_plain_address && !plays,
+            reader: Cell::default(),
             examples: Examples::default(),
             job,
             editor: editor::Editor::default(),
@@ -261,7 +270,7 @@ impl Component for App {
     }
 
     fn view(&self, ctx: &Context<App>) -> Html {
-        let lang = self.ui.lang;
+        let lang = self.ui.locale.lang;
         let page = Page {
             ui: &self.ui,
             scene: &self.drawing.scene,
@@ -269,6 +278,7 @@ impl Component for App {
             picture: &self.drawing.picture,
             seed: self.session.borrow().seed(),
             awaits_play: self.awaits_play,
+            has_acted: self.reader.get().has_acted,
             appearance: self.appearance,
             panels: &self.panels,
             partitioning: self.partitioning,
@@ -286,7 +296,7 @@ impl Component for App {
                 }
                 if !self.problems.is_empty() {
                     <div class="problem" role="alert">
-                        { for self.problems.iter().map(|problem| html! { <p>{ problem.text(lang) }</p> }) }
+                        { for self.problems.iter().map(|problem| html! { <p>{ problem.text(self.ui.locale) }</p> }) }
                     </div>
                 }
             </>
@@ -310,7 +320,7 @@ impl Component for App {
             ctx.link().send_message(Msg::Resized);
             self.root.message_drag.start(&root);
             self.viewport.start(&root);
-            ctx.props().host.notify("shown", &Locale::of(self.ui.lang));
+            ctx.props().host.notify("shown", &PageLanguage::of(self.ui.locale.lang));
             self.report_problems(ctx, Rc::clone(&self.problems));
         }
         self.viewport.observe_parts(&root);
@@ -383,10 +393,11 @@ impl App {
                         self.change_language(ctx);
                     }
                     AttributeChange::Theme(theme) => self.appearance.theme = theme,
-                    AttributeChange::Show(show) => self.appearance.show = show,
+                    AttributeChange::Show(show) => self.appearance.asked.show = show,
+                    AttributeChange::Names(names) => self.appearance.asked.names = names,
                     AttributeChange::Layers(layers) => {
-                        self.appearance.layers = layers;
-                        self.drawing.servers = Rc::clone(&layers.ring_of(&self.drawing.scene).servers);
+                        self.appearance.asked.layers = layers;
+                        self.appearance.has_countdowns = None;
                     }
                     AttributeChange::Highlight(highlight) => self.drawing.picture.highlight = highlight,
                     AttributeChange::Readonly(readonly) => self.appearance.is_readonly = readonly,
@@ -426,6 +437,7 @@ impl App {
                 host.notify("opened", &"recording");
             }
             Msg::Failed(problem) => {
+                host.notify("unopened", &());
                 let note = self.examples.file_note.take();
                 self.report_problems(ctx, [problem].into_iter().chain(note).collect());
             }
@@ -457,6 +469,7 @@ impl App {
     fn reset_playback(&self) {
         self.job.cancel();
         self.trace.take();
+        self.reader.take();
         self.drawing.ran_to_us.take();
     }
 
@@ -469,15 +482,22 @@ impl App {
     }
 
     /// Lets the script read what is shown, or will be in the next frame.
-    pub(crate) fn read<T>(&self, read: impl FnOnce(&Session, &Scene, Lang) -> T) -> T {
+    pub(crate) fn read<T>(&self, read: impl FnOnce(&Session, &Scene, Locale) -> T) -> T {
         let scene = self.player().scene();
-        read(&self.session.borrow(), &scene, self.ui.lang)
+        read(&self.session.borrow(), &scene, self.locale_for(&scene))
+    }
+
+    fn locale_for(&self, scene: &Scene) -> Locale {
+        scene.locale(Locale {
+            names: self.appearance.asked.names,
+            ..self.ui.locale
+        })
     }
 
     /// Shows the problems and reports them to the host page.
     fn report_problems(&mut self, ctx: &Context<App>, problems: Rc<[Text]>) {
         if !problems.is_empty() {
-            let lines: Vec<_> = problems.iter().map(|problem| problem.text(self.ui.lang)).collect();
+            let lines: Vec<_> = problems.iter().map(|problem| problem.text(self.ui.locale)).collect();
             ctx.props().host.error(&lines.join(" "));
         }
         self.problems = problems;

@@ -16,7 +16,7 @@ use crate::ui::Intent;
 impl App {
     /// Reports the changes since `before`. Returns whether a render is needed.
     pub(super) fn report(&mut self, ctx: &Context<App>, before: &Scene) -> bool {
-        let (host, lang, root) = (&ctx.props().host, self.ui.lang, self.root.element());
+        let (host, locale, root) = (&ctx.props().host, self.ui.locale, self.root.element());
         practice::report(self.session.get_mut(), host, self.appearance.is_full_page);
         let wait = self.session.get_mut().take_wait().map(|wait| match wait {
             Wait::Reached => SceneChange::reached(),
@@ -38,20 +38,20 @@ impl App {
             spoken.push(controls::new_branch());
         }
         for notice in &notices {
-            host.notify("change", &ChangeEvent::of(notice, lang));
+            host.notify("change", &ChangeEvent::of(notice, locale));
         }
         // One event is enough to make the host page refresh.
         let is_worth_reporting = |change: &SceneChange| change.kind != SceneChange::OTHER || notices.is_empty();
         let changes = changes(before, scene, has_jumped.then_some(now_us));
         for change in changes.into_iter().filter(is_worth_reporting).chain(wait) {
-            host.notify("change", &ChangeEvent::between_scenes(&change, now_us, lang));
+            host.notify("change", &ChangeEvent::between_scenes(&change, now_us, locale));
         }
         let announced = notices.into_iter().filter(|notice| notice.kind != MarkKind::Committed);
         spoken.extend(announced.map(|notice| notice.text));
         let is_legend_open = |root: Element| matches!(root.query_selector("#signs:popover-open"), Ok(Some(_)));
         let has_legend = !self.panels.signs.is_empty() && root.is_some_and(is_legend_open);
         let has_new_signs = has_legend && legend::add(&mut self.panels.signs, scene, &[]);
-        self.announcer.say(&spoken, lang) || has_new_signs || has_lesson_changed || has_new_lights
+        self.announcer.say(&spoken, locale) || has_new_signs || has_lesson_changed || has_new_lights
     }
 
     pub(super) fn before_render(&mut self) {
@@ -59,7 +59,7 @@ impl App {
         drawing.picture =
             drawing
                 .picture
-                .updated(&drawing.scene, appearance.ring_size, appearance.layers, self.ui.lang);
+                .updated(&drawing.scene, appearance.ring_size, appearance.layers, self.ui.locale);
         // The user may have switched to the figure's tab.
         self.update_lights();
         self.panels.focus.before_render(self.root.element().as_ref());

@@ -38,7 +38,7 @@ impl Root {
 
     pub(super) fn view(&self, page: &Page, content: Html, link: &Scope<App>) -> Html {
         let Root { origin, long_press, .. } = self;
-        let (lang, is_embedded, link) = (page.ui.lang, !page.appearance.is_full_page, link.clone());
+        let (locale, is_embedded, link) = (page.ui.locale, !page.appearance.is_full_page, link.clone());
         let on_key = listener(origin, move |origin, event| {
             let by_tab = origin.by_tab();
             origin.on_key(event);
@@ -48,11 +48,11 @@ impl Root {
             .ui
             .on_some(|event: MouseEvent| dom::closest(&event, "[popovertarget]").map(|_| Intent::OpenPopover));
         // An embedded playground is a single tab stop; see `tab-stop.js`.
-        let enter = is_embedded.then(|| controls::enter().text(lang));
+        let enter = is_embedded.then(|| controls::enter().text(locale));
         html! {
-            <div class={page.classes()} ref={&self.node} lang={lang.tag()}
+            <div class={page.classes()} ref={&self.node} lang={locale.lang.tag()}
                 data-theme={page.appearance.theme.name()} tabindex={if is_embedded { "0" } else { "-1" }}
-                role={is_embedded.then_some("group")} aria-label={is_embedded.then(|| controls::title().text(lang))}
+                role={is_embedded.then_some("group")} aria-label={is_embedded.then(|| controls::title().text(locale))}
                 aria-description={enter.clone()} data-enter={enter}
                 onkeydown={on_key} onclick={on_click}
                 onmousedown={listener(origin, |origin, _| origin.on_press())} onfocusin={listener(origin, FocusOrigin::on_focus)}

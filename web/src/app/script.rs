@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use js_sys::{Function, Reflect, Uint8Array};
-use playground_text::{Lang, Text, problems};
+use playground_text::{Lang, Locale, Text, problems};
 use raft_playground::view::{OpenedFile, PlayedExample, ScenarioRun};
 use wasm_bindgen::{JsCast, JsValue};
 
@@ -13,9 +13,9 @@ use super::job::JobRunner;
 
 /// Plays a scenario and opens it at `position`. Without a position, the scenario is already open and is only
 /// translated.
-pub(super) async fn play(scenario: UserScenario, lang: Lang, position: Option<Position>, mut runner: JobRunner) {
-    let played = match ScenarioRun::new(&scenario.text) {
-        Ok(script) => run(script, scenario.id, lang, &mut runner).await,
+pub(super) async fn play(scenario: UserScenario, locale: Locale, position: Option<Position>, mut runner: JobRunner) {
+    let played = match ScenarioRun::with_names(&scenario.text, locale.names) {
+        Ok(script) => run(script, scenario.id, locale.lang, &mut runner).await,
         Err(mistake) => Err(mistake),
     };
     match played {

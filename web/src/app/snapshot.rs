@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use playground_text::Lang;
+use playground_text::Locale;
 use raft_playground::lesson::homework_suffix;
 use raft_playground::model::{
     ClientView, LinkView, LogEntry, LogRow, MessageKind, MessageView, Property, Scene, ServerView, VoteState,
@@ -112,7 +112,7 @@ struct PropertySnapshot {
 
 pub(crate) fn snapshot(app: &App) -> JsValue {
     let (now_us, is_stopped) = (app.now().us, !app.viewport.lets_time_run());
-    let mut snapshot = app.read(|session, scene, lang| Snapshot::of(now_us, is_stopped, session, scene, lang));
+    let mut snapshot = app.read(|session, scene, locale| Snapshot::of(now_us, is_stopped, session, scene, locale));
     let progress = app.panels.current_lesson();
     let task = progress.and_then(|progress| homework_suffix(progress.lesson()));
     let hand_in = app.panels.hand_in(app.scene()).and_then(|hand_in| hand_in.suffix());
@@ -121,7 +121,7 @@ pub(crate) fn snapshot(app: &App) -> JsValue {
 }
 
 impl Snapshot {
-    fn of(now_us: u64, is_stopped: bool, session: &Session, scene: &Scene, lang: Lang) -> Snapshot {
+    fn of(now_us: u64, is_stopped: bool, session: &Session, scene: &Scene, locale: Locale) -> Snapshot {
         let directions = |link: &LinkView| {
             [
                 link.cut_a_to_b.then_some([link.a, link.b]),
@@ -143,27 +143,31 @@ impl Snapshot {
                 steps: open.steps(),
             }),
             slowdown: scene.slowdown_milli as f64 / 1_000.0,
-            lang: lang.tag(),
+            lang: locale.lang.tag(),
             seed: session.seed().to_string(),
             trace_hash: format!("{:016x}", session.trace_hash()),
             selected: scene.marked,
             leader: scene.leader,
             servers: servers
-                .map(|(server, row)| server_snapshot(server, row, lang))
+                .map(|(server, row)| server_snapshot(server, row, locale))
                 .collect(),
-            messages: scene.messages.iter().map(|it| message_snapshot(it, lang)).collect(),
+            messages: scene.messages.iter().map(|it| message_snapshot(it, locale)).collect(),
             clients: scene.clients.iter().map(client_snapshot).collect(),
-            properties: scene.properties.iter().map(|it| property_snapshot(it, lang)).collect(),
-            story: scene.story.iter().map(|item| item.what.text(lang)).collect(),
+            properties: scene
+                .properties
+                .iter()
+                .map(|it| property_snapshot(it, locale))
+                .collect(),
+            story: scene.story.iter().map(|item| item.what.text(locale)).collect(),
         }
     }
 }
 
-fn server_snapshot(server: &ServerView, row: &LogRow, lang: Lang) -> ServerSnapshot {
+fn server_snapshot(server: &ServerView, row: &LogRow, locale: Locale) -> ServerSnapshot {
     let granted = server.votes.iter().filter(|mark| mark.state == VoteState::Granted);
     ServerSnapshot {
         id: server.id,
-        name: server.name.text(lang),
+        name: server.name.text(locale),
         role: role_class(server.role),
         paused: server.paused,
         term: server.term,
@@ -192,7 +196,7 @@ fn entry_snapshot(index: u64, entry: &LogEntry) -> EntrySnapshot {
     }
 }
 
-fn message_snapshot(message: &MessageView, lang: Lang) -> MessageSnapshot {
+fn message_snapshot(message: &MessageView, locale: Locale) -> MessageSnapshot {
     MessageSnapshot {
         id: message.id,
         from: message.from,
@@ -219,7 +223,7 @@ fn message_snapshot(message: &MessageView, lang: Lang) -> MessageSnapshot {
         sent_us: message.sent_us,
         arrives_us: message.arrives_us,
         lost: message.lost,
-        text: message.text.text(lang),
+        text: message.text.text(locale),
     }
 }
 
@@ -234,9 +238,9 @@ fn client_snapshot(client: &ClientView) -> ClientSnapshot {
     }
 }
 
-fn property_snapshot(property: &Property, lang: Lang) -> PropertySnapshot {
+fn property_snapshot(property: &Property, locale: Locale) -> PropertySnapshot {
     PropertySnapshot {
-        name: property.name.text(lang),
+        name: property.name.text(locale),
         holds: property.violation.is_none(),
     }
 }

@@ -2,29 +2,29 @@
 
 use playground_text::Lang;
 use raft_playground::clip::{Clip, Look};
+use raft_playground::model::PartSet;
 use raft_playground::palette::Theme;
 use raft_playground::picture::svg::{Colors, Element};
 use raft_playground::picture::{Arrangement, Still};
 
 use super::App;
-use crate::page::options::PartSet;
 
 #[derive(Clone, Copy, PartialEq)]
 pub(crate) enum Purpose {
     /// The ring as it is on screen, with the logs below.
     Script,
     Slide,
-    /// Always in the light theme.
+    /// Always in the light theme. An embed prints as a figure, with its caption.
     Print,
 }
 
 impl App {
     /// Returns a clip of the current history, along with the playground's appearance and language.
     pub(crate) fn clip(&self) -> (Clip, Look, Lang) {
-        let lang = self.ui.lang;
+        let locale = self.ui.locale;
         let clip = match self.trace.borrow().as_deref() {
-            Some(viewer) => Clip::of_trace(viewer, lang),
-            None => Clip::of_session(&mut self.session.borrow_mut(), lang),
+            Some(viewer) => Clip::of_trace(viewer, locale),
+            None => Clip::of_session(&mut self.session.borrow_mut(), locale),
         };
         let has_ring = self.appearance.show.has(PartSet::RING);
         let look = Look {
@@ -33,19 +33,30 @@ impl App {
             } else {
                 Theme::Light
             },
-            arrangement: if has_ring {
-                Arrangement::RingOnly
-            } else {
-                Arrangement::LogsOnly
+            arrangement: match self.drawing.scene.presentation().show {
+                Some(show) if self.appearance.is_full_page => Arrangement::of(show),
+                _ if has_ring => Arrangement::RingOnly,
+                _ => Arrangement::LogsOnly,
             },
             layers: self.appearance.layers,
             highlight: self.drawing.picture.highlight.clone(),
             ..Look::default()
         };
-        (clip, look, lang)
+        (clip, look, locale.lang)
     }
 
     pub(crate) fn still(&self, purpose: Purpose) -> Element {
+        let show = self.appearance.show;
+        if purpose == Purpose::Print && show != PartSet::ALL {
+            let (mut clip, look, _) = self.clip();
+            let look = Look {
+                theme: Theme::Light,
+                arrangement: Arrangement::of(show),
+                has_captions: show.has_captions(),
+                ..look
+            };
+            return clip.poster(None, &look);
+        }
         let is_dark = self.appearance.is_dark() && purpose != Purpose::Print;
         let still = Still {
             size: if purpose == Purpose::Script {
@@ -61,7 +72,7 @@ impl App {
             colors: Colors::Fixed(if is_dark { Theme::Dark } else { Theme::Light }),
             layers: self.appearance.layers,
             highlight: self.drawing.picture.highlight.clone(),
-            lang: self.ui.lang,
+            locale: self.ui.locale,
         };
         let scene = self.player().scene();
         still.draw(&scene, self.now().us)

@@ -61,10 +61,10 @@ impl Clip {
             } else {
                 "light"
             },
-            show: if self.look.arrangement == Arrangement::LogsOnly {
-                "logs"
-            } else {
-                "ring"
+            show: match self.look.arrangement {
+                Arrangement::LogsOnly => "logs",
+                Arrangement::LogsBelow => "ring logs",
+                Arrangement::RingOnly | Arrangement::Slide => "ring",
             },
             optional: Layers::OPTIONAL
                 .into_iter()
@@ -112,6 +112,20 @@ impl Clip {
             .map_err(|problem| self.error(&problem))
     }
 
+    /// Returns the poster as SVG, and its alt text. An example's poster shows its first caption.
+    ///
+    /// # Errors
+    /// Fails if an option is invalid.
+    pub fn poster(&mut self, options: &JsValue) -> Result<Vec<String>, JsError> {
+        let (_, look) = self.read(options).map_err(|problem| self.error(&problem))?;
+        let poster = self.clip.poster(Some(0), &look);
+        let title = poster.children.iter().find(|child| child.name == "title");
+        Ok(vec![
+            poster.to_string(),
+            title.map(|title| title.text.clone()).unwrap_or_default(),
+        ])
+    }
+
     /// Returns the alt text for a planned range, and the fragment of a link to the range's start.
     pub fn describe(&mut self, options: &JsValue) -> JsValue {
         let range = self.range(options);
@@ -138,7 +152,7 @@ impl Clip {
             layers = layers.without(name).ok_or_else(problem)?;
         }
         let look = Look {
-            width: get(options, "width").as_f64().unwrap_or(self.look.width),
+            width: get(options, "width").as_f64(),
             theme: match text("theme").as_deref() {
                 Some("dark") => Theme::Dark,
                 Some(_) => Theme::Light,

@@ -1,6 +1,7 @@
 //! The API that the custom element's script calls.
 
 mod clip;
+mod figure;
 mod target;
 mod teaching;
 
@@ -9,7 +10,7 @@ use std::cell::Cell;
 use playground_text::{Lang, Text, problems};
 use raft_playground::model::example::Library;
 use raft_playground::model::zones::parse_zones;
-use raft_playground::model::{Highlight, Selection};
+use raft_playground::model::{Highlight, PartSet, Selection};
 use raft_playground::session::{Action, Command, Config, NodeId, Rule, SLOWDOWN_MILLI_DEFAULT, parse_election_timeout};
 use raft_playground::view::Layers;
 use wasm_bindgen::prelude::*;
@@ -23,10 +24,11 @@ use crate::app::snapshot::snapshot;
 use crate::app::still::Purpose;
 use crate::app::{App, AppProps, AttributeChange, Msg, examples};
 use crate::menus::share::ShareStatus;
-use crate::page::options::{self, Attributes, PartSet, random_seed};
+use crate::page::options::{self, Attributes, random_seed};
 use crate::ring::shapes::node_of;
 use crate::ui::lesson_intent::LessonIntent;
 
+pub use figure::Figure;
 pub use teaching::{Grader, completions, without_solution};
 
 const SOME_COMMANDS: &str = "--play --seek=520ms --crash=2 --crash-leader --partition=1,2/3,4,5 --heal --write=x=1";
@@ -232,6 +234,12 @@ impl Playground {
         }));
     }
 
+    /// Shows why the script could not load the requested file.
+    #[wasm_bindgen(js_name = notOpened)]
+    pub fn not_opened(&self, why: &str) {
+        self.send(Msg::Failed(playground_text::trace::name(why)));
+    }
+
     /// Encodes the current state. A playground that opens the code shows exactly the same moment.
     #[wasm_bindgen(js_name = getState)]
     pub fn state(&self) -> Option<String> {
@@ -298,8 +306,21 @@ impl Playground {
                 self.act(Action::SeekTo { us });
                 AttributeChange::Moved
             }),
-            "show" => PartSet::parse(value).map(AttributeChange::Show),
-            "layers" => Layers::parse(value).map(AttributeChange::Layers),
+            "show" => options::parse_override(value, PartSet::parse).map(AttributeChange::Show),
+            "layers" => options::parse_override(value, Layers::parse).map(AttributeChange::Layers),
+            "names" => options::parse_names(value).map(AttributeChange::Names),
+            "step" => {
+                let open = self.with_app(|app| app.read(|_, scene, _| scene.example.clone()));
+                let Some(open) = open.flatten() else { return false };
+                match open.example.parse_step(value) {
+                    Ok(stop) => {
+                        // A failed expectation stays on screen.
+                        self.act(Action::GoToStop(stop));
+                        return true;
+                    }
+                    Err(problem) => Err(problem),
+                }
+            }
             "highlight" => Highlight::parse(value).map(AttributeChange::Highlight),
             "readonly" => Ok(AttributeChange::Readonly(value == "true")),
             "seed" => options::parse_seed(value).map(|seed| done(Action::Reset { seed })),
@@ -424,7 +445,7 @@ impl Playground {
     }
 
     fn localize(&self, text: &Text) -> String {
-        self.with_app(|app| app.read(|_, _, lang| text.text(lang)))
+        self.with_app(|app| app.read(|_, _, locale| text.text(locale)))
             .unwrap_or_default()
     }
 

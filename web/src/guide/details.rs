@@ -129,7 +129,7 @@ pub(crate) fn panel_heading(can_go_back: bool, title: Html, buttons: Html, ui: &
 pub(crate) fn event_item(line: &EventLine, ui: &Ui) -> Html {
     let event = line.event;
     let on_click = ui.click(Action::GoToEvent { event });
-    let (when, what) = (controls::clock(line.at_us).text(ui.lang), line.what.text(ui.lang));
+    let (when, what) = (controls::clock(line.at_us).text(ui.locale), line.what.text(ui.locale));
     html! {
         <li key={event}>
             <button class="when" aria-label={format!("{when} {what}")} onclick={on_click}>{ &when }</button>

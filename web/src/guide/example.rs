@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use playground_text::{Lang, Text, examples as words, lesson, practice, story};
+use playground_text::{Locale, Text, examples as words, lesson, practice, story};
 use raft_playground::model::LogRow;
 use raft_playground::model::example::{Example, ExampleKind, Library, OpenExample, Stop, TOUR};
 use raft_playground::model::practice::{ExerciseInput, Subject};
@@ -12,6 +12,7 @@ use yew::prelude::*;
 use super::{goals, prediction};
 use crate::logs::few_entries;
 use crate::ui::lesson_intent::LessonIntent;
+use crate::ui::prose::prose;
 use crate::ui::{Intent, Ui};
 
 #[derive(PartialEq)]
@@ -28,6 +29,8 @@ pub(crate) struct Props {
     /// Whether a lesson continues after this example.
     pub(crate) lesson_has_next: bool,
     pub(crate) can_edit: bool,
+    /// In an article, nothing closes the example or leads on to another one.
+    pub(crate) is_in_article: bool,
     pub(crate) ui: Ui,
 }
 
@@ -43,32 +46,32 @@ pub(crate) fn view(props: &Props) -> Html {
     );
     let steps = open.steps();
     html! {
-        <section {class} role="tabpanel" aria-label={words::example().text(ui.lang)}>
+        <section {class} role="tabpanel" aria-label={words::example().text(ui.locale)}>
             <div class="progress">
                 { for (0..steps).map(|index| {
-                    let name = words::step_of(index as u64 + 1, steps as u64).text(ui.lang);
+                    let name = words::step_of(index as u64 + 1, steps as u64).text(ui.locale);
                     let class = (index < open.reached).then_some("reached");
                     html! { <button {class} title={name.clone()} aria-label={name} onclick={ui.click(Action::GoToStop(index))} /> }
                 }) }
                 if open.kind == ExampleKind::Puzzle {
-                    <button class="plain" onclick={ui.click(Action::GoToStop(0))}>{ practice::solve_yourself().text(ui.lang) }</button>
+                    <button class="plain" onclick={ui.click(Action::GoToStop(0))}>{ practice::solve_yourself().text(ui.locale) }</button>
                 } else if !open.is_tour() && !open.has_left {
-                    <button class="plain" onclick={ui.click(Action::LeaveExample)}>{ words::try_yourself().text(ui.lang) }</button>
+                    <button class="plain" onclick={ui.click(Action::LeaveExample)}>{ words::try_yourself().text(ui.locale) }</button>
                 }
-                if props.can_edit { <button class="plain edit" onclick={ui.click(Intent::EditExample)}>{ words::edit().text(ui.lang) }</button> }
-                { ui.icon_button(&words::close(), "icon close", "✕", Action::CloseExample.into()) }
+                if props.can_edit { <button class="plain edit" onclick={ui.click(Intent::EditExample)}>{ words::edit().text(ui.locale) }</button> }
+                if !props.is_in_article { { ui.icon_button(&words::close(), "icon close", "✕", Action::CloseExample.into()) } }
             </div>
             <div class={classes!("said", (open.stop().is_some() || open.answer.is_some()).then_some("told"), is_compared(open).then_some("compared"))}>
-                <h2>{ example.title.to_string() }if open.kind == ExampleKind::Puzzle { <small>{ " · " }{ practice::a_solution().text(ui.lang) }</small> }</h2>
+                <h2>{ prose(&example.title, ui.locale) }if open.kind == ExampleKind::Puzzle { <small>{ " · " }{ practice::a_solution().text(ui.locale) }</small> }</h2>
                 if open.has_left {
-                    <p>{ words::has_left().text(ui.lang) }</p>
+                    <p>{ words::has_left().text(ui.locale) }</p>
                 } else {
-                    if let Some(it) = open.answer.and_then(|index| example.questions.get(index)) { { answer(it) } }
+                    if let Some(it) = open.answer.and_then(|index| example.questions.get(index)) { { answer(it, ui.locale) } }
                     <div aria-live="polite">{ caption(props) }</div>
                 }
             </div>
             // Outside the scrolling area, so that it is always visible.
-            if let Some(hint) = open.hint { <p class="task" aria-live="polite">{ goals::instruction(hint).text(ui.lang) }</p> }
+            if let Some(hint) = open.hint { <p class="task" aria-live="polite">{ goals::instruction(hint).text(ui.locale) }</p> }
             { buttons(props) }
         </section>
     }
@@ -86,7 +89,7 @@ fn caption(props: &Props) -> Html {
     let is_compared = is_compared(open);
     let Some(stop) = open.stop() else {
         let question = open.example.questions.first().filter(|_| open.answer.is_none());
-        return html! { if let Some((question, _)) = question { <p class="question">{ question.to_string() }</p> } };
+        return html! { if let Some((question, _)) = question { <p class="question">{ prose(question, ui.locale) }</p> } };
     };
     let entries: &[u64] = if is_compared { &[] } else { &stop.entries };
     let questions = open.example.questions.iter().enumerate();
@@ -94,33 +97,32 @@ fn caption(props: &Props) -> Html {
     let is_about_entries = open.is_tour() || !entries.is_empty();
     html! {
         <>
-            { verdict(props) }
-            { for stop.text.lines().map(|line| html! { <p class={stop.is_question.then_some("question")}>{ line.to_owned() }</p> }) }
+            { verdict(open, props.guess, ui.locale) }
+            { for stop.text.lines().map(|line| html! { <p class={stop.is_question.then_some("question")}>{ prose(line, ui.locale) }</p> }) }
             if let Some((all, _)) = stop.choices() { { prediction::choices(all, props.guess.filter(|_| open.is_running), ExerciseInput::Choose, ui) } }
-            { goals::list(stop.goals(), &props.percents, ui.lang) }
-            if open.subject == Some(Subject::NoOp) { <p class="look">{ words::empty_entry().text(ui.lang) }</p> }
-            if let Some(look_at) = look_at(stop, entries, logs.is_none()).filter(|_| !open.is_tour() && !is_compared) { <p class="look">{ look_at.text(ui.lang) }</p> }
-            if let Some(logs) = logs.as_ref().filter(|_| is_about_entries) { { few_entries::view(logs, entries, ui.lang) } }
-            if stop.is_question && stop.choices().is_none() && !open.is_running { <p class="think">{ words::think_first().text(ui.lang) }</p> }
-            if is_last { { outcomes(&open.example, ui.lang) } }
-            if is_last {
-                { for other_questions.map(|(_, it)| answer(it)) }
+            { goals::list(stop.goals(), &props.percents, ui.locale) }
+            if open.subject == Some(Subject::NoOp) { <p class="look">{ words::empty_entry().text(ui.locale) }</p> }
+            if let Some(look_at) = look_at(stop, entries, logs.is_none()).filter(|_| !open.is_tour() && !is_compared) { <p class="look">{ look_at.text(ui.locale) }</p> }
+            if let Some(logs) = logs.as_ref().filter(|_| is_about_entries) { { few_entries::view(logs, entries, ui.locale) } }
+            if stop.is_question && stop.choices().is_none() && !open.is_running { <p class="think">{ words::think_first().text(ui.locale) }</p> }
+            if is_last { { outcomes(&open.example, ui.locale) } }
+            if is_last && !props.is_in_article {
+                { for other_questions.map(|(_, it)| answer(it, ui.locale)) }
                 { end_of_course(props) }
             }
         </>
     }
 }
 
-fn answer((question, answer): &(Rc<str>, Rc<str>)) -> Html {
-    html! { <p class="answer"><b>{ question.to_string() }</b>{ " " }{ answer.to_string() }</p> }
+fn answer((question, answer): &(Rc<str>, Rc<str>), locale: Locale) -> Html {
+    html! { <p class="answer"><b>{ prose(question, locale) }</b>{ " " }{ prose(answer, locale) }</p> }
 }
 
 /// Says whether the user's prediction for this stop was right.
-fn verdict(props: &Props) -> Option<Html> {
-    let Props { open, ui, .. } = props;
-    let guess = props.guess.filter(|_| !open.is_running)?;
+pub(crate) fn verdict(open: &OpenExample, guess: Option<usize>, locale: Locale) -> Option<Html> {
+    let guess = guess.filter(|_| !open.is_running)?;
     let (all, right) = open.example.stops.get(open.reached.checked_sub(2)?)?.choices()?;
-    Some(prediction::verdict(all, guess, right, ui.lang))
+    Some(prediction::verdict(all, guess, right, locale))
 }
 
 /// After a course's last example: the questions it answered, each linking to its example.
@@ -133,7 +135,7 @@ fn end_of_course(props: &Props) -> Option<Html> {
     };
     Some(html! {
         <section class="end">
-            <h3>{ words::end_of_course(&course.title).text(ui.lang) }</h3>
+            <h3>{ words::end_of_course(&course.title).text(ui.locale) }</h3>
             <ul>{ for course.examples.iter().filter_map(item) }</ul>
         </section>
     })
@@ -148,18 +150,18 @@ fn example_button(props: &Props, example: &Rc<Example>, name: String) -> Html {
 }
 
 /// The outcomes without and with the rule, side by side.
-fn outcomes(example: &Example, lang: Lang) -> Html {
+fn outcomes(example: &Example, locale: Locale) -> Html {
     let is_on = example.has_rule_on();
     if example.outcomes.is_empty() {
         return Html::default();
     }
-    let head = |is_shown: bool, name: Text| html! { <th scope="col" class={is_shown.then_some("shown")}>{ name.text(lang) }</th> };
+    let head = |is_shown: bool, name: Text| html! { <th scope="col" class={is_shown.then_some("shown")}>{ name.text(locale) }</th> };
     html! {
         <table class="outcomes">
             <thead><tr><td></td>{ head(!is_on, words::rule_off()) }{ head(is_on, words::rule_on()) }</tr></thead>
             <tbody>
                 { for example.outcomes.iter().map(|[name, off, on]| html! {
-                    <tr><th scope="row">{ name.to_string() }</th><td>{ off.to_string() }</td><td>{ on.to_string() }</td></tr>
+                    <tr><th scope="row">{ prose(name, locale) }</th><td>{ prose(off, locale) }</td><td>{ prose(on, locale) }</td></tr>
                 }) }
             </tbody>
         </table>
@@ -194,7 +196,7 @@ fn buttons(props: &Props) -> Html {
         let stop = reached.saturating_sub(1);
         return html! {
             <div class="ways">
-                <button class="primary" onclick={ui.click(Action::GoToStop(stop))}>{ words::back_to_example().text(ui.lang) }</button>
+                <button class="primary" onclick={ui.click(Action::GoToStop(stop))}>{ words::back_to_example().text(ui.locale) }</button>
             </div>
         };
     }
@@ -210,42 +212,44 @@ fn buttons(props: &Props) -> Html {
         <div class="ways">
             // The forward button comes first, so that it stays under the pointer.
             if reached < stops {
-                <button {class} onclick={ui.click(Action::NextStop)}>{ forward.text(ui.lang) }</button>
+                <button {class} onclick={ui.click(Action::NextStop)}>{ forward.text(ui.locale) }</button>
             } else if props.lesson_has_next && open.example.with_rule.is_none() {
-                <button class="primary" onclick={ui.click(LessonIntent::Forward)}>{ lesson::next_moment().text(ui.lang) }</button>
+                <button class="primary" onclick={ui.click(LessonIntent::Forward)}>{ lesson::next_moment().text(ui.locale) }</button>
             } else {
                 { for suggested_next(props).into_iter().zip([Some("primary"), None]).map(|((name, example), class)| html! {
                     <button {class} onclick={ui.click(Action::OpenExample { example, stop: 0 })}>{ name }</button>
                 }) }
             }
-            if reached > 1 { <button onclick={ui.click(Action::GoToStop(reached - 2))}>{ words::back().text(ui.lang) }</button> }
+            if reached > 1 { <button onclick={ui.click(Action::GoToStop(reached - 2))}>{ words::back().text(ui.locale) }</button> }
             if let Some(example) = without_rule(props) {
-                <button onclick={ui.click(Action::OpenExample { example, stop: 0 })}>{ words::same_without_rule().text(ui.lang) }</button>
+                <button onclick={ui.click(Action::OpenExample { example, stop: 0 })}>{ words::same_without_rule().text(ui.locale) }</button>
             }
             // The counter is hidden at the end to make room for the next example's name.
-            if reached < stops { <span>{ words::step_of(reached.max(1) as u64, open.steps() as u64).text(ui.lang) }</span> }
+            if reached < stops { <span>{ words::step_of(reached.max(1) as u64, open.steps() as u64).text(ui.locale) }</span> }
         </div>
     }
 }
 
 /// The examples to suggest next, each with its button's label.
 fn suggested_next(props: &Props) -> Vec<(String, Rc<Example>)> {
-    let (example, lang) = (&props.open.example, props.ui.lang);
+    let (example, locale) = (&props.open.example, props.ui.locale);
     if let Some(variant) = &example.with_rule {
-        return vec![(words::same_with_rule().text(lang), variant.clone())];
+        return vec![(words::same_with_rule().text(locale), variant.clone())];
     }
-    let Some(library) = &props.library else {
+    let Some(library) = props.library.as_ref().filter(|_| !props.is_in_article) else {
         return Vec::new();
     };
     if library.course_that_ends_with(&example.id).is_some() {
-        let tour = library.find(TOUR).map(|tour| (words::now_the_tour().text(lang), tour));
+        let tour = library
+            .find(TOUR)
+            .map(|tour| (words::now_the_tour().text(locale), tour));
         let rules = library
             .first_with_rule()
-            .map(|rule| (words::what_breaks_next().text(lang), rule));
+            .map(|rule| (words::what_breaks_next().text(locale), rule));
         return tour.into_iter().chain(rules).collect();
     }
     let next = library.after(&example.id);
-    Vec::from_iter(next.map(|next| (words::next_example(&next.title).text(lang), next)))
+    Vec::from_iter(next.map(|next| (words::next_example(&next.title).text(locale), next)))
 }
 
 /// The variant of this example with its rule switched off.

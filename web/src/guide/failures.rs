@@ -25,10 +25,10 @@ pub(crate) fn view(props: &Props) -> Html {
     let Details::Failures(table) = &*props.details else {
         return Html::default();
     };
-    let (ui, lang, config) = (&props.ui, props.ui.lang, &table.config);
-    let title = words::table().text(lang);
-    let [verdict, quorum] = table.summary().map(|text| text.text(lang));
-    let copy = html! { <button class="ask" onclick={ui.click(Intent::Share("table"))}>{ words::copy_link().text(lang) }</button> };
+    let (ui, locale, config) = (&props.ui, props.ui.locale, &table.config);
+    let title = words::table().text(locale);
+    let [verdict, quorum] = table.summary().map(|text| text.text(locale));
+    let copy = html! { <button class="ask" onclick={ui.click(Intent::Share("table"))}>{ words::copy_link().text(locale) }</button> };
     let method = words::method(
         config.disk.write_us_min,
         config.disk.write_us_max,
@@ -40,23 +40,23 @@ pub(crate) fn view(props: &Props) -> Html {
             { panel_heading(false, html! { title }, copy, ui) }
             <div role="status">{ share::result(&props.share_status, ui) }</div>
             <p class="summary" aria-live="polite"><b>{ verdict }</b>{ quorum }</p>
-            if table.has_other_members { <p class="caution">{ words::other_members().text(lang) }</p> }
+            if table.has_other_members { <p class="caution">{ words::other_members().text(locale) }</p> }
             if props.is_readonly { <p>{ config.zones.to_string() }</p> } else { { zone_editor::view(&config.zones, ui) } }
             // Yew matches children by position, so their number must not change, or the field being edited is replaced.
             if let Some(short) = table.short_timeout { { warning(table, short, props) } }
             <table class={names_class(&config.zones)}>
                 <thead>
                     <tr>
-                        { for headings.map(|it| html! { <th scope="col" rowspan="2">{ it.text(lang) }</th> }) }
-                        <th colspan={config.zones.list.len().to_string()}>{ words::write_time().text(lang) }</th>
+                        { for headings.map(|it| html! { <th scope="col" rowspan="2">{ it.text(locale) }</th> }) }
+                        <th colspan={config.zones.list.len().to_string()}>{ words::write_time().text(locale) }</th>
                     </tr>
                     <tr>{ for config.zones.list.iter().map(|zone| html! { <th scope="col"><span>{ zone.name.to_string() }</span></th> }) }</tr>
                 </thead>
                 <tbody>{ for table.rows.iter().enumerate().map(|(nth, it)| row(nth, it, &config.zones, ui)) }</tbody>
             </table>
-            <p class="remark">{ words::no_prediction().text(lang) }</p>
-            <>{ for table.notes().iter().map(|note| html! { <p class="remark">{ note.text(lang) }</p> }) }</>
-            <p class="hint">{ method.text(lang) }</p>
+            <p class="remark">{ words::no_prediction().text(locale) }</p>
+            <>{ for table.notes().iter().map(|note| html! { <p class="remark">{ note.text(locale) }</p> }) }</>
+            <p class="hint">{ method.text(locale) }</p>
         </section>
     }
 }
@@ -81,8 +81,8 @@ fn warning(table: &FailureTable, ShortTimeout { slowest_us, better_us }: ShortTi
     };
     html! {
         <p class="caution">
-            { words::short_timeout(table.config.raft.election_timeout_us_min, what, slowest_us).text(ui.lang) }
-            if !is_readonly { <button class="ask" onclick={on_click}>{ words::use_timeout(better_us).text(ui.lang) }</button> }
+            { words::short_timeout(table.config.raft.election_timeout_us_min, what, slowest_us).text(ui.locale) }
+            if !is_readonly { <button class="ask" onclick={on_click}>{ words::use_timeout(better_us).text(ui.locale) }</button> }
         </p>
     }
 }
@@ -104,18 +104,18 @@ fn row(nth: usize, row: &FailureRow, zones: &Zones, ui: &Ui) -> Html {
         Writes::No => ("cannot", "✗ ", words::no()),
         Writes::NoStableLeader => ("cannot", "✗ ", words::no_stable_leader()),
     };
-    let lang = ui.lang;
+    let locale = ui.locale;
     html! {
         <tr key={nth} class={server.map(|_| "further")} onclick={ui.click(Action::OpenOutage(row.outage))}>
             <th scope="row">
                 <button class="ask">
                     // The row above names the zone.
-                    <span class={server.map(|_| "unseen")}>{ name.text(lang) }{ " " }</span>
-                    { server.map(|server| words::and_server(server).text(lang)) }
+                    <span class={server.map(|_| "unseen")}>{ name.text(locale) }{ " " }</span>
+                    { server.map(|server| words::and_server(server).text(locale)) }
                 </button>
             </th>
             <td>{ row.voters }</td>
-            <td {class}><span aria-hidden="true">{ sign }</span>{ writes.text(lang) }</td>
+            <td {class}><span aria-hidden="true">{ sign }</span>{ writes.text(locale) }</td>
             <>{ for row.write_us.iter().map(|us| html! { <td>{ us.map_or_else(|| "–".to_owned(), |us| ((us + 500) / 1_000).to_string()) }</td> }) }</>
         </tr>
     }

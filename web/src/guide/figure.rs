@@ -5,7 +5,7 @@
 
 use std::rc::Rc;
 
-use playground_text::{Lang, Text, figure as words, story};
+use playground_text::{Locale, Text, figure as words, story};
 use raft_playground::model::cluster::ClusterSettings;
 use raft_playground::model::figure::{Clause, FIGURE, Light, Lights};
 use raft_playground::model::rules::rule_texts;
@@ -29,7 +29,7 @@ pub(crate) struct Props {
 }
 
 pub(crate) fn view(props: &Props) -> Html {
-    let lang = props.ui.lang;
+    let locale = props.ui.locale;
     let row = |&clause: &Clause| {
         let row = FigureRow {
             clause,
@@ -43,18 +43,18 @@ pub(crate) fn view(props: &Props) -> Html {
         Part::new(self::row, row).html()
     };
     html! {
-        <section class="figure" role={props.is_in_tab.then_some("tabpanel")} aria-label={words::title().text(lang)}>
+        <section class="figure" role={props.is_in_tab.then_some("tabpanel")} aria-label={words::title().text(locale)}>
             <div class="clauses scroller">
                 <div>
                     { for FIGURE.iter().map(|(heading, clauses)| html! {
-                        <div role="group" aria-label={heading().text(lang)}>
-                            <h2 aria-hidden="true">{ heading().text(lang) }</h2>
+                        <div role="group" aria-label={heading().text(locale)}>
+                            <h2 aria-hidden="true">{ heading().text(locale) }</h2>
                             { for clauses.iter().map(row) }
                         </div>
                     }) }
                 </div>
             </div>
-            <div class="quote scroller" tabindex="0" role="group" aria-label={words::code().text(lang)}>{ quote(props) }</div>
+            <div class="quote scroller" tabindex="0" role="group" aria-label={words::code().text(locale)}>{ quote(props) }</div>
         </section>
     }
 }
@@ -90,7 +90,7 @@ fn row(row: &FigureRow) -> Html {
     );
     html! {
         <button {class} role="switch" aria-checked={is_on.to_string()} aria-disabled={switched.is_none().then_some("true")}
-            title={about.text(ui.lang)} onclick={on_click}
+            title={about.text(ui.locale)} onclick={on_click}
             onpointerover={ui.on(move |_| point())} onpointerout={ui.on(|_| Intent::PointAtClause(None))}
             onfocusin={on_focus} onfocusout={ui.on(|_| Intent::PointAtClause(None))}>
             <svg viewBox="0 0 22 14" aria-hidden="true">
@@ -100,9 +100,9 @@ fn row(row: &FigureRow) -> Html {
                     <circle cx="11" cy="7" r="2" />
                 }
             </svg>
-            <span>{ clause.text().text(ui.lang) }</span>
-            <small>{ clause.section().text(ui.lang) }</small>
-            <b aria-hidden="true">{ row.light.as_ref().map(|light| short_names(light, ui.lang)) }</b>
+            <span>{ clause.text().text(ui.locale) }</span>
+            <small>{ clause.section().text(ui.locale) }</small>
+            <b aria-hidden="true">{ row.light.as_ref().map(|light| short_names(light, ui.locale)) }</b>
         </button>
     }
 }
@@ -112,8 +112,8 @@ fn light_class(light: &Light) -> &'static str {
 }
 
 /// Abbreviates the servers' names: `S2`, `S2 S4` or `S2 +3`.
-fn short_names(light: &Light, lang: Lang) -> String {
-    let name = |server| story::server(server).text(lang);
+fn short_names(light: &Light, locale: Locale) -> String {
+    let name = |server| story::server(server).text(locale);
     match light.servers[..] {
         [] => String::new(),
         [only] => name(only),
@@ -124,10 +124,10 @@ fn short_names(light: &Light, lang: Lang) -> String {
 
 /// Which servers applied which clause, and the source lines that ran.
 fn quote(props: &Props) -> Html {
-    let (lights, lang) = (&*props.lights, props.ui.lang);
+    let (lights, locale) = (&*props.lights, props.ui.locale);
     let light = props.pointed.map_or(lights.quoted.as_ref(), |clause| lights.of(clause));
     let Some(clause) = props.pointed.or(light.map(|light| light.act.clause)) else {
-        return html! { <p class="hint">{ words::hint().text(lang) }</p> };
+        return html! { <p class="hint">{ words::hint().text(locale) }</p> };
     };
     let missing = light.and_then(|light| light.act.missing);
     let text = match missing {
@@ -137,11 +137,11 @@ fn quote(props: &Props) -> Html {
     let who = light.map(|light| {
         let servers: Vec<_> = light.servers.iter().copied().map(story::server).collect();
         let who = missing.map_or(words::followed as fn(_) -> _, |_| words::lacked)(servers);
-        html! { <b class={lights.of(clause).map(light_class)}>{ who.text(lang) }</b> }
+        html! { <b class={lights.of(clause).map(light_class)}>{ who.text(locale) }</b> }
     });
     html! {
         <>
-            <p>{ who }{ text.text(lang) }</p>
+            <p>{ who }{ text.text(locale) }</p>
             { lines(light.map_or(clause.source(), |light| light.act.source)) }
         </>
     }

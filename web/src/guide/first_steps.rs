@@ -8,7 +8,7 @@ use raft_playground::model::example::{NEXT_PUZZLE, TOUR};
 use raft_playground::model::first_steps::{FirstStep, Intervention, Stage};
 use raft_playground::model::practice::Hint;
 use raft_playground::session::Action;
-use raft_playground::view::situation;
+use raft_playground::view::{Headline, headline};
 use yew::prelude::*;
 
 use super::goals;
@@ -18,8 +18,9 @@ use crate::ui::{Intent, Ui};
 
 #[derive(PartialEq)]
 pub(crate) struct Props {
-    heading: Heading,
-    /// For each step that the user has started: what to do next, or what the step has demonstrated.
+    headline: Headline,
+    is_any_down: bool,
+    /// For each step that the user has started: what to do next.
     progress: [Option<Text>; 4],
     done: [bool; 4],
     /// Shown instead of the steps, until the user has done something.
@@ -31,18 +32,15 @@ pub(crate) struct Props {
     ui: Ui,
 }
 
-/// A sentence about what the servers are doing and, if something is broken, a second one about the consequences.
-type Heading = (Text, Option<Text>);
-
 /// The display order of the steps. The invitation refers to the first one.
 const ORDER: [usize; 4] = [1, 0, 2, 3];
 
 impl Props {
     pub(crate) fn new(scene: &Scene, tour_step: usize, ui: Ui) -> Props {
-        let shown = [words::written(), words::crashed(), words::split(), words::went_back()];
         Props {
-            heading: heading(scene),
-            progress: std::array::from_fn(|index| progress(index, scene.first_steps[index], shown[index].clone())),
+            headline: headline(scene),
+            progress: scene.first_steps.map(progress),
+            is_any_down: !scene.situation.down.is_empty(),
             done: scene.first_steps.map(|step| step.is_done),
             invitation: is_inviting(scene).then(|| invitation(scene)),
             is_leader_marked: scene.marked.is_none_or(|marked| scene.leaders.first() == Some(&marked)),
@@ -54,29 +52,27 @@ impl Props {
 
 pub(crate) fn view(props: &Props) -> Html {
     let ui = &props.ui;
-    let (heading, next) = &props.heading;
-    let next = if props.done == [true; 4] {
-        Some(words::all_done())
-    } else {
-        next.clone()
-    };
+    let Headline { main, detail } = &props.headline;
+    let detail = detail
+        .clone()
+        .or_else(|| (props.done == [true; 4]).then(words::all_done));
     let tour_step = props.tour_step;
     let tour = main_menu::tour_name(tour_step);
     html! {
-        <section class="first-steps" role="tabpanel" aria-label={playground_text::controls::first_steps().text(ui.lang)}>
-            <h2>{ words::purpose().text(ui.lang) }</h2>
-            <p class="now"><b>{ heading.text(ui.lang) }</b><span>{ next.map(|next| next.text(ui.lang)) }</span></p>
+        <section class="first-steps" role="tabpanel" aria-label={playground_text::controls::first_steps().text(ui.locale)}>
+            <h2>{ words::purpose().text(ui.locale) }</h2>
+            <p class="now"><b>{ main.text(ui.locale) }</b><span>{ detail.map(|detail| detail.text(ui.locale)) }</span></p>
             if let Some(invitation) = &props.invitation {
-                <p class="invitation">{ invitation.text(ui.lang) }</p>
+                <p class="invitation">{ invitation.text(ui.locale) }</p>
             } else {
                 <ol role="list">{ for ORDER.map(|index| step(props, index)) }</ol>
                 <div class="then">
-                    { practice::then().text(ui.lang) }
-                    <button class="tour" onclick={ui.click(Intent::OpenExample(TOUR, tour_step))}>{ tour.text(ui.lang) }</button>
-                    <button onclick={ui.click(Intent::OpenExample(NEXT_PUZZLE, 1))}>{ practice::solve_a_puzzle().text(ui.lang) }</button>
+                    { practice::then().text(ui.locale) }
+                    <button class="tour" onclick={ui.click(Intent::OpenExample(TOUR, tour_step))}>{ tour.text(ui.locale) }</button>
+                    <button onclick={ui.click(Intent::OpenExample(NEXT_PUZZLE, 1))}>{ practice::solve_a_puzzle().text(ui.locale) }</button>
                 </div>
             }
-            <p class="to-tutorial">{ words::new_to_raft().text(ui.lang) }{ help::tutorial_link(ui.lang) }</p>
+            <p class="to-tutorial">{ words::new_to_raft().text(ui.locale) }{ help::tutorial_link(ui.locale) }</p>
         </section>
     }
 }
@@ -101,7 +97,7 @@ pub(crate) fn invited_leader(scene: &Scene) -> Option<u64> {
 }
 
 fn step(props: &Props, index: usize) -> Html {
-    let (lang, is_done) = (props.ui.lang, props.done[index]);
+    let (locale, is_done) = (props.ui.locale, props.done[index]);
     // `how` names another way to perform the step.
     let (what, how) = match (&props.progress[index], index) {
         (Some(progress), _) => (progress.clone(), None),
@@ -110,57 +106,31 @@ fn step(props: &Props, index: usize) -> Html {
             words::crash_leader(),
             TOGGLE_SERVER.shortcut().filter(|_| props.is_leader_marked),
         ),
+        (None, 2) if props.is_any_down && !is_done => (words::restart_and_cut_off(), None),
         (None, 2) => (words::cut_off_leader(), PARTITION.shortcut()),
-        (None, _) => (words::go_back(), Some(words::go_back_where().text(lang))),
+        (None, _) => (words::go_back(), Some(words::go_back_where().text(locale))),
     };
     html! {
-        <li>
+        <li class={props.progress[index].is_some().then_some("under-way")}>
             <button class={is_done.then_some("done")} onclick={props.ui.click(Action::TakeFirstStep(index))}>
-                { goals::tick(is_done, lang) }
-                <span>{ what.text(lang) }</span>
+                { goals::tick(is_done, locale) }
+                <span>{ what.text(locale) }</span>
                 if let Some(how) = how { <small>{ how }</small> }
             </button>
         </li>
     }
 }
 
-fn heading(scene: &Scene) -> Heading {
-    let is_violated = scene.properties.iter().any(|property| property.violation.is_some());
-    let (heading, next) = match (scene.first_steps[2].stage, &*scene.leaders) {
-        _ if is_violated => (words::heading_violated(), words::see_violation()),
-        (Stage::NoMajority(Intervention::Heal), _) => (words::heading_no_side(), words::heal_to_go_on()),
-        (Stage::NoMajority(_), _) => (words::heading_too_few(), words::restart_to_go_on()),
-        (Stage::AwaitSecondLeader(cut), _) => {
-            let next = if cut.has_restarted {
-                words::has_restarted()
-            } else {
-                words::no_majority()
-            };
-            (words::heading_cut_off(cut.leader, cut.servers, cut.all), next)
-        }
-        (Stage::Overwritten(old), &[new]) => (words::heading_overwritten(new, old), words::will_ask_again()),
-        (Stage::WrittenAgain(old), &[new]) => (words::heading_overwritten(new, old), words::has_asked_again()),
-        (Stage::Begin, &[new, old, ..]) => (words::heading_healed(new, old), words::intro_healed(old)),
-        (_, &[new, old, ..]) => (words::heading_split(new, old), words::intro_split(old)),
-        _ => return (situation(scene), None),
-    };
-    (heading, Some(next))
-}
-
-/// The next instruction for a step in progress, or `shown` once the step is done.
-fn progress(index: usize, FirstStep { is_done, stage }: FirstStep, shown: Text) -> Option<Text> {
+/// The next instruction for a step in progress.
+fn progress(FirstStep { is_done, stage }: FirstStep) -> Option<Text> {
     Some(match stage {
         Stage::Heal => words::heal(),
-        _ if is_done => shown,
-        Stage::Begin | Stage::Overwritten(_) | Stage::WrittenAgain(_) | Stage::NoMajority(_) => {
-            return None;
-        }
+        _ if is_done => return None,
+        Stage::Begin | Stage::NoMajority(_) => return None,
         Stage::AwaitLeader => words::await_leader(),
-        Stage::AwaitElection(crashed) => words::await_election(crashed),
-        Stage::AwaitSecondLeader(cut) => words::await_second_leader(cut.leader),
+        Stage::AwaitSecondLeader => words::await_second_leader(),
         Stage::WriteToBoth([new, old]) => words::write_to_both(new, old),
         Stage::WriteTo(other) => words::write_to(other),
-        Stage::AwaitCommit if index == 0 => words::await_write(),
         Stage::AwaitCommit => words::await_commit(),
         Stage::ChangePast(Intervention::Crash(server)) => words::crash_in_past(server),
         Stage::ChangePast(Intervention::Heal) => words::heal_in_past(),

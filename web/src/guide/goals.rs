@@ -2,19 +2,21 @@
 
 use std::rc::Rc;
 
-use playground_text::{Lang, Text, examples as words, first_steps, practice};
+use playground_text::{Locale, Text, examples as words, first_steps, practice};
 use raft_playground::model::practice::Hint;
 use yew::prelude::*;
 
+use crate::ui::prose::prose;
+
 /// The circle before a goal.
-pub(crate) fn tick(is_met: bool, lang: Lang) -> Html {
+pub(crate) fn tick(is_met: bool, locale: Locale) -> Html {
     let name = if is_met {
         first_steps::done()
     } else {
         first_steps::to_do()
     };
     html! {
-        <svg class="tick" viewBox="0 0 18 18" role="img" aria-label={name.text(lang)}>
+        <svg class="tick" viewBox="0 0 18 18" role="img" aria-label={name.text(locale)}>
             <circle cx="9" cy="9" r="8" />
             if is_met { <path d="M5.5 9.2L8 11.7L12.7 6.5" /> }
         </svg>
@@ -22,18 +24,18 @@ pub(crate) fn tick(is_met: bool, lang: Lang) -> Html {
 }
 
 /// A caption's goals, with the progress toward each.
-pub(crate) fn list(goals: &[Rc<str>], percents: &[u8], lang: Lang) -> Html {
+pub(crate) fn list(goals: &[Rc<str>], percents: &[u8], locale: Locale) -> Html {
     let goal = |(words, &percent): (&Rc<str>, &u8)| {
         html! {
             <li class={(percent == 100).then_some("met")}>
-                { tick(percent == 100, lang) }<span>{ words.to_string() }</span>
-                if (1..100).contains(&percent) { <small>{ practice::percent(percent.into()).text(lang) }</small> }
+                { tick(percent == 100, locale) }<span>{ prose(words, locale) }</span>
+                if (1..100).contains(&percent) { <small>{ practice::percent(percent.into()).text(locale) }</small> }
             </li>
         }
     };
     html! {
         if !percents.is_empty() {
-            <ul class="goals" role="list" aria-label={practice::goals().text(lang)}>{ for goals.iter().zip(percents).map(goal) }</ul>
+            <ul class="goals" role="list" aria-label={practice::goals().text(locale)}>{ for goals.iter().zip(percents).map(goal) }</ul>
         }
     }
 }

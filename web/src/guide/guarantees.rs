@@ -22,8 +22,8 @@ pub(crate) struct Props {
 }
 
 pub(crate) fn view(props: &Props) -> Html {
-    let lang = props.ui.lang;
-    let title = controls::guarantees().text(lang);
+    let locale = props.ui.locale;
+    let title = controls::guarantees().text(locale);
     let violated = props.properties.iter().filter(|property| property.violation.is_some());
     let held = props.properties.iter().filter(|property| property.violation.is_none());
     html! {
@@ -31,22 +31,22 @@ pub(crate) fn view(props: &Props) -> Html {
             { panel_heading(props.can_go_back, html! { title }, Html::default(), &props.ui) }
             <ul role="list">{ for violated.chain(held).map(|property| item(property, props)) }</ul>
             <details>
-                <summary>{ words::seen_here().text(lang) }</summary>
+                <summary>{ words::seen_here().text(locale) }</summary>
                 <ul role="list">{ for props.seen.iter().map(|seen| seen_item(seen, props)) }</ul>
             </details>
-            <p class="seed">{ controls::seed(props.seed).text(lang) }</p>
+            <p class="seed">{ controls::seed(props.seed).text(locale) }</p>
         </section>
     }
 }
 
 fn item(property: &Property, props: &Props) -> Html {
-    let lang = props.ui.lang;
-    let meaning = property.meaning.text(lang);
-    let name = property.name.text(lang);
+    let locale = props.ui.locale;
+    let meaning = property.meaning.text(locale);
+    let name = property.name.text(locale);
     match &property.violation {
         None => html! {
             <li>
-                <svg viewBox="-8 -8 16 16" role="img" aria-label={words::holds().text(lang)}>
+                <svg viewBox="-8 -8 16 16" role="img" aria-label={words::holds().text(locale)}>
                     <path class="yes" d="M-5 0.5L-1.6 3.8L5 -3.8" />
                 </svg>
                 <span>{ name }<small>{ meaning }</small></span>
@@ -57,8 +57,8 @@ fn item(property: &Property, props: &Props) -> Html {
                 <svg viewBox="-8 -8 16 16" aria-hidden="true"><path class="no" d="M-4.5 -4.5L4.5 4.5M4.5 -4.5L-4.5 4.5" /></svg>
                 <div>
                     <b>{ name }</b><small>{ meaning }</small>
-                    <p>{ words::violated_at(violation.at_us).text(lang) }</p>
-                    <p>{ violation.facts.sentence(lang) }</p>
+                    <p>{ words::violated_at(violation.at_us).text(locale) }</p>
+                    <p>{ violation.facts.sentence(locale) }</p>
                     if !violation.answers.is_empty() {
                         <ol class="answers">{ for violation.answers.iter().map(|line| event_item(line, &props.ui)) }</ol>
                     }
@@ -71,31 +71,31 @@ fn item(property: &Property, props: &Props) -> Html {
 
 /// The disabled rules that may have caused the violation, with buttons that seek to the violation and explain it.
 fn cause(violation: &ViolationView, props: &Props) -> Html {
-    let (lang, event) = (props.ui.lang, violation.event);
+    let (locale, event) = (props.ui.locale, violation.event);
     html! {
         <>
             if violation.without.is_empty() {
-                <p>{ words::all_rules_on().text(lang) }</p>
+                <p>{ words::all_rules_on().text(locale) }</p>
             } else {
-                <p>{ words::rules_off().text(lang) }</p>
-                <ul class="without">{ for violation.without.iter().map(|rule| html! { <li>{ rule_texts(*rule)[0].text(lang) }</li> }) }</ul>
+                <p>{ words::rules_off().text(locale) }</p>
+                <ul class="without">{ for violation.without.iter().map(|rule| html! { <li>{ rule_texts(*rule)[0].text(locale) }</li> }) }</ul>
             }
             <p class="ways">
-                <button class="ask" onclick={props.ui.click(Action::GoToEvent { event })}>{ words::go_to_event().text(lang) }</button>
-                <button class="ask" onclick={props.ui.click(Action::Select(Selection::Event(event)))}>{ controls::why().text(lang) }</button>
+                <button class="ask" onclick={props.ui.click(Action::GoToEvent { event })}>{ words::go_to_event().text(locale) }</button>
+                <button class="ask" onclick={props.ui.click(Action::Select(Selection::Event(event)))}>{ controls::why().text(locale) }</button>
             </p>
         </>
     }
 }
 
 fn seen_item(seen: &SometimesProperty, props: &Props) -> Html {
-    let lang = props.ui.lang;
-    let (name, meaning) = (seen.name.text(lang), seen.meaning.text(lang));
+    let locale = props.ui.locale;
+    let (name, meaning) = (seen.name.text(locale), seen.meaning.text(locale));
     match seen.event {
         Some(event) => {
             html! {
                 <li title={meaning}>
-                    <svg viewBox="-8 -8 16 16" role="img" aria-label={words::seen().text(lang)}>
+                    <svg viewBox="-8 -8 16 16" role="img" aria-label={words::seen().text(locale)}>
                         <path class="yes" d="M-5 0.5L-1.6 3.8L5 -3.8" />
                     </svg>
                     <button class="ask" onclick={props.ui.click(Action::GoToEvent { event })}>{ name }</button>
@@ -104,7 +104,7 @@ fn seen_item(seen: &SometimesProperty, props: &Props) -> Html {
         }
         None => html! {
             <li class="unseen-yet" title={meaning}>
-                <svg viewBox="-8 -8 16 16" role="img" aria-label={words::not_seen().text(lang)}><circle r="2" /></svg>
+                <svg viewBox="-8 -8 16 16" role="img" aria-label={words::not_seen().text(locale)}><circle r="2" /></svg>
                 { name }
             </li>
         },

@@ -42,13 +42,13 @@ pub(crate) fn view(props: &Props) -> Html {
     // An example shows its own title.
     let title = match &*moment.title {
         "" if is_homework => lesson.title.to_string(),
-        "" => lesson.name(props.library.as_deref(), ui.lang),
+        "" => lesson.name(props.library.as_deref(), ui.locale.lang),
         title => title.to_owned(),
     };
     html! {
-        <section class={classes!("lesson", is_homework.then_some("homework"))} aria-label={name.text(ui.lang)}>
+        <section class={classes!("lesson", is_homework.then_some("homework"))} aria-label={name.text(ui.locale)}>
             <div class="head">
-                <div aria-live="polite"><b>{ label.text(ui.lang) }</b><h2 lang={lang.clone()}>{ title }</h2></div>
+                <div aria-live="polite"><b>{ label.text(ui.locale) }</b><h2 lang={lang.clone()}>{ title }</h2></div>
                 if !is_homework {
                     { ui.icon_button(&words::backward(), "icon", "‹", LessonIntent::Backward.into()) }
                     { ui.icon_button(&words::forward(), "icon", "›", LessonIntent::Forward.into()) }
@@ -68,11 +68,11 @@ fn progress_bar(props: &Props) -> Html {
     let moments = progress.lesson().moments.iter().zip(progress.ticked()).enumerate();
     let lines = moments.map(|(nth, (moment, &is_ticked))| {
         let title = match &*moment.title {
-            "" => moment.default_title(nth, props.library.as_deref(), ui.lang),
+            "" => moment.default_title(nth, props.library.as_deref(), ui.locale.lang),
             title => title.to_owned(),
         };
         let name = if is_ticked { words::go_to_ticked } else { words::go_to };
-        let name = name(nth as u64 + 1, &title).text(ui.lang);
+        let name = name(nth as u64 + 1, &title).text(ui.locale);
         html! {
             <button class={is_ticked.then_some("ticked")} aria-current={(nth == progress.nth()).then_some("step")}
                 title={name.clone()} aria-label={name} onclick={ui.click(LessonIntent::GoTo(nth))} />
@@ -82,9 +82,9 @@ fn progress_bar(props: &Props) -> Html {
         <div class="foot">
             <div class="moments">{ for lines }</div>
             if progress.has_left() {
-                <button class="primary" onclick={ui.click(LessonIntent::GoBack)}>{ words::back_to_lesson().text(ui.lang) }</button>
+                <button class="primary" onclick={ui.click(LessonIntent::GoBack)}>{ words::back_to_lesson().text(ui.locale) }</button>
             } else if progress.is_over() {
-                <b role="status">{ words::over().text(ui.lang) }</b>
+                <b role="status">{ words::over().text(ui.locale) }</b>
             }
         </div>
     }
@@ -95,8 +95,8 @@ fn homework_buttons(props: &Props) -> Html {
     let ui = &props.ui;
     html! {
         <div class="foot">
-            <button class="plain" onclick={ui.click(Intent::Share("link"))}>{ words::hand_in().text(ui.lang) }</button>
-            <button class="plain" onclick={ui.click(LessonIntent::GoTo(0))}>{ words::start_again().text(ui.lang) }</button>
+            <button class="plain" onclick={ui.click(Intent::Share("link"))}>{ words::hand_in().text(ui.locale) }</button>
+            <button class="plain" onclick={ui.click(LessonIntent::GoTo(0))}>{ words::start_again().text(ui.locale) }</button>
             <div class="shared lesson-status" role="status">{ share::result(&props.share_status, ui) }</div>
         </div>
     }

@@ -1,9 +1,11 @@
 //! The explanatory panel beside the ring: its tabs, and the details that open over them.
 
+pub(crate) mod caption;
 pub(crate) mod details;
 pub(crate) mod example;
 pub(crate) mod failures;
 pub(crate) mod figure;
+pub(crate) mod figure_row;
 pub(crate) mod first_steps;
 pub(crate) mod goals;
 pub(crate) mod guarantees;

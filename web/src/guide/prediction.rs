@@ -1,11 +1,13 @@
 //! Predictions: a question's choices, the verdict on the guess, and the panel for questions about the running cluster.
 
-use playground_text::{Lang, controls, practice as words};
+use playground_text::{Locale, controls, practice as words};
 use raft_playground::model::practice::{ExerciseInput, Prediction};
+use raft_playground::model::prose::plain;
 use raft_playground::session::Action;
 use yew::prelude::*;
 
 use crate::ui::Ui;
+use crate::ui::prose::prose;
 
 /// A button for each choice. After a guess, the buttons remain until the answer is shown.
 pub(crate) fn choices(
@@ -15,10 +17,10 @@ pub(crate) fn choices(
     ui: &Ui,
 ) -> Html {
     html! {
-        <div class="choices" role="group" aria-label={words::your_guess().text(ui.lang)}>
+        <div class="choices" role="group" aria-label={words::your_guess().text(ui.locale)}>
             { for all.iter().enumerate().map(|(index, choice)| html! {
                 <button aria-pressed={guess.map(|guess| (guess == index).to_string())} onclick={ui.click(Action::Reply(reply(index)))}>
-                    { choice.as_ref().to_owned() }
+                    { prose(choice.as_ref(), ui.locale) }
                 </button>
             }) }
         </div>
@@ -26,33 +28,34 @@ pub(crate) fn choices(
 }
 
 /// Tells the user whether the guess was right.
-pub(crate) fn verdict(all: &[impl AsRef<str>], guess: usize, right: usize, lang: Lang) -> Html {
+pub(crate) fn verdict(all: &[impl AsRef<str>], guess: usize, right: usize, locale: Locale) -> Html {
+    let choice = |nth: usize| plain(all[nth].as_ref(), locale.names);
     let (class, sign, words) = match guess == right {
-        true => ("guess right", "✓ ", words::right(all[guess].as_ref())),
-        false => ("guess", "✗ ", words::wrong(all[guess].as_ref(), all[right].as_ref())),
+        true => ("guess right", "✓ ", words::right(&choice(guess))),
+        false => ("guess", "✗ ", words::wrong(&choice(guess), &choice(right))),
     };
-    html! { <p {class}><span aria-hidden="true">{ sign }</span>{ words.text(lang) }</p> }
+    html! { <p {class}><span aria-hidden="true">{ sign }</span>{ words.text(locale) }</p> }
 }
 
 pub(crate) fn view((prediction, ui): &(Prediction, Ui)) -> Html {
-    let all: Vec<String> = prediction.choices.iter().map(|choice| choice.text(ui.lang)).collect();
-    let question = prediction.question.text(ui.lang);
+    let all: Vec<String> = prediction.choices.iter().map(|choice| choice.text(ui.locale)).collect();
+    let question = prediction.question.text(ui.locale);
     html! {
         <section class="panel prediction" aria-label={question.clone()}>
             <div class="heading">
-                <h2>{ words::what_next().text(ui.lang) }</h2>
-                <button class="plain" onclick={ui.click(Action::Reply(ExerciseInput::ToggleQuestions))}>{ words::stop_asking().text(ui.lang) }</button>
+                <h2>{ words::what_next().text(ui.locale) }</h2>
+                <button class="plain" onclick={ui.click(Action::Reply(ExerciseInput::ToggleQuestions))}>{ words::stop_asking().text(ui.locale) }</button>
                 { ui.icon_button(&controls::close(), "icon plain close", "×", Action::Reply(ExerciseInput::Dismiss).into()) }
             </div>
             <p class="question">{ question }</p>
             <div aria-live="polite">
                 if let Some((right, why)) = &prediction.answer {
-                    if let Some(guess) = prediction.guess { { verdict(&all, guess, *right, ui.lang) } }
-                    <p>{ why.text(ui.lang) }</p>
+                    if let Some(guess) = prediction.guess { { verdict(&all, guess, *right, ui.locale) } }
+                    <p>{ why.text(ui.locale) }</p>
                 }
             </div>
             if prediction.answer.is_some() {
-                <button class="primary" onclick={ui.click(Action::Play)}>{ words::go_on().text(ui.lang) }</button>
+                <button class="primary" onclick={ui.click(Action::Play)}>{ words::go_on().text(ui.locale) }</button>
             } else if !all.is_empty() {
                 { choices(&all, prediction.guess, ExerciseInput::Predict, ui) }
             }

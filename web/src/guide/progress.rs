@@ -8,8 +8,8 @@ use crate::ui::{Intent, Ui};
 pub(crate) fn view((progress, ui): &(Text, Ui)) -> Html {
     html! {
         <div class="reading">
-            <p role="status">{ progress.text(ui.lang) }</p>
-            <button onclick={ui.click(Intent::Cancel)}>{ examples::cancel().text(ui.lang) }</button>
+            <p role="status">{ progress.text(ui.locale) }</p>
+            <button onclick={ui.click(Intent::Cancel)}>{ examples::cancel().text(ui.locale) }</button>
         </div>
     }
 }

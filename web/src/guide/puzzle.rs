@@ -4,7 +4,7 @@
 use std::cmp::Ordering;
 use std::rc::Rc;
 
-use playground_text::{Lang, Text, examples, practice as words, situations};
+use playground_text::{Locale, Text, examples, practice as words, situations};
 use raft_playground::lesson::HandIn;
 use raft_playground::model::example::{Example, Library, OpenExample};
 use raft_playground::model::practice::{Attempt, AttemptResult, ExerciseInput, Hint, Puzzle};
@@ -13,6 +13,7 @@ use yew::prelude::*;
 
 use super::{goals, hand_in};
 use crate::menus::share::{self, ShareStatus};
+use crate::ui::prose::prose;
 use crate::ui::solved::Solved;
 use crate::ui::{Intent, Ui};
 
@@ -35,7 +36,7 @@ pub(crate) struct Props {
 
 pub(crate) fn view(props: &Props) -> Html {
     let Props { open, attempt, ui, .. } = props;
-    let (example, lang) = (&open.example, ui.lang);
+    let (example, locale) = (&open.example, ui.locale);
     let (Some(puzzle), [task, .., end]) = (example.puzzle(), &*example.stops) else {
         return Html::default();
     };
@@ -45,30 +46,30 @@ pub(crate) fn view(props: &Props) -> Html {
         false => words::link_checked(),
     };
     html! {
-        <section class={classes!("example", "puzzle", is_solved.then_some("solved"))} role="tabpanel" aria-label={words::puzzle().text(lang)}>
+        <section class={classes!("example", "puzzle", is_solved.then_some("solved"))} role="tabpanel" aria-label={words::puzzle().text(locale)}>
             <div class="progress">
-                <span class="number">{ number(props).text(lang) }</span>
-                if let AttemptResult::Open { moves } = attempt.outcome { <span class="moves">{ moves_so_far(moves, puzzle).text(lang) }</span> }
-                if props.can_edit { <button class="plain edit" onclick={ui.click(Intent::EditExample)}>{ examples::edit().text(lang) }</button> }
+                <span class="number">{ number(props).text(locale) }</span>
+                if let AttemptResult::Open { moves } = attempt.outcome { <span class="moves">{ moves_so_far(moves, puzzle).text(locale) }</span> }
+                if props.can_edit { <button class="plain edit" onclick={ui.click(Intent::EditExample)}>{ examples::edit().text(locale) }</button> }
                 { ui.icon_button(&words::close(), "icon close", "✕", Action::CloseExample.into()) }
             </div>
             <div class="said told" tabindex="0" role="group" aria-label={example.title.to_string()}>
-                <h2>{ example.title.to_string() }</h2>
-                if !is_solved { <p>{ task.text.to_string() }</p> }
+                <h2>{ prose(&example.title, ui.locale) }</h2>
+                if !is_solved { <p>{ prose(&task.text, ui.locale) }</p> }
                 <div class="latest" aria-live="polite">
                     if let AttemptResult::Solved { moves } = attempt.outcome {
                         <p class="result">
-                            <b><span aria-hidden="true">{ "✓ " }</span>{ words::solved_in(moves).text(lang) }</b>
-                            { " " }<span>{ puzzle.moves.map(|fewest| compare_with_best(moves, fewest).text(lang)) }</span>
+                            <b><span aria-hidden="true">{ "✓ " }</span>{ words::solved_in(moves).text(locale) }</b>
+                            { " " }<span>{ puzzle.moves.map(|fewest| compare_with_best(moves, fewest).text(locale)) }</span>
                         </p>
-                        <p>{ end.text.to_string() }</p>
-                        if attempt.is_from_link { <p class="may">{ checked.text(lang) }</p> }
+                        <p>{ prose(&end.text, ui.locale) }</p>
+                        if attempt.is_from_link { <p class="may">{ checked.text(locale) }</p> }
                     } else if attempt.shows_hint && !puzzle.hint.is_empty() {
-                        <p class="look">{ puzzle.hint.to_string() }</p>
+                        <p class="look">{ prose(&puzzle.hint, ui.locale) }</p>
                     }
                 </div>
-                { goals::list(task.goals(), &props.percents, lang) }
-                if !is_solved { <p class="may">{ allowed_moves(&attempt.allowed, lang) }</p> }
+                { goals::list(task.goals(), &props.percents, locale) }
+                if !is_solved { <p class="may">{ allowed_moves(&attempt.allowed, locale) }</p> }
                 if let Some(it) = props.hand_in.as_ref().filter(|it| is_solved || !it.is_empty() || !puzzle.has_solution) { { hand_in::summary(it, ui) } }
             </div>
             // Outside the scrolling area, so that it is always visible.
@@ -79,14 +80,14 @@ pub(crate) fn view(props: &Props) -> Html {
 }
 
 /// Moves can contain commas and "or", so they are joined here and passed on as a single item.
-fn allowed_moves(moves: &[Text], lang: Lang) -> String {
-    let has_inner_list = moves.iter().any(|it| it.text(lang).contains('、'));
+fn allowed_moves(moves: &[Text], locale: Locale) -> String {
+    let has_inner_list = moves.iter().any(|it| it.text(locale).contains('、'));
     let join = if has_inner_list {
         situations::semicolon
     } else {
         words::next_move
     };
-    words::you_may(Vec::from_iter(moves.iter().cloned().reduce(join))).text(lang)
+    words::you_may(Vec::from_iter(moves.iter().cloned().reduce(join))).text(locale)
 }
 
 /// "Puzzle 3 of 16", or just "Puzzle" for a user's own.
@@ -133,17 +134,17 @@ fn feedback(props: &Props) -> Html {
             Some(props.latest.clone().map_or_else(words::dead_end, words::dead_end_after)),
         ),
         _ if open.hint == Some(Hint::TryMore) => (
-            "unsolved",
+            "task",
             Some(
                 props
                     .latest
                     .clone()
-                    .map_or_else(examples::to_try_more, words::not_solved_after),
+                    .map_or_else(examples::to_try_more, words::next_move_after),
             ),
         ),
         _ => ("task", open.hint.map(goals::instruction)),
     };
-    html! { if let Some(feedback) = feedback { <p {class}>{ feedback.text(ui.lang) }</p> } }
+    html! { if let Some(feedback) = feedback { <p {class}>{ feedback.text(ui.locale) }</p> } }
 }
 
 fn is_complete(props: &Props) -> bool {
@@ -155,7 +156,7 @@ fn is_complete(props: &Props) -> bool {
 fn buttons(props: &Props, puzzle: &Puzzle) -> Vec<Html> {
     let Props { attempt, ui, .. } = props;
     let button = |class: Option<&'static str>, name: Text, intent: Intent| {
-        html! { <button {class} onclick={ui.click(intent)}>{ name.text(ui.lang) }</button> }
+        html! { <button {class} onclick={ui.click(intent)}>{ name.text(ui.locale) }</button> }
     };
     let again = |class, name| button(class, name, Action::GoToStop(0).into());
     match attempt.outcome {

@@ -92,7 +92,7 @@ pub(crate) fn view(diagram: &RoleDiagram, ui: &Ui) -> Html {
             <g {class}>
                 <rect x={(x(index) - HALF_WIDTH).to_string()} y={top.to_string()} rx="9"
                     width={(2 * HALF_WIDTH).to_string()} height={(2 * HALF_HEIGHT).to_string()} />
-                <text x={x(index).to_string()} y={Y.to_string()}>{ name(stage).text(ui.lang) }</text>
+                <text x={x(index).to_string()} y={Y.to_string()}>{ name(stage).text(ui.locale) }</text>
             </g>
         }
     });
@@ -100,7 +100,7 @@ pub(crate) fn view(diagram: &RoleDiagram, ui: &Ui) -> Html {
     let is_now = now.map_or_else(ring::crashed, name);
     html! {
         <div class="role-diagram">
-            <svg viewBox={format!("0 0 {width} {height}")} role="img" aria-label={server::role_diagram(is_now).text(ui.lang)}>
+            <svg viewBox={format!("0 0 {width} {height}")} role="img" aria-label={server::role_diagram(is_now).text(ui.locale)}>
                 { start }
                 { for back }
                 { for skipping }
@@ -115,15 +115,15 @@ pub(crate) fn view(diagram: &RoleDiagram, ui: &Ui) -> Html {
 
 fn sentence(last: Option<&RoleChange>, ui: &Ui) -> Html {
     let Some(last) = last else {
-        return html! { <p>{ server::no_change().text(ui.lang) }</p> };
+        return html! { <p>{ server::no_change().text(ui.locale) }</p> };
     };
     let event = last.event;
     let on_click = ui.click(Action::GoToEvent { event });
     html! {
         <p>
-            <button class="when" onclick={on_click}>{ controls::seconds(last.at_us).text(ui.lang) }</button>
-            { " " }{ last.why.text(ui.lang) }
-            if let Some(section) = &last.section { <span class="section">{ " " }{ section.name().text(ui.lang) }</span> }
+            <button class="when" onclick={on_click}>{ controls::seconds(last.at_us).text(ui.locale) }</button>
+            { " " }{ last.why.text(ui.locale) }
+            if let Some(section) = &last.section { <span class="section">{ " " }{ section.name().text(ui.locale) }</span> }
         </p>
     }
 }

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use playground_text::{Lang, controls};
+use playground_text::{Locale, controls};
 use raft_playground::model::zones::Quorum;
 use raft_playground::model::{Actor, Selection, Story};
 use raft_playground::session::Action;
@@ -78,9 +78,9 @@ pub(crate) fn view(props: &Props) -> Html {
     // When consecutive lines share a reason, only the latest shows it.
     let repeats = |line: usize| line > 0 && story[line].why.is_some() && story[line].why == story[line - 1].why;
     html! {
-        <section class="story" role="tabpanel" aria-label={controls::what_happened().text(ui.lang)}>
-            if let Some(it) = props.quorum { { quorum(it, ui.lang) } }
-            <ol class="scroller" tabindex="0" role="list" aria-label={controls::what_happened().text(ui.lang)} onscroll={on_seen}
+        <section class="story" role="tabpanel" aria-label={controls::what_happened().text(ui.locale)}>
+            if let Some(it) = props.quorum { { quorum(it, ui.locale) } }
+            <ol class="scroller" tabindex="0" role="list" aria-label={controls::what_happened().text(ui.locale)} onscroll={on_seen}
                 onfocusin={on_focus.clone()} onfocusout={on_focus} onkeydown={|event: KeyboardEvent| on_key(&event)}>
                 // A separate list, so that Yew matches its lines by key.
                 <>{ for story.iter().enumerate().zip(numbers).take(*lines).map(|((line, item), number)| Part::new(self::item, ItemProps {
@@ -89,7 +89,7 @@ pub(crate) fn view(props: &Props) -> Html {
                     is_tab_stop: number == last,
                     ui: ui.clone(),
                 }).keyed(keys.key(number))) }</>
-                if story.is_empty() && props.is_new { <li class="nothing">{ controls::nothing_happened().text(ui.lang) }</li> }
+                if story.is_empty() && props.is_new { <li class="nothing">{ controls::nothing_happened().text(ui.locale) }</li> }
                 if left_out > 0 {
                     <li class="left-out" aria-hidden="true"><svg width="1" height={(left_out * LINE_HEIGHT_PX_TYPICAL).to_string()} /></li>
                 }
@@ -99,8 +99,8 @@ pub(crate) fn view(props: &Props) -> Html {
 }
 
 /// Without a majority, the list is all retries, none of which says why the cluster is stuck.
-fn quorum(quorum: Quorum, lang: Lang) -> Html {
-    let [verdict, detail] = quorum.summary().map(|text| text.text(lang));
+fn quorum(quorum: Quorum, locale: Locale) -> Html {
+    let [verdict, detail] = quorum.summary().map(|text| text.text(locale));
     html! { <p class={classes!("quorum", (!quorum.is_met()).then_some("lost"))}><b>{ verdict }</b>{ detail }</p> }
 }
 
@@ -121,13 +121,13 @@ fn item(props: &ItemProps) -> Html {
     let event = item.event;
     let on_click = ui.click(Action::GoToEvent { event });
     let on_ask = ui.click(Action::Select(Selection::Event(event)));
-    let (when, what) = (controls::clock(item.at_us).text(ui.lang), item.what.text(ui.lang));
-    let ask = controls::why().text(ui.lang);
+    let (when, what) = (controls::clock(item.at_us).text(ui.locale), item.what.text(ui.locale));
+    let ask = controls::why().text(ui.locale);
     let (when_label, ask_label) = (format!("{when} {what}"), format!("{ask} {what}"));
     // A sentence begins with the server or client it is about, which is set in bold.
     let [name, rest] = match item.who {
         Actor::Cluster => [String::new(), what],
-        Actor::Server(_) | Actor::Client(_) => item.what.name_and_rest(ui.lang),
+        Actor::Server(_) | Actor::Client(_) => item.what.name_and_rest(ui.locale),
     };
     html! {
         <li>
@@ -136,8 +136,8 @@ fn item(props: &ItemProps) -> Html {
                 <p><b>{ name }</b>{ rest }<button class="ask" tabindex="-1" aria-label={ask_label} onclick={on_ask}>{ ask }</button></p>
                 if props.shows_reason && (item.why.is_some() || item.section.is_some()) {
                     <p class="why">
-                        { item.why.as_ref().map(|why| why.sentence(ui.lang)) }
-                        if let Some(section) = item.section { <span class="section">{ "\u{a0}" }{ section.name().text(ui.lang) }</span> }
+                        { item.why.as_ref().map(|why| why.sentence(ui.locale)) }
+                        if let Some(section) = item.section { <span class="section">{ "\u{a0}" }{ section.name().text(ui.locale) }</span> }
                     </p>
                 }
             </div>

@@ -58,12 +58,12 @@ pub(crate) fn view(props: &Props) -> Html {
             let is_chosen = tab == props.tab;
             html! {
                 <button key={tab as u8} role="tab" aria-selected={is_chosen.to_string()} tabindex={if is_chosen { "0" } else { "-1" }}
-                    data-name={name.text(ui.lang)} onclick={props.ui.click(Intent::Tab(tab))}>{ name.text(ui.lang) }</button>
+                    data-name={name.text(ui.locale)} onclick={props.ui.click(Intent::Tab(tab))}>{ name.text(ui.locale) }</button>
             }
         });
     html! {
         <div class={classes!("tabs", (props.tab == Tab::Start).then_some("at-start"))}>
-            <div role="tablist" aria-label={controls::guide().text(ui.lang)} onkeydown={|event: KeyboardEvent| on_key(&event)}>{ for tabs }</div>
+            <div role="tablist" aria-label={controls::guide().text(ui.locale)} onkeydown={|event: KeyboardEvent| on_key(&event)}>{ for tabs }</div>
             { props.verdict.html() }
         </div>
     }
@@ -79,7 +79,7 @@ pub(crate) fn verdict((properties, ui): &(Rc<[Property]>, Ui)) -> Html {
         None => ("✓ ", words::all_hold(properties.len() as u64)),
         Some(property) => ("✗ ", words::is_violated(property.name.clone())),
     };
-    let words = words.text(ui.lang);
+    let words = words.text(ui.locale);
     let on_click = ui.click(Action::Select(Selection::Guarantees));
     html! {
         <button class={classes!("verdict", violated.map(|_| "violated"))} title={words.clone()} aria-label={words.clone()} onclick={on_click}>

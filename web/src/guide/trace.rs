@@ -12,23 +12,23 @@ pub(crate) fn summary((trace, ui): &(TraceHandle, Ui)) -> Html {
     let Some(trace) = trace.open() else {
         return Html::default();
     };
-    let lang = ui.lang;
+    let locale = ui.locale;
     let on_run = ui.on(|event: Event| {
         let chosen = dom::target_as::<HtmlSelectElement>(&event);
         Action::OpenRun(chosen.map_or(0, |chosen| chosen.selected_index().max(0) as usize))
     });
     html! {
         <div class="actions about-trace">
-            <p><b title={trace.name.to_string()}>{ &*trace.name }</b><span>{ trace.summary.text(lang) }</span></p>
+            <p><b title={trace.name.to_string()}>{ &*trace.name }</b><span>{ trace.summary.text(locale) }</span></p>
             if trace.runs.len() > 1 {
-                <select aria-label={words::run().text(lang)} onchange={on_run}>
+                <select aria-label={words::run().text(locale)} onchange={on_run}>
                     { for trace.runs.iter().enumerate().map(|(index, (name, is_broken))| html! {
-                        <option selected={index == trace.run}>{ if *is_broken { "✗ " } else { "" } }{ name.text(lang) }</option>
+                        <option selected={index == trace.run}>{ if *is_broken { "✗ " } else { "" } }{ name.text(locale) }</option>
                     }) }
                 </select>
             }
             <div class="rest">
-                <button onclick={ui.click(Intent::Share("open"))}>{ words::open_another().text(lang) }</button>
+                <button onclick={ui.click(Intent::Share("open"))}>{ words::open_another().text(locale) }</button>
                 { ui.icon_button(&words::close(), "icon", "✕", Intent::CloseTrace) }
             </div>
         </div>
@@ -40,23 +40,23 @@ pub(crate) fn violations((trace, ui): &(TraceHandle, Ui)) -> Html {
     let Some(trace) = trace.open() else {
         return Html::default();
     };
-    let lang = ui.lang;
+    let locale = ui.locale;
     html! {
-        <section class="broken" role="tabpanel" aria-label={words::guarantees().text(lang)}>
+        <section class="broken" role="tabpanel" aria-label={words::guarantees().text(locale)}>
             if let Some((first, others)) = trace.broken.split_first() {
                 { broken(first, ui) }
                 { other_violations(others, true, ui) }
                 { other_violations(others, false, ui) }
             } else {
-                <h2>{ trace.all_hold.text(lang) }</h2>
-                <p>{ trace.checked.text(lang) }</p>
+                <h2>{ trace.all_hold.text(locale) }</h2>
+                <p>{ trace.checked.text(locale) }</p>
             }
-            { for trace.doubts.iter().map(|doubt| html! { <p class="hint">{ doubt.text(lang) }</p> }) }
-            if let Some(guessed) = &trace.guessed { <p class="hint">{ guessed.text(lang) }</p> }
+            { for trace.doubts.iter().map(|doubt| html! { <p class="hint">{ doubt.text(locale) }</p> }) }
+            if let Some(guessed) = &trace.guessed { <p class="hint">{ guessed.text(locale) }</p> }
             if let Some(not_read) = &trace.not_read {
                 <details class="skipped">
-                    <summary>{ not_read.text(lang) }</summary>
-                    <ul role="list">{ for trace.skipped.iter().map(|skipped| html! { <li>{ skipped.text(lang) }</li> }) }</ul>
+                    <summary>{ not_read.text(locale) }</summary>
+                    <ul role="list">{ for trace.skipped.iter().map(|skipped| html! { <li>{ skipped.text(locale) }</li> }) }</ul>
                 </details>
             }
         </section>
@@ -76,31 +76,31 @@ fn other_violations(others: &[TraceViolation], are_consequences: bool, ui: &Ui) 
     };
     html! {
         if !others.is_empty() {
-            <h3>{ heading.text(ui.lang) }</h3>
+            <h3>{ heading.text(ui.locale) }</h3>
             { for others.iter().map(|other| html! {
-                <details><summary>{ other.headline.text(ui.lang) }</summary>{ broken(other, ui) }</details>
+                <details><summary>{ other.headline.text(ui.locale) }</summary>{ broken(other, ui) }</details>
             }) }
         }
     }
 }
 
 fn broken(broken: &TraceViolation, ui: &Ui) -> Html {
-    let lang = ui.lang;
+    let locale = ui.locale;
     html! {
         <>
-            <h2>{ broken.headline.text(lang) }</h2>
-            <p><b>{ broken.name.text(lang) }</b>{ " " }{ broken.meaning.text(lang) }</p>
+            <h2>{ broken.headline.text(locale) }</h2>
+            <p><b>{ broken.name.text(locale) }</b>{ " " }{ broken.meaning.text(locale) }</p>
             if !broken.steps.is_empty() {
-                <h3>{ words::what_led_to_it().text(lang) }</h3>
+                <h3>{ words::what_led_to_it().text(locale) }</h3>
                 <ol role="list">{ for broken.steps.iter().map(|step| self::step(step, ui)) }</ol>
             }
             if let Some(usually) = &broken.usually {
                 <p class="look">
-                    { usually.text(lang) }
+                    { usually.text(locale) }
                     if let Some((rule, example)) = &broken.rule {
-                        <br />{ words::see_rule().text(lang) }
+                        <br />{ words::see_rule().text(locale) }
                         // Opens in a new tab, so that the trace stays open.
-                        <a href={format!("./#example={example}")} target="_blank">{ rule.text(lang) }</a>
+                        <a href={format!("./#example={example}")} target="_blank">{ rule.text(locale) }</a>
                     }
                 </p>
             }
@@ -110,14 +110,14 @@ fn broken(broken: &TraceViolation, ui: &Ui) -> Html {
 
 /// A button that seeks to one of the causes.
 fn step(step: &TraceCause, ui: &Ui) -> Html {
-    let (lang, event) = (ui.lang, step.event);
-    let [name, rest] = step.what.name_and_rest(lang);
+    let (locale, event) = (ui.locale, step.event);
+    let [name, rest] = step.what.name_and_rest(locale);
     html! {
         <li>
             <button onclick={ui.click(Action::GoToEvent { event })}>
-                <span class="when">{ controls::clock(step.at_us).text(lang) }</span>
+                <span class="when">{ controls::clock(step.at_us).text(locale) }</span>
                 <span><b>{ name }</b>{ rest }</span>
-                <small>{ step.line.text(lang) }</small>
+                <small>{ step.line.text(locale) }</small>
             </button>
         </li>
     }

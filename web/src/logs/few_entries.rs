@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use playground_text::{Lang, logs as words, story};
+use playground_text::{Locale, logs as words, story};
 use raft_playground::model::{LogEntry, LogRow};
 use raft_playground::palette::term_class;
 use yew::prelude::*;
@@ -12,15 +12,15 @@ const LATEST_SHOWN: u64 = 3;
 /// With more servers than this, a phone only has room for the terms.
 const SERVERS_WITH_VALUES: usize = 6;
 
-pub(crate) fn view(logs: &Rc<[LogRow]>, highlighted: &[u64], lang: Lang) -> Option<Html> {
+pub(crate) fn view(logs: &Rc<[LogRow]>, highlighted: &[u64], locale: Locale) -> Option<Html> {
     let last = logs.iter().map(LogRow::last_index).max().unwrap_or_default();
     let latest: Vec<u64> = (last.saturating_sub(LATEST_SHOWN) + 1..=last).collect();
     let indices = if highlighted.is_empty() { &latest } else { highlighted };
     let table = html! {
         <table class={classes!("few-entries", (logs.len() > SERVERS_WITH_VALUES).then_some("crowded"))}>
-            <thead><tr><td></td>{ for logs.iter().map(|row| html! { <th scope="col">{ story::server(row.server).text(lang) }</th> }) }</tr></thead>
+            <thead><tr><td></td>{ for logs.iter().map(|row| html! { <th scope="col">{ story::server(row.server).text(locale) }</th> }) }</tr></thead>
             <tbody>
-                { for indices.iter().map(|&index| line(logs, index, !highlighted.is_empty(), lang)) }
+                { for indices.iter().map(|&index| line(logs, index, !highlighted.is_empty(), locale)) }
             </tbody>
         </table>
     };
@@ -28,13 +28,13 @@ pub(crate) fn view(logs: &Rc<[LogRow]>, highlighted: &[u64], lang: Lang) -> Opti
 }
 
 /// The entries at one index. To save space, a term they all share is shown once, beside the index.
-fn line(logs: &[LogRow], index: u64, is_lit: bool, lang: Lang) -> Html {
+fn line(logs: &[LogRow], index: u64, is_lit: bool, locale: Locale) -> Html {
     let mut terms = logs.iter().filter_map(|row| Some(entry_at(row, index)?.term));
     let common = terms.next().filter(|&first| terms.all(|term| term == first));
     html! {
         <tr class={is_lit.then_some("lit")} data-index={index.to_string()}>
             <th scope="row">{ index }if let Some(term) = common { { " " }<small class="of-term">{ term }</small> }</th>
-            { for logs.iter().map(|row| html! { <td>{ entry(row, index, common.is_none(), lang) }</td> }) }
+            { for logs.iter().map(|row| html! { <td>{ entry(row, index, common.is_none(), locale) }</td> }) }
         </tr>
     }
 }
@@ -43,16 +43,16 @@ fn entry_at(row: &LogRow, index: u64) -> Option<LogEntry> {
     row.entries.get(index.checked_sub(row.first_index)? as usize)
 }
 
-fn entry(row: &LogRow, index: u64, has_term: bool, lang: Lang) -> Option<Html> {
+fn entry(row: &LogRow, index: u64, has_term: bool, locale: Locale) -> Option<Html> {
     let entry = entry_at(row, index)?;
     let (state, class) = match entry.committed {
         true => (words::committed(), "committed"),
         false => (words::uncommitted(), "uncommitted"),
     };
-    let title = words::entry_facts(index, row.entries.name(index), entry.term, state).text(lang);
+    let title = words::entry_facts(index, row.entries.name(index), entry.term, state).text(locale);
     Some(html! {
         <span class={classes!("entry", term_class(entry.term), class)} role="img" aria-label={title.clone()} {title}>
-            { super::label(&entry, lang) }if has_term { <small class="of-term">{ entry.term }</small> }
+            { super::label(&entry, locale) }if has_term { <small class="of-term">{ entry.term }</small> }
         </span>
     })
 }

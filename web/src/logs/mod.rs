@@ -5,9 +5,9 @@ pub(crate) mod log_scroll;
 
 use std::rc::Rc;
 
-use playground_text::{Lang, Text, controls, logs, ring};
+use playground_text::{Locale, Text, controls, logs, ring, trace};
 use raft_playground::layout;
-use raft_playground::model::{Highlight, LogEntry, LogRow, NO_OP_LABEL, Role, Selection, ServerView, Target};
+use raft_playground::model::{Highlight, LogEntry, LogRow, NO_OP_LABEL, Role, Selection, ServerView, Target, prose};
 use raft_playground::palette::term_class;
 use raft_playground::session::Action;
 use raft_playground::view::Layers;
@@ -67,7 +67,7 @@ pub(crate) fn view(props: &Props) -> Html {
         .map(|entry| {
             entry
                 .change
-                .map_or(entry.label.len(), |change| change.text().text(ui.lang).len())
+                .map_or(entry.label.len(), |change| change.text().text(ui.locale).len())
                 + entry.term.checked_ilog10().unwrap_or(0) as usize
         })
         .max();
@@ -80,10 +80,10 @@ pub(crate) fn view(props: &Props) -> Html {
     html! {
         <section class="logs">
             if !props.at_end {
-                <button class="to-the-end" onclick={Callback::from(|click| on_go_to_end(&click))}>{ logs::to_the_end().text(ui.lang) }<span aria-hidden="true">{ " ⇥" }</span></button>
+                <button class="to-the-end" onclick={Callback::from(|click| on_go_to_end(&click))}>{ logs::to_the_end().text(ui.locale) }<span aria-hidden="true">{ " ⇥" }</span></button>
             }
             <div class={classes!("scroller", width)} tabindex="0" role="group"
-                aria-label={controls::logs().text(ui.lang)} onscroll={ui.on(|_: Event| Intent::LogsScrolled)}
+                aria-label={controls::logs().text(ui.locale)} onscroll={ui.on(|_: Event| Intent::LogsScrolled)}
                 onpointerover={ui.on(|event: PointerEvent| Intent::PointAtLogIndex(index_under(&event)))}
                 onpointerleave={ui.on(|_: PointerEvent| Intent::PointAtLogIndex(None))}
                 onfocusin={ui.on(|event: FocusEvent| Intent::LogsFocused(index_under(&event)))}
@@ -91,12 +91,12 @@ pub(crate) fn view(props: &Props) -> Html {
                 <table>
                     <thead>
                         <tr>
-                            <th class="corner"><span>{ controls::logs().text(ui.lang) }</span><small aria-hidden="true">{ controls::term_key().text(ui.lang) }</small></th>
+                            <th class="corner"><span>{ controls::logs().text(ui.locale) }</span><small aria-hidden="true">{ controls::term_key().text(ui.locale) }</small></th>
                             { left_out(columns.before) }
                             <>{ for (columns.from..=columns.to).map(|index| html! { <th key={columns.keys.key(index)} class={classes!("index", props.highlight.has(Target::Index(index)).then_some("spot-column"))} scope="col" data-column={index.to_string()}>{ index }</th> }) }</>
                             { left_out(columns.after) }
                             <td class="filler"></td>
-                            <th class="state" scope="col">{ logs::state().text(ui.lang) }</th>
+                            <th class="state" scope="col">{ logs::state().text(ui.locale) }</th>
                         </tr>
                     </thead>
                     <tbody>
@@ -104,7 +104,10 @@ pub(crate) fn view(props: &Props) -> Html {
                             row: row.clone(),
                             role: server.role,
                             name: server.name.clone(),
-                            title: props.layers.shows_title(server.role).then(|| server.title()),
+                            title: match &server.note {
+                                Some(note) => Some(trace::name(&prose::plain(note, ui.locale.names))),
+                                None => props.layers.shows_title(server.role).then(|| server.title()),
+                            },
                             term: server.term,
                             // A row only needs `ends_before`. Zeroing `visible_from` saves re-renders.
                             columns: Columns { visible_from: 0, ..columns },
@@ -192,15 +195,15 @@ pub(crate) fn row(props: &RowProps) -> Html {
     let on_select = ui.click(Action::Select(Selection::Server(server)));
     let class = classes!(role_class(props.role), props.selected.then_some("selected"));
     let facts = logs::log_facts(row.last_index(), row.commit_index);
-    let name = props.name.text(ui.lang);
+    let name = props.name.text(ui.locale);
     let title = props
         .title
         .as_ref()
-        .map(|title| title.text(ui.lang))
+        .map(|title| title.text(ui.locale))
         .unwrap_or_default();
-    let mut label = facts.text(ui.lang);
+    let mut label = facts.text(ui.locale);
     if let Some(progress) = progress(row) {
-        label = format!("{label}. {}", progress.text(ui.lang));
+        label = format!("{label}. {}", progress.text(ui.locale));
     }
     html! {
         <tr {class}>
@@ -209,7 +212,7 @@ pub(crate) fn row(props: &RowProps) -> Html {
                 <span class="role">{ title }</span>
                 // Otherwise the row would look empty.
                 if let Some(last) = props.ends_before {
-                    <span class="ends">{ "← " }{ logs::ends_at(last).text(ui.lang) }</span>
+                    <span class="ends">{ "← " }{ logs::ends_at(last).text(ui.locale) }</span>
                 }
             </th>
             <td class="left-out"></td>
@@ -220,7 +223,7 @@ pub(crate) fn row(props: &RowProps) -> Html {
             <td class="left-out"></td>
             <td class="filler"></td>
             // A click opens the server's details, which show the whole state machine.
-            <td class="state" onclick={on_select}>{ state(row, ui.lang) }</td>
+            <td class="state" onclick={on_select}>{ state(row, ui.locale) }</td>
         </tr>
     }
 }
@@ -235,10 +238,10 @@ fn progress(row: &LogRow) -> Option<Text> {
 
 /// The cell for one index, with its entry and marks.
 fn cell(props: &RowProps, index: u64) -> Html {
-    let (row, lang) = (&props.row, props.ui.lang);
+    let (row, locale) = (&props.row, props.ui.locale);
     let offset = index.checked_sub(row.first_index);
     let entry = offset.and_then(|offset| row.entries.get(usize::try_from(offset).ok()?));
-    let marks = marks(row, index, lang);
+    let marks = marks(row, index, locale);
     let class = classes!(
         "entry-cell",
         (props.lit == Some(index)).then_some("lit"),
@@ -263,26 +266,26 @@ fn highlight_class(highlight: &Highlight, server: u64, index: u64) -> Option<&'s
 
 /// One block for all compacted entries, as wide as their rendered columns.
 fn snapshot(props: &RowProps) -> Html {
-    let (row, Columns { from, to, .. }, lang) = (&props.row, props.columns, props.ui.lang);
+    let (row, Columns { from, to, .. }, locale) = (&props.row, props.columns, props.ui.locale);
     let last = row.first_index - 1;
     let (Some(term), true) = (row.snapshot_term, from <= last) else {
         return Html::default();
     };
     let rendered_to = to.min(last);
-    let title = logs::snapshot_of(last, term).text(lang);
+    let title = logs::snapshot_of(last, term).text(locale);
     html! {
         <td key={0} class="entry-cell compacted marked" colspan={(rendered_to + 1 - from).to_string()}>
             <span class={classes!("entry", "snapshot", "committed", term_class(term))} role="img" aria-label={title.clone()} {title}>
                 <b>{ "1–" }{ last }</b>
-                <small>{ logs::snapshot().text(lang) }</small>
+                <small>{ logs::snapshot().text(locale) }</small>
             </span>
-            if rendered_to == last { { marks(row, last, lang) } }
+            if rendered_to == last { { marks(row, last, locale) } }
         </td>
     }
 }
 
 /// The marks at an index: lastApplied, matchIndex and nextIndex.
-fn marks(row: &LogRow, index: u64, lang: Lang) -> Option<Html> {
+fn marks(row: &LogRow, index: u64, locale: Locale) -> Option<Html> {
     // Progress is only marked if the follower lags behind the leader.
     let progress = row.lag();
     let applied = index == row.commit_index && index <= row.last_index() && !row.crashed;
@@ -294,10 +297,10 @@ fn marks(row: &LogRow, index: u64, lang: Lang) -> Option<Html> {
         return None;
     }
     // Screen readers get the same text from the row's heading.
-    let title = || self::progress(row).map(|progress| progress.text(lang));
+    let title = || self::progress(row).map(|progress| progress.text(locale));
     Some(html! {
         <>
-            if applied { <span class="applied-bar" title={ring::legend_applied().text(lang)}></span> }
+            if applied { <span class="applied-bar" title={ring::legend_applied().text(locale)}></span> }
             if matches || matches_none {
                 <svg class={classes!("match", matches_none.then_some("none"))} viewBox="0 0 10 10" aria-hidden="true">
                     <title>{ title() }</title>
@@ -320,7 +323,7 @@ fn is_in_snapshot(row: &LogRow, index: u64) -> bool {
 }
 
 fn entry_button(entry: &LogEntry, index: u64, props: &RowProps) -> Html {
-    let (row, lang) = (&props.row, props.ui.lang);
+    let (row, locale) = (&props.row, props.ui.locale);
     let (server, crashed) = (row.server, row.crashed);
     let term = entry.term;
     let differs = row.differs(index);
@@ -342,27 +345,27 @@ fn entry_button(entry: &LogEntry, index: u64, props: &RowProps) -> Html {
         false => logs::uncommitted(),
     };
     let state = if entry.durable { state } else { logs::not_durable(state) };
-    let mut title = logs::entry_facts(index, row.entries.name(index), term, state).text(lang);
+    let mut title = logs::entry_facts(index, row.entries.name(index), term, state).text(locale);
     if differs {
-        title = title + " " + &logs::differs().text(lang);
+        title = title + " " + &logs::differs().text(locale);
     }
     if is_in_snapshot(row, index) {
-        title = title + " " + &logs::in_snapshot_too().text(lang);
+        title = title + " " + &logs::in_snapshot_too().text(locale);
     }
     html! {
         <button {class} tabindex={if is_tab_stop { "0" } else { "-1" }} aria-label={title.clone()} {title} onclick={on_click}>
-            { label(entry, lang) }
+            { label(entry, locale) }
             if term > 0 { <small class="of-term">{ term }</small> }
         </button>
     }
 }
 
 /// An entry's label. A no-op's dash would look like a minus sign before the term.
-fn label(entry: &LogEntry, lang: Lang) -> Html {
-    let change = entry.change.map(|change| change.text().text(lang));
+fn label(entry: &LogEntry, locale: Locale) -> Html {
+    let change = entry.change.map(|change| change.text().text(locale));
     let label = change.as_deref().unwrap_or(&entry.label);
     match label {
-        NO_OP_LABEL => html! { <b class="no-op">{ controls::no_op().text(lang) }</b> },
+        NO_OP_LABEL => html! { <b class="no-op">{ controls::no_op().text(locale) }</b> },
         _ if layout::ems(label) <= LABEL_EMS_MAX => html! { <b>{ label }</b> },
         _ => {
             html! { <b class="long">{ for label.split_inclusive(['→', '+']).map(|piece| html! { <>{ piece }<wbr /></> }) }</b> }
@@ -370,16 +373,16 @@ fn label(entry: &LogEntry, lang: Lang) -> Html {
     }
 }
 
-fn state(row: &LogRow, lang: Lang) -> Html {
+fn state(row: &LogRow, locale: Locale) -> Html {
     if row.crashed {
         let after_restart = match row.snapshot_index {
             0 => logs::rebuilt_from_log(),
             last => logs::rebuilt_from_snapshot(last),
         };
-        return html! { <span class="empty" title={after_restart.text(lang)}>{ logs::state_down().text(lang) }</span> };
+        return html! { <span class="empty" title={after_restart.text(locale)}>{ logs::state_down().text(locale) }</span> };
     }
     if row.state.is_empty() {
-        return html! { <span class="empty">{ logs::state_empty().text(lang) }</span> };
+        return html! { <span class="empty">{ logs::state_empty().text(locale) }</span> };
     }
     let pair_text = |(key, value): &(Rc<str>, Rc<str>)| format!("{key} {value}");
     let fits = |&shown: &usize| fit(&row.state, shown);
@@ -395,7 +398,7 @@ fn state(row: &LogRow, lang: Lang) -> Html {
     };
     html! {
         <div class={classes!("pairs", is_long.then_some("long"))}>
-            { for row.state.iter().take(shown).map(|pair| self::pair(row, pair, pair_text(pair), lang)) }
+            { for row.state.iter().take(shown).map(|pair| self::pair(row, pair, pair_text(pair), locale)) }
             { more("than-few", PAIRS_MAX_PHONE) }
             { more("than-many", shown) }
         </div>
@@ -410,9 +413,9 @@ fn fit(pairs: &[(Rc<str>, Rc<str>)], shown: usize) -> bool {
 }
 
 /// A key and its value, highlighted if the leader's value is different.
-fn pair(row: &LogRow, (key, value): &(Rc<str>, Rc<str>), text: String, lang: Lang) -> Html {
+fn pair(row: &LogRow, (key, value): &(Rc<str>, Rc<str>), text: String, locale: Locale) -> Html {
     let is_different = row.differing_keys.contains(key);
-    let differs = is_different.then(|| logs::value_differs().text(lang));
+    let differs = is_different.then(|| logs::value_differs().text(locale));
     let title = match &differs {
         Some(differs) => format!("{text}: {differs}"),
         None => text,

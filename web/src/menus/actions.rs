@@ -22,8 +22,8 @@ pub(crate) fn view((state, [presets, more]): &(RowState, [Part; 2])) -> Html {
     // A second leader doesn't know yet that it has been replaced.
     let to_old_leader = state.leaders.get(1).map(|&server| {
         let on_click = ui.click(Action::WriteNextTo { server });
-        let hint = words::write_to_old_leader(server).text(ui.lang);
-        html! { <button class={classes!("to-old-leader", state.why_not(RowButton::Write).map(|_| "off"))} title={hint} onclick={on_click}>{ words::write_to(server).text(ui.lang) }</button> }
+        let hint = words::write_to_old_leader(server).text(ui.locale);
+        html! { <button class={classes!("to-old-leader", state.why_not(RowButton::Write).map(|_| "off"))} title={hint} onclick={on_click}>{ words::write_to(server).text(ui.locale) }</button> }
     });
     let undo_hint = state.undo.clone().map_or_else(words::nothing_to_undo, words::undo);
     html! {
@@ -33,11 +33,11 @@ pub(crate) fn view((state, [presets, more]): &(RowState, [Part; 2])) -> Html {
             { to_old_leader }
             <div class="rest">
                 if state.practice.as_ref().is_some_and(|it| it.asks_questions) {
-                    <button class="asking" aria-pressed="true" title={practice::stop_asking().text(ui.lang)}
-                        onclick={ui.click(Action::Reply(ExerciseInput::ToggleQuestions))}>{ practice::asking().text(ui.lang) }</button>
+                    <button class="asking" aria-pressed="true" title={practice::stop_asking().text(ui.locale)}
+                        onclick={ui.click(Action::Reply(ExerciseInput::ToggleQuestions))}>{ practice::asking().text(ui.locale) }</button>
                 }
-                { UNDO.icon(if state.undo.is_some() { "undo" } else { "undo off" }, undo_hint.text(ui.lang), "M6.2 3L2.8 6.4L6.2 9.8V7.4H10A2.6 2.6 0 0 1 10 12.6H6V14H10A4 4 0 0 0 10 6H6.2Z", ui) }
-                { popover::view("more", words::more().text(ui.lang), None, None, more.html()) }
+                { UNDO.icon(if state.undo.is_some() { "undo" } else { "undo off" }, undo_hint.text(ui.locale), "M6.2 3L2.8 6.4L6.2 9.8V7.4H10A2.6 2.6 0 0 1 10 12.6H6V14H10A4 4 0 0 0 10 6H6.2Z", ui) }
+                { popover::view("more", words::more().text(ui.locale), None, None, more.html()) }
             </div>
         </div>
     }
@@ -46,7 +46,7 @@ pub(crate) fn view((state, [presets, more]): &(RowState, [Part; 2])) -> Html {
 fn button(control: &Control, button: Button, state: &RowState, presets: &Part) -> Html {
     let why_not = state.why_not(button.kind);
     let hint = why_not.cloned().unwrap_or_else(|| (button.hint)(state));
-    let [name, hint] = [(button.name)(state), hint].map(|words| words.text(state.ui.lang));
+    let [name, hint] = [(button.name)(state), hint].map(|words| words.text(state.ui.locale));
     // This is the only control in the row that opens a menu.
     if let Effect::Open(id) = control.effect {
         let class = why_not.map(|_| "off");
@@ -67,7 +67,7 @@ pub(crate) fn more(state: &RowState) -> Html {
         html! {
             <li {class}>
                 <button popovertarget="more" popovertargetaction="hide" aria-disabled={on_click.is_none().then_some("true")} onclick={on_click}>
-                    { name.text(ui.lang) }<small>{ about.text(ui.lang) }</small>
+                    { name.text(ui.locale) }<small>{ about.text(ui.locale) }</small>
                 </button>
             </li>
         }
@@ -101,7 +101,7 @@ pub(crate) fn more(state: &RowState) -> Html {
             { item(None, ask, practice::ask_me_hint(), Some(ui.click(Action::Reply(ExerciseInput::ToggleQuestions)))) }
             { item(None, countdowns, words::countdowns_hint(), Some(ui.click(Intent::ShowCountdowns(!state.shows_countdowns)))) }
             { item(None, words::new_cluster(), words::new_cluster_hint(), Some(ui.click(Intent::NewCluster))) }
-            <li><button popovertarget="signs" onclick={on_signs}>{ words::signs().text(ui.lang) }</button></li>
+            <li><button popovertarget="signs" onclick={on_signs}>{ words::signs().text(ui.locale) }</button></li>
         </ul>
     }
 }
@@ -123,7 +123,7 @@ pub(crate) fn presets((state, side): &(RowState, u64)) -> Html {
         html! {
             <li>
                 <button popovertarget="partition" popovertargetaction="hide" onclick={on_click}>
-                    { plan.name.text(state.ui.lang) }<small>{ plan.groups }</small>
+                    { plan.name.text(state.ui.locale) }<small>{ plan.groups.text(state.ui.locale) }</small>
                 </button>
             </li>
         }
@@ -133,13 +133,13 @@ pub(crate) fn presets((state, side): &(RowState, u64)) -> Html {
             { for items }
             <li>
                 <button popovertarget="partition" popovertargetaction="hide" aria-pressed={state.draws_line.to_string()} onclick={state.ui.click(Intent::DrawLine)}>
-                    { cluster::draw_line().text(state.ui.lang) }<small>{ cluster::draw_line_where().text(state.ui.lang) }</small>
+                    { cluster::draw_line().text(state.ui.locale) }<small>{ cluster::draw_line_where().text(state.ui.locale) }</small>
                 </button>
             </li>
             <li>{ sides(state, *side) }</li>
         </ul>
     };
-    limited(state.why_not(RowButton::Partition), state.ui.lang, all)
+    limited(state.why_not(RowButton::Partition), state.ui.locale, all)
 }
 
 /// Lets the user pick a partition without drawing a line. `side` has one bit per chosen server.
@@ -147,15 +147,15 @@ fn sides(state: &RowState, side: u64) -> Html {
     let ui = &state.ui;
     let sides: Vec<bool> = (1..=state.servers).map(|server| side >> server & 1 == 1).collect();
     let splits = sides.contains(&true) && sides.contains(&false);
-    let name = words::one_side().text(ui.lang);
+    let name = words::one_side().text(ui.locale);
     html! {
         <div class="sides" role="group" aria-label={name.clone()}>
             <small aria-hidden="true">{ name }</small>
             { for (1..).zip(&sides).map(|(server, is_chosen)| html! {
-                <button aria-pressed={is_chosen.to_string()} onclick={ui.click(Intent::ChooseSide(server))}>{ story::server(server).text(ui.lang) }</button>
+                <button aria-pressed={is_chosen.to_string()} onclick={ui.click(Intent::ChooseSide(server))}>{ story::server(server).text(ui.locale) }</button>
             }) }
             <button popovertarget={splits.then_some("partition")} popovertargetaction="hide" aria-disabled={(!splits).then_some("true")}
-                onclick={splits.then(|| ui.click(Action::PartitionAlongLine { sides: sides.as_slice().into() }))}>{ words::split_off().text(ui.lang) }</button>
+                onclick={splits.then(|| ui.click(Action::PartitionAlongLine { sides: sides.as_slice().into() }))}>{ words::split_off().text(ui.locale) }</button>
         </div>
     }
 }

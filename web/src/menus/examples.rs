@@ -31,7 +31,7 @@ pub(crate) fn list(props: &Props) -> Html {
         let field = dom::target_as::<HtmlInputElement>(&event);
         Intent::Search(field.map(|field| field.value()).unwrap_or_default().into())
     });
-    let search = words::search().text(ui.lang);
+    let search = words::search().text(ui.locale);
     html! {
         <div class="examples">
             <input type="search" placeholder={search.clone()} aria-label={search} value={props.query.to_string()} oninput={on_input}
@@ -41,11 +41,11 @@ pub(crate) fn list(props: &Props) -> Html {
                     Some(library) => content(props, library),
                     None if props.has_failed => html! {
                         <>
-                            <p role="alert">{ words::not_loaded().text(ui.lang) }</p>
-                            <button onclick={ui.click(Intent::LoadExamples)}>{ problems::try_again().text(ui.lang) }</button>
+                            <p role="alert">{ words::not_loaded().text(ui.locale) }</p>
+                            <button onclick={ui.click(Intent::LoadExamples)}>{ problems::try_again().text(ui.locale) }</button>
                         </>
                     },
-                    None => html! { <p>{ words::loading().text(ui.lang) }</p> },
+                    None => html! { <p>{ words::loading().text(ui.locale) }</p> },
                 }
             }
         </div>
@@ -73,11 +73,11 @@ fn content(props: &Props, library: &Library) -> Html {
     let found = library.search(&props.query);
     html! {
         <>
-            <span class="unseen" aria-live="polite">{ is_search.then(|| controls::results(found.len() as u64).text(props.ui.lang)) }</span>
+            <span class="unseen" aria-live="polite">{ is_search.then(|| controls::results(found.len() as u64).text(props.ui.locale)) }</span>
             if is_search { { results(props, &found) } }
             if found.is_empty() {
                 { for library.chapters.iter().map(|it| chapter(props, it)) }
-                <a class="to-tutorial" href={first_steps::comparison_address().text(props.ui.lang)}>{ first_steps::comparison().text(props.ui.lang) }</a>
+                <a class="to-tutorial" href={first_steps::comparison_address().text(props.ui.locale)}>{ first_steps::comparison().text(props.ui.locale) }</a>
             }
         </>
     }
@@ -90,7 +90,7 @@ fn chapter(props: &Props, chapter: &Chapter) -> Html {
     let solved = all.iter().filter(|example| props.solved.moves(&example.id).is_some());
     let (solved, count) = (solved.count() as u64, all.len() as u64);
     let count = if has_puzzles {
-        practice::solved_of(solved, count).text(ui.lang)
+        practice::solved_of(solved, count).text(ui.locale)
     } else {
         count.to_string()
     };
@@ -99,8 +99,8 @@ fn chapter(props: &Props, chapter: &Chapter) -> Html {
             <summary>{ chapter.title.to_string() }<small>{ count }</small></summary>
             <>{ for all.iter().map(|example| item(props, example, None)) }</>
             if has_puzzles {
-                <button class="plain" popovertarget="examples" popovertargetaction="hide" onclick={ui.click(Intent::OpenClass)}>{ practice::class().text(ui.lang) }</button>
-                <button class="plain" aria-disabled={(solved == 0).then_some("true")} onclick={ui.click(Intent::ForgetSolved)}>{ practice::forget().text(ui.lang) }</button>
+                <button class="plain" popovertarget="examples" popovertargetaction="hide" onclick={ui.click(Intent::OpenClass)}>{ practice::class().text(ui.locale) }</button>
+                <button class="plain" aria-disabled={(solved == 0).then_some("true")} onclick={ui.click(Intent::ForgetSolved)}>{ practice::forget().text(ui.locale) }</button>
             }
         </details>
     }
@@ -109,7 +109,8 @@ fn chapter(props: &Props, chapter: &Chapter) -> Html {
 fn results(props: &Props, found: &[SearchHit]) -> Html {
     html! {
         <div role="group">
-            if found.is_empty() { <p>{ words::nothing_found().text(props.ui.lang) }</p> }
+            if found.is_empty() { <p>{ words::nothing_found().text(props.ui.locale) }</p> }
+            if found.first().is_some_and(|best| best.is_weak) { <p>{ words::weak_match().text(props.ui.locale) }</p> }
             { for found.iter().map(|found| item(props, &found.example, found.question)) }
         </div>
     }
@@ -134,7 +135,7 @@ fn item(props: &Props, example: &Rc<Example>, question: Option<usize>) -> Html {
                 if let Some((question, answer)) = question { { question.to_string() }<small>{ answer.to_string() }</small> } else { { example.title.to_string() } }
             </span>
             if let Some(moves) = props.solved.moves(&example.id) {
-                <small class="solved"><span aria-hidden="true">{ "✓ " }</span>{ practice::solved_in(moves).text(props.ui.lang) }</small>
+                <small class="solved"><span aria-hidden="true">{ "✓ " }</span>{ practice::solved_in(moves).text(props.ui.locale) }</small>
             }
         </button>
     }

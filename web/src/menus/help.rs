@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use playground_text::{Lang, Text, controls, first_steps, help};
+use playground_text::{Locale, Text, controls, first_steps, help};
 use raft_playground::session::Action;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlDialogElement};
@@ -41,36 +41,36 @@ pub(crate) fn open(root: &Element) {
     }
 }
 
-pub(crate) fn dialog((lang, version): &(Lang, Rc<str>)) -> Html {
-    let lang = *lang;
-    let key = |sign: String, effect: Text, class: Option<&'static str>| html! { <div {class}><dt><kbd>{ sign }</kbd></dt><dd>{ effect.text(lang) }</dd></div> };
+pub(crate) fn dialog((locale, version): &(Locale, Rc<str>)) -> Html {
+    let locale = *locale;
+    let key = |sign: String, effect: Text, class: Option<&'static str>| html! { <div {class}><dt><kbd>{ sign }</kbd></dt><dd>{ effect.text(locale) }</dd></div> };
     html! {
-        <dialog aria-label={controls::help().text(lang)}>
-            <h2 tabindex="-1">{ controls::title().text(lang) }</h2>
-            <p>{ help::intro().text(lang) }{ " " }{ tutorial_link(lang) }</p>
-            <h3>{ help::by_hand().text(lang) }</h3>
+        <dialog aria-label={controls::help().text(locale)}>
+            <h2 tabindex="-1">{ controls::title().text(locale) }</h2>
+            <p>{ help::intro().text(locale) }{ " " }{ tutorial_link(locale) }</p>
+            <h3>{ help::by_hand().text(locale) }</h3>
             <dl class="by-hand">
                 { for GESTURES.into_iter().map(|(gesture, effect)| html! {
-                    <div><dt>{ gesture().text(lang) }</dt><dd>{ effect().text(lang) }</dd></div>
+                    <div><dt>{ gesture().text(locale) }</dt><dd>{ effect().text(locale) }</dd></div>
                 }) }
             </dl>
-            <h3>{ help::keys().text(lang) }</h3>
+            <h3>{ help::keys().text(locale) }</h3>
             <dl>
-                { for ALL.iter().map(|control| key(key_labels(control, lang), (control.about)(), needs_cluster(control).then_some("needs-cluster"))) }
+                { for ALL.iter().map(|control| key(key_labels(control, locale), (control.about)(), needs_cluster(control).then_some("needs-cluster"))) }
                 { for KEYS.into_iter().map(|(sign, effect)| key(sign.to_owned(), effect(), None)) }
             </dl>
             // Submitting a form with this method closes the dialog.
             <form method="dialog">
-                <button class="primary">{ controls::close().text(lang) }</button>
-                <small>{ help::version(version).text(lang) }</small>
+                <button class="primary">{ controls::close().text(locale) }</button>
+                <small>{ help::version(version).text(locale) }</small>
             </form>
         </dialog>
     }
 }
 
 /// A link to the tutorial, which is published beside the page.
-pub(crate) fn tutorial_link(lang: Lang) -> Html {
-    html! { <a class="to-tutorial" href={first_steps::tutorial_address().text(lang)}>{ first_steps::read_the_tutorial().text(lang) }</a> }
+pub(crate) fn tutorial_link(locale: Locale) -> Html {
+    html! { <a class="to-tutorial" href={first_steps::tutorial_address().text(locale)}>{ first_steps::read_the_tutorial().text(locale) }</a> }
 }
 
 /// Whether a control is unavailable in a trace.
@@ -83,16 +83,16 @@ fn needs_cluster(control: &Control) -> bool {
 }
 
 /// A control's keys, as they are labelled on a keyboard.
-fn key_labels(control: &Control, lang: Lang) -> String {
+fn key_labels(control: &Control, locale: Locale) -> String {
     let keys = control.keys.iter().filter(|&&key| key != "contextmenu");
     let signs = keys.map(|&key| match key {
-        " " => help::space().text(lang),
+        " " => help::space().text(locale),
         "enter" => "Enter".into(),
         "escape" => "Esc".into(),
-        "ctrl+z" => ["Ctrl+Z", "⌘Z"].join(lang.comma()),
+        "ctrl+z" => ["Ctrl+Z", "⌘Z"].join(locale.lang.comma()),
         "pagedown" => "Page ↓".into(),
         "pageup" => "Page ↑".into(),
         key => key.to_ascii_uppercase(),
     });
-    signs.collect::<Vec<_>>().join(lang.comma())
+    signs.collect::<Vec<_>>().join(locale.lang.comma())
 }

@@ -29,13 +29,13 @@ pub(crate) struct Props {
 pub(crate) fn view(props: &Props) -> Html {
     let ui = &props.ui;
     let on_open = ui.on_some(|event: MouseEvent| dom::closest(&event, ".opens").map(|_| LessonIntent::OpenMenu));
-    let label = html! { words::lesson().text(ui.lang) };
+    let label = html! { words::lesson().text(ui.locale) };
     html! {
         <span class="to-lesson" onclick={on_open}>
             <button class="to-pointer" aria-pressed={props.is_pointing.to_string()} aria-keyshortcuts={POINTER.shortcut()}
-                title={(POINTER.about)().text(ui.lang)} onclick={POINTER.on_click(ui)}>{ words::pointer().text(ui.lang) }</button>
+                title={(POINTER.about)().text(ui.locale)} onclick={POINTER.on_click(ui)}>{ words::pointer().text(ui.locale) }</button>
             if let Some(mine) = &props.mine {
-                { popover::with_class("lesson", (!mine.moments.is_empty()).then_some("in-use"), label, Some(words::about().text(ui.lang)), None, menu(props, mine)) }
+                { popover::with_class("lesson", (!mine.moments.is_empty()).then_some("in-use"), label, Some(words::about().text(ui.locale)), None, menu(props, mine)) }
             }
         </span>
     }
@@ -43,23 +43,23 @@ pub(crate) fn view(props: &Props) -> Html {
 
 fn menu(props: &Props, mine: &Lesson) -> Html {
     let (ui, is_empty) = (&props.ui, mine.moments.is_empty());
-    let name = words::name().text(ui.lang);
+    let name = words::name().text(ui.locale);
     html! {
         <div class="lesson-menu">
             <div class="top">
-                <button class="primary" onclick={ui.on(|event: MouseEvent| add_moment(&event))}>{ words::keep().text(ui.lang) }</button>
+                <button class="primary" onclick={ui.on(|event: MouseEvent| add_moment(&event))}>{ words::keep().text(ui.locale) }</button>
                 <input hidden={is_empty} placeholder={name.clone()} aria-label={name} maxlength={TITLE_MAX.to_string()}
                     value={mine.title.to_string()} oninput={on_input(ui, Edit::Name)} onkeydown={stop_shortcuts} />
             </div>
-            <p class="hint" hidden={!is_empty}><b>{ words::about().whole_sentence(ui.lang) }</b>{ " " }{ words::how_to().text(ui.lang) }</p>
+            <p class="hint" hidden={!is_empty}><b>{ words::about().whole_sentence(ui.locale) }</b>{ " " }{ words::how_to().text(ui.locale) }</p>
             <ol class="scroller">{ for mine.moments.iter().enumerate().map(|(nth, it)| moment(props, nth, it, mine.moments.len())) }</ol>
             <div class="ways" hidden={is_empty}>
-                <button popovertarget="lesson" popovertargetaction="hide" onclick={ui.click(LessonIntent::Teach(LessonSource::Mine))}>{ words::hold().text(ui.lang) }</button>
+                <button popovertarget="lesson" popovertargetaction="hide" onclick={ui.click(LessonIntent::Teach(LessonSource::Mine))}>{ words::hold().text(ui.locale) }</button>
                 { button(ui, None, &words::copy_link(), LessonIntent::CopyLink) }
                 { button(ui, None, &words::save(), LessonIntent::Save) }
                 { button(ui, Some("plain"), &words::clear(), LessonIntent::Edit(Edit::Clear)) }
             </div>
-            <p class="hint" hidden={!mine.has_solution(props.library.as_deref())}>{ words::has_solution().text(ui.lang) }</p>
+            <p class="hint" hidden={!mine.has_solution(props.library.as_deref())}>{ words::has_solution().text(ui.locale) }</p>
             <div class="shared lesson-status" role="status">{ status(props) }</div>
             { others(props) }
             <div class="ways">
@@ -73,7 +73,7 @@ fn menu(props: &Props, mine: &Lesson) -> Html {
 fn moment(props: &Props, nth: usize, moment: &Moment, count: usize) -> Html {
     let (ui, number) = (&props.ui, nth as u64 + 1);
     let icon = |sign: &'static str, name: Text, edit: Option<Edit>| {
-        let name = name.text(ui.lang);
+        let name = name.text(ui.locale);
         let is_off = edit.is_none();
         let on_click = ui.on_some(move |event: MouseEvent| {
             if let Some(Edit::Swap(_, to)) = edit {
@@ -86,12 +86,12 @@ fn moment(props: &Props, nth: usize, moment: &Moment, count: usize) -> Html {
         }
     };
     html! {
-        <li aria-label={words::moment(number).text(ui.lang)}>
+        <li aria-label={words::moment(number).text(ui.locale)}>
             <b aria-hidden="true">{ number.to_string() }</b>
-            <input placeholder={moment.default_title(nth, props.library.as_deref(), ui.lang)} aria-label={words::title_of(number).text(ui.lang)}
+            <input placeholder={moment.default_title(nth, props.library.as_deref(), ui.locale.lang)} aria-label={words::title_of(number).text(ui.locale)}
                 maxlength={TITLE_MAX.to_string()} value={moment.title.to_string()} onkeydown={stop_shortcuts}
                 oninput={on_input(ui, move |title| Edit::Title(nth, title))} />
-            <textarea rows="2" placeholder={words::note_hint().text(ui.lang)} aria-label={words::note_of(number).text(ui.lang)}
+            <textarea rows="2" placeholder={words::note_hint().text(ui.locale)} aria-label={words::note_of(number).text(ui.locale)}
                 maxlength={NOTE_MAX.to_string()} value={moment.note.to_string()} onkeydown={stop_shortcuts}
                 oninput={on_input(ui, move |note| Edit::Note(nth, note))} />
             <div class="ways">
@@ -111,9 +111,9 @@ fn status(props: &Props) -> Html {
         _ if props.share_status != ShareStatus::Nothing => {
             share::result_or_save(&props.share_status, LessonIntent::Save.into(), ui)
         }
-        Some(problem) => html! { <p class="bad">{ problem.text(ui.lang) }</p> },
+        Some(problem) => html! { <p class="bad">{ problem.text(ui.locale) }</p> },
         None if props.can_undo => html! {
-            <>{ words::removed().text(ui.lang) }{ button(ui, Some("plain"), &words::undo(), LessonIntent::Undo) }</>
+            <>{ words::removed().text(ui.locale) }{ button(ui, Some("plain"), &words::undo(), LessonIntent::Undo) }</>
         },
         None => Html::default(),
     }
@@ -126,7 +126,7 @@ fn others(props: &Props) -> Html {
         html! {
             <li>
                 <button popovertarget="lesson" popovertargetaction="hide" onclick={ui.click(LessonIntent::Teach(source))}>
-                    <span>{ name }</span><small>{ about.text(ui.lang) }</small>
+                    <span>{ name }</span><small>{ about.text(ui.locale) }</small>
                 </button>
                 { button(ui, Some("plain"), &words::add_to_mine(), LessonIntent::AddToMine(source)) }
             </li>
@@ -134,23 +134,27 @@ fn others(props: &Props) -> Html {
     };
     let last = props.last.as_ref().map(|progress| {
         let about = words::go_on_at(progress.nth() as u64 + 1, progress.lesson().moments.len() as u64);
-        row(progress.lesson().name(library, ui.lang), about, LessonSource::Last)
+        row(
+            progress.lesson().name(library, ui.locale.lang),
+            about,
+            LessonSource::Last,
+        )
     });
     let courses = library.into_iter().flat_map(Library::courses);
     let ready = courses.enumerate().map(|(nth, course)| {
         let about = words::moments(course.examples.len() as u64);
         row(course.title.to_string(), about, LessonSource::Course(nth))
     });
-    html! { <><h2>{ words::others().text(ui.lang) }</h2><ul>{ for ready.chain(last) }</ul></> }
+    html! { <><h2>{ words::others().text(ui.locale) }</h2><ul>{ for ready.chain(last) }</ul></> }
 }
 
 fn button(ui: &Ui, class: Option<&'static str>, name: &Text, intent: LessonIntent) -> Html {
-    html! { <button {class} onclick={ui.click(intent)}>{ name.text(ui.lang) }</button> }
+    html! { <button {class} onclick={ui.click(intent)}>{ name.text(ui.locale) }</button> }
 }
 
 /// A button that closes the menu and opens another of the teacher's tools.
 fn tool(ui: &Ui, name: &Text, intent: Intent) -> Html {
-    html! { <button popovertarget="lesson" popovertargetaction="hide" onclick={ui.click(intent)}>{ name.text(ui.lang) }</button> }
+    html! { <button popovertarget="lesson" popovertargetaction="hide" onclick={ui.click(intent)}>{ name.text(ui.locale) }</button> }
 }
 
 fn on_input(ui: &Ui, edit: impl Fn(Rc<str>) -> Edit + 'static) -> Callback<InputEvent> {

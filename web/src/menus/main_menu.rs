@@ -12,7 +12,7 @@ use crate::ui::lesson_intent::LessonIntent;
 use crate::ui::{Intent, Tab, Ui};
 
 pub(super) fn view(tour_step: usize, is_dark: bool, is_full_page: bool, ui: &Ui) -> Html {
-    let lang = ui.lang;
+    let locale = ui.locale;
     let item = |class: &'static str, name: Text, key: Option<String>, on_click: Option<Callback<MouseEvent>>| {
         // The menu closes first, so that a dialog returns the focus to the menu's button.
         let on_click = move |event: MouseEvent| {
@@ -21,7 +21,7 @@ pub(super) fn view(tour_step: usize, is_dark: bool, is_full_page: bool, ui: &Ui)
         };
         html! {
             <li {class}>
-                <button aria-keyshortcuts={key.clone()} onclick={on_click}>{ name.text(lang) }<small aria-hidden="true">{ key }</small></button>
+                <button aria-keyshortcuts={key.clone()} onclick={on_click}>{ name.text(locale) }<small aria-hidden="true">{ key }</small></button>
             </li>
         }
     };
@@ -32,7 +32,7 @@ pub(super) fn view(tour_step: usize, is_dark: bool, is_full_page: bool, ui: &Ui)
             close_menu(&event);
             intent.clone()
         });
-        html! { <li {class}><button popovertarget={id} onclick={on_click}>{ name.text(lang) }</button></li> }
+        html! { <li {class}><button popovertarget={id} onclick={on_click}>{ name.text(locale) }</button></li> }
     };
     let theme = if is_dark {
         controls::light_theme()
@@ -42,7 +42,7 @@ pub(super) fn view(tour_step: usize, is_dark: bool, is_full_page: bool, ui: &Ui)
     html! {
         <>
             <ul>
-                <li>{ help::tutorial_link(lang) }</li>
+                <li>{ help::tutorial_link(locale) }</li>
                 { example(tour_name(tour_step), TOUR, tour_step) }
                 { example(practice::solve_a_puzzle(), NEXT_PUZZLE, 1) }
             </ul>
@@ -56,7 +56,7 @@ pub(super) fn view(tour_step: usize, is_dark: bool, is_full_page: bool, ui: &Ui)
                 { control("", theme, &THEME) }
                 { control("", controls::help(), &HELP) }
             </ul>
-            <h2>{ lesson::for_teachers().text(lang) }</h2>
+            <h2>{ lesson::for_teachers().text(locale) }</h2>
             <ul>
                 if is_full_page { { submenu("lesson", "", lesson::lesson(), LessonIntent::OpenMenu.into()) } }
                 { control("for-projectors", controls::lecture(), &LECTURE) }

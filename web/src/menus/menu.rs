@@ -22,10 +22,10 @@ pub(crate) fn view((menu, ui): &(Option<Rc<ServerMenu>>, Ui)) -> Html {
         return Html::default();
     };
     html! {
-        <div class="popover menu" popover="manual" role="menu" tabindex="-1" aria-label={server::actions_for(*id).text(ui.lang)}
+        <div class="popover menu" popover="manual" role="menu" tabindex="-1" aria-label={server::actions_for(*id).text(ui.locale)}
             onkeydown={|event: KeyboardEvent| on_key(&event)} onfocusout={|event: FocusEvent| on_focus_out(&event)} oncontextmenu={|event: MouseEvent| event.prevent_default()}>
             if rows.is_empty() {
-                <button class="nothing" role="menuitem" tabindex="-1" aria-disabled="true">{ practice::nothing_allowed(*id).text(ui.lang) }</button>
+                <button class="nothing" role="menuitem" tabindex="-1" aria-disabled="true">{ practice::nothing_allowed(*id).text(ui.locale) }</button>
             }
             { for rows.iter().map(|row| self::row(row, ui)) }
         </div>
@@ -35,13 +35,13 @@ pub(crate) fn view((menu, ui): &(Option<Rc<ServerMenu>>, Ui)) -> Html {
 fn row(row: &MenuRow, ui: &Ui) -> Html {
     // Touch screens have no tooltips.
     let why_not = row.items.iter().filter_map(|item| item.why_not.as_ref());
-    let why_not = why_not.map(|why_not| html! { <small>{ why_not.text(ui.lang) }</small> });
+    let why_not = why_not.map(|why_not| html! { <small>{ why_not.text(ui.locale) }</small> });
     let items = row.items.iter().map(|item| self::item(item, ui)).chain(why_not);
     let class = classes!("row", row.begins_group.then_some("begins"));
     match &row.name {
         None => html! { <div {class} role="none">{ for items }</div> },
         Some(name) => {
-            let name = name.text(ui.lang);
+            let name = name.text(ui.locale);
             html! {
                 <div {class} role="group" aria-label={name.clone()}>
                     <span aria-hidden="true">{ name }</span>
@@ -53,7 +53,7 @@ fn row(row: &MenuRow, ui: &Ui) -> Html {
 }
 
 fn item(item: &MenuItem, ui: &Ui) -> Html {
-    let lang = ui.lang;
+    let locale = ui.locale;
     let (action, ui) = (item.action.clone(), ui.clone());
     let why_not = item.why_not.as_ref();
     let is_off = why_not.is_some();
@@ -69,12 +69,12 @@ fn item(item: &MenuItem, ui: &Ui) -> Html {
             }
         }
     };
-    let hint = why_not.or(item.hint.as_ref()).map(|words| words.text(lang));
+    let hint = why_not.or(item.hint.as_ref()).map(|words| words.text(locale));
     html! {
         <button role={if item.chosen.is_some() { "menuitemradio" } else { "menuitem" }} tabindex="-1"
             aria-checked={item.chosen.map(|chosen| chosen.to_string())} aria-disabled={is_off.then_some("true")}
             title={hint} onclick={on_click}>
-            { item.name.text(lang) }
+            { item.name.text(locale) }
         </button>
     }
 }

@@ -13,9 +13,9 @@ pub(crate) fn all(settings: &[Setting], ui: &Ui) -> Html {
     let of_disks = |disks: bool| settings.iter().filter(move |it| (it.dial == Dial::Disk) == disks);
     html! {
         <>
-            <h2>{ words::all_links().text(ui.lang) }</h2>
+            <h2>{ words::all_links().text(ui.locale) }</h2>
             { view(of_disks(false), None, ui) }
-            <h2>{ words::all_disks().text(ui.lang) }</h2>
+            <h2>{ words::all_disks().text(ui.locale) }</h2>
             { view(of_disks(true), None, ui) }
         </>
     }
@@ -29,15 +29,15 @@ pub(crate) fn view<'a>(settings: impl Iterator<Item = &'a Setting>, on: Option<(
 
 fn slider_of(setting: &Setting, on: Option<(u64, u64)>, ui: &Ui) -> Html {
     let Setting { dial, value, back } = *setting;
-    let name = dial.name().text(ui.lang);
-    let mut amount = dial.amount(value).text(ui.lang);
+    let name = dial.name().text(ui.locale);
+    let mut amount = dial.amount(value).text(ui.locale);
     if let Some(back) = back {
-        amount += &(" / ".to_owned() + &dial.amount(back).text(ui.lang));
+        amount += &(" / ".to_owned() + &dial.amount(back).text(ui.locale));
     }
-    let lang = ui.lang;
+    let locale = ui.locale;
     let on_input = Callback::from(move |event: InputEvent| {
         if let Some(slider) = dom::target_as::<HtmlInputElement>(&event) {
-            let amount = dial.amount(dial.value(stop(&slider))).text(lang);
+            let amount = dial.amount(dial.value(stop(&slider))).text(locale);
             let _ = slider.set_attribute("aria-valuetext", &amount);
             if let Some(output) = slider.next_element_sibling() {
                 output.set_text_content(Some(&amount));

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use playground_text::{Lang, Text, cluster as words, examples as example_words, figure, rules, zones};
+use playground_text::{Locale, Text, cluster as words, examples as example_words, figure, rules, zones};
 use raft_playground::layout::SERVERS_MAX;
 use raft_playground::model::Selection;
 use raft_playground::model::cluster::{ClusterSettings, ELECTION_TIMEOUTS_MS, SNAPSHOTS, Switch, WRITES};
@@ -29,19 +29,19 @@ pub(crate) struct Props {
 /// The settings for the whole cluster, its links and its disks.
 pub(crate) fn settings(props: &Props) -> Html {
     let Props { cluster, ui, .. } = props;
-    let lang = ui.lang;
+    let locale = ui.locale;
     let choice = |name: Text,
                   values: &[u64],
                   current: u64,
                   word: fn(u64) -> Option<Text>,
                   action: fn(u64) -> Action| {
-        let name = name.text(lang);
+        let name = name.text(locale);
         html! {
             <div class={classes!("choice", (values == ELECTION_TIMEOUTS_MS).then_some("long"))} role="group" aria-label={name.clone()}>
                 <span aria-hidden="true">{ name }</span>
                 { for values.iter().map(|&value| html! {
                     <button aria-pressed={(value == current).to_string()} onclick={ui.click(action(value))}>
-                        { word(value).map_or_else(|| value.to_string(), |word| word.text(lang)) }
+                        { word(value).map_or_else(|| value.to_string(), |word| word.text(locale)) }
                     </button>
                 }) }
             </div>
@@ -51,21 +51,21 @@ pub(crate) fn settings(props: &Props) -> Html {
     let practice = props.practice.as_deref();
     let options = html! {
         <>
-            <h2>{ words::starts_new_cluster().text(lang) }</h2>
+            <h2>{ words::starts_new_cluster().text(locale) }</h2>
             { choice(words::servers(), &servers, cluster.servers, |_| None, |servers| Action::SetServers { servers }) }
             { zone_choices(cluster, ui) }
             { choice(zones::election_timeout(), &ELECTION_TIMEOUTS_MS, cluster.election_timeout_us / 1_000, |_| None, |ms| Action::SetElectionTimeout { ms }) }
             { choice(words::writes_per_second(), &WRITES, cluster.writes_per_second, |_| None, |writes| Action::SetWritesPerSecond { writes }) }
             { choice(words::snapshot_every(), &SNAPSHOTS, cluster.snapshot_every, |entries| (entries == 0).then(words::never), |entries| Action::SetSnapshotEvery { entries }) }
-            <h2>{ words::changes_running_cluster().text(lang) }</h2>
+            <h2>{ words::changes_running_cluster().text(locale) }</h2>
             { for cluster.switches.iter().map(|(switch, on, refused)| (*switch, *on, refused.as_ref())).map(|(switch, on, refused)| match switch {
                 Switch::TwoStage => html! {
-                    <div class="styles" role="group" aria-label={words::election().text(lang)}>
-                        { election_style(&words::option(words::standard_election(), words::standard_election_does()), !on, None, ui.click(Action::ToggleSwitch(switch)), lang) }
-                        { election_style(&switch.about(), on, refused, ui.click(Action::ToggleSwitch(switch)), lang) }
+                    <div class="styles" role="group" aria-label={words::election().text(locale)}>
+                        { election_style(&words::option(words::standard_election(), words::standard_election_does()), !on, None, ui.click(Action::ToggleSwitch(switch)), locale) }
+                        { election_style(&switch.about(), on, refused, ui.click(Action::ToggleSwitch(switch)), locale) }
                     </div>
                 },
-                _ => self::switch(switch.about().text(lang), switch.without().map(|risk| risk.text(lang)).as_deref(), on, refused.map(|why| why.text(lang)), ui.click(Action::ToggleSwitch(switch))),
+                _ => self::switch(switch.about().text(locale), switch.without().map(|risk| risk.text(locale)).as_deref(), on, refused.map(|why| why.text(locale)), ui.click(Action::ToggleSwitch(switch))),
             }) }
         </>
     };
@@ -74,18 +74,18 @@ pub(crate) fn settings(props: &Props) -> Html {
     let dials: Vec<_> = props.settings.iter().copied().filter(is_offered).collect();
     html! {
         <div class="settings">
-            { limited(practice.and_then(|it| it.no_switches.as_ref()), lang, options) }
-            { limited(practice.and_then(|it| it.no_dials.as_ref()), lang, network_sliders::all(&dials, ui)) }
+            { limited(practice.and_then(|it| it.no_switches.as_ref()), locale, options) }
+            { limited(practice.and_then(|it| it.no_dials.as_ref()), locale, network_sliders::all(&dials, ui)) }
         </div>
     }
 }
 
 /// The preset zone layouts, the fields for a custom layout, and the button that opens the failure table.
 fn zone_choices(cluster: &ClusterSettings, ui: &Ui) -> Html {
-    let (name, current) = (zones::zones().text(ui.lang), cluster.zones.layout());
+    let (name, current) = (zones::zones().text(ui.locale), cluster.zones.layout());
     let button = |layout: &'static str| {
         let label = if layout.is_empty() {
-            zones::none().text(ui.lang)
+            zones::none().text(ui.locale)
         } else {
             layout.to_owned()
         };
@@ -111,20 +111,26 @@ fn zone_choices(cluster: &ClusterSettings, ui: &Ui) -> Html {
             </div>
             { zone_editor::view(&cluster.zones, ui) }
             <button class="plain" popovertarget="settings" popovertargetaction="hide" onclick={open_table}>
-                { zones::question().text(ui.lang) }{ " →" }
+                { zones::question().text(ui.locale) }{ " →" }
             </button>
         </>
     }
 }
 
 /// The button for one of the two election styles. Only the inactive one can be pressed.
-fn election_style(name: &Text, on: bool, refused: Option<&Text>, on_click: Callback<MouseEvent>, lang: Lang) -> Html {
-    let refused = refused.filter(|_| !on).map(|why| why.text(lang));
+fn election_style(
+    name: &Text,
+    on: bool,
+    refused: Option<&Text>,
+    on_click: Callback<MouseEvent>,
+    locale: Locale,
+) -> Html {
+    let refused = refused.filter(|_| !on).map(|why| why.text(locale));
     let is_off = refused.is_some();
     let on_click = (!on && !is_off).then_some(on_click);
     html! {
         <button class="style" aria-pressed={on.to_string()} aria-disabled={is_off.then_some("true")} title={refused.clone()} onclick={on_click}>
-            <span>{ name.text(lang) }</span>
+            <span>{ name.text(locale) }</span>
             if let Some(why) = refused { <small>{ why }</small> }
         </button>
     }
@@ -151,13 +157,13 @@ pub(crate) fn rule_switches(props: &Props) -> Html {
     let Props { cluster, ui, .. } = props;
     let toggle = |rule: Rule| {
         let on = !cluster.off.contains(&rule);
-        let [says, without] = rule_texts(rule).map(|text| text.text(ui.lang));
+        let [says, without] = rule_texts(rule).map(|text| text.text(ui.locale));
         let toggle = ui.click(Action::Do(Command::SetRule { rule, on: !on }));
         let show = props.ui.click(Intent::OpenExample(rule.id(), 1));
         html! {
             <>
                 { switch(says, Some(&without), on, None, toggle) }
-                <button class="what-breaks" popovertarget="rules" popovertargetaction="hide" onclick={show}>{ example_words::what_breaks().text(ui.lang) }</button>
+                <button class="what-breaks" popovertarget="rules" popovertargetaction="hide" onclick={show}>{ example_words::what_breaks().text(ui.locale) }</button>
             </>
         }
     };
@@ -165,12 +171,12 @@ pub(crate) fn rule_switches(props: &Props) -> Html {
     let rules = html! {
         <div class="rules">
             <div class="head">
-                <p>{ rules::intro().text(ui.lang) }</p>
-                <button class="all-on" aria-disabled={cluster.off.is_empty().then_some("true")} onclick={all_on}>{ rules::all_on().text(ui.lang) }</button>
+                <p>{ rules::intro().text(ui.locale) }</p>
+                <button class="all-on" aria-disabled={cluster.off.is_empty().then_some("true")} onclick={all_on}>{ rules::all_on().text(ui.locale) }</button>
             </div>
             { for RULES.iter().map(|&(about, rules)| html! {
-                <div role="group" aria-label={about().text(ui.lang)}>
-                    <h2>{ about().text(ui.lang) }</h2>
+                <div role="group" aria-label={about().text(ui.locale)}>
+                    <h2>{ about().text(ui.locale) }</h2>
                     { for rules.iter().map(|&rule| toggle(rule)) }
                 </div>
             }) }
@@ -180,9 +186,9 @@ pub(crate) fn rule_switches(props: &Props) -> Html {
     html! {
         <>
             <button class="to-figure" popovertarget="rules" popovertargetaction="hide" onclick={ui.click(Intent::Tab(Tab::Rules))}>
-                { figure::open().text(ui.lang) }
+                { figure::open().text(ui.locale) }
             </button>
-            { limited(why_not, ui.lang, rules) }
+            { limited(why_not, ui.locale, rules) }
         </>
     }
 }

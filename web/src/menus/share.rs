@@ -39,7 +39,7 @@ pub(crate) fn menu(props: &Props) -> Html {
     let ui = &props.ui;
     let item = |kind: &'static str, name: Text, hint: Text| {
         html! {
-            <li><button onclick={ui.click(Intent::Share(kind))}>{ name.text(ui.lang) }<small>{ hint.text(ui.lang) }</small></button></li>
+            <li><button onclick={ui.click(Intent::Share(kind))}>{ name.text(ui.locale) }<small>{ hint.text(ui.locale) }</small></button></li>
         }
     };
     let or_warning = |hint: Text| {
@@ -50,27 +50,27 @@ pub(crate) fn menu(props: &Props) -> Html {
         }
     };
     let small = |intent: Intent, name: Text, hint: Text| {
-        html! { <button title={hint.text(ui.lang)} onclick={ui.click(intent)}>{ name.text(ui.lang) }</button> }
+        html! { <button title={hint.text(ui.locale)} onclick={ui.click(intent)}>{ name.text(ui.locale) }</button> }
     };
     html! {
         <>
-            <h2>{ words::to_link().text(ui.lang) }</h2>
+            <h2>{ words::to_link().text(ui.locale) }</h2>
             <ul class="for-cluster">
                 { item("link", words::link(), or_warning(words::link_hint())) }
                 if props.has_secrets { { item("homework", lesson::homework_link(), words::homework_hint()) } }
             </ul>
             <ul class="for-trace">{ item("link", words::trace_link(), words::trace_link_hint()) }</ul>
-            <h2 class="for-your-page for-cluster">{ words::for_your_page().text(ui.lang) }</h2>
+            <h2 class="for-your-page for-cluster">{ words::for_your_page().text(ui.locale) }</h2>
             <ul class="for-your-page for-cluster">
-                { item("element", words::element(), or_warning(words::element_hint())) }
+                { item("figure", words::element(), or_warning(words::element_hint())) }
                 { item("frame", words::frame(), or_warning(words::frame_hint())) }
             </ul>
-            <h2>{ words::for_an_article().text(ui.lang) }</h2>
+            <h2>{ words::for_an_article().text(ui.locale) }</h2>
             <ul>{ item("clip", words::clip(), or_warning(words::clip_hint())) }</ul>
-            <h2>{ words::for_slides().text(ui.lang) }</h2>
+            <h2>{ words::for_slides().text(ui.locale) }</h2>
             <ul>{ item("strip", words::strip(), or_warning(words::strip_hint())) }</ul>
             <div class="in-a-row">
-                { words::this_moment().text(ui.lang) }
+                { words::this_moment().text(ui.locale) }
                 { small(Intent::Share("svg"), words::svg(), words::svg_hint()) }
                 { small(Intent::Share("png"), words::png(), words::png_hint()) }
             </div>
@@ -79,8 +79,8 @@ pub(crate) fn menu(props: &Props) -> Html {
                 { small(Intent::Share("trace"), words::trace(), words::trace_hint()) }
                 if !props.is_readonly { { small(Intent::Share("open"), words::open(), words::open_hint()) } }
                 if props.can_edit {
-                    <button popovertarget="share" popovertargetaction="hide" title={words::edit_hint().text(ui.lang)}
-                        onclick={ui.click(Intent::EditCluster)}>{ words::edit().text(ui.lang) }</button>
+                    <button popovertarget="share" popovertargetaction="hide" title={words::edit_hint().text(ui.locale)}
+                        onclick={ui.click(Intent::EditCluster)}>{ words::edit().text(ui.locale) }</button>
                 }
             </div>
             <div class="shared" role="status">{ result(&props.share_status, ui) }</div>
@@ -99,16 +99,16 @@ pub(crate) fn result_or_save(share_status: &ShareStatus, save: Intent, ui: &Ui) 
         ShareStatus::Nothing => Html::default(),
         ShareStatus::Copied { length } if *length > LINK_LEN_MAX => html! {
             <>
-                <p>{ words::copied_long(*length as u64).text(ui.lang) }</p>
-                <button onclick={ui.click(save)}>{ words::save().text(ui.lang) }</button>
+                <p>{ words::copied_long(*length as u64).text(ui.locale) }</p>
+                <button onclick={ui.click(save)}>{ words::save().text(ui.locale) }</button>
             </>
         },
-        ShareStatus::Copied { .. } => html! { words::copied().text(ui.lang) },
-        ShareStatus::NotCopied(text) if text.is_empty() => html! { words::needs_file().text(ui.lang) },
+        ShareStatus::Copied { .. } => html! { words::copied().text(ui.locale) },
+        ShareStatus::NotCopied(text) if text.is_empty() => html! { words::needs_file().text(ui.locale) },
         ShareStatus::NotCopied(text) => html! {
             <>
-                { words::cannot_copy().text(ui.lang) }
-                <textarea readonly={true} value={text.to_string()} aria-label={words::link().text(ui.lang)} />
+                { words::cannot_copy().text(ui.locale) }
+                <textarea readonly={true} value={text.to_string()} aria-label={words::link().text(ui.locale)} />
             </>
         },
     }

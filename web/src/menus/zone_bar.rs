@@ -17,10 +17,10 @@ pub(crate) fn view((zones, is_readonly, is_outage, ui): &(Rc<[ZoneView]>, bool, 
         let button = |fault, is_on: bool, name: Text, hint: Text| {
             let title = if is_on { words::undo_hint(hint) } else { hint };
             let on_click = ui.click(Action::ToggleZone { zone, fault });
-            html! { <button aria-pressed={is_on.to_string()} title={title.text(ui.lang)} onclick={on_click}>{ name.text(ui.lang) }</button> }
+            html! { <button aria-pressed={is_on.to_string()} title={title.text(ui.locale)} onclick={on_click}>{ name.text(ui.locale) }</button> }
         };
         html! {
-            <div role="group" aria-label={words::zone(&view.name).text(ui.lang)}>
+            <div role="group" aria-label={words::zone(&view.name).text(ui.locale)}>
                 <b aria-hidden="true">{ view.name.to_string() }</b>
                 { button(ZoneFault::Down, view.is_down, words::crash(), words::crash_hint(&view.name)) }
                 if zones.len() > 1 { { button(ZoneFault::CutOff, view.is_cut_off, words::cut_off(), words::cut_off_hint(&view.name)) } }
@@ -34,7 +34,7 @@ pub(crate) fn view((zones, is_readonly, is_outage, ui): &(Rc<[ZoneView]>, bool, 
     html! {
         <div class="zone-bar">
             { for zones.iter().enumerate().filter(|_| !is_readonly).map(group) }
-            <button onclick={ui.click(action)}>{ name.text(ui.lang) }</button>
+            <button onclick={ui.click(action)}>{ name.text(ui.locale) }</button>
         </div>
     }
 }

@@ -14,11 +14,14 @@ pub(crate) fn view(zones: &Zones, ui: &Ui) -> Html {
         let names = [&*zones.list[one].name, &*zones.list[other].name].join(" – ");
         html! { <label key={one * Zones::ZONES_MAX + other}>{ names }{ input(Some(pair), Zones::write_round_trip(zones.round_trips_us[pair])) }</label> }
     };
-    let (hint, round_trips) = (words::layout_hint().text(ui.lang), words::round_trips().text(ui.lang));
+    let (hint, round_trips) = (
+        words::layout_hint().text(ui.locale),
+        words::round_trips().text(ui.locale),
+    );
     html! {
         <div class="zone-editor">
             <label class="layout">
-                <span>{ words::layout().text(ui.lang) }</span>
+                <span>{ words::layout().text(ui.locale) }</span>
                 { input(None, zones.layout()) }
             </label>
             <small>{ hint }</small>
@@ -38,13 +41,13 @@ pub(crate) fn view(zones: &Zones, ui: &Ui) -> Html {
 /// rendering resets its text: the slow render after one field changes must not erase what the user is already typing
 /// into the next.
 fn field((pair, value, ui): &(Option<usize>, String, Ui)) -> Html {
-    let (pair, lang) = (*pair, ui.lang);
+    let (pair, locale) = (*pair, ui.locale);
     // Invalid input stays in the field, with an explanation. It removes `data-accepted` until the next value is
     // rendered or typed.
     let on_change = ui.on_some(move |event: Event| {
         let input = dom::target_as::<HtmlInputElement>(&event)?;
         let edit = ZoneEdit::read(pair, &input.value());
-        let problem = edit.as_ref().err().map(|problem| problem.text(lang));
+        let problem = edit.as_ref().err().map(|problem| problem.text(locale));
         let _ = input.toggle_attribute_with_force("data-accepted", problem.is_none());
         // Round trips typed into the layout move to their own fields. If they stayed here, they would overwrite later
         // edits to those fields.

@@ -1,8 +1,8 @@
-//! The compact layout for an embed, with only the parts that its author has chosen.
+//! The layout for an embed that is more than a figure: it has a panel for a task, a trace, the rules or the events.
 
+use raft_playground::model::PartSet;
 use yew::prelude::*;
 
-use super::options::PartSet;
 use super::{Page, parts};
 use crate::ui::Tab;
 
@@ -21,9 +21,9 @@ pub(super) fn shown_parts(page: &Page) -> PartSet {
 pub(crate) fn classes(show: PartSet) -> Classes {
     classes!(
         "article",
+        "with-panel",
         show.has(PartSet::RING).then_some("has-ring"),
         show.has(PartSet::GUIDE).then_some("has-guide"),
-        show.has(PartSet::HEADLINE).then_some("has-headline"),
         show.has(PartSet::TIME).then_some("has-time")
     )
 }

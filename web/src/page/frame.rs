@@ -31,9 +31,10 @@ pub(crate) fn measure(root: &Element, scene: &Scene, is_lecture: bool) -> Frame 
         .max(1.0);
     set(root, "--zoom", zoom);
     set(root, "--lanes", servers as f64);
-    // The element makes room for the logs; see `styles.js`.
+    // The element makes room for the ring and the logs; see `styles.js`.
     if let Ok(Some(container)) = root.closest(".sized-box") {
-        set(&container, "--rows", servers as f64);
+        set(&container, "--rows", scene.seats() as f64);
+        let _ = container.set_attribute("data-seats", &scene.seats().to_string());
     }
     if is_lecture {
         Frame::for_audience(width, height, servers, zoom)

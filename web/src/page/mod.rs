@@ -2,6 +2,7 @@
 
 mod article;
 pub(crate) mod classroom;
+mod figure;
 pub(crate) mod frame;
 pub(crate) mod options;
 pub(crate) mod painter;
@@ -13,7 +14,7 @@ use std::rc::Rc;
 
 use playground_text::{Text, cluster, controls, examples as words, practice, trace as trace_words};
 use raft_playground::model::example::{ExampleKind, Library};
-use raft_playground::model::{Scene, ServerView, Target};
+use raft_playground::model::{PartSet, Scene, ServerView, Target};
 use raft_playground::picture::Picture;
 use raft_playground::session::{SPEED_STEPS, TRACE_SPEED_STEPS};
 use raft_playground::view::Layers;
@@ -22,7 +23,6 @@ use yew::prelude::*;
 use crate::guide::{first_steps, goals, tabs, trace};
 use crate::menus::controls::{Diagram, RowState};
 use crate::menus::{actions, header};
-use crate::page::options::PartSet;
 use crate::page::state::{Appearance, Panels};
 use crate::ring;
 use crate::ring::partition_line::Partitioning;
@@ -39,6 +39,8 @@ pub(crate) struct Page<'a> {
     pub(crate) seed: u64,
     /// Whether the first visit opened paused, and the reader has not done anything yet.
     pub(crate) awaits_play: bool,
+    /// Whether the reader has changed the cluster.
+    pub(crate) has_acted: bool,
     pub(crate) appearance: Appearance,
     pub(crate) panels: &'a Panels,
     pub(crate) partitioning: Partitioning,
@@ -59,6 +61,8 @@ impl Page<'_> {
                 frame.is_low.then_some("low"),
                 (frame.is_wide && !frame.has_logs).then_some("logs-in-tab"),
             )
+        } else if figure::suffices(self) {
+            figure::classes(self)
         } else {
             article::classes(article::shown_parts(self))
         };
@@ -93,14 +97,16 @@ impl Page<'_> {
     /// The playground's content. `notes` appear below the header.
     pub(crate) fn view(&self, notes: Html) -> Html {
         let (show, is_full_page) = (self.appearance.show, self.appearance.is_full_page);
+        let is_figure = figure::suffices(self);
+        let key = format!("{}{is_figure}", article::shown_parts(self).0);
         html! {
             <>
                 if show == PartSet::ALL { { self.header().html() } }
                 { notes }
                 // The key forces a new element when the parts change: Yew 0.23 panics if some are added and others
                 // removed at once.
-                <div key={article::shown_parts(self).0} class="body" role={if is_full_page { "main" } else { "group" }} aria-label={controls::title().text(self.ui.lang)}>
-                    if show == PartSet::ALL { { self.whole() } } else { { article::view(self) } }
+                <div {key} class="body" role={if is_full_page { "main" } else { "group" }} aria-label={controls::title().text(self.ui.locale)}>
+                    if show == PartSet::ALL { { self.whole() } } else if is_figure { { figure::view(self) } } else { { article::view(self) } }
                 </div>
                 { parts::server_menu(self).html() }
                 <div class="popover" id="signs" popover="auto">{ parts::legend(self).html() }</div>
@@ -205,13 +211,13 @@ impl Page<'_> {
             ui: ui.clone(),
         };
         html! {
-            <section class="stage" tabindex="-1" role="group" aria-label={controls::cluster().text(ui.lang)}>
+            <section class="stage" tabindex="-1" role="group" aria-label={controls::cluster().text(ui.locale)}>
                 <div {class}>
                     { Part::new(ring::view, ring).html() }
                     { parts::partition_line(self).html() }
                     { Part::new(ring::upper_layers, (self.picture.clone(), servers.clone(), scene.zones.clone(), ui.clone())).html() }
                     { parts::clients(self).unwrap_or_default().html() }
-                    if self.partitioning.is_drawing_mode { <p class="draw-hint" role="status">{ cluster::draw_line_now().text(ui.lang) }</p> }
+                    if self.partitioning.is_drawing_mode { <p class="draw-hint" role="status">{ cluster::draw_line_now().text(ui.locale) }</p> }
                 </div>
                 { parts::zone_bar(self).unwrap_or_default().html() }
                 { actions }

@@ -5,10 +5,10 @@
 use std::rc::Rc;
 
 use js_sys::Reflect;
-use playground_text::{Lang, Text, problems};
-use raft_playground::model::Highlight;
+use playground_text::{Lang, ServerNames, Text, problems};
+use raft_playground::model::{Highlight, PartSet, Presentation};
 use raft_playground::session::{Config, OPTIONS, SLOWDOWN_MILLI_MAX, SLOWDOWN_MILLI_MIN, read_options};
-use raft_playground::view::Layers;
+use raft_playground::view::{self, Layers};
 use wasm_bindgen::JsValue;
 
 pub(crate) use raft_playground::session::{parse_nodes, parse_seed, parse_writes};
@@ -26,8 +26,7 @@ pub(crate) struct Options {
     pub(crate) theme: Theme,
     pub(crate) lang: Lang,
     pub(crate) autoplay: bool,
-    pub(crate) show: PartSet,
-    pub(crate) layers: Layers,
+    pub(crate) presentation: Presentation,
     pub(crate) highlight: Highlight,
     /// Whether the playground is read-only.
     pub(crate) readonly: bool,
@@ -51,54 +50,6 @@ pub(crate) enum Theme {
     Dark,
 }
 
-/// The visible parts of a playground, as a bit set.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub(crate) struct PartSet(pub(crate) u8);
-
-impl PartSet {
-    pub(crate) const RING: PartSet = PartSet(1);
-    pub(crate) const LOGS: PartSet = PartSet(2);
-    pub(crate) const GUIDE: PartSet = PartSet(4);
-    pub(crate) const GUARANTEES: PartSet = PartSet(8);
-    pub(crate) const TIME: PartSet = PartSet(16);
-    pub(crate) const CONTROLS: PartSet = PartSet(32);
-    pub(crate) const RULES: PartSet = PartSet(64);
-    pub(crate) const HEADLINE: PartSet = PartSet(128);
-    /// The whole page, with its menus.
-    pub(crate) const ALL: PartSet = PartSet(255);
-    /// The default for an embed.
-    pub(crate) const ARTICLE: PartSet = PartSet(PartSet::RING.0 | PartSet::HEADLINE.0 | PartSet::CONTROLS.0);
-    const NAMES: [(&str, PartSet); 9] = [
-        ("ring", PartSet::RING),
-        ("logs", PartSet::LOGS),
-        ("headline", PartSet::HEADLINE),
-        ("guide", PartSet::GUIDE),
-        ("rules", PartSet::RULES),
-        ("guarantees", PartSet::GUARANTEES),
-        ("time", PartSet::TIME),
-        ("controls", PartSet::CONTROLS),
-        ("all", PartSet::ALL),
-    ];
-
-    pub(crate) fn has(self, part: PartSet) -> bool {
-        self.0 & part.0 == part.0
-    }
-
-    /// Parses a list of part names separated by spaces or commas.
-    pub(crate) fn parse(text: &str) -> Result<PartSet, Text> {
-        let mut shown = PartSet(0);
-        for word in text.split([' ', ',']).filter(|word| !word.is_empty()) {
-            let known = PartSet::NAMES.into_iter().find(|(name, _)| *name == word);
-            shown.0 |= known.ok_or_else(|| problems::bad_part(word))?.1.0;
-        }
-        // The guide replaces the headline anyway, and all eight parts together would be mistaken for `all`.
-        if shown.has(PartSet::GUIDE) && !text.split([' ', ',']).any(|word| word == "all") {
-            shown.0 &= !PartSet::HEADLINE.0;
-        }
-        Ok(if shown.0 == 0 { PartSet::ARTICLE } else { shown })
-    }
-}
-
 impl Attributes<'_> {
     fn get(&self, name: &str) -> JsValue {
         Reflect::get(self.0, &name.into()).unwrap_or(JsValue::UNDEFINED)
@@ -117,7 +68,7 @@ impl Attributes<'_> {
             .unwrap_or_default()
     }
 
-    pub(crate) fn parse(self) -> Options {
+    pub(crate) fn parse(&self) -> Options {
         let mut problems = Vec::new();
         let seed = self
             .text("seed")
@@ -139,16 +90,16 @@ impl Attributes<'_> {
         let theme = theme.map_err(|problem| problems.push(problem)).unwrap_or(Theme::Auto);
         let full_page = self.get("fullPage").is_truthy();
         let show = match full_page {
-            true => Ok(PartSet::ALL),
-            false => PartSet::parse(&self.text("show").unwrap_or_default()),
+            true => Ok(Some(PartSet::ALL)),
+            false => parse_override(&self.text("show").unwrap_or_default(), PartSet::parse),
         };
-        let show = show
-            .map_err(|problem| problems.push(problem))
-            .unwrap_or(PartSet::ARTICLE);
-        let layers = Layers::parse(&self.text("layers").unwrap_or_default());
-        let layers = layers
-            .map_err(|problem| problems.push(problem))
-            .unwrap_or(Layers::DEFAULT);
+        let layers = parse_override(&self.text("layers").unwrap_or_default(), Layers::parse);
+        let names = parse_names(&self.text("names").unwrap_or_default());
+        let presentation = Presentation {
+            show: show.map_err(|problem| problems.push(problem)).unwrap_or_default(),
+            layers: layers.map_err(|problem| problems.push(problem)).unwrap_or_default(),
+            names: names.map_err(|problem| problems.push(problem)).unwrap_or_default(),
+        };
         let highlight = Highlight::parse(&self.text("highlight").unwrap_or_default());
         let highlight = highlight.map_err(|problem| problems.push(problem)).unwrap_or_default();
         Options {
@@ -159,8 +110,7 @@ impl Attributes<'_> {
             theme,
             lang: self.language(),
             autoplay: self.get("autoplay").is_truthy(),
-            show,
-            layers,
+            presentation,
             highlight,
             readonly: self.get("readonly").is_truthy(),
             full_page,
@@ -170,6 +120,15 @@ impl Attributes<'_> {
             problems: problems.into(),
         }
     }
+}
+
+/// Parses an attribute that overrides a scenario's own choice, unless it is blank.
+pub(crate) fn parse_override<T>(text: &str, parse: fn(&str) -> Result<T, Text>) -> Result<Option<T>, Text> {
+    (!text.trim().is_empty()).then(|| parse(text)).transpose()
+}
+
+pub(crate) fn parse_names(text: &str) -> Result<ServerNames, Text> {
+    view::parse_names(text).map_err(problems::bad_names)
 }
 
 pub(crate) fn random_seed() -> u64 {

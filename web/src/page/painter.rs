@@ -10,7 +10,7 @@ use std::cell::RefCell;
 use std::fmt::Write as _;
 use std::rc::Rc;
 
-use playground_text::{Lang, controls};
+use playground_text::{Locale, controls};
 use raft_playground::layout::{Tenths, share, tenths};
 use raft_playground::model::{Scene, ServerView};
 use raft_playground::picture::{Clock, Picture};
@@ -307,7 +307,7 @@ impl Painter {
             .iter_mut()
             .filter(|part| part.value.is_none() || is_due(part.kind))
         {
-            part.write(scene, picture.lang, now, buffer);
+            part.write(scene, picture.locale, now, buffer);
         }
     }
 }
@@ -328,17 +328,17 @@ fn keyframes(kind: MovingKind) -> Option<[Keyframe; 2]> {
 }
 
 impl MovingElement {
-    fn write(&mut self, scene: &Scene, lang: Lang, now: PaintTime, buffer: &mut String) {
+    fn write(&mut self, scene: &Scene, locale: Locale, now: PaintTime, buffer: &mut String) {
         match self.kind {
             MovingKind::Countdown(index) => {
                 if let Some(text) = Picture::countdown(&scene.servers[index], now.us, 1) {
                     self.value = Some(WrittenValue::Milliseconds(now.us / 1_000));
-                    dom::write_text(&self.element, &text.text(lang));
+                    dom::write_text(&self.element, &text.text(locale));
                 }
             }
             MovingKind::Clock => {
                 if self.replace_value(WrittenValue::Milliseconds(now.us / 1_000)) {
-                    dom::write_text(&self.element, &controls::seconds(now.us).text(lang));
+                    dom::write_text(&self.element, &controls::seconds(now.us).text(locale));
                 }
             }
             MovingKind::LanesCursor => self.seek(share(now.us, 0, scene.span_us)),
@@ -366,10 +366,10 @@ impl MovingElement {
             MovingKind::Slider => {
                 if self.replace_value(WrittenValue::Milliseconds(now.us / 1_000)) {
                     self.set("aria-valuenow", buffer, format_args!("{}", now.us / 1_000));
-                    let mut spoken = controls::seconds_of(now.us, scene.span_us / 1_000).text(lang);
+                    let mut spoken = controls::seconds_of(now.us, scene.span_us / 1_000).text(locale);
                     let latest = scene.story.iter().find(|line| line.at_us <= now.us);
                     if let Some(line) = latest.filter(|_| !scene.playing) {
-                        spoken = spoken + lang.comma() + &line.what.text(lang);
+                        spoken = spoken + locale.lang.comma() + &line.what.text(locale);
                     }
                     self.set("aria-valuetext", buffer, format_args!("{spoken}"));
                 }

@@ -5,11 +5,10 @@ use std::rc::Rc;
 use raft_playground::lesson::{HandIn, LessonProgress};
 use raft_playground::model::details::Details;
 use raft_playground::model::practice::AttemptResult;
-use raft_playground::model::{LogRow, Role, Scene, Selection, ServerView};
-use raft_playground::view::Layers;
+use raft_playground::model::{LogRow, PartSet, Role, Scene, Selection, ServerView};
+use raft_playground::view::{self, Layers};
 
 use super::Page;
-use super::options::PartSet;
 use super::state::Appearance;
 use crate::guide::panel_focus::has_details;
 use crate::guide::{
@@ -137,7 +136,7 @@ pub(super) fn guarantees(page: &Page) -> Option<Part> {
 }
 
 pub(super) fn help(page: &Page) -> Part {
-    Part::new(help::dialog, (page.ui.lang, Rc::clone(page.version)))
+    Part::new(help::dialog, (page.ui.locale, Rc::clone(page.version)))
 }
 
 pub(super) fn past_lanes(page: &Page) -> Part {
@@ -148,7 +147,7 @@ pub(super) fn legend(page: &Page) -> Part {
     let props = legend::Props {
         signs: page.panels.signs.clone(),
         playing: page.scene.playing,
-        lang: page.ui.lang,
+        locale: page.ui.locale,
     };
     Part::new(legend::view, props)
 }
@@ -200,7 +199,7 @@ pub(super) fn partition_line(page: &Page) -> Part {
     let props = partition_line::Props {
         ring: Rc::clone(&page.picture.ring),
         line: page.partitioning.line,
-        lang: page.ui.lang,
+        locale: page.ui.locale,
     };
     Part::new(partition_line::view, props)
 }
@@ -249,7 +248,7 @@ pub(super) fn share_menu(page: &Page) -> Part {
 }
 
 pub(super) fn headline(page: &Page) -> Part {
-    Part::new(headline::view, (page.scene.headline().cloned(), page.ui.lang))
+    Part::new(headline::view, (view::headline(page.scene), page.ui.locale))
 }
 
 pub(super) fn story(page: &Page) -> Part {
@@ -289,6 +288,7 @@ pub(super) fn example_or_puzzle(page: &Page) -> Option<Part> {
                 logs: hidden_logs(page),
                 lesson_has_next: page.panels.current_lesson().is_some_and(LessonProgress::has_next),
                 can_edit,
+                is_in_article: page.appearance.show != PartSet::ALL,
                 ui,
             };
             Part::new(example::view, props)
@@ -297,7 +297,7 @@ pub(super) fn example_or_puzzle(page: &Page) -> Option<Part> {
             let props = puzzle::Props {
                 open,
                 attempt,
-                latest: page.scene.headline().map(|line| line.what.clone()),
+                latest: page.scene.latest_news().map(|line| line.what.clone()),
                 percents: practice.goals,
                 library,
                 solved: solved(page),

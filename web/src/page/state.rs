@@ -8,14 +8,14 @@ use raft_playground::layout::Frame;
 use raft_playground::lesson::{HandIn, LessonProgress};
 use raft_playground::model::details::Details;
 use raft_playground::model::figure::{Clause, Lights};
-use raft_playground::model::{Scene, Sign};
+use raft_playground::model::{PartSet, Presentation, Scene, Sign};
 use raft_playground::picture::Still;
 use raft_playground::view::Layers;
 use web_sys::Element;
 
 use super::classroom::Classroom;
 use super::frame;
-use super::options::{Options, PartSet, Theme};
+use super::options::{Options, Theme};
 use crate::guide::panel_focus::PanelFocus;
 use crate::guide::{details, story};
 use crate::logs::log_scroll::LogScroll;
@@ -30,6 +30,11 @@ pub(crate) struct Appearance {
     pub(crate) theme: Theme,
     /// The language to switch to as soon as its texts are loaded, and whether the user has chosen it.
     pub(crate) next_lang: Option<(Lang, bool)>,
+    /// What the attributes ask for.
+    pub(crate) asked: Presentation,
+    /// The reader's choice, if any.
+    pub(crate) has_countdowns: Option<bool>,
+    /// The parts and layers that result from those two and the open example.
     pub(crate) show: PartSet,
     pub(crate) layers: Layers,
     pub(crate) is_full_page: bool,
@@ -46,14 +51,35 @@ impl Appearance {
         Appearance {
             theme: options.theme,
             next_lang: None,
-            show: options.show,
-            layers: options.layers,
+            asked: options.presentation,
+            has_countdowns: None,
+            show: options.presentation.show.unwrap_or(PartSet::ARTICLE),
+            layers: options.presentation.layers.unwrap_or(Layers::DEFAULT),
             is_full_page: options.full_page,
             is_readonly: options.readonly,
             is_lecture: false,
             frame,
             ring_size: Still::SIZE,
         }
+    }
+
+    /// Adapts to the open example. Returns whether anything has changed.
+    pub(crate) fn present(&mut self, scene: &Scene) -> bool {
+        let before = *self;
+        // A figure keeps its look, but on the whole page, a reader who leaves an example gets every mark back.
+        let has_left =
+            self.asked.show == Some(PartSet::ALL) && scene.example.as_ref().is_some_and(|open| open.has_left);
+        let wanted = if has_left {
+            self.asked
+        } else {
+            self.asked.or(scene.presentation())
+        };
+        let layers = wanted.layers.unwrap_or(Layers::DEFAULT);
+        self.show = wanted.show.unwrap_or(PartSet::ARTICLE);
+        self.layers = self
+            .has_countdowns
+            .map_or(layers, |is_on| layers.with_countdowns(is_on));
+        before != *self
     }
 
     /// Adapts to the playground's current size. Returns whether anything has changed.

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use playground_text::{Lang, ring, story};
+use playground_text::{Locale, ring, story};
 use raft_playground::layout::{Rect, Ring};
 use raft_playground::model::{AnswerView, ClientView, Selection};
 use raft_playground::session::Action;
@@ -25,14 +25,14 @@ pub(crate) fn view(props: &Props) -> Html {
         return Html::default();
     }
     html! {
-        <svg class="clients" viewBox={shapes::view_box(ring.frame)} role="group" aria-label={ring::clients().text(ui.lang)}>
+        <svg class="clients" viewBox={shapes::view_box(ring.frame)} role="group" aria-label={ring::clients().text(ui.locale)}>
             { for clients.iter().filter_map(|client| Some(item(client, ring.client(client.id)?, props))) }
         </svg>
     }
 }
 
 fn item(client: &ClientView, place: Rect, props: &Props) -> Html {
-    let (id, lang) = (client.id, props.ui.lang);
+    let (id, locale) = (client.id, props.ui.locale);
     let selection = Selection::Client(id);
     let is_selected = props.selection == selection;
     let class = classes!(
@@ -49,7 +49,7 @@ fn item(client: &ClientView, place: Rect, props: &Props) -> Html {
             ui.send(Action::Select(selection));
         }
     });
-    let name = name(client, lang);
+    let name = name(client, locale);
     html! {
         <g key={id} {class} role="button" tabindex="0"
             aria-label={name} aria-pressed={if is_selected { "true" } else { "false" }} onclick={on_click} onkeydown={on_key}>
@@ -70,7 +70,7 @@ fn line(client: &ClientView) -> String {
 }
 
 /// A client's full description, for screen readers.
-fn name(client: &ClientView, lang: Lang) -> String {
+fn name(client: &ClientView, locale: Locale) -> String {
     let line = line(client);
     let whose = if client.is_own {
         ring::own_client()
@@ -83,5 +83,8 @@ fn name(client: &ClientView, lang: Lang) -> String {
         (None, None) => None,
     };
     let facts = [story::client(client.id), whose].into_iter().chain(what);
-    facts.map(|fact| fact.text(lang)).collect::<Vec<_>>().join(lang.comma())
+    facts
+        .map(|fact| fact.text(locale))
+        .collect::<Vec<_>>()
+        .join(locale.lang.comma())
 }

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use playground_text::Lang;
+use playground_text::Locale;
 use raft_playground::layout::tenths;
 use raft_playground::model::{MessageKind, Scene, Sign};
 use raft_playground::picture::{Sample, sample};
@@ -15,13 +15,13 @@ pub(crate) struct Props {
     pub(crate) signs: Rc<[Sign]>,
     /// More symbols may be added during playback.
     pub(crate) playing: bool,
-    pub(crate) lang: Lang,
+    pub(crate) locale: Locale,
 }
 
 pub(crate) fn view(props: &Props) -> Html {
     html! {
         <ul class={classes!("legend", props.playing.then_some("grows"))} role="list">
-            { for props.signs.iter().map(|&sign| html! { <li>{ picture(sign, props.lang) }{ sign.text().text(props.lang) }</li> }) }
+            { for props.signs.iter().map(|&sign| html! { <li>{ picture(sign, props.locale) }{ sign.text().text(props.locale) }</li> }) }
         </ul>
     }
 }
@@ -37,8 +37,8 @@ pub(crate) fn add(listed: &mut Rc<[Sign]>, scene: &Scene, latest: &[MessageKind]
 }
 
 /// The sign as it looks in the ring or in the logs.
-pub(crate) fn picture(sign: Sign, lang: Lang) -> Html {
-    let Sample { shapes, bounds } = sample(sign, lang);
+pub(crate) fn picture(sign: Sign, locale: Locale) -> Html {
+    let Sample { shapes, bounds } = sample(sign, locale.lang);
     let [width, height] = [bounds.width, bounds.height].map(|length| tenths(length).to_string());
     html! {
         <svg class="legend sample" viewBox={shapes::view_box(bounds)} {width} {height} aria-hidden="true">{ shapes::group("", &shapes) }</svg>

@@ -5,7 +5,7 @@
 
 use std::rc::Rc;
 
-use playground_text::{Lang, cluster};
+use playground_text::{Locale, cluster};
 use raft_playground::layout::{Point, Ring, tenths};
 use raft_playground::model::{LinkView, Selection};
 use raft_playground::picture::Picture;
@@ -32,7 +32,7 @@ pub(crate) struct Props {
 pub(crate) fn view(props: &Props) -> Html {
     let tab_stop = props.selected.unwrap_or((1, 2));
     html! {
-        <g class="links" role="group" aria-label={cluster::links().text(props.ui.lang)} onpointermove={highlight_nearest(Rc::clone(&props.picture.ring))}>
+        <g class="links" role="group" aria-label={cluster::links().text(props.ui.locale)} onpointermove={highlight_nearest(Rc::clone(&props.picture.ring))}>
             { for props.links.iter().map(|link| {
                 let ends = (link.a, link.b);
                 self::link(link, props.selected == Some(ends), tab_stop == ends, props)
@@ -109,7 +109,7 @@ fn link(link: &LinkView, selected: bool, tab_stop: bool, props: &Props) -> Html 
     } else {
         cluster::click_to_cut()
     }
-    .text(ui.lang);
+    .text(ui.locale);
     // Use the link's inner side, because the cards are on its outer side.
     let middle = from.toward(to, 0.5);
     let inward = middle.direction(props.picture.ring.hub());
@@ -117,19 +117,19 @@ fn link(link: &LinkView, selected: bool, tab_stop: bool, props: &Props) -> Html 
     let (x, y) = (tenths(at.x).to_string(), tenths(at.y).to_string());
     html! {
         <g {class} key={format!("{a} {b}")} role="button" aria-keyshortcuts="M" tabindex={if tab_stop { "0" } else { "-1" }}
-            data-link={format!("{a} {b}")} aria-label={name(link, ui.lang)} onclick={on_click} oncontextmenu={on_menu}>
+            data-link={format!("{a} {b}")} aria-label={name(link, ui.locale)} onclick={on_click} oncontextmenu={on_menu}>
             <line class="link-hit" {x1} {y1} {x2} {y2} />
             { shapes::group("link-line", [&props.picture.link(link)]) }
             <text class="link-hint" x={x.clone()} {y} dy="0.35em">
                 { hint }
-                if link.has_own_settings { <tspan {x} dy="1.3em">{ cluster::link_set_alone().text(ui.lang) }</tspan> }
+                if link.has_own_settings { <tspan {x} dy="1.3em">{ cluster::link_set_alone().text(ui.locale) }</tspan> }
             </text>
         </g>
     }
 }
 
 /// A link and its state, for screen readers.
-fn name(link: &LinkView, lang: Lang) -> String {
+fn name(link: &LinkView, locale: Locale) -> String {
     let LinkView { a, b, .. } = *link;
     let state = match (link.cut_a_to_b, link.cut_b_to_a) {
         (false, false) => cluster::link_works(),
@@ -140,9 +140,9 @@ fn name(link: &LinkView, lang: Lang) -> String {
     let own = link.has_own_settings.then(cluster::link_set_alone);
     let facts = [cluster::link(a, b), state].into_iter().chain(own);
     facts
-        .map(|words| words.text(lang))
+        .map(|words| words.text(locale))
         .collect::<Vec<_>>()
-        .join(lang.comma())
+        .join(locale.lang.comma())
 }
 
 /// The ends of the link that this element shows, if it shows one.

@@ -59,7 +59,7 @@ pub(crate) fn view(props: &Props) -> Html {
     };
     let bands: Vec<_> = props.zones.iter().map(|zone| picture.zone_band(zone)).collect();
     html! {
-        <svg class="ring" viewBox={shapes::view_box(picture.ring.frame)} role="group" aria-label={picture.summary(servers).text(ui.lang)}
+        <svg class="ring" viewBox={shapes::view_box(picture.ring.frame)} role="group" aria-label={picture.summary(servers).text(ui.locale)}
             onpointerdown={drawing(partition_line::on_pointer_down)} onpointermove={drawing(partition_line::on_pointer_move)}
             onpointerup={drawing(|_, _| Some(PartitionGesture::End))} onpointercancel={drawing(|_, _| Some(PartitionGesture::Cancel))}>
             { shapes::group("highlights", &picture.highlights(&props.pointed)) }

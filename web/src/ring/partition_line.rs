@@ -5,7 +5,7 @@
 
 use std::rc::Rc;
 
-use playground_text::{Lang, story};
+use playground_text::{Locale, story};
 use raft_playground::layout::{Point, Ring, tenths};
 use raft_playground::model::network;
 use raft_playground::session::Action;
@@ -103,7 +103,7 @@ fn point_of(event: &PointerEvent, ring: &Ring) -> Option<Point> {
 pub(crate) struct Props {
     pub(crate) ring: Rc<Ring>,
     pub(crate) line: Option<PartitionLine>,
-    pub(crate) lang: Lang,
+    pub(crate) locale: Locale,
 }
 
 /// The line, with the servers on its two sides highlighted.
@@ -115,7 +115,7 @@ pub(crate) fn view(props: &Props) -> Html {
     let is_partition = network::partition_of_sides(&sides).is_some();
     let side = |side: bool| {
         let ids = (1..).zip(&sides).filter(move |&(_, &it)| it == side);
-        let names = ids.map(|(id, _)| story::server(id).text(props.lang));
+        let names = ids.map(|(id, _)| story::server(id).text(props.locale));
         names.collect::<Vec<_>>().join(" ")
     };
     // The line extends past both edges of the picture, because the partition follows the whole straight line.

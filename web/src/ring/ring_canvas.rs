@@ -255,7 +255,7 @@ impl RingCanvas {
         let Some(picture) = self.area() else { return };
         let _ = match pointed {
             Some(message) => picture
-                .set_attribute("title", &message.text.text(self.shown.picture.lang))
+                .set_attribute("title", &message.text.text(self.shown.picture.locale))
                 .and_then(|()| picture.set_attribute("data-message", "")),
             None => picture
                 .remove_attribute("title")

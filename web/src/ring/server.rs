@@ -1,8 +1,8 @@
 //! One server in the ring, as a button with an accessible name.
 
-use playground_text::{Lang, Text, ring as words};
+use playground_text::{Locale, Text, ring as words};
 use raft_playground::layout::tenths;
-use raft_playground::model::{Membership, Role, Selection, ServerView, VoteState};
+use raft_playground::model::{Membership, Role, Selection, ServerView, VoteState, prose};
 use raft_playground::picture::{Picture, svg};
 use raft_playground::session::Action;
 use raft_playground::view::Layers;
@@ -60,13 +60,13 @@ pub(crate) fn view(props: &Props) -> Html {
     html! {
         <g {class}>
             <g class="shape" transform={svg::translate(ring.center(id))} role="button" tabindex={if props.tab_stop { "0" } else { "-1" }} data-server={id.to_string()}
-                aria-label={name(server, layers, ui.lang)} aria-describedby={has_countdown(server).then(|| countdown_id(id))}
+                aria-label={name(server, layers, ui.locale)} aria-describedby={has_countdown(server).then(|| countdown_id(id))}
                 onclick={ui.click(Action::Toggle { server: id })} onfocus={on_focus}
                 onmousedown={on_press} oncontextmenu={on_menu}>
                 <circle class="halo" r={tenths(ring.reach + 1.0).to_string()} />
                 <circle class="hit" r={tenths(ring.radius + 5.0).to_string()} />
                 { shapes::group("outline", &picture.server(server)) }
-                <title>{ tooltip(server, layers, ui.lang) }</title>
+                <title>{ tooltip(server, layers, ui.locale) }</title>
             </g>
             <g class="tray" onclick={ui.click(Action::Select(Selection::Server(id)))}>{ tray.map(shapes::hit_area) }</g>
             { votes(picture, server, ui) }
@@ -118,7 +118,7 @@ fn votes(picture: &Picture, server: &ServerView, ui: &Ui) -> Html {
         });
         html! {
             <g class="vote-mark" onclick={on_click}>
-                <title>{ mark.words().text(ui.lang) }</title>
+                <title>{ mark.words().text(ui.locale) }</title>
                 { shapes::hit_area(place) }
             </g>
         }
@@ -137,25 +137,31 @@ fn tally(server: &ServerView) -> Text {
 }
 
 /// Explains the server's shape, and what a click does.
-fn tooltip(server: &ServerView, layers: Layers, lang: Lang) -> String {
+fn tooltip(server: &ServerView, layers: Layers, locale: Locale) -> String {
     match server.role {
         // A server in a trace cannot be crashed or restarted.
-        _ if server.status.is_some() => return name(server, layers, lang),
+        _ if server.status.is_some() => return name(server, layers, locale),
         Role::Crashed => words::crashed_shape(server.id),
         _ if !layers.has(Layers::DEFAULT) => words::plain_shape(server.id),
         role => words::shape(server.id, role.word(), server.term),
     }
-    .text(lang)
+    .text(locale)
 }
 
 /// Describes everything that the visible layers show about a server, for screen readers.
-fn name(server: &ServerView, layers: Layers, lang: Lang) -> String {
+fn name(server: &ServerView, layers: Layers, locale: Locale) -> String {
     let is_candidate = matches!(server.role, Role::PreCandidate | Role::Candidate);
     let voted_for = server.follower_vote();
     let log = || words::log_facts(server.log_len, server.commit_index);
     let facts = [server.name.clone()]
         .into_iter()
         .chain(layers.shows_title(server.role).then(|| server.role.word()))
+        .chain(
+            server
+                .note
+                .as_deref()
+                .map(|note| playground_text::trace::name(&prose::plain(note, locale.names))),
+        )
         .chain(server.value.as_deref().map(playground_text::trace::name))
         .chain(layers.has(Layers::TERMS).then(|| words::term(server.term)))
         .chain(layers.has(Layers::COMMITS).then(log))
@@ -167,5 +173,8 @@ fn name(server: &ServerView, layers: Layers, lang: Lang) -> String {
         .chain(server.term_is_volatile.then(words::term_not_on_disk))
         // For a candidate, the tally says this already.
         .chain((server.vote_is_volatile && voted_for.is_some()).then(words::vote_not_on_disk));
-    facts.map(|fact| fact.text(lang)).collect::<Vec<_>>().join(lang.comma())
+    facts
+        .map(|fact| fact.text(locale))
+        .collect::<Vec<_>>()
+        .join(locale.lang.comma())
 }

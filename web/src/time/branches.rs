@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use playground_text::{Lang, Text, controls, story, time};
+use playground_text::{Locale, Text, controls, story, time};
 use raft_playground::model::TimePanel;
 use raft_playground::model::branches::{Branch, Branches, Comparison, ServerRows, Values};
 use raft_playground::session::Action;
@@ -12,28 +12,28 @@ use yew::prelude::*;
 use crate::ui::{Ui, dom};
 
 pub(crate) fn view((branches, ui): &(Rc<Branches>, Ui)) -> Html {
-    let lang = ui.lang;
+    let locale = ui.locale;
     let hint = if branches.others.is_empty() {
         time::no_branches()
     } else {
         time::branches_hint()
     };
     html! {
-        <section class="panel branches" role="group" aria-label={controls::branches(branches.others.len() as u64 + 1).text(lang)}>
+        <section class="panel branches" role="group" aria-label={controls::branches(branches.others.len() as u64 + 1).text(locale)}>
             <div class="heading">
-                <h2>{ controls::branches(branches.others.len() as u64 + 1).text(lang) }</h2>
+                <h2>{ controls::branches(branches.others.len() as u64 + 1).text(locale) }</h2>
                 { ui.icon_button(&controls::close(), "icon plain close", "×", Action::TogglePanel(TimePanel::Branches).into()) }
             </div>
-            <p class="hint">{ hint.text(lang) }</p>
+            <p class="hint">{ hint.text(locale) }</p>
             <ul role="list">
                 <li class="present">
-                    <b>{ time::branch(branches.number).text(lang) }</b>
-                    <span>{ time::shown_now().text(lang) }</span>
-                    <span class="reach">{ end_of(branches.end_us, branches.leader, lang) }</span>
+                    <b>{ time::branch(branches.number).text(locale) }</b>
+                    <span>{ time::shown_now().text(locale) }</span>
+                    <span class="reach">{ end_of(branches.end_us, branches.leader, locale) }</span>
                 </li>
                 { for branches.others.iter().map(|branch| item(branch, branches, ui)) }
             </ul>
-            { for branches.comparison.iter().map(|comparison| comparison_table(comparison, lang)) }
+            { for branches.comparison.iter().map(|comparison| comparison_table(comparison, locale)) }
         </section>
     }
 }
@@ -50,16 +50,16 @@ pub(crate) fn show_comparison(root: &Element) {
     }
 }
 
-fn end_of(end_us: u64, leader: Option<(u64, u64)>, lang: Lang) -> String {
+fn end_of(end_us: u64, leader: Option<(u64, u64)>, locale: Locale) -> String {
     let leader = leader.map_or_else(time::no_leader, |(server, term)| time::led_by(server, term));
-    time::reaches(end_us, leader).text(lang)
+    time::reaches(end_us, leader).text(locale)
 }
 
 fn item(branch: &Branch, branches: &Branches, ui: &Ui) -> Html {
-    let (lang, index) = (ui.lang, branch.index);
+    let (locale, index) = (ui.locale, branch.index);
     let is_compared = branches.comparison.as_ref().is_some_and(|it| it.index == index);
     let button = |action: Action, words: Text, pressed: Option<&'static str>| {
-        html! { <button onclick={ui.click(action)} aria-pressed={pressed}>{ words.text(lang) }</button> }
+        html! { <button onclick={ui.click(action)} aria-pressed={pressed}>{ words.text(locale) }</button> }
     };
     // One of the two actions may have happened later than the point where the branches separate.
     let action_text = |(at_us, what): &(u64, Text)| match *at_us == branch.diverges_us {
@@ -68,17 +68,17 @@ fn item(branch: &Branch, branches: &Branches, ui: &Ui) -> Html {
     };
     let done = branch.done.as_ref().map_or_else(time::nothing_done, action_text);
     html! {
-        <li key={index} role="group" aria-label={time::branch(branch.number).text(lang)}>
-            <b>{ time::branch(branch.number).text(lang) }</b>
+        <li key={index} role="group" aria-label={time::branch(branch.number).text(locale)}>
+            <b>{ time::branch(branch.number).text(locale) }</b>
             <span>
-                { time::begins_at().text(lang) }{ " " }
-                <span class="when">{ controls::seconds(branch.diverges_us).text(lang) }</span>
-                { " · " }{ time::there(done).text(lang) }
+                { time::begins_at().text(locale) }{ " " }
+                <span class="when">{ controls::seconds(branch.diverges_us).text(locale) }</span>
+                { " · " }{ time::there(done).text(locale) }
                 if let Some(instead) = &branch.instead {
-                    { " · " }{ time::here(action_text(instead)).text(lang) }
+                    { " · " }{ time::here(action_text(instead)).text(locale) }
                 }
             </span>
-            <span class="reach">{ end_of(branch.end_us, branch.leader, lang) }</span>
+            <span class="reach">{ end_of(branch.end_us, branch.leader, locale) }</span>
             <span class="buttons">
                 if is_compared {
                     { button(Action::Compare(None), time::stop_comparing(), Some("true")) }
@@ -91,63 +91,63 @@ fn item(branch: &Branch, branches: &Branches, ui: &Ui) -> Html {
     }
 }
 
-fn comparison_table(comparison: &Comparison, lang: Lang) -> Html {
+fn comparison_table(comparison: &Comparison, locale: Locale) -> Html {
     let first = |index: usize| match &comparison.first[index] {
-        Some((us, what)) => time::turn(*us, what.clone()).text(lang),
-        None => time::nothing_until_now().text(lang),
+        Some((us, what)) => time::turn(*us, what.clone()).text(locale),
+        None => time::nothing_until_now().text(locale),
     };
     let [present, other] = comparison.numbers;
     html! {
-        <div class="scroller comparison" tabindex="0" role="group" aria-label={time::compare().text(lang)}>
+        <div class="scroller comparison" tabindex="0" role="group" aria-label={time::compare().text(locale)}>
             <table>
                 <thead>
                     <tr>
-                        <th scope="col">{ controls::seconds(comparison.at_us).text(lang) }</th>
+                        <th scope="col">{ controls::seconds(comparison.at_us).text(locale) }</th>
                         <th scope="col">
-                            { time::branch(present).text(lang) }
-                            <small>{ time::shown_now().text(lang) }</small>
+                            { time::branch(present).text(locale) }
+                            <small>{ time::shown_now().text(locale) }</small>
                         </th>
                         <th scope="col">
-                            { time::branch(other).text(lang) }
+                            { time::branch(other).text(locale) }
                             if let Some(us) = comparison.left_us {
-                                <small>{ time::simulated_since(us).text(lang) }</small>
+                                <small>{ time::simulated_since(us).text(locale) }</small>
                             }
                         </th>
                     </tr>
                 </thead>
                 <tbody>
                     <tr>
-                        <th scope="row">{ time::first_difference().text(lang) }</th>
+                        <th scope="row">{ time::first_difference().text(locale) }</th>
                         <td>{ first(0) }</td>
                         <td>{ first(1) }</td>
                     </tr>
                 </tbody>
-                { for comparison.servers.iter().map(|server| rows(server, lang)) }
+                { for comparison.servers.iter().map(|server| rows(server, locale)) }
                 <tbody>
-                    { for comparison.clients.iter().map(|(client, values)| row(&time::client_waits_for(*client).text(lang), values)) }
+                    { for comparison.clients.iter().map(|(client, values)| row(&time::client_waits_for(*client).text(locale), values)) }
                 </tbody>
             </table>
             if comparison.servers.is_empty() && comparison.clients.is_empty() {
-                <p class="hint">{ time::no_difference().text(lang) }</p>
+                <p class="hint">{ time::no_difference().text(locale) }</p>
             }
         </div>
     }
 }
 
 /// A server's rows, with the differences highlighted.
-fn rows(server: &ServerRows, lang: Lang) -> Html {
+fn rows(server: &ServerRows, locale: Locale) -> Html {
     html! {
         <tbody key={server.server}>
-            <tr><th scope="rowgroup" colspan="3">{ story::server(server.server).text(lang) }</th></tr>
+            <tr><th scope="rowgroup" colspan="3">{ story::server(server.server).text(locale) }</th></tr>
             { for server.rows.iter().map(|(name, [one, other])| html! {
                 <tr class={(one != other).then_some("differs")}>
-                    <th scope="row">{ name.text(lang) }</th>
-                    <td>{ one.text(lang) }</td>
-                    <td>{ other.text(lang) }</td>
+                    <th scope="row">{ name.text(locale) }</th>
+                    <td>{ one.text(locale) }</td>
+                    <td>{ other.text(locale) }</td>
                 </tr>
             }) }
             if let Some(index) = server.log_from {
-                <tr class="differs"><td colspan="3">{ time::logs_differ_from(index).text(lang) }</td></tr>
+                <tr class="differs"><td colspan="3">{ time::logs_differ_from(index).text(locale) }</td></tr>
             }
             { for server.keys.iter().map(|(key, values)| row(key, values)) }
         </tbody>

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use playground_text::{Lang, Text, controls, ring, time};
+use playground_text::{Locale, Text, controls, ring, time};
 use raft_playground::layout::is_dense;
 use raft_playground::model::diagram::{Arrow, Diagram, Fate, Point, PointKind, VisibleStretch};
 use raft_playground::model::{MessageKind, Role, Selection};
@@ -35,7 +35,7 @@ pub(crate) struct Props {
 /// The panel above the lanes. The painter moves the cursor, and uncovers the servers' lines as time passes.
 pub(crate) fn view(props: &Props) -> Html {
     let Props { diagram, selection, ui } = props;
-    let lang = ui.lang;
+    let locale = ui.locale;
     let selected = match selection {
         Selection::Event(event) => Some(*event),
         _ => None,
@@ -43,7 +43,7 @@ pub(crate) fn view(props: &Props) -> Html {
     let (from_us, window_us) = (diagram.from_us, diagram.window_us());
     let button = |action: Action, words: Text, sign: &'static str, enabled: bool| {
         let on_click = ui.click(action);
-        let name = words.text(lang);
+        let name = words.text(locale);
         html! {
             <button class="icon" title={name.clone()} aria-label={name} disabled={!enabled} onclick={on_click}>{ sign }</button>
         }
@@ -54,28 +54,28 @@ pub(crate) fn view(props: &Props) -> Html {
     let height = row * diagram.rows.len() as u64;
     let any_lit = diagram.arrows.iter().any(|arrow| arrow.is_highlighted)
         || diagram.points.iter().any(|point| point.is_highlighted);
-    let items = diagram.items(lang);
+    let items = diagram.items(locale);
     let chosen = items
         .iter()
         .find(|(event, _)| Some(*event) == selected)
         .map(|(_, text)| text.clone());
     html! {
-        <section class="diagram" role="group" aria-label={controls::space_time().text(lang)}>
+        <section class="diagram" role="group" aria-label={controls::space_time().text(locale)}>
             <div class="ways">
                 { button(earlier.clone(), time::earlier(), "‹", from_us > 0) }
                 { button(later.clone(), time::later_button(), "›", true) }
                 { button(Action::ZoomDiagram { closer: false, about_us: None }, time::zoom_out(), "−", diagram.zooms[1]) }
                 { button(Action::ZoomDiagram { closer: true, about_us: None }, time::zoom_in(), "+", diagram.zooms[0]) }
-                <span>{ if window_us < 1_000_000 { time::window_ms(window_us / 1_000) } else { time::window_s(window_us / 1_000_000) }.text(lang) }</span>
-                <button class="follow" title={time::follow_cursor().text(lang)} aria-label={time::follow_cursor().text(lang)} disabled={diagram.follows} onclick={ui.click(Action::MoveDiagram(None))}>{ time::follow_cursor().text(lang) }</button>
+                <span>{ if window_us < 1_000_000 { time::window_ms(window_us / 1_000) } else { time::window_s(window_us / 1_000_000) }.text(locale) }</span>
+                <button class="follow" title={time::follow_cursor().text(locale)} aria-label={time::follow_cursor().text(locale)} disabled={diagram.follows} onclick={ui.click(Action::MoveDiagram(None))}>{ time::follow_cursor().text(locale) }</button>
                 <span class="chosen" aria-live="polite">{ chosen }</span>
             </div>
             <div class="field">
                 <div class={classes!("lane-names", (row < ROW_HEIGHT_PX).then_some("many"))} aria-hidden="true">
-                    { for diagram.rows.iter().map(|row| html! { <span key={row.server}>{ row.name.text(lang) }</span> }) }
+                    { for diagram.rows.iter().map(|row| html! { <span key={row.server}>{ row.name.text(locale) }</span> }) }
                 </div>
-                <div class="scroller" tabindex="0" role="group" aria-label={time::diagram_hint().text(lang)}
-                    title={time::diagram_hint().text(lang)} onkeydown={keys(ui, selected, earlier, later)}>
+                <div class="scroller" tabindex="0" role="group" aria-label={time::diagram_hint().text(locale)}
+                    title={time::diagram_hint().text(locale)} onkeydown={keys(ui, selected, earlier, later)}>
                     <svg class={classes!("space-time", any_lit.then_some("has-lit"))} height={height.to_string()} aria-hidden="true"
                         onclick={on_picture_click(ui, diagram)} onwheel={ui.on_some(move |event| wheel(&event, from_us, window_us))} onpointerdown={Callback::from(|event| press(&event))} onpointerup={Callback::from(|event| release(&event))}
                         onpointermove={ui.on_some(move |event| drag(&event, window_us))} data-from={from_us.to_string()}>
@@ -89,27 +89,27 @@ pub(crate) fn view(props: &Props) -> Html {
                             <rect width="100%" height={height.to_string()} />
                             { for (0..diagram.rows.len() as u64).map(|index| html! { <g transform={to_row(index, row)}>{ axis() }</g> }) }
                         </svg>
-                        <>{ for diagram.arrows.iter().filter_map(|arrow| self::arrow(arrow, diagram, selected, lang)) }</>
-                        <>{ for diagram.points.iter().map(|point| self::point(point, diagram, selected, lang)) }</>
+                        <>{ for diagram.arrows.iter().filter_map(|arrow| self::arrow(arrow, diagram, selected, locale)) }</>
+                        <>{ for diagram.points.iter().map(|point| self::point(point, diagram, selected, locale)) }</>
                         <svg class="moment" overflow="visible"><line y2={height.to_string()} /></svg>
                     </svg>
                 </div>
             </div>
             <div class="ticks" aria-hidden="true">
-                <span>{ controls::seconds(diagram.from_us).text(lang) }</span>
-                if diagram.hidden > 0 { <span>{ time::hidden(diagram.hidden).text(lang) }</span> }
-                <span>{ controls::seconds(diagram.to_us).text(lang) }</span>
+                <span>{ controls::seconds(diagram.from_us).text(locale) }</span>
+                if diagram.hidden > 0 { <span>{ time::hidden(diagram.hidden).text(locale) }</span> }
+                <span>{ controls::seconds(diagram.to_us).text(locale) }</span>
             </div>
-            { Part::new(legend, lang).html() }
+            { Part::new(legend, locale).html() }
             <details ontoggle={Callback::from(|event| scroll_to_opened(&event))}>
-                <summary>{ time::list(items.len() as u64).text(lang) }</summary>
+                <summary>{ time::list(items.len() as u64).text(locale) }</summary>
                 <ol role="list" onclick={on_event_click(ui)}>
                     { for items.into_iter().map(|(event, text)| html! {
                         <li key={event}><button data-event={event.to_string()}
                             aria-current={(Some(event) == selected).then_some("true")}>{ text }</button></li>
                     }) }
                     // The list omits the same events as the picture.
-                    if diagram.hidden > 0 { <li class="hint">{ time::hidden(diagram.hidden).text(lang) }</li> }
+                    if diagram.hidden > 0 { <li class="hint">{ time::hidden(diagram.hidden).text(locale) }</li> }
                 </ol>
             </details>
         </section>
@@ -298,7 +298,7 @@ fn y_of(server: u64, diagram: &Diagram) -> Option<u64> {
     Some(row * index as u64 + row / 2)
 }
 
-fn arrow(arrow: &Arrow, diagram: &Diagram, selected: Option<u64>, lang: Lang) -> Option<Html> {
+fn arrow(arrow: &Arrow, diagram: &Diagram, selected: Option<u64>, locale: Locale) -> Option<Html> {
     let (y1, to) = (y_of(arrow.from, diagram)?, y_of(arrow.to, diagram)?);
     // The arrow of a lost message ends halfway.
     let y2 = if arrow.fate == Fate::Lost { (y1 + to) / 2 } else { to };
@@ -327,7 +327,7 @@ fn arrow(arrow: &Arrow, diagram: &Diagram, selected: Option<u64>, lang: Lang) ->
     let (y1, y2) = (y1.to_string(), y2.to_string());
     Some(html! {
         <g key={arrow.event} {class} data-event={arrow.event.to_string()}>
-            <title>{ arrow.text().text(lang) }</title>
+            <title>{ arrow.text().text(locale) }</title>
             <line x1={x1.clone()} y1={y1.clone()} x2={x2.clone()} y2={y2.clone()} />
             <line class="hit" {x1} {y1} x2={x2.clone()} y2={y2.clone()} />
             <svg x={x2} y={y2} overflow="visible">{ head(arrow.kind, arrow.fate, arrow.from < arrow.to) }</svg>
@@ -335,7 +335,7 @@ fn arrow(arrow: &Arrow, diagram: &Diagram, selected: Option<u64>, lang: Lang) ->
     })
 }
 
-fn legend(&lang: &Lang) -> Html {
+fn legend(&locale: &Locale) -> Html {
     let arrows = [
         (MessageKind::Entries(1), Fate::Arrived, time::legend_entries()),
         (MessageKind::Accepted, Fate::Arrived, ring::legend_accepted()),
@@ -362,11 +362,11 @@ fn legend(&lang: &Lang) -> Html {
     let arrows = arrows.map(|(kind, fate, words)| (arrow(kind, fate), words));
     html! {
         <>
-            <button class="ask" popovertarget="diagram-signs">{ controls::signs().text(lang) }</button>
+            <button class="ask" popovertarget="diagram-signs">{ controls::signs().text(locale) }</button>
             <div class="popover" id="diagram-signs" popover="auto">
                 <ul class="legend symbols">
                     { for arrows.into_iter().chain(points).map(|(picture, words)| html! {
-                        <li><svg viewBox="-12 -12 24 24" aria-hidden="true">{ picture }</svg>{ words.text(lang) }</li>
+                        <li><svg viewBox="-12 -12 24 24" aria-hidden="true">{ picture }</svg>{ words.text(locale) }</li>
                     }) }
                 </ul>
             </div>
@@ -397,7 +397,7 @@ fn head(kind: MessageKind, fate: Fate, down: bool) -> Html {
     }
 }
 
-fn point(point: &Point, diagram: &Diagram, selected: Option<u64>, lang: Lang) -> Html {
+fn point(point: &Point, diagram: &Diagram, selected: Option<u64>, locale: Locale) -> Html {
     // A cluster-wide event crosses all lines.
     let middle = row_height(diagram) * diagram.rows.len() as u64 / 2;
     let line = y_of(point.server, diagram);
@@ -411,7 +411,7 @@ fn point(point: &Point, diagram: &Diagram, selected: Option<u64>, lang: Lang) ->
     html! {
         <svg key={point.event} {class} x={x_of(point.at_us, diagram)} y={y.to_string()} overflow="visible"
             data-event={point.event.to_string()}>
-            <title>{ point.text().text(lang) }</title>
+            <title>{ point.text().text(locale) }</title>
             <circle class="hit" r="12" />
             if is_of_all { <path class="of-all" d={format!("M0 -{middle}V{middle}")} /> }
             { symbol(point.kind) }

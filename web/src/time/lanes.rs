@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use playground_text::{Lang, Text, controls, events, story, time};
+use playground_text::{Locale, Text, controls, events, story, time};
 use raft_playground::layout::{self, is_dense, mark_at, share, tenths, time_at};
 use raft_playground::model::{Lane, Mark, MarkKind, Role, Stretch};
 use raft_playground::palette::term_class;
@@ -33,7 +33,7 @@ pub(crate) struct Props {
 /// those without repainting.
 pub(crate) fn view(props: &Props, [past, all_marks]: &[Part; 2]) -> Html {
     let Props { lanes, marks, ui, .. } = props;
-    let (span_us, lang) = (props.span_us, ui.lang);
+    let (span_us, locale) = (props.span_us, ui.locale);
     let by_server: Rc<[u64]> = lanes.iter().map(|lane| lane.server).collect();
     let seek_to_pointer = ui.on_some({
         let marks = Rc::clone(marks);
@@ -41,7 +41,7 @@ pub(crate) fn view(props: &Props, [past, all_marks]: &[Part; 2]) -> Html {
         let pausing = ui.clone();
         move |event: PointerEvent| {
             let slider = slider(&event)?;
-            show_time_under_pointer(&slider, &event, span_us, lang);
+            show_time_under_pointer(&slider, &event, span_us, locale);
             let mut us = time_at(drag(&slider, &event)?, span_us);
             if event.type_() == "pointerdown" {
                 pausing.send(Action::Pause);
@@ -68,9 +68,9 @@ pub(crate) fn view(props: &Props, [past, all_marks]: &[Part; 2]) -> Html {
     html! {
         <div class={classes!("timeline", is_dense(lanes.len()).then_some("dense"))}>
             <div class="lane-names" aria-hidden="true">
-                { for lanes.iter().map(|lane| html! { <span key={lane.server}>{ lane.name.text(ui.lang) }</span> }) }
+                { for lanes.iter().map(|lane| html! { <span key={lane.server}>{ lane.name.text(ui.locale) }</span> }) }
             </div>
-            <div class="lanes" role="slider" tabindex="0" aria-label={controls::time_slider().text(ui.lang)} aria-valuemin="0"
+            <div class="lanes" role="slider" tabindex="0" aria-label={controls::time_slider().text(ui.locale)} aria-valuemin="0"
                 aria-valuemax={(span_us / 1_000).to_string()} onpointerdown={seek_to_pointer.clone()} onpointermove={seek_to_pointer}
                 onkeydown={on_key}>
                 <svg class="past" height={height.to_string()} aria-hidden="true">
@@ -106,7 +106,7 @@ fn slider(event: &Event) -> Option<Element> {
     dom::closest(event, ".lanes")
 }
 
-fn show_time_under_pointer(slider: &Element, event: &PointerEvent, span_us: u64, lang: Lang) {
+fn show_time_under_pointer(slider: &Element, event: &PointerEvent, span_us: u64, locale: Locale) {
     let area = slider.get_bounding_client_rect();
     let along = (f64::from(event.client_x()) - area.left()) / area.width().max(1.0);
     let Ok(Some(pointed)) = slider.query_selector(".pointed") else {
@@ -116,7 +116,7 @@ fn show_time_under_pointer(slider: &Element, event: &PointerEvent, span_us: u64,
     let _ = pointed.set_attribute("x", &percent(us, span_us));
     let _ = pointed.set_attribute("class", if along > 0.5 { "pointed late" } else { "pointed" });
     if let Some(text) = pointed.last_element_child() {
-        dom::write_text(&text, &controls::seconds(us).text(lang));
+        dom::write_text(&text, &controls::seconds(us).text(locale));
     }
 }
 
@@ -198,7 +198,7 @@ struct MarksProps {
     names: Rc<[Text]>,
     span_us: u64,
     height: u64,
-    lang: Lang,
+    locale: Locale,
 }
 
 pub(crate) fn marks(props: &Props) -> Html {
@@ -208,7 +208,7 @@ pub(crate) fn marks(props: &Props) -> Html {
         names: names.clone(),
         span_us: props.span_us,
         height: LANE_HEIGHT_PX * names.len() as u64,
-        lang: props.ui.lang,
+        locale: props.ui.locale,
     });
     (0..)
         .zip(groups)
@@ -233,7 +233,7 @@ fn keyed(marks: &[Mark]) -> impl Iterator<Item = (u64, &Mark)> {
 
 fn mark(mark: &Mark, key: u64, props: &MarksProps) -> Html {
     let MarksProps { names, height, .. } = props;
-    let (span_us, lang) = (props.span_us, props.lang);
+    let (span_us, locale) = (props.span_us, props.locale);
     let Mark { at_us, server, kind } = *mark;
     // A cluster-wide mark crosses all lanes.
     let is_of_all = server == 0;
@@ -242,7 +242,7 @@ fn mark(mark: &Mark, key: u64, props: &MarksProps) -> Html {
     } else {
         LANE_HEIGHT_PX * server - LANE_HEIGHT_PX / 2
     };
-    let (x, title) = (percent(at_us, span_us), text_of(*mark, names).text(lang));
+    let (x, title) = (percent(at_us, span_us), text_of(*mark, names).text(locale));
     let picture = match kind {
         MarkKind::Committed => {
             // There can be hundreds of commit marks. A line needs no `svg` element of its own, which would cost the

@@ -45,13 +45,13 @@ pub(crate) fn view(props: &Props) -> Html {
     } else {
         (words::play(), "M2 0.5L11.5 6L2 11.5Z")
     };
-    let play = play.text(ui.lang);
+    let play = play.text(ui.locale);
     let panels = html! {
         <div class="time-panels">
             if let Some(us) = props.future_us {
                 <button class="to-present" onclick={ui.click(Action::SeekTo { us })}>
                     <svg viewBox="0 0 12 12" aria-hidden="true"><path d="M1 1L5.5 6L1 11ZM6 1L10.5 6L6 11Z" /></svg>
-                    { words::back_to_present().text(ui.lang) }
+                    { words::back_to_present().text(ui.locale) }
                 </button>
             }
             if props.branches > 0 || props.shows_branches {
@@ -59,28 +59,28 @@ pub(crate) fn view(props: &Props) -> Html {
                 <button class="opens-branches" data-count={(props.branches + 1).to_string()} aria-expanded={props.shows_branches.to_string()}
                     onclick={ui.click(Action::TogglePanel(TimePanel::Branches))}>
                     <svg viewBox="0 0 12 12" aria-hidden="true"><path d="M0 6H4C7 6 6 2 11 2M4 6C7 6 6 10 11 10" /></svg>
-                    { words::branches(props.branches + 1).text(ui.lang) }
+                    { words::branches(props.branches + 1).text(ui.locale) }
                 </button>
             }
             // The diagram is opened from the "More" menu, so this button only closes it.
             if props.shows_diagram {
                 <button class="opens-diagram" aria-expanded="true" onclick={ui.click(Action::TogglePanel(TimePanel::Diagram))}>
-                    { words::space_time().text(ui.lang) }
+                    { words::space_time().text(ui.locale) }
                 </button>
             }
         </div>
     };
     html! {
-        <section class="transport" role="group" aria-label={words::timeline().text(ui.lang)}>
+        <section class="transport" role="group" aria-label={words::timeline().text(ui.locale)}>
             <div class="controls">
                 <button class="primary play" aria-label={play.clone()} aria-keyshortcuts="Space" onclick={PLAY_OR_PAUSE.on_click(ui)}>
                     <svg viewBox="0 0 12 12" aria-hidden="true"><path d={outline} /></svg>{ play }
                 </button>
                 <span class="watch"><span class="clock"></span></span>
-                { PREVIOUS_EVENT.icon("step back", words::previous_event().text(ui.lang), "M12.5 2.5V13.5L5.5 8ZM3 2.5H4.8V13.5H3Z", ui) }
-                { NEXT_EVENT.icon("step", words::next_event().text(ui.lang), "M3.5 2.5V13.5L10.5 8ZM11.2 2.5H13V13.5H11.2Z", ui) }
+                { PREVIOUS_EVENT.icon("step back", words::previous_event().text(ui.locale), "M12.5 2.5V13.5L5.5 8ZM3 2.5H4.8V13.5H3Z", ui) }
+                { NEXT_EVENT.icon("step", words::next_event().text(ui.locale), "M3.5 2.5V13.5L10.5 8ZM11.2 2.5H13V13.5H11.2Z", ui) }
                 if props.is_in_article {
-                    <button class="plain full" onclick={ui.click(Intent::Share("full"))}>{ words::open_in_full().text(ui.lang) }</button>
+                    <button class="plain full" onclick={ui.click(Intent::Share("full"))}>{ words::open_in_full().text(ui.locale) }</button>
                 } else {
                     { speed(props, on_speed) }
                     { panels }
@@ -93,20 +93,20 @@ pub(crate) fn view(props: &Props) -> Html {
 
 /// A logarithmic slider, faster to the right, and the speed in words.
 fn speed(props: &Props, on_input: Callback<InputEvent>) -> Html {
-    let (milli, steps, lang) = (props.slowdown_milli, props.speed_steps, props.ui.lang);
+    let (milli, steps, locale) = (props.slowdown_milli, props.speed_steps, props.ui.locale);
     let [speed, in_short] = match props.is_paced {
         true => [words::paced(), words::paced_in_short()],
         false => [speed_text(milli), speed_in_short(milli)],
     };
-    let (label, speed) = (words::speed().text(lang), speed.text(lang));
+    let (label, speed) = (words::speed().text(locale), speed.text(locale));
     html! {
         <label class="speed">
-            <span>{ words::slower_end().text(lang) }</span>
+            <span>{ words::slower_end().text(locale) }</span>
             <input type="range" min="0" max={steps.to_string()} value={speed_step(milli).to_string()} oninput={on_input}
                 aria-label={label} aria-valuetext={speed.clone()} />
-            <span>{ words::faster_end().text(lang) }</span>
+            <span>{ words::faster_end().text(locale) }</span>
             // Hidden from screen readers, because the slider already announces it.
-            <output aria-hidden="true" data-short={in_short.text(lang)}>{ speed }</output>
+            <output aria-hidden="true" data-short={in_short.text(locale)}>{ speed }</output>
         </label>
     }
 }

@@ -16,6 +16,8 @@ pub(crate) enum Intent {
     OpenPopover,
     Act(Action),
     NewCluster,
+    /// Returns a figure to the state that its author chose.
+    StartOver,
     ToggleLanguage,
     ToggleTheme,
     Help,

@@ -1,16 +1,16 @@
 //! Controls that the open puzzle may not allow.
 
-use playground_text::{Lang, Text};
+use playground_text::{Locale, Text};
 use yew::prelude::*;
 
 /// If `why_not` is given, disables the controls and shows the reason above them.
-pub(crate) fn limited(why_not: Option<&Text>, lang: Lang, controls: Html) -> Html {
+pub(crate) fn limited(why_not: Option<&Text>, locale: Locale, controls: Html) -> Html {
     match why_not {
-        Some(why) => html! { <fieldset class="limited" disabled=true>{ note(why, lang) }{ controls }</fieldset> },
+        Some(why) => html! { <fieldset class="limited" disabled=true>{ note(why, locale) }{ controls }</fieldset> },
         None => controls,
     }
 }
 
-pub(crate) fn note(why_not: &Text, lang: Lang) -> Html {
-    html! { <p class="forbidden">{ why_not.text(lang) }</p> }
+pub(crate) fn note(why_not: &Text, locale: Locale) -> Html {
+    html! { <p class="forbidden">{ why_not.text(locale) }</p> }
 }

@@ -7,26 +7,27 @@ pub(crate) mod limited;
 pub(crate) mod long_press;
 mod part;
 pub(crate) mod popover;
+pub(crate) mod prose;
 pub(crate) mod recycled_keys;
 pub(crate) mod solved;
 pub(crate) mod storage;
 
-use playground_text::{Lang, Text};
+use playground_text::{Locale, Text};
 use yew::{Callback, Html, MouseEvent, html};
 
 pub(crate) use intent::{Intent, PartitionGesture, Tab};
 pub(crate) use part::Part;
 
-/// The context that every part gets: the language and the callback for intents.
+/// The context that every part gets: the language, the servers' names and the callback for intents.
 #[derive(Clone, PartialEq)]
 pub(crate) struct Ui {
-    pub(crate) lang: Lang,
+    pub(crate) locale: Locale,
     on_intent: Callback<Intent>,
 }
 
 impl Ui {
-    pub(crate) fn new(lang: Lang, on_intent: Callback<Intent>) -> Ui {
-        Ui { lang, on_intent }
+    pub(crate) fn new(locale: Locale, on_intent: Callback<Intent>) -> Ui {
+        Ui { locale, on_intent }
     }
 
     pub(crate) fn send(&self, intent: impl Into<Intent>) {
@@ -41,7 +42,7 @@ impl Ui {
 
     /// A button that shows one character, with `name` as its tooltip and accessible name.
     pub(crate) fn icon_button(&self, name: &Text, class: &'static str, sign: &'static str, intent: Intent) -> Html {
-        let name = name.text(self.lang);
+        let name = name.text(self.locale);
         html! { <button {class} aria-label={name.clone()} title={name} onclick={self.click(intent)}>{ sign }</button> }
     }
 

@@ -62,6 +62,7 @@ fn play(options: &Options) -> Result<ExitCode, String> {
     let bytes = std::fs::read(path).map_err(|error| format!("cannot read {file}: {error}"))?;
     let saved = decode(&bytes).map_err(|error| format!("{file}: {}", error.text(Lang::En)))?;
     let mut scenario = Scenario::parse(&saved.text).map_err(|error| format!("{file}: {error}"))?;
+    raft_playground::view::presentation(&scenario).map_err(|error| format!("{file}: {error}"))?;
     if saved.is_guess {
         let note = format!("{file}: {}", problems::guessed_encoding(&saved.encoding).text(Lang::En));
         let _ = writeln!(std::io::stderr(), "{}", plain(&note));

@@ -11,6 +11,8 @@ use crate::session::Position;
 
 /// The maximum length of a clip.
 pub const SECONDS_MAX: u64 = 120;
+/// The default width in pixels.
+const WIDTH: f64 = 640.0;
 /// Twenty frames a second. GIF delays are in hundredths of a second.
 const FRAME_MS: u64 = 50;
 /// The number of frames in which a message crosses the ring.
@@ -68,7 +70,7 @@ impl Film {
             if next.is_none() && end_us > step.pose.us {
                 after.push(frame(Position::at(end_us), FRAME_MS));
             }
-            let reading_ms = if look.has_captions { reading_ms(&step.text) } else { 0 };
+            let reading_ms = if look.has_captions { reading_ms(&step.text()) } else { 0 };
             let moving_ms = (before.len() + after.len()) as u64 * FRAME_MS;
             // A story line can be read while the picture moves. For a stop, the picture holds still for at least half
             // of the reading time.
@@ -87,9 +89,15 @@ impl Film {
         if seconds > SECONDS_MAX {
             return Err(words::too_long(seconds, SECONDS_MAX));
         }
-        let captions = steps.iter().map(|step| &*step.text).filter(|_| look.has_captions);
+        let captions = steps.iter().map(|step| &*step.caption).filter(|_| look.has_captions);
         Ok(Film {
-            layout: FrameLayout::new(look.width, look.arrangement, look.layers, servers, captions),
+            layout: FrameLayout::new(
+                look.width.unwrap_or(WIDTH),
+                look.arrangement,
+                look.layers,
+                servers,
+                captions,
+            ),
             look,
             steps,
             frames,

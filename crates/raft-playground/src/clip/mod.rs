@@ -2,26 +2,27 @@
 //!
 //! A [`Clip`] has its own copy of the history, so the page can keep playing while it is drawn. `steps` finds the moments
 //! that get a caption, `motion` finds the times at which there is something to watch, and `film` turns both into frames.
-//! `defaults` chooses the range.
+//! `defaults` chooses the range, and `poster` draws a single step.
 
 mod defaults;
 mod film;
 mod motion;
+mod poster;
 mod steps;
 
 use std::ops::RangeInclusive;
 use std::rc::Rc;
 
-use playground_text::{Lang, Text, share as words};
+use playground_text::{Locale, Text, share as words};
 
 pub use film::{Film, SECONDS_MAX};
 
 use crate::lesson::LinkTarget;
-use crate::model::example::Example;
-use crate::model::{Highlight, Scene, Target};
+use crate::model::example::{Example, OpenExample};
+use crate::model::{Highlight, Scene, prose};
 use crate::palette::Theme;
 use crate::picture::svg::{Colors, Element};
-use crate::picture::{Arrangement, Caption, Still, sheet};
+use crate::picture::{self, Arrangement, Caption, Still, sheet, strip};
 use crate::session::{Player, Position, Session};
 use crate::view::Layers;
 use defaults::Script;
@@ -39,8 +40,8 @@ const CHOICES: usize = 30;
 /// The appearance of a clip or a strip.
 #[derive(Clone, Debug)]
 pub struct Look {
-    /// The width of a clip in pixels.
-    pub width: f64,
+    /// The width in pixels, if it is not the default.
+    pub width: Option<f64>,
     pub theme: Theme,
     pub has_captions: bool,
     pub arrangement: Arrangement,
@@ -54,24 +55,30 @@ pub struct Clip {
     /// The example's captions, or the events that led to a trace's violation.
     stops: Vec<Step>,
     default: Range,
-    lang: Lang,
+    /// What was on screen, and at which time.
+    shown: (Rc<Scene>, u64),
+    locale: Locale,
 }
 
 impl Clip {
     /// A clip of a session. By default, it shows the open example, or else the reader's last action and its
     /// consequences.
-    pub fn of_session(session: &mut Session, lang: Lang) -> Clip {
+    pub fn of_session(session: &mut Session, locale: impl Into<Locale>) -> Clip {
         let scene = session.scene();
+        let locale = scene.locale(locale);
         let open = (scene.example.as_ref()).filter(|open| session.shows_example() && !open.is_attempt());
         let stops = open.iter().flat_map(|open| &open.example.stops);
         let mut clip = Clip {
             player: session.copy(),
             example: open.map(|open| Rc::clone(&open.example)),
-            stops: (stops.filter(|stop| !stop.is_end && !stop.text.is_empty()))
-                .map(Step::of_stop)
-                .collect(),
+            stops: (stops
+                .enumerate()
+                .filter(|(_, stop)| !stop.is_end && !stop.text.is_empty()))
+            .map(|(nth, stop)| Step::of_stop(nth, stop, locale.names))
+            .collect(),
             default: 0..=0,
-            lang,
+            shown: (Rc::clone(&scene), session.now_us()),
+            locale,
         };
         let (recording, now) = session.recorded();
         let script = Script {
@@ -88,19 +95,21 @@ impl Clip {
 
     /// A clip of a trace. By default, it shows what led to the violation at the cursor, or else the steps that led up
     /// to the cursor.
-    pub fn of_trace(viewer: &dyn Player, lang: Lang) -> Clip {
+    pub fn of_trace(viewer: &dyn Player, locale: impl Into<Locale>) -> Clip {
         let [now_us, end_us] = viewer.time_us();
         let mut player = viewer.copy();
         let scene = player.scene();
+        let locale = scene.locale(locale);
         let traces = scene.trace.iter().filter_map(|trace| trace.open());
         let mut violations = traces.flat_map(|trace| trace.broken.iter());
         let violation = violations.find(|it| it.steps.iter().any(|cause| cause.at_us == now_us));
         let mut clip = Clip {
             player,
             example: None,
-            stops: violation.map(|it| Step::of_violation(it, lang)).unwrap_or_default(),
+            stops: violation.map(|it| Step::of_violation(it, locale)).unwrap_or_default(),
             default: 0..=end_us,
-            lang,
+            shown: (Rc::clone(&scene), now_us),
+            locale,
         };
         let causes = (clip.stops.first().zip(clip.stops.last())).map(|(first, last)| first.at_us..=last.at_us);
         let causes = causes.filter(|range| range.start() < range.end() && clip.duration_ms(range).is_some());
@@ -131,7 +140,7 @@ impl Clip {
         let reach = before.first().copied().unwrap_or(from)..=after.last().copied().unwrap_or(to);
         let steps = self.steps(&reach);
         let mut choices: Vec<(u64, String)> = (self.stops.iter().chain(&steps))
-            .map(|it| (it.at_us, it.text.clone()))
+            .map(|it| (it.at_us, it.text()))
             .collect();
         choices.extend([from, to].map(|us| (us, String::new())));
         if after.len() < CHOICES {
@@ -147,21 +156,23 @@ impl Clip {
     pub fn film(&mut self, range: &Range, look: &Look) -> Result<Film, Text> {
         let motion = Motion::survey(&mut *self.player, range)?;
         let steps = self.film_steps(range, look.layers);
-        let servers = self.scene_at(Position::at(*range.end())).servers.len();
+        let servers = self.scene_at(Position::at(*range.end())).seats();
         Film::new(steps, *range.end(), &motion, look.clone(), servers)
     }
 
     /// Draws a frame. Drawing frames in order is fastest.
     pub fn frame(&mut self, film: &Film, nth: usize) -> Option<Element> {
         let (position, step, is_past) = film.frame(nth)?;
-        let targets = if is_past { &[] } else { &step.targets[..] };
-        let still = self.still(&film.look, film.area(), targets);
-        let caption = Caption {
-            text: &step.text,
-            is_past,
-            clock: &playground_text::controls::seconds(position.us).text(self.lang),
+        let still = Still {
+            size: film.area(),
+            ..self.still(&film.look)
         };
-        let mut scene = self.scene_at(position);
+        let caption = Caption {
+            spans: &step.caption,
+            is_past,
+            clock: &playground_text::controls::seconds(position.us).text(self.locale),
+        };
+        let mut scene = self.scene_at_stop(position, step.example_stop.filter(|_| !is_past));
         // A paused picture moves its messages apart, which would make them jerk from frame to frame.
         let is_moving = film.frame(nth + 1).is_some_and(|(next, ..)| next.us != position.us);
         Rc::make_mut(&mut scene).playing = is_moving && position.us != step.pose.us;
@@ -185,31 +196,48 @@ impl Clip {
         if let Some(last) = steps.last_mut().filter(|last| !last.is_stop) {
             last.pose.us = last.pose.us.max(*range.end());
         }
+        self.draw_strip(&steps, look)
+    }
+
+    /// Draws a strip of exactly the example's captions, however far apart they are.
+    pub fn strip_of_example(&mut self, look: &Look) -> Result<Element, Text> {
+        match self.stops.is_empty() {
+            true => self.strip(&self.default_range(), look),
+            false => self.draw_strip(&self.stops.clone(), look),
+        }
+    }
+
+    fn draw_strip(&mut self, steps: &[Step], look: &Look) -> Result<Element, Text> {
         if steps.len() > STILLS_MAX {
             return Err(words::too_many_stills(steps.len() as u64, STILLS_MAX as u64));
         }
-        let panels: Vec<sheet::Panel> = (steps.iter())
-            .map(|step| sheet::Panel {
-                still: self.still(look, sheet::PANEL_SIZE, &step.targets),
-                scene: self.scene_at(step.pose),
+        let panels: Vec<strip::Panel> = (steps.iter())
+            .map(|step| strip::Panel {
+                scene: self.scene_at_stop(step.pose, step.example_stop),
                 now_us: step.pose.us,
-                caption: if look.has_captions { &step.text } else { "" },
+                caption: if look.has_captions {
+                    step.caption.clone()
+                } else {
+                    Vec::new()
+                },
             })
             .collect();
-        Ok(sheet::strip(&panels, &self.description(range)))
+        let width = look.width.unwrap_or(picture::poster::WIDTH);
+        Ok(strip::draw(&self.still(look), panels, width, &self.describe(steps)))
     }
 
-    /// The example's title and the captions, for readers who cannot see the picture. A long text omits captions from its
-    /// middle.
+    /// The example's title and the captions of a strip, for readers who cannot see the picture.
     pub fn description(&mut self, range: &Range) -> String {
-        const LETTERS_MAX: usize = 600;
-        let mut captions = vec![self.title().unwrap_or_else(|| words::a_cluster().text(self.lang))];
-        captions.extend(self.main_steps(range).into_iter().map(|step| step.text));
-        let letters = |captions: &[String]| captions.iter().map(|it| it.chars().count()).sum::<usize>();
-        while captions.len() > 3 && letters(&captions) > LETTERS_MAX {
-            captions.remove(captions.len() / 2);
-        }
-        sentences(captions, self.lang)
+        let steps = self.main_steps(range);
+        self.describe(&steps)
+    }
+
+    fn describe(&self, steps: &[Step]) -> String {
+        let mut captions = vec![self.title().unwrap_or_else(|| words::a_cluster().text(self.locale))];
+        captions.extend(steps.iter().take(STILLS_MAX).map(Step::text));
+        // The opening step is captioned with the title.
+        captions.dedup();
+        sentences(captions, self.locale)
     }
 
     /// The target of a link to the start of a range. A link to a trace cannot specify a moment.
@@ -231,23 +259,35 @@ impl Clip {
     }
 
     fn title(&self) -> Option<String> {
-        let title = self.example.as_ref().map(|example| example.title.to_string());
+        let title = self
+            .example
+            .as_ref()
+            .map(|example| prose::plain(&example.title, self.locale.names));
         title.filter(|title| !title.is_empty())
     }
 
     fn scene_at(&mut self, position: Position) -> Rc<Scene> {
-        self.player.go_to_position(position);
-        self.player.scene()
+        self.scene_at_stop(position, None)
     }
 
-    fn still(&self, look: &Look, size: (f64, f64), targets: &[Target]) -> Still {
+    /// The copy of the history has no example, but the picture needs the example's seats, key, highlights and notes.
+    fn scene_at_stop(&mut self, position: Position, stop: Option<usize>) -> Rc<Scene> {
+        self.player.go_to_position(position);
+        let mut scene = self.player.scene();
+        if let Some(example) = &self.example {
+            Rc::make_mut(&mut scene).example = Some(OpenExample::pictured(Rc::clone(example), stop));
+        }
+        scene
+    }
+
+    fn still(&self, look: &Look) -> Still {
         Still {
-            size,
+            size: Still::SIZE,
             arrangement: look.arrangement,
             colors: Colors::Fixed(look.theme),
             layers: look.layers,
-            highlight: look.highlight.targets().chain(targets.iter().copied()).collect(),
-            lang: self.lang,
+            highlight: look.highlight.clone(),
+            locale: self.locale,
         }
     }
 }
@@ -255,7 +295,7 @@ impl Clip {
 impl Default for Look {
     fn default() -> Look {
         Look {
-            width: 640.0,
+            width: None,
             theme: Theme::Light,
             has_captions: true,
             arrangement: Arrangement::RingOnly,

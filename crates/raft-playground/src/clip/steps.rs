@@ -1,11 +1,12 @@
 //! The moments of a clip that get a caption: the stops that an author has written, and the important lines of the story.
 
-use playground_text::{Lang, share as words};
+use playground_text::{Locale, ServerNames, share as words};
 
 use super::{Clip, Range};
 use crate::model::example::Stop;
+use crate::model::prose::{self, Span};
 use crate::model::trace::TraceViolation;
-use crate::model::{Story, StoryKind, Target};
+use crate::model::{Story, StoryKind};
 use crate::picture::{Picture, Still};
 use crate::session::Position;
 use crate::view::Layers;
@@ -23,8 +24,9 @@ pub(super) struct Step {
     pub(super) at_us: u64,
     /// The moment that the caption describes best.
     pub(super) pose: Position,
-    pub(super) text: String,
-    pub(super) targets: Vec<Target>,
+    pub(super) caption: Vec<Span>,
+    /// The index of the example's stop, which has the highlights and the notes.
+    pub(super) example_stop: Option<usize>,
     /// A stop's caption describes one moment. A line of the story is in the past tense, so it stays true.
     pub(super) is_stop: bool,
     /// Whether the step is about a crash or a new leader.
@@ -32,39 +34,41 @@ pub(super) struct Step {
 }
 
 impl Step {
-    pub(super) fn of_stop(stop: &Stop) -> Step {
-        let servers = stop.servers.iter().copied().map(Target::Server);
-        let clients = stop.clients.iter().copied().map(Target::Client);
+    pub(super) fn of_stop(nth: usize, stop: &Stop, names: ServerNames) -> Step {
         Step {
             at_us: stop.us,
             pose: Position {
                 us: stop.us,
                 step: Some(stop.step),
             },
-            text: stop.text.to_string(),
-            targets: (servers
-                .chain(clients)
-                .chain(stop.entries.iter().copied().map(Target::Index)))
-            .collect(),
+            caption: prose::spans(&stop.text, names),
+            example_stop: Some(nth),
             is_stop: true,
             is_turn: false,
         }
     }
 
+    pub(super) fn text(&self) -> String {
+        self.caption.iter().map(|span| &*span.text).collect()
+    }
+
     /// The events that led to a violation in a trace. The last caption also names the violation.
-    pub(super) fn of_violation(violation: &TraceViolation, lang: Lang) -> Vec<Step> {
+    pub(super) fn of_violation(violation: &TraceViolation, locale: Locale) -> Vec<Step> {
         let moments = violation.steps.chunk_by(|one, next| one.at_us == next.at_us);
         let mut steps: Vec<Step> = moments
             .map(|causes| Step {
                 is_stop: true,
                 ..Step::line(
                     causes[0].at_us,
-                    joined(causes.iter().map(|it| it.what.text(lang)), lang),
+                    joined(causes.iter().map(|it| it.what.text(locale)), locale),
                 )
             })
             .collect();
         if let Some(last) = steps.last_mut() {
-            last.text = sentences([last.text.clone(), violation.headline.text(lang)], lang);
+            last.caption = vec![Span::words(sentences(
+                [last.text(), violation.headline.text(locale)],
+                locale,
+            ))];
         }
         steps
     }
@@ -73,8 +77,8 @@ impl Step {
         Step {
             at_us,
             pose: Position::at(at_us),
-            text,
-            targets: Vec::new(),
+            caption: vec![Span::words(text)],
+            example_stop: None,
             is_stop: false,
             is_turn: false,
         }
@@ -133,8 +137,8 @@ impl Clip {
         let us = range.start().saturating_sub(1);
         let text = self.title().unwrap_or_else(|| {
             let scene = self.scene_at(Position::at(us));
-            let picture = Picture::new(&scene, Still::SIZE, layers, self.lang);
-            picture.summary(&scene.servers).text(self.lang)
+            let picture = Picture::new(&scene, Still::SIZE, layers, self.locale);
+            picture.summary(&scene.servers).text(self.locale)
         });
         Step::line(us, text)
     }
@@ -173,13 +177,13 @@ impl Clip {
             if told.len() > LINES_MAX && told.iter().any(|line| line.kind != StoryKind::Notable) {
                 told.retain(|line| line.kind != StoryKind::Notable);
             }
-            let texts = told.iter().take(LINES_MAX).map(|line| line.what.text(self.lang));
+            let texts = told.iter().take(LINES_MAX).map(|line| line.what.text(self.locale));
             Step {
                 is_turn: told
                     .iter()
                     .any(|line| matches!(line.kind, StoryKind::Crashed | StoryKind::Elected)),
                 pose: Position::at(last_us + POSE_US.min(room_us)),
-                ..Step::line(group[0].at_us, joined(texts, self.lang))
+                ..Step::line(group[0].at_us, joined(texts, self.locale))
             }
         };
         groups.iter().enumerate().map(step).collect()
@@ -234,21 +238,21 @@ fn abridged(lines: &[Step]) -> Vec<&Step> {
 }
 
 /// Joins clauses about the same moment into one caption.
-fn joined(clauses: impl Iterator<Item = String>, lang: Lang) -> String {
-    let caption = clauses.reduce(|one, next| words::and_then(&one, &next).text(lang));
+fn joined(clauses: impl Iterator<Item = String>, locale: Locale) -> String {
+    let caption = clauses.reduce(|one, next| words::and_then(&one, &next).text(locale));
     caption.unwrap_or_default()
 }
 
 /// Joins captions into running text, adding a period to each one that lacks it.
-pub(super) fn sentences(captions: impl IntoIterator<Item = String>, lang: Lang) -> String {
+pub(super) fn sentences(captions: impl IntoIterator<Item = String>, locale: Locale) -> String {
     let finished = |caption: String| {
         if caption.ends_with(['.', '?', '!', '。', '？', '！', '”', '"']) {
             caption
         } else {
-            words::sentence(&caption).text(lang)
+            words::sentence(&caption).text(locale)
         }
     };
     let sentences = captions.into_iter().map(finished);
-    let text = sentences.reduce(|one, next| words::next_sentence(&one, &next).text(lang));
+    let text = sentences.reduce(|one, next| words::next_sentence(&one, &next).text(locale));
     text.unwrap_or_default()
 }

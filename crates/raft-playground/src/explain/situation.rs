@@ -1,47 +1,167 @@
-//! One sentence for a newcomer about what a working cluster is doing right now.
+//! Puts the situation into words. Each sentence covers several messages, so that it stays long enough to be read.
 
-use playground_text::{Text, first_steps as words, story};
+use playground_text::{Text, headline as words, story};
 
-use crate::model::{EntryState, LogTail, NO_OP_LABEL, Role, Scene, ServerView};
+use crate::model::Scene;
+use crate::model::situation::{Fate, Leader, Shortage, Situation, Standing, Write};
 
-/// Each sentence covers several messages, so that it stays on screen long enough to be read.
-pub fn situation(scene: &Scene) -> Text {
-    scene
-        .leader
-        .map_or_else(|| election(scene), |leader| replication(scene, leader))
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Headline {
+    pub main: Text,
+    /// What that means for the reader's write, or else for the cluster.
+    pub detail: Option<Text>,
 }
 
-fn election(scene: &Scene) -> Text {
-    let with_role = |roles: &'static [Role]| scene.servers.iter().filter(|server| roles.contains(&server.role));
-    let candidates: Vec<u64> = with_role(&[Role::Candidate, Role::PreCandidate])
-        .map(|it| it.id)
-        .collect();
-    match *candidates {
-        [] if scene.servers.iter().all(|server| server.term == 0) => words::nobody_leads(),
-        [] => words::no_heartbeats(),
-        [candidate] => words::one_candidate(candidate),
-        _ => words::candidates(candidates.into_iter().map(story::server).collect()),
+pub fn headline(scene: &Scene) -> Headline {
+    let situation = &*scene.situation;
+    if !situation.is_raft {
+        let latest = scene.latest_news().map(|line| words::news(line.what.clone()));
+        let mut violated = scene.properties.iter().filter(|property| property.violation.is_some());
+        return match violated.next() {
+            Some(property) => Headline {
+                main: words::violated(property.name.clone()),
+                detail: latest,
+            },
+            None => Headline {
+                main: latest.unwrap_or_else(words::nobody_leads),
+                detail: None,
+            },
+        };
     }
-}
-
-fn replication(scene: &Scene, leader: u64) -> Text {
-    let logs = || scene.servers.iter().zip(&scene.activity.tails);
-    let own = logs().find(|(server, _)| server.id == leader);
-    let Some((index, last)) = own.and_then(|(_, tail)| Some((tail.last_index, tail.entries.last()?))) else {
-        return words::keeps_leading(leader);
+    let pending = situation.main_write().filter(|write| !write.is_committed());
+    let (main, consequence) = match (situation.shortage, &situation.leaders[..]) {
+        (Some(Shortage::AllDown), _) => (words::all_down(), Some(words::disks_remain())),
+        (Some(Shortage::TooFewRunning), _) => (words::too_few(), Some(words::bring_one_back())),
+        (Some(Shortage::Disconnected), _) => (words::no_side(), Some(words::heal_to_go_on())),
+        (None, []) => (election(situation), down(situation).map(words::down)),
+        (None, [leader]) if leader.standing == Standing::Sound => return replication(situation, leader),
+        (None, [new, old, ..]) if new.standing == Standing::Sound => match old.standing {
+            Standing::CutOff => (
+                words::split(new.server, old.server),
+                Some(words::cannot_commit(old.server)),
+            ),
+            _ => (
+                words::has_not_heard(new.server, old.server),
+                Some(words::will_step_down(old.server)),
+            ),
+        },
+        (None, [leader, ..]) => trouble(situation, leader),
     };
-    let mut calls = scene.clients.iter().filter_map(|client| client.call.as_ref());
-    let write = calls.find(|call| call.asked == leader && call.label.contains('='));
-    let is_committed = |tail: &LogTail| tail.get(index).is_some_and(|it| it.state == EntryState::Committed);
-    let is_done = |(server, tail): (&ServerView, &LogTail)| server.role == Role::Crashed || is_committed(tail);
-    match write {
-        Some(write) if write.label != last.label || last.state != EntryState::Committed => {
-            words::copying(leader, &write.label)
-        }
-        _ if &*last.label == NO_OP_LABEL => words::has_won(leader),
-        _ if last.state != EntryState::Committed || !last.label.contains('=') => words::keeps_leading(leader),
-        _ if logs().all(|(_, tail)| is_committed(tail)) => words::in_every_log(&last.label, leader),
-        _ if logs().all(is_done) => words::keeps_leading(leader),
-        _ => words::on_a_majority(&last.label),
+    // The old leader's log still shows a write that the client has since taken elsewhere.
+    let retried = situation
+        .main_write()
+        .filter(|_| situation.leaders.len() > 1)
+        .and_then(detour);
+    Headline {
+        main,
+        detail: pending.map(fate).or(retried).or(consequence),
     }
+}
+
+fn election(situation: &Situation) -> Text {
+    match situation.candidates[..] {
+        [] if situation.has_begun => words::no_heartbeats(),
+        [] => words::nobody_leads(),
+        [candidate] => words::one_candidate(candidate),
+        _ => words::candidates(names(&situation.candidates)),
+    }
+}
+
+/// Describes a leader that cannot commit, although a majority is left.
+fn trouble(situation: &Situation, leader: &Leader) -> (Text, Option<Text>) {
+    let server = leader.server;
+    let (main, consequence) = match leader.standing {
+        Standing::Paused => (words::paused(server), None),
+        Standing::Deaf => (words::deaf(server), Some(words::still_heard())),
+        Standing::CutOff => (
+            words::cut_off(server, leader.reached, leader.voters),
+            Some(words::cannot_commit(server)),
+        ),
+        Standing::Outdated | Standing::Sound => (words::outdated(server), Some(words::will_step_down(server))),
+    };
+    (
+        main,
+        if situation.candidates.is_empty() {
+            consequence
+        } else {
+            Some(election(situation))
+        },
+    )
+}
+
+fn replication(situation: &Situation, leader: &Leader) -> Headline {
+    let Leader {
+        server,
+        reached,
+        voters,
+        ..
+    } = *leader;
+    let absence = (reached < voters).then(|| match down(situation) {
+        Some(down) => words::majority_without(down, server, reached, voters),
+        None => words::majority_left(server, reached, voters),
+    });
+    let (main, detail) = match (situation.main_write(), absence) {
+        (Some(write), absence) if !write.is_committed() => (fate(write), absence),
+        (_, absence) if leader.is_new => (words::has_won(server), absence),
+        (write, Some(absence)) => (absence, write.map(|write| detour(write).unwrap_or_else(|| fate(write)))),
+        (
+            Some(
+                write @ Write {
+                    fate: Fate::Committed {
+                        is_everywhere: true, ..
+                    },
+                    ..
+                },
+            ),
+            None,
+        ) => (words::in_every_log(&write.label, server), detour(write)),
+        (
+            Some(
+                write @ Write {
+                    fate: Fate::Committed { entry: Some(_), .. },
+                    ..
+                },
+            ),
+            None,
+        ) => (fate(write), detour(write)),
+        _ => (words::keeps_leading(server), None),
+    };
+    Headline { main, detail }
+}
+
+fn fate(write: &Write) -> Text {
+    let label = &write.label;
+    match (write.fate, write.doubled_on) {
+        (Fate::Committed { .. }, _) => words::on_a_majority(label),
+        (
+            Fate::Copying {
+                leader,
+                is_retry: false,
+            },
+            _,
+        ) => words::copying(leader, label),
+        (Fate::Copying { leader, is_retry: true }, _) => words::copying_again(leader, label),
+        (_, Some(server)) => words::doubled(label, server),
+        (Fate::Sent { to }, _) => words::sent(label, to),
+        (Fate::InNoLog, _) => words::in_no_log(label),
+        (Fate::Stuck { leader, copies }, _) => words::stuck(label, copies, leader),
+        (Fate::Unconfirmed { copies }, _) => words::unconfirmed(label, copies),
+    }
+}
+
+/// What was unusual about a committed write's way into the logs.
+fn detour(write: &Write) -> Option<Text> {
+    let Fate::Committed { failed_at, .. } = write.fate else {
+        return None;
+    };
+    let doubled = write.doubled_on.map(|server| words::applied_once(&write.label, server));
+    doubled.or_else(|| failed_at.map(|server| words::committed_on_retry(server, &write.label)))
+}
+
+fn down(situation: &Situation) -> Option<Vec<Text>> {
+    (!situation.down.is_empty()).then(|| names(&situation.down))
+}
+
+fn names(servers: &[u64]) -> Vec<Text> {
+    servers.iter().copied().map(story::server).collect()
 }

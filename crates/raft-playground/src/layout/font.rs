@@ -7,6 +7,8 @@
 pub const FONT_FAMILY: &str =
     "Helvetica, Arial, 'Liberation Sans', Arimo, 'PingFang SC', 'Microsoft YaHei', 'Noto Sans CJK SC', sans-serif";
 
+pub const CODE_FAMILY: &str = "Menlo, 'Liberation Mono', 'DejaVu Sans Mono', 'Courier New', monospace";
+
 /// The widths of the printable ASCII characters, in hundredths of an em.
 #[rustfmt::skip]
 const REGULAR: [u8; 95] = [
@@ -27,6 +29,7 @@ const UNKNOWN: u8 = 115;
 pub struct Font {
     size_tenths: u16,
     pub is_bold: bool,
+    pub is_code: bool,
 }
 
 impl Font {
@@ -34,6 +37,7 @@ impl Font {
         Font {
             size_tenths: (size * 10.0) as u16,
             is_bold: false,
+            is_code: false,
         }
     }
 
@@ -50,6 +54,14 @@ impl Font {
 
     pub fn with_weight(self, is_bold: bool) -> Font {
         Font { is_bold, ..self }
+    }
+
+    /// The monospaced font that looks as large as this one.
+    pub fn for_code(self) -> Font {
+        Font {
+            is_code: true,
+            ..Font::regular(self.size() * 0.9)
+        }
     }
 
     pub fn width(self, text: &str) -> f64 {
@@ -77,37 +89,13 @@ impl Font {
         text.chars().take_while(fits).chain(['…']).collect()
     }
 
-    /// Breaks a text into lines at spaces and between Chinese characters, but not before a closing or after an opening
-    /// punctuation mark. A word that is longer than a line is split.
+    /// Breaks a text into lines; see [`break_lines`].
     pub fn wrapped(self, text: &str, width_max: f64) -> Vec<String> {
-        let is_wide = |letter: char| letter >= '\u{2e80}';
-        let can_break = |before: char, after: char| {
-            before == ' '
-                || (is_wide(before) || is_wide(after))
-                    && !"，。、；：？！）》”… ".contains(after)
-                    && !"（《“".contains(before)
-        };
-        let text = text.split_whitespace().collect::<Vec<_>>().join(" ");
-        let (mut lines, mut rest) = (Vec::new(), text.as_str());
-        while !rest.is_empty() {
-            let (mut width, mut end, mut before) = (0.0, None, None);
-            let mut overflow = None;
-            for (at, letter) in rest.char_indices() {
-                if before.is_some_and(|before| can_break(before, letter)) {
-                    end = Some(at);
-                }
-                width += self.width(letter.encode_utf8(&mut [0; 4]));
-                if width > width_max && letter != ' ' && at > 0 {
-                    overflow = Some(at);
-                    break;
-                }
-                before = Some(letter);
-            }
-            let (line, more) = rest.split_at(overflow.map_or(rest.len(), |at| end.unwrap_or(at)));
-            lines.push(line.trim_end().to_owned());
-            rest = more;
-        }
+        let lines = break_lines(text.chars().map(|letter| (letter, self)), width_max);
         lines
+            .iter()
+            .map(|line| line.iter().map(|(letter, _)| letter).collect())
+            .collect()
     }
 
     /// Shortens a text in the middle, because values and the names of zones often differ only at the end.
@@ -144,6 +132,7 @@ impl Font {
     fn advance(self, letter: char) -> Option<u8> {
         let widths = if self.is_bold { &BOLD } else { &REGULAR };
         match letter {
+            ' '..='~' if self.is_code => Some(60),
             ' '..='~' => Some(widths[letter as usize - ' ' as usize]),
             '·' | '’' => Some(28),
             '–' | '−' | '§' | '×' => Some(57),
@@ -151,6 +140,37 @@ impl Font {
             _ => None,
         }
     }
+}
+
+/// Breaks a text at spaces and between Chinese characters, but not before a closing or after an opening punctuation mark.
+/// A word that is longer than a line is split.
+pub fn break_lines(letters: impl Iterator<Item = (char, Font)>, width_max: f64) -> Vec<Vec<(char, Font)>> {
+    let is_wide = |letter: char| letter >= '\u{2e80}';
+    let can_break = |before: char, after: char| {
+        before == ' '
+            || (is_wide(before) || is_wide(after))
+                && !"，。、；：？！）》”… ".contains(after)
+                && !"（《“".contains(before)
+    };
+    let width = |&(letter, font): &(char, Font)| font.width(letter.encode_utf8(&mut [0; 4]));
+    let mut lines = Vec::new();
+    let mut line: Vec<(char, Font)> = Vec::new();
+    for (letter, font) in letters {
+        if letter.is_whitespace() {
+            line.extend(line.last().is_some_and(|&(last, _)| last != ' ').then_some((' ', font)));
+            continue;
+        }
+        line.push((letter, font));
+        if line.len() > 1 && line.iter().map(width).sum::<f64>() > width_max {
+            let end = (1..line.len()).rfind(|&at| can_break(line[at - 1].0, line[at].0));
+            lines.push(line.drain(..end.unwrap_or(line.len() - 1)).collect());
+        }
+    }
+    lines.extend((!line.is_empty()).then_some(line));
+    for line in &mut lines {
+        line.pop_if(|(letter, _)| *letter == ' ');
+    }
+    lines
 }
 
 #[cfg(test)]

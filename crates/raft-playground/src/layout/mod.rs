@@ -15,11 +15,13 @@ mod time;
 mod words;
 
 pub use barriers::{Barrier, Barriers};
-pub use font::{FONT_FAMILY, Font};
+pub use font::{CODE_FAMILY, FONT_FAMILY, Font, break_lines};
 pub use frame::Frame;
 pub use geometry::{Curve, Point, Rect, regular_polygon};
 pub use numbers::{Tenths, percent, tenths};
-pub use ring::{Card, Detail, FOOTER_ROW, Metrics, Ring, RingSpec, SERVERS_MAX, Seat, ZoneSpec, is_dense};
+pub use ring::{
+    Card, Detail, FOOTER_ROW, Metrics, NAME_FONT_MIN, Ring, RingSpec, SERVERS_MAX, Seat, ZoneSpec, is_dense,
+};
 pub use routes::Route;
 pub use time::{mark_at, share, time_at, timer_left};
 pub use words::{ems, shortened};

@@ -13,6 +13,10 @@ const CLIENTS_MAX: usize = 16;
 pub const FOOTER_ROW: f64 = 18.0;
 /// At least this many clients have a line for their answers, if there is room.
 const CLIENTS_WITH_STATUS: usize = 2;
+/// The smallest font for a server's name.
+pub const NAME_FONT_MIN: Font = Font::bold(12.0);
+/// From this width on, even a compact ring has links that are long enough for labeled messages.
+const WIDE_ENOUGH_FOR_WORDS: f64 = 620.0;
 /// The free space along the edge of the picture.
 pub(super) const MARGIN: f64 = 4.0;
 
@@ -29,6 +33,10 @@ pub struct RingSpec {
     pub has_footer: bool,
     /// Whether the footer begins with a line for the voters or a warning.
     pub has_status: bool,
+    /// Whether the picture warns when no majority is left.
+    pub has_warning: bool,
+    /// The width of the longest name that an author or a trace has given, in [`NAME_FONT_MIN`].
+    pub name_width: f64,
     /// The width of the key on one line: with the signs of messages, and without them.
     pub key_widths: [f64; 2],
     /// Whether there can be so many messages that they have no room for words.
@@ -50,7 +58,7 @@ impl RingSpec {
         match self.seats() {
             _ if self.is_busy => false,
             ..=3 => detail >= Detail::Compact,
-            4 | 5 => detail == Detail::Full,
+            4 | 5 => detail == Detail::Full || detail == Detail::Compact && self.width >= WIDE_ENOUGH_FOR_WORDS,
             _ => false,
         }
     }
@@ -184,6 +192,8 @@ pub struct Ring {
     pub seats: Vec<Seat>,
     /// The lines for the voters and the key.
     pub footer: Option<Rect>,
+    /// The place of the warning that no majority is left, if the footer has no line for it and there is room.
+    pub warning: Option<Rect>,
     /// The place and name of each zone, in order. Names are shortened to fit.
     pub zone_names: Vec<(Rect, String)>,
     /// The places of the clients, largest first.
@@ -208,6 +218,8 @@ pub struct Seat {
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Card {
     pub bounds: Rect,
+    /// Omitted if the names fit inside the servers.
+    pub name: Rect,
     /// Empty unless a caption or a highlight names an index.
     pub indexes: Rect,
     pub log: Rect,
@@ -227,6 +239,10 @@ impl Ring {
         let mut ring = seating::best(spec);
         ring.place_clients(ring.spec.clients);
         ring.place_zone_names();
+        if ring.spec.has_warning && !ring.spec.has_status {
+            let size = ring.metrics().note.size();
+            ring.warning = ring.free_at_edge((10.6 * size, 2.7 * size));
+        }
         if ring.spec.clients > 0 {
             ring.place_clients(CLIENTS_MAX);
         }
@@ -253,6 +269,12 @@ impl Ring {
     /// Whether messages have room for words. It never changes during playback, so no message changes its form.
     pub fn has_words(&self) -> bool {
         self.spec.has_words(self.detail)
+    }
+
+    /// The room for a name inside a server, if every name fits.
+    pub fn name_room(&self) -> Option<f64> {
+        let room = 1.7 * self.radius;
+        (self.spec.name_width <= room && self.radius == self.metrics().radius).then_some(room)
     }
 
     /// The middle of the ring.
@@ -340,13 +362,14 @@ impl Ring {
             .any(|(a, b)| spot.grown(8.0).is_crossed_by(self.center(a), self.center(b)))
     }
 
-    /// The cards, the zones' names, the clients and the footer.
+    /// The cards, the zones' names, the clients, the warning and the footer.
     pub(super) fn labels(&self) -> impl Iterator<Item = Rect> {
         let cards = self.seats.iter().filter_map(|seat| Some(seat.card?.bounds));
         let zones = self.zone_names.iter().map(|(place, _)| *place);
         cards
             .chain(zones)
             .chain(self.clients.iter().copied())
+            .chain(self.warning)
             .chain(self.footer)
     }
 

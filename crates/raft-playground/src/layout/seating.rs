@@ -104,6 +104,7 @@ fn empty(spec: RingSpec, detail: Detail, scale: f64) -> Ring {
         reach: detail.metrics().reach,
         card_width: detail.metrics().card_width,
         seats: Vec::new(),
+        warning: None,
         zone_names: Vec::new(),
         clients: Vec::new(),
         routes: Default::default(),
@@ -165,11 +166,13 @@ fn card(ring: &Ring, direction: Point, placement: Placement) -> Card {
     let metrics = ring.metrics();
     let log_height = if ring.spec.has_logs { metrics.log_height } else { 0.0 };
     let index_height = if ring.spec.has_logs { metrics.index_height } else { 0.0 };
+    let has_name = ring.name_room().is_none() && ring.detail > Detail::Mini;
+    let name_height = if has_name { metrics.title_height } else { 0.0 };
     // The row of indexes is usually empty, so it doubles as the gap between the card and the server.
     let gap = if index_height > 0.0 { 0.01 } else { 3.0 };
     let (width, height) = (
         ring.card_width,
-        index_height + log_height + metrics.title_height + metrics.note_height,
+        index_height + log_height + name_height + metrics.title_height + metrics.note_height,
     );
     let is_upper = direction.y < 0.01;
     let outward = if direction.x < -0.01 { -1.0 } else { 1.0 };
@@ -190,8 +193,9 @@ fn card(ring: &Ring, direction: Point, placement: Placement) -> Card {
         bounds,
         indexes: row(0.0, index_height),
         log: row(index_height, log_height),
-        title: row(index_height + log_height, metrics.title_height),
-        note: row(index_height + log_height + metrics.title_height, metrics.note_height),
+        name: row(index_height + log_height, name_height),
+        title: row(index_height + log_height + name_height, metrics.title_height),
+        note: row(height - metrics.note_height, metrics.note_height),
     }
 }
 
@@ -216,12 +220,13 @@ fn stretched(ring: &Ring, directions: &[Point], cards: &[Card]) -> Vec<Seat> {
     let hub = room.center() - Point::new(middle(&across, x), middle(&down, y));
     let seat = |(direction, card): (&Point, &Card)| {
         let center = hub + Point::new(direction.x * x, direction.y * y);
-        let [bounds, indexes, log, title, note] =
-            [card.bounds, card.indexes, card.log, card.title, card.note].map(|row| row.moved(center));
+        let [bounds, name, indexes, log, title, note] =
+            [card.bounds, card.name, card.indexes, card.log, card.title, card.note].map(|row| row.moved(center));
         Seat {
             center,
             card: Some(Card {
                 bounds,
+                name,
                 indexes,
                 log,
                 title,
@@ -335,6 +340,7 @@ fn crowded(spec: RingSpec) -> Ring {
         {
             ring.seats[nth].card = Some(Card {
                 bounds: title,
+                name: nothing,
                 indexes: nothing,
                 log: nothing,
                 title,

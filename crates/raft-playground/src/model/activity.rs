@@ -150,6 +150,10 @@ pub enum EffectKind {
         count: u64,
         old: Vec<EntryView>,
     },
+    /// A follower appended the entries from this index on.
+    Received {
+        first: u64,
+    },
     /// A message to the server was lost.
     Lost {
         from: u64,

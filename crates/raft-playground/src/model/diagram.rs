@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use playground_text::{Lang, Text, time};
+use playground_text::{Locale, Text, time};
 
 use super::{MessageKind, Role};
 
@@ -104,10 +104,11 @@ impl Diagram {
     }
 
     /// The event id and text of every arrow and point, in chronological order.
-    pub fn items(&self, lang: Lang) -> Vec<(u64, String)> {
+    pub fn items(&self, locale: impl Into<Locale>) -> Vec<(u64, String)> {
+        let locale = locale.into();
         let mut items: Vec<(u64, String)> = Vec::with_capacity(self.arrows.len() + self.points.len());
-        items.extend(self.arrows.iter().map(|arrow| (arrow.event, arrow.text().text(lang))));
-        items.extend(self.points.iter().map(|point| (point.event, point.text().text(lang))));
+        items.extend(self.arrows.iter().map(|arrow| (arrow.event, arrow.text().text(locale))));
+        items.extend(self.points.iter().map(|point| (point.event, point.text().text(locale))));
         items.sort_by_key(|(event, _)| *event);
         items
     }

@@ -3,12 +3,13 @@
 
 use std::rc::Rc;
 
+use playground_text::{Text, problems};
 use raft_sim::{Instant, Moment};
 use serde::{Deserialize, Serialize};
 
-use super::Cast;
 use super::example_search::SearchIndex;
 use super::practice::{Exercise, Hint, Puzzle, Subject};
+use super::{Cast, Presentation};
 
 /// The ID of the built-in tour of Raft.
 pub const TOUR: &str = "tour";
@@ -57,6 +58,7 @@ pub struct Example {
     /// How the two variants end. Each row is a name, the outcome without the rule and the outcome with it.
     pub outcomes: Vec<[Rc<str>; 3]>,
     pub cast: Cast,
+    pub presentation: Presentation,
 }
 
 impl Example {
@@ -71,6 +73,17 @@ impl Example {
     /// Whether the example's script is embedded in its ID, and therefore in every link to it.
     pub fn is_custom(&self) -> bool {
         self.id.contains('.')
+    }
+
+    pub fn has_captions(&self) -> bool {
+        self.stops.iter().any(|stop| !stop.is_end)
+    }
+
+    /// The index of the stop with this number, which is counted from 1.
+    pub fn parse_step(&self, step: &str) -> Result<usize, Text> {
+        let stop = step.trim().parse().ok().and_then(|step: usize| step.checked_sub(1));
+        stop.filter(|&stop| stop < self.stops.len())
+            .ok_or_else(|| problems::bad_step(step, self.stops.len() as u64))
     }
 
     /// Whether the reader has goals to reach, as in a puzzle or a tour.
@@ -109,6 +122,8 @@ pub struct Stop {
     pub servers: Vec<u64>,
     pub entries: Vec<u64>,
     pub clients: Vec<u64>,
+    /// The words to show beside these servers.
+    pub notes: Vec<(u64, Rc<str>)>,
     pub exercise: Option<Exercise>,
 }
 
@@ -237,6 +252,22 @@ pub struct OpenExample {
 }
 
 impl OpenExample {
+    /// An example in a saved picture: at a stop, or else between two.
+    pub(crate) fn pictured(example: Rc<Example>, stop: Option<usize>) -> OpenExample {
+        OpenExample {
+            address: Rc::clone(&example.id),
+            example,
+            answer: None,
+            reached: stop.map_or(0, |stop| stop + 1),
+            is_running: stop.is_none(),
+            has_left: false,
+            is_at_stop: stop.is_some(),
+            kind: ExampleKind::Plain,
+            hint: None,
+            subject: None,
+        }
+    }
+
     /// Whether the user has to do something at each stop.
     pub fn is_tour(&self) -> bool {
         self.kind == ExampleKind::Tour

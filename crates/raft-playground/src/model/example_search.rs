@@ -14,6 +14,8 @@ mod spelling;
 use std::cell::OnceCell;
 use std::rc::Rc;
 
+use playground_text::{Text, problems};
+
 use self::index::Index;
 use self::ranking::Match;
 use super::example::{Example, Library};
@@ -24,13 +26,29 @@ use super::example::{Example, Library};
 pub struct SearchHit {
     pub example: Rc<Example>,
     pub question: Option<usize>,
+    /// Whether the example has so little in common with the query that it is often not the answer.
+    pub is_weak: bool,
 }
 
 /// Results that score less than this share of the best score are dropped.
 const SHARE_MIN: f32 = 0.5;
+/// Five of six right answers to the known questions score at least this.
+const STRONG_SCORE_MIN: f32 = 1.6;
 const RESULTS_MAX: usize = 12;
 
 impl Library {
+    /// Says that there is no example with this ID, and suggests the one that a search for its words finds.
+    pub fn unknown_id(&self, id: &str) -> Text {
+        match self
+            .search(&id.replace(['-', '_'], " "))
+            .first()
+            .filter(|hit| !hit.is_weak)
+        {
+            Some(SearchHit { example, .. }) => problems::other_example(id, &example.id, &example.title),
+            None => problems::no_example(id),
+        }
+    }
+
     /// The examples that match a query, best first.
     pub fn search(&self, query: &str) -> Vec<SearchHit> {
         let index = self.index.0.get_or_init(|| Index::new(self));
@@ -46,6 +64,7 @@ impl Library {
         let hit = |it: &Match<'_>, question| SearchHit {
             example: it.indexed.example.clone(),
             question,
+            is_weak: it.score < STRONG_SCORE_MIN && !it.indexed.title_contains(&query),
         };
         let titles = by_title.iter().map(|it| hit(it, None));
         // The best title match is also listed with its answer, for readers who want the answer without having to guess

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use playground_text::{Arg, Text, messages, story};
+use playground_text::{Arg, Text, messages, story, trace};
 use raft_core::{Change, Configuration, Entry, Index, NodeId, Payload};
 use raft_sim::{Command, Operation, kv};
 
@@ -86,14 +86,14 @@ pub(crate) fn request_to_leader(command: &Command) -> Option<Text> {
     }
 }
 
-/// Formats a partition as `S1 S2 | S3`.
-pub(crate) fn groups(groups: &[Vec<NodeId>]) -> Rc<str> {
-    let group = |group: &Vec<NodeId>| {
-        let names: Vec<String> = group.iter().map(|id| format!("S{}", id.0)).collect();
-        names.join(" ")
-    };
-    let groups: Vec<String> = groups.iter().map(group).collect();
-    groups.join(" | ").into()
+/// Formats a partition as `S1 S2 | S3`, with `sign` between the groups.
+pub(crate) fn groups(groups: &[Vec<NodeId>], sign: &str) -> Text {
+    fn joined(texts: impl Iterator<Item = Text>, sign: &str) -> Text {
+        let all = texts.reduce(|first, next| story::side_by_side(first, sign, next));
+        all.unwrap_or_else(|| trace::name(""))
+    }
+    let group = |group: &Vec<NodeId>| joined(group.iter().map(|id| story::server(id.0)), " ");
+    joined(groups.iter().map(group), sign)
 }
 
 /// The index of the original entry, if the entry at `index` is a client's retry. `get` looks up an entry in the log.
@@ -151,7 +151,10 @@ mod tests {
 
     #[test]
     fn groups_are_named_by_their_servers() {
-        assert_eq!(&*groups(&[vec![NodeId(1), NodeId(2)], vec![NodeId(3)]]), "S1 S2 | S3");
+        assert_eq!(
+            groups(&[vec![NodeId(1), NodeId(2)], vec![NodeId(3)]], " | ").text(playground_text::Lang::En),
+            "S1 S2 | S3"
+        );
     }
 
     #[test]

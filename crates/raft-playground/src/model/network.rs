@@ -2,8 +2,6 @@
 //!
 //! Both turn into ordinary simulator commands, so they are included in recordings.
 
-use std::rc::Rc;
-
 use playground_text::{Text, cluster, controls};
 use raft_core::NodeId;
 use raft_sim::{Command, DiskConfig, NetworkConfig};
@@ -31,7 +29,7 @@ pub struct Plan {
     /// The preset's name, which includes the leader, as in "Leader S1 alone".
     pub name: Text,
     /// For example, `S1 | S2 S3`.
-    pub groups: Rc<str>,
+    pub groups: Text,
     pub commands: Vec<Command>,
 }
 
@@ -126,7 +124,7 @@ impl Preset {
         };
         Some(Plan {
             name,
-            groups: label::groups(&groups).replace(" | ", sign).into(),
+            groups: label::groups(&groups, sign),
             commands,
         })
     }

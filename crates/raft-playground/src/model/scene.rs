@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use playground_text::Text;
+use playground_text::{Locale, Text};
 
 use super::branches::Branches;
 use super::cluster::ClusterSettings;
@@ -13,11 +13,12 @@ use super::first_steps::FirstStep;
 use super::menu::ServerMenu;
 use super::network::Setting;
 use super::practice::{AttemptResult, Hint, Practice, Prediction, Subject};
+use super::situation::Situation;
 use super::trace::TraceHandle;
 use super::zones::{Quorum, ZoneView};
 use super::{
-    Activity, Cast, ClientView, Lane, LinkView, LogRow, Mark, MessageView, Property, ServerView, SometimesProperty,
-    Story, Target,
+    Activity, Cast, ClientView, Lane, LinkView, LogRow, Mark, MessageView, Presentation, Property, ServerView,
+    SometimesProperty, Story, Target,
 };
 
 #[derive(Clone, Debug, Default, Eq)]
@@ -29,6 +30,7 @@ pub struct Scene {
     pub links: Rc<[LinkView]>,
     pub zones: Rc<[ZoneView]>,
     pub quorum: Option<Quorum>,
+    pub situation: Rc<Situation>,
     /// The sliders for all links and disks.
     pub settings: Rc<[Setting]>,
     pub cluster: Rc<ClusterSettings>,
@@ -109,6 +111,7 @@ impl PartialEq for Scene {
             links,
             zones,
             quorum,
+            situation,
             settings,
             cluster,
             messages,
@@ -173,6 +176,7 @@ impl PartialEq for Scene {
             && are_equal(links, &other.links)
             && are_equal(zones, &other.zones)
             && *activity == other.activity
+            && *situation == other.situation
             && *quorum == other.quorum
             && are_equal(settings, &other.settings)
             && are_equal(messages, &other.messages)
@@ -190,7 +194,7 @@ impl PartialEq for Scene {
 
 impl Scene {
     /// The story's latest important line, or else its latest line.
-    pub fn headline(&self) -> Option<&Story> {
+    pub fn latest_news(&self) -> Option<&Story> {
         self.story
             .iter()
             .find(|line| line.kind.is_important())
@@ -204,6 +208,37 @@ impl Scene {
         let open = self.example.as_ref();
         open.filter(|open| !open.has_left && !open.is_running && !has_moved)?
             .stop()
+    }
+
+    /// The current caption's notes. They describe one moment, so they go as soon as time moves on.
+    pub fn notes(&self) -> &[(u64, Rc<str>)] {
+        let is_at_stop = !self.playing && self.example.as_ref().is_some_and(|open| open.is_at_stop);
+        self.current_stop()
+            .filter(|_| is_at_stop)
+            .map_or(&[], |stop| &stop.notes)
+    }
+
+    /// How the open example wants to look.
+    pub fn presentation(&self) -> Presentation {
+        self.example
+            .as_ref()
+            .map(|open| open.example.presentation)
+            .unwrap_or_default()
+    }
+
+    /// The locale for this scene's texts. The names in `wanted` override an example's, but not a trace's.
+    pub fn locale(&self, wanted: impl Into<Locale>) -> Locale {
+        let Locale { lang, names } = wanted.into();
+        let traced = self.trace.as_ref().and_then(TraceHandle::open).map(|trace| trace.names);
+        Locale {
+            lang,
+            names: traced.unwrap_or(names.or(self.presentation().names)),
+        }
+    }
+
+    /// The number of servers, including those that join later in the example.
+    pub fn seats(&self) -> usize {
+        self.servers.len().max(self.cast().map_or(0, |cast| cast.servers))
     }
 
     /// What appears in the open example.

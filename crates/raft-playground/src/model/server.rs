@@ -10,8 +10,9 @@ use super::{DiskState, Electorate, Membership};
 pub struct ServerView {
     /// Numbered from 1.
     pub id: u64,
-    /// `S1`, or the server's name in a trace.
     pub name: Text,
+    /// What the author says about the server at this moment.
+    pub note: Option<Rc<str>>,
     pub role: Role,
     pub term: u64,
     /// The leader, as far as this server knows.

@@ -1,4 +1,4 @@
-//! A server's card: its title, followed by a tally if it has one, and the place of its note.
+//! A server's card: a name that is too long for its shape, its title with a tally, and its note.
 
 use playground_text::{picture, ring};
 
@@ -6,23 +6,29 @@ use super::pips::Pips;
 use super::servers::{SIZE_MIN, not_on_disk};
 use super::shape::{Label, Shape};
 use super::{Clock, Mark, Picture};
-use crate::layout::{Detail, Point, Rect};
-use crate::model::{Membership, Role, Scene, ServerView, Tally, VoteMark};
-use crate::palette::{BAD, MUTED, STAGE};
+use crate::layout::{Detail, Font, Point, Rect};
+use crate::model::{Membership, Role, Scene, ServerView, Tally, VoteMark, prose};
+use crate::palette::{BAD, INK, MUTED, STAGE, Shade};
 use crate::view::Layers;
 
 /// The space between a title and its tally.
 const GAP: f64 = 6.0;
 
 impl Picture {
-    /// A server's title: its role, and its vote if it has cast one.
+    /// The words on a card that rarely change: a long name, the role, the vote and the author's note.
     pub fn title(&self, server: &ServerView) -> Vec<Shape> {
-        let Some(label) = self.title_label(server) else {
-            return Vec::new();
-        };
+        let title = self.title_label(server);
         let is_volatile = server.vote_is_volatile && self.layers.shown_vote(server).is_some();
-        let frame = is_volatile.then(|| not_on_disk(label.bounds(), MUTED));
-        [Shape::Label(label)].into_iter().chain(frame).collect()
+        let frame = title
+            .as_ref()
+            .filter(|_| is_volatile)
+            .map(|title| not_on_disk(title.bounds(), MUTED));
+        let labels = self
+            .name_label(server)
+            .into_iter()
+            .chain(title)
+            .chain(self.authors_note(server));
+        labels.map(Shape::Label).chain(frame).collect()
     }
 
     /// The position of each vote in a candidate's tally.
@@ -46,7 +52,7 @@ impl Picture {
             }
             if let Some(note) = self
                 .note(scene, server, counter, clock)
-                .filter(|_| card.note.height > 0.0)
+                .filter(|_| card.note.height > 0.0 && server.note.is_none())
             {
                 let glyph = self.note_glyph(&note, card.note.width);
                 let x = self.line_x(server, card.note, glyph.size().0);
@@ -57,7 +63,7 @@ impl Picture {
 
     fn has_tally_row(&self, server: &ServerView) -> bool {
         let counts = !server.votes.is_empty() || server.role == Role::Leader && self.layers.has(Layers::COPIES);
-        counts && self.ring.detail > Detail::Mini
+        counts && self.ring.detail > Detail::Mini && !self.is_title_replaced(server)
     }
 
     /// The space for the tally, to the right of the title.
@@ -74,8 +80,74 @@ impl Picture {
         Some(Rect::new(left, row.top, row.right() - left, row.height))
     }
 
+    fn name_label(&self, server: &ServerView) -> Option<Label> {
+        let row = self
+            .ring
+            .seat(server.id)
+            .card
+            .map(|card| card.name)
+            .filter(|row| row.height > 0.0)?;
+        let name = self.words(&server.name);
+        let font = self.ring.metrics().name.shrunk_for(&name, 0.75 * row.width, SIZE_MIN);
+        Some(self.line(server, row, &name, font, INK))
+    }
+
+    /// The lines of the author's note. The smallest cards have no room for any.
+    fn note_lines(&self, server: &ServerView) -> Vec<String> {
+        let Some(note) = server.note.as_ref().filter(|_| self.ring.detail > Detail::Mini) else {
+            return Vec::new();
+        };
+        let note = prose::plain(note, self.locale.names);
+        let mut lines = self
+            .ring
+            .metrics()
+            .note
+            .with_weight(true)
+            .wrapped(&note, self.ring.card_width);
+        if lines.len() > 2 {
+            let rest = lines.split_off(1).join(" ");
+            lines.push(rest);
+        }
+        lines
+    }
+
+    /// A long note needs the title's row too. A note on a server that is down says why, in place of "crashed".
+    fn is_title_replaced(&self, server: &ServerView) -> bool {
+        self.note_lines(server).len() > usize::from(server.role != Role::Crashed)
+    }
+
+    fn authors_note(&self, server: &ServerView) -> Vec<Label> {
+        let Some(card) = self.ring.seat(server.id).card else {
+            return Vec::new();
+        };
+        let lines = self.note_lines(server);
+        let rows = match lines.len() {
+            _ if !self.is_title_replaced(server) => [card.note, card.title],
+            2 if card.note.top < card.title.top => [card.note, card.title],
+            _ => [card.title, card.note],
+        };
+        let font = self.ring.metrics().note.with_weight(true);
+        let color = if server.role == Role::Crashed { BAD } else { INK };
+        lines
+            .iter()
+            .zip(rows)
+            .map(|(text, row)| self.line(server, row, text, font, color))
+            .collect()
+    }
+
+    fn line(&self, server: &ServerView, row: Rect, text: &str, font: Font, color: Shade) -> Label {
+        let text = font.abridged(text, row.width);
+        let center = Point::new(self.line_x(server, row, font.width(&text)), row.center().y);
+        Label::new(text, center, font, color)
+    }
+
     fn title_label(&self, server: &ServerView) -> Option<Label> {
-        let row = self.ring.seat(server.id).card?.title;
+        let row = self
+            .ring
+            .seat(server.id)
+            .card
+            .filter(|_| !self.is_title_replaced(server))?
+            .title;
         let (is_bold, color) = match server.role {
             Role::Follower => (false, MUTED),
             Role::Crashed => (true, BAD),
@@ -125,10 +197,13 @@ impl Picture {
             .shown_vote(server)
             .filter(|_| self.ring.detail > Detail::Mini);
         let vote = vote.map(|candidate| self.words(&ring::voted_for(candidate)));
+        // A vote for a server with a long name may not fit at all.
+        let role_alone = role.clone().filter(|_| vote.is_some());
         // If both parts don't fit, drop the role, which the shape shows anyway.
-        let (parts, essential) = match self.name_inside(server) {
-            Some(_) => ([role.clone(), vote.clone()], vote.or(role)),
-            None => ([Some(self.words(&server.name)), role], Some(self.words(&server.name))),
+        let is_named = self.ring.detail > Detail::Mini || self.ring.name_room().is_some();
+        let (parts, essential) = match is_named {
+            true => ([role.clone(), vote.clone()], vote.or(role)),
+            false => ([Some(self.words(&server.name)), role], Some(self.words(&server.name))),
         };
         let both = parts
             .into_iter()
@@ -136,7 +211,7 @@ impl Picture {
             .reduce(|first, second| first + " · " + &second);
         // A tally or a tiny card leaves room for only one short word.
         let short = match server.role {
-            _ if self.name_inside(server).is_none() => None,
+            _ if !is_named => None,
             Role::PreCandidate => Some(self.words(&picture::pre_candidate_in_short())),
             Role::Follower if server.membership == Membership::NotAMember => {
                 Some(self.words(&picture::not_a_member_in_short()))
@@ -144,6 +219,6 @@ impl Picture {
             Role::Candidate => Some(self.words(&server.role.word())),
             _ => None,
         };
-        both.into_iter().chain(essential).chain(short).collect()
+        both.into_iter().chain(essential).chain(short.or(role_alone)).collect()
     }
 }

@@ -4,7 +4,7 @@
 use super::logs::Columns;
 use super::messages::lost_message;
 use super::shape::Pen;
-use super::{Clock, Mark, Picture};
+use super::{Clock, Mark, Picture, has_heavy_workload};
 use crate::layout::{Curve, Point, Rect};
 use crate::model::{Effect, EffectKind, EntryState, EntryView, Role, Scene};
 use crate::palette::{BAD, GOOD};
@@ -19,6 +19,7 @@ impl Picture {
     /// The effects that are currently visible, each with its progress from 0 to 1.
     pub(super) fn effects<'a>(&self, scene: &'a Scene, clock: Clock) -> impl Iterator<Item = (&'a Effect, f64)> {
         let layers = self.layers;
+        let is_moving = scene.playing && !clock.is_calm && layers.has(Layers::ENTRIES) && !has_heavy_workload(scene);
         let is_shown = move |(effect, _): &(&Effect, f64)| {
             let server = &scene.servers[effect.server as usize - 1];
             let role = server.role;
@@ -34,6 +35,7 @@ impl Picture {
                     }
                     EffectKind::Refused | EffectKind::InstalledSnapshot => role != Role::Crashed,
                     EffectKind::Overwritten { .. } => true,
+                    EffectKind::Received { .. } => is_moving,
                     EffectKind::Lost { .. } => layers.has(Layers::LINKS),
                 }
         };

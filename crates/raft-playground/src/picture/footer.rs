@@ -7,9 +7,9 @@ use super::glyph::{Glyph, Pill};
 use super::key::Key;
 use super::pips::Pips;
 use super::{Clock, Mark, Picture};
-use crate::layout::{Detail, FOOTER_ROW, Font, Rect, Ring};
+use crate::layout::{Detail, FOOTER_ROW, Font, Point, Rect, Ring};
 use crate::model::{Role, Scene, Symbol, TallyGroup};
-use crate::palette::{BAD, INK};
+use crate::palette::{BAD, INK, PANEL};
 use crate::view::Layers;
 
 /// The part of the footer below the line about the voters.
@@ -42,8 +42,21 @@ impl Picture {
                     .or_else(|| self.voters(scene, row.width))
                     .map(|line| Mark::stamp(line, row.center())),
             );
+        } else if let Some((place, quorum)) = self.ring.warning.zip(scene.quorum).filter(|_| warning.is_some()) {
+            let font = self.ring.metrics().note;
+            marks.push(Mark::plate(place, 8.0, Some(BAD), None));
+            let lines = [
+                (words::majority_lost(), font.with_weight(true), -0.55),
+                (words::connected(quorum.connected, quorum.needed), font, 0.55),
+            ];
+            marks.extend(lines.map(|(text, font, ems)| {
+                Mark::stamp(
+                    Glyph::plain_text(self.words(&text), font, PANEL),
+                    place.center() + Point::new(0.0, ems * font.size()),
+                )
+            }));
         } else if let Some(warning) = warning {
-            // It has no line of its own, and matters more than the key.
+            // It has no place of its own, and matters more than the key.
             return marks.push(Mark::stamp(warning, footer.center()));
         }
         if !self.draw_tally_in_footer(scene, clock, key_area(&self.ring), marks) {
@@ -52,9 +65,11 @@ impl Picture {
     }
 
     fn warning(&self, scene: &Scene, width_max: f64) -> Option<Glyph> {
+        // The warning would often be the answer.
+        let is_asking = scene.current_stop().is_some_and(|stop| stop.is_question);
         let quorum = scene
             .quorum
-            .filter(|quorum| !quorum.is_met() && self.layers.has(Layers::QUORUM))?;
+            .filter(|quorum| !quorum.is_met() && self.layers.has(Layers::QUORUM) && !is_asking)?;
         let font = self.ring.metrics().note.with_weight(true);
         let wordings = [
             words::no_majority(quorum.connected, quorum.voters, quorum.needed),
@@ -134,7 +149,7 @@ impl Picture {
         let key = Key {
             symbols: symbols.into_iter().flatten().collect(),
             has_routine_replies: false,
-            lang: self.lang,
+            lang: self.locale.lang,
         };
         key.marks(row, Font::regular(13.0))
     }

@@ -6,9 +6,9 @@ use super::entry::Chip;
 use super::glyph::{Glyph, Icon};
 use super::highlight::spot;
 use super::shape::Pen;
-use super::{Mark, Picture, has_heavy_workload};
+use super::{Clock, Mark, Picture, has_heavy_workload};
 use crate::layout::{Detail, Font, Point, Rect, tenths};
-use crate::model::{EntryView, LogTail, Scene, TAIL_ENTRIES, Target};
+use crate::model::{EffectKind, EntryView, LogTail, Scene, TAIL_ENTRIES, Target};
 use crate::palette::{EDGE, FAINT, MUTED, PANEL, WIRE};
 
 /// The space between two entries, and between an entry and the edge of its tray.
@@ -183,7 +183,7 @@ impl Picture {
         }
     }
 
-    pub(super) fn draw_logs(&self, scene: &Scene, columns: &Columns, marks: &mut Vec<Mark>) {
+    pub(super) fn draw_logs(&self, scene: &Scene, columns: &Columns, clock: Clock, marks: &mut Vec<Mark>) {
         for (server, tail) in (1..).zip(&scene.activity.tails) {
             let Some(tray) = self.tray(server) else { continue };
             if !columns.shows(tail) {
@@ -198,10 +198,23 @@ impl Picture {
                 ));
             }
             marks.extend(self.snapshot(tray, tail, columns));
+            let received = self
+                .effects(scene, clock)
+                .find_map(|(effect, progress)| match effect.kind {
+                    EffectKind::Received { first } if effect.server == server => Some((first, progress)),
+                    _ => None,
+                });
             let draw = |index| {
                 let slot = columns.slot(tray, index)?;
+                // A new entry slides from the server's edge into its slot.
+                let at = received
+                    .filter(|&(first, _)| index >= first)
+                    .map_or(slot.center(), |(_, progress)| {
+                        let center = self.ring.center(server);
+                        (center + center.direction(slot.center()) * self.ring.reach).toward(slot.center(), progress)
+                    });
                 Some(match tail.get(index) {
-                    Some(entry) => Mark::stamp(self.entry_in(slot, entry, columns), slot.center()),
+                    Some(entry) => Mark::stamp(self.entry_in(slot, entry, columns), at),
                     None => gap(slot),
                 })
             };

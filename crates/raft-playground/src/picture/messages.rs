@@ -159,7 +159,7 @@ impl Picture {
                 } else {
                     self.words(&words::removed())
                 };
-                return kind_glyph(MessageKind::Rejected, Some(text), color, font, self.lang);
+                return kind_glyph(MessageKind::Rejected, Some(text), color, font, self.locale.lang);
             }
             _ if is_sign => Some(String::new()),
             (Cargo::Confirms(index, entry), _) => {
@@ -172,7 +172,7 @@ impl Picture {
             (Cargo::Answer(answer), _) => Some(self.answer_words(answer, is_roomy, REQUEST_WIDTH_MAX)),
             _ => None,
         };
-        kind_glyph(message.kind, text, color, font, self.lang)
+        kind_glyph(message.kind, text, color, font, self.locale.lang)
     }
 
     /// An answer in words. Each key and value is shortened to `width_max`.

@@ -20,18 +20,21 @@ mod mark;
 mod messages;
 mod network;
 mod notes;
+mod paragraph;
 mod pips;
+pub mod poster;
 mod servers;
 mod shape;
 pub mod sheet;
 mod spacing;
 mod still;
+pub mod strip;
 pub mod svg;
 mod table;
 
 use std::rc::Rc;
 
-use playground_text::{Lang, Text, zones};
+use playground_text::{Locale, Text, zones};
 
 pub use flight::Flight;
 pub use glyph::Glyph;
@@ -41,7 +44,7 @@ pub use shape::{Dash, Label, Pen, Shape};
 pub use sheet::Caption;
 pub use still::{Arrangement, Still, rules_still};
 
-use crate::layout::{Font, Ring, RingSpec, ZoneSpec};
+use crate::layout::{Font, NAME_FONT_MIN, Ring, RingSpec, ZoneSpec};
 use crate::model::zones::ZoneView;
 use crate::model::{Highlight, Scene};
 use crate::palette::{TermColor, term_color};
@@ -57,7 +60,7 @@ const CLIENTS_MAX: usize = 6;
 pub struct Picture {
     pub ring: Rc<Ring>,
     pub layers: Layers,
-    pub lang: Lang,
+    pub locale: Locale,
     /// What the author points at. Captions can add more targets.
     pub highlight: Highlight,
     is_trace: bool,
@@ -99,16 +102,17 @@ impl Clock {
 
 impl Picture {
     /// The picture for a scene in an area of this many pixels.
-    pub fn new(scene: &Scene, size: (f64, f64), layers: Layers, lang: Lang) -> Picture {
-        let key = Key::new(scene, layers, lang);
+    pub fn new(scene: &Scene, size: (f64, f64), layers: Layers, locale: impl Into<Locale>) -> Picture {
+        let locale = scene.locale(locale);
+        let key = Key::new(scene, layers, locale.lang);
         let forms = [&key, &key.without_message_signs()];
-        let ring = Ring::new(spec(scene, size, layers, lang, forms.map(|key| key.width(KEY_FONT))));
+        let ring = Ring::new(spec(scene, size, layers, locale, forms.map(|key| key.width(KEY_FONT))));
         let font = Font::regular(ring.metrics().note.size().min(KEY_FONT.size()));
         let marks = forms[usize::from(ring.has_words())].marks(footer::key_area(&ring), font);
         Picture {
             ring: Rc::new(ring),
             layers,
-            lang,
+            locale,
             highlight: Highlight::default(),
             is_trace: scene.trace.is_some(),
             key: Rc::new(DrawnKey { source: key, marks }),
@@ -117,18 +121,20 @@ impl Picture {
 
     /// Like [`Picture::new`], but keeps this picture's highlight, and its layout if that still fits.
     #[must_use]
-    pub fn updated(&self, scene: &Scene, size: (f64, f64), layers: Layers, lang: Lang) -> Picture {
-        let fits = Key::new(scene, layers, lang) == self.key.source
-            && spec(scene, size, layers, lang, self.ring.spec.key_widths) == self.ring.spec;
+    pub fn updated(&self, scene: &Scene, size: (f64, f64), layers: Layers, locale: impl Into<Locale>) -> Picture {
+        let locale = scene.locale(locale);
+        let fits = Key::new(scene, layers, locale.lang) == self.key.source
+            && spec(scene, size, layers, locale, self.ring.spec.key_widths) == self.ring.spec;
         match fits {
             true => Picture {
                 layers,
+                locale,
                 is_trace: scene.trace.is_some(),
                 ..self.clone()
             },
             false => Picture {
                 highlight: self.highlight.clone(),
-                ..Picture::new(scene, size, layers, lang)
+                ..Picture::new(scene, size, layers, locale)
             },
         }
     }
@@ -148,7 +154,7 @@ impl Picture {
         let columns = self.columns(scene);
         let mut marks = Vec::new();
         self.draw_trays(scene, &columns, &mut marks);
-        self.draw_logs(scene, &columns, &mut marks);
+        self.draw_logs(scene, &columns, clock, &mut marks);
         self.draw_indexes(scene, &columns, &mut marks);
         self.draw_effects(scene, &columns, clock, &mut marks);
         self.draw_cards(scene, clock, &mut marks);
@@ -158,7 +164,7 @@ impl Picture {
     }
 
     fn words(&self, text: &Text) -> String {
-        text.text(self.lang)
+        text.text(self.locale)
     }
 
     /// Without the "terms" layer, everything has the first term's color.
@@ -172,13 +178,13 @@ fn has_heavy_workload(scene: &Scene) -> bool {
     scene.cluster.writes_per_second >= 50
 }
 
-fn spec(scene: &Scene, (width, height): (f64, f64), layers: Layers, lang: Lang, key_widths: [f64; 2]) -> RingSpec {
+fn spec(scene: &Scene, (width, height): (f64, f64), layers: Layers, locale: Locale, key_widths: [f64; 2]) -> RingSpec {
     let zone = |zone: &ZoneView| ZoneSpec {
         first: zone.first,
         last: zone.last,
         // A single letter would not be recognized as a name.
         name: match zone.name.len() {
-            1 => zones::zone(&zone.name).text(lang),
+            1 => zones::zone(&zone.name).text(locale),
             _ => zone.name.to_string(),
         },
     };
@@ -193,12 +199,19 @@ fn spec(scene: &Scene, (width, height): (f64, f64), layers: Layers, lang: Lang, 
         width,
         height,
         servers: scene.servers.len(),
-        newcomers: cast.map_or(0, |cast| cast.servers.saturating_sub(scene.servers.len())),
+        newcomers: scene.seats() - scene.servers.len(),
         has_logs: layers.has(Layers::LOGS),
         has_footer: layers.has(Layers::KEY) || layers.has(Layers::QUORUM),
         has_status: footer::states_voters(scene, layers)
             || layers.has(Layers::QUORUM) && cast.is_some_and(|cast| cast.loses_majority),
         key_widths,
+        has_warning: layers.has(Layers::QUORUM),
+        name_width: locale
+            .names
+            .given()
+            .iter()
+            .map(|name| NAME_FONT_MIN.width(name))
+            .fold(0.0, f64::max),
         is_busy: has_heavy_workload(scene) || cast.is_some_and(|cast| cast.is_busy),
         clients: if has_clients {
             own_clients.clamp(1, CLIENTS_MAX)

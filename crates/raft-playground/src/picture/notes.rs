@@ -118,7 +118,10 @@ impl Picture {
             EffectKind::Elected if counter.is_none() || self.is_trace => Note::new(INK, [words::elected()]),
             EffectKind::Refused => Note::new(BAD, [words::refused()]),
             EffectKind::InstalledSnapshot => Note::new(INK, [words::installed_snapshot()]),
-            EffectKind::Elected | EffectKind::Committed { .. } | EffectKind::Lost { .. } => return None,
+            EffectKind::Elected
+            | EffectKind::Committed { .. }
+            | EffectKind::Received { .. }
+            | EffectKind::Lost { .. } => return None,
         })
     }
 

@@ -89,18 +89,20 @@ impl Picture {
         for (server, seat) in (1..).zip(&self.ring.seats).skip(self.ring.spec.servers) {
             let pen = Pen::new(WIRE, 1.2).with(Dash::Dotted);
             shapes.push(Shape::stroked(shape::circle(seat.center, self.ring.radius), pen));
-            shapes.push(Shape::text(
-                self.words(&story::server(server)),
-                seat.center,
-                metrics.title,
-                MUTED,
-            ));
+            let name = self.words(&story::server(server));
+            if let Some(room) = self.ring.name_room() {
+                let font = metrics.title.shrunk_for(&name, room, SIZE_MIN);
+                shapes.push(Shape::text(name.clone(), seat.center, font, MUTED));
+            }
             if let Some(card) = seat.card.filter(|_| self.ring.detail > Detail::Mini) {
-                let text = self.words(&picture::not_added_yet());
                 let row = if card.log.height > 0.0 { card.log } else { card.title };
-                let half = metrics.note.width(&text) / 2.0;
-                let x = seat.center.x.min(row.right() - half).max(row.left + half);
-                shapes.push(Shape::text(text, Point::new(x, row.center().y), metrics.note, MUTED));
+                let lines = [(card.name, name), (row, self.words(&picture::not_added_yet()))];
+                for (row, text) in lines.into_iter().filter(|(row, _)| row.height > 0.0) {
+                    let text = metrics.note.abridged(&text, row.width);
+                    let half = metrics.note.width(&text) / 2.0;
+                    let x = seat.center.x.min(row.right() - half).max(row.left + half);
+                    shapes.push(Shape::text(text, Point::new(x, row.center().y), metrics.note, MUTED));
+                }
             }
         }
         shapes
@@ -134,7 +136,7 @@ impl Picture {
         }
     }
 
-    /// A server's name and its font, if the name fits inside the shape. Otherwise, the name goes in the title.
+    /// A server's name and its font, if the name fits inside the shape. Otherwise, the name goes on the card.
     pub(super) fn name_inside(&self, server: &ServerView) -> Option<(String, Font)> {
         let (metrics, name) = (self.ring.metrics(), self.words(&server.name));
         let font = if server.value.is_some() {
@@ -142,9 +144,8 @@ impl Picture {
         } else {
             metrics.name
         };
-        let width_max = 1.6 * self.ring.radius;
-        let font = font.shrunk_for(&name, width_max, SIZE_MIN);
-        (font.width(&name) <= width_max && self.ring.radius == metrics.radius).then_some((name, font))
+        let font = font.shrunk_for(&name, 0.9 * self.ring.name_room()?, SIZE_MIN);
+        Some((name, font))
     }
 
     fn term_or_value(&self, server: &ServerView) -> Option<(String, Font)> {

@@ -2,14 +2,14 @@
 
 use std::rc::Rc;
 
-use playground_text::{Lang, Text, ring as words};
+use playground_text::{Locale, Text, ring as words};
 
 use super::shape::Shape;
 use super::svg::{self, Colors, Element};
 use super::{Clock, Mark, Picture, table};
 use crate::layout::{Font, Point, Rect, tenths};
 use crate::model::figure::FIGURE;
-use crate::model::{Highlight, Role, Scene, ServerView};
+use crate::model::{Highlight, PartSet, Role, Scene, ServerView};
 use crate::palette::{INK, MUTED, PANEL, STAGE, Shade, Theme, custom_properties};
 use crate::view::Layers;
 
@@ -23,6 +23,17 @@ pub enum Arrangement {
     Slide,
 }
 
+impl Arrangement {
+    /// The arrangement that resembles an embed with these parts.
+    pub fn of(show: PartSet) -> Arrangement {
+        match [PartSet::RING, PartSet::LOGS].map(|part| show.has(part)) {
+            [true, true] => Arrangement::LogsBelow,
+            [true, false] => Arrangement::RingOnly,
+            [false, _] => Arrangement::LogsOnly,
+        }
+    }
+}
+
 #[derive(Clone, Debug)]
 pub struct Still {
     /// The width and height of the ring's area, in pixels.
@@ -31,7 +42,7 @@ pub struct Still {
     pub colors: Colors,
     pub layers: Layers,
     pub highlight: Highlight,
-    pub lang: Lang,
+    pub locale: Locale,
 }
 
 impl Still {
@@ -45,16 +56,16 @@ impl Still {
             ..(**scene).clone()
         });
         let (content, frame, scale) = self.content(&paused, now_us);
-        image(frame, scale, self.colors, self.lang).containing(content)
+        image(frame, scale, self.colors, self.locale).containing(content)
     }
 
     /// The elements of the image, the area that they fill, and its scale in pixels per unit.
     pub(super) fn content(&self, scene: &Rc<Scene>, now_us: u64) -> (Vec<Element>, Rect, f64) {
         let scene = &self.layers.ring_of(scene);
-        let mut picture = Picture::new(scene, self.size, self.layers, self.lang);
+        let mut picture = Picture::new(scene, self.size, self.layers, self.locale);
         picture.highlight = self.highlight.clone();
         let (ring, colors) = (picture.ring.frame, self.colors);
-        let table_height = table::height(scene.logs.len());
+        let table_height = table::height(scene.seats());
         let (frame, table) = match self.arrangement {
             Arrangement::RingOnly => (ring, None),
             Arrangement::LogsOnly => {
@@ -97,7 +108,7 @@ impl Still {
             let marks = picture.table(scene, place.width);
             Element::group_at(Point::new(place.left, place.top)).containing(marks.iter().map(|it| mark(it, colors)))
         });
-        let title = Element::new("title").with_text(picture.summary(&scene.servers).text(self.lang));
+        let title = Element::new("title").with_text(picture.summary(&scene.servers).text(picture.locale));
         let mut content = vec![title, ground(frame, PANEL, colors)];
         if self.arrangement != Arrangement::LogsOnly {
             content.extend([ground(stage, STAGE, colors), picture.element(scene, now_us, colors)]);
@@ -164,13 +175,13 @@ impl Picture {
 }
 
 /// Draws the figure of Raft's rules in two columns.
-pub fn rules_still(colors: Colors, lang: Lang) -> Element {
+pub fn rules_still(colors: Colors, locale: Locale) -> Element {
     const COLUMN: f64 = 480.0;
     const LINE: f64 = 28.0;
     const MARGIN: f64 = 20.0;
     let (mut labels, mut bottom) = (Vec::new(), 0.0_f64);
     let mut write = |text: Text, left: f64, y: f64, font: Font, color: Shade| {
-        let text = text.text(lang);
+        let text = text.text(locale);
         let width = font.width(&text);
         labels.push(Shape::text(text, Point::new(left + width / 2.0, y), font, color));
         left + width
@@ -190,13 +201,13 @@ pub fn rules_still(colors: Colors, lang: Lang) -> Element {
     }
     let frame = Rect::new(0.0, 0.0, 2.0 * COLUMN, bottom + LINE);
     let labels = labels.iter().map(|label| Element::of(label, colors));
-    image(frame, 1.0, colors, lang)
+    image(frame, 1.0, colors, locale)
         .containing([ground(frame, STAGE, colors)])
         .containing(labels)
 }
 
 /// The root of an image. `scale` is in pixels per unit.
-pub(super) fn image(frame: Rect, scale: f64, colors: Colors, lang: Lang) -> Element {
+pub(super) fn image(frame: Rect, scale: f64, colors: Colors, locale: Locale) -> Element {
     let [light, dark] = [Theme::Light, Theme::Dark].map(custom_properties);
     let themes = format!("svg{{{light}}}@media(prefers-color-scheme:dark){{svg{{{dark}}}}}");
     let root = Element::new("svg")
@@ -207,7 +218,7 @@ pub(super) fn image(frame: Rect, scale: f64, colors: Colors, lang: Lang) -> Elem
         )
         .with("width", tenths((frame.width * scale).round()))
         .with("height", tenths((frame.height * scale).round()))
-        .with("lang", lang.tag())
+        .with("lang", locale.lang.tag())
         .with("direction", "ltr")
         .with("role", "img");
     let root = svg::INHERITED

@@ -2,9 +2,9 @@
 
 use std::fmt::{self, Display};
 
-use super::shape::{Label, Shape};
+use super::shape::{self, Label, Shape};
 use crate::layout::{Point, tenths};
-use crate::palette::{Shade, Theme};
+use crate::palette::{PANEL, STAGE, Shade, Theme};
 
 pub const NAMESPACE: &str = "http://www.w3.org/2000/svg";
 
@@ -21,6 +21,8 @@ pub struct Element {
 pub enum Colors {
     /// As numbers, which every program understands.
     Fixed(Theme),
+    /// Like `Fixed`, but the ring has no ground of its own, as in an embedded figure.
+    Flat(Theme),
     /// As CSS custom properties, which follow the reader's theme.
     Variable,
 }
@@ -28,14 +30,15 @@ pub enum Colors {
 impl Colors {
     pub(super) fn of(self, shade: Shade) -> String {
         match self {
-            Colors::Fixed(theme) => shade.of(theme).to_string(),
+            Colors::Flat(theme) if shade == STAGE => PANEL.of(theme).to_string(),
+            Colors::Fixed(theme) | Colors::Flat(theme) => shade.of(theme).to_string(),
             Colors::Variable => format!("var(--{})", shade.name),
         }
     }
 }
 
 impl Element {
-    pub(super) fn new(name: &'static str) -> Element {
+    pub fn new(name: &'static str) -> Element {
         Element {
             name,
             attributes: Vec::new(),
@@ -60,7 +63,8 @@ impl Element {
         Element { text, ..self }
     }
 
-    pub(super) fn containing(mut self, children: impl IntoIterator<Item = Element>) -> Element {
+    #[must_use]
+    pub fn containing(mut self, children: impl IntoIterator<Item = Element>) -> Element {
         self.children.extend(children);
         self
     }
@@ -84,6 +88,15 @@ impl Element {
                 path.with("stroke", colors.of(pen.color))
                     .with("stroke-width", pen.width)
                     .with_some("stroke-dasharray", dashes)
+            }
+            // Only browsers can be trusted to paint a stroke behind the letters, so a file gets a plate instead.
+            Shape::Label(label @ Label { halo: Some(halo), .. }) if colors != Colors::Variable => {
+                let plate = Shape::filled(shape::rounded(label.bounds(), 4.0), *halo).faded(0.8);
+                let letters = Label {
+                    halo: None,
+                    ..label.clone()
+                };
+                Element::new("g").containing([Element::of(&plate, colors), text(&letters, colors)])
             }
             Shape::Label(label) => text(label, colors),
         }
@@ -114,6 +127,7 @@ fn text(label: &Label, colors: Colors) -> Element {
     Element::new("text")
         .with("x", tenths(label.center.x))
         .with("y", tenths(label.baseline()))
+        .with_some("font-family", label.font.is_code.then_some(crate::layout::CODE_FAMILY))
         .with("font-size", tenths(label.font.size()))
         .with("font-weight", if label.font.is_bold { "700" } else { "400" })
         .with("fill", colors.of(label.color))

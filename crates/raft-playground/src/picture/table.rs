@@ -7,7 +7,7 @@ use super::highlight::spot;
 use super::shape::Pen;
 use super::{Mark, Picture};
 use crate::layout::{Detail, Font, Point, Rect};
-use crate::model::{EntryState, EntryView, LogRow, Role, Scene, ServerView, Target};
+use crate::model::{EntryState, EntryView, LogRow, Role, Scene, ServerView, Target, prose};
 use crate::palette::{BAD, INK, MUTED, PANEL};
 use crate::view::Layers;
 
@@ -122,13 +122,16 @@ impl Picture {
     }
 
     fn row_name(&self, server: &ServerView, width: f64) -> String {
-        BOLD.shortened(&self.words(&server.name), width / 5.0)
+        BOLD.shortened(&self.words(&server.name), width / 3.0)
     }
 
     fn row_title(&self, server: &ServerView) -> Option<String> {
-        self.layers
-            .shows_title(server.role)
-            .then(|| self.words(&server.title()))
+        let note = server.note.as_ref().map(|note| prose::plain(note, self.locale.names));
+        note.or_else(|| {
+            self.layers
+                .shows_title(server.role)
+                .then(|| self.words(&server.title()))
+        })
     }
 
     /// The x coordinates at which the servers' titles and the entries begin.

@@ -9,6 +9,7 @@ use super::requests::Requests;
 use super::workbench::{Undone, Workbench};
 use super::{Feedback, Session, config, faults, speed};
 use crate::model::practice::ExerciseInput;
+use crate::model::situation::Situation;
 use crate::model::{Action, Selection};
 use crate::view::menu;
 
@@ -203,13 +204,17 @@ impl Session {
     }
 
     fn take_first_step(&mut self, step: usize) {
-        let stage = self.bench.first_steps.stage(step, self.timeline());
+        let situation = Situation::of(self.timeline());
+        let stage = self.bench.first_steps.stage(step, &situation, self.timeline());
         self.play();
-        let Plan { actions, outcome } = Plan::new(step, stage, self.timeline());
+        let Plan { actions, is_deferred } = Plan::new(step, stage, &situation, self.timeline());
         for action in actions {
             self.dispatch(action);
         }
-        self.bench.first_steps.remember(outcome);
+        // This comes last, because every command cancels a deferred step.
+        if is_deferred {
+            self.bench.first_steps.deferred = Some(step);
+        }
     }
 
     fn undo(&mut self) {

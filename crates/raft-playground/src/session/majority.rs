@@ -3,26 +3,15 @@
 use raft_core::{Node, NodeId};
 use raft_sim::{Server, World, kv};
 
-use crate::view::queries::{leader_node, running_nodes};
+use crate::view::queries::running_nodes;
 
 /// Whether a majority of servers is running and connected, not counting `without`.
-pub(crate) fn has_majority(world: &World, without: Option<NodeId>) -> bool {
+pub(crate) fn has_majority_without(world: &World, without: NodeId) -> bool {
     running_nodes(world).any(|node| {
         let mut side = side_of(world, node.id());
-        side.retain(|&server| !is_down(world, server) && Some(server) != without);
+        side.retain(|&server| !is_down(world, server) && server != without);
         !is_minority(node, &side)
     })
-}
-
-/// Whether enough servers are running for a majority, even if they cannot reach each other.
-pub(crate) fn is_majority_running(world: &World) -> bool {
-    let running: Vec<NodeId> = running_nodes(world).map(Node::id).collect();
-    running_nodes(world).any(|node| !is_minority(node, &running))
-}
-
-/// The newest leader, unless it is cut off.
-pub(crate) fn leader_of_majority(world: &World) -> Option<&Node<kv::Command>> {
-    leader_node(world).filter(|leader| !is_minority(leader, &side_of(world, leader.id())))
 }
 
 pub(crate) fn leader_in_minority(world: &World) -> Option<&Node<kv::Command>> {
@@ -48,7 +37,7 @@ pub(crate) fn has_cuts(world: &World) -> bool {
 }
 
 /// The servers on the same side of a partition as `server`. A link that works in one direction is enough.
-pub(crate) fn side_of(world: &World, server: NodeId) -> Vec<NodeId> {
+fn side_of(world: &World, server: NodeId) -> Vec<NodeId> {
     let network = world.network();
     connected(world, server, |a, b| !network.is_cut(a, b) || !network.is_cut(b, a))
 }

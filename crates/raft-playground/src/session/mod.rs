@@ -63,6 +63,7 @@ pub use home::Home;
 pub use link_replay::{LinkReplay, Replay};
 pub use options::{OPTIONS, parse_election_timeout, parse_nodes, parse_seed, parse_writes, read_options};
 pub use player::{Player, Position};
+pub use raft_scenario::Phrase;
 pub use sharing::link_problem;
 pub use speed::{
     SLOWDOWN_MILLI_DEFAULT, SLOWDOWN_MILLI_MAX, SLOWDOWN_MILLI_MIN, SPEED_STEPS, TRACE_SPEED_STEPS, slowdown_milli,

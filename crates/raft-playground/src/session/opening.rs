@@ -73,7 +73,7 @@ mod tests {
     use playground_text::Lang;
 
     use crate::session::{Action, Session};
-    use crate::view::situation;
+    use crate::view::headline;
 
     const FRAME_US: u64 = 20_000;
 
@@ -83,7 +83,7 @@ mod tests {
         session.update(Action::Play);
         for _ in 0..seconds * 1_000_000 / FRAME_US {
             session.tick(FRAME_US);
-            let sentence = situation(&session.scene()).text(Lang::En);
+            let sentence = headline(&session.scene()).main.text(Lang::En);
             match all.last_mut().filter(|(last, _)| *last == sentence) {
                 Some((_, ms)) => *ms += FRAME_US / 1_000,
                 None => all.push((sentence, 0)),

@@ -3,29 +3,47 @@
 use playground_text::{Text, problems};
 use raft_scenario::{Phrase, PhraseError};
 
+use super::example::solved_before;
 use super::stop_condition::{StopCondition, Wait};
 use super::{Action, Session};
 
+const SKIP_US_MAX: u64 = 60_000_000;
+
 impl Session {
     /// Carries out an instruction, such as `time out S3`. The error says why nothing was done.
-    pub fn perform(&mut self, instruction: &str) -> Result<(), Text> {
-        let commands = Phrase(instruction).commands(self.timeline());
+    pub fn perform<'a>(&mut self, instruction: impl Into<Phrase<'a>>) -> Result<(), Text> {
+        let instruction = instruction.into();
+        let commands = instruction.commands(self.timeline());
         let commands = commands.map_err(|error| problem(instruction, &error))?;
         self.update(Action::DoAll(commands));
         Ok(())
     }
 
     /// Whether a condition is true at the cursor. Fails if the text is not a valid condition.
-    pub fn holds(&self, condition: &str) -> Result<bool, Text> {
-        let holds = Phrase(condition).holds(self.timeline());
+    pub fn holds<'a>(&self, condition: impl Into<Phrase<'a>>) -> Result<bool, Text> {
+        let condition = condition.into();
+        let holds = condition.holds(self.timeline());
         holds.map_err(|error| problem(condition, &error))
     }
 
     /// Makes playback pause as soon as a goal is met, and keep going through any violation until then.
     /// Fails if the text is not a valid goal.
-    pub fn stop_when(&mut self, goal: &str) -> Result<(), Text> {
-        let judge = Phrase(goal).judge(self.timeline());
+    pub fn stop_when<'a>(&mut self, goal: impl Into<Phrase<'a>>) -> Result<(), Text> {
+        let goal = goal.into();
+        let judge = goal.judge(self.timeline());
         self.stop_condition = StopCondition::Goal(Box::new(judge.map_err(|error| problem(goal, &error))?));
+        Ok(())
+    }
+
+    /// Jumps to the moment at which [`Session::stop_when`] would pause. Fails if that is not within a minute.
+    pub fn skip_to<'a>(&mut self, goal: impl Into<Phrase<'a>>) -> Result<(), Text> {
+        let goal = goal.into();
+        let mut judge = goal.judge(self.timeline()).map_err(|error| problem(goal, &error))?;
+        let met = solved_before(&mut judge, self.timeline().recording(), self.now_us() + SKIP_US_MAX);
+        self.bench
+            .playhead
+            .jump_to(met.ok_or_else(|| problems::never_met(goal.text))?);
+        self.update(Action::Pause);
         Ok(())
     }
 
@@ -40,8 +58,8 @@ impl Session {
     }
 }
 
-fn problem(phrase: &str, error: &PhraseError) -> Text {
-    problems::bad_phrase(phrase, error.describe())
+fn problem(phrase: Phrase<'_>, error: &PhraseError) -> Text {
+    problems::bad_phrase(phrase.text, error.describe())
 }
 
 #[cfg(test)]

@@ -20,7 +20,7 @@ impl Session {
             self.bench.play_to(to_us, self.on_violation());
         }
         self.in_example(ActiveExample::check_goals);
-        if let Some(step) = self.bench.first_steps.take_deferred(self.bench.playhead.world()) {
+        if let Some(step) = self.bench.first_steps.take_deferred(self.bench.playhead.timeline()) {
             self.update(Action::TakeFirstStep(step));
         }
         let has_changed = before != (self.world().steps(), self.bench.playhead.span_us());

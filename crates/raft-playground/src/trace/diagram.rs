@@ -112,10 +112,9 @@ fn point(run: &PreparedRun, note: &Note) -> Option<Point> {
         _ => return None,
     };
     let point = point_at(run, note.event);
-    let name = &run.names[point.server as usize - 1];
     Some(Point {
         kind,
-        words: note.what.text(name, &run.history, &run.names),
+        words: note.what.text(point.server, &run.history, &run.names),
         ..point
     })
 }

@@ -13,7 +13,7 @@ mod ring;
 
 use std::rc::Rc;
 
-use playground_text::{Text, trace as words};
+use playground_text::{ServerNames, Text, trace as words};
 use raft_trace_check::{History, Skipped, State, Violation, describe};
 
 use crate::model::diagram::Diagram;
@@ -261,6 +261,7 @@ impl Viewer {
         let count = self.skipped.iter().map(|skipped| skipped.count).sum();
         let about = OpenTrace {
             name: self.name.clone(),
+            names: ServerNames::new(&run.names),
             summary: describe::summary(&run.history),
             runs: runs.collect(),
             run: self.run,
@@ -297,14 +298,14 @@ fn story(run: &PreparedRun, position: usize) -> (Vec<Story>, u64) {
     let from = end.saturating_sub(STORY_LINES);
     let line = |note: &Note| {
         let event = &run.history.events()[note.event as usize];
-        let name = &run.names[usize::from(event.server.0)];
+        let server = u64::from(event.server.0) + 1;
         Story {
             missing_rule: None,
             event: event_id(note.event),
             at_us: event.at_us,
-            who: Actor::Server(u64::from(event.server.0) + 1),
+            who: Actor::Server(server),
             kind: note.what.kind(),
-            what: note.what.text(name, &run.history, &run.names),
+            what: note.what.text(server, &run.history, &run.names),
             why: messages::source(&run.history, note.event),
             section: None,
         }

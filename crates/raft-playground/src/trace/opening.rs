@@ -188,7 +188,7 @@ impl RunCheck {
         let is_withheld = withhold_verdict(&history, &mut verdict);
         let Verdict { violations, doubts } = verdict;
         let end_us = history.events().last().map_or(1, |event| event.at_us.max(1));
-        let overview = overview_builder.finish(&names, end_us);
+        let overview = overview_builder.finish(end_us);
         // The page leads with what has failed the test, as the test's own report does. The rest is in order of time.
         let failure = TestFailure::find(&history);
         let seen = failure.and_then(|failure| violations.iter().position(|it| failure.is(it, &history)));

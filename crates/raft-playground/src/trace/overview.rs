@@ -3,7 +3,7 @@
 use std::collections::HashMap;
 use std::rc::Rc;
 
-use playground_text::{Text, trace as words};
+use playground_text::{Text, story, trace as words};
 use raft_trace_check::internal::{NO_HINTS, TEST_FAILED};
 use raft_trace_check::{Change, Event, History, Role as TracedRole, State, describe};
 
@@ -164,11 +164,11 @@ impl OverviewBuilder {
         }
     }
 
-    pub(super) fn finish(self, names: &[Rc<str>], end_us: u64) -> Overview {
-        let lanes = (1..).zip(self.stretches).zip(names);
-        let lanes = lanes.map(|((server, stretches), name)| Lane {
+    pub(super) fn finish(self, end_us: u64) -> Overview {
+        let lanes = (1..).zip(self.stretches);
+        let lanes = lanes.map(|(server, stretches)| Lane {
             server,
-            name: words::name(name),
+            name: story::server(server),
             stretches: stretches.into(),
         });
         let lanes: Vec<Lane> = lanes.collect();
@@ -182,20 +182,22 @@ impl OverviewBuilder {
 }
 
 impl NoteKind {
-    pub(super) fn text(self, server: &str, history: &History, names: &[Rc<str>]) -> Text {
+    pub(super) fn text(self, server: u64, history: &History, names: &[Rc<str>]) -> Text {
+        // The command prints some of these texts too, and it has no locale.
+        let name = &names[server as usize - 1];
         match self {
-            NoteKind::Elected(Some(term)) => words::elected(server, term),
+            NoteKind::Elected(Some(term)) => words::elected(name, term),
             NoteKind::Elected(None) => words::leads(server),
             NoteKind::BecameCandidate(term) => words::became_candidate(server, term),
             NoteKind::BeganPreVote => words::began_pre_vote(server),
             NoteKind::SteppedDown => words::stepped_down(server),
             NoteKind::GaveUp => words::gave_up(server),
             NoteKind::Started => words::started(server),
-            NoteKind::Restarted(Some(term)) => words::restarted_in(server, term),
-            NoteKind::Restarted(None) => words::restarted(server),
+            NoteKind::Restarted(Some(term)) => words::restarted_in(name, term),
+            NoteKind::Restarted(None) => words::restarted(name),
             NoteKind::Stopped => words::stopped(server),
             NoteKind::Committed(index) => words::committed_up_to(server, index),
-            NoteKind::Removed(first, last) => describe::removed(server, first, last),
+            NoteKind::Removed(first, last) => describe::removed(name, first, last),
             NoteKind::Snapshot(index) => words::took_snapshot(server, index),
             NoteKind::Members(members) => {
                 let voters = &history.members()[members as usize].voters;

@@ -2,9 +2,7 @@
 
 use std::cmp::Reverse;
 
-use std::rc::Rc;
-
-use playground_text::{Text, ring as ring_words, trace as words};
+use playground_text::{Text, ring as ring_words, story, trace as words};
 use raft_trace_check::{Role as TracedRole, Server as TracedServer, ServerId, State, Vote};
 
 use super::{PreparedRun, role};
@@ -99,7 +97,8 @@ pub(super) fn servers(run: &PreparedRun, state: &State) -> Vec<ServerView> {
             && others.all(|other| is_cut(run, state, index, other) && is_cut(run, state, other, index));
         ServerView {
             id: u64::from(id.0) + 1,
-            name: words::name(&run.names[index]),
+            name: story::server(u64::from(id.0) + 1),
+            note: None,
             role,
             term: server.term.unwrap_or(0),
             leader: None,
@@ -153,10 +152,7 @@ fn status(run: &PreparedRun, state: &State, id: ServerId, votes: u64, majority: 
             Some(words::since(stretches.get(next.checked_sub(1)?)?.from_us))
         }
         (TracedRole::Candidate | TracedRole::PreCandidate, _) => Some(ring_words::votes(votes, majority)),
-        (TracedRole::Follower, Vote::For(candidate)) => {
-            let name: &Rc<str> = &run.names[usize::from(candidate.0)];
-            Some(words::voted_for(name))
-        }
+        (TracedRole::Follower, Vote::For(candidate)) => Some(ring_words::voted_for(u64::from(candidate.0) + 1)),
         _ => None,
     }
 }

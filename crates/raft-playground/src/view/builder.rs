@@ -2,7 +2,6 @@
 //!
 //! The other modules in `view` build the scene's parts. Unchanged parts are shared with the previous scene.
 
-use std::cmp::Reverse;
 use std::rc::Rc;
 
 use playground_text::Text;
@@ -31,6 +30,7 @@ use crate::model::example::OpenExample;
 use crate::model::first_steps::FirstStep;
 use crate::model::menu::ServerMenu;
 use crate::model::practice::Practice;
+use crate::model::situation::Situation;
 use crate::model::zones::FailureTable;
 use crate::model::{Activity, Scene, Selection};
 
@@ -125,16 +125,22 @@ impl SceneBuilder {
             clients: clients_with_answers(timeline, &self.answers),
             effects,
         };
+        let quorum = quorum(world);
+        let situation = Situation::with_quorum(timeline, quorum);
         Scene {
             servers: shared(&last.servers, servers),
             activity: shared_rc(Some(&last.activity), Some(activity)).unwrap_or_default(),
             links: shared(&last.links, links(world)),
             zones: shared(&last.zones, zones(world)),
-            quorum: quorum(world),
+            quorum,
             messages: shared(&last.messages, messages),
             requests: shared(&last.requests, requests),
             leader: world.leader().map(|leader| leader.0),
-            leaders: shared(&last.leaders, leaders(world)),
+            leaders: shared(
+                &last.leaders,
+                situation.leaders.iter().map(|leader| leader.server).collect(),
+            ),
+            situation: shared_rc(Some(&last.situation), Some(situation)).unwrap_or_default(),
             playing: view.playing,
             ..(**last).clone()
         }
@@ -202,14 +208,6 @@ impl SceneBuilder {
             ..animated_parts
         }
     }
-}
-
-/// The running servers that consider themselves leaders, highest term first.
-fn leaders(world: &World) -> Vec<u64> {
-    let nodes = world.servers().iter().filter_map(raft_sim::Server::node);
-    let mut leaders: Vec<_> = nodes.filter(|node| node.leader_state().is_some()).collect();
-    leaders.sort_by_key(|node| Reverse(node.current_term()));
-    leaders.iter().map(|node| node.id().0).collect()
 }
 
 fn cluster(world: &World, last: &Rc<ClusterSettings>) -> Rc<ClusterSettings> {

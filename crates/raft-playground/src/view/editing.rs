@@ -1,6 +1,6 @@
 //! What the editor shows about a script: its problems, and which line belongs to which moment.
 
-use playground_text::Lang;
+use playground_text::{Lang, Locale};
 use raft_scenario::{Failure, ParseError, Play};
 use raft_sim::{Moment, Recording, Timeline};
 use serde::Serialize;
@@ -27,11 +27,11 @@ impl Remark {
         }
     }
 
-    pub(super) fn of_failure(failure: &Failure, lang: Lang) -> Remark {
+    pub(super) fn of_failure(failure: &Failure, locale: Locale) -> Remark {
         Remark {
             line: failure.line,
             column: 0,
-            message: with_situation(failure.message(), failure).text(lang),
+            message: with_situation(failure.message(), failure).text(locale),
         }
     }
 }

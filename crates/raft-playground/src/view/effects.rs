@@ -13,6 +13,8 @@ use crate::model::{Effect, EffectKind, EntryState, TAIL_ENTRIES};
 const EFFECT_US: u64 = 30_000;
 /// An overwritten entry leaves no other trace in the picture, so it stays longer.
 const OVERWRITTEN_US: u64 = 2 * EFFECT_US;
+/// An entry reaches its tray at about the time when the follower acknowledges it.
+const RECEIVED_US: u64 = 4_000;
 /// In a busy cluster, only this many recent steps are considered.
 const STEPS_MAX: u64 = 1_000;
 
@@ -73,12 +75,20 @@ fn effect(timeline: &Timeline, event: &Event, known: &[Effect]) -> Option<Effect
                 None => overwritten(timeline, event, server, count)?,
             }
         }
+        EventKind::Because(Reason::EntriesAccepted {
+            matched,
+            appended: appended @ 1..,
+            ..
+        }) if timeline.events().last()?.at.since_us(event.at) < RECEIVED_US => EffectKind::Received {
+            first: (matched.0 + 1).saturating_sub(appended),
+        },
         _ => return None,
     };
     Some(Effect {
         at_us: event.at.0,
         lasts_us: match kind {
             EffectKind::Overwritten { .. } => OVERWRITTEN_US,
+            EffectKind::Received { .. } => RECEIVED_US,
             _ => EFFECT_US,
         },
         server: server.0,

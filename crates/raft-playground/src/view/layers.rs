@@ -1,181 +1,18 @@
-//! Layers select which marks the ring and the logs draw, so that an author can introduce them one at a time.
-//!
-//! Layers affect only the view. The session's scene stays complete, as do snapshots and events.
+//! Prepares a scene for the ring: removes the marks that an author has hidden, and adds the author's notes.
 
 use std::rc::Rc;
 
-use playground_text::{Text, problems, trace};
+use playground_text::trace;
 
-use crate::model::example::OpenExample;
 use crate::model::{
-    DiskState, Electorate, MessageKind, MessageView, Role, Scene, ServerView, TallyGroup, VoteMark, VoteState,
+    DiskState, Electorate, Layers, MessageKind, MessageView, Role, Scene, ServerView, TallyGroup, VoteMark, VoteState,
 };
 
-/// A set of layers, one bit each.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Layers(u32);
-
 impl Layers {
-    /// A server shows a value from its state machine instead of its term.
-    pub const VALUES: Layers = Layers(1);
-    /// The leader's shape and title.
-    pub const LEADER: Layers = Layers(1 << 1);
-    /// The shapes and titles of all roles.
-    pub const ROLES: Layers = Layers(1 << 2 | Layers::LEADER.0);
-    pub const TIMERS: Layers = Layers(1 << 3);
-    pub const COUNTDOWNS: Layers = Layers(1 << 4 | Layers::TIMERS.0);
-    pub const TERMS: Layers = Layers(1 << 5);
-    /// The votes of an election that is under way.
-    pub const VOTES: Layers = Layers(1 << 6);
-    /// Followers keep showing their votes after the leader is known.
-    const PAST_VOTES: Layers = Layers(1 << 19 | Layers::VOTES.0);
-    pub const HEARTBEATS: Layers = Layers(1 << 7);
-    pub const ENTRIES: Layers = Layers(1 << 8);
-    pub const REPLIES: Layers = Layers(1 << 9);
-    pub const ELECTIONS: Layers = Layers(1 << 10);
-    /// Requests travel between a client and a server, so this layer includes the clients.
-    pub const REQUESTS: Layers = Layers(1 << 11 | Layers::CLIENTS.0);
-    pub const CLIENTS: Layers = Layers(1 << 12);
-    pub const LINKS: Layers = Layers(1 << 13);
-    /// Committed entries are solid, and the others are dashed.
-    pub const COMMITS: Layers = Layers(1 << 14);
-    /// The leader's nextIndex and matchIndex.
-    pub const PROGRESS: Layers = Layers(1 << 15);
-    /// Disks, clocks and the remaining marks in the logs.
-    pub const DETAILS: Layers = Layers(1 << 16);
-    pub const ACTIONS: Layers = Layers(1 << 17);
-    pub const TIMELINE: Layers = Layers(1 << 18);
-    /// The end of each server's log, in the ring.
-    pub const LOGS: Layers = Layers(1 << 20);
-    /// The leader's tally of copies.
-    pub const COPIES: Layers = Layers(1 << 21 | Layers::LEADER.0 | Layers::COMMITS.0);
-    /// The warning that no majority is left.
-    pub const QUORUM: Layers = Layers(1 << 22);
-    /// Brief notes on important moments.
-    pub const EFFECTS: Layers = Layers(1 << 23);
-    /// The line below the ring that explains its marks.
-    pub const KEY: Layers = Layers(1 << 24);
-    /// The number of voters and the majority, in a cluster whose members change.
-    pub const CHANGING_MEMBERS: Layers = Layers(1 << 25);
-    /// The number of voters and the majority, in any cluster.
-    pub const MEMBERS: Layers = Layers(1 << 26 | Layers::CHANGING_MEMBERS.0);
-
-    /// Everything but the values, which would replace the terms.
-    pub const ALL: Layers = Layers(((1 << 27) - 1) & !Layers::VALUES.0);
-    /// Everything but the values, the countdowns, the votes of past elections and members that never change.
-    pub const DEFAULT: Layers = Layers(Layers::ALL.0 & !(1 << 4 | 1 << 19 | 1 << 26));
-
-    /// The names that [`Layers::without`] accepts.
-    pub const OPTIONAL: [&str; 8] = [
-        "heartbeats",
-        "replies",
-        "timers",
-        "logs",
-        "clients",
-        "links",
-        "key",
-        "progress",
-    ];
-
-    const MESSAGES: Layers =
-        Layers(Layers::HEARTBEATS.0 | Layers::ENTRIES.0 | Layers::REPLIES.0 | Layers::ELECTIONS.0 | Layers::REQUESTS.0);
-
-    const NAMES: [(&str, Layers); 28] = [
-        ("values", Layers::VALUES),
-        ("leader", Layers::LEADER),
-        ("roles", Layers::ROLES),
-        ("timers", Layers::TIMERS),
-        ("countdowns", Layers::COUNTDOWNS),
-        ("terms", Layers::TERMS),
-        ("votes", Layers::PAST_VOTES),
-        ("messages", Layers::MESSAGES),
-        ("heartbeats", Layers::HEARTBEATS),
-        ("entries", Layers::ENTRIES),
-        ("replies", Layers::REPLIES),
-        ("elections", Layers::ELECTIONS),
-        ("requests", Layers::REQUESTS),
-        ("clients", Layers::CLIENTS),
-        ("links", Layers::LINKS),
-        ("commits", Layers::COMMITS),
-        ("progress", Layers::PROGRESS),
-        ("details", Layers::DETAILS),
-        ("actions", Layers::ACTIONS),
-        ("timeline", Layers::TIMELINE),
-        ("logs", Layers::LOGS),
-        ("copies", Layers::COPIES),
-        ("quorum", Layers::QUORUM),
-        ("members", Layers::MEMBERS),
-        ("effects", Layers::EFFECTS),
-        ("key", Layers::KEY),
-        ("all", Layers::ALL),
-        ("none", Layers(0)),
-    ];
-
-    /// Parses names separated by spaces or commas. An empty text selects the default layers, and `none` shows only the
-    /// servers.
-    pub fn parse(text: &str) -> Result<Layers, Text> {
-        if text.trim().is_empty() {
-            return Ok(Layers::DEFAULT);
-        }
-        let words = text.split(|letter: char| letter == ',' || letter.is_whitespace());
-        let mut layers = Layers(0);
-        for word in words.filter(|word| !word.is_empty()) {
-            let known = Layers::NAMES.iter().find(|(name, _)| *name == word);
-            let unknown = || problems::bad_layer(word, &Layers::NAMES.map(|(name, _)| name).join(", "));
-            layers.0 |= known.ok_or_else(unknown)?.1.0;
-        }
-        Ok(layers)
-    }
-
-    pub fn has(self, layer: Layers) -> bool {
-        self.0 & layer.0 == layer.0
-    }
-
-    /// Removes one of the layers that no other mark depends on. Returns `None` for any other name.
-    pub fn without(self, name: &str) -> Option<Layers> {
-        let (_, layer) = Layers::NAMES
-            .iter()
-            .find(|(known, _)| *known == name && Layers::OPTIONAL.contains(known))?;
-        Some(Layers(self.0 & !layer.0))
-    }
-
-    /// Shows or hides the countdowns. The timers are shown either way.
-    #[must_use]
-    pub fn with_countdowns(self, is_on: bool) -> Layers {
-        Layers(match is_on {
-            true => self.0 | Layers::COUNTDOWNS.0,
-            false => self.0 & !Layers::COUNTDOWNS.0 | Layers::TIMERS.0,
-        })
-    }
-
-    /// The candidate that a follower voted for, if the ring should show it.
-    pub fn shown_vote(self, server: &ServerView) -> Option<u64> {
-        let is_shown = self.has(Layers::PAST_VOTES) || server.leader.is_none();
-        server.follower_vote().filter(|_| is_shown)
-    }
-
-    /// Whether a server with this role gets a title. A crash is always shown.
-    pub fn shows_title(self, role: Role) -> bool {
-        match role {
-            Role::Crashed => true,
-            Role::Leader => self.has(Layers::LEADER),
-            Role::Follower | Role::PreCandidate | Role::Candidate => self.has(Layers::ROLES),
-        }
-    }
-
-    /// Hides the disks and the leader's indexes during the tour, which explains neither.
-    #[must_use]
-    pub fn for_scene(self, scene: &Scene) -> Layers {
-        match scene.example.as_ref().is_some_and(OpenExample::is_tour) {
-            true => Layers(self.0 & !(Layers::PROGRESS.0 | Layers::DETAILS.0)),
-            false => self,
-        }
-    }
-
     /// The scene for the ring to draw, with the hidden messages and server marks removed.
     pub fn ring_of(self, scene: &Rc<Scene>) -> Rc<Scene> {
         let layers = self.for_scene(scene);
-        if layers.has(Layers::DEFAULT) && !layers.has(Layers::VALUES) {
+        if layers.has(Layers::DEFAULT) && !layers.has(Layers::VALUES) && scene.notes().is_empty() {
             return Rc::clone(scene);
         }
         let shown = |messages: &[MessageView]| {
@@ -196,6 +33,8 @@ impl Layers {
 
     fn server(self, whole: &ServerView, scene: &Scene) -> ServerView {
         let mut server = whole.clone();
+        let note = scene.notes().iter().rfind(|(id, _)| *id == server.id);
+        server.note = note.map(|(_, note)| Rc::clone(note));
         if self.has(Layers::VALUES) {
             server.value = value(whole, scene);
         }

@@ -3,12 +3,13 @@
 use std::rc::Rc;
 
 use playground_text::{Lang, examples as words};
-use raft_scenario::{LocalizedText, Play, Scenario};
+use raft_scenario::{LocalizedText, ParseError, Play, Scenario};
 use raft_sim::Moment;
 
 use super::cast::cast;
 use crate::model::example::{Example, Stop};
 use crate::model::practice::{Exercise, Puzzle};
+use crate::model::{Layers, PartSet, Presentation};
 
 #[cfg(not(target_family = "wasm"))]
 pub use included::library;
@@ -76,6 +77,9 @@ mod included {
         }
         for (number, stop) in (1..).zip(&mut example.stops) {
             replace(&format!("caption.{number}"), &mut stop.text);
+            for (server, note) in &mut stop.notes {
+                replace(&format!("note.{number}.{server}"), note);
+            }
             let Some(mut exercise) = stop.exercise.as_ref().cloned() else {
                 continue;
             };
@@ -191,6 +195,7 @@ mod included {
                     ..self.stop.clone()
                 }],
                 outcomes: example.outcomes.clone(),
+                presentation: example.presentation,
                 cast: Cast {
                     names_indexes: example.cast.names_indexes,
                     ..self.cast.clone()
@@ -236,6 +241,11 @@ pub(super) fn to_example(scenario: &Scenario, play: &Play, end: Moment, code: Rc
         servers: stop.servers.iter().map(|server| server.0).collect(),
         entries: stop.entries.iter().map(|index| index.0).collect(),
         clients: stop.clients.iter().map(|client| client.0).collect(),
+        notes: stop
+            .notes
+            .iter()
+            .map(|(server, note)| (server.0, local(note)))
+            .collect(),
         ..at(stop.moment)
     };
     let mut stops: Vec<Stop> = play.stops.iter().map(stop).collect();
@@ -265,6 +275,9 @@ pub(super) fn to_example(scenario: &Scenario, play: &Play, end: Moment, code: Rc
     let keywords = [&scenario.keywords.en, &scenario.keywords.zh];
     let keywords = keywords.into_iter().flat_map(|words| words.split([',', '，', '、']));
     let also: Vec<Rc<str>> = also.chain(keywords.map(|words| words.trim().into())).collect();
+    let mut cast = cast(play, &stops);
+    // A server with a name has a seat, even if it never joins.
+    cast.servers = cast.servers.max(scenario.presentation.names.given().len());
     Example {
         id: Rc::default(),
         title: local(&scenario.title),
@@ -274,9 +287,24 @@ pub(super) fn to_example(scenario: &Scenario, play: &Play, end: Moment, code: Rc
         also: also.join("\n").into(),
         with_rule: None,
         outcomes: Vec::new(),
-        cast: cast(play, &stops),
+        cast,
+        presentation: presentation(scenario).expect("it was checked when the scenario was parsed"),
         stops,
     }
+}
+
+/// Reads the header lines whose words only the page knows.
+pub fn presentation(scenario: &Scenario) -> Result<Presentation, ParseError> {
+    let raft_scenario::Presentation { names, show, layers } = &scenario.presentation;
+    Ok(Presentation {
+        names: *names,
+        show: show
+            .as_ref()
+            .map(|show| show.parse(PartSet::parse))
+            .transpose()?
+            .map(PartSet::with_steps),
+        layers: layers.as_ref().map(|layers| layers.parse(Layers::parse)).transpose()?,
+    })
 }
 
 fn at(moment: Moment) -> Stop {

@@ -170,7 +170,7 @@ pub(crate) fn quorum(world: &World) -> Option<Quorum> {
 
 /// The voters that a server can reach, excluding those that have moved on to another configuration and would not
 /// support it.
-fn reach(world: &World, node: &Node<kv::Command>) -> Tally {
+pub(super) fn reach(world: &World, node: &Node<kv::Command>) -> Tally {
     let has_moved_on =
         |other: &Node<_>| recency(other) > recency(node) && other.configuration() != node.configuration();
     electorate(node.configuration(), node.settings().rules).count(|voter| {
@@ -185,12 +185,12 @@ fn recency(node: &Node<kv::Command>) -> (Term, Index) {
 }
 
 /// Whether `asked` is running and can exchange messages with `asker`.
-fn can_answer(world: &World, asker: NodeId, asked: NodeId) -> bool {
+pub(super) fn can_answer(world: &World, asker: NodeId, asked: NodeId) -> bool {
     let is_running = world.node_of(asked).is_some() && !world.is_paused(asked);
     is_running && delivers(world, asker, asked) && delivers(world, asked, asker)
 }
 
-fn delivers(world: &World, from: NodeId, to: NodeId) -> bool {
+pub(super) fn delivers(world: &World, from: NodeId, to: NodeId) -> bool {
     let network = world.network();
     from == to || !network.is_cut(from, to) && network.link(from, to).loss_ppm < Config::PPM_MAX
 }

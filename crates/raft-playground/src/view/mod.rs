@@ -35,6 +35,7 @@ pub mod report;
 mod script;
 mod servers;
 pub(crate) mod shared;
+mod situation;
 mod tails;
 #[cfg(not(target_family = "wasm"))]
 mod transcript;
@@ -42,7 +43,8 @@ mod votes;
 pub(crate) mod zones;
 
 pub use crate::explain::flight::role;
-pub use crate::explain::situation::situation;
+pub use crate::explain::situation::{Headline, headline};
+pub use crate::model::Layers;
 pub(crate) use builder::{SceneBuilder, SessionView};
 pub use changes::{SceneChange, changes};
 pub(crate) use cluster::refusal as switch_refusal;
@@ -52,12 +54,12 @@ pub use draw_scheduler::{DrawReason, DrawScheduler};
 pub use editing::{Remark, ScriptLines};
 pub use file::OpenedFile;
 pub(crate) use in_flight::{in_flight, latest_kinds};
-pub use layers::Layers;
 pub(crate) use layers::layer_of;
 #[cfg(not(target_family = "wasm"))]
 pub use library::library;
+pub use library::presentation;
 pub use lights::lights;
-pub use raft_scenario::{completions, script_of, without_solution};
+pub use raft_scenario::{completions, parse_names, script_of, without_solution};
 pub use script::{PlayedExample, ScenarioRun};
 #[cfg(not(target_family = "wasm"))]
 pub use transcript::transcribe;

@@ -1,11 +1,11 @@
 //! Plays the text of a scenario piece by piece, so that the page stays responsive.
 
-use playground_text::{Lang, Text, examples as words, problems};
-use raft_scenario::{Attempts, Failure, FailureKind, Judged, Play, Playing, Scenario};
+use playground_text::{Lang, Locale, ServerNames, Text, examples as words, problems};
+use raft_scenario::{Attempts, Failure, FailureKind, Judged, ParseError, Play, Playing, Scenario};
 use raft_sim::{Code, Instant, Moment, Timeline};
 
 use super::editing::{Remark, ScriptLines};
-use super::library::to_example;
+use super::library::{presentation, to_example};
 use crate::explain::link::why_undecodable;
 use crate::model::example::Example;
 
@@ -55,23 +55,27 @@ pub struct PlayedExample {
 impl ScenarioRun {
     /// Fails if the text is not a valid scenario.
     pub fn new(text: &str) -> Result<ScenarioRun, Text> {
-        let scenario = Scenario::parse(text);
-        let scenario = scenario.map_err(|error| problems::bad_file(error.describe()))?;
-        Ok(ScenarioRun::of(scenario))
+        ScenarioRun::with_names(text, ServerNames::default())
+    }
+
+    /// Like [`ScenarioRun::new`]. If the scenario has no names of its own, its instructions can use these.
+    pub fn with_names(text: &str, names: ServerNames) -> Result<ScenarioRun, Text> {
+        ScenarioRun::parse(text, names).map_err(|error| problems::bad_file(error.describe()))
     }
 
     /// Like [`ScenarioRun::new`], but the error is one for the editor.
     pub fn of_draft(text: &str, lang: Lang) -> Result<ScenarioRun, Remark> {
-        let scenario = Scenario::parse(text).map_err(|error| Remark::of_mistake(&error, lang))?;
-        Ok(ScenarioRun::of(scenario))
+        ScenarioRun::parse(text, ServerNames::default()).map_err(|error| Remark::of_mistake(&error, lang))
     }
 
-    fn of(scenario: Scenario) -> ScenarioRun {
-        ScenarioRun {
+    fn parse(text: &str, names: ServerNames) -> Result<ScenarioRun, ParseError> {
+        let scenario = Scenario::parse_with_names(text, names)?;
+        presentation(&scenario)?;
+        Ok(ScenarioRun {
             phase: ScriptPhase::Playing(Some(Box::new(scenario.begin()))),
             attempts: Attempts::new(scenario),
             failed_run: None,
-        }
+        })
     }
 
     /// Plays the next piece. Returns whether there is more to do.
@@ -144,11 +148,15 @@ impl ScenarioRun {
             };
             end.text = [&*end.text, &result.text(lang)].join("\n").trim_start().into();
         }
+        let locale = Locale {
+            lang,
+            names: example.presentation.names,
+        };
         Ok(PlayedExample {
             example,
             failure: failure.map(describe),
             timeline: is_long(last).then(|| Box::new(timeline)),
-            remarks: play.failures.iter().map(|it| Remark::of_failure(it, lang)).collect(),
+            remarks: play.failures.iter().map(|it| Remark::of_failure(it, locale)).collect(),
             lines: ScriptLines::of(play),
         })
     }

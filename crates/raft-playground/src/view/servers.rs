@@ -83,6 +83,7 @@ fn running(
         vote_is_volatile: lost_vote.is_some(),
         log_len: node.log().last_index().0,
         commit_index: node.commit_index().0,
+        note: None,
         log_after_crash: None,
         paused: server.is_paused(),
         transferring_to: node.leader_state().and_then(|leader| Some(leader.transfer?.to.0)),
@@ -112,6 +113,7 @@ fn common_fields(world: &World, server: &raft_sim::Server) -> ServerView {
         vote_is_volatile: false,
         log_len: 0,
         commit_index: 0,
+        note: None,
         log_after_crash: None,
         paused: false,
         membership: if configuration.is_voter(id) {
@@ -154,6 +156,7 @@ fn crashed(world: &World, server: &raft_sim::Server) -> ServerView {
         majority: world.servers().len() as u64 / 2 + 1,
         voted_for: disk.hard_state.voted_for.map(|id| id.0),
         log_len: disk.log.last_index().0,
+        note: None,
         log_after_crash: server.crash().map(|crash| LogAfterCrash {
             kept: crash.kept.0,
             had: crash.had.0,

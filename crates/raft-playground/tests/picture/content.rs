@@ -228,15 +228,18 @@ fn a_log_that_is_far_behind_says_how_far() {
 
 #[test]
 fn a_cluster_without_a_majority_says_so() {
-    let warning = "No majority: 3 of 6 voters connected, 4 needed";
+    let warning = "3 connected, needs 4";
     let scenario = format!("servers: 6\n{START}at 300 ms: crash S4, S5, S6\nat 400 ms: restart S4");
-    assert_says(&mut session_at(&scenario, 310), &[warning, "cannot reach a majority"]);
+    assert_says(
+        &mut session_at(&scenario, 310),
+        &["No majority", warning, "committed", "cannot reach a majority"],
+    );
     assert!(
         !texts(&mut session_at(&scenario, 410))
             .iter()
             .any(|text| text.contains("majority"))
     );
-    let all_down = "No majority: 0 of 5 voters connected, 3 needed";
+    let all_down = "0 connected, needs 3";
     assert_says(
         &mut after_start("at 300 ms: crash S1, S2, S3, S4, S5", 310),
         &[all_down],

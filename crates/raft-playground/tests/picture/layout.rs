@@ -23,7 +23,7 @@ const SIZES: [(f64, f64); 8] = [
 ];
 /// The ring's area in a 1366x650 window, in a 680-pixel column and in a 390x664 window.
 const LAPTOP: (f64, f64) = (838.0, 453.0);
-const ARTICLE: (f64, f64) = (443.0, 503.0);
+const ARTICLE: (f64, f64) = (670.0, 344.0);
 const PHONE: (f64, f64) = (382.0, 316.0);
 
 fn spec((width, height): (f64, f64), servers: usize) -> RingSpec {

@@ -1,6 +1,7 @@
 //! The picture, judged by the SVG that it writes.
 
 mod content;
+mod figures;
 mod layout;
 
 use std::rc::Rc;
@@ -30,7 +31,7 @@ fn still(size: (f64, f64), lang: Lang) -> Still {
         arrangement: Arrangement::RingOnly,
         colors: Colors::Fixed(Theme::Light),
         layers: Layers::DEFAULT,
-        lang,
+        locale: lang.into(),
     }
 }
 

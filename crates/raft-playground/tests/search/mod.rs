@@ -13,6 +13,10 @@ struct Counts {
     /// The questions that no example answers, and how many of them have no results.
     unanswerable: usize,
     no_results: usize,
+    /// How many lists have no answer in their top three, how many of those come with a warning, and how many others do.
+    misses: usize,
+    admitted_misses: usize,
+    needless_warnings: usize,
 }
 
 fn measure(questions: &str) -> Counts {
@@ -25,11 +29,17 @@ fn measure(questions: &str) -> Counts {
         let (question, examples) = line.rsplit_once(" | ").expect("a question and its examples");
         let is_chinese = question.contains(|letter| letter >= '\u{3400}');
         let found = if is_chinese { &zh } else { &en }.search(question);
+        let answers = |hit: &SearchHit| examples.split(' ').any(|id| id == &*hit.example.id);
+        if let Some(best) = found.first() {
+            let is_miss = !found.iter().take(3).any(answers);
+            counts.misses += usize::from(is_miss);
+            counts.admitted_misses += usize::from(is_miss && best.is_weak);
+            counts.needless_warnings += usize::from(!is_miss && best.is_weak);
+        }
         if examples == "-" {
             counts.unanswerable += 1;
             counts.no_results += usize::from(found.is_empty());
         } else {
-            let answers = |hit: &SearchHit| examples.split(' ').any(|id| id == &*hit.example.id);
             counts.answerable += 1;
             counts.first += usize::from(found.first().is_some_and(answers));
             counts.top_three += usize::from(found.iter().take(3).any(answers));
@@ -44,6 +54,18 @@ fn known_questions_find_their_examples() {
     assert!(counts.first * 100 >= counts.answerable * 75, "{counts:?}");
     assert!(counts.top_three * 100 >= counts.answerable * 92, "{counts:?}");
     assert!(counts.no_results * 100 >= counts.unanswerable * 80, "{counts:?}");
+    assert!(counts.admitted_misses * 100 >= counts.misses * 35, "{counts:?}");
+    assert!(counts.needless_warnings * 100 <= counts.top_three * 20, "{counts:?}");
+}
+
+#[test]
+fn an_unknown_id_gets_a_suggestion() {
+    for lang in [Lang::En, Lang::Zh] {
+        for (given, meant) in [("figure-8", "“commit-own-term-only”"), ("split_votes", "“split-vote”")] {
+            let text = library(lang).unknown_id(given).text(lang);
+            assert!(text.contains(meant), "{text}");
+        }
+    }
 }
 
 /// Prints the figures for `docs/contributing/verification.md`.
@@ -154,7 +176,7 @@ fn a_keyword_leads_to_the_question_that_it_belongs_to() {
         ("failure table", "Which failures"),
         ("failback", "After forcing"),
     ] {
-        let SearchHit { example, question } = &library.search(query)[0];
+        let SearchHit { example, question, .. } = &library.search(query)[0];
         let (question, _) = &example.questions[question.unwrap()];
         assert!(question.starts_with(start), "{query}: {question}");
     }

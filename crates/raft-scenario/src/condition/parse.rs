@@ -163,13 +163,11 @@ impl Condition {
         if let Some(subjects) = line.optional(Condition::alternatives) {
             return Condition::parse_of_servers(line, subjects, is_awaited);
         }
-        let start = *line;
+        let mut start = *line;
         let who = ServerSelector::parse_joined(line);
-        if who.is_err()
-            && let Some(filter) = start.clone().optional(in_flight)
-        {
+        // A server can be named "A", which is also how "a vote … is in flight" begins.
+        if let Some(filter) = start.optional(in_flight) {
             *line = start;
-            let _is_the_same = in_flight(line);
             return Ok(Condition::InFlight(filter));
         }
         let who = who.map_err(|error| match error.kind {

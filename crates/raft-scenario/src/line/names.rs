@@ -2,13 +2,13 @@
 
 use std::sync::Arc;
 
-use playground_text::grammar;
+use playground_text::{ServerNames, grammar};
 use raft_core::session::ClientId;
 use raft_core::{Index, NodeId, Term};
 
 use super::{Line, Offer};
 use crate::error::ParseError;
-use crate::spelling::is_keyword;
+use crate::spelling::{in_ascii, is_keyword};
 use raft_sim::Config;
 
 const SERVERS: [&str; Config::SERVERS_MAX as usize] = ["S1", "S2", "S3", "S4", "S5", "S6", "S7", "S8", "S9"];
@@ -18,9 +18,32 @@ const CLIENTS: [&str; Config::CLIENTS_MAX as usize] =
 
 impl<'a> Line<'a> {
     pub(crate) fn server(&mut self) -> Result<NodeId, ParseError> {
+        if let Some((server, len)) = self.given_name() {
+            self.skip(len);
+            return Ok(server);
+        }
         self.name(['S', 's'], Config::SERVERS_MAX)
             .map(NodeId)
             .ok_or_else(|| self.expected(grammar::server()))
+    }
+
+    pub(crate) fn names(&self) -> ServerNames {
+        self.source.names
+    }
+
+    /// The server whose given name comes next, and the name's length in bytes. The longest name wins.
+    pub(super) fn given_name(&self) -> Option<(NodeId, usize)> {
+        let is_in_word = |letter: char| letter.is_alphanumeric() || letter == '_';
+        let matches = (1..)
+            .map(NodeId)
+            .zip(self.names().given())
+            .filter_map(|(server, name)| {
+                let name = in_ascii(name);
+                let (next, after) = self.rest().split_at_checked(name.len())?;
+                let is_whole = !after.strip_prefix('-').unwrap_or(after).starts_with(is_in_word);
+                (is_whole && next.eq_ignore_ascii_case(&name)).then_some((server, name.len()))
+            });
+        matches.max_by_key(|&(_, len)| len)
     }
 
     pub(crate) fn client(&mut self) -> Result<ClientId, ParseError> {
@@ -29,9 +52,12 @@ impl<'a> Line<'a> {
             .ok_or_else(|| self.expected(grammar::client()))
     }
 
-    /// Whether the letter and a number follow, even if there is no such server.
+    /// Whether a server (`s`) or a client (`c`) follows, even one that does not exist.
     pub(crate) fn is_at_name(&self, letter: char) -> bool {
         self.note_names(letter);
+        if self.given_name().is_some() {
+            return letter == 's';
+        }
         let mut chars = self.peek().chars();
         chars.next().is_some_and(|char| char.eq_ignore_ascii_case(&letter))
             && chars.next().is_some_and(char::is_numeric)
@@ -41,6 +67,13 @@ impl<'a> Line<'a> {
     /// skipped if a word follows.
     fn note_names(&self, letter: char) {
         let names: &[&str] = if letter == 's' { &SERVERS } else { &CLIENTS };
+        if letter == 's' {
+            // These are also the suggestions for a misspelled name.
+            self.names()
+                .given()
+                .iter()
+                .for_each(|name| self.note(name, Offer::Preferred));
+        }
         if self.peek().is_empty() {
             names.iter().for_each(|name| self.note(name, Offer::Preferred));
         }

@@ -7,8 +7,8 @@ use yew::prelude::*;
 use super::Props;
 
 pub(super) fn view(details: &ClientDetails, props: &Props) -> Html {
-    let (lang, client) = (props.ui.lang, &details.client);
-    let server = |server: u64| story::server(server).text(lang);
+    let (locale, client) = (props.ui.locale, &details.client);
+    let server = |server: u64| story::server(server).text(locale);
     let mut facts = Vec::new();
     match &client.call {
         Some(call) => {
@@ -16,14 +16,14 @@ pub(super) fn view(details: &ClientDetails, props: &Props) -> Html {
             facts.push((words::last_asked(), server(call.asked)));
             facts.push((words::tries(), call.tries.to_string()));
         }
-        None => facts.push((words::waits_for(), words::nothing().text(lang))),
+        None => facts.push((words::waits_for(), words::nothing().text(locale))),
     }
     if client.queued > 0 {
         facts.push((words::queued(), client.queued.to_string()));
     }
     let believes = details.known_leader.map_or_else(|| "—".to_owned(), server);
     facts.push((words::believed_leader(), believes));
-    let title = story::client(client.id).text(lang);
+    let title = story::client(client.id).text(locale);
     let whose = if client.is_own {
         ring::own_client()
     } else {
@@ -31,15 +31,15 @@ pub(super) fn view(details: &ClientDetails, props: &Props) -> Html {
     };
     html! {
         <section class="panel details client-details" aria-label={title.clone()}>
-            { super::heading(props, html! { <>{ title }<span class="way-of">{ " · " }{ whose.text(lang) }</span></> }, Html::default()) }
+            { super::heading(props, html! { <>{ title }<span class="way-of">{ " · " }{ whose.text(locale) }</span></> }, Html::default()) }
             <dl>
-                { for facts.into_iter().map(|(name, value)| html! { <div><dt>{ name.text(lang) }</dt><dd>{ value }</dd></div> }) }
+                { for facts.into_iter().map(|(name, value)| html! { <div><dt>{ name.text(locale) }</dt><dd>{ value }</dd></div> }) }
             </dl>
-            <h3>{ words::history().text(lang) }</h3>
+            <h3>{ words::history().text(locale) }</h3>
             if details.history.is_empty() {
-                <p class="hint">{ words::no_history().text(lang) }</p>
+                <p class="hint">{ words::no_history().text(locale) }</p>
             }
-            <ol class="scroller" tabindex="0" role="list" aria-label={words::history().text(lang)}>
+            <ol class="scroller" tabindex="0" role="list" aria-label={words::history().text(locale)}>
                 { for details.history.iter().map(|line| super::event_item(line, &props.ui)) }
             </ol>
         </section>

@@ -10,7 +10,7 @@ use yew::prelude::*;
 use super::Props;
 
 pub(super) fn view(details: &EntryDetails, props: &Props) -> Html {
-    let lang = props.ui.lang;
+    let locale = props.ui.locale;
     let EntryDetails { index, term, .. } = *details;
     let [previous, next] = details.neighbours;
     let select = |entry: Option<Selection>| props.ui.click(Action::Select(entry.unwrap_or_default()));
@@ -18,35 +18,35 @@ pub(super) fn view(details: &EntryDetails, props: &Props) -> Html {
         html! { <button class="icon" aria-label={label.clone()} title={label} disabled={!enabled} onclick={on_click}>{ sign }</button> }
     };
     html! {
-        <section class={classes!("panel", "details", "entry-details", term_class(term))} aria-label={logs::heading(index, term).text(lang)}>
+        <section class={classes!("panel", "details", "entry-details", term_class(term))} aria-label={logs::heading(index, term).text(locale)}>
             { super::heading(props,
-                html! { <>{ logs::heading(index, term).text(lang) }{ " " }<b class="label-of">{ details.label.to_string() }</b></> },
+                html! { <>{ logs::heading(index, term).text(locale) }{ " " }<b class="label-of">{ details.label.to_string() }</b></> },
                 html! {
                     <>
-                        { icon(logs::previous_entry().text(lang), "‹", previous.is_some(), select(previous)) }
-                        { icon(logs::next_entry().text(lang), "›", next.is_some(), select(next)) }
+                        { icon(logs::previous_entry().text(locale), "‹", previous.is_some(), select(previous)) }
+                        { icon(logs::next_entry().text(locale), "›", next.is_some(), select(next)) }
                     </>
                 }) }
-            if let Some(purpose) = &details.purpose { <p>{ purpose.text(lang) }</p> }
-            <p>{ details.verdict.text(lang) }</p>
+            if let Some(purpose) = &details.purpose { <p>{ purpose.text(locale) }</p> }
+            <p>{ details.verdict.text(locale) }</p>
             if let Some(line) = &details.origin {
                 <p class="ways">
                     <button class="ask" onclick={props.ui.click(Action::GoToEvent { event: line.event })}>
-                        { controls::clock(line.at_us).text(lang) }{ " " }{ line.what.text(lang) }
+                        { controls::clock(line.at_us).text(locale) }{ " " }{ line.what.text(locale) }
                     </button>
-                    <button class="ask" onclick={props.ui.click(Action::Select(Selection::Event(line.event)))}>{ controls::why().text(lang) }</button>
+                    <button class="ask" onclick={props.ui.click(Action::Select(Selection::Event(line.event)))}>{ controls::why().text(locale) }</button>
                 </p>
             }
             if let Some((client, serial)) = details.write {
                 <p class="ways">
-                    <span>{ write::written_by(client).text(lang) }</span>
-                    <button class="ask" onclick={props.ui.click(Action::Select(Selection::Write { client, serial }))}>{ write::follow().text(lang) }</button>
+                    <span>{ write::written_by(client).text(locale) }</span>
+                    <button class="ask" onclick={props.ui.click(Action::Select(Selection::Write { client, serial }))}>{ write::follow().text(locale) }</button>
                 </p>
             }
-            <h3>{ logs::copies().text(lang) }</h3>
+            <h3>{ logs::copies().text(locale) }</h3>
             <dl>
                 { for details.replicas.iter().map(|(id, status)| html! {
-                    <div key={*id}><dt>{ story::server(*id).text(lang) }</dt><dd>{ status.text(lang) }</dd></div>
+                    <div key={*id}><dt>{ story::server(*id).text(locale) }</dt><dd>{ status.text(locale) }</dd></div>
                 }) }
             </dl>
         </section>

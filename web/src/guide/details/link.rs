@@ -29,7 +29,7 @@ pub(super) fn view(details: &LinkDetails, props: &Props) -> Html {
             }
         };
         let on_click = ui.click(Action::Do(command.clone()));
-        let why_not = props.why_not(command).map(|why| why.text(ui.lang));
+        let why_not = props.why_not(command).map(|why| why.text(ui.locale));
         let state = if is_cut {
             cluster::link_cut()
         } else {
@@ -37,14 +37,14 @@ pub(super) fn view(details: &LinkDetails, props: &Props) -> Html {
         };
         html! {
             <li>
-                <b>{ words::direction(from, to).text(ui.lang) }</b>
-                <span class={if is_cut { "is-cut" } else { "" }}>{ state.text(ui.lang) }</span>
-                <button aria-label={name.text(ui.lang)} aria-disabled={why_not.is_some().then_some("true")} title={why_not} onclick={on_click}>{ label.text(ui.lang) }</button>
+                <b>{ words::direction(from, to).text(ui.locale) }</b>
+                <span class={if is_cut { "is-cut" } else { "" }}>{ state.text(ui.locale) }</span>
+                <button aria-label={name.text(ui.locale)} aria-disabled={why_not.is_some().then_some("true")} title={why_not} onclick={on_click}>{ label.text(ui.locale) }</button>
             </li>
         }
     };
     let no_dials = props.practice.as_ref().and_then(|practice| practice.no_dials.as_ref());
-    let title = cluster::link(link.a, link.b).text(ui.lang);
+    let title = cluster::link(link.a, link.b).text(ui.locale);
     html! {
         <section class="panel details link-details" aria-label={title.clone()}>
             { super::heading(props, html! { title }, Html::default()) }
@@ -52,8 +52,8 @@ pub(super) fn view(details: &LinkDetails, props: &Props) -> Html {
                 { direction(link.a, link.b, link.cut_a_to_b) }
                 { direction(link.b, link.a, link.cut_b_to_a) }
             </ul>
-            <h3>{ words::both_directions().text(ui.lang) }</h3>
-            { limited(no_dials, ui.lang, network_sliders::view(details.settings.iter(), Some((link.a, link.b)), ui)) }
+            <h3>{ words::both_directions().text(ui.locale) }</h3>
+            { limited(no_dials, ui.locale, network_sliders::view(details.settings.iter(), Some((link.a, link.b)), ui)) }
         </section>
     }
 }

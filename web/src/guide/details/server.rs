@@ -1,6 +1,6 @@
 //! A server: its role diagram, its state, and the button that opens its menu.
 
-use playground_text::{Lang, controls, logs, ring, server as words, story as names};
+use playground_text::{Locale, controls, logs, ring, server as words, story as names};
 use raft_playground::model::Sign;
 use raft_playground::model::details::{Field, FieldName, FieldSection, ServerDetails};
 use raft_playground::session::Action;
@@ -14,20 +14,20 @@ use crate::ui::dom;
 
 pub(super) fn view(details: &ServerDetails, props: &Props) -> Html {
     let ui = &props.ui;
-    let lang = ui.lang;
-    let name = names::server(details.id).text(lang);
+    let locale = ui.locale;
+    let name = names::server(details.id).text(locale);
     let on_menu = |event: MouseEvent| {
         if let Some(button) = dom::closest(&event, "button") {
             menu::open(&button, None);
         }
     };
-    let mut sections: Vec<Html> = details.sections.iter().map(|fields| section(fields, lang)).collect();
+    let mut sections: Vec<Html> = details.sections.iter().map(|fields| section(fields, locale)).collect();
     if !details.peers.is_empty() {
         // Insert after the sections from figure 2 that all servers have.
-        sections.insert(2, peers(details, lang));
+        sections.insert(2, peers(details, locale));
     }
     if !details.state.is_empty() {
-        sections.insert(2, state(details, lang));
+        sections.insert(2, state(details, locale));
     }
     if !details.votes.is_empty() {
         sections.insert(2, votes(details, props));
@@ -35,10 +35,10 @@ pub(super) fn view(details: &ServerDetails, props: &Props) -> Html {
     html! {
         <section class="panel details server-details" aria-label={name.clone()}>
             { super::heading(props,
-                html! { <><b>{ name }</b>{ " " }{ details.title.text(lang) }{ " · " }{ logs::term(details.term).text(lang) }</> },
+                html! { <><b>{ name }</b>{ " " }{ details.title.text(locale) }{ " · " }{ logs::term(details.term).text(locale) }</> },
                 html! {
-                    <button class="opens-menu" aria-haspopup="menu" aria-keyshortcuts="M" title={words::actions_for(details.id).text(lang)}
-                        onclick={on_menu}>{ words::actions().text(lang) }{ " …" }</button>
+                    <button class="opens-menu" aria-haspopup="menu" aria-keyshortcuts="M" title={words::actions_for(details.id).text(locale)}
+                        onclick={on_menu}>{ words::actions().text(locale) }{ " …" }</button>
                 }) }
             { role_diagram::view(&details.diagram, ui) }
             <div class="sections">{ for sections }</div>
@@ -46,42 +46,42 @@ pub(super) fn view(details: &ServerDetails, props: &Props) -> Html {
     }
 }
 
-fn section(section: &FieldSection, lang: Lang) -> Html {
+fn section(section: &FieldSection, locale: Locale) -> Html {
     html! {
         <details open={section.is_open}>
-            <summary>{ section.name.text(lang) }</summary>
-            <dl>{ for section.fields.iter().map(|field| self::field(field, lang)) }</dl>
+            <summary>{ section.name.text(locale) }</summary>
+            <dl>{ for section.fields.iter().map(|field| self::field(field, locale)) }</dl>
         </details>
     }
 }
 
-fn field(field: &Field, lang: Lang) -> Html {
+fn field(field: &Field, locale: Locale) -> Html {
     let name = match &field.name {
         FieldName::Paper(name) => html! { <code>{ *name }</code> },
-        FieldName::Words(name) => html! { name.text(lang) },
+        FieldName::Words(name) => html! { name.text(locale) },
     };
     html! {
         <div>
             <dt>{ name }</dt>
-            { for field.values.iter().map(|value| html! { <dd>{ value.text(lang) }</dd> }) }
+            { for field.values.iter().map(|value| html! { <dd>{ value.text(locale) }</dd> }) }
         </div>
     }
 }
 
 /// A candidate's votes, each with a button that explains the vote.
 fn votes(details: &ServerDetails, props: &Props) -> Html {
-    let (candidate, lang) = (details.id, props.ui.lang);
+    let (candidate, locale) = (details.id, props.ui.locale);
     html! {
         <details open=true>
-            <summary>{ words::votes().text(lang) }</summary>
+            <summary>{ words::votes().text(locale) }</summary>
             <ul class="votes" role="list">{ for details.votes.iter().map(|mark| {
                 let voter = mark.from;
-                let words = mark.words().text(lang);
-                let ask = controls::why().text(lang);
+                let words = mark.words().text(locale);
+                let ask = controls::why().text(locale);
                 let on_click = props.ui.click(Action::SelectVote { candidate, voter });
                 html! {
                     <li key={voter}>
-                        { legend::picture(Sign::Vote(mark.state), lang) }
+                        { legend::picture(Sign::Vote(mark.state), locale) }
                         { &words }
                         <button class="ask" aria-label={format!("{words}: {ask}")} onclick={on_click}>{ ask }</button>
                     </li>
@@ -92,32 +92,32 @@ fn votes(details: &ServerDetails, props: &Props) -> Html {
 }
 
 /// The whole state machine; the log table shows only a part.
-fn state(details: &ServerDetails, lang: Lang) -> Html {
+fn state(details: &ServerDetails, locale: Locale) -> Html {
     html! {
         <details open=true>
-            <summary>{ words::state_machine().text(lang) }</summary>
+            <summary>{ words::state_machine().text(locale) }</summary>
             <dl>{ for details.state.iter().map(|(key, value)| html! { <div><dt><code>{ key }</code></dt><dd>{ value }</dd></div> }) }</dl>
         </details>
     }
 }
 
-fn peers(details: &ServerDetails, lang: Lang) -> Html {
+fn peers(details: &ServerDetails, locale: Locale) -> Html {
     html! {
         <details open=true>
-            <summary>{ words::on_leaders().text(lang) }</summary>
+            <summary>{ words::on_leaders().text(locale) }</summary>
             <table>
                 <thead><tr>
-                    <th scope="col">{ ring::follower().text(lang) }</th>
+                    <th scope="col">{ ring::follower().text(locale) }</th>
                     <th scope="col"><code>{ "nextIndex" }</code></th>
                     <th scope="col"><code>{ "matchIndex" }</code></th>
-                    <th scope="col">{ words::follower_state().text(lang) }</th>
+                    <th scope="col">{ words::follower_state().text(locale) }</th>
                 </tr></thead>
                 <tbody>{ for details.peers.iter().map(|peer| html! {
                     <tr>
-                        <th scope="row">{ names::server(peer.server).text(lang) }</th>
+                        <th scope="row">{ names::server(peer.server).text(locale) }</th>
                         <td>{ peer.next_index }</td>
                         <td>{ peer.match_index }</td>
-                        <td>{ peer.state.text(lang) }</td>
+                        <td>{ peer.state.text(locale) }</td>
                     </tr>
                 }) }</tbody>
             </table>

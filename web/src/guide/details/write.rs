@@ -10,34 +10,34 @@ use super::Props;
 use crate::logs::few_entries;
 
 pub(super) fn view(details: &WriteDetails, props: &Props) -> Html {
-    let lang = props.ui.lang;
+    let locale = props.ui.locale;
     html! {
-        <section class="panel details write-details" aria-label={write::heading().text(lang)}>
+        <section class="panel details write-details" aria-label={write::heading().text(locale)}>
             // The buttons are in the heading, so that they stay under the pointer while the list of stages changes.
             { super::heading(props,
                 html! {
                     <>
-                        { write::heading().text(lang) }
-                        if let Some((label, client)) = &details.request { { " · " }<b>{ label.to_string() }</b><span class="way-of">{ " " }{ write::from_client(*client).text(lang) }</span> }
+                        { write::heading().text(locale) }
+                        if let Some((label, client)) = &details.request { { " · " }<b>{ label.to_string() }</b><span class="way-of">{ " " }{ write::from_client(*client).text(locale) }</span> }
                     </>
                 },
                 html! {
                     <>
                         if details.outcome == WriteOutcome::NothingWritten {
-                            <button onclick={props.ui.click(Action::WriteAndFollow)}>{ write::write_and_follow().text(lang) }</button>
+                            <button onclick={props.ui.click(Action::WriteAndFollow)}>{ write::write_and_follow().text(locale) }</button>
                         }
                         if details.outcome == WriteOutcome::NotRecorded {
-                            <button onclick={props.ui.click(Action::Select(Selection::LatestWrite))}>{ write::follow_latest().text(lang) }</button>
+                            <button onclick={props.ui.click(Action::Select(Selection::LatestWrite))}>{ write::follow_latest().text(locale) }</button>
                         }
                         if details.can_progress {
-                            <button class="primary" onclick={props.ui.click(Action::NextStage)}>{ write::next_stage().text(lang) }</button>
+                            <button class="primary" onclick={props.ui.click(Action::NextStage)}>{ write::next_stage().text(locale) }</button>
                         }
                     </>
                 }) }
             // Above the stages, so that it stays visible while they scroll.
             <div class={classes!("fate", details.stages.iter().all(|stage| stage.done.is_some()).then_some("at-end"))}>
-                <p role="status">{ details.verdict().text(lang) }</p>
-                if let Some(logs) = &props.logs { { few_entries::view(logs, details.index.as_slice(), lang) } }
+                <p role="status">{ details.verdict().text(locale) }</p>
+                if let Some(logs) = &props.logs { { few_entries::view(logs, details.index.as_slice(), locale) } }
             </div>
             <ol role="list">
                 { for details.stages.iter().zip(1..).map(|(stage, number)| item(stage, number, props)) }
@@ -47,14 +47,14 @@ pub(super) fn view(details: &WriteDetails, props: &Props) -> Html {
 }
 
 fn item(stage: &WriteStage, number: u64, props: &Props) -> Html {
-    let lang = props.ui.lang;
+    let locale = props.ui.locale;
     let class = match stage {
         WriteStage { done: Some(_), .. } => "done",
         WriteStage { failed: true, .. } => "failed",
         WriteStage { is_next: true, .. } => "next-up",
         _ => "later",
     };
-    let what = stage.what.text(lang);
+    let what = stage.what.text(locale);
     let notes = stage
         .done
         .and(stage.notes.iter().cloned().reduce(situations::semicolon));
@@ -63,12 +63,12 @@ fn item(stage: &WriteStage, number: u64, props: &Props) -> Html {
             <span class="number">{ number }</span>
             <div>
                 <p>{ &what }</p>
-                if let Some(notes) = notes { <p class="note">{ notes.text(lang) }</p> }
+                if let Some(notes) = notes { <p class="note">{ notes.text(locale) }</p> }
             </div>
             if let Some((event, at_us)) = stage.done {
-                <button class="when" aria-label={format!("{} {what}", controls::clock(at_us).text(lang))}
+                <button class="when" aria-label={format!("{} {what}", controls::clock(at_us).text(locale))}
                     onclick={props.ui.click(Action::GoToEvent { event })}>
-                    { controls::clock(at_us).text(lang) }
+                    { controls::clock(at_us).text(locale) }
                 </button>
             }
         </li>

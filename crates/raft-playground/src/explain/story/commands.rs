@@ -68,7 +68,7 @@ impl StepContext<'_> {
             }
             Command::Cut { .. } | Command::Heal { .. } => None,
             Command::Partition { groups } => {
-                let what = story::partitioned(&label::groups(groups));
+                let what = story::partitioned(label::groups(groups, " | "));
                 Some(of_cluster(what).because(reasons::only_within_groups()).of_kind(Notable))
             }
             Command::HealAll => Some(of_cluster(story::healed_all()).of_kind(Notable)),

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use playground_text::{Lang, Text, events};
+use playground_text::{Locale, Text, events};
 
 use crate::model::ClientView;
 
@@ -32,10 +32,11 @@ pub enum Statement {
 }
 
 impl Statement {
-    pub fn text(&self, lang: Lang) -> String {
+    pub fn text(&self, locale: impl Into<Locale>) -> String {
+        let locale = locale.into();
         match self {
-            Statement::Plain(text) => text.text(lang),
-            Statement::ByHand(text) => events::by_hand(text.clone()).text(lang),
+            Statement::Plain(text) => text.text(locale),
+            Statement::ByHand(text) => events::by_hand(text.clone()).text(locale),
         }
     }
 }

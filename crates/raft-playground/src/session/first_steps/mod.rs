@@ -1,23 +1,20 @@
 //! The first steps: four things that a new user should try once. Each step has several stages, and its tick belongs to
 //! the current cluster.
 //!
-//! The stage is derived from the cluster's state, so it does not matter how the user got there. `plan` turns a stage
+//! The stage is derived from the situation, so it does not matter how the user got there. `plan` turns a stage
 //! into the actions of the step's button.
 
 mod plan;
-mod writes;
 
-use raft_core::{Node, NodeId, Term};
-use raft_sim::{Command, Milestone, MilestoneKind, Server, Timeline, World, kv};
+use raft_core::{Node, Term};
+use raft_sim::{Command, Milestone, MilestoneKind, Server, Timeline};
 
-use super::majority::{
-    down_servers, has_cuts, has_majority, is_down, is_majority_running, leader_in_minority, leader_of_majority, side_of,
-};
-use crate::model::first_steps::{CutOff, FirstStep, Intervention, Stage};
+use super::majority::{down_servers, has_cuts, has_majority_without, is_down};
+use super::opening;
+use crate::model::first_steps::{FirstStep, Intervention, Stage};
+use crate::model::situation::{Fate, Leader, Shortage, Situation, Write};
 use crate::view::queries::leader_node;
-use plan::Outcome;
 pub(crate) use plan::Plan;
-use writes::{UncommittedWrite, has_pending_request, has_written, is_write_pending, uncommitted_writes, user_writes};
 
 const WRITE: usize = 0;
 const CRASH_LEADER: usize = 1;
@@ -29,64 +26,44 @@ const STEPS: [usize; 4] = [WRITE, CRASH_LEADER, CUT_LEADER_OFF, GO_BACK];
 #[derive(Clone, Debug, Default)]
 pub(crate) struct FirstSteps {
     pub(crate) done: [bool; 4],
-    /// The leader that the user crashed last, and its term.
-    crashed: Option<(NodeId, Term)>,
+    /// The term of the leader that the user crashed last.
+    crashed: Option<Term>,
     /// The step that the user requested while there was no leader.
-    deferred: Option<usize>,
-    /// Whether a step has just restarted servers.
-    has_restarted: bool,
-    /// The write that the cut-off leader had not committed when the user healed the network.
-    uncommitted: Option<UncommittedWrite>,
+    pub(crate) deferred: Option<usize>,
 }
 
 impl FirstSteps {
     /// Call this before a command is recorded, while the timeline still shows what the command will change.
     pub(crate) fn before_command(&mut self, command: &Command, timeline: &Timeline) {
         self.deferred = None;
-        self.has_restarted = false;
         self.done[GO_BACK] |= timeline.moment() < timeline.end();
-        match command {
-            Command::Crash { server } => {
-                if let Some(leader) = timeline
-                    .world()
-                    .node_of(*server)
-                    .filter(|node| node.leader_state().is_some())
-                {
-                    self.crashed = Some((*server, leader.current_term()));
-                }
-            }
-            Command::Ask { .. } => {}
-            Command::Heal { .. } | Command::HealAll => {
-                self.uncommitted = UncommittedWrite::find(timeline).or(self.uncommitted);
-            }
-            _ => self.uncommitted = None,
-        }
-    }
-
-    /// Call this after a plan's actions, because each of their commands clears what is remembered here.
-    pub(crate) fn remember(&mut self, outcome: Outcome) {
-        match outcome {
-            Outcome::Taken => {}
-            Outcome::Deferred(step) => self.deferred = Some(step),
-            Outcome::CutOff { has_restarted } => self.has_restarted = has_restarted,
+        if let Command::Crash { server } = command
+            && let Some(leader) = timeline
+                .world()
+                .node_of(*server)
+                .filter(|node| node.leader_state().is_some())
+        {
+            self.crashed = Some(leader.current_term());
         }
     }
 
     /// The deferred step, as soon as a leader has committed an entry in its term.
-    pub(crate) fn take_deferred(&mut self, world: &World) -> Option<usize> {
+    pub(crate) fn take_deferred(&mut self, timeline: &Timeline) -> Option<usize> {
         let has_committed =
             |leader: &Node<_>| leader.log().term_at(leader.commit_index()) == Some(leader.current_term());
-        self.deferred
-            .take_if(|_| leader_of_majority(world).is_some_and(has_committed))
+        self.deferred.take_if(|_| {
+            leader_node(timeline.world()).is_some_and(has_committed) && Situation::of(timeline).sound_leader().is_some()
+        })
     }
 
-    /// Updates the ticks and returns the steps at the cursor. The write's tick follows the latest write; the other
-    /// steps stay done.
+    /// Updates the ticks, which stay once they are earned, and returns the steps at the cursor.
     pub(crate) fn view(&mut self, timeline: &Timeline) -> [FirstStep; 4] {
-        let stages = STEPS.map(|step| self.stage(step, timeline));
-        let newest_term = leader_node(timeline.world()).map(Node::current_term);
-        self.done[WRITE] = has_written(timeline) && !is_write_pending(timeline);
-        self.done[CRASH_LEADER] |= self.crashed.is_some_and(|(_, term)| newest_term > Some(term));
+        let situation = Situation::of(timeline);
+        let stages = STEPS.map(|step| self.stage(step, &situation, timeline));
+        let newest_term = situation.leaders.first().map(|leader| Term(leader.term));
+        let is_own = |write: &&Write| write.command >= opening::given_commands(timeline.recording());
+        self.done[WRITE] |= situation.writes.iter().filter(is_own).any(Write::is_committed);
+        self.done[CRASH_LEADER] |= self.crashed.is_some() && newest_term > self.crashed;
         self.done[CUT_LEADER_OFF] |= stages[CUT_LEADER_OFF] == Stage::Heal;
         STEPS.map(|step| FirstStep {
             is_done: self.done[step],
@@ -95,48 +72,42 @@ impl FirstSteps {
     }
 
     /// What comes next in a step.
-    pub(crate) fn stage(&self, step: usize, timeline: &Timeline) -> Stage {
-        let world = timeline.world();
-        if self.deferred == Some(step) {
-            return Stage::AwaitLeader;
-        }
-        match (step, world.leader(), self.crashed) {
-            (WRITE, ..) if leader_of_majority(world).is_some() && is_write_pending(timeline) => Stage::AwaitCommit,
-            (CRASH_LEADER, None, Some((crashed, _))) if is_down(world, crashed) => Stage::AwaitElection(crashed.0),
-            (CUT_LEADER_OFF, ..) => match (majority_repair(world), leader_in_minority(world)) {
-                (Some(repair), _) => Stage::NoMajority(repair),
-                (None, Some(old)) => self.stage_of_split(old, world),
-                (None, None) => self
-                    .uncommitted
-                    .and_then(|write| write.fate(timeline))
-                    .unwrap_or(Stage::Begin),
-            },
-            (GO_BACK, ..) if timeline.moment() < timeline.end() => {
-                suggested_change(timeline).map_or(Stage::Begin, Stage::ChangePast)
-            }
+    pub(crate) fn stage(&self, step: usize, situation: &Situation, timeline: &Timeline) -> Stage {
+        let repair = situation.shortage.map(|shortage| match shortage {
+            Shortage::Disconnected => Intervention::Heal,
+            Shortage::AllDown | Shortage::TooFewRunning => Intervention::Restart,
+        });
+        match (step, repair) {
+            (_, None) if self.deferred == Some(step) => Stage::AwaitLeader,
+            (CRASH_LEADER, None) if self.crashed.is_some() && situation.leaders.is_empty() => Stage::AwaitLeader,
+            (CUT_LEADER_OFF, Some(repair)) => Stage::NoMajority(repair),
+            (CUT_LEADER_OFF, None) if let Some(old) = situation.cut_off_leader() => stage_of_split(old, situation),
+            (GO_BACK, _) if timeline.moment() < timeline.end() => repair
+                .or_else(|| suggested_change(timeline))
+                .map_or(Stage::Begin, Stage::ChangePast),
             _ => Stage::Begin,
         }
     }
+}
 
-    /// What comes next while the leader `old` is cut off from the majority.
-    fn stage_of_split(&self, old: &Node<kv::Command>, world: &World) -> Stage {
-        let Some(new) = leader_node(world).filter(|newest| newest.id() != old.id()) else {
-            return Stage::AwaitSecondLeader(CutOff {
-                leader: old.id().0,
-                servers: side_of(world, old.id()).len() as u64,
-                all: world.servers().len() as u64,
-                has_restarted: self.has_restarted,
-            });
-        };
-        let old_has_write = uncommitted_writes(world, old).next().is_some() || has_pending_request(world, old.id());
-        let new_has_write = user_writes(world, new).next().is_some() || has_pending_request(world, new.id());
-        match (new_has_write, old_has_write) {
-            (false, false) => Stage::WriteToBoth([new.id().0, old.id().0]),
-            (true, false) => Stage::WriteTo(old.id().0),
-            (false, true) => Stage::WriteTo(new.id().0),
-            (true, true) if user_writes(world, new).any(|(index, _)| index <= new.commit_index()) => Stage::Heal,
-            (true, true) => Stage::AwaitCommit,
-        }
+/// What comes next while the leader `old` is cut off from the majority.
+fn stage_of_split(old: &Leader, situation: &Situation) -> Stage {
+    let Some(new) = situation.sound_leader() else {
+        return Stage::AwaitSecondLeader;
+    };
+    let fates = || situation.writes.iter().map(|write| write.fate);
+    let is_asked = |leader: &Leader| situation.writes.iter().any(|write| write.asked == Some(leader.server));
+    let new_has_committed =
+        fates().any(|fate| matches!(fate, Fate::Committed { entry: Some((_, term)), .. } if term == new.term));
+    match (
+        new_has_committed || is_asked(new),
+        old.has_pending_write || is_asked(old),
+    ) {
+        (false, false) => Stage::WriteToBoth([new.server, old.server]),
+        (true, false) => Stage::WriteTo(old.server),
+        (false, true) => Stage::WriteTo(new.server),
+        (true, true) if new_has_committed => Stage::Heal,
+        (true, true) => Stage::AwaitCommit,
     }
 }
 
@@ -144,9 +115,6 @@ impl FirstSteps {
 /// others could not elect a replacement, nothing would happen, so a repair is suggested instead.
 fn suggested_change(timeline: &Timeline) -> Option<Intervention> {
     let world = timeline.world();
-    if let Some(repair) = majority_repair(world) {
-        return Some(repair);
-    }
     let upcoming = elections(timeline).filter(|election| election.moment > timeline.moment());
     let leaders = world
         .leader()
@@ -154,22 +122,11 @@ fn suggested_change(timeline: &Timeline) -> Option<Intervention> {
         .chain(upcoming.filter_map(|election| election.server));
     let mut servers = leaders.chain(world.servers().iter().map(Server::id));
     let server = servers.find(|&server| !is_down(world, server))?;
-    Some(match has_majority(world, Some(server)) {
+    Some(match has_majority_without(world, server) {
         false if has_cuts(world) => Intervention::Heal,
         false if down_servers(world).next().is_some() => Intervention::Restart,
         _ => Intervention::Crash(server.0),
     })
-}
-
-/// The repair that lets a majority communicate again; `None` if one already can.
-fn majority_repair(world: &World) -> Option<Intervention> {
-    if has_majority(world, None) {
-        None
-    } else if is_majority_running(world) {
-        Some(Intervention::Heal)
-    } else {
-        Some(Intervention::Restart)
-    }
 }
 
 fn elections(timeline: &Timeline) -> impl Iterator<Item = &Milestone> {
@@ -262,16 +219,16 @@ mod tests {
         session.update(Action::Toggle { server: leader });
         assert_eq!(
             done(&mut session),
-            [false, false, true, true],
-            "this branch has no write, and no new leader yet"
+            [true, false, true, true],
+            "ticks stay, and there is no new leader yet"
         );
-        assert_eq!(stage(&mut session, 1), Stage::AwaitElection(leader));
+        assert_eq!(stage(&mut session, 1), Stage::AwaitLeader);
         after(&mut session, 1_000_000);
         session.update(Action::WriteNext);
         after(&mut session, 500_000);
         assert_eq!(done(&mut session), [true; 4]);
         session.update(Action::WriteNext);
-        assert!(!done(&mut session)[0], "the latest write is not committed yet");
+        assert!(done(&mut session)[0], "a tick stays");
         session.update(Action::Reset { seed: 1 });
         assert_eq!(done(&mut session), [false; 4]);
     }
@@ -287,9 +244,9 @@ mod tests {
                 let stage = play_on(&mut session, step_index);
                 let leader = session.scene().first_steps;
                 match step_index {
-                    0 => assert_eq!((stage, session.scene().details.is_some()), (Stage::AwaitCommit, false)),
-                    1 => assert!(matches!(stage, Stage::AwaitElection(_)), "{leader:?}"),
-                    2 => assert!(matches!(stage, Stage::AwaitSecondLeader(_)), "{leader:?}"),
+                    0 => assert_eq!(session.scene().situation.writes.len(), 1),
+                    1 => assert!(done(&mut session)[1], "{leader:?}"),
+                    2 => assert!(matches!(stage, Stage::AwaitSecondLeader), "{leader:?}"),
                     _ => assert!(matches!(stage, Stage::ChangePast(_)), "{leader:?}"),
                 }
             }
@@ -311,13 +268,7 @@ mod tests {
             after(&mut session, 1_000_000);
             let old = session.scene().leader.unwrap();
             session.update(Action::TakeFirstStep(2));
-            let Stage::AwaitSecondLeader(cut) = stage(&mut session, 2) else {
-                panic!("expected AwaitSecondLeader");
-            };
-            assert_eq!(
-                (cut.leader, cut.servers, cut.all, cut.has_restarted),
-                (old, 2, 5, false)
-            );
+            assert_eq!(stage(&mut session, 2), Stage::AwaitSecondLeader);
             let Stage::WriteToBoth([new, both]) = play_on(&mut session, 2) else {
                 panic!("expected WriteToBoth");
             };
@@ -328,15 +279,8 @@ mod tests {
             assert_eq!(play_on(&mut session, 2), Stage::Heal);
             assert!(done(&mut session)[2]);
             session.update(Action::TakeFirstStep(2));
-            assert_eq!(stage(&mut session, 2), Stage::Begin, "not overwritten yet");
-            assert!(session.world().network().cuts().next().is_none());
-            let healed_us = session.now_us();
-            assert_eq!(play_on(&mut session, 2), Stage::Overwritten(old));
-            assert_eq!(play_on(&mut session, 2), Stage::WrittenAgain(old));
-            session.update(Action::WriteNext);
-            assert_eq!(stage(&mut session, 2), Stage::WrittenAgain(old), "the text stays");
-            session.update(Action::SeekTo { us: healed_us / 2 });
             assert_eq!(stage(&mut session, 2), Stage::Begin);
+            assert!(session.world().network().cuts().next().is_none());
         }
     }
 
@@ -354,17 +298,13 @@ mod tests {
     }
 
     #[test]
-    fn a_step_says_that_it_has_restarted_servers() {
+    fn the_partition_step_restarts_servers_first() {
         let mut session = Session::new(7);
         after(&mut session, 1_000_000);
         let follower = session.scene().leader.unwrap() % 5 + 1;
         session.update(Action::Crash { server: follower });
         session.update(Action::TakeFirstStep(2));
-        let cut = stage(&mut session, 2);
-        assert!(
-            matches!(cut, Stage::AwaitSecondLeader(cut) if cut.has_restarted),
-            "{cut:?}"
-        );
+        assert!(session.scene().situation.down.is_empty());
     }
 
     #[test]
@@ -374,7 +314,8 @@ mod tests {
             session.update(Action::Crash { server });
         }
         session.update(Action::TakeFirstStep(1));
-        assert!(matches!(play_on(&mut session, 1), Stage::AwaitElection(_)));
+        play_on(&mut session, 1);
+        assert!(done(&mut session)[1]);
     }
 
     #[test]

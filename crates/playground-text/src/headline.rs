@@ -1,0 +1,58 @@
+//! The headline: what the cluster is doing, and what has become of the reader's write. `tests/claims` in `raft-playground`
+//! holds each English sentence against the world.
+
+crate::texts! {
+    headline;
+
+    // A healthy cluster.
+    nobody_leads = "No server leads yet, so each one waits for its timer.", "还没有 Leader，每个节点都在等自己的定时器。";
+    no_heartbeats = "No leader sends heartbeats, so the timers are running out.", "没有 Leader 发心跳，各节点的定时器正在倒数。";
+    one_candidate(server) = "{server:name} timed out and asks the others for their votes.", "{server:name} 超时了，正在向其他节点请求投票。";
+    candidates(servers: Vec<crate::Text>) = "{servers} timed out and compete for votes.", "{servers} 都超时了，正在争夺选票。";
+    has_won(leader) = "{leader:name} won a majority of the votes and is now the leader.", "{leader:name} 得到过半选票，成为 Leader。";
+    copying(leader, write: &str) = "A client writes {write}, and {leader:name} copies it to the others.", "客户端写入 {write}，{leader:name} 把它复制给其他节点。";
+    on_a_majority(write: &str) = "A majority has stored {write}, so it is committed.", "过半节点已经存下 {write}，它提交了。";
+    in_every_log(write: &str, leader) = "Every log has {write}, and {leader:name}’s heartbeats keep it in charge.", "每份日志都有了 {write}，{leader:name} 靠心跳维持领导地位。";
+    keeps_leading(leader) = "{leader:name} leads, and the others copy its log.", "{leader:name} 是 Leader，其他节点复制它的日志。";
+
+    // Missing servers.
+    down(servers: Vec<crate::Text>) = "{servers} {servers|is|are} down.", "{servers} 已宕机。";
+    majority_without(servers: Vec<crate::Text>, leader, reached, voters) =
+        "{servers} {servers|is|are} down, but {leader:name} has a majority: {reached} of {voters}.",
+        "{servers} 已宕机，但 {leader:name} 一方仍然过半：{voters} 个中有 {reached} 个。";
+    majority_left(leader, reached, voters) = "{leader:name} cannot reach every server, but has a majority: {reached} of {voters}.",
+        "{leader:name} 联系不上部分节点，但仍然过半：{voters} 个中有 {reached} 个。";
+    all_down = "Every server is down.", "所有节点都宕机了。";
+    disks_remain = "Their disks keep the logs. Restart a majority.", "日志还在磁盘上，请重启过半的节点。";
+    too_few = "Too few servers are running to form a majority.", "运行的节点不过半，凑不齐多数派。";
+    bring_one_back = "No new write can be committed until more are back.", "更多节点恢复之前，新的写入都无法提交。";
+    no_side = "No server can reach a majority.", "没有哪个节点能联系上多数派。";
+    heal_to_go_on = "No new write can be committed. Heal the network.", "新的写入都无法提交，请恢复网络。";
+
+    // A leader in trouble.
+    cut_off(leader, reached, voters) = "{leader:name}’s side is cut off: {reached} of {voters} servers.", "{leader:name} 一侧被隔离：{voters} 个节点中只有 {reached} 个。";
+    cannot_commit(leader) = "{leader:name} accepts writes but cannot commit them.", "{leader:name} 仍接受写入，但不过半，无法提交。";
+    deaf(leader) = "{leader:name} leads, but too few replies can reach it.", "{leader:name} 是 Leader，却收不到足够的响应。";
+    still_heard = "Its heartbeats still arrive, so its followers don’t time out.", "它的心跳仍能送达，所以 Follower 不会超时。";
+    paused(leader) = "The leader, {leader:name}, is paused and sends no heartbeats.", "Leader {leader:name} 被暂停了，不再发心跳。";
+    outdated(leader) = "{leader:name} still acts as leader, but a newer term has begun.", "{leader:name} 还以 Leader 自居，但新的任期已经开始。";
+    split(new, old) = "{new:name} leads, but {old:name} is cut off and unaware.", "{new:name} 是新的 Leader，被隔离的 {old:name} 还不知道。";
+    has_not_heard(new, old) = "{new:name} leads, but {old:name} has not heard yet.", "{new:name} 是新的 Leader，{old:name} 还没收到消息。";
+    will_step_down(old) = "{old:name} will step down when it learns of the newer term.", "{old:name} 得知新的任期后就会退位。";
+
+    // A write in trouble.
+    sent(write: &str, server) = "A client sends {write} to {server:name}.", "客户端把 {write} 发给 {server:name}。";
+    in_no_log(write: &str) = "No log has {write}, so its client keeps trying.", "哪份日志里都没有 {write}，客户端会继续重试。";
+    stuck(write: &str, copies, leader) = "{write} is stuck in {copies} {copies|log|logs}: {leader:name} hears from no majority.",
+        "{write} 卡在 {copies} 份日志里：{leader:name} 收不到过半确认。";
+    unconfirmed(write: &str, copies) = "{write} is in {copies} {copies|log|logs}, but is not known to be committed.", "{copies} 份日志里有 {write}，但还不能确定它已提交。";
+    copying_again(leader, write: &str) = "The client retries {write}, and {leader:name} copies it to the others.", "客户端重试 {write}，{leader:name} 把它复制给其他节点。";
+    doubled(write: &str, server) = "{write} is unconfirmed, so its client retried, and {server:name} logged it again.",
+        "{write} 迟迟没有确认，客户端重试，{server:name} 又记了一遍。";
+    applied_once(write: &str, server) = "A retry repeated {write} in {server:name}’s log, but it takes effect only once.", "重试让 {write} 在 {server:name} 的日志里重复出现，但它只生效一次。";
+    committed_on_retry(server, write: &str) = "{server:name} could not commit {write}, but the client’s retry succeeded.", "{server:name} 没能提交 {write}，客户端重试后才成功。";
+
+    // With a rule switched off, only the facts are certain.
+    news(what: crate::Text) = "{what}.", "{what}。";
+    violated(guarantee: crate::Text) = "A guarantee has been violated: {guarantee}.", "有一条保证被破坏了：{guarantee}。";
+}

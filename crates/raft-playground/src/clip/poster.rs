@@ -1,0 +1,85 @@
+//! Chooses the one moment and caption that stand for a figure: before it loads, in print, and in a documentation build.
+
+use std::rc::Rc;
+
+use super::steps::{Step, sentences};
+use super::{Clip, Look};
+use crate::model::Scene;
+use crate::model::prose::{self, Span};
+use crate::picture::Still;
+use crate::picture::poster::Poster;
+use crate::picture::svg::{Colors, Element};
+use crate::session::Position;
+use crate::view::{Headline, headline};
+
+/// A cluster that has not started is followed for this long, in search of its first leader.
+const SEARCH_US: u64 = 30_000_000;
+const SEARCH_STEP_US: u64 = 250_000;
+
+impl Clip {
+    /// Draws a stop of the example, or else what was on screen. An example that is on its way to a caption is drawn there.
+    pub fn poster(&mut self, stop: Option<usize>, look: &Look) -> Element {
+        let (mut scene, mut now_us) = self.shown.clone();
+        let open = scene.example.clone().filter(|open| !open.has_left);
+        let stop = stop.or_else(|| match open.as_ref()? {
+            open if open.is_running => Some(open.reached),
+            open => open.reached.checked_sub(1).filter(|_| open.is_at_stop),
+        });
+        let example = self.example.clone();
+        if let Some((nth, found)) = stop.and_then(|nth| Some((nth, example.as_ref()?.stops.get(nth)?))) {
+            now_us = found.us;
+            scene = self.scene_at_stop(Step::of_stop(nth, found, self.locale.names).pose, stop);
+        } else if !scene.situation.has_begun
+            && scene.situation.down.is_empty()
+            && scene.example.is_none()
+            && scene.trace.is_none()
+        {
+            (scene, now_us) = self.first_leader().unwrap_or((scene, now_us));
+        }
+        Rc::make_mut(&mut scene).playing = false;
+        let step = self
+            .stops
+            .iter()
+            .position(|step| stop.is_some() && step.example_stop == stop);
+        let captions = match step {
+            _ if !look.has_captions => Vec::new(),
+            Some(_) => self.stops.iter().map(|step| step.caption.clone()).collect(),
+            None => Vec::from_iter(self.lone_caption(&scene)),
+        };
+        let poster = Poster {
+            title: &self.title().unwrap_or_default(),
+            captions: &captions,
+            step: step.unwrap_or(0),
+        };
+        let still = Still {
+            colors: Colors::Flat(look.theme),
+            ..self.still(look)
+        };
+        poster.draw(&still, &scene, now_us)
+    }
+
+    /// A puzzle's task, the description of a scenario without captions, or else the headline.
+    fn lone_caption(&self, scene: &Scene) -> Option<Vec<Span>> {
+        let task = scene.current_stop().filter(|stop| !stop.is_end).map(|stop| &stop.text);
+        match task
+            .or(self.example.as_ref().map(|example| &example.text))
+            .filter(|text| !text.is_empty())
+        {
+            Some(text) => Some(prose::spans(text, self.locale.names)),
+            None if scene.trace.is_some() => {
+                Some(vec![Span::words(scene.latest_news()?.what.whole_sentence(self.locale))])
+            }
+            None => {
+                let Headline { main, detail } = headline(scene);
+                let texts = [main].into_iter().chain(detail).map(|text| text.text(self.locale));
+                Some(vec![Span::words(sentences(texts, self.locale))])
+            }
+        }
+    }
+
+    fn first_leader(&mut self) -> Option<(Rc<Scene>, u64)> {
+        let times = (0..SEARCH_US).step_by(SEARCH_STEP_US as usize);
+        let mut moments = times.map(|us| (self.scene_at(Position::at(us)), us));
+        moments.find(|(scene, _)| scene.logs.iter().all(|log| log.commit_index > 0))
+    }
+}

@@ -1,0 +1,64 @@
+//! The parts of the page that an author can choose.
+
+use playground_text::{Text, problems};
+use serde::{Deserialize, Serialize};
+
+/// The visible parts of a playground, as a bit set.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
+pub struct PartSet(pub u8);
+
+impl PartSet {
+    pub const RING: PartSet = PartSet(1);
+    pub const LOGS: PartSet = PartSet(2);
+    pub const GUIDE: PartSet = PartSet(4);
+    pub const GUARANTEES: PartSet = PartSet(8);
+    pub const TIME: PartSet = PartSet(16);
+    pub const CONTROLS: PartSet = PartSet(32);
+    pub const RULES: PartSet = PartSet(64);
+    pub const HEADLINE: PartSet = PartSet(128);
+    /// The whole page, with its menus.
+    pub const ALL: PartSet = PartSet(255);
+    /// The default for an embed.
+    pub const ARTICLE: PartSet = PartSet(PartSet::RING.0 | PartSet::HEADLINE.0 | PartSet::CONTROLS.0);
+    const NAMES: [(&str, PartSet); 9] = [
+        ("ring", PartSet::RING),
+        ("logs", PartSet::LOGS),
+        ("headline", PartSet::HEADLINE),
+        ("guide", PartSet::GUIDE),
+        ("rules", PartSet::RULES),
+        ("guarantees", PartSet::GUARANTEES),
+        ("time", PartSet::TIME),
+        ("controls", PartSet::CONTROLS),
+        ("all", PartSet::ALL),
+    ];
+
+    pub fn has(self, part: PartSet) -> bool {
+        self.0 & part.0 == part.0
+    }
+
+    /// Whether there is a place for an example's captions.
+    pub fn has_captions(self) -> bool {
+        self.has(PartSet::HEADLINE) || self.has(PartSet::GUIDE)
+    }
+
+    /// Adds the captions, and the buttons that lead through them.
+    #[must_use]
+    pub fn with_steps(self) -> PartSet {
+        let captions = if self.has_captions() { 0 } else { PartSet::HEADLINE.0 };
+        PartSet(self.0 | captions | PartSet::CONTROLS.0)
+    }
+
+    /// Parses a list of part names separated by spaces or commas.
+    pub fn parse(text: &str) -> Result<PartSet, Text> {
+        let mut shown = PartSet(0);
+        for word in text.split([' ', ',']).filter(|word| !word.is_empty()) {
+            let known = PartSet::NAMES.into_iter().find(|(name, _)| *name == word);
+            shown.0 |= known.ok_or_else(|| problems::bad_part(word))?.1.0;
+        }
+        // The guide replaces the headline anyway, and all eight parts together would be mistaken for `all`.
+        if shown.has(PartSet::GUIDE) && !text.split([' ', ',']).any(|word| word == "all") {
+            shown.0 &= !PartSet::HEADLINE.0;
+        }
+        Ok(if shown.0 == 0 { PartSet::ARTICLE } else { shown })
+    }
+}

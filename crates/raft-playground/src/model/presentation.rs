@@ -1,0 +1,34 @@
+//! How an author wants a cluster to look. Both a scenario and the element's attributes can say so.
+
+use playground_text::ServerNames;
+use serde::{Deserialize, Deserializer, Serialize, Serializer};
+
+use super::{Layers, PartSet};
+
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Presentation {
+    #[serde(serialize_with = "write_names", deserialize_with = "read_names")]
+    pub names: ServerNames,
+    pub show: Option<PartSet>,
+    pub layers: Option<Layers>,
+}
+
+impl Presentation {
+    /// Takes from `other` whatever this presentation leaves open.
+    #[must_use]
+    pub fn or(self, other: Presentation) -> Presentation {
+        Presentation {
+            names: self.names.or(other.names),
+            show: self.show.or(other.show),
+            layers: self.layers.or(other.layers),
+        }
+    }
+}
+
+fn write_names<S: Serializer>(names: &ServerNames, serializer: S) -> Result<S::Ok, S::Error> {
+    names.given().serialize(serializer)
+}
+
+fn read_names<'de, D: Deserializer<'de>>(deserializer: D) -> Result<ServerNames, D::Error> {
+    Vec::<String>::deserialize(deserializer).map(|names| ServerNames::new(&names))
+}

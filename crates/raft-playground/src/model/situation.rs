@@ -1,0 +1,111 @@
+//! One account of what is going on, as plain data. The headline and the first steps only put it into words.
+
+use std::rc::Rc;
+
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Situation {
+    /// Why no majority is left, if none is.
+    pub shortage: Option<Shortage>,
+    /// The running servers that consider themselves leaders, highest term first.
+    pub leaders: Vec<Leader>,
+    pub candidates: Vec<u64>,
+    pub down: Vec<u64>,
+    /// Whether any running server is past term 0.
+    pub has_begun: bool,
+    /// Whether all rules are on and all guarantees have held. If not, what is true of Raft may not be true here.
+    pub is_raft: bool,
+    /// The writes that are under way and each client's last finished one, oldest first. The workload's don't count.
+    pub writes: Vec<Write>,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Shortage {
+    AllDown,
+    TooFewRunning,
+    /// Enough servers are running, but they cannot reach each other.
+    Disconnected,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Leader {
+    pub server: u64,
+    pub term: u64,
+    pub standing: Standing,
+    /// The voters that it can exchange messages with, itself included, and all voters.
+    pub reached: u64,
+    pub voters: u64,
+    /// Whether its election is the latest news: nothing has been done to the cluster or written to it since.
+    pub is_new: bool,
+    /// Whether its log has an uncommitted write that is not the workload's.
+    pub has_pending_write: bool,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Standing {
+    /// It reaches a majority.
+    Sound,
+    Paused,
+    CutOff,
+    /// A majority hears it, but it hears too few of them.
+    Deaf,
+    /// A server that it reaches has a newer term.
+    Outdated,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Write {
+    /// The position of its command in the recording.
+    pub command: usize,
+    pub label: Rc<str>,
+    /// The server whose answer the client is waiting for.
+    pub asked: Option<u64>,
+    pub fate: Fate,
+    /// A server whose log has the write more than once, because the client retried.
+    pub doubled_on: Option<u64>,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Fate {
+    /// It is on its way to this server, which cannot commit it at the moment.
+    Sent { to: u64 },
+    /// It was lost, refused or overwritten.
+    InNoLog,
+    /// It is on its way to a sound leader, or in that leader's log.
+    Copying { leader: u64, is_retry: bool },
+    /// It is in the log of a leader without a majority.
+    Stuck { leader: u64, copies: u64 },
+    /// It is in some logs, but no leader is working on it.
+    Unconfirmed { copies: u64 },
+    Committed {
+        /// The index and the term of its entry, while that is near the end of the log.
+        entry: Option<(u64, u64)>,
+        is_everywhere: bool,
+        /// The server that was asked first, if another one had to commit a retry.
+        failed_at: Option<u64>,
+    },
+}
+
+impl Situation {
+    /// The newest leader, if it can commit.
+    pub fn sound_leader(&self) -> Option<&Leader> {
+        self.leaders.first().filter(|leader| leader.standing == Standing::Sound)
+    }
+
+    pub fn cut_off_leader(&self) -> Option<&Leader> {
+        self.leaders.iter().find(|leader| leader.standing == Standing::CutOff)
+    }
+
+    /// The write that matters most: the latest one that is not committed, or else the one that was committed last.
+    pub fn main_write(&self) -> Option<&Write> {
+        self.writes.iter().max_by_key(|write| match write.fate {
+            Fate::Committed { entry, .. } => (false, entry),
+            _ => (true, None),
+        })
+    }
+}
+
+impl Write {
+    pub fn is_committed(&self) -> bool {
+        matches!(self.fate, Fate::Committed { .. })
+    }
+}

@@ -1,0 +1,117 @@
+//! A strip: numbered stills in rows, each with its caption below. It is laid out for its width and never scaled, so its text
+//! has the same size at any width.
+
+use std::rc::Rc;
+
+use super::paragraph::Paragraph;
+use super::poster::ring_height;
+use super::shape::{self, Shape};
+use super::sheet::{key, key_height, outline, placed};
+use super::still::{ground, image};
+use super::svg::Element;
+use super::{Arrangement, Picture, Still};
+use crate::layout::{Font, Point, Rect};
+use crate::model::Scene;
+use crate::model::prose::Span;
+use crate::palette::{INK, PANEL};
+
+const FONT: Font = Font::regular(15.0);
+/// The space around the strip, and between its stills.
+const MARGIN: f64 = 6.0;
+const GAP: f64 = 18.0;
+/// The disk behind a step's number.
+const NUMBER_RADIUS: f64 = 11.0;
+const NUMBER_WIDTH: f64 = 30.0;
+/// The narrowest stills that are put side by side.
+const RING_WIDTH_MIN: f64 = 500.0;
+const TABLE_WIDTH_MIN: f64 = 300.0;
+
+/// One step of a strip.
+pub struct Panel {
+    pub scene: Rc<Scene>,
+    pub now_us: u64,
+    pub caption: Vec<Span>,
+}
+
+pub fn draw(still: &Still, mut panels: Vec<Panel>, width: f64, title: &str) -> Element {
+    let room = width - 2.0 * MARGIN;
+    let columns = columns(still, &panels, room);
+    let pitch = (room + GAP) / columns as f64;
+    let seats = panels.iter().map(|panel| panel.scene.seats()).max().unwrap_or(1);
+    let still = Still {
+        size: (pitch - GAP, ring_height(seats)),
+        ..still.clone()
+    };
+    let mut labels = take_labels(&mut panels).into_iter();
+    let mut pictures = Vec::new();
+    let mut shapes = Vec::new();
+    let mut bottom = MARGIN;
+    for row in panels.chunks(columns) {
+        let top = bottom;
+        for ((column, panel), label) in row.iter().enumerate().zip(&mut labels) {
+            let left = MARGIN + column as f64 * pitch;
+            let (picture, height) = placed(&still, &panel.scene, panel.now_us, Point::new(left, top), f64::MAX);
+            pictures.push(picture);
+            shapes.push(outline(Rect::new(left, top, still.size.0, height)));
+            let corner = Point::new(left, top + height + GAP / 2.0);
+            let center = corner + Point::new(NUMBER_RADIUS, NUMBER_RADIUS);
+            shapes.push(Shape::filled(shape::circle(center, NUMBER_RADIUS), INK));
+            shapes.push(Shape::text(label, center, Font::bold(13.0), PANEL));
+            let caption = Paragraph::new(&panel.caption, FONT, still.size.0 - NUMBER_WIDTH);
+            shapes.extend(caption.shapes(corner + Point::new(NUMBER_WIDTH, 0.0), INK));
+            bottom = bottom.max(corner.y + caption.height().max(2.0 * NUMBER_RADIUS) + GAP);
+        }
+    }
+    let key_row = Rect::new(
+        MARGIN,
+        bottom - MARGIN,
+        room,
+        key_height(still.arrangement, still.layers),
+    );
+    let whole = Rect::new(0.0, 0.0, width, (key_row.bottom() + MARGIN).round());
+    let scenes: Vec<&Scene> = panels.iter().map(|panel| &*panel.scene).collect();
+    image(whole, 1.0, still.colors, still.locale)
+        .containing([
+            Element::new("title").with_text(title.to_owned()),
+            ground(whole, PANEL, still.colors),
+        ])
+        .containing(pictures)
+        .containing(key(&still, &scenes, key_row))
+        .containing(shapes.iter().map(|shape| Element::of(shape, still.colors)))
+}
+
+/// Uses as few rows as possible, and fills them evenly. `panels` must not be empty.
+fn columns(still: &Still, panels: &[Panel], room: f64) -> usize {
+    let table_width = |panel: &Panel| {
+        Picture::new(&panel.scene, Still::SIZE, still.layers, still.locale)
+            .table_width(&still.layers.ring_of(&panel.scene), room)
+    };
+    let width_min = match still.arrangement {
+        Arrangement::LogsOnly => panels.iter().map(table_width).fold(TABLE_WIDTH_MIN, f64::max),
+        _ => RING_WIDTH_MIN,
+    };
+    let fitting = (((room + GAP) / (width_min + GAP)) as usize).max(1);
+    panels.len().div_ceil(panels.len().div_ceil(fitting))
+}
+
+/// Numbers the panels. If all captions begin with labels of their own, such as "(a)" or "1.", takes those instead.
+fn take_labels(panels: &mut [Panel]) -> Vec<String> {
+    let own = |panel: &Panel| {
+        let caption = &panel.caption.first()?.text;
+        let (label, rest) = match caption.strip_prefix(['(', '（']) {
+            Some(caption) => caption.split_once([')', '）'])?,
+            None => caption
+                .split_once(". ")
+                .filter(|(label, _)| label.parse::<u8>().is_ok())?,
+        };
+        let is_label = (1..=2).contains(&label.len()) && label.chars().all(|letter| letter.is_ascii_alphanumeric());
+        is_label.then(|| (label.to_owned(), rest.to_owned()))
+    };
+    let Some((labels, rests)) = panels.iter().map(own).collect::<Option<(Vec<_>, Vec<_>)>>() else {
+        return (1..=panels.len()).map(|nth| nth.to_string()).collect();
+    };
+    for (panel, rest) in panels.iter_mut().zip(rests) {
+        panel.caption[0].text = rest;
+    }
+    labels
+}

@@ -1,0 +1,184 @@
+//! Figures for other people's documentation: their names, notes, posters and strips.
+
+use raft_playground::clip::{Clip, Look};
+use raft_playground::model::example::Example;
+use raft_playground::view::{library, parse_names};
+
+use super::*;
+
+/// Uses each server in many places of the grammar.
+const SCRIPT: &str = "title: Names
+servers: 3
+log of S2: 1
+log of S1, S3: 1
+latency S1 <-> S3: 12 ms
+at 0 ms: time out S1
+when S1 leads and S2 follows S1: write x=1 by c1 to S1
+when S1 or S2 has x=1
+    partition S3 | S1, S2, S4
+    cut S2 -> S3
+    drop the next vote from S3 to S1
+    expect S1 cannot reach S3 and not a vote from S2 to S1 is in flight
+    expect a client waits or S3 is up
+    say: A follower is cut off.
+    look at S3, S1 and entry 1
++50 ms:
+    add voter S4
+    crash S4
+    say: `member add` raises the majority.
+    note on S4: never started | 从未启动
++50 ms: crash a follower; restart S2
+";
+
+fn example(script: &str) -> Result<Example, String> {
+    let played = ScenarioRun::new(script).and_then(|run| run.finish(Lang::En));
+    let played = played.and_then(|played| played.failure.map_or(Ok(played.example), Err));
+    played.map_err(|why| why.text(Lang::En))
+}
+
+fn named(names: &str) -> String {
+    let replace = |script: String, (id, name)| script.replace(&format!("S{id}"), name);
+    let script = (1..).zip(names.split(", ")).fold(SCRIPT.to_owned(), replace);
+    script.replace("at 0 ms", &format!("names: {names}\nat 0 ms"))
+}
+
+fn session_of(example: impl Into<Rc<Example>>, stop: usize) -> Session {
+    let mut session = Session::new(0);
+    session.update(Action::OpenExample {
+        example: example.into(),
+        stop,
+    });
+    session
+}
+
+fn texts(svg: &Element) -> Vec<String> {
+    words(svg).into_iter().map(|word| word.text).collect()
+}
+
+#[test]
+fn instructions_accept_names_and_the_history_stays_the_same() {
+    let code = example(SCRIPT).unwrap().code;
+    for names in [
+        "infra1, infra2, infra3, infra4",
+        "rabbit@host-1, rabbit@host-2, rabbit@host-10, rabbit@host-5",
+        "A, B, C, D",
+        "c, b, a, x",
+        "Node 0, Node 1, Node 2, Node 3",
+        "leader@east, follower 1, follower 2, learner.a",
+        "10.0.0.1, 10.0.0.2:2380, 10.0.0.3, 10.0.0.11",
+        "北京, 上海, Москва, Zürich",
+    ] {
+        assert_eq!(
+            example(&named(names)).map(|example| example.code),
+            Ok(code.clone()),
+            "{names}"
+        );
+    }
+}
+
+#[test]
+fn a_name_that_could_be_mistaken_is_refused() {
+    for (names, reason) in [
+        ("a, b, A", "two servers"),
+        ("S2, S1", "ambiguous"),
+        ("c1", "ambiguous"),
+        ("x, Leader", "ambiguous"),
+        ("7", "ambiguous"),
+        ("a,, b", "empty"),
+        ("a|b", "cannot contain"),
+        ("a-very-long-host-name", "longer than 16"),
+    ] {
+        let error = example(&format!("title: t\nnames: {names}\nat 0 ms: heal")).unwrap_err();
+        assert!(
+            error.contains(reason) && error.to_lowercase().contains("line 2"),
+            "{error}"
+        );
+    }
+    assert!(parse_names("S1, spare").is_ok());
+}
+
+#[test]
+fn an_unknown_layer_or_part_is_reported_with_its_line() {
+    for line in ["layers: -hartbeats", "show: rings"] {
+        let error = example(&format!("title: t\n{line}\nat 0 ms: heal")).unwrap_err();
+        assert!(error.to_lowercase().contains("line 2"), "{error}");
+    }
+    let calm = Layers::parse("-heartbeats -copies").unwrap();
+    assert!(!calm.has(Layers::HEARTBEATS) && !calm.has(Layers::COPIES));
+    assert!(calm.has(Layers::ROLES) && calm.has(Layers::COMMITS));
+}
+
+#[test]
+fn names_and_notes_reach_the_picture_and_the_story() {
+    let script = named("rabbit@host-1, rabbit@host-2, rabbit@host-3, rabbit@host-4");
+    let mut session = session_of(example(&script).unwrap(), 1);
+    let poster = Clip::of_session(&mut session, Lang::En).poster(None, &Look::default());
+    let scene = session.scene();
+    let story: Vec<String> = scene
+        .story
+        .iter()
+        .map(|line| line.what.sentence(scene.locale(Lang::En)))
+        .collect();
+    assert!(
+        story.iter().any(|line| line.starts_with("rabbit@host-4 crashed")),
+        "{story:?}"
+    );
+    for svg in [&poster, &draw(&mut session, &still((348.0, 300.0), Lang::En))] {
+        let texts = texts(svg);
+        for wanted in ["rabbit@host-1", "rabbit@host-3", "never started"] {
+            assert!(texts.iter().any(|text| text == wanted), "{wanted}: {texts:?}");
+        }
+        let has_number = |text: &&String| (1..=4).any(|id| text.contains(&format!("S{id}")));
+        assert_eq!(texts.iter().chain(&story).find(has_number), None);
+    }
+    assert!(texts(&poster).contains(&"member add".to_owned()));
+    session.update(Action::StepForward);
+    assert!(session.scene().notes().is_empty());
+}
+
+#[test]
+fn a_puzzle_can_state_its_goal_with_names() {
+    let script = "title: t\nnames: east, west\ngoal: west is down\nmay: crash\nat 0 ms: say: Crash it.";
+    let mut session = session_of(example(script).unwrap(), 0);
+    session.update(Action::Toggle { server: 2 });
+    assert!(session.take_solution().is_some());
+}
+
+#[test]
+fn every_step_has_a_poster_of_the_same_size() {
+    let mut clip = Clip::of_session(&mut session_of(example(SCRIPT).unwrap(), 0), Lang::En);
+    let [on_its_way, first, second] = [None, Some(0), Some(1)].map(|stop| clip.poster(stop, &Look::default()));
+    assert_eq!(on_its_way, first);
+    assert_ne!(first, second);
+    assert_eq!(frame(&first), frame(&second));
+}
+
+#[test]
+fn a_strip_is_legible_in_a_column_and_describes_every_panel() {
+    let example = library(Lang::En).find("commit-own-term-only").unwrap();
+    let mut clip = Clip::of_session(&mut session_of(example.clone(), 0), Lang::En);
+    for arrangement in [Arrangement::RingOnly, Arrangement::LogsOnly] {
+        let strip = clip
+            .strip(
+                &clip.default_range(),
+                &Look {
+                    arrangement,
+                    ..Look::default()
+                },
+            )
+            .unwrap();
+        assert_eq!(attribute(&strip, "width"), Some("680"));
+        let scales = strip
+            .children
+            .iter()
+            .filter_map(|child| numbers(attribute(child, "transform")?).get(2).copied());
+        assert!(scales.reduce(f64::min).unwrap() >= 0.92);
+        assert!(
+            example
+                .stops
+                .iter()
+                .all(|stop| strip.children[0].text.contains(&*stop.text))
+        );
+        assert!(!strip.to_string().contains("paint-order"));
+    }
+}

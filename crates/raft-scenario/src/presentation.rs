@@ -1,0 +1,169 @@
+//! The header lines that decide how a scenario looks. They never change its history.
+//!
+//! ```text
+//! names: infra1, infra2, infra3
+//! show: ring logs
+//! layers: -heartbeats -timers
+//! ```
+
+use playground_text::{ServerNames, Text, grammar, mistakes};
+use raft_sim::Config;
+
+use crate::error::{ParseError, ParseErrorKind};
+use crate::line::{Line, SourceLine};
+use crate::server_selector::ServerSelector;
+use crate::spelling::in_ascii;
+
+/// The longest name that fits on a server's card.
+const NAME_COLUMNS_MAX: u64 = 16;
+/// These separate or quote things in a script.
+const SIGNS: [&str; 9] = ["|", ";", "=", "\"", "`", "#", "<", ">", "//"];
+/// Apart from roles, the words that can come where a server does.
+const RESERVED: [&str; 16] = [
+    "nobody",
+    "no one",
+    "everything",
+    "the rest",
+    "rest",
+    "the",
+    "and",
+    "or",
+    "not",
+    "to",
+    "from",
+    "learner",
+    "voter",
+    "entry",
+    "zone",
+    "member",
+];
+
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Presentation {
+    pub names: ServerNames,
+    pub show: Option<PageSetting>,
+    pub layers: Option<PageSetting>,
+}
+
+/// A setting whose words only the page knows.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct PageSetting {
+    line: usize,
+    column: usize,
+    words: String,
+}
+
+impl PageSetting {
+    /// # Errors
+    ///
+    /// The error of `parse`, with the setting's position.
+    pub fn parse<T>(&self, parse: impl FnOnce(&str) -> Result<T, Text>) -> Result<T, ParseError> {
+        parse(&self.words).map_err(|why| ParseError {
+            column: self.column,
+            ..ParseError::in_line(self.line, ParseErrorKind::Invalid(why))
+        })
+    }
+}
+
+impl Presentation {
+    pub(crate) const HEADINGS: [&str; 3] = ["names", "show", "layers"];
+
+    /// Returns whether the line belongs to the presentation.
+    pub(crate) fn parse_line(&mut self, line: &mut Line<'_>) -> Result<bool, ParseError> {
+        let start = *line;
+        let Some(heading) = Presentation::HEADINGS.into_iter().find(|heading| line.accept(heading)) else {
+            return Ok(false);
+        };
+        line.expect_colon(&start)?;
+        let value = *line;
+        let words = line.rest_before_comment();
+        let is_repeated = if heading == "names" {
+            let names = parse_names(words).map_err(|why| value.error(ParseErrorKind::Invalid(why)))?;
+            !std::mem::replace(&mut self.names, names).given().is_empty()
+        } else {
+            let field = if heading == "show" {
+                &mut self.show
+            } else {
+                &mut self.layers
+            };
+            let setting = PageSetting {
+                line: value.number(),
+                column: value.column(),
+                words: in_ascii(words).to_lowercase(),
+            };
+            field.replace(setting).is_some()
+        };
+        match is_repeated {
+            true => Err(start.error(ParseErrorKind::Repeated(grammar::quoted(heading)))),
+            false => Ok(true),
+        }
+    }
+}
+
+/// The names that a line declares, if it does so correctly.
+pub(crate) fn declared_names(written: &str) -> Option<ServerNames> {
+    let mut presentation = Presentation::default();
+    presentation.parse_line(&mut SourceLine::new(1, written).line()).ok()?;
+    Some(presentation.names).filter(|names| !names.given().is_empty())
+}
+
+/// Parses the servers' names, separated by commas.
+///
+/// # Errors
+///
+/// If a name is too long, or an instruction could not tell it from something else.
+pub fn parse_names(text: &str) -> Result<ServerNames, Text> {
+    let names = text.trim().split_terminator([',', '，', '、']);
+    let names: Vec<String> = names
+        .map(|name| name.split_whitespace().collect::<Vec<_>>().join(" "))
+        .collect();
+    if names.len() as u64 > Config::SERVERS_MAX {
+        return Err(mistakes::too_many_names(Config::SERVERS_MAX));
+    }
+    for (nth, name) in names.iter().enumerate() {
+        let plain = in_ascii(name).to_ascii_lowercase();
+        check_width(name, NAME_COLUMNS_MAX)?;
+        if name.is_empty() {
+            return Err(mistakes::empty_name());
+        }
+        if let Some(sign) = SIGNS.into_iter().find(|sign| plain.contains(sign)) {
+            return Err(mistakes::sign_in_name(name, sign));
+        }
+        if names[..nth]
+            .iter()
+            .any(|other| in_ascii(other).eq_ignore_ascii_case(&plain))
+        {
+            return Err(mistakes::repeated_name(name));
+        }
+        if plain != format!("s{}", nth + 1) && has_a_meaning(&plain) {
+            return Err(mistakes::ambiguous_name(name));
+        }
+    }
+    Ok(ServerNames::new(&names))
+}
+
+/// Whether a name in lower case is a number, a client, another server, a role or a reserved word.
+fn has_a_meaning(name: &str) -> bool {
+    let source = SourceLine::new(1, name);
+    let is_whole = |accept: fn(&mut Line<'_>) -> bool| {
+        let mut line = source.line();
+        accept(&mut line) && line.is_at_end()
+    };
+    name.strip_prefix(['s', 'c']).unwrap_or(name).parse::<u64>().is_ok()
+        || is_whole(|line| line.accept_any(&RESERVED))
+        || is_whole(|line| {
+            !matches!(
+                line.optional(ServerSelector::parse),
+                None | Some(ServerSelector::Server(_))
+            )
+        })
+}
+
+/// Checks that a text fits into the picture. A Chinese character is as wide as two letters.
+pub(crate) fn check_width(text: &str, columns_max: u64) -> Result<(), Text> {
+    let columns: u64 = text.chars().map(|letter| 1 + u64::from(letter >= '\u{2e80}')).sum();
+    match columns > columns_max {
+        true => Err(mistakes::too_wide(&text[..text.floor_char_boundary(120)], columns_max)),
+        false => Ok(()),
+    }
+}

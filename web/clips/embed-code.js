@@ -1,0 +1,38 @@
+// Writes the HTML that embeds a figure.
+
+/** @typedef {Awaited<ReturnType<typeof import("../element/clips.js").figureOf>>} Figure */
+
+/** @param {string} text */
+const escaped = (text) => text.replaceAll("&", "&amp;").replaceAll("<", "&lt;").replaceAll('"', "&quot;");
+
+/**
+ * @param {Figure} figure
+ * @param {Record<string, string>} look Further attributes.
+ * @param {string} fallback HTML.
+ */
+export function embedCode({ scriptAddress, attributes, script = "" }, look, fallback) {
+  // In Markdown, a blank line would end the block of HTML.
+  const lines = script.split(/\r\n?|\n/).filter((line) => line.trim());
+  // Nothing can be escaped inside a script element.
+  const needsAttribute = /<\/script|<!--/i.test(script);
+  const all = Object.entries({ ...attributes, ...look, ...(needsAttribute && { scenario: lines.join("\n") }) });
+  return [
+    `<script type="module" src="${escaped(scriptAddress)}"></script>`,
+    `<raft-playground ${all.map(([name, value]) => (value ? `${name}="${escaped(value)}"` : name)).join(" ")}>`,
+    ...(script && !needsAttribute ? ['  <script type="text/x-raft">', ...lines.map((line) => `    ${line}`), "  </script>"] : []),
+    `  ${fallback}`,
+    "</raft-playground>",
+  ].join("\n");
+}
+
+/** @type {(name: string, svg: string, caption: string) => string} */
+export function posterTag(name, svg, caption) {
+  const size = /width="\d+" height="\d+"/.exec(svg)?.[0];
+  return `<img src="${name}" ${size} style="max-width: 100%; height: auto" alt="${oneLine(caption)}">`;
+}
+
+/** @type {(caption: string, link: string, label: string) => string} */
+export const sentenceTag = (caption, link, label) => `<p>${oneLine(caption)} <a href="${escaped(link)}">${label}</a></p>`;
+
+/** @param {string} text */
+const oneLine = (text) => escaped(text.replace(/\s+/g, " "));

@@ -1,0 +1,47 @@
+//! What the reader of an embed has done. In a figure, a click on a server must have consequences, so it starts playback.
+
+use raft_playground::model::example::ExampleKind;
+use raft_playground::model::{PartSet, Scene};
+use raft_playground::session::Action;
+
+use super::App;
+use crate::ui::dom;
+
+#[derive(Clone, Copy, Default)]
+pub(super) struct Reader {
+    /// Whether the reader has changed the cluster.
+    pub(super) has_acted: bool,
+    /// Whether the reader, rather than the author or a caption, has stopped time.
+    has_paused: bool,
+}
+
+impl Reader {
+    fn after(self, action: &Action, scene: &Scene) -> Reader {
+        Reader {
+            has_acted: self.has_acted || action.is_intervention(),
+            has_paused: match action {
+                Action::TogglePlay => scene.playing,
+                Action::StepForward | Action::StepBack | Action::NextMessage { .. } => true,
+                Action::NextStop => false,
+                _ => self.has_paused && !scene.playing,
+            },
+        }
+    }
+}
+
+impl App {
+    /// Notes an action of the reader's. Returns whether playback should go on after it.
+    pub(super) fn note_action(&self, action: &Action) -> bool {
+        let scene = &self.drawing.scene;
+        self.reader.update(|reader| reader.after(action, scene));
+        action.is_intervention()
+            && !self.reader.get().has_paused
+            && self.appearance.show != PartSet::ALL
+            && scene.trace.is_none()
+            && scene
+                .example
+                .as_ref()
+                .is_none_or(|open| open.kind == ExampleKind::Plain)
+            && !dom::media("(prefers-reduced-motion: reduce)")
+    }
+}

@@ -1,0 +1,55 @@
+//! The words below a figure: an example's caption, or else the latest news.
+
+use raft_playground::model::example::{OpenExample, Stop};
+use raft_playground::model::practice::ExerciseInput;
+use yew::prelude::*;
+
+use super::prediction;
+use crate::ui::prose::prose;
+use crate::ui::{Part, Ui};
+
+#[derive(PartialEq)]
+pub(crate) struct Props {
+    pub(crate) open: Option<OpenExample>,
+    /// The reader's guess at the last question.
+    pub(crate) guess: Option<usize>,
+    pub(crate) headline: Part,
+    pub(crate) ui: Ui,
+}
+
+pub(crate) fn view(props: &Props) -> Html {
+    let Props { open, ui, .. } = props;
+    let captions = open.as_ref().map(|open| captions(open, props)).unwrap_or_default();
+    let followed = open.as_ref().filter(|open| !open.has_left && !captions.is_empty());
+    let shown = followed.and_then(|open| open.reached.checked_sub(1));
+    let is_past = followed.is_some_and(|open| open.is_running);
+    let current = followed.map(|open| match shown {
+        Some(nth) => captions[nth].clone(),
+        None => html! { <p>{ prose(&open.example.title, ui.locale) }</p> },
+    });
+    let others = captions.into_iter().enumerate().filter(|(nth, _)| Some(*nth) != shown);
+    html! {
+        <div class="caption">
+            <div class={classes!("now", is_past.then_some("past"))} aria-live="polite">{ current }</div>
+            { if followed.is_none() { props.headline.html() } else { Part::default().html() } }
+            // The other captions are invisible, and make the height the same at every step.
+            { for others.map(|(_, caption)| html! { <div class="other">{ caption }</div> }) }
+        </div>
+    }
+}
+
+/// One for each stop. A scenario without captions has only its description, if that.
+fn captions(open: &OpenExample, Props { guess, ui, .. }: &Props) -> Vec<Html> {
+    let example = &open.example;
+    let caption = |stop: &Stop| {
+        let text = if stop.is_end { &example.text } else { &stop.text };
+        html! {
+            <>
+                { for text.lines().map(|line| html! { <p>{ prose(line, ui.locale) }</p> }) }
+                if let Some((all, _)) = stop.choices() { { prediction::choices(all, guess.filter(|_| open.is_running), ExerciseInput::Choose, ui) } }
+            </>
+        }
+    };
+    let has_words = example.has_captions() || !example.text.is_empty();
+    example.stops.iter().filter(|_| has_words).map(caption).collect()
+}

@@ -1,0 +1,104 @@
+//! The usual layout of an embed: the picture at full width, its caption, and one row of controls.
+
+use raft_playground::model::example::ExampleKind;
+use raft_playground::model::{Layers, PartSet};
+use raft_playground::view::headline;
+use yew::prelude::*;
+
+use super::{Page, parts};
+use crate::guide::caption;
+use crate::guide::figure_row::{self, Controls, Prompt};
+use crate::ui::{Part, Tab};
+
+/// Whether the embed needs no panel beside its ring, as tasks, traces, the rules and the list of events do.
+pub(super) fn suffices(page: &Page) -> bool {
+    let show = page.appearance.show;
+    let has_panel = match &page.scene.example {
+        Some(open) => open.kind != ExampleKind::Plain,
+        None => show.has(PartSet::GUIDE) || page.scene.trace.is_some(),
+    };
+    !has_panel && !show.has(PartSet::RULES) && page.panels.current_lesson().is_none()
+}
+
+pub(super) fn classes(page: &Page) -> Classes {
+    let show = page.appearance.show;
+    classes!(
+        "article",
+        "as-figure",
+        show.has(PartSet::RING).then_some("has-ring"),
+        show.has(PartSet::LOGS).then_some("has-logs"),
+        show.has(PartSet::TIME).then_some("has-time"),
+        show.has(PartSet::CONTROLS).then_some("has-controls"),
+        has_steps(page).then_some("has-steps"),
+    )
+}
+
+pub(super) fn view(page: &Page) -> Html {
+    let show = page.appearance.show;
+    let has_timeline =
+        show.has(PartSet::TIME) || show.has(PartSet::CONTROLS) && page.appearance.layers.has(Layers::FIGURE_TIMELINE);
+    html! {
+        <>
+            if show.has(PartSet::RING) { { page.stage(Html::default()) } }
+            if show.has(PartSet::LOGS) { { parts::logs(page).html() } }
+            if show.has(PartSet::GUARANTEES) { <div class="tabs">{ parts::verdict(page).html() }</div> }
+            if show.has_captions() { { caption(page).html() } }
+            { row(page).unwrap_or_default().html() }
+            { page.open_panels(Tab::Story) }
+            { if has_timeline { page.transport().html() } else { Part::default().html() } }
+        </>
+    }
+}
+
+fn has_steps(page: &Page) -> bool {
+    page.appearance.show.has_captions()
+        && page
+            .scene
+            .example
+            .as_ref()
+            .is_some_and(|open| open.example.has_captions())
+}
+
+fn guess(page: &Page) -> Option<usize> {
+    page.scene.practice.as_ref()?.guess
+}
+
+fn caption(page: &Page) -> Part {
+    let props = caption::Props {
+        open: page.scene.example.clone(),
+        guess: guess(page),
+        headline: parts::headline(page),
+        ui: page.ui.clone(),
+    };
+    Part::new(caption::view, props)
+}
+
+fn row(page: &Page) -> Option<Part> {
+    let Page { scene, appearance, .. } = page;
+    let show = appearance.show;
+    let has_left = has_steps(page) && scene.example.as_ref().is_some_and(|open| open.has_left);
+    let controls = match &scene.example {
+        Some(open) if has_steps(page) && !has_left => Controls::Steps {
+            open: open.clone(),
+            guess: guess(page),
+        },
+        _ if show.has(PartSet::CONTROLS) || has_left => Controls::Cluster {
+            actions: page.actions(show.has(PartSet::CONTROLS) && !appearance.is_readonly),
+            playing: scene.playing,
+        },
+        _ => Controls::None,
+    };
+    let prompt = match appearance.is_readonly || !show.has(PartSet::RING) {
+        true => Prompt::Nothing,
+        false if page.has_acted && !show.has_captions() => Prompt::News(headline(scene).main),
+        false if scene.situation.down.is_empty() => Prompt::Crash,
+        false => Prompt::CrashOrRestart,
+    };
+    let props = (prompt != Prompt::Nothing || controls != Controls::None).then(|| figure_row::Props {
+        prompt,
+        controls,
+        can_start_over: if has_steps(page) { has_left } else { page.has_acted },
+        ui: page.ui.clone(),
+    })?;
+    Some(Part::new(figure_row::view, props))
+}
