@@ -28,6 +28,65 @@ async function figure(page, id) {
   return Object.assign(playground, { scene: page.locator('.scene').filter({ has: playground.host }) });
 }
 
+/** Presses a button. Returns the simulated time in each animation frame until its commands end, and the final state. */
+function pressAndWatch(button) {
+  return button.evaluate(async (button) => {
+    const element = button.closest('.scene').querySelector('raft-playground');
+    const finished = new Promise((resolve) => {
+      element.command = (words) => {
+        delete element.command;
+        const running = element.command(words);
+        resolve(running);
+        return running;
+      };
+    });
+    const framesUs = [];
+    let request = requestAnimationFrame(function record() {
+      framesUs.push(element.snapshot().nowUs);
+      request = requestAnimationFrame(record);
+    });
+    button.click();
+    await finished;
+    await new Promise(requestAnimationFrame);
+    cancelAnimationFrame(request);
+    const { nowUs, traceHash } = element.snapshot();
+    return { framesUs, end: { nowUs, traceHash } };
+  });
+}
+
+isolated('each step continues where the previous one ends, and no frame shows an earlier time', async ({ page }) => {
+  isolated.slow();
+  // The Chinese tutorial has the English one's commands, and one more figure.
+  await openTutorial(page, 'learn.zh.html');
+  const ids = await page.locator('raft-playground[at]').evaluateAll((all) => all.map(({ id }) => id));
+  let continued = 0;
+  for (const id of ids) {
+    const steps = await page.locator(`.scene:has(#${id})`).locator(':is(.text, .exercise) [commandfor], legend + button').all();
+    if (steps.length < 2) continue;
+    const playground = await figure(page, id);
+    const ends = [];
+    for (const step of steps) {
+      const name = `${id}: ${await step.textContent()}`;
+      const previous = ends[Number((await step.getAttribute('data-rewinds-to')) ?? ends.length) - 1];
+      await expect(step, name).toBeEnabled();
+      const { framesUs, end } = await pressAndWatch(step);
+      ends.push(end);
+      const timesUs = [previous?.nowUs ?? 0, ...framesUs];
+      expect(timesUs, name).toEqual(timesUs.toSorted((one, other) => one - other));
+    }
+    // The unseen commands lead to exactly the previous step's end, also when the steps are taken backwards.
+    for (const [index, step] of [...steps.entries()].slice(1).reverse()) {
+      const commands = await step.evaluate((button) => button.getAttribute('command') ?? button.parentElement.dataset.run);
+      await playground.call('command', /.*--skip-to=.*?(?= --)/.exec(commands)[0]);
+      const previous = ends[Number((await step.getAttribute('data-rewinds-to')) ?? index) - 1];
+      const { nowUs, traceHash } = await playground.snapshot();
+      expect({ nowUs, traceHash }, `${id}: the start of step ${index + 1}`).toEqual(previous);
+      continued += 1;
+    }
+  }
+  expect(continued).toBeGreaterThan(25);
+});
+
 isolated('a sentence names each server with its own term, at every moment of a split vote', async ({ page }) => {
   await openTutorial(page, 'learn.html');
   const { host, scene } = await figure(page, 'tie');
@@ -124,7 +183,7 @@ isolated('a later command or a click cancels a waiting command, and mistakes are
   expect(ended).toEqual(['AbortError', false]);
   await playground.set('speed', '1000');
   await playground.scene.locator('[data-run] > button').first().click();
-  await expect(playground.scene.locator('figcaption')).toContainText('x=8 has to wait');
+  await expect(playground.scene.locator('figcaption')).toContainText('x=9 has to wait');
   await playground.shape(4).click();
   await expect(playground.scene.locator('[data-run]')).toHaveAttribute('data-verdict', 'unclear');
   await expect(playground.call('command', '--do=crsh S1')).rejects.toThrow(/crash/);

@@ -44,7 +44,7 @@ function values({ servers, leader: id }) {
   // Candidates can be in different terms. A sentence names one term, so it only lists the latest election's candidates.
   const candidates = running.filter(({ role }) => role === "candidate");
   const election = Math.max(0, ...candidates.map(({ term }) => term));
-  const write = leader?.log.find(({ label }) => label === "x=1");
+  const write = leader?.log.findLast(({ label }) => label.startsWith("x="));
   return {
     leader: leader?.name,
     term: leader?.term,

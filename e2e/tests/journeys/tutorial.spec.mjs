@@ -28,7 +28,7 @@ const FIGURES = {
     right: 1,
     words: [
       { holds: 'S4 is down and S5 is down and S3 has x=8', en: '3 of 5 servers are up, and x is 8', zh: '3 个在运行，x 等于 8' },
-      { holds: 'S4 is down and S5 is down and S3 restarted and S3 has x=8', en: '3 of 5 servers are up, and x is 8', zh: '3 个在运行，x 等于 8' },
+      { holds: 'S4 is down and S5 is down and S3 restarted and S3 has x=9', en: '3 of 5 servers are up, and x is 9', zh: '3 个在运行，x 等于 9' },
     ],
   },
   timers: {
@@ -54,9 +54,10 @@ const FIGURES = {
   },
   tie: {
     right: 2,
+    opens: 0,
     words: [
       { holds: 'nobody leads and S1 has 2 votes and S2 has 2 votes', en: 'two votes each', zh: '各得两票' },
-      { holds: 'the leader is in term 2', en: 'leader of term 2', zh: '是任期 2 的 Leader' },
+      { holds: 'the leader is in term 6', en: 'leader of term 6', zh: '是任期 6 的 Leader' },
     ],
   },
   // Only the Chinese article has the two-stage election.
@@ -102,6 +103,7 @@ const FIGURES = {
   },
   join: {
     right: 1,
+    opens: 1,
     words: [
       { holds: 'S4 is a voter and S4 has x=1', en: 'four members', zh: '四个成员' },
       { holds: 'the members are S1, S2, S4', en: 'S1, S2 and S4', zh: 'S1、S2、S4' },
@@ -118,11 +120,15 @@ const FIGURES = {
       { holds: 'S2 has x=1 and S3 has x=1 and S3 denied S5 because of its log and nobody leads', en: 'S5 can’t get a majority', zh: '拿不到过半选票' },
     ],
   },
-  deaf: {
-    right: 2,
+  disk: {
     words: [
       { holds: 'c1 was told x=1 and not S3 logged x=1', en: 'so it is committed', zh: '它已提交' },
       { holds: 'c1 was told x=1 and nobody logged x=1', en: 'S2’s disk erased', zh: 'S2 的磁盘被清空' },
+    ],
+  },
+  deaf: {
+    right: 2,
+    words: [
       { holds: 'S1 lost its quorum and the leader has x=1', en: 'S1 stepped down on its own', zh: 'S1 主动退位' },
     ],
   },
