@@ -45,7 +45,7 @@ async function use(address) {
   page.on('pageerror', (error) => problems.push(error.message));
   await page.goto(address);
   const playground = page.locator('raft-playground');
-  await playground.getByRole('button', { name: t('examples.show_answer') }).waitFor();
+  await playground.getByRole('button', { name: 'Nobody' }).waitFor();
   await page.getByRole('button', { name: 'Crash the leader' }).click();
   await page.waitForFunction(() => document.querySelector('#one').snapshot().servers.filter(({ role }) => role === 'crashed').length === 2);
   assert.match(await playground.evaluate((element) => element.toSVG()), /^<svg/);

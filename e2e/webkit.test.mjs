@@ -213,7 +213,7 @@ test('in WebKit copying, choosing a file and opening a tab happen during the cli
 
 test('in WebKit an element opens an example at a step', async () => {
   await open('embed.html?example=split-vote%26step=2');
-  await wait(({ shadowRoot }) => shadowRoot.querySelector('.example')?.textContent.includes('Two votes each'));
+  await wait(({ shadowRoot }) => shadowRoot.querySelector('.example, .caption > .now')?.textContent.includes('Two votes each'));
 });
 
 test('in WebKit a clip is a GIF that loads as an image', async () => {

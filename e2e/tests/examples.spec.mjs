@@ -45,7 +45,7 @@ isolated('a link leads to a step, in the language of the reader who opens it', a
   const playground = await Playground.openPaused(page, 'index.html#example=split-vote&step=2');
   await expect(guide(playground)).toContainText('Two votes each, but it takes three to win.');
   await playground.button(t('controls.other_language')).click();
-  await expect(guide(playground)).toContainText('各得两票，而过半要三票。');
+  await expect(guide(playground)).toContainText('各得两票，而过半要三票');
   await playground.hurry();
   await page.evaluate(() => (location.hash = '#example=roles&step=1'));
   await expect(guide(playground)).toContainText('一开始都是 Follower');

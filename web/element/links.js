@@ -78,7 +78,8 @@ const escaped = (text) => text.replaceAll("&", "&amp;");
  */
 function frame(element, example) {
   const [table, height] = showsTable(element) ? ["&failure-table", 700] : ["", kindOf(example) === "puzzle" ? 590 : 500];
-  const options = `?lang=${element.snapshot().lang}${table}`;
+  const names = namesOf(element) && `&names=${encodeURIComponent(namesOf(element))}`;
+  const options = `?lang=${element.snapshot().lang}${names}${table}`;
   const address = `${isOneFile ? pageAddress() : new URL("embed.html", pageAddress())}${options}${moment(element, example)}`;
   return `<iframe src="${escaped(address)}" title="Raft Playground" width="100%" height="${height}" frameborder="0" loading="lazy"></iframe>`;
 }

@@ -149,7 +149,7 @@ fn a_stops_caption_gives_way_to_the_next_event() {
     assert_eq!(lines[0], "A winner or a split vote?");
     let nobody = lines
         .iter()
-        .position(|line| line.starts_with("Nobody."))
+        .position(|line| line.starts_with("S1 and S2 have split"))
         .expect("a stop");
     assert!(lines[nobody + 1].contains("term 2"), "{lines:?}");
     let choices = clip.choices();
@@ -280,7 +280,7 @@ fn the_link_opens_the_start_of_the_clip() {
     let choices = clip.choices();
     let &(second_us, _) = choices
         .iter()
-        .find(|(_, text)| text.starts_with("Nobody."))
+        .find(|(_, text)| text.starts_with("S1 and S2 have split"))
         .expect("a stop");
     let link = clip.link(&(second_us..=second_us)).expect("a link");
     assert_eq!(link.to_string(), "example=split-vote&step=2");
