@@ -13,7 +13,7 @@ import { chromium } from 'playwright-core';
 import { chromium as settings } from './playwright.config.mjs';
 import { npm, pack } from './programs.mjs';
 import { serve } from './server.mjs';
-import { t, zh } from './texts.mjs';
+import { zh } from './texts.mjs';
 
 const systems = fileURLToPath(new URL('systems', import.meta.url));
 const chosen = process.env.PLAYGROUND_SYSTEMS?.split(' ').filter(Boolean) ?? [];

@@ -80,7 +80,7 @@ async function loadProgram() {
  * @param {string} script
  */
 function draw(web, script) {
-  const figure = new web.Figure({ seed: "1", theme: flags.theme, lang: flags.lang, languages: [] });
+  const figure = new web.Figure({ seed: "1", theme: flags.theme, lang: flags.lang, languages: [], autoplay: false, readonly: true, fullPage: false });
   const failure = figure.play(script, flags.step ?? String(opened(script).step));
   if (failure) throw new Error(failure);
   return flags.strip ? figure.strip() : figure.poster();

@@ -39,8 +39,8 @@ export async function share(instance, kind, example) {
   }
   // The menu only stays open to confirm a copy.
   mount?.querySelectorAll(":popover-open").forEach((menu) => /** @type {HTMLElement} */ (menu).hidePopover());
-  if (kind === "clip" || kind === "strip" || kind === "figure") {
-    await openClipDialog(instance, kind, example === "playing");
+  if (kind === "clip" || kind === "strip" || kind === "element") {
+    await openClipDialog(instance, kind === "element" ? "figure" : kind, example === "playing");
   } else if (kind === "full") {
     open(link(element, example, opener.traceAddress()), "_blank", "noopener");
   } else if (kind === "open") {

@@ -41,11 +41,11 @@ export const FRAME = `
   }
   .sized-box::before { content: ""; grid-area: 1 / 1; height: var(--height); max-height: 100% }
   /* A poster shrinks with the column, but the live figure needs more lines instead. */
-  .with-poster { --height: calc(var(--poster) + 90px) }
+  .sized-box:where(.with-poster) { --height: calc(var(--poster) + 90px) }
   ${WITH_PANEL} { --height: calc(var(--ring) * min(108cqw, 440px) + var(--guide) * 130px + var(--controls) * 96px + var(--rest)) }
   @container (min-width: 520px) {
     .sized-box { --ring-height: var(--wide-ring); --ring-slack: clamp(30px, var(--wide-ring) - 300px, 80px); --caption-height: 48px; --row-height: 46px }
-    .with-poster { --height: var(--poster) }
+    .sized-box:where(.with-poster) { --height: var(--poster) }
     ${WITH_PANEL} { --height: calc(var(--top) * clamp(400px, 68cqw, 490px) + var(--headline) * 50px + (2 - var(--top)) * var(--controls) * 50px + var(--rest)) }
   }
   :host([show~="rules"]) .sized-box { --height: calc(680px + var(--guide) * 130px + var(--controls) * 96px + var(--rest)) }
@@ -65,11 +65,11 @@ export const FRAME = `
   .sized-box > slot { display: block }
   .sized-box:not(.live) > .mount { visibility: hidden; contain: size }
   /* A hidden poster keeps holding the figure's height. */
-  .live:not(.unopened) > slot { visibility: hidden }
-  .live:not(.with-poster) > slot { display: none }
-  .unopened > slot { grid-row: 2 }
-  .unopened::before { display: none }
-  ::slotted(img) { max-width: 100%; height: auto }
+  .sized-box.live:not(.unopened) > slot { visibility: hidden }
+  .sized-box.live:not(.with-poster) > slot { display: none }
+  .sized-box.unopened > slot { grid-row: 2 }
+  .sized-box.unopened::before { display: none }
+  :host > slot::slotted(img), .sized-box > slot::slotted(img) { max-width: 100%; height: auto }
   .sheet { display: none }
   @media print {
     .sheet { display: block; break-inside: avoid; print-color-adjust: exact }

@@ -101,7 +101,7 @@ impl App {
                 let (recording, until) = self.session.get_mut().recorded();
                 host.notify("share", &["trace", &trace::write(&recording, until)]);
             }
-            Intent::Share(kind @ ("clip" | "strip" | "figure")) => {
+            Intent::Share(kind @ ("clip" | "strip" | "element")) => {
                 let state = if self.drawing.scene.playing { "playing" } else { "" };
                 self.act(Action::Pause);
                 self.refresh(ctx, Pace::Whole);

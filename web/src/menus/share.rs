@@ -62,7 +62,7 @@ pub(crate) fn menu(props: &Props) -> Html {
             <ul class="for-trace">{ item("link", words::trace_link(), words::trace_link_hint()) }</ul>
             <h2 class="for-your-page for-cluster">{ words::for_your_page().text(ui.locale) }</h2>
             <ul class="for-your-page for-cluster">
-                { item("figure", words::element(), or_warning(words::element_hint())) }
+                { item("element", words::element(), or_warning(words::element_hint())) }
                 { item("frame", words::frame(), or_warning(words::frame_hint())) }
             </ul>
             <h2>{ words::for_an_article().text(ui.locale) }</h2>

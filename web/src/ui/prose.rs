@@ -6,7 +6,7 @@ use yew::prelude::*;
 
 pub(crate) fn prose(text: &str, locale: Locale) -> Html {
     let span = |Span { text, is_code }| match is_code {
-        true => html! { <code class="code">{ text }</code> },
+        true => html! { <code class="prose">{ text }</code> },
         false => text.into(),
     };
     spans(text, locale.names).into_iter().map(span).collect()
