@@ -139,6 +139,8 @@ test('shortcuts act on the server selected by number, whichever details are open
 test('each branch shows its own messages', async ({ page }) => {
   const playground = await Playground.openPaused(page);
   const picture = playground.host.locator('.picture');
+  // Messages are on the canvas. The shapes below it are antialiased differently after a partial repaint.
+  await picture.locator('.ring').evaluate((ring) => (ring.style.opacity = 0));
   /** A screenshot of the ring 8 ms after an action. */
   const after = async (deed, ...args) => {
     await playground.call('seek', 999_999);

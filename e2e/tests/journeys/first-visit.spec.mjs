@@ -133,5 +133,5 @@ async function takeTour(visitor, stop) {
   for (const { id } of servers.filter(({ role }) => role === 'follower').slice(0, 3)) await visitor.shape(id).click();
   await visitor.writeButton().click();
   await play();
-  await reach('after 8', 'Raft would rather stop than lose data');
+  await reach('after 8', 'Raft would rather wait than lose data');
 }
