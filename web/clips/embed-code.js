@@ -13,8 +13,8 @@ const escaped = (text) => text.replaceAll("&", "&amp;").replaceAll("<", "&lt;").
 export function embedCode({ scriptAddress, attributes, script = "" }, look, fallback) {
   // In Markdown, a blank line would end the block of HTML.
   const lines = script.split(/\r\n?|\n/).filter((line) => line.trim());
-  // Nothing can be escaped inside a script element.
-  const needsAttribute = /<\/script|<!--/i.test(script);
+  // Nothing can be escaped inside a script element. The single-file build puts this code in one, hence the parentheses.
+  const needsAttribute = /<(\/script|!--)/i.test(script);
   const all = Object.entries({ ...attributes, ...look, ...(needsAttribute && { scenario: lines.join("\n") }) });
   return [
     `<script type="module" src="${escaped(scriptAddress)}"></script>`,
