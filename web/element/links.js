@@ -90,6 +90,7 @@ function frame(element, example) {
  * @param {string} example The open example or puzzle, if the cluster is still that example's.
  */
 export function embedding(element, example) {
+  /** @type {Record<string, string>} */
   const history = example ? { [kindOf(example)]: example + task(element) } : { state: element.getState() + task(element) };
   const names = namesOf(element);
   return {
