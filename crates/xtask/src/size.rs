@@ -21,7 +21,8 @@ struct Visit {
 const VISITS: [Visit; 3] = [
     Visit {
         what: "the page, until it is interactive",
-        files: "index.html page.css icon.svg raft-playground.js folder.js bindings.js web_bg.wasm styles.js texts.zh.js",
+        files: "index.html page.css icon.svg first-wide.svg \
+                raft-playground.js folder.js bindings.js web_bg.wasm styles.js texts.zh.js",
         budget: 1_200_000,
     },
     Visit {
