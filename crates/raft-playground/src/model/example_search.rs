@@ -26,14 +26,16 @@ use super::example::{Example, Library};
 pub struct SearchHit {
     pub example: Rc<Example>,
     pub question: Option<usize>,
-    /// Whether the example has so little in common with the query that it is often not the answer.
+    /// Whether the example has so little in common with the query, or stands out so little, that it is often not the answer.
     pub is_weak: bool,
 }
 
 /// Results that score less than this share of the best score are dropped.
 const SHARE_MIN: f32 = 0.5;
-/// Five of six right answers to the known questions score at least this.
-const STRONG_SCORE_MIN: f32 = 1.6;
+/// A match is weak if it scores less than this, or leads the fourth-best example by less than this. Together, the two limits
+/// catch two thirds of the misses among the known questions, and a sixth of the hits.
+const STRONG_SCORE_MIN: f32 = 1.3;
+const STRONG_LEAD_MIN: f32 = 0.4;
 const RESULTS_MAX: usize = 12;
 
 impl Library {
@@ -56,6 +58,7 @@ impl Library {
         let matches = ranking::rank(index, &query);
         let anything_fits = matches.iter().any(|it| it.fits);
         let score_min = matches.first().map_or(0.0, |best| best.score * SHARE_MIN);
+        let strong_min = STRONG_SCORE_MIN.max(matches.get(3).map_or(0.0, |fourth| fourth.score + STRONG_LEAD_MIN));
 
         let (mut by_title, others): (Vec<_>, Vec<_>) =
             matches.into_iter().partition(|it| it.indexed.title_contains(&query));
@@ -64,7 +67,7 @@ impl Library {
         let hit = |it: &Match<'_>, question| SearchHit {
             example: it.indexed.example.clone(),
             question,
-            is_weak: it.score < STRONG_SCORE_MIN && !it.indexed.title_contains(&query),
+            is_weak: it.score < strong_min && !it.indexed.title_contains(&query),
         };
         let titles = by_title.iter().map(|it| hit(it, None));
         // The best title match is also listed with its answer, for readers who want the answer without having to guess

@@ -54,7 +54,7 @@ fn known_questions_find_their_examples() {
     assert!(counts.first * 100 >= counts.answerable * 75, "{counts:?}");
     assert!(counts.top_three * 100 >= counts.answerable * 92, "{counts:?}");
     assert!(counts.no_results * 100 >= counts.unanswerable * 80, "{counts:?}");
-    assert!(counts.admitted_misses * 100 >= counts.misses * 35, "{counts:?}");
+    assert!(counts.admitted_misses * 100 >= counts.misses * 60, "{counts:?}");
     assert!(counts.needless_warnings * 100 <= counts.top_three * 20, "{counts:?}");
 }
 
