@@ -65,9 +65,11 @@ crate::texts! {
         "凑不齐多数派：{voters} 个投票成员中 {connected} 个可用，需要 {needed} 个";
 
     // Effects.
+    accused_in_short = "in a violation", "涉及违规";
     timed_out = "timed out", "超时";
     elected = "elected", "当选";
     won(votes) = "won with {votes} {votes|vote|votes}", "以 {votes} 票当选";
+    voted_for_it(votes) = "{votes} voted for it", "共得 {votes} 票";
     won_both = "won both majorities", "新旧配置均过半";
     refused = "refused a request", "拒绝了请求";
     installed_snapshot = "installed a snapshot", "已安装快照";
@@ -87,6 +89,8 @@ crate::texts! {
     has(entry: &str) = "has {entry}", "已存{entry}";
     rejected = "rejected", "拒绝";
     entries(count) = "{count} {count|entry|entries}", "{count} 个条目";
+    /// The entries that follow the first in a message.
+    more(count) = "+{count} more", "另 {count} 条";
     removed = "removed", "已移除";
     take_over = "take over", "接任";
     write(write: &str) = "write {write}", "写 {write}";
@@ -108,12 +112,13 @@ crate::texts! {
     written(write: &str) = "{write} written", "{write} 已写入";
     not_written(write: &str) = "{write} not written", "{write} 未写入";
     value(key: &str, value: &str) = "{key} is {value}", "{key} 是 {value}";
+    no_value_in_short(key: &str) = "no {key}", "无 {key}";
     no_value(key: &str) = "{key} is not set", "{key} 不存在";
 
     // The key.
     key_committed = "committed", "已提交";
     key_uncommitted = "not known to be committed", "尚不知是否提交";
-    key_uncommitted_in_short = "pending", "待确认";
+    key_uncommitted_in_short = "commit unknown", "不知是否提交";
     key_differs = "differs from the leader", "与 Leader 不一致";
     key_kept = "on a crashed server's disk", "在宕机节点的磁盘上";
     key_timer = "election timer", "选举定时器";

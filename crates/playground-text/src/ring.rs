@@ -74,7 +74,7 @@ crate::texts! {
     legend_timer = "time left until a timeout, or until the next heartbeat", "距超时或下一次心跳的剩余时间";
     legend_routine_reply = "reply to a heartbeat", "心跳的回复";
     legend_transferring = "transferring leadership", "正在移交领导权";
-    legend_accused = "broke a guarantee", "违反了保证";
+    legend_accused = "involved in a violation", "涉及违规";
     legend_client = "client; dashed while waiting", "客户端；虚线表示正在等待";
     legend_link_cut = "link cut", "链路已断开";
     legend_link_set_alone = "thick: link with its own delay or loss", "粗线：单独设置了延迟或丢包的链路";

@@ -358,7 +358,7 @@ fn the_run_of_a_row_counts_the_same_voters_as_the_row() {
         let mut session = session(text);
         for row in table(&mut session).rows {
             session.update(Action::OpenOutage(row.outage));
-            let quorum = session.scene().quorum.expect(text);
+            let quorum = session.scene().situation.quorum.expect(text);
             assert_eq!(
                 (quorum.connected, quorum.is_met()),
                 (row.voters, row.writes != Writes::No),
@@ -366,12 +366,12 @@ fn the_run_of_a_row_counts_the_same_voters_as_the_row() {
             );
         }
     }
-    assert_eq!(Session::new(7).scene().quorum, None);
+    assert_eq!(Session::new(7).scene().situation.quorum, None);
 }
 
 #[test]
 fn the_count_of_voters_warns_if_votes_arrive_after_the_timeout() {
-    let is_short = |layout| session(layout).scene().quorum.unwrap().is_timeout_short;
+    let is_short = |layout| session(layout).scene().situation.quorum.unwrap().is_timeout_short;
     assert!(is_short("1+1+1@400"));
     assert!(!is_short("1+1+1@30"));
     assert!(!is_short("3+2L@400"));
@@ -382,16 +382,24 @@ fn the_count_of_voters_names_a_stranded_leader_and_never_hides_why_writes_are_st
     let mut session = session("2+2+1");
     let (zone, fault, server) = (0, ZoneFault::CutOff, None);
     session.update(Action::OpenOutage(Some(Outage::Zone { zone, fault, server })));
-    assert_eq!(session.scene().quorum.unwrap().stranded_leader, Some(1));
+    assert_eq!(session.scene().situation.quorum.unwrap().stranded_leader, Some(1));
 
     let (from, to) = (NodeId(2), NodeId(1));
     for fault in [Command::Cut { from, to }, Command::StallDisk { server: to }] {
         session.update(Action::OpenOutage(None));
-        assert_eq!(session.scene().quorum.unwrap().stranded_leader, None);
+        assert_eq!(session.scene().situation.quorum.unwrap().stranded_leader, None);
         session.update(Action::Do(fault));
-        assert_eq!(session.scene().quorum, None);
+        assert_eq!(session.scene().situation.quorum, None);
     }
 
     let (config, _) = read_options([("zones", "2+2"), ("loss", "100")]);
-    assert_eq!(Session::with_config(config, 1).scene().quorum.unwrap().connected, 1);
+    assert_eq!(
+        Session::with_config(config, 1)
+            .scene()
+            .situation
+            .quorum
+            .unwrap()
+            .connected,
+        1
+    );
 }

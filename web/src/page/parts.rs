@@ -255,7 +255,7 @@ pub(super) fn story(page: &Page) -> Part {
     let (before, len) = (page.scene.story_before, page.scene.story.len());
     let props = story::Props {
         story: page.scene.story.clone(),
-        quorum: page.scene.quorum,
+        quorum: page.scene.situation.quorum,
         before,
         is_new: is_new(page.scene),
         lines: page.panels.lines.lines(len),

@@ -62,8 +62,8 @@ pub(crate) fn view(props: &Props) -> Html {
         <svg class="ring" viewBox={shapes::view_box(picture.ring.frame)} role="group" aria-label={picture.summary(servers).text(ui.locale)}
             onpointerdown={drawing(partition_line::on_pointer_down)} onpointermove={drawing(partition_line::on_pointer_move)}
             onpointerup={drawing(|_, _| Some(PartitionGesture::End))} onpointercancel={drawing(|_, _| Some(PartitionGesture::Cancel))}>
-            { shapes::group("highlights", &picture.highlights(&props.pointed)) }
             { shapes::group("zone-bands", &bands) }
+            { shapes::group("highlights", &picture.highlights(&props.pointed)) }
             { shapes::group("empty-seats", &picture.empty_seats()) }
             { Part::new(links::view, links::Props {
                 picture: picture.clone(),

@@ -103,7 +103,7 @@ fn walls(ring: &Ring, group: &[usize]) -> Vec<Curve> {
 /// Moves a point outward for a little more than a server's reach, or until a label or the frame is in the way.
 fn extended(ring: &Ring, from: Point, direction: Point) -> Point {
     let is_free = |point: &Point| {
-        let spot = Rect::around(*point, 10.0, 10.0);
+        let spot = Rect::around(*point, 16.0, 16.0);
         ring.frame.overhang(spot) == 0.0 && ring.labels().all(|label| !label.overlaps(spot))
     };
     let steps = (1..=12).map(|step| from + direction * (f64::from(step) * 0.12 * ring.reach));

@@ -104,7 +104,8 @@ impl Ring {
             .iter()
             .map(|seat| Rect::around(seat.center, 0.0, 0.0).grown(self.radius));
         let cards = self.seats.iter().filter_map(|seat| Some(seat.card?.bounds));
-        let obstacles: Vec<Rect> = servers.chain(cards).chain(self.footer).collect();
+        let zones = self.zone_names.iter().map(|(place, _)| *place);
+        let obstacles: Vec<Rect> = servers.chain(cards).chain(zones).chain(self.footer).collect();
         let cost = |curve: &Curve| {
             let boxes = samples().step_by(2).map(|t| Rect::around(curve.at(t), width, height));
             let under_way = boxes.filter(|&message| !start.touches(message) && !end.touches(message));

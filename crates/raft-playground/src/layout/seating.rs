@@ -19,6 +19,8 @@ const SCALE_STEP: f64 = 0.96;
 /// The limits for the ring's width relative to its height.
 const ASPECT_MIN: f64 = 0.72;
 const ASPECT_MAX: f64 = 1.9;
+/// A flat triangle's links run through a card beside its top, so narrower ones are tried too.
+const TRIANGLE_ASPECTS: [f64; 3] = [ASPECT_MAX, 1.4, 1.0];
 /// Neighbors are at most this far apart, in multiples of a server's reach, so that a few servers still look like one
 /// cluster.
 const SPREAD_MAX: f64 = 7.5;
@@ -64,9 +66,9 @@ pub(super) fn best(spec: RingSpec) -> Ring {
     found.map_or_else(|| crowded(spec), with_wider_cards)
 }
 
-/// Gives spare width to the narrow cards of a small ring, so that their trays show more entries.
+/// Gives spare width to the narrow cards of a small ring, so that they show more entries and longer notes.
 fn with_wider_cards(ring: Ring) -> Ring {
-    if !ring.spec.has_logs || ring.detail == Detail::Full {
+    if ring.detail == Detail::Full {
         return ring;
     }
     let widened = |factor: f64| {
@@ -138,6 +140,7 @@ fn roomiest(mut ring: Ring) -> Option<Ring> {
     // A card beside the top server makes the picture lopsided, which is only worth it in a wide, flat area.
     let is_flat = servers > 1 && ring.frame.width > 1.35 * ring.frame.height;
     let starts = starts.filter(|&(_, top)| is_flat || top != Placement::Beside);
+    let aspects: &[f64] = if servers == 3 { &TRIANGLE_ASPECTS } else { &[ASPECT_MAX] };
     let mut best: Option<(f64, Vec<Seat>)> = None;
     for (is_turned, top) in starts {
         let directions = directions(servers, is_turned);
@@ -149,11 +152,13 @@ fn roomiest(mut ring: Ring) -> Option<Ring> {
                     _ => rest,
                 };
                 let cards: Vec<Card> = directions.iter().map(|&it| card(&ring, it, placement(it))).collect();
-                ring.seats = stretched(&ring, &directions, &cards);
                 let looseness = 3.0 * top.looseness() + flank.looseness() + rest.looseness();
-                let score = spacing(&ring.seats).min(1e6) * (1.0 - looseness);
-                if best.as_ref().is_none_or(|(most, _)| score > *most) && is_clear(&ring) {
-                    best = Some((score, std::mem::take(&mut ring.seats)));
+                for &aspect_max in aspects {
+                    ring.seats = stretched(&ring, &directions, &cards, aspect_max);
+                    let score = spacing(&ring.seats).min(1e6) * (1.0 - looseness);
+                    if best.as_ref().is_none_or(|(most, _)| score > *most) && is_clear(&ring) {
+                        best = Some((score, std::mem::take(&mut ring.seats)));
+                    }
                 }
             }
         }
@@ -200,7 +205,7 @@ fn card(ring: &Ring, direction: Point, placement: Placement) -> Card {
 }
 
 /// Seats the servers on the largest ellipse that keeps them and their cards inside the frame.
-fn stretched(ring: &Ring, directions: &[Point], cards: &[Card]) -> Vec<Seat> {
+fn stretched(ring: &Ring, directions: &[Point], cards: &[Card], aspect_max: f64) -> Vec<Seat> {
     let (room, reach) = (room(ring), ring.reach);
     let extents = |axis: fn(Point) -> f64, ends: fn(Rect) -> [f64; 2]| -> Vec<Extent> {
         let extent = |(&direction, card): (&Point, &Card)| Extent {
@@ -216,7 +221,7 @@ fn stretched(ring: &Ring, directions: &[Point], cards: &[Card]) -> Vec<Seat> {
     let radius_max = SPREAD_MAX * reach / neighbors.map_or(1.0, |(first, second)| first.distance(*second));
     let x = largest_radius(&across, room.width).min(radius_max);
     let y = largest_radius(&down, room.height).min(radius_max);
-    let (x, y) = (x.min(y * ASPECT_MAX), y.min(x / ASPECT_MIN));
+    let (x, y) = (x.min(y * aspect_max), y.min(x / ASPECT_MIN));
     let hub = room.center() - Point::new(middle(&across, x), middle(&down, y));
     let seat = |(direction, card): (&Point, &Card)| {
         let center = hub + Point::new(direction.x * x, direction.y * y);

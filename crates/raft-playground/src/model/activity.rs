@@ -95,10 +95,24 @@ pub enum EntryState {
     Uncommitted,
     /// Only in memory so far.
     NotDurable,
+    /// Only in memory so far, but committed thanks to the other servers' disks.
+    CommittedElsewhere,
     /// On the disk of a crashed server, which has no commit index.
     Kept,
     /// The trace or the chosen layers do not say whether the entry is committed.
     Unknown,
+}
+
+impl EntryState {
+    /// The state of an entry on a running server.
+    pub(crate) fn of(is_durable: bool, is_committed: bool) -> EntryState {
+        match (is_durable, is_committed) {
+            (true, true) => EntryState::Committed,
+            (true, false) => EntryState::Uncommitted,
+            (false, true) => EntryState::CommittedElsewhere,
+            (false, false) => EntryState::NotDurable,
+        }
+    }
 }
 
 /// The copies of a leader's oldest uncommitted entry, or of its last entry if all are committed.

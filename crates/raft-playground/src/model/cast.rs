@@ -17,16 +17,21 @@ pub struct Cast {
     pub names_indexes: bool,
     /// Whether some stop has too many messages in flight to label them all.
     pub is_busy: bool,
-    /// The symbols at the stops, followed by those that appear only between stops.
+    /// The symbols at and between the stops, in order.
     pub symbols: Vec<Symbol>,
 }
 
-/// A mark that the key can explain. The most important come first.
+/// A mark that the key can explain, in the key's order: what is at a server, and then what is on a link.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub enum Symbol {
     Committed,
     Uncommitted,
-    Accused,
+    NotDurable,
+    Differs,
+    Kept,
+    NoOp,
+    Timer,
+    Heartbeat,
     VoteRequest,
     Vote,
     NoVote,
@@ -35,29 +40,22 @@ pub enum Symbol {
     Rejected,
     TakeOver,
     Snapshot,
-    NoOp,
-    Differs,
-    Heartbeat,
     Lost,
     SlowLink,
-    NotDurable,
-    Timer,
-    Kept,
 }
 
 impl Symbol {
     /// The symbols of a cluster whose future is not known.
-    pub const USUAL: [Symbol; 10] = [
+    pub const USUAL: [Symbol; 9] = [
         Symbol::Committed,
         Symbol::Uncommitted,
         Symbol::NoOp,
+        Symbol::Timer,
         Symbol::Heartbeat,
         Symbol::VoteRequest,
         Symbol::Vote,
-        Symbol::Stored,
-        Symbol::Timer,
         Symbol::NoVote,
-        Symbol::Rejected,
+        Symbol::Stored,
     ];
 
     /// The symbol for a message that is not routine. Entries and clients' messages have labels instead.

@@ -6,7 +6,7 @@ use playground_text::{Text, problems};
 use serde::{Deserialize, Serialize};
 
 use super::example::OpenExample;
-use super::{Role, Scene, ServerView};
+use super::{Membership, Role, Scene, ServerView};
 
 /// A set of layers, one bit each.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -161,7 +161,8 @@ impl Layers {
     /// The candidate that a follower voted for, if the ring should show it.
     pub fn shown_vote(self, server: &ServerView) -> Option<u64> {
         let is_shown = self.has(Layers::PAST_VOTES) || server.leader.is_none();
-        server.follower_vote().filter(|_| is_shown)
+        let counts = server.membership != Membership::NotAMember;
+        server.follower_vote().filter(|_| is_shown && counts)
     }
 
     /// Whether a server with this role gets a title. A crash is always shown.

@@ -58,6 +58,10 @@ impl MessageView {
         }
     }
 
+    pub fn is_between_servers(&self) -> bool {
+        matches!(self.ends(), (Actor::Server(_), Actor::Server(_)))
+    }
+
     /// Whether the message only keeps the cluster as it is.
     pub fn is_routine(&self) -> bool {
         self.kind == MessageKind::Heartbeat || self.cargo == Cargo::NoNews

@@ -15,7 +15,7 @@ use super::network::Setting;
 use super::practice::{AttemptResult, Hint, Practice, Prediction, Subject};
 use super::situation::Situation;
 use super::trace::TraceHandle;
-use super::zones::{Quorum, ZoneView};
+use super::zones::ZoneView;
 use super::{
     Activity, Cast, ClientView, Lane, LinkView, LogRow, Mark, MessageView, Presentation, Property, ServerView,
     SometimesProperty, Story, Target,
@@ -29,7 +29,6 @@ pub struct Scene {
     /// Sorted by the numbers of both servers.
     pub links: Rc<[LinkView]>,
     pub zones: Rc<[ZoneView]>,
-    pub quorum: Option<Quorum>,
     pub situation: Rc<Situation>,
     /// The sliders for all links and disks.
     pub settings: Rc<[Setting]>,
@@ -110,7 +109,6 @@ impl PartialEq for Scene {
             activity,
             links,
             zones,
-            quorum,
             situation,
             settings,
             cluster,
@@ -177,7 +175,6 @@ impl PartialEq for Scene {
             && are_equal(zones, &other.zones)
             && *activity == other.activity
             && *situation == other.situation
-            && *quorum == other.quorum
             && are_equal(settings, &other.settings)
             && are_equal(messages, &other.messages)
             && are_equal(requests, &other.requests)
@@ -216,6 +213,11 @@ impl Scene {
         self.current_stop()
             .filter(|_| is_at_stop)
             .map_or(&[], |stop| &stop.notes)
+    }
+
+    /// Whether the caption on screen is a question. The picture then holds back its verdicts, which would often be the answer.
+    pub fn is_asking(&self) -> bool {
+        self.current_stop().is_some_and(|stop| stop.is_question)
     }
 
     /// How the open example wants to look.

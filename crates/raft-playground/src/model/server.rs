@@ -22,6 +22,8 @@ pub struct ServerView {
     pub votes: Rc<[VoteMark]>,
     /// The servers whose votes count toward `votes`.
     pub electorate: Electorate,
+    /// Whether a leader goes without its tally, because it would answer a question or describe the past wrongly.
+    pub hides_tally: bool,
     /// The number of votes that make a majority.
     pub majority: u64,
     pub voted_for: Option<u64>,

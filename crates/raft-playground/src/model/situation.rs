@@ -1,9 +1,15 @@
-//! One account of what is going on, as plain data. The headline and the first steps only put it into words.
+//! One account of what is going on, as plain data. The headline, the first steps, the cards and the warning only put it into
+//! words.
 
 use std::rc::Rc;
 
+use super::zones::Quorum;
+
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Situation {
+    /// How many voters are connected. A cluster with zones always has this count, and any other only while no majority is
+    /// left. It is `None` whenever counting could be misleading.
+    pub quorum: Option<Quorum>,
     /// Why no majority is left, if none is.
     pub shortage: Option<Shortage>,
     /// The running servers that consider themselves leaders, highest term first.
@@ -101,6 +107,13 @@ impl Situation {
             Fate::Committed { entry, .. } => (false, entry),
             _ => (true, None),
         })
+    }
+}
+
+impl Leader {
+    /// Whether it hears from no majority.
+    pub fn is_stranded(&self) -> bool {
+        !matches!(self.standing, Standing::Sound | Standing::Outdated)
     }
 }
 

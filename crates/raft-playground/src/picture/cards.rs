@@ -9,17 +9,18 @@ use super::{Clock, Mark, Picture};
 use crate::layout::{Detail, Font, Point, Rect};
 use crate::model::{Membership, Role, Scene, ServerView, Tally, VoteMark, prose};
 use crate::palette::{BAD, INK, MUTED, STAGE, Shade};
-use crate::view::Layers;
 
 /// The space between a title and its tally.
 const GAP: f64 = 6.0;
+/// The width of a title with its tally, in multiples of the font size.
+const HEADING_EMS: f64 = 11.0;
 
 impl Picture {
     /// The words on a card that rarely change: a long name, the role, the vote and the author's note.
     pub fn title(&self, server: &ServerView) -> Vec<Shape> {
         let title = self.title_label(server);
         let is_volatile = server.vote_is_volatile && self.layers.shown_vote(server).is_some();
-        let frame = title
+        let underline = title
             .as_ref()
             .filter(|_| is_volatile)
             .map(|title| not_on_disk(title.bounds(), MUTED));
@@ -28,7 +29,7 @@ impl Picture {
             .into_iter()
             .chain(title)
             .chain(self.authors_note(server));
-        labels.map(Shape::Label).chain(frame).collect()
+        labels.map(Shape::Label).chain(underline).collect()
     }
 
     /// The position of each vote in a candidate's tally.
@@ -62,18 +63,24 @@ impl Picture {
     }
 
     fn has_tally_row(&self, server: &ServerView) -> bool {
-        let counts = !server.votes.is_empty() || server.role == Role::Leader && self.layers.has(Layers::COPIES);
+        let counts = !server.votes.is_empty() || server.role == Role::Leader && !server.hides_tally;
         counts && self.ring.detail > Detail::Mini && !self.is_title_replaced(server)
+    }
+
+    /// The row for a title and its tally. Without a tray to be centered on, it is the end that is nearest to the server.
+    fn heading(&self, server: &ServerView, row: Rect) -> Rect {
+        if self.tray(server.id).is_some() {
+            return row;
+        }
+        let width = row.width.min(HEADING_EMS * self.ring.metrics().title.size());
+        let x = within(row, self.ring.center(server.id).x, width);
+        Rect::around(Point::new(x, row.center().y), width, row.height)
     }
 
     /// The space for the tally, to the right of the title.
     fn tally_row(&self, server: &ServerView) -> Option<Rect> {
-        let row = self
-            .ring
-            .seat(server.id)
-            .card
-            .filter(|_| self.has_tally_row(server))?
-            .title;
+        let card = self.ring.seat(server.id).card.filter(|_| self.has_tally_row(server))?;
+        let row = self.heading(server, card.title);
         let left = self
             .title_label(server)
             .map_or(row.left, |title| title.bounds().right() + GAP);
@@ -154,6 +161,7 @@ impl Picture {
             Role::Leader | Role::Candidate | Role::PreCandidate => (true, self.color(server.term).line),
         };
         let has_tally = self.has_tally_row(server);
+        let row = if has_tally { self.heading(server, row) } else { row };
         let width_max = if has_tally { row.width * 0.6 } else { row.width };
         let wordings = self.title_wordings(server);
         let font = self
@@ -174,17 +182,14 @@ impl Picture {
         })
     }
 
-    /// The horizontal center of a line of text. The text is centered on the server's log if there is one, and otherwise
-    /// stays as close to the server as possible.
+    /// The horizontal center of a line of text. The text is centered on the server's log or tally if there is one, and
+    /// otherwise stays as close to the server as possible.
     fn line_x(&self, server: &ServerView, row: Rect, width: f64) -> f64 {
-        if self.tray(server.id).is_some() || self.has_tally_row(server) {
-            return row.center().x;
-        }
-        self.ring
-            .center(server.id)
-            .x
-            .min(row.right() - width / 2.0)
-            .max(row.left + width / 2.0)
+        let x = match self.tray(server.id).is_some() || self.has_tally_row(server) {
+            true => self.heading(server, row).center().x,
+            false => self.ring.center(server.id).x,
+        };
+        within(row, x, width)
     }
 
     fn title_wordings(&self, server: &ServerView) -> Vec<String> {
@@ -221,4 +226,9 @@ impl Picture {
         };
         both.into_iter().chain(essential).chain(short.or(role_alone)).collect()
     }
+}
+
+/// The position nearest to `x` at which something of this width can be centered inside a row.
+fn within(row: Rect, x: f64, width: f64) -> f64 {
+    x.min(row.right() - width / 2.0).max(row.left + width / 2.0)
 }

@@ -12,50 +12,56 @@ use crate::view::Layers;
 pub(super) struct Counter {
     pub(super) tally: Tally,
     pub(super) note: Note,
-    /// Whether everything was committed a while ago, so that other notes are more important.
+    /// Whether the count ended a while ago, so that other notes are more important.
     pub(super) is_settled: bool,
+}
+
+impl Counter {
+    fn of_votes(server: &ServerView, tally: Tally) -> Counter {
+        Counter {
+            note: votes_note(server, &tally),
+            tally,
+            is_settled: false,
+        }
+    }
 }
 
 impl Picture {
     /// A candidate's votes. For a leader: the votes that have just elected it, the copies that have just committed an entry,
     /// or else the copies of its oldest uncommitted entry.
     pub(super) fn counter(&self, scene: &Scene, server: &ServerView, clock: Clock) -> Option<Counter> {
-        let news = |tally: Tally, note| {
-            Some(Counter {
-                tally,
-                note,
-                is_settled: false,
-            })
-        };
         if let Some(tally) = Tally::of_votes(server) {
-            let note = votes_note(server, &tally);
-            return news(tally, note);
+            return Some(Counter::of_votes(server, tally));
         }
         let (activity, is_own) = (&scene.activity, |copies: &&Copies| copies.leader == server.id);
-        let copies = activity
-            .copies
-            .iter()
-            .find(is_own)
-            .filter(|_| self.layers.has(Layers::COPIES))?;
+        let copies = activity.copies.iter().find(is_own).filter(|_| !server.hides_tally)?;
         let has_just = |kind: EffectKind| {
             let mut effects = activity.effects_at(clock.now_us);
             !copies.is_stranded && effects.any(|(effect, _)| effect.server == server.id && effect.kind == kind)
         };
+        if !self.layers.has(Layers::COPIES) {
+            if !has_just(EffectKind::Elected) {
+                return Some(votes_cast(scene, server, &copies.tally));
+            }
+            return Some(Counter::of_votes(server, winning_votes(&copies.tally)));
+        }
         if let Some(commit) = activity
             .commits
             .iter()
             .find(is_own)
             .filter(|commit| has_just(EffectKind::Committed { index: commit.index }))
         {
-            return news(commit.tally.clone(), self.copies_note(server, commit));
+            return Some(Counter {
+                tally: commit.tally.clone(),
+                note: self.copies_note(server, commit),
+                is_settled: false,
+            });
         }
         let mut marks = copies.tally.groups.iter().flat_map(|group| &group.marks);
         let has_replies = marks.any(|mark| mark.from != server.id && mark.state == VoteState::Granted);
         // A traced server may have taken office without a majority.
         if has_just(EffectKind::Elected) && !has_replies && !self.is_trace {
-            let tally = winning_votes(&copies.tally);
-            let note = votes_note(server, &tally);
-            return news(tally, note);
+            return Some(Counter::of_votes(server, winning_votes(&copies.tally)));
         }
         let is_settled = copies.outlook == Outlook::Committed && !copies.is_stranded;
         let mut note = self.copies_note(server, copies);
@@ -120,11 +126,35 @@ impl Picture {
 fn winning_votes(voters: &Tally) -> Tally {
     let mut tally = voters.clone();
     for group in &mut tally.groups {
-        for mark in group.marks.iter_mut().take(group.needed as usize) {
-            mark.state = VoteState::Granted;
-        }
+        let (needed, others) = group.marks.split_at_mut(group.needed as usize);
+        needed.iter_mut().for_each(|mark| mark.state = VoteState::Granted);
+        others.iter_mut().for_each(|mark| mark.state = VoteState::Missing);
     }
     tally
+}
+
+/// A while after the election, the tally includes the votes that came too late to matter, because the voters' titles show them.
+fn votes_cast(scene: &Scene, leader: &ServerView, voters: &Tally) -> Counter {
+    let has_voted = |voter: u64| {
+        let voter = &scene.servers[voter as usize - 1];
+        voter.term == leader.term && voter.voted_for == Some(leader.id)
+    };
+    let mut tally = winning_votes(voters);
+    for group in &mut tally.groups {
+        let cast = group.marks.iter().filter(|mark| has_voted(mark.from)).count();
+        group.marks[..cast]
+            .iter_mut()
+            .for_each(|mark| mark.state = VoteState::Granted);
+    }
+    let words = match &tally.groups[..] {
+        [voters] => words::voted_for_it(voters.count()),
+        _ => words::won_both(),
+    };
+    Counter {
+        tally,
+        note: Note::new(MUTED, [words]),
+        is_settled: true,
+    }
 }
 
 fn votes_note(server: &ServerView, tally: &Tally) -> Note {

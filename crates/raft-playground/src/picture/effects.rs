@@ -5,8 +5,8 @@ use super::logs::Columns;
 use super::messages::lost_message;
 use super::shape::Pen;
 use super::{Clock, Mark, Picture, has_heavy_workload};
-use crate::layout::{Curve, Point, Rect};
-use crate::model::{Effect, EffectKind, EntryState, EntryView, Role, Scene};
+use crate::layout::{Point, Rect};
+use crate::model::{Effect, EffectKind, EntryState, EntryView, MessageView, Role, Scene};
 use crate::palette::{BAD, GOOD};
 use crate::view::Layers;
 
@@ -36,7 +36,13 @@ impl Picture {
                     EffectKind::Refused | EffectKind::InstalledSnapshot => role != Role::Crashed,
                     EffectKind::Overwritten { .. } => true,
                     EffectKind::Received { .. } => is_moving,
-                    EffectKind::Lost { .. } => layers.has(Layers::LINKS),
+                    // The cross would seem to belong to the next message on the link.
+                    EffectKind::Lost { from } => {
+                        let follows = |message: &MessageView| {
+                            (message.from, message.to) == (from, effect.server) && !message.is_routine()
+                        };
+                        layers.has(Layers::LINKS) && !scene.messages.iter().any(follows)
+                    }
                 }
         };
         let effects = scene.activity.effects_at(clock.now_us).filter(is_shown);
@@ -57,8 +63,8 @@ impl Picture {
             };
             let mut drawn = Vec::new();
             match effect.kind {
-                // A highlight is emphasis enough.
-                EffectKind::Committed { index } if !self.pointed_at(scene).covers(effect.server, index) => {
+                // One emphasis at a time: the author's comes first.
+                EffectKind::Committed { index } if self.pointed_at(scene).targets().next().is_none() => {
                     drawn.extend(frame(index, GOOD));
                 }
                 EffectKind::Overwritten { first, count, ref old } => {
@@ -76,7 +82,7 @@ impl Picture {
         }
     }
 
-    /// Draws the overwritten entries struck through and pushed out of the tray.
+    /// Draws the overwritten entries in red frames, pushed out of the tray.
     fn draw_overwritten<'a>(
         &self,
         server: u64,
@@ -87,15 +93,25 @@ impl Picture {
         let Some((tray, card)) = self.tray(server).zip(self.ring.seat(server).card) else {
             return;
         };
-        let slots: Vec<_> = old
-            .filter_map(|(index, entry)| Some((columns.slot(tray, index)?, entry)))
-            .collect();
-        let Some(((first, _), (last, _))) = slots.first().zip(slots.last()) else {
+        let mut old = old.skip_while(|(index, _)| *index < columns.first).peekable();
+        let Some(first) = old.peek().and_then(|(index, _)| columns.slot(tray, *index)) else {
             return;
         };
+        // The log may have become shorter, so the last entries can be beyond the columns.
+        let mut left = first.left;
+        let place = |(index, entry)| {
+            let width = columns.slot(tray, index).map(|slot| slot.width);
+            let width = width.unwrap_or_else(|| self.column_width(entry, columns));
+            left += width + 2.0;
+            (Rect::new(left - width - 2.0, first.top, width, first.height), entry)
+        };
+        let slots: Vec<_> = old
+            .map(place)
+            .take_while(|(slot, _)| slot.right() <= tray.right())
+            .collect();
         let all = Rect {
-            width: last.right() - first.left,
-            ..*first
+            width: slots.last().map_or(first, |(last, _)| *last).right() - first.left,
+            ..first
         };
         let near = all.center() + Point::new(0.0, card.open_side() * (tray.height + card.indexes.height + 2.0));
         let spot = self.ring.free_spot(near, all.width, all.height, 3.0 * self.ring.reach);
@@ -105,12 +121,8 @@ impl Picture {
         };
         let push = spot.center() - all.center();
         for (place, entry) in slots.iter().map(|(slot, entry)| (slot.moved(push), entry)) {
-            marks.push(Mark::stamp(self.entry_in(place, entry, columns), place.center()));
-            let strike = Curve::straight(
-                Point::new(place.left, place.bottom()),
-                Point::new(place.right(), place.top),
-            );
-            marks.push(Mark::curve(strike, Pen::new(BAD, 1.8)));
+            marks.push(Mark::stamp(self.entry_in(place, entry, columns), place.center()).faded(0.7));
+            marks.push(Mark::plate(place, place.height / 6.0, None, Some(Pen::new(BAD, 1.8))));
         }
     }
 }

@@ -61,7 +61,7 @@ impl Picture {
             } else {
                 words::term_in_short
             };
-            lines.push((self.words(&term(entry.term)), small));
+            lines.push((self.words(&term(entry.term)), Font::regular(small.size() - 1.0)));
         }
         for (text, font) in &mut lines {
             *text = font.abridged(text, width_max - PADDING);
@@ -99,9 +99,9 @@ impl Picture {
         match chip.lines[..] {
             [] => chip.size = SIGN.map(tenths),
             [(_, font)] if chip.is_stack => {
-                let more = format!("+{}", count - 1);
-                chip.size = [chip.size().0.max(font.width(&more) + PADDING), 2.0 * font.size() + 3.0].map(tenths);
-                chip.lines.push((more, font.with_weight(false)));
+                let (more, small) = (self.words(&words::more(count - 1)), Font::regular(font.size() - 1.0));
+                chip.size = [chip.size().0.max(small.width(&more) + PADDING), 2.0 * font.size() + 3.0].map(tenths);
+                chip.lines.push((more, small));
             }
             _ => {}
         }
@@ -124,6 +124,7 @@ impl Picture {
             EntryState::Kept => state,
             _ if !self.layers.has(Layers::COMMITS) => EntryState::Unknown,
             EntryState::NotDurable if !self.layers.has(Layers::DETAILS) => EntryState::Uncommitted,
+            EntryState::CommittedElsewhere if !self.layers.has(Layers::DETAILS) => EntryState::Committed,
             _ => state,
         }
     }
@@ -186,7 +187,7 @@ impl Chip {
             EntryState::Committed if self.is_no_op => (fill, Some(pen), MUTED),
             EntryState::Committed => (line, Some(pen), PANEL),
             EntryState::Uncommitted => (fill, Some(pen.with(Dash::Dashed)), INK),
-            EntryState::NotDurable => (fill, Some(pen.with(Dash::Dotted)), MUTED),
+            EntryState::NotDurable | EntryState::CommittedElsewhere => (fill, Some(pen.with(Dash::Dotted)), MUTED),
             EntryState::Kept => (fill, None, MUTED),
             EntryState::Unknown => (fill, None, INK),
         };

@@ -83,10 +83,14 @@ impl Flight<'_> {
         [self.glyph.bounds(curve.at(t)), Rect::around(middle, size, size)]
     }
 
-    /// The line back to the sender.
-    pub(super) fn trail(&self, now_us: u64) -> Mark {
-        let behind = self.route.curve.between(self.route.line[0], self.parameter(now_us));
-        Mark::curve(behind, Pen::new(self.color, 1.3)).faded(0.55)
+    /// The line back to the sender. A client has no link to show where its message is going, so the line continues there.
+    pub(super) fn trail(&self, now_us: u64) -> impl Iterator<Item = Mark> {
+        let (Route { curve, line, .. }, now) = (self.route, self.parameter(now_us));
+        let pen = Pen::new(self.color, 1.3);
+        let behind = Mark::curve(curve.between(line[0], now), pen);
+        let ahead = (!self.message.is_between_servers() && !self.message.lost)
+            .then(|| Mark::curve(curve.between(now, line[1]), pen.with(Dash::Dotted)));
+        [behind].into_iter().chain(ahead).map(|mark| mark.faded(0.55))
     }
 
     /// The message and its arrowhead.

@@ -3,7 +3,7 @@
 use playground_text::{picture as words, zones};
 
 use super::counters::Counter;
-use super::glyph::{Glyph, Pill};
+use super::glyph::Glyph;
 use super::key::Key;
 use super::pips::Pips;
 use super::{Clock, Mark, Picture};
@@ -42,7 +42,12 @@ impl Picture {
                     .or_else(|| self.voters(scene, row.width))
                     .map(|line| Mark::stamp(line, row.center())),
             );
-        } else if let Some((place, quorum)) = self.ring.warning.zip(scene.quorum).filter(|_| warning.is_some()) {
+        } else if let Some((place, quorum)) = self
+            .ring
+            .warning
+            .zip(scene.situation.quorum)
+            .filter(|_| warning.is_some())
+        {
             let font = self.ring.metrics().note;
             marks.push(Mark::plate(place, 8.0, Some(BAD), None));
             let lines = [
@@ -65,18 +70,15 @@ impl Picture {
     }
 
     fn warning(&self, scene: &Scene, width_max: f64) -> Option<Glyph> {
-        // The warning would often be the answer.
-        let is_asking = scene.current_stop().is_some_and(|stop| stop.is_question);
-        let quorum = scene
-            .quorum
-            .filter(|quorum| !quorum.is_met() && self.layers.has(Layers::QUORUM) && !is_asking)?;
-        let font = self.ring.metrics().note.with_weight(true);
+        let is_shown = self.layers.has(Layers::QUORUM) && !scene.is_asking();
+        let quorum = scene.situation.quorum.filter(|quorum| is_shown && !quorum.is_met())?;
+        let font = self.ring.metrics().title.with_weight(true);
         let wordings = [
             words::no_majority(quorum.connected, quorum.voters, quorum.needed),
             zones::lacks_majority(quorum.connected, quorum.voters),
         ];
-        let text = font.fitting(wordings.map(|text| self.words(&text)), width_max - 14.0);
-        Some(Glyph::Pill(Pill::new(None, text, font, BAD).filled()))
+        let text = font.fitting(wordings.map(|text| self.words(&text)), width_max);
+        Some(Glyph::plain_text(text, font, BAD))
     }
 
     fn voters(&self, scene: &Scene, width_max: f64) -> Option<Glyph> {
@@ -84,6 +86,8 @@ impl Picture {
         let sizes: Vec<(u64, u64)> = groups.map(|(voters, needed)| (voters.len() as u64, *needed)).collect();
         let text = match sizes[..] {
             _ if !states_voters(scene, self.layers) => return None,
+            // The reader is asked whether the remaining servers are enough.
+            _ if scene.is_asking() && scene.situation.shortage.is_some() => return None,
             [(voters, needed)] if needed == voters / 2 + 1 => words::voters(voters, needed),
             [(voters, needed)] => words::voters_and_quorum(voters, needed),
             [(old, old_needed), (new, new_needed)] => words::joint_voters(old_needed, old, new_needed, new),
@@ -101,13 +105,15 @@ impl Picture {
         ))
     }
 
-    /// When the cards have no room for tallies, draws the newest candidate's or leader's tally in the footer. Returns
-    /// whether it drew one.
+    /// When the cards have no room for tallies, draws one in the footer: that of a leader with a majority, or else the newest.
+    /// Returns whether it drew one.
     fn draw_tally_in_footer(&self, scene: &Scene, clock: Clock, row: Rect, marks: &mut Vec<Mark>) -> bool {
         let servers = scene.servers.iter().filter(|_| self.ring.detail == Detail::Mini);
         let tallies = servers.filter_map(|server| Some((server, self.counter(scene, server, clock)?)));
         let newest = tallies.max_by_key(|(server, Counter { tally, .. })| {
+            let mut leaders = scene.situation.leaders.iter();
             (
+                leaders.any(|leader| leader.server == server.id && !leader.is_stranded()),
                 server.term,
                 server.role == Role::Leader,
                 tally.groups.first().map(TallyGroup::count),

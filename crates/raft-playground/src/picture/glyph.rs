@@ -40,7 +40,7 @@ pub struct Plate {
     pub(super) pen: Option<Pen>,
 }
 
-/// An icon or a few words in a capsule: a message that carries no entry, or a warning.
+/// An icon or a few words in a capsule: a message that carries no entry.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Pill {
     pub(super) icon: Option<Icon>,
@@ -156,13 +156,6 @@ impl Pill {
             color,
             is_filled: false,
             dash: Dash::Solid,
-        }
-    }
-
-    pub(super) fn filled(self) -> Pill {
-        Pill {
-            is_filled: true,
-            ..self
         }
     }
 

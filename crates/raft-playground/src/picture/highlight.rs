@@ -9,7 +9,7 @@ use crate::view::Layers;
 
 const EDGE: Pen = Pen::new(SPOT_EDGE, 1.6);
 /// How far a highlight extends beyond an entry or a client.
-const MARGIN: f64 = 3.5;
+const MARGIN: f64 = 2.6;
 
 impl Picture {
     /// Everything that the author and the current caption point at.

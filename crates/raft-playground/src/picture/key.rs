@@ -1,6 +1,6 @@
 //! The key, which explains the marks that have no label. It depends on the example and the layout, never on the moment.
 
-use playground_text::{Lang, Text, logs, picture as words, ring};
+use playground_text::{Lang, Text, logs, picture as words};
 
 use super::Mark;
 use super::entry::Chip;
@@ -9,7 +9,7 @@ use super::messages::{kind_glyph, lost_message, routine_reply};
 use super::shape::Pen;
 use crate::layout::{FOOTER_ROW, Font, Point, Rect, SERVERS_MAX, tenths};
 use crate::model::{EntryState, MessageKind, Scene, Symbol};
-use crate::palette::{BAD, MUTED, NO_TERM, WIRE};
+use crate::palette::{MUTED, NO_TERM, WIRE};
 use crate::view::{Layers, layer_of};
 
 /// The space after each sign of an item, and between items.
@@ -20,7 +20,6 @@ const SIGN_FONT: Font = Font::regular(10.0);
 
 #[derive(Clone, Debug, PartialEq)]
 pub(super) struct Key {
-    /// The most important come first.
     pub(super) symbols: Vec<Symbol>,
     pub(super) has_routine_replies: bool,
     pub(super) lang: Lang,
@@ -43,7 +42,6 @@ impl Key {
             Symbol::NoOp => has_logs && !is_trace && !scene.cluster.has_initial_logs,
             Symbol::Differs | Symbol::NotDurable | Symbol::Kept => has_logs && layers.has(Layers::DETAILS),
             Symbol::Lost => layers.has(Layers::LINKS) && layers.has(Layers::EFFECTS),
-            Symbol::Accused => layers.has(Layers::DETAILS),
             Symbol::SlowLink => layers.has(Layers::LINKS),
             Symbol::Timer => layers.has(Layers::TIMERS) && !is_trace,
             _ => messages(*symbol).iter().all(|&kind| layers.has(layer_of(kind))),
@@ -72,12 +70,15 @@ impl Key {
             .sum()
     }
 
-    /// Uses the long wordings if they all fit. Otherwise, draws as many short ones as it can.
+    /// Uses the long wordings if they all fit, in rows of about equal width. Otherwise, draws as many short ones as it can.
     pub(super) fn marks(&self, area: Rect, font: Font) -> Vec<Mark> {
-        let mut rows = self.rows(area, Wording::Long, font);
-        if rows.iter().flatten().count() < self.symbols.len() {
-            rows = self.rows(area, Wording::Short, font);
-        }
+        let widths = || (10..=20).map(|twentieths| area.width * f64::from(twentieths) / 20.0);
+        let mut layouts = [Wording::Long, Wording::Short]
+            .into_iter()
+            .flat_map(|wording| widths().map(move |width| self.rows(Rect { width, ..area }, wording, font)));
+        let rows = layouts
+            .find(|rows| rows.iter().flatten().count() == self.symbols.len())
+            .unwrap_or_else(|| self.rows(area, Wording::Short, font));
         let height = area.height / rows.len() as f64;
         let mut marks = Vec::new();
         for (nth, row) in rows.into_iter().enumerate() {
@@ -93,14 +94,16 @@ impl Key {
         marks
     }
 
-    /// Puts each item into the first row that has room for it.
+    /// Fills the rows in order. The items that don't fit into the last row are left out.
     fn rows(&self, area: Rect, wording: Wording, font: Font) -> Vec<Vec<Item>> {
+        let mut items = self
+            .symbols
+            .iter()
+            .map(|&symbol| self.item(symbol, wording, font))
+            .peekable();
         let mut rows = vec![Vec::new(); (area.height / FOOTER_ROW + 0.01) as usize];
-        for item in self.symbols.iter().map(|&symbol| self.item(symbol, wording, font)) {
-            if let Some(row) = rows
-                .iter_mut()
-                .find(|row| width_of(row) + BETWEEN_ITEMS + item.width() <= area.width)
-            {
+        for row in &mut rows {
+            while let Some(item) = items.next_if(|item| width_of(row) + BETWEEN_ITEMS + item.width() <= area.width) {
                 row.push(item);
             }
         }
@@ -127,12 +130,6 @@ impl Key {
                 fill: Some(WIRE),
                 pen: None,
             })),
-            Symbol::Accused => Some(Glyph::Plate(Plate {
-                size: [12.0; 2].map(tenths),
-                radius: tenths(6.0),
-                fill: None,
-                pen: Some(Pen::new(BAD, 2.0)),
-            })),
             Symbol::Lost => Some(lost_message()),
             Symbol::Heartbeat => self.has_routine_replies.then(routine_reply),
             _ => None,
@@ -155,7 +152,6 @@ impl Key {
             (Symbol::Uncommitted, Wording::Short) => words::key_uncommitted_in_short(),
             (Symbol::NotDurable, _) => words::key_not_durable(),
             (Symbol::Lost, _) => words::key_lost(),
-            (Symbol::Accused, _) => ring::legend_accused(),
             (Symbol::Snapshot, _) => logs::snapshot(),
             (Symbol::Kept, _) => words::key_kept(),
             (Symbol::Differs, Wording::Long) => words::key_differs(),
@@ -235,4 +231,41 @@ impl Item {
 
 fn width_of(row: &[Item]) -> f64 {
     row.iter().map(|item| item.width() + BETWEEN_ITEMS).sum::<f64>() - BETWEEN_ITEMS
+}
+
+#[cfg(test)]
+mod tests {
+    use super::super::Picture;
+    use super::*;
+    use crate::session::{Action, Session};
+    use crate::view::library;
+
+    #[test]
+    fn every_example_with_up_to_five_servers_has_room_for_its_whole_key() {
+        let is_meaning =
+            |mark: &&Mark| matches!(mark, Mark::Stamp { glyph, .. } if matches!(glyph, Glyph::Text { .. }));
+        let mut problems = Vec::new();
+        for lang in [Lang::En, Lang::Zh] {
+            for example in library(lang).chapters.into_iter().flat_map(|chapter| chapter.examples) {
+                let (id, layers) = (
+                    example.id.clone(),
+                    example.presentation.layers.unwrap_or(Layers::DEFAULT),
+                );
+                let mut session = Session::new(1);
+                session.update(Action::OpenExample { example, stop: 0 });
+                // A laptop, an article, and a phone.
+                for size in [(838.0, 453.0), (670.0, 344.0), (382.0, 316.0)] {
+                    let Picture { ring, key, .. } = Picture::new(&session.scene(), size, layers, lang);
+                    let wanted = match ring.has_words() {
+                        true => key.source.without_message_signs().symbols,
+                        false => key.source.symbols.clone(),
+                    };
+                    if ring.seats.len() <= 5 && key.marks.iter().filter(is_meaning).count() < wanted.len() {
+                        problems.push(format!("{id} in {lang:?} at {size:?}: {wanted:?}"));
+                    }
+                }
+            }
+        }
+        assert!(problems.is_empty(), "{problems:#?}");
+    }
 }

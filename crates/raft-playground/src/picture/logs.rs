@@ -7,7 +7,7 @@ use super::glyph::{Glyph, Icon};
 use super::highlight::spot;
 use super::shape::Pen;
 use super::{Clock, Mark, Picture, has_heavy_workload};
-use crate::layout::{Detail, Font, Point, Rect, tenths};
+use crate::layout::{Detail, Font, Point, Rect, Seat, tenths};
 use crate::model::{EffectKind, EntryView, LogTail, Scene, TAIL_ENTRIES, Target};
 use crate::palette::{EDGE, FAINT, MUTED, PANEL, WIRE};
 
@@ -70,7 +70,7 @@ impl Picture {
     /// Chooses as many of the last indexes as fit. Each column is as wide as its widest entry on any server.
     pub(super) fn columns(&self, scene: &Scene) -> Columns {
         let activity = &scene.activity;
-        let (last, room) = (activity.last_index(), self.ring.card_width - 2.0 * GAP - 2.0);
+        let (last, room) = (activity.last_index(), self.tray_room());
         let entries = |index| activity.tails.iter().filter_map(move |tail| tail.get(index));
         let indexes = || (last.saturating_sub(TAIL_ENTRIES) + 1..=last).rev();
         let newest_term = scene.servers.iter().map(|server| server.term).max();
@@ -88,29 +88,26 @@ impl Picture {
             // Most servers have the same entry, so skip the duplicates before measuring.
             let mut distinct: Vec<&EntryView> = entries(index).collect();
             distinct.dedup_by_key(|entry| (entry.term, &entry.label));
-            let width = |entry: &EntryView| {
-                let width_max = if entry.change.is_some() {
-                    room
-                } else {
-                    room * COLUMN_SHARE_MAX
-                };
-                self.column_chip(entry, self.ring.detail, &style, width_max).size().0
-            };
-            let widest = distinct.into_iter().map(width).reduce(f64::max);
-            // A snapshot's last column has room for its label.
-            let has_label = self.ring.detail > Detail::Mini
-                && !style.are_blocks
-                && activity.tails.iter().any(|tail| tail.compacted_index == index);
-            let label = has_label.then(|| self.ring.metrics().note.width(&self.words(&logs::snapshot())) + 6.0);
-            widest.unwrap_or(room / 3.0).max(label.unwrap_or(0.0)).ceil()
+            let widths = distinct.into_iter().map(|entry| self.column_width(entry, &style));
+            let widest = widths.reduce(f64::max);
+            widest.unwrap_or(room / 3.0).ceil()
         };
+        let has_labels = self.ring.detail > Detail::Mini && !style.are_blocks;
+        let label = self.ring.metrics().note.width(&self.words(&logs::snapshot())) + 6.0;
         let (mut widths, mut used) = (Vec::new(), -GAP);
         for index in indexes() {
-            let width = width_at(index);
-            used += width + GAP;
-            if used + if index > 1 { DOTS_WIDTH } else { 0.0 } > room {
+            let fits = |width: f64| used + width + GAP + if index > 1 { DOTS_WIDTH } else { 0.0 } <= room;
+            let mut width = width_at(index);
+            // A snapshot's last column makes room for its label, unless the label can span the column before it too.
+            if has_labels && activity.tails.iter().any(|tail| tail.compacted_index == index) {
+                let before = (index > 1).then(|| width_at(index - 1) + GAP);
+                let before = before.filter(|before| fits(label.max(width + before)));
+                width = width.max((label - before.unwrap_or(0.0)).ceil());
+            }
+            if !fits(width) {
                 break;
             }
+            used += width + GAP;
             widths.push(width);
         }
         let first = last + 1 - widths.len() as u64;
@@ -124,6 +121,19 @@ impl Picture {
             spans: widths.into_iter().rev().map(span).collect(),
             ..style
         }
+    }
+
+    /// The width that a tray has for its columns.
+    fn tray_room(&self) -> f64 {
+        self.ring.card_width - 2.0 * GAP - 2.0
+    }
+
+    /// The width of a column that holds only this entry.
+    pub(super) fn column_width(&self, entry: &EntryView, columns: &Columns) -> f64 {
+        let share = if entry.change.is_some() { 1.0 } else { COLUMN_SHARE_MAX };
+        self.column_chip(entry, self.ring.detail, columns, share * self.tray_room())
+            .size()
+            .0
     }
 
     /// A server's tray, if the ring shows logs.
@@ -206,19 +216,28 @@ impl Picture {
                 });
             let draw = |index| {
                 let slot = columns.slot(tray, index)?;
-                // A new entry slides from the server's edge into its slot.
-                let at = received
-                    .filter(|&(first, _)| index >= first)
-                    .map_or(slot.center(), |(_, progress)| {
-                        let center = self.ring.center(server);
-                        (center + center.direction(slot.center()) * self.ring.reach).toward(slot.center(), progress)
-                    });
-                Some(match tail.get(index) {
-                    Some(entry) => Mark::stamp(self.entry_in(slot, entry, columns), at),
-                    None => gap(slot),
+                let Some(entry) = tail.get(index) else {
+                    return Some(gap(slot));
+                };
+                let glyph = self.entry_in(slot, entry, columns);
+                Some(match received.filter(|&(first, _)| index >= first) {
+                    Some((_, progress)) => {
+                        Mark::stamp(glyph, self.way_in(server, slot).toward(slot.center(), progress))
+                            .faded((0.3 + progress).min(1.0))
+                    }
+                    None => Mark::stamp(glyph, slot.center()),
                 })
             };
             marks.extend((columns.first.max(tail.compacted_index + 1)..=columns.last()).filter_map(draw));
+        }
+    }
+
+    /// Where a new entry starts to slide into its slot: at the server's edge, unless it would cross the earlier entries.
+    fn way_in(&self, server: u64, slot: Rect) -> Point {
+        let Seat { center, card } = *self.ring.seat(server);
+        match card {
+            Some(card) if center.x < slot.left => slot.center() + Point::new(0.0, card.open_side() * slot.height * 0.8),
+            _ => center + center.direction(slot.center()) * self.ring.reach,
         }
     }
 

@@ -111,7 +111,7 @@ impl Picture {
 
     fn route(&self, message: &MessageView, size: (f64, f64), barriers: &Barriers) -> Route {
         let (from, to) = message.ends();
-        if message.lost && from.server().and(to.server()).is_some() {
+        if message.lost && message.is_between_servers() {
             let end = barriers.stop(&self.ring, message.from, message.to);
             return self
                 .ring
@@ -134,7 +134,7 @@ impl Picture {
         let (routine, others): (Vec<&Flight>, Vec<&Flight>) =
             flights.iter().partition(|flight| flight.message.is_routine());
         if others.len() <= TRAILS_MAX && !has_heavy_workload(scene) {
-            marks.extend(others.iter().map(|flight| flight.trail(clock.now_us)));
+            marks.extend(others.iter().flat_map(|flight| flight.trail(clock.now_us)));
         }
         marks.extend(
             routine
@@ -186,6 +186,7 @@ impl Picture {
                 key,
                 value: Some(value),
             } => words::value(&short(key), &short(value)),
+            AnswerView::Value { key, value: None } if !is_roomy => words::no_value_in_short(&short(key)),
             AnswerView::Value { key, value: None } => words::no_value(&short(key)),
         })
     }

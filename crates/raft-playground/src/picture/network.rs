@@ -10,15 +10,16 @@ use crate::model::zones::ZoneView;
 use crate::palette::{BAD, INK, MUTED, STAGE, WIRE};
 
 impl Picture {
-    /// An idle link is barely visible. It stands out once it is cut or has its own settings.
+    /// An idle link is barely visible, and so is a cut one, which has its wall or barrier. A link with its own settings stands out.
     pub fn link(&self, link: &LinkView) -> Shape {
         let line = shape::polyline(self.ring.link(link.a, link.b));
+        let faint = if self.ring.seats.len() > 6 { 0.18 } else { 0.3 };
         if link.cut_a_to_b && link.cut_b_to_a {
-            Shape::stroked(line, Pen::new(BAD, 1.3).with(Dash::Dotted)).faded(0.45)
+            Shape::stroked(line, Pen::new(BAD, 1.1).with(Dash::Dotted)).faded(1.2 * faint)
         } else if link.has_own_settings {
             Shape::stroked(line, Pen::new(WIRE, 2.8)).faded(0.55)
         } else {
-            Shape::stroked(line, Pen::new(WIRE, 1.0)).faded(if self.ring.seats.len() > 6 { 0.18 } else { 0.3 })
+            Shape::stroked(line, Pen::new(WIRE, 1.0)).faded(faint)
         }
     }
 

@@ -76,7 +76,8 @@ impl Picture {
         match (server.log_after_crash, &server.status) {
             _ if event.is_some() => event,
             _ if is_counting => tally,
-            (Some(log), _) if log.had > 0 => Some(Note::new(
+            _ if server.violates_property => Some(Note::new(BAD, [ring::legend_accused(), words::accused_in_short()])),
+            (Some(log), _) if log.kept < log.had => Some(Note::new(
                 MUTED,
                 [ring::kept(log.kept, log.had), ring::kept_in_short(log.kept, log.had)],
             )),

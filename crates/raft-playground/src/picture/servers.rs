@@ -149,7 +149,7 @@ impl Picture {
     }
 
     fn term_or_value(&self, server: &ServerView) -> Option<(String, Font)> {
-        let (metrics, width_max) = (self.ring.metrics(), 1.7 * self.ring.radius);
+        let metrics = self.ring.metrics();
         // A trace may not report the server's term.
         if server.role == Role::Crashed || server.term == 0 && server.status.is_some() {
             return None;
@@ -166,10 +166,10 @@ impl Picture {
             }
             None => return None,
         };
-        let font = if server.value.is_some() {
-            metrics.name
-        } else {
-            metrics.note
+        // The term is lower down in the shape, where there is less room.
+        let (font, width_max) = match server.value {
+            Some(_) => (metrics.name, 1.7 * self.ring.radius),
+            None => (metrics.note, 1.55 * self.ring.radius),
         };
         let font = font.shrunk_for(&wordings[0], width_max, SIZE_MIN);
         Some((font.fitting(wordings, width_max), font))
@@ -207,10 +207,10 @@ pub(super) fn body(role: Role, membership: Membership, color: TermColor, radius:
     Shape::path(outline, Some(fill), Some(pen))
 }
 
-/// The frame around a value that a crash would lose. It is dotted like an entry that is not on disk.
+/// The line under a value that a crash would lose. It is dotted like an entry that is not on disk.
 pub(super) fn not_on_disk(text: Rect, color: Shade) -> Shape {
-    let frame = Rect::around(text.center(), text.width + 5.0, text.height + 2.0);
-    Shape::stroked(shape::rounded(frame, 3.0), Pen::new(color, 1.2).with(Dash::Dotted))
+    let ends = [text.left + 2.0, text.right() - 2.0].map(|x| Point::new(x, text.bottom() + 0.5));
+    Shape::stroked(shape::polyline(ends), Pen::new(color, 1.2).with(Dash::Dotted))
 }
 
 /// The position, icon and color of each badge.

@@ -83,12 +83,7 @@ impl Board<'_> {
     fn best_place(&self, nth: usize) -> Place {
         let (flight, due) = (&self.flights[nth], self.due[nth]);
         // A client's message has no link to keep to.
-        let (from, to) = flight.message.ends();
-        let freedom = if from.server().and(to.server()).is_some() {
-            1.0
-        } else {
-            4.0
-        };
+        let freedom = if flight.message.is_between_servers() { 1.0 } else { 4.0 };
         let priced = |t: f64, bend: f64| {
             let curve = flight.route.curve.bent([bend * freedom; 2]);
             let place = Place {

@@ -147,8 +147,8 @@ impl Picture {
         } else {
             &[]
         };
-        let mut behind = self.highlights(&self.pointed_at(scene));
-        behind.extend(scene.zones.iter().map(|zone| self.zone_band(zone)));
+        let mut behind: Vec<Shape> = scene.zones.iter().map(|zone| self.zone_band(zone)).collect();
+        behind.extend(self.highlights(&self.pointed_at(scene)));
         behind.extend(self.empty_seats());
         behind.extend(links.iter().map(|link| self.link(link)).chain(self.barriers(links)));
         let mut above: Vec<Shape> = scene.servers.iter().flat_map(|server| self.title(server)).collect();

@@ -5,6 +5,7 @@ use std::rc::Rc;
 use super::{Feedback, Session};
 use crate::model::Scene;
 use crate::model::practice::Practice;
+use crate::model::situation::Situation;
 use crate::view::SessionView;
 
 impl Session {
@@ -14,10 +15,14 @@ impl Session {
             return scene;
         }
         self.bench.playhead.complete_story();
+        let ring = self.ring_view();
         let view = SessionView {
             ring_only: false,
             branch_list: self.bench.time_view.branch_list(&self.bench.playhead),
-            first_steps: self.bench.first_steps.view(self.bench.playhead.timeline()),
+            first_steps: self
+                .bench
+                .first_steps
+                .view(&ring.situation, self.bench.playhead.timeline()),
             next_write: self.requests().next_write(),
             next_read: self.requests().next_read(),
             example: self
@@ -25,7 +30,7 @@ impl Session {
                 .open()
                 .map(|open| open.view(&self.bench.playhead, self.feedback == Feedback::WroteTooEarly)),
             practice: self.practice(),
-            ..self.ring_view()
+            ..ring
         };
         self.bench.build_scene(&view)
     }
@@ -51,6 +56,7 @@ impl Session {
         let bench = &self.bench;
         SessionView {
             ring_only: true,
+            situation: Rc::new(Situation::of(bench.timeline())),
             dragged: match self.feedback {
                 Feedback::DraggedMessage { message, by_us } => Some((message, by_us)),
                 _ => None,

@@ -17,6 +17,7 @@ use playground_text::{ServerNames, Text, trace as words};
 use raft_trace_check::{History, Skipped, State, Violation, describe};
 
 use crate::model::diagram::Diagram;
+use crate::model::situation::Situation;
 use crate::model::trace::{OpenTrace, TraceHandle, TraceViolation};
 use crate::model::{Action, Actor, Mark, MarkKind, Property, Role, Scene, Selection, Story, TimePanel};
 use crate::session::playback::Playback;
@@ -217,7 +218,10 @@ impl Viewer {
         let mut scene = Scene {
             servers: shared(&last.servers, servers),
             activity: shared_rc(Some(&last.activity), Some(activity::activity(run, &self.state))).unwrap_or_default(),
-            quorum: activity::quorum(run, &self.state),
+            situation: Rc::new(Situation {
+                quorum: activity::quorum(run, &self.state),
+                ..Situation::default()
+            }),
             links: shared(&last.links, ring::links(run, &self.state)),
             messages: shared(&last.messages, messages::in_flight(run, &self.state)),
             leader: leaders.first().copied(),

@@ -99,6 +99,7 @@ pub(super) fn servers(run: &PreparedRun, state: &State) -> Vec<ServerView> {
             id: u64::from(id.0) + 1,
             name: story::server(u64::from(id.0) + 1),
             note: None,
+            hides_tally: false,
             role,
             term: server.term.unwrap_or(0),
             leader: None,

@@ -14,7 +14,7 @@ use super::in_flight::in_flight;
 use super::lanes::{lanes, thinned};
 use super::links::{self, links};
 use super::logs::LogRowBuilder;
-use super::majorities::{commits, copies, current_members, electorate, quorum};
+use super::majorities::{commits, copies, current_members, electorate};
 use super::marks::marks;
 use super::properties::{properties, seen};
 use super::queries::workload_clients;
@@ -39,6 +39,7 @@ use crate::model::{Activity, Scene, Selection};
 pub(crate) struct SessionView {
     /// Whether to update only the ring and the messages, keeping all other parts as they are.
     pub(crate) ring_only: bool,
+    pub(crate) situation: Rc<Situation>,
     /// The message that the user is dragging, and its delay in microseconds if the user lets go now.
     pub(crate) dragged: Option<(u64, u64)>,
     /// Whether the followed write is unlikely to make progress soon.
@@ -115,32 +116,27 @@ impl SceneBuilder {
         self.answers.update(timeline);
         let effects = effects(timeline, known.map_or(&[], |known| &known.activity.effects));
         let members = current_members(world);
+        let leaders = &view.situation.leaders;
         let activity = Activity {
             tails: tails(world),
-            copies: copies(world),
+            copies: copies(world, leaders),
             automatic_clients: workload_clients(world) as usize,
-            commits: commits(world, &effects),
+            commits: commits(world, leaders, &effects),
             electorate: electorate(&members, world.settings().rules),
             has_new_members: members != world.config().initial_members(),
             clients: clients_with_answers(timeline, &self.answers),
             effects,
         };
-        let quorum = quorum(world);
-        let situation = Situation::with_quorum(timeline, quorum);
         Scene {
             servers: shared(&last.servers, servers),
             activity: shared_rc(Some(&last.activity), Some(activity)).unwrap_or_default(),
             links: shared(&last.links, links(world)),
             zones: shared(&last.zones, zones(world)),
-            quorum,
             messages: shared(&last.messages, messages),
             requests: shared(&last.requests, requests),
             leader: world.leader().map(|leader| leader.0),
-            leaders: shared(
-                &last.leaders,
-                situation.leaders.iter().map(|leader| leader.server).collect(),
-            ),
-            situation: shared_rc(Some(&last.situation), Some(situation)).unwrap_or_default(),
+            leaders: shared(&last.leaders, leaders.iter().map(|leader| leader.server).collect()),
+            situation: Rc::clone(&view.situation),
             playing: view.playing,
             ..(**last).clone()
         }

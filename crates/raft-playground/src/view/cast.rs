@@ -8,10 +8,9 @@ use raft_sim::{Command, Moment, Timeline};
 use super::effects::effects;
 use super::in_flight::in_flight;
 use super::links::links;
-use super::majorities::quorum;
-use super::servers::servers;
 use super::tails::tails;
 use crate::model::example::Stop;
+use crate::model::situation::Situation;
 use crate::model::{Cargo, Cast, EffectKind, EntryState, EntryView, NO_OP_LABEL, Symbol};
 
 /// A longer history would take too long to replay, so it gets the usual symbols.
@@ -41,22 +40,20 @@ pub(super) fn cast(play: &Play, stops: &[Stop]) -> Cast {
             add_symbols(&timeline, &mut between);
         }
         timeline.seek(stop.moment());
-        cast.loses_majority |= quorum(timeline.world()).is_some_and(|quorum| !quorum.is_met());
+        cast.loses_majority |= Situation::of(&timeline).shortage.is_some();
         cast.is_busy |= add_symbols(&timeline, &mut at_stops) > cast.servers + 1;
     }
-    // Without captions, or with goals to reach, the reader decides what happens.
+    // Without captions, or with goals to reach, the reader decides what happens. Only the links are known in advance.
     let is_open = stops
         .iter()
         .any(|stop| stop.is_end || !stop.goals().is_empty() || stop.step > STEPS_MAX);
-    let usual = Symbol::USUAL.into_iter().filter(|_| is_open);
-    at_stops.retain(|&symbol| !is_open || symbol != Symbol::Timer);
+    if is_open {
+        cast.symbols = Vec::from_iter(Symbol::USUAL.into_iter().chain(at_stops.take(&Symbol::SlowLink)));
+        return cast;
+    }
     // A write takes so little time that nobody would see it between stops.
     between.remove(&Symbol::NotDurable);
-    for symbol in at_stops.into_iter().chain(usual).chain(between) {
-        if !cast.symbols.contains(&symbol) {
-            cast.symbols.push(symbol);
-        }
-    }
+    cast.symbols = at_stops.union(&between).copied().collect();
     cast
 }
 
@@ -76,12 +73,6 @@ fn add_symbols(timeline: &Timeline, symbols: &mut BTreeSet<Symbol>) -> usize {
         .any(|effect| matches!(effect.kind, EffectKind::Lost { .. }));
     symbols.extend(has_lost.then_some(Symbol::Lost));
     let world = timeline.world();
-    symbols.extend(
-        servers(world, &[])
-            .iter()
-            .any(|server| server.violates_property)
-            .then_some(Symbol::Accused),
-    );
     symbols.extend(
         tails(world)
             .iter()
@@ -103,7 +94,7 @@ fn symbols_of(entry: &EntryView) -> [Option<Symbol>; 3] {
     let state = match entry.state {
         EntryState::Committed => (!is_no_op).then_some(Symbol::Committed),
         EntryState::Uncommitted => Some(Symbol::Uncommitted),
-        EntryState::NotDurable => Some(Symbol::NotDurable),
+        EntryState::NotDurable | EntryState::CommittedElsewhere => Some(Symbol::NotDurable),
         EntryState::Kept | EntryState::Unknown => None,
     };
     [

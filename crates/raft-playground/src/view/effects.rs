@@ -38,12 +38,18 @@ pub(super) fn effects(timeline: &Timeline, known: &[Effect]) -> Vec<Effect> {
     effects
 }
 
-/// An election or a commit stops being the news once the leader appends another entry.
+/// An election or a commit stops being the news once the leader appends another entry. A change of members ends an election's
+/// news at once, because its tally was counted among other voters.
 fn is_overtaken(effect: &Effect, events: &[Event]) -> bool {
-    let mut later = events.iter().rev().take_while(|event| event.at.0 > effect.at_us);
-    let is_append = |event: &Event| matches!(event.kind, EventKind::Because(Reason::Appended { .. }));
-    matches!(effect.kind, EffectKind::Elected | EffectKind::Committed { .. })
-        && later.any(|event| event.server == Some(NodeId(effect.server)) && is_append(event))
+    let since = events.iter().rev().take_while(|event| event.at.0 >= effect.at_us);
+    let mut own = since.filter(|event| event.server == Some(NodeId(effect.server)));
+    own.any(|event| match (&effect.kind, &event.kind) {
+        (EffectKind::Elected, EventKind::Because(Reason::ConfigurationInForce { .. })) => true,
+        (EffectKind::Elected | EffectKind::Committed { .. }, EventKind::Because(Reason::Appended { .. })) => {
+            event.at.0 > effect.at_us
+        }
+        _ => false,
+    })
 }
 
 fn effect(timeline: &Timeline, event: &Event, known: &[Effect]) -> Option<Effect> {

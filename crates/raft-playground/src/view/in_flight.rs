@@ -1,6 +1,6 @@
 //! The messages in flight, between servers and between clients and servers.
 
-use std::collections::HashSet;
+use std::collections::{BTreeMap, HashSet};
 
 use playground_text::story;
 use raft_core::Instant;
@@ -9,7 +9,7 @@ use raft_sim::{InFlight, Operation, Packet, Request, RetryReason, Timeline};
 use super::cargo::cargo;
 use super::clients::{answer_to, operation};
 use crate::explain::flight::{between_servers, message, message_in_flight};
-use crate::model::{MessageKind, MessageView, Scene, label};
+use crate::model::{Cargo, MessageKind, MessageView, Scene, label};
 
 /// Returns the messages between servers and those between clients and servers, each by ascending id. The message that
 /// the user is dragging is shown with its delay. Unchanged messages are copied from `known`.
@@ -44,7 +44,24 @@ pub(crate) fn in_flight(
     for list in [&mut messages, &mut requests] {
         list.sort_unstable_by_key(|message| message.id);
     }
+    quiet_repeated_acknowledgments(&mut messages);
     (messages, requests)
+}
+
+/// A heartbeat's reply confirms a write again while the write's own acknowledgment is still on its way, which is no news.
+fn quiet_repeated_acknowledgments(messages: &mut [MessageView]) {
+    let mut confirmed = BTreeMap::new();
+    for message in messages {
+        let Cargo::Confirms(index, _) = message.cargo else {
+            continue;
+        };
+        let before = confirmed.entry((message.from, message.to)).or_insert(0);
+        if index <= *before {
+            message.cargo = Cargo::NoNews;
+        } else if !message.lost {
+            *before = index;
+        }
+    }
 }
 
 /// The kinds of the messages that were in flight during the last two heartbeat intervals, oldest first.

@@ -4,15 +4,14 @@ use std::rc::Rc;
 
 use playground_text::trace;
 
-use crate::model::{
-    DiskState, Electorate, Layers, MessageKind, MessageView, Role, Scene, ServerView, TallyGroup, VoteMark, VoteState,
-};
+use crate::model::{DiskState, EffectKind, Layers, MessageKind, MessageView, Role, Scene, ServerView};
 
 impl Layers {
     /// The scene for the ring to draw, with the hidden messages and server marks removed.
     pub fn ring_of(self, scene: &Rc<Scene>) -> Rc<Scene> {
         let layers = self.for_scene(scene);
-        if layers.has(Layers::DEFAULT) && !layers.has(Layers::VALUES) && scene.notes().is_empty() {
+        if layers.has(Layers::DEFAULT) && !layers.has(Layers::VALUES) && scene.notes().is_empty() && !scene.is_asking()
+        {
             return Rc::clone(scene);
         }
         let shown = |messages: &[MessageView]| {
@@ -48,14 +47,7 @@ impl Layers {
         if !self.has(Layers::VOTES) || server.role != whole.role {
             (server.votes, server.voted_for) = (Rc::default(), None);
         }
-        // Without a tally of copies to take its place, the winner keeps its tally of votes.
-        if self.has(Layers::PAST_VOTES)
-            && self.has(Layers::ROLES)
-            && !self.has(Layers::COPIES)
-            && let Some((electorate, votes)) = votes_won(whole, scene)
-        {
-            (server.electorate, server.votes) = (electorate, votes);
-        }
+        server.hides_tally = server.role == Role::Leader && !self.shows_tally(whole, scene);
         // A trace's status line is about votes, so it is hidden along with them.
         if !self.has(Layers::VOTES) {
             server.status = server.status.map(|_| trace::name(""));
@@ -68,32 +60,23 @@ impl Layers {
         }
         server
     }
-}
 
-/// A leader's voters and their votes, as long as a majority of them are still in the leader's term.
-fn votes_won(leader: &ServerView, scene: &Scene) -> Option<(Electorate, Rc<[VoteMark]>)> {
-    let copies = scene.activity.copies.iter().find(|copies| copies.leader == leader.id)?;
-    let group = |group: &TallyGroup| (group.marks.iter().map(|mark| mark.from).collect(), group.needed);
-    let electorate = Electorate {
-        groups: copies.tally.groups.iter().map(group).collect(),
-    };
-    let vote = |server: &ServerView| {
-        let state = if server.voted_for? == leader.id {
-            VoteState::Granted
-        } else {
-            VoteState::Denied
-        };
-        Some(VoteMark { from: server.id, state })
-    };
-    let in_term = scene.servers.iter().filter(|server| server.term == leader.term);
-    let votes: Rc<[VoteMark]> = in_term.filter_map(vote).collect();
-    let has_granted = |voter| {
-        votes
-            .iter()
-            .any(|vote| vote.from == voter && vote.state == VoteState::Granted)
-    };
-    let has_won = electorate.count(has_granted).is_met();
-    has_won.then_some((electorate, votes))
+    fn shows_tally(self, leader: &ServerView, scene: &Scene) -> bool {
+        let activity = &scene.activity;
+        if self.has(Layers::COPIES) {
+            let mut copies = activity.copies.iter();
+            let is_stranded = copies.any(|copies| copies.leader == leader.id && copies.is_stranded);
+            return !(is_stranded && scene.is_asking());
+        }
+        // Without a tally of copies to take its place, the winner keeps its tally of votes, until the term or the voters change.
+        let mut effects = activity.effects.iter();
+        let has_just_won = effects.any(|effect| effect.server == leader.id && effect.kind == EffectKind::Elected);
+        self.has(Layers::PAST_VOTES)
+            && self.has(Layers::ROLES)
+            && scene.trace.is_none()
+            && scene.servers.iter().all(|other| other.term <= leader.term)
+            && (has_just_won || !activity.has_new_members)
+    }
 }
 
 pub(crate) fn layer_of(kind: MessageKind) -> Layers {
@@ -184,18 +167,6 @@ mod tests {
         for server in ring("values", &scenes[399]).servers.iter() {
             assert_eq!(server.value.as_deref(), (server.role != Role::Crashed).then_some("x=1"));
         }
-    }
-
-    #[test]
-    fn a_winner_keeps_its_votes_unless_copies_are_counted() {
-        let scene = &scenes()[199];
-        let votes = |layers| {
-            let ring = ring(layers, scene);
-            let leader = ring.servers.iter().find(|server| server.role == Role::Leader);
-            crate::model::Tally::of_votes(leader.expect("a leader"))
-        };
-        assert!(votes("roles votes").is_some_and(|tally| tally.is_met()));
-        assert!(votes("roles votes copies").is_none());
     }
 
     #[test]

@@ -5,6 +5,7 @@ use raft_sim::{Config, Server, World, kv};
 
 use super::queries::{known_members, leader_node, running_nodes};
 use super::tails::entry_view;
+use crate::model::situation::{Leader, Standing};
 use crate::model::zones::Quorum;
 use crate::model::{Copies, Effect, EffectKind, Electorate, EntryState, Outlook, Tally, VoteState};
 
@@ -43,20 +44,22 @@ pub(super) fn current_members(world: &World) -> Configuration {
         .unwrap_or_default()
 }
 
-pub(super) fn copies(world: &World) -> Vec<Copies> {
-    let of_node = |node: &Node<_>| {
+pub(super) fn copies(world: &World, leaders: &[Leader]) -> Vec<Copies> {
+    let of_leader = |leader: &Leader| {
+        let node = world.node_of(NodeId(leader.server))?;
         let index = Index(node.commit_index().0 + 1).min(node.log().last_index());
-        copies_of(world, node, index, node.configuration())
+        copies_of(world, leader, index, node.configuration())
     };
-    running_nodes(world).filter_map(of_node).collect()
+    leaders.iter().filter_map(of_leader).collect()
 }
 
 /// The copies of the entries that have just been committed.
-pub(super) fn commits(world: &World, effects: &[Effect]) -> Vec<Copies> {
+pub(super) fn commits(world: &World, leaders: &[Leader], effects: &[Effect]) -> Vec<Copies> {
     let of_effect = |effect: &Effect| {
         let EffectKind::Committed { index } = effect.kind else {
             return None;
         };
+        let leader = leaders.iter().find(|leader| leader.server == effect.server)?;
         let (server, index) = (world.server(NodeId(effect.server))?, Index(index));
         let node = server.node().filter(|node| node.commit_index() == index)?;
         // A leader leaves joint consensus in the step that commits it, but the commit needed both majorities (§6).
@@ -67,18 +70,19 @@ pub(super) fn commits(world: &World, effects: &[Effect]) -> Vec<Copies> {
         let known = known_members(world, server);
         let earlier = has_moved_on.then(|| known.in_force_at(node.log(), index)).flatten();
         let joint = earlier.filter(|configuration| configuration.is_joint());
-        copies_of(world, node, index, joint.unwrap_or(node.configuration())).filter(|copies| copies.tally.is_met())
+        copies_of(world, leader, index, joint.unwrap_or(node.configuration())).filter(|copies| copies.tally.is_met())
     };
     effects.iter().filter_map(of_effect).collect()
 }
 
-fn copies_of(world: &World, node: &Node<kv::Command>, index: Index, configuration: &Configuration) -> Option<Copies> {
-    let leader = node.leader_state()?;
+fn copies_of(world: &World, leader: &Leader, index: Index, configuration: &Configuration) -> Option<Copies> {
+    let node = world.node_of(NodeId(leader.server))?;
+    let progress = &node.leader_state()?.progress;
     let state_of = |voter: u64| {
         let voter = NodeId(voter);
         let matched = match voter == node.id() {
             true => Some(node.durable_index()),
-            false => leader.progress.get(voter).map(|progress| progress.match_index),
+            false => progress.get(voter).map(|progress| progress.match_index),
         };
         if matched.is_some_and(|matched| matched >= index) {
             VoteState::Granted
@@ -97,15 +101,14 @@ fn copies_of(world: &World, node: &Node<kv::Command>, index: Index, configuratio
     } else {
         Outlook::Waiting
     };
-    let reach = reach(world, node);
-    let is_stranded = !reach.is_met();
+    let is_stranded = leader.is_stranded();
     Some(Copies {
         leader: node.id().0,
         index: index.0,
         entry: entry.map(|entry| entry_view(world, index, entry, EntryState::Unknown)),
         // An old entry's full tally would contradict the note that there is no majority.
         tally: if is_stranded && outlook == Outlook::Committed {
-            reach
+            reach(world, node)
         } else {
             tally
         },
@@ -114,9 +117,8 @@ fn copies_of(world: &World, node: &Node<kv::Command>, index: Index, configuratio
     })
 }
 
-/// The state of the quorum. A cluster with zones always has one, and any other cluster only while no majority is left.
-/// Returns `None` whenever counting connected voters could be misleading.
-pub(crate) fn quorum(world: &World) -> Option<Quorum> {
+/// See [`Situation::quorum`](crate::model::situation::Situation::quorum).
+pub(super) fn quorum(world: &World, leaders: &[Leader]) -> Option<Quorum> {
     let rules = world.settings().rules;
     let running: Vec<_> = running_nodes(world)
         .filter(|node| !world.is_paused(node.id()))
@@ -126,8 +128,8 @@ pub(crate) fn quorum(world: &World) -> Option<Quorum> {
     members.retain(|node| node.configuration().is_voter(node.id()) || node.leader_state().is_some());
     // Among equally good tallies the last one is shown, and that should come from the newest configuration.
     members.sort_by_key(|node| recency(node));
-    let reaches: Vec<_> = members.iter().map(|node| (node, reach(world, node))).collect();
-    let mut quorum = match Quorum::best_of(reaches.iter().map(|(_, tally)| tally)) {
+    let reaches: Vec<_> = members.iter().map(|node| reach(world, node)).collect();
+    let mut quorum = match Quorum::best_of(&reaches) {
         Some(quorum) => quorum,
         None => {
             let newest = world.servers().iter().max_by_key(|server| server.log().last_index())?;
@@ -159,10 +161,8 @@ pub(crate) fn quorum(world: &World) -> Option<Quorum> {
         let is_used = from != to && is_voter(from) && is_voter(to) && delivers(world, from, to);
         is_used && round_trip_us >= world.settings().election_timeout_us_min
     };
-    let mut stranded = reaches
-        .iter()
-        .filter(|(node, tally)| node.leader_state().is_some() && !tally.is_met());
-    quorum.stranded_leader = stranded.next().map(|(node, _)| node.id().0);
+    let is_cut_off = |leader: &&Leader| matches!(leader.standing, Standing::CutOff | Standing::Deaf);
+    quorum.stranded_leader = leaders.iter().find(is_cut_off).map(|leader| leader.server);
     quorum.has_learners = running.iter().any(|node| !node.configuration().learners().is_empty());
     quorum.is_timeout_short = pairs().any(is_slow);
     Some(quorum)

@@ -1,4 +1,4 @@
-//! Derives the [`Situation`] from the world. It counts majorities with `majorities`, as the cards and the warning do.
+//! Derives the [`Situation`] from the world.
 
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
@@ -19,10 +19,6 @@ const COMMITTED_ENTRIES_SEARCHED: u64 = 32;
 
 impl Situation {
     pub(crate) fn of(timeline: &Timeline) -> Situation {
-        Situation::with_quorum(timeline, quorum(timeline.world()))
-    }
-
-    pub(super) fn with_quorum(timeline: &Timeline, quorum: Option<Quorum>) -> Situation {
         let world = timeline.world();
         let mut leaders: Vec<Leader> = running_nodes(world).filter_map(|node| leader(timeline, node)).collect();
         leaders.sort_by_key(|leader| Reverse(leader.term));
@@ -30,7 +26,9 @@ impl Situation {
             matches!(node.role(), Role::Candidate(_) | Role::PreCandidate(_)) && is_running(world, node.id())
         };
         let down = world.servers().iter().filter(|server| server.node().is_none());
+        let quorum = quorum(world, &leaders);
         Situation {
+            quorum,
             shortage: quorum.filter(|quorum| !quorum.is_met()).map(|_| shortage(world)),
             candidates: running_nodes(world).filter(campaigns).map(|node| node.id().0).collect(),
             down: down.map(|server| server.id().0).collect(),

@@ -27,9 +27,7 @@ pub(super) fn tails(world: &World) -> Vec<LogTail> {
 fn state(node: Option<&Node<kv::Command>>, index: Index) -> EntryState {
     match node {
         None => EntryState::Kept,
-        Some(node) if index > node.durable_index() => EntryState::NotDurable,
-        Some(node) if index > node.commit_index() => EntryState::Uncommitted,
-        Some(_) => EntryState::Committed,
+        Some(node) => EntryState::of(index <= node.durable_index(), index <= node.commit_index()),
     }
 }
 

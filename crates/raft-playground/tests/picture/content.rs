@@ -6,7 +6,7 @@ use playground_text::Lang;
 use raft_playground::layout::{Barriers, Rect};
 use raft_playground::model::{EffectKind, Highlight, MessageKind};
 use raft_playground::picture::svg::Colors;
-use raft_playground::picture::{Arrangement, Clock, Glyph, Picture, Still};
+use raft_playground::picture::{Arrangement, Clock, Glyph, Mark, Picture, Still};
 use raft_playground::session::{Action, Session, read_options};
 use raft_playground::view::{Layers, library};
 
@@ -84,11 +84,21 @@ fn a_write_can_be_followed_from_the_client_and_back() {
 
 #[test]
 fn a_heartbeats_reply_never_looks_like_the_acknowledgment_of_a_write() {
-    let mut session = after_start("at 320 ms: write z=9 by c1 to S2", 200);
+    for sent_ms in (280..355).step_by(5) {
+        let (worded, plain) = acknowledgments_of_a_write(sent_ms);
+        assert!(worded == 4 && plain >= 12, "{worded} and {plain} at {sent_ms} ms");
+    }
+}
+
+/// Counts the replies that have words, and those that are only hearts.
+fn acknowledgments_of_a_write(sent_ms: u64) -> (usize, usize) {
+    let script = format!("latency: 10 ms\n{START}at {sent_ms} ms: write z=9 by c1 to S2");
+    let mut session = session_at(&script, 200);
+    let picture = picture(&mut session);
     let (mut worded, mut plain) = (BTreeSet::new(), BTreeSet::new());
     for us in (200_000..500_000).step_by(2_000) {
         session.update(Action::SeekTo { us });
-        let (scene, picture) = (session.scene(), picture(&mut session));
+        let scene = session.ring_scene();
         for message in scene
             .messages
             .iter()
@@ -100,10 +110,8 @@ fn a_heartbeats_reply_never_looks_like_the_acknowledgment_of_a_write() {
             };
         }
     }
-    assert!(
-        worded.len() == 4 && plain.len() >= 16 && worded.is_disjoint(&plain),
-        "{worded:?} {plain:?}"
-    );
+    assert!(worded.is_disjoint(&plain), "a reply changed its form");
+    (worded.len(), plain.len())
 }
 
 #[test]
@@ -205,6 +213,63 @@ fn an_election_shows_its_requests_votes_and_tally() {
     ] {
         step_until(&mut session, text);
     }
+}
+
+#[test]
+fn a_winner_keeps_its_votes_until_the_voters_change() {
+    let layers = "roles votes";
+    let mut session = after_start("at 300 ms: remove S5", 200);
+    assert!(texts_with(&mut session, layers).contains(&"5 voted for it".to_owned()));
+    session.update(Action::SeekTo { us: 400_000 });
+    let texts = texts_with(&mut session, layers);
+    assert!(!texts.iter().any(|text| text.contains("voted for it")), "{texts:?}");
+    let votes = texts.iter().filter(|text| text.contains("voted for S2"));
+    assert_eq!(votes.count(), 3, "a removed server's vote no longer matters");
+}
+
+#[test]
+fn a_question_about_a_majority_gets_no_verdict_before_its_answer() {
+    for id in ["four-servers", "replace-a-dead-member", "three-groups-of-three"] {
+        let example = library(Lang::En).find(id).unwrap();
+        let question = example.stops.iter().position(|stop| stop.is_question).unwrap();
+        let mut session = Session::new(0);
+        session.update(Action::OpenExample { example, stop: 0 });
+        let verdicts = [question, question + 1].map(|stop| {
+            session.update(Action::GoToStop(stop));
+            let scene = Layers::DEFAULT.ring_of(&session.scene());
+            let marks = picture(&mut session).marks(&scene, Clock::at(session.now_us()));
+            let leader = scene.servers.iter().find(|server| Some(server.id) == scene.leader);
+            let title = picture(&mut session).ring.seat(leader.unwrap().id).card.unwrap().title;
+            let has_tally = marks.iter().any(
+                |mark| matches!(mark, Mark::Stamp { glyph: Glyph::Pip { .. }, at, .. } if title.distance(*at) == 0.0),
+            );
+            (
+                has_tally,
+                texts(&mut session).iter().any(|text| text.contains("majority")),
+            )
+        });
+        assert_eq!(verdicts, [(false, false), (true, true)], "{id}");
+    }
+}
+
+#[test]
+fn a_committed_entry_that_is_not_on_disk_looks_committed_without_the_details() {
+    let mut session = after_start("at 200 ms: stall the disk of S2\nat 210 ms: write z=9 by c1 to S2", 400);
+    let mut solid_entries = |layers| {
+        let layers = Layers::parse(layers).unwrap();
+        let still = Still {
+            layers,
+            ..still(Still::SIZE, Lang::En)
+        };
+        draw(&mut session, &still)
+            .to_string()
+            .matches("Z\" fill=\"#1f6fb0\"")
+            .count()
+    };
+    assert_eq!(
+        [solid_entries("logs commits"), solid_entries("logs commits details")],
+        [10, 9]
+    );
 }
 
 #[test]

@@ -157,15 +157,21 @@ fn covered_texts(picture: &Picture, scene: &Scene, now_us: u64) -> Vec<String> {
 fn no_message_or_effect_covers_text_at_any_stop() {
     for lang in [Lang::En, Lang::Zh] {
         at_every_stop(lang, |session| {
-            let scene = session.scene();
-            let check = |size| {
-                covered_texts(
-                    &Picture::new(&scene, size, Layers::DEFAULT, lang),
-                    &scene,
-                    session.now_us(),
-                )
-            };
-            [LAPTOP, ARTICLE, PHONE].map(check).concat()
+            let mut covered = Vec::new();
+            for layers in session
+                .scene()
+                .presentation()
+                .layers
+                .into_iter()
+                .chain([Layers::DEFAULT])
+            {
+                let scene = layers.ring_of(&session.scene());
+                for size in [LAPTOP, ARTICLE, PHONE] {
+                    let picture = Picture::new(&scene, size, layers, lang);
+                    covered.extend(covered_texts(&picture, &scene, session.now_us()));
+                }
+            }
+            covered
         });
     }
 }
@@ -237,17 +243,16 @@ fn every_example_with_up_to_five_servers_shows_its_values_and_answers() {
 }
 
 #[test]
-fn no_role_is_cut_off_on_a_phone() {
+fn no_text_is_cut_off_in_an_article_or_on_a_phone() {
     for lang in [Lang::En, Lang::Zh] {
         at_every_stop(lang, |session| {
-            let scene = session.scene();
-            let picture = Picture::new(&scene, PHONE, Layers::DEFAULT, lang);
-            let titles = scene.servers.iter().flat_map(|server| picture.title(server));
-            let cut_off = titles.filter_map(|shape| match shape {
-                Shape::Label(label) if label.text.ends_with('…') => Some(label.text),
-                _ => None,
+            let layers = session.scene().presentation().layers.unwrap_or(Layers::DEFAULT);
+            let stills = [ARTICLE, PHONE].map(|size| Still {
+                layers,
+                ..still(size, lang)
             });
-            cut_off.collect()
+            let texts = stills.iter().flat_map(|still| words(&draw(session, still)));
+            texts.map(|word| word.text).filter(|text| text.ends_with('…')).collect()
         });
     }
 }

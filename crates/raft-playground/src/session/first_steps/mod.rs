@@ -57,9 +57,8 @@ impl FirstSteps {
     }
 
     /// Updates the ticks, which stay once they are earned, and returns the steps at the cursor.
-    pub(crate) fn view(&mut self, timeline: &Timeline) -> [FirstStep; 4] {
-        let situation = Situation::of(timeline);
-        let stages = STEPS.map(|step| self.stage(step, &situation, timeline));
+    pub(crate) fn view(&mut self, situation: &Situation, timeline: &Timeline) -> [FirstStep; 4] {
+        let stages = STEPS.map(|step| self.stage(step, situation, timeline));
         let newest_term = situation.leaders.first().map(|leader| Term(leader.term));
         let is_own = |write: &&Write| write.command >= opening::given_commands(timeline.recording());
         self.done[WRITE] |= situation.writes.iter().filter(is_own).any(Write::is_committed);
