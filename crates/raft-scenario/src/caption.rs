@@ -29,13 +29,20 @@ pub struct Caption {
     pub text: LocalizedText,
     /// Whether it is a question that the next caption answers.
     pub is_question: bool,
-    pub look_at: Vec<Highlight>,
-    /// A few words to show beside these servers.
-    pub notes: Vec<(ServerSelector, LocalizedText)>,
+    /// Each with its line's number and text, for reporting a failure.
+    pub annotations: Vec<(usize, String, Annotation)>,
     /// The possible answers to the question.
     pub choices: Vec<Choice>,
     /// The reader's task from here on. It has no goals if there is no task.
     pub task: Task,
+}
+
+/// What a line below a caption adds to the picture.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Annotation {
+    Highlights(Vec<Highlight>),
+    /// A few words to show beside these servers.
+    Note(ServerSelector, LocalizedText),
 }
 
 /// Something that a caption highlights.
@@ -76,8 +83,7 @@ pub(crate) enum CaptionLine {
         is_chinese: bool,
         is_question: bool,
     },
-    Highlights(Vec<Highlight>),
-    Note(ServerSelector, LocalizedText),
+    Annotation(Annotation),
     /// A possible answer, in the rest of the line.
     Choice,
     /// A goal, in the rest of the line.
@@ -127,7 +133,8 @@ impl CaptionLine {
             for text in [en, zh] {
                 check_width(text.trim(), NOTE_COLUMNS_MAX).map_err(|why| line.error(ParseErrorKind::Invalid(why)))?;
             }
-            return Ok(Some(CaptionLine::Note(who, LocalizedText::of(en, zh))));
+            let note = Annotation::Note(who, LocalizedText::of(en, zh));
+            return Ok(Some(CaptionLine::Annotation(note)));
         }
         if !line.accept("look at") {
             return Ok(None);
@@ -138,7 +145,7 @@ impl CaptionLine {
         }
         line.accept_sign(".");
         line.expect_end()?;
-        Ok(Some(CaptionLine::Highlights(highlights)))
+        Ok(Some(CaptionLine::Annotation(Annotation::Highlights(highlights))))
     }
 }
 
@@ -167,14 +174,10 @@ impl Caption {
         }
     }
 
-    /// Places the caption at the world's current moment and resolves its highlights.
-    ///
-    /// # Errors
-    ///
-    /// If a highlight or a note matches no server.
-    pub(crate) fn at(&self, world: &World) -> Result<Stop, FailureKind> {
-        let mut stop = Stop {
-            moment: world.moment(),
+    /// Places the caption at a moment, without its annotations.
+    pub(crate) fn at(&self, moment: Moment) -> Stop {
+        Stop {
+            moment,
             text: LocalizedText::of(&self.text.en, &self.text.zh),
             is_question: self.is_question,
             missed_line: None,
@@ -185,18 +188,31 @@ impl Caption {
             choices: self.choices.iter().map(|choice| choice.words.clone()).collect(),
             right_choice: None,
             task: self.task.clone(),
-        };
-        for highlight in &self.look_at {
-            match highlight {
-                Highlight::Servers(who) => stop.servers.extend(who.resolve(world)?),
-                Highlight::Entry(index) => stop.entries.push(*index),
-                Highlight::Client(client) => stop.clients.push(*client),
+        }
+    }
+}
+
+impl Stop {
+    /// # Errors
+    ///
+    /// If the annotation matches no server.
+    pub(crate) fn annotate(&mut self, annotation: &Annotation, world: &World) -> Result<(), FailureKind> {
+        match annotation {
+            Annotation::Highlights(highlights) => {
+                for highlight in highlights {
+                    match highlight {
+                        Highlight::Servers(who) => self.servers.extend(who.resolve(world)?),
+                        Highlight::Entry(index) => self.entries.push(*index),
+                        Highlight::Client(client) => self.clients.push(*client),
+                    }
+                }
+            }
+            Annotation::Note(who, note) => {
+                let servers = who.resolve(world)?;
+                self.notes
+                    .extend(servers.into_iter().map(|server| (server, note.clone())));
             }
         }
-        for (who, note) in &self.notes {
-            stop.notes
-                .extend(who.resolve(world)?.into_iter().map(|server| (server, note.clone())));
-        }
-        Ok(stop)
+        Ok(())
     }
 }

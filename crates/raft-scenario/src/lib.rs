@@ -126,7 +126,7 @@ use raft_core::{Instant, Rules};
 
 pub use allowed::{Allowed, Limit, Objection, Permit, Tool};
 pub use attempts::{Attempts, Judged};
-pub use caption::{Caption, Highlight, Stop};
+pub use caption::{Annotation, Caption, Highlight, Stop};
 pub use completion::{Completions, completions};
 pub use condition::{
     Belief, ClientState, Condition, DenialReason, EventFilter, MemberList, Membership, MessageFate, ServerEvent,

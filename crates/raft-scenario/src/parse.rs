@@ -354,8 +354,10 @@ fn add_to_caption(
             .with_hint(hints::begin_with("say: …"))
     };
     match caption_line {
-        CaptionLine::Highlights(highlights) => last.ok_or_else(no_caption)?.look_at.extend(highlights),
-        CaptionLine::Note(who, note) => last.ok_or_else(no_caption)?.notes.push((who, note)),
+        CaptionLine::Annotation(annotation) => {
+            let caption = last.ok_or_else(no_caption)?;
+            caption.annotations.push((line.number(), text, annotation));
+        }
         CaptionLine::Goal => last.ok_or_else(no_caption)?.task.parse_goal(&mut line)?,
         CaptionLine::Choice => {
             let no_question = || {

@@ -497,7 +497,10 @@ impl ScriptRunner {
                 }
                 Ok(())
             }
-            ScriptAction::Say(caption) => self.say(line, text, caption),
+            ScriptAction::Say(caption) => {
+                self.say(line, text, caption);
+                Ok(())
+            }
             ScriptAction::Do(instruction) => {
                 if let Some(id) = instruction.future_server(&self.world) {
                     self.future_servers.push((line, text.to_string(), id));
@@ -511,7 +514,7 @@ impl ScriptRunner {
     }
 
     /// Adds a stop for a caption, and determines the right answer to the preceding question.
-    fn say(&mut self, line: usize, text: &str, caption: &Caption) -> Result<(), FailureKind> {
+    fn say(&mut self, line: usize, text: &str, caption: &Caption) {
         if let Some(question) = self.question.take() {
             let is_true = |position: &usize| self.holds(&question.choices[*position].conditions, question.since);
             match (0..question.choices.len()).filter(is_true).collect::<Vec<_>>()[..] {
@@ -527,10 +530,16 @@ impl ScriptRunner {
                 }
             }
         }
-        self.stops.push(Stop {
+        let mut stop = Stop {
             missed_line: self.missed_line,
-            ..caption.at(&self.world)?
-        });
+            ..caption.at(self.world.moment())
+        };
+        for (line, text, annotation) in &caption.annotations {
+            if let Err(kind) = stop.annotate(annotation, &self.world) {
+                self.fail(*line, text, kind, &[]);
+            }
+        }
+        self.stops.push(stop);
         self.question = (!caption.choices.is_empty()).then(|| OpenQuestion {
             line,
             text: text.to_string(),
@@ -538,7 +547,6 @@ impl ScriptRunner {
             choices: caption.choices.clone(),
             since: self.tally.begin_epoch(),
         });
-        Ok(())
     }
 
     /// Checks the solution, runs until it meets the goals, and adds the "learned" caption there.
@@ -559,7 +567,7 @@ impl ScriptRunner {
             text: puzzle.learned.clone(),
             ..Caption::default()
         };
-        self.stops.extend(learned.at(&self.world));
+        self.stops.push(learned.at(self.world.moment()));
     }
 
     /// Whether all conditions are true, counting the events from `since` on.
