@@ -8,7 +8,7 @@ use super::shape::Pen;
 use super::{Mark, Picture};
 use crate::layout::{Detail, Font, Point, Rect};
 use crate::model::{EntryState, EntryView, LogRow, Role, Scene, ServerView, Target, prose};
-use crate::palette::{BAD, INK, MUTED, PANEL};
+use crate::palette::{BAD, INK, MUTED, PANEL, Shade};
 use crate::view::Layers;
 
 const HEAD: f64 = 26.0;
@@ -17,19 +17,39 @@ const MARGIN: f64 = 10.0;
 const GAP: f64 = 3.0;
 /// The minimum and maximum column width.
 const COLUMN_MIN: f64 = 40.0;
-const COLUMN_MAX: f64 = 110.0;
+const COLUMN_MAX: f64 = 176.0;
+/// If the logs don't fit with their whole labels, the columns shrink as far as this.
+const SHORTENED_COLUMN: f64 = 110.0;
+/// The width of a column that shows only terms, in short.
+const TERM_COLUMN: f64 = 30.0;
+/// If the names and roles would take a larger share of the table's width side by side, the roles go below the names.
+const HEADINGS_SHARE_MAX: f64 = 0.4;
+/// The distance between a heading's two lines.
+const LINE: f64 = 14.0;
 /// Only this many entries at the end of each log determine the column width.
 const MEASURED: usize = 12;
 const FONT: Font = Font::regular(13.0);
 const BOLD: Font = Font::bold(13.0);
+const NOTE_FONT: Font = Font::regular(12.0);
 
 pub(super) fn height(servers: usize) -> f64 {
     HEAD + ROW * servers as f64 + MARGIN
 }
 
+/// The layout of the rows' headings.
+struct Headings {
+    /// Where a role begins if it is beside its name.
+    title_left: f64,
+    /// Whether the roles go below the names, unless a note is there.
+    is_stacked: bool,
+    /// Where the entries begin.
+    right: f64,
+}
+
 struct Grid {
     left: f64,
     column: f64,
+    detail: Detail,
     first: u64,
     last: u64,
 }
@@ -71,15 +91,10 @@ impl Grid {
 impl Picture {
     /// The table, with its top left corner at the origin.
     pub(super) fn table(&self, scene: &Scene, width: f64) -> Vec<Mark> {
-        let name = |server: &ServerView| self.row_name(server, width);
+        let headings = self.headings(scene, width);
+        let grid = self.grid(scene, headings.right, width - headings.right - MARGIN);
         let heading = self.words(&controls::logs());
-        let (title_left, left) = self.row_headings(scene, width);
-        let grid = self.grid(scene, left, width - left - MARGIN);
-        let at_left = |glyph: Glyph, y| {
-            let x = MARGIN + glyph.size().0 / 2.0;
-            Mark::stamp(glyph, Point::new(x, y))
-        };
-        let mut marks = vec![at_left(Glyph::plain_text(heading, FONT, MUTED), HEAD / 2.0)];
+        let mut marks = vec![text_at(heading, FONT, MUTED, Point::new(MARGIN, HEAD / 2.0))];
         let pointed = self.pointed_at(scene);
         marks.extend(
             pointed
@@ -95,17 +110,7 @@ impl Picture {
         }
         for (nth, (row, server)) in scene.logs.iter().zip(scene.servers.iter()).enumerate() {
             let top = HEAD + ROW * nth as f64;
-            let font = FONT.with_weight(server.role == Role::Leader);
-            marks.push(at_left(Glyph::plain_text(name(server), font, INK), top + ROW / 2.0));
-            if let Some(title) = self.row_title(server) {
-                let color = match server.role {
-                    Role::Leader | Role::Candidate => self.color(server.term).line,
-                    Role::Crashed => BAD,
-                    Role::Follower | Role::PreCandidate => MUTED,
-                };
-                let center = Point::new(title_left + font.width(&title) / 2.0, top + ROW / 2.0);
-                marks.push(Mark::stamp(Glyph::plain_text(title, font, color), center));
-            }
+            marks.extend(self.row_heading(server, &headings, width, top + ROW / 2.0));
             self.draw_row(scene, row, &grid, top, &mut marks);
         }
         marks
@@ -113,7 +118,7 @@ impl Picture {
 
     /// The width that the table needs to show every entry, up to `width_max`.
     pub(super) fn table_width(&self, scene: &Scene, width_max: f64) -> f64 {
-        let (_, left) = self.row_headings(scene, width_max);
+        let left = self.headings(scene, width_max).right;
         let grid = self.grid(scene, left, width_max - left - MARGIN);
         // Leave part of another column for the leader's nextIndex mark.
         (left + grid.column * (grid.last as f64 + 0.7) + MARGIN)
@@ -126,28 +131,62 @@ impl Picture {
     }
 
     fn row_title(&self, server: &ServerView) -> Option<String> {
-        let note = server.note.as_ref().map(|note| prose::plain(note, self.locale.names));
-        note.or_else(|| {
-            self.layers
-                .shows_title(server.role)
-                .then(|| self.words(&server.title()))
-        })
+        let is_shown = self.layers.shows_title(server.role);
+        is_shown.then(|| self.words(&server.title()))
     }
 
-    /// The x coordinates at which the servers' titles and the entries begin.
-    fn row_headings(&self, scene: &Scene, width: f64) -> (f64, f64) {
-        let names = scene
-            .servers
-            .iter()
-            .map(|server| BOLD.width(&self.row_name(server, width)));
-        let title_left = 2.0 * MARGIN + names.fold(0.0, f64::max);
+    fn row_note(&self, server: &ServerView) -> Option<String> {
+        server.note.as_ref().map(|note| prose::plain(note, self.locale.names))
+    }
+
+    fn headings(&self, scene: &Scene, width: f64) -> Headings {
+        let name_width = |server: &ServerView| BOLD.width(&self.row_name(server, width));
+        let title_width = |server: &ServerView| self.row_title(server).map_or(0.0, |title| BOLD.width(&title));
+        let servers = || scene.servers.iter();
+        let title_left = 2.0 * MARGIN + servers().map(name_width).fold(0.0, f64::max);
         // Leave room for the longest role, so that the columns don't move during a clip.
         let longest = BOLD.width(&self.words(&Role::Candidate.word()));
-        let titles = scene
-            .servers
-            .iter()
-            .filter_map(|server| Some(BOLD.width(&self.row_title(server)?)));
-        (title_left, title_left + titles.fold(longest, f64::max) + MARGIN)
+        let titles_width = servers().map(title_width).fold(longest, f64::max);
+        let is_stacked = title_left + titles_width > HEADINGS_SHARE_MAX * width;
+        let right = match is_stacked {
+            true => (title_left - MARGIN).max(MARGIN + titles_width),
+            false => title_left + titles_width,
+        };
+        let with_notes = servers().filter_map(|server| {
+            let note_right = MARGIN + NOTE_FONT.width(&self.row_note(server)?);
+            Some(note_right.max(title_left + title_width(server)))
+        });
+        Headings {
+            title_left,
+            is_stacked,
+            right: with_notes.fold(right, f64::max) + MARGIN,
+        }
+    }
+
+    /// A server's name, role and note, on one or two lines that are centered at `y`.
+    fn row_heading(&self, server: &ServerView, headings: &Headings, width: f64, y: f64) -> Vec<Mark> {
+        let (title, note) = (self.row_title(server), self.row_note(server));
+        let is_title_below = headings.is_stacked && title.is_some() && note.is_none();
+        let first = if is_title_below || note.is_some() {
+            y - LINE / 2.0
+        } else {
+            y
+        };
+        let below = Point::new(MARGIN, first + LINE);
+        let font = FONT.with_weight(server.role == Role::Leader);
+        let color = match server.role {
+            Role::Leader | Role::Candidate => self.color(server.term).line,
+            Role::Crashed => BAD,
+            Role::Follower | Role::PreCandidate => MUTED,
+        };
+        let title_start = match is_title_below {
+            true => below,
+            false => Point::new(headings.title_left, first),
+        };
+        let name = text_at(self.row_name(server, width), font, INK, Point::new(MARGIN, first));
+        let title = title.map(|title| text_at(title, font, color, title_start));
+        let note = note.map(|note| text_at(note, NOTE_FONT, INK, below));
+        [name].into_iter().chain(title).chain(note).collect()
     }
 
     fn grid(&self, scene: &Scene, left: f64, width: f64) -> Grid {
@@ -156,12 +195,19 @@ impl Picture {
             .logs
             .iter()
             .flat_map(|row| latest(row).filter_map(move |index| entry(scene, row, index)));
-        let widths = entries.map(|entry| self.chip(&entry, Detail::Full, true, COLUMN_MAX).size().0 + GAP + 2.0);
-        let column = widths.fold(COLUMN_MIN, f64::max);
         let last = scene.logs.iter().map(LogRow::last_index).max().unwrap_or(0);
+        let room = (width / last.max(1) as f64).floor().clamp(SHORTENED_COLUMN, COLUMN_MAX);
+        let widths = entries.map(|entry| self.chip(&entry, Detail::Full, true, room).size().0 + GAP + 2.0);
+        let column = widths.fold(COLUMN_MIN, f64::max).min(room);
+        // Initial logs are there to be compared from their first entry, and their terms need little room.
+        let (column, detail) = match scene.cluster.has_initial_logs && column * last as f64 > width {
+            true => (TERM_COLUMN, Detail::Compact),
+            false => (column, Detail::Full),
+        };
         Grid {
             left,
             column,
+            detail,
             first: last.saturating_sub(((width / column) as u64).max(1)) + 1,
             last,
         }
@@ -181,15 +227,11 @@ impl Picture {
         }
         if row.last_index() + 1 < grid.first {
             let text = self.words(&words::behind(grid.last - row.last_index()));
-            let x = grid.left + FONT.width(&text) / 2.0;
-            marks.push(Mark::stamp(
-                Glyph::plain_text(text, FONT, MUTED),
-                Point::new(x, top + ROW / 2.0),
-            ));
+            marks.push(text_at(text, FONT, MUTED, Point::new(grid.left, top + ROW / 2.0)));
         }
         for index in grid.first..=grid.last {
             if let Some(entry) = entry(scene, row, index) {
-                let chip = self.chip(&entry, Detail::Full, true, cell(index).width);
+                let chip = self.chip(&entry, grid.detail, true, cell(index).width);
                 marks.push(Mark::stamp(
                     Glyph::Entry(chip.widened(cell(index).width)),
                     cell(index).center(),
@@ -214,6 +256,12 @@ impl Picture {
             marks.extend([triangle(5.0, INK), triangle(2.8, PANEL)]);
         }
     }
+}
+
+/// A text that begins at a point.
+fn text_at(text: String, font: Font, color: Shade, start: Point) -> Mark {
+    let center = start + Point::new(font.width(&text) / 2.0, 0.0);
+    Mark::stamp(Glyph::plain_text(text, font, color), center)
 }
 
 fn entry(scene: &Scene, row: &LogRow, index: u64) -> Option<EntryView> {
