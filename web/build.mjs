@@ -167,6 +167,7 @@ function bundle(source, { format = "esm", entry = "", imported = [], named = [] 
   const contents = `
     export const VERSION = ${JSON.stringify(version)}, COMMIT = ${JSON.stringify(commit)}, ENTRY = ${JSON.stringify(entry)};
     export const NAMES = ${JSON.stringify(Object.fromEntries([...files, ...named].map((name) => [name, names[name]])))};
+    export const RING_HEIGHTS = ${readFileSync(join(assets, "ring-heights"), "utf8")};
     export const IMPORTS = { ${files.map((name) => `${JSON.stringify(name)}: () => import(${script(name)})`)} };`;
   /** @param {import("esbuild").PluginBuild} esbuild */
   const setup = ({ onResolve, onLoad }) => {

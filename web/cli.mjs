@@ -2,12 +2,13 @@
 // `raft-playground render`: draws a scenario with the page's own program, and without a browser.
 
 import { mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
-import { dirname, extname } from "node:path";
+import { basename, dirname, extname } from "node:path";
 import { parseArgs } from "node:util";
 
 import loadingTexts from "texts:loading";
 import renderTexts from "texts:render";
 
+import { posterTag } from "./clips/embed-code.js";
 import { NAMES, VERSION } from "./element/built.js";
 import { opened } from "./element/scenario.js";
 import { decodeScript } from "./element/script-file.js";
@@ -39,10 +40,11 @@ async function render() {
   orExit(checkUsage, String, WRONG_USAGE);
   const script = orExit(() => decodeScript(readFileSync(file), words), (why) => words("script_not_read", file, why));
   const web = await loadProgram();
-  const svg = `${orExit(() => draw(web, script), (why) => `${file}: ${why}`)}\n`;
+  const [svg, caption] = orExit(() => draw(web, script), (why) => `${file}: ${why}`);
   const { output } = flags;
-  if (output) orExit(() => replaceFile(output, svg), (why) => words("not_written", output, why));
-  else process.stdout.write(svg);
+  if (output) orExit(() => replaceFile(output, `${svg}\n`), (why) => words("not_written", output, why));
+  else console.log(svg);
+  if (output && !flags.strip) console.log(posterTag(basename(output), svg, caption));
 }
 
 function checkUsage() {
@@ -76,6 +78,7 @@ async function loadProgram() {
 }
 
 /**
+ * Returns the image, and for a poster its alt text.
  * @param {typeof import("./element/web.js")} web
  * @param {string} script
  */
@@ -83,7 +86,7 @@ function draw(web, script) {
   const figure = new web.Figure({ seed: "1", theme: flags.theme, lang: flags.lang, languages: [], autoplay: false, readonly: true, fullPage: false });
   const failure = figure.play(script, flags.step ?? String(opened(script).step));
   if (failure) throw new Error(failure);
-  return flags.strip ? figure.strip() : figure.poster();
+  return flags.strip ? [figure.strip()] : figure.poster();
 }
 
 /**

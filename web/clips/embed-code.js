@@ -25,10 +25,13 @@ export function embedCode({ scriptAddress, attributes, script = "" }, look, fall
   ].join("\n");
 }
 
-/** @type {(name: string, svg: string, caption: string) => string} */
+/**
+ * The poster takes exactly the live figure's place, even before the script has loaded.
+ * @type {(name: string, svg: string, caption: string) => string}
+ */
 export function posterTag(name, svg, caption) {
-  const size = /width="\d+" height="\d+"/.exec(svg)?.[0];
-  return `<img src="${name}" ${size} style="max-width: 100%; height: auto" alt="${oneLine(caption)}">`;
+  const height = / height="(\d+)"/.exec(svg)?.[1];
+  return `<img src="${escaped(name)}" style="display: block; margin: 1em 0; width: 100%; height: ${height}px" alt="${oneLine(caption)}">`;
 }
 
 /** @type {(caption: string, link: string, label: string) => string} */

@@ -58,12 +58,17 @@ export class FigureContent {
 
   #update() {
     const { clip, lang } = this.#subject;
-    const { link, frame } = this.#figure;
+    const { attributes, nowUs, link, frame } = this.#figure;
     const options = /** @type {{ show: "ring", theme: "light" }} */ (Object.fromEntries(new FormData(this.#form)));
-    const [svg, caption] = clip.poster(options);
+    const [svg, caption, atUs] = clip.poster(options);
     const name = fileName(new URL(link).hash.slice(1), svg, "svg", "figure");
     const fallback = this.#hasPoster.checked ? posterTag(name, svg, caption) : sentenceTag(caption, inLanguage(link, lang), this.#words("open_live"));
-    const look = { ...(options.show !== clip.defaults().show && { show: `${options.show} headline controls` }), lang };
+    const look = {
+      // The poster skips to a moment worth showing if nothing has happened yet.
+      ...(attributes.state && atUs !== nowUs && { at: `${atUs / 1_000} ms` }),
+      ...(options.show !== clip.defaults().show && { show: `${options.show} headline controls` }),
+      lang,
+    };
     this.#poster = { name, svg };
     this.#code.value = frame ?? embedCode(this.#figure, look, fallback);
     this.#preview.canvas.ariaLabel = caption || this.#words("preview");

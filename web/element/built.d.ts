@@ -9,3 +9,5 @@ export const ENTRY: string;
 export const NAMES: Record<string, string>;
 /** A dynamic import for each file, by unhashed name. */
 export const IMPORTS: Record<string, () => Promise<any>>;
+/** The height of a figure's ring for one to nine servers; see `picture/poster.rs`. */
+export const RING_HEIGHTS: { wide: number; narrow: number; wideMin: number; squeezed: number }[];

@@ -38,7 +38,7 @@ export async function openClipDialog(instance, kind, wasPlaying) {
 export async function figureOf({ element, opener }) {
   const [id] = opener.example.split("&");
   const isPuzzle = kindOf(opener.example) === "puzzle";
-  const embedded = embedding(element, id && (isPuzzle ? id : `${id}&step=1`));
+  const embedded = { ...embedding(element, id && (isPuzzle ? id : `${id}&step=1`)), nowUs: element.snapshot().nowUs };
   // Only a link can carry a task.
   if (!id || embedded.hasTask) return { ...embedded, script: undefined };
   const script = id.includes(".") ? await unpack(id) : undefined;

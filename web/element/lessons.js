@@ -1,7 +1,7 @@
 // Tells the program about lessons in links, and about page exits and reloads. `visits.rs` is the other end.
 
 import { linkedFigure } from "./address.js";
-import { instances } from "./styles.js";
+import { instances } from "./sheets.js";
 
 /** @typedef {import("./lifecycle.js").Lifecycle} Lifecycle */
 

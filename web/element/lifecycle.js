@@ -15,7 +15,7 @@ import { Opener } from "./opener.js";
 import { prepareToPrint } from "./print.js";
 import { loadProgram, loadTexts, stopped, stoppedWords } from "./program.js";
 import { Shadow, blocked, box } from "./shadow.js";
-import { instances } from "./styles.js";
+import { instances } from "./sheets.js";
 import { beOneTabStop } from "./tab-stop.js";
 import { followTheme, followsPage } from "./theme.js";
 import { closestLanguage, wordsOf } from "./words.js";

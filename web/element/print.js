@@ -1,14 +1,14 @@
 // In print, each playground is replaced by a picture with its caption.
 //
 // A browser does not wait for downloads before it prints. So an element that has neither started nor a poster fetches what
-// it needs once the page has loaded, and draws its picture when the reader prints.
+// it needs in advance, and draws its picture when the reader prints.
 
 import { asked } from "./attributes.js";
 import { loadScript } from "./loader.js";
 import { requested } from "./program.js";
 import { opened, unpack } from "./scenario.js";
 import { box } from "./shadow.js";
-import { instances } from "./styles.js";
+import { instances } from "./sheets.js";
 
 /** @typedef {import("./lifecycle.js").Lifecycle} Lifecycle */
 
@@ -28,10 +28,11 @@ export function listenToPrinting() {
 /** @param {Lifecycle} instance */
 export async function prepareToPrint(instance) {
   const { element } = instance;
-  await (document.readyState === "complete" || new Promise((loaded) => addEventListener("load", loaded, { once: true })));
+  // The element's content must be complete.
+  await (document.readyState !== "loading" || new Promise((parsed) => addEventListener("DOMContentLoaded", parsed, { once: true })));
   // An author who writes `loading="lazy"` wants no download on this element's account.
   if (element.getAttribute("loading") === "lazy") await requested;
-  if (instance.playground || instance.shadow.poster || !element.isConnected) return;
+  if (instance.isReady || instance.shadow.poster || !element.isConnected) return;
   // A trace is read in the background, which only a running playground can do.
   if (asked(element).trace) instance.start();
   // The element reports a failure when it starts.
@@ -41,11 +42,11 @@ export async function prepareToPrint(instance) {
 /** @param {Lifecycle} instance */
 async function painterOf(instance) {
   const { element, opener, locale } = instance;
-  const web = await instance.load();
   const { example, src, scenario } = asked(element);
   const isBuiltIn = example && !example.id.includes(".");
+  const [web, script] = await Promise.all([instance.load(), example ? !isBuiltIn && unpack(example.id) : src ? opener.fetchScript(src) : scenario]);
   const library = isBuiltIn && (await loadScript(`examples.${locale.lang}.js`)).default;
-  const file = opened((example ? !isBuiltIn && (await unpack(example.id)) : src ? await opener.fetchScript(src) : scenario) || "");
+  const file = opened(script || "");
   return () => {
     const step = element.getAttribute("step") || String(example?.step ?? file.step);
     const at = element.getAttribute("at") || example?.at;

@@ -1,7 +1,7 @@
 // Loads and starts the program, once for all elements on the page.
 
 import { fetchWasm, loadScript } from "./loader.js";
-import { instances, setRules } from "./styles.js";
+import { instances, setRules } from "./sheets.js";
 
 /** @typedef {typeof import("./web.js")} Web */
 

@@ -1,7 +1,7 @@
 // An element's shadow root, which shows the author's fallback, the playground, or an error.
 
 import { holdChangeUntilRelease } from "./held-change.js";
-import { sheetsOf } from "./styles.js";
+import { sheetsOf } from "./sheets.js";
 
 /**
  * The Content Security Policy directives needed to allow what has been blocked.
@@ -34,7 +34,7 @@ export class Shadow {
     this.#width.append(this.#sizedBox);
     this.showFallback();
     this.#slot.addEventListener("slotchange", () => this.#measurePoster());
-    element.addEventListener("load", () => this.#measurePoster(), true);
+    for (const event of ["load", "error"]) element.addEventListener(event, () => this.#measurePoster(), true);
   }
 
   /** The image that stands in for the figure. */
@@ -42,13 +42,14 @@ export class Shadow {
     return this.#root.host.hasAttribute("full-page") ? null : this.#root.host.querySelector("img");
   }
 
-  /** Reserves the height that the poster has in an article's column. */
+  /** Reserves the height that the poster has in an article's column, even if the page scales it down. */
   #measurePoster() {
     const { poster } = this;
     const width = Number(poster?.getAttribute("width")) || poster?.naturalWidth;
     const height = Number(poster?.getAttribute("height")) || poster?.naturalHeight;
-    this.#sizedBox.classList.toggle("with-poster", Boolean(width && height));
-    if (width && height) this.#sizedBox.style.setProperty("--poster", `${height * Math.min(1, COLUMN_WIDTH / width)}px`);
+    const isLoading = poster?.complete === false;
+    this.#sizedBox.classList.toggle("with-poster", isLoading || Boolean(width && height));
+    this.#sizedBox.style.setProperty("--poster", `${width && height ? height * Math.min(1, COLUMN_WIDTH / width) : 0}px`);
   }
 
   /** @param {boolean} hasFailed Whether the requested figure could not be opened. Its poster then stays. */

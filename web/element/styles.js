@@ -1,10 +1,5 @@
-// The style sheets shared by all elements: the frame that reserves their space, and the program's CSS.
+// The styles of the frame that reserves an element's space. `sheets.js` adds the sizes that depend on the number of servers.
 
-// The height of a figure's ring for one to nine servers, with its margins: in an article's column, as in `picture/poster.rs`, and
-// on a phone.
-const RING_HEIGHTS = [[198, 198], [198, 198], [278, 300], [298, 310], [394, 380], [468, 420], [468, 440], [468, 460], [468, 460]];
-const seats = RING_HEIGHTS.map(([wide, narrow], nth) =>
-  `:host([nodes="${nth + 1}"]), .sized-box[data-seats="${nth + 1}"] { --rows: ${nth + 1}; --wide-ring: ${wide}px; --narrow-ring: ${narrow}px }`);
 /** Selects the box once its playground has these classes. */
 const started = (/** @type {string} */ classes) => `.sized-box:where(:has(> .mount > ${classes}))`;
 // The layout with a panel beside the ring, as far as the attributes tell.
@@ -14,7 +9,7 @@ const WITH_PANEL = `:host(:is([puzzle], [trace], [show~="guide"]:where(:not([exa
 // playground starts. An author can override the height.
 export const FRAME = `
   :host { display: block; margin-block: 1em; --top: 1; --ring: 1; --guide: 1; --controls: 1; --logs: 0; --time: 0; --tabs: 0; --headline: 1; --clicks: 1 }
-  :host { --rows: 5; --wide-ring: ${RING_HEIGHTS[4][0]}px; --narrow-ring: ${RING_HEIGHTS[4][1]}px }
+  :host { --table-key: 1 }
   :host([hidden]) { display: none }
   :host([readonly]) { --clicks: 0 }
   :host([show]) { --top: 0; --ring: 0; --guide: 0; --controls: 0; --headline: 0 }
@@ -27,25 +22,27 @@ export const FRAME = `
   :host([show~="time"]), ${started(".has-time")} { --time: 1 }
   :host([show~="guarantees"]) { --tabs: 1 }
   ${started(".as-figure:not(.has-ring)")} { --ring: 0 }
-  ${seats.join("")}
+  :host([layers]), ${started(".as-figure")} { --table-key: 0 }
+  ${started(".has-table-key")} { --table-key: 1 }
   .width { container-type: inline-size; height: 100% }
   .sized-box {
     display: grid; grid-template: minmax(0, 1fr) / minmax(0, 1fr); height: 100%;
-    --ring-height: var(--narrow-ring); --ring-slack: 40px; --caption-height: 69px; --row-height: calc(46px + var(--controls) * 30px);
+    --ring-height: var(--narrow-ring); --ring-min: calc(var(--narrow-ring) - 40px); --key-height: 34px; --caption-height: 69px;
+    --row-height: calc(46px + var(--controls) * 30px);
     --logs-height: calc(46px + var(--rows) * 30px);
     --rest: var(--logs) * (50px + clamp(5, var(--rows), 9) * 30px) + var(--time) * (128px - var(--controls) * 50px) + (1 - var(--top)) * var(--tabs) * 44px;
     --height: calc(
-      2px + var(--ring) * var(--ring-height) + var(--logs) * (var(--logs-height) + (1 - var(--ring)) * 6px) + var(--guide) * var(--caption-height)
-      + max(var(--controls), var(--ring) * var(--clicks)) * var(--row-height) + var(--time) * 128px + var(--tabs) * 44px
+      2px + var(--ring) * (var(--ring-height) + 8px) + var(--logs) * (var(--logs-height) + (1 - var(--ring)) * (6px + var(--table-key) * var(--key-height)))
+      + var(--guide) * var(--caption-height) + max(var(--controls), var(--ring) * var(--clicks)) * var(--row-height) + var(--time) * 128px + var(--tabs) * 44px
     );
   }
   .sized-box::before { content: ""; grid-area: 1 / 1; height: var(--height); max-height: 100% }
-  /* A poster shrinks with the column, but the live figure needs more lines instead. */
-  .sized-box:where(.with-poster) { --height: calc(var(--poster) + 90px) }
+  .sized-box:where(.with-poster) { --height: var(--poster) }
+  /* Rather than move the page, a long caption squeezes the ring. */
+  .sized-box.with-poster { --ring-min: var(--squeezed-ring) }
   ${WITH_PANEL} { --height: calc(var(--ring) * min(108cqw, 440px) + var(--guide) * 130px + var(--controls) * 96px + var(--rest)) }
   @container (min-width: 520px) {
-    .sized-box { --ring-height: var(--wide-ring); --ring-slack: clamp(30px, var(--wide-ring) - 300px, 80px); --caption-height: 48px; --row-height: 46px }
-    .sized-box:where(.with-poster) { --height: var(--poster) }
+    .sized-box { --ring-height: var(--wide-ring); --ring-min: var(--wide-ring-min); --key-height: 18px; --caption-height: 48px; --row-height: 46px }
     ${WITH_PANEL} { --height: calc(var(--top) * clamp(400px, 68cqw, 490px) + var(--headline) * 50px + (2 - var(--top)) * var(--controls) * 50px + var(--rest)) }
   }
   :host([show~="rules"]) .sized-box { --height: calc(680px + var(--guide) * 130px + var(--controls) * 96px + var(--rest)) }
@@ -70,6 +67,8 @@ export const FRAME = `
   .sized-box.unopened > slot { grid-row: 2 }
   .sized-box.unopened::before { display: none }
   :host > slot::slotted(img), .sized-box > slot::slotted(img) { max-width: 100%; height: auto }
+  /* A poster's own margins stand in for the element's until the script has loaded. */
+  .sized-box > slot::slotted(img) { display: block; margin-block: 0 !important }
   .sheet { display: none }
   @media print {
     .sheet { display: block; break-inside: avoid; print-color-adjust: exact }
@@ -89,43 +88,3 @@ export const FRAME = `
     margin-top: 8px; padding: 4px 12px; border: 1px solid; border-radius: 6px;
     background: none; color: inherit; font: inherit;
   }`;
-
-/**
- * The lifecycles of all elements that are in a document.
- * @type {Set<import("./lifecycle.js").Lifecycle>}
- */
-export const instances = new Set();
-let rules = "";
-/** @type {WeakMap<Document, { sheets: CSSStyleSheet[], rules: string }>} */
-const styles = new WeakMap();
-
-/**
- * The shared style sheets for a document. A constructed sheet only works in the document that created it.
- * @param {Document} document
- */
-export function sheetsOf(document) {
-  const view = document.defaultView;
-  if (!view) return [];
-  let style = styles.get(document);
-  if (!style) {
-    style = { sheets: [new view.CSSStyleSheet(), new view.CSSStyleSheet()], rules: "" };
-    style.sheets[0].replaceSync(FRAME);
-    styles.set(document, style);
-    // Elements get no `disconnectedCallback` when their frame or window closes.
-    if (view !== window) view.addEventListener("pagehide", () => removeFrom(document));
-  }
-  if (style.rules !== rules) style.sheets[1].replaceSync(rules);
-  style.rules = rules;
-  return style.sheets;
-}
-
-/** @param {Document} document */
-function removeFrom(document) {
-  for (const { element } of [...instances]) if (element.ownerDocument === document) element.remove();
-}
-
-/** @param {string} loaded */
-export function setRules(loaded) {
-  rules = loaded;
-  for (const { element } of instances) sheetsOf(element.ownerDocument);
-}

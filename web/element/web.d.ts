@@ -51,7 +51,7 @@ export class Figure {
   play(scenario: string, step: string): string | undefined;
   openExample(library: Uint8Array, id: string, step: string): void;
   seek(time: string): void;
-  poster(): string;
+  poster(): [svg: string, alternative: string];
   strip(): string;
   sheet(): Element | undefined;
   free(): void;
@@ -276,7 +276,7 @@ export interface Clip {
   /** Renders a frame of the most recently planned clip as SVG. */
   frame(nth: number): string;
   /** Throws if the range is too long. */
-  poster(options: ClipOptions): [svg: string, alternative: string];
+  poster(options: ClipOptions): [svg: string, alternative: string, atUs: number];
   strip(options: ClipOptions): string;
   describe(options: ClipOptions): [alternative: string, fragment: string];
   free(): void;

@@ -96,7 +96,7 @@ crate::texts! {
     click_to_crash = "Click a server to crash it", "点击节点，让它宕机";
     tap_to_crash = "Tap a server to crash it", "轻点节点，让它宕机";
     click_to_restart = "Click a server to crash or restart it", "点击节点，让它宕机或重启";
-    tap_to_restart = "Tap a server to crash or restart it", "轻点节点，让它宕机或重启";
+    tap_to_restart = "Tap to crash or restart", "轻点节点，让它宕机或重启";
     start_over = "Start over", "重新开始";
     replay = "Replay", "重播";
     step_in_short(step, steps) = "{step} of {steps}", "{step} / {steps}";

@@ -26,6 +26,8 @@ crate::texts! {
         "{server:name}：条目 {match_index} 及之前的都一致，下一个发送条目 {next_index}";
     progress_without_match(server, next_index) = "{server:name}: no known match, next is entry {next_index}",
         "{server:name}：尚不知哪些条目一致，下一个发送条目 {next_index}";
+    key_match = "matchIndex", "matchIndex";
+    key_next = "nextIndex", "nextIndex";
     snapshot = "snapshot", "快照";
     snapshot_of(last_index, term) = "Snapshot of entries 1 to {last_index}; the last entry is from term {term}",
         "快照：包含条目 1–{last_index}，最后一个条目的任期是 {term}";

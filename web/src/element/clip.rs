@@ -112,18 +112,15 @@ impl Clip {
             .map_err(|problem| self.error(&problem))
     }
 
-    /// Returns the poster as SVG, and its alt text. An example's poster shows its first caption.
+    /// Returns the poster as SVG, its alt text and its time in microseconds. An example's poster shows its first caption.
     ///
     /// # Errors
     /// Fails if an option is invalid.
-    pub fn poster(&mut self, options: &JsValue) -> Result<Vec<String>, JsError> {
+    pub fn poster(&mut self, options: &JsValue) -> Result<JsValue, JsError> {
         let (_, look) = self.read(options).map_err(|problem| self.error(&problem))?;
-        let poster = self.clip.poster(Some(0), &look);
-        let title = poster.children.iter().find(|child| child.name == "title");
-        Ok(vec![
-            poster.to_string(),
-            title.map(|title| title.text.clone()).unwrap_or_default(),
-        ])
+        let poster = self.clip.choose_poster(Some(0), &look);
+        let svg = poster.draw_responsive().to_string();
+        Ok(to_js(&(svg, poster.description(), poster.now_us as f64)))
     }
 
     /// Returns the alt text for a planned range, and the fragment of a link to the range's start.

@@ -66,9 +66,10 @@ impl Figure {
         Ok(())
     }
 
-    /// The current step as the text of an SVG file.
-    pub fn poster(&mut self) -> String {
-        self.clip().poster(None, &self.look()).to_string()
+    /// The current step as the text of an SVG file, and its alt text.
+    pub fn poster(&mut self) -> Vec<String> {
+        let poster = self.clip().choose_poster(None, &self.look());
+        vec![poster.draw_responsive().to_string(), poster.description()]
     }
 
     /// The current step as an SVG element for printing.

@@ -281,7 +281,12 @@ fn scroll_focus_into_view(root: &Element) {
     let (Some(head), Some(column), Some(state)) = (edge(".corner"), column, edge("th.state")) else {
         return;
     };
-    let (before, beyond) = (head.right() - column.left(), column.right() - state.left());
+    // A figure may hide the state machine.
+    let end = match state.width() > 0.0 {
+        true => state.left(),
+        false => scroller.get_bounding_client_rect().right(),
+    };
+    let (before, beyond) = (head.right() - column.left(), column.right() - end);
     let by = if beyond > 0.0 { beyond } else { -before.max(0.0) };
     scroller.set_scroll_left(scroller.scroll_left() + by as i32);
 }

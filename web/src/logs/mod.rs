@@ -2,10 +2,11 @@
 
 pub(crate) mod few_entries;
 pub(crate) mod log_scroll;
+pub(crate) mod table_key;
 
 use std::rc::Rc;
 
-use playground_text::{Locale, Text, controls, logs, ring, trace};
+use playground_text::{Locale, Text, controls, logs, ring};
 use raft_playground::layout;
 use raft_playground::model::{Highlight, LogEntry, LogRow, NO_OP_LABEL, Role, Selection, ServerView, Target, prose};
 use raft_playground::palette::term_class;
@@ -24,6 +25,8 @@ const LABEL_LEN_MAX: usize = 4;
 const WIDE_LABEL_LEN_MAX: usize = 19;
 /// Wider labels, in em, get two lines.
 const LABEL_EMS_MAX: f64 = 4.0;
+/// A figure's columns fit their labels on one line. These are the widths that `figure.css` has, in em.
+const FIGURE_LABEL_EMS: [f64; 5] = [3.0, 5.0, 7.0, 10.0, 14.0];
 /// Only this many labels at the end of each log count toward the column width.
 const LABELS_MEASURED: usize = 100;
 /// At most this many key-value pairs of a state machine are shown, and one on a phone, where the logs need the space.
@@ -63,15 +66,14 @@ pub(crate) fn view(props: &Props) -> Html {
     };
     let columns = props.columns;
     let entries = logs.iter().flat_map(|row| row.entries.latest(LABELS_MEASURED));
-    let longest = entries
-        .map(|entry| {
-            entry
-                .change
-                .map_or(entry.label.len(), |change| change.text().text(ui.locale).len())
-                + entry.term.checked_ilog10().unwrap_or(0) as usize
-        })
-        .max();
-    let width = match longest.unwrap_or(0) {
+    let (longest, ems) = entries.fold((0, 0.0_f64), |(longest, ems), entry| {
+        let label = label_text(&entry, ui.locale);
+        let len = label.len() + entry.term.checked_ilog10().unwrap_or(0) as usize;
+        (longest.max(len), ems.max(layout::ems(&label)))
+    });
+    let [narrower @ .., widest] = FIGURE_LABEL_EMS;
+    let label_ems = narrower.into_iter().find(|&room| ems <= room).unwrap_or(widest);
+    let width = match longest {
         _ if props.is_terms_only => Some("terms-only"),
         ..=LABEL_LEN_MAX => None,
         len if len <= WIDE_LABEL_LEN_MAX => Some("wide"),
@@ -82,7 +84,7 @@ pub(crate) fn view(props: &Props) -> Html {
             if !props.at_end {
                 <button class="to-the-end" onclick={Callback::from(|click| on_go_to_end(&click))}>{ logs::to_the_end().text(ui.locale) }<span aria-hidden="true">{ " ⇥" }</span></button>
             }
-            <div class={classes!("scroller", width)} tabindex="0" role="group"
+            <div class={classes!("scroller", width)} data-label-ems={label_ems.to_string()} tabindex="0" role="group"
                 aria-label={controls::logs().text(ui.locale)} onscroll={ui.on(|_: Event| Intent::LogsScrolled)}
                 onpointerover={ui.on(|event: PointerEvent| Intent::PointAtLogIndex(index_under(&event)))}
                 onpointerleave={ui.on(|_: PointerEvent| Intent::PointAtLogIndex(None))}
@@ -104,10 +106,8 @@ pub(crate) fn view(props: &Props) -> Html {
                             row: row.clone(),
                             role: server.role,
                             name: server.name.clone(),
-                            title: match &server.note {
-                                Some(note) => Some(trace::name(&prose::plain(note, ui.locale.names))),
-                                None => props.layers.shows_title(server.role).then(|| server.title()),
-                            },
+                            title: props.layers.shows_title(server.role).then(|| server.title()),
+                            note: server.note.as_ref().map(|note| prose::plain(note, ui.locale.names)),
                             term: server.term,
                             // A row only needs `ends_before`. Zeroing `visible_from` saves re-renders.
                             columns: Columns { visible_from: 0, ..columns },
@@ -176,6 +176,7 @@ pub(crate) struct RowProps {
     role: Role,
     name: Text,
     title: Option<Text>,
+    note: Option<String>,
     term: u64,
     columns: Columns,
     /// The log's last index, if it has scrolled out of sight.
@@ -205,11 +206,16 @@ pub(crate) fn row(props: &RowProps) -> Html {
     if let Some(progress) = progress(row) {
         label = format!("{label}. {}", progress.text(ui.locale));
     }
+    let heading = match &props.note {
+        Some(note) => format!("{name} {title} {note}"),
+        None => format!("{name} {title}"),
+    };
     html! {
         <tr {class}>
-            <th class={classes!("who", term_class(props.term))} scope="row" aria-label={format!("{name} {title}")} aria-description={label} onclick={on_select.clone()}>
+            <th class={classes!("who", term_class(props.term))} scope="row" aria-label={heading} aria-description={label} onclick={on_select.clone()}>
                 <span class={classes!("name", props.highlight.has(Target::Server(server)).then_some("spot"))}>{ name }</span>
                 <span class="role">{ title }</span>
+                if let Some(note) = &props.note { <span class="remark">{ note }</span> }
                 // Otherwise the row would look empty.
                 if let Some(last) = props.ends_before {
                     <span class="ends">{ "← " }{ logs::ends_at(last).text(ui.locale) }</span>
@@ -362,14 +368,19 @@ fn entry_button(entry: &LogEntry, index: u64, props: &RowProps) -> Html {
 
 /// An entry's label. A no-op's dash would look like a minus sign before the term.
 fn label(entry: &LogEntry, locale: Locale) -> Html {
-    let change = entry.change.map(|change| change.text().text(locale));
-    let label = change.as_deref().unwrap_or(&entry.label);
-    match label {
+    match &*label_text(entry, locale) {
         NO_OP_LABEL => html! { <b class="no-op">{ controls::no_op().text(locale) }</b> },
-        _ if layout::ems(label) <= LABEL_EMS_MAX => html! { <b>{ label }</b> },
-        _ => {
-            html! { <b class="long">{ for label.split_inclusive(['→', '+']).map(|piece| html! { <>{ piece }<wbr /></> }) }</b> }
+        label if layout::ems(label) <= LABEL_EMS_MAX => html! { <b>{ label }</b> },
+        label => {
+            html! { <b class="long">{ for label.split_inclusive(['→', '+', '=']).map(|piece| html! { <>{ piece }<wbr /></> }) }</b> }
         }
+    }
+}
+
+fn label_text(entry: &LogEntry, locale: Locale) -> Rc<str> {
+    match entry.change {
+        Some(change) => change.text().text(locale).into(),
+        None => Rc::clone(&entry.label),
     }
 }
 

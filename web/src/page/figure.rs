@@ -8,6 +8,7 @@ use yew::prelude::*;
 use super::{Page, parts};
 use crate::guide::caption;
 use crate::guide::figure_row::{self, Controls, Prompt};
+use crate::logs::table_key;
 use crate::ui::{Part, Tab};
 
 /// Whether the embed needs no panel beside its ring, as tasks, traces, the rules and the list of events do.
@@ -30,6 +31,7 @@ pub(super) fn classes(page: &Page) -> Classes {
         show.has(PartSet::TIME).then_some("has-time"),
         show.has(PartSet::CONTROLS).then_some("has-controls"),
         has_steps(page).then_some("has-steps"),
+        has_table_key(page).then_some("has-table-key"),
     )
 }
 
@@ -41,6 +43,7 @@ pub(super) fn view(page: &Page) -> Html {
         <>
             if show.has(PartSet::RING) { { page.stage(Html::default()) } }
             if show.has(PartSet::LOGS) { { parts::logs(page).html() } }
+            if has_table_key(page) { { table_key(page).html() } }
             if show.has(PartSet::GUARANTEES) { <div class="tabs">{ parts::verdict(page).html() }</div> }
             if show.has_captions() { { caption(page).html() } }
             { row(page).unwrap_or_default().html() }
@@ -50,13 +53,23 @@ pub(super) fn view(page: &Page) -> Html {
     }
 }
 
-fn has_steps(page: &Page) -> bool {
+pub(super) fn has_steps(page: &Page) -> bool {
     page.appearance.show.has_captions()
         && page
             .scene
             .example
             .as_ref()
             .is_some_and(|open| open.example.has_captions())
+}
+
+fn has_table_key(page: &Page) -> bool {
+    let show = page.appearance.show;
+    show.has(PartSet::LOGS) && !show.has(PartSet::RING) && page.appearance.layers.has(Layers::KEY)
+}
+
+fn table_key(page: &Page) -> Part {
+    let props = (page.scene.logs.clone(), page.table_layers(), page.ui.locale);
+    Part::new(table_key::view, props)
 }
 
 fn guess(page: &Page) -> Option<usize> {

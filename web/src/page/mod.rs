@@ -80,6 +80,17 @@ impl Page<'_> {
         )
     }
 
+    /// Like its poster, a figure with captions leaves out nextIndex and matchIndex, unless its author chooses the layers.
+    fn table_layers(&self) -> Layers {
+        let layers = self.appearance.layers.for_scene(self.scene);
+        let is_plain = layers == Layers::DEFAULT && self.is_captioned_figure();
+        layers.without("progress").filter(|_| is_plain).unwrap_or(layers)
+    }
+
+    fn is_captioned_figure(&self) -> bool {
+        self.appearance.show != PartSet::ALL && figure::suffices(self) && figure::has_steps(self)
+    }
+
     /// The CSS class that positions the editor, if the editor is visible.
     fn editor_class(&self) -> Option<&'static str> {
         match self.panels.tab {
@@ -321,7 +332,7 @@ fn hint_classes(page: &Page) -> Option<&'static str> {
 
 /// The CSS classes with which `layers.css` hides marks.
 fn hidden_layers(page: &Page) -> Classes {
-    let layers = page.appearance.layers.for_scene(page.scene);
+    let layers = page.table_layers();
     let hidden = [
         (Layers::TERMS, "without-terms"),
         (Layers::COMMITS, "without-commits"),

@@ -164,6 +164,9 @@ pub(super) fn lesson(page: &Page) -> Option<Part> {
 }
 
 pub(super) fn logs(page: &Page) -> Part {
+    let layers = page.table_layers();
+    // In a figure, only nextIndex needs a column after the last entry.
+    let has_spare_column = layers.has(Layers::DETAILS) && (layers.has(Layers::PROGRESS) || !page.is_captioned_figure());
     let props = logs::Props {
         logs: page.scene.logs.clone(),
         servers: page.servers.clone(),
@@ -172,10 +175,7 @@ pub(super) fn logs(page: &Page) -> Part {
         marked: page.scene.marked,
         pointed: page.panels.pointed,
         highlight: page.picture.pointed_at(page.scene),
-        columns: page.panels.log_scroll.columns(
-            &page.scene.logs,
-            page.appearance.layers.for_scene(page.scene).has(Layers::DETAILS),
-        ),
+        columns: page.panels.log_scroll.columns(&page.scene.logs, has_spare_column),
         at_end: page.panels.log_scroll.is_at_end(),
         is_terms_only: page.scene.cluster.has_initial_logs,
         ui: page.ui.clone(),

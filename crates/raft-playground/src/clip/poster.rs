@@ -17,8 +17,13 @@ const SEARCH_US: u64 = 30_000_000;
 const SEARCH_STEP_US: u64 = 250_000;
 
 impl Clip {
-    /// Draws a stop of the example, or else what was on screen. An example that is on its way to a caption is drawn there.
+    /// Draws the poster for an article's column only, as in print.
     pub fn poster(&mut self, stop: Option<usize>, look: &Look) -> Element {
+        self.choose_poster(stop, look).draw()
+    }
+
+    /// Takes a stop of the example, or else what was on screen. An example that is on its way to a caption is shown there.
+    pub fn choose_poster(&mut self, stop: Option<usize>, look: &Look) -> Poster {
         let (mut scene, mut now_us) = self.shown.clone();
         let open = scene.example.clone().filter(|open| !open.has_left);
         let stop = stop.or_else(|| match open.as_ref()? {
@@ -46,16 +51,19 @@ impl Clip {
             Some(_) => self.stops.iter().map(|step| step.caption.clone()).collect(),
             None => Vec::from_iter(self.lone_caption(&scene)),
         };
-        let poster = Poster {
-            title: &self.title().unwrap_or_default(),
-            captions: &captions,
+        let choice_count = |step: &Step| Some(example.as_ref()?.stops.get(step.example_stop?)?.choices()?.0.len());
+        Poster {
+            title: self.title().unwrap_or_default(),
+            captions,
+            choice_counts: self.stops.iter().map(|step| choice_count(step).unwrap_or(0)).collect(),
             step: step.unwrap_or(0),
-        };
-        let still = Still {
-            colors: Colors::Flat(look.theme),
-            ..self.still(look)
-        };
-        poster.draw(&still, &scene, now_us)
+            still: Still {
+                colors: Colors::Flat(look.theme),
+                ..self.still(look)
+            },
+            scene,
+            now_us,
+        }
     }
 
     /// A puzzle's task, the description of a scenario without captions, or else the headline.

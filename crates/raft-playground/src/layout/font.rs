@@ -7,7 +7,8 @@
 pub const FONT_FAMILY: &str =
     "Helvetica, Arial, 'Liberation Sans', Arimo, 'PingFang SC', 'Microsoft YaHei', 'Noto Sans CJK SC', sans-serif";
 
-pub const CODE_FAMILY: &str = "Menlo, 'Liberation Mono', 'DejaVu Sans Mono', 'Courier New', monospace";
+/// CairoSVG tries only the first font, and usually runs on Linux.
+pub const CODE_FAMILY: &str = "'DejaVu Sans Mono', Menlo, 'Liberation Mono', 'Courier New', monospace";
 
 /// The widths of the printable ASCII characters, in hundredths of an em.
 #[rustfmt::skip]

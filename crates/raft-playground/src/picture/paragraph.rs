@@ -1,6 +1,7 @@
 //! A caption in a saved picture, broken into lines.
 
-use super::shape::{self, Shape};
+use super::shape::{self, Label, Shape};
+use super::svg::{Colors, Element};
 use crate::layout::{Font, Point, Rect, break_lines};
 use crate::model::prose::Span;
 use crate::palette::{FAINT, Shade};
@@ -35,8 +36,8 @@ impl Paragraph {
         self.lines.len() as f64 * self.line_height
     }
 
-    pub(super) fn shapes(&self, corner: Point, color: Shade) -> Vec<Shape> {
-        let mut shapes = Vec::new();
+    pub(super) fn elements(&self, corner: Point, color: Shade, colors: Colors) -> Vec<Element> {
+        let mut elements = Vec::new();
         for (nth, line) in self.lines.iter().enumerate() {
             let mut right = corner + Point::new(0.0, (nth as f64 + 0.5) * self.line_height);
             for run in line.chunk_by(|(_, font), (_, next)| font == next) {
@@ -48,11 +49,13 @@ impl Paragraph {
                 let center = right - Point::new(font.width(text.trim_start()) - width / 2.0, 0.0);
                 if font.is_code {
                     let plate = Rect::around(center, width + 3.0, self.line_height - 3.0);
-                    shapes.push(Shape::filled(shape::rounded(plate, 3.0), FAINT).faded(0.45));
+                    let plate = Shape::filled(shape::rounded(plate, 3.0), FAINT).faded(0.45);
+                    elements.push(Element::of(&plate, colors));
                 }
-                shapes.push(Shape::text(text.trim().to_owned(), center, font, color));
+                let label = Label::new(text.trim().to_owned(), center, font, color);
+                elements.push(Element::left_aligned(&label, colors));
             }
         }
-        shapes
+        elements
     }
 }

@@ -1,12 +1,14 @@
 //! One step of a figure as an image: the picture, its caption, and the title where the live figure has its buttons.
 //!
-//! The sizes are those of a live figure in an article's column (`web/element/styles.js`), so that nothing moves when it
-//! replaces its poster.
+//! A poster has one height at every width, and the live figure keeps that height, so that nothing moves when it starts. The
+//! height therefore has room for the live figure both in an article's column and on a phone.
 
 use std::rc::Rc;
 
+use serde::Serialize;
+
 use super::paragraph::Paragraph;
-use super::shape::{self, Pen, Shape};
+use super::shape::{self, Label, Pen, Shape};
 use super::sheet::{key, key_height, placed};
 use super::still::image;
 use super::svg::Element;
@@ -18,6 +20,9 @@ use crate::palette::{EDGE, INK, MUTED, PANEL};
 
 /// The width of an article's column.
 pub const WIDTH: f64 = 680.0;
+/// The columns of a large and a small phone.
+const PHONE_WIDTH_MAX: f64 = 400.0;
+const PHONE_WIDTH_MIN: f64 = 320.0;
 const FONT: Font = Font::regular(15.0);
 const SMALL_FONT: Font = Font::regular(13.0);
 /// The space around the ring, and beside the text.
@@ -26,90 +31,175 @@ const MARGIN: f64 = 15.0;
 /// The room for two lines of a caption, and for the buttons.
 const CAPTION_HEIGHT: f64 = 48.0;
 const ROW_HEIGHT: f64 = 46.0;
+/// On a phone, each of a question's choices can need a line of its own.
+const CHOICE_HEIGHT: f64 = 32.0;
 
-pub struct Poster<'a> {
-    pub title: &'a str,
-    /// The captions of all steps, because every step has the same layout.
-    pub captions: &'a [Vec<Span>],
-    /// The index of the caption to show.
-    pub step: usize,
+/// The height of a figure's ring in pixels. The build passes these to `web/element/sheets.js`.
+#[derive(Clone, Copy, Debug, Serialize)]
+#[serde(rename_all = "camelCase")]
+pub struct RingHeights {
+    /// In an article's column, and on a phone.
+    pub wide: f64,
+    pub narrow: f64,
+    /// Long captions take room from the ring, down to these heights, before the poster grows.
+    pub wide_min: f64,
+    pub narrow_min: f64,
+    /// The least that a question's choices leave of the ring in a live figure with a poster.
+    pub squeezed: f64,
 }
 
-/// The height of the ring's area in a figure.
-pub(super) fn ring_height(seats: usize) -> f64 {
-    match seats {
-        ..=2 => 190.0,
-        3 => 270.0,
-        4 => 290.0,
-        5 => 386.0,
-        _ => 460.0,
+impl RingHeights {
+    pub fn of(seats: usize) -> RingHeights {
+        let [wide, narrow, wide_min, narrow_min] = match seats {
+            ..=2 => [190.0, 190.0, 160.0, 150.0],
+            3 => [270.0, 292.0, 240.0, 248.0],
+            4 => [290.0, 302.0, 260.0, 268.0],
+            5 => [386.0, 372.0, 306.0, 290.0],
+            6 => [460.0, 412.0, 380.0, 340.0],
+            7 => [460.0, 432.0, 380.0, 360.0],
+            _ => [460.0, 452.0, 380.0, 380.0],
+        };
+        RingHeights {
+            wide,
+            narrow,
+            wide_min,
+            narrow_min,
+            squeezed: (0.75 * narrow_min).round(),
+        }
     }
 }
 
-impl Poster<'_> {
-    pub fn draw(&self, still: &Still, scene: &Rc<Scene>, now_us: u64) -> Element {
-        let paragraph = |caption: &Vec<Span>| Paragraph::new(caption, FONT, WIDTH - 2.0 * MARGIN);
-        let paragraphs: Vec<Paragraph> = self.captions.iter().map(paragraph).collect();
-        let heights = paragraphs
-            .iter()
-            .map(|paragraph| (paragraph.height() + 6.0).max(CAPTION_HEIGHT));
-        let caption_height = heights.fold(0.0, f64::max);
-        // Longer captions take some room from the ring before the figure grows.
-        let slack = if scene.seats() < 5 { 30.0 } else { 80.0 };
-        let ring_height = ring_height(scene.seats()) - (caption_height - CAPTION_HEIGHT).clamp(0.0, slack);
+pub struct Poster {
+    pub title: String,
+    /// The captions of all steps, because every step has the same layout.
+    pub captions: Vec<Vec<Span>>,
+    /// How many choices the live figure offers below each caption.
+    pub choice_counts: Vec<usize>,
+    /// The index of the caption to show.
+    pub step: usize,
+    pub still: Still,
+    pub scene: Rc<Scene>,
+    pub now_us: u64,
+}
+
+impl Poster {
+    /// The image for an article's column.
+    pub fn draw(&self) -> Element {
+        self.root().containing(self.content(WIDTH))
+    }
+
+    /// The image with a second layout, which browsers show if a page narrows the image to a phone's column but keeps its
+    /// height. Other programs ignore the rule for that, and so does a page that inlines the image.
+    pub fn draw_responsive(&self) -> Element {
+        let height = self.height();
+        let swap = "svg:root>.wide{display:none}svg:root>.narrow{display:inline}";
+        let rule = format!("@media(max-aspect-ratio:{PHONE_WIDTH_MAX}/{height}){{{swap}}}");
+        // The browser shrinks the view box to the column's width. This layout fills the room above and below it too.
+        let scale = WIDTH / PHONE_WIDTH_MAX;
+        let top = (1.0 - scale) * height / 2.0;
+        let narrow = Element::new("g")
+            .with("class", "narrow")
+            .with("display", "none")
+            .with("transform", format!("translate(0 {top:.1}) scale({scale})"));
+        self.root().containing([
+            Element::new("style").with_text(rule),
+            Element::new("g").with("class", "wide").containing(self.content(WIDTH)),
+            narrow.containing(self.content(PHONE_WIDTH_MAX)),
+        ])
+    }
+
+    /// The alternative text.
+    pub fn description(&self) -> String {
+        let caption = self.captions.get(self.step);
+        caption.map_or_else(
+            || self.title.clone(),
+            |spans| spans.iter().map(|span| &*span.text).collect(),
+        )
+    }
+
+    fn root(&self) -> Element {
+        let whole = Rect::new(0.0, 0.0, WIDTH, self.height());
+        image(whole, 1.0, self.still.colors, self.still.locale)
+            .containing([Element::new("title").with_text(self.description())])
+    }
+
+    fn height(&self) -> f64 {
+        let ring = RingHeights::of(self.scene.seats());
+        let with_choices = (self.captions.iter().zip(&self.choice_counts))
+            .map(|(caption, &count)| paragraph(caption, PHONE_WIDTH_MIN).height() + count as f64 * CHOICE_HEIGHT);
+        let needs = [
+            self.picture_height(ring.wide) + self.caption_height(WIDTH).min(CAPTION_HEIGHT),
+            self.picture_height(ring.wide_min) + self.caption_height(WIDTH),
+            self.picture_height(ring.narrow_min) + self.caption_height(PHONE_WIDTH_MIN),
+            self.picture_height(ring.squeezed) + with_choices.fold(0.0, f64::max),
+        ];
+        (needs.into_iter().fold(0.0, f64::max) + ROW_HEIGHT).round()
+    }
+
+    /// The height of everything above the caption.
+    fn picture_height(&self, ring_height: f64) -> f64 {
+        let Still {
+            arrangement, layers, ..
+        } = self.still;
+        let table_height = table::height(self.scene.seats());
+        match arrangement {
+            Arrangement::LogsOnly => table_height + key_height(arrangement, layers) + INSET,
+            Arrangement::LogsBelow => ring_height + table_height + 2.0 * INSET,
+            Arrangement::RingOnly | Arrangement::Slide => ring_height + 2.0 * INSET,
+        }
+    }
+
+    fn caption_height(&self, width: f64) -> f64 {
+        let height = |caption: &Vec<Span>| (paragraph(caption, width).height() + 6.0).max(CAPTION_HEIGHT);
+        self.captions.iter().map(height).fold(0.0, f64::max)
+    }
+
+    fn content(&self, width: f64) -> Vec<Element> {
+        let (colors, whole) = (self.still.colors, Rect::new(0.0, 0.0, width, self.height()));
+        let room = whole.height - ROW_HEIGHT - self.caption_height(width);
+        let ring_height = room - self.picture_height(0.0);
+        let caption_top = self.picture_height(ring_height);
         let still = Still {
-            size: (WIDTH - 2.0 * INSET, ring_height),
-            ..still.clone()
+            size: (width - 2.0 * INSET, ring_height.max(RingHeights::of(1).narrow_min)),
+            ..self.still.clone()
         };
-        let (picture, height) = placed(&still, scene, now_us, Point::new(INSET, INSET), f64::MAX);
-        let key_row = Rect::new(
-            INSET,
-            table::height(scene.seats()),
-            still.size.0,
-            key_height(still.arrangement, still.layers),
-        );
-        let caption_top = match still.arrangement {
-            Arrangement::LogsOnly => key_row.bottom() + INSET,
-            _ => height + 2.0 * INSET,
-        };
-        let whole = Rect::new(0.0, 0.0, WIDTH, (caption_top + caption_height + ROW_HEIGHT).round());
         let frame = Shape::path(
             shape::rounded(whole.grown(-0.5), 12.0),
             Some(PANEL),
             Some(Pen::new(EDGE, 1.0)),
         );
-        let mut shapes = self.footer(&still, whole.height - ROW_HEIGHT / 2.0);
-        if let Some(caption) = paragraphs.get(self.step) {
-            shapes.extend(caption.shapes(Point::new(MARGIN, caption_top + 3.0), INK));
+        let (picture, _) = placed(&still, &self.scene, self.now_us, Point::new(INSET, INSET), room - INSET);
+        let key_row = Rect::new(
+            INSET,
+            table::height(self.scene.seats()),
+            still.size.0,
+            key_height(still.arrangement, still.layers),
+        );
+        let mut content = vec![Element::of(&frame, colors), picture];
+        content.extend(key(&still, &[&self.scene], key_row));
+        if let Some(caption) = self.captions.get(self.step) {
+            content.extend(paragraph(caption, width).elements(Point::new(MARGIN, caption_top + 3.0), INK, colors));
         }
-        image(whole, 1.0, still.colors, still.locale)
-            .containing([
-                Element::new("title").with_text(self.description()),
-                Element::of(&frame, still.colors),
-                picture,
-            ])
-            .containing(key(&still, &[scene], key_row))
-            .containing(shapes.iter().map(|shape| Element::of(shape, still.colors)))
+        content.extend(self.footer(width, whole.height - ROW_HEIGHT / 2.0));
+        content
     }
 
-    fn description(&self) -> String {
-        let caption = self.captions.get(self.step);
-        caption.map_or_else(
-            || self.title.to_owned(),
-            |spans| spans.iter().map(|span| &*span.text).collect(),
-        )
-    }
-
-    fn footer(&self, still: &Still, y: f64) -> Vec<Shape> {
-        let title = SMALL_FONT.shortened(self.title, 0.8 * WIDTH);
+    fn footer(&self, width: f64, y: f64) -> Vec<Element> {
+        let Still { colors, locale, .. } = self.still;
+        let title = SMALL_FONT.shortened(&self.title, 0.8 * width);
         let center = Point::new(MARGIN + SMALL_FONT.width(&title) / 2.0, y);
-        let mut shapes = vec![Shape::text(title, center, SMALL_FONT, MUTED)];
+        let title = Label::new(title, center, SMALL_FONT, MUTED);
+        let mut elements = vec![Element::left_aligned(&title, colors)];
         if self.captions.len() > 1 {
             let count = playground_text::examples::step_in_short(self.step as u64 + 1, self.captions.len() as u64);
-            let count = count.text(still.locale);
-            let center = Point::new(WIDTH - MARGIN - SMALL_FONT.width(&count) / 2.0, y);
-            shapes.push(Shape::text(count, center, SMALL_FONT, MUTED));
+            let count = count.text(locale);
+            let center = Point::new(width - MARGIN - SMALL_FONT.width(&count) / 2.0, y);
+            elements.push(Element::of(&Shape::text(count, center, SMALL_FONT, MUTED), colors));
         }
-        shapes
+        elements
     }
+}
+
+fn paragraph(caption: &[Span], poster_width: f64) -> Paragraph {
+    Paragraph::new(caption, FONT, poster_width - 2.0 * MARGIN)
 }

@@ -79,12 +79,12 @@ fn caption_width(frame_width: f64) -> f64 {
 pub fn frame(still: &Still, scene: &Rc<Scene>, now_us: u64, caption: Option<&Caption>, layout: FrameLayout) -> Element {
     let (whole, colors) = (Rect::new(0.0, 0.0, layout.area.0, layout.height), still.colors);
     let mut shapes = Vec::new();
+    let mut lines = Vec::new();
     if let Some(caption) = caption {
         let (top, small) = (layout.caption_top + MARGIN, Font::regular(13.0));
         let color = if caption.is_past { MUTED } else { INK };
-        shapes.extend(
-            Paragraph::new(caption.spans, FONT, caption_width(whole.width)).shapes(Point::new(MARGIN, top), color),
-        );
+        let paragraph = Paragraph::new(caption.spans, FONT, caption_width(whole.width));
+        lines = paragraph.elements(Point::new(MARGIN, top), color, colors);
         let clock = Point::new(
             whole.width - MARGIN - small.width(caption.clock) / 2.0,
             top + LINE / 2.0,
@@ -103,6 +103,7 @@ pub fn frame(still: &Still, scene: &Rc<Scene>, now_us: u64, caption: Option<&Cap
     image(whole, layout.scale, colors, still.locale)
         .containing([ground(whole, PANEL, colors), picture])
         .containing(key(still, &[scene], key_row))
+        .containing(lines)
         .containing(shapes.iter().map(|shape| Element::of(shape, colors)))
 }
 

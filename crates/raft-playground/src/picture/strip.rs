@@ -4,7 +4,7 @@
 use std::rc::Rc;
 
 use super::paragraph::Paragraph;
-use super::poster::ring_height;
+use super::poster::RingHeights;
 use super::shape::{self, Shape};
 use super::sheet::{key, key_height, outline, placed};
 use super::still::{ground, image};
@@ -39,12 +39,13 @@ pub fn draw(still: &Still, mut panels: Vec<Panel>, width: f64, title: &str) -> E
     let pitch = (room + GAP) / columns as f64;
     let seats = panels.iter().map(|panel| panel.scene.seats()).max().unwrap_or(1);
     let still = Still {
-        size: (pitch - GAP, ring_height(seats)),
+        size: (pitch - GAP, RingHeights::of(seats).wide),
         ..still.clone()
     };
     let mut labels = take_labels(&mut panels).into_iter();
     let mut pictures = Vec::new();
     let mut shapes = Vec::new();
+    let mut captions = Vec::new();
     let mut bottom = MARGIN;
     for row in panels.chunks(columns) {
         let top = bottom;
@@ -58,7 +59,7 @@ pub fn draw(still: &Still, mut panels: Vec<Panel>, width: f64, title: &str) -> E
             shapes.push(Shape::filled(shape::circle(center, NUMBER_RADIUS), INK));
             shapes.push(Shape::text(label, center, Font::bold(13.0), PANEL));
             let caption = Paragraph::new(&panel.caption, FONT, still.size.0 - NUMBER_WIDTH);
-            shapes.extend(caption.shapes(corner + Point::new(NUMBER_WIDTH, 0.0), INK));
+            captions.extend(caption.elements(corner + Point::new(NUMBER_WIDTH, 0.0), INK, still.colors));
             bottom = bottom.max(corner.y + caption.height().max(2.0 * NUMBER_RADIUS) + GAP);
         }
     }
@@ -78,6 +79,7 @@ pub fn draw(still: &Still, mut panels: Vec<Panel>, width: f64, title: &str) -> E
         .containing(pictures)
         .containing(key(&still, &scenes, key_row))
         .containing(shapes.iter().map(|shape| Element::of(shape, still.colors)))
+        .containing(captions)
 }
 
 /// Uses as few rows as possible, and fills them evenly. `panels` must not be empty.

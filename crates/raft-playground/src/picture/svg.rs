@@ -96,10 +96,15 @@ impl Element {
                     halo: None,
                     ..label.clone()
                 };
-                Element::new("g").containing([Element::of(&plate, colors), text(&letters, colors)])
+                Element::new("g").containing([Element::of(&plate, colors), text(&letters, label.center.x, colors)])
             }
-            Shape::Label(label) => text(label, colors),
+            Shape::Label(label) => text(label, label.center.x, colors),
         }
+    }
+
+    /// A label that keeps its left edge in programs that ignore `textLength`, such as CairoSVG.
+    pub(super) fn left_aligned(label: &Label, colors: Colors) -> Element {
+        text(label, label.bounds().left, colors).with("text-anchor", "start")
     }
 }
 
@@ -121,11 +126,11 @@ pub(super) fn fraction(opacity: f64) -> Option<String> {
     (opacity < 0.995).then(|| format!("{opacity:.2}"))
 }
 
-fn text(label: &Label, colors: Colors) -> Element {
+fn text(label: &Label, x: f64, colors: Colors) -> Element {
     // A fallback typeface is squeezed to the width that the layout has reserved.
     let width = (label.font.knows(&label.text) && label.text.chars().count() > 1).then(|| tenths(label.width()));
     Element::new("text")
-        .with("x", tenths(label.center.x))
+        .with("x", tenths(x))
         .with("y", tenths(label.baseline()))
         .with_some("font-family", label.font.is_code.then_some(crate::layout::CODE_FAMILY))
         .with("font-size", tenths(label.font.size()))

@@ -1,0 +1,53 @@
+// The style sheets shared by all elements: the frame that reserves their space, and the program's CSS.
+
+import { RING_HEIGHTS } from "./built.js";
+import { FRAME } from "./styles.js";
+
+/** @param {number} rows The number of servers. */
+function sizesOf(rows) {
+  const { wide, narrow, wideMin, squeezed } = RING_HEIGHTS[rows - 1];
+  return `--rows: ${rows}; --wide-ring: ${wide}px; --narrow-ring: ${narrow}px; --wide-ring-min: ${wideMin}px; --squeezed-ring: ${squeezed}px`;
+}
+
+const bySeats = RING_HEIGHTS.map((_, nth) => `:host([nodes="${nth + 1}"]), .sized-box[data-seats="${nth + 1}"] { ${sizesOf(nth + 1)} }`);
+const SIZES = `:host { ${sizesOf(5)} } ${bySeats.join(" ")}`;
+
+/**
+ * The lifecycles of all elements that are in a document.
+ * @type {Set<import("./lifecycle.js").Lifecycle>}
+ */
+export const instances = new Set();
+let rules = "";
+/** @type {WeakMap<Document, { sheets: CSSStyleSheet[], rules: string }>} */
+const styles = new WeakMap();
+
+/**
+ * The shared style sheets for a document. A constructed sheet only works in the document that created it.
+ * @param {Document} document
+ */
+export function sheetsOf(document) {
+  const view = document.defaultView;
+  if (!view) return [];
+  let style = styles.get(document);
+  if (!style) {
+    style = { sheets: [new view.CSSStyleSheet(), new view.CSSStyleSheet()], rules: "" };
+    style.sheets[0].replaceSync(FRAME + SIZES);
+    styles.set(document, style);
+    // Elements get no `disconnectedCallback` when their frame or window closes.
+    if (view !== window) view.addEventListener("pagehide", () => removeFrom(document));
+  }
+  if (style.rules !== rules) style.sheets[1].replaceSync(rules);
+  style.rules = rules;
+  return style.sheets;
+}
+
+/** @param {Document} document */
+function removeFrom(document) {
+  for (const { element } of [...instances]) if (element.ownerDocument === document) element.remove();
+}
+
+/** @param {string} loaded */
+export function setRules(loaded) {
+  rules = loaded;
+  for (const { element } of instances) sheetsOf(element.ownerDocument);
+}

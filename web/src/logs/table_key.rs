@@ -1,0 +1,29 @@
+//! The key below a figure's log table, if there is no ring whose key explains the entries.
+
+use std::rc::Rc;
+
+use playground_text::{Locale, logs, picture};
+use raft_playground::model::LogRow;
+use raft_playground::view::Layers;
+use yew::prelude::*;
+
+pub(crate) fn view((rows, layers, locale): &(Rc<[LogRow]>, Layers, Locale)) -> Html {
+    let has_commits = layers.has(Layers::COMMITS);
+    let has_conflict = layers.has(Layers::DETAILS) && rows.iter().any(|row| !row.differing.is_empty());
+    let has_lag = layers.has(Layers::PROGRESS) && rows.iter().any(|row| row.lag().is_some());
+    let items = [
+        (has_commits, "solid", picture::key_committed()),
+        (has_commits, "dashed", picture::key_uncommitted()),
+        (has_conflict, "flagged", picture::key_differs_in_short()),
+        (rows.iter().any(|row| row.crashed), "faint", picture::key_kept()),
+        (has_lag, "dot", logs::key_match()),
+        (has_lag, "caret", logs::key_next()),
+    ];
+    let shown = items.into_iter().filter(|(is_shown, ..)| *is_shown);
+    // Screen readers get each entry's state from its label.
+    html! {
+        <ul class="table-key" aria-hidden="true">
+            { for shown.map(|(_, class, meaning)| html! { <li {class}>{ meaning.text(*locale) }</li> }) }
+        </ul>
+    }
+}
