@@ -27,7 +27,7 @@ export class Opener {
   #onDone;
   // Whether the link to the latest recording asks for the failure table.
   #opensTable = false;
-  /** @type {{ src: string, text: string } | undefined} */
+  /** @type {{ src: string, text: Promise<string> } | undefined} */
   #script;
   #instance;
 
@@ -98,18 +98,25 @@ export class Opener {
   }
 
   /**
-   * Loads a scenario from the page's own origin. Starting over needs no second download.
+   * Loads a scenario from the page's own origin. Printing and starting over share that download, unless it has failed.
    * @param {string} src
    */
-  async fetchScript(src) {
-    if (this.#script?.src === src) return this.#script.text;
+  fetchScript(src) {
+    if (this.#script?.src !== src) {
+      this.#script = { src, text: this.#download(src) };
+      this.#script.text.catch(() => (this.#script = undefined));
+    }
+    return this.#script.text;
+  }
+
+  /** @param {string} src */
+  async #download(src) {
     const words = wordsOf(this.#instance.locale.lang, loadingTexts);
     if ((originOf(src, document.baseURI) ?? location.origin) !== location.origin) throw new Error(words("script_elsewhere", src));
     try {
       const answer = await fetch(src);
       if (!answer.ok) throw new Error(`${answer.status} ${answer.statusText}`);
-      this.#script = { src, text: decodeScript(new Uint8Array(await answer.arrayBuffer()), words) };
-      return this.#script.text;
+      return decodeScript(new Uint8Array(await answer.arrayBuffer()), words);
     } catch (cause) {
       throw new Error(words("script_not_read", src, /** @type {Error} */ (cause).message), { cause });
     }
