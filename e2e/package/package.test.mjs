@@ -124,11 +124,13 @@ test('Vite bundles the package', needs('Chromium'), async () => {
 });
 
 test('the command draws the first recipe, and leaves the old picture alone if the script is wrong', () => {
-  const [, script] = /```text\n(.*?)```/s.exec(readFileSync(new URL('../../docs/recipes.md', import.meta.url), 'utf8').replaceAll('\r', ''));
+  const recipes = readFileSync(new URL('../../docs/recipes.md', import.meta.url), 'utf8').replaceAll('\r', '');
+  const [, script] = /```text\n(.*?)```/s.exec(recipes);
   const [source, picture] = ['learner.raft', 'learner.svg'].map((name) => join(work, name));
   const render = (...flags) => spawnSync(process.execPath, [join(installed, 'cli.mjs'), 'render', source, ...flags], { encoding: 'utf8' });
   writeFileSync(source, script);
   npm(app, 'exec', '--no', '--', 'raft-playground', 'render', source, '-o', picture);
+  assert.equal(render('-o', picture).stdout.trim(), /<img .*/.exec(recipes)[0]);
   const svg = readFileSync(picture, 'utf8');
   assert.match(svg, /<title>infra1 leads/);
   assert.equal(render().stdout, svg);

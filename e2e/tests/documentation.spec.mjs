@@ -20,15 +20,45 @@ at 0 ms: time out infra1
     say: \`member add\` raises the majority to three, although the new member never starts and cannot vote.
     note on infra4: never started
 `;
+const LOGS = `title: Three logs
+servers: 3
+names: rabbit@host-1, rabbit@host-2, rabbit@host-3
+show: logs
+
+at 0 ms: time out S1
+when S1 leads: say: S1 leads.
+then: isolate S1; write queue=orders by c1 to S1
++50 ms:
+    say: The leader is cut off from its followers, so it cannot commit the new entry, however long it waits.
+    note on S1: knows no better
+`;
+const QUESTION = `title: A question
+servers: 3
+
+at 0 ms: time out S1
+when S1 leads
+    ask: The leader has just been elected, and none of its followers has heard from it yet. What happens if it crashes now?
+    choice: somebody leads | Another server becomes the leader
+    choice: nobody leads | The cluster stays without a leader
+    crash S1
++1 s: say: The others elect a new leader.
+`;
 const POSTER = '<img src="figure.svg" alt="infra1 leads.">';
 
+/** Draws a script's poster, and returns its tag. */
+function render(script) {
+  const [source, poster] = ['figure.raft', 'figure.svg'].map((name) => test.info().outputPath(name));
+  writeFileSync(source, script);
+  return execFileSync(process.execPath, [join(pageFolder, 'cli.mjs'), 'render', source, '-o', poster], { encoding: 'utf8', stdio: 'pipe' });
+}
+
 /** Serves an article with a 680-pixel column, the script and its poster. Returns the first figure. */
-async function article(page, body) {
-  const source = test.info().outputPath('figure.raft');
-  writeFileSync(source, SCRIPT);
-  await page.route('**/figure.raft', (route) => route.fulfill({ body: SCRIPT }));
-  await page.route('**/figure.svg', (route) =>
-    route.fulfill({ contentType: 'image/svg+xml', body: execFileSync(process.execPath, [join(pageFolder, 'cli.mjs'), 'render', source]) }));
+async function article(page, body, script = SCRIPT) {
+  await page.route('**/figure.raft', (route) => route.fulfill({ body: script }));
+  await page.route('**/figure.svg', (route) => {
+    render(script);
+    return route.fulfill({ path: test.info().outputPath('figure.svg') });
+  });
   const head = '<!doctype html><html lang="en"><meta charset="utf-8"><link rel="icon" href="icon.svg"><script type="module" src="raft-playground.js"></script>';
   await page.route('**/docs.html', (route) => route.fulfill({ contentType: 'text/html', body: `${head}<body style="max-width: 680px">${body}` }));
   await page.goto('docs.html', { waitUntil: 'commit' });
@@ -98,18 +128,48 @@ test('a method, reduced motion and the reader’s own Pause keep time still', as
   await staysPaused(3);
 });
 
-test('the live figure takes the place of its poster, and is as tall without one', async ({ page }) => {
-  let release;
-  const released = new Promise((resolve) => (release = resolve));
-  await page.route('**/*.wasm', (route) => released.then(() => route.continue()));
-  const figure = await article(page, `<raft-playground src="figure.raft">${POSTER}</raft-playground><raft-playground src="figure.raft"></raft-playground>`);
-  await expect(figure.host.locator('.with-poster')).toBeVisible();
-  const [poster, reserved] = [await page.locator('img').boundingBox(), await figure.host.boundingBox()];
-  release();
-  await expect(caption(figure)).toBeVisible();
-  await expect(page.locator('img')).toBeHidden();
-  expect(await figure.host.boundingBox()).toEqual(reserved);
-  await expect.poll(() => heightOf({ host: page.locator('raft-playground').last() })).toBe(poster.height);
+for (const [width, script] of [[1280, SCRIPT], [540, SCRIPT], [390, SCRIPT], [320, SCRIPT], [1280, LOGS], [390, LOGS], [320, QUESTION]]) {
+  test(`nothing moves when the live figure replaces its poster: ${/title: (.*)/.exec(script)[1]}, ${width} pixels`, async ({ page }) => {
+    await page.setViewportSize({ width, height: 800 });
+    let release;
+    const released = new Promise((resolve) => (release = resolve));
+    await page.route('**/raft-playground.js', (route) => released.then(() => route.continue()));
+    const figure = await article(page, `<div>Above</div><raft-playground src="figure.raft">${render(script)}</raft-playground><div id="below">Below</div>`, script);
+    const places = (box) => Promise.all([box, page.locator('#below')].map((locator) => locator.boundingBox()));
+    const before = await places(page.locator('img'));
+    release();
+    await expect(caption(figure)).toBeVisible();
+    await expect(page.locator('img')).toBeHidden();
+    expect(await places(figure.host)).toEqual(before);
+    await figure.set('step', '2');
+    await expect(figure.button(t('examples.replay'))).toBeVisible();
+    expect(await places(figure.host)).toEqual(before);
+  });
+}
+
+test('a poster has a layout of its own for a phone @firefox', async ({ page }) => {
+  await article(page, `<iframe src="figure.svg" style="width: 680px; height: ${/height: (\d+px)/.exec(render(SCRIPT))[1]}"></iframe>`);
+  const shownLayouts = () => page.frameLocator('iframe').locator('svg > g').evaluateAll((all) => all.map((one) => getComputedStyle(one).display !== 'none'));
+  await expect.poll(shownLayouts).toEqual([true, false]);
+  await page.locator('iframe').evaluate((frame) => (frame.style.width = '358px'));
+  await expect.poll(shownLayouts).toEqual([false, true]);
+});
+
+test('in an article, a figure is as tall without a poster as with one', async ({ page }) => {
+  const figure = await started(page, '<raft-playground src="figure.raft"></raft-playground>');
+  expect(render(SCRIPT)).toContain(`height: ${await heightOf(figure)}px`);
+});
+
+test('on a phone, a log table has a key, whole values, and notes beside roles', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 800 });
+  const { host } = await article(page, '<raft-playground src="figure.raft" step="2"></raft-playground>', LOGS);
+  await expect(host.locator('.table-key')).toContainText(t('picture.key_committed'));
+  await expect(host.locator('.who').first().locator('span')).toHaveText(['rabbit@host-1', t('ring.leader'), 'knows no better']);
+  const value = host.getByText('queue=orders').first();
+  await expect(value).toBeInViewport({ ratio: 1 });
+  expect(await value.evaluate((label) => [label.scrollWidth - label.clientWidth, label.clientHeight])).toEqual([0, 13]);
+  const [heading, label] = await Promise.all([host.locator('.who').first().boundingBox(), value.boundingBox()]);
+  expect(label.x).toBeGreaterThan(heading.x + heading.width);
 });
 
 test('the poster stays if the script cannot be opened', async ({ page }) => {
@@ -119,9 +179,10 @@ test('the poster stays if the script cannot be opened', async ({ page }) => {
   await expect(page.locator('.ring:visible')).toHaveCount(0);
 });
 
-test('figures that were never scrolled to are printed with their captions', async ({ page }) => {
+test('figures that were never scrolled to are printed with their captions, even if the page is still loading', async ({ page }) => {
+  await page.route('**/endless.png', () => {});
   const figures = ['src="figure.raft" step="2"', 'example="split-vote"', 'nodes="3"'].map((attributes) => `<raft-playground ${attributes}></raft-playground>`);
-  await article(page, `<div style="height: 9000px"></div>${figures.join('')}`);
+  await article(page, `<img src="endless.png" alt=""><div style="height: 9000px"></div>${figures.join('')}`);
   await expect.poll(async () => {
     await page.evaluate(() => dispatchEvent(new Event('beforeprint')));
     return page.locator('.sheet > svg > title').allTextContents();
@@ -144,8 +205,19 @@ test('Share gives readable code that opens at the first caption', async ({ page 
   await expect(field).toHaveValue(/names: infra1[^]*<p>infra1 leads\. <a href=/);
   const code = await field.inputValue();
   const [download] = await Promise.all([page.waitForEvent('download'), figure.button(t('clip.save_poster')).click()]);
-  expect(await field.inputValue()).toContain(`<img src="${download.suggestedFilename()}" width="680"`);
+  expect(await field.inputValue()).toContain(`<img src="${download.suggestedFilename()}" style="display: block;`);
   const pasted = await started(page, code);
   await expect(caption(pasted)).toHaveText('infra1 leads.');
   expect((await pasted.snapshot()).playing).toBe(false);
+});
+
+test('Share’s code for a cluster that has not started opens with a leader, as in its preview', async ({ page }) => {
+  const figure = await Playground.openPaused(page);
+  await figure.call('seek', 0);
+  await figure.button(t('share.share')).click();
+  await figure.host.getByRole('button', { name: t('share.element') }).click();
+  const field = figure.host.getByLabel(t('clip.code'));
+  await expect(field).toHaveValue(/state=/);
+  const pasted = await started(page, await field.inputValue());
+  expect((await pasted.snapshot()).leader).not.toBeNull();
 });

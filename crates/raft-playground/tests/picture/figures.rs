@@ -109,6 +109,17 @@ fn an_unknown_layer_or_part_is_reported_with_its_line() {
 }
 
 #[test]
+fn a_note_or_highlight_without_a_server_is_reported_with_its_own_line() {
+    for line in ["note on S4: late", "look at S4", "note on the leader: late"] {
+        let error = example(&format!("title: t\nservers: 3\nat 0 ms:\n  say: Hello.\n  {line}")).unwrap_err();
+        assert!(
+            error.to_lowercase().contains("line 5") && error.contains(line),
+            "{error}"
+        );
+    }
+}
+
+#[test]
 fn names_and_notes_reach_the_picture_and_the_story() {
     let script = named("rabbit@host-1, rabbit@host-2, rabbit@host-3, rabbit@host-4");
     let mut session = session_of(example(&script).unwrap(), 1);
@@ -181,4 +192,36 @@ fn a_strip_is_legible_in_a_column_and_describes_every_panel() {
         );
         assert!(!strip.to_string().contains("paint-order"));
     }
+}
+
+#[test]
+fn the_lines_of_a_caption_start_at_one_edge_whatever_the_font() {
+    let script = format!("title: t\nat 0 ms: say: {}", "Again and again. ".repeat(12));
+    let poster =
+        Clip::of_session(&mut session_of(example(&script).unwrap(), 0), Lang::En).poster(None, &Look::default());
+    let lines = poster.children.iter().filter(|child| child.text.contains("again"));
+    let starts: Vec<_> = (lines.filter(|line| line.name == "text"))
+        .map(|line| (attribute(line, "text-anchor"), attribute(line, "x")))
+        .collect();
+    assert_eq!(starts, [(Some("start"), Some("15")); 3]);
+}
+
+#[test]
+fn a_table_shows_roles_beside_notes_and_has_room_for_entries_on_a_phone() {
+    let script = "title: t\nservers: 3\nnames: rabbit@host-1, rabbit@host-2, rabbit@host-3
+at 0 ms: time out S1
+when S1 leads: write leader=rabbit-1234567 by c1 to S1
++100 ms: say: Written.\n+1 ms:\n  say: Noted.\n  note on S1: knows no better";
+    let look = Look {
+        arrangement: Arrangement::LogsOnly,
+        ..Look::default()
+    };
+    let mut clip = Clip::of_session(&mut session_of(example(script).unwrap(), 0), Lang::En);
+    let noted = texts(&clip.poster(Some(1), &look));
+    for wanted in ["leader", "knows no better", "leader=rabbit-1234567"] {
+        assert!(noted.iter().any(|text| text == wanted), "{wanted}: {noted:?}");
+    }
+    let responsive = clip.choose_poster(Some(0), &look).draw_responsive();
+    let on_phone = texts(responsive.children.last().unwrap());
+    assert!(on_phone.iter().any(|text| text == "no-op"), "{on_phone:?}");
 }
