@@ -1,7 +1,7 @@
 // Loads the code for clips and strips (`web/clips/`) when it is first used, and connects it to the program.
 
 import { kindOf } from "./address.js";
-import { embedding, fragmentLink, link, traceLink } from "./links.js";
+import { embedding, fragmentLink, traceLink } from "./links.js";
 import { loadScript } from "./loader.js";
 import { unpack } from "./scenario.js";
 import { withTool } from "./teaching.js";
@@ -19,8 +19,7 @@ const dialogs = new WeakMap();
 export async function openClipDialog(instance, kind, wasPlaying) {
   const { element, opener } = instance;
   // Only a trace has no fragment.
-  const linkTo = (/** @type {string} */ fragment) =>
-    fragment ? fragmentLink(fragment) : opener.traceAddress() ? link(element, "", opener.traceAddress()) : traceLink(opener);
+  const linkTo = (/** @type {string} */ fragment) => (fragment ? fragmentLink(fragment) : traceLink(opener));
   await withTool(instance, "dialog.clip", async (box, playground) => {
     const { ClipDialog } = await loadScript("clip.js");
     if (!dialogs.has(box)) dialogs.set(box, new ClipDialog(box));

@@ -7,7 +7,7 @@ import { VERSION } from "./built.js";
 import { makeFile } from "./clips.js";
 import { run } from "./commands.js";
 import { Lifecycle } from "./lifecycle.js";
-import { link } from "./links.js";
+import { currentLink } from "./links.js";
 import { ask } from "./phrases.js";
 import { prepareToPrint } from "./print.js";
 import { updateTheme } from "./theme.js";
@@ -150,10 +150,10 @@ export class RaftPlayground extends (globalThis.HTMLElement ?? Object) {
     if (typeof code !== "string") throw new TypeError("setState(code): code must be a string.");
     return playground.setState(parseLink(code).code ?? code);
   }
-  /** A link to this moment. */
+  /** A link to this moment, or to the open trace. */
   shareUrl() {
     if (!this.#lifecycle.detachedState) this.#lifecycle.running();
-    return link(this, "", this.#lifecycle.opener.traceAddress());
+    return currentLink(this.#lifecycle, "");
   }
   /** An SVG image of this moment, including the logs. */
   async toSVG() {

@@ -15,9 +15,10 @@ export const CODE_LEN_MAX = 16_000;
  * @param {string} name
  * @param {Opener} opener
  * @param {() => Promise<{ stream: ReadableStream<Uint8Array<ArrayBuffer>>, size?: number }>} open
+ * @param {string} url Where the stream comes from, if it has a URL.
  * @returns {import("./web.js").TraceSource}
  */
-function source(name, opener, open) {
+function source(name, opener, open, url = "") {
   /** @type {ReadableStreamDefaultReader<Uint8Array<ArrayBuffer>> | undefined} */
   let reader;
   /** @type {Uint8Array<ArrayBuffer>[]} */
@@ -40,6 +41,7 @@ function source(name, opener, open) {
     // Compress in advance: Safari only allows copying during a click, which leaves no time to await anything.
     async accept() {
       opener.traceCode = bytes <= SHORT_BYTES ? await pack(new Blob(pieces)).catch(() => "") : "";
+      opener.traceUrl = url;
     },
   };
 }
@@ -136,7 +138,7 @@ export function openAddress(asked, opener) {
   if (openLink(asked, opener)) return;
   const name = asked.split(/[?#]/)[0].split("/").pop() || asked;
   const isElsewhere = (originOf(asked, document.baseURI) ?? location.origin) !== location.origin;
-  opener.trace({ ...source(name, opener, open), isElsewhere });
+  opener.trace({ ...source(name, opener, open, asked), isElsewhere });
 
   async function open() {
     const answer = await fetch(asked);

@@ -1,6 +1,6 @@
 // Builds the link to an element's current state, and the HTML that embeds that state in another page.
 
-import { kindOf, namedFolder, query } from "./address.js";
+import { kindOf, namedFolder, originOf, query } from "./address.js";
 import { folder } from "./loader.js";
 
 /** @typedef {import("./element.js").RaftPlayground} Element */
@@ -15,26 +15,44 @@ const isOneFile = GIVEN_PAGE.startsWith("/");
 export const pageAddress = () => namedFolder() ?? (GIVEN_PAGE.startsWith("<") ? folder : new URL(GIVEN_PAGE, location.href).href);
 
 /**
- * The link to a trace, to an example's step if the element shows exactly that step, or else to this moment. If there is no
- * page to link to, it points to the element itself.
+ * The link to whatever an element shows: its trace, or else its cluster.
+ * @param {import("./lifecycle.js").Lifecycle} instance
+ * @param {string} example
+ */
+export function currentLink({ element, opener, detachedState }, example) {
+  return opener.hasTrace || detachedState?.trace ? traceLink(opener) : link(element, example);
+}
+
+/**
+ * The link to an example's step if the element shows exactly that step, or else to this moment. If there is no page to link
+ * to, it points to the element itself.
  * @param {Element} element
  * @param {string} example
- * @param {string} [trace] The trace's URL.
  */
-export function link(element, example, trace) {
+export function link(element, example) {
   const [page, here] = [pageAddress(), location.href.split("#")[0]];
-  if (trace?.includes("#trace=")) return page ? page + trace.slice(trace.indexOf("#trace=")) : here;
-  if (trace) return page ? `${page}?trace=${encodeURIComponent(new URL(trace, document.baseURI).href)}` : here;
   if (page && !example && showsTable(element)) return `${page}${moment(element, "")}&failure-table`;
   const names = namesOf(element) && `?names=${encodeURIComponent(namesOf(element))}`;
   return page ? page + names + moment(element, example) : `${here}${moment(element, example)}&figure=${figure(element)}`;
 }
 
 /**
+ * The link to the open trace. It names the trace's URL if the page can fetch it, and otherwise embeds the trace. Empty if the
+ * trace is too long for that.
+ * @param {import("./opener.js").Opener} opener
+ */
+export function traceLink(opener) {
+  const page = pageAddress();
+  if (!page) return location.href.split("#")[0];
+  const url = opener.traceUrl && new URL(opener.traceUrl, document.baseURI);
+  return url && url.origin === originOf(page) ? `${page}?trace=${encodeURIComponent(url.href)}` : embeddedTraceLink(opener);
+}
+
+/**
  * A link that embeds the open trace; empty if the trace is too long.
  * @param {import("./opener.js").Opener} opener
  */
-export const traceLink = ({ traceCode }) => (traceCode ? fragmentLink(`trace=${traceCode}`) : "");
+export const embeddedTraceLink = ({ traceCode }) => (traceCode ? fragmentLink(`trace=${traceCode}`) : "");
 
 /**
  * @param {Element} element

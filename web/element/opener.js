@@ -21,6 +21,8 @@ export class Opener {
    * @type {string | undefined}
    */
   traceCode;
+  // The URL that the open trace was fetched from. Empty if it came from a file or was embedded in a link.
+  traceUrl = "";
   // Resolves when `reset` has finished opening its content. The result is false if opening failed.
   done = Promise.resolve(true);
   /** @type {((isOpen: boolean) => void) | undefined} */
@@ -126,7 +128,7 @@ export class Opener {
       this.hasTrace = true;
       const speed = element.getAttribute("speed");
       if (speed) playground?.change("speed", speed);
-      if (element.hasAttribute("autoplay") && this.traceAddress() && !detachedState) {
+      if (element.hasAttribute("autoplay") && element.getAttribute("trace") && !detachedState) {
         playground?.seek(0);
         playground?.play();
       }
@@ -152,9 +154,10 @@ export class Opener {
     if (at && playground?.change("at", at) && !element.hasAttribute("autoplay")) playground.pause();
   }
 
-  /** The URL of the open trace, if any. */
+  /** The URL or the fragment that opens the current trace again. Empty without a trace, or for a file too long for a link. */
   traceAddress() {
-    return (this.hasTrace && this.#instance.element.getAttribute("trace")) || "";
+    if (!this.hasTrace) return "";
+    return this.traceUrl || (this.traceCode ? `#trace=${this.traceCode}` : "");
   }
 
   /**

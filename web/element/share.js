@@ -3,7 +3,7 @@
 
 import { openClipDialog } from "./clips.js";
 import { openFile } from "./files.js";
-import { fragmentLink, link, texts, traceLink } from "./links.js";
+import { currentLink, embeddedTraceLink, fragmentLink, link, pageAddress, texts, traceLink } from "./links.js";
 import { save, sourceOf } from "./save.js";
 import { copyLater, homeworkLink } from "./teaching.js";
 
@@ -17,7 +17,7 @@ import { copyLater, homeworkLink } from "./teaching.js";
 export async function share(instance, kind, example) {
   const { element, playground, mount, opener } = instance;
   if (kind in texts) {
-    const text = kind === "link" && mount?.querySelector(".about-trace") ? traceLink(opener) : texts[kind](element, example);
+    const text = kind === "link" && opener.hasTrace ? embeddedTraceLink(opener) || traceLink(opener) : texts[kind](element, example);
     if (!text) {
       playground?.shared("", 0);
       return;
@@ -42,7 +42,7 @@ export async function share(instance, kind, example) {
   if (kind === "clip" || kind === "strip" || kind === "element") {
     await openClipDialog(instance, kind === "element" ? "figure" : kind, example === "playing");
   } else if (kind === "full") {
-    open(link(element, example, opener.traceAddress()), "_blank", "noopener");
+    open(currentLink(instance, example) || pageAddress(), "_blank", "noopener");
   } else if (kind === "open") {
     const input = Object.assign(document.createElement("input"), { type: "file" });
     input.addEventListener("change", () => input.files?.[0] && openFile(input.files[0], opener));

@@ -118,7 +118,7 @@ export interface RaftPlaygroundElement extends HTMLElement {
    * @returns whether the replayed history exactly matches the original
    */
   setState(code: string): boolean;
-  /** Returns a link to the current moment. */
+  /** Returns a link to the current moment, or to the open trace. Empty if that trace fits in no link. */
   shareUrl(): string;
   /** Renders the current moment as a self-contained SVG image. Waits for `ready` first. */
   toSVG(): Promise<string>;
