@@ -1,5 +1,7 @@
 // The style sheets shared by all elements: the frame that reserves their space, and the program's CSS.
 
+import { HOST_RULES } from "./host-rules.js";
+
 // The height of a figure's ring for one to nine servers, with its margins: in an article's column, as in `picture/poster.rs`, and
 // on a phone.
 const RING_HEIGHTS = [[198, 198], [198, 198], [278, 300], [298, 310], [394, 380], [468, 420], [468, 440], [468, 460], [468, 460]];
@@ -109,7 +111,7 @@ export function sheetsOf(document) {
   let style = styles.get(document);
   if (!style) {
     style = { sheets: [new view.CSSStyleSheet(), new view.CSSStyleSheet()], rules: "" };
-    style.sheets[0].replaceSync(FRAME);
+    style.sheets[0].replaceSync(HOST_RULES + FRAME);
     styles.set(document, style);
     // Elements get no `disconnectedCallback` when their frame or window closes.
     if (view !== window) view.addEventListener("pagehide", () => removeFrom(document));

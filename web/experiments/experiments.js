@@ -3,6 +3,7 @@
 
 import loadingTexts from "texts:loading";
 
+import { HOST_RULES } from "../element/host-rules.js";
 import { LoadError, loadScript } from "../element/loader.js";
 import { closestLanguage, wordsOf } from "../element/words.js";
 
@@ -43,7 +44,7 @@ class RaftExperiment extends HTMLElement {
   constructor() {
     super();
     const sheet = new CSSStyleSheet();
-    sheet.replaceSync(FRAME);
+    sheet.replaceSync(HOST_RULES + FRAME);
     this.#root.adoptedStyleSheets = [sheet];
     this.#sizedBox.append(document.createElement("slot"));
     this.#root.appendChild(box("width")).append(this.#sizedBox);

@@ -15,7 +15,8 @@ const THUMB = `box-sizing: border-box; width: 18px; height: 18px; border: 0; bor
 export const sheet = new CSSStyleSheet();
 sheet.replaceSync(`
   .figure, .below {
-    font: 14px/20px system-ui, sans-serif; font-variant-numeric: tabular-nums; letter-spacing: normal; text-align: left; direction: ltr;
+    font: 14px/20px system-ui, sans-serif; font-variant-numeric: tabular-nums; text-align: left; direction: ltr;
+    letter-spacing: normal; word-spacing: normal; white-space: normal; text-indent: 0; text-transform: none; text-shadow: none;
   }
   /* Each text reserves space for its longest form, so that the chart keeps its size. */
   .figure {
