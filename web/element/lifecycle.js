@@ -7,6 +7,7 @@ import { linkedExample, linkedFigure } from "./address.js";
 import { readAttributes } from "./attributes.js";
 import { CanvasRenderer } from "./canvas-renderer.js";
 import { attachPageListeners } from "./full-page.js";
+import { keepKeysInside } from "./keys.js";
 import { attachLessonListeners, noteArrival } from "./lessons.js";
 import { pageAddress } from "./links.js";
 import { LoadError, folder, loadScript } from "./loader.js";
@@ -174,6 +175,8 @@ export class Lifecycle {
     const [reused, { detachedState }, attributes] = [free.pop(), this, this.attributes()];
     if (detachedState) Object.assign(attributes, { state: detachedState.code, speed: String(detachedState.snapshot.slowdown) });
     this.mount = reused?.mount ?? box("mount");
+    keepKeysInside(this.mount);
+    allowTranslation(this.mount);
     this.mount.classList.toggle("on-host", followsPage(this.element));
     this.mount.classList.toggle("without-page", !pageAddress());
     this.mount.classList.toggle("in-folder", folder === location.origin + location.pathname.replace(/[^/]*$/, ""));

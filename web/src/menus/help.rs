@@ -31,7 +31,7 @@ const GESTURES: [(MakeText, MakeText); 9] = [
 const KEYS: [(&str, MakeText); 2] = [("1 – 9", help::select_server), ("← → ↑ ↓", help::next_server)];
 
 pub(crate) fn open(root: &Element) {
-    if let Some(dialog) = dom::find(root, "dialog").and_then(|dialog| dialog.dyn_into::<HtmlDialogElement>().ok()) {
+    if let Some(dialog) = dom::find(root, ".help").and_then(|dialog| dialog.dyn_into::<HtmlDialogElement>().ok()) {
         let _ = dialog.show_modal();
         // Screen readers should start at the title, not at the close button. `autofocus` would also work, but browsers
         // warn about it in a frame.
@@ -43,10 +43,14 @@ pub(crate) fn open(root: &Element) {
 
 pub(crate) fn dialog((locale, version): &(Locale, Rc<str>)) -> Html {
     let locale = *locale;
-    let key = |sign: String, effect: Text, class: Option<&'static str>| html! { <div {class}><dt><kbd>{ sign }</kbd></dt><dd>{ effect.text(locale) }</dd></div> };
+    let key = |sign: String, effect: Text, class: Option<&'static str>| html! { <div {class}><dt><kbd translate="no">{ sign }</kbd></dt><dd>{ effect.text(locale) }</dd></div> };
     html! {
-        <dialog aria-label={controls::help().text(locale)}>
-            <h2 tabindex="-1">{ controls::title().text(locale) }</h2>
+        <dialog class="help" aria-label={controls::help().text(locale)}>
+            // Submitting a form with this method closes the dialog.
+            <form method="dialog">
+                <h2 tabindex="-1">{ controls::title().text(locale) }</h2>
+                <button>{ controls::close().text(locale) }</button>
+            </form>
             <p>{ help::intro().text(locale) }{ " " }{ tutorial_link(locale) }</p>
             <h3>{ help::by_hand().text(locale) }</h3>
             <dl class="by-hand">
@@ -59,11 +63,7 @@ pub(crate) fn dialog((locale, version): &(Locale, Rc<str>)) -> Html {
                 { for ALL.iter().map(|control| key(key_labels(control, locale), (control.about)(), needs_cluster(control).then_some("needs-cluster"))) }
                 { for KEYS.into_iter().map(|(sign, effect)| key(sign.to_owned(), effect(), None)) }
             </dl>
-            // Submitting a form with this method closes the dialog.
-            <form method="dialog">
-                <button class="primary">{ controls::close().text(locale) }</button>
-                <small>{ help::version(version).text(locale) }</small>
-            </form>
+            <small>{ help::version(version).text(locale) }</small>
         </dialog>
     }
 }

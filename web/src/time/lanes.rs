@@ -11,6 +11,7 @@ use web_sys::Element;
 use yew::prelude::*;
 
 use crate::ring::server::role_class;
+use crate::time::seek_gesture::{self, Gesture};
 use crate::ui::{Part, Ui, dom};
 
 const LANE_HEIGHT_PX: u64 = 16;
@@ -41,11 +42,15 @@ pub(crate) fn view(props: &Props, [past, all_marks]: &[Part; 2]) -> Html {
         let pausing = ui.clone();
         move |event: PointerEvent| {
             let slider = slider(&event)?;
-            show_time_under_pointer(&slider, &event, span_us, locale);
-            let mut us = time_at(drag(&slider, &event)?, span_us);
-            if event.type_() == "pointerdown" {
+            let area = slider.get_bounding_client_rect();
+            let along = (f64::from(event.client_x()) - area.left()) / area.width().max(1.0);
+            show_time_under_pointer(&slider, along, span_us, locale);
+            let gesture = seek_gesture::follow(&slider, &event)?;
+            let mut us = time_at(along, span_us);
+            if gesture != Gesture::Drag {
                 pausing.send(Action::Pause);
-                let area = slider.get_bounding_client_rect();
+            }
+            if gesture == Gesture::Press {
                 let past = slider.query_selector(".past").ok()??.get_bounding_client_rect();
                 // In a short window, the lanes are shorter than `LANE_HEIGHT_PX`.
                 let along = (f64::from(event.client_y()) - past.top()) / past.height().max(1.0);
@@ -71,8 +76,8 @@ pub(crate) fn view(props: &Props, [past, all_marks]: &[Part; 2]) -> Html {
                 { for lanes.iter().map(|lane| html! { <span key={lane.server}>{ lane.name.text(ui.locale) }</span> }) }
             </div>
             <div class="lanes" role="slider" tabindex="0" aria-label={controls::time_slider().text(ui.locale)} aria-valuemin="0"
-                aria-valuemax={(span_us / 1_000).to_string()} onpointerdown={seek_to_pointer.clone()} onpointermove={seek_to_pointer}
-                onkeydown={on_key}>
+                aria-valuemax={(span_us / 1_000).to_string()} onpointerdown={seek_to_pointer.clone()} onpointermove={seek_to_pointer.clone()}
+                onpointerup={seek_to_pointer} onkeydown={on_key}>
                 <svg class="past" height={height.to_string()} aria-hidden="true">
                     <defs>
                         <pattern id="down" width="7" height="16" patternUnits="userSpaceOnUse">
@@ -106,9 +111,7 @@ fn slider(event: &Event) -> Option<Element> {
     dom::closest(event, ".lanes")
 }
 
-fn show_time_under_pointer(slider: &Element, event: &PointerEvent, span_us: u64, locale: Locale) {
-    let area = slider.get_bounding_client_rect();
-    let along = (f64::from(event.client_x()) - area.left()) / area.width().max(1.0);
+fn show_time_under_pointer(slider: &Element, along: f64, span_us: u64, locale: Locale) {
     let Ok(Some(pointed)) = slider.query_selector(".pointed") else {
         return;
     };
@@ -118,18 +121,6 @@ fn show_time_under_pointer(slider: &Element, event: &PointerEvent, span_us: u64,
     if let Some(text) = pointed.last_element_child() {
         dom::write_text(&text, &controls::seconds(us).text(locale));
     }
-}
-
-/// The horizontal position of a dragging pointer, from 0 to 1 inside the slider. The pointer may leave the slider.
-fn drag(slider: &Element, event: &PointerEvent) -> Option<f64> {
-    let pressed = event.type_() == "pointerdown" && event.button() == 0;
-    if pressed {
-        slider.set_pointer_capture(event.pointer_id()).ok()?;
-    } else if !slider.has_pointer_capture(event.pointer_id()) {
-        return None;
-    }
-    let area = slider.get_bounding_client_rect();
-    Some((f64::from(event.client_x()) - area.left()) / area.width().max(1.0))
 }
 
 /// The simulated time that a key seeks to.

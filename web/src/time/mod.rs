@@ -3,4 +3,5 @@
 pub(crate) mod branches;
 pub(crate) mod diagram;
 pub(crate) mod lanes;
+mod seek_gesture;
 pub(crate) mod transport;

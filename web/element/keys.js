@@ -1,0 +1,21 @@
+// Keeps the keys that the browser handles for our controls away from the host page's shortcuts. The page can't tell that the
+// reader is typing, because it sees the element as the target of every key. `keyboard.rs` stops the playground's own shortcuts.
+
+const TAKES_ALL_KEYS = "input, textarea, select, [contenteditable], dialog, :popover-open";
+const PRESS = /^(Enter| )$/;
+const SCROLL = /^(Arrow|Page|Home$|End$)/;
+
+/** @param {HTMLElement} mount */
+export function keepKeysInside(mount) {
+  // Adding the same listener twice has no effect.
+  for (const type of /** @type {const} */ (["keydown", "keypress", "keyup"])) mount.addEventListener(type, stopOwnKey);
+}
+
+/** @param {KeyboardEvent} event */
+function stopOwnKey(event) {
+  const { key } = event;
+  const isIn = (/** @type {string} */ selector) => /** @type {Element} */ (event.target).closest(selector);
+  // A host page's own dialog needs Tab to keep the focus inside.
+  if (key === "Tab") return;
+  if (isIn(TAKES_ALL_KEYS) || (PRESS.test(key) && isIn("button, a, summary")) || (SCROLL.test(key) && isIn(".scroller"))) event.stopPropagation();
+}
