@@ -27,6 +27,8 @@ const BASE_SHEETS = ["ui/base.css", "guide/panel.css", "ui/popover.css"];
 const TOOLS = { "editor.js": "teaching", "class.js": "teaching", "clip.js": "clips" };
 // The oldest browsers supported according to docs/using.md.
 const TARGET = ["chrome120", "firefox128", "safari17.4"];
+// The syntax of the scripts that tell older browsers that they are unsupported: any browser with `import()` can parse it.
+const OLD_SYNTAX = { target: "es2017", supported: { "dynamic-import": true, "import-meta": true } };
 
 /**
  * Maps each file's unhashed name to its actual name.
@@ -59,7 +61,7 @@ async function addPlayground() {
   addHashed("encoding.wasm", take("guess_encoding.wasm"));
   add("folder.js", await bundle("element/folder.js"));
   const files = { imported: ["bindings.js", "web_bg.wasm", "encoding.wasm", "styles.js", ...data, ...Object.keys(TOOLS)], named: ["canvas-worker.js"] };
-  add("raft-playground.js", await bundle("element/raft-playground.js", { format: "iife", entry: "raft-playground.js", ...files }));
+  add("raft-playground.js", await bundle("element/raft-playground.js", { format: "iife", entry: "raft-playground.js", ...files, ...OLD_SYNTAX }));
 }
 
 async function addPages() {
@@ -114,13 +116,13 @@ async function addExperiments() {
   addHashed("experiments-worker.js", await bundle("experiments/experiments-worker.js"));
   const named = ["experiments.wasm", "experiments-worker.js"];
   addHashed("experiments-figure.js", await bundle("experiments/experiments-figure.js", { entry, imported: ["experiments.wasm"], named }));
-  add(entry, await bundle("experiments/experiments.js", { entry, imported: ["experiments-figure.js", "experiments-published.js"], named }));
+  add(entry, await bundle("experiments/experiments.js", { entry, imported: ["experiments-figure.js", "experiments-published.js"], named, ...OLD_SYNTAX }));
   for await (const [name, picture] of pictures(await WebAssembly.compile(program), published, readTopic)) add(name, picture);
 }
 
 async function addFrame() {
   add("frame.js", await bundle("element/frame.js"));
-  add("embed.js", await bundle("page/embed.js"));
+  add("embed.js", await bundle("page/embed.js", OLD_SYNTAX));
   add("embed.css", await bundle("page/embed.css"));
   addHtml("embed.html", readFileSync(join(web, "embed.html"), "utf8"));
 }
@@ -157,10 +159,10 @@ function withSigns(html) {
 /**
  * Bundles a source file. The generated module `built.js` lists the files it loads later; see `element/built.d.ts`.
  * @param {string} source
- * @param {{ format?: "esm" | "iife", entry?: string, imported?: string[], named?: string[] }} options `named` lists files that
- *   the script refers to by name but does not import
+ * @param {{ entry?: string, imported?: string[], named?: string[] } & import("esbuild").BuildOptions} options `named` lists
+ *   files that the script refers to by name but does not import
  */
-function bundle(source, { format = "esm", entry = "", imported = [], named = [] } = {}) {
+function bundle(source, { entry = "", imported = [], named = [], ...options } = {}) {
   const files = ["folder.js", ...imported];
   // Bundlers only follow imports with literal names. For them, the package wraps each WebAssembly file in a script.
   const script = (/** @type {string} */ name) => JSON.stringify(name.endsWith(".wasm") ? `./packed.${names[name]}.js` : `./${names[name]}`);
@@ -174,7 +176,7 @@ function bundle(source, { format = "esm", entry = "", imported = [], named = [] 
     onResolve({ filter: /\/built\.js$/ }, () => ({ path: "built.js", namespace: "built" }));
     onLoad({ filter: /./, namespace: "built" }, () => ({ contents }));
   };
-  return run({ entryPoints: [join(web, source)], format, external: ["node:*"], plugins: [{ name: "built", setup }, textsPlugin()] });
+  return run({ entryPoints: [join(web, source)], format: "esm", external: ["node:*"], plugins: [{ name: "built", setup }, textsPlugin()], ...options });
 }
 
 /**
@@ -201,7 +203,7 @@ function readTopic(name) {
 
 /** @param {import("esbuild").BuildOptions} options */
 async function run(options) {
-  const { outputFiles } = await build({ ...options, bundle: true, minify: true, charset: "utf8", target: TARGET, write: false });
+  const { outputFiles } = await build({ target: TARGET, ...options, bundle: true, minify: true, charset: "utf8", write: false });
   return outputFiles[0].text;
 }
 

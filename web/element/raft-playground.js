@@ -1,6 +1,9 @@
 // Defines the custom element. The build bundles this file and its imports into one script, which works both as a module
 // and as a classic script. In either case, `import()` resolves relative to the script.
 
+// This import comes first, because an old browser may fail in any other.
+import "./unsupported.js";
+
 import { defineProperties } from "./attributes.js";
 import { RaftPlayground } from "./element.js";
 import { listenToInvokers } from "./invokers.js";

@@ -1,6 +1,9 @@
 // Defines <raft-experiment>. This script only reserves each element's space and loads the rest when the reader scrolls
 // near.
 
+// This import comes first, because an old browser may fail in any other.
+import "../element/unsupported.js";
+
 import loadingTexts from "texts:loading";
 
 import { HOST_RULES } from "../element/host-rules.js";

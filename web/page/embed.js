@@ -5,7 +5,7 @@ import { originOf } from "../element/address.js";
 import { METHODS } from "../element/methods.js";
 
 const element = /** @type {import("../element/element.js").RaftPlayground} */ (document.createElement("raft-playground"));
-const asked = new URLSearchParams(location.search.replaceAll("&amp;", "&"));
+const asked = new URLSearchParams(location.search.replace(/&amp;/g, "&"));
 const known = /** @type {{ observedAttributes: string[] }} */ (/** @type {unknown} */ (customElements.get("raft-playground")));
 const attributes = [...known.observedAttributes, "autoplay"];
 for (const name of attributes) {

@@ -5,6 +5,8 @@ crate::texts! {
 
     not_loaded = "The playground could not be loaded.", "无法加载演练场。";
     experiment_not_loaded = "The experiment could not be loaded.", "实验加载失败。";
+    unsupported = "This browser is too old for the Raft Playground, or has WebAssembly turned off. Update it, or open this page in another browser.",
+        "当前浏览器版本过低或禁用了 WebAssembly，无法运行 Raft 演练场。请升级浏览器，或换用其他浏览器打开本页。";
     outdated = "The playground has been updated.", "演练场已更新。";
     try_again = "Try again", "重试";
     reload = "Reload", "重新加载";

@@ -24,6 +24,7 @@ const LATIN_IN_CHINESE: &[&str] = &[
     "GIF",
     "KB",
     "Markdown",
+    "WebAssembly",
     "README",
     "SVG",
     "Raft",

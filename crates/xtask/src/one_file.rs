@@ -53,6 +53,9 @@ fn join(page: &Files, first: &str, address: &str) -> Result<String, String> {
         "--bundle",
         "--minify",
         "--charset=utf8",
+        // Old browsers must be able to parse the script, to learn that they are unsupported.
+        "--target=es2017",
+        "--supported:dynamic-import=true",
         "--log-level=error",
         "--define:import.meta.url=location.href",
     ]);
