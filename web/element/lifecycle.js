@@ -19,6 +19,7 @@ import { Shadow, blocked, box } from "./shadow.js";
 import { instances } from "./styles.js";
 import { beOneTabStop } from "./tab-stop.js";
 import { followTheme, followsPage } from "./theme.js";
+import { allowTranslation } from "./translation.js";
 import { closestLanguage, wordsOf } from "./words.js";
 
 /** @typedef {import("./web.js").Playground} Playground */

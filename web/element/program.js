@@ -2,6 +2,7 @@
 
 import { fetchWasm, loadScript } from "./loader.js";
 import { instances, setRules } from "./styles.js";
+import { beforeRender } from "./translation.js";
 
 /** @typedef {typeof import("./web.js")} Web */
 
@@ -37,6 +38,7 @@ async function start() {
   // Set the style rules now, so that the browser parses them while the program is still downloading.
   setRules(styles.default);
   await web.default({ module_or_path: wasm });
+  web.onRender(beforeRender);
   // All elements share the memory, which a panic leaves inconsistent.
   web.onPanic((reason) => {
     stopped = reason;

@@ -13,6 +13,8 @@ export function installTexts(lang: string, table: string): void;
 export function stoppedWords(lang: string): string[];
 
 export function onPanic(stopped: (reason: string) => void): void;
+/** `before` is called before each component renders, and must not call the program. */
+export function onRender(before: () => void): void;
 
 /** Returns the number of characters to replace before the cursor, and the possible completions. */
 export function completions(textBeforeCursor: string): [replaces: number, options: string[]];

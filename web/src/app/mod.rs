@@ -61,7 +61,7 @@ use crate::ring::canvas_renderer::CanvasRenderer;
 use crate::ring::message_drag::MessageDrag;
 use crate::ring::partition_line::Partitioning;
 use crate::ring::ring_canvas::{CanvasMoment, RingCanvas};
-use crate::ui::{Intent, Tab, Ui, dom};
+use crate::ui::{Intent, Tab, Ui, dom, translation};
 
 #[derive(Properties, Clone)]
 pub(crate) struct AppProps {
@@ -270,6 +270,7 @@ impl Component for App {
     }
 
     fn view(&self, ctx: &Context<App>) -> Html {
+        translation::before_render();
         let lang = self.ui.locale.lang;
         let page = Page {
             ui: &self.ui,

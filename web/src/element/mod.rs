@@ -27,6 +27,7 @@ use crate::menus::share::ShareStatus;
 use crate::page::options::{self, Attributes, random_seed};
 use crate::ring::shapes::node_of;
 use crate::ui::lesson_intent::LessonIntent;
+use crate::ui::{dom, translation};
 
 pub use figure::Figure;
 pub use teaching::{Grader, completions, without_solution};
@@ -71,6 +72,12 @@ pub fn on_panic(stopped: js_sys::Function) {
             let _ = stopped.call1(&JsValue::NULL, &panic.to_string().into());
         }
     }));
+}
+
+/// Sets the function that is called before each component renders.
+#[wasm_bindgen(js_name = onRender)]
+pub fn on_render(before: js_sys::Function) {
+    translation::set_hook(before);
 }
 
 /// A mount point in the page, which runs one playground at a time.

@@ -76,7 +76,7 @@ pub(crate) fn view(props: &Props) -> Html {
                 <button class="primary play" aria-label={play.clone()} aria-keyshortcuts="Space" onclick={PLAY_OR_PAUSE.on_click(ui)}>
                     <svg viewBox="0 0 12 12" aria-hidden="true"><path d={outline} /></svg>{ play }
                 </button>
-                <span class="watch"><span class="clock"></span></span>
+                <span class="watch"><span class="clock" translate="no"></span></span>
                 { PREVIOUS_EVENT.icon("step back", words::previous_event().text(ui.locale), "M12.5 2.5V13.5L5.5 8ZM3 2.5H4.8V13.5H3Z", ui) }
                 { NEXT_EVENT.icon("step", words::next_event().text(ui.locale), "M3.5 2.5V13.5L10.5 8ZM11.2 2.5H13V13.5H11.2Z", ui) }
                 if props.is_in_article {

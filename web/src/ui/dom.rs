@@ -1,7 +1,7 @@
 //! Shorthands for common DOM operations.
 
 use wasm_bindgen::JsCast;
-use web_sys::{Element, Event, FocusOptions, HtmlElement, KeyboardEvent, MouseEvent, ShadowRoot};
+use web_sys::{Element, Event, FocusOptions, HtmlElement, KeyboardEvent, MouseEvent, Node, ShadowRoot};
 
 pub(crate) fn target(event: &Event) -> Option<Element> {
     target_as(event)
@@ -19,6 +19,29 @@ pub(crate) fn consume(event: &Event) {
 
 pub(crate) fn client_position(event: &MouseEvent) -> (f64, f64) {
     (event.client_x().into(), event.client_y().into())
+}
+
+/// An element's width and height in its own CSS pixels, which ignore transforms and zoom. Zero if it is not displayed.
+pub(crate) fn layout_size(element: &Element) -> (f64, f64) {
+    let style = web_sys::window().and_then(|window| window.get_computed_style(element).ok()?);
+    // Unlike `offsetWidth`, the style is not rounded. It is in pixels only if the element has been laid out.
+    let length = |name| {
+        let value = style.as_ref()?.get_property_value(name).ok()?;
+        value.strip_suffix("px").map(js_sys::parse_float)
+    };
+    length("width").zip(length("height")).unwrap_or_default()
+}
+
+/// The size of an element's CSS pixel in window pixels, which are the unit of pointer positions and bounding boxes. It
+/// includes our own zoom and any transform on the host page, such as a slide's.
+pub(crate) fn scale(element: &Element) -> f64 {
+    let scale = element.get_bounding_client_rect().width() / layout_size(element).0;
+    if scale.is_normal() { scale } else { 1.0 }
+}
+
+/// Scrolls down by a distance in window pixels.
+pub(crate) fn scroll_down(scroller: &Element, by: f64) {
+    scroller.set_scroll_top(scroller.scroll_top() + (by / scale(scroller)) as i32);
 }
 
 pub(crate) fn find(parent: &Element, selector: &str) -> Option<Element> {
@@ -50,7 +73,7 @@ pub(crate) fn focused(element: &Element) -> Option<Element> {
     element.get_root_node().dyn_into::<ShadowRoot>().ok()?.active_element()
 }
 
-pub(crate) fn focus(element: &web_sys::Node) {
+pub(crate) fn focus(element: &Node) {
     // An SVG element is not an `HtmlElement`, but has the same focus methods.
     let _ = element.unchecked_ref::<HtmlElement>().focus();
 }
@@ -61,9 +84,10 @@ pub(crate) fn focus_without_scrolling(element: &Element) {
     let _ = element.unchecked_ref::<HtmlElement>().focus_with_options(&options);
 }
 
-/// Changes the existing text node, which costs the browser less than replacing it.
+/// Sets an element's text. It reuses the text node, which costs the browser less, unless a translator has replaced it.
 pub(crate) fn write_text(element: &Element, text: &str) {
-    match element.first_child() {
+    let is_only_text = |node: &Node| node.node_type() == Node::TEXT_NODE && node.next_sibling().is_none();
+    match element.first_child().filter(is_only_text) {
         Some(node) => node.set_node_value(Some(text)),
         None => element.set_text_content(Some(text)),
     }

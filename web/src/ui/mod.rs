@@ -11,6 +11,7 @@ pub(crate) mod prose;
 pub(crate) mod recycled_keys;
 pub(crate) mod solved;
 pub(crate) mod storage;
+pub(crate) mod translation;
 
 use playground_text::{Locale, Text};
 use yew::{Callback, Html, MouseEvent, html};

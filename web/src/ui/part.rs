@@ -5,6 +5,8 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
+use crate::ui::translation;
+
 /// A view with its properties. The default renders nothing but is still a component: if one part appeared and another
 /// disappeared in the same render, Yew 0.23 would insert the new element before the removed one and panic.
 #[derive(Clone, Default, Properties)]
@@ -56,5 +58,6 @@ impl<F: Fn(&P) -> Html + 'static, P: PartialEq + 'static> View for (F, P) {
 
 #[component]
 fn Memo(part: &Part) -> Html {
+    translation::before_render();
     part.view.as_ref().map_or_else(Html::default, |view| view.render())
 }

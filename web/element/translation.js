@@ -1,0 +1,178 @@
+// Lets a browser translate the page while Yew keeps rendering it.
+//
+// Yew holds on to the text nodes that it has created, and translators replace, merge or rewrite them. Yew would then update a
+// node that nobody sees, or panic when it inserts something before that node. So before each render, the missing nodes return
+// as empty placeholders. If the render touches an element's content, the translation of that content is dropped, and the
+// translator sees new text. All other translations stay.
+
+/**
+ * The elements into which Yew has rendered text. Scripts such as the editor look after their own.
+ * @type {WeakSet<Node>}
+ */
+const parents = new WeakSet();
+/** @type {WeakMap<Node, Original>} */
+const originals = new WeakMap();
+/**
+ * The content that has been translated since the last render.
+ * @type {Set<Original>}
+ */
+const translated = new Set();
+let isRendering = false;
+
+// Server-side rendering runs this module without `MutationObserver`.
+const observer = globalThis.MutationObserver && new MutationObserver(review);
+
+/** @param {HTMLElement} mount */
+export function allowTranslation(mount) {
+  observer.observe(mount, { subtree: true, childList: true, characterData: true, characterDataOldValue: true });
+}
+
+/** The program calls this before it renders any component. All changes until the next microtask are then Yew's. */
+export function beforeRender() {
+  if (isRendering) return;
+  review(observer.takeRecords());
+  for (const original of translated) original.addPlaceholders();
+  translated.clear();
+  observer.takeRecords();
+  isRendering = true;
+  queueMicrotask(() => review(observer.takeRecords()));
+}
+
+/** @param {MutationRecord[]} records */
+function review(records) {
+  if (isRendering) noteRender(records);
+  else noteTranslation(records);
+  isRendering = false;
+  // Discard the records of our own repairs.
+  observer.takeRecords();
+}
+
+/** @param {MutationRecord[]} records */
+function noteRender(records) {
+  for (const { addedNodes } of records) addedNodes.forEach(addParents);
+  for (const [parent, changes] of byParent(records, originals)) {
+    originals.get(parent)?.restore(changes);
+    originals.delete(parent);
+  }
+}
+
+/** @param {MutationRecord[]} records */
+function noteTranslation(records) {
+  for (const [parent, changes] of byParent(records, parents)) {
+    const original = originals.get(parent) ?? new Original(parent, changes);
+    originals.set(parent, original);
+    original.noteTranslation(changes);
+    translated.add(original);
+  }
+}
+
+/** A translated element's content, as Yew believes it to be. */
+class Original {
+  #parent;
+  /** @type {Node[]} */
+  #children;
+  /**
+   * Yew's text for each node that now has another.
+   * @type {Map<Node, string | null>}
+   */
+  #texts = new Map();
+
+  /**
+   * @param {Node} parent
+   * @param {MutationRecord[]} changes What the translator has done to the element so far.
+   */
+  constructor(parent, changes) {
+    this.#parent = parent;
+    this.#children = [...parent.childNodes];
+    for (const { addedNodes, removedNodes, previousSibling } of [...changes].reverse()) {
+      this.#remove(addedNodes);
+      this.#children.splice(previousSibling ? this.#children.indexOf(previousSibling) + 1 : 0, 0, ...removedNodes);
+    }
+  }
+
+  /** @param {MutationRecord[]} changes */
+  noteTranslation(changes) {
+    for (const { type, target, oldValue, addedNodes } of changes) {
+      if (type === "characterData") this.#keepText(target, oldValue);
+      // "Show original" puts back the nodes that the translator took, which may be placeholders by now.
+      for (const node of addedNodes) if (node.nodeValue === "") node.nodeValue = this.#texts.get(node) ?? "";
+    }
+  }
+
+  /** Gives Yew back every child that it may refer to. Only text can be hidden, so a missing element costs the translation. */
+  addPlaceholders() {
+    const missing = this.#children.filter(({ parentNode }) => parentNode !== this.#parent);
+    if (missing.some(({ nodeType }) => nodeType !== Node.TEXT_NODE)) {
+      this.restore([]);
+      return;
+    }
+    for (const text of missing) {
+      // The translator may have only wrapped the node.
+      text.parentNode?.insertBefore(text.cloneNode(), text);
+      this.#keepText(text, text.nodeValue);
+      text.nodeValue = "";
+      this.#parent.appendChild(text);
+    }
+  }
+
+  /**
+   * Replaces the translation with what Yew has rendered.
+   * @param {MutationRecord[]} changes What Yew has done to the element.
+   */
+  restore(changes) {
+    for (const { target, addedNodes, removedNodes, nextSibling } of changes) {
+      this.#texts.delete(target);
+      this.#remove(removedNodes);
+      const before = nextSibling ? this.#children.indexOf(nextSibling) : this.#children.length;
+      this.#children.splice(before, 0, ...addedNodes);
+    }
+    for (const [node, text] of this.#texts) node.nodeValue = text;
+    this.#texts.clear();
+    // Elements stay in place if they can, because moving one takes away its focus.
+    for (const child of [...this.#parent.childNodes]) {
+      if (child.nodeType === Node.TEXT_NODE || !this.#children.includes(child)) child.remove();
+    }
+    for (const [index, child] of this.#children.entries()) {
+      const present = this.#parent.childNodes.item(index);
+      if (present !== child) this.#parent.insertBefore(child, present);
+    }
+  }
+
+  /**
+   * @param {Node} node
+   * @param {string | null} text
+   */
+  #keepText(node, text) {
+    if (!this.#texts.has(node)) this.#texts.set(node, text);
+  }
+
+  /** @param {NodeList} nodes */
+  #remove(nodes) {
+    const removed = new Set(nodes);
+    this.#children = this.#children.filter((child) => !removed.has(child));
+  }
+}
+
+/**
+ * Remembers the parents of all text nodes in a subtree.
+ * @param {Node} root
+ */
+function addParents(root) {
+  if (root.nodeType === Node.TEXT_NODE && root.parentNode) parents.add(root.parentNode);
+  for (let child = root.firstChild; child; child = child.nextSibling) addParents(child);
+}
+
+/**
+ * Groups changes by the element whose content they changed, and keeps only the groups of the wanted elements.
+ * @param {MutationRecord[]} records
+ * @param {{ has(parent: Node): boolean }} wanted
+ */
+function byParent(records, wanted) {
+  /** @type {Map<Node, MutationRecord[]>} */
+  const groups = new Map();
+  for (const record of records) {
+    const parent = record.type === "childList" ? record.target : record.target.parentNode;
+    if (parent && wanted.has(parent)) groups.set(parent, [...(groups.get(parent) ?? []), record]);
+  }
+  return groups;
+}
