@@ -11,30 +11,55 @@ const TOP = -Math.PI / 2;
  * @typedef {[color: number, width: number, dash: number, gap: number]} Pen
  */
 
+/**
+ * A canvas, a size with colors (which discards all sprites), the next sprite, or the marks to draw.
+ * @typedef {OffscreenCanvas | [width: number, height: number, ...colors: string[]] | Drawing | Float32Array} Message
+ */
+
 export class CanvasRenderer {
   /** @type {OffscreenCanvasRenderingContext2D | null} */
   #context = null;
   /** @type {string[]} */
   #colors = [];
-  /** @type {ImageBitmap[]} */
+  /** @type {Drawing[]} */
+  #drawings = [];
+  /**
+   * The sprites, each drawn on first use, so that a skipped frame costs nothing.
+   * @type {ImageBitmap[]}
+   */
   #pictures = [];
+  /** @type {Float32Array} */
+  #marks = new Float32Array();
   // All sprites are drawn here, because creating a canvas takes longer than drawing on it.
   #scratch = new OffscreenCanvas(1, 1);
 
   /**
-   * Accepts a canvas, a size with colors (which discards all sprites), the next sprite, or the marks to draw.
    * Named after `Worker.postMessage`, so that callers can use either.
-   * @param {OffscreenCanvas | [width: number, height: number, ...colors: string[]] | Drawing | Float32Array} message
+   * @param {Message} message
    */
   postMessage(message) {
-    if (message instanceof Float32Array) this.#draw(message);
-    else if ("steps" in message) this.#pictures.push(this.#sprite(message));
-    else if (message instanceof OffscreenCanvas) this.#context = message.getContext("2d");
-    else if (this.#context) {
+    if (message instanceof Float32Array) this.#draw((this.#marks = message));
+    else if ("steps" in message) this.#drawings.push(message);
+    else if (message instanceof OffscreenCanvas) {
+      this.#context = message.getContext("2d");
+      message.addEventListener("contextrestored", () => this.#recover());
+    } else if (this.#context) {
       const { canvas } = this.#context;
       [canvas.width, canvas.height, ...this.#colors] = message;
-      for (const picture of this.#pictures.splice(0)) picture.close();
+      this.#drawings = [];
+      this.#discardPictures();
     }
+  }
+
+  /** Redraws after the browser has lost all pixels, as when its graphics process restarts. A paused ring sends no new marks. */
+  #recover() {
+    this.#scratch = new OffscreenCanvas(1, 1);
+    this.#discardPictures();
+    this.#draw(this.#marks);
+  }
+
+  #discardPictures() {
+    this.#pictures.splice(0).forEach((picture) => picture.close());
   }
 
   /** @param {Drawing} drawing */
@@ -73,7 +98,9 @@ export class CanvasRenderer {
   /** @param {Float32Array} marks */
   #draw(marks) {
     const context = this.#context;
-    if (!context) return;
+    // Safari lacks `isContextLost`.
+    if (!context || context.isContextLost?.()) return;
+    const pictures = this.#pictures;
     context.clearRect(0, 0, context.canvas.width, context.canvas.height);
     context.lineCap = "round";
     let at = 0;
@@ -82,7 +109,7 @@ export class CanvasRenderer {
       const what = next();
       context.globalAlpha = next();
       if (what >= 0) {
-        context.drawImage(this.#pictures[what], next(), next());
+        context.drawImage((pictures[what] ??= this.#sprite(this.#drawings[what])), next(), next());
         continue;
       }
       context.beginPath();

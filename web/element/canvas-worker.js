@@ -5,7 +5,7 @@ import { CanvasRenderer } from "./canvas-renderer.js";
 const renderer = new CanvasRenderer();
 /**
  * Messages to apply before drawing the next marks.
- * @type {Parameters<CanvasRenderer["postMessage"]>[0][]}
+ * @type {import("./canvas-renderer.js").Message[]}
  */
 let queued = [];
 /**

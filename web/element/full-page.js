@@ -44,13 +44,22 @@ function wasEditing() {
  * Moves drawing of the ring's moving parts to a worker once it is ready. Without a worker, the page keeps drawing.
  * @param {import("./lifecycle.js").Lifecycle} instance
  */
-function renderInWorker({ playground, mount }) {
+function renderInWorker(instance) {
+  const { playground, mount } = instance;
   try {
     const worker = startWorker("canvas-worker.js", "raft-playground");
     worker.onmessage = () => {
-      // The worker's next message means that it has drawn a frame. Keep the page's canvas until then.
-      worker.onmessage = () => mount?.querySelectorAll(".motion > :not(:last-child)").forEach((canvas) => canvas.remove());
-      playground?.renderInWorker(worker);
+      // The worker's next message means that it has drawn a frame. Until then, the page keeps its own canvas up to date.
+      worker.onmessage = () => {
+        mount?.querySelectorAll(".motion > :not(:last-child)").forEach((canvas) => canvas.remove());
+        instance.renderer = undefined;
+      };
+      playground?.renderInWorker({
+        postMessage(message, transfer) {
+          if (!(message instanceof OffscreenCanvas)) instance.renderer?.postMessage(message);
+          worker.postMessage(message, transfer);
+        },
+      });
     };
   } catch {
     // The page's Content Security Policy forbids workers, or the script is in a bundle.

@@ -6,6 +6,7 @@ import loadingTexts from "texts:loading";
 import { linkedExample, linkedFigure } from "./address.js";
 import { readAttributes } from "./attributes.js";
 import { CanvasRenderer } from "./canvas-renderer.js";
+import { watchScale } from "./canvas-scale.js";
 import { attachPageListeners } from "./full-page.js";
 import { keepKeysInside } from "./keys.js";
 import { attachLessonListeners, noteArrival } from "./lessons.js";
@@ -59,6 +60,11 @@ export class Lifecycle {
   playground;
   /** @type {HTMLElement | undefined} */
   mount;
+  /**
+   * Draws the ring's moving parts, unless a worker has taken over.
+   * @type {CanvasRenderer | undefined}
+   */
+  renderer;
   opener = new Opener(this);
   /**
    * A removed element's state and the calls made since. Both are applied when the element is reattached.
@@ -84,6 +90,7 @@ export class Lifecycle {
    * @type {AbortController | undefined}
    */
   #listening;
+  #stopWatchingScale = () => {};
   // Used if the author gives no seed.
   #seed = String(crypto.getRandomValues(new Uint32Array(1))[0]);
 
@@ -107,6 +114,7 @@ export class Lifecycle {
 
   connected() {
     instances.add(this);
+    this.#stopWatchingScale = watchScale(this.element, () => this.playground?.rescale());
     this.#clearFailure();
     if (stopped) this.stopped(stopped);
     else if (this.playground) this.playground.connected(true);
@@ -125,6 +133,7 @@ export class Lifecycle {
 
   disconnected() {
     instances.delete(this);
+    this.#stopWatchingScale();
     near.unobserve(this.element);
     this.playground?.connected(false);
     // An element that is only being moved will be reattached before this fires.
@@ -184,8 +193,9 @@ export class Lifecycle {
     this.shadow.prepare(this.mount);
     this.#stage = "starting";
     this.playground = reused?.playground ?? new web.Playground(this.mount);
+    this.renderer = new CanvasRenderer();
     // Notices are deferred so that listeners can call methods: the program is not re-entrant.
-    this.playground.start(attributes, new CanvasRenderer(), (...notice) => queueMicrotask(() => onNotice(this, notice)));
+    this.playground.start(attributes, this.renderer, (...notice) => queueMicrotask(() => onNotice(this, notice)));
     this.playground.connected(true);
     if (this.isPage) noteArrival();
     this.#waits = this.opener.begin();
@@ -245,7 +255,7 @@ export class Lifecycle {
     playground.stop();
     free.push({ mount, playground });
     this.#listening?.abort();
-    this.playground = this.mount = this.#listening = undefined;
+    this.playground = this.mount = this.renderer = this.#listening = undefined;
     this.#isWanted = opener.hasTrace = false;
     this.#becomeIdle();
   }

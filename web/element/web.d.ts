@@ -103,7 +103,9 @@ export class Playground {
   /** Answers the `share` notice with any text that could not be copied, and the link's length. */
   shared(notCopied: string | undefined, length: number): void;
   /** Hands drawing of the ring's moving parts to a `canvas-worker.js` worker. */
-  renderInWorker(worker: Worker): void;
+  renderInWorker(worker: { postMessage(message: import("./canvas-renderer.js").Message, transfer: Transferable[]): void }): void;
+  /** Redraws the ring's canvas if it now covers a different number of screen pixels. */
+  rescale(): void;
   openLesson(link: string): void;
   openClass(): void;
   showEditor(isShown: boolean): void;

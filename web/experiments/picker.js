@@ -99,12 +99,14 @@ export class Picker {
    * @param {number} reachPx
    */
   #chooseNear({ clientX, clientY }, reachPx) {
-    const { left, top } = this.element.getBoundingClientRect();
+    const { left, top, width } = this.element.getBoundingClientRect();
+    // The host page may scale the chart, as slides do.
+    const scale = width / this.element.offsetWidth;
     let [nearest, distancePx] = [/** @type {Choice | undefined} */ (undefined), reachPx];
     for (const { run, points } of this.#curves) {
       for (const point of points) {
         const [x, y] = this.#chart?.pixel(point.at) ?? [Infinity, Infinity];
-        const px = Math.hypot(left + x - clientX, top + y - clientY);
+        const px = Math.hypot(left + x * scale - clientX, top + y * scale - clientY);
         if (px <= distancePx) [nearest, distancePx] = [{ run, point }, px];
       }
     }

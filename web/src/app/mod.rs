@@ -105,6 +105,8 @@ pub(crate) enum Msg {
     PauseOver,
     /// The playground or its ring has been resized.
     Resized,
+    /// The host page's scale or the screen's resolution may have changed.
+    Rescaled,
     /// The log table shows this scene, and the browser has laid it out while it was idle.
     LogsRendered(Rc<Scene>),
     Examples(examples::Msg),
@@ -363,6 +365,10 @@ impl App {
             Msg::Resized => {
                 let root = self.root.element();
                 return root.is_some_and(|root| self.appearance.measure(&root, &self.drawing.scene));
+            }
+            Msg::Rescaled => {
+                self.drawing.painter.rescale();
+                return false;
             }
             Msg::OnScreen(is_on_screen) => {
                 self.viewport.is_on_screen = is_on_screen;

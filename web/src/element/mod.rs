@@ -105,12 +105,11 @@ impl Playground {
     /// Starts a playground. `attributes` holds the element's attributes as strings, and `notify` is called with each
     /// event's name and payload.
     pub fn start(&mut self, attributes: &JsValue, renderer: JsValue, notify: js_sys::Function) {
-        let area = self.root.get_bounding_client_rect();
         self.app = mount_point::PlaygroundHandle::default();
         self.generation += 1;
         let settings = AppProps {
             options: Attributes(attributes).parse(),
-            size: (area.width(), area.height()),
+            size: dom::layout_size(&self.root),
             host: ElementScript(notify),
             renderer: renderer.unchecked_into(),
             handle: self.app.clone(),
@@ -379,6 +378,11 @@ impl Playground {
     #[wasm_bindgen(js_name = renderInWorker)]
     pub fn render_in_worker(&self, worker: JsValue) {
         self.send(Msg::RenderInWorker(worker.unchecked_into()));
+    }
+
+    /// Keeps the ring sharp after the host page's scale or the screen's resolution has changed.
+    pub fn rescale(&self) {
+        self.send(Msg::Rescaled);
     }
 
     /// Plays a scenario and opens it as an example. A missing `text` means that the link is damaged.

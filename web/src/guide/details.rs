@@ -81,7 +81,7 @@ fn try_to_show_stage(root: &Element, done: usize, tries: u32) {
         // If space is tight, the write's outcome takes priority over its stages.
         panel.set_scroll_top(0);
         let fate = find(".write-details .fate").map_or(0.0, |fate| fate.get_bounding_client_rect().bottom());
-        if panel.get_bounding_client_rect().bottom() - fate < LEAST_ROOM_PX {
+        if panel.get_bounding_client_rect().bottom() - fate < LEAST_ROOM_PX * dom::scale(&panel) {
             return;
         }
     }
@@ -95,7 +95,7 @@ fn try_to_show_stage(root: &Element, done: usize, tries: u32) {
     } else {
         -f64::max(above, 0.0)
     };
-    panel.set_scroll_top(panel.scroll_top() + by as i32);
+    dom::scroll_down(&panel, by);
 }
 
 /// Rounds the scroll distance `by` up so that no stage is cut off at the top.

@@ -13,7 +13,7 @@ use yew::prelude::*;
 
 use crate::ui::{Ui, dom, popover};
 
-/// The menu's minimum distance from the edges of the playground and the window, in pixels.
+/// The menu's minimum distance from the edges of the window, in pixels.
 const MARGIN: f64 = 8.0;
 
 /// The marked server's menu, if a server is marked.
@@ -109,26 +109,23 @@ pub(crate) fn open(opener: &Element, at: Option<(f64, f64)>) {
         };
         let _ = menu.set_attribute("data-from", from.as_deref().unwrap_or_default());
         let _ = menu.show_popover();
-        position(&menu, &root, x, y);
+        position(&menu, x, y);
         popover::move_focus(&menu, "Home");
     };
     Timeout::new(0, show).forget();
 }
 
-/// Positions the menu so that all of it is visible.
-fn position(menu: &HtmlElement, root: &Element, x: f64, y: f64) {
+/// Positions the menu so that all of it is visible. It may overflow the playground, which can be smaller than the menu.
+fn position(menu: &HtmlElement, x: f64, y: f64) {
     let Some(window) = web_sys::window() else { return };
     let size = |size: Result<wasm_bindgen::JsValue, _>| size.ok().and_then(|size| size.as_f64()).unwrap_or(f64::MAX);
     let (width, height) = (size(window.inner_width()), size(window.inner_height()));
-    let (bounds, own) = (root.get_bounding_client_rect(), menu.get_bounding_client_rect());
+    let own = menu.get_bounding_client_rect();
     // Not `clamp`, because the bounds cross if the menu does not fit.
-    let within = |at: f64, length: f64, from: f64, to: f64| at.min(to - MARGIN - length).max(from + MARGIN);
-    let left = within(x, own.width(), bounds.left().max(0.0), bounds.right().min(width));
-    // If the playground is shorter than the menu, the menu may overflow it, but never the window.
-    let top = within(y, own.height(), bounds.top().max(0.0), bounds.bottom().min(height));
-    let top = within(top, own.height(), 0.0, height);
-    // CSS zoom scales the position too.
-    let zoom = bounds.width() / f64::from(root.unchecked_ref::<HtmlElement>().offset_width().max(1));
+    let within = |at: f64, length: f64, room: f64| at.min(room - MARGIN - length).max(MARGIN);
+    let (left, top) = (within(x, own.width(), width), within(y, own.height(), height));
+    // CSS zoom scales the position too. The host page's transforms don't, because a popover is in the top layer.
+    let zoom = dom::scale(menu);
     let style = menu.style();
     let _ = style.set_property("left", &format!("{}px", left / zoom));
     let _ = style.set_property("top", &format!("{}px", top / zoom));

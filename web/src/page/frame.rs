@@ -8,6 +8,8 @@ use wasm_bindgen_futures::JsFuture;
 use web_sys::{Element, HtmlElement};
 use yew::platform::spawn_local;
 
+use crate::ui::dom;
+
 /// In lecture mode, no text may be smaller than this fraction of the height.
 const LECTURE_LETTER: f64 = 0.018;
 /// The smallest font size in the guide and the buttons, in pixels.
@@ -23,9 +25,9 @@ const DIAGRAM_HEIGHT_PX: f64 = 200.0;
 
 /// Chooses the layout for the playground's current size.
 pub(crate) fn measure(root: &Element, scene: &Scene, is_lecture: bool) -> Frame {
-    let (area, servers) = (root.get_bounding_client_rect(), scene.servers.len());
-    let text = follow_text_size(root, area.width(), area.height()).unwrap_or(1.0);
-    let (width, height) = (area.width() / text, area.height() / text);
+    follow_text_size(root);
+    let (width, height) = dom::layout_size(root);
+    let servers = scene.servers.len();
     let zoom = (height * LECTURE_LETTER / SMALLEST_LETTER_PX)
         .min(width / LECTURE_WIDTH_PX)
         .max(1.0);
@@ -45,17 +47,20 @@ pub(crate) fn measure(root: &Element, scene: &Scene, is_lecture: bool) -> Frame 
     }
 }
 
-/// Scales everything by the reader's browser text size, as long as a small phone's worth of space remains, and returns
-/// the factor. `rem` would follow the host page instead and leave the buttons too small.
-fn follow_text_size(root: &Element, width: f64, height: f64) -> Option<f64> {
+/// Scales everything by the reader's browser text size, as long as a small phone's worth of space remains. `rem` would
+/// follow the host page instead and leave the buttons too small.
+fn follow_text_size(root: &Element) -> Option<()> {
     let mount = root.parent_element()?;
     let style = web_sys::window()?.get_computed_style(&mount).ok()??;
-    let wanted = js_sys::parse_float(&style.get_property_value("font-size").ok()?) / 16.0;
+    let number = |name| style.get_property_value(name).map(|value| js_sys::parse_float(&value));
+    let wanted = number("font-size").ok()? / 16.0;
+    let current = number("--text").ok()?;
+    let (width, height) = dom::layout_size(root);
+    let (width, height) = (width * current, height * current);
     let room = f64::max((width / 320.0).min(height / 568.0), (width / 600.0).min(height / 320.0));
     // Not `clamp`, because `room` can be less than 1.
-    let factor = wanted.min(room).max(1.0);
-    set(&mount, "--text", factor);
-    Some(factor)
+    set(&mount, "--text", wanted.min(room).max(1.0));
+    Some(())
 }
 
 /// The width and height for which the ring is laid out, unless it is hidden.

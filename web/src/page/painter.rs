@@ -193,6 +193,11 @@ impl Painter {
         self.canvas.borrow_mut().move_to(worker);
     }
 
+    /// Keeps the canvas sharp after the page's scale or the screen's resolution has changed.
+    pub(crate) fn rescale(&self) {
+        self.canvas.borrow_mut().rescale();
+    }
+
     /// Shows a scene that differs from the rendered one only in messages and timers. If anything else has changed, the
     /// next render calls [`Painter::bind`].
     pub(crate) fn update_motion(&mut self, scene: &Rc<Scene>) {

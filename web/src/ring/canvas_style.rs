@@ -1,12 +1,13 @@
 //! The ring canvas's size in pixels, and the colors that it gets from the style sheet.
 
-use raft_playground::layout::{Point, Ring};
+use raft_playground::layout::{Point, Rect, Ring};
 use raft_playground::palette::{Shade, shades};
 use raft_playground::picture::Pen;
 use rustc_hash::FxHashMap;
 use web_sys::{Element, HtmlElement};
 
 use crate::ring::area_of;
+use crate::ui::dom;
 
 pub(crate) struct CanvasStyle {
     /// The size of the canvas in its own pixels.
@@ -15,7 +16,7 @@ pub(crate) struct CanvasStyle {
     /// Canvas pixels per CSS pixel, and per ring unit.
     pub(crate) density: f64,
     pub(crate) unit: f64,
-    /// The picture's CSS zoom factor, as in lecture mode.
+    /// How much the picture is enlarged, by lecture mode or by the host page.
     pub(crate) zoom: f64,
     /// Where the ring's origin is on the canvas.
     origin: Point,
@@ -27,8 +28,10 @@ pub(crate) struct CanvasStyle {
 impl CanvasStyle {
     /// Reads the style of a canvas that covers `picture`. Returns `None` while `picture` has no size.
     pub(crate) fn read(canvas: &HtmlElement, picture: &Element, ring: &Ring) -> Option<CanvasStyle> {
-        let (window, area) = (web_sys::window()?, area_of(picture));
-        let density = window.device_pixel_ratio().max(0.1);
+        let window = web_sys::window()?;
+        let (density, zoom) = (density(), dom::scale(picture));
+        let (width, height) = dom::layout_size(picture);
+        let area = Rect::new(0.0, 0.0, width * zoom, height * zoom);
         let [width, height] = [area.width, area.height].map(|length| (length * density).round());
         if width < 1.0 || height < 1.0 {
             return None;
@@ -44,22 +47,23 @@ impl CanvasStyle {
             window.get_computed_style(canvas).ok()??.get_property_value("fill").ok()
         };
         let colors = shades().map(|shade| resolved(value(&format!("--{}", shade.name)).trim().to_owned()));
-        let width_before_zoom = js_sys::parse_float(&value("width"));
         let unit = ring.scale_in(area) * density;
         Some(CanvasStyle {
             width,
             height,
             density,
             unit,
-            zoom: if width_before_zoom > 0.0 {
-                area.width / width_before_zoom
-            } else {
-                1.0
-            },
+            zoom,
             origin: Point::new(width, height) * 0.5 - ring.frame.center() * unit,
             colors: colors.collect::<Option<_>>()?,
             positions: shades().map(|shade| shade.name).zip(0..).collect(),
         })
+    }
+
+    /// Whether the canvas still has one pixel for each screen pixel of `picture`.
+    pub(crate) fn is_sharp_on(&self, picture: &Element) -> bool {
+        let density = density();
+        density == self.density && (area_of(picture).width * density - self.width).abs() < 1.0
     }
 
     /// Converts a ring point to canvas pixels.
@@ -81,4 +85,9 @@ impl CanvasStyle {
             gap * scale,
         ]
     }
+}
+
+/// Screen pixels per window pixel.
+fn density() -> f64 {
+    web_sys::window().map_or(1.0, |window| window.device_pixel_ratio().max(0.1))
 }

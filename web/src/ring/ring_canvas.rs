@@ -11,7 +11,7 @@ use raft_playground::layout::Point;
 use raft_playground::model::{MessageView, Scene};
 use raft_playground::picture::{Clock, Flight, Mark, Picture};
 use wasm_bindgen::prelude::*;
-use web_sys::{Element, HtmlCanvasElement, ResizeObserver};
+use web_sys::{Element, HtmlCanvasElement, MediaQueryList, ResizeObserver};
 
 use crate::ring::canvas_renderer::{CanvasRenderer, DisplayList, SendBuffer};
 use crate::ring::canvas_style::CanvasStyle;
@@ -44,7 +44,7 @@ pub(crate) struct RingCanvas {
     pointed: Option<u64>,
     drawn: DisplayList,
     buffer: SendBuffer,
-    /// Triggers a redraw when sizes, colors or the screen resolution may have changed.
+    /// Triggers a redraw when the size or the colors may have changed.
     observer: Option<Observer>,
 }
 
@@ -124,6 +124,14 @@ impl RingCanvas {
         self.renderer = worker;
         self.mount(self.surface.as_ref().map(|surface| surface.holder.clone()));
         self.draw();
+    }
+
+    /// Redraws the canvas if it now covers a different number of screen pixels.
+    pub(crate) fn rescale(&mut self) {
+        if let Some(surface) = &self.surface {
+            self.style.take_if(|style| !style.is_sharp_on(&surface.picture));
+            self.draw();
+        }
     }
 
     pub(crate) fn show(&mut self, moment: CanvasMoment) {
@@ -309,7 +317,7 @@ impl CanvasMoment {
 struct Observer {
     sizes: ResizeObserver,
     on_change: Closure<dyn FnMut()>,
-    sources: Vec<web_sys::EventTarget>,
+    themes: Vec<MediaQueryList>,
 }
 
 impl Observer {
@@ -324,18 +332,14 @@ impl Observer {
         let callback: &js_sys::Function = on_change.as_ref().unchecked_ref();
         let window = web_sys::window()?;
         let themes = ["(prefers-color-scheme: dark)", "(forced-colors: active)"];
-        let themes = themes.iter().filter_map(|query| window.match_media(query).ok()?);
-        let mut sources: Vec<web_sys::EventTarget> = themes.map(JsCast::unchecked_into).collect();
-        for theme in &sources {
+        let themes = Vec::from_iter(themes.iter().filter_map(|query| window.match_media(query).ok()?));
+        for theme in &themes {
             theme.add_event_listener_with_callback("change", callback).ok()?;
         }
-        // The window may have moved to a screen with a different resolution.
-        window.add_event_listener_with_callback("resize", callback).ok()?;
-        sources.push(window.into());
         Some(Observer {
             sizes: ResizeObserver::new(callback).ok()?,
             on_change,
-            sources,
+            themes,
         })
     }
 }
@@ -344,10 +348,8 @@ impl Drop for Observer {
     fn drop(&mut self) {
         self.sizes.disconnect();
         let callback = self.on_change.as_ref().unchecked_ref();
-        for source in &self.sources {
-            for event in ["change", "resize"] {
-                let _ = source.remove_event_listener_with_callback(event, callback);
-            }
+        for theme in &self.themes {
+            let _ = theme.remove_event_listener_with_callback("change", callback);
         }
     }
 }

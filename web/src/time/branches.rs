@@ -46,7 +46,7 @@ pub(crate) fn show_comparison(root: &Element) {
     {
         // The heading sticks to the top and would cover the column names.
         let below = comparison.get_bounding_client_rect().top() - heading.get_bounding_client_rect().bottom();
-        panel.set_scroll_top(panel.scroll_top() + below as i32);
+        dom::scroll_down(&panel, below);
     }
 }
 

@@ -123,7 +123,7 @@ fn scroll_to_opened(toggled: &Event) {
         && let Ok(Some(panel)) = opened.closest(".diagram")
     {
         let below = opened.get_bounding_client_rect().top() - panel.get_bounding_client_rect().top();
-        panel.set_scroll_top(panel.scroll_top() + below as i32);
+        dom::scroll_down(&panel, below);
     }
 }
 
@@ -188,14 +188,14 @@ fn on_picture_click(ui: &Ui, diagram: &Rc<Diagram>) -> Callback<MouseEvent> {
         }
         let target = dom::target(&click);
         let is_symbol = |target: &Element| dom::is_inside(target, ".point");
-        let area = match target {
-            Some(target) if !is_symbol(&target) => picture(&click).map(|picture| picture.get_bounding_client_rect()),
-            _ => return on_symbol.emit(click),
-        };
-        let Some(area) = area else { return };
+        if target.as_ref().is_none_or(is_symbol) {
+            return on_symbol.emit(click);
+        }
+        let Some(picture) = picture(&click) else { return };
+        let (area, scale) = (picture.get_bounding_client_rect(), dom::scale(&picture));
         let (x, y) = dom::client_position(&click);
-        let point = (x - area.left(), y - area.top());
-        if let Some(event) = diagram.arrow_near(point, area.width(), row_height(&diagram) as f64, REACH_PX) {
+        let point = ((x - area.left()) / scale, (y - area.top()) / scale);
+        if let Some(event) = diagram.arrow_near(point, area.width() / scale, row_height(&diagram) as f64, REACH_PX) {
             go_to(event, &ui);
         }
     })

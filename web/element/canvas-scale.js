@@ -1,0 +1,59 @@
+// Notices when an element may cover a different number of screen pixels although its layout has not changed. Browsers have no
+// event for a transform, so this watches what causes one.
+
+/**
+ * Calls `onChange` at most once per frame, and often when nothing has changed. Returns a function that stops watching.
+ * @param {Element} element
+ * @param {() => void} onChange
+ */
+export function watchScale(element, onChange) {
+  const view = element.ownerDocument.defaultView;
+  if (!view) return () => {};
+  const controller = new AbortController();
+  const { signal } = controller;
+  const boxes = withAncestors(element);
+  let frame = 0;
+
+  const check = () => {
+    frame = 0;
+    onChange();
+    // An animation that a script has started announces its end only to its own listeners.
+    for (const animation of boxes.flatMap((box) => box.getAnimations())) animation.addEventListener("finish", schedule, { signal });
+  };
+  const schedule = () => {
+    frame ||= view.requestAnimationFrame(check);
+  };
+  const watchDensity = () => {
+    view.matchMedia(`(resolution: ${view.devicePixelRatio}dppx)`).addEventListener("change", () => {
+      watchDensity();
+      schedule();
+    }, { signal, once: true });
+  };
+
+  const attributes = new MutationObserver(schedule);
+  for (const box of boxes) {
+    attributes.observe(box, { attributes: true });
+    for (const end of ["animationend", "transitionend"]) box.addEventListener(end, ({ target }) => target === box && schedule(), { signal });
+  }
+  const size = new ResizeObserver(schedule);
+  size.observe(element);
+  view.addEventListener("resize", schedule, { signal });
+  watchDensity();
+
+  return () => {
+    controller.abort();
+    attributes.disconnect();
+    size.disconnect();
+    view.cancelAnimationFrame(frame);
+  };
+}
+
+/**
+ * An element and all boxes around it, including those in other components' shadow trees.
+ * @param {Element} element
+ * @returns {Element[]}
+ */
+function withAncestors(element) {
+  const parent = element.assignedSlot ?? element.parentElement ?? /** @type {ShadowRoot | null} */ (element.parentNode)?.host;
+  return parent ? [element, ...withAncestors(parent)] : [element];
+}
