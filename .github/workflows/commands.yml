@@ -45,6 +45,8 @@ jobs:
             run: |
               apt-get update && apt-get install --yes fonts-liberation
               cargo xtask test --browser --no-skip
+          - name: random input
+            run: RANDOM_FROM=$((GITHUB_RUN_NUMBER * 14)) RANDOM_SEEDS=14 RANDOM_STEPS=500 cargo xtask test --browser --no-skip
           - name: scenarios and traces
             run: |
               cargo xtask play crates/raft-scenario/scenarios/puzzles/not-yet.raft --search 2000
