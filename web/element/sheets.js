@@ -1,6 +1,7 @@
 // The style sheets shared by all elements: the frame that reserves their space, and the program's CSS.
 
 import { RING_HEIGHTS } from "./built.js";
+import { HOST_RULES } from "./host-rules.js";
 import { FRAME } from "./styles.js";
 
 /** @param {number} rows The number of servers. */
@@ -31,7 +32,7 @@ export function sheetsOf(document) {
   let style = styles.get(document);
   if (!style) {
     style = { sheets: [new view.CSSStyleSheet(), new view.CSSStyleSheet()], rules: "" };
-    style.sheets[0].replaceSync(FRAME + SIZES);
+    style.sheets[0].replaceSync(HOST_RULES + FRAME + SIZES);
     styles.set(document, style);
     // Elements get no `disconnectedCallback` when their frame or window closes.
     if (view !== window) view.addEventListener("pagehide", () => removeFrom(document));

@@ -13,6 +13,8 @@ export function installTexts(lang: string, table: string): void;
 export function stoppedWords(lang: string): string[];
 
 export function onPanic(stopped: (reason: string) => void): void;
+/** `before` is called before each component renders, and must not call the program. */
+export function onRender(before: () => void): void;
 
 /** Returns the number of characters to replace before the cursor, and the possible completions. */
 export function completions(textBeforeCursor: string): [replaces: number, options: string[]];
@@ -101,7 +103,9 @@ export class Playground {
   /** Answers the `share` notice with any text that could not be copied, and the link's length. */
   shared(notCopied: string | undefined, length: number): void;
   /** Hands drawing of the ring's moving parts to a `canvas-worker.js` worker. */
-  renderInWorker(worker: Worker): void;
+  renderInWorker(worker: { postMessage(message: import("./canvas-renderer.js").Message, transfer: Transferable[]): void }): void;
+  /** Redraws the ring's canvas if it now covers a different number of screen pixels. */
+  rescale(): void;
   openLesson(link: string): void;
   openClass(): void;
   showEditor(isShown: boolean): void;

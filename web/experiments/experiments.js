@@ -1,8 +1,12 @@
 // Defines <raft-experiment>. This script only reserves each element's space and loads the rest when the reader scrolls
 // near.
 
+// This import comes first, because an old browser may fail in any other.
+import "../element/unsupported.js";
+
 import loadingTexts from "texts:loading";
 
+import { HOST_RULES } from "../element/host-rules.js";
 import { LoadError, loadScript } from "../element/loader.js";
 import { closestLanguage, wordsOf } from "../element/words.js";
 
@@ -43,7 +47,7 @@ class RaftExperiment extends HTMLElement {
   constructor() {
     super();
     const sheet = new CSSStyleSheet();
-    sheet.replaceSync(FRAME);
+    sheet.replaceSync(HOST_RULES + FRAME);
     this.#root.adoptedStyleSheets = [sheet];
     this.#sizedBox.append(document.createElement("slot"));
     this.#root.appendChild(box("width")).append(this.#sizedBox);

@@ -27,6 +27,7 @@ use crate::menus::share::ShareStatus;
 use crate::page::options::{self, Attributes, random_seed};
 use crate::ring::shapes::node_of;
 use crate::ui::lesson_intent::LessonIntent;
+use crate::ui::{dom, translation};
 
 pub use figure::Figure;
 pub use teaching::{Grader, completions, without_solution};
@@ -73,6 +74,12 @@ pub fn on_panic(stopped: js_sys::Function) {
     }));
 }
 
+/// Sets the function that is called before each component renders.
+#[wasm_bindgen(js_name = onRender)]
+pub fn on_render(before: js_sys::Function) {
+    translation::set_hook(before);
+}
+
 /// A mount point in the page, which runs one playground at a time.
 #[wasm_bindgen]
 pub struct Playground {
@@ -98,12 +105,11 @@ impl Playground {
     /// Starts a playground. `attributes` holds the element's attributes as strings, and `notify` is called with each
     /// event's name and payload.
     pub fn start(&mut self, attributes: &JsValue, renderer: JsValue, notify: js_sys::Function) {
-        let area = self.root.get_bounding_client_rect();
         self.app = mount_point::PlaygroundHandle::default();
         self.generation += 1;
         let settings = AppProps {
             options: Attributes(attributes).parse(),
-            size: (area.width(), area.height()),
+            size: dom::layout_size(&self.root),
             host: ElementScript(notify),
             renderer: renderer.unchecked_into(),
             handle: self.app.clone(),
@@ -372,6 +378,11 @@ impl Playground {
     #[wasm_bindgen(js_name = renderInWorker)]
     pub fn render_in_worker(&self, worker: JsValue) {
         self.send(Msg::RenderInWorker(worker.unchecked_into()));
+    }
+
+    /// Keeps the ring sharp after the host page's scale or the screen's resolution has changed.
+    pub fn rescale(&self) {
+        self.send(Msg::Rescaled);
     }
 
     /// Plays a scenario and opens it as an example. A missing `text` means that the link is damaged.

@@ -276,11 +276,9 @@ fn entry(scene: &Scene, row: &LogRow, index: u64) -> Option<EntryView> {
             entry.label
         },
         change: entry.change,
-        state: match (entry.durable, entry.committed) {
-            _ if row.crashed => EntryState::Kept,
-            (false, _) => EntryState::NotDurable,
-            (true, false) => EntryState::Uncommitted,
-            (true, true) => EntryState::Committed,
+        state: match row.crashed {
+            true => EntryState::Kept,
+            false => EntryState::of(entry.durable, entry.committed),
         },
         differs: row.differs(index),
     })
