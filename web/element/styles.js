@@ -38,8 +38,8 @@ export const FRAME = `
   }
   .sized-box::before { content: ""; grid-area: 1 / 1; height: var(--height); max-height: 100% }
   .sized-box:where(.with-poster) { --height: var(--poster) }
-  /* Rather than move the page, a long caption squeezes the ring. */
-  .sized-box.with-poster { --ring-min: var(--squeezed-ring) }
+  /* Rather than move the page, a long caption squeezes the ring. A wide system font needs more than the poster expects. */
+  .sized-box.with-poster { --ring-min: calc(var(--squeezed-ring) - 20px) }
   ${WITH_PANEL} { --height: calc(var(--ring) * min(108cqw, 440px) + var(--guide) * 130px + var(--controls) * 96px + var(--rest)) }
   @container (min-width: 520px) {
     .sized-box { --ring-height: var(--wide-ring); --ring-min: var(--wide-ring-min); --key-height: 18px; --caption-height: 48px; --row-height: 46px }
