@@ -221,3 +221,56 @@ test('Share’s code for a cluster that has not started opens with a leader, as 
   const pasted = await started(page, await field.inputValue());
   expect((await pasted.snapshot()).leader).not.toBeNull();
 });
+
+test('the poster stays until the requested step is in the document', async ({ page }) => {
+  await page.addInitScript(() => {
+    const attach = Element.prototype.attachShadow;
+    Element.prototype.attachShadow = function (options) {
+      const root = attach.call(this, options);
+      new MutationObserver(() => {
+        window.firstCaption ??= root.querySelector('.live .caption .now')?.textContent;
+      }).observe(root, { subtree: true, attributes: true });
+      return root;
+    };
+  });
+  const figure = await article(page, `<raft-playground src="figure.raft" step="2">${POSTER}</raft-playground>`);
+  await figure.ready();
+  expect(await page.evaluate(() => window.firstCaption)).toContain('raises the majority');
+});
+
+test('an icon in the fallback is no poster', async ({ page }) => {
+  const figure = await article(page, '<raft-playground seed="7"><p><img src="icon.svg" width="24" alt=""> Needs JavaScript</p></raft-playground>');
+  await figure.ready();
+  expect((await figure.host.boundingBox()).height).toBe(490);
+});
+
+test('a wrong attribute is reported, and the figure still opens at its step', async ({ page }) => {
+  const figure = await article(page, '<raft-playground src="figure.raft" step="2" names="a, a"></raft-playground>');
+  await figure.ready();
+  await expect(figure.host.getByRole('alert')).toBeVisible();
+  expect(await figure.call('snapshot')).toMatchObject({ playing: false, example: { step: 2 } });
+});
+
+test('a long table scrolls to the entry that its caption points at', async ({ page }) => {
+  const script = `title: Long logs\nservers: 3\nshow: logs\nlog of S1: ${'1 '.repeat(30)}\nat 0 ms:\n    say: Early.\n    look at entry 3\n+1 ms: say: Late.`;
+  const figure = await article(page, '<raft-playground src="figure.raft"></raft-playground>', script);
+  const column = (index) => figure.host.locator(`th[data-column="${index}"]`);
+  await expect(column(3)).toBeInViewport({ ratio: 1 });
+  await figure.host.getByRole('button', { name: t('examples.next') }).click();
+  await expect(column(30)).toBeInViewport();
+});
+
+test('a figure can be paused between two captions', async ({ page }) => {
+  const figure = await article(page, '<raft-playground src="figure.raft" speed="1000"></raft-playground>', SCRIPT.replace('+200 ms:\n', '+20 s:\n'));
+  await figure.host.getByRole('button', { name: t('examples.next') }).click();
+  await figure.host.getByRole('button', { name: t('controls.pause') }).click();
+  expect(await figure.call('snapshot')).toMatchObject({ playing: false, example: { step: 1 } });
+});
+
+test('a layout with a panel invites a click and can start over', async ({ page }) => {
+  const figure = await article(page, '<raft-playground seed="7" at="600 ms" show="ring rules controls"></raft-playground>');
+  await expect(figure.host.getByText(t('examples.click_to_crash'))).toBeVisible();
+  await figure.shape(3).click();
+  await figure.host.getByRole('button', { name: t('examples.start_over') }).click();
+  await expect.poll(async () => (await figure.call('snapshot')).servers[2].role).not.toBe('crashed');
+});

@@ -51,9 +51,10 @@ export class Lifecycle {
    * - `loading`: the files are being fetched.
    * - `starting`: the program runs, but has not drawn its first frame.
    * - `opening`: the program has drawn a frame, but the requested example, trace or recording is not open yet.
+   * - `placing`: the content is open, and the poster stays until the requested step has been drawn.
    * - `ready`: the element's methods work.
    * - `failed`: the program could not be loaded, or has stopped.
-   * @type {"idle" | "loading" | "starting" | "opening" | "ready" | "failed"}
+   * @type {"idle" | "loading" | "starting" | "opening" | "placing" | "ready" | "failed"}
    */
   #stage = "idle";
   /** @type {Playground | undefined} */
@@ -213,7 +214,7 @@ export class Lifecycle {
   busy() {
     this.#waits ||= this.#stage === "starting";
     this.mount?.classList.toggle("opening", this.#waits);
-    if (this.#stage === "opening") this.#reveal();
+    if (this.#stage === "opening" && !this.shadow.poster) this.#reveal();
   }
 
   /** Called when the requested content has opened, or has failed to open. */
@@ -221,9 +222,16 @@ export class Lifecycle {
     this.#waits = false;
     this.mount?.classList.remove("opening");
     if (this.#stage !== "opening") return;
+    this.#stage = "placing";
+    if (!this.detachedState) this.opener.goToStart();
+    if (this.shadow.poster) this.playground?.confirmRender();
+    else this.becomeReady();
+  }
+
+  becomeReady() {
+    if (this.#stage !== "placing") return;
     this.#reveal();
     this.#stage = "ready";
-    if (!this.detachedState) this.opener.goToStart();
     attachLessonListeners(this);
     for (const act of this.detachedState?.then ?? []) act();
     this.detachedState = undefined;

@@ -67,6 +67,12 @@ export function onNotice(instance, [event, detail]) {
     case "busy":
       instance.busy();
       break;
+    case "rendered":
+      instance.becomeReady();
+      break;
+    case "ignored":
+      instance.whenReady(() => instance.dispatch("error", { message: detail }));
+      break;
     case "error":
       opener.opened();
       // If the example does not exist, a plain cluster is shown instead.

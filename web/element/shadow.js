@@ -16,6 +16,7 @@ globalThis.document?.addEventListener("securitypolicyviolation", ({ effectiveDir
 });
 
 const COLUMN_WIDTH = 680;
+const POSTER_WIDTH_MIN = 320;
 
 /** @param {string} className */
 export const box = (className) => Object.assign(document.createElement("div"), { className });
@@ -37,19 +38,19 @@ export class Shadow {
     for (const event of ["load", "error"]) element.addEventListener(event, () => this.#measurePoster(), true);
   }
 
-  /** The image that stands in for the figure. */
+  /** The image that stands in for the figure. An icon in a fallback text is too small to be one. */
   get poster() {
-    return this.#root.host.hasAttribute("full-page") ? null : this.#root.host.querySelector("img");
+    const { host } = this.#root;
+    const isIcon = (/** @type {HTMLImageElement} */ image) => sizeOf(image).width < POSTER_WIDTH_MIN;
+    return host.hasAttribute("full-page") ? undefined : [...host.querySelectorAll("img")].find((image) => !isIcon(image));
   }
 
   /** Reserves the height that the poster has in an article's column, even if the page scales it down. */
   #measurePoster() {
     const { poster } = this;
-    const width = Number(poster?.getAttribute("width")) || poster?.naturalWidth;
-    const height = Number(poster?.getAttribute("height")) || poster?.naturalHeight;
-    const isLoading = poster?.complete === false;
-    this.#sizedBox.classList.toggle("with-poster", isLoading || Boolean(width && height));
-    this.#sizedBox.style.setProperty("--poster", `${width && height ? height * Math.min(1, COLUMN_WIDTH / width) : 0}px`);
+    const { width, height } = poster ? sizeOf(poster) : { width: NaN, height: NaN };
+    this.#sizedBox.classList.toggle("with-poster", poster?.complete === false || height > 0);
+    this.#sizedBox.style.setProperty("--poster", `${height * Math.min(1, COLUMN_WIDTH / width) || 0}px`);
   }
 
   /** @param {boolean} hasFailed Whether the requested figure could not be opened. Its poster then stays. */
@@ -97,4 +98,15 @@ export class Shadow {
     panel.append(Object.assign(document.createElement("button"), { textContent: button, onclick }));
     this.#root.replaceChildren(panel, this.#slot);
   }
+}
+
+/**
+ * The size that an image's attributes and its file give it. A length is `NaN` until it is known.
+ * @param {HTMLImageElement} image
+ */
+function sizeOf(image) {
+  const [width, height] = ["width", "height"].map((name) => Number(image.getAttribute(name)));
+  const ratio = image.naturalHeight / image.naturalWidth;
+  const knownWidth = width || height / ratio || image.naturalWidth || NaN;
+  return { width: knownWidth, height: height || knownWidth * ratio };
 }

@@ -87,6 +87,8 @@ export class Playground {
   report(kind: "" | "command" | "rule" | "no-leader" | "not-loaded" | "png", detail: string): void;
   /** Shows why the requested file could not be loaded. */
   notOpened(why: string): void;
+  /** Asks for a `rendered` notice once the effects of all earlier calls are in the document. */
+  confirmRender(): void;
   /** The current moment as the text of an SVG file. */
   svg(isSlide: boolean): string;
   /** The current moment as an SVG element for printing. */
@@ -182,7 +184,9 @@ export type Notice =
   // Content that loads asynchronously has opened.
   | ["opened", "example" | "trace" | "recording"]
   // A slow, cancellable operation has started.
-  | ["busy" | "unopened" | "start-over", null]
+  | ["busy" | "unopened" | "start-over" | "rendered", null]
+  // Some attributes were invalid at startup.
+  | ["ignored", string]
   // The user wants to edit an example, or else this script, which reproduces the cluster.
   | ["edit", [example: string, script: string]]
   | ["played", DraftOutcome]

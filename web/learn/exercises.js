@@ -72,6 +72,8 @@ async function guess(exercise, choices, chosen) {
     }
     answer.classList.add("true");
     say(exercise, answer === chosen ? "right" : "wrong", { answer: answer.textContent });
+    // On a phone, showing the figure has pushed the verdict off the screen.
+    exercise.querySelector("output")?.scrollIntoView({ block: "nearest" });
   } catch (reason) {
     // The run was interrupted by another guess, by a command button in the text, or by a change to the cluster.
     if (exercise.dataset.turn !== turn) return;

@@ -7,9 +7,9 @@ crate::texts! {
     new_to_raft = "New to Raft? ", "第一次接触 Raft？";
     // The one thing to do at first.
     invitation(leader) = "Click the leader, {leader:name}, to crash it.", "点击 Leader {leader:name}，让它宕机。";
-    invitation_without_leader = "Once a server leads, click to crash it.", "等选出 Leader，点击它，让它宕机。";
+    invitation_without_leader = "Wait for a leader, then crash it.", "等选出 Leader，再让它宕机。";
     invitation_while_paused = "Press Play, and the servers will elect a leader.", "点“播放”，节点就会选出 Leader。";
-    write = "Write a value and watch it reach every log", "写入一个值，看它进入每一份日志";
+    write = "Write a value and watch it get committed", "写入一个值，看它如何提交";
     crash_leader = "Click the leader to crash it", "点击 Leader，让它宕机";
     cut_off_leader = "Cut off the leader, then write to both sides", "隔离 Leader，再向两侧各写入一个值";
     go_back = "Go back in time and change something", "回到过去，换一种做法";

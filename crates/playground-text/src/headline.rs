@@ -43,7 +43,7 @@ crate::texts! {
     // A write in trouble.
     sent(write: &str, server) = "A client sends {write} to {server:name}.", "客户端把 {write} 发给 {server:name}。";
     in_no_log(write: &str) = "No log has {write}, so its client keeps trying.", "哪份日志里都没有 {write}，客户端会继续重试。";
-    stuck(write: &str, copies, leader) = "{write} is stuck in {copies} {copies|log|logs}: {leader:name} hears from no majority.",
+    stuck(write: &str, copies, leader) = "{write} is stuck in {copies} {copies|log|logs}: too few replies reach {leader:name}.",
         "{write} 卡在 {copies} 份日志里：{leader:name} 收不到过半确认。";
     unconfirmed(write: &str, copies) = "{write} is in {copies} {copies|log|logs}, but is not known to be committed.", "{copies} 份日志里有 {write}，但还不能确定它已提交。";
     copying_again(leader, write: &str) = "The client retries {write}, and {leader:name} copies it to the others.", "客户端重试 {write}，{leader:name} 把它复制给其他节点。";

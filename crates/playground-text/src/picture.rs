@@ -24,6 +24,7 @@ crate::texts! {
     enter_joint = "old+new voters", "联合配置";
     leave_joint = "new voters", "新配置";
     new_members = "change config", "变更配置";
+    the_joint_entry = "old+new", "联合配置";
     the_change = "change", "变更";
     does_not_vote = "does not vote", "没有投票权";
     not_added_yet = "not added yet", "尚未加入";
@@ -69,7 +70,6 @@ crate::texts! {
     timed_out = "timed out", "超时";
     elected = "elected", "当选";
     won(votes) = "won with {votes} {votes|vote|votes}", "以 {votes} 票当选";
-    voted_for_it(votes) = "{votes} voted for it", "共得 {votes} 票";
     won_both = "won both majorities", "新旧配置均过半";
     refused = "refused a request", "拒绝了请求";
     installed_snapshot = "installed a snapshot", "已安装快照";

@@ -54,6 +54,7 @@ async function takeFirstSteps(visitor, stop) {
     await button.click();
   }
   await expect(steps.nth(2)).toContainText(t('first_steps.heal'));
+  await expect(steps.nth(2)).not.toHaveClass('done');
   await expect(visitor.button(t('cluster.heal'))).toHaveCSS('outline-style', 'dashed');
   await steps.nth(2).click();
   await expect(visitor.host.locator('.link.cut')).toHaveCount(0);

@@ -34,7 +34,12 @@ impl App {
             examples::Msg::Played(played, position) => {
                 let example = Rc::new(played.example);
                 let note = self.examples.file_note.take();
-                self.report_problems(ctx, played.failure.into_iter().chain(note).collect());
+                let problems: Rc<[_]> = played.failure.into_iter().chain(note).collect();
+                // A message about a wrong attribute stays while an embed's own scenario opens.
+                if !problems.is_empty() || self.appearance.is_full_page || self.problems != ctx.props().options.problems
+                {
+                    self.report_problems(ctx, problems);
+                }
                 match position {
                     Some(position) => {
                         self.session.get_mut().take_history(played.timeline);

@@ -111,6 +111,8 @@ pub(crate) enum Msg {
     LogsRendered(Rc<Scene>),
     Examples(examples::Msg),
     ExampleOpened,
+    /// The script wants to know when the effects of its earlier calls are in the document.
+    ConfirmRender,
     Editor(editor::Msg),
     /// Detects the type of a file from `files.js` and opens the file.
     OpenFile(JsValue),
@@ -166,6 +168,8 @@ pub(crate) struct App {
     /// Error messages about anything that could not be read or loaded.
     problems: Rc<[Text]>,
     is_outdated: bool,
+    /// Whether the script is waiting for the next render.
+    confirms_render: bool,
 
     ui: Ui,
     appearance: Appearance,
@@ -242,6 +246,7 @@ impl Component for App {
             editor: editor::Editor::default(),
             problems,
             is_outdated: false,
+            confirms_render: false,
             appearance,
             panels: Panels::new(options),
             partitioning: Partitioning::default(),
@@ -324,7 +329,13 @@ impl Component for App {
             self.root.message_drag.start(&root);
             self.viewport.start(&root);
             ctx.props().host.notify("shown", &PageLanguage::of(self.ui.locale.lang));
-            self.report_problems(ctx, Rc::clone(&self.problems));
+            if !self.problems.is_empty() {
+                // The content still opens, with defaults for these attributes.
+                ctx.props().host.notify("ignored", &self.in_one_line(&self.problems));
+            }
+        }
+        if std::mem::take(&mut self.confirms_render) {
+            ctx.props().host.notify("rendered", &());
         }
         self.viewport.observe_parts(&root);
     }
@@ -449,6 +460,7 @@ impl App {
                 self.report_problems(ctx, [problem].into_iter().chain(note).collect());
             }
             Msg::Shared(status) => self.panels.share_status = status,
+            Msg::ConfirmRender => self.confirms_render = true,
             Msg::Outdated => self.is_outdated = true,
         }
         self.refresh(ctx, Pace::Whole);
@@ -504,10 +516,14 @@ impl App {
     /// Shows the problems and reports them to the host page.
     fn report_problems(&mut self, ctx: &Context<App>, problems: Rc<[Text]>) {
         if !problems.is_empty() {
-            let lines: Vec<_> = problems.iter().map(|problem| problem.text(self.ui.locale)).collect();
-            ctx.props().host.error(&lines.join(" "));
+            ctx.props().host.error(&self.in_one_line(&problems));
         }
         self.problems = problems;
+    }
+
+    fn in_one_line(&self, problems: &[Text]) -> String {
+        let lines: Vec<_> = problems.iter().map(|problem| problem.text(self.ui.locale)).collect();
+        lines.join(" ")
     }
 
     pub(crate) fn now(&self) -> PaintTime {

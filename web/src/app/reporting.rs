@@ -68,7 +68,8 @@ impl App {
     /// Called once the log table shows this scene and has been laid out.
     pub(super) fn logs_rendered(&mut self, scene: &Scene) {
         let root = self.root.element();
-        if root.is_some_and(|root| self.panels.log_scroll.rendered(&root, &scene.logs)) {
+        let highlighted = self.drawing.picture.pointed_at(scene).first_index();
+        if root.is_some_and(|root| self.panels.log_scroll.rendered(&root, &scene.logs, highlighted)) {
             self.ui.send(Intent::LogsScrolled);
         }
     }

@@ -240,6 +240,12 @@ impl Playground {
         }));
     }
 
+    /// Asks for a `rendered` notice once the effects of all earlier calls are in the document.
+    #[wasm_bindgen(js_name = confirmRender)]
+    pub fn confirm_render(&self) {
+        self.send(Msg::ConfirmRender);
+    }
+
     /// Shows why the script could not load the requested file.
     #[wasm_bindgen(js_name = notOpened)]
     pub fn not_opened(&self, why: &str) {

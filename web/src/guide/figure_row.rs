@@ -1,6 +1,7 @@
 //! The one row below a figure: an invitation to click, and either the example's steps or the cluster's controls.
 
 use playground_text::{Text, controls, examples as words};
+use raft_playground::model::Scene;
 use raft_playground::model::example::OpenExample;
 use raft_playground::session::Action;
 use yew::prelude::*;
@@ -26,22 +27,44 @@ pub(crate) enum Prompt {
     News(Text),
 }
 
+impl Prompt {
+    pub(crate) fn invitation(scene: &Scene) -> Prompt {
+        match scene.situation.down.is_empty() {
+            true => Prompt::Crash,
+            false => Prompt::CrashOrRestart,
+        }
+    }
+}
+
 #[derive(PartialEq)]
 pub(crate) enum Controls {
     None,
-    Steps { open: OpenExample, guess: Option<usize> },
-    Cluster { actions: Part, playing: bool },
+    Steps {
+        open: OpenExample,
+        guess: Option<usize>,
+        playing: bool,
+    },
+    Cluster {
+        actions: Part,
+        playing: bool,
+    },
 }
 
 pub(crate) fn view(props: &Props) -> Html {
     let ui = &props.ui;
     let has_controls = props.controls != Controls::None;
     let full_page = controls::open_in_full().text(ui.locale);
+    let pause = controls::pause().text(ui.locale);
     html! {
         <div class="figure-row" part={(!has_controls).then_some("invitation")}>
             <div class="lead">
                 <div class="prompt" part="invitation">{ prompt(props) }</div>
                 if props.can_start_over { <button part="invitation" onclick={ui.click(Intent::StartOver)}>{ words::start_over().text(ui.locale) }</button> }
+                if matches!(props.controls, Controls::Steps { playing: true, .. }) {
+                    <button class="icon plain pause" title={pause.clone()} aria-label={pause} onclick={PLAY_OR_PAUSE.on_click(ui)}>
+                        <svg viewBox="0 0 16 16" aria-hidden="true"><path class="rays" d="M5.5 3.5V12.5M10.5 3.5V12.5" /></svg>
+                    </button>
+                }
                 if has_controls {
                     <button class="icon plain full" title={full_page.clone()} aria-label={full_page} onclick={ui.click(Intent::Share("full"))}>
                         <svg viewBox="0 0 16 16" aria-hidden="true"><path class="rays" d="M9.5 2.5H13.5V6.5M13 3L8 8M12 10V13.5H2.5V4H6" /></svg>
@@ -58,7 +81,7 @@ fn prompt(
         prompt, controls, ui, ..
     }: &Props,
 ) -> Html {
-    if let Controls::Steps { open, guess } = controls
+    if let Controls::Steps { open, guess, .. } = controls
         && let Some(verdict) = example::verdict(open, *guess, ui.locale)
     {
         return html! { <div role="status">{ verdict }</div> };

@@ -97,7 +97,8 @@ pub(crate) fn invited_leader(scene: &Scene) -> Option<u64> {
 }
 
 fn step(props: &Props, index: usize) -> Html {
-    let (locale, is_done) = (props.ui.locale, props.done[index]);
+    // A finished step can still have an instruction, such as to heal the network, and that must not look done.
+    let (locale, is_done) = (props.ui.locale, props.done[index] && props.progress[index].is_none());
     // `how` names another way to perform the step.
     let (what, how) = match (&props.progress[index], index) {
         (Some(progress), _) => (progress.clone(), None),

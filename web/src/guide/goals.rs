@@ -4,8 +4,10 @@ use std::rc::Rc;
 
 use playground_text::{Locale, Text, examples as words, first_steps, practice};
 use raft_playground::model::practice::Hint;
+use web_sys::Element;
 use yew::prelude::*;
 
+use crate::ui::dom;
 use crate::ui::prose::prose;
 
 /// The circle before a goal.
@@ -38,6 +40,18 @@ pub(crate) fn list(goals: &[Rc<str>], percents: &[u8], locale: Locale) -> Html {
             <ul class="goals" role="list" aria-label={practice::goals().text(locale)}>{ for goals.iter().zip(percents).map(goal) }</ul>
         }
     }
+}
+
+/// Scrolls a puzzle's panel until the first open goal is in sight, or the result once there is none.
+pub(crate) fn show_current(root: &Element) {
+    let Some(panel) = dom::find(root, ".puzzle .said") else {
+        return;
+    };
+    let Some(goal) = dom::find(&panel, ".goals li:not(.met)") else {
+        return panel.set_scroll_top(0);
+    };
+    let below = goal.get_bounding_client_rect().bottom() - panel.get_bounding_client_rect().bottom();
+    dom::scroll_down(&panel, below.max(0.0).ceil());
 }
 
 /// The playground's CSS classes that highlight the buttons a hint asks for.

@@ -34,6 +34,8 @@ pub(crate) struct LogScroll {
     focused: Option<FocusedEntry>,
     /// Whether the focus has moved since the last render, and may be out of sight.
     has_focus_moved: bool,
+    /// The first highlighted index as of the last render.
+    highlighted: Option<u64>,
 }
 
 impl LogScroll {
@@ -107,7 +109,7 @@ impl LogScroll {
     }
 
     /// Call this after the table has been rendered. Returns whether it has to be measured again.
-    pub(crate) fn rendered(&mut self, root: &Element, logs: &[LogRow]) -> bool {
+    pub(crate) fn rendered(&mut self, root: &Element, logs: &[LogRow], highlighted: Option<u64>) -> bool {
         if let Some(focused) = self.focused.take() {
             focused.restore(root);
         }
@@ -117,6 +119,11 @@ impl LogScroll {
         let scroller = self.find(root);
         let range = extent(logs, true);
         let has_grown = std::mem::replace(&mut self.range, range) != range;
+        if let Some(scroller) = scroller.as_ref().filter(|_| self.highlighted != highlighted) {
+            self.highlighted = highlighted;
+            show_column(scroller, highlighted.map(|index| index.saturating_sub(range.0)));
+            return true;
+        }
         if has_grown
             && self.viewport.at_end
             && let Some(scroller) = scroller
@@ -289,6 +296,15 @@ fn scroll_focus_into_view(root: &Element) {
     let (before, beyond) = (head.right() - column.left(), column.right() - end);
     let by = if beyond > 0.0 { beyond } else { -before.max(0.0) };
     scroller.set_scroll_left(scroller.scroll_left() + by as i32);
+}
+
+/// Scrolls to the end, but no further than keeps the `nth` column in sight, along with the one before it.
+fn show_column(scroller: &Element, nth: Option<u64>) {
+    let width = dom::find(scroller, "th.index").map_or(0.0, |column| dom::layout_size(&column).0);
+    match nth {
+        Some(nth) => scroller.set_scroll_left((nth.saturating_sub(1) as f64 * width) as i32),
+        None => go_to_end(scroller),
+    }
 }
 
 pub(crate) fn go_to_end(scroller: &Element) {

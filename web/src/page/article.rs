@@ -4,7 +4,8 @@ use raft_playground::model::PartSet;
 use yew::prelude::*;
 
 use super::{Page, parts};
-use crate::ui::Tab;
+use crate::guide::figure_row::{self, Controls, Prompt};
+use crate::ui::{Part, Tab};
 
 /// The parts that are shown. The captions of an example or a trace take the place of the headline, and need the guide.
 pub(super) fn shown_parts(page: &Page) -> PartSet {
@@ -38,7 +39,7 @@ pub(crate) fn view(page: &Page) -> Html {
     };
     html! {
         <>
-            if show.has(PartSet::RING) { { page.stage(Html::default()) } }
+            if show.has(PartSet::RING) { { page.stage(invitation(page).unwrap_or_default().html()) } }
             // Readers who can switch a rule off must see what breaks.
             if show.has(PartSet::GUARANTEES) || show.has(PartSet::RULES) {
                 <div class="tabs">{ parts::verdict(page).html() }</div>
@@ -52,4 +53,17 @@ pub(crate) fn view(page: &Page) -> Html {
             if has_controls || show.has(PartSet::TIME) { { page.transport().html() } }
         </>
     }
+}
+
+/// Says that servers can be clicked, unless the panel has a task or captions of its own.
+fn invitation(page: &Page) -> Option<Part> {
+    let Page { scene, appearance, .. } = page;
+    let is_free = scene.example.as_ref().is_none_or(|open| !open.example.has_captions()) && scene.trace.is_none();
+    let props = (is_free && !appearance.is_readonly).then(|| figure_row::Props {
+        prompt: Prompt::invitation(scene),
+        controls: Controls::None,
+        can_start_over: page.has_acted,
+        ui: page.ui.clone(),
+    })?;
+    Some(Part::new(figure_row::view, props))
 }

@@ -94,6 +94,7 @@ fn row(page: &Page) -> Option<Part> {
         Some(open) if has_steps(page) && !has_left => Controls::Steps {
             open: open.clone(),
             guess: guess(page),
+            playing: scene.playing,
         },
         _ if show.has(PartSet::CONTROLS) || has_left => Controls::Cluster {
             actions: page.actions(show.has(PartSet::CONTROLS) && !appearance.is_readonly),
@@ -104,8 +105,7 @@ fn row(page: &Page) -> Option<Part> {
     let prompt = match appearance.is_readonly || !show.has(PartSet::RING) {
         true => Prompt::Nothing,
         false if page.has_acted && !show.has_captions() => Prompt::News(headline(scene).main),
-        false if scene.situation.down.is_empty() => Prompt::Crash,
-        false => Prompt::CrashOrRestart,
+        false => Prompt::invitation(scene),
     };
     let props = (prompt != Prompt::Nothing || controls != Controls::None).then(|| figure_row::Props {
         prompt,

@@ -17,7 +17,7 @@ use super::classroom::Classroom;
 use super::frame;
 use super::options::{Options, Theme};
 use crate::guide::panel_focus::PanelFocus;
-use crate::guide::{details, story};
+use crate::guide::{details, goals, story};
 use crate::logs::log_scroll::LogScroll;
 use crate::menus::share::ShareStatus;
 use crate::time::branches;
@@ -147,6 +147,8 @@ pub(crate) struct Panels {
     pub(crate) focus: PanelFocus,
     /// How many stages of the followed write were done at the last render, and whether two branches were compared.
     shown_before: (usize, bool),
+    /// How many goals were met at the last render.
+    goals_met: usize,
 }
 
 impl Panels {
@@ -188,6 +190,11 @@ impl Panels {
         }
         if stages != stages_before {
             details::show_stage(root, stages);
+        }
+        let goals = scene.practice.iter().flat_map(|practice| &practice.goals);
+        let goals_met = goals.filter(|&&percent| percent == 100).count();
+        if std::mem::replace(&mut self.goals_met, goals_met) != goals_met {
+            goals::show_current(root);
         }
     }
 }

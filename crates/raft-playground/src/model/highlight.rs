@@ -33,6 +33,15 @@ impl Highlight {
             .collect()
     }
 
+    /// The lowest index that is highlighted in any log.
+    pub fn first_index(&self) -> Option<u64> {
+        let index = |target| match target {
+            Target::Index(index) | Target::Entry { index, .. } => Some(index),
+            Target::Server(_) | Target::Client(_) => None,
+        };
+        self.targets().filter_map(index).min()
+    }
+
     pub fn targets(&self) -> impl Iterator<Item = Target> {
         self.0.iter().copied()
     }

@@ -165,6 +165,12 @@ impl Layers {
         server.follower_vote().filter(|_| is_shown && counts)
     }
 
+    /// Whether a lost message leaves a cross on its link.
+    pub fn shows_losses(self) -> bool {
+        let between_servers = [Layers::HEARTBEATS, Layers::ENTRIES, Layers::REPLIES, Layers::ELECTIONS];
+        self.has(Layers::LINKS) && self.has(Layers::EFFECTS) && between_servers.into_iter().any(|it| self.has(it))
+    }
+
     /// Whether a server with this role gets a title. A crash is always shown.
     pub fn shows_title(self, role: Role) -> bool {
         match role {

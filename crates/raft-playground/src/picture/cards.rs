@@ -208,7 +208,13 @@ impl Picture {
         let is_named = self.ring.detail > Detail::Mini || self.ring.name_room().is_some();
         let (parts, essential) = match is_named {
             true => ([role.clone(), vote.clone()], vote.or(role)),
-            false => ([Some(self.words(&server.name)), role], Some(self.words(&server.name))),
+            false => {
+                // Similar names usually differ at the end.
+                let (name, font) = (self.words(&server.name), self.ring.metrics().title.with_weight(true));
+                let width_max = self.ring.seat(server.id).card.map_or(0.0, |card| card.title.width);
+                let abridged = font.abridged(&name, width_max);
+                ([Some(name), role], Some(abridged))
+            }
         };
         let both = parts
             .into_iter()

@@ -5,6 +5,7 @@ use playground_text::{picture as words, ring};
 use super::notes::Note;
 use super::{Clock, Picture};
 use crate::layout::Detail;
+use crate::model::situation::{Fate, Write};
 use crate::model::{Copies, EffectKind, Outlook, Role, Scene, ServerView, Tally, TallyGroup, VoteState};
 use crate::palette::{BAD, GOOD, INK, MUTED, Shade};
 use crate::view::Layers;
@@ -53,7 +54,7 @@ impl Picture {
         {
             return Some(Counter {
                 tally: commit.tally.clone(),
-                note: self.copies_note(server, commit),
+                note: self.copies_note(scene, server, commit),
                 is_settled: false,
             });
         }
@@ -64,7 +65,7 @@ impl Picture {
             return Some(Counter::of_votes(server, winning_votes(&copies.tally)));
         }
         let is_settled = copies.outlook == Outlook::Committed && !copies.is_stranded;
-        let mut note = self.copies_note(server, copies);
+        let mut note = self.copies_note(scene, server, copies);
         if is_settled && !has_just(EffectKind::Committed { index: copies.index }) {
             note.color = MUTED;
         }
@@ -75,19 +76,26 @@ impl Picture {
         })
     }
 
-    fn copies_note(&self, server: &ServerView, copies: &Copies) -> Note {
+    /// Names the write that the headline calls stuck. An older entry may have been committed elsewhere since, after a retry.
+    fn stranded_note(&self, scene: &Scene, server: &ServerView) -> Note {
+        let is_stuck = |write: &&Write| matches!(write.fate, Fate::Stuck { leader, .. } if leader == server.id);
+        let long = match scene.situation.writes.iter().rfind(is_stuck) {
+            Some(write) => words::stranded(&self.write_name(&write.label)),
+            None => words::stranded_idle(),
+        };
+        Note::new(BAD, [long, words::stranded_in_short()])
+    }
+
+    fn copies_note(&self, scene: &Scene, server: &ServerView, copies: &Copies) -> Note {
         let entry = self.entry_name(copies.entry.as_ref(), copies.index);
         let groups = &copies.tally.groups[..];
         match (copies.outlook, groups) {
-            (Outlook::Committed, _) if copies.is_stranded => {
-                Note::new(BAD, [words::stranded_idle(), words::stranded_in_short()])
-            }
+            (Outlook::Committed | Outlook::Waiting, _) if copies.is_stranded => self.stranded_note(scene, server),
             (Outlook::Committed, _) => Note::new(
                 success_color(server),
                 [words::committed(&entry), words::key_committed()],
             ),
             (Outlook::OldTerm, _) => Note::new(INK, [words::old_term(&entry), words::old_term_in_short()]),
-            _ if copies.is_stranded => Note::new(BAD, [words::stranded(&entry), words::stranded_in_short()]),
             // The leader's own copy counts only once it is on disk.
             _ if groups.iter().all(|group| group.count() == 0) => {
                 let mut marks = groups.iter().flat_map(|group| &group.marks);
@@ -146,13 +154,10 @@ fn votes_cast(scene: &Scene, leader: &ServerView, voters: &Tally) -> Counter {
             .iter_mut()
             .for_each(|mark| mark.state = VoteState::Granted);
     }
-    let words = match &tally.groups[..] {
-        [voters] => words::voted_for_it(voters.count()),
-        _ => words::won_both(),
-    };
+    let note = votes_note(leader, &tally);
     Counter {
         tally,
-        note: Note::new(MUTED, [words]),
+        note: Note { color: MUTED, ..note },
         is_settled: true,
     }
 }

@@ -41,7 +41,7 @@ impl Picture {
                         let follows = |message: &MessageView| {
                             (message.from, message.to) == (from, effect.server) && !message.is_routine()
                         };
-                        layers.has(Layers::LINKS) && !scene.messages.iter().any(follows)
+                        layers.shows_losses() && !scene.messages.iter().any(follows)
                     }
                 }
         };
@@ -51,6 +51,7 @@ impl Picture {
 
     /// Draws what effects add besides their notes: a frame around a committed entry, overwritten entries and lost messages.
     pub(super) fn draw_effects(&self, scene: &Scene, columns: &Columns, clock: Clock, marks: &mut Vec<Mark>) {
+        let mut taken = Vec::new();
         for (effect, progress) in self.effects(scene, clock) {
             let frame = |index, color| {
                 let slot = columns.slot(self.tray(effect.server)?, index)?;
@@ -69,7 +70,7 @@ impl Picture {
                 }
                 EffectKind::Overwritten { first, count, ref old } => {
                     let shown = (first + count - old.len() as u64..).zip(old);
-                    self.draw_overwritten(effect.server, shown, columns, &mut drawn);
+                    self.draw_overwritten(effect.server, shown, columns, &mut taken, &mut drawn);
                     // A trace does not say what the old entries were, so mark their places instead.
                     let places = first.max(columns.first)..=columns.last().min(first + count - 1);
                     drawn.extend(places.filter(|_| old.is_empty()).filter_map(|index| frame(index, BAD)));
@@ -82,12 +83,13 @@ impl Picture {
         }
     }
 
-    /// Draws the overwritten entries in red frames, pushed out of the tray.
+    /// Draws the overwritten entries in red frames, pushed out of the tray to a place that is not `taken` yet.
     fn draw_overwritten<'a>(
         &self,
         server: u64,
         old: impl Iterator<Item = (u64, &'a EntryView)>,
         columns: &Columns,
+        taken: &mut Vec<Rect>,
         marks: &mut Vec<Mark>,
     ) {
         let Some((tray, card)) = self.tray(server).zip(self.ring.seat(server).card) else {
@@ -116,9 +118,9 @@ impl Picture {
         let near = all.center() + Point::new(0.0, card.open_side() * (tray.height + card.indexes.height + 2.0));
         let spot = self.ring.free_spot(near, all.width, all.height, 3.0 * self.ring.reach);
         // On a link, they would look like a message. The card's note says what has happened anyway.
-        let Some(spot) = spot.filter(|&spot| !self.ring.is_on_link(spot)) else {
-            return;
-        };
+        let is_free = |spot: &Rect| !self.ring.is_on_link(*spot) && !taken.iter().any(|other| other.overlaps(*spot));
+        let Some(spot) = spot.filter(is_free) else { return };
+        taken.push(spot.grown(4.0));
         let push = spot.center() - all.center();
         for (place, entry) in slots.iter().map(|(slot, entry)| (slot.moved(push), entry)) {
             marks.push(Mark::stamp(self.entry_in(place, entry, columns), place.center()).faded(0.7));

@@ -6,7 +6,7 @@ use playground_text::{Lang, controls, picture as words, ring};
 use super::Picture;
 use super::shape::{self, Dash, Pen, Shape};
 use crate::layout::{Detail, Font, Point, Rect, Tenths, tenths};
-use crate::model::{EntryState, EntryView, NO_OP_LABEL};
+use crate::model::{EntryState, EntryView, MemberChange, NO_OP_LABEL};
 use crate::palette::{BAD, INK, MUTED, NO_TERM, PANEL, Shade};
 use crate::view::Layers;
 
@@ -111,11 +111,17 @@ impl Picture {
     /// An entry's name within a phrase.
     pub(super) fn entry_name(&self, entry: Option<&EntryView>, index: u64) -> String {
         match entry.map_or((None, ""), |entry| (entry.change, &*entry.label)) {
+            // The change is only half done when this entry is committed.
+            (Some(MemberChange::Replace { .. } | MemberChange::EnterJoint), _) => self.words(&words::the_joint_entry()),
             (Some(_), _) => self.words(&words::the_change()),
             (None, "") => self.words(&words::entry(index)),
             (None, NO_OP_LABEL) => self.words(&controls::no_op()),
-            (None, label) => self.ring.metrics().note.abridged(label, 64.0),
+            (None, label) => self.write_name(label),
         }
+    }
+
+    pub(super) fn write_name(&self, label: &str) -> String {
+        self.ring.metrics().note.abridged(label, 64.0)
     }
 
     /// Without the "commits" layer, an entry looks neither committed nor uncommitted.

@@ -41,7 +41,7 @@ impl Key {
             Symbol::Committed | Symbol::Uncommitted => has_logs && layers.has(Layers::COMMITS),
             Symbol::NoOp => has_logs && !is_trace && !scene.cluster.has_initial_logs,
             Symbol::Differs | Symbol::NotDurable | Symbol::Kept => has_logs && layers.has(Layers::DETAILS),
-            Symbol::Lost => layers.has(Layers::LINKS) && layers.has(Layers::EFFECTS),
+            Symbol::Lost => layers.shows_losses(),
             Symbol::SlowLink => layers.has(Layers::LINKS),
             Symbol::Timer => layers.has(Layers::TIMERS) && !is_trace,
             _ => messages(*symbol).iter().all(|&kind| layers.has(layer_of(kind))),

@@ -81,6 +81,10 @@ impl Picture {
                 MUTED,
                 [ring::kept(log.kept, log.had), ring::kept_in_short(log.kept, log.had)],
             )),
+            // "Crashed" has taken the title's place.
+            _ if server.role == Role::Crashed && server.membership == Membership::NotAMember => {
+                Some(Note::new(MUTED, [ring::not_a_member()]))
+            }
             _ if !conditions.is_empty() => {
                 let first = conditions[0].clone();
                 let both = conditions

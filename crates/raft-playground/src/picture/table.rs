@@ -1,4 +1,4 @@
-//! The log table of a still: a row for each server, with as many of the last entries as fit.
+//! The log table of a still: a row for each server, with as many entries as fit: the last ones, or the highlighted ones.
 
 use playground_text::{controls, picture as words};
 
@@ -204,19 +204,27 @@ impl Picture {
             true => (TERM_COLUMN, Detail::Compact),
             false => (column, Detail::Full),
         };
+        let count = ((width / column) as u64).max(1);
+        let at_end = last.saturating_sub(count) + 1;
+        // The entry before a highlight shows where the logs still agree.
+        let highlighted = self.pointed_at(scene).first_index();
+        let first = match highlighted.filter(|&index| index < at_end) {
+            Some(index) => index.saturating_sub(u64::from(count > 2)).max(1),
+            None => at_end,
+        };
         Grid {
             left,
             column,
             detail,
-            first: last.saturating_sub(((width / column) as u64).max(1)) + 1,
-            last,
+            first,
+            last: last.min(first + count - 1),
         }
     }
 
     fn draw_row(&self, scene: &Scene, row: &LogRow, grid: &Grid, top: f64, marks: &mut Vec<Mark>) {
         let cell = |index| grid.cell(index, top + GAP, ROW - 2.0 * GAP);
         if row.first_index > grid.first {
-            let (first, last) = (cell(grid.first), cell(row.first_index - 1));
+            let (first, last) = (cell(grid.first), cell(grid.last.min(row.first_index - 1)));
             marks.extend(self.snapshot_block(
                 Rect {
                     width: last.right() - first.left,
@@ -226,7 +234,9 @@ impl Picture {
             ));
         }
         if row.last_index() + 1 < grid.first {
-            let text = self.words(&words::behind(grid.last - row.last_index()));
+            let text = self.words(&words::behind(
+                scene.activity.last_index().saturating_sub(row.last_index()),
+            ));
             marks.push(text_at(text, FONT, MUTED, Point::new(grid.left, top + ROW / 2.0)));
         }
         for index in grid.first..=grid.last {

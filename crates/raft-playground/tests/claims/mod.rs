@@ -133,7 +133,7 @@ fn off_the_expected_path_the_oracle_rejects_the_usual_sentence() {
             SPLIT,
             400,
             "A majority has stored y=2, so it is committed.",
-            "y=2 is stuck in 2 logs: S1 hears from no majority.",
+            "y=2 is stuck in 2 logs: too few replies reach S1.",
         ),
         (
             "crash S2, S3, S4; write y=2",
@@ -151,7 +151,7 @@ fn off_the_expected_path_the_oracle_rejects_the_usual_sentence() {
             "cut S2, S3, S4, S5 -> S1; write y=2",
             100,
             COPYING,
-            "y=2 is stuck in 5 logs: S1 hears from no majority.",
+            "y=2 is stuck in 5 logs: too few replies reach S1.",
         ),
         (
             "crash S3",

@@ -59,7 +59,7 @@ pub(super) const CLAIMS: &[(&str, Check)] = &[
     ("* leads, but * has not heard yet.", |o, g| o.can_commit(g.server(0)) && o.is_outdated(g.server(1))),
     ("A client sends * to *.", |o, g| o.is_sent(g.0[0], g.server(1))),
     ("No log has *, so its client keeps trying.", |o, g| o.copies(g.0[0]) == 0 && o.tries(g.0[0]) > 0),
-    ("* is stuck in * log*: * hears from no majority.", |o, g| o.is_open(g.0[0]) && o.copies(g.0[0]) == g.number(1) && o.is_stranded(g.server(3))),
+    ("* is stuck in * log*: too few replies reach *.", |o, g| o.is_open(g.0[0]) && o.copies(g.0[0]) == g.number(1) && o.is_stranded(g.server(3))),
     ("* is in * log*, but is not known to be committed.", |o, g| o.is_open(g.0[0]) && o.copies(g.0[0]) == g.number(1)),
     ("* is unconfirmed, so its client retried, and * logged it again.", |o, g| o.is_open(g.0[0]) && o.tries(g.0[0]) > 1 && o.indexes(g.server(1), g.0[0]).len() > 1),
     ("A retry repeated * in *’s log, but it takes effect only once.", |o, g| o.is_committed(g.0[0]) && o.indexes(g.server(1), g.0[0]).len() > 1),

@@ -182,6 +182,21 @@ fn trays_are_numbered_when_an_index_is_highlighted() {
 }
 
 #[test]
+fn a_table_that_is_too_long_shows_its_highlight_instead_of_its_end() {
+    let mut session = session_at(&format!("servers: 3\nlog of S1: {}", "1 ".repeat(30)), 1);
+    let shown = ["", "index 5"].map(|targets| {
+        let still = Still {
+            highlight: Highlight::parse(targets).unwrap(),
+            arrangement: Arrangement::LogsOnly,
+            ..still(Still::SIZE, Lang::En)
+        };
+        let words = words(&draw(&mut session, &still));
+        ["5", "30"].map(|index| words.iter().any(|word| word.text == index))
+    });
+    assert_eq!(shown, [[false, true], [true, false]]);
+}
+
+#[test]
 fn an_index_has_the_same_column_in_every_log() {
     let mut session = after_start("at 210 ms: crash S3\nat 220 ms: write name=Ada by c1 to S2", 400);
     let (ring, words) = (
@@ -219,10 +234,10 @@ fn an_election_shows_its_requests_votes_and_tally() {
 fn a_winner_keeps_its_votes_until_the_voters_change() {
     let layers = "roles votes";
     let mut session = after_start("at 300 ms: remove S5", 200);
-    assert!(texts_with(&mut session, layers).contains(&"5 voted for it".to_owned()));
+    assert!(texts_with(&mut session, layers).contains(&"won with 5 votes".to_owned()));
     session.update(Action::SeekTo { us: 400_000 });
     let texts = texts_with(&mut session, layers);
-    assert!(!texts.iter().any(|text| text.contains("voted for it")), "{texts:?}");
+    assert!(!texts.iter().any(|text| text.contains("won with")), "{texts:?}");
     let votes = texts.iter().filter(|text| text.contains("voted for S2"));
     assert_eq!(votes.count(), 3, "a removed server's vote no longer matters");
 }
@@ -279,7 +294,7 @@ fn joint_consensus_has_two_tallies() {
         &mut session,
         &["1/2 old, 1/2 new", "needs 2 of 3 old voters and 2 of 3 new voters"],
     );
-    step_until(&mut session, "change is committed");
+    step_until(&mut session, "old+new is committed");
     let tally = &session.scene().activity.commits[0].tally;
     assert!(tally.groups.len() == 2 && tally.is_met(), "{tally:?}");
 }
@@ -336,6 +351,18 @@ fn a_stranded_leader_says_so_and_loses_its_entry() {
     assert_says(&mut session, &["partition", "z=9 is stuck: no majority"]);
     assert!(!texts(&mut session).iter().any(|text| text.starts_with("No majority")));
     step_until(&mut session, "z=9 overwritten");
+}
+
+#[test]
+fn a_write_that_was_retried_elsewhere_is_no_longer_called_stuck() {
+    let mut session = after_start(&REPAIR.replace("500 ms: heal", "9 s: heal"), 3_000);
+    assert_says(&mut session, &["z=9 is committed", "cannot reach a majority"]);
+}
+
+#[test]
+fn a_crashed_server_shows_that_it_was_removed() {
+    let mut session = after_start("at 300 ms: crash S5\nat 310 ms: remove S5", 500);
+    assert_says(&mut session, &["crashed", "not a member"]);
 }
 
 #[test]
