@@ -23,7 +23,7 @@ const CONTAINERS = {
 
 isolated('the element has a natural width, which yields to a phone and to the author @firefox', async ({ page }) => {
   const playgrounds = await openHost(page, Object.values(CONTAINERS).map((around) => around(element())).join(''));
-  const widthOf = async ({ host }) => (await host.locator('.playground').boundingBox()).width;
+  const widthOf = async ({ host }) => (await host.boundingBox()).width;
   const names = Object.keys(CONTAINERS);
   for (const [index, name] of names.entries()) expect(await widthOf(playgrounds[index]), name).toBe(680);
   await page.setViewportSize(PHONE);

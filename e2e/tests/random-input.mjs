@@ -82,6 +82,7 @@ export class RandomReader {
     await page.addInitScript(tameBrowser, this.#seed);
     await page.clock.install({ time: 0 });
     await page.clock.pauseAt(60_000);
+    await page.addInitScript(timeFramesFromRequest);
     await page.route('**/random.jsonl', (route) => route.fulfill({ body: VOTES_TWICE }));
     page.on('request', (request) => this.#downloads.add(request));
     for (const end of ['requestfinished', 'requestfailed']) page.on(end, (request) => this.#downloads.delete(request));
@@ -189,6 +190,13 @@ function tameBrowser(seed) {
     await nextFrame();
     return running > 0 || finished > before;
   };
+}
+
+/** Playwright's frames fall on a grid that depends on how long its clock ran before the pause. Runs in the page. */
+function timeFramesFromRequest() {
+  const FRAME_MS = 16;
+  globalThis.requestAnimationFrame = (draw) => setTimeout(() => draw(Date.now()), FRAME_MS);
+  globalThis.cancelAnimationFrame = (frame) => clearTimeout(frame);
 }
 
 /** The centers of the uncovered matches, in an open menu if there is one. Runs in the page. */
