@@ -7,8 +7,8 @@ import { once } from 'node:events';
 import { existsSync, readdirSync } from 'node:fs';
 import { after, before, test } from 'node:test';
 import { setTimeout as pause } from 'node:timers/promises';
-import { fileURLToPath } from 'node:url';
 
+import { pageFolder } from './machine.mjs';
 import { serve } from './server.mjs';
 import { timersIn } from './tests/timers.mjs';
 
@@ -99,7 +99,7 @@ async function clickDuringLongRender(...selectors) {
 }
 
 before(async () => {
-  server = await serve(fileURLToPath(new URL('../dist', import.meta.url)), 0);
+  server = await serve(pageFolder, 0);
   // The X server prints its display number once it is ready.
   const screen = start('Xvfb', ['-displayfd', '3', '-screen', '0', '1280x800x24'], { stdio: ['ignore', 'ignore', 'ignore', 'pipe'] });
   const [number] = await once(screen.stdio[3], 'data');
@@ -109,6 +109,7 @@ before(async () => {
       ...process.env,
       DISPLAY: `:${String(number).trim()}`,
       // On x86-64 Linux, moving a WebAssembly function up to a faster tier crashes at random (WebKit bug 289009).
+      // See "WebKit crashes" in docs/contributing/verification.md.
       JSC_useWasmOSR: '0',
       JSC_useBBQTierUpChecks: '0',
       JSC_useOMGJIT: '0',
