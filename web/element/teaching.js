@@ -5,6 +5,7 @@ import { LoadError, loadScript } from "./loader.js";
 import { loadProgram } from "./program.js";
 import { sourceOf } from "./save.js";
 import { pack } from "./scenario.js";
+import { leaveToScript } from "./translation.js";
 
 /** @typedef {import("./lifecycle.js").Lifecycle} Lifecycle */
 
@@ -63,6 +64,7 @@ export async function openClass(instance, file) {
 export async function withTool({ mount, playground }, selector, open) {
   const box = mount?.querySelector(selector);
   if (!box || !playground) return;
+  leaveToScript(box);
   try {
     await open(box, playground);
     playground.report("", "");

@@ -27,6 +27,14 @@ export function allowTranslation(mount) {
   observer.observe(mount, { subtree: true, childList: true, characterData: true, characterDataOldValue: true });
 }
 
+/**
+ * Marks an element that a script fills. The script's changes can coincide with a render, and must not be taken for Yew's.
+ * @param {Element} box
+ */
+export function leaveToScript(box) {
+  box.toggleAttribute("data-scripted", true);
+}
+
 /** The program calls this before it renders any component. All changes until the next microtask are then Yew's. */
 export function beforeRender() {
   if (isRendering) return;
@@ -49,7 +57,9 @@ function review(records) {
 
 /** @param {MutationRecord[]} records */
 function noteRender(records) {
-  for (const { addedNodes } of records) addedNodes.forEach(addParents);
+  for (const { target, addedNodes } of records) {
+    if (addedNodes.length && target.isConnected && !(/** @type {Element} */ (target).closest("[data-scripted]"))) addedNodes.forEach(addParents);
+  }
   for (const [parent, changes] of byParent(records, originals)) {
     originals.get(parent)?.restore(changes);
     originals.delete(parent);

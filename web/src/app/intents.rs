@@ -1,8 +1,6 @@
 //! Handles the user's intents.
 
-use std::pin::pin;
 use std::rc::Rc;
-use std::task;
 
 use playground_text::problems;
 use raft_playground::model::{Selection, TimePanel};
@@ -23,7 +21,7 @@ use crate::page::frame;
 use crate::page::options::{Theme, random_seed};
 use crate::ring::legend;
 use crate::ui::solved::Solved;
-use crate::ui::{Intent, Tab};
+use crate::ui::{Intent, Tab, render_now};
 
 /// Queues an intent for [`App::on_intent`].
 ///
@@ -34,10 +32,7 @@ pub(super) fn send(app: &Scope<App>, intent: Intent) {
     let is_urgent = intent.needs_user_activation();
     app.send_message(intent);
     if is_urgent {
-        // One poll runs the queue. Awaiting would hang: two pending flushes keep waking each other.
-        spawn_local(async {
-            let _ = pin!(yew::scheduler::flush()).poll(&mut task::Context::from_waker(task::Waker::noop()));
-        });
+        spawn_local(async { render_now() });
     }
 }
 

@@ -295,7 +295,7 @@ fn scroll_focus_into_view(root: &Element) {
     };
     let (before, beyond) = (head.right() - column.left(), column.right() - end);
     let by = if beyond > 0.0 { beyond } else { -before.max(0.0) };
-    scroller.set_scroll_left(scroller.scroll_left() + by as i32);
+    scroller.set_scroll_left(scroller.scroll_left() + (by / dom::scale(&scroller)) as i32);
 }
 
 /// Scrolls to the end, but no further than keeps the `nth` column in sight, along with the one before it.
