@@ -191,7 +191,7 @@ async function faults(element) {
   const isArticle = root.querySelector('.article') !== null;
   for (const [part, width, height] of [
     ['.ring', 200, 150], isArticle ? ['.full', 12, 24] : ['.tabs', 200, 24],
-    ...(all('.figure-row').length > 0 ? [['.actions', 120, 24], ['.buttons > .primary', 24, 24]] : [['.actions', 200, 24], ['.play', 24, 24], ['.clock', 24, 10]]),
+    ...(all('.as-figure').length > 0 ? [['.actions', 120, 24], ['.buttons > .primary', 24, 24]] : [['.actions', 200, 24], ['.play', 24, 24], ['.clock', 24, 10]]),
     all('.headline').length > 0 ? ['.headline', 200, 40] : ['.first-steps, .story, .figure, .logs, .diagram', 200, 60],
   ]) {
     const box = all(part)[0]?.getBoundingClientRect();

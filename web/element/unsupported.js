@@ -6,6 +6,7 @@
 import loadingTexts from "texts:loading";
 
 import { VERSION } from "./built.js";
+import { wordsOf } from "./words.js";
 
 // Set through the CSS Object Model, which needs no style sheet and which every Content Security Policy allows.
 const PANEL_STYLE = `
@@ -36,7 +37,7 @@ function isSupported() {
 }
 
 function standIn() {
-  const message = loadingTexts.en.unsupported;
+  const message = messageIn("en");
   return class extends HTMLElement {
     static version = VERSION;
     /** @type {string[]} */
@@ -56,12 +57,17 @@ function standIn() {
   };
 }
 
+/** @param {string} lang */
+function messageIn(lang) {
+  return wordsOf(lang, loadingTexts)("unsupported");
+}
+
 function notice() {
   const panel = document.createElement("div");
   panel.setAttribute("role", "alert");
   panel.style.cssText = PANEL_STYLE;
   for (const lang of ["en", "zh-CN"]) {
-    const line = Object.assign(document.createElement("p"), { lang, textContent: loadingTexts[lang].unsupported });
+    const line = Object.assign(document.createElement("p"), { lang, textContent: messageIn(lang) });
     line.style.margin = "4px 0";
     panel.append(line);
   }

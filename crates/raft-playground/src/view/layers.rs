@@ -47,7 +47,7 @@ impl Layers {
         if !self.has(Layers::VOTES) || server.role != whole.role {
             (server.votes, server.voted_for) = (Rc::default(), None);
         }
-        server.hides_tally = server.role == Role::Leader && !self.shows_tally(whole, scene);
+        server.hides_tally = whole.role == Role::Leader && !self.shows_tally(whole, scene);
         // A trace's status line is about votes, so it is hidden along with them.
         if !self.has(Layers::VOTES) {
             server.status = server.status.map(|_| trace::name(""));

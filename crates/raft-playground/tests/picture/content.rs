@@ -455,6 +455,7 @@ fn an_explicit_list_of_layers_gets_no_new_marks() {
     texts.sort();
     texts.dedup();
     assert_eq!(texts, ["S1", "S2", "S3", "S4", "S5", "follower", "leader", "term 1"]);
+    assert_eq!(texts_with(&mut session, "none"), ["S1", "S2", "S3", "S4", "S5"]);
 }
 
 #[test]
