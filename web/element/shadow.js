@@ -2,6 +2,7 @@
 
 import { holdChangeUntilRelease } from "./held-change.js";
 import { sheetsOf } from "./sheets.js";
+import { SIZING_CLASSES } from "./styles.js";
 
 /**
  * The Content Security Policy directives needed to allow what has been blocked.
@@ -26,6 +27,7 @@ export class Shadow {
   #slot = document.createElement("slot");
   #width = box("width");
   #sizedBox = box("sized-box");
+  #layoutObserver = new MutationObserver(() => this.#copyLayout());
 
   /** @param {HTMLElement} element */
   constructor(element) {
@@ -68,6 +70,8 @@ export class Shadow {
   }
 
   showFallback() {
+    this.#layoutObserver.disconnect();
+    delete this.#sizedBox.dataset.layout;
     this.#sizedBox.classList.remove("live", "unopened");
     this.#sizedBox.replaceChildren(this.#slot);
     this.#root.replaceChildren(this.#width);
@@ -79,6 +83,16 @@ export class Shadow {
    */
   prepare(mount) {
     this.#sizedBox.append(mount);
+    this.#layoutObserver.observe(mount, { childList: true });
+    this.#copyLayout();
+  }
+
+  #copyLayout() {
+    const playground = this.#sizedBox.querySelector(".mount > .playground");
+    if (!playground) return;
+    this.#layoutObserver.observe(playground, { attributeFilter: ["class"] });
+    const layout = SIZING_CLASSES.filter((name) => playground.classList.contains(name)).join(" ");
+    if (this.#sizedBox.dataset.layout !== layout) this.#sizedBox.dataset.layout = layout;
   }
 
   reveal() {

@@ -1,7 +1,9 @@
 // The styles of the frame that reserves an element's space. `sheets.js` adds the sizes that depend on the number of servers.
 
+/** The playground's classes that its size depends on. `shadow.js` copies them, because `:has()` would restyle everything after each render. */
+export const SIZING_CLASSES = ["article", "as-figure", "with-panel", "has-ring", "has-logs", "has-time", "has-steps", "has-table-key"];
 /** Selects the box once its playground has these classes. */
-const started = (/** @type {string} */ classes) => `.sized-box:where(:has(> .mount > ${classes}))`;
+const started = (/** @type {string} */ classes) => `.sized-box:where([data-layout]${classes.replace(/\.([\w-]+)/g, '[data-layout~="$1"]')})`;
 // The layout with a panel beside the ring, as far as the attributes tell.
 const WITH_PANEL = `:host(:is([puzzle], [trace], [show~="guide"]:where(:not([example], [src], [scenario])))) .sized-box:where(:not(.live)), ${started(".with-panel")}`;
 
@@ -57,7 +59,9 @@ export const FRAME = `
   :host([full-page]) { margin: 0 }
   /* Skip rendering off screen. That also clips overflow, so leave a margin for focus outlines. */
   :host(:not([full-page])) .sized-box:not(.with-poster) { content-visibility: auto; contain-intrinsic-height: auto var(--height); overflow-clip-margin: 4px }
-  :host([full-page]) .sized-box { --height: 100dvh }
+  :host([full-page]) .sized-box { --height: 100dvh; position: relative }
+  /* A grid would lay the page out twice to measure it, and restyle all of it each time. */
+  :host([full-page]) .sized-box > .mount { position: absolute; inset: 0 }
   .sized-box > * { grid-area: 1 / 1; min-width: 0; min-height: 0 }
   .sized-box > slot { display: block }
   .sized-box:not(.live) > .mount { visibility: hidden; contain: size }
