@@ -176,11 +176,11 @@
 //!   network.
 //! - The latest snapshot, the log since that snapshot and any snapshot being received are kept in memory. Compacted
 //!   entries also stay in memory for two election timeouts, in case the leader changes. They stay longer while there is
-//!   no leader or while one of a new leader's followers needs them.
+//!   no leader, while one of a new leader's followers needs them, or while a follower receives the snapshot before them.
 //! - A leader that has sent TimeoutNow gets no more leases in that term, even if the transfer fails. Its lease reads then
 //!   cost a round of heartbeats.
-//! - A removed learner that is unreachable until ten election timeouts after its removal has been compacted never learns
-//!   of the removal. It disrupts nothing, and the host must shut it down.
+//! - A removed learner may never learn of its removal if it is unreachable until that entry has been compacted. Servers
+//!   remember it for ten more election timeouts, but only in memory. It disrupts nothing, and the host must shut it down.
 //! - The host decides when to compact the log, when a learner has caught up and which sessions to
 //!   [remove](session::Sessions::forget). Sessions do not expire on their own.
 //! - A follower refuses writes and linearizable reads rather than forwarding them to the leader.
@@ -204,7 +204,7 @@
 //! | `node/backpressure.rs`, `node/window.rs` | flow control: the limits on uncommitted bytes and on messages in flight |
 //! | `node/tracking.rs`, `node/reserve.rs`, `node/lost_entries.rs` | leader state beyond figure 2, recently compacted entries and followers that have lost their disks |
 //! | `node/absent_followers.rs`, `node/initial_members.rs`, `node/removed_learners.rs` | silent followers that need a snapshot, servers that do not know the initial members and learners that must be told of their removal |
-//! | `node/persistence.rs`, `node/timers.rs`, `node/status.rs` | disk writes and commits, the election timer and the public accessors |
+//! | `node/persistence.rs`, `node/timers.rs`, `node/new_settings.rs`, `node/status.rs` | disk writes and commits, the election timer, settings that change at run time and the public accessors |
 //! | `role.rs` | [`Role`]: the state that is specific to a follower, candidate or leader |
 //! | `message.rs`, `effects.rs`, `sink.rs` | messages between servers, a node's inputs and effects, and where the effects go |
 //! | `entry.rs`, `entries.rs` | [`Entry`]: a log entry; [`Entries`]: a batch of entries in a message or a write |

@@ -5,7 +5,7 @@
 //! - Elections: `election` is the candidate's side, `voting` is the voter's side, and `timers` has the election timer.
 //! - The log: `replication` is the leader's side, `replicator` builds its messages, and `follower` is the follower's
 //!   side. `persistence` issues writes.
-//! - Further features: `check_quorum`, `reads`, `membership`, `snapshots` and `transfer`.
+//! - Further features: `check_quorum`, `reads`, `membership`, `snapshots`, `transfer` and `new_settings`.
 //! - Beyond the paper: `absent_followers`, `backpressure`, `window` and `lost_entries`, with their state in `tracking`,
 //!   and `initial_members`, `removed_learners` and `reserve`.
 //! - `status` has the public getters.
@@ -19,6 +19,7 @@ mod initial_members;
 mod lost_entries;
 mod membership;
 pub(crate) mod missing_rules;
+mod new_settings;
 mod persistence;
 mod reads;
 mod removed_learners;
@@ -41,7 +42,7 @@ use crate::durability::Durability;
 use crate::role::{Candidate, Follower, Leader, PreCandidate, Role};
 use crate::{
     Body, Command, Configuration, Effects, HardState, IgnoreReason, Index, Input, Instant, Log, Message, NodeId,
-    Payload, Random, Reason, Retention, Rule, Seq, Settings, SettingsError, Sink, Snapshot, Stable, Term, Timer, Write,
+    Payload, Random, Reason, Retention, Rule, Seq, Settings, Sink, Snapshot, Stable, Term, Timer, Write,
 };
 
 /// A single server in a Raft cluster.
@@ -213,27 +214,6 @@ impl<C: Command> Node<C> {
             }
         }
         self.check_invariants();
-    }
-
-    /// Replaces the settings. Running timers keep their deadlines, but a lease obtained under the old settings ends.
-    /// All servers in a cluster should have the same settings.
-    ///
-    /// # Errors
-    ///
-    /// Fails if [`Settings::check`] rejects the settings, in which case the node keeps its old ones.
-    pub fn change_settings(&mut self, now: Instant, settings: Settings) -> Result<(), SettingsError> {
-        settings.check()?;
-        self.settings = settings;
-        let quorum_timer = self.start_quorum_timer(now);
-        if let Role::Leader(leader) = &mut self.role {
-            // Followers answered these rounds under the old settings, so they may grant votes before a lease of the new
-            // length ends.
-            leader.open_rounds.clear();
-            leader.lease = None;
-            leader.quorum_timer = quorum_timer;
-        }
-        self.check_invariants();
-        Ok(())
     }
 
     /// When the next timer expires, which is when the host must call [`tick`](Node::tick). An input may change the

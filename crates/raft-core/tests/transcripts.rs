@@ -200,6 +200,7 @@ transcripts! {
     snapshot_finished_before_newer_one
     snapshot_keeps_later_entries
     snapshot_not_durable_during_election
+    snapshot_not_repeated_while_stored
     snapshot_of_earlier_term
     snapshot_postponed_for_silent_follower
     snapshot_replaces_conflicting_log

@@ -1,6 +1,7 @@
 //! All integration tests of this crate are one program, so that they are compiled and linked once.
 
 mod captions;
+mod changed_situations;
 mod cheat_sheet;
 mod chinese;
 mod completions;

@@ -343,7 +343,7 @@ fn a_follower_that_was_down_gets_one_snapshot() {
 }
 
 #[test]
-fn an_interrupted_transfer_is_replaced_by_a_current_one() {
+fn an_interrupted_transfer_needs_no_second_snapshot() {
     for (leave, come_back) in [("crash S3", "restart S3"), ("isolate S3", "rejoin S3")] {
         holds(
             &format!("{BUSY}\nsnapshot chunk: 16 bytes\noptions: pre-vote, check-quorum"),
@@ -395,5 +395,52 @@ fn a_distant_learner_hears_of_its_removal_from_the_next_leader() {
          +3 s: cut S1 -> S4; remove S4\n\
          +300 ms: transfer leadership to S2\n\
          when S4 believes S4 is no member within 10 s\n",
+    );
+}
+
+/// A new server must also write its term, so it answers nothing until its disk works again.
+#[test]
+fn a_snapshot_that_is_being_stored_is_not_sent_again() {
+    for (returns, server) in [
+        ("restart S3; stall the disk of S3 for 4 s", "S3"),
+        ("restart S3; the disk of S3 takes 2 s", "S3"),
+        ("add learner S4; stall the disk of S4 for 4 s", "S4"),
+    ] {
+        holds(
+            "servers: 3\noptions: pre-vote, check-quorum\nsnapshot every: 10 entries\nworkload: 3 clients every 30 ms",
+            &format!(
+                "at 0 ms: time out S1\n\
+                 when S1 has all matched: crash S3\n\
+                 +2 s: {returns}\n\
+                 +7 s: expect {server} got snapshot from S1 once\n\
+                 then: expect {server} has committed 100\n"
+            ),
+        );
+    }
+}
+
+#[test]
+fn a_follower_that_loses_an_unwritten_snapshot_gets_another() {
+    holds(
+        "servers: 3\noptions: pre-vote, check-quorum\nsnapshot every: 10 entries\nworkload: 3 clients every 30 ms",
+        "at 0 ms: time out S1\n\
+         when S1 has all matched: crash S3\n\
+         +2 s: restart S3; the disk of S3 takes 3 s\n\
+         +1 s: crash S3; the disk of S3 takes 2 ms; restart S3\n\
+         +500 ms: expect S3 installed a snapshot twice\n",
+    );
+}
+
+#[test]
+fn a_long_transfer_survives_heavy_loss_under_load() {
+    holds(
+        "servers: 3\noptions: pre-vote, check-quorum\nsnapshot every: 10 entries\nsnapshot chunk: 5 bytes\n\
+         workload: 3 clients every 60 ms, 6 keys\npatience: 100 s",
+        "at 0 ms: time out S1\n\
+         when S1 has all matched: crash S3\n\
+         +2 s: restart S3; loss S1 <-> S3 45 %\n\
+         when S3 installed a snapshot: loss S1 <-> S3 0 %\n\
+         +3 s: stop the workload\n\
+         +1 s: expect S3 has the log of S1 and S3 installed a snapshot once\n",
     );
 }

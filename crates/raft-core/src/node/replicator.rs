@@ -85,7 +85,7 @@ impl<'a, C: Command> Replicator<'a, C> {
         peer.next_index < self.log_for(peer, peer.next_index).first_index()
     }
 
-    /// Whether entries after this snapshot have been compacted, so that a follower would need another one after it.
+    /// Whether entries after this snapshot have been compacted.
     pub(super) fn is_outdated(&self, snapshot: &Snapshot) -> bool {
         snapshot.last.index < self.log.base().index
     }
@@ -93,14 +93,27 @@ impl<'a, C: Command> Replicator<'a, C> {
     /// How many AppendEntries with entries may be in flight to a follower.
     fn window_to(&self, id: NodeId) -> usize {
         let window = self.narrow_windows.and_then(|windows| windows.get(id));
-        window.map_or(self.settings.in_flight_max, |window| window.size)
+        let size = window.map_or(usize::MAX, |window| window.size);
+        size.min(self.settings.in_flight_max)
     }
 
     /// Sends AppendEntries without entries, which asks only whether the follower still follows this leader.
     ///
-    /// The message names the entry before `next_index` or, if that has been compacted, the last compacted entry.
+    /// The message names the entry before `next_index` or, if that has been compacted, the last compacted entry. A
+    /// follower that is receiving a snapshot is asked for no more than that snapshot covers.
     #[cfg_attr(target_pointer_width = "64", inline(always))]
     pub(super) fn send_heartbeat(&mut self, to: NodeId, peer: &mut Progress, effects: &mut impl Sink<C>) {
+        if let ProgressState::Snapshot { snapshot, .. } = &peer.state
+            && self.is_outdated(snapshot)
+        {
+            let request = AppendEntries {
+                previous: snapshot.last,
+                entries: Entries::new(),
+                commit: self.commit_index,
+                round: self.round,
+            };
+            return self.send(to, || Body::AppendEntries(request), effects);
+        }
         let next_index = peer.next_index.max(self.log_for(peer, peer.next_index).first_index());
         self.send_append_entries(to, peer, next_index, Entries::new, self.round, effects);
     }

@@ -1,9 +1,10 @@
-//! The reserve: recently compacted entries, kept in memory in case the leader changes.
+//! The reserve: recently compacted entries, kept in memory for followers that may still need them.
 //!
 //! A leader keeps the entries that its followers lack. But a follower does not know how far along the others are, and
 //! neither does a new leader until they have answered. Without the reserve, a new leader would send a snapshot to a
-//! follower that is merely slow or distant. The reserve holds only committed entries, and is not part of the log or of
-//! any write.
+//! follower that is merely slow or distant. A leader also uses it for a follower that falls silent during a transfer,
+//! which would otherwise need a second snapshot. The reserve holds only committed entries, and is not part of the log or
+//! of any write.
 
 use alloc::collections::VecDeque;
 
@@ -28,7 +29,7 @@ struct ReservePart {
 impl<C: Command> Node<C> {
     /// Copies the entries up to `base`, which are about to be compacted, into the reserve.
     pub(super) fn reserve_entries(&mut self, now: Instant, base: Index, bytes_max: u64) {
-        if self.leader_state().is_some() && !self.is_reserve_needed(now) {
+        if self.leader_state().is_some() && !self.is_reserve_needed(now, base) {
             self.reserve = None;
             return;
         }
@@ -82,7 +83,8 @@ impl<C: Command> Node<C> {
     #[cold]
     fn trim_reserve(&mut self, now: Instant) {
         if self.leader_state().is_some() {
-            if !self.is_reserve_needed(now) {
+            let end = self.reserve.as_ref().map(|reserve| reserve.log.last_index());
+            if end.is_some_and(|end| !self.is_reserve_needed(now, end)) {
                 self.reserve = None;
             }
         } else if let Some(reserve) = &mut self.reserve {
@@ -93,16 +95,21 @@ impl<C: Command> Node<C> {
         }
     }
 
-    /// Whether any of this leader's followers may need the reserve. That is true of a follower that is not absent, and
-    /// has either acknowledged nothing since the election or is still catching up from the reserve.
-    fn is_reserve_needed(&self, now: Instant) -> bool {
+    /// Whether any of this leader's followers may need the reserve once the log begins after `base`. That is true of a
+    /// follower that will continue from it after its snapshot. It is also true of one that is not absent, and has either
+    /// acknowledged nothing since the election or is still catching up from the reserve.
+    fn is_reserve_needed(&self, now: Instant, base: Index) -> bool {
+        let oldest = self.reserve.as_ref().map_or(&self.log, |reserve| &reserve.log).base();
         let needs = |(id, peer): (NodeId, &Progress)| {
+            if let ProgressState::Snapshot { snapshot, .. } = &peer.state {
+                return (oldest.index..base).contains(&snapshot.last.index) && self.is_member(id);
+            }
             let is_behind = match peer.match_index {
                 Index(0) => !self.tracking.joined.contains(id),
                 matched => self.reserve.is_some() && matched < self.log.base().index,
             };
             let is_away = self.start_reserve_timer(peer.heard).is_due(now);
-            is_behind && !is_away && !matches!(peer.state, ProgressState::Snapshot { .. }) && self.is_member(id)
+            is_behind && !is_away && self.is_member(id)
         };
         self.expect_leader().progress.iter().any(needs)
     }

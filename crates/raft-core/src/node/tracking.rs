@@ -12,8 +12,8 @@ pub(super) struct LeaderTracking {
     pub(super) joined: ByNode<Round>,
     /// The index that each removed server must have before the leader stops sending to it.
     pub(super) leaving: ByNode<Index>,
-    /// The round in which the leader last sent each follower a chunk of a snapshot; zero while the snapshot is
-    /// postponed.
+    /// The last round in which each follower was sent a chunk of a snapshot or showed that it needs none; zero while
+    /// the snapshot is postponed.
     pub(super) chunk_rounds: ByNode<Round>,
     /// The followers that get fewer messages at a time, because messages reach them out of order.
     pub(super) narrow_windows: ByNode<Window>,

@@ -1,0 +1,89 @@
+//! Settings that change while the server runs, and the timers that were started under the old ones.
+
+use super::Node;
+use crate::role::{Candidate, PreCandidate, Role};
+use crate::{Command, Instant, Settings, SettingsError, Timer};
+
+impl<C: Command> Node<C> {
+    /// Replaces the settings. All servers in a cluster should have the same settings.
+    ///
+    /// The new settings apply at once, so ask for the [`next_deadline`](Node::next_deadline) again. No timer runs longer
+    /// than they allow, and no follower gives up on its leader sooner than they allow. A lease obtained under the old
+    /// settings ends.
+    ///
+    /// # Errors
+    ///
+    /// Fails if [`Settings::check`] rejects the settings, in which case the node keeps its old ones.
+    pub fn change_settings(&mut self, now: Instant, settings: Settings) -> Result<(), SettingsError> {
+        settings.check()?;
+        self.settings = settings;
+        self.adjust_timers(now);
+        if let Role::Leader(leader) = &mut self.role {
+            // Followers answered these rounds under the old settings, so they may grant votes before a lease of the new
+            // length ends.
+            leader.open_rounds.clear();
+            leader.lease = None;
+        }
+        self.check_invariants();
+        Ok(())
+    }
+
+    /// Replaces each running timer that does not fit the settings.
+    fn adjust_timers(&mut self, now: Instant) {
+        let interval_us = self.settings.heartbeat_interval_us;
+        let timeout_us_max = self.settings.election_timeout_us_max;
+        let stickiness_us = self.settings.leader_stickiness_us();
+        let shorten = |timer: &mut Timer, us_max: u64, replacement: Timer| {
+            if timer.deadline > now.max(timer.started).after_us(us_max) {
+                *timer = replacement;
+            }
+        };
+        let due_now = Timer::start(now, 0);
+        let new_quorum_timer = self.start_quorum_timer(now);
+        let new_election_timer = self.preview(|node| node.new_election_timer(now));
+        let new_follower_timer = self.preview(|node| node.new_follower_timer(now));
+        match &mut self.role {
+            Role::Follower(follower) => {
+                let Some(timer) = &mut follower.election_timer else {
+                    return;
+                };
+                let is_impatient = timer.deadline < timer.started.after_us(stickiness_us) && !timer.is_due(now);
+                if follower.leader.is_some() && is_impatient {
+                    *timer = new_follower_timer;
+                } else if follower.waits_to_stand {
+                    shorten(timer, timeout_us_max, new_election_timer);
+                } else {
+                    shorten(timer, timeout_us_max.max(stickiness_us), new_follower_timer);
+                }
+            }
+            Role::PreCandidate(PreCandidate {
+                election_timer,
+                retry_timer,
+                ..
+            })
+            | Role::Candidate(Candidate {
+                election_timer,
+                retry_timer,
+                ..
+            }) => {
+                shorten(election_timer, timeout_us_max, new_election_timer);
+                shorten(retry_timer, interval_us, due_now);
+            }
+            Role::Leader(leader) => {
+                leader.quorum_timer = new_quorum_timer;
+                shorten(&mut leader.heartbeat_timer, interval_us, due_now);
+                if let Some(transfer) = &mut leader.transfer {
+                    shorten(&mut transfer.timer, timeout_us_max, Timer::start(now, timeout_us_max));
+                }
+            }
+        }
+    }
+
+    /// Draws a timer without using up a random number, so that a timer that never expires leaves no trace in a history.
+    fn preview(&mut self, draw: impl FnOnce(&mut Self) -> Timer) -> Timer {
+        let random = self.random.clone();
+        let timer = draw(self);
+        self.random = random;
+        timer
+    }
+}
