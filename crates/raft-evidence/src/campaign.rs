@@ -261,6 +261,9 @@ impl Campaign {
                 self.inject(fault);
             }
         }
+        if self.varies_settings() {
+            self.command(Command::SetSettings(self.swarm.config.raft.clone().into()));
+        }
         Ok(())
     }
 

@@ -9,7 +9,8 @@
 //!   commit. Servers outside the group can disturb only single elections: with PreVote and CheckQuorum they cannot
 //!   raise the term again and again.
 //! - **The leader stays**: once the whole group follows a leader of the group, none of its servers times out. This also
-//!   holds during a transfer of leadership or a membership change, unless the change removes the leader.
+//!   holds during a transfer of leadership or a membership change, unless the change removes the leader, and when
+//!   all servers get other timeouts.
 //!
 //! With PreVote and CheckQuorum, the servers outside the group can be faulty in any way. Without them, partly connected
 //! servers can depose leaders forever (dissertation, §9.6), and a leader that receives nothing does not step down
@@ -25,7 +26,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use raft_core::aliases::TimeoutNowReceived;
-use raft_core::{Configuration, Index, Payload, Reason, Role, Rules, Term};
+use raft_core::{Configuration, Index, Payload, Reason, Role, Rules, Settings, Term};
 use raft_sim::{Command, Event, EventKind, Instant, NodeId, Observer, Packet, Server, World};
 
 use crate::cost::{CostChecker, Resource, Usage, Usages};
@@ -70,8 +71,10 @@ impl Outage {
 /// An event that the checker takes into account.
 #[derive(Clone, Copy, Debug)]
 enum Signal {
-    /// The servers, links, clocks or settings have changed.
+    /// The servers, links, clocks or options have changed.
     Disturbed,
+    /// Only the heartbeat interval or the election timeouts have changed.
+    Retimed,
     /// A server has timed out, or a leader has stepped down because it did not hear from a majority.
     TimedOut {
         server: NodeId,
@@ -98,6 +101,8 @@ enum Signal {
 pub struct LivenessChecker {
     /// The events since the last check.
     signals: Vec<Signal>,
+    /// The settings after the last disturbance.
+    settings: Option<Settings>,
     /// The servers that work together.
     group: BTreeSet<NodeId>,
     /// How many servers there were when the group was determined.
@@ -169,6 +174,7 @@ impl LivenessChecker {
             cost.record(event);
         }
         let signal = match (&event.kind, event.server) {
+            (EventKind::Commanded(command), _) if self.changes_only_timing(command) => Signal::Retimed,
             (EventKind::Commanded(command), _) if disturbs(command) => Signal::Disturbed,
             (EventKind::Because(reason), Some(server)) => match *reason {
                 Reason::ElectionTimedOut { term, .. } | Reason::HeartbeatTimedOut { term, .. } => Signal::TimedOut {
@@ -196,6 +202,19 @@ impl LivenessChecker {
             _ => return,
         };
         self.signals.push(signal);
+    }
+
+    fn changes_only_timing(&self, command: &Command) -> bool {
+        let (Command::SetSettings(new), Some(old)) = (command, &self.settings) else {
+            return false;
+        };
+        **new
+            == Settings {
+                heartbeat_interval_us: new.heartbeat_interval_us,
+                election_timeout_us_min: new.election_timeout_us_min,
+                election_timeout_us_max: new.election_timeout_us_max,
+                ..old.clone()
+            }
     }
 
     /// Executes all steps up to a time, and checks the world after each one.
@@ -246,6 +265,7 @@ impl LivenessChecker {
         if is_disturbed || self.servers != world.servers().len() {
             self.group = find_group(world, &self.committed);
             self.servers = world.servers().len();
+            self.settings = Some(world.settings().clone());
         }
         self.guarantee = self.guarantee(world);
         if is_disturbed || self.guarantee == Guarantee::Nothing {
@@ -320,6 +340,8 @@ impl LivenessChecker {
     fn check_signal(&mut self, signal: Signal, world: &World) -> Result<(), Outage> {
         match signal {
             Signal::Disturbed => (),
+            // The limits on messages and the time to commit follow from the timing.
+            Signal::Retimed => (self.cost, self.progress_at) = (None, world.now()),
             Signal::TimedOut {
                 server,
                 next_term,
@@ -705,6 +727,17 @@ mod tests {
             assert!(checker.is_led);
             assert_eq!(world.leader(), Some(NodeId(1)));
         }
+    }
+
+    #[test]
+    fn other_timeouts_do_not_excuse_a_new_election() {
+        let mut world = World::new(servers(3), 1);
+        let mut checker = LivenessChecker::default();
+        checker.advance(&mut world, Instant(2_000 * MS)).unwrap();
+        let slow = crate::swarm::slower(world.settings(), 10);
+        world.command(&Command::SetSettings(slow.into()), &mut checker);
+        checker.check(&world).unwrap();
+        assert!(checker.is_led);
     }
 
     #[test]

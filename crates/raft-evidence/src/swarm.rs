@@ -3,7 +3,7 @@
 //! This is swarm testing (Groce and others, 2012): a swarm has only some kinds of faults, each with a random weight. So
 //! rare combinations occur undisturbed by all other faults.
 
-use raft_core::{ElectionStyle, Random, ReadMode, Retention};
+use raft_core::{ElectionStyle, Random, ReadMode, Retention, Settings};
 use raft_sim::{Command, Config, Instant, Workload};
 
 const MS: u64 = 1_000;
@@ -162,6 +162,20 @@ impl Swarm {
         self.faults.push((fault, weight));
     }
 
+    /// Draws settings to which the running cluster can switch.
+    pub(crate) fn draw_other_settings(&self, random: &mut Random) -> Settings {
+        let mut other = Config::default();
+        draw_options(&mut other, random);
+        let current = &self.config.raft;
+        Settings {
+            // The faults and the clients were drawn to suit these settings.
+            lease_drift_ppm_max: current.lease_drift_ppm_max,
+            check_quorum: other.raft.check_quorum || current.lease_drift_ppm_max.is_some(),
+            snapshot_chunk_bytes: current.snapshot_chunk_bytes,
+            ..slower(&other.raft, 1 << random.between(0, 2))
+        }
+    }
+
     /// Draws a random fault.
     pub(crate) fn draw_fault(&self, random: &mut Random) -> Option<Fault> {
         let total: u64 = self.faults.iter().map(|(_, weight)| weight).sum();
@@ -171,6 +185,16 @@ impl Swarm {
             roll = roll.saturating_sub(weight);
             is_here.then_some(fault)
         })
+    }
+}
+
+/// These settings with a multiple of their heartbeat interval and election timeouts.
+pub(crate) fn slower(settings: &Settings, factor: u64) -> Settings {
+    Settings {
+        heartbeat_interval_us: factor * settings.heartbeat_interval_us,
+        election_timeout_us_min: factor * settings.election_timeout_us_min,
+        election_timeout_us_max: factor * settings.election_timeout_us_max,
+        ..settings.clone()
     }
 }
 

@@ -4,10 +4,11 @@
 //! - A leader that steps down answers its waiting writers in the same step.
 //! - A write that is refused for lack of room is not passed over by smaller ones again and again.
 //! - No leader loses its quorum while a follower accepts its entries and answers nothing, however slow that follower's disk is.
+//! - When the members change, the leader answers every read that a majority of the new members has already confirmed.
 
 use std::collections::BTreeMap;
 
-use raft_core::{Command as _, Reason, Refusal};
+use raft_core::{Command as _, Node, Reason, Refusal, Rules};
 use raft_sim::{ClientId, Event, EventId, EventKind, Instant, NodeId, Operation, RetryReason, Serial, World, kv};
 
 /// Somebody waited without need.
@@ -16,6 +17,7 @@ pub enum NeedlessWait {
     ForFormerLeader,
     BehindSmallerWrites,
     ForSlowDisk,
+    ForFormerMembers,
 }
 
 impl NeedlessWait {
@@ -27,6 +29,7 @@ impl NeedlessWait {
             NeedlessWait::ForSlowDisk => {
                 "a leader lost its quorum while a follower's replies were waiting for its disk"
             }
+            NeedlessWait::ForFormerMembers => "a read kept waiting although a majority of the new members had answered",
         }
     }
 }
@@ -43,6 +46,8 @@ pub(crate) struct WaitChecker {
     /// When each follower first and last accepted entries since it sent a message.
     silences: BTreeMap<NodeId, (Instant, Instant)>,
     has_lost_quorum: bool,
+    /// The server whose configuration has just changed.
+    reconfigured: Option<NodeId>,
 }
 
 #[derive(Clone, Debug)]
@@ -102,6 +107,7 @@ impl WaitChecker {
                 self.silences.entry(server).or_insert((event.at, event.at)).1 = event.at;
             }
             (EventKind::Because(Reason::QuorumLost { .. }), _) => self.has_lost_quorum = true,
+            (EventKind::Because(Reason::ConfigurationInForce { .. }), server) => self.reconfigured = server,
             _ => (),
         }
     }
@@ -156,7 +162,7 @@ impl WaitChecker {
             let durable = world
                 .server(id)
                 .map(|server| server.disk().stable().hard_state.current_term);
-            world.node_of(id).map(raft_core::Node::current_term) == durable
+            world.node_of(id).map(Node::current_term) == durable
         };
         let is_silent = |(&id, &(first, last)): (&NodeId, &(Instant, Instant))| {
             last.since_us(first) >= 2 * settings.heartbeat_interval_us && can_answer(id)
@@ -164,8 +170,29 @@ impl WaitChecker {
         if std::mem::take(&mut self.has_lost_quorum) && self.silences.iter().any(is_silent) {
             return Err(NeedlessWait::ForSlowDisk);
         }
+        let reconfigured = self.reconfigured.take().and_then(|id| world.node_of(id));
+        if reconfigured.is_some_and(holds_confirmed_read) {
+            return Err(NeedlessWait::ForFormerMembers);
+        }
         Ok(())
     }
+}
+
+/// Whether a leader's oldest read is waiting even though a majority has answered its round.
+fn holds_confirmed_read(node: &Node<kv::Command>) -> bool {
+    let Some(leader) = node.leader_state() else {
+        return false;
+    };
+    leader.reads.front().is_some_and(|read| {
+        let has_answered = |id| {
+            leader
+                .progress
+                .get(id)
+                .is_some_and(|peer| peer.acked_round >= read.round)
+        };
+        node.configuration()
+            .is_quorum(Rules::ALL, |id| id == node.id() || has_answered(id))
+    })
 }
 
 impl WaitingWrite {

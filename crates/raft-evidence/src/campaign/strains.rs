@@ -8,7 +8,7 @@ use super::returns::was_only_voter;
 use super::standing::WRITERS;
 use super::{Campaign, MS, PhaseResult};
 use crate::liveness::{LivenessChecker, is_led};
-use crate::swarm::pick;
+use crate::swarm::{pick, slower};
 
 /// The size of the large write, which leaves no room for any other write.
 const LARGE_BYTES: u64 = 200;
@@ -36,12 +36,29 @@ impl Campaign {
         self.command(Command::SetSettings(strained.into()));
         self.liveness = Some(LivenessChecker::default());
         self.await_agreement()?;
+        if self.varies_settings() {
+            self.change_timeouts()?;
+        }
         if let Some(leader) = self.world.leader() {
             strains[strain](self, leader)?;
         }
         self.stop_liveness();
         self.command(Command::SetSettings(settings.into()));
         Ok(())
+    }
+
+    /// The timeouts get much longer and then shorter again, which the leader must survive.
+    fn change_timeouts(&mut self) -> PhaseResult {
+        let usual = self.world.settings().clone();
+        let slow = slower(&usual, self.random.between(2, 20));
+        let slow_us = self.random.between(0, 2 * slow.heartbeat_interval_us);
+        let settle_us = 2 * usual.election_timeout_us_max;
+        self.advance_us(settle_us)?;
+        self.command(Command::SetSettings(slow.into()));
+        self.advance_us(slow_us)?;
+        self.command(Command::SetSettings(usual.into()));
+        self.advance_us(settle_us)?;
+        self.await_agreement()
     }
 
     /// A follower restarts with an empty disk, and must catch up under the same leader.

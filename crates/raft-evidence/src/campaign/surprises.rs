@@ -21,6 +21,8 @@ enum Surprise {
     Transfer,
     /// The server's timer expires, unless there are leases.
     TimeOut,
+    /// All servers get other settings.
+    Settings,
 }
 
 /// The surprises of one campaign.
@@ -36,12 +38,12 @@ pub(super) struct Surprises {
 impl Surprises {
     /// Draws the surprises of a seed, and the ways in which its hosts handle snapshots.
     pub(super) fn draw(seed: u64, config: &mut Config) -> Surprises {
-        use Surprise::{Members, Snapshot, TimeOut, TornWrite, Transfer};
+        use Surprise::{Members, Settings, Snapshot, TimeOut, TornWrite, Transfer};
         let mut random = Random::new(!seed);
         // Without the entries for its followers, a leader cannot avoid sending one snapshot after another.
         config.manual_retention = [Retention::ForFollowers, Retention::ForNextLeader][pick(&mut random, 2)];
         config.newcomers_know_initial_members = coin(&mut random);
-        let mut kinds = vec![Snapshot, TornWrite, Members, Transfer, TimeOut];
+        let mut kinds = vec![Snapshot, TornWrite, Members, Transfer, TimeOut, Settings];
         kinds.retain(|&kind| random.between(0, 3) < if kind == Snapshot { 3 } else { 1 });
         kinds.retain(|&kind| kind != TimeOut || config.raft.lease_drift_ppm_max.is_none());
         let one_in = 64 << random.between(0, 4);
@@ -80,7 +82,14 @@ impl Campaign {
                 Command::TransferLeadershipAt { server, to }
             }
             Surprise::TimeOut => Command::TimeOut { server },
+            Surprise::Settings => Command::SetSettings(self.swarm.draw_other_settings(&mut self.random).into()),
         };
         self.command(command);
+    }
+
+    /// Whether the settings can change by surprise in this campaign.
+    pub(super) fn varies_settings(&self) -> bool {
+        let surprises = self.surprises.as_ref();
+        surprises.is_some_and(|surprises| surprises.kinds.contains(&Surprise::Settings))
     }
 }
