@@ -202,6 +202,43 @@ fn each_link_gets_its_verdict() {
 }
 
 #[test]
+fn a_run_is_obvious_unless_a_move_was_made_on_a_running_clock() {
+    let puzzle = played(&next_in_line().replace("moves: 1\n", ""));
+    // Before each of two moves, the student steps through some events and then lets the clock run for some frames.
+    for (waits, is_obvious) in [
+        ([(0, 0), (0, 0)], true),
+        ([(1, 0), (0, 0)], true),
+        ([(2, 0), (3, 0)], true),
+        ([(0, 30), (0, 0)], false),
+        ([(0, 0), (0, 30)], false),
+        ([(0, 30), (1, 0)], false),
+    ] {
+        let mut session = open(&puzzle);
+        let task = Lesson {
+            moments: vec![Moment::at(LinkTarget::Recording(session.code().into()))],
+            ..Lesson::default()
+        };
+        for ((steps, frames), server) in waits.into_iter().zip([4, 5]) {
+            (0..steps).for_each(|_| session.update(Action::StepForward));
+            session.update(Action::Play);
+            (0..frames).for_each(|_| session.tick(16_667));
+            session.update(Action::Pause);
+            session.update(Action::Crash { server });
+        }
+        let code = session.proof().unwrap();
+        let mut grader = Grader::new(library(Lang::En), Lang::En);
+        let solution = grader.grade(&format!("puzzle={}&{code}", puzzle.example.id));
+        assert_eq!(
+            (solution.moves, solution.is_obvious),
+            (Some(2), is_obvious),
+            "{waits:?}"
+        );
+        let open_ended = grader.grade(&format!("{code}&lesson={}", task.encode()));
+        assert_eq!(open_ended.is_obvious, is_obvious, "{waits:?}");
+    }
+}
+
+#[test]
 fn links_are_judged_against_the_homework() {
     let [unfinished, code] = attempt(&mut open(&played(next_in_line())));
     let easier = example_name(&next_in_line().replace("goal: S3 leads", "goal: S1 is down"));

@@ -5,18 +5,17 @@ use std::hash::{DefaultHasher, Hash, Hasher};
 use std::rc::Rc;
 
 use playground_text::{Lang, Text, practice as words};
+use raft_core::Instant;
 use raft_scenario::Task;
 use raft_sim::{Code, example_text};
 use serde::Serialize;
 
+use super::run::Run;
 use super::{HandIn, Lesson, LinkTarget};
 use crate::model::example::{Example, Library};
 use crate::model::practice::{AttemptResult, Exercise};
 use crate::session::check_solution;
 use crate::view::ScenarioRun;
-
-/// Moves this soon after the start of a puzzle were made while it was still paused.
-const AT_ONCE_US: u64 = 1_000;
 
 pub struct Grader {
     library: Library,
@@ -62,6 +61,18 @@ pub enum GradeVerdict {
     Ungraded,
 }
 
+impl Grade {
+    /// Adds the run in a code, for a task that begins at `start`.
+    fn with_run(self, code: &str, start: Instant) -> Grade {
+        let Some(run) = Run::of(code) else { return self };
+        Grade {
+            run: run.fingerprint(),
+            is_obvious: self.moves.is_some_and(|moves| moves <= 1) || run.is_stepped(start),
+            ..self
+        }
+    }
+}
+
 impl Grader {
     pub fn new(library: Library, lang: Lang) -> Grader {
         Grader {
@@ -103,11 +114,13 @@ impl Grader {
     pub fn grade(&mut self, link: &str) -> Grade {
         let mut grade = match target_of(link) {
             Some(LinkTarget::Puzzle { id, proof }) => self.grade_solution(&id, proof.as_deref()),
-            Some(LinkTarget::Recording(code)) => Grade {
-                verdict: GradeVerdict::Ungraded,
-                run: run_of(&code).map(|(run, _)| run).unwrap_or_default(),
-                ..Grade::default()
-            },
+            Some(LinkTarget::Recording(code)) => {
+                let grade = Grade {
+                    verdict: GradeVerdict::Ungraded,
+                    ..Grade::default()
+                };
+                grade.with_run(&code, start_of_task(link).unwrap_or(Instant(0)))
+            }
             Some(LinkTarget::Example { .. }) => Grade {
                 verdict: GradeVerdict::Ungraded,
                 ..Grade::default()
@@ -150,19 +163,15 @@ impl Grader {
             },
             ..Grade::default()
         };
-        let mut grade = match check_solution(judged, code) {
+        let grade = match check_solution(judged, code) {
             AttemptResult::Solved { moves } if is_trusted => graded(GradeVerdict::Solved, Some(moves)),
             AttemptResult::Solved { moves } => graded(GradeVerdict::Unconfirmed, Some(moves)),
             _ if has_other_task => graded(GradeVerdict::Different, None),
             AttemptResult::Open { moves } => graded(GradeVerdict::Unsolved, Some(moves)),
             AttemptResult::Void(why) => self.invalid(&why),
         };
-        if let Some((run, last_us)) = run_of(code) {
-            let start_us = puzzle.stops.first().map_or(0, |task| task.us);
-            grade.is_obvious = grade.moves.is_some_and(|moves| moves <= 1) || last_us <= start_us + AT_ONCE_US;
-            grade.run = run;
-        }
-        Grade { puzzle: title, ..grade }
+        let start = Instant(puzzle.stops.first().map_or(0, |task| task.us));
+        Grade { puzzle: title, ..grade }.with_run(code, start)
     }
 
     fn find(&mut self, id: &str) -> Option<Rc<Example>> {
@@ -205,14 +214,13 @@ fn task_of(puzzle: &Example) -> Option<Task> {
     Some(task)
 }
 
-/// A hash of a code's recording, and the time of its last command. The hash omits the code's moment, because a student
-/// who copies a link could simply let it run a little longer.
-fn run_of(code: &str) -> Option<(String, u64)> {
-    let recording = Code::decode(code).ok()?.recording;
-    let (last, _) = recording.commands.last()?;
-    let mut hasher = DefaultHasher::new();
-    (recording.seed, &recording.commands).hash(&mut hasher);
-    Some((format!("{:x}", hasher.finish()), last.at.0))
+/// The time at which the open-ended task in a link begins.
+fn start_of_task(link: &str) -> Option<Instant> {
+    let lesson = Lesson::in_link(link)?.ok()?;
+    let LinkTarget::Recording(code) = &lesson.moments.first()?.target else {
+        return None;
+    };
+    Some(Code::decode(code).ok()?.moment.at)
 }
 
 /// What a link opens, without the task and the name that follow it.

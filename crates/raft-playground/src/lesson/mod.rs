@@ -13,6 +13,7 @@ mod link_target;
 mod progress;
 mod records;
 mod remote;
+mod run;
 mod visit;
 
 use std::rc::Rc;
