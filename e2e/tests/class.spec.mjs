@@ -1,19 +1,30 @@
 // The class list, with lists in the forms that teachers paste. `crates/raft-playground/tests/authoring.rs` tests the verdicts.
 
+import { readFile } from 'node:fs/promises';
+
 import { test } from '@playwright/test';
 
+import { proposedColumns } from '../../web/teaching/class/columns.js';
+import { asFile, asText } from '../../web/teaching/class/export.js';
 import { readList } from '../../web/teaching/class/list.js';
 import { differ } from '../../web/teaching/class/names.js';
-import { asCsvFile, asText } from '../../web/teaching/class/report.js';
 import { resultsOf } from '../../web/teaching/class/results.js';
-import { inOrder, t } from '../texts.mjs';
+import { inOrder, startingWith, t } from '../texts.mjs';
 import { Playground, expect, isolated } from './playground.mjs';
 
 const PAGE = 'https://example.org/raft/#puzzle=next-in-line&';
 const [ONE_MOVE, TWO_MOVES, UNSOLVED] = ['v1.2iUxpoiHiFUE7pmBAA', 'v1.2oMxppCBeKUiEKKDZiw', 'v1.mjAupoiHiFUICl8QAA'].map((code) => PAGE + code);
 const isWhole = (link) => [ONE_MOVE, TWO_MOVES, UNSOLVED, PAGE.slice(0, -1)].some((known) => known.endsWith(`#${link}`));
 
-/** `@` stands for a link, and `§` for an at sign. In the expected rows, `-` marks a student without a link, and `?` a link without a sender. */
+/** The results for a text, with the proposed columns. `gradeOf` gets the number of the row and returns the grade of its link. */
+async function resultsFor(text, gradeOf = () => ({ verdict: 'solved' })) {
+  const list = await readList(text, isWhole);
+  const grades = new Map(list.rows.flatMap(({ links }, nth) => links.map((link) => [link, gradeOf(nth)])));
+  return resultsOf(list, proposedColumns(list.kinds, Boolean(list.headings)), grades, true);
+}
+const withLinks = (text) => text.replaceAll('@', ONE_MOVE).replaceAll('§', '@').replaceAll('¶', PAGE.slice(0, -1));
+
+/** `@` stands for a link, `¶` for the homework's link and `§` for an at sign. In the expected rows, `-` marks a student without a link, and `?` a link without a sender. */
 const LISTS = {
   'a sheet with a title and a header': ['第三周\n序号\t学号\t姓名\t链接\n1\t2023010001\t王伟\t\n2\t2023010002\t王伟\t@', '2023010001 王伟-, 2023010002 王伟'],
   'a sheet without a header': ['Ann\tLee\t\nAnn\tKim\t@\nBo\tWu\t@', 'Ann Lee-, Ann Kim, Bo Wu'],
@@ -35,15 +46,15 @@ const LISTS = {
   'corrections': ['王伟 20:15\n@\n更正：@\n\n改好了\n@', '王伟, 王伟, 王伟'],
   'times in messages': ['Ann 8:15 PM\nfinished at 7:30\n@\nBo\n 8:20 PM\nok\n8:21\n@', 'Ann, Bo'],
   'Gmail': ['Ann Lee <ann§x.edu>\nThu, Dec 24, 8:15 PM (2 days ago)\nto me\n\n@', 'Ann Lee <ann@x.edu>'],
-  'forms': ['姓名：王伟\n学号：2023010001\n链接：@\n\nName: Ann\nLink: @', '王伟, Ann'],
+  'forms': ['姓名：王伟\n学号：2023010001\n链接：@\n\nName: Ann\nLink: @', '王伟 2023010001, Ann'],
   'a quoted link': ['Ann 20:15\n@\nBo 20:16\n> @\nHow?', 'Ann, Bo-'],
   'names below links': ['@\nMinh To\n@\nNguyen Van An\n@\nI-Chen Wu', 'Minh To, Nguyen Van An, I-Chen Wu'],
   'lowercase names': ['ann @\nbo @\ncy @', 'ann, bo, cy'],
-  'a class number': ['班级,姓名,链接\n2023011,王伟,@\n2023011,李芳,@', '2023011 王伟, 2023011 李芳'],
+  'a class number': ['班级,姓名,链接\n2023011,王伟,@\n2023011,李芳,@', '王伟, 李芳'],
   'response numbers': ['ID,Email,Name,Link\n1,a§x.edu,Ann,@\n2,a§x.edu,Ann,@', 'a@x.edu Ann, a@x.edu Ann'],
-  'namesakes': ['No,Name,Link\n1001,王伟,@\n1002,王伟,@', '1001 王伟, 1002 王伟'],
+  'namesakes': ['No,Name,Link\n1001,王伟,@\n1002,王伟,@', '王伟, 王伟'],
   'words in the cells of links': ['Who\tWork\nAnn\tmy link: @\nBo\there it is @', 'Ann, Bo'],
-  'Moodle': ['Identifier,"Full name",Status,"Online text"\n"Participant 7",Ann,Submitted,"<p dir=""ltr""><a href=""@"">@</a><br></p>"\n"Participant 8",Bo,"No submission",', 'Ann, Bo-'],
+  'Moodle': ['Identifier,"Full name",Status,"Online text"\n"Participant 7",Ann,Submitted,"<p dir=""ltr""><a href=""@"">@</a><br></p>"\n"Participant 8",Bo,"No submission",', 'Participant 7 Ann, Participant 8 Bo-'],
   'a forwarded mail': ['---------- Forwarded message ---------\nFrom: Ann Lee\nSubject: Raft\n\n@', 'Ann Lee'],
   'replies': ['On Fri, 18 Dec 2026 at 15:10, Ann Lee <a1§x.edu> wrote:\n@\n\nOn Fri, Dec 18, 2026 at 3:11 PM Bo <b§x.edu>\nwrote:\n> @\n\n在 2026-12-18 15:12:00，王伟 写道：\n> @', 'Ann Lee <a1@x.edu>, Bo <b@x.edu>, 王伟'],
   'replies from other mail programs': ['> On Dec 18, 2026, at 3:10 p.m., Ann Lee wrote:\n>\n> @\n\nOn 18 Dec 2026 at 03:11:02 PM EST, Cy Do wrote:\n@\n\nAm 18.12.2026 um 15:11 schrieb Jörg:\n@\n\nLe 18 déc. 2026 à 15:12, Zoé a écrit :\n@', 'Ann Lee, Cy Do, Jörg, Zoé'],
@@ -52,29 +63,93 @@ const LISTS = {
   'a reply below the assignment': [`From: Ann\nOn 12/18/26 15:10, Dr. Wu wrote:\n> ${PAGE.slice(0, -1)}\n\n@`, 'Ann'],
   'markup as a name': ['<b>x</b> @\n"Bo" <@>', '<b>x</b>, "Bo"'],
   'a grade book': ['Student,ID,Link\n    Points Possible,,10\n"Lee, Ann",1001,@', 'Lee, Ann 1001'],
+  'a title with the homework': ['Week 3: ¶\nName;Link\nAnn;@\nBo;@', 'Ann, Bo'],
+  'a title with an open-ended task': ['Task:,@\nName,Link\nAnn,@\nBo,@', 'Ann, Bo'],
+  'more titles than students': ['Distributed Systems\nSpring\nCourse name:,Raft\nTeacher,Dr. Wu\n\nName,Link\nAnn,@\nExported by Dr. Wu', 'Ann'],
+  'a title without a header': ['Homework 3,¶\nAnn,@\nBo,\nCy,¶\nTotal: 3,', 'Ann, Bo-, Cy'],
+  'a title and a footer without separators': ['Distributed Systems\nAnn\t@\nBo\t@\nEnd of report', 'Ann, Bo'],
+  'a title in two cells': ['CS 425,Spring 2026\nAnn,@\nSection B,\nBo,@', 'Ann, Bo'],
+  'a title above IDs': ['Distributed Systems,,\n017,Ann,@\n023,Bo,@', '017 Ann, 023 Bo'],
+  'a title above names': ['Homework 3: ¶\n第三次作业\nAnn\n@\nBo @\nTotal: 2', 'Ann, Bo'],
+  'two header rows and totals': ['分布式系统,,,\n学号,姓名,第三周,\n,,链接,得分\n2023001,王伟,@,\n2023002,李芳,,\n共2人,,,\n导出时间：,2026-12-24,,', '2023001 王伟, 2023002 李芳-'],
+  'a student without a link beside an assignment': ['Assignment name,Submitted by,Link\nHomework 3,Ann,\nHomework 3,Bo,@', 'Ann-, Bo'],
+  'commas between semicolons': ['Lee, Ann;8,5;@\nWu, Bo;7,5;@', 'Lee, Ann 8,5, Wu, Bo 7,5'],
+  'tabs that keep IDs as text': ['学号,姓名,链接\n2023001\t,王伟,@\n2023002\t,李芳,@', '2023001 王伟, 2023002 李芳'],
+  'IDs before and after names': ['学号：01\n姓名：王伟\n@\n学号：02\n姓名：王伟\n@\n\n姓名：李芳\n@\n学号：03', '王伟 01, 王伟 02, 李芳 03'],
+  'IDs in messages': ['王伟 20:15\n2023001 @\n王伟 20:16\n我是2023002\n@', '王伟 2023001, 王伟 2023002'],
+  'IDs after links': ['Wei Wang @ 017\nWei Wang: 023 @', 'Wei Wang 017, Wei Wang 023'],
   'names like headings': ['Ann\tLee\t\nCurly\tLinker\t\nBo\tWu\t@', 'Ann Lee-, Curly Linker-, Bo Wu'],
 };
 
 test('each link goes to its student', async () => {
   for (const [form, [text, expected]] of Object.entries(LISTS)) {
-    const { rows } = await readList(text.replaceAll('@', ONE_MOVE).replaceAll('§', '@'), isWhole);
-    const found = rows.filter(({ isRemark }) => !isRemark).map(({ student, links, isSenderUnclear }) => (isSenderUnclear ? '?' : student + (links.length ? '' : '-')));
+    const results = (await resultsFor(withLinks(text))).filter(({ status }) => status !== 'remark');
+    const found = results.map(({ name, grade, status }) => (status === 'unclear' ? '?' : name + (grade ? '' : '-')));
     expect.soft(found.join(', '), form).toBe(expected);
   }
 });
 
+/** Each list, with the number of rows of each student. */
+const STUDENTS = {
+  'short IDs': ['Student ID,Name,Link\n017,Wei Wang,@\n023,Wei Wang,@', [1, 1]],
+  'IDs under an unknown heading': ['Roll,Name,Link\n1,Wei Wang,@\n2,Wei Wang,@', [1, 1]],
+  'IDs after the link': ['Wei Wang\t@\t17\nWei Wang\t@\t23\nWei Wang\t@\t17', [2, 1]],
+  'IDs like dates': ['21-03-17,Wei Wang,@\n21-03-23,Wei Wang,@', [1, 1]],
+  'IDs that a spreadsheet has rounded': ['学号,姓名,链接\n2.02301E+11,王伟,@\n2.02301E+11,王伟,@', [1, 1]],
+  'missing IDs': ['学号,姓名,链接\n,王伟,@\n,王伟,@\n2023001,李芳,@', [1, 1, 1]],
+  'IDs within a class': ['班级,学号,姓名,链接\n1班,05,王伟,@\n2班,05,王伟,@', [1, 1]],
+  'cells that run together': ['1,12,@\n11,2,@\nXi An,1,@\nXian,1,@', [1, 1, 1, 1]],
+  'an assignment’s name': ['Assignment name,Submitted by,Link\nHW3,Ann,@\nHW3,Bo,@\nHW3,Cy,@\nHW3,bo ,@', [1, 2, 1]],
+  'missing names': ['Assignment name,Submitted by,Link\nHW3,,@\nHW3,,@\nHW3,Cy,@', [1, 1, 1]],
+  'a teacher’s address': ['Teacher email,Kto,Link\nwu§x.edu,Ann,@\nwu§x.edu,Bo,@', [1, 1]],
+  'a shared address': ['Email,Kto,Link\nwu§x.edu,Ann,@\nwu§x.edu,Bo,@', [1, 1]],
+  'no column for students': ['Timestamp,Section,Link\n12/24 8:15,A,@\n12/24 8:16,A,@', [1, 1]],
+  'Google Forms': ['Timestamp,Email Address,Your name,Your link,Comments\n12/24/2026 8:15:00,a§x.edu,Ann,@,\n12/24/2026 9:15:00,A§x.edu,Ann,@,Fixed?', [2]],
+  'Microsoft Forms': ['ID,Start time,Email,Name,Link\n1,12/24/26 8:15,a§x.edu,Ann,@\n2,12/24/26 8:16,a§x.edu,Ann,@', [2]],
+  'an anonymous form': ['ID,Email,Name,Link\n1,anonymous,,@\n2,anonymous,,@', [1, 1]],
+  'Gradescope': ['Name,SID,Email,Submission ID,Submission Time,Link\nAnn,17,a§x.edu,901,2026-12-24 08:15,@\nAnn,17,a§x.edu,902,2026-12-24 09:15,@', [2]],
+  'Blackboard': ['Last Name\tFirst Name\tUsername\tAttempt\tLink\nWang\tWei\twwang\t1\t@\nWang\tWei\tweiw\t1\t@\nWang\tWei\twwang\t2\t@', [2, 1]],
+  '问卷星': ['序号,提交答卷时间,所用时间,来自IP,1、您的姓名：,2、学号,3、作业链接\n1,2026/12/24 8:15:00,35秒,a,王伟,01,@\n2,2026/12/24 8:16:00,9秒,b,王　伟,01,@\n3,2026/12/24 8:17:00,9秒,b,王伟,02,@', [2, 1]],
+  'times without a header': ['12/24 8:15,Ann,@\n12/24 8:16,Ann,@\n12/24 8:17,Bo,@', [2, 1]],
+  'damaged names': ['李芳 @\n李芳 @\n李? @\n李? @\n李\ufffd @\n李\ufffd @', [2, 1, 1, 1, 1]],
+};
+
+test('rows are one student’s only if nothing tells them apart', async () => {
+  for (const [form, [text, expected]] of Object.entries(STUDENTS)) {
+    const counted = (await resultsFor(withLinks(text))).filter(({ status }) => status === 'counted');
+    expect.soft(counted.map(({ submissions }) => submissions).sort(), form).toEqual(expected.toSorted());
+  }
+});
+
+isolated('the teacher sees and changes the columns that identify a student', async ({ page }) => {
+  const { host } = await Playground.open(page, 'index.html#class');
+  const dialog = host.getByRole('dialog');
+  const text = `Week 3\nStudent ID;Name;Link\n017;Wei Wang;${UNSOLVED}\n023;Wei Wang;${ONE_MOVE}`;
+  await dialog.getByLabel(t('class.list')).fill(text);
+  await expect(dialog).toContainText(inOrder(t('class.total_solved', 1, 2), t('class.total_namesakes', 2), t('class.total_remarks', 1)));
+  await expect(dialog.locator('tbody tr').first()).toContainText(t('class.kept_apart', 'Name', 'Student ID'));
+  await dialog.getByRole('checkbox', { name: 'Student ID' }).uncheck();
+  await expect(dialog).toContainText(t('class.total_solved', 1, 1));
+
+  await dialog.getByLabel(t('class.list')).fill(`${text}\n031;"x;=2+2";${UNSOLVED}`);
+  await expect(dialog, 'an edit keeps the choice').toContainText(t('class.total_solved', 1, 2));
+  await dialog.getByRole('checkbox', { name: 'Name' }).uncheck();
+  await expect(dialog).toContainText(inOrder(t('class.none_identifying'), t('class.total_solved', 1, 3)));
+  const [file] = await Promise.all([page.waitForEvent('download'), dialog.getByRole('button', { name: t('class.save') }).click()]);
+  const lines = (await readFile(await file.path(), 'utf8')).split('\r\n');
+  expect(lines[0]).toMatch(startingWith('\ufeffStudent ID;Name;Link;'));
+  expect(lines[3]).toMatch(startingWith(`031;"x;'=2+2";`));
+});
+
 test('a later link with another name is not credited to the previous sender', async () => {
-  const { rows } = await readList(`From: Ann Lee\n${UNSOLVED}\n\nAlice skrev dette i går:\n${ONE_MOVE}`, isWhole);
-  const grades = new Map([[rows[0].links[0], { verdict: 'unsolved' }], [rows[1].links[0], { verdict: 'solved', name: 'Alice Ng' }]]);
-  const results = resultsOf(rows, grades, true).map(({ name, status, grade }) => [name, status, grade.verdict]);
-  expect(results).toEqual([['Ann Lee', 'counted', 'unsolved'], ['Alice Ng', 'counted', 'solved']]);
+  const grades = [{ verdict: 'unsolved' }, { verdict: 'solved', name: 'Alice Ng' }];
+  const results = await resultsFor(`From: Ann Lee\n${UNSOLVED}\n\nAlice skrev dette i går:\n${ONE_MOVE}`, (nth) => grades[nth]);
+  expect(results.map(({ name, status, grade }) => [name, status, grade.verdict])).toEqual([['Ann Lee', 'counted', 'unsolved'], ['Alice Ng', 'counted', 'solved']]);
 });
 
 test('the name in a link wins over a guess, unless the link may be a copy', async () => {
-  const { rows } = await readList(`Hi Professor\n${UNSOLVED}\nAnn\n${ONE_MOVE}\nBo\n${ONE_MOVE}`, isWhole);
-  const grades = new Map([[rows[0].links[0], { verdict: 'unsolved', name: 'Cy' }], [rows[1].links[0], { verdict: 'solved', name: 'Ann' }]]);
-  const results = resultsOf(rows, grades, true).map(({ name, hasOtherName }) => [name, hasOtherName]);
-  expect(results).toEqual([['Cy', false], ['Ann', false], ['Bo', true]]);
+  const results = await resultsFor(`Hi Professor\n${UNSOLVED}\nAnn\n${ONE_MOVE}\nBo\n${ONE_MOVE}`, (nth) => ({ verdict: 'solved', name: nth ? 'Ann' : 'Cy' }));
+  expect(results.map(({ name, hasOtherName }) => [name, hasOtherName])).toEqual([['Cy', false], ['Ann', false], ['Bo', true]]);
 });
 
 test('a link is rejoined wherever it breaks, and the next name is left alone', async () => {
@@ -86,19 +161,17 @@ test('a link is rejoined wherever it breaks, and the next name is left alone', a
   }
 });
 
-test('names agree in any order, and damaged or guessed ones never merge two students', () => {
+test('names agree in any order, and guessed ones never merge two students', async () => {
   for (const [one, other] of [['Lee, A.', 'ann lee'], ['José <j@x.edu>', 'Jose Díaz'], ['2023001 王伟', '王 伟'], ['s1234567', 'Ann']]) {
     expect.soft(differ(one, other), one).toBe(false);
   }
   expect([differ('Ann Lee', 'Ann Kim'), differ('王伟', '王伟杰')]).toEqual([true, true]);
 
-  const grades = new Map(['Ann', 'Bo', ''].map((name) => [name, { verdict: 'solved', name }]));
-  const counted = (student, links, isGuess) => {
-    const results = resultsOf(links.map((link) => ({ student, cells: [student, link], links: [link], isGuess })), grades, true);
-    return results.filter(({ status }) => status === 'counted').length;
-  };
-  expect(['李芳', '李?', '李\ufffd'].map((name) => counted(name, ['', '']))).toEqual([1, 2, 2]);
-  expect([counted('早上好', ['Ann', 'Bo'], true), counted('', ['Ann', 'Bo', 'Ann'])]).toEqual([2, 2]);
+  for (const greeting of ['早上好 ', '']) {
+    const text = [ONE_MOVE, TWO_MOVES, ONE_MOVE, TWO_MOVES].map((link) => greeting + link).join('\n');
+    const results = await resultsFor(text, (nth) => ({ verdict: 'solved', name: nth % 2 ? 'Bo' : 'Ann' }));
+    expect(results.filter(({ status }) => status === 'counted'), greeting).toHaveLength(2);
+  }
 });
 
 isolated('a file that is not UTF-8 keeps its names, and its encoding can be corrected @firefox', async ({ page }) => {
@@ -117,10 +190,14 @@ isolated('a file that is not UTF-8 keeps its names, and its encoding can be corr
   await expect(dialog.locator('tbody tr')).toContainText(['Jörg Müller', 'Renč']);
 });
 
-test('formulas stay text in a spreadsheet', () => {
-  const table = { headings: ['=h', 'b'], rows: [['+1', '-2'], ['@a', ' =1\n+1'], ['王伟', 'a=1']] };
-  expect(asText(table, '\t')).toBe(`"'=h"\tb\r\n"'+1"\t"'-2"\r\n"'@a"\t"' =1\n+1"\r\n王伟\ta=1`);
-  expect(asCsvFile(table)).toMatch(/^\ufeff"'=h",b\r\n/);
+test('formulas stay text, whichever separator a spreadsheet splits on', () => {
+  const table = { headings: ['=h', 'b'], rows: [['+1', '-2'], ['@a', ' =1\n+1'], ['王伟', 'a=1'], ['x;=2+2', 'x,"=1'], ['x\t@a', 'x\r -1']] };
+  expect(asText({ ...table, rows: table.rows.slice(0, 3) }, '\t')).toBe(`'=h\tb\r\n'+1\t'-2\r\n'@a\t"' =1\n'+1"\r\n王伟\ta=1`);
+  for (const separator of ',;\t') {
+    const { text } = asFile(table, separator);
+    expect(text.startsWith(`\ufeff'=h${separator}b\r\n`)).toBe(true);
+    expect(text.split(/[,;\t\r\n]/).filter((cell) => /^[\s"]*[=+@-]/.test(cell))).toEqual([]);
+  }
 });
 
 isolated('a student counts once, with the best link, and 1,000 rows are shown in portions', async ({ page }) => {
@@ -142,6 +219,17 @@ isolated('a student counts once, with the best link, and 1,000 rows are shown in
   await expect(dialog.locator('tbody tr')).toHaveCount(150);
   await dialog.getByRole('button', { name: t('class.more', 850) }).click();
   await expect(dialog.locator('tbody tr')).toHaveCount(300);
+});
+
+isolated('the open list accepts a file with a single student', async ({ page }) => {
+  const { host } = await Playground.open(page, 'index.html#class');
+  await expect(host.getByLabel(t('class.list'))).toBeVisible();
+  await page.evaluate((text) => {
+    const dataTransfer = new DataTransfer();
+    dataTransfer.items.add(new File([text], 'class.csv'));
+    dispatchEvent(new DragEvent('drop', { dataTransfer }));
+  }, `Name;Link\nAnn;${ONE_MOVE}`);
+  await expect(host.getByRole('dialog')).toContainText(t('class.total_solved', 1, 1));
 });
 
 isolated('several links pasted onto the page are graded, and a second link in a row is pointed out', async ({ page }) => {

@@ -203,12 +203,15 @@ export class Opener {
   }
 
   /**
-   * Opens a text as a class list if it has several links, or the same link on several lines. Returns whether it did.
+   * Opens a text as a class list if it has several links, or the same link on several lines. While the class list is open, one link
+   * among several lines is enough. Returns whether it did.
    * @param {import("./web.js").ClassFile} file
    */
   classList(file) {
     const lines = restored(file.text).split(/[\r\n]/);
-    if (lines.flatMap((line) => [...new Set(line.match(/#(?:puzzle=|example=|v\d+\.)[\w.&=-]*\w/g))]).length < 2) return false;
+    const links = lines.flatMap((line) => [...new Set(line.match(/#(?:puzzle=|example=|v\d+\.)[\w.&=-]*\w/g))]);
+    const isExpected = this.#instance.mount?.querySelector("dialog.class[open]") && lines.filter((line) => line.trim()).length > 1;
+    if (links.length < (isExpected ? 1 : 2)) return false;
     this.#instance.whenReady(() => openClass(this.#instance, file));
     return true;
   }

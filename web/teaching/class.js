@@ -7,10 +7,12 @@ import { download } from "../element/download.js";
 import { wordsOf } from "../element/words.js";
 import { button, html } from "../experiments/dom.js";
 import css from "./class.css";
-import { encodingMenu, homeworkMenu } from "./class/fields.js";
+import { proposedColumns } from "./class/columns.js";
+import { asFile, asText } from "./class/export.js";
+import { encodingMenu, homeworkMenu, identifyingBoxes, separatorMenu } from "./class/fields.js";
 import { ADDRESS, linksIn } from "./class/links.js";
 import { readList } from "./class/list.js";
-import { asCsvFile, asText, report, summary } from "./class/report.js";
+import { report, summary } from "./class/report.js";
 import { resultsOf } from "./class/results.js";
 import { adoptSheet } from "./sheet.js";
 
@@ -33,12 +35,18 @@ export class ClassDialog {
   #encoding = html("p");
   #field = html("textarea", { rows: "6", wrap: "off", spellcheck: "false", autocomplete: "off" });
   #status = html("p", { role: "status" });
+  #identifying = html("div");
   #results = html("div");
   #words = wordsOf("en", classTexts);
   /** @type {Grader | undefined} */
   #grader;
   /** @type {AbortController | undefined} */
   #checking;
+  /**
+   * The columns that the teacher has checked, and the first row of that list. The choice holds while the rest is edited.
+   * @type {{ firstRow: string, columns: number[] } | undefined}
+   */
+  #choice;
 
   /**
    * @param {HTMLDialogElement} dialog An empty dialog inside the playground.
@@ -82,7 +90,7 @@ export class ClassDialog {
     this.#field.ariaLabel = words("list");
     this.#dialog.ariaLabel = words("title");
     const close = html("form", { method: "dialog" }, html("h2", {}, words("title")), html("button", {}, words("close")));
-    this.#dialog.replaceChildren(close, homework, this.#homeworkStatus, html("p", {}, words("intro")), this.#field, this.#encoding, this.#status, this.#results);
+    this.#dialog.replaceChildren(close, homework, this.#homeworkStatus, html("p", {}, words("intro")), this.#field, this.#encoding, this.#identifying, this.#status, this.#results);
     if (!this.#dialog.open) this.#dialog.showModal();
     this.#field.focus();
     this.#check();
@@ -114,6 +122,7 @@ export class ClassDialog {
    */
   async #grade(grader, checkpoint) {
     const words = this.#words;
+    this.#identifying.replaceChildren();
     this.#results.replaceChildren();
     this.#status.textContent = words("reading");
     const hasHomework = this.#setHomework(grader);
@@ -129,10 +138,31 @@ export class ClassDialog {
       this.#status.textContent = this.#field.value.trim() && words("no_links");
       return;
     }
-    const results = resultsOf(list.rows, grades, hasHomework);
-    const table = report(list, results, words);
-    this.#status.textContent = summary(results, hasHomework, words);
-    this.#results.replaceChildren(this.#exports(table), ...this.#table(table, results));
+    this.#show(list, grades, hasHomework);
+  }
+
+  /**
+   * @param {import("./class/list.js").List} list
+   * @param {Map<string, import("../element/web.js").Grade>} grades
+   * @param {boolean} hasHomework
+   */
+  #show(list, grades, hasHomework) {
+    const words = this.#words;
+    const separator = separatorMenu(list.separator, words);
+    const showResults = (/** @type {number[]} */ columns) => {
+      const results = resultsOf(list, columns, grades, hasHomework);
+      const table = report(list, results, words);
+      this.#status.textContent = summary(list, results, hasHomework, words);
+      this.#results.replaceChildren(this.#exports(table, separator), ...this.#table(table, results));
+    };
+    const firstRow = JSON.stringify([list.headings ?? list.rows[0].cells, list.kinds]);
+    const checked = this.#choice?.firstRow === firstRow ? this.#choice.columns : proposedColumns(list.kinds, Boolean(list.headings));
+    const boxes = identifyingBoxes(list, checked, words, (columns) => {
+      this.#choice = { firstRow, columns };
+      showResults(columns);
+    });
+    this.#identifying.replaceChildren(boxes);
+    showResults(checked);
   }
 
   /**
@@ -148,15 +178,22 @@ export class ClassDialog {
     return title !== undefined;
   }
 
-  /** @param {Report} table */
-  #exports(table) {
+  /**
+   * @param {Report} table
+   * @param {HTMLSelectElement} separator
+   */
+  #exports(table, separator) {
     const [words, outcome] = [this.#words, html("span", { role: "status" })];
     const copy = async () => {
       const isCopied = await navigator.clipboard?.writeText(asText(table, "\t")).then(() => true, () => false);
       outcome.textContent = words(isCopied ? "copied" : "not_copied");
     };
-    const save = () => download(asCsvFile(table), "text/csv;charset=utf-8", "raft-class.csv");
-    return html("div", { class: "exports" }, button("primary", words("copy"), copy), button("", words("save"), save), outcome);
+    const save = () => {
+      const { text, type, name } = asFile(table, separator.value);
+      download(text, type, name);
+    };
+    const buttons = [button("primary", words("copy"), copy), button("", words("save"), save)];
+    return html("div", { class: "exports" }, ...buttons, html("label", {}, words("separator"), " ", separator), outcome);
   }
 
   /**
@@ -188,9 +225,9 @@ export class ClassDialog {
       if (column === pastedColumns && grade) {
         return html("td", { class: grade.verdict }, html("div", {}, html("span", { "aria-hidden": "true" }, SIGNS[grade.verdict]), text));
       }
-      const isLink = link && column < pastedColumns && text.search(ADDRESS) >= 0 && /#|%23/.test(text);
+      const target = column < pastedColumns && text.search(ADDRESS) >= 0 && /#|%23/.test(text) && (link ?? linksIn(text)[0]);
       // The link opens on this page, whichever site it names.
-      return html("td", {}, html("div", { class: !isLink && text.length > SHORT_CELL ? "long" : "" }, isLink ? html("a", { href: `#${link}`, target: "_blank" }, this.#words("open")) : text));
+      return html("td", {}, html("div", { class: !target && text.length > SHORT_CELL ? "long" : "" }, target ? html("a", { href: `#${target}`, target: "_blank" }, this.#words("open")) : text));
     });
     return html("tr", { class: status }, ...shown);
   }

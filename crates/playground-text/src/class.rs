@@ -33,10 +33,18 @@ crate::texts! {
     total_without_link(students) = "{students} without a link", "{students} 人没有链接";
     total_repeats(rows) = "{rows} {rows|duplicate|duplicates} not counted", "{rows} 条重复，未计入";
     total_unclear(rows) = "{rows} {rows|link|links} with an unclear sender", "{rows} 个链接看不出是谁发的";
+    total_namesakes(students) = "{students} kept apart despite a shared name or ID", "{students} 人姓名或学号等有重复，已分开统计";
+    total_remarks(rows) = "{rows} {rows|row|rows} without a student skipped", "{rows} 行不是学生，已跳过";
+    identifying = "Rows are the same student if they agree in:", "以下各列都相同才算同一名学生：";
+    none_identifying = "No column is checked, so each row counts as a student.", "未勾选任何列，每一行都单独算一名学生。";
     copy = "Copy for a spreadsheet", "复制到表格";
     copied = "Copied.", "已复制。";
     not_copied = "The browser blocked copying. Save the CSV file instead.", "浏览器不允许复制，请改为保存 CSV 文件。";
     save = "Save as CSV", "保存为 CSV";
+    separator = "Separator", "分隔符";
+    comma = "Comma", "逗号";
+    semicolon = "Semicolon", "分号";
+    tab = "Tab", "制表符";
     results = "Results", "检查结果";
     more(rows) = "Show more ({rows} left)", "显示更多（还有 {rows} 行）";
     open = "Open", "打开";
@@ -60,13 +68,16 @@ crate::texts! {
     no_link = "No link", "没有链接";
     // The notes.
     unclear = "It is unclear who sent this link, so it is not counted. Put the student’s name before it.", "看不出是谁发的，暂未计入。请在链接前写上姓名。";
+    remark = "Not a student, so not counted.", "不是学生，未计入。";
+    kept_apart(shared: &str, different: &str) = "Counted separately from a row with the same “{shared}”, because “{different}” is different or empty.",
+        "另有一行的“{shared}”相同，但“{different}”不同或为空，因此分开统计。";
     repeat = "Duplicate: another row is counted for this student.", "重复提交，以该生的另一行为准。";
     best_of(rows) = "The best of this student’s {rows} rows.", "该生共 {rows} 行，取最好的一次。";
-    damaged_name = "The name has lost characters, so this row is not merged with any other.", "姓名里有丢失的字符，这一行不与其他行合并。";
+    damaged_name = "The name or ID has lost characters, so this row is not merged with any other.", "姓名或学号里有丢失的字符，这一行不与其他行合并。";
     other_name(name: &str) = "The link has another name: {name}.", "链接里的署名是“{name}”，与这一行不符。";
     twins(names: &str) = "Same moves at the same times as {names}.", "操作和时刻都与 {names} 相同。";
-    obvious_twins(others) = "Same run as {others} {others|other|others}, which proves nothing: it has one move, or all moves at the start.",
-        "与另外 {others} 人操作相同，但说明不了问题：只有一步，或每一步都在开局时走出。";
+    obvious_twins(others) = "Same run as {others} {others|other|others}, which proves nothing: anyone who makes one move, or steps between moves, can get it.",
+        "与另外 {others} 人操作相同，但说明不了问题：只走一步或者全靠单步操作时，各自独立完成也会相同。";
     several_links(links) = "This row has {links} links, and only the best one is graded. Paste one question at a time.",
         "这一行有 {links} 个链接，只批改了最好的一个。请每次只粘贴一道题。";
 }

@@ -110,6 +110,7 @@ journey('a teacher writes a puzzle, sets it as homework and grades it', async ({
 
   const headings = ['Name', 'Link', t('class.result'), t('class.moves'), ''];
   expect(await teacher.copy(t('class.copy'))).toMatch(inOrder(startingWith(headings.join('\t')), /\r?\nRow 1\thttp\S+/, `\t${t('class.solved')}\t2\t`));
+  await dialog.getByLabel(t('class.separator')).selectOption(',');
   const [file] = await Promise.all([page.waitForEvent('download'), teacher.button(t('class.save')).click()]);
   const csv = await readFile(await file.path(), 'utf8');
   expect(csv).toMatch(inOrder(startingWith(`\ufeffName,Link,${t('class.result')},`), /\r\nRow 1,.*,Ann 王,"'=S2 times out first, w x f\."/));

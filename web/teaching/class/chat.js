@@ -1,10 +1,10 @@
 // Reads a list that was copied from a chat or from emails, or that has a name beside or above each link. If a link's
 // sender is not named in one of these ways, the link is marked as unclear and credited to the name inside it.
 
-import { ADDRESS, linksIn } from "./links.js";
-import { mayBeName } from "./names.js";
+import { ADDRESS, isWork, linksIn } from "./links.js";
+import { isTitle, mayBeName } from "./names.js";
 
-/** @typedef {import("./list.js").Row} Row */
+/** @typedef {import("./list.js").Row & { student: string }} Row The `student` is empty if the sender is unclear. */
 /**
  * @typedef {object} Line
  * @property {string} text The line without quote markers, and with `LINK` in place of each link.
@@ -41,6 +41,11 @@ const WRAPPED_ATTRIBUTION = /^([> ]*On .*\d.*(?<!wrote: *))\n[> ]*((?!On ).*wrot
 const ONLY_TIME = new RegExp(String.raw`^${TIME}(?: \(.*\))?$`, "i");
 /** The other fields of an email or a form. */
 const FIELD = /^(sent|date|to|cc|subject|link|url|class|answer|(student )?id|时间|发送时间|日期|收件人|抄送|主题|链接|班级|学号|答案)\s*[:：]/i;
+const ID_FIELD = /(?:^|[\s,，])(?:student (?:id|number|no\.?)|s?id|学号)\s*[:：]\s*([\w./-]+)/i;
+/** A student ID or an email address beside a name. */
+const ID = /[\w.+-]+@[\w.-]+\w|\b[a-z]{0,3}\d{3,}\b(?![:/.-]\d)/gi;
+/** A number that is too long to be anything but an ID, even in the middle of a message. */
+const LONG_ID = /\b[a-z]{0,3}\d{6,}\b/i;
 const NAME_AND_COLON = new RegExp(String.raw`^(?<name>[^:：${LINK}]+)[:：](?!\d\d)(?<message>.*)$`);
 const LIST_NUMBER = /^(?:\d{1,3}[.、)）]|[-*•] )\s*/;
 
@@ -58,7 +63,7 @@ export function readChat(text) {
   chat.endMessage();
   // Someone who has sent a link may also have sent messages without one.
   const listed = new Set(chat.rows.filter(({ links }) => links.length > 0).map(({ student }) => student));
-  const rows = chat.rows.filter(({ links, student }) => links.length > 0 || (!listed.has(student) && listed.add(student)));
+  const rows = chat.rows.filter(({ links, student, isRemark }) => isRemark || links.length > 0 || (!listed.has(student) && listed.add(student)));
   return hasNamesBelow ? rows.toReversed() : rows;
 }
 
@@ -80,7 +85,7 @@ class Chat {
   /**
    * Who sent the current message, and how the text indicates it: with a program's header, or with a name and a colon on
    * a line of their own.
-   * @type {{ name: string, by: "header" | "colon", hasSentLink?: boolean, isQuoted?: boolean } | undefined}
+   * @type {{ name: string, by: "header" | "colon", firstRow: number, id?: string, hasSentLink?: boolean, isQuoted?: boolean } | undefined}
    */
   #sender;
   /**
@@ -98,6 +103,8 @@ class Chat {
    * @type {string[]}
    */
   #above = [];
+  /** The ID from a form's field that came before the name. */
+  #nextId = "";
 
   /** @param {Line} line */
   read(line) {
@@ -112,7 +119,12 @@ class Chat {
     if (author) this.#quoted = Object.assign(this.#quoted.slice(0, depth + 1), { [depth + 1]: author });
     else if (depth > 0) this.#readQuoted(line);
     else if (ONLY_TIME.test(text)) this.#readTime();
-    else this.#readMessage(FIELD.test(text) ? LINK.repeat(addresses.length) : this.#withoutSender(text), addresses);
+    else {
+      const message = FIELD.test(text) ? LINK.repeat(addresses.length) : this.#withoutSender(text);
+      const isBareId = this.#sender && !this.#sender.id && !LIST_NUMBER.test(message);
+      this.#readId(ID_FIELD.exec(text)?.[1] ?? (isBareId ? LONG_ID.exec(message)?.[0] : undefined));
+      this.#readMessage(message, addresses);
+    }
   }
 
   /** Records who has not handed anything in: the sender, or the names in a plain list. */
@@ -120,6 +132,10 @@ class Chat {
     const sender = this.#sender;
     const names = sender ? [sender.name].filter(() => !sender.hasSentLink) : this.#namesAbove();
     this.rows.push(...names.map((student) => ({ cells: [student, ""], links: [], student })));
+    // Namesakes differ in their IDs, which can come anywhere in a message.
+    for (const row of sender?.id ? this.rows.slice(sender.firstRow) : []) {
+      if (row.student === sender?.name) row.student = row.cells[0] = withIds(row.student, [sender.id ?? ""]);
+    }
     [this.#sender, this.#above] = [undefined, []];
   }
 
@@ -128,6 +144,18 @@ class Chat {
     const student = this.#quoted[depth] ?? "";
     const isListed = (/** @type {string} */ address) => this.rows.some((row) => row.cells[1] === address && (!student || row.student === student));
     this.#addRows(addresses.filter((address) => isWork(address) && !isListed(address)), student);
+  }
+
+  /**
+   * An ID is the current sender's, unless that sender has one or an empty line has ended the message.
+   * @param {string | undefined} id
+   */
+  #readId(id) {
+    const sender = this.#sender;
+    if (!id || id === sender?.id) return;
+    const hasEnded = sender?.hasSentLink && this.#above.includes("");
+    if (sender && !sender.id && !hasEnded) sender.id = id;
+    else this.#nextId = id;
   }
 
   /** A time on a line of its own follows a sender's name, or else separates two messages from the same sender. */
@@ -163,7 +191,8 @@ class Chat {
    */
   #begin(name, by, isQuoted = false) {
     this.endMessage();
-    [this.#sender, this.#quoted] = [{ name: trimmed(name), by, isQuoted }, []];
+    this.#sender = { name: trimmed(name), by, isQuoted, firstRow: this.rows.length, id: this.#nextId };
+    [this.#quoted, this.#nextId] = [[], ""];
   }
 
   /**
@@ -179,12 +208,16 @@ class Chat {
     }
     const beside = message.split(LINK).map(labelOf).find(Boolean) ?? "";
     const above = this.#namesAbove();
-    // In a sign-up chain, one message lists the links of many students.
-    if (mayBeName(beside) && (!sender || LIST_NUMBER.test(message))) {
+    const ids = [this.#nextId, ...(message.match(ID) ?? [])];
+    this.#nextId = "";
+    if (!sender && isTitle(beside) && !addresses.some(isWork)) {
+      this.rows.push({ cells: [beside, addresses[0]], links: [], student: "", isRemark: true });
+    } else if (mayBeName(beside) && (!sender || LIST_NUMBER.test(message))) {
+      // In a sign-up chain, one message lists the links of many students.
       if (!sender) this.endMessage();
-      this.#addRows(addresses, beside, true);
+      this.#addRows(addresses, withIds(beside, ids), true);
     } else if (!sender) {
-      this.#addRows(addresses, above.length === 1 ? above[0] : "", true, [...this.#above.filter(Boolean).slice(-2), beside]);
+      this.#addRows(addresses, above.length === 1 ? withIds(above[0], ids) : "", true, [...this.#above.filter(Boolean).slice(-2), beside]);
     } else {
       // Without headers, another name may well begin another student's message.
       const isUnclear = sender.by === "colon" && ((mayBeName(beside) && NAME_AND_COLON.test(message)) || (sender.hasSentLink && above.length > 0));
@@ -195,7 +228,7 @@ class Chat {
   }
 
   #namesAbove() {
-    return this.#above.map(labelOf).filter(mayBeName);
+    return this.#above.map(labelOf).filter((label) => mayBeName(label) && !isTitle(label));
   }
 
   /**
@@ -214,10 +247,10 @@ class Chat {
 }
 
 /**
- * Whether a quoted link is a student's work. A puzzle without moves is just the assignment being replied to.
- * @param {string} address
+ * @param {string} name
+ * @param {string[]} ids
  */
-const isWork = (address) => linksIn(address).some((link) => /(^|&)v\d+\./.test(link));
+const withIds = (name, ids) => [name, ...new Set(ids.filter((id) => !name.includes(id)))].join(" ");
 
 /**
  * The name and message found by the first matching pattern.

@@ -1,7 +1,10 @@
-// The fields around the list: the assigned homework, and the encoding of a dropped file.
+// The fields around the list: the assigned homework, the encoding of a dropped file, the identifying columns and the export's separator.
 
 import { html } from "../../experiments/dom.js";
 import { storedDrafts, titleOf } from "../editor/drafts.js";
+import { columnsOf } from "./columns.js";
+import { SEPARATORS } from "./export.js";
+import { columnNames } from "./report.js";
 
 /** @typedef {import("../../element/words.js").Words} Words */
 
@@ -40,4 +43,38 @@ export function encodingMenu({ bytes, encoding }, words, onDecoded) {
   const menu = html("select", {}, ...[...new Set([encoding, ...ENCODINGS])].map((label) => html("option", {}, label)));
   menu.addEventListener("change", () => onDecoded(new TextDecoder(menu.value).decode(bytes)));
   return html("label", {}, words("guessed_encoding"), " ", menu);
+}
+
+/**
+ * A checkbox for each column that could identify a student.
+ * @param {import("./list.js").List} list
+ * @param {number[]} checked
+ * @param {Words} words
+ * @param {(columns: number[]) => void} onChange
+ */
+export function identifyingBoxes(list, checked, words, onChange) {
+  const names = columnNames(list, words);
+  const boxes = columnsOf(list.kinds, "id", "name", "group", "time", "other").map((column) => {
+    return { column, input: Object.assign(html("input", { type: "checkbox" }), { checked: checked.includes(column) }) };
+  });
+  const hint = html("p", { class: "hint" }, words("none_identifying"));
+  hint.hidden = checked.length > 0;
+  const labels = boxes.map(({ column, input }) => html("label", {}, input, names[column]));
+  const group = html("div", { class: "identifying", role: "group", "aria-label": words("identifying") }, html("span", {}, words("identifying")), ...labels, hint);
+  group.addEventListener("change", () => {
+    const columns = boxes.filter(({ input }) => input.checked).map(({ column }) => column);
+    hint.hidden = columns.length > 0;
+    onChange(columns);
+  });
+  return group;
+}
+
+/**
+ * @param {string | undefined} separator The list's own, which is preselected if spreadsheets know it.
+ * @param {Words} words
+ */
+export function separatorMenu(separator, words) {
+  const menu = html("select", {}, ...[...SEPARATORS].map(([value, name]) => html("option", { value }, words(name))));
+  if (separator && SEPARATORS.has(separator)) menu.value = separator;
+  return menu;
 }

@@ -25,6 +25,12 @@ export function linksIn(text) {
 }
 
 /**
+ * Whether a text has a link with moves. A puzzle without moves is just the assignment.
+ * @param {string} text
+ */
+export const isWork = (text) => linksIn(text).some((link) => /(^|&)v\d+\./.test(link));
+
+/**
  * Rejoins links that were broken over lines. The next line may just as well begin with a student's name, so a piece is joined
  * only if more of the link can be decoded with it than without it.
  * @param {string} text

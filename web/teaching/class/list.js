@@ -8,7 +8,6 @@ import { readTable } from "./table.js";
  * @typedef {object} Row
  * @property {string[]} cells The cells as they were pasted.
  * @property {string[]} links The fragment of each link.
- * @property {string} student Identifies the student across rows. Empty if unknown.
  * @property {boolean} [isLaterLink] Whether the link follows another one under the same header, in which case a header
  *   may have been missed.
  * @property {boolean} [isSenderUnclear] Whether the chat does not show who sent the link.
@@ -18,7 +17,10 @@ import { readTable } from "./table.js";
  * @typedef {object} List
  * @property {string[] | undefined} headings The table's own header, if it has one.
  * @property {boolean} [isChat] Whether each row has two cells: a name and a link.
+ * @property {import("./columns.js").Kind[]} kinds What each column holds.
  * @property {Row[]} rows
+ * @property {string} [separator] What separated the table's cells.
+ * @property {number} titleRows How many rows above the table were left out.
  */
 
 /**
@@ -32,5 +34,5 @@ export async function readList(pasted, isWhole, checkpoint = async () => {}) {
   const visible = pasted.replace(/[\u200b\u200e\u200f\u2060\ufeff\u00ad]/g, "").replace(/\r\n?/g, "\n");
   const text = await withLinksJoined(visible, isWhole, checkpoint);
   await checkpoint();
-  return readTable(text) ?? { headings: undefined, isChat: true, rows: readChat(text) };
+  return readTable(text) ?? { headings: undefined, isChat: true, kinds: ["name", "link"], rows: readChat(text), titleRows: 0 };
 }

@@ -3,6 +3,20 @@
 const WORDS_MAX = 5;
 /** Lowercase words that can appear between the capitalized parts of a name. */
 const PARTICLE = /^(van|von|der|den|de|da|di|del|la|al|bin)$/;
+/** The rows that grade books and teachers put above and below a list of students. */
+const TITLES = [
+  /\b(homework|assignment|submissions)\b/i,
+  /^(hw|exercise|problem set|week|course|class|section|group|roster|deadline|exported|generated|downloaded)(?!\p{L})/iu,
+  /^(points possible|manual posting|muted|(grand )?total|count|(overall )?average|mean|median|maximum|max(imum)? (points|grade))\s*([:：(\d].*|students.*)?$/i,
+  /^(\d+ (students|rows|responses)|page \d|sep=|#|(name )?link$)/i,
+  /^(作业|满分|可能的分数|合计|总计|平均|共\s*\d|导出|截止|(姓名 )?链接$)|课程|名单|第.{1,3}[周次章]|作业(\s*\d|提交|收集)|统计表|汇总/,
+];
+
+/**
+ * Whether a text begins a title or a total.
+ * @param {string} text
+ */
+export const isTitle = (text) => TITLES.some((pattern) => pattern.test(text));
 
 /**
  * Whether a text could be a name: it is short, and has neither the punctuation nor the capitalization of a sentence.
@@ -15,11 +29,11 @@ export function mayBeName(text) {
 }
 
 /**
- * Whether a name has lost characters to a wrong encoding, or to a program that writes `?` for anything it cannot
- * encode.
+ * Whether a name has lost characters to a wrong encoding or to a program that writes `?` for anything it cannot
+ * encode, or an ID has lost digits to a spreadsheet's `2.02301E+11`.
  * @param {string} name
  */
-export const isDamaged = (name) => /[\ufffd?]/.test(name);
+export const isDamaged = (name) => /[\ufffd?]|\d[.,]\d+E\+\d/.test(name);
 
 /**
  * Whether two names cannot belong to the same person. Order, case, accents, initials, IDs, addresses and missing parts

@@ -1,25 +1,22 @@
 // Formats the results: the totals, and the table that goes back into a spreadsheet.
 
-import Papa from "papaparse";
-
 import { isDamaged } from "./names.js";
 import { puzzlesIn } from "./results.js";
 
 /** @typedef {import("./results.js").Result} Result */
 /** @typedef {import("../../element/words.js").Words} Words */
 
-/** Spreadsheets treat a cell that begins like this as a formula. */
-const FORMULA = /^\s*[=+\-@＝＋－＠]/;
 /** The maximum number of students that a note lists as having the same run. */
 const TWINS_NAMED_MAX = 3;
 
 /**
  * The totals. If no homework is set and there are several puzzles, a line follows for each puzzle.
+ * @param {import("./list.js").List} list
  * @param {Result[]} results
  * @param {boolean} hasHomework
  * @param {Words} words
  */
-export function summary(results, hasHomework, words) {
+export function summary({ titleRows }, results, hasHomework, words) {
   const counted = results.filter(({ status }) => status === "counted");
   const withVerdict = (/** @type {string} */ verdict) => counted.filter(({ grade }) => grade?.verdict === verdict);
   const solvedIn = (/** @type {Result[]} */ some) => some.filter(({ grade }) => grade?.verdict === "solved" || grade?.verdict === "unconfirmed").length;
@@ -33,10 +30,13 @@ export function summary(results, hasHomework, words) {
     ["total_without_link", counted.filter(({ grade }) => !grade)],
     ["total_twins", counted.filter(({ grade, twins }) => twins.length > 0 && !grade?.isObvious)],
     ["total_other_name", counted.filter(({ hasOtherName }) => hasOtherName)],
+    ["total_namesakes", counted.filter(({ keptApart }) => keptApart)],
     ["total_repeats", results.filter(({ status }) => status === "repeat")],
     ["total_unclear", results.filter(({ status }) => status === "unclear")],
   ];
   const sentences = remarks.filter(([, rows]) => rows.length > 0).map(([name, rows]) => words(name, rows.length));
+  const skipped = titleRows + results.filter(({ status }) => status === "remark").length;
+  if (skipped > 0) sentences.push(words("total_remarks", skipped));
   const total = words(puzzles.length > 1 ? "total_of_puzzles" : "total_solved", solvedIn(counted), counted.length, puzzles.length);
   const groups = puzzles.length > 1 ? puzzles.map(([title, group]) => words("total_of_puzzle", title, solvedIn(group), group.length)) : [];
   return [[total, ...sentences].join(" · "), ...groups].join("\n");
@@ -49,13 +49,15 @@ export function summary(results, hasHomework, words) {
  * @param {Words} words
  * @returns {{ headings: string[], rows: string[][], pastedColumns: number }}
  */
-export function report({ headings, isChat, rows }, results, words) {
-  const pasted = headings ?? (isChat ? [words("name"), words("link")] : rows[0].cells.map((_, column) => words("column", column + 1)));
+export function report(list, results, words) {
+  const { headings, isChat } = list;
+  const names = columnNames(list, words);
+  const pasted = headings ?? names;
   /** @type {[string, (result: Result) => string | undefined][]} */
   const columns = [
     ["result", ({ grade, status }) => (status === "remark" ? "" : words(grade?.verdict ?? "no_link"))],
     ["moves", ({ grade }) => grade?.moves?.toString()],
-    ["note", (result) => note(result, words)],
+    ["note", (result) => note(result, names, words)],
     ["name_in_link", ({ grade }) => grade?.name],
     ["answer", ({ grade }) => grade?.answer],
     ["puzzle", ({ grade }) => grade?.puzzle],
@@ -70,32 +72,33 @@ export function report({ headings, isChat, rows }, results, words) {
 }
 
 /**
- * @param {Result} result
+ * What to call each pasted column.
+ * @param {import("./list.js").List} list
  * @param {Words} words
  */
-function note({ row, grade, name, status, submissions, hasOtherName, twins }, words) {
+export const columnNames = ({ headings, isChat, kinds }, words) =>
+  isChat ? [words("name"), words("link")] : kinds.map((_, column) => headings?.[column].trim() || words("column", column + 1));
+
+/**
+ * @param {Result} result
+ * @param {string[]} names The columns' names.
+ * @param {Words} words
+ */
+function note({ row, grade, name, status, submissions, hasOtherName, twins, keptApart }, names, words) {
+  if (status === "remark") return words("remark");
+  const named = (/** @type {number[]} */ columns) => columns.map((column) => names[column]).join(" + ");
   const others = twins.slice(0, TWINS_NAMED_MAX).map((twin) => twin.name || "?").join(", ") + (twins.length > TWINS_NAMED_MAX ? ", …" : "");
   const sentences = [
     status === "unclear" && words("unclear"),
     status === "repeat" && words("repeat"),
     status === "counted" && submissions > 1 && words("best_of", submissions),
+    status === "counted" && keptApart && words("kept_apart", named(keptApart.shared), named(keptApart.different)),
     isDamaged(name) && words("damaged_name"),
     row.links.length > 1 && words("several_links", row.links.length),
     grade?.reason,
     hasOtherName && words("other_name", grade?.name ?? ""),
     twins.length > 0 && (grade?.isObvious ? words("obvious_twins", twins.length) : words("twins", others)),
   ];
-  return sentences.filter(Boolean).join(" ");
+  // No space follows a Chinese full stop.
+  return sentences.filter(Boolean).reduce((/** @type {string} */ text, next) => text + (text === "" || text.endsWith("。") ? "" : " ") + next, "");
 }
-
-/**
- * @param {{ headings: string[], rows: string[][] }} table
- * @param {"," | "\t"} delimiter
- */
-export const asText = ({ headings, rows }, delimiter) => Papa.unparse([headings, ...rows], { delimiter, escapeFormulae: FORMULA });
-
-/**
- * Without the byte order mark, Excel would not read the file as UTF-8.
- * @param {{ headings: string[], rows: string[][] }} table
- */
-export const asCsvFile = (table) => `\ufeff${asText(table, ",")}\r\n`;

@@ -1,47 +1,60 @@
-// Reads a list that comes from a spreadsheet, a CSV file or a Markdown table.
+// Reads a list that comes from a spreadsheet, a CSV file or a Markdown table: finds its separator, its header and its students' rows.
 
 import Papa from "papaparse";
 
-import { ADDRESS, linksIn } from "./links.js";
+import { columnsOf, isBlank, isTimestamp, kindOfHeading, kindsOf } from "./columns.js";
+import { ADDRESS, isWork, linksIn } from "./links.js";
+import { isTitle, mayBeName } from "./names.js";
 
 /** @typedef {import("./list.js").List} List */
 
-const DELIMITERS = ["\t", ",", ";", "|", "，"];
-/** The headings of columns that identify a student. */
-const IDENTIFYING = /姓名|名字|昵称|提交[者人]|学号|學號|工号|邮箱|^学生$|\b(\w*name|e-?mail|id|matriculation)\b|^student( n(o|umber))?$/i;
-const HEADING = new RegExp(`${IDENTIFYING.source}|链接|序号|\\b(link|url)\\b`, "i");
+const SEPARATORS = ["\t", ",", ";", "|", "，"];
 /** What teachers write where a link is missing. */
-const MISSING = /^(|-+|\/|n\/?a|none|missing|absent|sick|无|未交|没交|缺交?|请假)$/i;
-/** The rows that grade books and teachers add to a list of students. */
-const REMARK = /^(points possible|manual posting|muted|total|average|mean|median|maximum|max(imum)? (points|grade)|满分|可能的分数|合计|总计|平均分?)[:：]?$/i;
-const STUDENT_ID = /^[a-z]{0,3}\d{4,}$|^\S+@\S+\.\S+$/i;
-const TIME = /\d[:/.年-]\d{1,2}[:/.月 -]|^\d{1,2}[:/]\d\d?$/;
+const MISSING = /^(na|missing|absent|sick|late|no (link|submission)|not submitted|[未没]提?交|缺交?|请假)$/i;
+const STUDENT_ID = /^[a-z]{0,3}\d{3,}$|^\S+@\S+\.\S+$/i;
 
 /**
  * @param {string} text
  * @returns {List | undefined} Undefined if the text is not a table.
  */
 export function readTable(text) {
-  for (const delimiter of DELIMITERS.filter((it) => text.includes(it))) {
-    const lines = cellsOf(text, delimiter);
-    if (isTable(lines, delimiter)) return listOf(lines);
-  }
-  return undefined;
+  const splits = SEPARATORS.filter((separator) => text.includes(separator)).map((separator) => {
+    const lines = cellsOf(text, separator);
+    return { separator, lines, header: headerIn(lines) };
+  });
+  // Cells can contain the other separators. The right one gives the links a cell of their own.
+  const table =
+    splits.find((split) => isTable(split, (cells) => cells.some(isOnlyLink))) ??
+    splits.find((split) => isTable(split, () => split.header >= 0 || split.separator === "\t"));
+  return table && listOf(table);
 }
 
-/** @param {string[][]} lines */
-function listOf(lines) {
+/**
+ * @typedef {object} Split
+ * @property {string} separator
+ * @property {string[][]} lines
+ * @property {number} header The index of the line with known headings, or -1.
+ */
+
+/**
+ * @param {Split} split
+ * @returns {List}
+ */
+function listOf({ separator, lines, header: knownHeader }) {
   const width = lines.reduce((most, cells) => Math.max(most, cells.length), 0);
   const all = lines.map((cells) => Array.from({ length: width }, (_, column) => cells[column] ?? ""));
-  const linkColumn = all.find(hasLink)?.findIndex(isLinked) ?? 0;
-  // A title has a single cell.
-  const first = all.findIndex((cells) => hasLink(cells) || cells.filter((cell) => cell.trim()).length > 1);
-  const headings = isHeader(all[first], linkColumn) ? all[first] : undefined;
-  const body = headings ? all.slice(first).filter((cells) => String(cells) !== String(headings)) : all;
-  const identifying = identifyingColumns(body.filter((cells) => !isRemark(cells)), headings, linkColumn);
-  const student = (/** @type {string[]} */ cells) => identifying.map((column) => cells[column].trim()).join(" ").trim();
-  const row = (/** @type {string[]} */ cells) => ({ cells, links: [...new Set(cells.flatMap(linksIn))], student: student(cells), isRemark: isRemark(cells) });
-  return { headings, rows: body.map(row) };
+  const header = knownHeader >= 0 ? knownHeader : unknownHeaderIn(all);
+  const headings = header >= 0 ? all[header] : undefined;
+  // Without a header, the table begins with the first line that has a separator.
+  const top = header >= 0 ? header : lines.findIndex((cells) => cells.length > 1);
+  const below = all.filter((cells, nth) => nth !== header && (nth >= top || (hasWork(cells) && !isLabel(firstOf(cells)))));
+  const body = below.filter((cells) => String(cells) !== String(headings));
+  const submissions = submissionsIn(body);
+  const named = columnsOf(kindsOf(submissions, headings), "id", "name");
+  const isNameless = (/** @type {string[]} */ cells) => named.length > 0 && !hasLink(cells) && named.every((column) => !cells[column].trim());
+  const rows = body.map((cells) => ({ cells, links: [...new Set(cells.flatMap(linksIn))], isRemark: isNameless(cells) || isRemark(cells, submissions) }));
+  const kinds = kindsOf(rows.filter((row) => !row.isRemark).map(({ cells }) => cells), headings);
+  return { headings, kinds, rows, separator, titleRows: all.length - below.length - (headings ? 1 : 0) };
 }
 
 /**
@@ -62,59 +75,100 @@ function cellsOf(text, delimiter) {
   return data.map((cells) => (delimiter === "," && cells.length === 1 && hasLink(cells) ? cells[0].split("，") : cells));
 }
 
+/**
+ * Whether the lines form a table. Chat messages have commas too, but they have no header, and their links rarely have a cell to
+ * themselves.
+ * @param {Split} split
+ * @param {(cells: string[]) => boolean} isRow Whether a line with a link and several cells is a table's row.
+ */
+function isTable({ lines, header }, isRow) {
+  const isMost = (/** @type {string[][]} */ some, /** @type {(cells: string[]) => boolean} */ test) => 2 * some.filter(test).length > some.length;
+  const rows = header >= 0 ? lines.slice(header, lines.findLastIndex(hasLink) + 1) : lines.filter((cells) => hasWork(cells) || !isTitle(firstOf(cells)));
+  const hasColumns = (/** @type {string[]} */ cells) => cells.length > 1;
+  const submissions = submissionsIn(rows);
+  const block = rows.slice(rows.indexOf(submissions[0]), rows.indexOf(submissions[submissions.length - 1]) + 1);
+  const isRegular = isMost(rows, hasColumns) || (block.length > 1 && block.every(hasColumns));
+  return isRegular && isMost(submissions, (cells) => hasColumns(cells) && isRow(cells));
+}
+
+/**
+ * The index of the line with the most known headings, or -1. Titles can have such words too, but fewer.
+ * @param {string[][]} lines
+ */
+function headerIn(lines) {
+  const [first] = submissionsIn(lines);
+  if (!first) return -1;
+  const [end, linkColumn] = [lines.indexOf(first), first.findIndex(isLinked)];
+  const scores = lines.slice(0, end).map((cells) => {
+    const known = knownHeadings(cells);
+    const isHeader = known > 1 || (known === 1 && filledIn(cells).length > 1 && !hasStudentData(cells));
+    return isHeader ? known + (cells[linkColumn]?.trim() ? 1 : 0) : 0;
+  });
+  const best = scores.reduce((most, score) => Math.max(most, score), 0);
+  // The link in the title of an open-ended task looks like a student's, so the header can also follow the first link.
+  return best > 0 ? scores.lastIndexOf(best) : lines.findIndex((cells) => !hasLink(cells) && knownHeadings(cells) > 1);
+}
+
+/**
+ * The index of the first line below the titles if it says something other than "missing" above the links, or else -1.
+ * @param {string[][]} lines
+ */
+function unknownHeaderIn(lines) {
+  const linkColumn = submissionsIn(lines)[0].findIndex(isLinked);
+  const first = lines.findIndex((cells) => hasWork(cells) || (filledIn(cells).length > 1 && !hasLink(cells) && !isLabel(firstOf(cells))));
+  if (first < 0 || lines.slice(0, first + 1).some(hasWork) || hasStudentData(lines[first])) return -1;
+  const above = lines[first][linkColumn].trim();
+  return isBlank(above) || MISSING.test(above) || /\d{4}/.test(above) ? -1 : first;
+}
+
+/**
+ * Whether a row is a title, a total or a second header: it has no moves, and begins unlike the rows that have.
+ * @param {string[]} cells
+ * @param {string[][]} submissions
+ */
+function isRemark(cells, submissions) {
+  if (hasWork(cells) || submissions.includes(cells)) return false;
+  const column = cells.findIndex((cell) => cell.trim());
+  const [first, others] = [cells[column].trim(), submissions.map((row) => row[column].trim())];
+  const isUnlike = (/** @type {(text: string) => boolean} */ test) => test(first) && !others.some(test);
+  const isAlone = filledIn(cells).length === 1;
+  if (knownHeadings(cells) > 1 || isUnlike(isLabel) || (isAlone && hasLink(cells))) return true;
+  // Words where the students have IDs or times.
+  if (others.every((text) => /\d/.test(text))) return isAlone && isUnlike((text) => /\p{L}{4}|\p{sc=Han}/u.test(text) && !text.includes("@"));
+  // A course's number or a sentence where the students have names.
+  return others.every(Boolean) && isUnlike((text) => /\d | \d/.test(text) || (isAlone && !mayBeName(text)));
+}
+
+/**
+ * The lines that have moves, or, if none has, those that have any link.
+ * @param {string[][]} lines
+ */
+const submissionsIn = (lines) => lines.filter(lines.some(hasWork) ? hasWork : hasLink);
+
+/** @param {string[]} cells */
+const knownHeadings = (cells) =>
+  cells.filter((cell) => !cell.includes("@") && !MISSING.test(cell.trim()) && ["id", "name", "link"].includes(kindOfHeading(cell.replace(ADDRESS, "")))).length;
+
+/** @param {string[]} cells */
+const hasStudentData = (cells) => cells.some((cell) => STUDENT_ID.test(cell.trim()) || isTimestamp(cell));
+
+/** @param {string} text */
+const isLabel = (text) => isTitle(text) || /\D[:：]/.test(text.replace(ADDRESS, ""));
+
+/** @param {string[]} cells */
+const filledIn = (cells) => cells.filter((cell) => cell.trim());
+
+/** @param {string[]} cells */
+const firstOf = (cells) => filledIn(cells)[0]?.trim() ?? "";
+
 /** @param {string} cell */
 const isLinked = (cell) => linksIn(cell).length > 0;
+
+/** @param {string} cell */
+const isOnlyLink = (cell) => isLinked(cell) && !/[\p{L}\d,;\t|]/u.test(cell.trim().replace(ADDRESS, ""));
 
 /** @param {string[]} cells */
 const hasLink = (cells) => cells.some(isLinked);
 
 /** @param {string[]} cells */
-const isRemark = (cells) => !hasLink(cells) && REMARK.test(cells.find((cell) => cell.trim())?.trim() ?? "");
-
-/**
- * Whether the lines form a table. Chat messages have commas too, but they have no header, and their links rarely have a
- * cell to themselves.
- * @param {string[][]} lines
- * @param {string} delimiter
- */
-function isTable(lines, delimiter) {
-  const isMost = (/** @type {string[][]} */ some, /** @type {(cells: string[]) => boolean} */ test) => 2 * some.filter(test).length > some.length;
-  const hasColumns = (/** @type {string[]} */ cells) => cells.length > 1;
-  if (!isMost(lines, hasColumns)) return false;
-  const linked = lines.filter(hasLink);
-  const isOnlyLink = (/** @type {string} */ cell) => isLinked(cell) && !/[\p{L}\d]/u.test(cell.replace(ADDRESS, ""));
-  const hasHeader = hasColumns(lines[0]) && !hasLink(lines[0]) && lines[0].some((cell) => HEADING.test(cell.trim()));
-  return isMost(linked, (cells) => hasColumns(cells) && (delimiter === "\t" || hasHeader || cells.some(isOnlyLink)));
-}
-
-/**
- * Whether the first row is a header, rather than a student without a link.
- * @param {string[]} cells
- * @param {number} linkColumn
- */
-function isHeader(cells, linkColumn) {
-  const texts = cells.map((cell) => cell.trim());
-  if (hasLink(texts) || texts.some((text) => STUDENT_ID.test(text) || TIME.test(text))) return false;
-  return !MISSING.test(texts[linkColumn]) || texts.some((text) => HEADING.test(text));
-}
-
-/**
- * The columns in which two rows must agree to belong to the same student. With too many, a duplicate goes unnoticed;
- * with too few, two students would share a grade.
- * @param {string[][]} rows
- * @param {string[] | undefined} headings
- * @param {number} linkColumn
- */
-function identifyingColumns(rows, headings, linkColumn) {
-  const columns = rows[0].map((_, column) => ({ column, texts: rows.map((cells) => cells[column].trim()).filter(Boolean) }));
-  const usable = columns.filter(({ column, texts }) => {
-    const isRowNumber = texts.every((text, nth) => /^\d{1,4}$/.test(text) && (nth ? Number(text) > Number(texts[nth - 1]) : Number(text) < 100));
-    return column !== linkColumn && !isRowNumber && !texts.every((text) => TIME.test(text));
-  });
-  const isNamed = (/** @type {{ column: number }} */ { column }) => IDENTIFYING.test(headings?.[column].trim() ?? "");
-  const chosen = usable.some(isNamed)
-    ? usable.filter((it) => isNamed(it) || it.texts.every((text) => STUDENT_ID.test(text)))
-    // What follows the link is usually a remark.
-    : usable.filter(({ column }) => column < linkColumn || linkColumn === 0);
-  return chosen.map(({ column }) => column);
-}
+const hasWork = (cells) => cells.some(isWork);
