@@ -92,6 +92,26 @@ isolated('an invalid trace is reported and leaves the page unchanged', async ({ 
   await expect(elsewhere.host.getByRole('alert')).toContainText(t('trace.elsewhere', 'a.jsonl'));
 });
 
+isolated('a small trace that unpacks to an endless line is refused, as a file, in a link and in an element', async ({ page }) => {
+  // Concatenated gzip files unpack to one text. Compressed once more, they fit in a link.
+  const packed = Buffer.concat(Array(1200).fill(gzipSync('x'.repeat(1_000_000))));
+  const refusal = (name) => t('trace.not_read_because', name, t('trace.line_too_long', 1, '128'));
+  const playground = await Playground.openPaused(page);
+  await choose(page, playground, { name: 'endless.gz', buffer: packed });
+  await expect(page.getByRole('alert')).toContainText(refusal('endless.gz'));
+
+  await page.evaluate((code) => (location.hash = `trace=${code}`), gzipSync(packed).toString('base64url'));
+  await expect(page.getByRole('alert')).toContainText(refusal('trace.jsonl'));
+  await expect(playground.button(startingWith(t('controls.write', ANY, ANY)))).toBeVisible();
+
+  await page.route('**/endless.gz', (route) => route.fulfill({ body: packed }));
+  await page.goto('example.html');
+  await page.evaluate(() => {
+    document.querySelector('main').prepend(Object.assign(document.createElement('raft-playground'), { id: 'traced', trace: 'endless.gz' }));
+  });
+  await expect(page.locator('#traced').getByRole('alert')).toContainText(refusal('endless.gz'));
+});
+
 isolated('the page stays responsive while it reads a trace, and reading can be cancelled', async ({ page }) => {
   // Simulates a disk that returns the start of a file, then stalls until the test releases it.
   await page.addInitScript(() => {

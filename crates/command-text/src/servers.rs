@@ -52,6 +52,7 @@ playground_text::texts! {
         "answered with a line that is not JSON: {error}. Write debug output to standard error.\n  answer: {line}",
         "应答的一行不是 JSON：{error}。调试信息请写到标准错误。\n  应答：{line}";
     endless_output = "keeps writing output and never completes its answer.", "不停地输出，却始终没有给出完整的应答。";
+    long_line(mb) = "wrote a line that is over the limit of {mb} MB.", "输出的一行超过了 {mb} MB 的上限。";
     two_answers =
         "answered with more than one line of JSON. Put all messages in the `send` field of a single answer.",
         "应答了不止一行 JSON。请把所有消息放进同一个应答的 `send` 字段。";

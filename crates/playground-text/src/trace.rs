@@ -14,10 +14,17 @@ crate::texts! {
     no_events(name: &str, example: &str) =
         "{name} contains no Raft server events. Each line of a trace is a JSON object with a time and a server, such as {example}",
         "{name} 里没有 Raft 节点的事件。事件记录的每一行都是 JSON，包含时间和节点，例如 {example}";
-    too_large(name: &str, mb, max) = "{name} is too large ({mb} MB; the limit is {max} MB).",
-        "{name} 太大：共 {mb} MB，这里最多能打开 {max} MB。";
-    too_many_events(name: &str, max: &str) = "{name} is too large: the limit is {max} events.",
-        "{name} 太大：这里最多能打开 {max} 个事件。";
+    file_too_large(mb: &str) = "Its uncompressed size is over the limit of {mb} MB", "未压缩的大小超过了 {mb} MB 的上限";
+    too_many_lines(max: &str) = "It is over the limit of {max} lines", "行数超过了 {max} 行的上限";
+    line_too_long(line, mb: &str) = "Line {line}, or the JSON that starts there, is over the limit of {mb} MB",
+        "第 {line} 行（或从该行开始的 JSON）超过了 {mb} MB 的上限";
+    event_too_long(line, mb: &str) = "The event at line {line} is over the limit of {mb} MB", "第 {line} 行的事件超过了 {mb} MB 的上限";
+    name_too_long(line, bytes: &str) = "A server’s name at line {line} is over the limit of {bytes} bytes",
+        "第 {line} 行的节点名超过了 {bytes} 字节的上限";
+    too_many_events(max: &str) = "It is over the limit of {max} events", "事件数超过了 {max} 个的上限";
+    too_many_runs(max: &str) = "It is over the limit of {max} runs", "运行次数超过了 {max} 次的上限";
+    too_much_memory(line, mb: &str) = "By line {line}, its logs and messages are over the limit of {mb} MB of memory",
+        "读到第 {line} 行时，日志和消息占用的内存超过了 {mb} MB 的上限";
     elsewhere(name: &str) = "{name} is on another site, and traces can only be loaded from URLs on this site. Download the file and drop it here.",
         "{name} 在别的网站上。地址中只能写本站的事件记录；请先下载，再拖到这里。";
     not_read(name: &str, why: &str) = "{name} could not be read: {why}", "{name} 读取失败：{why}";

@@ -194,8 +194,19 @@ fn a_non_trace_gets_a_clear_error() {
     let why = Opening::new("my.jsonl", Some(3_000_000_000)).err().expect("too large");
     assert_eq!(
         why.text(Lang::En),
-        "my.jsonl is too large (3000 MB; the limit is 1000 MB)."
+        "my.jsonl cannot be opened. Its uncompressed size is over the limit of 1,000 MB."
     );
+}
+
+#[test]
+fn a_limit_is_reported_even_if_only_the_last_line_exceeds_it() {
+    let line = format!(r#"{{"t":1,"server":"{}"}}"#, "n".repeat(1_001));
+    for text in [line.clone() + "\n", line] {
+        assert_eq!(
+            open(&text).err().expect("too long"),
+            "my.jsonl cannot be opened. A server’s name at line 1 is over the limit of 1,000 bytes."
+        );
+    }
 }
 
 #[test]

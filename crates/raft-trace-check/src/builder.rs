@@ -12,8 +12,9 @@ use std::collections::{HashMap, VecDeque};
 use crate::doubt::Doubt;
 use crate::first_entry;
 use crate::history::{
-    Change, Entry, EntryId, Flight, History, Members, Message, MessageId, MessageKind, Role, ServerId, State, Vote,
+    Change, Entry, Flight, History, Members, Message, MessageId, MessageKind, Role, ServerId, State, Vote,
 };
+use crate::log::EntryId;
 use crate::order::Order;
 use crate::statement::{Claim, ReportedState, Statements};
 use crate::time::leading_digits;
@@ -150,6 +151,7 @@ impl Builder {
             ..History::default()
         };
         history.events.reserve_exact(order.len());
+        history.owned_bytes += history.servers.iter().map(String::len).sum::<usize>();
         Builder {
             done: 0,
             state: State::new(history.servers.len()),
@@ -171,15 +173,28 @@ impl Builder {
         }
     }
 
-    /// Adds the next events, up to `events` of them. Returns whether there are more.
-    pub(crate) fn advance(&mut self, from: &Statements, events: usize) -> bool {
+    /// Adds the next events, up to `events` of them. Returns whether there are more. Fails with the line at which
+    /// the history needs more than `bytes_max` of memory.
+    pub(crate) fn advance(&mut self, from: &Statements, events: usize, bytes_max: usize) -> Result<bool, u32> {
         let end = self.order.len().min(self.done.saturating_add(events));
         for slot in self.done..end {
             let (record, at_us) = self.order[slot];
             self.add(from, record as usize, at_us);
+            if slot + 1 == self.order.len() {
+                self.end_lost_flights();
+                self.history.complete_keyframes(bytes_max);
+            }
+            if self.memory_bytes() > bytes_max {
+                return Err(from.records[record as usize].line);
+            }
         }
         self.done = end;
-        end < self.order.len()
+        Ok(end < self.order.len())
+    }
+
+    fn memory_bytes(&self) -> usize {
+        let in_flight_bytes = self.in_flight.capacity() * size_of::<(u64, VecDeque<MessageId>)>();
+        self.history.memory_bytes() + self.inference.memory_bytes() + in_flight_bytes
     }
 
     /// How many events have been added.
@@ -188,9 +203,8 @@ impl Builder {
     }
 
     pub(crate) fn finish(mut self) -> History {
-        self.end_lost_flights();
-        self.history.complete_keyframes();
         self.history.changes.shrink_to_fit();
+        self.history.entries.shrink_to_fit();
         self.history.messages.shrink_to_fit();
         self.history
     }
@@ -281,6 +295,7 @@ impl Builder {
         let next = self.history.notes.len() as u32;
         let slot = *self.notes.entry(note).or_insert(next);
         if slot == next {
+            self.history.owned_bytes += from.notes[note as usize].len();
             self.history.notes.push(from.notes[note as usize].clone());
         }
         slot
@@ -342,6 +357,7 @@ impl Builder {
     }
 
     fn new_entry(&mut self, entry: Entry) -> EntryId {
+        self.history.owned_bytes += entry.value.len();
         self.history.entries.push(entry);
         EntryId(self.history.entries.len() as u32 - 1)
     }

@@ -11,8 +11,9 @@ use raft_core::Rule;
 use self::commits::committed_differently;
 use self::elections::{two_leaders_of_a_term, voted_twice};
 use self::lost_entries::{lost_entry, overwritten_by_another, removed_committed};
-use crate::check::{Fact, Guarantee, Step, Violation};
-use crate::history::{Change, EntryId, History, Role, Server, ServerId};
+use crate::history::{Change, History, Role, Server, ServerId};
+use crate::log::EntryId;
+use crate::violation::{Fact, Guarantee, Step, Violation};
 
 pub(crate) fn explain(history: &History, violations: &mut [Violation]) {
     // After a snapshot, logs can differ although no follower has appended without comparing.

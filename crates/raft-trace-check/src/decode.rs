@@ -5,12 +5,15 @@ use std::mem;
 
 use flate2::write::MultiGzDecoder;
 
-use crate::reader::Problem;
+use crate::limits::TooLarge;
+use crate::problem::Problem;
 
 /// How many bytes identify a file's format.
 const START_LEN: usize = 6;
 /// A download may compress a compressed file again. The limit stops a file that contains itself.
 const LAYERS_MAX: u8 = 3;
+/// Compressed bytes are unpacked this many at a time, because they can grow a thousandfold.
+const PACKED_PIECE_LEN: usize = 1_024;
 
 /// The first bytes of formats that have to be unpacked first.
 const ARCHIVES: [(&[u8], &str); 6] = [
@@ -22,17 +25,22 @@ const ARCHIVES: [(&[u8], &str); 6] = [
     (b"\x1f\x8b", "gzip"),
 ];
 
-#[derive(Debug, Default)]
+/// Receives the decoded text in pieces.
+type TextSink<'a> = &'a mut dyn FnMut(&[u8]) -> Result<(), TooLarge>;
+
+#[derive(Debug)]
 pub(crate) struct Decoder {
     format: Format,
     /// Bytes that cannot be decoded until more arrive.
     rest: Vec<u8>,
     layer: u8,
+    /// How many bytes have been pushed.
+    bytes: usize,
+    bytes_max: usize,
 }
 
-#[derive(Debug, Default)]
+#[derive(Debug)]
 enum Format {
-    #[default]
     Unknown,
     Utf8,
     /// PowerShell writes UTF-16 when it redirects a program's output.
@@ -42,57 +50,82 @@ enum Format {
 }
 
 impl Decoder {
-    pub(crate) fn push(&mut self, bytes: &[u8], out: &mut dyn FnMut(&[u8])) {
+    /// `bytes_max` limits the file, and each layer of its content.
+    pub(crate) fn new(bytes_max: usize) -> Decoder {
+        Decoder {
+            format: Format::Unknown,
+            rest: Vec::new(),
+            layer: 0,
+            bytes: 0,
+            bytes_max,
+        }
+    }
+
+    pub(crate) fn push(&mut self, bytes: &[u8], out: TextSink<'_>) -> Result<(), TooLarge> {
+        self.bytes = self.bytes.saturating_add(bytes.len());
+        if self.bytes > self.bytes_max {
+            return Err(TooLarge::File {
+                bytes_max: self.bytes_max,
+            });
+        }
+        self.decode(bytes, out)
+    }
+
+    fn decode(&mut self, bytes: &[u8], out: TextSink<'_>) -> Result<(), TooLarge> {
         match &mut self.format {
             Format::Unknown => {
                 self.rest.extend_from_slice(bytes);
                 if self.rest.len() >= START_LEN {
-                    self.begin(out);
+                    self.begin(out)?;
                 }
             }
-            Format::Utf8 => out(bytes),
+            Format::Utf8 => out(bytes)?,
             Format::Utf16(unit) => {
                 self.rest.extend_from_slice(bytes);
                 let mut units: Vec<u16> = self.rest.as_chunks().0.iter().map(|&pair| unit(pair)).collect();
                 // The first half of a surrogate pair waits for the second.
                 units.pop_if(|last| (0xd800..0xdc00).contains(last));
                 self.rest.drain(..2 * units.len());
-                out(String::from_utf16_lossy(&units).as_bytes());
+                out(String::from_utf16_lossy(&units).as_bytes())?;
             }
             Format::Gzip(both) => {
                 let (gzip, content) = &mut **both;
-                let written = gzip.write_all(bytes).and(gzip.flush());
-                content.push(&mem::take(gzip.get_mut()), out);
-                if written.is_err() {
-                    self.format = Format::Unreadable(Problem::Damaged);
+                for piece in bytes.chunks(PACKED_PIECE_LEN) {
+                    let written = gzip.write_all(piece).and(gzip.flush());
+                    content.push(&mem::take(gzip.get_mut()), out)?;
+                    if written.is_err() {
+                        self.format = Format::Unreadable(Problem::Damaged);
+                        break;
+                    }
                 }
             }
             Format::Unreadable(_) => (),
         }
+        Ok(())
     }
 
     /// Flushes the remaining bytes. Returns the problem if the file could not be read to its end.
-    pub(crate) fn finish(mut self, out: &mut dyn FnMut(&[u8])) -> Option<Problem> {
+    pub(crate) fn finish(mut self, out: TextSink<'_>) -> Result<Option<Problem>, TooLarge> {
         if matches!(self.format, Format::Unknown) {
-            self.begin(out);
+            self.begin(out)?;
         }
-        match self.format {
+        Ok(match self.format {
             Format::Gzip(both) => {
                 let (gzip, content) = *both;
-                content.finish(out).or(gzip.finish().err().map(|_| Problem::Damaged))
+                content.finish(out)?.or(gzip.finish().err().map(|_| Problem::Damaged))
             }
             Format::Unreadable(problem) => Some(problem),
             _ => None,
-        }
+        })
     }
 
-    fn begin(&mut self, out: &mut dyn FnMut(&[u8])) {
+    fn begin(&mut self, out: TextSink<'_>) -> Result<(), TooLarge> {
         let start = mem::take(&mut self.rest);
         self.format = match start[..] {
             [0x1f, 0x8b, ..] if self.layer < LAYERS_MAX => {
                 let content = Decoder {
                     layer: self.layer + 1,
-                    ..Decoder::default()
+                    ..Decoder::new(self.bytes_max)
                 };
                 Format::Gzip(Box::new((MultiGzDecoder::new(Vec::new()), content)))
             }
@@ -104,6 +137,6 @@ impl Decoder {
                 None => Format::Utf8,
             },
         };
-        self.push(&start, out);
+        self.decode(&start, out)
     }
 }

@@ -5,23 +5,29 @@ use std::rc::Rc;
 use playground_text::{Text, properties, trace as words};
 use raft_core::Rule;
 
+pub use crate::quote::{grouped, plain, short};
 use crate::{
     Doubt, EntryId, Fact, Guarantee, History, Problem, ServerId, Skipped, Step, Violation, Vote, field_aliases,
 };
 
 /// The name of a guarantee, and what it says.
 pub fn guarantee(guarantee: Guarantee) -> [Text; 2] {
-    let name = match guarantee {
-        Guarantee::ElectionSafety => properties::election_safety(),
-        Guarantee::LeaderAppendOnly => properties::leader_append_only(),
-        Guarantee::LogMatching => properties::log_matching(),
-        Guarantee::LeaderCompleteness => properties::leader_completeness(),
-        Guarantee::StateMachineSafety => properties::state_machine_safety(),
-        Guarantee::OneVotePerTerm => words::one_vote_per_term(),
-        Guarantee::TermsNeverFall => words::terms_never_fall(),
-        Guarantee::CommitsNeverFall => words::commits_never_fall(),
-    };
-    name.row(0)
+    match guarantee {
+        Guarantee::ElectionSafety => [properties::election_safety(), properties::election_safety_says()],
+        Guarantee::LeaderAppendOnly => [properties::leader_append_only(), properties::leader_append_only_says()],
+        Guarantee::LogMatching => [properties::log_matching(), properties::log_matching_says()],
+        Guarantee::LeaderCompleteness => [
+            properties::leader_completeness(),
+            properties::leader_completeness_says(),
+        ],
+        Guarantee::StateMachineSafety => [
+            properties::state_machine_safety(),
+            properties::state_machine_safety_says(),
+        ],
+        Guarantee::OneVotePerTerm => [words::one_vote_per_term(), words::one_vote_per_term_says()],
+        Guarantee::TermsNeverFall => [words::terms_never_fall(), words::terms_never_fall_says()],
+        Guarantee::CommitsNeverFall => [words::commits_never_fall(), words::commits_never_fall_says()],
+    }
 }
 
 /// A violation in a few words.
@@ -76,7 +82,7 @@ fn entry_text(history: &History, id: EntryId) -> Text {
     match (&*entry.value, entry.term) {
         (_, None) => words::some_entry(),
         ("", Some(term)) => words::entry_of(term),
-        (value, Some(term)) => words::value_of(&plain(value), term),
+        (value, Some(term)) => words::value_of(&short(value), term),
     }
 }
 
@@ -127,13 +133,13 @@ pub fn skipped(skipped: &Skipped) -> Text {
         Problem::Lacks(field) => words::lacks_field(field),
         Problem::TooManyServers => words::too_many_servers(),
         Problem::UnknownField(field) => match field_aliases::resolve(field) {
-            Some(meant) => words::misnamed_field(&plain(field), meant),
-            None => words::unknown_field(&plain(field)),
+            Some(meant) => words::misnamed_field(&short(field), meant),
+            None => words::unknown_field(&short(field)),
         },
         Problem::WrongValue(field) => words::wrong_value(field),
         Problem::WrongTime => words::wrong_time(),
         Problem::OtherUnit(unit) => words::other_unit(unit),
-        Problem::OtherNames(names) => words::other_names(&plain(names)),
+        Problem::OtherNames(names) => words::other_names(&short(names)),
         Problem::OtherQuotes => words::other_quotes(),
         Problem::NotUtf8 => words::not_utf_8(),
         Problem::AfterEnd => words::after_end(),
@@ -185,24 +191,6 @@ pub fn all_hold(skipped: &[Skipped]) -> Text {
     }
 }
 
-/// Escapes text from a file, so that it can neither control a terminal nor change the direction of the text around it.
-pub fn plain(text: &str) -> String {
-    let mut plain = String::new();
-    for letter in text.chars() {
-        if letter.is_control() || matches!(letter, '\u{200f}' | '\u{2028}'..='\u{202e}' | '\u{2066}'..='\u{2069}') {
-            plain.extend(letter.escape_default());
-        } else {
-            plain.push(letter);
-        }
-    }
-    let is_right_to_left = |letter: char| matches!(letter as u32, 0x590..=0x8ff | 0xfb1d..=0xfdff | 0xfe70..=0xfefc | 0x10800..=0x10fff | 0x1e800..=0x1efff);
-    match plain.contains(is_right_to_left) {
-        // Wrap the text in Unicode's directional isolates.
-        true => format!("\u{2068}{plain}\u{2069}"),
-        false => plain,
-    }
-}
-
 /// Says that a file has no events, and what a line needs.
 pub fn no_events(file: &str) -> Text {
     words::no_events(file, r#"{"t":0.15,"server":"S1","role":"leader","term":1}"#)
@@ -227,17 +215,4 @@ fn seconds(us: u64) -> String {
         0..10_000_000 => format!("{whole}.{:03}", us / 1_000 % 1_000),
         _ => whole,
     }
-}
-
-/// Formats a number with thousands separators, as in `18,204`.
-pub fn grouped(number: u64) -> String {
-    let digits = number.to_string();
-    let mut text = String::new();
-    for (offset, digit) in digits.chars().enumerate() {
-        if offset > 0 && (digits.len() - offset).is_multiple_of(3) {
-            text.push(',');
-        }
-        text.push(digit);
-    }
-    text
 }

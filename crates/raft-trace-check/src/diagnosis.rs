@@ -6,21 +6,12 @@ use std::rc::Rc;
 use playground_text::{Text, trace as words};
 use raft_core::Rule;
 
-use crate::describe::{blame, sentence};
+use crate::bug::Cause;
+use crate::describe::sentence;
 use crate::history::{Change, History, MessageKind, Role, ServerId};
 use crate::mistake::{self, Mistake, Reach, Scope};
 use crate::test_notes::withholds_hints;
 use crate::{Fact, Guarantee, Step, Violation};
-
-/// A bug that fits the evidence in a trace.
-#[derive(Clone, Debug)]
-#[non_exhaustive]
-pub struct Cause {
-    /// What the program does wrong.
-    pub text: Text,
-    /// The rule that the program breaks, if the simulator has an example for it.
-    pub rule: Option<Rule>,
-}
 
 /// Why a guarantee was broken.
 #[derive(Clone, Debug)]
@@ -151,30 +142,6 @@ impl Diagnosis {
             1 => words::usually(text),
             _ => words::possible_causes(text),
         })
-    }
-}
-
-impl Cause {
-    #[doc(hidden)]
-    pub fn new(text: Text) -> Cause {
-        Cause { text, rule: None }
-    }
-
-    #[doc(hidden)]
-    pub fn of(rule: Rule) -> Cause {
-        Cause {
-            text: blame(rule).unwrap_or_else(|| words::name(rule.id())),
-            rule: Some(rule),
-        }
-    }
-
-    /// A server treated `had` of `all` servers as a majority.
-    pub(crate) fn too_few(had: usize, all: usize) -> Cause {
-        let mut cause = Cause::of(Rule::Majority);
-        if had * 2 != all {
-            cause.text = words::blame_too_few();
-        }
-        cause
     }
 }
 

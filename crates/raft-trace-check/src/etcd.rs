@@ -3,15 +3,17 @@
 //! Each line has a server's whole state, but only the length of its log. Right after a start, the library has not
 //! loaded its term and vote yet: the first `BecomeFollower` reports them, and counts as the start.
 
-use crate::history::{Members, Message, MessageKind, Role};
+use std::collections::BTreeMap;
+
+use crate::history::{Members, Message, MessageKind, Role, ServerId};
 use crate::json::{self, JsonValue, Malformed};
 use crate::native::read_servers;
 use crate::statement::{Claim, Statements};
 
-/// Each server's state in its last line, by ID. Only changes become facts.
+/// Each server's state in its last line. Only changes become facts.
 #[derive(Debug, Default)]
 pub(crate) struct EtcdReader {
-    last: Vec<Option<Status>>,
+    last: BTreeMap<ServerId, Status>,
 }
 
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -80,16 +82,12 @@ impl EtcdReader {
             voters: lists.next().unwrap_or_default(),
             old_voters: lists.next().unwrap_or_default(),
         };
-        let slot = usize::from(server.0);
-        if self.last.len() <= slot {
-            self.last.resize(slot + 1, None);
-        }
-        let last = self.last[slot].take();
+        let last = self.last.remove(&server);
         let starts = last.as_ref().is_some_and(|last| last.is_loading);
         to.is_etcd = true;
         now.is_loading = fields.name == "InitState" || starts && fields.name == "ApplyConfChange";
         if now.is_loading {
-            self.last[slot] = Some(now);
+            self.last.insert(server, now);
             return Ok(true);
         }
         if starts {
@@ -138,7 +136,7 @@ impl EtcdReader {
             let members = to.members(now.members.clone());
             to.facts.push(Claim::Members(members));
         }
-        self.last[slot] = Some(now);
+        self.last.insert(server, now);
         to.end_record(at_ns, line, server);
         Ok(true)
     }

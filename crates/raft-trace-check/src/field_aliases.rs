@@ -2,6 +2,7 @@
 
 use crate::json::{self, JsonValue};
 use crate::native::letters;
+use crate::quote::shortened;
 
 /// Each field with its aliases, in lower case and without punctuation.
 const ALIASES: [(&str, &str); 7] = [
@@ -40,7 +41,12 @@ pub(crate) fn find(object: &[u8]) -> Option<String> {
 fn collect(object: &[u8], path: &str, depth: u8, found: &mut Vec<(&'static str, String)>) {
     // The fields before a syntax error are still worth a suggestion.
     let _ = json::fields(object, |key, value| match value {
-        JsonValue::Object(inner) if depth > 0 => collect(inner, &format!("{path}{key}."), depth - 1, found),
-        _ => found.extend(resolve(key).map(|field| (field, format!("{path}{key}")))),
+        JsonValue::Object(inner) if depth > 0 => {
+            collect(inner, &format!("{path}{}.", shortened(key)), depth - 1, found)
+        }
+        _ => {
+            let new = resolve(key).filter(|field| found.iter().all(|(known, _)| known != field));
+            found.extend(new.map(|field| (field, format!("{path}{}", shortened(key)))));
+        }
     });
 }

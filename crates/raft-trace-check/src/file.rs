@@ -4,13 +4,15 @@ use std::io::{self, Read};
 
 use playground_text::Text;
 
-use crate::{Reader, Trace};
+use crate::limits::Limits;
+use crate::reader::{Reader, Trace};
 
 /// Reads a trace. If it is compressed with gzip, it is decompressed.
 ///
 /// # Errors
 ///
-/// Fails if reading the input fails. A truncated gzip file is not an error: it is read as far as it goes.
+/// Fails if reading the input fails, or with [`io::ErrorKind::FileTooLarge`] if it exceeds a limit in `docs/traces.md`. A
+/// truncated gzip file is not an error: it is read as far as it goes.
 pub fn read(input: impl Read) -> io::Result<Trace> {
     read_with_hint(input).map(|(trace, _)| trace)
 }
@@ -19,11 +21,11 @@ pub fn read(input: impl Read) -> io::Result<Trace> {
 ///
 /// # Errors
 ///
-/// Fails if reading the input fails.
+/// Fails in the same cases as [`read()`].
 pub fn read_with_hint(mut input: impl Read) -> io::Result<(Trace, Option<Text>)> {
-    let mut reader = Reader::default();
+    let mut reader = Reader::with_limits(Limits::STANDARD);
     let mut piece = vec![0; 1 << 16];
-    loop {
+    while reader.too_large().is_none() {
         match input.read(&mut piece) {
             Ok(0) => break,
             Ok(len) => reader.push(&piece[..len]),
@@ -33,6 +35,9 @@ pub fn read_with_hint(mut input: impl Read) -> io::Result<(Trace, Option<Text>)>
     }
     let mut loading = reader.load();
     while loading.advance(usize::MAX) {}
+    if let Some(why) = loading.too_large() {
+        return Err(io::Error::new(io::ErrorKind::FileTooLarge, why));
+    }
     let hint = loading.hint();
     Ok((loading.finish(), hint))
 }

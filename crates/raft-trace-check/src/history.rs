@@ -3,7 +3,7 @@
 //! A million events take about a hundred megabytes, and any moment is at most [`EVENTS_PER_KEYFRAME`] events away.
 
 use crate::doubt::Doubt;
-use crate::log::Log;
+use crate::log::{EntryId, Log};
 
 /// Replaying this many events takes less than a millisecond.
 const EVENTS_PER_KEYFRAME: usize = 2_048;
@@ -11,11 +11,6 @@ const EVENTS_PER_KEYFRAME: usize = 2_048;
 /// A server's index in [`History::servers`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct ServerId(pub u16);
-
-/// An index into the history's table of entries. Two log entries can share an ID if the trace does not distinguish
-/// them.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct EntryId(pub u32);
 
 /// A message's index in [`History::messages`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -222,6 +217,8 @@ pub struct History {
     /// Each event that names a source location, with the location's index in `notes`. Sorted by event.
     pub(crate) sources: Vec<(u32, u32)>,
     pub(crate) keyframes: Vec<State>,
+    /// The memory of the keyframes, and of the texts and lists that the tables own.
+    pub(crate) owned_bytes: usize,
     /// Whether "sent" only means queued, as in etcd: a crash can come before the message leaves.
     pub(crate) sends_are_queued: bool,
     /// Whether servers report their vote when they start.
@@ -345,13 +342,13 @@ impl History {
     /// The history's approximate size in memory, in bytes.
     #[must_use]
     pub fn memory_bytes(&self) -> usize {
-        self.events.capacity() * size_of::<Event>()
-            + self.changes.capacity() * size_of::<Change>()
-            + self.entries.capacity() * size_of::<Entry>()
-            + self.log_changes.capacity() * size_of::<LogChange>()
-            + self.written.capacity() * size_of::<EntryId>()
-            + self.messages.capacity() * size_of::<Flight>()
-            + self.keyframes.len() * self.servers.len() * size_of::<Server>()
+        size_of_val(&*self.events)
+            + size_of_val(&*self.changes)
+            + size_of_val(&*self.entries)
+            + size_of_val(&*self.log_changes)
+            + size_of_val(&*self.written)
+            + size_of_val(&*self.messages)
+            + self.owned_bytes
     }
 }
 
@@ -360,6 +357,8 @@ impl History {
     /// Begins an event, before any of its changes.
     pub(crate) fn begin_event(&mut self, state: &mut State) {
         if self.events.len().is_multiple_of(EVENTS_PER_KEYFRAME) {
+            let copy_bytes = |server: &Server| size_of::<Server>() + server.log.copy_bytes();
+            self.owned_bytes += state.servers.iter().map(copy_bytes).sum::<usize>();
             self.keyframes.push(state.clone());
             state.sent.clear();
         }
@@ -396,12 +395,12 @@ impl History {
         Change::Log(self.log_changes.len() as u32 - 1)
     }
 
-    /// Adds to each keyframe the messages that were in flight then.
-    pub(crate) fn complete_keyframes(&mut self) {
+    /// Adds to each keyframe the messages that were in flight then. Stops once the history is larger than `bytes_max`.
+    pub(crate) fn complete_keyframes(&mut self, bytes_max: usize) {
         let mut in_flight: Vec<MessageId> = Vec::new();
         let mut next = 0;
-        for keyframe in &mut self.keyframes {
-            let position = keyframe.position as u32;
+        for slot in 0..self.keyframes.len() {
+            let position = self.keyframes[slot].position as u32;
             while let Some(flight) = self.messages.get(next)
                 && flight.sent.unwrap_or(flight.ended) < position
             {
@@ -409,7 +408,11 @@ impl History {
                 next += 1;
             }
             in_flight.retain(|id| self.messages[id.0 as usize].ended >= position);
-            keyframe.sent.clone_from(&in_flight);
+            self.keyframes[slot].sent.clone_from(&in_flight);
+            self.owned_bytes += size_of_val(&*in_flight);
+            if self.memory_bytes() > bytes_max {
+                return;
+            }
         }
     }
 }

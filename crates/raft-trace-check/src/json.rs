@@ -1,8 +1,8 @@
 //! Reads one line of JSON without copying it.
 //!
-//! A trace has a million short lines, of which the reader needs a few fields each. Nested values stay text until their
-//! parts are needed. That takes less than half the time that `serde_json` needs for its `Value`: 92 MB a second instead
-//! of 40.
+//! Programs write traces with `printf`, so this accepts what `serde_json` rejects: trailing commas, leading zeros, and
+//! strings with control characters, unknown escapes or bytes that are not UTF-8. Nested values stay text until their
+//! parts are needed, so a mistake in one spares the other fields. `docs/contributing/decisions.md` has the comparison.
 
 use std::borrow::Cow;
 

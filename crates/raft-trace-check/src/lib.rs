@@ -7,6 +7,7 @@
 //! Other projects should depend on `raft-trace`, which re-exports the stable items. The hidden items are for
 //! our own crates and can change.
 
+mod bug;
 mod builder;
 mod cause;
 mod check;
@@ -21,6 +22,7 @@ mod first_entry;
 mod history;
 mod json;
 mod killed_instances;
+mod limits;
 mod lines;
 #[cfg(not(target_arch = "wasm32"))]
 pub mod link;
@@ -30,28 +32,35 @@ mod native;
 mod objects;
 mod order;
 mod other_logs;
+mod problem;
+mod quote;
 mod reader;
 mod runs;
 mod statement;
 mod test_notes;
 mod time;
+mod violation;
 
-pub use check::{Checker, Fact, Guarantee, Step, Verdict, Violation, check, verdict};
-pub use diagnosis::{Cause, Diagnosis, diagnose};
+pub use bug::Cause;
+pub use check::{Checker, check, verdict};
+pub use diagnosis::{Diagnosis, diagnose};
 pub use doubt::Doubt;
 pub use file::{read, read_with_hint};
 pub use history::{
-    Change, Entry, EntryId, Event, Flight, History, LogChange, Members, Message, MessageId, MessageKind, Role, Server,
-    ServerId, State, Vote,
+    Change, Entry, Event, Flight, History, LogChange, Members, Message, MessageId, MessageKind, Role, Server, ServerId,
+    State, Vote,
 };
-pub use log::Log;
+pub use log::{EntryId, Log};
 pub use mistake::{Mistake, first_mistake};
-pub use reader::{Loading, Problem, Reader, Run, Skipped, Trace};
+pub use problem::{Problem, Skipped};
+pub use reader::{Loading, Reader, Run, Trace};
+pub use violation::{Fact, Guarantee, Step, Verdict, Violation};
 
-/// What the command and the page need to explain a test's findings.
+/// What the command and the page need to limit a file and to explain a test's findings.
 #[doc(hidden)]
 pub mod internal {
     pub use crate::diagnosis::{has_led, indexes};
+    pub use crate::limits::{Limits, TooLarge};
     pub use crate::mistake::{Reach, Scope, find as find_mistake};
     pub use crate::native::{letters, role as parse_role};
     pub use crate::test_notes::{NO_HINTS, TEST_FAILED, TestFailure, withhold_verdict};

@@ -4,10 +4,12 @@
 use std::borrow::Cow;
 use std::mem;
 
+use crate::limits::{Limits, TooLarge};
+
 const ESCAPE: u8 = 0x1b;
 
 /// Receives each line that is not empty, with its number.
-type LineSink<'a> = &'a mut dyn FnMut(&[u8], u32);
+type LineSink<'a> = &'a mut dyn FnMut(&[u8], u32) -> Result<(), TooLarge>;
 
 #[derive(Debug, Default)]
 pub(crate) struct Lines {
@@ -19,6 +21,7 @@ pub(crate) struct Lines {
     has_line_feeds: bool,
     follows_return: bool,
     open: Option<OpenObject>,
+    limits: Limits,
 }
 
 /// A JSON object that continues on the next line.
@@ -30,38 +33,60 @@ struct OpenObject {
 }
 
 impl Lines {
-    pub(crate) fn push(&mut self, mut bytes: &[u8], out: LineSink<'_>) {
+    pub(crate) fn new(limits: Limits) -> Lines {
+        Lines {
+            limits,
+            ..Lines::default()
+        }
+    }
+
+    pub(crate) fn push(&mut self, mut bytes: &[u8], out: LineSink<'_>) -> Result<(), TooLarge> {
         while let Some(end) = bytes
             .iter()
             .position(|&byte| byte == b'\n' || byte == b'\r' && !self.has_line_feeds)
         {
+            self.check_len(end)?;
             let is_feed = bytes[end] == b'\n';
             let follows_return = mem::replace(&mut self.follows_return, !is_feed);
             self.has_line_feeds |= is_feed;
             if !self.rest.is_empty() {
                 let mut whole = mem::take(&mut self.rest);
                 whole.extend_from_slice(&bytes[..end]);
-                self.end_line(&whole, out);
+                self.end_line(&whole, out)?;
             } else if !(is_feed && follows_return && end == 0) {
-                self.end_line(&bytes[..end], out);
+                self.end_line(&bytes[..end], out)?;
             }
             bytes = &bytes[end + 1..];
         }
+        self.check_len(bytes.len())?;
         self.rest.extend_from_slice(bytes);
+        Ok(())
     }
 
-    pub(crate) fn finish(&mut self, out: LineSink<'_>) {
+    /// Checks that the current line, together with the object that it may continue, can take `more` bytes.
+    fn check_len(&self, more: usize) -> Result<(), TooLarge> {
+        let open = self.open.as_ref();
+        let (line, len) = open.map_or((self.count.saturating_add(1), 0), |open| (open.line, open.text.len()));
+        let bytes_max = self.limits.line_bytes;
+        if len + self.rest.len() + more > bytes_max {
+            return Err(TooLarge::Line { line, bytes_max });
+        }
+        Ok(())
+    }
+
+    pub(crate) fn finish(&mut self, out: LineSink<'_>) -> Result<(), TooLarge> {
         let rest = mem::take(&mut self.rest);
         if !rest.is_empty() {
-            self.end_line(&rest, out);
+            self.end_line(&rest, out)?;
         }
-        if let Some(open) = self.open.take() {
-            out(&open.text, open.line);
-        }
+        self.open.take().map_or(Ok(()), |open| out(&open.text, open.line))
     }
 
-    fn end_line(&mut self, line: &[u8], out: LineSink<'_>) {
+    fn end_line(&mut self, line: &[u8], out: LineSink<'_>) -> Result<(), TooLarge> {
         self.count = self.count.saturating_add(1);
+        if self.count as usize > self.limits.lines {
+            return Err(TooLarge::Lines { max: self.limits.lines });
+        }
         let line = without_colors(line.strip_prefix("\u{feff}".as_bytes()).unwrap_or(line));
         let line = line.trim_ascii();
         if let Some(mut open) = self.open.take() {
@@ -74,10 +99,10 @@ impl Lines {
             if continues && open.depth > 0 {
                 self.open = Some(open);
             } else {
-                out(&open.text, open.line);
+                out(&open.text, open.line)?;
             }
             if continues {
-                return;
+                return Ok(());
             }
         }
         match line.last() {
@@ -89,18 +114,21 @@ impl Lines {
                     depth: depth(line),
                 });
             }
-            Some(_) => out(line, self.count),
+            Some(_) => out(line, self.count)?,
         }
+        Ok(())
     }
 }
 
 impl OpenObject {
     /// A line that was cut off must not swallow the next ones.
     fn continues_with(&self, line: &[u8]) -> bool {
-        let text = self.text.trim_ascii_end();
         match line.first() {
             None | Some(b'"' | b'}' | b']') => true,
-            Some(b'{' | b'[') => text.ends_with(b"[") || text.ends_with(b"},") || text.ends_with(b"],"),
+            Some(b'{' | b'[') => {
+                let text = self.text.trim_ascii_end();
+                text.ends_with(b"[") || text.ends_with(b"},") || text.ends_with(b"],")
+            }
             Some(_) => !line.contains(&b'{') && !line.starts_with(b"=== "),
         }
     }

@@ -2,10 +2,13 @@
 
 use std::sync::Arc;
 
-use crate::history::EntryId;
-
 /// How many entries are copied when a shared log changes.
 const CHUNK: usize = 512;
+
+/// An index into the history's table of entries. Two log entries can share an ID if the trace does not distinguish
+/// them.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub struct EntryId(pub u32);
 
 /// The entries of a log, from index 1.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -44,6 +47,16 @@ impl Log {
     /// The entries from an index on, each with its index.
     pub fn iter_from(&self, index: u64) -> impl Iterator<Item = (u64, EntryId)> {
         (index.max(self.base + 1)..=self.last_index()).map_while(|index| Some((index, self.get(index)?)))
+    }
+
+    /// The memory that a copy keeps in use: its list of chunks, and the chunks that no earlier copy shares.
+    pub(crate) fn copy_bytes(&self) -> usize {
+        let unshared = self
+            .chunks
+            .iter()
+            .rev()
+            .take_while(|chunk| Arc::strong_count(chunk) == 1);
+        size_of_val(&*self.chunks) + unshared.map(|chunk| size_of_val(chunk.as_slice())).sum::<usize>()
     }
 
     pub(crate) fn push(&mut self, entry: EntryId) {

@@ -12,10 +12,11 @@ use std::rc::Rc;
 use playground_text::{Text, trace as words};
 use raft_core::Rule;
 
+use crate::bug::Cause;
 use crate::check::is_completed_at_once;
 use crate::describe;
-use crate::diagnosis::Cause;
-use crate::history::{Change, EntryId, History, Message, MessageKind, Role, Server, ServerId, State, Vote};
+use crate::history::{Change, History, Message, MessageKind, Role, Server, ServerId, State, Vote};
+use crate::log::EntryId;
 
 /// An event at which a server broke one of Raft's rules.
 #[derive(Clone, Debug)]

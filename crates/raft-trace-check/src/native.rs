@@ -4,7 +4,9 @@ use std::borrow::Cow;
 
 use crate::history::{Members, Message, MessageKind, Role, ServerId};
 use crate::json::{self, JsonValue, Malformed};
-use crate::reader::Problem;
+use crate::log::EntryId;
+use crate::problem::Problem;
+use crate::quote::shortened;
 use crate::statement::{Claim, StatedEntries, Statements};
 use crate::time;
 
@@ -67,7 +69,7 @@ pub(crate) fn read(
         match fields.set(key, value) {
             Some(is_read) if is_read || is_null => (),
             Some(_) => unread.push(wrong(&lower_case(key))),
-            None => unread.push(Problem::UnknownField(key.to_string())),
+            None => unread.push(Problem::UnknownField(shortened(key))),
         }
     })?;
     let (at_ns, run) = (fields.at_ns.or(fields.logged_ns), fields.run.take());
@@ -202,8 +204,8 @@ impl<'a> NativeFields<'a> {
         }
         if let Some(cut) = self.cut {
             let servers = read_servers(&cut, to);
-            to.facts.push(Claim::Cut(to.cuts.len() as u32));
-            to.cuts.push(servers);
+            let cut = to.cut(servers);
+            to.facts.push(Claim::Cut(cut));
         }
         if let Some(text) = self.send {
             let message = read_message(text, server, true, to, unread);
@@ -262,6 +264,7 @@ pub(crate) fn read_servers(value: &JsonValue<'_>, to: &mut Statements) -> Vec<Se
     }
     servers.sort_unstable();
     servers.dedup();
+    servers.shrink_to_fit();
     servers
 }
 
@@ -301,7 +304,7 @@ fn entry_term(value: &JsonValue<'_>) -> Option<u64> {
     value.as_u64().or((*value == JsonValue::Number("-1")).then_some(0))
 }
 
-fn read_entry(text: &[u8], index: &mut Option<u64>, to: &mut Statements) -> Option<crate::history::EntryId> {
+fn read_entry(text: &[u8], index: &mut Option<u64>, to: &mut Statements) -> Option<EntryId> {
     let (mut term, mut content) = (None, String::new());
     json::fields(text, |key, value| match &*lower_case(key) {
         "term" => term = entry_term(&value),
@@ -346,7 +349,7 @@ fn read_message(text: &[u8], server: ServerId, is_sent: bool, to: &mut Statement
             _ => false,
         };
         if !is_read {
-            unread.push(Problem::UnknownField(key.to_string()));
+            unread.push(Problem::UnknownField(shortened(key)));
         }
     });
     if fields.is_err() {

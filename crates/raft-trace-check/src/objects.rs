@@ -4,9 +4,10 @@ use std::mem;
 
 use crate::etcd::EtcdReader;
 use crate::json::{self, JsonValue, Malformed};
+use crate::limits::{Limits, TooLarge};
 use crate::native::{self, ParsedLine};
 use crate::other_logs::{self, OtherLog};
-use crate::reader::{Problem, Skipped};
+use crate::problem::{Problem, Skipped};
 use crate::runs::RunMarkers;
 use crate::statement::Statements;
 use crate::{field_aliases, time};
@@ -19,6 +20,8 @@ const PROBLEMS_MAX: usize = 50;
 const WRAPPERS_MAX: u8 = 3;
 /// An event's first field name ends within this many bytes.
 const FIELD_LEN_MAX: usize = 32;
+/// An object that only wraps events has fewer fields than this.
+const WRAPPER_FIELDS_MAX: usize = 1_000;
 
 #[derive(Debug, Default)]
 pub(crate) struct Objects {
@@ -31,6 +34,9 @@ pub(crate) struct Objects {
     etcd: Vec<EtcdReader>,
     /// The current object's unreadable fields.
     unread: Vec<Problem>,
+    limits: Limits,
+    /// Once a limit is exceeded, no more objects are read.
+    too_large: Option<TooLarge>,
 }
 
 /// Where a text is in the file.
@@ -43,7 +49,60 @@ struct Origin {
 }
 
 impl Objects {
-    pub(crate) fn read_line(&mut self, text: &[u8], line: u32) {
+    pub(crate) fn new(limits: Limits) -> Objects {
+        Objects {
+            limits,
+            ..Objects::default()
+        }
+    }
+
+    pub(crate) fn push(&mut self, text: &[u8], line: u32) -> Result<(), TooLarge> {
+        self.read_line(text, line);
+        self.too_large.or_else(|| self.exceeded_total(line)).map_or(Ok(()), Err)
+    }
+
+    /// The limit that everything up to this line exceeds, if any.
+    fn exceeded_total(&self, line: u32) -> Option<TooLarge> {
+        let Limits {
+            events,
+            runs,
+            memory_bytes,
+            ..
+        } = self.limits;
+        if self.statements.records.len() > events {
+            Some(TooLarge::Events { max: events })
+        } else if self.marks.count() > runs {
+            Some(TooLarge::Runs { max: runs })
+        } else if self.statements.memory_bytes() + self.marks.memory_bytes() > memory_bytes {
+            Some(TooLarge::Memory {
+                line,
+                bytes_max: memory_bytes,
+            })
+        } else {
+            None
+        }
+    }
+
+    /// Checks the limits before the object at the start of a text is read, because one line can hold millions.
+    fn admits(&mut self, text: &[u8], line: u32) -> bool {
+        let bytes_max = self.limits.event_bytes;
+        let long_event = || is_long_event(text, bytes_max).then_some(TooLarge::Event { line, bytes_max });
+        self.too_large = self.too_large.or_else(|| self.exceeded_total(line)).or_else(long_event);
+        self.too_large.is_none()
+    }
+
+    /// Checks the servers' names, except for the first `known`.
+    fn check_names(&mut self, known: usize, line: u32) {
+        let bytes_max = self.limits.name_bytes;
+        if self.statements.servers[known..]
+            .iter()
+            .any(|name| name.len() > bytes_max)
+        {
+            self.too_large.get_or_insert(TooLarge::Name { line, bytes_max });
+        }
+    }
+
+    fn read_line(&mut self, text: &[u8], line: u32) {
         if self.other_log.is_none() && self.statements.records.is_empty() && line <= other_logs::LINES_MAX {
             self.other_log = OtherLog::of(&String::from_utf8_lossy(text));
         }
@@ -67,7 +126,10 @@ impl Objects {
             origin.line = origin
                 .line
                 .saturating_add(line_feeds(&text[mem::replace(&mut counted, start)..start]));
-            let facts = self.statements.facts.len();
+            if !self.admits(&text[start..], origin.line) {
+                return;
+            }
+            let (facts, servers) = (self.statements.facts.len(), self.statements.servers.len());
             let len = self.read_object(&text[start..], origin).or_else(|error| {
                 // Discard the facts that were read before the syntax error.
                 self.statements.facts.truncate(facts);
@@ -81,6 +143,7 @@ impl Objects {
                     true => Err(error),
                 })
             });
+            self.check_names(servers, origin.line);
             at = match len {
                 Ok(len) => start + len,
                 // The lines after a broken one may be intact.
@@ -250,6 +313,21 @@ impl Objects {
 /// Finds where the JSON starts, skipping a logger's own braces, as in `node{id=1}:`.
 fn object_start(text: &[u8]) -> Option<usize> {
     (0..text.len()).find(|&at| text[at] == b'{' && text[at + 1..].trim_ascii_start().starts_with(b"\""))
+}
+
+/// Whether a text starts with an event that is longer than `bytes_max`. An object that wraps events can be longer.
+fn is_long_event(text: &[u8], bytes_max: usize) -> bool {
+    if text.len() <= bytes_max {
+        return false;
+    }
+    let (mut fields, mut is_event) = (0, false);
+    let len = json::fields(text, |key, _| {
+        fields += 1;
+        is_event |= ["server", "event", "nid"]
+            .iter()
+            .any(|name| key.eq_ignore_ascii_case(name));
+    });
+    fields > WRAPPER_FIELDS_MAX || is_event && len.is_ok_and(|len| len > bytes_max)
 }
 
 /// The length of a half-written object. When a program is killed mid-line, its next event continues on that line and

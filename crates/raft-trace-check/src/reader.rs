@@ -5,71 +5,14 @@ use playground_text::Text;
 use crate::builder::Builder;
 use crate::decode::Decoder;
 use crate::history::History;
+use crate::limits::{Limits, TooLarge};
 use crate::lines::Lines;
 use crate::objects::Objects;
 use crate::order;
 use crate::other_logs::OtherLog;
+use crate::problem::{Problem, Skipped};
 use crate::runs::{self, RunLines};
 use crate::statement::Statements;
-
-/// Why a line, or a part of it, was not read.
-#[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub enum Problem {
-    /// The line is not JSON. It may be the program's other output.
-    NotJson,
-    /// The line's JSON is truncated.
-    CutOff,
-    /// The line starts like JSON but has a syntax error.
-    Malformed,
-    /// The line lacks this required field.
-    Lacks(&'static str),
-    /// The line names a new server after the limit of 1,000 has been reached.
-    TooManyServers,
-    /// The line has this unknown field.
-    UnknownField(String),
-    /// This field has an invalid value.
-    WrongValue(String),
-    /// The line's time is neither a number nor a date.
-    WrongTime,
-    /// The line's `t` is too large for seconds and was read in this unit.
-    OtherUnit(&'static str),
-    /// The line's fields have different names. Holds the suggested renames.
-    OtherNames(String),
-    /// The line uses non-JSON quotation marks, as when Python prints a dictionary.
-    OtherQuotes,
-    /// The line is not valid UTF-8.
-    NotUtf8,
-    /// The line's run has already ended.
-    AfterEnd,
-    /// The file is an archive of this kind.
-    Archive(&'static str),
-    /// The compressed file is damaged or cut off here.
-    Damaged,
-    /// Time runs backwards from here on, so the file is not judged.
-    NewestFirst,
-}
-
-/// A problem and the lines that have it.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Skipped {
-    /// Why the lines were skipped.
-    pub problem: Problem,
-    /// How many lines have the problem.
-    pub count: u64,
-    /// The numbers of the first few such lines, starting at 1.
-    pub lines: Vec<u32>,
-}
-
-impl Skipped {
-    /// Whether the whole line was left out, not only a part of it.
-    #[must_use]
-    pub fn is_whole_line(&self) -> bool {
-        !matches!(
-            self.problem,
-            Problem::UnknownField(_) | Problem::WrongValue(_) | Problem::OtherUnit(_) | Problem::NotUtf8
-        )
-    }
-}
 
 /// What a file contains.
 #[derive(Debug, Default)]
@@ -94,7 +37,7 @@ pub struct Run {
     pub history: History,
 }
 
-/// Reads a trace.
+/// Reads a trace. Unlike [`read()`](crate::read), it accepts a file of any size.
 ///
 /// ```
 /// let mut reader = raft_trace_check::Reader::default();
@@ -103,18 +46,51 @@ pub struct Run {
 /// let trace = reader.finish();
 /// assert_eq!(trace.runs[0].history.events().len(), 1);
 /// ```
-#[derive(Debug, Default)]
+#[derive(Debug)]
 pub struct Reader {
     decoder: Decoder,
     lines: Lines,
     objects: Objects,
+    limits: Limits,
+    too_large: Option<TooLarge>,
+}
+
+impl Default for Reader {
+    fn default() -> Reader {
+        Reader::with_limits(Limits::default())
+    }
 }
 
 impl Reader {
+    /// A reader that stops at the first limit that the file exceeds. Its [`Loading`] then has no runs.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn with_limits(limits: Limits) -> Reader {
+        Reader {
+            decoder: Decoder::new(limits.file_bytes),
+            lines: Lines::new(limits),
+            objects: Objects::new(limits),
+            limits,
+            too_large: None,
+        }
+    }
+
     /// Reads the next bytes of the file.
     pub fn push(&mut self, bytes: &[u8]) {
-        let mut read = |text: &[u8], line| self.objects.read_line(text, line);
-        self.decoder.push(bytes, &mut |text| self.lines.push(text, &mut read));
+        if self.too_large.is_none() {
+            let mut read = |text: &[u8], line| self.objects.push(text, line);
+            self.too_large = self
+                .decoder
+                .push(bytes, &mut |text| self.lines.push(text, &mut read))
+                .err();
+        }
+    }
+
+    /// The limit that the bytes so far exceed.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn too_large(&self) -> Option<TooLarge> {
+        self.too_large
     }
 
     /// How many events have been read so far.
@@ -133,10 +109,15 @@ impl Reader {
 
     /// Ends the file. The result builds the runs incrementally, so that a page can stay responsive.
     #[must_use]
-    pub fn load(mut self) -> Loading {
-        let mut read = |text: &[u8], line| self.objects.read_line(text, line);
-        let problem = self.decoder.finish(&mut |text| self.lines.push(text, &mut read));
-        self.lines.finish(&mut read);
+    pub fn load(self) -> Loading {
+        self.try_load().unwrap_or_else(Loading::refused)
+    }
+
+    fn try_load(mut self) -> Result<Loading, TooLarge> {
+        self.too_large.map_or(Ok(()), Err)?;
+        let mut read = |text: &[u8], line| self.objects.push(text, line);
+        let problem = self.decoder.finish(&mut |text| self.lines.push(text, &mut read))?;
+        self.lines.finish(&mut read)?;
         if let Some(problem) = problem {
             self.objects.skip(problem, self.lines.count.max(1));
         }
@@ -146,6 +127,7 @@ impl Reader {
             self.objects.skip(Problem::NewestFirst, line);
             self.objects.statements = Statements::default();
         }
+        self.objects.statements.shrink_to_fit();
         let (statements, mut skipped) = (self.objects.statements, self.objects.skipped);
         let is_backwards = skipped.iter().any(|it| it.problem == Problem::NewestFirst);
         let other_log = self
@@ -157,19 +139,22 @@ impl Reader {
             skipped.retain(|it| it.problem == Problem::NotJson);
         }
         let mut parts = runs::split(&statements, self.objects.marks);
+        if parts.len() > self.limits.runs {
+            return Err(TooLarge::Runs { max: self.limits.runs });
+        }
         parts.reverse();
-        Loading {
+        Ok(Loading {
             statements,
             parts,
-            current: None,
-            done: 0,
             other_log,
             trace: Trace {
                 runs: Vec::new(),
                 skipped,
                 lines: self.lines.count,
             },
-        }
+            limits: self.limits,
+            ..Loading::empty()
+        })
     }
 }
 
@@ -183,17 +168,50 @@ pub struct Loading {
     done: usize,
     other_log: Option<OtherLog>,
     trace: Trace,
+    limits: Limits,
+    /// The memory of the complete runs.
+    built_bytes: usize,
+    too_large: Option<TooLarge>,
 }
 
 impl Loading {
+    fn empty() -> Loading {
+        Loading {
+            statements: Statements::default(),
+            parts: Vec::new(),
+            current: None,
+            done: 0,
+            other_log: None,
+            trace: Trace::default(),
+            limits: Limits::default(),
+            built_bytes: 0,
+            too_large: None,
+        }
+    }
+
+    fn refused(why: TooLarge) -> Loading {
+        Loading {
+            too_large: Some(why),
+            ..Loading::empty()
+        }
+    }
+
     /// Builds the next events, up to `events` of them. Returns whether there are more.
     pub fn advance(&mut self, events: usize) -> bool {
         if let Some((_, builder)) = &mut self.current {
             let before = builder.done();
-            let has_more = builder.advance(&self.statements, events);
+            let bytes_max = self.limits.memory_bytes;
+            let has_more = match builder.advance(&self.statements, events, bytes_max - self.built_bytes) {
+                Ok(has_more) => has_more,
+                Err(line) => {
+                    *self = Loading::refused(TooLarge::Memory { line, bytes_max });
+                    return false;
+                }
+            };
             self.done += builder.done() - before;
             if !has_more && let Some((run, builder)) = self.current.take() {
                 let history = builder.finish();
+                self.built_bytes += history.memory_bytes();
                 self.trace.runs.push(Run { history, ..run });
             }
         } else if let Some(part) = self.parts.pop() {
@@ -218,6 +236,13 @@ impl Loading {
     #[must_use]
     pub fn hint(&self) -> Option<Text> {
         self.other_log.map(OtherLog::hint)
+    }
+
+    /// The limit that the file exceeds, as far as it has been built.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn too_large(&self) -> Option<TooLarge> {
+        self.too_large
     }
 
     /// The runs that are complete.

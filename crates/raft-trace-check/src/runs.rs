@@ -30,12 +30,23 @@ pub(crate) struct RunMarkers {
     runs: Vec<(String, bool)>,
     /// Each switch between runs: its first record, and the run.
     turns: Vec<(usize, usize)>,
+    name_bytes: usize,
 }
 
 impl RunMarkers {
     pub(crate) fn begin(&mut self, record: usize, name: &str) {
         self.turns.push((record, self.runs.len()));
         self.runs.push((name.to_string(), false));
+        self.name_bytes += name.len();
+    }
+
+    pub(crate) fn count(&self) -> usize {
+        self.runs.len()
+    }
+
+    /// The approximate size in memory.
+    pub(crate) fn memory_bytes(&self) -> usize {
+        size_of_val(&*self.turns) + self.name_bytes
     }
 
     /// Continues the last run of this name, or begins it.
@@ -66,7 +77,7 @@ impl RunMarkers {
     }
 }
 
-pub(crate) fn split(statements: &Statements, RunMarkers { runs, mut turns }: RunMarkers) -> Vec<RunLines> {
+pub(crate) fn split(statements: &Statements, RunMarkers { runs, mut turns, .. }: RunMarkers) -> Vec<RunLines> {
     let records = &statements.records;
     // Interleaved tests have several live servers with the same name.
     let is_from_killed = match turns.is_sorted_by_key(|&(_, run)| run) {

@@ -3,7 +3,8 @@
 use std::collections::HashMap;
 use std::hash::{DefaultHasher, Hash, Hasher};
 
-use crate::history::{Entry, EntryId, Members, Message, Role, ServerId};
+use crate::history::{Entry, Members, Message, Role, ServerId};
+use crate::log::EntryId;
 
 /// More servers than this indicate a mistake, such as a timestamp in the name field.
 const SERVERS_MAX: usize = 1_000;
@@ -98,9 +99,34 @@ pub(crate) struct Statements {
     plain: Vec<(u64, EntryId)>,
     member_ids: HashMap<Members, u32>,
     note_ids: HashMap<String, u32>,
+    /// The memory of the texts and lists that the tables own.
+    owned_bytes: usize,
 }
 
 impl Statements {
+    /// The approximate size in memory. Whatever has an ID is stored twice: in its table, and as a key.
+    pub(crate) fn memory_bytes(&self) -> usize {
+        size_of_val(&*self.records)
+            + size_of_val(&*self.facts)
+            + size_of_val(&*self.entries)
+            + size_of_val(&*self.logs)
+            + size_of_val(&*self.items)
+            + size_of_val(&*self.messages)
+            + size_of_val(&*self.cuts)
+            + self.entry_ids.capacity() * size_of::<(Entry, EntryId)>()
+            + 2 * (size_of_val(&*self.members) + size_of_val(&*self.notes))
+            + self.owned_bytes
+    }
+
+    /// Frees the room that the tables have reserved, before the histories need it.
+    pub(crate) fn shrink_to_fit(&mut self) {
+        self.records.shrink_to_fit();
+        self.facts.shrink_to_fit();
+        self.entries.shrink_to_fit();
+        self.items.shrink_to_fit();
+        self.messages.shrink_to_fit();
+    }
+
     pub(crate) fn end_record(&mut self, at_ns: i64, line: u32, server: ServerId) {
         self.records.push(Record {
             at_ns,
@@ -179,6 +205,7 @@ impl Statements {
         let next = EntryId(self.entries.len() as u32);
         let id = *self.entry_ids.entry(entry.clone()).or_insert(next);
         if id == next {
+            self.owned_bytes += 2 * value.len();
             self.entries.push(entry);
         }
         if value.is_empty() {
@@ -192,9 +219,16 @@ impl Statements {
         let next = self.members.len() as u32;
         let id = *self.member_ids.entry(members.clone()).or_insert(next);
         if id == next {
+            self.owned_bytes += 2 * (size_of_val(&*members.voters) + size_of_val(&*members.old_voters));
             self.members.push(members);
         }
         id
+    }
+
+    pub(crate) fn cut(&mut self, servers: Vec<ServerId>) -> u32 {
+        self.owned_bytes += size_of_val(&*servers);
+        self.cuts.push(servers);
+        self.cuts.len() as u32 - 1
     }
 
     pub(crate) fn note(&mut self, text: &str) -> u32 {
@@ -202,6 +236,7 @@ impl Statements {
             return id;
         }
         let id = self.notes.len() as u32;
+        self.owned_bytes += 2 * text.len();
         self.notes.push(text.to_string());
         self.note_ids.insert(text.to_string(), id);
         id

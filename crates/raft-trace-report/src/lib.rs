@@ -27,7 +27,7 @@ pub fn report(trace: &Trace) -> Report {
     for (number, run) in (1..).zip(&trace.runs) {
         let summary = shown(&describe::summary(&run.history));
         lines.push(match &run.name {
-            Some(name) => format!("{}: {summary}", describe::plain(name)),
+            Some(name) => format!("{}: {summary}", describe::short(name)),
             None if trace.runs.len() > 1 => format!("{}: {summary}", shown(&words::run_number(number))),
             None => summary,
         });
@@ -41,7 +41,7 @@ pub fn report(trace: &Trace) -> Report {
         lines.extend(verdict.doubts.iter().map(|it| indented(&describe::doubt(it))));
         if let Some(TestFailure { event, headline }) = TestFailure::find(&run.history) {
             has_failed = true;
-            let step = step_line(&run.history, event as usize, &describe::plain(headline));
+            let step = step_line(&run.history, event as usize, &describe::short(headline));
             lines.push(texts::test_failed(&step));
         }
     }
@@ -113,7 +113,7 @@ pub fn conclusion(causes: &[String], shows_mistake: bool) -> Option<String> {
 pub fn names(history: &History) -> Vec<Rc<str>> {
     let name = |name: &String| match name.bytes().all(|byte| byte.is_ascii_digit()) {
         true => texts::numbered_server(name).into(),
-        false => describe::plain(name).into(),
+        false => describe::short(name).into(),
     };
     history.servers().iter().map(name).collect()
 }

@@ -19,7 +19,9 @@ use self::pipes::Pipes;
 use crate::protocol::short;
 use crate::server::Failure;
 
-const LINE_BYTES_MAX: u64 = 16 << 20;
+/// The longest line that a program can write, in megabytes.
+const LINE_MB_MAX: u64 = 20;
+const LINE_BYTES_MAX: u64 = LINE_MB_MAX * 1_000_000;
 /// More lines than this before an answer indicate an endless loop.
 const OTHER_LINES_MAX: usize = 100_000;
 const LAST_LINES: usize = 24;
@@ -36,12 +38,13 @@ enum NoAnswer {
     Ended,
     Late,
     Endless,
+    LongLine,
     TwoAnswers,
 }
 
-/// The program's most recent output, other than its answers.
+/// The program's most recent output, other than its answers, in the form in which it is quoted.
 #[derive(Clone, Default)]
-struct RecentOutput(Arc<Mutex<VecDeque<Vec<u8>>>>);
+struct RecentOutput(Arc<Mutex<VecDeque<String>>>);
 
 impl Process {
     /// `wait` is how long an answer may take.
@@ -67,7 +70,7 @@ impl Process {
         let (mut stderr, kept) = (BufReader::new(stderr), output.clone());
         let errors = thread::Builder::new().spawn(move || {
             while let Ok(line) = read_line(&mut stderr) {
-                kept.keep(line);
+                kept.keep(&line);
             }
         })?;
         Ok(Process {
@@ -95,6 +98,7 @@ impl Process {
             Ok(line) => return Ok(line),
             Err(NoAnswer::Ended) => return Err(self.ended()),
             Err(NoAnswer::Endless) => texts::endless_output().to_owned(),
+            Err(NoAnswer::LongLine) => texts::long_line(LINE_MB_MAX),
             Err(NoAnswer::TwoAnswers) => texts::two_answers().to_owned(),
             Err(NoAnswer::Late) => hangs(),
         };
@@ -110,7 +114,8 @@ impl Process {
         for _ in 0..OTHER_LINES_MAX {
             let line = read_line(&mut self.pipes)?;
             if line.len() as u64 == LINE_BYTES_MAX {
-                break;
+                self.output.keep(&line);
+                return Err(NoAnswer::LongLine);
             }
             if line.trim_ascii_start().starts_with(b"{") {
                 return match self.pipes.buffer().starts_with(b"{") {
@@ -118,7 +123,7 @@ impl Process {
                     false => Ok(line),
                 };
             }
-            self.output.keep(line);
+            self.output.keep(&line);
             if Instant::now() > self.pipes.get_ref().deadline {
                 return Err(NoAnswer::Late);
             }
@@ -149,7 +154,8 @@ fn read_line(from: &mut impl BufRead) -> Result<Vec<u8>, NoAnswer> {
 }
 
 impl RecentOutput {
-    fn keep(&self, line: Vec<u8>) {
+    fn keep(&self, line: &[u8]) {
+        let line = short(String::from_utf8_lossy(line).replace('\t', "    ").trim_end());
         let mut lines = self.0.lock().unwrap_or_else(PoisonError::into_inner);
         if lines.len() == LAST_LINES {
             lines.pop_front();
@@ -160,10 +166,6 @@ impl RecentOutput {
     /// Returns the lines, each indented and preceded by a newline.
     fn text(&self) -> String {
         let lines = self.0.lock().unwrap_or_else(PoisonError::into_inner);
-        let indented = |line: &Vec<u8>| {
-            let line = String::from_utf8_lossy(line).replace('\t', "    ");
-            format!("\n  | {}", short(line.trim_end()))
-        };
-        lines.iter().map(indented).collect()
+        lines.iter().map(|line| format!("\n  | {line}")).collect()
     }
 }

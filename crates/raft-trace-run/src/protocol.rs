@@ -1,7 +1,7 @@
 //! Converts a program's inputs to JSON, and its answers from JSON.
 
 use command_text::protocol as texts;
-use raft_trace_check::describe::plain;
+pub(crate) use raft_trace_check::describe::short;
 use raft_trace_check::{Role, internal};
 use serde_json::{Value, json};
 
@@ -164,12 +164,4 @@ pub(crate) fn difference(answers: [&Answer; 2]) -> Option<(&'static str, [String
     });
     let ((field, first), (_, second)) = first.into_iter().zip(second).find(|(a, b)| a != b)?;
     Some((field, [first, second].map(|value| short(&value.to_string()))))
-}
-
-/// Escapes a program's output and truncates it to fit in a message.
-pub(crate) fn short(text: &str) -> String {
-    match text.char_indices().nth(300) {
-        Some((end, _)) => plain(&text[..end]) + "…",
-        None => plain(text),
-    }
 }

@@ -12,7 +12,7 @@ mod search;
 mod signals;
 
 use std::env;
-use std::fs::{self, File};
+use std::fs::File;
 use std::io::{self, Read, Write as _};
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
@@ -20,8 +20,9 @@ use std::process::ExitCode;
 use clap::ArgMatches;
 use command_text::{files as texts, language};
 use raft_trace::{Report, Trace, link};
+use raft_trace_check::internal::Limits;
 
-use self::console::{file_name, note, say};
+use self::console::{cannot_read, file_name, note, say};
 use self::html::HtmlReport;
 
 /// A command's exit code, or the problem that kept it from doing its work.
@@ -56,11 +57,7 @@ pub(crate) fn execute() -> Done {
 
 /// `raft-trace FILE`. The file can be far larger than its history, so it is read in pieces.
 fn check(file: &Path) -> Done {
-    let trace = match file.as_os_str() == "-" {
-        true => read(io::stdin().lock()),
-        false => File::open(file).and_then(read),
-    };
-    let trace = trace.map_err(|error| cannot_read(file, &error))?;
+    let trace = open(file).and_then(read).map_err(|error| cannot_read(file, &error))?;
     Ok(print_verdict(&trace, &raft_trace::report(&trace)))
 }
 
@@ -104,14 +101,22 @@ fn print_link(flags: &ArgMatches) -> Done {
 fn read_whole(file: &Path) -> Result<(Vec<u8>, Trace), String> {
     let whole = || {
         let mut bytes = Vec::new();
-        match file.as_os_str() == "-" {
-            true => _ = io::stdin().read_to_end(&mut bytes)?,
-            false => bytes = fs::read(file)?,
-        }
+        // One byte over the limit is enough for the reader to refuse the file.
+        open(file)?
+            .take(Limits::STANDARD.file_bytes as u64 + 1)
+            .read_to_end(&mut bytes)?;
         let trace = read(&bytes[..])?;
         Ok((bytes, trace))
     };
     whole().map_err(|error| cannot_read(file, &error))
+}
+
+/// Opens a file, or standard input for `-`.
+fn open(file: &Path) -> io::Result<Box<dyn Read>> {
+    Ok(match file.as_os_str() == "-" {
+        true => Box::new(io::stdin().lock()),
+        false => Box::new(File::open(file)?),
+    })
 }
 
 /// Reads a trace. If the input is another kind of log, says what to do with it.
@@ -121,8 +126,4 @@ fn read(input: impl Read) -> io::Result<Trace> {
         note(&hint.text(language::current()));
     }
     Ok(trace)
-}
-
-fn cannot_read(file: &Path, error: &io::Error) -> String {
-    texts::cannot_read(file_name(file), error)
 }

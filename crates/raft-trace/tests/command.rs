@@ -49,6 +49,25 @@ fn two_leaders(name: &str) -> String {
 }
 
 #[test]
+fn every_command_refuses_a_small_file_that_unpacks_to_an_endless_line() {
+    let folder = folder("endless-line");
+    // Concatenated gzip files unpack to one text.
+    let megabyte = crate::limits::gzip(&vec![b'x'; 1_000_000]);
+    let packed = [
+        crate::limits::gzip(two_leaders("S2").as_bytes()),
+        megabyte.repeat(1_200),
+    ]
+    .concat();
+    fs::write(folder.join("trace"), packed).unwrap();
+    let why = "trace cannot be opened. Line 3, or the JSON that starts there, is over the limit of 128 MB.";
+    for words in ["trace", "link trace", "trace --html out.html --page-file page.html"] {
+        assert_eq!(expect(&folder, words, 2, why), "");
+    }
+    assert!(!folder.join("out.html").exists());
+    expect(&folder, "--lang zh trace", 2, "超过了 128 MB 的上限");
+}
+
+#[test]
 fn a_report_holds_a_trace_that_is_too_long_for_a_link() {
     let (folder, mut random) = (folder("long"), raft_core::Random::new(1));
     let note = |_| format!("{{\"t\":0,\"server\":\"S1\",\"event\":\"{}\"}}\n", random.next_u64());

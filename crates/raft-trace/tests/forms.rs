@@ -51,6 +51,23 @@ fn objects_are_found_in_any_layout() {
     check(format!("{{\"log\":{ONE:?}}}\n{{\"Output\":{TWO:?}}}"), [1, 2]);
 }
 
+/// These lines are why the checker has its own JSON reader: a strict one would drop the vote.
+#[test]
+fn json_from_printf_is_read_although_it_is_not_strict() {
+    for flaw in [
+        r#""log":[1,2,],"#,
+        r#""commit":007"#,
+        r#""source":"C:\src\main.go""#,
+        "\"event\":\"a\ttab\"",
+        r#""log":[1 2]"#,
+        r#""state":{"ok":True}"#,
+    ] {
+        let line = TWO.replace('}', &format!(",{flaw}}}"));
+        assert!(serde_json::from_str::<serde_json::Value>(&line).is_err(), "{line}");
+        assert_eq!(report(&read(format!("{ONE}\n{line}"))).violations, 1, "{line}");
+    }
+}
+
 #[test]
 fn gzip_and_utf_16_are_detected() {
     let text = format!("{ONE}\n{TWO}\n");

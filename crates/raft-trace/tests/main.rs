@@ -7,6 +7,7 @@ mod correct;
 mod files;
 mod forms;
 mod helpers;
+mod limits;
 mod log_mistakes;
 mod public_paths;
 mod recorded;

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use playground_text::{Text, trace as words};
-use raft_trace_check::describe::{grouped, guarantee, headline, plain};
+use raft_trace_check::describe::{grouped, guarantee, headline, short};
 use raft_trace_check::internal::TestFailure;
 use raft_trace_check::{Guarantee, History, Violation, diagnose};
 
@@ -48,7 +48,7 @@ pub(super) fn broken(
 /// A failure such as a panic, which only the test has seen.
 pub(super) fn failed_test(failure: TestFailure<'_>) -> TraceViolation {
     TraceViolation {
-        headline: words::name(&plain(failure.headline)),
+        headline: words::name(&short(failure.headline)),
         is_consequence: false,
         name: words::expectations(),
         meaning: words::test_failed(),

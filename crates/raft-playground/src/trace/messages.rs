@@ -1,7 +1,7 @@
 //! A trace's messages.
 
 use playground_text::{Text, trace as words};
-use raft_trace_check::describe::plain;
+use raft_trace_check::describe::short;
 use raft_trace_check::{Change, Flight, History, MessageId, MessageKind as Kind, State};
 
 use super::PreparedRun;
@@ -92,7 +92,7 @@ pub(super) fn text(run: &PreparedRun, flight: &Flight) -> Text {
         None => words::message(&kind, from, to),
     };
     match flight.sent.and_then(|sent| run.history.source(sent)) {
-        Some(source) => words::sent_from(text, &plain(source)),
+        Some(source) => words::sent_from(text, &short(source)),
         None => text,
     }
 }
@@ -104,6 +104,6 @@ pub(super) fn source(history: &History, event: u32) -> Option<Text> {
         _ => None,
     };
     let received = history.changes(event as usize).iter().find_map(of_message);
-    let own = history.source(event).map(|source| words::in_code(&plain(source)));
-    own.or_else(|| received.map(|source| words::after_message(&plain(source))))
+    let own = history.source(event).map(|source| words::in_code(&short(source)));
+    own.or_else(|| received.map(|source| words::after_message(&short(source))))
 }

@@ -27,7 +27,7 @@ use crate::view::shared::{shared, shared_rc};
 use logs::SharedLogs;
 use overview::{Note, NoteKind, Overview};
 
-pub use opening::{EVENTS_MAX, MB_MAX, Opening};
+pub use opening::Opening;
 
 /// A trace takes about this long to play, regardless of its length.
 const PLAYING_TIME_US: u64 = 100_000_000;

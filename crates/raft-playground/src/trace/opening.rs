@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use playground_text::{Text, trace as words};
 use raft_trace_check::describe::{self, grouped};
-use raft_trace_check::internal::{TestFailure, withhold_verdict};
+use raft_trace_check::internal::{Limits, TestFailure, TooLarge, withhold_verdict};
 use raft_trace_check::{
     Checker, Guarantee, History, Loading, Problem, Reader, Run as TracedRun, Skipped, Verdict, Violation,
 };
@@ -12,11 +12,6 @@ use raft_trace_check::{
 use super::overview::OverviewBuilder;
 use super::{PreparedRun, Viewer, broken, names, with_violations};
 use crate::model::property::{Property, ViolationView};
-
-/// The largest file that can be opened, in megabytes.
-pub const MB_MAX: u64 = 1_000;
-/// The maximum number of events in a trace.
-pub const EVENTS_MAX: usize = 4_000_000;
 
 /// A step takes about a millisecond.
 const EVENTS_PER_STEP: usize = 500;
@@ -40,6 +35,7 @@ enum OpeningPhase {
     /// The remaining runs in reverse order, the total number of runs, and the check in progress.
     Checking(Vec<TracedRun>, usize, Option<Box<RunCheck>>),
     Done,
+    Refused(TooLarge),
 }
 
 /// The check of a run whose history is complete.
@@ -55,15 +51,15 @@ impl Opening {
     /// `bytes` is the length of the file, if that is known.
     /// Fails if the file is too large.
     pub fn new(name: &str, bytes: Option<u64>) -> Result<Opening, Text> {
-        let mb = bytes.unwrap_or(0).div_ceil(1_000_000);
-        if mb > MB_MAX {
-            return Err(words::too_large(name, mb, MB_MAX));
+        let (name, bytes_max) = (describe::short(name), Limits::STANDARD.file_bytes);
+        if bytes > Some(bytes_max as u64) {
+            return Err(refusal(&name, TooLarge::File { bytes_max }));
         }
         Ok(Opening {
-            name: describe::plain(name).into(),
+            name: name.into(),
             bytes,
             read_bytes: 0,
-            phase: OpeningPhase::Reading(Box::default()),
+            phase: OpeningPhase::Reading(Box::new(Reader::with_limits(Limits::STANDARD))),
             runs: Vec::new(),
             skipped: Vec::new(),
             hint: None,
@@ -71,17 +67,14 @@ impl Opening {
     }
 
     /// Reads the next bytes of the file.
-    /// Fails if there are too many events.
+    /// Fails if it exceeds a limit.
     pub fn push(&mut self, bytes: &[u8]) -> Result<(), Text> {
         let OpeningPhase::Reading(reader) = &mut self.phase else {
             return Ok(());
         };
         reader.push(bytes);
         self.read_bytes += bytes.len() as u64;
-        if reader.events() > EVENTS_MAX {
-            return Err(words::too_many_events(&self.name, &grouped(EVENTS_MAX as u64)));
-        }
-        Ok(())
+        reader.too_large().map_or(Ok(()), |why| Err(refusal(&self.name, why)))
     }
 
     pub fn progress(&self) -> Text {
@@ -91,7 +84,7 @@ impl Opening {
             (OpeningPhase::Reading(reader), None) => words::reading_lines(&self.name, &grouped(reader.events() as u64)),
             (OpeningPhase::Loading(loading), _) => words::reading(&self.name, 60 + percent(loading.progress()) * 2 / 5),
             (OpeningPhase::Checking(left, all, _), _) => words::checking(&self.name, percent((all - left.len(), *all))),
-            (OpeningPhase::Done, _) => words::checking(&self.name, 100),
+            (OpeningPhase::Done | OpeningPhase::Refused(_), _) => words::checking(&self.name, 100),
         }
     }
 
@@ -103,6 +96,8 @@ impl Opening {
             OpeningPhase::Loading(mut loading) => {
                 if loading.advance(EVENTS_PER_STEP) {
                     OpeningPhase::Loading(loading)
+                } else if let Some(why) = loading.too_large() {
+                    OpeningPhase::Refused(why)
                 } else {
                     self.hint = loading.hint();
                     let trace = loading.finish();
@@ -114,7 +109,7 @@ impl Opening {
                 }
             }
             OpeningPhase::Checking(mut left, all, check) => match check.or_else(|| left.pop().map(RunCheck::new)) {
-                None => return false,
+                None => OpeningPhase::Done,
                 Some(mut check) => {
                     let check = if check.advance() {
                         Some(check)
@@ -125,14 +120,17 @@ impl Opening {
                     OpeningPhase::Checking(left, all, check)
                 }
             },
-            OpeningPhase::Done => return false,
+            end @ (OpeningPhase::Done | OpeningPhase::Refused(_)) => end,
         };
-        true
+        !matches!(self.phase, OpeningPhase::Done | OpeningPhase::Refused(_))
     }
 
-    /// Completes the analysis and returns the viewer. Fails if the trace has no events.
+    /// Completes the analysis and returns the viewer. Fails if the trace exceeds a limit or has no events.
     pub fn finish(mut self) -> Result<Viewer, Text> {
         while self.advance() {}
+        if let OpeningPhase::Refused(why) = self.phase {
+            return Err(refusal(&self.name, why));
+        }
         if self.runs.is_empty() {
             let no_events = match (self.hint, describe::no_events(&self.name)) {
                 (Some(hint), no_events) => words::with_hint(hint, no_events),
@@ -152,6 +150,10 @@ impl Opening {
         }
         Ok(Viewer::new(self.name, self.runs.into(), self.skipped))
     }
+}
+
+fn refusal(name: &str, why: TooLarge) -> Text {
+    words::not_read_because(name, why.text())
 }
 
 impl RunCheck {
@@ -227,7 +229,7 @@ impl RunCheck {
         PreparedRun {
             title: run.name.map_or_else(
                 || words::run_number(number),
-                |name| words::name(&describe::plain(&name)),
+                |name| words::name(&describe::short(&name)),
             ),
             guessed: run.guessed_at.map(describe::guessed_run),
             broken: broken.into(),

@@ -206,7 +206,7 @@ impl NoteKind {
             }
             NoteKind::Noted(note) => {
                 let note = history.note(note);
-                words::noted(server, &describe::plain(note.strip_prefix(TEST_FAILED).unwrap_or(note)))
+                words::noted(server, &describe::short(note.strip_prefix(TEST_FAILED).unwrap_or(note)))
             }
         }
     }

@@ -8,7 +8,8 @@ use std::ops::Range;
 
 use super::Builder;
 use super::logs::UNKNOWN_MAX;
-use crate::history::{Change, EntryId, Message, MessageId, MessageKind, Role, ServerId};
+use crate::history::{Change, Message, MessageId, MessageKind, Role, ServerId};
+use crate::log::EntryId;
 use crate::order::Order;
 use crate::statement::{Claim, ReportedMessage, ReportedState, Statements};
 
@@ -71,6 +72,11 @@ impl Inference {
     /// Whether the trace shows every append.
     pub(super) fn can_follow_logs(&self) -> bool {
         self.has_lengths || self.has_replication && self.has_replies
+    }
+
+    /// The approximate size in memory.
+    pub(super) fn memory_bytes(&self) -> usize {
+        size_of_val(&*self.carried)
     }
 
     fn store_payload(&mut self, key: u64, entries: &[EntryId]) {

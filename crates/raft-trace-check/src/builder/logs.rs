@@ -1,7 +1,8 @@
 //! Updates a server's log, in which some entries may be unknown.
 
 use super::Builder;
-use crate::history::{Change, Entry, EntryId, Role, ServerId};
+use crate::history::{Change, Entry, Role, ServerId};
+use crate::log::EntryId;
 
 /// The most unknown entries that are added at once. A larger gap predates the trace and is treated as a snapshot.
 pub(super) const UNKNOWN_MAX: u64 = 1_000;

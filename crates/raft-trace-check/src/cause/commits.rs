@@ -3,8 +3,9 @@
 use raft_core::Rule;
 
 use super::{CauseChain, has, is_silent, voters, written_at};
-use crate::check::{Fact, Step};
-use crate::history::{Change, EntryId, Flight, History, MessageKind, Role, ServerId, State};
+use crate::history::{Change, Flight, History, MessageKind, Role, ServerId, State};
+use crate::log::EntryId;
+use crate::violation::{Fact, Step};
 
 /// Explains two different committed entries when no leader is known to have lacked one: either a follower committed too
 /// much, or one of two leaders committed too early.

@@ -3,8 +3,8 @@
 use raft_core::Rule;
 
 use super::{CauseChain, is_silent, last_restart, voters};
-use crate::check::{Fact, Step};
 use crate::history::{Change, Flight, History, Message, MessageKind, Role, Server, ServerId, State, Vote};
+use crate::violation::{Fact, Step};
 
 pub(super) fn two_leaders_of_a_term(history: &History, first: &Step, second: &Step) -> CauseChain {
     let Fact::Elected { term } = second.fact else {

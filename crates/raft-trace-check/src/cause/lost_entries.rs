@@ -5,8 +5,8 @@ use raft_core::Rule;
 use super::commits::{counted_wrongly, holders};
 use super::elections::elected_without;
 use super::{CauseChain, has, installs_snapshot};
-use crate::check::{Fact, Step};
 use crate::history::{Change, Flight, History, Message, MessageKind, Role, ServerId, State};
+use crate::violation::{Fact, Step};
 
 /// Why a later leader lacks a committed entry.
 pub(super) fn lost_entry(history: &History, committed: &Step, lacks: &Step) -> CauseChain {

@@ -1,8 +1,9 @@
 //! Checks terms and votes. A restart may lose a term or vote that no other server has been told about.
 
-use super::{Checker, Fact, Guarantee, step};
+use super::{Checker, step};
 use crate::doubt::Doubt;
 use crate::history::{Change, Flight, History, MessageKind, Role, ServerId, Vote};
+use crate::violation::{Fact, Guarantee};
 
 /// The longest time between two lines that a server writes without releasing its lock.
 const AT_ONCE_US: u64 = 2_000;

@@ -4,9 +4,10 @@ use playground_text::trace as words;
 use raft_core::Rule;
 
 use super::{Before, Mistake, Reach, Scan, is_replication_reply};
+use crate::bug::Cause;
 use crate::cause::voters;
-use crate::diagnosis::Cause;
-use crate::history::{Change, EntryId, Flight, Message, MessageKind, Role, ServerId};
+use crate::history::{Change, Flight, Message, MessageKind, Role, ServerId};
+use crate::log::EntryId;
 
 /// Each suspicious commit costs a pass over all messages, so only this many are examined.
 pub(super) const CHECKS_MAX: u32 = 16;

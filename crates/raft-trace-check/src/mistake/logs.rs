@@ -3,9 +3,9 @@
 use playground_text::trace as words;
 
 use super::{Before, Mistake, Reach, Scan};
+use crate::bug::Cause;
 use crate::cause::voters;
 use crate::describe;
-use crate::diagnosis::Cause;
 use crate::history::{Change, MessageKind, Role, ServerId};
 
 impl Scan<'_> {

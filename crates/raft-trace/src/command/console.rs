@@ -5,8 +5,11 @@ use std::path::Path;
 use std::sync::{Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 
-use command_text::search as texts;
+use command_text::language::shown;
+use command_text::{files, search as texts};
+use playground_text::trace as words;
 use raft_trace::describe::plain;
+use raft_trace_check::internal::TooLarge;
 
 /// The time between two lines of progress outside a terminal, such as in the log of a CI job.
 const LOG_INTERVAL: Duration = Duration::from_secs(10);
@@ -22,6 +25,13 @@ pub(super) fn note(text: &str) {
 /// Formats a path with its control characters escaped.
 pub(super) fn file_name(file: &Path) -> String {
     plain(&file.to_string_lossy())
+}
+
+pub(super) fn cannot_read(file: &Path, error: &io::Error) -> String {
+    match error.get_ref().and_then(|error| error.downcast_ref::<TooLarge>()) {
+        Some(why) => shown(&words::not_read_because(&file_name(file), why.text())),
+        None => files::cannot_read(file_name(file), error),
+    }
 }
 
 /// What the command is doing. A terminal shows the status in its last line, and a log gets a line every `LOG_INTERVAL`.

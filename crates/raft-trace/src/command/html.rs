@@ -7,8 +7,8 @@ use clap::ArgMatches;
 use command_text::{files as texts, language};
 use raft_trace::link;
 
-use super::console::file_name;
-use super::{cannot_read, page};
+use super::console::{cannot_read, file_name};
+use super::page;
 
 /// The finding is inserted after this tag of `web/one-file/raft-playground.html`.
 const BODY: &str = "<body>";

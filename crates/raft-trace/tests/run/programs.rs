@@ -225,6 +225,11 @@ fn a_program_that_cannot_be_tested_is_explained_in_python() {
         (answer(""), 2, "has no `wake`"),
         ("print({'term': 1})".to_string(), 2, "not JSON"),
         ("while True: print('thinking')".to_string(), 2, "keeps writing output"),
+        (
+            "while True: print('x' * 99_999, end='')".to_string(),
+            2,
+            "over the limit of 20 MB",
+        ),
         ("1 / 0".to_string(), 2, "| ZeroDivisionError"),
     ];
     let nowhere = folder("unusable", "mute.py", "input(); input()");

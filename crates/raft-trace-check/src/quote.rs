@@ -1,0 +1,48 @@
+//! Formats a file's texts and numbers for a message.
+
+/// A message quotes at most this many characters.
+const QUOTED_CHARS_MAX: usize = 300;
+
+/// Like [`plain`], but also shortens the text to fit in a message.
+pub fn short(text: &str) -> String {
+    plain(&shortened(text))
+}
+
+/// Shortens a text without escaping it. The result stays the same if it is shortened again.
+pub(crate) fn shortened(text: &str) -> String {
+    match text.char_indices().nth(QUOTED_CHARS_MAX) {
+        Some((end, _)) => format!("{}…", &text[..end]),
+        None => text.to_owned(),
+    }
+}
+
+/// Escapes text from a file, so that it can neither control a terminal nor change the direction of the text around it.
+pub fn plain(text: &str) -> String {
+    let mut plain = String::new();
+    for letter in text.chars() {
+        if letter.is_control() || matches!(letter, '\u{200f}' | '\u{2028}'..='\u{202e}' | '\u{2066}'..='\u{2069}') {
+            plain.extend(letter.escape_default());
+        } else {
+            plain.push(letter);
+        }
+    }
+    let is_right_to_left = |letter: char| matches!(letter as u32, 0x590..=0x8ff | 0xfb1d..=0xfdff | 0xfe70..=0xfefc | 0x10800..=0x10fff | 0x1e800..=0x1efff);
+    match plain.contains(is_right_to_left) {
+        // Wrap the text in Unicode's directional isolates.
+        true => format!("\u{2068}{plain}\u{2069}"),
+        false => plain,
+    }
+}
+
+/// Formats a number with thousands separators, as in `18,204`.
+pub fn grouped(number: u64) -> String {
+    let digits = number.to_string();
+    let mut text = String::new();
+    for (offset, digit) in digits.chars().enumerate() {
+        if offset > 0 && (digits.len() - offset).is_multiple_of(3) {
+            text.push(',');
+        }
+        text.push(digit);
+    }
+    text
+}

@@ -1,0 +1,161 @@
+//! A small file cannot exhaust memory, and a report quotes only the start of a long text.
+
+use std::io::{ErrorKind, Write as _};
+
+use raft_trace::Reader;
+use raft_trace_check::internal::{Limits, TooLarge};
+
+const SMALL: Limits = Limits {
+    file_bytes: 2_000_000,
+    lines: 50_000,
+    line_bytes: 100_000,
+    event_bytes: 10_000,
+    name_bytes: 10,
+    events: 30_000,
+    runs: 5,
+    memory_bytes: 100_000_000,
+};
+
+const EVENT: &str = "{\"t\":1,\"server\":\"a\"}\n";
+
+pub(crate) fn gzip(bytes: &[u8]) -> Vec<u8> {
+    let mut gzip = flate2::write::GzEncoder::new(Vec::new(), flate2::Compression::fast());
+    gzip.write_all(bytes).unwrap();
+    gzip.finish().unwrap()
+}
+
+/// The number of events, or the limit that they exceed.
+fn load(limits: Limits, bytes: &[u8], piece_len: usize) -> Result<usize, TooLarge> {
+    let mut reader = Reader::with_limits(limits);
+    bytes.chunks(piece_len).for_each(|piece| reader.push(piece));
+    let mut loading = reader.load();
+    while loading.advance(100) {}
+    let too_large = loading.too_large();
+    let runs = loading.finish().runs;
+    assert!(
+        too_large.is_none() || runs.is_empty(),
+        "a part of a file is never judged"
+    );
+    too_large.map_or(Ok(runs.iter().map(|run| run.history.events().len()).sum()), Err)
+}
+
+/// Expects the same result however the text is packed and split.
+#[track_caller]
+fn check(text: &str, expected: Result<usize, TooLarge>) {
+    let plain = text.as_bytes();
+    for bytes in [plain, &gzip(plain), &gzip(&gzip(plain))] {
+        for piece_len in [777, usize::MAX] {
+            assert_eq!(load(SMALL, bytes, piece_len), expected);
+        }
+    }
+}
+
+#[test]
+fn a_file_is_limited_by_its_unpacked_size() {
+    let lines = ("x".repeat(999) + "\n").repeat(2_000);
+    check(&lines, Ok(0));
+    check(&(lines + "x"), Err(TooLarge::File { bytes_max: 2_000_000 }));
+}
+
+#[test]
+fn lines_are_limited_in_number_and_length() {
+    check(&"\n".repeat(50_000), Ok(0));
+    check(&"\n".repeat(50_001), Err(TooLarge::Lines { max: 50_000 }));
+    let too_long = Err(TooLarge::Line {
+        line: 2,
+        bytes_max: 100_000,
+    });
+    let longest = EVENT.to_owned() + &"x".repeat(100_000);
+    for end in ["", "\n"] {
+        check(&format!("{longest}{end}"), Ok(1));
+        check(&format!("{longest}x{end}"), too_long);
+    }
+    check(&format!("{EVENT}{{\n{}", "\"a\": 1,\n".repeat(20_000)), too_long);
+}
+
+#[test]
+fn a_line_of_many_events_can_be_longer_than_one_event() {
+    let events = vec![EVENT.trim(); 1_000].join(",");
+    check(&format!("[{events}]"), Ok(1_000));
+    check(&format!("{{\"events\":[{events}]}}"), Ok(1_000));
+    let too_long = Err(TooLarge::Event {
+        line: 1,
+        bytes_max: 10_000,
+    });
+    let long = format!("{{\"t\":1,\"server\":\"a\",\"log\":[{}1]}}", "1,".repeat(5_000));
+    check(&long, too_long);
+    check(&format!("{{\"events\":[{long}]}}"), too_long);
+    check(&format!("{{{}", "\"a\":1,".repeat(2_000)), too_long);
+}
+
+#[test]
+fn names_events_and_runs_are_limited() {
+    let voting_for = |name| format!("{EVENT}{{\"t\":1,\"server\":\"a\",\"vote\":\"{name}\"}}");
+    check(&voting_for("0123456789"), Ok(2));
+    check(
+        &voting_for("0123456789a"),
+        Err(TooLarge::Name { line: 2, bytes_max: 10 }),
+    );
+    assert_eq!(load(SMALL, EVENT.repeat(30_000).as_bytes(), 777), Ok(30_000));
+    assert_eq!(
+        load(SMALL, EVENT.repeat(30_001).as_bytes(), 777),
+        Err(TooLarge::Events { max: 30_000 })
+    );
+    let all = |term| ["a", "b"].map(|name| format!("{{\"t\":1,\"server\":\"{name}\",\"term\":{term}}}\n"));
+    let unmarked = [all(0), all(1)].concat().concat();
+    check(&unmarked.repeat(5), Ok(20));
+    for run in ["=== RUN   Test\n", "{\"run\":\"a\"}\n", &unmarked] {
+        check(&run.repeat(6), Err(TooLarge::Runs { max: 5 }));
+    }
+}
+
+#[test]
+fn memory_is_limited_whatever_fills_it() {
+    let line = |fields: String| format!("{{\"t\":1,\"server\":\"a\",{fields}}}\n");
+    let lines = |count: usize, fields: &dyn Fn(usize) -> String| (1..=count).map(fields).map(line).collect::<String>();
+    let log = format!("\"log\":[{}1]", "1,".repeat(999));
+    let in_flight = lines(10_000, &|_| r#""send":{"to":"b"}"#.to_owned()) + &EVENT.repeat(100_000);
+    let lost = lines(10_000, &|_| r#""lose":{"to":"b"}"#.to_owned());
+    let padding = "x".repeat(1_000);
+    let mb = 1_000_000;
+    for (what, text, memory_bytes) in [
+        ("listed entries", lines(300, &|_| log.clone()), mb),
+        ("implied entries", lines(40, &|nth| format!("\"log\":{nth}000")), mb),
+        ("notes", lines(600, &|nth| format!("\"event\":\"{nth}{padding}\"")), mb),
+        ("switches between runs", "=== CONT a\n=== CONT b\n".repeat(40_000), mb),
+        ("messages in keyframes", in_flight + &lost, 6 * mb),
+    ] {
+        let limits = Limits {
+            memory_bytes,
+            ..Limits::default()
+        };
+        let loaded = load(limits, text.as_bytes(), 777);
+        assert!(matches!(loaded, Err(TooLarge::Memory { .. })), "{what}: {loaded:?}");
+        let roomy = Limits {
+            memory_bytes: 4 * memory_bytes,
+            ..limits
+        };
+        assert!(load(roomy, text.as_bytes(), 777).is_ok(), "{what}");
+    }
+}
+
+#[test]
+fn reading_an_endless_input_ends_with_an_error() {
+    let error = raft_trace::read(std::io::repeat(b'x')).unwrap_err();
+    assert_eq!(error.kind(), ErrorKind::FileTooLarge);
+    assert!(error.to_string().starts_with("Line 1"), "{error}");
+}
+
+#[test]
+fn a_report_shortens_what_it_quotes() {
+    let text = r#"{"run":"LONG"}
+        {"t":1,"server":"a","term":1,"log":[{"term":1,"value":"1LONG"}],"commit":1,"LONG":1}
+        {"t":2,"server":"b","term":1,"log":[{"term":1,"value":"2LONG"}],"commit":1,"send":{"aLONG":1}}
+        {"t":3,"LONG":{"node":"a"}}
+        {"t":4,"server":"a","event":"test failed: LONG"}"#;
+    let trace = raft_trace::read(text.replace("LONG", &"长".repeat(100_000)).as_bytes()).unwrap();
+    let report = raft_trace::report(&trace);
+    assert_ne!(report.violations, 0);
+    assert!(report.text.matches("长…").count() >= 7, "{}", report.text);
+    assert!(report.text.lines().all(|line| line.chars().count() < 500));
+}
