@@ -15,7 +15,7 @@ crate::texts! {
     all_rules_on = "All rules are on, so this is a bug. Please report it and include the seed.", "所有规则都已开启，所以这是程序的缺陷。请附上随机种子报告。";
     rules_off = "Disabled rules:", "已关闭的规则：";
 
-    // Each guarantee's name and meaning, in the order of `Property::ALL`.
+    // Each guarantee's name and meaning.
     election_safety = "Election Safety", "选举安全性";
     election_safety_says = "At most one leader can be elected in a term. §5.2", "一个任期内最多选出一个 Leader。§5.2";
     leader_append_only = "Leader Append-Only", "Leader 只追加";

@@ -23,28 +23,9 @@ fn every_text_is_used() {
     let mut unused = playground_text::unused(playground_text::names(), RUST_FOLDERS);
     unused.retain(|&(topic, name)| {
         let is_in_script = playground_text::SCRIPT_TOPICS.contains(&topic) && scripts.contains(&format!("\"{name}\""));
-        !is_in_script && !is_in_table(topic, name)
+        !is_in_script
     });
     assert_eq!(unused, [], "remove these texts from the catalog");
-}
-
-/// Whether a text is one of a pair about a rule or a guarantee. `Text::row` finds them by their index.
-fn is_in_table(topic: &str, name: &str) -> bool {
-    let is_pair = |one: &str, other: &str| {
-        let has = |name: &str| playground_text::names().any(|text| text == (topic, name));
-        has(one) && has(other)
-    };
-    match topic {
-        "rules" => {
-            let rule = name.strip_prefix("without_").unwrap_or(name);
-            is_pair(rule, &format!("without_{rule}"))
-        }
-        "properties" | "trace" => {
-            let property = name.strip_suffix("_says").unwrap_or(name);
-            is_pair(property, &format!("{property}_says"))
-        }
-        _ => false,
-    }
 }
 
 /// The text of all scripts in a folder. They name a text by a string.
