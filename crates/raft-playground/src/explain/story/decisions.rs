@@ -5,14 +5,13 @@ use raft_core::aliases::{InvalidMessage, SnapshotChunkReceived, StaleMessage, Ti
 use raft_core::{IgnoreReason, Index, NodeId, Payload, Reason, Rule, Term};
 use raft_sim::{Event, EventKind};
 
-use super::step::{StepContext, is_made_to_time_out};
-use crate::explain::decision::Decision;
+use super::step::{StepContext, is_made_to_time_out, plain_line};
 use crate::model::Section::{Dissertation, Paper};
 use crate::model::StoryKind::{Appended, Committed, Consequence, Elected, LostElection, Notable, StartedElection};
 use crate::model::{Actor, Role, Story, label};
 
 impl StepContext<'_> {
-    /// The line about a [`Decision`], made more precise by what else is known about the step.
+    /// The line about a decision, made more precise by what else is known about the step.
     pub(super) fn decided(&self, event: &Event, id: NodeId, reason: &Reason) -> Option<Story> {
         let server = id.0;
         if let Reason::EntriesAccepted { from, appended: 0, .. } = *reason
@@ -105,34 +104,41 @@ impl StepContext<'_> {
                 let what = story::applied(server, self.entries(id, first, last));
                 Story { what, ..line }.of_kind(Consequence)
             }
-            Reason::Appended { index, .. } => {
-                let what = story::appended(server, self.entries(id, index, index));
-                let line = Story { what, ..line }.of_kind(Notable);
-                match self.payload(id, index, index)? {
-                    Payload::NoOp => line.because(reasons::new_leader()).see(Paper("8")).of_kind(Consequence),
-                    Payload::Configuration(_) => line.because(reasons::members_change(index.0)).see(Paper("6")),
-                    Payload::Command(_) => match label::original(index, |index| self.world().entry(id, index)) {
-                        Some(first) => line
-                            .because(reasons::client_repeated(first.0))
-                            .without(self.if_disabled(Rule::DeduplicateRetries))
-                            .see(Paper("8")),
-                        _ => line.because(reasons::client_wrote(index.0)).of_kind(Appended),
-                    },
-                }
-            }
-            Reason::ConfigurationInForce { index, .. } if self.has_deleted_after(id, index) => {
-                line.because(reasons::configuration_deleted())
-            }
-            Reason::ConfigurationInForce { index, .. } if self.lacks_majority_for(id, index) => {
-                let what = story::change_is_stuck(server);
-                Story { what, ..line }.because(reasons::change_needs_majority(index.0))
-            }
-            Reason::ConfigurationInForce { joint: true, .. } => {
-                line.without(self.if_disabled(Rule::OverlappingMajorities))
-            }
-            Reason::ConfigurationInForce { .. } => line.without(self.if_disabled(Rule::ConfigurationWhenAppended)),
+            Reason::Appended { index, .. } => self.appended_line(id, index, line)?,
+            Reason::ConfigurationInForce { index, joint, .. } => self.configuration_line(id, index, joint, line),
             _ => line,
         })
+    }
+
+    /// The line about an entry that a leader has appended.
+    fn appended_line(&self, id: NodeId, index: Index, line: Story) -> Option<Story> {
+        let what = story::appended(id.0, self.entries(id, index, index));
+        let line = Story { what, ..line }.of_kind(Notable);
+        Some(match self.payload(id, index, index)? {
+            Payload::NoOp => line.because(reasons::new_leader()).see(Paper("8")).of_kind(Consequence),
+            Payload::Configuration(_) => line.because(reasons::members_change(index.0)).see(Paper("6")),
+            Payload::Command(_) => match label::original(index, |index| self.world().entry(id, index)) {
+                Some(first) => line
+                    .because(reasons::client_repeated(first.0))
+                    .without(self.if_disabled(Rule::DeduplicateRetries))
+                    .see(Paper("8")),
+                _ => line.because(reasons::client_wrote(index.0)).of_kind(Appended),
+            },
+        })
+    }
+
+    /// The line about the configuration at `index`, which a server has begun to use.
+    fn configuration_line(&self, id: NodeId, index: Index, is_joint: bool, line: Story) -> Story {
+        if self.has_deleted_after(id, index) {
+            line.because(reasons::configuration_deleted())
+        } else if self.lacks_majority_for(id, index) {
+            let what = story::change_is_stuck(id.0);
+            Story { what, ..line }.because(reasons::change_needs_majority(index.0))
+        } else if is_joint {
+            line.without(self.if_disabled(Rule::OverlappingMajorities))
+        } else {
+            line.without(self.if_disabled(Rule::ConfigurationWhenAppended))
+        }
     }
 
     /// Whether a server's configuration is the leader's uncommitted entry, and the leader cannot reach a majority.
@@ -322,14 +328,6 @@ impl StepContext<'_> {
         let configuration = self.world().configuration(server).into_iter();
         let members = configuration.flat_map(|it| it.members().filter(|&id| it.is_voter(id)));
         members.count() as u64
-    }
-}
-
-pub(super) fn plain_line(event: &Event, server: NodeId, reason: &Reason) -> Story {
-    let Decision { what, why, section } = Decision::of(server, reason);
-    Story {
-        why,
-        ..Story::new(event, Actor::Server(server.0), what).see(section)
     }
 }
 

@@ -5,7 +5,7 @@ use raft_core::{Index, NodeId, Payload, Reason, Rule, Term};
 use raft_sim::{Command, Event, EventKind, Timeline, Violation, kv};
 
 use super::StateBefore;
-use super::decisions::plain_line;
+use crate::explain::decision::Decision;
 use crate::explain::flight;
 use crate::model::Section::Paper;
 use crate::model::{Actor, AnswerView, Role, Story, StoryKind, label, property};
@@ -232,4 +232,12 @@ pub(crate) fn is_made_to_time_out(events: &[Event], decision: &Event) -> bool {
     let timer = cause_of(decision).filter(|cause| cause.kind == EventKind::TimerFired);
     let set_by = timer.and_then(cause_of).map(|cause| &cause.kind);
     matches!(set_by, Some(EventKind::Commanded(Command::TimeOut { .. })))
+}
+
+pub(super) fn plain_line(event: &Event, server: NodeId, reason: &Reason) -> Story {
+    let Decision { what, why, section } = Decision::of(server, reason);
+    Story {
+        why,
+        ..Story::new(event, Actor::Server(server.0), what).see(section)
+    }
 }
