@@ -3,7 +3,7 @@
 //! It depends on the area and the number of servers, but never on what the servers are doing, so nothing jumps.
 
 use super::routes::RouteCache;
-use super::{Font, Point, Rect, seating};
+use super::{Font, Point, Rect};
 
 /// The maximum number of servers for which every server gets a card. A trace can have more.
 pub const SERVERS_MAX: usize = 9;
@@ -235,18 +235,17 @@ impl Card {
 }
 
 impl Ring {
-    pub fn new(spec: RingSpec) -> Ring {
-        let mut ring = seating::best(spec);
-        ring.place_clients(ring.spec.clients);
-        ring.place_zone_names();
-        if ring.spec.has_warning && !ring.spec.has_status {
-            let size = ring.metrics().note.size();
-            ring.warning = ring.free_at_edge((10.6 * size, 2.7 * size));
+    /// Places the clients, the zones' names and the warning around the seats.
+    pub(super) fn place_surroundings(&mut self) {
+        self.place_clients(self.spec.clients);
+        self.place_zone_names();
+        if self.spec.has_warning && !self.spec.has_status {
+            let size = self.metrics().note.size();
+            self.warning = self.free_at_edge((10.6 * size, 2.7 * size));
         }
-        if ring.spec.clients > 0 {
-            ring.place_clients(CLIENTS_MAX);
+        if self.spec.clients > 0 {
+            self.place_clients(CLIENTS_MAX);
         }
-        ring
     }
 
     pub fn metrics(&self) -> &'static Metrics {
@@ -415,8 +414,7 @@ impl Ring {
 
     /// Whether a spot is free and clear of the links.
     fn is_outside(&self, spot: Rect) -> bool {
-        self.is_free(spot)
-            && seating::neighbors(&self.seats).all(|(from, to)| !spot.grown(10.0).is_crossed_by(from, to))
+        self.is_free(spot) && neighbors(&self.seats).all(|(from, to)| !spot.grown(10.0).is_crossed_by(from, to))
     }
 
     fn pairs(&self) -> impl Iterator<Item = (u64, u64)> + use<> {
@@ -485,4 +483,11 @@ impl Ring {
 /// Whether there are so many servers that labels must be brief.
 pub fn is_dense(servers: usize) -> bool {
     servers > 6
+}
+
+pub(super) fn neighbors(seats: &[Seat]) -> impl Iterator<Item = (Point, Point)> {
+    let pairs = seats.iter().zip(seats.iter().cycle().skip(1));
+    pairs
+        .filter(|_| seats.len() > 1)
+        .map(|(one, next)| (one.center, next.center))
 }

@@ -3,7 +3,7 @@
 //! The search tries each level of detail from large to small. At each size it tries a few ways of placing the cards,
 //! stretches the ring until something touches the frame, and keeps the roomiest ring in which nothing overlaps.
 
-use super::ring::MARGIN;
+use super::ring::{MARGIN, neighbors};
 use super::{Card, Detail, FOOTER_ROW, Point, Rect, Ring, RingSpec, SERVERS_MAX, Seat};
 
 /// The levels of detail, each with its largest and smallest scale. A smaller level is enlarged only until the next
@@ -54,7 +54,15 @@ impl Placement {
     }
 }
 
-pub(super) fn best(spec: RingSpec) -> Ring {
+impl Ring {
+    pub fn new(spec: RingSpec) -> Ring {
+        let mut ring = best(spec);
+        ring.place_surroundings();
+        ring
+    }
+}
+
+fn best(spec: RingSpec) -> Ring {
     let sizes = SIZES.into_iter().flat_map(|(detail, largest, smallest)| {
         let scales = std::iter::successors(Some(largest), |scale| Some(scale * SCALE_STEP));
         scales
@@ -269,13 +277,6 @@ fn middle(extents: &[Extent], radius: f64) -> f64 {
         .map(|it| it.direction * radius + it.after)
         .fold(f64::NEG_INFINITY, f64::max);
     first.midpoint(last)
-}
-
-pub(super) fn neighbors(seats: &[Seat]) -> impl Iterator<Item = (Point, Point)> {
-    let pairs = seats.iter().zip(seats.iter().cycle().skip(1));
-    pairs
-        .filter(|_| seats.len() > 1)
-        .map(|(one, next)| (one.center, next.center))
 }
 
 /// The distance between the closest neighbors.

@@ -2,7 +2,7 @@
 
 use playground_text::{picture as words, ring};
 
-use super::notes::Note;
+use super::note::Note;
 use super::{Clock, Picture};
 use crate::layout::Detail;
 use crate::model::situation::{Fate, Write};

@@ -19,6 +19,7 @@ mod logs;
 mod mark;
 mod messages;
 mod network;
+mod note;
 mod notes;
 mod paragraph;
 mod pips;

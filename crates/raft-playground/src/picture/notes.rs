@@ -4,26 +4,14 @@ use playground_text::{Text, picture as words, ring};
 
 use super::counters::Counter;
 use super::glyph::Glyph;
+use super::note::Note;
 use super::{Clock, Picture};
 use crate::model::{EffectKind, Membership, Role, Scene, ServerView, TimerKind, VoteMark, VoteState};
-use crate::palette::{BAD, INK, MUTED, Shade};
+use crate::palette::{BAD, INK, MUTED};
 use crate::view::Layers;
 
 /// While time runs, countdowns are rounded to this many milliseconds, so that they can be read.
 const COUNTDOWN_STEP_MS: u64 = 10;
-
-/// A line of text in several wordings, from the longest to the shortest.
-pub(super) struct Note {
-    pub(super) wordings: Vec<Text>,
-    pub(super) color: Shade,
-}
-
-impl Note {
-    pub(super) fn new(color: Shade, wordings: impl Into<Vec<Text>>) -> Note {
-        let wordings = wordings.into();
-        Note { wordings, color }
-    }
-}
 
 impl Picture {
     /// The time left on a server's timer, in words.

@@ -43,15 +43,9 @@ impl Session {
     }
 
     fn dispatch(&mut self, action: Action) {
-        if self
-            .example
-            .open()
-            .is_some_and(|open| open.is_too_early_for(&action, self.world()))
-        {
-            self.feedback = Feedback::WroteTooEarly;
-            return;
-        }
         match action {
+            _ if self.is_too_early_for(&action) => self.feedback = Feedback::WroteTooEarly,
+
             // Playback
             Action::Pause => self.bench.playhead.pause(),
             Action::TogglePlay if self.is_playing() => self.bench.playhead.pause(),
@@ -61,22 +55,8 @@ impl Session {
             Action::SetSlowdown { milli } => self.set_slowdown(milli),
 
             // The cursor
-            Action::Forward
-                if self
-                    .example
-                    .open()
-                    .is_some_and(|open| open.has_next_stop(self.timeline())) =>
-            {
-                self.in_example(ActiveExample::next_stop);
-            }
-            Action::Backward
-                if self
-                    .example
-                    .open()
-                    .is_some_and(|open| open.has_previous_stop(self.timeline())) =>
-            {
-                self.in_example(ActiveExample::previous_stop);
-            }
+            Action::Forward if self.has_next_stop() => self.in_example(ActiveExample::next_stop),
+            Action::Backward if self.has_previous_stop() => self.in_example(ActiveExample::previous_stop),
             Action::StepForward | Action::Forward => self.bench.step_forward(self.on_violation()),
             Action::StepBack | Action::Backward => self.bench.playhead.step_back(),
             Action::SeekTo { us } => self.bench.playhead.seek_to(us),
@@ -179,6 +159,21 @@ impl Session {
             // Only a trace has several runs.
             Action::OpenRun(_) => {}
         }
+    }
+
+    fn is_too_early_for(&self, action: &Action) -> bool {
+        let example = self.example.open();
+        example.is_some_and(|open| open.is_too_early_for(action, self.world()))
+    }
+
+    fn has_next_stop(&self) -> bool {
+        let example = self.example.open();
+        example.is_some_and(|open| open.has_next_stop(self.timeline()))
+    }
+
+    fn has_previous_stop(&self) -> bool {
+        let example = self.example.open();
+        example.is_some_and(|open| open.has_previous_stop(self.timeline()))
     }
 
     /// Lets the open example, if there is one, act on the workbench.

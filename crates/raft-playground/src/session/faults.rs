@@ -3,12 +3,11 @@
 use raft_core::NodeId;
 use raft_sim::{Command, Links, NetworkConfig, Server, Timeline, World};
 
-use super::majority::{connected, has_cuts, is_down};
 use super::requests::commands_before_cursor;
 use crate::model::network::{Dial, Preset, cut};
 use crate::model::zones::{ZoneFault, ZoneView};
 use crate::view::links::slowest_disk;
-use crate::view::queries::disabled_rules;
+use crate::view::queries::{disabled_rules, has_cuts, is_down};
 use crate::view::zones::{outer_links, zones};
 
 /// Whether a command is worth recording. The simulator would ignore the others, but they would still begin a branch.
@@ -87,6 +86,21 @@ pub(crate) fn partition_along_line(world: &World, sides: &[bool]) -> Vec<Command
         .map(|(from, to)| cut(from, to))
         .collect();
     std::iter::once(Command::Partition { groups }).chain(cuts).collect()
+}
+
+/// The servers that are linked to `server`, directly or through others, in order of ID.
+fn connected(world: &World, server: NodeId, is_linked: impl Fn(NodeId, NodeId) -> bool) -> Vec<NodeId> {
+    let ids = || world.servers().iter().map(Server::id);
+    let mut found = vec![server];
+    let mut next = 0;
+    while let Some(&from) = found.get(next) {
+        let new: Vec<NodeId> = ids()
+            .filter(|&to| !found.contains(&to) && is_linked(from, to))
+            .collect();
+        found.extend(new);
+        next += 1;
+    }
+    ids().filter(|id| found.contains(id)).collect()
 }
 
 /// Causes a fault in a whole zone, or ends it.

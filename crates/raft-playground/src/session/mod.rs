@@ -29,7 +29,6 @@ mod faults;
 mod first_steps;
 mod home;
 mod link_replay;
-mod majority;
 mod opening;
 mod options;
 mod phrases;

@@ -4,7 +4,6 @@
 
 use std::rc::Rc;
 
-use playground_text::Text;
 use raft_sim::{Timeline, World};
 
 use super::clients::{LatestAnswers, clients_with_answers};
@@ -19,48 +18,16 @@ use super::marks::marks;
 use super::properties::{properties, seen};
 use super::queries::workload_clients;
 use super::servers::{keep_entry_counts, servers};
+use super::session_view::SessionView;
 use super::shared::{shared, shared_rc, shared_str};
 use super::tails::tails;
 use super::zones::zones;
 use crate::explain::story::Narrator;
-use crate::model::branches::Branches;
 use crate::model::cluster::ClusterSettings;
 use crate::model::details::Details;
-use crate::model::example::OpenExample;
-use crate::model::first_steps::FirstStep;
 use crate::model::menu::ServerMenu;
-use crate::model::practice::Practice;
-use crate::model::situation::Situation;
 use crate::model::zones::FailureTable;
 use crate::model::{Activity, Scene, Selection};
-
-/// What the session adds to a scene.
-#[derive(Clone, Debug)]
-pub(crate) struct SessionView {
-    /// Whether to update only the ring and the messages, keeping all other parts as they are.
-    pub(crate) ring_only: bool,
-    pub(crate) situation: Rc<Situation>,
-    /// The message that the user is dragging, and its delay in microseconds if the user lets go now.
-    pub(crate) dragged: Option<(u64, u64)>,
-    /// Whether the followed write is unlikely to make progress soon.
-    pub(crate) is_stuck: bool,
-    pub(crate) next_write: (String, String),
-    pub(crate) next_read: String,
-    pub(crate) selection: Selection,
-    pub(crate) can_go_back: bool,
-    pub(crate) marked: Option<u64>,
-    pub(crate) undo: Option<Text>,
-    pub(crate) first_steps: [FirstStep; 4],
-    pub(crate) example: Option<OpenExample>,
-    pub(crate) practice: Option<Rc<Practice>>,
-    pub(crate) playing: bool,
-    pub(crate) slowdown_milli: u64,
-    pub(crate) is_paced: bool,
-    pub(crate) is_away: bool,
-    pub(crate) span_us: u64,
-    pub(crate) branches: u64,
-    pub(crate) branch_list: Option<Branches>,
-}
 
 /// Builds scenes and remembers the last one.
 #[derive(Debug, Default)]

@@ -53,3 +53,20 @@ pub(crate) fn known_members(world: &World, server: &Server) -> KnownMembers {
         },
     }
 }
+
+/// False for a server that does not exist.
+pub(crate) fn is_down(world: &World, server: NodeId) -> bool {
+    world.server(server).is_some_and(|server| server.node().is_none())
+}
+
+pub(crate) fn down_servers(world: &World) -> impl Iterator<Item = NodeId> {
+    world
+        .servers()
+        .iter()
+        .filter(|server| server.node().is_none())
+        .map(Server::id)
+}
+
+pub(crate) fn has_cuts(world: &World) -> bool {
+    world.network().cuts().next().is_some()
+}

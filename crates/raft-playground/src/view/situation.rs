@@ -9,7 +9,7 @@ use raft_sim::{
 };
 
 use super::majorities::{can_answer, current_members, delivers, electorate, quorum, reach};
-use super::queries::{running_nodes, workload_clients};
+use super::queries::{down_servers, running_nodes, workload_clients};
 use crate::model::label;
 use crate::model::situation::{Fate, Leader, Shortage, Situation, Standing, Write};
 use crate::model::zones::Quorum;
@@ -25,13 +25,12 @@ impl Situation {
         let campaigns = |node: &&Node<_>| {
             matches!(node.role(), Role::Candidate(_) | Role::PreCandidate(_)) && is_running(world, node.id())
         };
-        let down = world.servers().iter().filter(|server| server.node().is_none());
         let quorum = quorum(world, &leaders);
         Situation {
             quorum,
             shortage: quorum.filter(|quorum| !quorum.is_met()).map(|_| shortage(world)),
             candidates: running_nodes(world).filter(campaigns).map(|node| node.id().0).collect(),
-            down: down.map(|server| server.id().0).collect(),
+            down: down_servers(world).map(|server| server.0).collect(),
             has_begun: running_nodes(world).any(|node| node.current_term() > Term(0)),
             is_raft: world.rules() == Rules::ALL
                 && world

@@ -7,9 +7,10 @@ use raft_sim::{Command, Server, ServerSummary, Timeline, World, kv};
 use crate::model::Action;
 use crate::model::example::{Example, TOUR};
 use crate::model::practice::{Hint, Subject};
-use crate::session::majority::{down_servers, has_cuts, leader_in_minority};
+use crate::model::situation::Situation;
 use crate::session::playhead::Playhead;
 use crate::session::requests::commands_before_cursor;
+use crate::view::queries::{down_servers, has_cuts};
 
 /// A client that has lost its server only retries after 20 s, which is too long to wait for.
 const ANSWER_WAIT_US_MAX: u64 = 1_000_000;
@@ -100,6 +101,7 @@ struct TourState<'a> {
     /// The newest leader, ignoring deposed leaders that have not stepped down yet.
     leader: Option<NodeId>,
     down: Vec<NodeId>,
+    has_cut_off_leader: bool,
     /// Whether the user's last command was a crash.
     has_just_crashed: bool,
     /// The time since the last command.
@@ -114,6 +116,7 @@ impl TourState<'_> {
             world,
             leader: world.leader(),
             down: down_servers(world).collect(),
+            has_cut_off_leader: Situation::of(timeline).cut_off_leader().is_some(),
             has_just_crashed: matches!(commands_before_cursor(timeline).last(), Some(Command::Crash { .. })),
             quiet_us: last.map_or(0, |(moment, _)| world.now().0.saturating_sub(moment.at.0)),
         }
@@ -140,7 +143,7 @@ impl TourState<'_> {
     fn write_to_minority(&self) -> Option<Hint> {
         match (self.old_leader(), self.leader) {
             (Some(old), _) => (!self.has_pending_request(old)).then_some(Hint::WriteTo(old.0)),
-            (None, Some(_)) if leader_in_minority(self.world).is_none() => Some(Hint::CutLeaderOff),
+            (None, Some(_)) if !self.has_cut_off_leader => Some(Hint::CutLeaderOff),
             (None, Some(leader)) => {
                 (!self.has_pending_request(leader) && !self.has_pending_write(leader)).then_some(Hint::Write)
             }

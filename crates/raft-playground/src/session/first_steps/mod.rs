@@ -9,11 +9,11 @@ mod plan;
 use raft_core::{Node, Term};
 use raft_sim::{Command, Milestone, MilestoneKind, Server, Timeline};
 
-use super::majority::{down_servers, has_cuts, has_majority_without, is_down};
 use super::opening;
 use crate::model::first_steps::{FirstStep, Intervention, Stage};
 use crate::model::situation::{Fate, Leader, Shortage, Situation, Write};
-use crate::view::queries::leader_node;
+use crate::view::majorities::has_majority_without;
+use crate::view::queries::{down_servers, has_cuts, is_down, leader_node};
 pub(crate) use plan::Plan;
 
 const WRITE: usize = 0;

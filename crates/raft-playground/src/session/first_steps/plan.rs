@@ -8,7 +8,7 @@ use crate::model::Action;
 use crate::model::first_steps::{Intervention, Stage};
 use crate::model::network::partition_of_sides;
 use crate::model::situation::{Situation, Standing};
-use crate::session::majority::down_servers;
+use crate::view::queries::down_servers;
 
 pub(crate) struct Plan {
     pub(crate) actions: Vec<Action>,

@@ -18,7 +18,7 @@ use raft_sim::Timeline;
 pub(crate) use client::answer;
 pub(crate) use write::followed;
 
-use super::builder::SessionView;
+use super::session_view::SessionView;
 use crate::explain::story::Narrator;
 use crate::model::Selection;
 use crate::model::details::{

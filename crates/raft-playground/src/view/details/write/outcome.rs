@@ -2,8 +2,7 @@
 
 use raft_sim::{Event, EventKind, World};
 
-use super::request_history::{AppendedEntry, RequestHistory};
-use super::stages::first_applied;
+use super::request_history::{AppendedEntry, RequestHistory, first_applied};
 use crate::model::details::WriteOutcome;
 
 pub(super) fn outcome(

@@ -4,7 +4,6 @@ use raft_core::{Index, NodeId, Term};
 use raft_sim::{Event, EventId, EventKind, RetryReason};
 
 use super::FollowedWrite;
-use super::stages::first_applied;
 
 /// The position of an entry, and the leader that appended it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -76,4 +75,11 @@ pub(super) fn request_history(events: &[Event], write: &FollowedWrite) -> Reques
         }
     }
     request
+}
+
+/// The event in which any server first applied the entry.
+pub(super) fn first_applied<'a>(events: &'a [Event], position: &AppendedEntry) -> Option<&'a Event> {
+    events.iter().find(
+        |event| matches!(event.kind, EventKind::Applied { index, term } if (index, term) == (position.index, position.term)),
+    )
 }

@@ -9,7 +9,7 @@ use raft_sim::{Event, EventId, EventKind, RetryReason, World};
 use super::FollowedWrite;
 use super::outcome::outcome;
 use super::request_history::{
-    AppendedEntry, EventAndTime, RequestHistory, deciding_entry, event_and_time, request_history,
+    AppendedEntry, EventAndTime, RequestHistory, deciding_entry, event_and_time, first_applied, request_history,
 };
 use crate::explain::rule_off::rule_is_off;
 use crate::model::details::{WriteDetails, WriteOutcome, WriteStage};
@@ -212,13 +212,6 @@ fn sent_by_leader<'a>(events: &'a [Event], later: &'a [Event], position: &Append
 fn find(events: &[Event], id: EventId) -> Option<&Event> {
     let index = events.binary_search_by_key(&id, |event| event.id).ok()?;
     Some(&events[index])
-}
-
-/// The event in which any server first applied the entry.
-pub(super) fn first_applied<'a>(events: &'a [Event], position: &AppendedEntry) -> Option<&'a Event> {
-    events.iter().find(
-        |event| matches!(event.kind, EventKind::Applied { index, term } if (index, term) == (position.index, position.term)),
-    )
 }
 
 /// When each server other than `except` first applied the entry or a snapshot that contains it, in order. Only the
