@@ -12,7 +12,7 @@ use yew::prelude::*;
 
 use super::drawing::Pace;
 use super::examples::{self, Position};
-use super::host::PageLanguage;
+use super::host::{ElementScript, PageLanguage};
 use super::{App, Msg};
 use crate::guide::story;
 use crate::menus::share::ShareStatus;
@@ -50,14 +50,7 @@ impl App {
                 self.appearance.next_lang = Some((self.ui.locale.lang.other(), true));
                 self.change_language(ctx);
             }
-            Intent::ToggleTheme => {
-                self.appearance.theme = if self.appearance.is_dark() {
-                    Theme::Light
-                } else {
-                    Theme::Dark
-                };
-                host.setting_changed("theme", self.appearance.theme.name());
-            }
+            Intent::ToggleTheme => self.toggle_theme(host),
             Intent::Help => {
                 if let Some(root) = self.root.element() {
                     help::open(&root);
@@ -65,14 +58,7 @@ impl App {
             }
             Intent::OpenPopover => return !std::mem::replace(&mut self.panels.has_menus, true),
             Intent::OpenMenu(shape, at) => menu::open(&shape, at),
-            Intent::ToggleLecture => {
-                self.appearance.is_lecture = !self.appearance.is_lecture;
-                if let Some(root) = self.root.element() {
-                    frame::set_full_screen(&root, self.appearance.is_lecture);
-                }
-                // The layout changes even if the playground was already full screen.
-                ctx.link().send_message(Msg::Resized);
-            }
+            Intent::ToggleLecture => self.toggle_lecture(ctx),
             Intent::Classroom(intent) => {
                 self.on_lesson_intent(ctx, intent);
                 self.refresh(ctx, Pace::Whole);
@@ -84,38 +70,8 @@ impl App {
                     self.ui.send(Action::TogglePanel(TimePanel::Diagram));
                 }
             }
-            Intent::OpenLegend => {
-                self.panels.signs = Rc::default();
-                let latest = match self.drawing.scene.trace {
-                    Some(_) => Vec::new(),
-                    None => self.session.get_mut().latest_messages(),
-                };
-                legend::add(&mut self.panels.signs, &self.drawing.scene, &latest);
-            }
-            Intent::Share("trace") => {
-                let (recording, until) = self.session.get_mut().recorded();
-                host.notify("share", &["trace", &trace::write(&recording, until)]);
-            }
-            Intent::Share(kind @ ("clip" | "strip" | "element")) => {
-                let state = if self.drawing.scene.playing { "playing" } else { "" };
-                self.act(Action::Pause);
-                self.refresh(ctx, Pace::Whole);
-                host.notify("share", &[kind, state]);
-            }
-            Intent::Share("table") => {
-                host.notify(
-                    "share",
-                    &["table", &self.session.get_mut().table_query().unwrap_or_default()],
-                );
-            }
-            Intent::Share(kind) => {
-                self.panels.share_status = ShareStatus::Nothing;
-                let example = match &self.drawing.scene.example {
-                    Some(open) if kind == "homework" => open.example.id.to_string(),
-                    _ => self.example_address(),
-                };
-                host.notify("share", &[kind, &example]);
-            }
+            Intent::OpenLegend => self.fill_legend(),
+            Intent::Share(kind) => self.share(ctx, kind),
             // A trace cannot be partitioned.
             Intent::Draw(_) if self.drawing.scene.trace.is_some() => return false,
             Intent::Draw(draw) => {
@@ -167,13 +123,7 @@ impl App {
                 self.ask_for_editor(host, is_example);
             }
             Intent::ForgetSolved => Solved::forget(),
-            Intent::Cancel => {
-                self.job.cancel();
-                // Point the address back at what is open, and stop scripts from waiting for `ready`.
-                host.setting_changed("example", &self.address.example);
-                host.setting_changed("state", "");
-                host.error(&problems::cancelled().text(self.ui.locale));
-            }
+            Intent::Cancel => self.cancel_job(host),
             Intent::CloseTrace => {
                 self.trace.take();
                 self.panels.tab = Tab::Story;
@@ -227,6 +177,66 @@ impl App {
         }
         self.sync_options_to_address(host, leaves_address);
         self.show(ctx, pace)
+    }
+
+    fn toggle_theme(&mut self, host: &ElementScript) {
+        self.appearance.theme = if self.appearance.is_dark() {
+            Theme::Light
+        } else {
+            Theme::Dark
+        };
+        host.setting_changed("theme", self.appearance.theme.name());
+    }
+
+    fn toggle_lecture(&mut self, ctx: &Context<App>) {
+        self.appearance.is_lecture = !self.appearance.is_lecture;
+        if let Some(root) = self.root.element() {
+            frame::set_full_screen(&root, self.appearance.is_lecture);
+        }
+        // The layout changes even if the playground was already full screen.
+        ctx.link().send_message(Msg::Resized);
+    }
+
+    fn fill_legend(&mut self) {
+        self.panels.signs = Rc::default();
+        let latest = match self.drawing.scene.trace {
+            Some(_) => Vec::new(),
+            None => self.session.get_mut().latest_messages(),
+        };
+        legend::add(&mut self.panels.signs, &self.drawing.scene, &latest);
+    }
+
+    /// Tells the element's script to share something of this kind, and gives it what it needs for that.
+    fn share(&mut self, ctx: &Context<App>, kind: &str) {
+        let content = match kind {
+            "trace" => {
+                let (recording, until) = self.session.get_mut().recorded();
+                trace::write(&recording, until)
+            }
+            "clip" | "strip" | "element" => {
+                let state = if self.drawing.scene.playing { "playing" } else { "" };
+                self.act(Action::Pause);
+                self.refresh(ctx, Pace::Whole);
+                state.to_owned()
+            }
+            "table" => self.session.get_mut().table_query().unwrap_or_default(),
+            _ => {
+                self.panels.share_status = ShareStatus::Nothing;
+                match &self.drawing.scene.example {
+                    Some(open) if kind == "homework" => open.example.id.to_string(),
+                    _ => self.example_address(),
+                }
+            }
+        };
+        ctx.props().host.notify("share", &[kind, &content]);
+    }
+
+    fn cancel_job(&self, host: &ElementScript) {
+        self.job.cancel();
+        // Point the address back at what is open, and stop scripts from waiting for `ready`.
+        host.setting_changed("example", &self.address.example);
+        host.setting_changed("state", "");
+        host.error(&problems::cancelled().text(self.ui.locale));
     }
 
     /// Switches to the requested language. If its texts are missing, requests them and keeps the current language until

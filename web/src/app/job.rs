@@ -10,8 +10,7 @@ use wasm_bindgen::JsValue;
 use wasm_bindgen_futures::JsFuture;
 use web_sys::MessageChannel;
 use yew::html::Scope;
-
-use super::{App, Msg};
+use yew::{Callback, Component};
 
 /// How long a job may block the page.
 const SLICE_MS: f64 = 16.0;
@@ -21,16 +20,21 @@ const PROGRESS_INTERVAL_MS: f64 = 200.0;
 
 type ProgressText = RefCell<Option<Text>>;
 
+/// A job has new progress to show.
+pub(crate) struct Progress {
+    pub(super) is_first: bool,
+}
+
 /// The playground's current job, if any. Starting a new job cancels the previous one.
 #[derive(Default)]
 pub(super) struct Job(RefCell<Rc<ProgressText>>);
 
 impl Job {
-    pub(super) fn begin(&self, app: &Scope<App>) -> JobRunner {
+    pub(super) fn begin<C: Component>(&self, owner: &Scope<C>) -> JobRunner<C::Message> {
         self.cancel();
         JobRunner {
             progress: Rc::downgrade(&self.0.borrow()),
-            app: app.clone(),
+            send: owner.callback(|message: C::Message| message),
             yield_at_ms: Date::now() + SLICE_MS,
             show_at_ms: Date::now() + SHOWN_AFTER_MS,
         }
@@ -45,16 +49,16 @@ impl Job {
     }
 }
 
-/// The handle through which a running job yields, reports progress and delivers its result.
-pub(super) struct JobRunner {
+/// The handle through which a running job yields, reports progress and delivers its result, both as an `M`.
+pub(super) struct JobRunner<M> {
     /// Dropped when the job is cancelled.
     progress: Weak<ProgressText>,
-    app: Scope<App>,
+    send: Callback<M>,
     yield_at_ms: f64,
     show_at_ms: f64,
 }
 
-impl JobRunner {
+impl<M: From<Progress>> JobRunner<M> {
     /// Yields to the browser if the slice is used up. Returns `false` if the job has been cancelled.
     pub(super) async fn checkpoint(&mut self, progress: impl FnOnce() -> Text) -> bool {
         let now = Date::now();
@@ -72,15 +76,15 @@ impl JobRunner {
     pub(super) fn show(&self, progress: Text) {
         if let Some(slot) = self.progress.upgrade() {
             let is_first = slot.replace(Some(progress)).is_none();
-            self.app.send_message(Msg::Progress { is_first });
+            self.send.emit(Progress { is_first }.into());
         }
     }
 
     /// Sends the result, unless the job was cancelled.
-    pub(super) fn finish(self, result: Msg) {
+    pub(super) fn finish(self, result: M) {
         if let Some(slot) = self.progress.upgrade() {
             slot.take();
-            self.app.send_message(result);
+            self.send.emit(result);
         }
     }
 }

@@ -19,7 +19,7 @@ pub(crate) struct OpenedLink {
 }
 
 /// Without a runner, the whole history is replayed synchronously.
-pub(super) fn open(session: &mut Session, code: &str, runner: Option<JobRunner>) -> OpenedLink {
+pub(super) fn open(session: &mut Session, code: &str, runner: Option<JobRunner<Msg>>) -> OpenedLink {
     let mut link = match LinkReplay::new(code) {
         Ok(link) => link,
         Err(error) => {
@@ -46,7 +46,7 @@ pub(super) fn open(session: &mut Session, code: &str, runner: Option<JobRunner>)
     }
 }
 
-async fn finish(mut link: LinkReplay, mut runner: JobRunner) {
+async fn finish(mut link: LinkReplay, mut runner: JobRunner<Msg>) {
     while runner.checkpoint(|| link.progress()).await {
         if let Some((session, replay)) = link.advance() {
             return runner.finish(Msg::Replayed(Box::new(session), replay.problem()));

@@ -8,6 +8,7 @@ mod drawing;
 pub(crate) mod editor;
 pub(crate) mod examples;
 mod figure;
+mod focus_origin;
 mod frames;
 pub(crate) mod host;
 mod intents;
@@ -51,7 +52,7 @@ use crate::app::host::{ElementScript, PageLanguage};
 use crate::app::job::Job;
 use crate::app::reader::Reader;
 use crate::app::root::Root;
-use crate::app::viewport_observer::ViewportObserver;
+use crate::app::viewport_observer::{ViewportChange, ViewportObserver};
 use crate::menus::share::ShareStatus;
 use crate::page::options::{Options, Theme};
 use crate::page::painter::{PaintTime, Painter};
@@ -121,9 +122,7 @@ pub(crate) enum Msg {
     TraceOpened(Box<dyn Player>),
     /// A link's replayed history, and any problem with it.
     Replayed(Box<Session>, Option<Text>),
-    Progress {
-        is_first: bool,
-    },
+    Progress(job::Progress),
     /// The job has failed, or a file could not be loaded.
     Failed(Text),
     Shared(ShareStatus),
@@ -134,6 +133,24 @@ pub(crate) enum Msg {
 impl From<Intent> for Msg {
     fn from(intent: Intent) -> Msg {
         Msg::User(intent)
+    }
+}
+
+impl From<job::Progress> for Msg {
+    fn from(progress: job::Progress) -> Msg {
+        Msg::Progress(progress)
+    }
+}
+
+impl From<ViewportChange> for Msg {
+    fn from(change: ViewportChange) -> Msg {
+        match change {
+            ViewportChange::OnScreen(is_on_screen) => Msg::OnScreen(is_on_screen),
+            ViewportChange::Visibility => Msg::Refresh,
+            ViewportChange::FrameSize => Msg::Resized,
+            ViewportChange::LogsSize => Msg::User(Intent::LogsScrolled),
+            ViewportChange::StorySize(list) => Msg::User(Intent::StoryScrolled(list)),
+        }
     }
 }
 
@@ -261,7 +278,7 @@ impl Component for App {
                 scene,
             },
             root: Root::new(MessageDrag::new(canvas, ui.clone())),
-            viewport: ViewportObserver::new(link),
+            viewport: ViewportObserver::new(&link.callback(|change: ViewportChange| Msg::from(change))),
             announcer: Announcer::new(link.callback(|()| Msg::PauseOver)),
             ui,
         }
@@ -311,7 +328,9 @@ impl Component for App {
         };
         let content =
             html! { <>{ page.view(notes) }<div class="unseen" role="status">{ &self.announcer.text }</div></> };
-        self.root.view(&page, content, ctx.link())
+        let link = ctx.link().clone();
+        let on_key = move |event: &KeyboardEvent, by_tab| keyboard::on_key(event, by_tab, &link);
+        self.root.view(&page, content, on_key)
     }
 
     fn rendered(&mut self, ctx: &Context<App>, first: bool) {
@@ -394,34 +413,7 @@ impl App {
                 return self.show(ctx, Pace::Whole);
             }
             Msg::RenderInWorker(worker) => self.drawing.painter.render_in_worker(worker),
-            Msg::AttributeChanged(change) => {
-                // The script sets the theme and the time as soon as the playground appears; that must not clear the problems.
-                let keeps_problems = match change {
-                    AttributeChange::Theme(_) => true,
-                    AttributeChange::Moved => self.problems == ctx.props().options.problems,
-                    _ => false,
-                };
-                if !keeps_problems {
-                    self.problems = Rc::new([]);
-                }
-                match change {
-                    AttributeChange::Applied | AttributeChange::Moved => {}
-                    AttributeChange::Lang(lang) => {
-                        self.appearance.next_lang = Some((lang, false));
-                        self.change_language(ctx);
-                    }
-                    AttributeChange::Theme(theme) => self.appearance.theme = theme,
-                    AttributeChange::Show(show) => self.appearance.asked.show = show,
-                    AttributeChange::Names(names) => self.appearance.asked.names = names,
-                    AttributeChange::Layers(layers) => {
-                        self.appearance.asked.layers = layers;
-                        self.appearance.has_countdowns = None;
-                    }
-                    AttributeChange::Highlight(highlight) => self.drawing.picture.highlight = highlight,
-                    AttributeChange::Readonly(readonly) => self.appearance.is_readonly = readonly,
-                    AttributeChange::Problem(problem) => self.report_problems(ctx, Rc::new([problem])),
-                }
-            }
+            Msg::AttributeChanged(change) => self.on_attribute(ctx, change),
             Msg::TextsArrived(true) => {
                 if *self.problems == [problems::language_not_loaded()] {
                     self.problems = Rc::new([]);
@@ -442,7 +434,7 @@ impl App {
                 (self.problems, self.panels.tab, self.awaits_play) = (Rc::new([]), Tab::Example, false);
                 host.notify("opened", &"trace");
             }
-            Msg::Progress { is_first } => {
+            Msg::Progress(job::Progress { is_first }) => {
                 if is_first {
                     // Pause the cluster that the job's result will replace.
                     self.session.get_mut().update(Action::Pause);
@@ -465,6 +457,35 @@ impl App {
         }
         self.refresh(ctx, Pace::Whole);
         true
+    }
+
+    fn on_attribute(&mut self, ctx: &Context<App>, change: AttributeChange) {
+        // The script sets the theme and the time as soon as the playground appears; that must not clear the problems.
+        let keeps_problems = match change {
+            AttributeChange::Theme(_) => true,
+            AttributeChange::Moved => self.problems == ctx.props().options.problems,
+            _ => false,
+        };
+        if !keeps_problems {
+            self.problems = Rc::new([]);
+        }
+        match change {
+            AttributeChange::Applied | AttributeChange::Moved => {}
+            AttributeChange::Lang(lang) => {
+                self.appearance.next_lang = Some((lang, false));
+                self.change_language(ctx);
+            }
+            AttributeChange::Theme(theme) => self.appearance.theme = theme,
+            AttributeChange::Show(show) => self.appearance.asked.show = show,
+            AttributeChange::Names(names) => self.appearance.asked.names = names,
+            AttributeChange::Layers(layers) => {
+                self.appearance.asked.layers = layers;
+                self.appearance.has_countdowns = None;
+            }
+            AttributeChange::Highlight(highlight) => self.drawing.picture.highlight = highlight,
+            AttributeChange::Readonly(readonly) => self.appearance.is_readonly = readonly,
+            AttributeChange::Problem(problem) => self.report_problems(ctx, Rc::new([problem])),
+        }
     }
 
     /// The open trace, or else the session.

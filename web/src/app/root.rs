@@ -4,11 +4,9 @@ use std::rc::Rc;
 
 use playground_text::controls;
 use web_sys::Element;
-use yew::html::Scope;
 use yew::prelude::*;
 
-use super::App;
-use super::keyboard::{FocusOrigin, on_key};
+use super::focus_origin::FocusOrigin;
 use crate::page::Page;
 use crate::ring::message_drag::MessageDrag;
 use crate::ui::long_press::LongPress;
@@ -36,13 +34,15 @@ impl Root {
         self.node.cast()
     }
 
-    pub(super) fn view(&self, page: &Page, content: Html, link: &Scope<App>) -> Html {
+    /// `on_key` also learns whether the focused element was reached with Tab.
+    pub(super) fn view(&self, page: &Page, content: Html, on_key: impl Fn(&KeyboardEvent, bool) + 'static) -> Html {
         let Root { origin, long_press, .. } = self;
-        let (locale, is_embedded, link) = (page.ui.locale, !page.appearance.is_full_page, link.clone());
+        let locale = page.ui.locale;
+        let is_embedded = !page.appearance.is_full_page;
         let on_key = listener(origin, move |origin, event| {
             let by_tab = origin.by_tab();
             origin.on_key(event);
-            on_key(event, by_tab, &link);
+            on_key(event, by_tab);
         });
         let on_click = page
             .ui

@@ -13,7 +13,12 @@ use super::job::JobRunner;
 
 /// Plays a scenario and opens it at `position`. Without a position, the scenario is already open and is only
 /// translated.
-pub(super) async fn play(scenario: UserScenario, locale: Locale, position: Option<Position>, mut runner: JobRunner) {
+pub(super) async fn play(
+    scenario: UserScenario,
+    locale: Locale,
+    position: Option<Position>,
+    mut runner: JobRunner<Msg>,
+) {
     let played = match ScenarioRun::with_names(&scenario.text, locale.names) {
         Ok(script) => run(script, scenario.id, locale.lang, &mut runner).await,
         Err(mistake) => Err(mistake),
@@ -30,7 +35,7 @@ pub(super) async fn run(
     mut script: ScenarioRun,
     id: Rc<str>,
     lang: Lang,
-    runner: &mut JobRunner,
+    runner: &mut JobRunner<Msg>,
 ) -> Result<Option<Box<PlayedExample>>, Text> {
     while script.advance() {
         if !runner.checkpoint(|| script.progress()).await {
@@ -44,7 +49,7 @@ pub(super) async fn run(
 
 /// Detects the type of a `ShortFile` from `files.js`. The file's methods call into the playground, so this must run
 /// outside an update.
-pub(super) async fn identify(file: JsValue, runner: JobRunner) {
+pub(super) async fn identify(file: JsValue, runner: JobRunner<Msg>) {
     let file = &file;
     let get = |name: &str| Reflect::get(file, &name.into()).unwrap_or_default();
     let call = |method, text: &str| get(method).unchecked_into::<Function>().call1(file, &text.into()).ok();

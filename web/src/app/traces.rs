@@ -14,7 +14,7 @@ use super::job::JobRunner;
 const PIECE_BYTES: usize = 16_384;
 
 /// Reads a `TraceSource` created by `files.js`.
-pub(super) async fn read(source: JsValue, mut runner: JobRunner) {
+pub(super) async fn read(source: JsValue, mut runner: JobRunner<Msg>) {
     let opened = open(&source, &mut runner).await.transpose();
     // Aborts the download if it is still running.
     let _ = call(&source, "stop").await;
@@ -27,7 +27,7 @@ pub(super) async fn read(source: JsValue, mut runner: JobRunner) {
 }
 
 /// Returns `Ok(None)` if the job is cancelled.
-async fn open(source: &JsValue, runner: &mut JobRunner) -> Result<Option<Box<dyn Player>>, Text> {
+async fn open(source: &JsValue, runner: &mut JobRunner<Msg>) -> Result<Option<Box<dyn Player>>, Text> {
     let get = |name: &str| Reflect::get(source, &name.into()).unwrap_or_default();
     let name = get("name").as_string().unwrap_or_default();
     let problem = |why: JsValue| {

@@ -6,11 +6,23 @@ use web_sys::{
     Document, Element, IntersectionObserver, IntersectionObserverEntry, ResizeObserver, ResizeObserverEntry,
     VisibilityState,
 };
-use yew::html::Scope;
+use yew::Callback;
 
-use crate::app::{App, Msg};
 use crate::logs::log_scroll as logs;
-use crate::ui::{Intent, dom};
+use crate::ui::dom;
+
+/// What the observers report.
+pub(crate) enum ViewportChange {
+    /// The playground has come into view or left it.
+    OnScreen(bool),
+    /// The document was hidden or shown.
+    Visibility,
+    /// The playground or its ring has been resized.
+    FrameSize,
+    LogsSize,
+    /// This list of events has been resized.
+    StorySize(Element),
+}
 
 /// The browser's observers for one playground, from its first render until it is destroyed.
 pub(crate) struct ViewportObserver {
@@ -32,11 +44,12 @@ pub(crate) struct ViewportObserver {
 }
 
 impl ViewportObserver {
-    pub(crate) fn new(link: &Scope<App>) -> ViewportObserver {
-        let (on_screen, visibility) = (link.callback(Msg::OnScreen), link.callback(|()| Msg::Refresh));
-        let on_story = link.callback(Intent::StoryScrolled);
-        let on_logs = link.callback(|()| Intent::LogsScrolled);
-        let on_frame = link.callback(|()| Msg::Resized);
+    pub(crate) fn new(on_change: &Callback<ViewportChange>) -> ViewportObserver {
+        let on_screen = on_change.reform(ViewportChange::OnScreen);
+        let on_visibility = on_change.reform(|()| ViewportChange::Visibility);
+        let on_frame = on_change.reform(|()| ViewportChange::FrameSize);
+        let on_logs = on_change.reform(|()| ViewportChange::LogsSize);
+        let on_story = on_change.reform(ViewportChange::StorySize);
         ViewportObserver {
             is_on_screen: false,
             is_asked_to_play: false,
@@ -48,7 +61,7 @@ impl ViewportObserver {
                 }
             }),
             document: None,
-            on_visibility: Closure::new(move || visibility.emit(())),
+            on_visibility: Closure::new(move || on_visibility.emit(())),
             on_full_screen: Closure::new({
                 let on_frame = on_frame.clone();
                 move || on_frame.emit(())
