@@ -43,6 +43,8 @@ await addFrame();
 await addTutorial();
 // Browsers fetch neither the command nor the previews, so they come after the service worker has listed its files.
 add("cli.mjs", await bundle("cli.mjs", { named: Object.keys(names).filter((name) => /^(bindings|web_bg|texts)\./.test(name)) }));
+// Tells Node that the scripts that the command imports are modules.
+add("package.json", '{ "type": "module" }\n');
 for (const name of readdirSync(join(web, "previews"))) add(name, readFileSync(join(web, "previews", name)));
 
 async function addPlayground() {
