@@ -30,7 +30,7 @@ export class LoadError extends Error {
   }
 }
 
-export async function findFolder() {
+async function findFolder() {
   const found = folder ?? namedFolder() ?? (await loadScript("folder.js")).default;
   return (folder = found);
 }

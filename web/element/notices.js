@@ -106,6 +106,6 @@ async function loadExamples(instance, lang) {
  * @param {Lifecycle} instance
  * @param {unknown} reason Why a file could not be loaded.
  */
-export function offerReload({ playground }, reason) {
+function offerReload({ playground }, reason) {
   if (reason instanceof LoadError && reason.isOutdated) playground?.outdated();
 }

@@ -17,15 +17,6 @@ pub(crate) struct Context<'a> {
 }
 
 impl Condition {
-    /// Whether the condition holds in a cluster whose past is unknown: no event counts as having happened.
-    pub fn holds_in(&self, world: &World) -> bool {
-        self.holds(Context {
-            world,
-            tally: &EventTally::default(),
-            since: Epoch::FIRST,
-        })
-    }
-
     pub(crate) fn holds(&self, context: Context<'_>) -> bool {
         let Context { world, tally, since } = context;
         tally.add_work(1);

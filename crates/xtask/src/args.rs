@@ -6,14 +6,12 @@ use std::path::PathBuf;
 use clap::error::{ContextKind, ContextValue};
 use clap::{Arg, ArgAction, Command, Error, value_parser};
 
+use crate::flags::Flags;
 use crate::process::TaskResult;
 use crate::{
     bench, check, figure16, fuzz, libraries, package, page, play, rules, screenshots, serve, servers, site, size,
     systems, test, trace, trunk, verify,
 };
-
-/// The options that were given to a command.
-pub(crate) type Flags = clap::ArgMatches;
 
 /// Carries out a command.
 pub(crate) type CommandFn = fn(&Flags) -> TaskResult;

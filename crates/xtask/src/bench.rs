@@ -5,9 +5,9 @@
 
 use std::path::PathBuf;
 
-use crate::args::Flags;
 use crate::artifacts::Artifacts;
 use crate::browser;
+use crate::flags::Flags;
 use crate::page;
 use crate::page::profile::Profile;
 use crate::process::{self, TaskResult};

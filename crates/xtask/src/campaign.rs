@@ -1,6 +1,6 @@
 //! `cargo xtask fuzz --seeds N`: runs `raft-evidence`, which simulates clusters with random faults.
 
-use crate::args::Flags;
+use crate::flags::Flags;
 use crate::process::{self, TaskResult};
 use crate::say;
 

@@ -11,8 +11,8 @@ mod workflows;
 
 use std::time::Instant;
 
-use crate::args::Flags;
 use crate::bench::{PEER, TURN};
+use crate::flags::Flags;
 use crate::fuzz::{FuzzTarget, TARGETS};
 use crate::metadata::{Metadata, npm_libraries};
 use crate::page::profile::Profile;

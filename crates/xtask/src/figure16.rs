@@ -2,7 +2,7 @@
 //!
 //! It fails if a median is too far from figure 16 of the paper.
 
-use crate::args::Flags;
+use crate::flags::Flags;
 use crate::process::{self, TaskResult};
 use crate::say;
 

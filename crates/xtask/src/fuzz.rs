@@ -6,8 +6,8 @@
 
 use std::process::Command;
 
-use crate::args::Flags;
 use crate::campaign;
+use crate::flags::Flags;
 use crate::process::{self, TaskResult};
 use crate::say;
 use crate::tools;

@@ -1,7 +1,7 @@
 //! `cargo xtask libraries`: tests the trace reader on random runs of the `raft` and `openraft` crates.
 
-use crate::args::Flags;
 use crate::bench::PEER;
+use crate::flags::Flags;
 use crate::process::{self, TaskResult};
 use crate::{say, tools};
 

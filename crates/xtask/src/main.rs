@@ -11,6 +11,7 @@ mod campaign;
 mod check;
 mod figure16;
 mod files;
+mod flags;
 mod fuzz;
 mod libraries;
 mod metadata;

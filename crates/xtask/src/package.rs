@@ -5,8 +5,8 @@
 
 use base64::prelude::{BASE64_STANDARD, Engine};
 
-use crate::args::Flags;
 use crate::files::{self, Files};
+use crate::flags::Flags;
 use crate::page;
 use crate::process::{self, TaskResult};
 use crate::say;

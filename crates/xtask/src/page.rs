@@ -13,8 +13,8 @@ mod stamp;
 use std::path::PathBuf;
 use std::thread;
 
-use crate::args::Flags;
 use crate::files::{self, Files};
+use crate::flags::Flags;
 use crate::process::{self, TaskResult};
 use crate::say;
 use crate::tools;

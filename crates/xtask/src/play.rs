@@ -3,7 +3,7 @@
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
-use crate::args::Flags;
+use crate::flags::Flags;
 use crate::process::{self, TaskResult};
 use crate::say;
 use crate::serve::DEFAULT_PORT;

@@ -2,8 +2,8 @@
 //!
 //! It writes the results into a table, which a test of that crate compares with the code.
 
-use crate::args::Flags;
 use crate::campaign::EVIDENCE;
+use crate::flags::Flags;
 use crate::process::{self, TaskResult};
 use crate::say;
 

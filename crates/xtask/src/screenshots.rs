@@ -1,8 +1,8 @@
 //! `cargo xtask screenshots`: takes pictures of the page, for people to look at, and makes the README's clip and the link
 //! previews.
 
-use crate::args::Flags;
 use crate::browser;
+use crate::flags::Flags;
 use crate::page;
 use crate::process::TaskResult;
 use crate::tools;

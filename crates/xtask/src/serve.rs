@@ -9,8 +9,8 @@ use std::sync::mpsc::{self, Receiver};
 use std::thread;
 use std::time::{Duration, Instant};
 
-use crate::args::Flags;
 use crate::files::Files;
+use crate::flags::Flags;
 use crate::page;
 use crate::page::profile::Profile;
 use crate::process::{self, TaskResult};

@@ -1,6 +1,6 @@
 //! `cargo xtask servers`: tries `raft-trace run` on correct servers and on planted bugs, with many seeds.
 
-use crate::args::Flags;
+use crate::flags::Flags;
 use crate::process::{self, TaskResult};
 use crate::{say, toolchains};
 

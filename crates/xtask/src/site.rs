@@ -3,8 +3,8 @@
 //! It has the page, the same in one file for readers without a network, and beside each file its compressed copies, for
 //! hosts that send them.
 
-use crate::args::Flags;
 use crate::files::{self, Files};
+use crate::flags::Flags;
 use crate::one_file;
 use crate::page;
 use crate::process::{self, TaskResult};

@@ -3,8 +3,8 @@
 //! What counts is the time until the page is usable, which `bench --browser` measures. These limits only catch
 //! accidents, such as a second copy of a library, and are no reason to trade clarity for bytes.
 
-use crate::args::Flags;
 use crate::files::{self, Files};
+use crate::flags::Flags;
 use crate::page;
 use crate::process::TaskResult;
 use crate::say;

@@ -1,7 +1,7 @@
 //! `cargo xtask systems`: installs the npm package into the sites of `e2e/systems/`, builds each for production, and uses the
 //! result in Chromium.
 
-use crate::args::Flags;
+use crate::flags::Flags;
 use crate::process::{self, TaskResult};
 use crate::{browser, package, page, tools};
 

@@ -7,7 +7,7 @@ mod stages;
 
 use std::thread;
 
-use crate::args::Flags;
+use crate::flags::Flags;
 use crate::process::TaskResult;
 use crate::say;
 use crate::tools::{self, Tool};

@@ -3,7 +3,7 @@
 use std::env;
 use std::path::Path;
 
-use crate::args::Flags;
+use crate::flags::Flags;
 use crate::page::helpers::Helpers;
 use crate::page::profile::Profile;
 use crate::page::{assets, bundle};

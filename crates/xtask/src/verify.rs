@@ -1,8 +1,8 @@
 //! `cargo xtask verify`: runs `raft-evidence`, whose model checker explores the core, with all rules and
 //! without each one.
 
-use crate::args::Flags;
 use crate::campaign::EVIDENCE;
+use crate::flags::Flags;
 use crate::process::{self, TaskResult};
 use crate::say;
 
