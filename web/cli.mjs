@@ -1,8 +1,9 @@
 #!/usr/bin/env node
 // `raft-playground render`: draws a scenario with the page's own program, and without a browser.
 
-import { mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
+import { createReadStream, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { basename, dirname, extname } from "node:path";
+import { Readable } from "node:stream";
 import { parseArgs } from "node:util";
 
 import loadingTexts from "texts:loading";
@@ -11,7 +12,7 @@ import renderTexts from "texts:render";
 import { posterTag } from "./clips/embed-code.js";
 import { NAMES, VERSION } from "./element/built.js";
 import { opened } from "./element/scenario.js";
-import { decodeScript } from "./element/script-file.js";
+import { readScript } from "./element/script-file.js";
 import { wordsOf } from "./element/words.js";
 
 const OPTIONS = /** @type {const} */ ({
@@ -24,9 +25,10 @@ const OPTIONS = /** @type {const} */ ({
   version: { type: "boolean" },
 });
 const CHOICES = { theme: ["light", "dark"], lang: Object.keys(NAMES).flatMap((name) => /^texts\.(.+)\.js$/.exec(name)?.[1] ?? []) };
-// The exit codes for a figure that is wrong, and for a command line that is.
+// The exit codes for a figure that is wrong, for a command line that is, and for a scenario that exceeds a limit.
 const WRONG_FIGURE = 1;
 const WRONG_USAGE = 2;
+const TOO_LARGE = 2;
 
 const words = wordsOf(String(parseArgs({ options: OPTIONS, strict: false }).values.lang), renderTexts, loadingTexts);
 const { values: flags, positionals: [command, file, ...extra] } = orExit(() => parseArgs({ options: OPTIONS, allowPositionals: true }), String, WRONG_USAGE);
@@ -38,9 +40,12 @@ else await render();
 
 async function render() {
   orExit(checkUsage, String, WRONG_USAGE);
-  const script = orExit(() => decodeScript(readFileSync(file), words), (why) => words("script_not_read", file, why));
+  const stream = /** @type {ReadableStream<Uint8Array<ArrayBuffer>>} */ (Readable.toWeb(createReadStream(file)));
+  const script = await readScript(stream, words).catch((reason) =>
+    exit(words("script_not_read", file, reason.message), reason instanceof RangeError ? TOO_LARGE : WRONG_FIGURE),
+  );
   const web = await loadProgram();
-  const [svg, caption] = orExit(() => draw(web, script), (why) => `${file}: ${why}`);
+  const [svg, caption] = draw(web, script);
   const { output } = flags;
   if (output) orExit(() => replaceFile(output, `${svg}\n`), (why) => words("not_written", output, why));
   else console.log(svg);
@@ -78,15 +83,21 @@ async function loadProgram() {
 }
 
 /**
- * Returns the image, and for a poster its alt text.
+ * Returns the image, and for a poster its alt text. Exits if the script fails.
  * @param {typeof import("./element/web.js")} web
  * @param {string} script
  */
 function draw(web, script) {
   const figure = new web.Figure({ seed: "1", theme: flags.theme, lang: flags.lang, languages: [], autoplay: false, readonly: true, fullPage: false });
-  const failure = figure.play(script, flags.step ?? String(opened(script).step));
-  if (failure) throw new Error(failure);
-  return flags.strip ? [figure.strip()] : figure.poster();
+  try {
+    const failure = figure.play(script, flags.step ?? String(opened(script).step));
+    const note = figure.note();
+    if (note) console.error(`${file}: ${note}`);
+    if (failure) throw new Error(failure);
+    return flags.strip ? [figure.strip()] : figure.poster();
+  } catch (reason) {
+    return exit(`${file}: ${/** @type {Error} */ (reason).message}`, figure.exceedsLimit() ? TOO_LARGE : WRONG_FIGURE);
+  }
 }
 
 /**
@@ -114,7 +125,12 @@ function orExit(attempt, describe, code = WRONG_FIGURE) {
   try {
     return attempt();
   } catch (reason) {
-    console.error(describe(/** @type {Error} */ (reason).message));
-    return process.exit(code);
+    return exit(describe(/** @type {Error} */ (reason).message), code);
   }
+}
+
+/** @type {(message: string, code: number) => never} */
+function exit(message, code) {
+  console.error(message);
+  return process.exit(code);
 }

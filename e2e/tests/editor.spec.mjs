@@ -37,18 +37,18 @@ test('the cluster follows the script under a strict policy, and the editor loads
   await text.press('ControlOrMeta+End');
   await page.keyboard.type('+5 ms: rest');
   await expect(editor.getByRole('option', { name: 'restart' })).toBeVisible();
-  await expect(status).toContainText(t('editor.in_line', 12, ANY));
+  await expect(status).toContainText(t('editor.in_line', 13, ANY));
   expect(await roleOf(playground, 1), 'the last good cluster stays').toBe('crashed');
   await page.keyboard.press('Enter');
   await page.keyboard.type(' S1; expect S1 leads');
-  await expect(status).toContainText(t('editor.in_line', 12, t('failures.not_true', ANY)));
+  await expect(status).toContainText(t('editor.in_line', 13, t('failures.not_true', ANY)));
   // A policy without `img-src data:` would block marks that are images.
   await expect(editor.locator('.cm-lintRange-warning').first()).toHaveCSS('text-decoration-style', 'wavy');
   await expect(editor.locator('.cm-lint-marker')).toHaveCSS('content', 'normal');
   expect(await roleOf(playground, 1)).toBe('follower');
 
   await playground.button(t('controls.other_language')).click();
-  await expect(status).toContainText(zh('editor.in_line', 12, zh('failures.not_true', ANY)));
+  await expect(status).toContainText(zh('editor.in_line', 13, zh('failures.not_true', ANY)));
   await text.press('Tab');
   await expect(status.getByRole('button'), 'Tab leaves the text').toBeFocused();
 });
@@ -88,6 +88,26 @@ test('a cluster becomes a script with the same history, and no draft is lost', a
   await editor.getByRole('button', { name: t('editor.open') }).click();
   await editor.getByRole('button', { name: t('examples.my_scenario') }).click();
   await expect(text).toContainText('half a thought');
+});
+
+test('the editor says when a script without a version owes its success to an older behavior', async ({ page }) => {
+  await page.setViewportSize({ width: 1280, height: 800 });
+  const playground = await Playground.open(page, 'index.html#example=split-vote&step=1');
+  const { editor, text, status } = partsOf(playground);
+  const note = editor.locator('.version-note');
+  await playground.button(t('examples.edit')).click();
+  await expect(status).toContainText(t('editor.works'));
+  await text.fill(`title: Unanswered
+options: check-quorum
+at 0 ms: time out S1
+when S1 has all matched: isolate S1; write x=1 to S1
+when S1 lost its quorum
++20 ms: expect c1 was never refused by S1`);
+  await expect(note).toContainText(t('problems.passes_with_older_behavior', ANY));
+  await text.press('ControlOrMeta+Home');
+  await page.keyboard.insertText('version: 2\n');
+  await expect(status).toContainText(t('editor.in_line', 7, t('failures.not_true', ANY)));
+  await expect(note).toBeHidden();
 });
 
 test('the logs of figure 7 are all in view', async ({ page }) => {

@@ -1,4 +1,4 @@
-// A long-running script: the page stays responsive, shows the progress, and can cancel the script.
+// A long-running script: the page stays responsive, shows the progress, and can cancel the script. A huge one is refused.
 
 import { deflateRawSync } from 'node:zlib';
 
@@ -37,4 +37,16 @@ test('a long script keeps the page responsive and can be cancelled', async ({ pa
   await page.evaluate(() => globalThis.resume());
   await expect(page).not.toHaveURL(/#/);
   expect((await playground.snapshot()).servers).toHaveLength(5);
+});
+
+test('a pasted scenario beyond a limit is refused', async ({ page }) => {
+  const { host } = await Playground.openPaused(page);
+  for (const [bytes, message] of [[200_000, t('mistakes.value_too_long', 100)], [20_000_000, t('loading.too_large', 2)]]) {
+    await page.evaluate((length) => {
+      const clipboardData = new DataTransfer();
+      clipboardData.setData('text/plain', `title: Large\nthen: write x=${'v'.repeat(length)}`);
+      dispatchEvent(new ClipboardEvent('paste', { clipboardData }));
+    }, bytes);
+    await expect(host.locator('.problem', { hasText: message })).toBeVisible();
+  }
 });

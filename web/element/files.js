@@ -4,8 +4,10 @@ import { originOf } from "./address.js";
 
 /** @typedef {import("./opener.js").Opener} Opener */
 
-// Any file larger than this is treated as a trace.
+// A file larger than this can only be opened as a trace.
 const SHORT_BYTES = 2_000_000;
+// A scenario's title.
+const TITLE = /^[ \t]*(title|[标標][题題])[ \t]*[:：]/im;
 // A trace in a link is gzipped and base64url-encoded. `crates/raft-trace-check/src/link.rs` uses the same format and limit.
 const LINK = /(?:#|%23)trace(?:=|%3D)([\w-]*)/i;
 export const CODE_LEN_MAX = 16_000;
@@ -76,6 +78,7 @@ function openLink(text, opener) {
  */
 export async function openFile(file, opener) {
   const trace = () => opener.trace(source(file.name, opener, async () => ({ stream: file.stream(), size: file.size })));
+  if (file.size > SHORT_BYTES && (await isScenario(file))) return opener.refuseScenario(file.name);
   // An unreadable file also goes to the trace reader, which reports the error.
   const buffer = file.size <= SHORT_BYTES && (await file.arrayBuffer().catch(() => undefined));
   if (!buffer) return trace();
@@ -86,6 +89,15 @@ export async function openFile(file, opener) {
     scenario: (text) => opener.scenario(text),
     other: (text, encoding) => openLink(text, opener) || opener.classList({ text, guessed: encoding ? { bytes, encoding } : undefined }) || opener.link(text) || trace(),
   });
+}
+
+/**
+ * Guesses from the name and the beginning, for a file that is too large to parse. A trace contains JSON.
+ * @param {File} file
+ */
+async function isScenario(file) {
+  const beginning = await file.slice(0, 4_096).text().catch(() => "");
+  return /\.raft$/i.test(file.name) || (TITLE.test(beginning) && !beginning.includes("{"));
 }
 
 /**

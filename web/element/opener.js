@@ -8,7 +8,7 @@ import { guessEncoding } from "./encoding.js";
 import { openAddress } from "./files.js";
 import { addEntry } from "./history.js";
 import { opened, pack, unpack } from "./scenario.js";
-import { decodeScript } from "./script-file.js";
+import { readScript, tooLarge } from "./script-file.js";
 import { openClass } from "./teaching.js";
 import { wordsOf } from "./words.js";
 
@@ -118,7 +118,7 @@ export class Opener {
     try {
       const answer = await fetch(src);
       if (!answer.ok) throw new Error(`${answer.status} ${answer.statusText}`);
-      return decodeScript(new Uint8Array(await answer.arrayBuffer()), words);
+      return await readScript(answer.body ?? new Blob().stream(), words);
     } catch (cause) {
       throw new Error(words("script_not_read", src, /** @type {Error} */ (cause).message), { cause });
     }
@@ -231,6 +231,12 @@ export class Opener {
   scenario(file) {
     const { text, step } = opened(file);
     pack(text).catch(() => "").then((id) => this.#instance.playground?.playScenario(text, { id, step }));
+  }
+
+  /** @param {string} name the name of a scenario that is too large to read */
+  refuseScenario(name) {
+    const words = wordsOf(this.#instance.locale.lang, loadingTexts);
+    this.#instance.playground?.notOpened(words("script_not_read", name, tooLarge(words).message));
   }
 
   /**

@@ -3,7 +3,7 @@
 // The format version of packed scenarios.
 const VERSION = "s1.";
 // Far more than any hand-written scenario. Without a limit, a short link could decompress to a huge text.
-export const BYTES_MAX = 256 * 1024;
+const BYTES_MAX = 256 * 1024;
 // The first line of a saved example.
 const OPENING_STEP = /^# Opens at step (\d+)\.\r?\n/;
 

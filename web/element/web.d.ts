@@ -48,6 +48,8 @@ export interface Grade {
 
 /** Draws a figure without a playground. Its methods throw errors in the figure's language. */
 export class Figure {
+  exceedsLimit(): boolean;
+  note(): string | undefined;
   constructor(attributes: Attributes);
   /** Returns the scenario's first failure, if any. */
   play(scenario: string, step: string): string | undefined;
@@ -207,6 +209,7 @@ export interface DraftOutcome {
   isPuzzle: boolean;
   hasSolution: boolean;
   remarks: { line: number; column: number; message: string }[];
+  note: string;
 }
 
 /** The methods that the element calls on `web/teaching/editor.js`. */

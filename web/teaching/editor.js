@@ -47,6 +47,8 @@ export class Editor {
   #tools = html("div", { class: "tools" });
   /** The panel below the script, which shows the cheat sheet or the templates and drafts. */
   #panel = html("div", { class: "syntax scroller", hidden: "" });
+  /** Shown if the script has no version, and its result depends on that. */
+  #note = html("p", { class: "version-note", "aria-live": "polite", hidden: "" });
   #status = html("div", { class: "status scroller", role: "status" });
   #lang = "en";
   #words = wordsOf("en", editorTexts);
@@ -69,7 +71,7 @@ export class Editor {
     this.#page = page;
     adoptSheet(box, css);
     this.#view = new EditorView({ root: /** @type {ShadowRoot} */ (box.getRootNode()) });
-    box.append(this.#tools, this.#view.dom, this.#panel, this.#status);
+    box.append(this.#tools, this.#view.dom, this.#panel, this.#note, this.#status);
     if (page.isInFolder) keepOffline();
   }
 
@@ -110,6 +112,8 @@ export class Editor {
     if (!draft || draft.text !== this.#playedText) return;
     if (outcome.isPlayable && draft.playable !== draft.text) this.#store({ playable: draft.text });
     markRemarks(this.#view, outcome);
+    this.#note.hidden = !outcome.note;
+    this.#note.textContent = outcome.note;
     const [remark] = outcome.remarks;
     if (remark?.line) {
       const goThere = () => this.#select(rangeOf(this.#view, remark).from);

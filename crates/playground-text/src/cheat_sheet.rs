@@ -61,6 +61,7 @@ crate::texts! {
     header = "The header, above the first step", "文件头：写在第一步之前";
     title_line = "title: My scenario", "标题: 我的场景";
     title = "Required", "必填";
+    version = "Plays the script once, with the page’s defaults", "脚本只运行一次，使用页面的默认设置";
     names = "Your own names for S1, S2 and so on", "给 S1、S2 等节点起自己的名字";
     layers = "Hides marks that don’t matter here", "隐藏与本例无关的标记";
     servers = "From 1 to 9; the default is 5", "1 到 9 个，默认 5 个";
@@ -74,7 +75,7 @@ crate::texts! {
     workload = "Runs until “stop the workload”", "持续写入，直到“stop the workload”";
     compaction = "Makes a leader send its snapshot even if the log is short", "日志很短时也让 Leader 发送快照";
     log = "Their initial logs, as one term per entry", "初始日志，写出各条目的任期";
-    term = "The default is the lowest term that explains the logs", "初始任期，默认取能解释这些日志的最小任期";
+    term = "The default is its last entry’s term, or higher if the logs need it", "初始任期，默认为最后一个条目的任期，必要时会调高";
     vote = "Who it has voted for in that term", "它在该任期里投给了谁";
 
     puzzles = "Puzzles: the first caption is the task", "谜题：第一段解说就是题目";

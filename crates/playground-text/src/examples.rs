@@ -80,8 +80,8 @@ crate::texts! {
     // At the end of a user's file that has no captions of its own.
     missed_caption(line, caption: &str) = "What line {line} waits for did not happen, so this caption does not apply: “{caption}”",
         "第 {line} 行等待的事没有发生，所以这段解说不适用：“{caption}”";
-    chosen_terms(terms: Vec<Text>) = "The script gives no terms, so the servers start with the lowest that explain these logs: {terms}. A candidate may need several timeouts to get past them.",
-        "脚本没有给出任期，各节点的初始任期取能解释这些日志的最小值：{terms}。Candidate 可能要超时几次，任期才能超过它们。";
+    chosen_terms(terms: Vec<Text>) = "These logs need higher terms than the script gives, so the playground chose them: {terms}. It checks each election separately, so a real history may need other terms. A candidate may need several timeouts to get past them.",
+        "这些日志需要比脚本所给更高的任期，演练场代为选定：{terms}。各次选举只是分别检查过，真实的历史可能需要别的任期。Candidate 可能要超时几次，任期才能超过它们。";
     term_of(server, term) = "{server:name} in term {term}", "{server:name} 为 {term}";
     as_expected = "The script has finished.", "脚本到此结束。";
     not_as_expected = "The script has finished, but not everything happened as expected.", "脚本到此结束，但有的地方不符合预期。";

@@ -70,6 +70,7 @@ crate::texts! {
 
     // Numbers.
     number = "a number", "数字";
+    positive_number = "a number above 0", "大于 0 的数";
     number_of_bytes = "a number of bytes", "字节数";
     number_of_clients = "a number of clients", "客户端数";
     number_of_entries = "a number of entries", "条目数";

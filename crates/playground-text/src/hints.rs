@@ -5,15 +5,29 @@ use crate::Text;
 crate::texts! {
     hints;
 
-    // Hints that only quote a script.
+    // Hints whose wording comes from the caller. `raft-scenario` tests that every other quotation here parses.
     did_you_mean(keyword: &str) = "did you mean \"{keyword}\"?", "你可能想写“{keyword}”";
     write(wordings: Text) = "write {wordings}", "请写成{wordings}";
     try_like(examples: Text) = "try something like {examples}", "请仿照{examples}来写";
-    begin_with(script: &str) = "begin with \"{script}\"", "请先写“{script}”";
-    begin_with_line(examples: Text) = "begin with a line like {examples}", "第一行可以写{examples}";
-    puzzle_needs(line: &str) = "a puzzle needs a line like \"{line}\"", "谜题需要类似“{line}”的一行";
-    wait_with(step: &str) = "wait with \"{step}\"", "请先用“{step}”等待";
-    if_intended(expectation: &str) = "if that is intended, add \"{expectation}\"", "如果是有意的，请加上“{expectation}”";
+
+    // Missing lines.
+    add_title = "begin with a line like \"title: My first scenario\"", "第一行可以写“标题: 第一个场景”";
+    add_caption = "begin with \"say: …\"", "请先写“say: …”";
+    add_question = "begin with \"ask: …\"", "请先写“ask: …”";
+    add_goal = "a puzzle needs a line like \"goal: S3 leads\"", "谜题需要类似“goal: S3 leads”的一行";
+    add_may = "a puzzle needs a line like \"may: crash, restart\"", "谜题需要类似“may: crash, restart”的一行";
+    add_task = "a puzzle needs a line like \"say: Make S3 the leader.\"", "谜题需要类似“说: 让 S3 成为 Leader。”的一行";
+
+    // Failures.
+    wait_for_leader = "wait with \"when the leader has committed an entry of its term\"",
+        "请先用“when the leader has committed an entry of its term”等待";
+    wait_for_own_entry(server) = "wait with \"when S{server} has committed an entry of its term\"",
+        "请先用“when S{server} has committed an entry of its term”等待";
+    wait_for_commit(server, index) = "wait with \"when S{server} has committed {index}\"", "请先用“when S{server} has committed {index}”等待";
+    expect_refusal(server) = "if that is intended, add \"expect S{server} refused\"", "如果是有意的，请加上“expect S{server} refused”";
+    expect_violation(property: &str) = "if that is intended, add \"expect violated {property}\"",
+        "如果是有意的，请加上“expect violated {property}”";
+    state_moves(count) = "write \"moves: {count}\"", "请写成“moves: {count}”";
 
     // The file and its layout.
     save_as_text = "save it as UTF-8 plain text", "请另存为 UTF-8 编码的纯文本";
@@ -25,6 +39,7 @@ crate::texts! {
     move_up = "move it up", "请把它移到前面";
     move_up_or_change(instruction: &str) = "move it up, or write \"{instruction}\" to change it from here on",
         "请把它移到前面；如果想从这里起改变它，请写“{instruction}”";
+    time_of_step(time: &str) = "write \"at {time}:\" or \"+{time}:\"", "请写成“at {time}:”或“+{time}:”";
     add_step = "add a step, like \"at 0 ms: time out S1\"", "请添加一个步骤，如“at 0 ms: time out S1”";
     pair_questions = "each question needs an answer in the same languages", "每个问题都要有同一种语言的回答";
     mark_solution = "write \"solution:\" above the steps that follow the task", "请在题目之后的步骤前面写一行“solution:”";
@@ -39,7 +54,9 @@ crate::texts! {
     without_of = "write it without \"of\"", "请去掉“of”";
     without_of_or_links = "write it without \"of\", or specify links, like \"latency S1 <-> S2: 10 ms\"",
         "请去掉“of”，或者指明链路，如“latency S1 <-> S2: 10 ms”";
-    without_set = "leave out \"set\" and the colon", "请去掉“set”和冒号";
+    set_separately = "change links and disks in an instruction of their own, like \"set latency: 20 ms\"",
+        "链路和磁盘要用单独的指令修改，如“set latency: 20 ms”";
+    more_servers(count) = "write \"servers: {count}\"", "请写成“servers: {count}”";
     fixed_setting = "this setting cannot change during a run; put it before the first step",
         "这项设置不能在运行过程中修改；请把它写在第一个步骤之前";
     give_log = "to give a server a log, write \"log of S1: 1 1 2\"", "要给节点指定日志，请写“log of S1: 1 1 2”";
@@ -68,6 +85,7 @@ crate::texts! {
     cannot_elect = "a script cannot choose the leader, but \"time out S1\" starts an election",
         "脚本不能指定 Leader，但可以用“time out S1”发起选举";
     drop_each = "write \"drop the next heartbeat\" once for each message", "每条消息写一次“drop the next heartbeat”";
+    name_message_kind = "name a kind, like \"message\", \"heartbeat\" or \"vote\"", "请写出消息类型，如“message”“heartbeat”或“vote”";
     name_both_ends = "name both ends, like \"S3 <-> the rest\"", "请写出链路的两端，如“S3 <-> the rest”";
     name_new_leader = "name the new leader, like \"transfer leadership to a follower\"",
         "请指明新的 Leader，如“transfer leadership to a follower”";
@@ -77,6 +95,14 @@ crate::texts! {
         "后来添加的节点不属于任何机房；请仿照“zones: 2 + 1/1L”来写";
 
     // Conditions.
+    negate = "try something like \"S1 does not lead\" or \"S1 never crashed\"", "请仿照“S1 does not lead”或“S1 never crashed”来写";
+    never_or_not = "try something like \"S1 was never elected\" or \"S1 does not lead\"",
+        "请仿照“S1 was never elected”或“S1 does not lead”来写";
+    negate_group = "try something like \"nobody leads\" or \"not everybody has x=1\"", "请仿照“nobody leads”或“not everybody has x=1”来写";
+    not_on_disk = "try something like \"not S1 has entry 2 on disk\"", "请仿照“not S1 has entry 2 on disk”来写";
+    name_answer = "try something like \"c1 was told x=1\" or \"c1 was told a value\"", "请仿照“c1 was told x=1”或“c1 was told a value”来写";
+    commit_index = "try something like \"S1 has commit index 2\" or \"S1 has not committed 3\"",
+        "请仿照“S1 has commit index 2”或“S1 has not committed 3”来写";
     wait_for_new_leader = "write \"somebody leads\", or \"S2 or S3 leads\" if the old leader may not have stepped down yet",
         "请写成“somebody leads”；如果旧 Leader 可能还在任，请写成“S2 or S3 leads”";
     no_zone_of_leader = "a condition cannot ask for the leader's zone; name the servers, like \"S1 or S2 leads\"",

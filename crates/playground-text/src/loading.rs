@@ -13,5 +13,5 @@ crate::texts! {
     script_elsewhere(name: &str) = "{name} is on another site, and scenarios can only be loaded from this site.", "{name} 在别的网站上；只能加载本站的场景文件。";
     script_not_read(name: &str, why: &str) = "{name} could not be read: {why}", "{name} 读取失败：{why}";
     not_unicode = "save it as UTF-8", "请另存为 UTF-8";
-    too_large(kb: &str) = "a scenario can have at most {kb} KB", "场景文件不能超过 {kb} KB";
+    too_large(mb: &str) = "a scenario can have at most {mb} MB", "场景文件不能超过 {mb} MB";
 }

@@ -15,6 +15,8 @@ crate::texts! {
     unknown_rule(name: &str) = "there is no rule \"{name}\"", "没有“{name}”这条规则";
     unknown_property(name: &str) = "there is no property \"{name}\"", "没有“{name}”这条保证";
     unknown_message_kind(name: &str) = "there is no kind of message \"{name}\"", "没有“{name}”这种消息";
+    unknown_version(given: &str) = "this playground does not know version \"{given}\"; write \"version: 2\", or use a newer playground if the script was written for one",
+        "这个演练场不支持版本“{given}”；请写成“version: 2”；如果脚本是为新版演练场写的，请改用新版";
     missing(what: Text) = "{what} is missing", "缺少{what}";
     repeated(what: Text) = "{what} appears twice", "{what}写了两次";
     no_unit(number: &str) = "the unit after {number} is missing", "“{number}”后面缺少单位";
@@ -37,6 +39,11 @@ crate::texts! {
     // A single instruction, from a button or a link.
     timed_fault = "only a scenario can end a fault after a given time", "只有场景脚本才能让故障在指定时间后结束";
     message_fault = "only a scenario can drop, delay or duplicate messages", "只有场景脚本才能丢弃、延迟或重复消息";
+
+    // Limits.
+    scenario_too_large(mb) = "a scenario can have at most {mb} MB", "场景文件不能超过 {mb} MB";
+    line_too_long(mb) = "a line can have at most {mb} MB", "一行不能超过 {mb} MB";
+    value_too_long(kb) = "a key or a value can have at most {kb} KB", "键或值不能超过 {kb} KB";
 
     // The file.
     archive = "the file is a word processor document or an archive", "这是 Word 之类的文档，或是压缩包";

@@ -57,6 +57,10 @@ crate::texts! {
     guessed_encoding(encoding: &str) = "This file is not UTF-8, so its encoding was guessed: {encoding}. If its text looks wrong, save it as UTF-8.",
         "这个文件不是 UTF-8 编码，已按推测的 {encoding} 读取。如果出现乱码，请另存为 UTF-8。";
     not_as_it_says(why: crate::Text) = "This example does not behave as described: {why}.", "这个示例的实际过程与描述不符：{why}。";
+    passes_with_older_behavior(lines: Vec<crate::Text>) = "This script has no version, and passes only with the behavior of certain older releases. To keep this run, add {lines} to its header.",
+        "脚本没有写明版本，只有按某些旧版本的行为运行才能通过。要固定这次的结果，请在文件头加上{lines}。";
+    fails_with_older_behavior(lines: Vec<crate::Text>) = "This script has no version, and fails with all older behaviors too; this run gets furthest. To keep it, add {lines} to the header.",
+        "脚本没有写明版本，按各个旧版本的行为运行也都没有通过，这是走得最远的一次。要固定这次的结果，请在文件头加上{lines}。";
     with_situation(failure: crate::Text, situation: crate::Text) = "{failure} ({situation})", "{failure}（{situation}）";
     tool_not_loaded = "This part of the page could not be loaded. Check your connection and try again.", "页面的这一部分加载失败，请检查网络后重试。";
     script_stopped(line, seconds, why: crate::Text) = "This script is too expensive to run, so it was stopped at line {line}, after {seconds} s: {why}.", "脚本的运行量过大，已在第 {line} 行停止（集群时间 {seconds} 秒）：{why}。";

@@ -3,6 +3,7 @@
 
 use playground_text::{Text, grammar, hints};
 
+use crate::repair::write;
 use crate::spelling::is_keyword;
 
 /// Phrases and their advice. `#` stands for a number.
@@ -34,6 +35,8 @@ const ADVICE: &[Row] = &[
         hints::no_client_faults,
     ),
     (&["take snapshot", "snapshot S#"], || write("take a snapshot on S1")),
+    (&["isolate S# from", "disconnect S# from"], || try_like("cut S1 <-> S2")),
+    (&["reconnect S# to", "reconnect S# with"], || try_like("heal S1 <-> S2")),
     (&["bandwidth"], hints::no_bandwidth),
     (&["delete"], hints::no_deletes),
     (&["steps down", "S# steps down"], || {
@@ -56,15 +59,13 @@ const ADVICE: &[Row] = &[
     (&["no election", "the term is"], || try_like("nobody is past term 2")),
     (&["term # or less"], || try_like("S1 is not past term 2")),
     (&["has not changed"], || try_like("S1 still leads term 1")),
-    (&["committed exactly", "committed at most", "commit index"], || {
-        try_like("S1 has committed 1 and S1 has not committed 2")
-    }),
+    (
+        &["committed at most", "commit index", "commit index at"],
+        hints::commit_index,
+    ),
     (&["entry # is committed"], || try_like("the leader has committed 1")),
     (&["x=# is committed", "committed x=#"], || {
         try_like("the leader has x=1")
-    }),
-    (&["caught up", "catches up"], || {
-        try_like("S3 has the log of the leader")
     }),
     (&["all logs"], || write("everybody has the log of the leader")),
     (&["c# timed out"], || try_like("c1 asked again")),
@@ -80,6 +81,9 @@ const ADVICE: &[Row] = &[
     (&["±", "+-", "+/-", "jitter"], hints::write_range),
     (&["% writes", "#% writes"], hints::rest_are_writes),
     (&["options leases"], hints::enable_leases),
+    (&["pre-vote", "prevote", "check-quorum", "checkquorum"], || {
+        try_like("options: pre-vote, check-quorum")
+    }),
 ];
 
 /// The advice for an error, if it is inside a known phrase. `before` and `after` are the line, split at the error.
@@ -94,10 +98,6 @@ pub(crate) fn advice(before: &str, after: &str) -> Option<Text> {
     };
     let row = ADVICE.iter().find(|(phrases, _)| phrases.iter().any(surrounds));
     row.map(|(_, advice)| advice())
-}
-
-fn write(wording: &str) -> Text {
-    hints::write(grammar::quoted(wording))
 }
 
 fn try_like(example: &str) -> Text {
@@ -120,3 +120,6 @@ fn fits(token: Option<&str>, word: &str) -> bool {
         None => token.starts_with(word),
     }
 }
+
+#[cfg(test)]
+mod tests;

@@ -1,59 +1,89 @@
-//! Plays a script as its author saw it.
+//! Plays a script without a version as its author saw it.
 //!
-//! A script names no release, but releases differ in two details: whether a former leader answers its waiting writers,
-//! and which entries a server keeps after a snapshot that is taken by hand. So a script that fails is played
-//! again with the other behaviors. The order of the attempts never changes, so a passing script always gets the same
-//! history.
+//! Such a script names no release, but releases differ in their [`Behavior`]. So if it fails, it is played again with
+//! the others. The order of the attempts never changes, so a passing script always gets the same history. A script with
+//! `version: 2` has only one attempt.
 
 use std::collections::VecDeque;
 
+use playground_text::{Text, grammar, problems};
 use raft_core::Retention;
-use raft_sim::{Command, Recording};
+use raft_sim::{Command, Config, Recording};
 
+use crate::setting::{former_leaders_line, reserve_line};
 use crate::{FailureKind, Play, Scenario};
 
-/// The values of `former_leaders_answer` and `manual_retention` for the attempts after the first.
-const BEHAVIORS: [(bool, Retention); 4] = [
-    // The second attempt in release dc2a0e0c.
-    (false, Retention::ForNextLeader),
-    // The page's default cluster.
-    (true, Retention::ForFollowers),
+/// The header line that gives a script one meaning.
+pub(crate) const VERSION_LINE: &str = "version: 2";
+
+/// The settings whose defaults differ between the releases that had no `version`.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+struct Behavior {
+    former_leaders_answer: bool,
+    manual_retention: Retention,
+}
+
+/// The order of the attempts. This list is closed: a change that would need another row needs a new version instead.
+const BEHAVIORS: [Behavior; 5] = [
+    // The two attempts of release dc2a0e0c.
+    Behavior::new(true, Retention::ForNextLeader),
+    Behavior::new(false, Retention::ForNextLeader),
+    // The page's cluster in release 129c5561.
+    Behavior::new(true, Retention::ForFollowers),
     // Releases 4597d0d5 and 48a382b.
-    (false, Retention::ForFollowers),
+    Behavior::new(false, Retention::ForFollowers),
     // Release be85307.
-    (false, Retention::Nothing),
+    Behavior::new(false, Retention::Nothing),
 ];
+
+/// Which parts of the behavior a script leaves open. `version: 2` leaves none.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct OpenSettings {
+    pub(crate) former_leaders: bool,
+    pub(crate) reserve: bool,
+}
+
+impl OpenSettings {
+    /// Gives the open settings their values for the first attempt.
+    pub(crate) fn begin(self, config: &mut Config, is_puzzle: bool) {
+        if self.former_leaders {
+            // A stored solution counts only if former leaders behave as they did when it was found.
+            config.former_leaders_answer = !is_puzzle;
+        }
+        if self.reserve {
+            config.manual_retention = Retention::ForNextLeader;
+        }
+    }
+}
+
+impl Scenario {
+    /// Plays the script as the page does: without a version, it is retried with the behavior of other releases.
+    ///
+    /// # Panics
+    ///
+    /// If the configuration has been changed so that it does not pass [`Config::check`].
+    pub fn play_as_written(&self) -> Play {
+        Attempts::new(self.clone()).play()
+    }
+}
 
 /// The attempts to play one script.
 #[derive(Debug)]
 pub struct Attempts {
     scenario: Scenario,
-    untried: VecDeque<(bool, Retention)>,
-    /// The line at which the best attempt so far first failed.
-    best_line: Option<usize>,
-    /// The value of `former_leaders_answer` in the first attempt.
-    answers_at_first: bool,
+    first: Behavior,
+    untried: VecDeque<Behavior>,
+    best: Option<Attempt>,
+    /// Whether some behavior has made the script fail.
+    has_failed: bool,
 }
 
-impl Scenario {
-    /// Plays the script as the page does: a script that fails is retried with the behavior of other releases.
-    ///
-    /// # Panics
-    ///
-    /// If the configuration has been changed so that it does not pass [`Config::check`](raft_sim::Config::check).
-    pub fn play_as_written(&self) -> Play {
-        let mut attempts = Attempts::new(self.clone());
-        let mut shown = None;
-        loop {
-            let play = attempts.scenario().play();
-            let Judged { is_best, is_last } = attempts.judge(&play);
-            let best = shown.filter(|_| !is_best).unwrap_or(play);
-            if is_last {
-                return best;
-            }
-            shown = Some(best);
-        }
-    }
+#[derive(Clone, Copy, Debug)]
+struct Attempt {
+    behavior: Behavior,
+    /// The line of the first failure, if any.
+    failed_line: Option<usize>,
+    has_manual_snapshot: bool,
 }
 
 /// The result of one attempt.
@@ -67,21 +97,36 @@ pub struct Judged {
 
 impl Attempts {
     pub fn new(scenario: Scenario) -> Attempts {
-        let config = &scenario.config;
-        let mut untried = VecDeque::from(BEHAVIORS);
-        if scenario.puzzle.is_some() {
-            // A stored solution counts only if former leaders behave as they did when it was found.
-            untried.retain(|&(answers, retention)| !answers && retention != config.manual_retention);
-        }
-        if config.manual_retention != Retention::ForNextLeader {
-            // The script sets `manual snapshot reserve` itself.
-            untried.retain(|&(answers, retention)| !answers && retention == config.manual_retention);
-        }
+        let first = Behavior::of(&scenario.config);
+        let open = OpenSettings {
+            former_leaders: scenario.open.former_leaders && scenario.puzzle.is_none(),
+            ..scenario.open
+        };
+        let others = BEHAVIORS.into_iter().filter(|&other| other != first);
         Attempts {
-            answers_at_first: scenario.config.former_leaders_answer,
+            untried: others.filter(|&other| first.with(other, open) == other).collect(),
             scenario,
-            untried,
-            best_line: None,
+            first,
+            best: None,
+            has_failed: false,
+        }
+    }
+
+    /// Makes all attempts, and returns the best one.
+    ///
+    /// # Panics
+    ///
+    /// If the configuration has been changed so that it does not pass [`Config::check`].
+    pub fn play(&mut self) -> Play {
+        let mut shown = None;
+        loop {
+            let play = self.scenario.play();
+            let Judged { is_best, is_last } = self.judge(&play);
+            let best = shown.filter(|_| !is_best).unwrap_or(play);
+            if is_last {
+                return best;
+            }
+            shown = Some(best);
         }
     }
 
@@ -94,36 +139,96 @@ impl Attempts {
     ///
     /// If all attempts fail, the best one is the first, unless keeping fewer entries gets the script further.
     pub fn judge(&mut self, play: &Play) -> Judged {
-        let config = &mut self.scenario.config;
-        let Some(failure) = play.failures.first() else {
-            return Judged {
-                is_best: true,
-                is_last: true,
-            };
+        let attempt = Attempt {
+            behavior: Behavior::of(&self.scenario.config),
+            failed_line: play.failures.first().map(|failure| failure.line),
+            has_manual_snapshot: has_manual_snapshot(&play.recording),
         };
-        let gets_further = |line| failure.line > line && config.former_leaders_answer == self.answers_at_first;
-        let is_best = self.best_line.is_none_or(gets_further);
+        let is_best = match (self.best.map(|best| best.failed_line), attempt.failed_line) {
+            (Some(None), _) => false,
+            (None, _) | (_, None) => true,
+            (Some(Some(best_line)), Some(line)) => {
+                line > best_line && attempt.behavior.former_leaders_answer == self.first.former_leaders_answer
+            }
+        };
         if is_best {
-            self.best_line = Some(failure.line);
+            self.best = Some(attempt);
         }
-        if !has_manual_snapshot(&play.recording) {
+        self.has_failed |= attempt.failed_line.is_some();
+        let is_stopped = play.failures.iter().any(|it| it.kind == FailureKind::TooManySteps);
+        if is_stopped || attempt.failed_line.is_none() {
+            self.untried.clear();
+        }
+        if !attempt.has_manual_snapshot {
             self.untried
-                .retain(|&(_, retention)| retention == config.manual_retention);
+                .retain(|other| other.manual_retention == attempt.behavior.manual_retention);
         }
-        let mut kinds = play.failures.iter().map(|failure| &failure.kind);
-        let is_stopped = kinds.any(|kind| matches!(kind, FailureKind::TooManySteps));
-        let next = self.untried.pop_front().filter(|_| !is_stopped);
+        if is_best && !self.has_failed {
+            // The script has passed at once. One more run shows whether it owes that to an older default.
+            let relevant = OpenSettings {
+                reserve: self.scenario.open.reserve && attempt.has_manual_snapshot,
+                ..self.scenario.open
+            };
+            let current = self.first.with(Behavior::of(&Config::default()), relevant);
+            self.untried.extend(Some(current).filter(|&it| it != self.first));
+        }
+        let next = self.untried.pop_front();
         if let Some(behavior) = next {
-            (config.former_leaders_answer, config.manual_retention) = behavior;
+            let config = &mut self.scenario.config;
+            config.former_leaders_answer = behavior.former_leaders_answer;
+            config.manual_retention = behavior.manual_retention;
         }
         Judged {
             is_best,
             is_last: next.is_none(),
         }
     }
+
+    /// After the last attempt, tells the author if the result depends on the behavior that was chosen for the script.
+    pub fn note(&self) -> Option<Text> {
+        let best = self.best?;
+        let note = match best.failed_line {
+            None if self.has_failed => problems::passes_with_older_behavior,
+            Some(_) if best.behavior != self.first => problems::fails_with_older_behavior,
+            _ => return None,
+        };
+        let (open, chosen) = (self.scenario.open, best.behavior);
+        let mut lines = vec![grammar::quoted(VERSION_LINE)];
+        if open.former_leaders && !chosen.former_leaders_answer {
+            lines.push(grammar::quoted(&former_leaders_line(false)));
+        }
+        if open.reserve && best.has_manual_snapshot {
+            lines.push(grammar::quoted(&reserve_line(chosen.manual_retention)));
+        }
+        Some(note(lines))
+    }
 }
 
-/// Whether [`Config::manual_retention`](raft_sim::Config::manual_retention) can affect the history.
+impl Behavior {
+    const fn new(former_leaders_answer: bool, manual_retention: Retention) -> Behavior {
+        Behavior {
+            former_leaders_answer,
+            manual_retention,
+        }
+    }
+
+    fn of(config: &Config) -> Behavior {
+        Behavior::new(config.former_leaders_answer, config.manual_retention)
+    }
+
+    /// Takes the open settings from another behavior.
+    fn with(mut self, other: Behavior, open: OpenSettings) -> Behavior {
+        if open.former_leaders {
+            self.former_leaders_answer = other.former_leaders_answer;
+        }
+        if open.reserve {
+            self.manual_retention = other.manual_retention;
+        }
+        self
+    }
+}
+
+/// Whether [`Config::manual_retention`] can affect the history.
 pub(crate) fn has_manual_snapshot(recording: &Recording) -> bool {
     let mut commands = recording.commands.iter();
     commands.any(|(_, command)| matches!(command, Command::TakeSnapshot { .. }))

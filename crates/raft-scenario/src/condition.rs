@@ -137,6 +137,8 @@ pub enum ServerState {
     AnyValue,
     /// Its commit index is this or higher.
     Committed(Index),
+    /// Its commit index is exactly this.
+    CommitIndex(Index),
     /// Its state machine has this value for the key; `None` if it has no value.
     Value(Arc<str>, Option<Arc<str>>),
     /// It is a leader, and all followers have all its entries.

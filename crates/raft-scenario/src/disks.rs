@@ -74,7 +74,7 @@ impl DiskLines {
     }
 
     /// Gives the servers their disks. Returns whether their terms had to be chosen, because the terms of their last
-    /// entries do not explain the logs.
+    /// entries do not fit the logs.
     pub(crate) fn apply_to(&self, config: &mut Config) -> Result<bool, InitialDiskError> {
         config.initial_disks = self.0.iter().map(|given| given.disk.clone()).collect();
         // A vote belongs to its term, so it fixes the term as well.

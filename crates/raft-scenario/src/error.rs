@@ -6,6 +6,8 @@ use playground_text::{Lang, Text, grammar, mistakes};
 use raft_sim::ConfigError;
 
 use crate::invalid::describe_config_error;
+use crate::repair::Repair;
+use crate::size::SizeLimit;
 
 /// Why a text is not a scenario.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -17,6 +19,8 @@ pub struct ParseError {
     pub kind: ParseErrorKind,
     /// How to fix it, if `kind` does not say.
     pub hint: Option<Text>,
+    /// The result of following the hint, until that has been tried.
+    pub(crate) repair: Option<Box<Repair>>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -31,6 +35,9 @@ pub enum ParseErrorKind {
         what: NameKind,
         name: String,
     },
+    /// The header names a version that this release does not know.
+    Version(String),
+    ExceedsLimit(SizeLimit),
     NoColon,
     /// A line begins with another programming language's comment mark.
     OtherComment {
@@ -94,10 +101,16 @@ impl ParseError {
 
     /// What is wrong and how to fix it, without the position.
     pub fn message(&self) -> Text {
-        match &self.hint {
+        let message = match &self.hint {
             Some(hint) => mistakes::with_hint(self.kind.text(), hint.clone()),
             None => self.kind.text(),
-        }
+        };
+        message.shortened()
+    }
+
+    /// Whether the text is refused for its size, rather than for a mistake in it.
+    pub fn exceeds_limit(&self) -> bool {
+        matches!(self.kind, ParseErrorKind::ExceedsLimit(_))
     }
 
     /// An error that concerns a whole line.
@@ -107,12 +120,14 @@ impl ParseError {
             column: 1,
             kind,
             hint: None,
+            repair: None,
         }
     }
 
     pub(crate) fn with_hint(self, hint: Text) -> ParseError {
         ParseError {
             hint: Some(hint),
+            repair: None,
             ..self
         }
     }
@@ -129,6 +144,8 @@ impl ParseErrorKind {
                 NameKind::Property => mistakes::unknown_property(name),
                 NameKind::MessageKind => mistakes::unknown_message_kind(name),
             },
+            Self::Version(given) => mistakes::unknown_version(given),
+            Self::ExceedsLimit(limit) => limit.text(),
             Self::NoColon => mistakes::missing(grammar::colon()),
             Self::NoUnit { number } => mistakes::no_unit(number),
             Self::OtherComment { mark } => mistakes::other_comment(mark),

@@ -253,6 +253,7 @@ impl ServerState {
             }
             ServerState::AnyValue => server.state().is_some_and(|state| state.iter().next().is_some()),
             ServerState::Committed(index) => node.commit_index() >= *index,
+            ServerState::CommitIndex(index) => node.commit_index() == *index,
             ServerState::Value(key, value) => server.state().and_then(|state| state.get(key)) == value.as_ref(),
             ServerState::AllMatched => node.leader_state().is_some_and(|leader| {
                 let last = node.log().last_index();

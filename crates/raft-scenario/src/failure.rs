@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use playground_text::{Lang, Text, failures, grammar, hints, mistakes};
+use playground_text::{Lang, Text, failures, hints, mistakes};
 use raft_core::{Index, Instant, NodeId, Refusal, SettingsError};
 
 use crate::allowed::Objection;
@@ -85,8 +85,8 @@ impl Failure {
 
     /// What failed, without the line, the time and the [situation](Failure::situation).
     pub fn message(&self) -> Text {
-        let script = &short(&self.text);
-        match &self.kind {
+        let script = &self.text;
+        let message = match &self.kind {
             FailureKind::TimedOut => failures::timed_out(script),
             FailureKind::TrueTooEarly => failures::true_too_early(script),
             FailureKind::TimePassed => failures::time_passed(script),
@@ -94,10 +94,9 @@ impl Failure {
             FailureKind::NoZone => failures::no_zone(script),
             FailureKind::NotActive(id) => failures::not_active(id.0, script),
             FailureKind::NotWriting(id) => failures::not_writing(id.0, script),
-            FailureKind::Refused { by: None, request, .. } => mistakes::with_hint(
-                failures::no_leader_to(request),
-                hints::wait_with("when the leader has committed an entry of its term"),
-            ),
+            FailureKind::Refused { by: None, request, .. } => {
+                mistakes::with_hint(failures::no_leader_to(request), hints::wait_for_leader())
+            }
             FailureKind::Refused {
                 by: Some(by),
                 request,
@@ -105,11 +104,9 @@ impl Failure {
                 wait_for,
             } => {
                 let hint = match wait_for {
-                    _ if *why == Refusal::NothingCommittedInTerm => {
-                        hints::wait_with(&format!("when S{by} has committed an entry of its term"))
-                    }
-                    Some(index) => hints::wait_with(&format!("when S{by} has committed {index}")),
-                    None => hints::if_intended(&format!("expect S{by} refused")),
+                    _ if *why == Refusal::NothingCommittedInTerm => hints::wait_for_own_entry(by.0),
+                    Some(index) => hints::wait_for_commit(by.0, index.0),
+                    None => hints::expect_refusal(by.0),
                 };
                 mistakes::with_hint(failures::refused(by.0, request, reason(*why)), hint)
             }
@@ -119,18 +116,16 @@ impl Failure {
             FailureKind::False => failures::not_true(script),
             FailureKind::Violated(property) => mistakes::with_hint(
                 failures::violated(property.id()),
-                hints::if_intended(&format!("expect violated {}", property.id())),
+                hints::expect_violation(property.id()),
             ),
             FailureKind::TrueChoices(count) => failures::true_choices(*count as u64, script),
             FailureKind::NotSolved => failures::not_solved(),
             FailureKind::NotAllowed(Objection { nth, tool, .. }) => failures::not_allowed(*nth, tool.name()),
-            FailureKind::OtherMoves(moves) => mistakes::with_hint(
-                failures::other_moves(),
-                hints::write(grammar::quoted(&format!("moves: {moves}"))),
-            ),
+            FailureKind::OtherMoves(moves) => mistakes::with_hint(failures::other_moves(), hints::state_moves(*moves)),
             FailureKind::SolvesItself => failures::solves_itself(),
             FailureKind::TooManySteps => failures::stopped(script),
-        }
+        };
+        message.shortened()
     }
 }
 
@@ -152,14 +147,5 @@ fn reason(why: Refusal) -> Text {
         Refusal::NoChange => failures::no_change(),
         Refusal::NoLeases => failures::no_leases(),
         Refusal::TooMuchUncommitted { bytes } => failures::too_much_uncommitted(bytes),
-    }
-}
-
-/// Truncates a line, which can be arbitrarily long.
-fn short(text: &str) -> String {
-    const CHARS_MAX: usize = 200;
-    match text.char_indices().nth(CHARS_MAX) {
-        Some((end, _)) => format!("{}…", &text[..end]),
-        None => text.to_string(),
     }
 }

@@ -1,7 +1,9 @@
 //! Decodes a scenario file in any common encoding, for the command line and the page. The caller supplies the decoder
 //! and the guess, so that the page needs no encoding tables until a file does.
 
-use playground_text::{Text, grammar, hints, mistakes};
+use playground_text::{Text, hints, mistakes};
+
+use crate::size::SizeLimit;
 
 const UTF_8: &str = "UTF-8";
 const UTF_16LE: &str = "UTF-16LE";
@@ -43,11 +45,14 @@ pub fn decode(bytes: &[u8], decoder: Decoder<'_>, guess: &str) -> Result<Decoded
             is_guess,
         })
     };
+    if bytes.len() > SizeLimit::Scenario.bytes_max() {
+        return Err(SizeLimit::Scenario.text());
+    }
     if let Some(format) = other_format(bytes) {
         return Err(mistakes::in_line(1, mistakes::with_hint(format, hints::save_as_text())));
     }
     if bytes.iter().all(u8::is_ascii_whitespace) {
-        let hint = hints::begin_with_line(grammar::quoted("title: My first scenario"));
+        let hint = hints::add_title();
         return Err(mistakes::in_line(1, mistakes::with_hint(mistakes::empty_file(), hint)));
     }
     if let Some(&(_, encoding)) = BYTE_ORDER_MARKS.iter().find(|(mark, _)| bytes.starts_with(mark)) {
@@ -115,5 +120,5 @@ fn broken(bytes: &[u8], encoding: &'static str) -> Text {
     let end = bytes[first..].iter().position(|byte| matches!(byte, b'\n' | b'\r'));
     let start = before.rfind('\n').map_or(0, |start| start + 1);
     let text = String::from_utf8_lossy(&bytes[start..end.map_or(bytes.len(), |end| first + end)]).into_owned();
-    mistakes::in_line(line as u64, mistakes::unreadable(&text))
+    mistakes::in_line(line as u64, mistakes::unreadable(&text).shortened())
 }

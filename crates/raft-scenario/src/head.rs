@@ -3,13 +3,14 @@
 use playground_text::{Text, grammar, hints};
 use raft_core::Instant;
 
+use crate::attempts::OpenSettings;
 use crate::disks::DiskLines;
 use crate::error::{ParseError, ParseErrorKind};
 use crate::instruction::Instruction;
 use crate::line::Line;
-use crate::lists::one_of;
 use crate::presentation::Presentation;
 use crate::setting::Setting;
+use crate::spelling::in_ascii;
 use crate::task::Task;
 use crate::{Caption, LocalizedText, Puzzle, Question, Scenario, ScriptAction, ScriptStep, When};
 use raft_sim::{Config, ConfigError, ZonesError};
@@ -19,6 +20,7 @@ const WAIT_US_MAX: u64 = 5_000_000;
 
 #[derive(Default)]
 pub(crate) struct Head {
+    has_version: bool,
     title: PartialText,
     text: PartialText,
     keywords: PartialText,
@@ -131,6 +133,20 @@ fn repeated(start: Line<'_>, what: Text) -> ParseError {
     error.with_hint(hints::remove_one())
 }
 
+/// Parses "version: 2". Returns `false` if the line begins with something else.
+pub(crate) fn parse_version(line: &mut Line<'_>) -> Result<bool, ParseError> {
+    let start = *line;
+    if !line.accept("version") {
+        return Ok(false);
+    }
+    line.expect_colon(&start)?;
+    let value = *line;
+    match line.rest_before_comment() {
+        given if in_ascii(given) == "2" => Ok(true),
+        given => Err(value.error(ParseErrorKind::Version(given.to_owned()))),
+    }
+}
+
 impl Head {
     pub(crate) fn parse(&mut self, line: &mut Line<'_>, continues: Continuation) -> Result<Continuation, ParseError> {
         let start = *line;
@@ -165,7 +181,11 @@ impl Head {
         if self.disks.parse(line)? {
             return line.expect_end().map(|()| Continuation::Nothing);
         }
-        if line.accept("moves") {
+        if parse_version(line)? {
+            if std::mem::replace(&mut self.has_version, true) {
+                return Err(repeated(start, grammar::quoted("version")));
+            }
+        } else if line.accept("moves") {
             line.expect_colon(&start)?;
             if self.puzzle.moves.replace(line.integer(grammar::number())?).is_some() {
                 return Err(repeated(start, grammar::quoted("moves")));
@@ -196,11 +216,9 @@ impl Head {
                 let mut rest = start.aside();
                 let is_instruction = Instruction::parse(&mut rest).is_ok() && rest.is_at_end();
                 match continues {
-                    _ if is_instruction => {
-                        error.with_hint(hints::write(grammar::quoted(&format!("at 0 ms: {written}"))))
-                    }
+                    _ if is_instruction => start.suggest_rest(error, &format!("at 0 ms: {written}")),
                     Continuation::Nothing if is_prose && is_first && error.hint.is_none() => {
-                        error.with_hint(hints::write(grammar::quoted(&format!("title: {written}"))))
+                        start.suggest_rest(error, &format!("title: {written}"))
                     }
                     Continuation::Text(_) if is_prose && error.hint.is_none() => error.with_hint(hints::indent()),
                     _ => error,
@@ -245,10 +263,13 @@ impl Head {
 
     pub(crate) fn finish(self, mut script: Vec<ScriptStep>, last_line: usize) -> Result<Scenario, ParseError> {
         let (mut config, has_chosen_terms) = self.config()?;
-        let title = self.title.words().ok_or_else(|| {
-            let hint = hints::begin_with_line(one_of(&["title: My first scenario", "标题: 第一个场景"]));
-            missing(1, grammar::title(), hint)
-        })?;
+        let is_open = |sets: fn(&Setting) -> bool| !self.has_version && !self.settings.iter().any(|(_, it)| sets(it));
+        let open = OpenSettings {
+            former_leaders: is_open(|setting| matches!(setting, Setting::FormerLeadersAnswer(_))),
+            reserve: is_open(|setting| matches!(setting, Setting::ManualSnapshotReserve(_))),
+        };
+        let no_title = || missing(1, grammar::title(), hints::add_title());
+        let title = self.title.words().ok_or_else(no_title)?;
         let first_unpaired_line = first_unpaired_line(&self.lines_of_questions);
         let questions = questions(self.questions).ok_or_else(|| {
             let hint = hints::pair_questions();
@@ -279,8 +300,7 @@ impl Head {
             script.insert(0, first);
         }
         let puzzle = self.puzzle.finish(&mut script, last_line)?;
-        // A stored solution is only valid for exactly the cluster in which it was found.
-        config.former_leaders_answer = puzzle.is_none();
+        open.begin(&mut config, puzzle.is_some());
         Ok(Scenario {
             puzzle,
             title,
@@ -290,6 +310,7 @@ impl Head {
             presentation: self.presentation,
             config,
             has_chosen_terms,
+            open,
             seed: self.seed.unwrap_or(1),
             wait_us_max: self.wait_us_max.unwrap_or(WAIT_US_MAX),
             script,
@@ -299,11 +320,7 @@ impl Head {
     /// Applies all settings. Only the final configuration must be valid. If it is not, the error points to the first
     /// setting after which the same error occurred. Also returns whether the servers' terms were chosen.
     fn config(&self) -> Result<(Config, bool), ParseError> {
-        let mut config = Config {
-            // A script does not name its release, so `Attempts` tries smaller reserves if the script fails.
-            manual_retention: raft_core::Retention::ForNextLeader,
-            ..Config::default()
-        };
+        let mut config = Config::default();
         let mut errors = Vec::new();
         // Zones set the number of servers too. They are applied first, so that a conflicting `servers:` is reported
         // instead of overwritten.
@@ -331,8 +348,7 @@ impl Head {
                     && of_disk.server.0 > config.servers
                 {
                     let last = config.initial_disks.iter().map(|disk| disk.server).max();
-                    let setting = format!("servers: {}", last.unwrap_or(of_disk.server));
-                    mistake = mistake.with_hint(hints::write(grammar::quoted(&setting)));
+                    mistake = mistake.with_hint(hints::more_servers(last.unwrap_or(of_disk.server).0));
                 }
                 Err(mistake)
             }
@@ -352,12 +368,11 @@ impl PuzzleLines {
         if !has_lines && hint.is_none() && learned.is_none() && self.solution.is_none() {
             return Ok(None);
         }
-        let lacks = |line, what, example: &str| missing(line, what, hints::puzzle_needs(example));
         if self.task.goals.is_empty() {
-            return Err(lacks(1, grammar::goal(), "goal: S3 leads"));
+            return Err(missing(1, grammar::goal(), hints::add_goal()));
         }
         if self.task.allowed.is_none() {
-            return Err(lacks(1, grammar::quoted("may"), "may: crash, restart"));
+            return Err(missing(1, grammar::quoted("may"), hints::add_may()));
         }
         if self.solution.is_none() {
             check_ends_with_task(script, last_line)?;
@@ -390,8 +405,7 @@ fn check_ends_with_task(script: &[ScriptStep], last_line: usize) -> Result<(), P
     let actions = script.iter().flat_map(|step| &step.actions);
     let mut actions = actions.skip_while(|(.., action)| !matches!(action, ScriptAction::Say(_)));
     if actions.next().is_none() {
-        let hint = hints::puzzle_needs("say: Make S3 the leader.");
-        return Err(missing(last_line, grammar::task(), hint));
+        return Err(missing(last_line, grammar::task(), hints::add_task()));
     }
     match actions.find(|(.., action)| matches!(action, ScriptAction::Do(_) | ScriptAction::Say(_))) {
         Some((line, ..)) => {
@@ -454,14 +468,13 @@ fn questions([en, zh, answers_en, answers_zh]: [Vec<Option<String>>; 4]) -> Opti
 
 /// Adds a hint if the line begins with a time that lacks "at" or "+".
 pub(crate) fn hint_at_time(start: Line<'_>, error: ParseError) -> ParseError {
-    let mut start = start.aside();
-    start.accept_sign("@");
-    let time = start;
-    match start.time_us() {
-        Ok(_) => {
-            let time = start.written_since(&time);
-            error.with_hint(hints::write(one_of(&[&format!("at {time}:"), &format!("+{time}:")])))
-        }
-        Err(_) => error,
+    let mut line = start.aside();
+    line.accept_sign("@");
+    let time_start = line;
+    if line.time_us().is_err() {
+        return error;
     }
+    let time = line.written_since(&time_start);
+    line.accept_sign(":");
+    start.suggest(error, &line, &format!("at {time}:"), hints::time_of_step(time))
 }

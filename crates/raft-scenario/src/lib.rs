@@ -2,6 +2,7 @@
 //!
 //! ```text
 //! # A comment.
+//! version: 2
 //! title: Two leaders of one term
 //! 标题: 同一任期，两个领导者
 //! text: S1 and S2 time out together. Without the rule …
@@ -24,7 +25,7 @@
 //! **The header** has a title, an optional text, and [settings](Setting), each with a name, a colon and a value. The
 //! title and the text can be in English, Chinese or both. Missing settings default to [`Config::default`];
 //! `seed` is 1, and `patience` is 5 s. A setting can be for some servers only: `options of S2: pre-vote`. Servers
-//! can start with a log: `log of S1: 1 1 2`.
+//! can start with a log: `log of S1: 1 1 2`. Without `version: 2`, a script gets several [`Attempts`].
 //!
 //! **The script** is a list of steps. A step begins with its time:
 //!
@@ -111,12 +112,14 @@ mod presentation;
 mod progress;
 mod puzzle;
 mod refusal;
+mod repair;
 mod script_of;
 #[cfg(not(target_family = "wasm"))]
 mod search;
 mod server_selector;
 mod setting;
 mod situation;
+mod size;
 mod spelling;
 mod tally;
 mod task;
@@ -151,6 +154,7 @@ pub use script_of::script_of;
 pub use search::{Findings, Solution};
 pub use server_selector::ServerSelector;
 pub use setting::Setting;
+pub use size::SizeLimit;
 pub use task::{Choice, Goal, Task};
 pub use times::Times;
 
@@ -168,9 +172,10 @@ pub struct Scenario {
     pub keywords: LocalizedText,
     pub presentation: Presentation,
     pub config: Config,
-    /// Whether the servers' initial terms had to be chosen, because the terms of their last entries do not explain the
+    /// Whether the servers' initial terms had to be chosen, because the terms of their last entries do not fit the
     /// logs.
     pub has_chosen_terms: bool,
+    open: attempts::OpenSettings,
     pub seed: u64,
     /// How long a step waits for its condition, in microseconds.
     pub wait_us_max: u64,

@@ -10,9 +10,14 @@ use playground_text::{ServerNames, Text, grammar, hints};
 
 use crate::advice::advice;
 use crate::error::{NameKind, ParseError, ParseErrorKind};
+use crate::repair::{self, Repair};
+use crate::size::SizeLimit;
 use crate::spelling::{in_ascii, is_keyword, nearest};
 
 pub(crate) use numbers::TIME_US_MAX;
+
+/// The longest line that a hint rewrites. Errors shorten longer quotations, which would spoil the wording.
+const QUOTED_CHARS_MAX: usize = 250;
 
 /// A line of the scenario, and the keywords that the parser has tried in it.
 #[derive(Debug)]
@@ -33,6 +38,8 @@ pub(crate) struct SourceLine<'a> {
     hides_errors: Cell<bool>,
     /// Where the parser has found a comment, in bytes. A "#" in prose does not begin one.
     comment: Cell<Option<usize>>,
+    /// The error for a value that is too long. It is kept here because the parser may go on to try other readings.
+    exceeded: OnceCell<ParseError>,
 }
 
 /// Whether an editor offers a keyword that the parser has tried.
@@ -58,6 +65,7 @@ impl<'a> SourceLine<'a> {
             tried: RefCell::default(),
             hides_errors: Cell::new(false),
             comment: Cell::new(None),
+            exceeded: OnceCell::new(),
         }
     }
 
@@ -68,6 +76,11 @@ impl<'a> SourceLine<'a> {
 
     pub(crate) fn written(&self) -> &'a str {
         self.written
+    }
+
+    /// Prefers an exceeded limit to the error that the parser ended up with.
+    pub(crate) fn cause_of(&self, error: ParseError) -> ParseError {
+        self.exceeded.get().cloned().unwrap_or(error)
     }
 
     /// The line as it was written, up to the comment that the parser has found in it.
@@ -220,11 +233,36 @@ impl<'a> Line<'a> {
 
     pub(crate) fn error(&self, kind: ParseErrorKind) -> ParseError {
         ParseError {
-            line: self.source.number,
             column: self.column(),
-            kind,
-            hint: None,
+            ..ParseError::in_line(self.source.number, kind)
         }
+    }
+
+    /// Adds a hint to replace everything from here to `end` with `wording`. A line that is too long to quote gets none.
+    pub(crate) fn suggest(&self, error: ParseError, end: &Line<'_>, wording: &str, hint: Text) -> ParseError {
+        let source = self.source;
+        if source.hides_errors.get() || source.written.chars().nth(QUOTED_CHARS_MAX).is_some() {
+            return error;
+        }
+        let before: String = source.written.chars().take(self.column() - 1).collect();
+        let after = &source.written[before.len() + end.written_since(self).len()..];
+        let repair = Repair {
+            line: [&before, wording, after.trim_end()].concat(),
+            end_column: self.column() + wording.chars().count(),
+        };
+        ParseError {
+            repair: Some(Box::new(repair)),
+            ..error.with_hint(hint)
+        }
+    }
+
+    /// Adds a hint to write `wording` instead of the rest of the line.
+    pub(crate) fn suggest_rest(&self, error: ParseError, wording: &str) -> ParseError {
+        let end = Line {
+            at: self.source.ascii.len(),
+            ..*self
+        };
+        self.suggest(error, &end, wording, repair::write(wording))
     }
 
     /// The error for a line that does not continue with `what`.
@@ -308,6 +346,17 @@ impl<'a> Line<'a> {
 
     /// Reads the next word, or any text in quotation marks.
     pub(crate) fn word(&mut self, what: Text) -> Result<&'a str, ParseError> {
+        let start = *self;
+        let word = self.word_of_any_length(what)?;
+        if word.len() > SizeLimit::Value.bytes_max() {
+            let error = start.error(ParseErrorKind::ExceedsLimit(SizeLimit::Value));
+            self.source.exceeded.get_or_init(|| error.clone());
+            return Err(error);
+        }
+        Ok(word)
+    }
+
+    fn word_of_any_length(&mut self, what: Text) -> Result<&'a str, ParseError> {
         let is_quoted = self.accept_sign("\"");
         let (start, word) = (*self, self.peek());
         if !is_quoted && word.is_empty() {
@@ -431,8 +480,7 @@ impl<'a> Line<'a> {
             .rest_as_written()
             .trim_start_matches(['=', '-', ';', ',', '.', '，', '；', '。', '＝']);
         let with_colon = format!("{name}: {}", rest.trim_start());
-        let hint = hints::write(grammar::quoted(with_colon.trim_end()));
-        Err(self.error(ParseErrorKind::NoColon).with_hint(hint))
+        Err(start.suggest_rest(self.error(ParseErrorKind::NoColon), with_colon.trim_end()))
     }
 
     pub(crate) fn expect_end(&self) -> Result<(), ParseError> {

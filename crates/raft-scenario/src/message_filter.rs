@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use playground_text::grammar;
+use playground_text::{grammar, hints};
 use raft_core::session::ClientId;
 use raft_core::{Body, Index, Payload, Term};
 
@@ -79,7 +79,9 @@ impl MessageKind {
         if let Some((kind, _)) = found {
             return Ok(*kind);
         }
-        Err(line.unknown(NameKind::MessageKind))
+        let mut error = line.unknown(NameKind::MessageKind);
+        error.hint.get_or_insert_with(hints::name_message_kind);
+        Err(error)
     }
 
     fn fits(self, packet: &Packet) -> bool {

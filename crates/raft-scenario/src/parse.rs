@@ -7,12 +7,14 @@ use crate::caption::{Caption, CaptionLine};
 use crate::condition::Condition;
 use crate::disks::DiskLines;
 use crate::error::{ParseError, ParseErrorKind};
-use crate::head::{Continuation, Head, heading_names, hint_at_time};
+use crate::head::{Continuation, Head, heading_names, hint_at_time, parse_version};
 use crate::instruction::Instruction;
 use crate::line::{Line, SourceLine};
 use crate::lists::one_of_or_end;
 use crate::presentation::declared_names;
+use crate::repair::with_tried_hint;
 use crate::setting::Setting;
+use crate::size::SizeLimit;
 use crate::task::Choice;
 use crate::{Scenario, ScriptAction, ScriptStep, When};
 
@@ -33,15 +35,15 @@ impl Scenario {
     /// The first error, with its position.
     pub fn parse_with_names(text: &str, names: ServerNames) -> Result<Scenario, ParseError> {
         let text = without_byte_order_mark(text);
-        let mut parser = Parser::new(text);
-        parser.names = parser.names.or(names);
-        let mut last_line = 1;
-        for (position, written) in lines(text).enumerate() {
-            last_line = position + 1;
-            parser.parse_line(&parser.source(last_line, written))?;
-        }
+        check_size(text)?;
+        let parser = Parser::after(text, names, lines(text)).map_err(|error| {
+            let above = error.line - 1;
+            with_tried_hint(error, |line| {
+                Parser::after(text, names, lines(text).take(above).chain([line])).map(drop)
+            })
+        })?;
         check_choices(&parser.script)?;
-        parser.head.finish(parser.script, last_line)
+        parser.head.finish(parser.script, lines(text).count().max(1))
     }
 
     /// Whether a text is meant to be a scenario, perhaps with mistakes: one of its lines is a title or a step.
@@ -76,6 +78,21 @@ impl Parser {
             margin,
             names: headings.find_map(declared_names).unwrap_or_default(),
         }
+    }
+
+    /// The parser for a text after it has read these lines, which can differ from the text's own.
+    pub(crate) fn after<'a>(
+        text: &str,
+        names: ServerNames,
+        lines: impl Iterator<Item = &'a str>,
+    ) -> Result<Parser, ParseError> {
+        let mut parser = Parser::new(text);
+        parser.names = parser.names.or(names);
+        for (number, written) in (1..).zip(lines) {
+            let source = parser.source(number, written);
+            parser.parse_line(&source).map_err(|error| source.cause_of(error))?;
+        }
+        Ok(parser)
     }
 
     pub(crate) fn source<'a>(&self, number: usize, written: &'a str) -> SourceLine<'a> {
@@ -219,6 +236,17 @@ pub(crate) fn without_byte_order_mark(text: &str) -> &str {
     text.strip_prefix('\u{feff}').unwrap_or(text)
 }
 
+fn check_size(text: &str) -> Result<(), ParseError> {
+    let exceeds = |line, limit| Err(ParseError::in_line(line, ParseErrorKind::ExceedsLimit(limit)));
+    if text.len() > SizeLimit::Scenario.bytes_max() {
+        return exceeds(1, SizeLimit::Scenario);
+    }
+    match lines(text).position(|line| line.len() > SizeLimit::Line.bytes_max()) {
+        Some(position) => exceeds(position + 1, SizeLimit::Line),
+        None => Ok(()),
+    }
+}
+
 /// Checks that each question with choices has two to four of them, and that a later caption answers it.
 fn check_choices(script: &[ScriptStep]) -> Result<(), ParseError> {
     let mut captions = script.iter().flat_map(ScriptStep::captions).peekable();
@@ -275,7 +303,8 @@ fn is_certainly_script(line: Line<'_>) -> bool {
     let (mut setting, mut step) = (line.aside(), line.aside());
     let is_setting = matches!(Setting::parse(&mut setting), Ok(Some(_))) && setting.is_at_end();
     let is_step = matches!(When::parse(&mut step), Ok(Some(_))) && step.accept_sign(":");
-    is_setting || is_step && (step.is_at_end() || action(&mut step).is_ok())
+    let is_version = parse_version(&mut line.aside()) == Ok(true);
+    is_setting || is_version || is_step && (step.is_at_end() || action(&mut step).is_ok())
 }
 
 fn continue_text(text: &mut String, more: &str) {
@@ -308,7 +337,7 @@ fn expect_colon_of_step(line: &mut Line<'_>) -> Result<(), ParseError> {
     if is_action {
         let (step, action) = (here.written_since(&line.beginning()), first.rest_as_written());
         let error = here.error(ParseErrorKind::NoColon);
-        return Err(error.with_hint(hints::write(grammar::quoted(&format!("{step}: {action}")))));
+        return Err(line.beginning().suggest_rest(error, &format!("{step}: {action}")));
     }
     Err(here.expected(one_of_or_end(&[":", "and", "or"])))
 }
@@ -351,7 +380,7 @@ fn add_to_caption(
     let no_caption = || {
         start
             .expected(grammar::caption_before())
-            .with_hint(hints::begin_with("say: …"))
+            .with_hint(hints::add_caption())
     };
     match caption_line {
         CaptionLine::Annotation(annotation) => {
@@ -363,7 +392,7 @@ fn add_to_caption(
             let no_question = || {
                 start
                     .expected(grammar::question_before())
-                    .with_hint(hints::begin_with("ask: …"))
+                    .with_hint(hints::add_question())
             };
             let question = last.filter(|caption| caption.is_question).ok_or_else(no_question)?;
             question.choices.push(Choice::parse(&mut line)?);
@@ -392,7 +421,7 @@ fn add_to_caption(
 
 fn action(line: &mut Line<'_>) -> Result<ScriptAction, ParseError> {
     let start = *line;
-    if line.accept("expect") {
+    if line.accept_any(&["expect", "assert", "check", "verify"]) {
         let _is_optional = line.accept_sign(":") || line.accept("that");
         let conditions = Condition::parse_all(line, false)?;
         return Ok(match within_us(line)? {
@@ -412,29 +441,28 @@ fn within_us(line: &mut Line<'_>) -> Result<Option<u64>, ParseError> {
 /// The error for a header line that comes after the first step, if this is one.
 fn late_error(start: Line<'_>) -> Option<ParseError> {
     let start = start.aside();
-    let late = |hint| Some(start.error(ParseErrorKind::AfterFirstStep).with_hint(hint));
+    let late = || start.error(ParseErrorKind::AfterFirstStep).with_hint(hints::move_up());
     let mut line = start;
-    match Setting::parse(&mut line) {
+    let parsed = Setting::parse(&mut line);
+    let or_change = |change: &str| Some(start.suggest(late(), &line, change, hints::move_up_or_change(change)));
+    match parsed {
         Ok(Some((setting, whose))) if whose.is_some() || setting.is_node_setting() => {
-            let setting = line.written_since(&start);
-            late(hints::move_up_or_change(&format!("set {setting}")))
+            or_change(&format!("set {}", line.written_since(&start)))
         }
-        Ok(Some((setting, _))) if setting.is_instruction() => {
-            let change = line.written_since(&start).replacen([':', '：'], "", 1);
-            late(hints::move_up_or_change(&change))
-        }
-        Ok(Some(_)) => late(hints::move_up()),
+        Ok(Some((setting, _))) if Instruction::of_setting(&setting).is_some() => or_change(
+            &line
+                .written_since(&start)
+                .replacen([':', '：'], " ", 1)
+                .replace("  ", " "),
+        ),
+        Ok(Some(_)) => Some(late()),
         Ok(None) | Err(_) => {
-            let mut names = heading_names().chain(["seed", "patience", "may", "moves", "idea"]);
+            let mut names = heading_names().chain(["version", "seed", "patience", "may", "moves", "idea"]);
             let is_heading = names.any(|name| {
                 let mut line = start;
                 line.accept(name) && line.accept_sign(":")
             });
-            if is_heading || DiskLines::begin(start) {
-                late(hints::move_up())
-            } else {
-                None
-            }
+            (is_heading || DiskLines::begin(start)).then(late)
         }
     }
 }

@@ -3,14 +3,16 @@
 use playground_text::{ServerNames, Text, mistakes};
 
 use crate::condition::Condition;
-use crate::error::ParseError;
+use crate::error::{ParseError, ParseErrorKind};
 use crate::evaluate::Context;
 use crate::failure::{Failure, FailureKind};
 use crate::instruction::Instruction;
 use crate::judge::Judge;
 use crate::line::{Line, SourceLine};
 use crate::progress::step_and_count;
+use crate::repair::with_tried_hint;
 use crate::situation::describe_roles;
+use crate::size::SizeLimit;
 use crate::tally::{Epoch, EventTally};
 use crate::task::Task;
 use raft_sim::Replayer;
@@ -99,16 +101,25 @@ impl Phrase<'_> {
     ///
     /// If the phrase is not a goal.
     pub fn judge(self, timeline: &Timeline) -> Result<Judge, PhraseError> {
-        let mut task = Task::default();
-        self.parse(|line| task.parse_goal(line))?;
+        let task = self.parse(|line| {
+            let mut task = Task::default();
+            task.parse_goal(line).map(|()| task)
+        })?;
         Ok(Judge::new(&task, timeline.recording(), timeline.moment()))
     }
 
-    fn parse<T>(self, parse: impl FnOnce(&mut Line<'_>) -> Result<T, ParseError>) -> Result<T, PhraseError> {
-        let source = SourceLine::new(1, self.text).with_names(self.names);
-        let mut line = source.line();
-        let parsed = parse(&mut line).and_then(|parsed| line.expect_end().map(|()| parsed));
-        parsed.map_err(PhraseError::Parse)
+    fn parse<T>(self, parse: impl Fn(&mut Line<'_>) -> Result<T, ParseError>) -> Result<T, PhraseError> {
+        let parse_whole = |text: &str| {
+            if text.len() > SizeLimit::Line.bytes_max() {
+                return Err(ParseError::in_line(1, ParseErrorKind::ExceedsLimit(SizeLimit::Line)));
+            }
+            let source = SourceLine::new(1, text).with_names(self.names);
+            let mut line = source.line();
+            let parsed = parse(&mut line).and_then(|parsed| line.expect_end().map(|()| parsed));
+            parsed.map_err(|error| source.cause_of(error))
+        };
+        let tried = |error| with_tried_hint(error, |text| parse_whole(text).map(drop));
+        parse_whole(self.text).map_err(|error| PhraseError::Parse(tried(error)))
     }
 }
 

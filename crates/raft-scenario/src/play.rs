@@ -379,7 +379,7 @@ impl ScriptRunner {
             text: text.to_string(),
             at: self.world.now(),
             kind,
-            situation,
+            situation: situation.shortened(),
         });
     }
 

@@ -6,10 +6,10 @@
 mod settings;
 mod wordings;
 
-use raft_core::{Instant, Retention};
-use raft_sim::{Command, Moment, Recording, Replayer, World};
+use raft_core::Instant;
+use raft_sim::{Command, Config, Moment, Recording, Replayer, World};
 
-use crate::attempts::has_manual_snapshot;
+use crate::attempts::{VERSION_LINE, has_manual_snapshot};
 use crate::instruction::Instruction;
 use crate::line::{SourceLine, TIME_US_MAX};
 use crate::refusal::refusal;
@@ -21,7 +21,7 @@ use wordings::wordings;
 ///
 /// # Panics
 ///
-/// If the recording's configuration does not pass [`Config::check`](raft_sim::Config::check).
+/// If the recording's configuration does not pass [`Config::check`].
 pub fn script_of(recording: &Recording, end: Moment, title: &str) -> String {
     let mut writer = ScriptWriter {
         recording,
@@ -53,7 +53,7 @@ fn head(recording: &Recording, title: &str) -> String {
     } else {
         title.trim()
     };
-    let mut text = format!("title: {title}\n");
+    let mut text = format!("{VERSION_LINE}\ntitle: {title}\n");
     if recording.seed != 1 {
         text += &format!("seed: {}\n", recording.seed);
     }
@@ -61,7 +61,7 @@ fn head(recording: &Recording, title: &str) -> String {
         text.extend([&line, "\n"]);
     }
     let retention = recording.config.manual_retention;
-    if retention != Retention::ForNextLeader && has_manual_snapshot(recording) {
+    if retention != Config::default().manual_retention && has_manual_snapshot(recording) {
         text.extend([&reserve_line(retention), "\n"]);
     }
     text + "\n"

@@ -51,7 +51,7 @@ impl ServerSelector {
             Ok(ServerSelector::Followers)
         } else if line.accept_any(&["everybody", "everyone", "every server", "all servers", "all"]) {
             Ok(ServerSelector::Everybody)
-        } else if line.accept_any(&["somebody", "anybody", "any server", "a server"]) {
+        } else if line.accept_any(&["somebody", "someone", "anybody", "anyone", "any server", "a server"]) {
             Ok(ServerSelector::Anybody)
         } else if line.accept_any(&["a majority", "the majority", "a majority of the servers"]) {
             Ok(ServerSelector::Majority)

@@ -64,6 +64,8 @@ pub enum Setting {
     SnapshotEvery(u64),
     /// "manual snapshot reserve: none", "for followers" or "for the next leader".
     ManualSnapshotReserve(Retention),
+    /// "former leaders: answer" or "stay silent".
+    FormerLeadersAnswer(bool),
     /// "workload: 3 clients every 100 ms, 4 keys, 30% reads, 10% compare-and-sets, with lease".
     Workload(Workload),
 }
@@ -88,7 +90,7 @@ impl Setting {
         let mut whose = None;
         let mut is = |name: &'static str| {
             let mut ahead = start;
-            if !ahead.accept(name) {
+            if !ahead.accept_synonyms(other_names(name)) && !ahead.accept(name) {
                 return false;
             }
             let of = |line: &mut Line<'_>| {
@@ -98,7 +100,9 @@ impl Setting {
                 ServerSelector::parse_joined(line)
             };
             let of = ahead.optional(of);
-            if ahead.accept_sign(":") {
+            // "set heartbeat to 75 ms" needs no colon.
+            let is_instruction = beginning.column() < start.column();
+            if ahead.accept_sign(":") || is_instruction && ahead.accept_synonyms(&["to"]) {
                 *line = ahead;
                 whose = of;
                 return true;
@@ -164,6 +168,8 @@ impl Setting {
             Setting::SnapshotEvery(line.quantity("entries", grammar::number_of_entries())?)
         } else if is("manual snapshot reserve") {
             Setting::ManualSnapshotReserve(reserve(line)?)
+        } else if is("former leaders") {
+            Setting::FormerLeadersAnswer(former_leaders_answer(line)?)
         } else if is("workload") {
             Setting::Workload(workload(line)?)
         } else {
@@ -221,13 +227,9 @@ impl Setting {
             | Setting::ClientTimeout(_)
             | Setting::SnapshotEvery(_)
             | Setting::ManualSnapshotReserve(_)
+            | Setting::FormerLeadersAnswer(_)
             | Setting::Workload(_) => false,
         }
-    }
-
-    /// Whether the same words without the colon are an instruction.
-    pub(crate) fn is_instruction(&self) -> bool {
-        self.is_of_links() || matches!(self, Setting::Disk(..))
     }
 
     /// Whether links can have different values.
@@ -296,9 +298,19 @@ impl Setting {
             Setting::ClientTimeout(us) => config.client_timeout_us = *us,
             Setting::SnapshotEvery(entries) => config.snapshot_every = Some(*entries),
             Setting::ManualSnapshotReserve(retention) => config.manual_retention = *retention,
+            Setting::FormerLeadersAnswer(answer) => config.former_leaders_answer = *answer,
             Setting::Workload(workload) => config.workload = Some(workload.clone()),
             _ => {}
         }
+    }
+}
+
+/// What else people call a setting.
+fn other_names(name: &str) -> &'static [&'static str] {
+    match name {
+        "servers" => &["nodes"],
+        "heartbeat" => &["heartbeat interval"],
+        _ => &[],
     }
 }
 
@@ -342,6 +354,21 @@ fn reserve_name(retention: Retention) -> &'static str {
 /// The line that sets [`Config::manual_retention`].
 pub(crate) fn reserve_line(retention: Retention) -> String {
     format!("manual snapshot reserve: {}", reserve_name(retention))
+}
+
+fn former_leaders_answer(line: &mut Line<'_>) -> Result<bool, ParseError> {
+    let mut all = [true, false].into_iter();
+    all.find(|&answer| line.accept(former_leaders_name(answer)))
+        .ok_or_else(|| line.expected(one_of(&[true, false].map(former_leaders_name))))
+}
+
+fn former_leaders_name(answer: bool) -> &'static str {
+    if answer { "answer" } else { "stay silent" }
+}
+
+/// The line that sets [`Config::former_leaders_answer`].
+pub(crate) fn former_leaders_line(answer: bool) -> String {
+    format!("former leaders: {}", former_leaders_name(answer))
 }
 
 fn options(line: &mut Line<'_>) -> Result<Setting, ParseError> {

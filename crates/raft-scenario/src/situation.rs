@@ -13,6 +13,9 @@ use crate::script_of::percent;
 
 use raft_sim::{Client, Config, Server, World, kv};
 
+/// A condition can be arbitrarily wide, so only this many aspects are described. "a client" alone has one for each client.
+const ASPECTS_MAX: usize = Config::CLIENTS_MAX as usize + 8;
+
 /// What a condition asks about.
 #[derive(Clone, PartialEq, Eq)]
 enum Aspect {
@@ -87,7 +90,7 @@ impl Aspect {
             Condition::Server(_, state) => ServerAspect::of(state).map_or(Aspect::Roles, Aspect::Servers),
             _ => Aspect::Roles,
         };
-        if !all.contains(&asked) {
+        if all.len() < ASPECTS_MAX && !all.contains(&asked) {
             all.push(asked);
         }
     }
@@ -110,7 +113,7 @@ impl ServerAspect {
             ServerState::Entry { index, .. } | ServerState::Lacks { index, .. } => Self::Entry(*index),
             ServerState::Log(_) => Self::Log,
             ServerState::Logged(key, _) => Self::Logged(key.clone()),
-            ServerState::Committed(_) => Self::Committed,
+            ServerState::Committed(_) | ServerState::CommitIndex(_) => Self::Committed,
             ServerState::HasSnapshot(_) => Self::Snapshots,
             ServerState::DiskIsStalled | ServerState::IsWriting => Self::Disks,
             ServerState::ClockRuns(_) => Self::Clocks,

@@ -26,6 +26,11 @@ impl Times {
             Some(Times::AtMost)
         } else if line.accept("more than") {
             Some(|times| Times::AtLeast(times + 1))
+        } else if line.accept_synonyms(&["fewer than", "less than"]) {
+            if line.clone().optional(|line| line.integer(grammar::number())) == Some(0) {
+                return Err(line.expected(grammar::positive_number()));
+            }
+            Some(|times| Times::AtMost(times - 1))
         } else if line.accept_any(&["exactly", "only"]) {
             Some(Times::Exactly)
         } else {

@@ -17,7 +17,9 @@ fn read(name: &str) -> String {
 #[test]
 fn the_templates_play_without_failures() {
     for name in ["example.en", "example.zh", "puzzle.en", "puzzle.zh"] {
-        let scenario = Scenario::parse(&read(&format!("{name}.raft"))).expect(name);
+        let text = read(&format!("{name}.raft"));
+        assert!(text.starts_with("version: 2"), "{name}");
+        let scenario = Scenario::parse(&text).expect(name);
         assert_eq!(scenario.puzzle.is_some(), name.starts_with("puzzle"));
         assert_eq!(scenario.play().failures, [], "{name}");
     }

@@ -63,7 +63,7 @@ fn a_partly_typed_word_or_phrase_is_completed() {
         ("when S1 does not le", 2, &["leads"]),
         ("when S1 is not a c", 1, &["candidate"]),
         ("when S1 leads wi", 2, &["within"]),
-        ("+10m", 1, &["ms"]),
+        ("+10m", 1, &["ms", "min"]),
         ("+10", 0, &[]),
         ("then: ask: Who?\n  choice: nob", 3, &["nobody"]),
     ] {

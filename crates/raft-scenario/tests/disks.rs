@@ -28,7 +28,7 @@ fn servers_boot_from_their_disks() {
 }
 
 #[test]
-fn missing_terms_are_the_lowest_that_explain_the_logs() {
+fn missing_terms_are_the_lowest_that_pass_the_check() {
     for (logs, terms, is_chosen) in [
         ("1 2, 1 2, 1", &[2, 2, 1][..], false),
         ("1 2, empty, empty", &[2, 0, 2], true),

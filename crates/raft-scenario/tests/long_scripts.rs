@@ -137,7 +137,7 @@ fn conditions_that_take_too_long_are_named() {
 /// If the time grew with the square of the length, it would take minutes.
 #[test]
 fn a_line_can_be_long() {
-    let many = vec!["S1 leads"; 40_000].join(" and ");
+    let many = vec!["S1 leads"; 38_000].join(" and ");
     let play = parse(&format!("at 0 ms: time out S1\nwhen {many}: expect {many}")).play();
     assert_eq!(play.failures, []);
 }

@@ -17,5 +17,7 @@ mod scenario_files;
 mod scenario_language;
 mod scenarios;
 mod script_of;
+mod sizes;
+mod versions;
 mod wordings;
 mod zones;

@@ -6,27 +6,33 @@
 use std::io::Read as _;
 
 use flate2::read::GzDecoder;
-use raft_core::Retention;
-use raft_scenario::{Judge, Play, Scenario, Verdict, without_solution};
+use raft_scenario::{Judge, Scenario, Verdict, included, without_solution};
 use raft_sim::{Code, Moment};
 
-/// Plays the scenarios of a release, and returns how many there are and the names of those with another history.
-fn play_release(release: &str) -> (usize, Vec<String>) {
+/// The name, the code and the text of each scenario in a release.
+fn scenarios_of(release: &str) -> Vec<(String, Option<Code>, String)> {
     let path = format!("{}/tests/released/{release}.txt.gz", env!("CARGO_MANIFEST_DIR"));
     let mut all = String::from("\n");
     let file = std::fs::File::open(path).expect("the release has a file");
     GzDecoder::new(file).read_to_string(&mut all).expect("compressed text");
-    let (mut count, mut changed) = (0, Vec::new());
-    for part in all.split("\n==> ").skip(1) {
+    let scenario = |part: &str| {
         let (head, text) = part.split_once('\n').expect("a name and a script");
         let (name, code) = head.split_once(' ').unzip();
-        let name = name.unwrap_or(head);
-        let scenario = Scenario::parse(text).unwrap_or_else(|error| panic!("{name}: {error}"));
+        let code = code.map(|code| Code::decode(code).expect("a valid code"));
+        (name.unwrap_or(head).to_owned(), code, text.to_owned())
+    };
+    all.split("\n==> ").skip(1).map(scenario).collect()
+}
+
+/// Plays the scenarios of a release, and returns how many there are and the names of those with another history.
+fn play_release(release: &str) -> (usize, Vec<String>) {
+    let (mut count, mut changed) = (0, Vec::new());
+    for (name, code, text) in scenarios_of(release) {
+        let scenario = Scenario::parse(&text).unwrap_or_else(|error| panic!("{name}: {error}"));
         let play = scenario.play_as_written();
         assert_eq!(play.failures, [], "{name}");
-        let code = code.map(|code| Code::decode(code).expect("a valid code"));
         if code.is_some_and(|code| code.recording != play.recording || !code.matches(play.trace_hash)) {
-            changed.push(name.to_owned());
+            changed.push(name);
         }
         count += 1;
     }
@@ -49,44 +55,26 @@ fn scenarios_of_129c5561_keep_their_histories() {
     assert_eq!(play_release("129c5561"), (109, Vec::new()));
 }
 
-/// S3 misses a write, and returns right after the leader has taken a snapshot by hand.
-fn after_a_manual_snapshot(steps: &str) -> Play {
-    let text = format!(
-        "title: t\nservers: 3\ncompaction keeps: 0 entries\n\
-         at 0 ms: crash S3; time out S1\n\
-         when S1 leads: write x=1 by c1 to S1\n\
-         +400 ms: take a snapshot on S1; restart S3\n{steps}"
-    );
-    Scenario::parse(&text).expect("the script parses").play_as_written()
-}
-
 #[test]
-fn a_manual_snapshot_is_sent_if_the_script_expects_it() {
-    let play = after_a_manual_snapshot("when S3 installed a snapshot");
-    assert_eq!(play.failures, []);
-    assert_eq!(play.recording.config.manual_retention, Retention::ForFollowers);
-    assert!(play.recording.config.former_leaders_answer);
-}
-
-#[test]
-fn a_script_that_holds_is_played_once() {
-    let play = after_a_manual_snapshot("when S3 has x=1: expect not S3 installed a snapshot");
-    assert_eq!(play.failures, []);
-    assert_eq!(play.recording.config.manual_retention, Retention::ForNextLeader);
-}
-
-#[test]
-fn a_failing_script_shows_its_own_mistake() {
-    let play = after_a_manual_snapshot("when S3 installed a snapshot\nthen: expect S3 leads");
-    let lines: Vec<usize> = play.failures.iter().map(|failure| failure.line).collect();
-    assert_eq!(lines, [8]);
-}
-
-#[test]
-fn a_script_can_choose_the_reserve() {
-    let text = "title: t\nservers: 3\ncompaction keeps: 0 entries\nmanual snapshot reserve: for followers\n\
-        at 0 ms: crash S3; time out S1\n+400 ms: take a snapshot on S1; restart S3\nwhen S3 installed a snapshot";
-    assert_eq!(Scenario::parse(text).unwrap().play().failures, []);
+fn solutions_from_129c5561_solve_the_current_puzzles() {
+    let mut count = 0;
+    for (name, _, text) in scenarios_of("129c5561") {
+        let released = Scenario::parse(&text).unwrap();
+        let name = name.rsplit('/').next().unwrap().trim_end_matches(".raft");
+        if released.puzzle.is_none() {
+            continue;
+        }
+        let (solved, now) = (released.play(), included::named(name).expect(name).scenario().play());
+        let mut judge = Judge::new(&now.stops[0].task, &now.recording, now.stops[0].moment);
+        let until = Moment {
+            step: u64::MAX,
+            at: solved.end.at.after_us(1_000_000),
+        };
+        let verdict = judge.verdict(&solved.recording, until);
+        assert!(matches!(verdict, Verdict::Solved { .. }), "{name}: {verdict:?}");
+        count += 1;
+    }
+    assert_eq!(count, 16);
 }
 
 #[test]

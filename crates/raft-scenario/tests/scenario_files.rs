@@ -296,9 +296,9 @@ fn misspelt_keywords_get_a_suggestion() {
         ("at 0 ms: crsh S1", "crash"),
         ("at 0 ms: expect violated electionsafety", "election-safety"),
         ("at 0 ms: drop the next hartbeat", "heartbeat"),
-        ("nodes: 5", "servers"),
+        ("cluster: 5", "servers"),
         ("延迟：10 ms", "latency"),
-        ("at 0 ms: fail S1", "crash"),
+        ("at 0 ms: 宕机 S1", "crash"),
         ("when S1 laeds: crash S1", "leads"),
         ("at 0 ms: crash S1\nwjen S1 leads", "when"),
     ] {

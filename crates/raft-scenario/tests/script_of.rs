@@ -14,12 +14,7 @@ use raft_sim::{
 fn reproduces(recording: &Recording, end: Moment) -> String {
     let text = script_of(recording, end, "t");
     let mut scenario = Scenario::parse(&text).unwrap_or_else(|error| panic!("{text}{error}"));
-    assert_eq!(
-        text.matches('#').count(),
-        usize::from(!recording.config.former_leaders_answer),
-        "{text}"
-    );
-    scenario.config.former_leaders_answer = recording.config.former_leaders_answer;
+    assert!(!text.contains('#'), "{text}");
     if !text.contains("take a snapshot") {
         scenario.config.manual_retention = recording.config.manual_retention;
     }
@@ -53,7 +48,7 @@ fn included_scenarios_are_reproduced() {
 
 #[test]
 fn a_script_uses_the_ordinary_words() {
-    let text = "title: t\nseed: 7\nservers: 3\nlatency: 10 ms\n\n\
+    let text = "version: 2\ntitle: t\nseed: 7\nservers: 3\nlatency: 10 ms\n\n\
         at 10 ms: time out S1\n\
         at 15.5 ms: delay the RequestVote from S1 to S3 by 2 ms\n\
         at 100 ms:\n    isolate S3\n    cut S1 <-> S2\n    write x=1 by c1 to S1\n    try to remove S3 at S2\n\
@@ -119,7 +114,6 @@ fn a_manual_snapshot_is_sent_in_the_script_too() {
 #[test]
 fn what_cannot_be_written_gets_a_comment() {
     let config = Config {
-        former_leaders_answer: false,
         client_timeout_us: u64::MAX,
         ..Config::default()
     };
@@ -129,7 +123,7 @@ fn what_cannot_be_written_gets_a_comment() {
     timeline.record(Command::put(ClientId(1), "x", "a\"\nb"));
     timeline.advance_to(Instant(1_000));
     let text = script_of(timeline.recording(), timeline.moment(), " \n");
-    assert_eq!(text.matches('#').count(), 5, "{text}");
+    assert_eq!(text.matches('#').count(), 4, "{text}");
     let play = Scenario::parse(&text).unwrap().play();
     assert_eq!((play.failures, play.recording.commands.len()), (vec![], 2), "{text}");
 }

@@ -53,7 +53,7 @@ const ACTIONS: &[(&str, Outcome)] = &[
     ("write 20 entries", Refused("\"workload: 1 client every 10 ms\"")),
     ("write x=1 20 times", Refused("no loops")),
     ("wait 100 ms", Refused("\"+100 ms:\"")),
-    ("expect S3 catches up", Refused("\"S3 has the log of the leader\"")),
+    ("expect S3 catches up with S1", Means("expect S3 has the log of S1")),
     ("expect c1 gets x=1", Means("expect c1 was told x=1")),
     ("expect exactly one leader", Refused("\"somebody leads and not two servers lead\"")),
     ("expect S1 sent no snapshot to S3", Refused("\"S1 never sent snapshot to S3\"")),
@@ -89,9 +89,9 @@ const ACTIONS: &[(&str, Outcome)] = &[
     ("expect S1 has at most 20 entries", Means("expect S1 lacks entry 21")),
     ("expect S1 has at least 1 entry", Means("expect S1 has entry 1")),
     ("expect S1 has committed at least 1", Means("expect S1 has committed 1")),
-    ("expect S1 has committed exactly 1", Refused("\"S1 has committed 1 and S1 has not committed 2\"")),
-    ("expect S1 has commit index 1", Refused("\"S1 has committed 1 and S1 has not committed 2\"")),
-    ("expect S3 has caught up", Refused("\"S3 has the log of the leader\"")),
+    ("expect S1 has committed exactly 1", Means("expect S1 has commit index 1")),
+    ("expect S1 has committed at most 1", Refused("\"S1 has not committed 3\"")),
+    ("expect S3 has caught up", Means("expect S3 has the log of the leader")),
     ("expect all logs are equal", Refused("\"everybody has the log of the leader\"")),
     ("expect everybody has the log of the leader", Accepted),
     ("expect c1 was told ok", Refused("\"c1 was told a value\"")),
@@ -108,6 +108,32 @@ const ACTIONS: &[(&str, Outcome)] = &[
     ("expect S2, S3 follow S1", Accepted),
     ("expect S2 and S3 follow S1", Means("expect S2, S3 follow S1")),
     ("expect (S2 leads or S1 leads) and S3 is up", Refused("no parentheses")),
+    ("expect the members are S1, S2, S3 within 1 s", Accepted),
+    ("expect S2 believes the members are S1 and S2 within 1 s", Accepted),
+    ("expect no violations", Means("expect nothing violated")),
+    ("assert c1 is not waiting", Means("expect not c1 waits")),
+    ("expect S1 has fewer than 9 entries", Means("expect S1 has at most 8 entries")),
+    ("expect S1 has more than 9 entries", Means("expect S1 has at least 10 entries")),
+    ("expect S1 has fewer than 0 entries", Refused("above 0")),
+    ("expect S1 crashed fewer than 3 times", Means("expect S1 crashed at most twice")),
+    ("expect S1 crashed fewer than 0 times", Refused("above 0")),
+    ("expect S3 received a snapshot", Means("expect S3 installed a snapshot")),
+    ("expect S3 received a snapshot from S1", Means("expect S3 got snapshot from S1")),
+    ("expect S1 sent a heartbeat", Means("expect S1 sent heartbeat")),
+    ("drop all messages from S1", Means("drop every message from S1")),
+    ("drop all from S1", Refused("name a kind")),
+    ("shut down S2 for 2 min", Means("crash S2 for 120 s")),
+    ("freeze S2; unfreeze S2", Means("pause S2; resume S2")),
+    ("disconnect S3; reconnect S3", Means("isolate S3; rejoin S3")),
+    ("disconnect S3 from S1", Refused("\"cut S1 <-> S2\"")),
+    ("put x=1; get x", Means("write x=1; read x")),
+    ("replace S2 with S6", Means("replace S2 by S6")),
+    ("set heartbeat to 75 ms", Means("set heartbeat: 75 ms")),
+    ("set the election timeout to 150 to 300 ms", Means("set election timeout: 150 to 300 ms")),
+    ("set options of S2 to none", Means("set options of S2: none")),
+    ("set latency to 50 ms; set disk: 5 ms", Means("latency 50 ms; disk 5 ms")),
+    ("set loss S1 -> S2 to 5%", Means("loss S1 -> S2 5%")),
+    ("set heartbeat: 5 ms with loss: 5%", Refused("an instruction of their own")),
 ];
 
 #[rustfmt::skip]
@@ -134,6 +160,8 @@ const LINES: &[(&str, Outcome)] = &[
     ("election timeout: 1 to 2 s", Accepted),
     ("election timeout: 1 s", Accepted),
     ("options: leases", Refused("\"lease drift: 5%\"")),
+    ("nodes: 3", Means("servers: 3")),
+    ("pre-vote: on", Refused("\"options: pre-vote, check-quorum\"")),
     ("servers: 11", Refused("1 to 9 servers")),
 ];
 
@@ -162,20 +190,25 @@ fn wordings_are_accepted_or_explained() {
 }
 
 #[test]
-fn the_wordings_in_hints_parse() {
-    for (wording, _) in ACTIONS {
-        let Err(error) = Scenario::parse(&format!("title: t\nthen: {wording}")) else {
-            continue;
-        };
-        let hint = error.hint.map(|hint| hint.text(Lang::En)).unwrap_or_default();
-        let examples = hint.split('"').skip(1).step_by(2);
-        for example in examples.filter(|example| example.contains(' ')) {
-            let parses = |before| Scenario::parse(&format!("title: t\n{before}{example}\nthen")).is_ok();
-            assert!(
-                ["", "then: ", "when ", "then: cut "].into_iter().any(parses),
-                "{example}"
-            );
-        }
+fn a_rewritten_line_is_only_suggested_if_it_parses() {
+    for (line, hint) in [
+        ("heartbeat 50", Some("write \"heartbeat: 50 ms\"")),
+        ("at 5 set heartbeat 50", None),
+        (
+            "at 5 ms set heartbeat 50",
+            Some("write \"at 5 ms: set heartbeat: 50 ms\""),
+        ),
+        ("at 5: pause S1 for 20", Some("write \"at 5 ms: pause S1 for 20 ms\"")),
+        ("then: set heartbeat to 75", Some("write \"75 ms\"")),
+        // The other mistake is not part of the suggestion.
+        ("at 5: explode", Some("write \"5 ms\"")),
+        ("heartbeat is 50 ms", None),
+        ("seed random", None),
+        ("when S1 leads crash S77", None),
+        ("latency: 20 to 10", None),
+    ] {
+        let error = Scenario::parse(&format!("title: t\n{line}")).expect_err(line);
+        assert_eq!(error.hint.map(|it| it.text(Lang::En)).as_deref(), hint, "{line}");
     }
 }
 
@@ -275,4 +308,29 @@ fn the_rest_excludes_the_other_end() {
     };
     assert!(cuts("cut S1, S2 -> the rest").eq([(1, 3), (2, 3)].map(cut)));
     assert!(cuts("cut the rest -> S2").eq([(1, 2), (3, 2)].map(cut)));
+}
+
+#[test]
+fn a_reboot_brings_a_server_back_whether_it_is_up_or_down() {
+    for reboot in ["reboot S2", "crash S2; reboot S2"] {
+        assert_eq!(play(reboot).recording, play("crash S2; restart S2").recording);
+    }
+}
+
+#[test]
+fn a_commit_index_is_exact() {
+    let failures = |index| play(&format!("write x=1\n+1 s: expect S2 has commit index {index}")).failures;
+    assert_eq!([1, 2, 3].map(|index| failures(index).len()), [1, 0, 1]);
+}
+
+/// The page's answers say so, in `quorum-does-not-shrink`.
+#[test]
+fn a_leader_can_remove_a_member_while_exactly_half_are_down() {
+    for (options, outcome) in [("none", "c1 was told x=1"), ("check-quorum", "c1 waits")] {
+        let text = format!(
+            "version: 2\ntitle: t\nservers: 4\noptions: {options}\nat 0 ms: time out S1\n\
+             when S1 has all matched: crash S3, S4\n+2 s: try to remove S4; write x=1\n+2 s: expect {outcome}"
+        );
+        assert_eq!(Scenario::parse(&text).unwrap().play().failures, [], "{options}");
+    }
 }

@@ -48,6 +48,8 @@ struct Outcome<'a> {
     is_puzzle: bool,
     has_solution: bool,
     remarks: &'a [Remark],
+    /// Empty unless the result depends on the behavior of an older release.
+    note: String,
 }
 
 impl App {
@@ -97,6 +99,7 @@ impl App {
                     is_puzzle: played.example.puzzle().is_some(),
                     has_solution: played.example.puzzle().is_some_and(|puzzle| puzzle.has_solution),
                     remarks: &played.remarks,
+                    note: played.note.as_ref().map(|note| note.text(lang)).unwrap_or_default(),
                 };
                 host.notify("played", &outcome);
                 let (example, lines) = (Rc::new(played.example), played.lines);
@@ -155,6 +158,7 @@ fn report_unplayable(host: &ElementScript, why: Remark) {
         is_puzzle: false,
         has_solution: false,
         remarks: &[why],
+        note: String::new(),
     };
     host.notify("played", &outcome);
 }

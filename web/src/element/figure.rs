@@ -20,6 +20,8 @@ use crate::ring::shapes::node_of;
 pub struct Figure {
     session: Session,
     options: Options,
+    note: Option<Text>,
+    exceeds_limit: bool,
 }
 
 #[wasm_bindgen]
@@ -37,18 +39,38 @@ impl Figure {
             }
             None => Session::with_config(options.config.clone(), options.seed),
         };
-        Ok(Figure { session, options })
+        Ok(Figure {
+            session,
+            options,
+            note: None,
+            exceeds_limit: false,
+        })
     }
 
     /// Plays a scenario and opens it at a step. Returns its first failure, if any.
     pub fn play(&mut self, text: &str, step: &str) -> Result<Option<String>, JsError> {
-        let run = ScenarioRun::with_names(text, self.options.presentation.names);
+        let run = ScenarioRun::parse(text, self.options.presentation.names).map_err(|error| {
+            self.exceeds_limit = error.exceeds_limit();
+            problems::bad_file(error.describe())
+        });
         let played = run
             .and_then(|run| run.finish(self.options.lang))
             .map_err(|why| self.error(&why))?;
+        self.note = played.note;
         self.session.take_history(played.timeline);
         self.open(Rc::new(played.example), step)?;
         Ok(played.failure.map(|failure| failure.text(self.locale())))
+    }
+
+    /// What the author should know about the scenario that was played, if its result depends on an older behavior.
+    pub fn note(&self) -> Option<String> {
+        self.note.as_ref().map(|note| note.text(self.options.lang))
+    }
+
+    /// Whether the last scenario was refused for its size, rather than for a mistake in it.
+    #[wasm_bindgen(js_name = exceedsLimit)]
+    pub fn exceeds_limit(&self) -> bool {
+        self.exceeds_limit
     }
 
     /// Opens a built-in example at a step.

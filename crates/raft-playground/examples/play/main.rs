@@ -5,14 +5,15 @@
 
 mod report;
 
-use std::io::Write as _;
-use std::path::PathBuf;
+use std::fs::File;
+use std::io::{Read as _, Write as _};
+use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
 use clap::{Arg, ArgAction, Command, value_parser};
 use encoding_rs::Encoding;
 use playground_text::{Lang, Text, problems};
-use raft_scenario::{DecodedFile, Scenario};
+use raft_scenario::{Attempts, DecodedFile, Scenario, SizeLimit};
 
 /// The usual address of `cargo xtask serve`.
 const PAGE: &str = "http://127.0.0.1:8080/";
@@ -59,7 +60,7 @@ fn options() -> Options {
 fn play(options: &Options) -> Result<ExitCode, String> {
     let path = &options.file;
     let file = &path.display().to_string();
-    let bytes = std::fs::read(path).map_err(|error| format!("cannot read {file}: {error}"))?;
+    let bytes = read(path).map_err(|error| format!("cannot read {file}: {error}"))?;
     let saved = decode(&bytes).map_err(|error| format!("{file}: {}", error.text(Lang::En)))?;
     let mut scenario = Scenario::parse(&saved.text).map_err(|error| format!("{file}: {error}"))?;
     raft_playground::view::presentation(&scenario).map_err(|error| format!("{file}: {error}"))?;
@@ -71,10 +72,10 @@ fn play(options: &Options) -> Result<ExitCode, String> {
         scenario = scenario.with_all_rules();
     }
     scenario.seed = options.seed.unwrap_or(scenario.seed);
-    let play = scenario.play_as_written();
-    if play.recording.config.manual_retention != scenario.config.manual_retention {
-        let note = "it was played with a smaller \"manual snapshot reserve\", because it fails with the default";
-        let _ = writeln!(std::io::stderr(), "{}: {note}", plain(file));
+    let mut attempts = Attempts::new(scenario.clone());
+    let play = attempts.play();
+    if let Some(note) = attempts.note() {
+        let _ = writeln!(std::io::stderr(), "{}: {}", plain(file), note.text(Lang::En));
     }
     if let Some(file) = &options.trace {
         let mut trace = String::new();
@@ -101,15 +102,16 @@ fn play(options: &Options) -> Result<ExitCode, String> {
         }
         // The scenario's text does not include the overridden seed and rules.
         let is_as_written = !options.all_rules && options.seed.is_none();
-        let link = match is_as_written && !play.stops.is_empty() {
-            true => Ok(format!("example={}", raft_sim::example_name(&saved.text))),
+        let name = raft_sim::example_name(&saved.text);
+        let fits_in_link = raft_sim::example_text(&name).is_some();
+        let link = match is_as_written && !play.stops.is_empty() && fits_in_link {
+            true => Ok(format!("example={name}")),
             false => report::code(&play),
         };
         match link {
             Ok(link) => {
                 let page = options.page.as_deref().unwrap_or(PAGE);
                 if let (Some(findings), Some(puzzle)) = (&findings, &scenario.puzzle) {
-                    let name = raft_sim::example_name(&saved.text);
                     report::findings(findings, puzzle, &format!("{page}#puzzle={name}"), &mut out);
                 }
                 out += &format!("\nTo view it, run `cargo xtask serve` and open {page}#{link}\n");
@@ -120,6 +122,14 @@ fn play(options: &Options) -> Result<ExitCode, String> {
     let _ = std::io::stdout().write_all(plain(&out).as_bytes());
     let has_found = findings.is_some_and(|findings| findings.shorter.or(findings.around).is_some());
     Ok(ExitCode::from(u8::from(has_found || !play.failures.is_empty())))
+}
+
+/// Reads no more of a file than it takes to see that the file is too large.
+fn read(path: &Path) -> std::io::Result<Vec<u8>> {
+    let mut bytes = Vec::new();
+    let limit = SizeLimit::Scenario.bytes_max() as u64 + 1;
+    File::open(path)?.take(limit).read_to_end(&mut bytes)?;
+    Ok(bytes)
 }
 
 fn decode(bytes: &[u8]) -> Result<DecodedFile, Text> {

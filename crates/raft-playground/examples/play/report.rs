@@ -2,7 +2,7 @@
 
 use std::fmt::Write as _;
 
-use playground_text::Lang;
+use playground_text::{Lang, shortened};
 use raft_playground::model::property;
 use raft_playground::session::link_problem;
 use raft_playground::view::{role, transcribe};
@@ -16,9 +16,9 @@ pub(crate) fn events(play: &Play, out: &mut String) {
         if matches!(event.kind, EventKind::WriteIssued { .. } | EventKind::TimerFired) {
             return;
         }
-        let _ = writeln!(out, "{:>13}  {}", time(event.at), what.sentence(Lang::En));
+        let _ = writeln!(out, "{:>13}  {}", time(event.at), what.shortened().sentence(Lang::En));
         if let Some(why) = why {
-            let _ = writeln!(out, "{:>13}    {}", "", why.sentence(Lang::En));
+            let _ = writeln!(out, "{:>13}    {}", "", why.shortened().sentence(Lang::En));
         }
     });
 }
@@ -32,17 +32,21 @@ pub(crate) fn end(scenario: &Scenario, play: &Play, out: &mut String) {
     if scenario.has_chosen_terms {
         let disks = scenario.config.initial_disks.iter();
         let terms: Vec<String> = disks.map(|it| format!("S{}: {}", it.server, it.term)).collect();
-        let _ = writeln!(out, "The lowest terms that explain the logs: {}", terms.join(", "));
+        let terms = terms.join(", ");
+        let _ = writeln!(
+            out,
+            "Terms chosen for the logs (a real history may need others): {terms}"
+        );
     }
     let ms = play.end.at.0 / 1_000;
-    let _ = writeln!(out, "{}: after {ms} ms", scenario.title.en);
+    let _ = writeln!(out, "{}: after {ms} ms", shortened(&scenario.title.en));
     for server in play.world.servers() {
         let _ = writeln!(out, "{}", condition(server));
     }
     let properties = play.world.properties().into_iter();
     for violation in properties.flat_map(raft_sim::Properties::violations) {
         let (id, at) = (violation.property.id(), time(violation.at));
-        let facts = property::contradiction(violation.facts).sentence(Lang::En);
+        let facts = property::contradiction(violation.facts).shortened().sentence(Lang::En);
         let _ = writeln!(out, "{id} was violated after {at}: {facts}");
     }
 }
@@ -63,7 +67,7 @@ fn condition(server: &Server) -> String {
         parts.push(format!("log {} ({} committed)", terms.join(" "), node.commit_index()));
     }
     let state = server.state().into_iter().flat_map(raft_sim::kv::Store::iter);
-    parts.extend(state.map(|(key, value)| format!("{key}={value}")));
+    parts.extend(state.map(|(key, value)| shortened(&format!("{key}={value}"))));
     parts.join(", ")
 }
 

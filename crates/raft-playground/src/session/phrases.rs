@@ -42,7 +42,7 @@ impl Session {
         let met = solved_before(&mut judge, self.timeline().recording(), self.now_us() + SKIP_US_MAX);
         self.bench
             .playhead
-            .jump_to(met.ok_or_else(|| problems::never_met(goal.text))?);
+            .jump_to(met.ok_or_else(|| problems::never_met(goal.text).shortened())?);
         self.update(Action::Pause);
         Ok(())
     }
@@ -59,7 +59,7 @@ impl Session {
 }
 
 fn problem(phrase: Phrase<'_>, error: &PhraseError) -> Text {
-    problems::bad_phrase(phrase.text, error.describe())
+    problems::bad_phrase(phrase.text, error.describe()).shortened()
 }
 
 #[cfg(test)]

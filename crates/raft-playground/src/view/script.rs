@@ -18,8 +18,8 @@ const STEPS_MAX_TO_REPLAY: u64 = 20_000;
 pub struct ScenarioRun {
     attempts: Attempts,
     phase: ScriptPhase,
-    /// The best run so far, if the script has failed and is being played again.
-    failed_run: Option<Box<ScriptReplay>>,
+    /// The best run so far, while the script is being played again.
+    best_run: Option<Box<ScriptReplay>>,
 }
 
 enum ScriptPhase {
@@ -45,6 +45,8 @@ pub struct PlayedExample {
     pub example: Example,
     /// The first failed expectation, if any. The example is still shown: its author wants to see what happens instead.
     pub failure: Option<Text>,
+    /// For the author, if the result depends on the behavior of an older release.
+    pub note: Option<Text>,
     /// The history up to the last caption, if it is a long one.
     pub timeline: Option<Box<Timeline>>,
     /// For the editor.
@@ -68,13 +70,14 @@ impl ScenarioRun {
         ScenarioRun::parse(text, ServerNames::default()).map_err(|error| Remark::of_mistake(&error, lang))
     }
 
-    fn parse(text: &str, names: ServerNames) -> Result<ScenarioRun, ParseError> {
+    /// Like [`ScenarioRun::with_names`], but the error is not worded yet.
+    pub fn parse(text: &str, names: ServerNames) -> Result<ScenarioRun, ParseError> {
         let scenario = Scenario::parse_with_names(text, names)?;
         presentation(&scenario)?;
         Ok(ScenarioRun {
             phase: ScriptPhase::Playing(Some(Box::new(scenario.begin()))),
             attempts: Attempts::new(scenario),
-            failed_run: None,
+            best_run: None,
         })
     }
 
@@ -96,11 +99,11 @@ impl ScenarioRun {
     /// Begins the next attempt after a run, or else replays the best one.
     fn phase_after(&mut self, run: Box<ScriptReplay>) -> ScriptPhase {
         let Judged { is_best, is_last } = self.attempts.judge(&run.play);
-        let best = self.failed_run.take().filter(|_| !is_best).unwrap_or(run);
+        let best = self.best_run.take().filter(|_| !is_best).unwrap_or(run);
         if is_last {
             return ScriptPhase::Replaying(best);
         }
-        self.failed_run = Some(best);
+        self.best_run = Some(best);
         ScriptPhase::Playing(Some(Box::new(self.attempts.scenario().begin())))
     }
 
@@ -155,6 +158,7 @@ impl ScenarioRun {
         Ok(PlayedExample {
             example,
             failure: failure.map(describe),
+            note: self.attempts.note(),
             timeline: is_long(last).then(|| Box::new(timeline)),
             remarks: play.failures.iter().map(|it| Remark::of_failure(it, locale)).collect(),
             lines: ScriptLines::of(play),
@@ -264,7 +268,9 @@ mod tests {
             );
             let played = play(&script, Lang::En);
             let code = Code::decode(&played.example.code).expect("the example has a code");
-            (code.recording.config.former_leaders_answer, played.failure.is_none())
+            let answers = code.recording.config.former_leaders_answer;
+            assert_eq!(played.note.is_some(), !answers, "{expectation}");
+            (answers, played.failure.is_none())
         };
         assert_eq!(answers("c1 was refused by S1"), (true, true));
         assert_eq!(answers("not c1 was refused by S1"), (false, true));

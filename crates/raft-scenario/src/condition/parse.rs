@@ -6,7 +6,6 @@ use super::{ClientState, Condition, EventFilter, MemberList, Membership, ServerS
 use crate::error::{NameKind, ParseError, ParseErrorKind};
 use crate::instruction::{Instruction, drift_ppm};
 use crate::line::Line;
-use crate::lists::one_of;
 use crate::message_filter::MessageFilter;
 use crate::server_selector::ServerSelector;
 use crate::times::Times;
@@ -81,14 +80,19 @@ impl Condition {
                 | Condition::Client(_, ClientState::Waits | ClientState::Believes(_))
         );
         if is_state && negation == Some(Negation::Never) {
-            let hint = hints::try_like(one_of(&["S1 was never elected", "S1 does not lead"]));
+            let hint = hints::never_or_not();
             return Err(start.error(ParseErrorKind::NeverOfState).with_hint(hint));
         }
         Ok(())
     }
 
     fn parse_positive(line: &mut Line<'_>, is_awaited: bool) -> Result<Condition, ParseError> {
-        if line.accept("nothing violated") {
+        if line.accept_any(&[
+            "nothing violated",
+            "nothing is violated",
+            "nothing was violated",
+            "no violations",
+        ]) {
             return Ok(Condition::NothingViolated);
         }
         if line.accept("violated") {
@@ -255,7 +259,7 @@ impl Condition {
                     Condition::Either(each.collect()).negated_if(true)
                 }
                 Anybody | Everybody | Followers | Majority => {
-                    let hint = hints::try_like(one_of(&["nobody leads", "not everybody has x=1"]));
+                    let hint = hints::negate_group();
                     return Err(start.error(ParseErrorKind::NegatedGroup).with_hint(hint));
                 }
                 _ => condition(who).negated_if(true),
@@ -305,7 +309,7 @@ fn property(line: &mut Line<'_>) -> Result<Property, ParseError> {
 
 impl ClientState {
     fn parse(line: &mut Line<'_>) -> Result<ClientState, ParseError> {
-        if line.accept("waits") {
+        if line.accept_any(&["waits", "is waiting"]) {
             return Ok(ClientState::Waits);
         }
         if line.accept("asked again") {
@@ -355,7 +359,7 @@ impl ClientState {
                 stale,
             });
         }
-        let hint = hints::try_like(one_of(&["c1 was told x=1", "c1 was told a value"]));
+        let hint = hints::name_answer();
         let (key, value) = line.key_value().map_err(|error| error.with_hint(hint))?;
         let value = Some(value);
         Ok(ClientState::Told { key, value, stale })

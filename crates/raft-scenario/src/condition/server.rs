@@ -38,7 +38,7 @@ impl Membership {
 /// The states that take no arguments.
 const STATES: &[(&[&str], ServerState)] = &[
     (&["is a follower", "is follower"], ServerState::Follows(None)),
-    (&["waits"], ServerState::Waits),
+    (&["waits", "is waiting"], ServerState::Waits),
     (&["is down"], ServerState::IsDown),
     (&["is up", "is running", "is alive"], ServerState::IsUp),
     (&["is paused"], ServerState::IsPaused),
@@ -59,6 +59,16 @@ const STATES: &[(&[&str], ServerState)] = &[
 
 impl ServerState {
     pub(super) fn parse(line: &mut Line<'_>) -> Result<ServerState, ParseError> {
+        if line.accept_synonyms(&[
+            "has caught up",
+            "is caught up",
+            "caught up",
+            "catches up",
+            "is up to date",
+        ]) {
+            let with = line.after_keyword(&["with"], ServerSelector::parse)?;
+            return Ok(ServerState::SameLog(with.unwrap_or(ServerSelector::Leader)));
+        }
         if let Some((_, state)) = STATES.iter().find(|(words, _)| line.accept_any(words)) {
             return Ok(state.clone());
         }
@@ -104,7 +114,7 @@ impl ServerState {
             let term = line.optional_term()?;
             let error = line.expected(grammar::end_of_condition());
             if line.aside().accept("on disk") {
-                return Err(error.with_hint(hints::try_like(grammar::quoted("not S1 has entry 2 on disk"))));
+                return Err(error.with_hint(hints::not_on_disk()));
             }
             return Ok(ServerState::Lacks { index, term });
         }
@@ -115,9 +125,7 @@ impl ServerState {
             let error = line.expected(grammar::server_condition());
             let mut words = line.rest_as_written().split([' ', '\'', '’']).take(2);
             match words.any(|word| ["doesn", "isn", "did", "didn", "hasn", "longer"].contains(&word)) {
-                true if error.hint.is_none() => {
-                    error.with_hint(hints::try_like(one_of(&["S1 does not lead", "S1 never crashed"])))
-                }
+                true if error.hint.is_none() => error.with_hint(hints::negate()),
                 _ => error,
             }
         })?;
@@ -137,6 +145,9 @@ impl ServerState {
         if line.accept("log") {
             return Ok(ServerState::Log(line.terms()));
         }
+        if line.accept_any(&["commit index", "committed exactly"]) {
+            return line.index().map(ServerState::CommitIndex);
+        }
         if line.accept_any(&["committed entry", "committed"]) {
             line.accept("at least");
             return line.index().map(ServerState::Committed);
@@ -152,6 +163,24 @@ impl ServerState {
         if line.accept("at most") {
             let index = Index(line.quantity("entries", grammar::number_of_entries())?).next();
             return Ok(ServerState::Lacks { index, term: None });
+        }
+        if line.accept_synonyms(&["more than"]) {
+            let index = Index(line.quantity("entries", grammar::number_of_entries())?).next();
+            return Ok(ServerState::Entry {
+                index,
+                term: None,
+                on_disk: false,
+            });
+        }
+        if line.accept_synonyms(&["fewer than", "less than"]) {
+            let start = *line;
+            return match line.quantity("entries", grammar::number_of_entries())? {
+                0 => Err(start.expected(grammar::positive_number())),
+                entries => Ok(ServerState::Lacks {
+                    index: Index(entries),
+                    term: None,
+                }),
+            };
         }
         if line.accept("a snapshot") {
             let last = line.after_keyword(&["up to entry", "up to"], Line::index)?;
@@ -262,11 +291,13 @@ impl EventFilter {
         } else if line.accept("ignored") {
             with_peer(ServerEvent::Ignored, line)?
         } else if line.accept("sent") {
-            EventFilter::Message(MessageFate::Sent, MessageFilter::parse(line)?)
-        } else if line.accept("got") {
-            EventFilter::Message(MessageFate::Received, MessageFilter::parse(line)?)
+            EventFilter::parse_message(line, MessageFate::Sent)?
+        } else if line.optional(received_whole_snapshot).is_some() {
+            plain(ServerEvent::InstalledSnapshot)
+        } else if line.accept_any(&["got", "received"]) {
+            EventFilter::parse_message(line, MessageFate::Received)?
         } else if line.accept("missed") {
-            EventFilter::Message(MessageFate::Missed, MessageFilter::parse(line)?)
+            EventFilter::parse_message(line, MessageFate::Missed)?
         } else if line.accept("began to transfer leadership to") {
             with_peer(ServerEvent::BeganTransfer, line)?
         } else if line.accept("gave up the transfer to") {
@@ -278,6 +309,21 @@ impl EventFilter {
             return Ok(event.map(|(_, event)| plain(event.clone())));
         };
         Ok(Some(filter))
+    }
+
+    fn parse_message(line: &mut Line<'_>, fate: MessageFate) -> Result<EventFilter, ParseError> {
+        let _article = line.accept_synonyms(&["a", "an"]);
+        MessageFilter::parse(line).map(|filter| EventFilter::Message(fate, filter))
+    }
+}
+
+/// Skips "received a snapshot", which means all of its chunks. With a sender, it is about a message like any other.
+fn received_whole_snapshot(line: &mut Line<'_>) -> Result<(), ParseError> {
+    let is_whole = line.accept_synonyms(&["received a snapshot", "got a snapshot"])
+        && !line.aside().accept_any(&["from", "acknowledgement", "of term"]);
+    match is_whole {
+        true => Ok(()),
+        false => Err(line.expected(grammar::end_of_condition())),
     }
 }
 

@@ -45,7 +45,7 @@ impl Instruction {
         if line.accept_any(&["stop the workload", "stop workload", "stop the clients"]) {
             return Ok(Instruction::StopWorkload);
         }
-        if line.accept_any(&["crash", "kill", "stop"]) {
+        if line.accept_any(&["crash", "kill", "stop", "shut down", "shutdown", "fail"]) {
             let who = ServerSelector::parse_joined(line)?;
             let is_torn = line.accept_any(&[
                 "in the middle of a write",
@@ -94,7 +94,7 @@ impl Instruction {
         };
         let is_of_links = names_links(*line);
         let links = if is_of_links { Some(parse_ends(line)?) } else { None };
-        let _is_optional = is_of_links && line.accept_sign(":");
+        let _is_optional = is_of_links && line.accept_sign(":") || line.accept_synonyms(&["to"]);
         let change = match which {
             0 => {
                 let (min, max) = line.times_us()?;
@@ -123,7 +123,7 @@ impl Instruction {
                 true => Ok(Instruction::HealAll),
                 false => Instruction::parse_links(line, false),
             }
-        } else if line.accept("partition") {
+        } else if line.accept_any(&["partition", "split"]) {
             Instruction::parse_partition(line)
         } else if line.accept("the disk of") {
             let who = ServerSelector::parse_joined(line)?;
@@ -148,9 +148,9 @@ impl Instruction {
         } else if line.accept("set the clock of") {
             let who = ServerSelector::parse_joined(line)?;
             parse_jump(line, who)
-        } else if line.accept("write") {
+        } else if line.accept_any(&["write", "put"]) {
             Instruction::parse_write(line)
-        } else if line.accept("read") {
+        } else if line.accept_any(&["read", "get"]) {
             Instruction::parse_read(line)
         } else if let Some(request) = Instruction::parse_request(line)? {
             Ok(request)
@@ -167,11 +167,18 @@ impl Instruction {
 
     /// Parses what follows "set", like "options of S2: check-quorum with lease drift: 5%".
     fn parse_set(start: &Line<'_>, line: &mut Line<'_>) -> Result<Instruction, ParseError> {
+        let _is_optional = line.accept_synonyms(&["the"]);
+        if Instruction::is_change_of_links(line.aside()) {
+            return Ok(Instruction::parse_link_change(line)?.expect("it begins so"));
+        }
         let mut ahead = *line;
         let (mut settings, whose) = match Setting::parse_after(start, line)? {
             Some((setting, whose)) if setting.is_node_setting() => (vec![setting], whose),
             Some((setting, Some(who))) => return Ok(Instruction::set_of(who, setting)),
-            other => return Err(no_server_setting(ahead, other)),
+            other => {
+                let instruction = other.as_ref().and_then(|(setting, _)| Instruction::of_setting(setting));
+                return instruction.ok_or_else(|| no_server_setting(ahead, other));
+            }
         };
         while line.accept("with") {
             ahead = *line;
@@ -185,6 +192,19 @@ impl Instruction {
             Some(who) => Instruction::SetOf(who, settings),
             None => Instruction::Set(settings),
         })
+    }
+
+    /// Changes a setting of all links or disks. `None` for any other setting.
+    pub(crate) fn of_setting(setting: &Setting) -> Option<Instruction> {
+        let change = match *setting {
+            Setting::Disk(ref config) => return Some(Instruction::Disks(config.clone())),
+            Setting::Latency(min, max) => LinkChange::Latency(min, max),
+            Setting::Loss(ppm) => LinkChange::Loss(ppm),
+            Setting::Duplication(ppm) => LinkChange::Duplication(ppm),
+            Setting::Reordering(ppm) => LinkChange::Reordering(ppm),
+            _ => return None,
+        };
+        Some(Instruction::Link(change, None))
     }
 
     /// Changes a setting of these servers only.
@@ -275,7 +295,7 @@ impl Instruction {
 fn no_server_setting(start: Line<'_>, found: Option<(Setting, Option<ServerSelector>)>) -> ParseError {
     let error = start.expected(grammar::server_setting());
     match found {
-        Some((setting, _)) if setting.is_instruction() => error.with_hint(hints::without_set()),
+        Some((setting, _)) if Instruction::of_setting(&setting).is_some() => error.with_hint(hints::set_separately()),
         Some(_) if error.hint.is_none() => error.with_hint(hints::fixed_setting()),
         _ => error,
     }
@@ -388,7 +408,7 @@ pub(crate) fn rule(line: &mut Line<'_>) -> Result<Rule, ParseError> {
 
 impl MessageScope {
     fn parse(line: &mut Line<'_>) -> MessageScope {
-        if line.accept("every") {
+        if line.accept_any(&["every", "each", "all the", "all"]) {
             MessageScope::Every
         } else if line.accept("the next") || line.accept_synonyms(&["next"]) {
             MessageScope::Next

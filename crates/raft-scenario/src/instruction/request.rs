@@ -79,13 +79,17 @@ impl AdminRequest {
         } else if line.accept_any(&[
             "replace members by",
             "replace the members by",
+            "replace members with",
+            "replace the members with",
             "change members to",
             "change the members to",
         ]) {
             AdminRequest::Replace(members(line)?.0)
         } else if line.accept("replace") {
             let old = one(line)?;
-            line.expect("by")?;
+            if !line.accept_synonyms(&["with"]) {
+                line.expect("by")?;
+            }
             AdminRequest::Exchange(old, one(line)?)
         } else if line.accept_any(&["transfer leadership", "transfer the leadership"]) {
             if line.accept("from") {
@@ -200,8 +204,8 @@ fn another_member(line: &mut Line<'_>) -> Result<(), ParseError> {
         return Ok(());
     }
     ahead.server()?;
-    // "… and S4 is a learner" is another condition.
-    let goes_on = ["", "and", "or", "at", "on", "learner", "learners"];
+    // "… and S4 is a learner" is another condition. Only these words can follow a member, a request or a condition.
+    let goes_on = ["", "and", "or", "at", "on", "within", "for", "learner", "learners"];
     match goes_on.contains(&&*ahead.peek().to_ascii_lowercase()) {
         true => Ok(()),
         false => Err(ahead.expected(grammar::end_of_list())),

@@ -29,9 +29,11 @@ macro_rules! server_actions {
 server_actions! { |world, server|
     Crash [] => vec![Command::Crash { server }];
     CrashWhileWriting [] => vec![Command::CrashWhileWriting { server }];
-    Restart ["restart"] => vec![Command::Restart { server }];
-    Pause ["pause"] => vec![Command::Pause { server }];
-    Resume ["resume"] => vec![Command::Resume { server }];
+    Restart ["restart", "start", "recover"] => vec![Command::Restart { server }];
+    /// Like `Restart`, but a running server crashes first.
+    Reboot ["reboot"] => reboot(world, server);
+    Pause ["pause", "freeze", "suspend"] => vec![Command::Pause { server }];
+    Resume ["resume", "unpause", "unfreeze"] => vec![Command::Resume { server }];
     /// Makes the server's next timer expire now. For a candidate, that is the election timer.
     TimeOut ["time out", "timeout"] => vec![Command::TimeOut { server }];
     /// Like `TimeOut`, but the random wait of a two-stage election is not shortened.
@@ -44,9 +46,9 @@ server_actions! { |world, server|
     Erase ["erase the disk of", "wipe the disk of", "wipe"] => vec![Command::EraseDisk { server }];
     Snapshot ["take a snapshot on", "compact the log of", "snapshot"] => vec![Command::TakeSnapshot { server }];
     /// Cuts all of the server's links.
-    Isolate ["isolate", "cut off"] => all_links(world, server, true);
+    Isolate ["isolate", "cut off", "disconnect"] => all_links(world, server, true);
     /// Restores all of the server's links.
-    Rejoin ["rejoin"] => all_links(world, server, false);
+    Rejoin ["rejoin", "reconnect"] => all_links(world, server, false);
 }
 
 impl ServerAction {
@@ -63,6 +65,11 @@ impl ServerAction {
         let is_writing = world.server(id).is_some_and(|server| server.disk().pending() > 0);
         (self == ServerAction::CrashWhileWriting && !is_writing).then_some(FailureKind::NotWriting(id))
     }
+}
+
+fn reboot(world: &World, server: NodeId) -> Vec<Command> {
+    let crash = world.node_of(server).map(|_| Command::Crash { server });
+    crash.into_iter().chain([Command::Restart { server }]).collect()
 }
 
 fn all_links(world: &World, server: NodeId, cut: bool) -> Vec<Command> {

@@ -5,6 +5,7 @@ use playground_text::{Text, grammar, hints};
 use super::Line;
 use crate::error::{ParseError, ParseErrorKind};
 use crate::lists::one_of;
+use crate::repair;
 use crate::spelling::is_keyword;
 use raft_sim::Config;
 
@@ -108,8 +109,9 @@ impl Line<'_> {
         }
         let number = self.written_since(start).to_string();
         let space = if units[0] == "%" { "" } else { " " };
-        let hint = hints::write(grammar::quoted(&format!("{number}{space}{}", units[0])));
-        self.error(ParseErrorKind::NoUnit { number }).with_hint(hint)
+        let with_unit = format!("{number}{space}{}", units[0]);
+        let error = self.error(ParseErrorKind::NoUnit { number });
+        start.suggest(error, self, &with_unit, repair::write(&with_unit))
     }
 
     /// Reads a unit of time. Returns it in microseconds.
@@ -118,6 +120,7 @@ impl Line<'_> {
             (&["us", "µs", "microseconds", "微秒"], 1),
             (&["ms", "msec", "milliseconds", "毫秒"], 1_000),
             (&["s", "sec", "seconds", "秒"], ONE),
+            (&["min", "minutes", "分钟"], 60 * ONE),
         ];
         let unit = UNITS.iter().find(|(names, _)| self.accept_any(names));
         if let Some((_, us)) = unit {

@@ -7,7 +7,7 @@ use raft_sim::{Config, DiskConfig, InitialDisk, NetworkConfig, Workload};
 use super::wordings::read_mode;
 use super::{percent, time, times};
 use crate::line::SourceLine;
-use crate::setting::Setting;
+use crate::setting::{Setting, former_leaders_line};
 
 /// The header lines for the settings that differ from the default.
 pub(super) fn of_config(config: &Config) -> Vec<String> {
@@ -104,11 +104,7 @@ fn cluster(config: &Config) -> Vec<String> {
     ]);
     lines.extend(workload.as_ref().map(of_workload));
     lines.extend(snapshot_every.map(|entries| format!("snapshot every: {entries} entries")));
-    if !former_leaders_answer {
-        lines.push(
-            "# In the original, a leader that steps down lets its clients time out. Here it answers them.".to_string(),
-        );
-    }
+    lines.push(former_leaders_line(*former_leaders_answer));
     if !newcomers_know_initial_members {
         lines.push(
             "# In the original, a new server takes no snapshot until the leader has named the members.".to_string(),

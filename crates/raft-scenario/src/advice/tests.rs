@@ -1,0 +1,103 @@
+//! Every fixed wording that an error suggests is accepted. `repair` tries the others before it suggests them.
+
+use std::fs;
+use std::path::Path;
+
+use playground_text::{Lang, ServerNames};
+
+use super::ADVICE;
+use crate::parse::{Parser, lines};
+
+/// The topics of the catalog that errors and failures take their words from.
+const TOPICS: [&str; 4] = ["hints", "grammar", "mistakes", "failures"];
+
+/// The places where a wording can belong. `_` stands for the wording.
+const PLACES: &[&str] = &[
+    "_",
+    "+_",
+    "+_ ms",
+    "zones: _",
+    "log of S1: _",
+    "may: _",
+    "when _",
+    "when c1 _",
+    "when S1 _",
+    "then: _",
+    "then: set _",
+    "then: cut _",
+    "then: crash _",
+    "then: drop _",
+    "then: loss _",
+    "then: latency _",
+    "then: write _",
+    "then: write x=_",
+    "then: write x=1 by _",
+    "then: say: The task.\n_",
+];
+
+/// Keywords that a text talks about, rather than suggests as they are.
+#[rustfmt::skip]
+const MENTIONS: &[&str] = &[
+    "and", "or", "not", "never", "for", "of", "expect", "may", "patience", "in flight", "the next", "replace members by",
+    "isolate", "cut", "stall", "takes", "fails", "stalls", "nobody", "violated", "seen", "entry", "log", "committed",
+];
+
+/// What an argument in a suggestion can be.
+const SAMPLES: [&str; 4] = ["2", "S1", "5 ms", "election-safety"];
+
+fn quotations(text: &str) -> impl Iterator<Item = &str> {
+    text.split(['"', '“', '”']).skip(1).step_by(2)
+}
+
+fn is_accepted(wording: &str) -> bool {
+    PLACES.iter().any(|place| {
+        let text = place.replace('_', wording);
+        Parser::after(&text, ServerNames::default(), lines(&text)).is_ok()
+    })
+}
+
+#[test]
+fn every_suggested_wording_parses() {
+    let (mut count, mut refused) = (0, Vec::new());
+    for lang in Lang::ALL {
+        let catalog = playground_text::all(lang).filter(|(topic, ..)| TOPICS.contains(topic));
+        let advice = ADVICE.iter().map(|(_, advice)| advice().text(lang));
+        for text in catalog.map(|(.., text)| text).chain(advice) {
+            // A quotation that is nothing but an argument repeats what the author wrote.
+            let is_echo = |wording: &str| wording.starts_with('{') && wording.find('}') == Some(wording.len() - 1);
+            for wording in quotations(&text).filter(|it| !is_echo(it) && !MENTIONS.contains(it)) {
+                let filled = |sample| {
+                    ["{0}", "{0:name}", "{1}"]
+                        .iter()
+                        .fold(wording.to_owned(), |it, arg| it.replace(arg, sample))
+                };
+                count += 1;
+                if !SAMPLES.into_iter().any(|sample| is_accepted(&filled(sample))) {
+                    refused.push(wording.to_owned());
+                }
+            }
+        }
+    }
+    assert_eq!(refused, [""; 0]);
+    assert!(count > 250, "{count}");
+    assert!(!is_accepted("set heartbeat: to 75 ms"));
+}
+
+/// Anywhere else, a wording that is passed to a hint would be neither tested nor tried.
+#[test]
+fn only_advice_and_repairs_pass_wordings_to_hints() {
+    fn check(path: &Path) {
+        if path.is_dir() {
+            let files = fs::read_dir(path).unwrap();
+            files.for_each(|file| check(&file.unwrap().path()));
+        } else if !["advice.rs", "advice/tests.rs", "repair.rs"]
+            .iter()
+            .any(|it| path.ends_with(it))
+        {
+            let source = fs::read_to_string(path).unwrap();
+            let passes_wording = source.contains("hints::write(") || source.contains("hints::try_like(");
+            assert!(!passes_wording, "{}", path.display());
+        }
+    }
+    check(&Path::new(env!("CARGO_MANIFEST_DIR")).join("src"));
+}
