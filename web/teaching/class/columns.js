@@ -19,7 +19,7 @@ const HEADINGS = [
   ["other", /teacher|instructor|grader|marker|tutor|partner|\bta\b|教师|老师|助教|批[阅改]/],
   ["id", /^id( number)?$|^identifier$|(student|user|login|net|campus|university) ?(id|no|nr|number)\b|\b[su]id\b|\be-?mail|user ?name|login|matri[ck]/],
   ["id", /学号|學號|工号|考号|账号|邮箱|邮件/],
-  ["name", /\b(first|last|full|sur|nick|student|vor|nach)?name\b|^(student|participant|author|who|nom|prénom|nombre|apellidos?|nome|naam|namn|navn)$/],
+  ["name", /\b(first|last|full|nick|student)?name\b|surname|vorname|nachname|^(student|participant|author|who|nom|prénom|nombre|apellidos?|nome|naam|namn|navn)$/],
   ["name", /姓名|名字|昵称|用户名|氏名|^(学生|姓|名)$/],
   ["link", /\b(link|url)\b|链接/],
 ];
