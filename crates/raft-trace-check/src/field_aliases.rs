@@ -1,8 +1,9 @@
 //! Other programs' names for a trace's fields. They are only suggested, never read, because their meaning may differ.
 
+use playground_text::shortened;
+
 use crate::json::{self, JsonValue};
 use crate::native::letters;
-use crate::quote::shortened;
 
 /// Each field with its aliases, in lower case and without punctuation.
 const ALIASES: [(&str, &str); 7] = [

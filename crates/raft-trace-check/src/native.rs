@@ -2,11 +2,12 @@
 
 use std::borrow::Cow;
 
+use playground_text::shortened;
+
 use crate::history::{Members, Message, MessageKind, Role, ServerId};
 use crate::json::{self, JsonValue, Malformed};
 use crate::log::EntryId;
 use crate::problem::Problem;
-use crate::quote::shortened;
 use crate::statement::{Claim, StatedEntries, Statements};
 use crate::time;
 

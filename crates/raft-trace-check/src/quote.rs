@@ -1,19 +1,10 @@
 //! Formats a file's texts and numbers for a message.
 
-/// A message quotes at most this many characters.
-const QUOTED_CHARS_MAX: usize = 300;
+use playground_text::shortened;
 
 /// Like [`plain`], but also shortens the text to fit in a message.
 pub fn short(text: &str) -> String {
     plain(&shortened(text))
-}
-
-/// Shortens a text without escaping it. The result stays the same if it is shortened again.
-pub(crate) fn shortened(text: &str) -> String {
-    match text.char_indices().nth(QUOTED_CHARS_MAX) {
-        Some((end, _)) => format!("{}…", &text[..end]),
-        None => text.to_owned(),
-    }
 }
 
 /// Escapes text from a file, so that it can neither control a terminal nor change the direction of the text around it.
