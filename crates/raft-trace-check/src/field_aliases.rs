@@ -42,7 +42,7 @@ fn collect(object: &[u8], path: &str, depth: u8, found: &mut Vec<(&'static str, 
     // The fields before a syntax error are still worth a suggestion.
     let _ = json::fields(object, |key, value| match value {
         JsonValue::Object(inner) if depth > 0 => {
-            collect(inner, &format!("{path}{}.", shortened(key)), depth - 1, found)
+            collect(inner, &format!("{path}{}.", shortened(key)), depth - 1, found);
         }
         _ => {
             let new = resolve(key).filter(|field| found.iter().all(|(known, _)| known != field));
