@@ -3,24 +3,6 @@
 playground_text::texts! {
     deadlock;
 
-    not_unlocked = "a function returns without releasing the lock", "某个函数返回时没有释放锁";
-    locks_twice = "a goroutine takes a lock that it already holds", "同一个 goroutine 重复获取了自己已经持有的锁";
-    lock_order =
-        "goroutines take the same locks in different orders, or take a read lock twice",
-        "多个 goroutine 获取锁的顺序不一致，或者重复获取了读锁";
-    applies_locked =
-        "the Raft sends on applyCh while it holds its lock, and the service needs that lock to call Snapshot. Unlock before sending",
-        "Raft 持有锁时向 applyCh 发送，而上层服务调用 Snapshot 又需要这把锁。应当先解锁再发送";
-    calls_locked = "a server waits for the reply to an RPC while it holds its lock", "节点持有锁时等待 RPC 的回复";
-    waits_locked =
-        "a goroutine waits for another one while it holds the lock",
-        "某个 goroutine 持有锁时等待另一个 goroutine";
-    snapshot_waits =
-        "the service cannot read applyCh until this call returns, so the call must not wait for the goroutine that sends on applyCh",
-        "这次调用返回之前，上层服务不会读取 applyCh，所以它不能等待向 applyCh 发送的那个 goroutine";
-    nobody_answers =
-        "the goroutine that should answer is itself blocked, or has ended",
-        "本应作出响应的 goroutine 自己也被阻塞了，或者已经退出";
     a_goroutine = "A goroutine", "一个 goroutine ";
     parentheses = "()", "() ";
     step(who, activity) = "  {who} {activity}", "  {who}{activity}";

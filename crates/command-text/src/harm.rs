@@ -19,23 +19,11 @@ playground_text::texts! {
     ignores_conf_state =
         "newRaft takes its peers only from Config.peers, which the raftstore leaves empty. From project 2B on, they are in the ConfState that Storage.InitialState returns",
         "newRaft 只从 Config.peers 获取成员列表，而 raftstore 不会填写这个字段。从 Project 2B 起，成员列表在 Storage.InitialState 返回的 ConfState 里";
-    not_advanced =
-        "Advance does not record everything that the Ready contained",
-        "Advance 没有把 Ready 里已交付的内容全部记下来";
-    stabled_too_high =
-        "`stabled` is too high, or a snapshot is missing from the Ready",
-        "`stabled` 偏大，或者 Ready 里漏掉了快照";
-    stabled_not_lowered = "`stabled` is not lowered when entries are overwritten", "覆盖条目时没有调低 `stabled`";
     wrong_signature(panic) =
         "The solution cannot be tested, probably because a signature differs from the course's: {panic}",
         "无法测试，可能是某个函数的签名与课程要求的不同：{panic}";
-    ran(server, name) = "{server} ran {name}", "{server} 执行 {name}";
     did_that(server) = "{server} did that", "{server} 这样做";
-    last_removed(server) = "{server} last removed entries", "{server} 最后一次删除条目";
     stopped(server) = "{server} stopped", "{server} 停止运行";
-    unchanged(field, new) = "{field} has been {new} since the start", "{field} 自启动起一直是 {new}，初始化";
-    last_changed(field, old, new) = "{field} last went from {old} to {new}", "{field} 最后一次从 {old} 变为 {new}";
-    not_reset(field) = "{field} was not reset when the role last changed", "{field} 未被重置；最后一次改变角色";
     exits(server, text) = "{server} exits: {text}", "{server} 退出了：{text}";
     loops(server) = "{server} loops forever while it holds a lock", "{server} 持有锁时陷入了死循环";
     cannot_encode(server, text) =
@@ -52,4 +40,11 @@ playground_text::texts! {
         "{server} applies entry {text}, but its storage has a different one there",
         "{server} 应用了条目 {text}，但存储里该位置是另一个条目";
     panics(server, text) = "{server} panics: {text}", "{server} 发生 panic：{text}";
+    started_with(server, field, value) = "  {server} started with {field} = {value}\n", "  {server} 启动时 {field} = {value}\n";
+    read_before_snapshot(server, index) =
+        "{server} read before the start of its log, which begins after its snapshot up to entry {index}",
+        "{server} 的快照截至条目 {index}，日志从其后开始，而读取的位置在日志起点之前";
+    read_as_follower(server, field, value, last) =
+        "{server} was a follower whose log ends at {last}, but it used {field} = {value}",
+        "{server} 已是 Follower，日志只到 {last}，却仍在使用 {field} = {value}";
 }

@@ -29,7 +29,6 @@ playground_text::texts! {
     broken_promise(promised, actual) =
         "Start returned index {promised} for a command that was then applied at index {actual}",
         "Start 为一条命令返回了索引 {promised}，但它后来在索引 {actual} 处被应用";
-    start_is = "Start is", "Start";
     lowercase_field(text) =
         "gob neither sends nor saves the field {text}, because its name begins with a lowercase letter",
         "字段 {text} 以小写字母开头，gob 既不会发送也不会保存它";

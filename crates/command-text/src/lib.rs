@@ -31,6 +31,7 @@ playground_text::topics! {
     survey,
     lab_verdict,
     lab_code,
+    lab_causes,
     harm,
     deliveries,
     deadlock,

@@ -3,22 +3,9 @@
 playground_text::texts! {
     stalls;
 
-    not_applied =
-        "committed entries are not sent to applyCh, because the goroutine that sends them is not started, is not woken, is blocked or has ended",
-        "已提交的条目没有发送到 applyCh：负责发送的 goroutine 没有启动、没有被唤醒、被阻塞，或者已经退出";
-    builds_apply_message = "The message for applyCh is built", "构造发往 applyCh 的消息";
-    starts_goroutines = "A server starts its goroutines", "节点启动各个 goroutine";
-    not_handed_out =
-        "Ready does not contain the committed entries, or HasReady does not notice them",
-        "Ready 里没有包含已提交的条目，或者 HasReady 没有察觉到它们";
-    no_new_election =
-        "no server starts another election: the condition for it stays false, or the timer or goroutine behind it has stopped",
-        "没有节点再发起选举：发起选举的条件始终不成立，或者相应的计时器、goroutine 已经停止";
-    last_set(server, field, value) = "{server} last set {field} to {value}", "{server} 最后一次把 {field} 改为 {value}";
     applied_stays(server, commit, field, value) =
         "  {server} has committed entry {commit}, but its {field} stays at {value}.\n",
         "  {server} 已提交条目 {commit}，但 {field} 停在 {value}。\n";
-    last_changed(server, field) = "{server} last changed {field}", "{server} 最后一次修改 {field}";
     last_message = "the last message of the run was sent", "发出了整次运行的最后一条消息";
     decided_to_campaign(server) = "{server} decided to campaign", "{server} 决定参选";
     no_heartbeats = "a leader sends no heartbeats, or sends them too rarely", "Leader 不发心跳，或者心跳间隔太长";
@@ -55,12 +42,11 @@ playground_text::texts! {
     acknowledges_too_much =
         "a follower acknowledges more than the request contained (rule acknowledge-only-the-request)",
         "Follower 确认的范围超出了请求所含的条目（规则 acknowledge-only-the-request）";
-    timed_out_in_silence(follower, leader, ms) =
-        "{follower} timed out after leader {leader} had sent it nothing for {ms} ms",
-        "Leader {leader} 已有 {ms} ms 没给 {follower} 发消息，{follower} 超时";
-    timed_out_early(follower, ms, leader) =
-        "{follower} timed out only {ms} ms after it heard from leader {leader}",
-        "{follower} 收到 Leader {leader} 的消息后仅 {ms} ms 就超时了";
+    timed_out(follower, ms, leader, pace) =
+        "{follower} timed out {ms} ms after the last message from leader {leader}; {pace}",
+        "Leader {leader} 的上一条消息之后 {ms} ms，{follower} 就超时了；{pace}";
+    heartbeat_pace(ms) = "a leader's heartbeats were up to {ms} ms apart", "Leader 的心跳间隔最长为 {ms} ms";
+    no_second_heartbeat = "no leader got to send a follower two heartbeats", "没有哪个 Leader 给同一个 Follower 发出过两次心跳";
     needless_refusal(voter, voter_index, voter_term, candidate, candidate_index, candidate_term) =
         "{voter} (last entry {voter_index}, term {voter_term}) refused to vote for {candidate} (last entry {candidate_index}, term {candidate_term})",
         "{voter}（最后一个条目 {voter_index}，任期 {voter_term}）拒绝投票给 {candidate}（最后一个条目 {candidate_index}，任期 {candidate_term}）";
@@ -70,7 +56,6 @@ playground_text::texts! {
     refuses_after_snapshot(name, index, leader) =
         "{name} acknowledged {leader}'s snapshot up to {index}, but rejects the entries after it",
         "{name} 确认了 {leader} 截至 {index} 的快照，却一直拒绝紧随其后的条目";
-    installed_snapshot(name) = "{name} changed its log for the snapshot", "{name} 安装快照时修改日志";
     acknowledged_only(most) = " and has acknowledged only up to {most}", "，而且只确认到 {most}";
     keeps_sending(leader, index, name, most) =
         "{leader} keeps sending the entries after {index}, though {name} rejects them{most}",
@@ -91,9 +76,6 @@ playground_text::texts! {
     not_committed =
         "a leader does not commit an entry from its own term once a majority, itself included, has it",
         "包括 Leader 在内的多数节点已有本任期的条目，Leader 却没有提交";
-    campaign_keeps_timer =
-        "a candidate does not restart its election timer, so it campaigns again at every check",
-        "Candidate 参选时没有重置选举计时器，于是每次检查都会再次参选";
     not_random =
         "election timeouts are not randomized, so the candidates split the vote in every term",
         "选举超时没有随机化，每个任期的选票都被几个 Candidate 瓜分";

@@ -11,7 +11,7 @@ use crate::clients::Contradiction;
 use crate::judge::timed;
 use crate::recovery::Stuck;
 use crate::server::name;
-use crate::stall::{self, Evidence, Exchange};
+use crate::stall::{self, Evidence, Exchange, Suspect};
 use crate::world::PlayedRun;
 
 /// If the program never saves anything, replaces the violation's cause with that simpler one.
@@ -60,11 +60,12 @@ pub(crate) fn stuck(played: &PlayedRun, history: &History, stuck: &Stuck) -> Str
         return timed(&[(at_us, what)]) + &listed(&[texts::postponed()], true);
     }
     let stall = Stall::of(played, history, stuck);
-    let exchange = stall.exchange.as_ref().map(|it| it.describe(history));
+    let exchange = stall.exchange.as_ref().map(|it| it.describe(history, |_| None));
     let cause = match (&stall.mistake, &stall.evidence) {
         (Some(mistake), _) => describe_mistake(history, mistake),
         (_, Some(evidence)) => {
-            step_line(history, evidence.event, &evidence.what) + "\n" + &listed(&evidence.causes, true)
+            let causes: Vec<&str> = evidence.causes.iter().map(|it| it.text()).collect();
+            step_line(history, evidence.event, &evidence.what) + "\n" + &listed(&causes, true)
         }
         _ if never_saves(played) => listed(&[texts::never_saves()], false),
         _ if exchange.is_some() => String::new(),
@@ -101,6 +102,12 @@ impl Stall {
             exchange: Exchange::find(history, healed_us, lagging.or(suspect), stuck.absent),
             evidence,
         }
+    }
+
+    /// The evidence's event, if this is the only bug that fits.
+    pub(crate) fn shows_only(&self, suspect: Suspect) -> Option<u32> {
+        let evidence = self.evidence.as_ref().filter(|it| it.causes == [suspect])?;
+        Some(evidence.event as u32)
     }
 
     /// Collects the evidence for a flood of messages.

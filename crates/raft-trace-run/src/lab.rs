@@ -7,25 +7,26 @@
 //! Only what the course's tests can see makes a seed fail (`verdict`), and none of that depends on a guessed field. The
 //! guesses are only used to draw the picture and to name causes.
 //!
-//! For its report, a failure is played once more with a `journal` of which line changes which field. `harm`,
-//! `deliveries`, `deadlock`, `stalls`, `rules` and `lost_state` each turn one kind of failure into an `explanation`,
-//! which quotes the solution's `source`.
+//! For its report, a failure is played once more with a `journal` of which line changes which field. `failures` says
+//! what was seen and where. Only the `detectors` name a `cause`, and only for a line that the run shows breaking a
+//! rule. Both look things up through an `inquiry`, and their `explanation` quotes the solution's `source`.
 
 mod build;
-mod conventions;
+mod cause;
 mod deadlock;
-mod deliveries;
+mod detectors;
 mod explanation;
+mod failures;
 mod harm;
+mod inquiry;
 mod journal;
 mod limit;
-mod lost_state;
+mod notes;
 mod package;
+mod place;
 pub(crate) mod protocol;
 mod replay;
-mod rules;
 mod source;
-mod stalls;
 pub(crate) mod stricter;
 mod survey;
 pub(crate) mod verdict;
@@ -33,7 +34,6 @@ mod work_folder;
 
 use std::collections::BTreeMap;
 use std::path::Path;
-use std::sync::Arc;
 use std::time::Duration;
 
 use command_text::lab_verdict as texts;
@@ -41,7 +41,6 @@ use command_text::lab_verdict as texts;
 use self::build::Built;
 pub use self::package::find_package;
 pub use self::replay::Replay;
-use self::source::Sources;
 use self::survey::Survey;
 use crate::server::Error;
 use crate::swarm::Fault;
@@ -57,7 +56,6 @@ pub struct Lab {
     built: Built,
     settings: LabOptions,
     survey: Survey,
-    sources: Arc<Sources>,
 }
 
 /// The options of `raft-trace lab`.
@@ -99,7 +97,6 @@ impl Lab {
             built: build::build(package, settings.debug)?,
             settings,
             survey: Survey::default(),
-            sources: Arc::new(Sources::new(package)),
         };
         lab.survey = survey::take(&lab)?;
         Ok(lab)

@@ -2,6 +2,7 @@
 
 mod exchange;
 mod repeats;
+mod suspect;
 
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
@@ -10,6 +11,7 @@ use command_text::stalls as texts;
 
 pub(crate) use self::exchange::Exchange;
 pub(crate) use self::repeats::{lockstep, stuck_candidate};
+pub(crate) use self::suspect::Suspect;
 use raft_trace_check::{Change, Flight, History, Message, MessageKind, Role, Server, ServerId, State, Vote};
 
 /// A single occurrence can be the effect of a message that was still delayed.
@@ -19,54 +21,17 @@ const REPEATS_MIN: usize = 5;
 pub(crate) struct Evidence {
     pub(crate) event: usize,
     pub(crate) what: String,
-    pub(crate) causes: Vec<&'static str>,
-}
-
-impl Evidence {
-    /// Whether the likeliest bug is in the server that answers the requests, rather than in their sender.
-    pub(crate) fn blames_receiver(&self) -> bool {
-        let of_receivers = [
-            texts::timer_not_reset(),
-            texts::both_term_and_length(),
-            texts::refuses_up_to_date(),
-            texts::before_snapshot(),
-            texts::rejects_first(),
-            texts::acknowledges_too_much(),
-            texts::not_adopted(),
-            texts::keeps_conflicting_log(),
-        ];
-        self.causes.first().is_some_and(|cause| of_receivers.contains(cause))
-    }
-
-    /// Whether followers time out although there is a leader.
-    pub(crate) fn is_about_heartbeats(&self) -> bool {
-        self.causes.contains(&texts::no_heartbeats()) || self.causes.contains(&texts::timer_not_reset())
-    }
-
-    /// Whether a follower refuses the index of a snapshot that it has acknowledged. The event is that acknowledgement.
-    pub(crate) fn is_about_installing(&self) -> bool {
-        self.causes.contains(&texts::keeps_conflicting_log())
-    }
-
-    /// Whether a follower has acknowledged an entry that differs from the leader's. The event is that acknowledgement.
-    pub(crate) fn is_false_acknowledgement(&self) -> bool {
-        self.causes == [texts::acknowledges_too_much()]
-    }
-
-    pub(crate) fn is_lockstep(&self) -> bool {
-        self.causes == [texts::not_random()]
-    }
-
-    pub(crate) fn is_about_committing(&self) -> bool {
-        self.causes == [texts::not_committed()]
-    }
+    pub(crate) causes: Vec<Suspect>,
 }
 
 /// Why leaders are not elected, or do not last.
 pub(crate) fn without_leader(history: &History, healed_us: u64, timeout_us: u64) -> Option<Evidence> {
     let mut state = history.state(history.position_at(healed_us));
     let mut found: Vec<Evidence> = Vec::new();
-    let mut contacts = Contacts::default();
+    let mut contacts = Contacts {
+        pause_us: longest_pause_us(history, healed_us),
+        ..Contacts::default()
+    };
     while let Some(happened) = history.events().get(state.position()) {
         let (event, id, now_us) = (state.position(), happened.server, happened.at_us);
         let before = state.server(id).clone();
@@ -106,6 +71,8 @@ struct Contacts {
     elected_us: BTreeMap<ServerId, u64>,
     sent_us: BTreeMap<(ServerId, ServerId), u64>,
     heard_us: BTreeMap<ServerId, u64>,
+    /// The result of [`longest_pause_us`].
+    pause_us: Option<u64>,
 }
 
 impl Contacts {
@@ -115,19 +82,49 @@ impl Contacts {
         let since = |at_us: &u64| happened.at_us.saturating_sub(*at_us);
         let last_us = self.sent_us.get(&(leader, happened.server));
         let silence_us = since(last_us.max(self.elected_us.get(&leader))?);
-        let (follower, leader) = (history.name(happened.server), history.name(leader));
-        let (what, causes) = if silence_us > timeout_us / 2 {
-            let ms = silence_us / 1_000;
-            let what = texts::timed_out_in_silence(follower, leader, ms);
-            (what, vec![texts::no_heartbeats()])
-        } else {
-            let heard_us = self.heard_us.get(&happened.server).map(since);
-            let ms = heard_us.filter(|&us| us < timeout_us / 3)? / 1_000;
-            let what = texts::timed_out_early(follower, ms, leader);
-            (what, vec![texts::timer_not_reset(), texts::timeout_too_short()])
+        let heard_us = self.heard_us.get(&happened.server).map(since);
+        let (waited_us, causes) = match self.pause_us {
+            None if silence_us > timeout_us / 2 => (silence_us, vec![Suspect::NoHeartbeats]),
+            // The trace cannot tell which of the two times is the wrong one.
+            Some(_) if silence_us > timeout_us / 2 => {
+                (silence_us, vec![Suspect::NoHeartbeats, Suspect::TimeoutTooShort])
+            }
+            _ => (
+                heard_us.filter(|&us| us < timeout_us / 3)?,
+                vec![Suspect::TimerNotReset, Suspect::TimeoutTooShort],
+            ),
         };
+        let pace = match self.pause_us {
+            Some(us) => texts::heartbeat_pace(us / 1_000),
+            None => texts::no_second_heartbeat().to_owned(),
+        };
+        let (follower, leader) = (history.name(happened.server), history.name(leader));
+        let what = texts::timed_out(follower, waited_us / 1_000, leader, pace);
         Some(Evidence { event, what, causes })
     }
+}
+
+/// The longest time between two messages of a leader to one follower, since the faults ended.
+fn longest_pause_us(history: &History, healed_us: u64) -> Option<u64> {
+    let mut state = history.state(history.position_at(healed_us));
+    let mut sent_us = BTreeMap::new();
+    let mut longest_us = None;
+    while let Some(happened) = history.events().get(state.position()) {
+        let (sender, changes) = (state.server(happened.server), history.changes(state.position()));
+        for change in changes.iter().filter(|_| sender.role == Role::Leader) {
+            let Change::Sent(id) = *change else { continue };
+            let message = &history.messages()[id.0 as usize].message;
+            if matches!(
+                message.kind,
+                MessageKind::AppendEntries | MessageKind::InstallSnapshot | MessageKind::Other
+            ) {
+                let last_us = sent_us.insert((happened.server, sender.term, message.to), happened.at_us);
+                longest_us = longest_us.max(last_us.map(|us| happened.at_us - us));
+            }
+        }
+        state.advance(history);
+    }
+    longest_us
 }
 
 /// Detects a server that has not voted but refuses a candidate whose log is at least as up to date as its own.
@@ -149,9 +146,9 @@ fn needless_refusal(history: &History, state: &State, reply: &Message) -> Option
         event: state.position() - 1,
         what: texts::needless_refusal(history.name(from), mine.1, mine.0, history.name(to), theirs.1, theirs.0),
         causes: vec![if theirs.1 < mine.1 {
-            texts::both_term_and_length()
+            Suspect::BothTermAndLength
         } else {
-            texts::refuses_up_to_date()
+            Suspect::RefusesUpToDate
         }],
     })
 }
@@ -189,7 +186,7 @@ pub(crate) fn without_progress(history: &History) -> Option<Evidence> {
             return (!history.are_same(mine, state.server(leader).log.get(index)?)).then(|| Evidence {
                 event,
                 what: texts::false_acknowledgement(name, index, leader_name),
-                causes: vec![texts::acknowledges_too_much()],
+                causes: vec![Suspect::AcknowledgesTooMuch],
             });
         }
         let snapshot = acknowledged_snapshot(
@@ -206,12 +203,12 @@ pub(crate) fn without_progress(history: &History) -> Option<Evidence> {
                     Some((claimed, actual)) if claimed != actual => Evidence {
                         event: request.sent? as usize,
                         what: texts::claims_term(leader_name, claimed, index, actual),
-                        causes: vec![texts::wrong_previous_term()],
+                        causes: vec![Suspect::WrongPreviousTerm],
                     },
                     _ => Evidence {
                         event,
                         what: texts::refuses_after_snapshot(name, index, leader_name),
-                        causes: vec![texts::keeps_conflicting_log(), texts::wrong_snapshot_term()],
+                        causes: vec![Suspect::KeepsConflictingLog, Suspect::WrongSnapshotTerm],
                     },
                 });
             }
@@ -225,11 +222,11 @@ pub(crate) fn without_progress(history: &History) -> Option<Evidence> {
             what: texts::keeps_sending(leader_name, index, name, &most),
             causes: match is_misread {
                 _ if index < state.server(follower).snapshot.max(installed.unwrap_or(0)) => {
-                    vec![texts::before_snapshot()]
+                    vec![Suspect::BeforeSnapshot]
                 }
-                _ if index == 0 => vec![texts::rejects_first()],
-                true => vec![texts::match_too_high(), texts::next_not_lowered()],
-                false => vec![texts::next_not_lowered(), texts::match_too_high()],
+                _ if index == 0 => vec![Suspect::RejectsFirst],
+                true => vec![Suspect::MatchTooHigh, Suspect::NextNotLowered],
+                false => vec![Suspect::NextNotLowered, Suspect::MatchTooHigh],
             },
         })
     })

@@ -54,10 +54,7 @@ type file struct {
 	syntax     *ast.File
 }
 
-var (
-	standInPattern = regexp.MustCompile(`(?:^|/)(?:(labrpc|labgob)|(tester)1|go-(deadlock)|(?:golang|gogo)/protobuf/(proto))$`)
-	debugPattern   = regexp.MustCompile(`(?m)^(\s*(?:const\s+|var\s+)?(?i:debug)(?:\s+\w+)?\s*=\s*)(false|0)\b`)
-)
+var standInPattern = regexp.MustCompile(`(?:^|/)(?:(labrpc|labgob)|(tester)1|go-(deadlock)|(?:golang|gogo)/protobuf/(proto))$`)
 
 // The compiler or package time needs these.
 var keptBlankImports = []string{"embed", "time/tzdata", "unsafe"}
@@ -122,12 +119,6 @@ func (s *solution) readFiles(p *pkg) error {
 			return err
 		}
 		text := strings.TrimPrefix(string(bytes), "\ufeff")
-		if s.debug {
-			text = debugPattern.ReplaceAllStringFunc(text, func(declaration string) string {
-				parts := debugPattern.FindStringSubmatch(declaration)
-				return parts[1] + map[string]string{"false": "true", "0": "1"}[parts[2]]
-			})
-		}
 		f := &file{name: name}
 		if p.folder != s.home {
 			f.name = filepath.Base(p.folder) + "/" + name
@@ -135,6 +126,11 @@ func (s *solution) readFiles(p *pkg) error {
 		// Without carriage returns, a raw string or a comment is as long in the syntax tree as in the text.
 		if err := s.setText(f, strings.ReplaceAll(text, "\r", "")); err != nil {
 			return err
+		}
+		if s.debug {
+			if err := s.setText(f, s.withDebugOn(f)); err != nil {
+				return err
+			}
 		}
 		p.files = append(p.files, f)
 	}

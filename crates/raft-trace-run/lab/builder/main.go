@@ -23,6 +23,7 @@ type description struct {
 	IsTinyKV     bool    `json:"is_tinykv"`
 	HasSnapshots bool    `json:"has_snapshots"`
 	Project      project `json:"project"`
+	Outline      outline `json:"outline"`
 	// Limit is set if nothing could be built, although the solution is valid Go.
 	Limit *limit `json:"limit"`
 }
@@ -77,6 +78,7 @@ func buildProgram(s *solution, program string) (result description, err error) {
 	if err := s.prepare(adapter); err != nil {
 		return result, err
 	}
+	result.Outline = s.outline()
 	if result.IsTinyKV {
 		result.HasSnapshots, result.Project.PeersReadAt = raft.isWritten("handleSnapshot"), s.peersReadAt(raft)
 	} else {
@@ -163,7 +165,7 @@ func (s *solution) goCommand(name string, args ...string) (string, error) {
 	if s.isVendored {
 		mode = "-mod=vendor"
 	}
-	command := exec.Command("go", append([]string{name, "-trimpath", mode}, args...)...)
+	command := exec.Command(goProgram(), append([]string{name, "-trimpath", mode}, args...)...)
 	var problems strings.Builder
 	command.Dir, command.Stderr = s.folder, &problems
 	output, err := command.Output()
@@ -171,6 +173,14 @@ func (s *solution) goCommand(name string, args ...string) (string, error) {
 		return "", fmt.Errorf("%s", strings.TrimSpace(markerPattern.ReplaceAllString(problems.String(), "")))
 	}
 	return string(output), nil
+}
+
+// goProgram prefers the go command in GOROOT, because the first one on PATH can be of another version.
+func goProgram() string {
+	if program, err := exec.LookPath(filepath.Join(goRoot(), "bin", "go")); err == nil {
+		return program
+	}
+	return "go"
 }
 
 func (s *solution) write(name, text string) error {

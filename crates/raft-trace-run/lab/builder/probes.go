@@ -5,12 +5,14 @@ import (
 	"go/ast"
 	"go/parser"
 	"go/token"
+	"go/types"
 	"sort"
 	"strings"
 )
 
-// addProbes makes a rewritten file call sim.Wrote after each statement that can change a field, and sim.Returns before
-// each early return. That is how a report finds the line behind a change. Probes are not scheduling points.
+// addProbes makes a rewritten file call sim.Wrote after each statement that can change a field, sim.Returns before
+// each early return, and sim.Builds before it creates a Raft. That is how a report finds the line behind a change.
+// Probes are not scheduling points.
 func addProbes(text string) string {
 	p := &prober{positions: token.NewFileSet()}
 	file, err := parser.ParseFile(p.positions, "", text, parser.SkipObjectResolution)
@@ -65,6 +67,9 @@ func (p *prober) visit(node ast.Node) bool {
 
 func (p *prober) probeList(statements []ast.Stmt) {
 	for _, statement := range statements {
+		if createsRaft(statement) {
+			p.insert(statement.Pos(), p.call("Builds", statement)+";")
+		}
 		if exit, isReturn := statement.(*ast.ReturnStmt); isReturn && len(exit.Results) == 0 && statement != p.last {
 			p.insert(exit.Pos(), p.call("Returns", exit)+";")
 		} else if assignsField(statement) || isReturningCall(statement) || storesResult(statement) {
@@ -115,6 +120,23 @@ func storesResult(statement ast.Stmt) bool {
 		return hasCall(statement)
 	}
 	return false
+}
+
+// createsRaft reports whether a simple statement contains Raft{} or new(Raft).
+func createsRaft(statement ast.Stmt) (found bool) {
+	switch statement.(type) {
+	case *ast.AssignStmt, *ast.DeclStmt, *ast.ReturnStmt:
+		ast.Inspect(statement, func(node ast.Node) bool {
+			switch node := node.(type) {
+			case *ast.CompositeLit:
+				found = found || node.Type != nil && types.ExprString(node.Type) == "Raft"
+			case *ast.CallExpr:
+				found = found || types.ExprString(node) == "new(Raft)"
+			}
+			return !found
+		})
+	}
+	return found
 }
 
 func hasCall(root ast.Node) (found bool) {

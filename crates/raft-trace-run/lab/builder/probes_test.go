@@ -10,6 +10,7 @@ func TestProbesFollowWhatCanChangeAField(t *testing.T) {
 		{"term := rf.nextTerm()", "term := rf.nextTerm();_sim.Wrote(2)"},
 		{"var term = rf.nextTerm()", "var term = rf.nextTerm();_sim.Wrote(2)"},
 		{"if rf.swap() {}", "if rf.swap() {_sim.Wrote(2);}"},
+		{"rf := &Raft{}", "_sim.Builds(2);rf := &Raft{}"},
 		{"panic(1)", "panic(1)"},
 		{"if stale { return }; return", "if stale { _sim.Returns(2);return }; return"},
 		{"for i := 0; ; rf.applied++ {}", "for i := 0; ; func(){rf.applied++;_sim.Wrote(2)}() {}"},

@@ -2,8 +2,9 @@ package main
 
 import (
 	"go/ast"
+	"go/parser"
+	"go/token"
 	"go/types"
-	"os"
 	"path/filepath"
 	"regexp"
 	"strconv"
@@ -63,20 +64,30 @@ func (m module) godebug(setting string) string {
 // testerYear recognizes the changes to 6.5840's tester that matter to a Raft. A folder without a tester counts as 2022,
 // whose tester is the strictest.
 func testerYear(folder string) int {
-	read := func(name string) string {
-		text, _ := os.ReadFile(filepath.Join(folder, name))
-		return string(text)
-	}
-	switch config := read("config.go"); {
-	case strings.Contains(read("proxy.go"), "Rfproxy"):
+	switch config := namesIn(filepath.Join(folder, "config.go")); {
+	case namesIn(filepath.Join(folder, "proxy.go"))["Rfproxy"]:
 		return 2026
-	case config == "" || strings.Contains(config, "ingestSnap"):
+	case len(config) == 0 || config["ingestSnap"]:
 		return 2022
-	case strings.Contains(config, "applierSnap"):
+	case config["applierSnap"]:
 		return 2021
 	default:
 		return 2020
 	}
+}
+
+// namesIn returns the identifiers in a file, or none if the file is missing.
+func namesIn(file string) map[string]bool {
+	names := map[string]bool{}
+	if syntax, _ := parser.ParseFile(token.NewFileSet(), file, nil, parser.SkipObjectResolution); syntax != nil {
+		ast.Inspect(syntax, func(node ast.Node) bool {
+			if name, isName := node.(*ast.Ident); isName {
+				names[name.Name] = true
+			}
+			return true
+		})
+	}
+	return names
 }
 
 // peersReadAt returns the first line that uses the field peers of TinyKV's Config, or an empty string.

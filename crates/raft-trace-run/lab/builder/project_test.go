@@ -31,14 +31,14 @@ func TestTheTestersYearFollowsFromItsFiles(t *testing.T) {
 		file, text string
 		year       int
 	}{
-		{"config.go", "func (cfg *config) start1()", 2020},
+		{"config.go", "func (cfg *config) start1() // no applierSnap", 2020},
 		{"config.go", "func (cfg *config) applierSnap()", 2021},
 		{"config.go", "func (cfg *config) applierSnap() { cfg.ingestSnap() }", 2022},
 		{"server.go", "func (rs *rfsrv) applierSnap() { rs.ingestSnap() }", 2022},
 		{"proxy.go", "type Rfproxy struct{}", 2026},
 	} {
 		folder := t.TempDir()
-		check(t, (&solution{folder: folder}).write(c.file, c.text))
+		check(t, (&solution{folder: folder}).write(c.file, "package raft\n"+c.text))
 		if year := testerYear(folder); year != c.year {
 			t.Errorf("%s with %q is taken for %d", c.file, c.text, year)
 		}

@@ -58,6 +58,7 @@ func (s *Server) Watch(roots ...any) {
 		s.roots = append(s.roots, watchedRoot{value: reflect.ValueOf(root)})
 	}
 	s.recordChanges(func() []string { return nil })
+	changes.writes = append(changes.writes, Write{Server: s.Index, Us: changes.us, Field: "(built)", At: s.builtAt})
 }
 
 // WatchNumber adds a number that is not a field to the journal.
@@ -91,8 +92,12 @@ func (c *cluster) probe(probe sim.Probe) {
 	if probe.Server < 0 || c.servers[probe.Server] == nil {
 		return
 	}
-	c.servers[probe.Server].recordChanges(probe.Lines)
-	for _, reply := range c.servers[probe.Server].replies {
+	server := c.servers[probe.Server]
+	if probe.IsBuild {
+		server.builtAt = probe.Lines()
+	}
+	server.recordChanges(probe.Lines)
+	for _, reply := range server.replies {
 		reply.probe(probe)
 	}
 }

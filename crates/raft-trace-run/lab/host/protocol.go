@@ -39,6 +39,8 @@ type Message struct {
 	IndexTerm *int   `json:"index_term,omitempty"`
 	Entries   *int   `json:"entries,omitempty"`
 	Commit    *int   `json:"commit,omitempty"`
+	// Fields go into the journal, not into the trace.
+	Fields []Field `json:"fields,omitempty"`
 }
 
 // Harm is something that the course's tests would reject. It ends the run.

@@ -17,6 +17,8 @@ type Server struct {
 	// The journal watches these values.
 	roots   []watchedRoot
 	replies []*Reply
+	// builtAt is the statement that has created the Raft.
+	builtAt []string
 	service
 }
 

@@ -59,7 +59,12 @@ func (w *watched) compare(value reflect.Value, found func(Write)) {
 		}
 	case kind == reflect.Map && value.Len() <= peersMax && reflect.TypeOf(0).ConvertibleTo(w.t.Key()) && w.t.Key().Kind() != reflect.Interface:
 		for i := 0; i < peersMax; i++ {
-			w.element(i).compare(value.MapIndex(reflect.ValueOf(i).Convert(w.t.Key())), found)
+			element := value.MapIndex(reflect.ValueOf(i).Convert(w.t.Key()))
+			// A number that has been removed from the map reads as 0.
+			if !element.IsValid() && w.element(i).isSet {
+				element = reflect.Zero(w.t.Elem())
+			}
+			w.element(i).compare(element, found)
 		}
 	}
 }

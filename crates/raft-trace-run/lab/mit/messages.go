@@ -83,7 +83,7 @@ func (n *node) describeRequest(method string, args any) *host.Message {
 
 func (n *node) describeReply(c *call, reply reflect.Value) *host.Message {
 	request, layout := c.request, messageLayoutOf(reply.Type())
-	described := &host.Message{Type: request.Type + "Reply", Term: layout.term.optional(reply, 0)}
+	described := &host.Message{Type: request.Type + "Reply", Term: layout.term.optional(reply, 0), Fields: host.FieldsOf(reply.Interface())}
 	if layout.ok == nil || request.Term == nil {
 		return described
 	}

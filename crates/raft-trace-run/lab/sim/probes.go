@@ -11,6 +11,7 @@ type Probe struct {
 	// Server is the index of the task's server.
 	Server   int
 	IsReturn bool
+	IsBuild  bool
 	line     int
 }
 
@@ -28,6 +29,13 @@ func Wrote(line int) {
 func Returns(line int) {
 	if OnProbe != nil {
 		OnProbe(Probe{Server: current.server.Index, IsReturn: true, line: line})
+	}
+}
+
+// Builds precedes each statement that creates a Raft.
+func Builds(line int) {
+	if OnProbe != nil {
+		OnProbe(Probe{Server: current.server.Index, IsBuild: true, line: line})
 	}
 }
 

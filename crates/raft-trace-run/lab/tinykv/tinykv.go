@@ -82,6 +82,7 @@ func (n *node) run() {
 	if raw == nil || raw.Raft == nil {
 		sim.Fail("unfinished", "NewRawNode")
 	}
+	n.server.WatchNumber("(vote)", func() int { return int(n.storage.hardState.Vote) })
 	n.server.Watch(raw.Raft)
 	for n.raw = raw; ; {
 		for count := 0; raw.HasReady(); count++ {
@@ -202,7 +203,7 @@ func commandOf(entry pb.Entry) int {
 
 func describe(m *pb.Message) *host.Message {
 	number := func(value uint64) *int { converted := int(value); return &converted }
-	described, ok := &host.Message{Type: m.MsgType.String(), Term: number(m.Term)}, !m.Reject
+	described, ok := &host.Message{Type: m.MsgType.String(), Term: number(m.Term), Fields: host.FieldsOf(m)}, !m.Reject
 	switch m.MsgType {
 	case pb.MessageType_MsgRequestVote:
 		described.Type, described.Index, described.IndexTerm = "RequestVote", number(m.Index), number(m.LogTerm)

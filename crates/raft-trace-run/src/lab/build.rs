@@ -2,14 +2,16 @@
 
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
+use std::sync::Arc;
 use std::{env, fs, io};
 
 use command_text::lab_setup as texts;
 use raft_trace_check::describe::plain;
-use serde::Deserialize;
+use serde::{Deserialize, Deserializer};
 use serde_json::Value;
 
 use super::limit::{Limit, indented};
+use super::source::Outline;
 use super::work_folder::WorkFolder;
 use crate::server::Error;
 
@@ -34,6 +36,8 @@ pub(super) struct Description {
     pub(super) project: Value,
     /// Whether the skeleton's function for snapshots has been filled in.
     pub(super) has_snapshots: bool,
+    #[serde(deserialize_with = "shared")]
+    pub(super) outline: Arc<Outline>,
     limit: Option<Limit>,
 }
 
@@ -70,6 +74,10 @@ pub(super) fn build(package: &Path, debug: bool) -> Result<Built, Error> {
         program,
         description,
     })
+}
+
+fn shared<'de, D: Deserializer<'de>>(json: D) -> Result<Arc<Outline>, D::Error> {
+    Outline::deserialize(json).map(Arc::new)
 }
 
 fn unpack() -> io::Result<WorkFolder> {

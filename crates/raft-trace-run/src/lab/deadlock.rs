@@ -1,4 +1,4 @@
-//! Explains a cluster that is stuck because goroutines wait forever: who waits for each lock, and who holds it.
+//! Finds goroutines that wait forever: who waits for each lock, and who holds it.
 
 use std::iter::successors;
 
@@ -6,8 +6,8 @@ use command_text::deadlock as texts;
 use raft_trace_check::describe::plain;
 use serde::Deserialize;
 
-use super::explanation::{Explanation, Focus, Place};
-use super::source::{Frame, Sources};
+use super::place::Place;
+use super::source::{Frame, Outline};
 use crate::server::name;
 
 /// The functions through which the tester uses a Raft. The other names are those of RPC handlers.
@@ -21,128 +21,146 @@ const HANDLERS_MIN: usize = 10;
 pub(super) struct Wait {
     server: usize,
     name: String,
-    what: String,
+    pub(super) what: Activity,
     at: Option<Vec<String>>,
     holder: Option<Box<Wait>>,
     locked_at: Vec<String>,
-    is_self: bool,
+    pub(super) is_self: bool,
 }
 
-/// Returns the deadlocked server and an explanation, or `None` if the waits are not a deadlock.
-pub(super) fn explain(waits: &[Wait], sources: &Sources) -> Option<(usize, Explanation)> {
-    // Prefer the service's call to `Snapshot`, because a send on applyCh waits for the service.
-    let rank = |wait: &&Wait| (wait.what != "lock", !wait.name.ends_with("Snapshot"), !wait.is_self);
-    let counts = |wait: &&Wait| wait.what == "lock" || API.contains(&&*wait.name) || waits.len() >= HANDLERS_MIN;
-    let first = waits.iter().filter(counts).min_by_key(rank)?;
-    let chain: Vec<&Wait> = successors(Some(first), |wait| wait.holder.as_deref()).collect();
-    let last = chain[chain.len() - 1];
-    let mut lines = Vec::new();
-    let mut who = match first.name.as_str() {
-        "" => texts::a_goroutine().to_owned(),
-        function => plain(function) + texts::parentheses(),
-    };
-    for wait in &chain {
-        lines.push(texts::step(&who, wait.activity(sources)));
-        let locked_at = sources.describe(&wait.locked_at);
-        who = match wait.holder.as_ref().map(|holder| holder.name.as_str()) {
-            None | Some("") => texts::taken_by_goroutine(&locked_at),
-            Some(function) => texts::taken_by_function(&locked_at, plain(function)),
+#[derive(Clone, Copy, Default, PartialEq, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub(super) enum Activity {
+    Lock,
+    Send,
+    Receive,
+    Select,
+    Condition,
+    Group,
+    Sleep,
+    Call,
+    #[default]
+    Ended,
+}
+
+pub(super) struct Deadlock<'a> {
+    /// Each goroutine waits for a lock that the next one holds. There is at least one.
+    chain: Vec<&'a Wait>,
+    all: &'a [Wait],
+}
+
+/// The goroutine at the end of a deadlock's chain, and where it took the lock that it never releases.
+pub(super) struct Hold<'a> {
+    pub(super) holder: &'a Wait,
+    pub(super) locked_at: &'a [String],
+}
+
+impl<'a> Deadlock<'a> {
+    /// Returns `None` if the waits are not a deadlock.
+    pub(super) fn find(all: &'a [Wait]) -> Option<Deadlock<'a>> {
+        // Prefer the service's call to `Snapshot`, because a send on applyCh waits for the service.
+        let rank = |wait: &&Wait| {
+            (
+                wait.what != Activity::Lock,
+                !wait.name.ends_with("Snapshot"),
+                !wait.is_self,
+            )
         };
+        let counts =
+            |wait: &&Wait| wait.what == Activity::Lock || API.contains(&&*wait.name) || all.len() >= HANDLERS_MIN;
+        let first = all.iter().filter(counts).min_by_key(rank)?;
+        let chain = successors(Some(first), |wait| wait.holder.as_deref()).collect();
+        Some(Deadlock { chain, all })
     }
-    if last.what == "lock" {
-        let locked_at = sources.describe(&last.locked_at);
-        lines.push(match last.is_self {
-            true => texts::taken_by_itself(&locked_at),
-            false => texts::taken_above(&locked_at),
-        });
-    }
-    let is_other = |wait: &&Wait| wait.server == first.server && !std::ptr::eq(*wait, first);
-    let mut others: Vec<String> = waits.iter().filter(is_other).filter_map(Wait::position).collect();
-    others.sort();
-    others.dedup();
-    if !others.is_empty() {
-        lines.push(texts::also_blocked(others.join(", ")));
-    }
-    let causes: &[&str] = match last.what.as_str() {
-        "ended" => &[texts::not_unlocked()],
-        // A loop that misses an unlock on one path looks the same.
-        "lock" if last.is_self && last.at.as_ref().and_then(|at| at.first()) == last.locked_at.first() => {
-            &[texts::locks_twice(), texts::not_unlocked()]
-        }
-        "lock" if last.is_self => &[texts::locks_twice()],
-        "lock" => &[texts::lock_order()],
-        _ if chain.len() == 1 && first.name.ends_with("Snapshot") => &[texts::snapshot_waits()],
-        _ if chain.len() == 1 => &[texts::nobody_answers()],
-        "send" if first.name.ends_with("Snapshot") => &[texts::applies_locked()],
-        "call" => &[texts::calls_locked()],
-        _ => &[texts::waits_locked(), texts::not_unlocked()],
-    };
-    let place = match chain.iter().rev().nth(1) {
-        Some(waiter) if last.what == "ended" => Place::new(texts::lock_taken().to_owned(), &waiter.locked_at),
-        _ => {
-            let (stack, holder) = (last.at.as_deref().unwrap_or_default(), chain.iter().rev().nth(1));
-            let locked_at = holder
-                .filter(|_| !last.is_self)
-                .map_or(&last.locked_at, |it| &it.locked_at);
-            let place = Place::new(texts::endless_wait().to_owned(), stack);
-            place.with_focus(under_lock(sources, stack, locked_at))
-        }
-    };
-    let found = Explanation {
-        headline: texts::headline(name(first.server)),
-        evidence: lines.join("\n") + "\n",
-        places: vec![place],
-        ..Explanation::default()
-    };
-    Some((first.server, found.with_causes(causes, chain.len() > 1 || last.is_self)))
-}
 
-/// Focuses on the function that took the lock, because it should have released the lock before waiting.
-fn under_lock(sources: &Sources, stack: &[String], locked_at: &[String]) -> Focus {
-    let lockers = sources.frames(locked_at);
-    let is_locker = |frame: &Frame| {
-        let is_the_lock = lockers.first().is_some_and(|it| it.position() == frame.position());
-        !is_the_lock && lockers.iter().any(|it| it.function == frame.function)
-    };
-    sources
-        .frames(stack)
-        .iter()
-        .position(is_locker)
-        .map_or(Focus::Statement, Focus::Locker)
+    pub(super) fn server(&self) -> usize {
+        self.chain[0].server
+    }
+
+    /// `None` if no lock is involved.
+    pub(super) fn hold(&self) -> Option<Hold<'a>> {
+        let holder = self.last();
+        let waiter = match holder.is_self {
+            true => holder,
+            false => self.chain.iter().rev().nth(1)?,
+        };
+        Some(Hold {
+            holder,
+            locked_at: &waiter.locked_at,
+        })
+    }
+
+    pub(super) fn place(&self) -> Place {
+        Place::new(texts::endless_wait(), self.last().stack())
+    }
+
+    /// The chain, as newline-terminated lines.
+    pub(super) fn describe(&self, outline: &Outline) -> String {
+        let (first, last) = (self.chain[0], self.last());
+        let mut lines = Vec::new();
+        let mut who = match first.name.as_str() {
+            "" => texts::a_goroutine().to_owned(),
+            function => plain(function) + texts::parentheses(),
+        };
+        for wait in &self.chain {
+            lines.push(texts::step(&who, wait.activity(outline)));
+            let locked_at = outline.describe(&wait.locked_at);
+            who = match wait.holder.as_ref().map(|holder| holder.name.as_str()) {
+                None | Some("") => texts::taken_by_goroutine(&locked_at),
+                Some(function) => texts::taken_by_function(&locked_at, plain(function)),
+            };
+        }
+        if last.what == Activity::Lock {
+            let locked_at = outline.describe(&last.locked_at);
+            lines.push(match last.is_self {
+                true => texts::taken_by_itself(&locked_at),
+                false => texts::taken_above(&locked_at),
+            });
+        }
+        let is_other = |wait: &&Wait| wait.server == first.server && !std::ptr::eq(*wait, first);
+        let others = self.all.iter().filter(is_other).filter_map(|it| it.stack().first());
+        let mut others: Vec<String> = others.map(|position| plain(position)).collect();
+        others.sort();
+        others.dedup();
+        if !others.is_empty() {
+            lines.push(texts::also_blocked(others.join(", ")));
+        }
+        lines.join("\n") + "\n"
+    }
+
+    fn last(&self) -> &'a Wait {
+        self.chain[self.chain.len() - 1]
+    }
 }
 
 /// Finds where the goroutine that ran `stack` has been waiting since. The place is empty if it is not waiting.
-pub(super) fn idle_place(idle: &[Wait], server: usize, stack: &[String], sources: &Sources) -> Place {
-    let frames = sources.frames(stack);
+pub(super) fn idle_place(idle: &[Wait], server: usize, stack: &[String], outline: &Outline) -> Place {
+    let frames = outline.frames(stack);
     // Every goroutine that `Make` starts has it on its stack.
-    let is_shared = |frame: &Frame| frame.function != "Make" && frames.iter().any(|it| it.function == frame.function);
-    let mut stacks = idle
-        .iter()
-        .filter(|it| it.server == server)
-        .filter_map(|it| it.at.as_deref());
-    let found = stacks.find(|stack| sources.frames(stack).iter().any(is_shared));
-    let what = texts::idle_since(name(server));
-    Place::new(what, found.unwrap_or_default())
+    let is_shared =
+        |frame: &Frame<'_>| frame.function() != "Make" && frames.iter().any(|it| it.function() == frame.function());
+    let mut stacks = idle.iter().filter(|it| it.server == server).map(Wait::stack);
+    let found = stacks.find(|stack| outline.frames(stack).iter().any(is_shared));
+    Place::new(texts::idle_since(name(server)), found.unwrap_or_default())
 }
 
 impl Wait {
-    fn position(&self) -> Option<String> {
-        self.at.as_ref()?.first().map(|line| plain(line))
+    pub(super) fn stack(&self) -> &[String] {
+        self.at.as_deref().unwrap_or_default()
     }
 
-    fn activity(&self, sources: &Sources) -> String {
-        let what = match self.what.as_str() {
-            "ended" => return texts::has_ended().to_owned(),
-            "lock" => texts::waits_for_lock(),
-            "send" => texts::waits_to_send(),
-            "receive" => texts::waits_to_receive(),
-            "select" => texts::waits_in_select(),
-            "condition" => texts::waits_for_condition(),
-            "group" => texts::waits_for_group(),
-            "call" => texts::waits_for_reply(),
-            _ => texts::sleeps(),
+    fn activity(&self, outline: &Outline) -> String {
+        let what = match self.what {
+            Activity::Ended => return texts::has_ended().to_owned(),
+            Activity::Lock => texts::waits_for_lock(),
+            Activity::Send => texts::waits_to_send(),
+            Activity::Receive => texts::waits_to_receive(),
+            Activity::Select => texts::waits_in_select(),
+            Activity::Condition => texts::waits_for_condition(),
+            Activity::Group => texts::waits_for_group(),
+            Activity::Call => texts::waits_for_reply(),
+            Activity::Sleep => texts::sleeps(),
         };
-        let at = sources.describe(self.at.as_deref().unwrap_or_default());
-        texts::activity_at(what, &at)
+        texts::activity_at(what, outline.describe(self.stack()))
     }
 }

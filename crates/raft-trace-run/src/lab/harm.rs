@@ -1,31 +1,25 @@
-//! Behavior that the course's tests would reject, and the explanation for a server that stops.
+//! Behavior that the course's tests would reject, as the program reports it.
 
 use std::collections::BTreeSet;
 
-use command_text::harm as texts;
+use command_text::{deliveries, harm as texts};
 use raft_trace_check::describe::plain;
 use serde::Deserialize;
 
-use super::conventions;
-use super::deliveries::Delivery;
-use super::explanation::{Explanation, Focus, Place};
-use super::journal::{Field, Write};
-use super::lost_state;
+use super::journal::Write;
+use super::place::{Focus, Place};
 use super::protocol::LabRun;
-use super::source::Frame;
+use crate::judge::timed;
 use crate::protocol::short;
 use crate::server::{Error, name};
-
-/// How many of the fields that a panicking line uses are traced back.
-const INPUTS_MAX: usize = 3;
 
 /// Mirrors `Harm` in `lab/host/protocol.go`.
 #[derive(Default, Deserialize)]
 #[serde(default)]
 pub(super) struct Harm {
-    pub(super) kind: String,
+    pub(super) kind: HarmKind,
     pub(super) server: usize,
-    text: String,
+    pub(super) text: String,
     pub(super) at: Vec<String>,
     pub(super) this: Delivery,
     pub(super) other: Delivery,
@@ -35,138 +29,185 @@ pub(super) struct Harm {
     pub(super) senders_differ: bool,
 }
 
+/// [`Harm::headline`] says what each kind means.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub(super) enum HarmKind {
+    #[default]
+    Panic,
+    Exit,
+    Loop,
+    // The state machine.
+    Gap,
+    Repeat,
+    Snapshot,
+    Disagreement,
+    // 6.5840's RPCs.
+    Rpc,
+    Handler,
+    Service,
+    Arguments,
+    // TinyKV's `RawNode`.
+    Unfinished,
+    Members,
+    Ready,
+    Unstable,
+    Unsaved,
+}
+
+/// An entry or a snapshot that a server has handed to its state machine, or the snapshot from which it has started.
+#[derive(Default, Deserialize)]
+#[serde(default)]
+pub(super) struct Delivery {
+    pub(super) kind: DeliveryKind,
+    server: usize,
+    pub(super) us: u64,
+    pub(super) index: i64,
+    command: String,
+    /// The index that `Start` has returned for the command, or 0.
+    promised: i64,
+    at: Vec<String>,
+    /// Whether a snapshot has replaced later entries.
+    pub(super) is_outdated: bool,
+}
+
+#[derive(Clone, Copy, Default, PartialEq, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub(super) enum DeliveryKind {
+    #[default]
+    Entry,
+    Snapshot,
+    Start,
+}
+
 impl Harm {
     /// Whether the harm is a panic outside the solution's code.
     pub(super) fn is_ours(&self) -> bool {
-        self.kind == "panic" && self.at.is_empty()
-    }
-
-    pub(super) fn involves_snapshot(&self) -> bool {
-        self.other.kind == "snapshot"
-    }
-
-    /// Whether the harm is an out-of-range panic whose index comes from the commit index or the last applied index.
-    pub(super) fn fails_to_read_committed(&self, run: &LabRun, at_us: u64) -> bool {
-        let frames = run.sources.frames(&self.at);
-        let is_input = |write: &Write| frames.iter().any(|it| it.inputs().contains(&write.name()));
-        let mut indexes = [Field::Commit, Field::Applied]
-            .into_iter()
-            .filter_map(|kind| run.journal.last(self.server, at_us, kind));
-        self.text.contains("out of range") && indexes.any(is_input)
+        self.kind == HarmKind::Panic && self.at.is_empty()
     }
 
     pub(super) fn as_error(&self) -> Error {
         Error(texts::wrong_signature(short(&self.text)))
     }
-}
 
-/// Explains a panic, an exit, an endless loop or a TinyKV `Ready` that cannot be carried out.
-pub(super) fn stop(harm: &Harm, run: &LabRun, at_us: u64) -> Explanation {
-    let (server, text) = (name(harm.server), short(&harm.text));
-    let found = |place| Explanation {
-        headline: crash_headline(&harm.kind, &server, &text),
-        places: vec![place],
-        ..Explanation::default()
-    };
-    let function = |name| Place::new(texts::ran(&server, name), &run.sources.function(&[name]));
-    if let Some(headline) = conventions::headline(&harm.kind, &server, &plain(&harm.text)) {
-        let place = match harm.at.is_empty() {
-            true => function("newRaft"),
-            false => Place::new(texts::did_that(&server), &harm.at),
-        };
-        return Explanation {
-            headline,
-            ..found(place)
-        };
-    }
-    match harm.kind.as_str() {
-        "ready" => found(function("Advance")).with_causes(&[texts::not_advanced()], false),
-        "unstable" => found(function("Ready")).with_causes(&[texts::stabled_too_high()], false),
-        "unsaved" => {
-            let cut = run
-                .journal
-                .before(harm.server, at_us)
-                .find(|it| it.kind == Field::Log && it.removes_entries());
-            let what = texts::last_removed(&server);
-            found(Place::of_write(what, cut)).with_causes(&[texts::stabled_not_lowered()], false)
-        }
-        _ => {
-            let place = Place::new(texts::stopped(&server), &harm.at);
-            let mut stopped = found(place.with_focus(Focus::Panic));
-            stopped.places.extend(inputs(harm, run, at_us));
-            stopped
+    pub(super) fn headline(&self, run: &LabRun) -> String {
+        let (server, text, index) = (name(self.server), short(&self.text), self.this.index);
+        let channel = if run.is_tinykv { "CommittedEntries" } else { "applyCh" };
+        let out_of_order = |headline| deliveries::out_of_order(headline, index, self.other.index + 1);
+        let part = |slot| plain(self.text.split('|').nth(slot).unwrap_or_default());
+        match self.kind {
+            HarmKind::Panic => texts::panics(server, text),
+            HarmKind::Exit => texts::exits(server, text),
+            HarmKind::Loop => texts::loops(server),
+            HarmKind::Gap => out_of_order(deliveries::skips(server, channel)),
+            HarmKind::Repeat => out_of_order(deliveries::repeats(server, channel)),
+            HarmKind::Snapshot => match self.other.index {
+                0 => deliveries::damaged_snapshot(server, index, deliveries::data_damaged()),
+                other => deliveries::damaged_snapshot(server, index, deliveries::data_ends_at(other)),
+            },
+            HarmKind::Disagreement => deliveries::disagreement(index),
+            HarmKind::Rpc => texts::cannot_encode(server, text),
+            HarmKind::Handler => texts::no_handler(server, text),
+            HarmKind::Service => texts::wrong_service(server, part(0), part(1)),
+            HarmKind::Arguments => texts::wrong_arguments(server, part(1), part(0), part(2)),
+            HarmKind::Unfinished => command_text::survey::no_raw_node().to_owned(),
+            HarmKind::Members => texts::on_server(server, texts::ignores_conf_state()),
+            HarmKind::Ready => texts::always_ready(server),
+            HarmKind::Unstable => texts::gap_in_storage(server, part(0), part(1)),
+            HarmKind::Unsaved => texts::applies_unsaved(server, text),
         }
     }
-}
 
-/// Where the fields that the failing line depends on got their values. A bad index is often set long before its use.
-fn inputs(harm: &Harm, run: &LabRun, at_us: u64) -> Vec<Place> {
-    let frames = run.sources.frames(&harm.at);
-    let names = frames
-        .iter()
-        .take(Focus::Panic.among(&frames) + 1)
-        .rev()
-        .flat_map(Frame::inputs);
-    let is_index = |it: &&Write| match it.kind {
-        Field::Term | Field::Vote | Field::Role => false,
-        Field::Other => it.name() != "me" && !it.field.contains('['),
-        _ => true,
-    };
-    let mut fields = BTreeSet::new();
-    let latest = run
-        .journal
-        .before(harm.server, at_us)
-        .filter(|it| fields.insert(&it.field));
-    let mut writes: Vec<&Write> = latest.filter(is_index).collect();
-    // In a slice such as nextIndex, prefer the element closest to the number in the panic's message.
-    let mut numbers = harm
-        .text
-        .split(|letter: char| !letter.is_ascii_digit() && letter != '-');
-    let index: Option<i64> = numbers.find_map(|word| word.parse().ok());
-    writes.sort_by_key(|it| index.map(|index| it.new.abs_diff(index).min(2)));
-    let mut found: Vec<&Write> = Vec::new();
-    for write in names.filter_map(|name| writes.iter().find(|it| it.name() == name)) {
-        if found.iter().all(|known| known.field != write.field) {
-            found.push(write);
-        }
+    /// The two deliveries that contradict each other, as newline-terminated lines.
+    pub(super) fn deliveries(&self) -> String {
+        timed(&[self.other.describe(), self.this.describe()])
     }
-    let place = |&write: &&Write| {
-        let Write { field, old, new, .. } = write;
-        let field = if write.is_log {
-            format!("len({field})")
-        } else {
-            field.clone()
-        };
-        match write.at.is_empty() {
-            true => lost_state::restoring(run, harm.server).named(texts::unchanged(&field, new)),
-            false => Place::new(texts::last_changed(&field, old, new), &write.at),
-        }
-    };
-    found.truncate(INPUTS_MAX);
-    let mut places: Vec<Place> = found.iter().map(place).collect();
-    // A leader should have reset these when it was elected.
-    let role = run.journal.last(harm.server, at_us, Field::Role);
-    let is_stale = |it: &&&Write| {
-        matches!(it.kind, Field::Next | Field::Match) && !it.is_first && role.is_some_and(|role| it.us < role.us)
-    };
-    places.extend(
-        found
-            .iter()
-            .find(is_stale)
-            .map(|Write { field, .. }| Place::of_write(texts::not_reset(field), role)),
-    );
-    places
+
+    /// Where the server has stopped.
+    pub(super) fn place(&self) -> Place {
+        Place::new(texts::stopped(name(self.server)), &self.at).with_focus(Focus::Panic)
+    }
+
+    /// The index in a panic such as `index out of range [-2]` or `slice bounds out of range [:7]`.
+    pub(super) fn index_out_of_range(&self) -> Option<i64> {
+        let (_, rest) = self.text.split_once("out of range [")?;
+        let index = rest.split([':', ']']).find(|part| !part.is_empty())?;
+        // TinyKV's indexes are unsigned, so a negative one has wrapped around.
+        index.parse().ok().or(index.parse().ok().map(u64::cast_signed))
+    }
+
+    /// Whether the failing line, or a line that has called it, depends on the write's field.
+    pub(super) fn uses(&self, run: &LabRun, write: &Write) -> bool {
+        let frames = run.outline.frames(&self.at);
+        let mut fields = frames.iter().flat_map(|frame| &frame.inputs().fields);
+        fields.any(|field| field == write.name())
+    }
+
+    /// The last write to each field that the harm [`uses`](Harm::uses), newest first.
+    pub(super) fn inputs<'a>(&self, run: &'a LabRun) -> Vec<&'a Write> {
+        let mut fields = BTreeSet::new();
+        let writes = run.journal.before(self.server, u64::MAX);
+        let latest = writes.filter(|it| fields.insert(&it.field));
+        latest.filter(|it| self.uses(run, it)).collect()
+    }
 }
 
-fn crash_headline(kind: &str, server: &str, text: &str) -> String {
-    match (kind, text.split_once(' ')) {
-        ("exit", _) => texts::exits(server, text),
-        ("loop", _) => texts::loops(server),
-        ("rpc", _) => texts::cannot_encode(server, text),
-        ("handler", _) => texts::no_handler(server, text),
-        ("ready", _) => texts::always_ready(server),
-        ("unstable", Some((first, last))) => texts::gap_in_storage(server, first, last),
-        ("unsaved", _) => texts::applies_unsaved(server, text),
-        _ => texts::panics(server, text),
+impl Delivery {
+    pub(super) fn is_restart(&self) -> bool {
+        self.kind == DeliveryKind::Start && self.us > 0
+    }
+
+    /// Whether the entry is applied at another index than `Start` has returned for it.
+    pub(super) fn is_misplaced(&self) -> bool {
+        self.promised != 0 && self.promised != self.index
+    }
+
+    pub(super) fn place(&self) -> Place {
+        let what = match self.kind {
+            DeliveryKind::Snapshot => deliveries::handed_over_snapshot(name(self.server)),
+            _ => deliveries::handed_over_entry(name(self.server), self.index),
+        };
+        Place::new(what, &self.at)
+    }
+
+    fn describe(&self) -> (u64, String) {
+        let (server, index) = (name(self.server), self.index);
+        let command = match self.promised {
+            0 if self.command == "<nil>" => deliveries::no_command().to_owned(),
+            0 => short(&self.command),
+            _ => format!("write {}", self.command),
+        };
+        let what = match self.kind {
+            DeliveryKind::Start if index == 0 => deliveries::started_empty(&server),
+            DeliveryKind::Start => deliveries::started_from(&server, index),
+            DeliveryKind::Snapshot => deliveries::handed_over_up_to(&server, index),
+            DeliveryKind::Entry => deliveries::applied(&server, index, &command),
+        };
+        (self.us, what)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_panic_gives_its_index() {
+        for (text, index) in [
+            ("runtime error: index out of range [-2]", Some(-2)),
+            ("runtime error: index out of range [5] with length 3", Some(5)),
+            ("runtime error: slice bounds out of range [:7] with capacity 4", Some(7)),
+            (
+                "runtime error: slice bounds out of range [18446744073709551613:2]",
+                Some(-3),
+            ),
+            ("runtime error: makeslice: len out of range", None),
+        ] {
+            let harm = Harm {
+                text: text.to_owned(),
+                ..Harm::default()
+            };
+            assert_eq!(harm.index_out_of_range(), index, "{text}");
+        }
     }
 }

@@ -1,5 +1,8 @@
 //! Which line of a solution has changed which field, and when. `lab/host/journal.go` records this.
 
+use std::fmt;
+
+use raft_trace_check::describe::plain;
 use serde::Deserialize;
 
 use super::survey::Guess;
@@ -8,6 +11,8 @@ use super::survey::Guess;
 pub(super) struct Journal {
     /// Oldest first.
     writes: Vec<Write>,
+    /// The fields of each message in the trace.
+    messages: Vec<Vec<MessageField>>,
     guess: Guess,
     /// S1's ID in the solution.
     first_id: i64,
@@ -33,6 +38,13 @@ pub(super) struct Write {
     pub(super) kind: Field,
 }
 
+/// Mirrors `Field` in `lab/host/fields.go`.
+#[derive(Deserialize)]
+pub(super) struct MessageField {
+    pub(super) name: String,
+    value: String,
+}
+
 /// What a field is for, judging by its name.
 #[derive(Clone, Copy, Default, PartialEq)]
 pub(super) enum Field {
@@ -48,8 +60,12 @@ pub(super) enum Field {
     Saves,
     /// The size of the snapshot on the disk.
     SavedSnapshot,
+    /// The vote in a TinyKV server's storage.
+    SavedVote,
     /// 1 once an entry of the log has not been at the index that `Start` had returned.
     Misplaced,
+    /// No field, but the statement that has created the server's `Raft`.
+    Built,
     #[default]
     Other,
 }
@@ -58,6 +74,7 @@ impl Journal {
     pub(super) fn new(guess: Guess, is_tinykv: bool) -> Journal {
         Journal {
             writes: Vec::new(),
+            messages: Vec::new(),
             guess,
             first_id: is_tinykv.into(),
         }
@@ -68,6 +85,29 @@ impl Journal {
             let kind = self.kind_of(&write);
             self.writes.push(Write { kind, ..write });
         }
+    }
+
+    pub(super) fn add_message(&mut self, fields: Vec<MessageField>) {
+        self.messages.push(fields);
+    }
+
+    /// The fields of the trace's message at this position.
+    pub(super) fn message(&self, slot: usize) -> &[MessageField] {
+        self.messages.get(slot).map_or(&[], Vec::as_slice)
+    }
+
+    /// Whether any field has been recognized as this kind.
+    pub(super) fn knows(&self, kind: Field) -> bool {
+        self.writes.iter().any(|it| it.kind == kind)
+    }
+
+    /// The writes after the last save in the life that includes `at_us`. Empty if saves cannot be seen.
+    pub(super) fn unsaved(&self, server: usize, at_us: u64) -> Vec<&Write> {
+        let mut life = self.life(server, at_us);
+        let last_save = life.iter().rposition(|it| it.kind == Field::Saves);
+        life.drain(..last_save.unwrap_or(life.len()));
+        life.retain(|it| !it.is_first);
+        life
     }
 
     /// The server's writes between the start before `at_us` and the next crash.
@@ -123,6 +163,8 @@ impl Journal {
         let (has, is_per_server) = (|part| name.contains(part), write.field.contains('['));
         match name.as_str() {
             "(saves)" => Field::Saves,
+            "(vote)" => Field::SavedVote,
+            "(built)" => Field::Built,
             "(misplaced)" => Field::Misplaced,
             "(snapshot)" => Field::SavedSnapshot,
             _ if write.is_log && is_guessed(&self.guess.log) => Field::Log,
@@ -151,7 +193,28 @@ impl Write {
         last.split('[').next().unwrap_or_default()
     }
 
+    /// The new value as an index. Some solutions use -1 where the paper has 0.
+    pub(super) fn index(&self) -> u64 {
+        u64::try_from(self.new).unwrap_or(0)
+    }
+
     pub(super) fn removes_entries(&self) -> bool {
         self.is_log && self.kept < self.old
+    }
+}
+
+impl MessageField {
+    pub(super) fn number(&self) -> Option<i64> {
+        self.value.parse().ok()
+    }
+
+    pub(super) fn is_flag(&self) -> bool {
+        self.value.parse::<bool>().is_ok()
+    }
+}
+
+impl fmt::Display for MessageField {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "{}={}", plain(&self.name), plain(&self.value))
     }
 }

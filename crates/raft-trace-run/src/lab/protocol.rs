@@ -27,7 +27,8 @@ use super::deadlock::Wait;
 use super::harm::Harm;
 use super::journal::{Journal, Write};
 use super::limit::Limit;
-use super::source::Sources;
+use super::notes::Note;
+use super::source::Outline;
 use super::survey::Guess;
 use crate::process::Process;
 use crate::script::{FaultScript, Group};
@@ -60,7 +61,7 @@ pub(crate) struct LabRun {
     pub(crate) withholds_hints: bool,
     /// Empty unless the run is played for a report.
     pub(super) journal: Journal,
-    pub(super) sources: Arc<Sources>,
+    pub(super) outline: Arc<Outline>,
 }
 
 #[derive(Default, Deserialize)]
@@ -81,12 +82,6 @@ pub(super) struct Abilities {
     pub(super) replicates: bool,
     pub(super) saves: bool,
     pub(super) snapshots: bool,
-}
-
-#[derive(Deserialize)]
-pub(super) struct Note {
-    pub(super) kind: String,
-    pub(super) text: String,
 }
 
 #[derive(Deserialize)]
@@ -178,7 +173,7 @@ impl LabProcess {
                     lab.survey.guess.clone().unwrap_or_default(),
                     built.description.is_tinykv,
                 ),
-                sources: Arc::clone(&lab.sources),
+                outline: Arc::clone(&built.description.outline),
                 has_snapshots: conditions.snapshot_interval > 0,
                 ..LabRun::default()
             },
@@ -212,6 +207,12 @@ impl LabProcess {
                 Some((now_us, 0))
             }
         }
+    }
+
+    /// Must be called for each message that goes into the trace, in the same order.
+    pub(crate) fn note_sent(&mut self, message: &Value) {
+        let fields = message.get("fields").and_then(|fields| Vec::deserialize(fields).ok());
+        self.run.journal.add_message(fields.unwrap_or_default());
     }
 
     /// Makes the RPC of a lost message fail at the given time.

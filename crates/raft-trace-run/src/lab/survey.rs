@@ -6,6 +6,7 @@ use command_text::survey as texts;
 use raft_trace_check::describe::plain;
 use serde::{Deserialize, Serialize};
 
+use super::harm::HarmKind;
 use super::{Lab, Part};
 use crate::cluster::{RunningCluster, Subject};
 use crate::script::{FaultScript, LabConditions, NetworkFaults, ScriptStep, StepAction, StepTarget};
@@ -88,7 +89,7 @@ pub(super) fn take(lab: &Lab) -> Result<Survey, Error> {
 fn usable(played: PlayedRun) -> Result<PlayedRun, Error> {
     let harm = played.lab.as_ref().and_then(|run| run.harm.as_ref());
     match played.halt {
-        _ if harm.is_some_and(|harm| harm.kind == "unfinished") => Err(Error(texts::no_raw_node().to_owned())),
+        _ if harm.is_some_and(|harm| harm.kind == HarmKind::Unfinished) => Err(Error(texts::no_raw_node().to_owned())),
         Some(Halt::Unusable(error)) => Err(error),
         _ => Ok(played),
     }

@@ -1,18 +1,14 @@
 //! Decides whether a run of a solution fails. A broken rule that does no harm is only a warning.
 
 use command_text::lab_verdict as texts;
-use raft_trace_check::describe::plain;
-use raft_trace_check::internal::{self, Reach, Scope, indexes};
-use raft_trace_check::{
-    Change, Fact, Flight, Guarantee, History, MessageKind, Mistake, Role, ServerId, Violation, check,
-};
-use raft_trace_report::{cause_text, names};
+use raft_trace_check::{Change, Fact, Guarantee, History, Role, ServerId, Violation, check};
 
-use super::explanation::{Explanation, Place};
-use super::harm::{self, Harm};
-use super::protocol::{LabRun, Note};
-use super::rules::Inquiry;
-use super::{conventions, deadlock, deliveries, stalls};
+use super::deadlock::Deadlock;
+use super::explanation::Explanation;
+use super::failures::{harms, stalls, violations};
+use super::inquiry::Inquiry;
+use super::notes::Note;
+use super::protocol::LabRun;
 use crate::blame::Stall;
 use crate::judge::{Finding, Judged, Judgement, Warning, read, stuck_headline};
 use crate::server::Error;
@@ -22,7 +18,8 @@ pub(crate) fn judge(played: &PlayedRun, run: &LabRun) -> Result<Judged, Error> {
     let trace = read(&played.trace);
     let empty = History::default();
     let history = trace.runs.first().map_or(&empty, |run| &run.history);
-    let (inquiry, violations) = (Inquiry { run, history }, check(history));
+    let end_us = played.end_us;
+    let (inquiry, broken) = (Inquiry { run, history, end_us }, check(history));
     let judgement = |finding, kind: &str, noted_at, found: Explanation| Judgement {
         finding,
         kind: kind.to_owned(),
@@ -32,7 +29,7 @@ pub(crate) fn judge(played: &PlayedRun, run: &LabRun) -> Result<Judged, Error> {
         noted_at,
     };
     let failure = match (
-        violations.iter().find(|it| is_harmful(it, history)),
+        broken.iter().find(|it| is_harmful(it, history)),
         &played.halt,
         &run.harm,
     ) {
@@ -44,12 +41,17 @@ pub(crate) fn judge(played: &PlayedRun, run: &LabRun) -> Result<Judged, Error> {
                 Finding::Broken(violation.guarantee),
                 "",
                 Some(history.events()[violation.event as usize].server.0.into()),
-                inquiry.violation(violation, &violations),
+                violations::explain(inquiry, violation, &broken),
             )
         }),
         (_, _, Some(harm)) => {
-            let found = explain_harm(inquiry, harm, &violations, played.end_us);
-            Some(judgement(Finding::Stopped, &harm.kind, Some(harm.server), found))
+            let found = harms::explain(inquiry, harm, &broken);
+            Some(judgement(
+                Finding::Stopped,
+                &format!("{:?}", harm.kind),
+                Some(harm.server),
+                found,
+            ))
         }
         (_, Some(Halt::Stopped(server, text)), _) => Some(judgement(
             Finding::Stopped,
@@ -62,17 +64,19 @@ pub(crate) fn judge(played: &PlayedRun, run: &LabRun) -> Result<Judged, Error> {
         (_, Some(Halt::Flood(server, text, cause)), _) => {
             let stall = Stall::of_flood(played, history);
             let found = match (cause, &stall.exchange) {
-                (None, Some(_)) => stalls::explain(inquiry, &stall, None),
-                _ => stalls::flood(history, *server, *cause),
+                (None, Some(_)) => stalls::explain(inquiry, &stall, None, &broken),
+                _ => stalls::of_flood(inquiry, *server),
             };
             Some(judgement(Finding::Flood, "", Some(*server), beneath(text, found)))
         }
-        (_, Some(Halt::Stuck(stuck)), _) => Some(match deadlock::explain(&run.summary.waits, &run.sources) {
-            Some((server, found)) => judgement(Finding::NoProgress, "deadlock", Some(server), found),
+        (_, Some(Halt::Stuck(stuck)), _) => Some(match Deadlock::find(&run.summary.waits) {
+            Some(deadlock) => {
+                let found = stalls::of_deadlock(inquiry, &deadlock);
+                judgement(Finding::NoProgress, "deadlock", Some(deadlock.server()), found)
+            }
             None => {
                 let stall = Stall::of(played, history, stuck);
-                let found = stalls::after_lost_commit(inquiry, &stall, &violations)
-                    .unwrap_or_else(|| stalls::explain(inquiry, &stall, Some(stuck)));
+                let found = stalls::explain(inquiry, &stall, Some(stuck), &broken);
                 judgement(stuck.finding(), "", Some(0), beneath(&stuck_headline(stuck), found))
             }
         }),
@@ -80,100 +84,27 @@ pub(crate) fn judge(played: &PlayedRun, run: &LabRun) -> Result<Judged, Error> {
     };
     Ok(Judged {
         failure,
-        warnings: warnings(inquiry, played, &violations),
-    })
-}
-
-/// Explains a harm, using only the mistakes that affect the entries involved.
-fn explain_harm(inquiry: Inquiry<'_>, harm: &Harm, violations: &[Violation], at_us: u64) -> Explanation {
-    let Inquiry { run, history } = inquiry;
-    let arrival_us = |flight: &Flight| history.events()[flight.ended as usize].at_us;
-    let is_snapshot = |flight: &Flight| flight.message.kind == MessageKind::InstallSnapshot;
-    // Adds the sender of the last such message that the server has received.
-    let with_message = |mut found: Explanation, is_involved: &dyn Fn(&Flight) -> bool| {
-        let to = Some(ServerId(harm.server as u16));
-        let received = history
-            .messages()
-            .iter()
-            .filter(|it| it.arrived && it.message.to == to && is_involved(it));
-        found.places.extend(
-            received
-                .max_by_key(|it| it.ended)
-                .map(|it| Place::of_message(history, it)),
-        );
-        found
-    };
-    match harm.kind.as_str() {
-        "gap" | "repeat" if harm.involves_snapshot() => with_message(deliveries::disorder(harm, run), &is_snapshot),
-        "gap" | "repeat" => deliveries::disorder(harm, run),
-        "snapshot" => with_message(deliveries::damaged_snapshot(harm, run), &is_snapshot),
-        "disagreement" => {
-            let (found, index) = (
-                deliveries::disagreement(harm, run),
-                u64::try_from(harm.this.index).unwrap_or(0),
-            );
-            let is_cause =
-                |it: &&Violation| it.guarantee.is_about_logs() && indexes(it).is_some_and(|it| *it.start() <= index);
-            let reaches = |it: &Mistake| matches!(&it.reach, Reach::Entries(reached) if reached.contains(&index));
-            let earlier = violations
-                .iter()
-                .find(is_cause)
-                .map(|it| inquiry.cause(it, violations, &[]));
-            let earlier = earlier.or_else(|| Some(inquiry.mistake(&find_mistake(history, &reaches)?)));
-            match earlier {
-                Some(earlier) => Explanation {
-                    places: Vec::new(),
-                    ..found
-                }
-                .because_of(earlier),
-                None => found,
-            }
-        }
-        _ => {
-            let found = with_message(harm::stop(harm, run, at_us), &|it| arrival_us(it) == at_us);
-            match cut_below_commit(inquiry, harm, at_us) {
-                Some(mistake) => found.because_of(inquiry.mistake(&mistake)),
-                None => found,
-            }
-        }
-    }
-}
-
-/// Finds the mistake by which a server removed a committed entry that it then fails to read.
-fn cut_below_commit(inquiry: Inquiry<'_>, harm: &Harm, at_us: u64) -> Option<Mistake> {
-    let Inquiry { run, history } = inquiry;
-    let (end, id) = (history.state(history.events().len()), ServerId(harm.server as u16));
-    let server = end.servers().get(harm.server)?;
-    let missing = server.log.last_index() + 1;
-    if server.commit? < missing || !harm.fails_to_read_committed(run, at_us) {
-        return None;
-    }
-    find_mistake(history, &|it| {
-        history.events()[it.event as usize].server == id
-            && matches!(&it.reach, Reach::Entries(reached) if reached.contains(&missing))
+        warnings: warnings(inquiry, played, &broken),
     })
 }
 
 /// Lists the other mistakes in a failing run, as newline-terminated lines.
 fn asides(inquiry: Inquiry<'_>, found: &Explanation) -> String {
-    let Inquiry { run, history } = inquiry;
-    if run.withholds_hints {
+    let run = inquiry.run;
+    // Only the run that is played for the report has a journal.
+    if run.withholds_hints || run.journal.all().is_empty() {
         return String::new();
     }
-    let is_another = |it: &Mistake| it.causes.iter().all(|cause| !found.causes.contains(&cause_text(cause)));
-    let mistake = find_mistake(history, &is_another).map(|it| {
-        let found = inquiry.mistake(&it);
-        match &found.causes[..] {
-            [cause] => Explanation {
-                headline: cause.clone(),
-                ..found
-            },
-            _ => found,
-        }
-    });
-    let others = mistake
-        .into_iter()
-        .chain(run.summary.warnings.iter().map(|note| explain_note(note, run)));
+    // The cause usually shows many times in a run.
+    let is_another = |other: &Explanation| {
+        let (proof, known) = (other.proof(), found.proof());
+        proof
+            .is_some_and(|proof| known.is_none_or(|known| proof.cause != known.cause && !proof.line.is_at(&known.line)))
+    };
+    let mistake = inquiry.first_mistake(&|it| is_another(&violations::of_mistake(inquiry, it.clone())));
+    let mistake = mistake.map(|it| violations::of_mistake(inquiry, it));
+    let notes = run.summary.warnings.iter().map(|note| explain_note(note, run));
+    let others = mistake.into_iter().chain(notes);
     let line = |it: Explanation| texts::also_found(it.summary(run));
     let remark = if run.summary.is_guess_wrong {
         texts::guess_was_wrong()
@@ -183,12 +114,8 @@ fn asides(inquiry: Inquiry<'_>, found: &Explanation) -> String {
     others.map(line).collect::<String>() + remark
 }
 
-fn find_mistake(history: &History, is_wanted: &dyn Fn(&Mistake) -> bool) -> Option<Mistake> {
-    internal::find_mistake(history, &names(history), u32::MAX, Scope::Everything, is_wanted)
-}
-
-fn warnings(inquiry: Inquiry<'_>, played: &PlayedRun, violations: &[Violation]) -> Vec<Warning> {
-    let Inquiry { run, history } = inquiry;
+fn warnings(inquiry: Inquiry<'_>, played: &PlayedRun, all: &[Violation]) -> Vec<Warning> {
+    let Inquiry { run, history, .. } = inquiry;
     let warning = |kind: &str, found: Explanation| Warning {
         kind: kind.to_owned(),
         summary: found.summary(run),
@@ -196,8 +123,8 @@ fn warnings(inquiry: Inquiry<'_>, played: &PlayedRun, violations: &[Violation]) 
     };
     // applyCh has shown that the state machines agree, whatever the guessed logs suggest.
     let is_shown = |it: &&Violation| it.follows_from.is_none() && it.guarantee != Guarantee::StateMachineSafety;
-    let broken = violations.iter().filter(is_shown).map(|it| {
-        let found = inquiry.violation(it, violations);
+    let broken = all.iter().filter(is_shown).map(|it| {
+        let found = violations::explain(inquiry, it, all);
         let headline = match it.guarantee {
             Guarantee::OneVotePerTerm | Guarantee::TermsNeverFall => withdrawn_vote(history, it),
             _ if run.is_tinykv => None,
@@ -210,10 +137,10 @@ fn warnings(inquiry: Inquiry<'_>, played: &PlayedRun, violations: &[Violation]) 
         .summary
         .warnings
         .iter()
-        .map(|note| warning(&note.kind, explain_note(note, run)));
+        .map(|note| warning(&format!("{:?}", note.kind), explain_note(note, run)));
     let mut warnings: Vec<Warning> = broken.chain(noted).collect();
-    if let Some(Halt::Flood(server, text, cause)) = &played.halt {
-        warnings.push(warning("flood", beneath(text, stalls::flood(history, *server, *cause))));
+    if let Some(Halt::Flood(server, text, _)) = &played.halt {
+        warnings.push(warning("flood", beneath(text, stalls::of_flood(inquiry, *server))));
     }
     warnings
 }
@@ -265,28 +192,10 @@ fn withdrawn_vote(history: &History, violation: &Violation) -> Option<String> {
 }
 
 fn explain_note(note: &Note, run: &LabRun) -> Explanation {
-    let text = plain(&note.text);
-    if let Some((headline, position)) = conventions::warning(&note.kind, &text) {
-        let stack = Vec::from_iter((!position.is_empty()).then(|| position.to_owned()));
-        return Explanation {
-            headline,
-            places: vec![Place::new(texts::that_happened().to_owned(), &stack)],
-            ..Explanation::default()
-        };
-    }
-    match text.split_once(' ') {
-        Some((promised, actual)) if note.kind == "promise" => Explanation {
-            headline: texts::broken_promise(promised, actual),
-            places: vec![Place::new(
-                texts::start_is().to_owned(),
-                &run.sources.function(&["Start"]),
-            )],
-            ..Explanation::default()
-        },
-        _ => Explanation {
-            headline: texts::lowercase_field(&text),
-            places: vec![Place::new(texts::declared().to_owned(), &run.sources.field(&note.text))],
-            ..Explanation::default()
-        },
+    let (headline, place) = note.describe(&run.outline);
+    Explanation {
+        headline,
+        places: vec![place],
+        ..Explanation::default()
     }
 }

@@ -69,13 +69,17 @@ impl Exchange {
         self.reply.is_some_and(|it| it.message.accepts == Some(false))
     }
 
-    /// A heading and one line for each message.
-    pub(crate) fn describe(&self, history: &History) -> String {
+    /// A heading and one line for each message. `reply_fields` can supply the fields that a trace does not have.
+    pub(crate) fn describe(&self, history: &History, reply_fields: impl Fn(&Flight) -> Option<String>) -> String {
         let line = |flight: &Flight| {
+            let content = match is_reply(flight.message.kind) {
+                true => reply_content(&flight.message, reply_fields(flight)),
+                false => request_content(&flight.message),
+            };
             let name = |id: Option<ServerId>| id.map_or("?", |id| history.name(id));
             let (from, to) = (name(flight.message.from), name(flight.message.to));
             let at_us = history.events()[flight.sent.unwrap_or(flight.ended) as usize].at_us;
-            (at_us, format!("{from} → {to}  {}", content(&flight.message)))
+            (at_us, format!("{from} → {to}  {content}"))
         };
         let lines: Vec<_> = [Some(self.request), self.reply].iter().flatten().map(line).collect();
         let count = grouped(self.count as u64);
@@ -105,31 +109,37 @@ fn is_reply(kind: MessageKind) -> bool {
     !is_request(kind) && !matches!(kind, MessageKind::TimeoutNow | MessageKind::Other)
 }
 
-/// Formats a message's known fields with the names that the paper uses.
-fn content(message: &Message) -> String {
+/// Formats a request's known fields with the names that the paper uses.
+fn request_content(message: &Message) -> String {
     let [index, index_term] = match message.kind {
         MessageKind::AppendEntries => ["prevLogIndex", "prevLogTerm"],
         MessageKind::InstallSnapshot => ["lastIncludedIndex", "lastIncludedTerm"],
-        MessageKind::PreVote | MessageKind::RequestVote => ["lastLogIndex", "lastLogTerm"],
-        _ => {
-            let verdict = match message.accepts {
-                Some(true) => texts::accepts(),
-                Some(false) => texts::refuses(),
-                None => texts::replies(),
-            };
-            return verdict.to_owned() + &message.term.map_or(String::new(), |term| format!(" term={term}"));
-        }
+        _ => ["lastLogIndex", "lastLogTerm"],
     };
     let entries = (message.kind == MessageKind::AppendEntries).then_some(message.entries.into());
-    let fields = [
+    let fields = known_fields(&[
         ("term", message.term),
         (index, message.index),
         (index_term, message.index_term),
         ("entries", entries),
         ("leaderCommit", message.commit),
-    ];
-    let fields = fields
+    ]);
+    format!("{:?} {fields}", message.kind)
+}
+
+fn reply_content(message: &Message, fields: Option<String>) -> String {
+    let verdict = match message.accepts {
+        Some(true) => texts::accepts(),
+        Some(false) => texts::refuses(),
+        None => texts::replies(),
+    };
+    let fields = fields.unwrap_or_else(|| known_fields(&[("term", message.term), ("index", message.index)]));
+    format!("{verdict} {fields}")
+}
+
+fn known_fields(fields: &[(&str, Option<u64>)]) -> String {
+    let known = fields
         .iter()
-        .filter_map(|(name, value)| Some(format!(" {name}={}", (*value)?)));
-    format!("{:?}{}", message.kind, fields.collect::<String>())
+        .filter_map(|(name, value)| Some(format!("{name}={}", (*value)?)));
+    known.collect::<Vec<_>>().join(" ")
 }

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use command_text::stalls as texts;
 use raft_trace_check::{Flight, History, MessageKind, Role, ServerId, State};
 
-use super::{Evidence, REPEATS_MIN};
+use super::{Evidence, REPEATS_MIN, Suspect};
 
 /// Detects a candidate that keeps asking for votes without increasing its term.
 pub(crate) fn stuck_candidate(history: &History, healed_us: u64) -> Option<Evidence> {
@@ -19,7 +19,7 @@ pub(crate) fn stuck_candidate(history: &History, healed_us: u64) -> Option<Evide
         (has_stayed && requests.len() >= REPEATS_MIN).then(|| Evidence {
             event,
             what: texts::asks_in_same_term(history.name(id), requests.len()),
-            causes: vec![texts::same_term()],
+            causes: vec![Suspect::SameTerm],
         })
     })
 }
@@ -54,7 +54,7 @@ pub(crate) fn lockstep(history: &History, healed_us: u64, timeout_us: u64) -> Op
     Some(Evidence {
         event: *last.values().max()? as usize,
         what: texts::lockstep(last.len(), ties.len() - 1),
-        causes: vec![texts::not_random()],
+        causes: vec![Suspect::NotRandom],
     })
 }
 
@@ -81,8 +81,8 @@ fn wrong_previous_term(history: &History, state: &State, pair: [ServerId; 2]) ->
         what: texts::claims_term(history.name(pair[0]), claimed, index, actual),
         causes: match index {
             // Programs differ in the term that they give to an empty log.
-            0 => vec![texts::wrong_previous_term(), texts::rejects_first()],
-            _ => vec![texts::wrong_previous_term()],
+            0 => vec![Suspect::WrongPreviousTerm, Suspect::RejectsFirst],
+            _ => vec![Suspect::WrongPreviousTerm],
         },
     })
 }
@@ -100,7 +100,7 @@ fn not_adopted(history: &History, state: &State, pair: [ServerId; 2]) -> Option<
     (told > own && is_accepted && !replies.is_empty()).then(|| Evidence {
         event: old.ended as usize,
         what: texts::commit_stayed(history.name(pair[1]), told, own),
-        causes: vec![texts::not_adopted()],
+        causes: vec![Suspect::NotAdopted],
     })
 }
 
@@ -130,7 +130,7 @@ fn not_committed(history: &History, state: &State, leader: ServerId) -> Option<E
     (is_own && index > server.commit?).then(|| Evidence {
         event: event as usize,
         what: texts::does_not_commit(index, history.name(leader)),
-        causes: vec![texts::not_committed()],
+        causes: vec![Suspect::NotCommitted],
     })
 }
 

@@ -62,6 +62,9 @@ impl VirtualWorld<'_, '_> {
         self.in_flight += 1;
         let id = self.counts.messages;
         self.recorder.send(self.now_us, [from, to], id, &message);
+        if let Some(lab) = &mut self.cluster.lab {
+            lab.note_sent(&message);
+        }
         self.schedule(
             delay_us,
             ScheduledEvent::Arrive(Packet {

@@ -1,9 +1,12 @@
 //! `raft-trace lab`, with the solutions in `tests/labs` in the layouts of the course's years.
 
-mod bugs;
 mod courses;
+mod detectors;
 mod go;
+mod lookalikes;
 mod projects;
+mod reports;
+mod unproven;
 
 use self::projects::{Project, Style};
 use super::seeds;

@@ -1,0 +1,144 @@
+package main
+
+import (
+	"go/ast"
+	"go/token"
+	"go/types"
+	"path"
+	"path/filepath"
+	"slices"
+)
+
+// outline is what a report needs to know about the solution's code. It mirrors Outline in src/lab/source.rs.
+type outline struct {
+	// Paths maps a file's name in reports to its path.
+	Paths        map[string]string `json:"paths,omitempty"`
+	Declarations []declaration     `json:"declarations,omitempty"`
+	// Fields maps each Struct.field to the position of its declaration.
+	Fields map[string]string `json:"fields,omitempty"`
+}
+
+// declaration is a top-level declaration. Function is empty unless it declares a function or a method.
+type declaration struct {
+	File       string `json:"file"`
+	Function   string `json:"function"`
+	Statements int    `json:"statements"`
+	// Lines leaves out blank lines and comments.
+	Lines map[int]*codeLine `json:"lines"`
+}
+
+// codeLine lists a line's inputs: what the line uses itself, and what its local variables were computed from.
+type codeLine struct {
+	Fields        []string `json:"fields,omitempty"`
+	UsesParameter bool     `json:"uses_parameter,omitempty"`
+}
+
+// outline needs the type checker's results.
+func (s *solution) outline() outline {
+	result := outline{Paths: map[string]string{}, Fields: map[string]string{}}
+	for _, p := range s.packages {
+		for _, f := range p.files {
+			result.Paths[f.name] = filepath.Join(p.folder, path.Base(f.name))
+			for _, syntax := range f.syntax.Decls {
+				result.Declarations = append(result.Declarations, s.describe(f, syntax))
+			}
+		}
+		for _, name := range p.types.Scope().Names() {
+			owner, isStruct := p.types.Scope().Lookup(name).Type().Underlying().(*types.Struct)
+			for i := 0; isStruct && i < owner.NumFields(); i++ {
+				result.Fields[name+"."+owner.Field(i).Name()] = s.lineOf(owner.Field(i).Pos())
+			}
+		}
+	}
+	return result
+}
+
+func (s *solution) describe(f *file, syntax ast.Decl) declaration {
+	described := declaration{File: f.name, Lines: map[int]*codeLine{}}
+	if function, isFunction := syntax.(*ast.FuncDecl); isFunction {
+		described.Function = function.Name.Name
+	}
+	lineAt := func(position token.Pos) *codeLine {
+		number := s.positions.PositionFor(position, false).Line
+		if described.Lines[number] == nil {
+			described.Lines[number] = &codeLine{}
+		}
+		return described.Lines[number]
+	}
+	flow := s.dataFlow(syntax)
+	ast.Inspect(syntax, func(node ast.Node) bool {
+		switch node := node.(type) {
+		case nil:
+			return false
+		case *ast.Ident:
+			flow.addInputs(lineAt(node.Pos()), node, map[types.Object]bool{})
+		case *ast.BlockStmt:
+		case ast.Stmt:
+			described.Statements++
+		}
+		lineAt(node.Pos())
+		lineAt(node.End() - 1)
+		return true
+	})
+	return described
+}
+
+// dataFlow says where a function's variables get their values. It ignores the order of the statements.
+type dataFlow struct {
+	info       *types.Info
+	values     map[types.Object][]ast.Expr
+	parameters map[types.Object]bool
+}
+
+func (s *solution) dataFlow(syntax ast.Decl) dataFlow {
+	flow := dataFlow{s.info, map[types.Object][]ast.Expr{}, map[types.Object]bool{}}
+	ast.Inspect(syntax, func(node ast.Node) bool {
+		switch node := node.(type) {
+		case *ast.FuncType:
+			for _, group := range node.Params.List {
+				for _, name := range group.Names {
+					// The Raft itself is no input, whether it is the receiver or a parameter.
+					flow.parameters[s.info.Defs[name]] = types.ExprString(group.Type) != "*Raft"
+				}
+			}
+		case *ast.AssignStmt:
+			for i, target := range node.Lhs {
+				flow.assign(target, node.Rhs[min(i, len(node.Rhs)-1)])
+			}
+		case *ast.ValueSpec:
+			for i := 0; i < len(node.Names) && len(node.Values) > 0; i++ {
+				flow.assign(node.Names[i], node.Values[min(i, len(node.Values)-1)])
+			}
+		case *ast.RangeStmt:
+			flow.assign(node.Key, node.X)
+			flow.assign(node.Value, node.X)
+		}
+		return true
+	})
+	return flow
+}
+
+func (d dataFlow) assign(target, value ast.Expr) {
+	if name, isVariable := target.(*ast.Ident); isVariable {
+		variable := d.info.ObjectOf(name)
+		d.values[variable] = append(d.values[variable], value)
+	}
+}
+
+func (d dataFlow) addInputs(line *codeLine, expression ast.Expr, seen map[types.Object]bool) {
+	ast.Inspect(expression, func(node ast.Node) bool {
+		name, _ := node.(*ast.Ident)
+		if variable, isVariable := d.info.Uses[name].(*types.Var); isVariable && !seen[variable] {
+			seen[variable] = true
+			if variable.IsField() && !slices.Contains(line.Fields, name.Name) {
+				line.Fields = append(line.Fields, name.Name)
+			}
+			line.UsesParameter = line.UsesParameter || d.parameters[variable]
+			for _, value := range d.values[variable] {
+				d.addInputs(line, value, seen)
+			}
+		}
+		_, isClosure := node.(*ast.FuncLit)
+		return !isClosure
+	})
+}

@@ -1,0 +1,120 @@
+//! What a report can conclude: the bug that a run shows at work, or what kept the run from showing it.
+
+use command_text::lab_causes as texts;
+use playground_text::{Text, trace as words};
+use raft_core::Rule;
+use raft_trace_report::cause_text;
+
+/// A bug, described by what the marked line was seen to do. Why the line does so is left to the reader.
+#[derive(Clone, PartialEq)]
+pub(super) enum Cause {
+    /// A rule for which the playground has an example.
+    Breaks(Rule),
+    /// A mistake that the trace checker has found and named.
+    Traced(Text, Option<Rule>),
+    LoweredTerm,
+    ClearedVote,
+    OverwrittenVote,
+    UnrecordedVote,
+    VoteNotRestored,
+    NewTermOnWinning,
+    LeadsWithoutMajority,
+    SendsWithoutLeading,
+    ReadsWithoutLeading,
+    MatchTooHigh,
+    MatchNotReset,
+    StaleReply,
+    HeartbeatBeyondMatch,
+    LoweredCommit,
+    FalseAcknowledgement,
+    WrongPreviousTerm,
+    StabledNotLowered,
+    ReadsCompactedEntry,
+    TwoSenders,
+    WrongOrder,
+    OutdatedSnapshot,
+    SnapshotOvertakes,
+    AppliedSkips,
+    AppliedMovesBack,
+    AppliedBehindSnapshot,
+    AppliedNotRestored,
+    ErasedSnapshot,
+    NotUnlocked,
+    LocksTwice,
+    LockOrder,
+    SendsLocked,
+    WaitsLocked,
+    RejectedCall,
+}
+
+/// What the journal does not record.
+#[derive(Clone, Copy)]
+pub(super) enum BlindSpot {
+    /// A field whose name was not recognized. This is its name in the paper.
+    Field(&'static str),
+    Restoring,
+    SnapshotData,
+    LocalVariables,
+    Omissions,
+    Conditions,
+}
+
+impl Cause {
+    pub(super) fn text(&self) -> String {
+        let traced = |text: Text| cause_text(&raft_trace_check::Cause::new(text));
+        let text = match self {
+            Cause::Breaks(rule) => return cause_text(&raft_trace_check::Cause::of(*rule)),
+            Cause::Traced(text, rule) => {
+                let rule = rule.map(|rule| command_text::report::rule(rule.id()));
+                return traced(text.clone()) + &rule.unwrap_or_default();
+            }
+            Cause::ClearedVote => return traced(words::blame_cleared_vote()),
+            Cause::MatchTooHigh => return traced(words::blame_match_too_high()),
+            Cause::MatchNotReset => return traced(words::blame_match_not_reset()),
+            Cause::StaleReply => return traced(words::blame_stale_reply()),
+            Cause::WrongPreviousTerm => command_text::stalls::wrong_previous_term(),
+            Cause::LoweredTerm => texts::lowered_term(),
+            Cause::OverwrittenVote => texts::overwritten_vote(),
+            Cause::UnrecordedVote => texts::unrecorded_vote(),
+            Cause::VoteNotRestored => texts::vote_not_restored(),
+            Cause::LoweredCommit => texts::lowered_commit(),
+            Cause::NewTermOnWinning => texts::new_term_on_winning(),
+            Cause::LeadsWithoutMajority => texts::leads_without_majority(),
+            Cause::SendsWithoutLeading => texts::sends_without_leading(),
+            Cause::ReadsWithoutLeading => texts::reads_without_leading(),
+            Cause::HeartbeatBeyondMatch => texts::heartbeat_beyond_match(),
+            Cause::FalseAcknowledgement => texts::false_acknowledgement(),
+            Cause::StabledNotLowered => texts::stabled_not_lowered(),
+            Cause::ReadsCompactedEntry => texts::reads_compacted_entry(),
+            Cause::TwoSenders => texts::two_senders(),
+            Cause::WrongOrder => texts::wrong_order(),
+            Cause::OutdatedSnapshot => texts::outdated_snapshot(),
+            Cause::SnapshotOvertakes => texts::snapshot_overtakes(),
+            Cause::AppliedSkips => texts::applied_skips(),
+            Cause::AppliedMovesBack => texts::applied_moves_back(),
+            Cause::AppliedBehindSnapshot => texts::applied_behind_snapshot(),
+            Cause::AppliedNotRestored => texts::applied_not_restored(),
+            Cause::ErasedSnapshot => texts::erased_snapshot(),
+            Cause::NotUnlocked => texts::not_unlocked(),
+            Cause::LocksTwice => texts::locks_twice(),
+            Cause::LockOrder => texts::lock_order(),
+            Cause::SendsLocked => texts::sends_locked(),
+            Cause::WaitsLocked => texts::waits_locked(),
+            Cause::RejectedCall => texts::rejected_call(),
+        };
+        text.to_owned()
+    }
+}
+
+impl BlindSpot {
+    pub(super) fn text(self) -> String {
+        match self {
+            BlindSpot::Field(name) => texts::unseen_field(name),
+            BlindSpot::Restoring => texts::unseen_restoring().to_owned(),
+            BlindSpot::SnapshotData => texts::unseen_snapshot_data().to_owned(),
+            BlindSpot::LocalVariables => texts::unseen_local_variables().to_owned(),
+            BlindSpot::Omissions => texts::unseen_omissions().to_owned(),
+            BlindSpot::Conditions => texts::unseen_conditions().to_owned(),
+        }
+    }
+}

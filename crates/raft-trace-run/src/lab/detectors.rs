@@ -1,0 +1,85 @@
+//! Looks for the line that has caused a failure.
+//!
+//! A detector returns a [`Proof`] only if the trace and the journal of this run show a line breaking a rule, and the
+//! failure follows from that. A failure that merely fits a bug is not enough: then the report says that the cause is
+//! unknown. Fields are recognized by their names, so a detector must also stay silent if the journal lacks a field.
+//!
+//! To add a detector, give its bug a [`Cause`](super::cause::Cause), put it in [`DETECTORS`], and plant the bug under the
+//! detector's name in `raft-trace/tests/run/lab/detectors.rs`.
+
+mod commits;
+mod deliveries;
+mod elections;
+mod locks;
+mod logs;
+mod mistakes;
+mod stops;
+mod votes;
+
+use raft_trace_check::{Mistake, Violation};
+
+use super::deadlock::Deadlock;
+use super::explanation::Proof;
+use super::harm::Harm;
+use super::inquiry::Inquiry;
+use crate::blame::Stall;
+
+/// What is known about a failure. Each detector picks the clues that it needs.
+#[derive(Default)]
+pub(super) struct Clues<'a> {
+    /// The first broken guarantee among those that have led to the failure.
+    pub(super) violation: Option<&'a Violation>,
+    /// The trace's first mistake that can affect the failure.
+    pub(super) mistake: Option<Mistake>,
+    pub(super) harm: Option<&'a Harm>,
+    pub(super) deadlock: Option<&'a Deadlock<'a>>,
+    pub(super) stall: Option<&'a Stall>,
+}
+
+type Detector = fn(Inquiry<'_>, &Clues<'_>) -> Option<Proof>;
+
+/// The first proof wins, so a bug comes before the bugs that it can make a correct line appear to have.
+const DETECTORS: &[Detector] = &[
+    // Terms and votes.
+    votes::lowered_term,
+    votes::unsaved_vote,
+    votes::vote_not_restored,
+    votes::unrecorded_vote,
+    votes::replaced_vote,
+    elections::new_term_on_winning,
+    elections::too_few_votes,
+    elections::request_of_non_leader,
+    elections::vote_for_outdated_log,
+    // Entries and commits.
+    logs::unsaved_entries,
+    logs::request_from_earlier_term,
+    logs::needless_removal,
+    commits::unearned_match,
+    commits::commit_of_earlier_term,
+    commits::heartbeat_beyond_match,
+    commits::commit_beyond_request,
+    mistakes::traced_mistake,
+    logs::wrong_previous_term,
+    commits::lowered_commit,
+    logs::stabled_not_lowered,
+    // The state machine.
+    deliveries::erased_snapshot,
+    deliveries::applied_not_restored,
+    deliveries::overtaken_delivery,
+    deliveries::outdated_snapshot,
+    deliveries::applied_skips,
+    deliveries::applied_moves_back,
+    deliveries::entry_after_its_snapshot,
+    // Servers that stop.
+    stops::read_of_compacted_entry,
+    stops::read_of_former_leader,
+    stops::rejected_call,
+    locks::leaked_lock,
+    locks::wait_under_lock,
+];
+
+/// The first proof whose line is known.
+pub(super) fn prove(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> Option<Proof> {
+    let mut proofs = DETECTORS.iter().filter_map(|detect| detect(inquiry, clues));
+    proofs.find(|proof| proof.line.is_known(&inquiry.run.outline))
+}

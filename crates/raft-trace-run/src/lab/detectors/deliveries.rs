@@ -1,0 +1,118 @@
+//! How the state machine came to get entries out of order, or a damaged snapshot.
+
+use command_text::{deliveries as texts, lab_code};
+
+use super::Clues;
+use crate::lab::cause::Cause;
+use crate::lab::explanation::Proof;
+use crate::lab::harm::{DeliveryKind, Harm, HarmKind};
+use crate::lab::inquiry::Inquiry;
+use crate::lab::journal::{Field, Write};
+use crate::lab::place::Place;
+use crate::server::name;
+
+/// A save erases the snapshot that a restart or a follower then needs.
+pub(super) fn erased_snapshot(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> Option<Proof> {
+    let (harm, journal) = (clues.harm?, &inquiry.run.journal);
+    let server = match harm.kind {
+        HarmKind::Gap if harm.other.is_restart() => harm.server,
+        // A leader has sent what was left on its disk.
+        HarmKind::Snapshot => inquiry.server(inquiry.last_snapshot(harm.server)?.sent?),
+        _ => return None,
+    };
+    let is_size = |it: &&Write| it.server == server && it.kind == Field::SavedSnapshot && !it.is_first;
+    let mut sizes = journal.all().iter().filter(is_size).rev();
+    let (erasure, save) = (sizes.next()?, sizes.next()?);
+    // After a restart, the line may be right to pass a field that should have been restored.
+    let is_same_life = journal
+        .life(server, erasure.us)
+        .iter()
+        .any(|&it| std::ptr::eq(it, save));
+    let line = Place::new(texts::saved_without_snapshot(name(server)), &erasure.at);
+    (harm.other.index == 0 && erasure.new == 0 && is_same_life).then(|| Proof::new(Cause::ErasedSnapshot, line))
+}
+
+/// The constructor leaves the last applied index below the state machine's, and the server goes on from there.
+pub(super) fn applied_not_restored(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> Option<Proof> {
+    let (harm, journal) = (clues.harm?, &inquiry.run.journal);
+    let initial = applied(inquiry, harm).last()?;
+    let restored = match harm.kind {
+        HarmKind::Repeat if harm.other.is_restart() => harm.other.index,
+        HarmKind::Panic if harm.index_out_of_range()? < 0 && harm.uses(inquiry.run, initial) => {
+            journal
+                .last(harm.server, initial.us, Field::SavedSnapshot)
+                .filter(|it| it.new > 0)?;
+            i64::try_from(inquiry.at_end(harm.server)?.snapshot).ok()?
+        }
+        _ => return None,
+    };
+    let is_stepwise = applied(inquiry, harm).all(|it| it.is_first || it.old < it.new);
+    let built = journal.last(harm.server, u64::MAX, Field::Built)?;
+    let line = Place::new(lab_code::built(name(harm.server)), &built.at);
+    let what = texts::began_below(name(harm.server), &initial.field, initial.new, restored);
+    (initial.new < restored && is_stepwise)
+        .then(|| Proof::new(Cause::AppliedNotRestored, line).with_evidence(initial.us, what))
+}
+
+/// What the server has skipped arrives after all.
+pub(super) fn overtaken_delivery(_: Inquiry<'_>, clues: &Clues<'_>) -> Option<Proof> {
+    let harm = clues.harm.filter(|it| it.kind == HarmKind::Gap && it.is_overtaken)?;
+    let cause = match harm.senders_differ {
+        true => Cause::TwoSenders,
+        false => Cause::WrongOrder,
+    };
+    let line = Place::new(texts::handed_over_late(name(harm.server)), &harm.late_at);
+    Some(Proof::new(cause, line))
+}
+
+/// A snapshot sets the state machine back, so the next entry leaves a gap.
+pub(super) fn outdated_snapshot(_: Inquiry<'_>, clues: &Clues<'_>) -> Option<Proof> {
+    let harm = clues
+        .harm
+        .filter(|it| it.kind == HarmKind::Gap && it.other.is_outdated)?;
+    Some(Proof::new(Cause::OutdatedSnapshot, harm.other.place()))
+}
+
+/// One write moves the last applied index over exactly the entries that are missing.
+pub(super) fn applied_skips(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> Option<Proof> {
+    let harm = clues.harm.filter(|it| it.kind == HarmKind::Gap)?;
+    let skips = |it: &&Write| !it.is_first && it.old <= harm.other.index && it.new == harm.this.index - 1;
+    let write = applied(inquiry, harm).find(skips)?;
+    // A restarted server is right to skip to its log's start. It is the snapshot on its disk that is wrong.
+    let restarted_at = inquiry.start(harm.server).map(|event| inquiry.after(event).log.base());
+    let is_log_start = harm.other.is_restart() && restarted_at.is_none_or(|base| write.index() <= base);
+    (!is_log_start).then(|| Proof::new(Cause::AppliedSkips, Place::of_write(write)))
+}
+
+/// A write moves the last applied index back below the repeated entry.
+pub(super) fn applied_moves_back(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> Option<Proof> {
+    let harm = clues.harm.filter(|it| it.kind == HarmKind::Repeat)?;
+    let write = applied(inquiry, harm).find(|it| it.new < harm.this.index && harm.this.index <= it.old)?;
+    Some(Proof::new(Cause::AppliedMovesBack, Place::of_write(write)))
+}
+
+/// An entry follows a snapshot that already covers it.
+pub(super) fn entry_after_its_snapshot(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> Option<Proof> {
+    let harm = clues.harm?;
+    if (harm.kind, harm.other.kind) != (HarmKind::Repeat, DeliveryKind::Snapshot) {
+        return None;
+    }
+    let cause = if harm.senders_differ {
+        Cause::SnapshotOvertakes
+    } else if applied(inquiry, harm).map(|it| it.new).max()? < harm.other.index {
+        Cause::AppliedBehindSnapshot
+    } else {
+        return None;
+    };
+    Some(Proof::new(cause, harm.other.place()))
+}
+
+/// The writes to the last applied index in the server's current life, newest first.
+fn applied<'a>(inquiry: Inquiry<'a>, harm: &Harm) -> impl Iterator<Item = &'a Write> + use<'a> {
+    let until_us = match harm.kind {
+        HarmKind::Gap | HarmKind::Repeat => harm.this.us,
+        _ => inquiry.end_us,
+    };
+    let writes = inquiry.run.journal.before(harm.server, until_us);
+    writes.filter(|it| it.kind == Field::Applied)
+}

@@ -1,0 +1,94 @@
+//! How a server lost entries, or misreported the entries that it has.
+
+use command_text::lab_code as texts;
+use raft_core::Rule;
+use raft_trace_check::{Change, Fact, MessageKind, Step};
+
+use super::Clues;
+use crate::lab::cause::Cause;
+use crate::lab::explanation::Proof;
+use crate::lab::harm::HarmKind;
+use crate::lab::inquiry::Inquiry;
+use crate::lab::journal::Field;
+use crate::lab::place::Place;
+use crate::stall::Suspect;
+
+/// A server that lost entries in a crash had not saved anything since it appended them.
+pub(super) fn unsaved_entries(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> Option<Proof> {
+    let (rule, journal) = (Rule::PersistBeforeAcknowledge, &inquiry.run.journal);
+    let event = log_step(clues, &[rule])?.event;
+    let unsaved = journal.unsaved(inquiry.server(event), inquiry.at_us(event).checked_sub(1)?);
+    let append = unsaved
+        .into_iter()
+        .find(|it| it.kind == Field::Log && it.new > it.kept)?;
+    let proof = Proof::new(Cause::Breaks(rule), Place::of_write(append));
+    Some(proof.with_evidence(append.us, texts::never_saved(inquiry.name(event))))
+}
+
+/// A server changes its log for a request whose term is below its own.
+pub(super) fn request_from_earlier_term(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> Option<Proof> {
+    let event = log_step(clues, &[Rule::RefuseLowerTerm])?.event;
+    let request = inquiry.last_request(event)?;
+    let (theirs, own) = (request.message.term?, inquiry.before(request.ended).term?);
+    let write = inquiry
+        .log_write(event)
+        .filter(|it| it.us == inquiry.at_us(request.ended))?;
+    let proof = Proof::new(Cause::Breaks(Rule::RefuseLowerTerm), Place::of_write(write));
+    (theirs < own).then(|| proof.with_evidence(write.us, texts::obeyed_earlier_term(inquiry.name(event), own, theirs)))
+}
+
+/// A follower removes a committed entry for a leader that has the same entry.
+pub(super) fn needless_removal(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> Option<Proof> {
+    let step = log_step(clues, &[Rule::TruncateOnlyOnConflict, Rule::KeepMatchingSuffix])?;
+    let Fact::Removed { first, .. } = step.fact else {
+        return None;
+    };
+    let (request, state) = (
+        inquiry.last_request(step.event)?,
+        inquiry.history.state(step.event as usize),
+    );
+    let is_needless = inquiry.shares(state.server(request.message.from?), state.server(step.server), first)?;
+    let write = inquiry.log_write(step.event).filter(|it| it.removes_entries())?;
+    let cause = Cause::Breaks(clues.violation?.rule?);
+    is_needless.then(|| Proof::new(cause, Place::of_write(write)))
+}
+
+/// A leader keeps sending a request that contradicts its own log.
+pub(super) fn wrong_previous_term(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> Option<Proof> {
+    let request = inquiry.sent(clues.stall?.shows_only(Suspect::WrongPreviousTerm)?)?;
+    Some(Proof::new(Cause::WrongPreviousTerm, inquiry.place(request)))
+}
+
+/// A TinyKV follower overwrites an entry, but `stabled` goes on saying that the storage has it.
+pub(super) fn stabled_not_lowered(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> Option<Proof> {
+    let harm = clues.harm.filter(|it| it.kind == HarmKind::Unsaved)?;
+    let (index, journal): (i64, _) = (harm.text.parse().ok()?, &inquiry.run.journal);
+    let received = |event: &u32| {
+        inquiry.server(*event) == harm.server && inquiry.has(*event, |it| matches!(it, Change::Received(_)))
+    };
+    let events = (0..inquiry.history.events().len() as u32).rev().filter(received);
+    let overwrite = events
+        .filter_map(|event| inquiry.last_received(event))
+        .find_map(|request| {
+            let previous = i64::try_from(request.message.index?).ok()?;
+            let has_entry = (previous + 1..=previous + i64::from(request.message.entries)).contains(&index);
+            let write = inquiry.log_write(request.ended)?;
+            let is_overwrite = write.removes_entries() && write.us == inquiry.at_us(request.ended);
+            (request.message.kind == MessageKind::AppendEntries && has_entry && is_overwrite).then_some(write)
+        })?;
+    let stabled = journal
+        .before(harm.server, u64::MAX)
+        .filter(|it| it.name() == "stabled");
+    let before = stabled.clone().find(|it| it.us < overwrite.us)?;
+    let mut values = stabled.take_while(|it| it.us >= overwrite.us).chain([before]);
+    let stays = values.all(|it| it.new >= index);
+    stays.then(|| Proof::new(Cause::StabledNotLowered, Place::of_write(overwrite)))
+}
+
+/// The step in which a log changed, if the trace attributes the violation to one of these rules.
+fn log_step(clues: &Clues<'_>, rules: &[Rule]) -> Option<Step> {
+    let violation = clues.violation?;
+    violation.rule.filter(|rule| rules.contains(rule))?;
+    let mut steps = violation.steps().into_iter();
+    steps.find(|it| matches!(it.fact, Fact::Removed { .. } | Fact::Has { .. }))
+}

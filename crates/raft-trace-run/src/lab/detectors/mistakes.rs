@@ -1,0 +1,61 @@
+//! Finds the line behind a mistake that the trace checker has seen.
+
+use raft_core::Rule;
+use raft_trace_check::internal::Reach;
+use raft_trace_check::{Flight, MessageKind, Mistake, Role};
+
+use super::Clues;
+use crate::lab::cause::Cause;
+use crate::lab::explanation::Proof;
+use crate::lab::inquiry::Inquiry;
+use crate::lab::journal::Field;
+use crate::lab::place::Place;
+
+/// The mistake is a single message or a single change to a field, and the journal has its line.
+pub(super) fn traced_mistake(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> Option<Proof> {
+    let mistake = clues.mistake.as_ref()?;
+    let (event, [cause]) = (mistake.event, &mistake.causes[..]) else {
+        return None;
+    };
+    let line = match (inquiry.sent(event), &mistake.reach) {
+        (Some(sent), _) => inquiry.place(Some(sent).filter(|it| has_effect(inquiry, it))?),
+        (None, Reach::SecondVote(_)) => Place::of_write(inquiry.write(event, Field::Vote)?),
+        (None, Reach::Refusals | Reach::Leadership(_)) => Place::of_write(inquiry.write(event, Field::Term)?),
+        (None, Reach::Entries(_)) => {
+            // The other mistakes are commits, for which the trace can only guess at the reason.
+            let before = inquiry.before(event);
+            let changes_log =
+                before.role != Role::Leader && before.log.last_index() != inquiry.after(event).log.last_index();
+            let write = inquiry.log_write(event);
+            Place::of_write(write.filter(|_| changes_log && !is_undone(inquiry, clues, mistake))?)
+        }
+    };
+    let cause = match cause.rule {
+        // In 6.5840, how much a reply acknowledges is only inferred from its request.
+        Some(Rule::AcknowledgeOnlyTheRequest) if !inquiry.run.is_tinykv => Cause::FalseAcknowledgement,
+        rule => Cause::Traced(cause.text.clone(), rule),
+    };
+    Some(Proof::new(cause, line))
+}
+
+/// Some solutions accept any heartbeat. That is harmless as long as neither side acts on it.
+fn has_effect(inquiry: Inquiry<'_>, flight: &Flight) -> bool {
+    let changes = |event: u32, kinds: &[Field]| {
+        let mut writes = kinds.iter().filter_map(|&kind| inquiry.write(event, kind));
+        writes.any(|it| it.us == inquiry.at_us(event))
+    };
+    flight.message.kind != MessageKind::AppendEntriesReply
+        || flight.sent.is_some_and(|it| changes(it, &[Field::Log, Field::Commit]))
+        || flight.arrived && changes(flight.ended, &[Field::Match])
+}
+
+/// Whether the server had got back all the entries that it removed by the time of the violation.
+fn is_undone(inquiry: Inquiry<'_>, clues: &Clues<'_>, mistake: &Mistake) -> bool {
+    let (before, after) = (inquiry.before(mistake.event), inquiry.after(mistake.event));
+    let last = before.log.last_index();
+    clues.violation.is_some_and(|violation| {
+        let state = inquiry.history.state(violation.event as usize + 1);
+        after.log.last_index() < last
+            && inquiry.shares(state.server(inquiry.id(mistake.event)), &before, last) == Some(true)
+    })
+}

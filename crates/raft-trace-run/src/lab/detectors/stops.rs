@@ -1,0 +1,59 @@
+//! The few cases in which the line at which a server stops is also the line at fault.
+
+use command_text::harm as texts;
+use raft_trace_check::Role;
+
+use super::Clues;
+use crate::lab::cause::Cause;
+use crate::lab::explanation::Proof;
+use crate::lab::harm::HarmKind;
+use crate::lab::inquiry::Inquiry;
+use crate::lab::journal::{Field, Write};
+use crate::lab::place::Place;
+use crate::server::name;
+
+/// A line reads before the start of a compacted log, at an index that can rightly be that old: one that a message or
+/// the service has passed in, or a follower's progress.
+pub(super) fn read_of_compacted_entry(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> Option<Proof> {
+    let harm = clues
+        .harm
+        .filter(|it| it.index_out_of_range().is_some_and(|index| index < 0))?;
+    let inputs = harm.inputs(inquiry.run);
+    let used = |kind| inputs.iter().filter(move |it| it.kind == kind);
+    let snapshot = inquiry.at_end(harm.server)?.snapshot;
+    if snapshot == 0 || used(Field::Log).all(|log| log.new == 0) || used(Field::Applied).next().is_some() {
+        return None;
+    }
+    let is_progress = used(Field::Next).chain(used(Field::Match)).next().is_some();
+    let frames = inquiry.run.outline.frames(&harm.at);
+    // A nextIndex that no election has set, or that has fallen to 0, is wrong in itself.
+    let is_valid =
+        |next: &&Write| inquiry.run.journal.is_about(next, harm.server) || next.new > 0 && !next.at.is_empty();
+    let is_index_valid = match is_progress {
+        true => used(Field::Next).all(is_valid),
+        false => frames.iter().all(|it| it.inputs().uses_parameter) && used(Field::Commit).next().is_none(),
+    };
+    let what = texts::read_before_snapshot(name(harm.server), snapshot);
+    is_index_valid.then(|| Proof::new(Cause::ReadsCompactedEntry, harm.place()).with_evidence(inquiry.end_us, what))
+}
+
+/// A follower reads beyond the end of its log, at a nextIndex from the time when it led.
+pub(super) fn read_of_former_leader(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> Option<Proof> {
+    let harm = clues
+        .harm
+        .filter(|it| it.index_out_of_range().is_some_and(|index| index >= 0))?;
+    let (server, inputs) = (inquiry.at_end(harm.server)?, harm.inputs(inquiry.run));
+    let is_beyond = |it: &&Write| it.kind == Field::Next && it.index() > server.log.last_index() + 1;
+    let next = inputs.iter().copied().find(is_beyond)?;
+    let what = texts::read_as_follower(name(harm.server), &next.field, next.new, server.log.last_index());
+    let proof = Proof::new(Cause::ReadsWithoutLeading, harm.place());
+    (server.role == Role::Follower && next.us < inquiry.end_us).then(|| proof.with_evidence(inquiry.end_us, what))
+}
+
+/// labrpc would reject the call for its service name or its argument's type.
+pub(super) fn rejected_call(_: Inquiry<'_>, clues: &Clues<'_>) -> Option<Proof> {
+    let kinds = [HarmKind::Service, HarmKind::Arguments];
+    let harm = clues.harm.filter(|it| kinds.contains(&it.kind))?;
+    let line = Place::new(texts::did_that(name(harm.server)), &harm.at);
+    Some(Proof::new(Cause::RejectedCall, line))
+}

@@ -1,0 +1,194 @@
+//! Explains a [`Harm`]: a wrong delivery to the state machine, or a server that stops.
+
+use std::collections::BTreeSet;
+
+use command_text::{deliveries as texts, harm as stops};
+use raft_trace_check::internal::{Reach, indexes};
+use raft_trace_check::{Mistake, Violation};
+
+use super::{conclude, violations};
+use crate::lab::cause::BlindSpot;
+use crate::lab::detectors::Clues;
+use crate::lab::explanation::Explanation;
+use crate::lab::harm::{Harm, HarmKind};
+use crate::lab::inquiry::Inquiry;
+use crate::lab::journal::{Field, Write};
+use crate::lab::place::Place;
+use crate::lab::stricter;
+use crate::server::name;
+
+/// How many of a server's last writes are listed.
+const WRITES_MAX: usize = 4;
+
+pub(in crate::lab) fn explain(inquiry: Inquiry<'_>, harm: &Harm, all: &[Violation]) -> Explanation {
+    let found = match harm.kind {
+        HarmKind::Disagreement => disagreement(inquiry, harm, all),
+        HarmKind::Gap | HarmKind::Repeat => disorder(inquiry, harm),
+        HarmKind::Snapshot => damaged_snapshot(inquiry, harm),
+        // The headline of these is a diagnosis.
+        HarmKind::Handler | HarmKind::Members | HarmKind::Rpc => Explanation {
+            places: vec![Place::new(stops::did_that(name(harm.server)), &harm.at)],
+            ..Explanation::default()
+        },
+        _ => stop(inquiry, harm),
+    };
+    Explanation {
+        headline: harm.headline(inquiry.run),
+        ..found
+    }
+}
+
+/// Uses only the violations and mistakes that affect the entry on which the servers disagree.
+fn disagreement(inquiry: Inquiry<'_>, harm: &Harm, all: &[Violation]) -> Explanation {
+    let index = u64::try_from(harm.this.index).unwrap_or(0);
+    let is_earlier =
+        |it: &&Violation| it.guarantee.is_about_logs() && indexes(it).is_some_and(|it| *it.start() <= index);
+    let mut found = match all.iter().find(is_earlier) {
+        Some(violation) => violations::hints(inquiry, violation, all, &[]),
+        None => match inquiry.first_mistake(&|it| reaches(it, index)) {
+            Some(mistake) => violations::of_mistake(inquiry, mistake),
+            None => from_harm(inquiry, harm, Vec::new(), BlindSpot::Conditions),
+        },
+    };
+    found.places.insert(0, harm.this.place());
+    if harm.this.is_misplaced() || harm.other.is_misplaced() {
+        found.places.extend(misplacement(inquiry));
+    }
+    Explanation {
+        facts: harm.deliveries(),
+        ..found
+    }
+}
+
+/// The change after which an entry first appeared to be at the wrong index.
+fn misplacement(inquiry: Inquiry<'_>) -> Option<Place> {
+    let writes = inquiry.run.journal.all();
+    let slot = writes
+        .iter()
+        .position(|it| it.kind == Field::Misplaced && it.new == 1)?;
+    let server = writes[slot].server;
+    let change = writes[..slot]
+        .iter()
+        .rfind(|it| it.server == server && it.kind == Field::Log)?;
+    Some(Place::new(texts::misplaced(name(server)), &change.at))
+}
+
+/// Explains a skipped or repeated entry.
+fn disorder(inquiry: Inquiry<'_>, harm: &Harm) -> Explanation {
+    let journal = &inquiry.run.journal;
+    let applied = journal.before(harm.server, harm.this.us);
+    let applied: Vec<&Write> = applied.filter(|it| it.kind == Field::Applied).take(2).collect();
+    let blind_spot = if !journal.knows(Field::Applied) {
+        BlindSpot::Field("lastApplied")
+    } else if harm.other.is_restart() {
+        BlindSpot::Restoring
+    } else {
+        BlindSpot::LocalVariables
+    };
+    let mut places = vec![harm.this.place(), harm.other.place()];
+    places.extend(applied.iter().map(|it| Place::of_write(it)));
+    places.extend(last_erasure(inquiry, harm.server).filter(|_| harm.other.is_restart()));
+    Explanation {
+        facts: harm.deliveries() + stricter::gap_remark(harm, inquiry.run),
+        observations: initial_values(&applied),
+        ..from_harm(inquiry, harm, places, blind_spot)
+    }
+}
+
+fn damaged_snapshot(inquiry: Inquiry<'_>, harm: &Harm) -> Explanation {
+    let mut places = vec![Place::new(texts::handed_it_over(name(harm.server)), &harm.at)];
+    places.extend(inquiry.last_snapshot(harm.server).map(|it| inquiry.place(it)));
+    places.extend(last_erasure(inquiry, harm.server));
+    from_harm(inquiry, harm, places, BlindSpot::SnapshotData)
+}
+
+fn last_erasure(inquiry: Inquiry<'_>, server: usize) -> Option<Place> {
+    let mut writes = inquiry.run.journal.all().iter();
+    let erasure = writes.rfind(|it| (it.server, it.kind, it.new) == (server, Field::SavedSnapshot, 0) && it.old > 0)?;
+    Some(Place::new(texts::saved_without_snapshot(name(server)), &erasure.at))
+}
+
+/// Explains a panic, an exit, an endless loop or a TinyKV `Ready` that cannot be carried out.
+fn stop(inquiry: Inquiry<'_>, harm: &Harm) -> Explanation {
+    let writes = last_writes(inquiry, harm);
+    let mut places = vec![harm.place()];
+    places.extend(writes.iter().map(|it| Place::of_write(it)));
+    let mistake = removal_of_committed_entry(inquiry, harm);
+    let removal = mistake
+        .clone()
+        .map(|it| violations::of_mistake(inquiry, it).observations);
+    let clues = Clues {
+        harm: Some(harm),
+        mistake,
+        ..Clues::default()
+    };
+    Explanation {
+        observations: initial_values(&writes) + &removal.unwrap_or_default(),
+        places,
+        conclusion: Some(conclude(inquiry, &clues, BlindSpot::LocalVariables)),
+        ..Explanation::default()
+    }
+}
+
+/// Where the indexes that the failing line uses got their values. If it was our side that noticed the harm, these are
+/// the last changes to the server's log.
+fn last_writes<'a>(inquiry: Inquiry<'a>, harm: &Harm) -> Vec<&'a Write> {
+    if harm.at.is_empty() {
+        let writes = inquiry.run.journal.before(harm.server, u64::MAX);
+        return writes.filter(|it| it.kind == Field::Log).take(2).collect();
+    }
+    let mut writes = harm.inputs(inquiry.run);
+    writes.retain(|it| match it.kind {
+        Field::Term | Field::Vote | Field::Role => false,
+        Field::Other => it.name() != "me" && !it.field.contains('['),
+        _ => true,
+    });
+    // In a slice such as nextIndex, keep only the element closest to the panic's index.
+    let index = harm.index_out_of_range();
+    writes.sort_by_key(|it| index.map(|index| it.new.abs_diff(index).min(2)));
+    let mut names = BTreeSet::new();
+    writes.retain(|it| names.insert(it.name()));
+    writes.truncate(WRITES_MAX);
+    writes
+}
+
+/// The mistake by which a server removed a committed entry, if it then reads beyond its log in a function that goes
+/// by the commit index.
+fn removal_of_committed_entry(inquiry: Inquiry<'_>, harm: &Harm) -> Option<Mistake> {
+    let (run, server) = (inquiry.run, inquiry.at_end(harm.server)?);
+    let missing = server.log.last_index() + 1;
+    let commit = run.journal.last(harm.server, u64::MAX, Field::Commit)?;
+    let frames = run.outline.frames(&harm.at);
+    let uses_commit = frames.iter().any(|it| it.function_uses(commit.name()));
+    if harm.index_out_of_range()? < 0 || server.commit? < missing || !uses_commit {
+        return None;
+    }
+    inquiry.first_mistake(&|it| inquiry.server(it.event) == harm.server && reaches(it, missing))
+}
+
+/// Concludes from the harm alone, without a violation or a mistake in the trace.
+fn from_harm(inquiry: Inquiry<'_>, harm: &Harm, places: Vec<Place>, blind_spot: BlindSpot) -> Explanation {
+    let clues = Clues {
+        harm: Some(harm),
+        ..Clues::default()
+    };
+    Explanation {
+        places,
+        conclusion: Some(conclude(inquiry, &clues, blind_spot)),
+        ..Explanation::default()
+    }
+}
+
+/// One line for each of the writes that has no place, because it is the value with which the server started.
+fn initial_values(writes: &[&Write]) -> String {
+    let initial = writes.iter().filter(|it| it.at.is_empty());
+    let line = |it: &&Write| match it.is_log {
+        true => stops::started_with(name(it.server), format!("len({})", it.field), it.new),
+        false => stops::started_with(name(it.server), &it.field, it.new),
+    };
+    initial.map(line).collect()
+}
+
+fn reaches(mistake: &Mistake, index: u64) -> bool {
+    matches!(&mistake.reach, Reach::Entries(reached) if reached.contains(&index))
+}

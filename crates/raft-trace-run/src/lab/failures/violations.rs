@@ -1,0 +1,122 @@
+//! Explains a broken guarantee, or a mistake in the trace.
+
+use command_text::lab_code as texts;
+use command_text::language::shown;
+use raft_core::Rule;
+use raft_trace_check::{Fact, Guarantee, Mistake, Step, Violation, describe, diagnose};
+use raft_trace_report::names;
+
+use super::conclude;
+use crate::judge::timed;
+use crate::lab::cause::BlindSpot;
+use crate::lab::detectors::Clues;
+use crate::lab::explanation::Explanation;
+use crate::lab::inquiry::Inquiry;
+use crate::lab::journal::Field;
+use crate::lab::place::Place;
+
+/// The maximum number of steps shown before a violation.
+const STEPS_MAX: usize = 5;
+
+/// Explains a violation that the course's tests can see, or that is shown as a warning.
+pub(in crate::lab) fn explain(inquiry: Inquiry<'_>, violation: &Violation, all: &[Violation]) -> Explanation {
+    let names = names(inquiry.history);
+    let sentence = |step: &Step| {
+        let what = describe::sentence(inquiry.history, &names, step);
+        (inquiry.at_us(step.event), shown(&what))
+    };
+    let facts: Vec<_> = violation.contradiction.iter().map(sentence).collect();
+    // A violation about votes is explained on its own, even if it follows from an earlier one.
+    let violation = &Violation {
+        follows_from: violation.follows_from.filter(|_| violation.guarantee.is_about_logs()),
+        ..violation.clone()
+    };
+    let guarantee = shown(&describe::guarantee(violation.guarantee)[0]);
+    Explanation {
+        headline: command_text::report::broken(guarantee, shown(&describe::headline(&names, violation))),
+        facts: timed(&facts),
+        ..hints(inquiry, violation, all, &facts)
+    }
+}
+
+/// The hints for a violation, leaving out the `shown_steps`.
+pub(super) fn hints(
+    inquiry: Inquiry<'_>,
+    violation: &Violation,
+    all: &[Violation],
+    shown_steps: &[(u64, String)],
+) -> Explanation {
+    // A harmless second vote would be taken for the cause of whatever follows.
+    let is_related =
+        |it: &&Violation| it.guarantee != Guarantee::OneVotePerTerm || !violation.guarantee.is_about_logs();
+    let related: Vec<Violation> = all.iter().filter(is_related).cloned().collect();
+    let first = related.iter().find(|it| Some(it.guarantee) == violation.follows_from);
+    let first = first.unwrap_or(violation);
+    let diagnosis = diagnose(inquiry.history, &names(inquiry.history), violation, &related);
+    let steps = diagnosis.steps.iter();
+    let mut steps: Vec<_> = steps
+        .map(|(event, what)| (inquiry.at_us(*event), shown(what)))
+        .collect();
+    steps.retain(|step| !shown_steps.contains(step));
+    let lead_up = match &steps[steps.len().saturating_sub(STEPS_MAX)..] {
+        [] => String::new(),
+        steps => texts::lead_up().to_owned() + &timed(steps),
+    };
+    let clues = Clues {
+        violation: Some(first),
+        mistake: diagnosis.mistake,
+        ..Clues::default()
+    };
+    let places = first.steps().into_iter().rev().take(STEPS_MAX);
+    Explanation {
+        observations: lead_up,
+        places: places.filter_map(|step| place(inquiry, &step)).collect(),
+        conclusion: Some(conclude(inquiry, &clues, blind_spot(inquiry, first))),
+        ..Explanation::default()
+    }
+}
+
+/// Explains a mistake that is not tied to a violation.
+pub(in crate::lab) fn of_mistake(inquiry: Inquiry<'_>, mistake: Mistake) -> Explanation {
+    let (at_us, what) = (inquiry.at_us(mistake.event), shown(&mistake.what));
+    let clues = Clues {
+        mistake: Some(mistake),
+        ..Clues::default()
+    };
+    Explanation {
+        observations: timed(&[(at_us, what.clone())]),
+        headline: what,
+        conclusion: Some(conclude(inquiry, &clues, BlindSpot::Conditions)),
+        ..Explanation::default()
+    }
+}
+
+fn place(inquiry: Inquiry<'_>, step: &Step) -> Option<Place> {
+    let event = step.event;
+    Some(match step.fact {
+        Fact::Voted { .. } => inquiry.place(inquiry.ballot(step)?),
+        Fact::Elected { .. } | Fact::Lacks { .. } => {
+            let write = inquiry.write(event, Field::Role)?;
+            Place::new(texts::became_leader(inquiry.name(event)), &write.at)
+        }
+        Fact::Committed { .. } | Fact::CommitFell { .. } => Place::of_write(inquiry.write(event, Field::Commit)?),
+        Fact::TermFell { .. } => Place::of_write(inquiry.write(event, Field::Term)?),
+        Fact::Has { .. } | Fact::Removed { .. } => Place::of_write(inquiry.log_write(event)?),
+        Fact::AcknowledgedWithout { .. } => inquiry.place(inquiry.sent(event)?),
+        Fact::Counted { .. } | Fact::Restarted { .. } => return None,
+    })
+}
+
+fn blind_spot(inquiry: Inquiry<'_>, violation: &Violation) -> BlindSpot {
+    let (kind, name) = match (violation.rule, violation.guarantee) {
+        (Some(Rule::PersistVote | Rule::PersistBeforeAcknowledge), _) => return BlindSpot::Restoring,
+        (_, Guarantee::OneVotePerTerm) => (Field::Vote, "votedFor"),
+        (_, Guarantee::ElectionSafety) => (Field::Role, "role"),
+        (Some(Rule::Majority | Rule::HintIsNotMatch), _) => (Field::Match, "matchIndex"),
+        _ => return BlindSpot::Conditions,
+    };
+    match inquiry.run.journal.knows(kind) {
+        true => BlindSpot::Conditions,
+        false => BlindSpot::Field(name),
+    }
+}

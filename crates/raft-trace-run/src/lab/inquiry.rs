@@ -1,0 +1,177 @@
+//! Joins a run's trace with its journal: which line is behind an event, and which message led to it.
+
+use command_text::lab_code as texts;
+use raft_trace_check::internal::{Scope, find_mistake};
+use raft_trace_check::{Change, Fact, Flight, History, MessageKind, Mistake, Role, Server, ServerId, Step};
+use raft_trace_report::names;
+
+use super::journal::{Field, MessageField, Write};
+use super::place::Place;
+use super::protocol::LabRun;
+
+#[derive(Clone, Copy)]
+pub(super) struct Inquiry<'a> {
+    pub(super) run: &'a LabRun,
+    pub(super) history: &'a History,
+    pub(super) end_us: u64,
+}
+
+impl<'a> Inquiry<'a> {
+    pub(super) fn at_us(self, event: u32) -> u64 {
+        self.history.events()[event as usize].at_us
+    }
+
+    pub(super) fn id(self, event: u32) -> ServerId {
+        self.history.events()[event as usize].server
+    }
+
+    pub(super) fn server(self, event: u32) -> usize {
+        self.id(event).0.into()
+    }
+
+    pub(super) fn name(self, event: u32) -> &'a str {
+        self.history.name(self.id(event))
+    }
+
+    pub(super) fn has(self, event: u32, is_wanted: impl Fn(&Change) -> bool) -> bool {
+        self.history.changes(event as usize).iter().any(is_wanted)
+    }
+
+    /// The event's server just before the event.
+    pub(super) fn before(self, event: u32) -> Server {
+        self.history.state(event as usize).server(self.id(event)).clone()
+    }
+
+    /// The event's server just after the event.
+    pub(super) fn after(self, event: u32) -> Server {
+        self.history.state(event as usize + 1).server(self.id(event)).clone()
+    }
+
+    /// A server's last reported state. A step that ends in a panic reports none.
+    pub(super) fn at_end(self, server: usize) -> Option<Server> {
+        let end = self.history.state(self.history.events().len());
+        end.servers().get(server).cloned()
+    }
+
+    /// The event in which the event's server last became the leader.
+    pub(super) fn election(self, event: u32) -> Option<u32> {
+        (0..=event).rfind(|&it| self.id(it) == self.id(event) && self.has(it, |it| *it == Change::Role(Role::Leader)))
+    }
+
+    /// The event in which the server last started.
+    pub(super) fn start(self, server: usize) -> Option<u32> {
+        let mut events = 0..self.history.events().len() as u32;
+        events.rfind(|&it| self.server(it) == server && self.has(it, |it| *it == Change::Started))
+    }
+
+    pub(super) fn first_mistake(self, is_wanted: &dyn Fn(&Mistake) -> bool) -> Option<Mistake> {
+        find_mistake(
+            self.history,
+            &names(self.history),
+            u32::MAX,
+            Scope::Everything,
+            is_wanted,
+        )
+    }
+
+    /// Whether `server` has the entry that `holder` has at the index. `None` if the holder has none.
+    pub(super) fn shares(self, server: &Server, holder: &Server, index: u64) -> Option<bool> {
+        let (entry, own) = (holder.log.get(index)?, server.log.get(index));
+        Some(index <= server.log.base() || own.is_some_and(|own| self.history.are_same(own, entry)))
+    }
+
+    /// The last write to a field of the event's server, up to the event.
+    pub(super) fn write(self, event: u32, kind: Field) -> Option<&'a Write> {
+        self.run.journal.last(self.server(event), self.at_us(event), kind)
+    }
+
+    /// The write behind the event's change to the log. If the server has truncated its log and appended to it in one
+    /// step, this is the truncation.
+    pub(super) fn log_write(self, event: u32) -> Option<&'a Write> {
+        let writes = self.run.journal.before(self.server(event), self.at_us(event));
+        let mut writes = writes.filter(|it| it.kind == Field::Log);
+        let last = writes.clone().next()?;
+        let step: Vec<&Write> = writes.by_ref().take_while(|it| it.us == last.us).collect();
+        step.into_iter().rfind(|it| it.removes_entries()).or(Some(last))
+    }
+
+    pub(super) fn sent(self, event: u32) -> Option<&'a Flight> {
+        self.history.messages().iter().find(|it| it.sent == Some(event))
+    }
+
+    /// The messages that the event's server has received up to the event, in no particular order.
+    pub(super) fn inbox(self, event: u32) -> impl Iterator<Item = &'a Flight> + Clone {
+        let to = Some(self.id(event));
+        let messages = self.history.messages().iter();
+        messages.filter(move |it| it.arrived && it.ended <= event && it.message.to == to)
+    }
+
+    pub(super) fn last_received(self, event: u32) -> Option<&'a Flight> {
+        self.inbox(event).max_by_key(|it| it.ended)
+    }
+
+    /// The last entries or snapshot that the server received. A delayed handler can act several events later.
+    pub(super) fn last_request(self, event: u32) -> Option<&'a Flight> {
+        let kinds = [MessageKind::AppendEntries, MessageKind::InstallSnapshot];
+        let requests = self.inbox(event).filter(|it| kinds.contains(&it.message.kind));
+        requests.max_by_key(|it| it.ended)
+    }
+
+    /// The last snapshot that the server has received.
+    pub(super) fn last_snapshot(self, server: usize) -> Option<&'a Flight> {
+        let is_snapshot = |it: &&Flight| it.arrived && it.message.kind == MessageKind::InstallSnapshot;
+        let snapshots = self.history.messages().iter().filter(is_snapshot);
+        snapshots
+            .filter(|it| self.server(it.ended) == server)
+            .max_by_key(|it| it.ended)
+    }
+
+    /// The reply that has granted a vote, or the request with which a candidate has voted for itself.
+    pub(super) fn ballot(self, vote: &Step) -> Option<&'a Flight> {
+        let Fact::Voted { term, candidate } = vote.fact else {
+            return None;
+        };
+        self.history.messages().iter().find(|Flight { message, .. }| {
+            let is_ballot = match message.kind {
+                MessageKind::RequestVoteReply => (message.accepts, message.to) == (Some(true), Some(candidate)),
+                MessageKind::RequestVote => candidate == vote.server,
+                _ => false,
+            };
+            is_ballot && (message.from, message.term) == (Some(vote.server), Some(term))
+        })
+    }
+
+    /// The message's fields under the solution's own names. Empty for a request of 6.5840.
+    pub(super) fn fields(self, flight: &Flight) -> &'a [MessageField] {
+        let slot = self.history.messages().iter().position(|it| it.sent == flight.sent);
+        slot.map_or(&[], |slot| self.run.journal.message(slot))
+    }
+
+    /// As in `Term=2 Success=false`. `None` for a message whose fields are unknown.
+    pub(super) fn content(self, flight: &Flight) -> Option<String> {
+        let fields: Vec<String> = self.fields(flight).iter().map(ToString::to_string).collect();
+        (!fields.is_empty()).then(|| fields.join(" "))
+    }
+
+    /// Where a request was sent, or a reply was decided.
+    pub(super) fn place(self, flight: &Flight) -> Place {
+        let sender = flight.message.from.map_or("?", |id| self.history.name(id));
+        let request = match flight.message.kind {
+            MessageKind::PreVoteReply => MessageKind::PreVote,
+            MessageKind::RequestVoteReply => MessageKind::RequestVote,
+            MessageKind::AppendEntriesReply => MessageKind::AppendEntries,
+            MessageKind::InstallSnapshotReply => MessageKind::InstallSnapshot,
+            MessageKind::Other => return Place::new(texts::sent_message(sender), &self.stack(flight)),
+            kind => return Place::new(texts::sent(sender, format!("{kind:?}")), &self.stack(flight)),
+        };
+        let content = self.content(flight).unwrap_or_default();
+        let what = texts::answered(sender, format!("{request:?}"), content);
+        Place::new(what, &self.stack(flight))
+    }
+
+    pub(super) fn stack(self, flight: &Flight) -> Vec<String> {
+        let source = flight.sent.and_then(|event| self.history.source(event));
+        let positions = source.into_iter().flat_map(|it| it.split(" ← "));
+        positions.map(str::to_owned).collect()
+    }
+}

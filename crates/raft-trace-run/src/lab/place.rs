@@ -1,0 +1,109 @@
+//! A place in the solution's code: what a server did there, and which function on the stack a report quotes.
+
+use command_text::lab_code as texts;
+
+use super::journal::Write;
+use super::source::{Frame, Outline, chain};
+use crate::server::name;
+
+const SETTER_STATEMENTS_MAX: usize = 3;
+const ACCESSOR_STATEMENTS_MAX: usize = 7;
+
+/// An action of the solution, such as sending a reply, and the code that performed it.
+#[derive(Clone, Default)]
+pub(super) struct Place {
+    what: String,
+    /// The call stack, innermost function first. Empty if the place is unknown.
+    stack: Vec<String>,
+    focus: Focus,
+}
+
+/// Which function on a stack has made the decision, as opposed to a helper that has carried it out.
+#[derive(Clone, Default)]
+pub(super) enum Focus {
+    /// The innermost function that is more than a setter or a wrapper.
+    #[default]
+    Statement,
+    /// The innermost function that is more than an accessor. Accessors check their arguments, so they are longer than
+    /// setters.
+    Panic,
+    /// The innermost function that uses one of these fields.
+    Using(Vec<String>),
+    /// The function at this position, which holds a lock. The innermost function, which waits, is quoted too.
+    Locker(usize),
+}
+
+impl Focus {
+    /// Returns the position of the function to focus on.
+    pub(super) fn among(&self, frames: &[Frame<'_>]) -> usize {
+        let longer_than = |statements| frames.iter().position(|it| it.statements() > statements);
+        let preferred = match self {
+            Focus::Statement => None,
+            Focus::Panic => longer_than(ACCESSOR_STATEMENTS_MAX),
+            Focus::Using(fields) => frames
+                .iter()
+                .position(|frame| fields.iter().any(|field| frame.function_uses(field))),
+            Focus::Locker(slot) => Some(*slot),
+        };
+        preferred.or_else(|| longer_than(SETTER_STATEMENTS_MAX)).unwrap_or(0)
+    }
+}
+
+impl Place {
+    pub(super) fn new(what: impl Into<String>, stack: &[String]) -> Place {
+        Place {
+            what: what.into(),
+            stack: stack.to_vec(),
+            focus: Focus::Statement,
+        }
+    }
+
+    /// Where a field got a value.
+    pub(super) fn of_write(write: &Write) -> Place {
+        let Write { field, old, new, .. } = write;
+        let server = name(write.server);
+        let what = match write.is_log {
+            true if write.removes_entries() => texts::removed_entries(server),
+            true => texts::appended_entries(server),
+            false if write.is_first => texts::set(server, field, new),
+            false => texts::moved(server, field, old, new),
+        };
+        Place::new(what, &write.at)
+    }
+
+    pub(super) fn with_focus(self, focus: Focus) -> Place {
+        Place { focus, ..self }
+    }
+
+    pub(super) fn is_known(&self, outline: &Outline) -> bool {
+        !outline.frames(&self.stack).is_empty()
+    }
+
+    pub(super) fn is_at(&self, other: &Place) -> bool {
+        self.stack == other.stack
+    }
+
+    pub(super) fn position(&self, outline: &Outline) -> String {
+        let frames = outline.frames(&self.stack);
+        let frame = frames.get(self.focus.among(&frames));
+        frame.map(Frame::position).unwrap_or_default()
+    }
+
+    /// What happened and where, as a newline-terminated line.
+    pub(super) fn line(&self, outline: &Outline) -> String {
+        let frames = outline.frames(&self.stack);
+        texts::place(&self.what, chain(&frames, self.focus.among(&frames)))
+    }
+
+    /// Quotes the code, and names its function if that is not the innermost one.
+    pub(super) fn quote(&self, outline: &Outline, is_marked: bool) -> String {
+        let frames = outline.frames(&self.stack);
+        let named = |frame: &Frame<'_>| format!("    {}:\n{}", frame.position(), outline.quote(frame, is_marked));
+        match (self.focus.among(&frames), &frames[..]) {
+            (_, []) => String::new(),
+            (0, [first, ..]) => outline.quote(first, is_marked),
+            (slot, [first, ..]) if matches!(self.focus, Focus::Locker(_)) => named(&frames[slot]) + &named(first),
+            (slot, _) => named(&frames[slot]),
+        }
+    }
+}

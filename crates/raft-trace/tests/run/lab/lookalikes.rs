@@ -1,0 +1,48 @@
+//! Bugs whose failures look like another bug's. The report must not fall for that.
+
+use super::reports::planted;
+
+planted! {
+    /// `RequestVote` checks the vote correctly, but the journal cannot tell that the flag is the vote.
+    a_cleared_flag_is_no_missing_check_in_a_lab: Polling {
+        "raft.go": "term, votedFor int" => "term int\nisSpent bool",
+        "raft.go": "votedFor: -1, " => "",
+        "raft.go": "= term, -1, false" => "= term, false, false",
+        "raft.go": "rf.term+1, rf.me" => "rf.term+1, true",
+        "raft.go": "(rf.votedFor == -1 || rf.votedFor == args.Candidate)" => "!rf.isSpent",
+        "raft.go": "= args.Candidate, true" => "= true, true",
+        "raft.go": "rf.votedFor" => "rf.isSpent",
+        "raft.go": "rf.postpone() // a heartbeat" => "rf.postpone()\nrf.isSpent = false",
+    } unknown("", &["voted twice", "no field was recognized as votedFor"]);
+
+    /// Only the reply's own fields show that it is a refusal.
+    a_status_code_is_printed_in_a_lab: Polling {
+        "raft.go": "Success bool" => "Success bool\n}\n\ntype Outcome struct {\nTerm, Code int",
+        "raft.go": "var reply Reply\n\tif args == nil" => "var reply Outcome\n\tif args == nil",
+        "raft.go": "AppendArgs, reply *Reply" => "AppendArgs, reply *Outcome",
+        "raft.go": "reply.Success = true\n" => "reply.Code = 7\n",
+        "raft.go": "case !reply.Success:" => "case reply.Code != 7:",
+        "raft.go": "rf.next[peer] = rf.match[peer] + 1" => "",
+    } unknown("--part B", &["replies Term=", " Code=0"]);
+
+    /// The line that panics names no index but a local variable.
+    a_panic_in_the_applier_is_traced_to_the_truncation_in_a_lab: Polling {
+        "raft.go": "rf.next[peer] = rf.match[peer] + 1" => "rf.next[peer], rf.match[peer] = 1, 0",
+        "raft.go": "index > rf.last() || index > rf.base && rf.termAt(index) != added.Term" => "added.Term > 0",
+        "raft.go": "for rf.lastApplied < rf.commitIndex {"
+            => "for at := 1; at <= rf.commitIndex; at++ {\nif seen := rf.log[at]; seen.Term > 0 && at <= rf.lastApplied {\ncontinue\n}",
+    } proven("--part B", &["panics", "in takeCommitted"], "(rule truncate-only-on-conflict)", "rf.log = append(");
+
+    a_short_timeout_is_not_blamed_on_the_heartbeats_in_a_lab: Polling {
+        "raft.go": "300+rand.Intn(300)" => "30+rand.Intn(200)",
+        "raft.go": "rf.next = append(rf.next, rf.last()+1)\n\t}"
+            => "rf.next = append(rf.next, rf.last()+1)\n}\nrf.eachPeer(rf.replicate)",
+    } unknown("--part A", &["ms after the last message from leader", "heartbeats were up to 100 ms apart"]);
+
+    /// A follower appends an entry that its snapshot already covers.
+    an_endless_ready_is_not_blamed_on_advance_in_a_lab: TinyKv {
+        "raft.go": "if m.Index < r.Commit ||"
+            => "if first, _ := r.Storage.FirstIndex(); len(m.Entries) > 0 && m.Entries[0].Index < first {\nr.log = append(r.log, *m.Entries[0])\nreturn\n}\nif m.Index < r.Commit ||",
+        "raft.go": "r.stabled < r.last().Index ||" => "len(r.from(r.stabled+1)) > 0 ||",
+    } unknown("", &["HasReady stays true forever", "in handleAppend"]);
+}

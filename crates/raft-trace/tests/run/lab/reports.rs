@@ -1,0 +1,58 @@
+//! What a report must look like, with a cause and without one.
+
+use super::projects::Project;
+
+/// A terminal of a laptop's height.
+const SCREEN_LINES: usize = 50;
+const MARK: &str = "    > ";
+
+/// Expects a failure whose report has all of these words, names the cause and marks a line that has the `code`.
+pub(super) fn proven(project: &Project, flags: &str, words: &[&str], cause: &str, code: &str) -> String {
+    let text = failure(project, flags, words);
+    let conclusion = text.lines().last().unwrap();
+    assert!(
+        conclusion.starts_with("  The cause: ") && conclusion.contains(cause),
+        "{cause}\n{text}"
+    );
+    let marked = text.lines().find(|line| line.starts_with(MARK));
+    assert!(marked.is_some_and(|line| line.contains(code)), "{code}\n{text}");
+    text
+}
+
+/// Expects a failure whose report has all of these words, but accuses no line.
+pub(super) fn unknown(project: &Project, flags: &str, words: &[&str]) -> String {
+    let text = failure(project, flags, words);
+    assert!(text.lines().last().unwrap().starts_with("  Cause unknown: "), "{text}");
+    assert!(!text.contains(MARK) && !text.contains("The cause"), "{text}");
+    text
+}
+
+/// Returns the report, without the warnings and the progress before it.
+fn failure(project: &Project, flags: &str, words: &[&str]) -> String {
+    let output = project.expect(&format!("--seeds 1000 {flags}"), 1, "");
+    let lines = output.lines().skip_while(|line| !line.starts_with("The script is in"));
+    let lines: Vec<&str> = lines.filter(|line| !line.starts_with("After ")).collect();
+    let text = lines.join("\n");
+    assert!(words.iter().all(|word| text.contains(word)), "{words:?}\n{text}");
+    assert!(lines.len() <= SCREEN_LINES && !text.contains("trace line"), "{text}");
+    println!("{text}");
+    text.trim_end().to_owned()
+}
+
+/// Declares tests that each make some edits to a solution, and then check its report.
+macro_rules! planted {
+    ($($(#[$about:meta])* $name:ident: $layout:ident { $($file:literal: $from:literal => $to:literal),+ $(,)? }
+        $check:ident($($argument:expr),+);)*) => {$(
+        $(#[$about])*
+        #[test]
+        #[ignore = "needs Go 1.21"]
+        fn $name() {
+            let project = planted!(@project $layout, stringify!($name));
+            $(project.edit($file, $from, $to);)+
+            super::reports::$check(&project, $($argument),+);
+        }
+    )*};
+    (@project TinyKv, $name:expr) => { super::projects::Project::tinykv($name) };
+    (@project $style:ident, $name:expr) => { super::projects::Project::new($name, super::projects::Style::$style) };
+}
+pub(super) use planted;

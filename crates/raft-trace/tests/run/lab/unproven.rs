@@ -1,0 +1,68 @@
+//! Bugs that no line can be seen to commit. The report must show what happened, and accuse nothing.
+
+use super::reports::planted;
+
+planted! {
+    a_next_index_that_never_falls_in_a_lab: Polling {
+        "raft.go": "rf.next[peer] = rf.match[peer] + 1" => "",
+    } unknown("", &["applies no new write", "This exchange has happened", "refuses Term=", "keeps sending"]);
+
+    a_lowercase_field_in_a_lab: Polling {
+        "raft.go": "LeaderCommit" => "leaderCommit",
+    } unknown("", &["gob neither sends nor saves the field AppendArgs.leaderCommit", "(raft.go:40)"]);
+
+    an_entry_that_is_applied_twice_in_a_lab: Channels {
+        "style.go": "batch = nil" => "batch = batch[len(batch)-1:]; if batch[0].CommandIndex != 3 { batch = nil }",
+    } unknown("", &["it hands over entry 3 when 4 is next", "rf.deliver(batch)"]);
+
+    a_snapshot_that_is_not_restored_in_a_lab: Polling {
+        "raft.go": "rf.snapshot = persister.ReadSnapshot()" => "",
+    } unknown("", &["started without a snapshot", "saved its state without its snapshot", "read back"]);
+
+    a_snapshot_whose_data_is_dropped_in_a_lab: Polling {
+        "raft.go": ", rf.snapshot = index, index, args.Data" => " = index, index",
+    } unknown("", &["hands over a snapshot with index", "a snapshot's data"]);
+
+    a_snapshot_that_was_never_taken_in_a_lab: Polling {
+        "raft.go": "if !reply.Success ||"
+            => "if index == 0 {\ngo rf.deliver([]ApplyMsg{{SnapshotValid: true}})\nreturn\n}\nif !reply.Success ||",
+        "raft.go": "rf.next[peer] = rf.match[peer] + 1" => "rf.next[peer] = rf.match[peer]",
+    } unknown("", &["a snapshot with index 0", "sent the InstallSnapshot"]);
+
+    /// After a refusal, the leader sends the same snapshot again.
+    a_snapshot_that_leaves_the_wrong_term_in_a_lab: Polling {
+        "raft.go": "[]entry{{Term: args.LastIncludedTerm}}" => "[]entry{{Term: -1}}",
+        "raft.go": "rf.next[peer] = rf.match[peer] + 1" => "rf.next[peer] = max(1, rf.match[peer])",
+        "raft.go": "case last > rf.match[peer]:" => "case last >= rf.match[peer]:",
+    } unknown("", &["snapshot up to"]);
+
+    a_trim_that_is_off_by_one_in_a_lab: Polling {
+        "raft.go": "rf.log[index-rf.base:], index" => "rf.log[index-rf.base-1:], index",
+    } unknown("", &["Two different commands"]);
+
+    a_vote_that_is_not_restored_in_a_lab: Polling {
+        "raft.go": "rf.snapshot = persister.ReadSnapshot()"
+            => "rf.snapshot, rf.votedFor = persister.ReadSnapshot(), -1",
+    } unknown("", &["voted twice", "restarted in term", "read back"]);
+
+    a_vote_with_the_old_term_in_a_lab: TinyKv {
+        "raft.go": "if m.Term > r.Term {" => "before := r.Term\nif m.Term > r.Term {",
+        "raft.go": "Reject: !grants})" => "Reject: !grants})\nif before > 0 {\nr.msgs[len(r.msgs)-1].Term = before\n}",
+    } unknown("", &["Reject=false"]);
+
+    a_timeout_that_needs_a_free_vote_in_a_lab: Polling {
+        "raft.go": "if rf.isLeader || time" => "if rf.isLeader || rf.votedFor != -1 || time",
+    } unknown("", &["the last message of the run", "in campaignIfDue"]);
+
+    candidates_in_lockstep_in_a_lab: Polling {
+        "raft.go": "300+rand.Intn(300)" => "300+rand.Intn(1)",
+    } unknown("", &["campaigned at the same moment", "start at the same instant", "RequestVote term="]);
+
+    an_applier_that_blocks_in_a_lab: Polling {
+        "style.go": "rf.deliver(messages)" => "if rf.deliver(messages); len(messages) > 1 {\nselect {}\n}",
+    } unknown("", &["lastApplied stays at", "has long been waiting", "select {}"]);
+
+    an_applier_that_is_not_started_in_a_lab: Conditions {
+        "style.go": "go rf.applier()" => "",
+    } unknown("", &["lastApplied stays at 0"]);
+}
