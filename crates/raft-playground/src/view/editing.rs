@@ -1,11 +1,10 @@
 //! What the editor shows about a script: its problems, and which line belongs to which moment.
 
-use playground_text::{Lang, Locale};
-use raft_scenario::{Failure, ParseError, Play};
+use playground_text::{Lang, Locale, Text, problems};
+use raft_scenario::{Failure, FailureKind, ParseError, Play};
 use raft_sim::{Moment, Recording, Timeline};
 use serde::Serialize;
 
-use super::script::with_situation;
 use crate::model::Action;
 
 /// A mistake in a script, or something that did not happen as the script says.
@@ -72,5 +71,13 @@ impl ScriptLines {
             && shown.commands[..so_far(shown)] == self.recording.commands[..so_far(&self.recording)];
         let last = self.lines.iter().rfind(|(_, moment)| *moment <= now);
         last.filter(|_| is_same).map(|(line, _)| *line)
+    }
+}
+
+pub(super) fn with_situation(what: Text, failure: &Failure) -> Text {
+    match failure.kind {
+        // The goal is judged for a while after the script has ended, so the situation at its end would mislead.
+        FailureKind::NotSolved => what,
+        _ => problems::with_situation(what, failure.situation.clone()),
     }
 }

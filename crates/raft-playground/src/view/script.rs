@@ -4,7 +4,7 @@ use playground_text::{Lang, Locale, ServerNames, Text, examples as words, proble
 use raft_scenario::{Attempts, Failure, FailureKind, Judged, ParseError, Play, Playing, Scenario};
 use raft_sim::{Code, Instant, Moment, Timeline};
 
-use super::editing::{Remark, ScriptLines};
+use super::editing::{Remark, ScriptLines, with_situation};
 use super::library::{presentation, to_example};
 use crate::explain::link::why_undecodable;
 use crate::model::example::Example;
@@ -180,14 +180,6 @@ fn describe(failure: &Failure) -> Text {
         return problems::script_stopped(failure.line as u64, failure.at.0 / 1_000_000, failure.situation.clone());
     }
     problems::not_as_it_says(with_situation(failure.describe(), failure))
-}
-
-pub(super) fn with_situation(what: Text, failure: &Failure) -> Text {
-    match failure.kind {
-        // The goal is judged for a while after the script has ended, so the situation at its end would mislead.
-        FailureKind::NotSolved => what,
-        _ => problems::with_situation(what, failure.situation.clone()),
-    }
 }
 
 impl ScriptReplay {
