@@ -4,7 +4,7 @@ use std::ops::RangeInclusive;
 
 use command_text::lab_code as texts;
 use raft_core::Rule;
-use raft_trace_check::{Change, Fact, Flight, Guarantee, MessageKind, Role, ServerId};
+use raft_trace_check::{Change, Fact, Flight, Guarantee, MessageKind, Role, ServerId, Violation};
 
 use super::Clues;
 use crate::lab::cause::Cause;
@@ -96,7 +96,7 @@ pub(super) fn lowered_commit(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> Option<
 
 /// The violation's commits, as events and indexes.
 fn commits(clues: &Clues<'_>) -> impl Iterator<Item = (u32, u64)> {
-    let steps = clues.violation.into_iter().flat_map(|violation| violation.steps());
+    let steps = clues.violation.into_iter().flat_map(Violation::steps);
     steps.filter_map(|step| match step.fact {
         Fact::Committed { index, .. } => Some((step.event, index)),
         _ => None,

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use command_text::lab_code as texts;
 use raft_core::Rule;
 use raft_trace_check::internal::{has_led, indexes};
-use raft_trace_check::{Change, Fact, Flight, MessageKind, Role, Step};
+use raft_trace_check::{Change, Fact, Flight, MessageKind, Role, Step, Violation};
 
 use super::Clues;
 use crate::lab::cause::Cause;
@@ -93,7 +93,7 @@ pub(super) fn vote_for_outdated_log(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> 
 
 /// The events in which the violation's leaders took on that role.
 fn elections(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> Vec<u32> {
-    let steps = clues.violation.into_iter().flat_map(|violation| violation.steps());
+    let steps = clues.violation.into_iter().flat_map(Violation::steps);
     let is_about_leader = |step: &Step| matches!(step.fact, Fact::Elected { .. } | Fact::Lacks { .. });
     let events = steps
         .filter(is_about_leader)
