@@ -1,8 +1,9 @@
 // Reads a list that was copied from a chat or from emails, or that has a name beside or above each link. If a link's
 // sender is not named in one of these ways, the link is marked as unclear and credited to the name inside it.
 
+import { kindOfHeading } from "./columns.js";
 import { ADDRESS, isWork, linksIn } from "./links.js";
-import { isTitle, mayBeName } from "./names.js";
+import { isTitle, keyOf, mayBeName } from "./names.js";
 
 /** @typedef {import("./list.js").Row & { student: string }} Row The `student` is empty if the sender is unclear. */
 /**
@@ -41,7 +42,12 @@ const WRAPPED_ATTRIBUTION = /^([> ]*On .*\d.*(?<!wrote: *))\n[> ]*((?!On ).*wrot
 const ONLY_TIME = new RegExp(String.raw`^${TIME}(?: \(.*\))?$`, "i");
 /** The other fields of an email or a form. */
 const FIELD = /^(sent|date|to|cc|subject|link|url|class|answer|(student )?id|时间|发送时间|日期|收件人|抄送|主题|链接|班级|学号|答案)\s*[:：]/i;
-const ID_FIELD = /(?:^|[\s,，])(?:student (?:id|number|no\.?)|s?id|学号)\s*[:：]\s*([\w./-]+)/i;
+const ID_FIELD = /(?:^|[\s,，])(?:student (?:id|number|no\.?)|s?id|学号)(?:\s*[:：]\s*| (?=\d))([\w./-]+)/i;
+const NAME_FIELD = /^(name|姓名)\s*[:：]/i;
+/** A label with a value of one word. A line can have several. */
+const LABELED = new RegExp(String.raw`([^:：,，${LINK}]*[^\d\s:：,，${LINK}]) ?[:：] ?([^\s:：,，${LINK}]+)(?=$|[,，]| ${LINK}| \S+[:：])`, "g");
+/** The fields that say nothing about the sender. */
+const IMPERSONAL = /^(sent|to|cc|subject|answer|收件人|抄送|主题|答案)$/i;
 /** A student ID or an email address beside a name. */
 const ID = /[\w.+-]+@[\w.-]+\w|\b[a-z]{0,3}\d{3,}\b(?![:/.-]\d)/gi;
 /** A number that is too long to be anything but an ID, even in the middle of a message. */
@@ -54,17 +60,44 @@ const LIST_NUMBER = /^(?:\d{1,3}[.、)）]|[-*•] )\s*/;
  * @returns {Row[]} Rows whose two cells are a name and a link.
  */
 export function readChat(text) {
-  const lines = text.replace(WRAPPED_ATTRIBUTION, "$1 $2").split("\n").map(lineOf);
+  const lines = withNamesakesNumbered(text.replace(WRAPPED_ATTRIBUTION, "$1 $2").split("\n").map(lineOf));
   const filled = lines.filter((line) => line.text);
   // Read from the top, such a list would give each link to the previous student.
   const hasNamesBelow = filled.length % 2 === 0 && filled.every(({ text }, nth) => (nth % 2 ? !text.includes(LINK) : text === LINK));
-  const chat = new Chat();
+  const chat = new Chat(lines.some((line) => NAME_FIELD.test(line.text)));
   for (const line of hasNamesBelow ? lines.toReversed() : lines) chat.read(line);
   chat.endMessage();
   // Someone who has sent a link may also have sent messages without one.
   const listed = new Set(chat.rows.filter(({ links }) => links.length > 0).map(({ student }) => student));
   const rows = chat.rows.filter(({ links, student, isRemark }) => isRemark || links.length > 0 || (!listed.has(student) && listed.add(student)));
-  return hasNamesBelow ? rows.toReversed() : rows;
+  return withTitleMarked(hasNamesBelow ? rows.toReversed() : rows);
+}
+
+/**
+ * Adds its list number to a name that also occurs under another number, because the numbers may be the students' own.
+ * @param {Line[]} lines
+ */
+function withNamesakesNumbered(lines) {
+  const entries = lines.map((line) => {
+    const name = labelBeside(line.text);
+    return { line, name, key: keyOf([name], [0]), number: name && LIST_NUMBER.exec(line.text)?.[0].match(/\d+/)?.[0] };
+  });
+  const numbered = entries.filter(({ number }) => number);
+  const lastNumbers = new Map(numbered.map(({ key, number }) => [key, number]));
+  const shared = new Set(numbered.filter(({ key, number }) => number !== lastNumbers.get(key)).map(({ key }) => key));
+  return entries.map(({ line, name, key, number }) => (number && shared.has(key) ? { ...line, text: line.text.replace(name, `$& (${number})`) } : line));
+}
+
+/**
+ * The first row is a title if its link has no moves, and its name has a small number, unlike those of the rows that have moves.
+ * @param {Row[]} rows
+ */
+function withTitleMarked(rows) {
+  const isNumbered = (/** @type {Row} */ { student }) => /(?<!\d)\d{1,2}(?!\d)/.test(student);
+  const [first] = rows;
+  const submissions = rows.filter(({ cells }) => isWork(cells[1]));
+  const hasTitle = submissions.length > 0 && first.isGuess && isNumbered(first) && !submissions.some(isNumbered);
+  return hasTitle ? rows.with(0, { cells: first.cells, links: [], student: "", isRemark: true }) : rows;
 }
 
 /**
@@ -85,7 +118,7 @@ class Chat {
   /**
    * Who sent the current message, and how the text indicates it: with a program's header, or with a name and a colon on
    * a line of their own.
-   * @type {{ name: string, by: "header" | "colon", firstRow: number, id?: string, hasSentLink?: boolean, isQuoted?: boolean } | undefined}
+   * @type {{ name: string, by: "header" | "colon", firstRow: number, ids: Map<string, string>, hasSentLink?: boolean, isQuoted?: boolean } | undefined}
    */
   #sender;
   /**
@@ -103,8 +136,17 @@ class Chat {
    * @type {string[]}
    */
   #above = [];
-  /** The ID from a form's field that came before the name. */
-  #nextId = "";
+  /**
+   * The IDs from a form's fields that came before the name, by label.
+   * @type {Map<string, string>}
+   */
+  #nextIds = new Map();
+  #isForm;
+
+  /** @param {boolean} isForm Whether names have a label, so that the other words before a colon are labels too. */
+  constructor(isForm) {
+    this.#isForm = isForm;
+  }
 
   /** @param {Line} line */
   read(line) {
@@ -121,9 +163,14 @@ class Chat {
     else if (ONLY_TIME.test(text)) this.#readTime();
     else {
       const message = FIELD.test(text) ? LINK.repeat(addresses.length) : this.#withoutSender(text);
-      const isBareId = this.#sender && !this.#sender.id && !LIST_NUMBER.test(message);
-      this.#readId(ID_FIELD.exec(text)?.[1] ?? (isBareId ? LONG_ID.exec(message)?.[0] : undefined));
-      this.#readMessage(message, addresses);
+      const isBareId = this.#sender && !this.#sender.ids.has("id") && !LIST_NUMBER.test(message);
+      const id = ID_FIELD.exec(text)?.[1] ?? (isBareId ? LONG_ID.exec(message)?.[0] : undefined);
+      const hasFields = this.#isForm || (this.#sender?.by === "header" && !LIST_NUMBER.test(message));
+      const fields = hasFields ? idFieldsIn(FIELD.test(text) ? text : message) : [];
+      for (const [label, value] of fields) this.#readId(label, value);
+      if (id && !fields.some(([, value]) => value === id)) this.#readId("id", id);
+      const isOnlyField = this.#isForm && fields.length > 0 && addresses.length === 0;
+      if (!isOnlyField) this.#readMessage(message, addresses);
     }
   }
 
@@ -133,8 +180,8 @@ class Chat {
     const names = sender ? [sender.name].filter(() => !sender.hasSentLink) : this.#namesAbove();
     this.rows.push(...names.map((student) => ({ cells: [student, ""], links: [], student })));
     // Namesakes differ in their IDs, which can come anywhere in a message.
-    for (const row of sender?.id ? this.rows.slice(sender.firstRow) : []) {
-      if (row.student === sender?.name) row.student = row.cells[0] = withIds(row.student, [sender.id ?? ""]);
+    for (const row of sender ? this.rows.slice(sender.firstRow) : []) {
+      if (row.student === sender?.name) row.student = row.cells[0] = withIds(row.student, [...sender.ids.values()]);
     }
     [this.#sender, this.#above] = [undefined, []];
   }
@@ -147,15 +194,15 @@ class Chat {
   }
 
   /**
-   * An ID is the current sender's, unless that sender has one or an empty line has ended the message.
-   * @param {string | undefined} id
+   * An ID is the current sender's, unless that sender has another under this label or an empty line has ended the message.
+   * @param {string} label
+   * @param {string} id
    */
-  #readId(id) {
+  #readId(label, id) {
     const sender = this.#sender;
-    if (!id || id === sender?.id) return;
     const hasEnded = sender?.hasSentLink && this.#above.includes("");
-    if (sender && !sender.id && !hasEnded) sender.id = id;
-    else this.#nextId = id;
+    const isOwn = sender && (sender.ids.get(label) === id || (!sender.ids.has(label) && !hasEnded));
+    (isOwn ? sender.ids : this.#nextIds).set(label, id);
   }
 
   /** A time on a line of its own follows a sender's name, or else separates two messages from the same sender. */
@@ -191,8 +238,8 @@ class Chat {
    */
   #begin(name, by, isQuoted = false) {
     this.endMessage();
-    this.#sender = { name: trimmed(name), by, isQuoted, firstRow: this.rows.length, id: this.#nextId };
-    [this.#quoted, this.#nextId] = [[], ""];
+    this.#sender = { name: trimmed(name), by, isQuoted, firstRow: this.rows.length, ids: this.#nextIds };
+    [this.#quoted, this.#nextIds] = [[], new Map()];
   }
 
   /**
@@ -206,10 +253,10 @@ class Chat {
       else this.#above.push(message);
       return;
     }
-    const beside = message.split(LINK).map(labelOf).find(Boolean) ?? "";
+    const beside = labelBeside(message);
     const above = this.#namesAbove();
-    const ids = [this.#nextId, ...(message.match(ID) ?? [])];
-    this.#nextId = "";
+    const ids = [...this.#nextIds.values(), ...(message.match(ID) ?? [])];
+    this.#nextIds.clear();
     if (!sender && isTitle(beside) && !addresses.some(isWork)) {
       this.rows.push({ cells: [beside, addresses[0]], links: [], student: "", isRemark: true });
     } else if (mayBeName(beside) && (!sender || LIST_NUMBER.test(message))) {
@@ -228,7 +275,7 @@ class Chat {
   }
 
   #namesAbove() {
-    return this.#above.map(labelOf).filter((label) => mayBeName(label) && !isTitle(label));
+    return this.#above.map(labelOf).filter((label) => mayBeName(label) && !isTitle(label) && !isHeaderRow(label));
   }
 
   /**
@@ -253,6 +300,23 @@ class Chat {
 const withIds = (name, ids) => [name, ...new Set(ids.filter((id) => !name.includes(id)))].join(" ");
 
 /**
+ * The labels and values of the fields that could tell namesakes apart: an ID or a class, or any other number or address.
+ * @param {string} text
+ */
+function idFieldsIn(text) {
+  return [...text.matchAll(LABELED)].map(([, label, value]) => [label.trim().toLowerCase(), value]).filter(([label, value]) => {
+    const kind = kindOfHeading(label);
+    return kind === "id" || kind === "group" || (kind === "other" && !IMPERSONAL.test(label) && /[\d@]/.test(value));
+  });
+}
+
+/**
+ * Whether a line heads columns that are aligned with spaces.
+ * @param {string} text
+ */
+const isHeaderRow = (text) => text.split(" ").filter((word) => ["id", "name", "link"].includes(kindOfHeading(word))).length > 1;
+
+/**
  * The name and message found by the first matching pattern.
  * @param {string} text
  * @param {RegExp[]} patterns
@@ -268,6 +332,12 @@ function labelOf(text) {
   const label = trimmed(nameIn(words, [NAME_AND_COLON])?.name ?? words);
   return /[\p{L}\d]/u.test(label) ? label : "";
 }
+
+/**
+ * The first label before, between or after a line's links.
+ * @param {string} text
+ */
+const labelBeside = (text) => text.split(LINK).map(labelOf).find(Boolean) ?? "";
 
 /**
  * Removes the punctuation that separates a name from the text next to it.

@@ -54,7 +54,7 @@ export function encodingMenu({ bytes, encoding }, words, onDecoded) {
  */
 export function identifyingBoxes(list, checked, words, onChange) {
   const names = columnNames(list, words);
-  const boxes = columnsOf(list.kinds, "id", "name", "group", "time", "other").map((column) => {
+  const boxes = columnsOf(list.kinds, "id", "name", "group", "time", "detail", "other").map((column) => {
     return { column, input: Object.assign(html("input", { type: "checkbox" }), { checked: checked.includes(column) }) };
   });
   const hint = html("p", { class: "hint" }, words("none_identifying"));

@@ -2,14 +2,14 @@
 
 const WORDS_MAX = 5;
 /** Lowercase words that can appear between the capitalized parts of a name. */
-const PARTICLE = /^(van|von|der|den|de|da|di|del|la|al|bin)$/;
+const PARTICLE = /^(van|von|der|den|de|da|di|do|dos|del|la|las|los|al|bin)$/;
 /** The rows that grade books and teachers put above and below a list of students. */
 const TITLES = [
-  /\b(homework|assignment|submissions)\b/i,
+  /\b(homework|assignment|submissions|lab|puzzle|results|distributed systems)\b/i,
   /^(hw|exercise|problem set|week|course|class|section|group|roster|deadline|exported|generated|downloaded)(?!\p{L})/iu,
   /^(points possible|manual posting|muted|(grand )?total|count|(overall )?average|mean|median|maximum|max(imum)? (points|grade))\s*([:：(\d].*|students.*)?$/i,
-  /^(\d+ (students|rows|responses)|page \d|sep=|#|(name )?link$)/i,
-  /^(作业|满分|可能的分数|合计|总计|平均|共\s*\d|导出|截止|(姓名 )?链接$)|课程|名单|第.{1,3}[周次章]|作业(\s*\d|提交|收集)|统计表|汇总/,
+  /^(\d+ (students|rows|responses)|page \d|sep=|#|link$)/i,
+  /^(作业|满分|可能的分数|合计|总计|平均|共\s*\d|导出|截止|链接$)|课程|名单|第.{1,3}[周次章]|作业(\s*\d|提交|收集)|统计表|汇总/,
 ];
 
 /**
@@ -23,8 +23,12 @@ export const isTitle = (text) => TITLES.some((pattern) => pattern.test(text));
  * @param {string} text
  */
 export function mayBeName(text) {
-  const words = text.split(" ");
-  const isSentence = /^\p{Lu}/u.test(text) && words.slice(1).some((word) => /^\p{Ll}+\P{L}?$/u.test(word) && !PARTICLE.test(word));
+  const all = text.split(" ");
+  const words = all.filter((word) => !PARTICLE.test(word));
+  // One part of a name may have been typed in lowercase, in the middle or after a particle.
+  const lowercase = words.slice(1).filter((word) => /^\p{Ll}+\P{L}?$/u.test(word));
+  const endsInLowercase = lowercase.includes(all[all.length - 1]) && !PARTICLE.test(all[all.length - 2]);
+  const isSentence = /^\p{Lu}/u.test(text) && (lowercase.length > 1 || endsInLowercase);
   return /[\p{L}\d]/u.test(text) && !/[!！？。，#[【]|--|[\w ]\?$/.test(text) && words.length <= WORDS_MAX && !isSentence;
 }
 
@@ -52,4 +56,21 @@ export function differ(one, other) {
 function partsOf(name) {
   const plain = name.normalize("NFKD").toLowerCase().replace(/\p{M}|\S+@\S+|[a-z]*\d+/gu, "");
   return plain.match(/\p{sc=Han}+|[^\P{L}\p{sc=Han}]+/gu) ?? [];
+}
+
+/**
+ * A text that is equal for rows that agree in these columns.
+ * @param {string[]} cells
+ * @param {number[]} columns
+ */
+export const keyOf = (cells, columns) => JSON.stringify(columns.map((column) => normalized(cells[column])));
+
+/**
+ * Ignores the spaces that align Chinese names, but not those that tell "Xi An" from "Xian". Folds only ASCII case, because in a wrong
+ * encoding the case of other letters can distinguish names.
+ * @param {string} text
+ */
+function normalized(text) {
+  const spaced = text.normalize().trim().replace(/\s+/g, " ").replace(/ (?=\p{sc=Han})|(?<=\p{sc=Han}) /gu, "");
+  return spaced.replace(/[A-Z]/g, (letter) => letter.toLowerCase());
 }

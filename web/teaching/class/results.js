@@ -1,8 +1,8 @@
 // Combines a list with the grades of its links, counting each student once and finding links that are alike.
 
 import { isBlank } from "./columns.js";
-import { differ } from "./names.js";
-import { identifier, keyOf, likenesses, namer } from "./students.js";
+import { differ, keyOf } from "./names.js";
+import { identifier, likenesses, namer } from "./students.js";
 
 /** @typedef {import("../../element/web.js").Grade} Grade */
 /** @typedef {import("./list.js").List} List */

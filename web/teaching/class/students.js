@@ -1,7 +1,8 @@
 // Decides which rows are the same student's: those that agree in every identifying column. A row that does not say who it is stays alone.
 
 import { columnsOf, isBlank } from "./columns.js";
-import { isDamaged } from "./names.js";
+import { ADDRESS } from "./links.js";
+import { isDamaged, keyOf } from "./names.js";
 
 /** @typedef {import("./list.js").List} List */
 
@@ -28,7 +29,9 @@ export function identifier({ kinds, rows }, identifying) {
   const essential = [ofKind("id"), ofKind("name"), varying].find((columns) => columns.length > 0) ?? identifying;
   return (/** @type {string[]} */ cells) => {
     const isUnknown = essential.every((column) => isBlank(cells[column])) || identifying.some((column) => isDamaged(cells[column]));
-    return isUnknown ? "" : keyOf(cells, identifying);
+    // A number that shares a cell with the link may be an ID.
+    const numbers = columnsOf(kinds, "link").flatMap((column) => cells[column]?.replace(ADDRESS, "").match(/^\W*\w{0,3}\d{2,}\W*$/) ?? []);
+    return isUnknown ? "" : keyOf(cells, identifying) + numbers.join().replace(/\W/g, "");
   };
 }
 
@@ -37,20 +40,3 @@ export function identifier({ kinds, rows }, identifying) {
  * @param {List} list
  */
 export const likenesses = ({ kinds }) => [...columnsOf(kinds, "id").map((column) => [column]), columnsOf(kinds, "name")];
-
-/**
- * A text that is equal for rows that agree in these columns.
- * @param {string[]} cells
- * @param {number[]} columns
- */
-export const keyOf = (cells, columns) => JSON.stringify(columns.map((column) => normalized(cells[column])));
-
-/**
- * Ignores the spaces that align Chinese names, but not those that tell "Xi An" from "Xian". Folds only ASCII case, because in a wrong
- * encoding the case of other letters can distinguish names.
- * @param {string} text
- */
-function normalized(text) {
-  const spaced = text.normalize().trim().replace(/\s+/g, " ").replace(/ (?=\p{sc=Han})|(?<=\p{sc=Han}) /gu, "");
-  return spaced.replace(/[A-Z]/g, (letter) => letter.toLowerCase());
-}

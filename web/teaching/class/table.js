@@ -50,11 +50,35 @@ function listOf({ separator, lines, header: knownHeader }) {
   const below = all.filter((cells, nth) => nth !== header && (nth >= top || (hasWork(cells) && !isLabel(firstOf(cells)))));
   const body = below.filter((cells) => String(cells) !== String(headings));
   const submissions = submissionsIn(body);
-  const named = columnsOf(kindsOf(submissions, headings), "id", "name");
+  const submitted = kindsOf(submissions, headings);
+  const named = columnsOf(submitted, "id", "name");
   const isNameless = (/** @type {string[]} */ cells) => named.length > 0 && !hasLink(cells) && named.every((column) => !cells[column].trim());
-  const rows = body.map((cells) => ({ cells, links: [...new Set(cells.flatMap(linksIn))], isRemark: isNameless(cells) || isRemark(cells, submissions) }));
+  const [start, end] = boundsOf(body, submissions, submitted);
+  const firstSubmission = body.indexOf(submissions[0]);
+  const rows = body.map((cells, nth) => {
+    const isOutside = (nth < start || nth > end) && !hasLink(cells);
+    const mayBeTitle = !headings && nth < firstSubmission;
+    return { cells, links: [...new Set(cells.flatMap(linksIn))], isRemark: isOutside || isNameless(cells) || isRemark(cells, submissions, mayBeTitle) };
+  });
   const kinds = kindsOf(rows.filter((row) => !row.isRemark).map(({ cells }) => cells), headings);
   return { headings, kinds, rows, separator, titleRows: all.length - below.length - (headings ? 1 : 0) };
+}
+
+/**
+ * The indexes of the first and the last row that can be a student's. If every submission has an ID, they are the outermost rows with
+ * one. An email address does not count, because only those who hand something in may have been asked for it.
+ * @param {string[][]} body
+ * @param {string[][]} submissions
+ * @param {import("./columns.js").Kind[]} kinds
+ */
+function boundsOf(body, submissions, kinds) {
+  const ids = columnsOf(kinds, "id");
+  const hasId = (/** @type {string[]} */ cells) => ids.some((column) => cells[column].trim());
+  const hasNumbers = ids.some((column) => submissions.every((cells) => /^[^@]*\d[^@]*$/.test(cells[column])));
+  // A total has a small number in place of a link.
+  const linkColumn = kinds.indexOf("link");
+  const isNoTotal = (/** @type {string[]} */ cells) => !/^[1-9]\d{0,2}([.,]\d+)?%?$/.test(cells[linkColumn]?.trim() ?? "");
+  return hasNumbers ? [body.findIndex(hasId), body.findLastIndex(hasId)] : [0, body.findLastIndex(isNoTotal)];
 }
 
 /**
@@ -125,8 +149,9 @@ function unknownHeaderIn(lines) {
  * Whether a row is a title, a total or a second header: it has no moves, and begins unlike the rows that have.
  * @param {string[]} cells
  * @param {string[][]} submissions
+ * @param {boolean} mayBeTitle Whether the row is above all submissions, and below no header.
  */
-function isRemark(cells, submissions) {
+function isRemark(cells, submissions, mayBeTitle) {
   if (hasWork(cells) || submissions.includes(cells)) return false;
   const column = cells.findIndex((cell) => cell.trim());
   const [first, others] = [cells[column].trim(), submissions.map((row) => row[column].trim())];
@@ -135,8 +160,11 @@ function isRemark(cells, submissions) {
   if (knownHeadings(cells) > 1 || isUnlike(isLabel) || (isAlone && hasLink(cells))) return true;
   // Words where the students have IDs or times.
   if (others.every((text) => /\d/.test(text))) return isAlone && isUnlike((text) => /\p{L}{4}|\p{sc=Han}/u.test(text) && !text.includes("@"));
-  // A course's number or a sentence where the students have names.
-  return others.every(Boolean) && isUnlike((text) => /\d | \d/.test(text) || (isAlone && !mayBeName(text)));
+  // A course's number or a sentence where the students have names. Elsewhere, "John Smith 2" and "Anna ek" are students.
+  const isLikelyTitle = mayBeTitle || hasLink(cells);
+  const isNumbered = (/** @type {string} */ text) => /^\d+ /.test(text) || (isLikelyTitle && /\d | \d/.test(text));
+  const isSentence = (/** @type {string} */ text) => isAlone && !mayBeName(text) && (isLikelyTitle || !/^\p{L}+ \p{L}+$/u.test(text));
+  return others.every(Boolean) && isUnlike((text) => isNumbered(text) || isSentence(text));
 }
 
 /**
