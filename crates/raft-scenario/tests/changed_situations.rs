@@ -18,6 +18,50 @@ fn a_leader_survives_shorter_timeouts() {
     }
 }
 
+/// One interval and one latency together are longer than the shortest timeout.
+#[test]
+fn a_leader_survives_shorter_timeouts_just_before_its_heartbeat() {
+    holds(&format!(
+        "servers: 5\nlatency: 180 ms\n{SLOW}\n\
+         at 0 ms: time out S1\n\
+         when S1 sent heartbeat to S2\n\
+         +1951 ms: {SPEED_UP}\n\
+         +1 s: expect S1 leads term 1\n"
+    ));
+}
+
+#[test]
+fn a_leader_sends_what_the_old_settings_held_back() {
+    for (script, expected) in [
+        (
+            "disk 1 s; write x=1 by c1 to S1; write x=2 by c2 to S1\n+100 ms: set in flight: 4 messages",
+            "S2 has 3 entries",
+        ),
+        (
+            "write x=1 by c1 to S1\n+100 ms: set options: announce-commit",
+            "S2 has x=1",
+        ),
+    ] {
+        holds(&format!(
+            "servers: 3\nin flight: 1 message\n{SLOW}\n\
+             at 0 ms: time out S1\n\
+             when S1 has all matched: {script}\n\
+             then: expect {expected} within 50 ms\n"
+        ));
+    }
+}
+
+#[test]
+fn longer_timeouts_give_a_successor_more_time() {
+    holds(&format!(
+        "servers: 3\n\
+         at 0 ms: time out S1\n\
+         when S1 has all matched: pause S3 for 2 s; write x=1 by c1 to S1\n\
+         +50 ms: transfer leadership to S3; {SLOW_DOWN}\n\
+         then: expect S3 leads within 3 s\n"
+    ));
+}
+
 #[test]
 fn shorter_timeouts_end_the_wait_for_a_dead_leader() {
     holds(&format!(

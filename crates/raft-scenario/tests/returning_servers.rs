@@ -444,3 +444,21 @@ fn a_long_transfer_survives_heavy_loss_under_load() {
          +1 s: expect S3 has the log of S1 and S3 installed a snapshot once\n",
     );
 }
+
+#[test]
+fn a_snapshot_is_not_sent_again_after_a_removal_or_a_long_delay() {
+    for fault in [
+        "stall the disk of S3 for 5 s\n+400 ms: remove S3",
+        "latency S1 <-> S3 450 ms",
+    ] {
+        holds(
+            "servers: 3\noptions: pre-vote, check-quorum\nsnapshot every: 10 entries\nworkload: 3 clients every 30 ms",
+            &format!(
+                "at 0 ms: time out S1\n\
+                 when S1 has all matched: crash S3\n\
+                 +2 s: restart S3; {fault}\n\
+                 +3 s: expect S3 got snapshot from S1 once\n"
+            ),
+        );
+    }
+}

@@ -5,22 +5,26 @@
 
 use super::Node;
 use super::replicator::Replicator;
+use super::tracking::ChunkStatus;
 use crate::{Command, NodeId, Progress, ProgressState, Round, Sink};
 
 impl<C: Command> Replicator<'_, C> {
     /// Sends a heartbeat instead of a chunk to a follower that has been silent for an election timeout.
     #[cold]
     pub(super) fn postpone_snapshot(&mut self, to: NodeId, peer: &mut Progress, effects: &mut impl Sink<C>) {
-        self.chunk_rounds.insert(to, Round::NONE);
+        let round = self.chunks.get(to).map_or(Round::NONE, |status| status.round);
+        let is_postponed = true;
+        self.chunks.insert(to, ChunkStatus { round, is_postponed });
         self.send_heartbeat(to, peer, effects);
     }
 }
 
 impl<C: Command> Node<C> {
-    /// If a follower that has just rejected a heartbeat had its snapshot postponed, sends the next chunk and returns
-    /// `true`.
-    pub(super) fn maybe_resume_snapshot(&mut self, from: NodeId, effects: &mut impl Sink<C>) -> bool {
-        if self.leader_state().is_none() || self.tracking.chunk_rounds.get(from) != Some(&Round::NONE) {
+    /// If a follower whose snapshot was postponed has rejected a heartbeat of this round, and so still needs a chunk, sends
+    /// that chunk and returns `true`.
+    pub(super) fn maybe_resume_snapshot(&mut self, from: NodeId, round: Round, effects: &mut impl Sink<C>) -> bool {
+        let needs_chunk = |status: &ChunkStatus| status.is_postponed && round > status.round;
+        if self.leader_state().is_none() || !self.tracking.chunks.get(from).is_some_and(needs_chunk) {
             return false;
         }
         let (mut replicator, followers) = self.replicator();

@@ -18,7 +18,12 @@ impl<C: Command> Node<C> {
         settings.check()?;
         self.settings = settings;
         self.adjust_timers(now);
+        let has_news = self.leader_state().is_some() && self.has_news();
         if let Role::Leader(leader) = &mut self.role {
+            // This call has no effects, so the next tick sends what the old settings held back.
+            if has_news {
+                leader.heartbeat_timer.deadline = leader.heartbeat_timer.deadline.min(now);
+            }
             // Followers answered these rounds under the old settings, so they may grant votes before a lease of the new
             // length ends.
             leader.open_rounds.clear();
@@ -26,6 +31,12 @@ impl<C: Command> Node<C> {
         }
         self.check_invariants();
         Ok(())
+    }
+
+    /// Whether this leader could send any follower more than it has.
+    fn has_news(&mut self) -> bool {
+        let (replicator, followers) = self.replicator();
+        followers.iter().any(|(id, peer)| replicator.has_news_for(id, peer))
     }
 
     /// Replaces each running timer that does not fit the settings.
@@ -38,7 +49,9 @@ impl<C: Command> Node<C> {
                 *timer = replacement;
             }
         };
-        let due_now = Timer::start(now, 0);
+        let repeat_sooner = |timer: &mut Timer| {
+            timer.deadline = timer.deadline.min(now.max(timer.started.after_us(interval_us)));
+        };
         let new_quorum_timer = self.start_quorum_timer(now);
         let new_election_timer = self.preview(|node| node.new_election_timer(now));
         let new_follower_timer = self.preview(|node| node.new_follower_timer(now));
@@ -67,13 +80,15 @@ impl<C: Command> Node<C> {
                 ..
             }) => {
                 shorten(election_timer, timeout_us_max, new_election_timer);
-                shorten(retry_timer, interval_us, due_now);
+                repeat_sooner(retry_timer);
             }
             Role::Leader(leader) => {
                 leader.quorum_timer = new_quorum_timer;
-                shorten(&mut leader.heartbeat_timer, interval_us, due_now);
-                if let Some(transfer) = &mut leader.transfer {
-                    shorten(&mut transfer.timer, timeout_us_max, Timer::start(now, timeout_us_max));
+                repeat_sooner(&mut leader.heartbeat_timer);
+                if let Some(transfer) = &mut leader.transfer
+                    && transfer.timer != Timer::start(transfer.timer.started, timeout_us_max)
+                {
+                    transfer.timer = Timer::start(now, timeout_us_max);
                 }
             }
         }

@@ -4,6 +4,7 @@ use alloc::sync::Arc;
 
 use super::Node;
 use super::reserve::Reserve;
+use super::tracking::ChunkStatus;
 use super::window::Window;
 use crate::role::Role;
 use crate::{
@@ -24,7 +25,7 @@ pub(super) struct Replicator<'a, C> {
     pub(super) settings: &'a Settings,
     /// `None` while all windows are at full size, so that a loop over the followers needs no lookups.
     narrow_windows: Option<&'a ByNode<Window>>,
-    pub(super) chunk_rounds: &'a mut ByNode<Round>,
+    pub(super) chunks: &'a mut ByNode<ChunkStatus>,
 }
 
 impl<C: Command> Node<C> {
@@ -47,7 +48,7 @@ impl<C: Command> Node<C> {
                 .narrow_windows
                 .first()
                 .and(Some(&self.tracking.narrow_windows)),
-            chunk_rounds: &mut self.tracking.chunk_rounds,
+            chunks: &mut self.tracking.chunks,
         };
         (replicator, &mut leader.progress)
     }
@@ -88,6 +89,18 @@ impl<'a, C: Command> Replicator<'a, C> {
     /// Whether entries after this snapshot have been compacted.
     pub(super) fn is_outdated(&self, snapshot: &Snapshot) -> bool {
         snapshot.last.index < self.log.base().index
+    }
+
+    /// Whether a follower whose log matches could be sent entries or the commit index now.
+    pub(super) fn has_news_for(&self, id: NodeId, peer: &Progress) -> bool {
+        let is_matched = matches!(peer.state, ProgressState::Replicate { .. });
+        let has_entries = peer.next_index <= self.log.last_index() && peer.may_send(self.window_to(id));
+        is_matched && has_entries || self.has_commit_for(peer)
+    }
+
+    #[inline]
+    fn has_commit_for(&self, peer: &Progress) -> bool {
+        self.settings.announce_commit && peer.told_commit < self.commit_index && peer.is_idle()
     }
 
     /// How many AppendEntries with entries may be in flight to a follower.
@@ -135,7 +148,7 @@ impl<'a, C: Command> Replicator<'a, C> {
     /// commit indexes.
     #[cfg_attr(target_pointer_width = "64", inline(always))]
     pub(super) fn maybe_announce_commit(&mut self, to: NodeId, peer: &mut Progress, effects: &mut impl Sink<C>) {
-        if self.settings.announce_commit && peer.told_commit < self.commit_index && peer.is_idle() {
+        if self.has_commit_for(peer) {
             // If the message is lost, the next heartbeat carries the commit index.
             self.send_commit_index(to, peer, peer.next_index, effects);
         }

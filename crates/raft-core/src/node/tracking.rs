@@ -12,12 +12,20 @@ pub(super) struct LeaderTracking {
     pub(super) joined: ByNode<Round>,
     /// The index that each removed server must have before the leader stops sending to it.
     pub(super) leaving: ByNode<Index>,
-    /// The last round in which each follower was sent a chunk of a snapshot or showed that it needs none; zero while
-    /// the snapshot is postponed.
-    pub(super) chunk_rounds: ByNode<Round>,
+    /// When each follower needs a chunk of a snapshot again.
+    pub(super) chunks: ByNode<ChunkStatus>,
     /// The followers that get fewer messages at a time, because messages reach them out of order.
     pub(super) narrow_windows: ByNode<Window>,
     /// The followers that may have lost entries.
     pub(super) suspects: ByNode<Suspicion>,
     pub(super) admission: Admission,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub(super) struct ChunkStatus {
+    /// The last round in which the follower was sent a chunk, or showed that it needs none. Only the rejection of a later
+    /// round asks for a chunk.
+    pub(super) round: Round,
+    /// Whether the follower has been silent since its last chunk.
+    pub(super) is_postponed: bool,
 }
