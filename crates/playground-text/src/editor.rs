@@ -15,7 +15,7 @@ crate::texts! {
     save = "Save", "保存";
     close = "Close the editor", "关闭编辑器";
     running = "Running…", "正在运行……";
-    works = "The script runs as written. Click a line to jump to when it runs.", "脚本运行无误。点击任意一行，即可跳到那一刻。";
+    works = "The script passes. Click a line to jump to when it runs.", "脚本运行无误。点击任意一行，即可跳到那一刻。";
     puzzle_works = "The puzzle is ready.", "谜题没有问题。";
     puzzle_unchecked = "Add a “solution:” to check that the puzzle can be solved.", "加上解法（solution:），就能验证这道题有解。";
     homework = "Copy as homework", "复制为作业";

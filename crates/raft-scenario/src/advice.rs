@@ -37,6 +37,15 @@ const ADVICE: &[Row] = &[
     (&["take snapshot", "snapshot S#"], || write("take a snapshot on S1")),
     (&["isolate S# from", "disconnect S# from"], || try_like("cut S1 <-> S2")),
     (&["reconnect S# to", "reconnect S# with"], || try_like("heal S1 <-> S2")),
+    (&["set x=#", "put x=#"], || try_like("write x=1")),
+    (&["drop #"], || try_like("loss 10 %")),
+    (&["the old leader", "the former leader"], || {
+        try_like("restart the crashed server")
+    }),
+    (
+        &["on pre-vote", "on prevote", "on check-quorum", "on checkquorum"],
+        || try_like("set options: pre-vote, check-quorum"),
+    ),
     (&["bandwidth"], hints::no_bandwidth),
     (&["delete"], hints::no_deletes),
     (&["steps down", "S# steps down"], || {

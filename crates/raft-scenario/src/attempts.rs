@@ -197,7 +197,7 @@ impl Attempts {
         if open.former_leaders && !chosen.former_leaders_answer {
             lines.push(grammar::quoted(&former_leaders_line(false)));
         }
-        if open.reserve && best.has_manual_snapshot {
+        if open.reserve && best.has_manual_snapshot && chosen.manual_retention != Config::default().manual_retention {
             lines.push(grammar::quoted(&reserve_line(chosen.manual_retention)));
         }
         Some(note(lines))

@@ -18,6 +18,9 @@ const EVENTS_MAX: u64 = 5_000_000;
 /// The maximum work spent on conditions. Each event and each evaluation of a condition counts as one unit.
 const WORK_MAX: u64 = 50_000_000;
 
+/// Later failures are not reported.
+pub(crate) const FAILURES_MAX: usize = 100;
+
 /// Counting the messages in flight takes linear time, so it is only done after this many more have been sent.
 const SENT_PER_COUNT: u64 = 1_000;
 

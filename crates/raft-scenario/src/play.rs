@@ -15,7 +15,7 @@ use crate::ending::Endings;
 use crate::evaluate::Context;
 use crate::failure::{Failure, FailureKind};
 use crate::instruction::{Instruction, MessageFault, MessageScope, ServerAction};
-use crate::limits::Limits;
+use crate::limits::{FAILURES_MAX, Limits};
 use crate::message_filter::MessageFilter;
 use crate::refusal::{expected_refusers, refusal};
 use crate::server_selector::ServerSelector;
@@ -370,6 +370,9 @@ impl ScriptRunner {
 
     /// Adds a failure. `conditions` are those that were false, if any; the situation describes their subjects.
     fn fail(&mut self, line: usize, text: &str, kind: FailureKind, conditions: &[Condition]) {
+        if self.failures.len() >= FAILURES_MAX {
+            return;
+        }
         let situation = match kind {
             FailureKind::NoServer(_) => describe_servers(&self.world),
             _ => situation(self.context(Epoch::FIRST), conditions),

@@ -196,7 +196,7 @@ fn errors_name_position_and_expectation() {
         ),
         (
             "at 0 ms:\n  drop the next parcel from S1",
-            "line 6, column 17: there is no kind of message \"parcel\"",
+            "line 6, column 17: there is no kind of message \"parcel\"; name a kind, like \"message\", \"heartbeat\" or \"vote\"",
         ),
         (
             "when S1 dreams: crash S1",
@@ -260,7 +260,7 @@ fn errors_name_position_and_expectation() {
     }
     assert_eq!(
         Scenario::parse("").unwrap_err().to_string(),
-        "line 1, column 1: the title is missing; begin with a line like \"title: My first scenario\" or \"标题: 第一个场景\""
+        "line 1, column 1: the title is missing; begin with a line like \"title: My first scenario\""
     );
 }
 

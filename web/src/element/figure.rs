@@ -53,9 +53,9 @@ impl Figure {
             self.exceeds_limit = error.exceeds_limit();
             problems::bad_file(error.describe())
         });
-        let played = run
-            .and_then(|run| run.finish(self.options.lang))
-            .map_err(|why| self.error(&why))?;
+        let played = run.map_err(|why| self.error(&why))?.finish(self.options.lang);
+        self.exceeds_limit = played.is_err();
+        let played = played.map_err(|why| self.error(&why))?;
         self.note = played.note;
         self.session.take_history(played.timeline);
         self.open(Rc::new(played.example), step)?;
