@@ -760,6 +760,7 @@ mod tests {
     fn limits_of_raft_are_not_reported() {
         run(1280061741).expect("a server that was once the only voter keeps its disk");
         run(1280062822).expect("a former member that is added again passes on a removed server's term");
+        run(2320090687).expect("a successor may campaign in a term that a removed server has started too");
     }
 
     /// The cases need the history in which former leaders let their writers wait.

@@ -91,7 +91,8 @@ enum Signal {
     },
     /// The leader has committed its own removal.
     LeaderRemoved,
-    TimeoutNowReceived(NodeId),
+    /// A successor has started an election in this term.
+    TimeoutNowReceived(NodeId, Term),
     TransferBegan(NodeId),
     TransferAbandoned(NodeId),
 }
@@ -194,7 +195,7 @@ impl LivenessChecker {
                 },
                 Reason::HigherTerm { mine, theirs, .. } => Signal::HigherTerm { server, mine, theirs },
                 Reason::Removed { .. } => Signal::LeaderRemoved,
-                TimeoutNowReceived { .. } => Signal::TimeoutNowReceived(server),
+                TimeoutNowReceived { term, .. } => Signal::TimeoutNowReceived(server, term),
                 Reason::TransferBegan { to } => Signal::TransferBegan(to),
                 Reason::TransferAbandoned { to } => Signal::TransferAbandoned(to),
                 _ => return,
@@ -373,8 +374,9 @@ impl LivenessChecker {
             }
             // The others time out, as they would after a crash.
             Signal::LeaderRemoved => self.is_led = false,
-            // A target that does not reach the whole group can lose its election, and has deposed the leader.
-            Signal::TimeoutNowReceived(server) => {
+            Signal::TimeoutNowReceived(server, started) => {
+                self.removed_terms.retain(|&(term, _)| term != started);
+                // A target that does not reach the whole group can lose its election, and has deposed the leader.
                 if !self.group.contains(&server) {
                     self.reset();
                 }
