@@ -133,7 +133,7 @@ fn situations_are_described_in_chinese() {
         expect S9 has a snapshot; expect S9 is writing; expect the clock of S9 runs 7% fast\n\
         expect S9 is in joint consensus; expect S9 believes S9 leads; expect S9 believes S9 has entry 7\n\
         expect S9 has x=7; expect S9 is a learner; expect a client was told x=7; expect c9 waits; crash S9";
-    let script = [
+    let steps = [
         "at 0 ms: time out S1",
         "when S1 is a candidate",
         "when S1 has all matched: write x=1; add learner S6",
@@ -143,10 +143,14 @@ fn situations_are_described_in_chinese() {
         "+200 ms: read x locally by c4 to S5; resume S2; crash S4; replace members by S1, S2",
         "+30 ms: set options: pre-vote; crash S1",
         "when S2 asks for pre-votes",
-    ]
-    .map(|step| format!("{step}\n{checks}\n"));
-    let text = format!("title: t\ncompaction keeps: 0 entries\n{}", script.concat());
-    let failures = Scenario::parse(&text).unwrap().play().failures;
+    ];
+    // One script with all checks would exceed the limit on failures.
+    let failures_of = |checks: &str| {
+        let script = steps.map(|step| format!("{step}\n{checks}\n"));
+        let text = format!("title: t\ncompaction keeps: 0 entries\n{}", script.concat());
+        Scenario::parse(&text).unwrap().play().failures
+    };
+    let failures: Vec<_> = checks.lines().flat_map(failures_of).collect();
     let english: BTreeSet<String> = failures.iter().flat_map(english_of).collect();
     assert!(failures.len() > 150 && english.is_empty(), "{english:#?}");
 }

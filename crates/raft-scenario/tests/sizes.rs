@@ -76,3 +76,10 @@ fn a_failure_describes_only_the_start_of_a_wide_condition() {
     let situation = scenario.play().failures[0].situation.text(Lang::En);
     assert!(situation.contains("k0") && situation.len() < 3_000, "{situation}");
 }
+
+#[test]
+fn only_the_first_failures_are_reported() {
+    let text = format!("title: t\n{}", "then: expect S2 leads\n".repeat(5_000));
+    let failures = Scenario::parse(&text).unwrap().play().failures;
+    assert_eq!((failures.len(), failures[0].line), (100, 2));
+}

@@ -139,7 +139,7 @@ impl Setup {
     }
 
     /// Makes the leader's next heartbeat reach all servers at the same time. That heartbeat starts the trial's first
-    /// timers.
+    /// timers. If the trial's interval is shorter, it leaves a microsecond early.
     fn synchronize_heartbeat(&mut self) {
         let heartbeat_at = self.next_heartbeat_at();
         let is_in_time = self.cluster.world().now() < heartbeat_at;
@@ -217,8 +217,9 @@ mod tests {
             };
             let mut setup = Setup::elect_leader(settings, seed, &mut Random::new(seed));
             setup.make_logs_differ();
-            let together = setup.next_heartbeat_at().after_us(settings.latency_us);
             setup.synchronize_heartbeat();
+            let sent_at = Instant(setup.next_heartbeat_at().0 - settings.heartbeat_interval_us());
+            let together = sent_at.after_us(settings.latency_us);
             setup.cluster.advance_to(together.after_us(WRITE_US));
             let world = setup.cluster.world();
             let shortest = last_index(world, setup.followers[0]).0;
