@@ -23,7 +23,10 @@ fn lab_sources(folder: &str) -> String {
         }
         if file.is_dir() {
             elements += &lab_sources(&format!("{name}/"));
-        } else if file.extension().is_some_and(|it| it == "go" || it == "mod") {
+        } else if file
+            .extension()
+            .is_some_and(|extension| extension == "go" || extension == "mod")
+        {
             let text = fs::read_to_string(&file).expect("Go sources are UTF-8");
             let _ = writeln!(elements, "({name:?}, {text:?}),");
         }

@@ -36,7 +36,7 @@ pub(crate) fn wrong_reply(played: &PlayedRun, history: &History, wrong: &Contrad
         Some(_) => listed(&[texts::follower_reads(), texts::unconfirmed_read()], false),
         None => {
             let until = history.position_at(wrong.at_us) as u32;
-            let can_lose_writes = |it: &Mistake| !matches!(it.reach, Reach::SecondVote(_));
+            let can_lose_writes = |mistake: &Mistake| !matches!(mistake.reach, Reach::SecondVote(_));
             if let Some(mistake) =
                 internal::find_mistake(history, &names(history), until, Scope::Logs, &can_lose_writes)
             {
@@ -60,11 +60,14 @@ pub(crate) fn stuck(played: &PlayedRun, history: &History, stuck: &Stuck) -> Str
         return timed(&[(at_us, what)]) + &listed(&[texts::postponed()], true);
     }
     let stall = Stall::of(played, history, stuck);
-    let exchange = stall.exchange.as_ref().map(|it| it.describe(history, |_| None));
+    let exchange = stall
+        .exchange
+        .as_ref()
+        .map(|exchange| exchange.describe(history, |_| None));
     let cause = match (&stall.mistake, &stall.evidence) {
         (Some(mistake), _) => describe_mistake(history, mistake),
         (_, Some(evidence)) => {
-            let causes: Vec<&str> = evidence.causes.iter().map(|it| it.text()).collect();
+            let causes: Vec<&str> = evidence.causes.iter().map(|cause| cause.text()).collect();
             step_line(history, evidence.event, &evidence.what) + "\n" + &listed(&causes, true)
         }
         _ if never_saves(played) => listed(&[texts::never_saves()], false),
@@ -84,7 +87,8 @@ pub(crate) struct Stall {
 
 impl Stall {
     pub(crate) fn of(played: &PlayedRun, history: &History, stuck: &Stuck) -> Stall {
-        let (healed_us, timeout_us) = (played.healed_us, played.timeout_us);
+        let healed_us = played.healed_us;
+        let timeout_us = played.timeout_us;
         let evidence = match stuck.has_leader {
             true => stall::without_progress(history),
             false => {
@@ -95,7 +99,9 @@ impl Stall {
         let evidence = evidence.or_else(|| stall::without_leader(history, healed_us, timeout_us));
         let end = history.state(history.events().len());
         let is_cause = |mistake: &Mistake| has_lasted(history, &end, mistake, healed_us, stuck.has_leader);
-        let suspect = evidence.as_ref().map(|it| history.events()[it.event].server);
+        let suspect = evidence
+            .as_ref()
+            .map(|evidence| history.events()[evidence.event].server);
         let lagging = stuck.lagging.map(|server| ServerId(server as u16));
         Stall {
             mistake: internal::find_mistake(history, &names(history), u32::MAX, Scope::Everything, &is_cause),
@@ -106,7 +112,7 @@ impl Stall {
 
     /// The evidence's event, if this is the only bug that fits.
     pub(crate) fn shows_only(&self, suspect: Suspect) -> Option<u32> {
-        let evidence = self.evidence.as_ref().filter(|it| it.causes == [suspect])?;
+        let evidence = self.evidence.as_ref().filter(|evidence| evidence.causes == [suspect])?;
         Some(evidence.event as u32)
     }
 
@@ -123,14 +129,17 @@ impl Stall {
 /// Whether a mistake's effect can still keep the cluster from recovering.
 fn has_lasted(history: &History, end: &State, mistake: &Mistake, healed_us: u64, has_leader: bool) -> bool {
     let happened = history.events()[mistake.event as usize];
-    let (server, is_recent) = (end.server(happened.server), happened.at_us >= healed_us);
+    let server = end.server(happened.server);
+    let is_recent = happened.at_us >= healed_us;
     match &mistake.reach {
         Reach::SecondVote(_) => false,
         Reach::Refusals => is_recent && !has_leader,
         Reach::Leadership(term) => server.term == Some(*term) || is_recent && !has_leader,
         Reach::Entries(reached) => {
-            let leader = end.servers().iter().find(|it| it.role == Role::Leader);
-            let mut entries = leader.into_iter().flat_map(|it| it.log.iter_from(*reached.start()));
+            let leader = end.servers().iter().find(|server| server.role == Role::Leader);
+            let mut entries = leader
+                .into_iter()
+                .flat_map(|leader| leader.log.iter_from(*reached.start()));
             let lacks = |index, entry| {
                 index > server.log.base() && server.log.get(index).is_none_or(|own| !history.are_same(own, entry))
             };

@@ -95,25 +95,27 @@ impl Clients {
     pub(crate) fn has_written_since(&self, at_us: u64) -> bool {
         self.requests
             .iter()
-            .any(|it| it.is_write && it.at_us >= at_us && it.reply.is_some())
+            .any(|request| request.is_write && request.at_us >= at_us && request.reply.is_some())
     }
 
     /// The ID of the first request after this time, which may not have been made yet.
     pub(crate) fn first_after(&self, at_us: u64) -> u64 {
-        self.requests.partition_point(|it| it.at_us <= at_us) as u64 + 1
+        self.requests.partition_point(|request| request.at_us <= at_us) as u64 + 1
     }
 
     /// The first reply that is not linearizable.
     pub(crate) fn contradiction(&self) -> Option<Contradiction> {
         let text = |value: u64| Arc::<str>::from(value.to_string());
-        let (mut checker, key) = (Linearizability::default(), Arc::<str>::from("x"));
+        let mut checker = Linearizability::default();
+        let key = Arc::<str>::from("x");
         let is_read = |id: u64| {
             self.requests
                 .iter()
-                .any(|it| it.reply.is_some_and(|(_, value)| value == Some(id)))
+                .any(|request| request.reply.is_some_and(|(_, value)| value == Some(id)))
         };
         for &(index, is_reply) in &self.order {
-            let (request, id) = (&self.requests[index], index as u64 + 1);
+            let request = &self.requests[index];
+            let id = index as u64 + 1;
             let client = ClientId(id);
             if is_reply {
                 let value = request.reply.and_then(|(_, value)| value);
@@ -127,7 +129,8 @@ impl Clients {
                 }
             // Unanswered requests only matter if their value was read, and too many would exceed the checker's bounds.
             } else if request.reply.is_some() || request.is_write && is_read(id) {
-                let (key, mode) = (key.clone(), ReadMode::ReadIndex);
+                let key = key.clone();
+                let mode = ReadMode::ReadIndex;
                 let operation = match request.is_write {
                     true => Operation::Write(Write::Put { key, value: text(id) }),
                     false => Operation::Read { key, mode },
@@ -140,7 +143,8 @@ impl Clients {
 
     fn explain(&self, index: usize, wrong: NotLinearizable) -> Contradiction {
         let other = wrong.against.call().map(|call| call.client.0 as usize - 1);
-        let (mut facts, mut has_immediate_write) = (Vec::new(), false);
+        let mut facts = Vec::new();
+        let mut has_immediate_write = false;
         for index in other.into_iter().chain([index]) {
             let request = &self.requests[index];
             let kind = if request.is_write {
@@ -148,7 +152,8 @@ impl Clients {
             } else {
                 texts::read()
             };
-            let (server, id) = (name(request.server), index + 1);
+            let server = name(request.server);
+            let id = index + 1;
             facts.push((request.at_us, texts::received(&server, kind, id)));
             if let Some(((at_us, _), origin)) = request.reply.zip(request.origin) {
                 let role = origin
@@ -174,7 +179,8 @@ impl Clients {
     }
 
     fn outcome(&self, index: usize) -> String {
-        let (request, id) = (&self.requests[index], index + 1);
+        let request = &self.requests[index];
+        let id = index + 1;
         match request.reply {
             _ if request.is_write => texts::write_succeeded(id),
             Some((_, Some(value))) => texts::read_returned(id, value),

@@ -147,7 +147,8 @@ impl Judgement {
 
 /// Where the first line after `at_us` starts.
 fn offset_after(trace: &str, at_us: u64) -> usize {
-    let is_later = |line: &str| serde_json::from_str::<Value>(line).is_ok_and(|it| it["us"].as_u64() > Some(at_us));
+    let is_later =
+        |line: &str| serde_json::from_str::<Value>(line).is_ok_and(|event| event["us"].as_u64() > Some(at_us));
     let lines = trace.split_inclusive('\n').take_while(|line| !is_later(line));
     lines.map(str::len).sum()
 }

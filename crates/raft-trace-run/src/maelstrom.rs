@@ -123,7 +123,8 @@ impl Maelstrom {
 
     /// Adds a line that the node has written to the answer.
     fn add_line(&mut self, line: Value, answer: &mut Answer) -> Result<(), Failure> {
-        let (dest, body) = (line["dest"].as_str().unwrap_or_default(), &line["body"]);
+        let dest = line["dest"].as_str().unwrap_or_default();
+        let body = &line["body"];
         if let Some(server) = self.names.server(dest) {
             let mut message = translate(body);
             self.infer(&message, answer);

@@ -21,7 +21,8 @@ const SLEEP: Duration = Duration::from_millis(300);
 
 /// The median time after which a server that hears nothing starts an election.
 pub(crate) fn timeout_us(cluster: &mut RunningCluster<'_>) -> Result<u64, Error> {
-    let (mut times, mut retries) = (Vec::new(), Vec::new());
+    let mut times = Vec::new();
+    let mut retries = Vec::new();
     for seed in 1..=5 {
         match first_election_us(cluster, seed)? {
             Ok((at_us, answer)) => {
@@ -44,7 +45,8 @@ pub(crate) fn timeout_us(cluster: &mut RunningCluster<'_>) -> Result<u64, Error>
 
 /// The inner error says why there is no election.
 fn first_election_us(cluster: &mut RunningCluster<'_>, seed: u64) -> Result<Result<(u64, Answer), String>, Error> {
-    let (mut now_us, mut wake_us) = (0, call(cluster, 0, &start(seed))?.wake_us);
+    let mut now_us = 0;
+    let mut wake_us = call(cluster, 0, &start(seed))?.wake_us;
     for _ in 0..ALARMS_MAX {
         let Some(at_us) = wake_us else {
             return Ok(Err(texts::never_wakes(now_us)));
@@ -64,7 +66,8 @@ fn first_election_us(cluster: &mut RunningCluster<'_>, seed: u64) -> Result<Resu
 
 /// How long a candidate that hears nothing waits before it tries again in a higher term.
 fn retry_us(cluster: &mut RunningCluster<'_>, since_us: u64, first: &Answer) -> Option<u64> {
-    let (mut now_us, mut wake_us) = (since_us, first.wake_us);
+    let mut now_us = since_us;
+    let mut wake_us = first.wake_us;
     for _ in 0..RETRY_ALARMS_MAX {
         now_us = wake_us?.max(now_us + 1);
         let answer = call(cluster, now_us, &Input::Time).ok()?;
@@ -100,7 +103,8 @@ fn call(cluster: &mut RunningCluster<'_>, now_us: u64, input: &Input) -> Result<
 pub(crate) fn check_determinism(script: &FaultScript, used: &mut RunningCluster<'_>) -> Result<(), Error> {
     let calls = |cluster: &mut RunningCluster<'_>| {
         cluster.calls = Some(Vec::new());
-        let (played, calls) = (play(script, cluster), cluster.calls.take());
+        let played = play(script, cluster);
+        let calls = cluster.calls.take();
         match played.halt {
             Some(Halt::Unusable(error)) => Err(in_seed(script.seed, &error)),
             _ => Ok(calls.unwrap_or_default()),

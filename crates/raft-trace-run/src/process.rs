@@ -67,7 +67,8 @@ impl Process {
         command.env_remove("NODE_EXTRA_CA_CERTS");
         let (child, (stdin, stdout, stderr)) = Child::spawn(command)?;
         let output = RecentOutput::default();
-        let (mut stderr, kept) = (BufReader::new(stderr), output.clone());
+        let mut stderr = BufReader::new(stderr);
+        let kept = output.clone();
         let errors = thread::Builder::new().spawn(move || {
             while let Ok(line) = read_line(&mut stderr) {
                 kept.keep(&line);

@@ -32,7 +32,9 @@ pub(crate) fn read_answer(line: Value) -> Result<Answer, String> {
     let Value::Object(fields) = line else {
         return Err(texts::not_an_object().to_owned());
     };
-    let (mut answer, mut after, mut log) = (Answer::default(), None, None);
+    let mut answer = Answer::default();
+    let mut after = None;
+    let mut log = None;
     for (key, value) in fields {
         match key.as_str() {
             "vote" => answer.vote = Some(vote(&value)?),
@@ -146,7 +148,7 @@ pub(crate) fn difference(answers: [&Answer; 2]) -> Option<(&'static str, [String
         let replies = answer
             .replies
             .iter()
-            .map(|it| json!({ "id": it.id, "value": it.value }));
+            .map(|reply| json!({ "id": reply.id, "value": reply.value }));
         [
             ("role", json!(answer.role.map(role_name))),
             ("term", json!(answer.term)),

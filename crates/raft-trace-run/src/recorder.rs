@@ -57,7 +57,8 @@ impl Recorder {
 
     /// Writes an answer's state after the fields that give its cause. Returns the triggers that the server has fired.
     pub(crate) fn state(&mut self, at_us: u64, server: usize, mut line: String, answer: &Answer) -> Vec<Trigger> {
-        let (traced, mut done) = (&mut self.servers[server], Vec::new());
+        let traced = &mut self.servers[server];
+        let mut done = Vec::new();
         let mut add = |key: &str, value: Value| _ = write!(line, r#","{key}":{value}"#);
         let starts = traced.role == Role::Down;
         if starts {

@@ -187,14 +187,14 @@ impl Recovery {
         clients: &Clients,
     ) -> Option<(usize, String)> {
         let first = |is_behind: &dyn Fn(usize) -> bool| {
-            let found = present.iter().copied().find(|&it| is_behind(it));
-            found.map(|it| (it, name(it)))
+            let found = present.iter().copied().find(|&server| is_behind(server));
+            found.map(|server| (server, name(server)))
         };
         match goal {
             LabGoal::SteadyLeader => first(&|server| servers[server].term != servers[leader].term)
-                .map(|(it, server)| (it, texts::other_term(&server))),
+                .map(|(id, server)| (id, texts::other_term(&server))),
             LabGoal::Applied(applied) => first(&|server| applied[server] < clients.first_after(self.healed_us))
-                .map(|(it, server)| (it, texts::applies_nothing(&server))),
+                .map(|(id, server)| (id, texts::applies_nothing(&server))),
         }
     }
 
@@ -205,12 +205,12 @@ impl Recovery {
                 .iter()
                 .copied()
                 .find(|&server| is_behind(&servers[server]))
-                .map(|it| (it, name(it)))
+                .map(|server| (server, name(server)))
         };
         let lacks = first(&|server| server.last_index().is_some_and(|last| last < goal));
         let uncommitted = first(&|server| server.commit.is_some_and(|commit| commit < goal));
-        let lacks = lacks.map(|(it, server)| (it, texts::missing_entry(&server, goal)));
-        lacks.or(uncommitted.map(|(it, server)| (it, texts::uncommitted_entry(&server, goal))))
+        let lacks = lacks.map(|(id, server)| (id, texts::missing_entry(&server, goal)));
+        lacks.or(uncommitted.map(|(id, server)| (id, texts::uncommitted_entry(&server, goal))))
     }
 }
 

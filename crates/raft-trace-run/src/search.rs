@@ -236,7 +236,8 @@ impl<'a> Search<'a> {
         {
             return Err(error);
         }
-        let (seed, steps) = (case.script.seed, case.script.steps.len());
+        let seed = case.script.seed;
+        let steps = case.script.steps.len();
         (self.before_shrinking)(&Found::new(&case, steps));
         let progress = |steps| (self.progress)(Progress::Shrinking { seed, steps });
         let servers = self.options.servers.unwrap_or(3);
@@ -278,7 +279,8 @@ impl<'a> Search<'a> {
     }
 
     fn try_script(&self, script: FaultScript, cluster: &mut RunningCluster<'_>, shared: &Mutex<SharedState>) {
-        let (seed, played) = (script.seed, play(&script, cluster));
+        let seed = script.seed;
+        let played = play(&script, cluster);
         if self.interrupt.is_set() {
             // The run was cut short, so it has neither passed nor failed.
             return;
@@ -339,7 +341,11 @@ fn locate(case: Case, cluster: &RunningCluster<'_>) -> Case {
 
 fn locate_warning(kind: &str, script: &FaultScript, cluster: &RunningCluster<'_>) -> Option<Warned> {
     let played = play(script, &mut cluster.with_journal());
-    let warning = judge(&played).ok()?.warnings.into_iter().find(|it| it.kind == kind)?;
+    let warning = judge(&played)
+        .ok()?
+        .warnings
+        .into_iter()
+        .find(|warning| warning.kind == kind)?;
     Some(Warned {
         seed: script.seed,
         summary: warning.summary,

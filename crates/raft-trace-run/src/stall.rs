@@ -33,7 +33,9 @@ pub(crate) fn without_leader(history: &History, healed_us: u64, timeout_us: u64)
         ..Contacts::default()
     };
     while let Some(happened) = history.events().get(state.position()) {
-        let (event, id, now_us) = (state.position(), happened.server, happened.at_us);
+        let event = state.position();
+        let id = happened.server;
+        let now_us = happened.at_us;
         let before = state.server(id).clone();
         state.advance(history);
         for change in history.changes(event) {
@@ -59,9 +61,9 @@ pub(crate) fn without_leader(history: &History, healed_us: u64, timeout_us: u64)
             }
         }
     }
-    let count = |evidence: &Evidence| found.iter().filter(|it| it.causes == evidence.causes).count();
+    let count = |evidence: &Evidence| found.iter().filter(|other| other.causes == evidence.causes).count();
     let most = found.iter().map(count).max().filter(|&most| most >= REPEATS_MIN)?;
-    let first = found.iter().position(|it| count(it) == most)?;
+    let first = found.iter().position(|evidence| count(evidence) == most)?;
     Some(found.swap_remove(first))
 }
 
@@ -110,7 +112,8 @@ fn longest_pause_us(history: &History, healed_us: u64) -> Option<u64> {
     let mut sent_us = BTreeMap::new();
     let mut longest_us = None;
     while let Some(happened) = history.events().get(state.position()) {
-        let (sender, changes) = (state.server(happened.server), history.changes(state.position()));
+        let sender = state.server(happened.server);
+        let changes = history.changes(state.position());
         for change in changes.iter().filter(|_| sender.role == Role::Leader) {
             let Change::Sent(id) = *change else { continue };
             let message = &history.messages()[id.0 as usize].message;
@@ -164,22 +167,35 @@ pub(crate) fn without_progress(history: &History) -> Option<Evidence> {
     }
     let term = state.server(leader).term;
     let between = |kind: MessageKind, from: ServerId, to: ServerId| -> Vec<&Flight> {
-        let is_between = |it: &Message| (it.kind, it.from, it.to, it.term) == (kind, Some(from), Some(to), term);
+        let is_between = |message: &Message| {
+            (message.kind, message.from, message.to, message.term) == (kind, Some(from), Some(to), term)
+        };
         let flights = history.messages().iter();
-        flights.filter(|it| it.arrived && is_between(&it.message)).collect()
+        flights
+            .filter(|flight| flight.arrived && is_between(&flight.message))
+            .collect()
     };
     ids().find_map(|follower| {
         let requests = between(MessageKind::AppendEntries, leader, follower);
         let replies = between(MessageKind::AppendEntriesReply, follower, leader);
         let index = requests.last()?.message.index?;
-        let repeats = requests.iter().rev().take_while(|it| it.message.index == Some(index));
-        let rejections = replies.iter().rev().take_while(|it| it.message.accepts == Some(false));
+        let repeats = requests
+            .iter()
+            .rev()
+            .take_while(|request| request.message.index == Some(index));
+        let rejections = replies
+            .iter()
+            .rev()
+            .take_while(|reply| reply.message.accepts == Some(false));
         if repeats.count().min(rejections.clone().count()) < REPEATS_MIN {
             return None;
         }
         let (name, leader_name) = (history.name(follower), history.name(leader));
-        let accepted = replies.iter().filter(|it| it.message.accepts == Some(true));
-        if let Some(reply) = accepted.clone().find(|it| index > 0 && it.message.index >= Some(index)) {
+        let accepted = replies.iter().filter(|reply| reply.message.accepts == Some(true));
+        if let Some(reply) = accepted
+            .clone()
+            .find(|reply| index > 0 && reply.message.index >= Some(index))
+        {
             let event = reply.sent? as usize;
             let mine = history.state(event + 1).server(follower).log.get(index)?;
             // If the follower did have the leader's entry, it lost it later, which these messages do not explain.
@@ -213,7 +229,7 @@ pub(crate) fn without_progress(history: &History) -> Option<Evidence> {
                 });
             }
         }
-        let most = accepted.filter_map(|it| it.message.index).max().max(installed);
+        let most = accepted.filter_map(|reply| reply.message.index).max().max(installed);
         let most = most.map_or(String::new(), texts::acknowledged_only);
         // After an acknowledgement, the leader knows where the logs match, so it has misread that reply.
         let is_misread = !most.is_empty();
@@ -235,13 +251,13 @@ pub(crate) fn without_progress(history: &History) -> Option<Evidence> {
 /// The newest snapshot that a follower has acknowledged, and the event in which it first did. In the paper, the reply
 /// has only a term, so any reply in the request's term counts unless it says no.
 fn acknowledged_snapshot(requests: &[&Flight], replies: &[&Flight]) -> Option<(Message, usize)> {
-    let accepted = replies.iter().filter(|it| it.message.accepts != Some(false));
+    let accepted = replies.iter().filter(|reply| reply.message.accepts != Some(false));
     let acknowledged = accepted.filter_map(|reply| {
         let sent = reply.sent?;
         let request = requests
             .iter()
-            .filter(|it| it.ended <= sent)
-            .max_by_key(|it| it.ended)?;
+            .filter(|request| request.ended <= sent)
+            .max_by_key(|request| request.ended)?;
         Some((request.message, sent as usize))
     });
     acknowledged.min_by_key(|(snapshot, _)| Reverse(snapshot.index))

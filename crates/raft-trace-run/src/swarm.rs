@@ -183,7 +183,8 @@ impl Swarm<'_> {
         let one_in = rng.pick([2, 5]);
         let mut weighted: Vec<StepSampler> = Vec::new();
         for &(fault, draw) in KINDS {
-            let (is_in, weight) = (rng.random.between(1, one_in) == 1, rng.random.between(1, 8));
+            let is_in = rng.random.between(1, one_in) == 1;
+            let weight = rng.random.between(1, 8);
             if is_in && self.has(fault) {
                 weighted.extend((0..weight).map(|_| draw));
             }
@@ -242,10 +243,8 @@ fn leader_changes(rng: &mut Sampler, end_us: u64) -> Vec<ScriptStep> {
 fn requests(rng: &mut Sampler, pause_percent: u64, end_us: u64) -> Vec<ScriptStep> {
     let times = rng.times(pause_percent, end_us);
     let step = |at_us| {
-        let (any, action) = (
-            rng.one(),
-            rng.pick([StepAction::Write, StepAction::Write, StepAction::Read]),
-        );
+        let any = rng.one();
+        let action = rng.pick([StepAction::Write, StepAction::Write, StepAction::Read]);
         let target = rng.pick([
             StepTarget::Leaders(any),
             StepTarget::Leaders(any),

@@ -43,10 +43,8 @@ pub(super) struct Description {
 
 pub(super) fn build(package: &Path, debug: bool) -> Result<Built, Error> {
     let folder = unpack().map_err(|error| Error(texts::no_temporary_folder(&error)))?;
-    let (kit, program) = (
-        folder.path().join("kit"),
-        folder.path().join("cluster").with_extension(env::consts::EXE_EXTENSION),
-    );
+    let kit = folder.path().join("kit");
+    let program = folder.path().join("cluster").with_extension(env::consts::EXE_EXTENSION);
     let root = go_root(package, &kit)?;
     let in_root = root.join("bin/go").with_extension(env::consts::EXE_EXTENSION);
     let mut builder = go(if in_root.is_file() { &in_root } else { Path::new("go") }, &kit);

@@ -118,7 +118,7 @@ impl<'a> Deadlock<'a> {
             });
         }
         let is_other = |wait: &&Wait| wait.server == first.server && !std::ptr::eq(*wait, first);
-        let others = self.all.iter().filter(is_other).filter_map(|it| it.stack().first());
+        let others = self.all.iter().filter(is_other).filter_map(|wait| wait.stack().first());
         let mut others: Vec<String> = others.map(|position| plain(position)).collect();
         others.sort();
         others.dedup();
@@ -137,9 +137,10 @@ impl<'a> Deadlock<'a> {
 pub(super) fn idle_place(idle: &[Wait], server: usize, stack: &[String], outline: &Outline) -> Place {
     let frames = outline.frames(stack);
     // Every goroutine that `Make` starts has it on its stack.
-    let is_shared =
-        |frame: &Frame<'_>| frame.function() != "Make" && frames.iter().any(|it| it.function() == frame.function());
-    let mut stacks = idle.iter().filter(|it| it.server == server).map(Wait::stack);
+    let is_shared = |frame: &Frame<'_>| {
+        frame.function() != "Make" && frames.iter().any(|other| other.function() == frame.function())
+    };
+    let mut stacks = idle.iter().filter(|wait| wait.server == server).map(Wait::stack);
     let found = stacks.find(|stack| outline.frames(stack).iter().any(is_shared));
     Place::new(texts::idle_since(name(server)), found.unwrap_or_default())
 }

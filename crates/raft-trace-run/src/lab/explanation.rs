@@ -86,8 +86,12 @@ impl Explanation {
 
     fn accusation(&self, proof: &Proof, outline: &Outline) -> String {
         let mut text = timed(proof.evidence.as_slice());
-        let noticed = self.places.first().filter(|it| it.is_known(outline));
-        text.extend(noticed.filter(|it| !it.is_at(&proof.line)).map(|it| it.line(outline)));
+        let noticed = self.places.first().filter(|place| place.is_known(outline));
+        text.extend(
+            noticed
+                .filter(|place| !place.is_at(&proof.line))
+                .map(|place| place.line(outline)),
+        );
         text += &proof.line.line(outline);
         text += &proof.line.quote(outline, true);
         text.extend(conclusion(&[proof.cause.text()], true));
@@ -101,8 +105,8 @@ impl Explanation {
             return String::new();
         };
         let mut others: Vec<String> = places
-            .filter(|it| !it.is_at(noticed))
-            .map(|it| it.line(outline))
+            .filter(|place| !place.is_at(noticed))
+            .map(|place| place.line(outline))
             .collect();
         others.dedup();
         others.concat() + heading + &noticed.line(outline) + &noticed.quote(outline, false)

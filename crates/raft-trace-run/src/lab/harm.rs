@@ -91,7 +91,9 @@ impl Harm {
     }
 
     pub(super) fn headline(&self, run: &LabRun) -> String {
-        let (server, text, index) = (name(self.server), short(&self.text), self.this.index);
+        let server = name(self.server);
+        let text = short(&self.text);
+        let index = self.this.index;
         let channel = if run.is_tinykv { "CommittedEntries" } else { "applyCh" };
         let out_of_order = |headline| deliveries::out_of_order(headline, index, self.other.index + 1);
         let part = |slot| plain(self.text.split('|').nth(slot).unwrap_or_default());
@@ -147,8 +149,8 @@ impl Harm {
     pub(super) fn inputs<'a>(&self, run: &'a LabRun) -> Vec<&'a Write> {
         let mut fields = BTreeSet::new();
         let writes = run.journal.before(self.server, u64::MAX);
-        let latest = writes.filter(|it| fields.insert(&it.field));
-        latest.filter(|it| self.uses(run, it)).collect()
+        let latest = writes.filter(|write| fields.insert(&write.field));
+        latest.filter(|write| self.uses(run, write)).collect()
     }
 }
 
@@ -171,7 +173,8 @@ impl Delivery {
     }
 
     fn describe(&self) -> (u64, String) {
-        let (server, index) = (name(self.server), self.index);
+        let server = name(self.server);
+        let index = self.index;
         let command = match self.promised {
             0 if self.command == "<nil>" => deliveries::no_command().to_owned(),
             0 => short(&self.command),

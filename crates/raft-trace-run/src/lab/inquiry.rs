@@ -55,13 +55,15 @@ impl<'a> Inquiry<'a> {
 
     /// The event in which the event's server last became the leader.
     pub(super) fn election(self, event: u32) -> Option<u32> {
-        (0..=event).rfind(|&it| self.id(it) == self.id(event) && self.has(it, |it| *it == Change::Role(Role::Leader)))
+        (0..=event).rfind(|&earlier| {
+            self.id(earlier) == self.id(event) && self.has(earlier, |change| *change == Change::Role(Role::Leader))
+        })
     }
 
     /// The event in which the server last started.
     pub(super) fn start(self, server: usize) -> Option<u32> {
         let mut events = 0..self.history.events().len() as u32;
-        events.rfind(|&it| self.server(it) == server && self.has(it, |it| *it == Change::Started))
+        events.rfind(|&event| self.server(event) == server && self.has(event, |change| *change == Change::Started))
     }
 
     pub(super) fn first_mistake(self, is_wanted: &dyn Fn(&Mistake) -> bool) -> Option<Mistake> {
@@ -76,7 +78,8 @@ impl<'a> Inquiry<'a> {
 
     /// Whether `server` has the entry that `holder` has at the index. `None` if the holder has none.
     pub(super) fn shares(self, server: &Server, holder: &Server, index: u64) -> Option<bool> {
-        let (entry, own) = (holder.log.get(index)?, server.log.get(index));
+        let entry = holder.log.get(index)?;
+        let own = server.log.get(index);
         Some(index <= server.log.base() || own.is_some_and(|own| self.history.are_same(own, entry)))
     }
 
@@ -89,41 +92,41 @@ impl<'a> Inquiry<'a> {
     /// step, this is the truncation.
     pub(super) fn log_write(self, event: u32) -> Option<&'a Write> {
         let writes = self.run.journal.before(self.server(event), self.at_us(event));
-        let mut writes = writes.filter(|it| it.kind == Field::Log);
+        let mut writes = writes.filter(|write| write.kind == Field::Log);
         let last = writes.clone().next()?;
-        let step: Vec<&Write> = writes.by_ref().take_while(|it| it.us == last.us).collect();
-        step.into_iter().rfind(|it| it.removes_entries()).or(Some(last))
+        let step: Vec<&Write> = writes.by_ref().take_while(|write| write.us == last.us).collect();
+        step.into_iter().rfind(|write| write.removes_entries()).or(Some(last))
     }
 
     pub(super) fn sent(self, event: u32) -> Option<&'a Flight> {
-        self.history.messages().iter().find(|it| it.sent == Some(event))
+        self.history.messages().iter().find(|flight| flight.sent == Some(event))
     }
 
     /// The messages that the event's server has received up to the event, in no particular order.
     pub(super) fn inbox(self, event: u32) -> impl Iterator<Item = &'a Flight> + Clone {
         let to = Some(self.id(event));
         let messages = self.history.messages().iter();
-        messages.filter(move |it| it.arrived && it.ended <= event && it.message.to == to)
+        messages.filter(move |flight| flight.arrived && flight.ended <= event && flight.message.to == to)
     }
 
     pub(super) fn last_received(self, event: u32) -> Option<&'a Flight> {
-        self.inbox(event).max_by_key(|it| it.ended)
+        self.inbox(event).max_by_key(|flight| flight.ended)
     }
 
     /// The last entries or snapshot that the server received. A delayed handler can act several events later.
     pub(super) fn last_request(self, event: u32) -> Option<&'a Flight> {
         let kinds = [MessageKind::AppendEntries, MessageKind::InstallSnapshot];
-        let requests = self.inbox(event).filter(|it| kinds.contains(&it.message.kind));
-        requests.max_by_key(|it| it.ended)
+        let requests = self.inbox(event).filter(|flight| kinds.contains(&flight.message.kind));
+        requests.max_by_key(|flight| flight.ended)
     }
 
     /// The last snapshot that the server has received.
     pub(super) fn last_snapshot(self, server: usize) -> Option<&'a Flight> {
-        let is_snapshot = |it: &&Flight| it.arrived && it.message.kind == MessageKind::InstallSnapshot;
+        let is_snapshot = |flight: &&Flight| flight.arrived && flight.message.kind == MessageKind::InstallSnapshot;
         let snapshots = self.history.messages().iter().filter(is_snapshot);
         snapshots
-            .filter(|it| self.server(it.ended) == server)
-            .max_by_key(|it| it.ended)
+            .filter(|flight| self.server(flight.ended) == server)
+            .max_by_key(|flight| flight.ended)
     }
 
     /// The reply that has granted a vote, or the request with which a candidate has voted for itself.
@@ -143,7 +146,11 @@ impl<'a> Inquiry<'a> {
 
     /// The message's fields under the solution's own names. Empty for a request of 6.5840.
     pub(super) fn fields(self, flight: &Flight) -> &'a [MessageField] {
-        let slot = self.history.messages().iter().position(|it| it.sent == flight.sent);
+        let slot = self
+            .history
+            .messages()
+            .iter()
+            .position(|other| other.sent == flight.sent);
         slot.map_or(&[], |slot| self.run.journal.message(slot))
     }
 
@@ -171,7 +178,7 @@ impl<'a> Inquiry<'a> {
 
     pub(super) fn stack(self, flight: &Flight) -> Vec<String> {
         let source = flight.sent.and_then(|event| self.history.source(event));
-        let positions = source.into_iter().flat_map(|it| it.split(" ← "));
+        let positions = source.into_iter().flat_map(|source| source.split(" ← "));
         positions.map(str::to_owned).collect()
     }
 }

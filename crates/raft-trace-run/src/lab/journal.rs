@@ -98,23 +98,23 @@ impl Journal {
 
     /// Whether any field has been recognized as this kind.
     pub(super) fn knows(&self, kind: Field) -> bool {
-        self.writes.iter().any(|it| it.kind == kind)
+        self.writes.iter().any(|write| write.kind == kind)
     }
 
     /// The writes after the last save in the life that includes `at_us`. Empty if saves cannot be seen.
     pub(super) fn unsaved(&self, server: usize, at_us: u64) -> Vec<&Write> {
         let mut life = self.life(server, at_us);
-        let last_save = life.iter().rposition(|it| it.kind == Field::Saves);
+        let last_save = life.iter().rposition(|write| write.kind == Field::Saves);
         life.drain(..last_save.unwrap_or(life.len()));
-        life.retain(|it| !it.is_first);
+        life.retain(|write| !write.is_first);
         life
     }
 
     /// The server's writes between the start before `at_us` and the next crash.
     pub(super) fn life(&self, server: usize, at_us: u64) -> Vec<&Write> {
         let mut life: Vec<&Write> = Vec::new();
-        for write in self.writes.iter().filter(|it| it.server == server) {
-            let is_initial = |it: &Write| it.is_first && it.at.is_empty();
+        for write in self.writes.iter().filter(|write| write.server == server) {
+            let is_initial = |write: &Write| write.is_first && write.at.is_empty();
             if is_initial(write) && life.last().is_some_and(|last| !is_initial(last) || last.us < write.us) {
                 if write.us > at_us {
                     break;
@@ -131,14 +131,14 @@ impl Journal {
         self.life(server, at_us)
             .into_iter()
             .rev()
-            .filter(move |it| it.us <= at_us)
+            .filter(move |write| write.us <= at_us)
     }
 
     /// The last write to a field of this kind. If it only copied another such field, returns the write to the original.
     pub(super) fn last(&self, server: usize, at_us: u64, kind: Field) -> Option<&Write> {
-        let mut writes = self.before(server, at_us).filter(|it| it.kind == kind);
+        let mut writes = self.before(server, at_us).filter(|write| write.kind == kind);
         let last = writes.next()?;
-        let original = writes.take_while(|it| it.new == last.new && it.field != last.field && !it.is_first);
+        let original = writes.take_while(|write| write.new == last.new && write.field != last.field && !write.is_first);
         original.last().or(Some(last))
     }
 
@@ -160,7 +160,8 @@ impl Journal {
     fn kind_of(&self, write: &Write) -> Field {
         let is_guessed = |guess: &str| guess.trim_start_matches("rf.").trim_end_matches("+1") == write.field;
         let name = write.name().to_lowercase().replace('_', "");
-        let (has, is_per_server) = (|part| name.contains(part), write.field.contains('['));
+        let has = |part| name.contains(part);
+        let is_per_server = write.field.contains('[');
         match name.as_str() {
             "(saves)" => Field::Saves,
             "(vote)" => Field::SavedVote,

@@ -36,7 +36,7 @@ pub(super) enum Focus {
 impl Focus {
     /// Returns the position of the function to focus on.
     pub(super) fn among(&self, frames: &[Frame<'_>]) -> usize {
-        let longer_than = |statements| frames.iter().position(|it| it.statements() > statements);
+        let longer_than = |statements| frames.iter().position(|frame| frame.statements() > statements);
         let preferred = match self {
             Focus::Statement => None,
             Focus::Panic => longer_than(ACCESSOR_STATEMENTS_MAX),

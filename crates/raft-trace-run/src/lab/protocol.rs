@@ -140,7 +140,8 @@ struct LogChange {
 
 impl LabProcess {
     pub(crate) fn start(lab: &Lab, script: &FaultScript, keeps_journal: bool) -> LabProcess {
-        let (built, conditions) = (&lab.built, script.lab.unwrap_or_default());
+        let built = &lab.built;
+        let conditions = script.lab.unwrap_or_default();
         let output_file = built.folder.path().join("output.txt");
         // The program appends to this file, so remove the last run's output.
         let _ = std::fs::remove_file(&output_file);

@@ -48,14 +48,18 @@ impl Lab {
         let output = (!lines.is_empty()).then(|| {
             lines.splice(
                 0..0,
-                played.story.iter().map(|it| (it.at_us, format!("--  {}", it.what))),
+                played
+                    .story
+                    .iter()
+                    .map(|line| (line.at_us, format!("--  {}", line.what))),
             );
             lines.sort_by_key(|&(at_us, _)| at_us);
             format!("{}\n{}", numbering(self.built.description.is_tinykv), timed(&lines))
         });
-        let (seed, steps) = (script.seed, script.steps.len());
+        let seed = script.seed;
+        let steps = script.steps.len();
         let judged = judge(&played)?;
-        let warnings = judged.warnings.into_iter().map(|it| it.text).collect();
+        let warnings = judged.warnings.into_iter().map(|warning| warning.text).collect();
         let found = judged.failure.map(|verdict| {
             let case = Case {
                 script,

@@ -86,7 +86,8 @@ impl Outline {
         let (file, line) = position.rsplit_once(':')?;
         let line = line.parse().ok()?;
         let mut declarations = self.declarations.iter();
-        let declaration = declarations.find(|it| it.file == file && it.lines.contains_key(&line))?;
+        let declaration =
+            declarations.find(|declaration| declaration.file == file && declaration.lines.contains_key(&line))?;
         Some(Frame { declaration, line })
     }
 }
@@ -99,7 +100,8 @@ impl<'a> Frame<'a> {
 
     /// As in `raft.go:12 in Start`.
     pub(super) fn position(&self) -> String {
-        let (file, line) = (plain(&self.declaration.file), self.line);
+        let file = plain(&self.declaration.file);
+        let line = self.line;
         match self.function() {
             "" => format!("{file}:{line}"),
             function => texts::position(&file, line, plain(function)),

@@ -11,15 +11,25 @@ pub(crate) fn remark(script: &FaultScript, is_tinykv: bool) -> String {
     let has = |is_wanted: fn(&StepAction) -> bool| script.steps.iter().any(|step| is_wanted(&step.action));
     let network = script.network;
     let reorders =
-        network.jitter_us > 0 || network.late_percent > 0 || has(|it| matches!(it, StepAction::Delay { .. }));
+        network.jitter_us > 0 || network.late_percent > 0 || has(|action| matches!(action, StepAction::Delay { .. }));
     let faults = [
         (is_tinykv && reorders, texts::reordering()),
         (network.repeat_percent > 0, texts::repeats()),
-        (has(|it| matches!(it, StepAction::Pause { .. })), texts::pauses()),
-        (has(|it| matches!(it, StepAction::Cut(_))), texts::one_way_links()),
+        (
+            has(|action| matches!(action, StepAction::Pause { .. })),
+            texts::pauses(),
+        ),
+        (
+            has(|action| matches!(action, StepAction::Cut(_))),
+            texts::one_way_links(),
+        ),
         (script.lab.is_some_and(|lab| lab.stalls), texts::stalls()),
     ];
-    let faults: Vec<&str> = faults.iter().filter(|(is_used, _)| *is_used).map(|it| it.1).collect();
+    let faults: Vec<&str> = faults
+        .iter()
+        .filter(|(is_used, _)| *is_used)
+        .map(|fault| fault.1)
+        .collect();
     match faults.is_empty() {
         true => String::new(),
         false => texts::stricter(faults.join(texts::and())),

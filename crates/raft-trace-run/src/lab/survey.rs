@@ -50,7 +50,8 @@ impl Default for Survey {
 }
 
 pub(super) fn take(lab: &Lab) -> Result<Survey, Error> {
-    let (mut cluster, description) = (RunningCluster::new(Subject::Lab(lab)), &lab.built.description);
+    let mut cluster = RunningCluster::new(Subject::Lab(lab));
+    let description = &lab.built.description;
     let timeout_us = election_timeout_us(&mut cluster)?;
     let written = if description.has_snapshots { Part::D } else { Part::C };
     let asked = match lab.settings.part {
@@ -71,9 +72,9 @@ pub(super) fn take(lab: &Lab) -> Result<Survey, Error> {
     let implemented = match summary.abilities {
         // Test everything, so that the search reproduces the failure.
         _ if shows_nothing => written,
-        ref it if !it.replicates => Part::A,
-        ref it if !it.saves => Part::B,
-        ref it if !it.snapshots => Part::C,
+        ref abilities if !abilities.replicates => Part::A,
+        ref abilities if !abilities.saves => Part::B,
+        ref abilities if !abilities.snapshots => Part::C,
         _ => written,
     };
     if asked.is_some_and(|asked| asked > implemented) {
@@ -110,10 +111,11 @@ fn election_timeout_us(cluster: &mut RunningCluster<'_>) -> Result<u64, Error> {
     let calls = cluster.calls.take().unwrap_or_default();
     let mut intervals = Vec::new();
     for server in 0..silence.servers {
-        let (mut term, mut since_us) = (None, 0);
+        let mut term = None;
+        let mut since_us = 0;
         for call in calls
             .iter()
-            .filter(|it| it.server == server && !it.answer.send.is_empty())
+            .filter(|call| call.server == server && !call.answer.send.is_empty())
         {
             if call.answer.term > term {
                 intervals.push(call.at_us - since_us);
@@ -172,7 +174,8 @@ fn missing(part: Part) -> &'static str {
 }
 
 pub(super) fn describe(lab: &Lab) -> String {
-    let (part, is_tinykv) = (lab.part(), lab.built.description.is_tinykv);
+    let part = lab.part();
+    let is_tinykv = lab.built.description.is_tinykv;
     let parts = match part {
         Part::D if is_tinykv => texts::tinykv_a_and_c(),
         _ if is_tinykv => texts::tinykv_a(),

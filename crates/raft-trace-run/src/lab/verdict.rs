@@ -19,7 +19,8 @@ pub(crate) fn judge(played: &PlayedRun, run: &LabRun) -> Result<Judged, Error> {
     let empty = History::default();
     let history = trace.runs.first().map_or(&empty, |run| &run.history);
     let end_us = played.end_us;
-    let (inquiry, broken) = (Inquiry { run, history, end_us }, check(history));
+    let inquiry = Inquiry { run, history, end_us };
+    let broken = check(history);
     let judgement = |finding, kind: &str, noted_at, found: Explanation| Judgement {
         finding,
         kind: kind.to_owned(),
@@ -29,7 +30,7 @@ pub(crate) fn judge(played: &PlayedRun, run: &LabRun) -> Result<Judged, Error> {
         noted_at,
     };
     let failure = match (
-        broken.iter().find(|it| is_harmful(it, history)),
+        broken.iter().find(|violation| is_harmful(violation, history)),
         &played.halt,
         &run.harm,
     ) {
@@ -97,15 +98,16 @@ fn asides(inquiry: Inquiry<'_>, found: &Explanation) -> String {
     }
     // The cause usually shows many times in a run.
     let is_another = |other: &Explanation| {
-        let (proof, known) = (other.proof(), found.proof());
+        let proof = other.proof();
+        let known = found.proof();
         proof
             .is_some_and(|proof| known.is_none_or(|known| proof.cause != known.cause && !proof.line.is_at(&known.line)))
     };
-    let mistake = inquiry.first_mistake(&|it| is_another(&violations::of_mistake(inquiry, it.clone())));
-    let mistake = mistake.map(|it| violations::of_mistake(inquiry, it));
+    let mistake = inquiry.first_mistake(&|mistake| is_another(&violations::of_mistake(inquiry, mistake.clone())));
+    let mistake = mistake.map(|mistake| violations::of_mistake(inquiry, mistake));
     let notes = run.summary.warnings.iter().map(|note| explain_note(note, run));
     let others = mistake.into_iter().chain(notes);
-    let line = |it: Explanation| texts::also_found(it.summary(run));
+    let line = |found: Explanation| texts::also_found(found.summary(run));
     let remark = if run.summary.is_guess_wrong {
         texts::guess_was_wrong()
     } else {
@@ -122,16 +124,18 @@ fn warnings(inquiry: Inquiry<'_>, played: &PlayedRun, all: &[Violation]) -> Vec<
         text: found.text(run),
     };
     // applyCh has shown that the state machines agree, whatever the guessed logs suggest.
-    let is_shown = |it: &&Violation| it.follows_from.is_none() && it.guarantee != Guarantee::StateMachineSafety;
-    let broken = all.iter().filter(is_shown).map(|it| {
-        let found = violations::explain(inquiry, it, all);
-        let headline = match it.guarantee {
-            Guarantee::OneVotePerTerm | Guarantee::TermsNeverFall => withdrawn_vote(history, it),
+    let is_shown = |violation: &&Violation| {
+        violation.follows_from.is_none() && violation.guarantee != Guarantee::StateMachineSafety
+    };
+    let broken = all.iter().filter(is_shown).map(|violation| {
+        let found = violations::explain(inquiry, violation, all);
+        let headline = match violation.guarantee {
+            Guarantee::OneVotePerTerm | Guarantee::TermsNeverFall => withdrawn_vote(history, violation),
             _ if run.is_tinykv => None,
             _ => Some(texts::if_guessed_right(&found.headline)),
         };
         let headline = headline.unwrap_or_else(|| found.headline.clone());
-        warning(it.guarantee.id(), Explanation { headline, ..found })
+        warning(violation.guarantee.id(), Explanation { headline, ..found })
     });
     let noted = run
         .summary
@@ -187,7 +191,8 @@ fn withdrawn_vote(history: &History, violation: &Violation) -> Option<String> {
     let (Fact::Voted { term, candidate: own }, Fact::Voted { candidate, .. }) = (first.fact, second.fact) else {
         return None;
     };
-    let (server, candidate) = (history.name(first.server), history.name(candidate));
+    let server = history.name(first.server);
+    let candidate = history.name(candidate);
     (own == first.server).then(|| texts::withdrawn_vote(server, term, candidate))
 }
 

@@ -11,7 +11,8 @@ impl WorkFolder {
         let builder = &mut fs::DirBuilder::new();
         #[cfg(unix)]
         std::os::unix::fs::DirBuilderExt::mode(builder, 0o700);
-        let (parent, mut attempt) = (std::path::absolute(env::temp_dir())?, 0_u64);
+        let parent = std::path::absolute(env::temp_dir())?;
+        let mut attempt = 0_u64;
         loop {
             let path = parent.join(format!("raft-trace-{}-{attempt}", process::id()));
             // Creation fails if the path exists, so no one else has this folder.

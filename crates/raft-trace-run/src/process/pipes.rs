@@ -91,7 +91,8 @@ mod ends {
 
     impl Ends {
         pub(super) fn new(mut stdin: ChildStdin, mut stdout: ChildStdout) -> io::Result<Ends> {
-            let ((inputs, to_write), (was_read, outputs)) = (mpsc::channel::<Vec<u8>>(), mpsc::sync_channel(1));
+            let (inputs, to_write) = mpsc::channel::<Vec<u8>>();
+            let (was_read, outputs) = mpsc::sync_channel(1);
             thread::Builder::new().spawn(move || to_write.iter().try_for_each(|bytes| stdin.write_all(&bytes)))?;
             thread::Builder::new().spawn(move || {
                 let mut buffer = [0; 8_192];

@@ -105,7 +105,7 @@ mod tests {
             until_us: at_us,
         };
         let story: Vec<StoryLine> = (0..8).map(line).collect();
-        let times = |count| -> Vec<u64> { most_relevant(&story, count, 5).iter().map(|it| it.0).collect() };
+        let times = |count| -> Vec<u64> { most_relevant(&story, count, 5).iter().map(|line| line.0).collect() };
         assert_eq!(times(2), [2, 4]);
         assert_eq!(times(4), [0, 2, 4, 5]);
         assert_eq!(times(9).len(), 8);

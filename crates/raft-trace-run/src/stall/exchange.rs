@@ -22,51 +22,51 @@ impl Exchange {
     /// `absent` servers are cut off on purpose, so what they repeat says nothing.
     pub(crate) fn find(history: &History, from_us: u64, suspect: Option<ServerId>, absent: Group) -> Option<Exchange> {
         let start = history.position_at(from_us) as u32;
-        let is_present = |it: &Flight| it.message.from.is_none_or(|id| absent >> id.0 & 1 == 0);
+        let is_present = |flight: &Flight| flight.message.from.is_none_or(|id| absent >> id.0 & 1 == 0);
         let recent = || {
             history
                 .messages()
                 .iter()
-                .filter(|it| it.sent >= Some(start) && is_present(it))
+                .filter(|flight| flight.sent >= Some(start) && is_present(flight))
         };
         // Each list is in the order in which its replies were sent.
         let mut replies: BTreeMap<_, Vec<&Flight>> = BTreeMap::new();
-        for reply in recent().filter(|it| is_reply(it.message.kind)) {
+        for reply in recent().filter(|flight| is_reply(flight.message.kind)) {
             replies
                 .entry((reply.message.to, reply.message.from))
                 .or_default()
                 .push(reply);
         }
         let mut exchanges = BTreeMap::new();
-        for &request in recent().filter(|it| it.arrived && is_request(it.message.kind)) {
+        for &request in recent().filter(|flight| flight.arrived && is_request(flight.message.kind)) {
             let Message {
                 from, to, kind, index, ..
             } = request.message;
             let replies = replies.get(&(from, to)).map_or(&[][..], Vec::as_slice);
-            let reply = replies.get(replies.partition_point(|it| it.sent < Some(request.ended)));
+            let reply = replies.get(replies.partition_point(|reply| reply.sent < Some(request.ended)));
             let reply = reply
-                .filter(|it| reply_kind(kind) == Some(it.message.kind))
-                .map(|it| **it);
-            let key = (from, to, kind as u8, index, reply.map(|it| it.message.accepts));
-            let count = exchanges.get(&key).map_or(0, |it: &Exchange| it.count) + 1;
+                .filter(|reply| reply_kind(kind) == Some(reply.message.kind))
+                .map(|reply| **reply);
+            let key = (from, to, kind as u8, index, reply.map(|reply| reply.message.accepts));
+            let count = exchanges.get(&key).map_or(0, |exchange: &Exchange| exchange.count) + 1;
             exchanges.insert(key, Exchange { request, reply, count });
         }
         // An exchange that has stopped is not what holds the cluster up.
         let end_us = history.events().last()?.at_us;
-        let goes_on = |it: &Exchange| {
-            history.events()[it.request.ended as usize].at_us >= end_us - end_us.saturating_sub(from_us) / 4
+        let goes_on = |exchange: &Exchange| {
+            history.events()[exchange.request.ended as usize].at_us >= end_us - end_us.saturating_sub(from_us) / 4
         };
         let repeated = exchanges
             .into_values()
-            .filter(|it| it.count >= REPEATS_MIN && goes_on(it));
-        repeated.max_by_key(|it| {
-            let has_suspect = [it.request.message.from, it.request.message.to].contains(&suspect);
-            (has_suspect, it.is_refused(), it.count)
+            .filter(|exchange| exchange.count >= REPEATS_MIN && goes_on(exchange));
+        repeated.max_by_key(|exchange| {
+            let has_suspect = [exchange.request.message.from, exchange.request.message.to].contains(&suspect);
+            (has_suspect, exchange.is_refused(), exchange.count)
         })
     }
 
     pub(crate) fn is_refused(&self) -> bool {
-        self.reply.is_some_and(|it| it.message.accepts == Some(false))
+        self.reply.is_some_and(|reply| reply.message.accepts == Some(false))
     }
 
     /// A heading and one line for each message. `reply_fields` can supply the fields that a trace does not have.

@@ -12,7 +12,8 @@ pub(crate) fn stuck_candidate(history: &History, healed_us: u64) -> Option<Evide
     let state = history.state(history.events().len());
     let at_heal = history.state(history.position_at(healed_us));
     ids(history).find_map(|id| {
-        let (server, voter) = (state.server(id), ids(history).find(|&other| other != id)?);
+        let server = state.server(id);
+        let voter = ids(history).find(|&other| other != id)?;
         let requests = delivered(history, &state, MessageKind::RequestVote, [id, voter]);
         let event = requests.last()?.sent? as usize;
         let has_stayed = server.role == Role::Candidate && server.term? <= at_heal.server(id).term? + 1;
@@ -28,7 +29,11 @@ pub(crate) fn stuck_candidate(history: &History, healed_us: u64) -> Option<Evide
 pub(crate) fn lockstep(history: &History, healed_us: u64, timeout_us: u64) -> Option<Evidence> {
     let mut terms: BTreeMap<u64, BTreeMap<ServerId, u32>> = BTreeMap::new();
     let healed = history.position_at(healed_us);
-    for flight in history.messages().iter().filter(|it| it.sent >= Some(healed as u32)) {
+    for flight in history
+        .messages()
+        .iter()
+        .filter(|flight| flight.sent >= Some(healed as u32))
+    {
         match (
             flight.message.kind,
             flight.message.term,
@@ -70,7 +75,8 @@ pub(super) fn stuck_leader(history: &History, state: &State, leader: ServerId) -
 fn wrong_previous_term(history: &History, state: &State, pair: [ServerId; 2]) -> Option<Evidence> {
     let requests = delivered(history, state, MessageKind::AppendEntries, pair);
     let last = repeated(&requests)?;
-    let (index, claimed) = (last.message.index?, last.message.index_term?);
+    let index = last.message.index?;
+    let claimed = last.message.index_term?;
     let actual = match index {
         0 => 0,
         _ => history.entry(state.server(pair[0]).log.get(index)?).term?,
@@ -89,14 +95,16 @@ fn wrong_previous_term(history: &History, state: &State, pair: [ServerId; 2]) ->
 
 fn not_adopted(history: &History, state: &State, pair: [ServerId; 2]) -> Option<Evidence> {
     let requests = delivered(history, state, MessageKind::AppendEntries, pair);
-    let (old, own) = (requests.iter().rev().nth(REPEATS_MIN)?, state.server(pair[1]).commit?);
+    let old = requests.iter().rev().nth(REPEATS_MIN)?;
+    let own = state.server(pair[1]).commit?;
     let confirmed = old.message.index? + u64::from(old.message.entries);
-    let (told, replies) = (old.message.commit?.min(confirmed), replies(history, state, pair));
+    let told = old.message.commit?.min(confirmed);
+    let replies = replies(history, state, pair);
     let is_accepted = replies
         .iter()
         .rev()
         .take(2 * REPEATS_MIN)
-        .all(|it| it.message.accepts == Some(true));
+        .all(|reply| reply.message.accepts == Some(true));
     (told > own && is_accepted && !replies.is_empty()).then(|| Evidence {
         event: old.ended as usize,
         what: texts::commit_stayed(history.name(pair[1]), told, own),
@@ -141,18 +149,25 @@ fn ids(history: &History) -> impl Iterator<Item = ServerId> + use<> {
 /// The delivered messages of this kind from the sender's last term.
 fn delivered<'a>(history: &'a History, state: &State, kind: MessageKind, [from, to]: [ServerId; 2]) -> Vec<&'a Flight> {
     let wanted = (kind, Some(from), Some(to), state.server(from).term);
-    let is_wanted = |it: &&Flight| (it.message.kind, it.message.from, it.message.to, it.message.term) == wanted;
+    let is_wanted = |flight: &&Flight| {
+        (
+            flight.message.kind,
+            flight.message.from,
+            flight.message.to,
+            flight.message.term,
+        ) == wanted
+    };
     history
         .messages()
         .iter()
-        .filter(|it| it.arrived)
+        .filter(|flight| flight.arrived)
         .filter(is_wanted)
         .collect()
 }
 
 fn replies<'a>(history: &'a History, state: &State, [leader, follower]: [ServerId; 2]) -> Vec<&'a Flight> {
     let mut replies = delivered(history, state, MessageKind::AppendEntriesReply, [follower, leader]);
-    replies.retain(|it| it.message.term == state.server(leader).term);
+    replies.retain(|reply| reply.message.term == state.server(leader).term);
     replies
 }
 
@@ -162,6 +177,6 @@ fn repeated<'a>(requests: &[&'a Flight]) -> Option<&'a Flight> {
     let same = requests
         .iter()
         .rev()
-        .take_while(|it| it.message.index == last.message.index);
+        .take_while(|request| request.message.index == last.message.index);
     (same.count() >= REPEATS_MIN).then_some(last)
 }

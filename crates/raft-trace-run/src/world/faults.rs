@@ -23,7 +23,8 @@ impl VirtualWorld<'_, '_> {
     }
 
     pub(super) fn act(&mut self, group: Group, action: StepAction) -> Result<(), Halt> {
-        let (servers, all) = (self.script.servers, self.servers_where(|_| true));
+        let servers = self.script.servers;
+        let all = self.servers_where(|_| true);
         let (group, up) = (
             group & all,
             group & self.servers_where(|server| self.hosts[server].is_up),

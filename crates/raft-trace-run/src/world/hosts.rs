@@ -81,7 +81,8 @@ impl VirtualWorld<'_, '_> {
 
     pub(super) fn crash(&mut self, server: usize) {
         let host = &mut self.hosts[server];
-        let (saving, mut unread) = (host.saving.take(), std::mem::take(&mut host.inbox));
+        let saving = host.saving.take();
+        let mut unread = std::mem::take(&mut host.inbox);
         host.crashes += 1;
         (host.is_up, host.alarm_us, host.paused_until_us) = (false, None, 0);
         let key = [server as u64, u64::MAX - 1, host.crashes];
@@ -226,7 +227,8 @@ impl VirtualWorld<'_, '_> {
     /// Stops a candidate that campaigns without pause. It would reach the message limit too, but only after many
     /// seconds.
     fn count_campaign(&mut self, server: usize, answer: &Answer) -> Result<(), Halt> {
-        let (before, host) = (&self.recorder.servers[server], &mut self.hosts[server]);
+        let before = &self.recorder.servers[server];
+        let host = &mut self.hosts[server];
         host.campaigns += u64::from(answer.role.unwrap_or(before.role) == Role::Candidate && answer.term > before.term);
         if host.campaigns < CAMPAIGNS_MAX {
             return Ok(());
@@ -280,7 +282,8 @@ impl VirtualWorld<'_, '_> {
 
     fn set_alarm(&mut self, server: usize, input: &Input, wake_us: Option<u64>) -> Result<(), String> {
         let Some(wake_us) = wake_us else { return Ok(()) };
-        let (host, after_us) = (&mut self.hosts[server], wake_us.saturating_sub(self.now_us).max(1));
+        let host = &mut self.hosts[server];
+        let after_us = wake_us.saturating_sub(self.now_us).max(1);
         if *input == Input::Time {
             host.busy_alarms = if after_us < BUSY_US { host.busy_alarms + 1 } else { 0 };
         }

@@ -32,8 +32,8 @@ impl VirtualWorld<'_, '_> {
                 .queue
                 .first_key_value()
                 .map_or(self.now_us, |(&(at_us, _), _)| at_us);
-            let running =
-                self.servers_where(|it| self.hosts[it].is_up && self.now_us >= self.hosts[it].paused_until_us);
+            let running = self
+                .servers_where(|server| self.hosts[server].is_up && self.now_us >= self.hosts[server].paused_until_us);
             let Some(lab) = &mut self.cluster.lab else {
                 return Ok(());
             };
@@ -44,7 +44,8 @@ impl VirtualWorld<'_, '_> {
                 return Ok(());
             };
             self.now_us = at_us;
-            let (input, message) = (Input::Time, None);
+            let input = Input::Time;
+            let message = None;
             self.call(server, HostTask { input, message })?;
         }
     }
@@ -63,7 +64,7 @@ impl VirtualWorld<'_, '_> {
         let slot = self.story.len();
         let Some(series) = self
             .write_series
-            .filter(|it| it.server == server && it.slot + 1 == slot)
+            .filter(|series| series.server == server && series.slot + 1 == slot)
         else {
             self.write_series = self.script.lab.map(|_| WriteSeries {
                 server,
@@ -72,7 +73,8 @@ impl VirtualWorld<'_, '_> {
             });
             return false;
         };
-        let (first, server) = (series.first_id, name(server));
+        let first = series.first_id;
+        let server = name(server);
         self.story[series.slot].what = texts::writes(first, id, &server);
         true
     }

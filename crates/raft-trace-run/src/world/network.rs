@@ -107,7 +107,8 @@ impl VirtualWorld<'_, '_> {
             self.lose(&packet.message, [from, to], id);
             return Ok(());
         }
-        let (input, message) = (Input::Receive(packet.message), Some((from, id)));
+        let input = Input::Receive(packet.message);
+        let message = Some((from, id));
         self.deliver(to, HostTask { input, message })
     }
 

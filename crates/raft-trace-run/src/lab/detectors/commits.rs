@@ -19,10 +19,10 @@ pub(super) fn unearned_match(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> Option<
     reliances(inquiry, clues).into_iter().find_map(|(event, values)| {
         let state = inquiry.history.state(event as usize + 1);
         let index = *values.start();
-        let leader = Some(state.server(inquiry.id(event))).filter(|it| it.role == Role::Leader)?;
+        let leader = Some(state.server(inquiry.id(event))).filter(|server| server.role == Role::Leader)?;
         let lacks = |&follower: &usize| inquiry.shares(&state.servers()[follower], leader, index) == Some(false);
         (0..state.servers().len()).filter(lacks).find_map(|follower| {
-            let write = match_index(inquiry, event, follower).filter(|it| values.contains(&it.index()))?;
+            let write = match_index(inquiry, event, follower).filter(|write| values.contains(&write.index()))?;
             blame_match(inquiry, event, ServerId(follower as u16), write)
         })
     })
@@ -32,8 +32,9 @@ pub(super) fn unearned_match(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> Option<
 pub(super) fn commit_of_earlier_term(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> Option<Proof> {
     let rule = clues.violation?.rule.filter(|&rule| rule == Rule::CommitOwnTermOnly)?;
     commits(clues).find_map(|(event, _)| {
-        let leader = Some(inquiry.after(event)).filter(|it| it.role == Role::Leader)?;
-        let (index, term) = (leader.commit?, leader.term?);
+        let leader = Some(inquiry.after(event)).filter(|server| server.role == Role::Leader)?;
+        let index = leader.commit?;
+        let term = leader.term?;
         let entry_term = inquiry.history.entry(leader.log.get(index)?).term?;
         let write = inquiry.write(event, Field::Commit)?;
         let what = texts::committed_earlier_term(inquiry.name(event), term, index, entry_term);
@@ -49,7 +50,7 @@ pub(super) fn heartbeat_beyond_match(inquiry: Inquiry<'_>, clues: &Clues<'_>) ->
         let told = inquiry
             .fields(heartbeat)
             .iter()
-            .find(|it| it.name == "Commit")?
+            .find(|field| field.name == "Commit")?
             .number()?;
         let sent = heartbeat.sent?;
         let matched = match_index(inquiry, sent, inquiry.server(event))?.new;
@@ -83,11 +84,11 @@ pub(super) fn lowered_commit(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> Option<
         }
         (_, Some(harm)) if harm.kind == HarmKind::Panic => {
             let inputs = harm.inputs(inquiry.run);
-            let input = |kind| inputs.iter().copied().find(|it| it.kind == kind);
+            let input = |kind| inputs.iter().copied().find(|write| write.kind == kind);
             let applied = input(Field::Applied)?;
-            let commit = input(Field::Commit).filter(|it| it.new < applied.new)?;
+            let commit = input(Field::Commit).filter(|write| write.new < applied.new)?;
             let mut writes = inquiry.run.journal.before(harm.server, u64::MAX);
-            writes.find(|it| it.field == commit.field && applied.new <= it.old)?
+            writes.find(|write| write.field == commit.field && applied.new <= write.old)?
         }
         _ => return None,
     };
@@ -110,46 +111,49 @@ fn reliances(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> Vec<(u32, RangeInclusiv
     let mut found = Vec::new();
     for (event, index) in commits(clues) {
         let state = inquiry.history.state(event as usize + 1);
-        let (servers, committer) = (state.servers(), state.server(inquiry.id(event)));
+        let servers = state.servers();
+        let committer = state.server(inquiry.id(event));
         let holders = servers
             .iter()
-            .filter(|it| inquiry.shares(it, committer, index) == Some(true));
-        if holders.count() * 2 <= servers.len() && inquiry.has(event, |it| matches!(it, Change::Commit(_))) {
+            .filter(|server| inquiry.shares(server, committer, index) == Some(true));
+        if holders.count() * 2 <= servers.len() && inquiry.has(event, |change| matches!(change, Change::Commit(_))) {
             found.push((event, index..=u64::MAX));
         }
-        found.extend(misleading_heartbeat(inquiry, event, index).and_then(|it| Some((it.sent?, index..=u64::MAX))));
+        found.extend(
+            misleading_heartbeat(inquiry, event, index).and_then(|heartbeat| Some((heartbeat.sent?, index..=u64::MAX))),
+        );
     }
     let refused = clues
         .stall
-        .and_then(|it| it.exchange.as_ref())
-        .filter(|it| it.is_refused());
-    let request = refused.and_then(|it| it.request.sent.zip(it.request.message.index));
+        .and_then(|stall| stall.exchange.as_ref())
+        .filter(|exchange| exchange.is_refused());
+    let request = refused.and_then(|exchange| exchange.request.sent.zip(exchange.request.message.index));
     found.extend(request.map(|(event, index)| (event, index..=index)));
     found
 }
 
 /// Compares a write to matchIndex with the replies that the leader had received by `event`.
 fn blame_match(inquiry: Inquiry<'_>, event: u32, follower: ServerId, write: &Write) -> Option<Proof> {
-    let (elected, term) = (inquiry.election(event)?, inquiry.after(event).term);
+    let elected = inquiry.election(event)?;
+    let term = inquiry.after(event).term;
     let kinds = [MessageKind::AppendEntriesReply, MessageKind::InstallSnapshotReply];
     let replies = inquiry.inbox(event).filter(|Flight { message, .. }| {
         kinds.contains(&message.kind) && message.from == Some(follower) && message.accepts != Some(false)
     });
     let mut acknowledged = 0;
-    for reply in replies.clone().filter(|it| it.message.term >= term) {
+    for reply in replies.clone().filter(|reply| reply.message.term >= term) {
         // A reply without an index may cover anything. If the value comes from a reply, the follower can be at fault.
         acknowledged = acknowledged.max(reply.message.index?);
-        let is_copied = inquiry
-            .fields(reply)
-            .iter()
-            .any(|it| !it.name.ends_with("Term") && it.number().is_some_and(|number| number.abs_diff(write.new) <= 1));
+        let is_copied = inquiry.fields(reply).iter().any(|field| {
+            !field.name.ends_with("Term") && field.number().is_some_and(|number| number.abs_diff(write.new) <= 1)
+        });
         if is_copied && !inquiry.run.is_tinykv || write.index() <= acknowledged {
             return None;
         }
     }
     let is_stale = |reply: &Flight| reply.message.term < term && inquiry.at_us(reply.ended) == write.us;
     let role = inquiry.write(elected, Field::Role);
-    let proof = if write.us < role.map_or(inquiry.at_us(elected), |it| it.us) {
+    let proof = if write.us < role.map_or(inquiry.at_us(elected), |role| role.us) {
         let what = texts::became_leader(inquiry.name(event));
         Proof::new(Cause::MatchNotReset, Place::new(what, &role?.at))
     } else if replies.clone().any(is_stale) {
@@ -166,7 +170,7 @@ fn blame_match(inquiry: Inquiry<'_>, event: u32, follower: ServerId, write: &Wri
 fn match_index(inquiry: Inquiry<'_>, event: u32, follower: usize) -> Option<&Write> {
     let journal = &inquiry.run.journal;
     let mut writes = journal.before(inquiry.server(event), inquiry.at_us(event));
-    writes.find(|it| it.kind == Field::Match && journal.is_about(it, follower))
+    writes.find(|write| write.kind == Field::Match && journal.is_about(write, follower))
 }
 
 /// The TinyKV heartbeat for which a follower has committed an entry that the heartbeat's sender does not have.

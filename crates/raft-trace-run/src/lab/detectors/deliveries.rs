@@ -13,40 +13,42 @@ use crate::server::name;
 
 /// A save erases the snapshot that a restart or a follower then needs.
 pub(super) fn erased_snapshot(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> Option<Proof> {
-    let (harm, journal) = (clues.harm?, &inquiry.run.journal);
+    let harm = clues.harm?;
+    let journal = &inquiry.run.journal;
     let server = match harm.kind {
         HarmKind::Gap if harm.other.is_restart() => harm.server,
         // A leader has sent what was left on its disk.
         HarmKind::Snapshot => inquiry.server(inquiry.last_snapshot(harm.server)?.sent?),
         _ => return None,
     };
-    let is_size = |it: &&Write| it.server == server && it.kind == Field::SavedSnapshot && !it.is_first;
+    let is_size = |write: &&Write| write.server == server && write.kind == Field::SavedSnapshot && !write.is_first;
     let mut sizes = journal.all().iter().filter(is_size).rev();
     let (erasure, save) = (sizes.next()?, sizes.next()?);
     // After a restart, the line may be right to pass a field that should have been restored.
     let is_same_life = journal
         .life(server, erasure.us)
         .iter()
-        .any(|&it| std::ptr::eq(it, save));
+        .any(|&write| std::ptr::eq(write, save));
     let line = Place::new(texts::saved_without_snapshot(name(server)), &erasure.at);
     (harm.other.index == 0 && erasure.new == 0 && is_same_life).then(|| Proof::new(Cause::ErasedSnapshot, line))
 }
 
 /// The constructor leaves the last applied index below the state machine's, and the server goes on from there.
 pub(super) fn applied_not_restored(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> Option<Proof> {
-    let (harm, journal) = (clues.harm?, &inquiry.run.journal);
+    let harm = clues.harm?;
+    let journal = &inquiry.run.journal;
     let initial = applied(inquiry, harm).last()?;
     let restored = match harm.kind {
         HarmKind::Repeat if harm.other.is_restart() => harm.other.index,
         HarmKind::Panic if harm.index_out_of_range()? < 0 && harm.uses(inquiry.run, initial) => {
             journal
                 .last(harm.server, initial.us, Field::SavedSnapshot)
-                .filter(|it| it.new > 0)?;
+                .filter(|save| save.new > 0)?;
             i64::try_from(inquiry.at_end(harm.server)?.snapshot).ok()?
         }
         _ => return None,
     };
-    let is_stepwise = applied(inquiry, harm).all(|it| it.is_first || it.old < it.new);
+    let is_stepwise = applied(inquiry, harm).all(|write| write.is_first || write.old < write.new);
     let built = journal.last(harm.server, u64::MAX, Field::Built)?;
     let line = Place::new(lab_code::built(name(harm.server)), &built.at);
     let what = texts::began_below(name(harm.server), &initial.field, initial.new, restored);
@@ -56,7 +58,9 @@ pub(super) fn applied_not_restored(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> O
 
 /// What the server has skipped arrives after all.
 pub(super) fn overtaken_delivery(_: Inquiry<'_>, clues: &Clues<'_>) -> Option<Proof> {
-    let harm = clues.harm.filter(|it| it.kind == HarmKind::Gap && it.is_overtaken)?;
+    let harm = clues
+        .harm
+        .filter(|harm| harm.kind == HarmKind::Gap && harm.is_overtaken)?;
     let cause = match harm.senders_differ {
         true => Cause::TwoSenders,
         false => Cause::WrongOrder,
@@ -69,14 +73,14 @@ pub(super) fn overtaken_delivery(_: Inquiry<'_>, clues: &Clues<'_>) -> Option<Pr
 pub(super) fn outdated_snapshot(_: Inquiry<'_>, clues: &Clues<'_>) -> Option<Proof> {
     let harm = clues
         .harm
-        .filter(|it| it.kind == HarmKind::Gap && it.other.is_outdated)?;
+        .filter(|harm| harm.kind == HarmKind::Gap && harm.other.is_outdated)?;
     Some(Proof::new(Cause::OutdatedSnapshot, harm.other.place()))
 }
 
 /// One write moves the last applied index over exactly the entries that are missing.
 pub(super) fn applied_skips(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> Option<Proof> {
-    let harm = clues.harm.filter(|it| it.kind == HarmKind::Gap)?;
-    let skips = |it: &&Write| !it.is_first && it.old <= harm.other.index && it.new == harm.this.index - 1;
+    let harm = clues.harm.filter(|harm| harm.kind == HarmKind::Gap)?;
+    let skips = |write: &&Write| !write.is_first && write.old <= harm.other.index && write.new == harm.this.index - 1;
     let write = applied(inquiry, harm).find(skips)?;
     // A restarted server is right to skip to its log's start. It is the snapshot on its disk that is wrong.
     let restarted_at = inquiry.start(harm.server).map(|event| inquiry.after(event).log.base());
@@ -86,8 +90,8 @@ pub(super) fn applied_skips(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> Option<P
 
 /// A write moves the last applied index back below the repeated entry.
 pub(super) fn applied_moves_back(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> Option<Proof> {
-    let harm = clues.harm.filter(|it| it.kind == HarmKind::Repeat)?;
-    let write = applied(inquiry, harm).find(|it| it.new < harm.this.index && harm.this.index <= it.old)?;
+    let harm = clues.harm.filter(|harm| harm.kind == HarmKind::Repeat)?;
+    let write = applied(inquiry, harm).find(|write| write.new < harm.this.index && harm.this.index <= write.old)?;
     Some(Proof::new(Cause::AppliedMovesBack, Place::of_write(write)))
 }
 
@@ -99,7 +103,7 @@ pub(super) fn entry_after_its_snapshot(inquiry: Inquiry<'_>, clues: &Clues<'_>) 
     }
     let cause = if harm.senders_differ {
         Cause::SnapshotOvertakes
-    } else if applied(inquiry, harm).map(|it| it.new).max()? < harm.other.index {
+    } else if applied(inquiry, harm).map(|write| write.new).max()? < harm.other.index {
         Cause::AppliedBehindSnapshot
     } else {
         return None;
@@ -114,5 +118,5 @@ fn applied<'a>(inquiry: Inquiry<'a>, harm: &Harm) -> impl Iterator<Item = &'a Wr
         _ => inquiry.end_us,
     };
     let writes = inquiry.run.journal.before(harm.server, until_us);
-    writes.filter(|it| it.kind == Field::Applied)
+    writes.filter(|write| write.kind == Field::Applied)
 }

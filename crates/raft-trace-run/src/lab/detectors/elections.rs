@@ -26,17 +26,19 @@ pub(super) fn new_term_on_winning(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> Op
 /// A line makes a server the leader, although it has not received a majority's votes from its term.
 pub(super) fn too_few_votes(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> Option<Proof> {
     elections(inquiry, clues).into_iter().find_map(|event| {
-        let (term, servers) = (inquiry.after(event).term?, inquiry.history.servers().len());
+        let term = inquiry.after(event).term?;
+        let servers = inquiry.history.servers().len();
         let votes = votes_received(inquiry, event, term).filter(|votes| votes * 2 <= servers)?;
-        let last = vote_replies(inquiry, event).max_by_key(|it| it.ended)?;
+        let last = vote_replies(inquiry, event).max_by_key(|reply| reply.ended)?;
         let cause = match last.message.accepts == Some(true) && last.message.term < Some(term) {
             true => Cause::Breaks(Rule::MatchVoteTerm),
             false => Cause::LeadsWithoutMajority,
         };
         // The function that reads the reply's verdict is the one that counts.
-        let flags = inquiry.fields(last).iter().filter(|it| it.is_flag());
-        let focus = Focus::Using(flags.map(|it| it.name.clone()).collect());
-        let (who, write) = (inquiry.name(event), inquiry.write(event, Field::Role)?);
+        let flags = inquiry.fields(last).iter().filter(|field| field.is_flag());
+        let focus = Focus::Using(flags.map(|flag| flag.name.clone()).collect());
+        let who = inquiry.name(event);
+        let write = inquiry.write(event, Field::Role)?;
         let line = Place::new(texts::became_leader(who), &write.at).with_focus(focus);
         let what = texts::led_with_votes(who, term, votes, servers);
         Some(Proof::new(cause, line).with_evidence(inquiry.at_us(event), what))
@@ -45,8 +47,10 @@ pub(super) fn too_few_votes(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> Option<P
 
 /// A request changes the violation's entries, although its sender has never won the request's term.
 pub(super) fn request_of_non_leader(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> Option<Proof> {
-    let (history, violation) = (inquiry.history, clues.violation?);
-    let (last_index, steps) = (*indexes(violation)?.end(), violation.steps());
+    let history = inquiry.history;
+    let violation = clues.violation?;
+    let last_index = *indexes(violation)?.end();
+    let steps = violation.steps();
     let removes = |change: &Change| match *change {
         Change::Log(slot) => (history.log_change(slot).0.removes_from).is_some_and(|first| first <= last_index),
         _ => false,
@@ -57,7 +61,8 @@ pub(super) fn request_of_non_leader(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> 
             && (inquiry.has(flight.ended, removes) || steps.iter().any(|step| step.event == flight.ended))
     };
     history.messages().iter().filter(is_involved).find_map(|flight| {
-        let (sent, term) = (flight.sent?, flight.message.term?);
+        let sent = flight.sent?;
+        let term = flight.message.term?;
         let has_majority = votes_received(inquiry, sent, term)? * 2 > history.servers().len();
         (!has_majority && !has_led(history, inquiry.id(sent), term)).then(|| {
             let what = texts::sent_without_winning(inquiry.name(sent), term);
@@ -76,8 +81,8 @@ pub(super) fn vote_for_outdated_log(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> 
             return None;
         };
         let wanted = (MessageKind::RequestVote, Some(candidate), Some(term));
-        let mut requests = inquiry.inbox(vote.event).map(|it| it.message);
-        let request = requests.find(|it| (it.kind, it.from, it.term) == wanted)?;
+        let mut requests = inquiry.inbox(vote.event).map(|flight| flight.message);
+        let request = requests.find(|request| (request.kind, request.from, request.term) == wanted)?;
         let log = inquiry.before(vote.event).log;
         let own = (
             inquiry.history.entry(log.get(log.last_index())?).term?,
@@ -97,22 +102,28 @@ fn elections(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> Vec<u32> {
     let is_about_leader = |step: &Step| matches!(step.fact, Fact::Elected { .. } | Fact::Lacks { .. });
     let events = steps
         .filter(is_about_leader)
-        .filter_map(|it| inquiry.election(it.event));
-    events.filter(|&it| inquiry.before(it).role != Role::Leader).collect()
+        .filter_map(|step| inquiry.election(step.event));
+    events
+        .filter(|&event| inquiry.before(event).role != Role::Leader)
+        .collect()
 }
 
 /// The votes from a term that have reached the event's server, including its own. `None` if the run does not show
 /// which replies grant a vote.
 fn votes_received(inquiry: Inquiry<'_>, event: u32, term: u64) -> Option<usize> {
     let mut messages = inquiry.history.messages().iter();
-    messages.find(|it| (it.message.kind, it.message.accepts) == (MessageKind::RequestVoteReply, Some(true)))?;
-    let replies = vote_replies(inquiry, event).map(|it| it.message);
-    let grants = replies.filter(|it| (it.accepts, it.term) == (Some(true), Some(term)));
-    let voters: BTreeSet<_> = grants.filter_map(|it| it.from).chain([inquiry.id(event)]).collect();
+    messages
+        .find(|flight| (flight.message.kind, flight.message.accepts) == (MessageKind::RequestVoteReply, Some(true)))?;
+    let replies = vote_replies(inquiry, event).map(|flight| flight.message);
+    let grants = replies.filter(|reply| (reply.accepts, reply.term) == (Some(true), Some(term)));
+    let voters: BTreeSet<_> = grants
+        .filter_map(|grant| grant.from)
+        .chain([inquiry.id(event)])
+        .collect();
     Some(voters.len())
 }
 
 fn vote_replies(inquiry: Inquiry<'_>, event: u32) -> impl Iterator<Item = &Flight> {
     let inbox = inquiry.inbox(event);
-    inbox.filter(|it| it.message.kind == MessageKind::RequestVoteReply)
+    inbox.filter(|flight| flight.message.kind == MessageKind::RequestVoteReply)
 }

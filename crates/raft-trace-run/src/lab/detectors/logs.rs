@@ -15,12 +15,13 @@ use crate::stall::Suspect;
 
 /// A server that lost entries in a crash had not saved anything since it appended them.
 pub(super) fn unsaved_entries(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> Option<Proof> {
-    let (rule, journal) = (Rule::PersistBeforeAcknowledge, &inquiry.run.journal);
+    let rule = Rule::PersistBeforeAcknowledge;
+    let journal = &inquiry.run.journal;
     let event = log_step(clues, &[rule])?.event;
     let unsaved = journal.unsaved(inquiry.server(event), inquiry.at_us(event).checked_sub(1)?);
     let append = unsaved
         .into_iter()
-        .find(|it| it.kind == Field::Log && it.new > it.kept)?;
+        .find(|write| write.kind == Field::Log && write.new > write.kept)?;
     let proof = Proof::new(Cause::Breaks(rule), Place::of_write(append));
     Some(proof.with_evidence(append.us, texts::never_saved(inquiry.name(event))))
 }
@@ -32,7 +33,7 @@ pub(super) fn request_from_earlier_term(inquiry: Inquiry<'_>, clues: &Clues<'_>)
     let (theirs, own) = (request.message.term?, inquiry.before(request.ended).term?);
     let write = inquiry
         .log_write(event)
-        .filter(|it| it.us == inquiry.at_us(request.ended))?;
+        .filter(|write| write.us == inquiry.at_us(request.ended))?;
     let proof = Proof::new(Cause::Breaks(Rule::RefuseLowerTerm), Place::of_write(write));
     (theirs < own).then(|| proof.with_evidence(write.us, texts::obeyed_earlier_term(inquiry.name(event), own, theirs)))
 }
@@ -43,12 +44,10 @@ pub(super) fn needless_removal(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> Optio
     let Fact::Removed { first, .. } = step.fact else {
         return None;
     };
-    let (request, state) = (
-        inquiry.last_request(step.event)?,
-        inquiry.history.state(step.event as usize),
-    );
+    let request = inquiry.last_request(step.event)?;
+    let state = inquiry.history.state(step.event as usize);
     let is_needless = inquiry.shares(state.server(request.message.from?), state.server(step.server), first)?;
-    let write = inquiry.log_write(step.event).filter(|it| it.removes_entries())?;
+    let write = inquiry.log_write(step.event).filter(|write| write.removes_entries())?;
     let cause = Cause::Breaks(clues.violation?.rule?);
     is_needless.then(|| Proof::new(cause, Place::of_write(write)))
 }
@@ -61,10 +60,11 @@ pub(super) fn wrong_previous_term(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> Op
 
 /// A TinyKV follower overwrites an entry, but `stabled` goes on saying that the storage has it.
 pub(super) fn stabled_not_lowered(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> Option<Proof> {
-    let harm = clues.harm.filter(|it| it.kind == HarmKind::Unsaved)?;
-    let (index, journal): (i64, _) = (harm.text.parse().ok()?, &inquiry.run.journal);
+    let harm = clues.harm.filter(|harm| harm.kind == HarmKind::Unsaved)?;
+    let index: i64 = harm.text.parse().ok()?;
+    let journal = &inquiry.run.journal;
     let received = |event: &u32| {
-        inquiry.server(*event) == harm.server && inquiry.has(*event, |it| matches!(it, Change::Received(_)))
+        inquiry.server(*event) == harm.server && inquiry.has(*event, |change| matches!(change, Change::Received(_)))
     };
     let events = (0..inquiry.history.events().len() as u32).rev().filter(received);
     let overwrite = events
@@ -78,10 +78,10 @@ pub(super) fn stabled_not_lowered(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> Op
         })?;
     let stabled = journal
         .before(harm.server, u64::MAX)
-        .filter(|it| it.name() == "stabled");
-    let before = stabled.clone().find(|it| it.us < overwrite.us)?;
-    let mut values = stabled.take_while(|it| it.us >= overwrite.us).chain([before]);
-    let stays = values.all(|it| it.new >= index);
+        .filter(|write| write.name() == "stabled");
+    let before = stabled.clone().find(|write| write.us < overwrite.us)?;
+    let mut values = stabled.take_while(|write| write.us >= overwrite.us).chain([before]);
+    let stays = values.all(|write| write.new >= index);
     stays.then(|| Proof::new(Cause::StabledNotLowered, Place::of_write(overwrite)))
 }
 
@@ -90,5 +90,5 @@ fn log_step(clues: &Clues<'_>, rules: &[Rule]) -> Option<Step> {
     let violation = clues.violation?;
     violation.rule.filter(|rule| rules.contains(rule))?;
     let mut steps = violation.steps().into_iter();
-    steps.find(|it| matches!(it.fact, Fact::Removed { .. } | Fact::Has { .. }))
+    steps.find(|step| matches!(step.fact, Fact::Removed { .. } | Fact::Has { .. }))
 }

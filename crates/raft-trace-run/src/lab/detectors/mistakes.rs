@@ -18,7 +18,7 @@ pub(super) fn traced_mistake(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> Option<
         return None;
     };
     let line = match (inquiry.sent(event), &mistake.reach) {
-        (Some(sent), _) => inquiry.place(Some(sent).filter(|it| has_effect(inquiry, it))?),
+        (Some(sent), _) => inquiry.place(Some(sent).filter(|flight| has_effect(inquiry, flight))?),
         (None, Reach::SecondVote(_)) => Place::of_write(inquiry.write(event, Field::Vote)?),
         (None, Reach::Refusals | Reach::Leadership(_)) => Place::of_write(inquiry.write(event, Field::Term)?),
         (None, Reach::Entries(_)) => {
@@ -42,10 +42,12 @@ pub(super) fn traced_mistake(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> Option<
 fn has_effect(inquiry: Inquiry<'_>, flight: &Flight) -> bool {
     let changes = |event: u32, kinds: &[Field]| {
         let mut writes = kinds.iter().filter_map(|&kind| inquiry.write(event, kind));
-        writes.any(|it| it.us == inquiry.at_us(event))
+        writes.any(|write| write.us == inquiry.at_us(event))
     };
     flight.message.kind != MessageKind::AppendEntriesReply
-        || flight.sent.is_some_and(|it| changes(it, &[Field::Log, Field::Commit]))
+        || flight
+            .sent
+            .is_some_and(|sent| changes(sent, &[Field::Log, Field::Commit]))
         || flight.arrived && changes(flight.ended, &[Field::Match])
 }
 

@@ -17,9 +17,9 @@ use crate::server::name;
 pub(super) fn read_of_compacted_entry(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> Option<Proof> {
     let harm = clues
         .harm
-        .filter(|it| it.index_out_of_range().is_some_and(|index| index < 0))?;
+        .filter(|harm| harm.index_out_of_range().is_some_and(|index| index < 0))?;
     let inputs = harm.inputs(inquiry.run);
-    let used = |kind| inputs.iter().filter(move |it| it.kind == kind);
+    let used = |kind| inputs.iter().filter(move |write| write.kind == kind);
     let snapshot = inquiry.at_end(harm.server)?.snapshot;
     if snapshot == 0 || used(Field::Log).all(|log| log.new == 0) || used(Field::Applied).next().is_some() {
         return None;
@@ -31,7 +31,7 @@ pub(super) fn read_of_compacted_entry(inquiry: Inquiry<'_>, clues: &Clues<'_>) -
         |next: &&Write| inquiry.run.journal.is_about(next, harm.server) || next.new > 0 && !next.at.is_empty();
     let is_index_valid = match is_progress {
         true => used(Field::Next).all(is_valid),
-        false => frames.iter().all(|it| it.inputs().uses_parameter) && used(Field::Commit).next().is_none(),
+        false => frames.iter().all(|frame| frame.inputs().uses_parameter) && used(Field::Commit).next().is_none(),
     };
     let what = texts::read_before_snapshot(name(harm.server), snapshot);
     is_index_valid.then(|| Proof::new(Cause::ReadsCompactedEntry, harm.place()).with_evidence(inquiry.end_us, what))
@@ -41,9 +41,10 @@ pub(super) fn read_of_compacted_entry(inquiry: Inquiry<'_>, clues: &Clues<'_>) -
 pub(super) fn read_of_former_leader(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> Option<Proof> {
     let harm = clues
         .harm
-        .filter(|it| it.index_out_of_range().is_some_and(|index| index >= 0))?;
-    let (server, inputs) = (inquiry.at_end(harm.server)?, harm.inputs(inquiry.run));
-    let is_beyond = |it: &&Write| it.kind == Field::Next && it.index() > server.log.last_index() + 1;
+        .filter(|harm| harm.index_out_of_range().is_some_and(|index| index >= 0))?;
+    let server = inquiry.at_end(harm.server)?;
+    let inputs = harm.inputs(inquiry.run);
+    let is_beyond = |write: &&Write| write.kind == Field::Next && write.index() > server.log.last_index() + 1;
     let next = inputs.iter().copied().find(is_beyond)?;
     let what = texts::read_as_follower(name(harm.server), &next.field, next.new, server.log.last_index());
     let proof = Proof::new(Cause::ReadsWithoutLeading, harm.place());
@@ -53,7 +54,7 @@ pub(super) fn read_of_former_leader(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> 
 /// labrpc would reject the call for its service name or its argument's type.
 pub(super) fn rejected_call(_: Inquiry<'_>, clues: &Clues<'_>) -> Option<Proof> {
     let kinds = [HarmKind::Service, HarmKind::Arguments];
-    let harm = clues.harm.filter(|it| kinds.contains(&it.kind))?;
+    let harm = clues.harm.filter(|harm| kinds.contains(&harm.kind))?;
     let line = Place::new(texts::did_that(name(harm.server)), &harm.at);
     Some(Proof::new(Cause::RejectedCall, line))
 }

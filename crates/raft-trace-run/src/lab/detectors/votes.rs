@@ -14,24 +14,24 @@ use crate::lab::place::Place;
 /// Between the two votes, a line lowers the term.
 pub(super) fn lowered_term(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> Option<Proof> {
     let votes = DoubleVote::find(inquiry, clues)?;
-    let fall = votes.between(Field::Term).find(|it| it.new < it.old)?;
+    let fall = votes.between(Field::Term).find(|write| write.new < write.old)?;
     Some(Proof::new(Cause::LoweredTerm, Place::of_write(fall)))
 }
 
 /// The server records its first vote, and crashes later without having saved anything since.
 pub(super) fn unsaved_vote(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> Option<Proof> {
-    let votes = DoubleVote::find(inquiry, clues).filter(|it| it.has_restart)?;
+    let votes = DoubleVote::find(inquiry, clues).filter(|votes| votes.has_restart)?;
     let unsaved = inquiry.run.journal.unsaved(votes.server, votes.first_us);
-    let vote = unsaved.into_iter().rfind(|it| votes.is_record(it))?;
+    let vote = unsaved.into_iter().rfind(|write| votes.is_record(write))?;
     let proof = Proof::new(Cause::Breaks(Rule::PersistVote), Place::of_write(vote));
     Some(proof.with_evidence(vote.us, texts::never_saved(inquiry.name(votes.first.event))))
 }
 
 /// A TinyKV server's storage has the first vote, but the constructor returns a `Raft` without it.
 pub(super) fn vote_not_restored(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> Option<Proof> {
-    let votes = DoubleVote::find(inquiry, clues).filter(|it| it.has_restart)?;
+    let votes = DoubleVote::find(inquiry, clues).filter(|votes| votes.has_restart)?;
     let life = inquiry.run.journal.life(votes.server, votes.second_us);
-    let initial = |kind| life.iter().copied().find(|it| it.kind == kind);
+    let initial = |kind| life.iter().copied().find(|write| write.kind == kind);
     let (saved, restored, built) = (
         initial(Field::SavedVote)?,
         initial(Field::Vote)?,
@@ -66,25 +66,30 @@ pub(super) fn unrecorded_vote(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> Option
 
 /// A line changes the recorded vote, although the term stays the same.
 pub(super) fn replaced_vote(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> Option<Proof> {
-    let votes = DoubleVote::find(inquiry, clues).filter(|it| !it.has_restart)?;
-    let (record, outline) = (votes.record()?, &inquiry.run.outline);
+    let votes = DoubleVote::find(inquiry, clues).filter(|votes| !votes.has_restart)?;
+    let record = votes.record()?;
+    let outline = &inquiry.run.outline;
     if votes.between(Field::Term).next().is_some() {
         return None;
     }
-    let mut later = votes.life.iter().skip_while(|&&it| !std::ptr::eq(it, record)).skip(1);
-    let change = later.find(|it| it.field == record.field && it.us <= votes.second_us)?;
+    let mut later = votes
+        .life
+        .iter()
+        .skip_while(|&&write| !std::ptr::eq(write, record))
+        .skip(1);
+    let change = later.find(|write| write.field == record.field && write.us <= votes.second_us)?;
     if votes.is_empty(change) {
         return Some(Proof::new(Cause::ClearedVote, Place::of_write(change)));
     }
     // If the field is never empty, another one says whether it counts.
     let mut writes = inquiry.run.journal.all().iter();
-    writes.find(|it| it.field == record.field && votes.is_empty(it))?;
+    writes.find(|write| write.field == record.field && votes.is_empty(write))?;
     let granting = outline.frames(&inquiry.stack(inquiry.ballot(&votes.second)?));
     let changing = outline.frames(&change.at);
     let is_second_vote = change.us == votes.second_us
         && changing
             .iter()
-            .any(|frame| granting.iter().any(|it| it.function() == frame.function()));
+            .any(|frame| granting.iter().any(|other| other.function() == frame.function()));
     let cause = match is_second_vote {
         true => Cause::Breaks(Rule::OneVotePerTerm),
         false => Cause::OverwrittenVote,
@@ -111,15 +116,18 @@ struct DoubleVote<'a> {
 
 impl<'a> DoubleVote<'a> {
     fn find(inquiry: Inquiry<'a>, clues: &Clues<'_>) -> Option<DoubleVote<'a>> {
-        let (steps, journal) = (clues.violation?.steps(), &inquiry.run.journal);
-        let mut votes = steps.into_iter().filter(|it| matches!(it.fact, Fact::Voted { .. }));
+        let steps = clues.violation?.steps();
+        let journal = &inquiry.run.journal;
+        let mut votes = steps.into_iter().filter(|step| matches!(step.fact, Fact::Voted { .. }));
         let second = votes.next_back()?;
-        let first = votes.find(|it| it.server == second.server && it.fact != second.fact)?;
+        let first = votes.find(|vote| vote.server == second.server && vote.fact != second.fact)?;
         let Fact::Voted { candidate, .. } = first.fact else {
             return None;
         };
-        let restarts = |event| inquiry.id(event) == first.server && inquiry.has(event, |it| *it == Change::Started);
-        let (server, first_us) = (inquiry.server(first.event), inquiry.at_us(first.event));
+        let restarts =
+            |event| inquiry.id(event) == first.server && inquiry.has(event, |change| *change == Change::Started);
+        let server = inquiry.server(first.event);
+        let first_us = inquiry.at_us(first.event);
         Some(DoubleVote {
             server,
             first,
@@ -136,18 +144,23 @@ impl<'a> DoubleVote<'a> {
 
     /// The write that has recorded the first vote, if one has since the term began.
     fn record(&self) -> Option<&'a Write> {
-        let earlier = self.life.iter().copied().filter(|it| it.us <= self.first_us);
-        let term_us = earlier.clone().rfind(|it| it.kind == Field::Term).map_or(0, |it| it.us);
-        let mut votes = earlier.filter(|it| it.kind == Field::Vote);
+        let earlier = self.life.iter().copied().filter(|write| write.us <= self.first_us);
+        let term_us = earlier
+            .clone()
+            .rfind(|write| write.kind == Field::Term)
+            .map_or(0, |write| write.us);
+        let mut votes = earlier.filter(|write| write.kind == Field::Vote);
         // The field can still hold the same candidate from an earlier term.
-        let kept = votes.clone().next_back().filter(|it| self.is_record(it));
-        votes.find(|it| it.us >= term_us && self.is_record(it)).or(kept)
+        let kept = votes.clone().next_back().filter(|write| self.is_record(write));
+        votes
+            .find(|write| write.us >= term_us && self.is_record(write))
+            .or(kept)
     }
 
     fn between(&self, kind: Field) -> impl Iterator<Item = &'a Write> {
         let times = self.first_us + 1..=self.second_us;
         let writes = self.life.iter().copied();
-        writes.filter(move |it| it.kind == kind && times.contains(&it.us))
+        writes.filter(move |write| write.kind == kind && times.contains(&write.us))
     }
 
     fn is_record(&self, write: &Write) -> bool {

@@ -41,11 +41,12 @@ pub(in crate::lab) fn explain(inquiry: Inquiry<'_>, harm: &Harm, all: &[Violatio
 /// Uses only the violations and mistakes that affect the entry on which the servers disagree.
 fn disagreement(inquiry: Inquiry<'_>, harm: &Harm, all: &[Violation]) -> Explanation {
     let index = u64::try_from(harm.this.index).unwrap_or(0);
-    let is_earlier =
-        |it: &&Violation| it.guarantee.is_about_logs() && indexes(it).is_some_and(|it| *it.start() <= index);
+    let is_earlier = |violation: &&Violation| {
+        violation.guarantee.is_about_logs() && indexes(violation).is_some_and(|range| *range.start() <= index)
+    };
     let mut found = match all.iter().find(is_earlier) {
         Some(violation) => violations::hints(inquiry, violation, all, &[]),
-        None => match inquiry.first_mistake(&|it| reaches(it, index)) {
+        None => match inquiry.first_mistake(&|mistake| reaches(mistake, index)) {
             Some(mistake) => violations::of_mistake(inquiry, mistake),
             None => from_harm(inquiry, harm, Vec::new(), BlindSpot::Conditions),
         },
@@ -65,11 +66,11 @@ fn misplacement(inquiry: Inquiry<'_>) -> Option<Place> {
     let writes = inquiry.run.journal.all();
     let slot = writes
         .iter()
-        .position(|it| it.kind == Field::Misplaced && it.new == 1)?;
+        .position(|write| write.kind == Field::Misplaced && write.new == 1)?;
     let server = writes[slot].server;
     let change = writes[..slot]
         .iter()
-        .rfind(|it| it.server == server && it.kind == Field::Log)?;
+        .rfind(|write| write.server == server && write.kind == Field::Log)?;
     Some(Place::new(texts::misplaced(name(server)), &change.at))
 }
 
@@ -77,7 +78,7 @@ fn misplacement(inquiry: Inquiry<'_>) -> Option<Place> {
 fn disorder(inquiry: Inquiry<'_>, harm: &Harm) -> Explanation {
     let journal = &inquiry.run.journal;
     let applied = journal.before(harm.server, harm.this.us);
-    let applied: Vec<&Write> = applied.filter(|it| it.kind == Field::Applied).take(2).collect();
+    let applied: Vec<&Write> = applied.filter(|write| write.kind == Field::Applied).take(2).collect();
     let blind_spot = if !journal.knows(Field::Applied) {
         BlindSpot::Field("lastApplied")
     } else if harm.other.is_restart() {
@@ -86,7 +87,7 @@ fn disorder(inquiry: Inquiry<'_>, harm: &Harm) -> Explanation {
         BlindSpot::LocalVariables
     };
     let mut places = vec![harm.this.place(), harm.other.place()];
-    places.extend(applied.iter().map(|it| Place::of_write(it)));
+    places.extend(applied.iter().map(|write| Place::of_write(write)));
     places.extend(last_erasure(inquiry, harm.server).filter(|_| harm.other.is_restart()));
     Explanation {
         facts: harm.deliveries() + stricter::gap_remark(harm, inquiry.run),
@@ -97,14 +98,15 @@ fn disorder(inquiry: Inquiry<'_>, harm: &Harm) -> Explanation {
 
 fn damaged_snapshot(inquiry: Inquiry<'_>, harm: &Harm) -> Explanation {
     let mut places = vec![Place::new(texts::handed_it_over(name(harm.server)), &harm.at)];
-    places.extend(inquiry.last_snapshot(harm.server).map(|it| inquiry.place(it)));
+    places.extend(inquiry.last_snapshot(harm.server).map(|flight| inquiry.place(flight)));
     places.extend(last_erasure(inquiry, harm.server));
     from_harm(inquiry, harm, places, BlindSpot::SnapshotData)
 }
 
 fn last_erasure(inquiry: Inquiry<'_>, server: usize) -> Option<Place> {
     let mut writes = inquiry.run.journal.all().iter();
-    let erasure = writes.rfind(|it| (it.server, it.kind, it.new) == (server, Field::SavedSnapshot, 0) && it.old > 0)?;
+    let erasure = writes
+        .rfind(|write| (write.server, write.kind, write.new) == (server, Field::SavedSnapshot, 0) && write.old > 0)?;
     Some(Place::new(texts::saved_without_snapshot(name(server)), &erasure.at))
 }
 
@@ -112,11 +114,11 @@ fn last_erasure(inquiry: Inquiry<'_>, server: usize) -> Option<Place> {
 fn stop(inquiry: Inquiry<'_>, harm: &Harm) -> Explanation {
     let writes = last_writes(inquiry, harm);
     let mut places = vec![harm.place()];
-    places.extend(writes.iter().map(|it| Place::of_write(it)));
+    places.extend(writes.iter().map(|write| Place::of_write(write)));
     let mistake = removal_of_committed_entry(inquiry, harm);
     let removal = mistake
         .clone()
-        .map(|it| violations::of_mistake(inquiry, it).observations);
+        .map(|mistake| violations::of_mistake(inquiry, mistake).observations);
     let clues = Clues {
         harm: Some(harm),
         mistake,
@@ -135,19 +137,19 @@ fn stop(inquiry: Inquiry<'_>, harm: &Harm) -> Explanation {
 fn last_writes<'a>(inquiry: Inquiry<'a>, harm: &Harm) -> Vec<&'a Write> {
     if harm.at.is_empty() {
         let writes = inquiry.run.journal.before(harm.server, u64::MAX);
-        return writes.filter(|it| it.kind == Field::Log).take(2).collect();
+        return writes.filter(|write| write.kind == Field::Log).take(2).collect();
     }
     let mut writes = harm.inputs(inquiry.run);
-    writes.retain(|it| match it.kind {
+    writes.retain(|write| match write.kind {
         Field::Term | Field::Vote | Field::Role => false,
-        Field::Other => it.name() != "me" && !it.field.contains('['),
+        Field::Other => write.name() != "me" && !write.field.contains('['),
         _ => true,
     });
     // In a slice such as nextIndex, keep only the element closest to the panic's index.
     let index = harm.index_out_of_range();
-    writes.sort_by_key(|it| index.map(|index| it.new.abs_diff(index).min(2)));
+    writes.sort_by_key(|write| index.map(|index| write.new.abs_diff(index).min(2)));
     let mut names = BTreeSet::new();
-    writes.retain(|it| names.insert(it.name()));
+    writes.retain(|write| names.insert(write.name()));
     writes.truncate(WRITES_MAX);
     writes
 }
@@ -155,15 +157,16 @@ fn last_writes<'a>(inquiry: Inquiry<'a>, harm: &Harm) -> Vec<&'a Write> {
 /// The mistake by which a server removed a committed entry, if it then reads beyond its log in a function that goes
 /// by the commit index.
 fn removal_of_committed_entry(inquiry: Inquiry<'_>, harm: &Harm) -> Option<Mistake> {
-    let (run, server) = (inquiry.run, inquiry.at_end(harm.server)?);
+    let run = inquiry.run;
+    let server = inquiry.at_end(harm.server)?;
     let missing = server.log.last_index() + 1;
     let commit = run.journal.last(harm.server, u64::MAX, Field::Commit)?;
     let frames = run.outline.frames(&harm.at);
-    let uses_commit = frames.iter().any(|it| it.function_uses(commit.name()));
+    let uses_commit = frames.iter().any(|frame| frame.function_uses(commit.name()));
     if harm.index_out_of_range()? < 0 || server.commit? < missing || !uses_commit {
         return None;
     }
-    inquiry.first_mistake(&|it| inquiry.server(it.event) == harm.server && reaches(it, missing))
+    inquiry.first_mistake(&|mistake| inquiry.server(mistake.event) == harm.server && reaches(mistake, missing))
 }
 
 /// Concludes from the harm alone, without a violation or a mistake in the trace.
@@ -181,10 +184,10 @@ fn from_harm(inquiry: Inquiry<'_>, harm: &Harm, places: Vec<Place>, blind_spot: 
 
 /// One line for each of the writes that has no place, because it is the value with which the server started.
 fn initial_values(writes: &[&Write]) -> String {
-    let initial = writes.iter().filter(|it| it.at.is_empty());
-    let line = |it: &&Write| match it.is_log {
-        true => stops::started_with(name(it.server), format!("len({})", it.field), it.new),
-        false => stops::started_with(name(it.server), &it.field, it.new),
+    let initial = writes.iter().filter(|write| write.at.is_empty());
+    let line = |write: &&Write| match write.is_log {
+        true => stops::started_with(name(write.server), format!("len({})", write.field), write.new),
+        false => stops::started_with(name(write.server), &write.field, write.new),
     };
     initial.map(line).collect()
 }

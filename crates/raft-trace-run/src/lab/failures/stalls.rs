@@ -47,7 +47,7 @@ pub(in crate::lab) fn explain(
         Some(violation) => violations::hints(inquiry, violation, all, &[]),
         None => hints(inquiry, stall, stuck),
     };
-    let describe = |it: &Exchange| it.describe(inquiry.history, |reply| inquiry.content(reply));
+    let describe = |exchange: &Exchange| exchange.describe(inquiry.history, |reply| inquiry.content(reply));
     Explanation {
         facts: stall.exchange.as_ref().map(describe).unwrap_or_default(),
         ..found
@@ -56,19 +56,26 @@ pub(in crate::lab) fn explain(
 
 /// The hints for a server that never stops sending, when no exchange repeats.
 pub(in crate::lab) fn of_flood(inquiry: Inquiry<'_>, server: usize) -> Explanation {
-    let is_request =
-        |it: &&Flight| it.message.from.is_some_and(|id| usize::from(id.0) == server) && it.message.accepts.is_none();
+    let is_request = |flight: &&Flight| {
+        flight.message.from.is_some_and(|id| usize::from(id.0) == server) && flight.message.accepts.is_none()
+    };
     let last = inquiry.history.messages().iter().rfind(is_request);
     Explanation {
-        places: Vec::from_iter(last.map(|it| inquiry.place(it))),
+        places: Vec::from_iter(last.map(|flight| inquiry.place(flight))),
         conclusion: Some(Conclusion::Unknown(BlindSpot::Omissions)),
         ..Explanation::default()
     }
 }
 
 fn hints(inquiry: Inquiry<'_>, stall: &Stall, stuck: Option<&Stuck>) -> Explanation {
-    let mistake = stall.mistake.as_ref().map(|it| (it.event, shown(&it.what)));
-    let evidence = stall.evidence.as_ref().map(|it| (it.event as u32, it.what.clone()));
+    let mistake = stall
+        .mistake
+        .as_ref()
+        .map(|mistake| (mistake.event, shown(&mistake.what)));
+    let evidence = stall
+        .evidence
+        .as_ref()
+        .map(|evidence| (evidence.event as u32, evidence.what.clone()));
     let silence = stuck.and_then(|stuck| {
         let sent = inquiry.history.messages().last()?.sent?;
         (inquiry.at_us(sent) < stuck.at_us / 2).then(|| (sent, texts::last_message().to_owned()))
@@ -80,11 +87,16 @@ fn hints(inquiry: Inquiry<'_>, stall: &Stall, stuck: Option<&Stuck>) -> Explanat
     if stall.shows_only(Suspect::NotRandom).is_some() {
         observations += command_text::lab_verdict::simultaneous_start();
     }
-    let mut places = match stuck.is_some_and(|it| !it.has_leader) {
+    let mut places = match stuck.is_some_and(|stuck| !stuck.has_leader) {
         true => last_campaign(inquiry),
         false => Vec::new(),
     };
-    places.extend(stall.exchange.iter().flat_map(|it| exchange_places(inquiry, it)));
+    places.extend(
+        stall
+            .exchange
+            .iter()
+            .flat_map(|exchange| exchange_places(inquiry, exchange)),
+    );
     let clues = Clues {
         mistake: stall.mistake.clone(),
         stall: Some(stall),
@@ -100,13 +112,18 @@ fn hints(inquiry: Inquiry<'_>, stall: &Stall, stuck: Option<&Stuck>) -> Explanat
 
 /// Both messages, and where the sender last changed its progress for the receiver.
 fn exchange_places(inquiry: Inquiry<'_>, exchange: &Exchange) -> Vec<Place> {
-    let (journal, request) = (&inquiry.run.journal, exchange.request);
+    let journal = &inquiry.run.journal;
+    let request = exchange.request;
     let progress = |kind| {
         let (sender, receiver) = (request.message.from?.0.into(), request.message.to?.0.into());
         let mut writes = journal.before(sender, inquiry.end_us);
-        writes.find(|it| it.kind == kind && journal.is_about(it, receiver))
+        writes.find(|write| write.kind == kind && journal.is_about(write, receiver))
     };
-    let messages = exchange.reply.iter().chain([&request]).map(|it| inquiry.place(it));
+    let messages = exchange
+        .reply
+        .iter()
+        .chain([&request])
+        .map(|flight| inquiry.place(flight));
     let writes = [Field::Next, Field::Match].into_iter().filter_map(progress);
     messages.chain(writes.map(Place::of_write)).collect()
 }
@@ -114,7 +131,8 @@ fn exchange_places(inquiry: Inquiry<'_>, exchange: &Exchange) -> Vec<Place> {
 /// Where a server last voted for itself, and where that goroutine has been waiting since.
 fn last_campaign(inquiry: Inquiry<'_>) -> Vec<Place> {
     let run = inquiry.run;
-    let is_own_vote = |it: &&Write| it.kind == Field::Vote && !it.is_first && it.new == run.journal.id(it.server);
+    let is_own_vote =
+        |write: &&Write| write.kind == Field::Vote && !write.is_first && write.new == run.journal.id(write.server);
     let Some(vote) = run.journal.all().iter().rfind(is_own_vote) else {
         return Vec::new();
     };
@@ -129,8 +147,10 @@ fn last_campaign(inquiry: Inquiry<'_>) -> Vec<Place> {
 fn lost_commit<'a>(inquiry: Inquiry<'_>, stall: &Stall, all: &'a [Violation]) -> Option<&'a Violation> {
     let (event, last) = kept_entries(inquiry, stall)?;
     let kinds = [Guarantee::LeaderCompleteness, Guarantee::StateMachineSafety];
-    all.iter().find(|it| {
-        kinds.contains(&it.guarantee) && it.event < event && indexes(it).is_some_and(|it| *it.start() <= last)
+    all.iter().find(|violation| {
+        kinds.contains(&violation.guarantee)
+            && violation.event < event
+            && indexes(violation).is_some_and(|range| *range.start() <= last)
     })
 }
 
@@ -151,8 +171,9 @@ fn kept_entries(inquiry: Inquiry<'_>, stall: &Stall) -> Option<(u32, u64)> {
 /// Describes a lagging server that has committed the leader's whole log but has not applied it.
 fn unapplied(inquiry: Inquiry<'_>, stuck: &Stuck) -> Option<Explanation> {
     let Inquiry { run, history, end_us } = inquiry;
-    let (server, end) = (stuck.lagging?, history.state(history.events().len()));
-    let leader = end.servers().iter().find(|it| it.role == Role::Leader)?;
+    let server = stuck.lagging?;
+    let end = history.state(history.events().len());
+    let leader = end.servers().iter().find(|server| server.role == Role::Leader)?;
     let applied = run.journal.last(server, end_us, Field::Applied)?;
     let committed = run.journal.last(server, end_us, Field::Commit)?;
     // The newest writes may still be on their way.

@@ -48,9 +48,11 @@ pub(super) fn hints(
 ) -> Explanation {
     // A harmless second vote would be taken for the cause of whatever follows.
     let is_related =
-        |it: &&Violation| it.guarantee != Guarantee::OneVotePerTerm || !violation.guarantee.is_about_logs();
+        |other: &&Violation| other.guarantee != Guarantee::OneVotePerTerm || !violation.guarantee.is_about_logs();
     let related: Vec<Violation> = all.iter().filter(is_related).cloned().collect();
-    let first = related.iter().find(|it| Some(it.guarantee) == violation.follows_from);
+    let first = related
+        .iter()
+        .find(|other| Some(other.guarantee) == violation.follows_from);
     let first = first.unwrap_or(violation);
     let diagnosis = diagnose(inquiry.history, &names(inquiry.history), violation, &related);
     let steps = diagnosis.steps.iter();
@@ -78,7 +80,8 @@ pub(super) fn hints(
 
 /// Explains a mistake that is not tied to a violation.
 pub(in crate::lab) fn of_mistake(inquiry: Inquiry<'_>, mistake: Mistake) -> Explanation {
-    let (at_us, what) = (inquiry.at_us(mistake.event), shown(&mistake.what));
+    let at_us = inquiry.at_us(mistake.event);
+    let what = shown(&mistake.what);
     let clues = Clues {
         mistake: Some(mistake),
         ..Clues::default()
