@@ -12,7 +12,11 @@ fn main() -> Result<(), Box<dyn std::error::Error>> {
     println!("cargo::rerun-if-env-changed=PLAYGROUND_LANGUAGES");
     println!("cargo::rerun-if-changed={}", root.display());
     let found = fs::read_dir(&root).map_err(|error| format!("{}: {error}", root.display()))?;
-    let mut folders: Vec<PathBuf> = found.flatten().map(|it| it.path()).filter(|it| it.is_dir()).collect();
+    let mut folders: Vec<PathBuf> = found
+        .flatten()
+        .map(|entry| entry.path())
+        .filter(|path| path.is_dir())
+        .collect();
     folders.sort();
     let (mut added, mut files, mut command_files) = (String::new(), Vec::new(), Vec::new());
     for folder in folders {

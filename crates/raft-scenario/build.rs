@@ -64,7 +64,10 @@ fn main() {
             // An editor or a checkout on Windows may have given it CRLF line endings.
             let source = fs::read_to_string(path).expect("a scenario is a text");
             let mut source = source.replace("\r\n", "\n");
-            if let Some(setting) = setting.as_ref().filter(|it| !source.lines().any(|line| line == **it)) {
+            if let Some(setting) = setting
+                .as_ref()
+                .filter(|setting| !source.lines().any(|line| line == **setting))
+            {
                 // The setting replaces the empty line after the header, so that errors still name the right line.
                 match source.split_once("\n\n") {
                     Some((head, script)) => source = format!("{head}\n{setting}\n{script}"),

@@ -246,9 +246,9 @@ test('a comparison opens at its column headers and keeps them visible', async ({
   const panel = playground.host.locator('.branches');
   await panel.getByRole('button', { name: t('time.compare') }).click();
   const column = panel.getByRole('columnheader', { name: t('time.branch', 1) });
-  const gap = async () => (await column.boundingBox()).y - (await panel.locator('.heading').evaluate((it) => it.getBoundingClientRect().bottom));
+  const gap = async () => (await column.boundingBox()).y - (await panel.locator('.heading').evaluate((heading) => heading.getBoundingClientRect().bottom));
   for (const scrolled of [0, 150]) {
-    await panel.evaluate((it, by) => it.scrollBy(0, by), scrolled);
+    await panel.evaluate((element, by) => element.scrollBy(0, by), scrolled);
     await expect(async () => {
       expect(await gap()).toBeGreaterThan(-2);
       expect(await gap()).toBeLessThan(30);

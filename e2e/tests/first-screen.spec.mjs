@@ -10,7 +10,7 @@ function controlsInView({ shadowRoot }) {
     const { left, top, right, bottom } = control.getBoundingClientRect();
     return control.checkVisibility({ visibilityProperty: true }) && right > 0 && bottom > 0 && left < innerWidth && top < innerHeight;
   };
-  return [...all].filter((it) => !it.matches('[data-server], [data-link]') && isInView(it)).map((it) => it.ariaLabel ?? it.textContent);
+  return [...all].filter((element) => !element.matches('[data-server], [data-link]') && isInView(element)).map((element) => element.ariaLabel ?? element.textContent);
 }
 
 async function expectCalm(playground, controlsMax) {

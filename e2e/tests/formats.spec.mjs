@@ -33,7 +33,7 @@ withoutBrowser('link targets and solutions are parsed as in the Rust code', () =
   }
   const { id, proof, links } = table.solutions;
   for (const link of links) expect(parseLink(link), link).toEqual({ example: { id, proof, step: 1 } });
-  for (const link of links) expect(linksIn(link).map((it) => it.split('&lesson=')[0]), link).toEqual([`puzzle=${id}&${proof}`]);
+  for (const link of links) expect(linksIn(link).map((found) => found.split('&lesson=')[0]), link).toEqual([`puzzle=${id}&${proof}`]);
 });
 
 test('URL options give the same cluster as the native build', async ({ page }) => {

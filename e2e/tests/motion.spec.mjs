@@ -201,7 +201,7 @@ test('a click that just misses a moving message does nothing', async ({ page }) 
   const MISS_PX = 15;
   const messages = await playground.messages();
   const gap = ([x, y]) =>
-    Math.min(...messages.map((it) => Math.hypot(Math.max(0, Math.abs(x - it.x) - it.width / 2), Math.max(0, Math.abs(y - it.y) - it.height / 2))));
+    Math.min(...messages.map((box) => Math.hypot(Math.max(0, Math.abs(x - box.x) - box.width / 2), Math.max(0, Math.abs(y - box.y) - box.height / 2))));
   const points = messages.flatMap(({ x, y, width, height }) =>
     Array.from({ length: 120 }, (_, step) => {
       const [across, down] = [Math.cos(step), Math.sin(step)];

@@ -20,23 +20,23 @@ export function unusableControls(part = document) {
 
   const parentOf = (element) => element.assignedSlot ?? element.parentElement ?? element.getRootNode().host;
   const lineage = (element) => (element ? [element, ...lineage(parentOf(element))] : []);
-  const below = (root) => [...root.querySelectorAll('*')].flatMap((it) => [it, ...(it.shadowRoot ? below(it.shadowRoot) : [])]);
+  const below = (root) => [...root.querySelectorAll('*')].flatMap((element) => [element, ...(element.shadowRoot ? below(element.shadowRoot) : [])]);
   const everything = below(part);
-  const modal = everything.findLast((it) => it.matches('dialog:modal'));
+  const modal = everything.findLast((element) => element.matches('dialog:modal'));
   const isOverlay = (element) => element.matches(':popover-open, dialog:modal, :fullscreen');
 
   const controls = everything.filter(
-    (it) =>
-      it.matches(CONTROLS) &&
-      !it.matches(':disabled, [aria-disabled=true]') &&
-      it.checkVisibility({ visibilityProperty: true, contentVisibilityAuto: true }) &&
-      (!modal || lineage(it).includes(modal)),
+    (element) =>
+      element.matches(CONTROLS) &&
+      !element.matches(':disabled, [aria-disabled=true]') &&
+      element.checkVisibility({ visibilityProperty: true, contentVisibilityAuto: true }) &&
+      (!modal || lineage(element).includes(modal)),
   );
   if (controls.length === 0) return ['the page has no controls'];
   return controls.flatMap((control) => {
-    const scrolled = lineage(control).map((it) => [it, it.scrollLeft, it.scrollTop]);
+    const scrolled = lineage(control).map((element) => [element, element.scrollLeft, element.scrollTop]);
     const problem = problemOf(control);
-    for (const [it, left, top] of scrolled) if (it.scrollLeft !== left || it.scrollTop !== top) it.scrollTo({ left, top, behavior: 'instant' });
+    for (const [element, left, top] of scrolled) if (element.scrollLeft !== left || element.scrollTop !== top) element.scrollTo({ left, top, behavior: 'instant' });
     const name = (control.getAttribute('aria-label') ?? control.textContent).trim().slice(0, 40);
     return problem ? [`${nameOf(control)} “${name}” ${problem}`] : [];
   });
@@ -55,8 +55,8 @@ export function unusableControls(part = document) {
   function clippers(element) {
     const all = lineage(element);
     const overlay = all.findIndex(isOverlay);
-    return all.slice(0, overlay < 0 ? all.indexOf(document.body) : overlay + 1).filter((it) => {
-      const { overflowX, overflowY, display } = getComputedStyle(it);
+    return all.slice(0, overlay < 0 ? all.indexOf(document.body) : overlay + 1).filter((ancestor) => {
+      const { overflowX, overflowY, display } = getComputedStyle(ancestor);
       return (overflowX !== 'visible' || overflowY !== 'visible') && !['contents', 'inline'].includes(display);
     });
   }
@@ -74,7 +74,7 @@ export function unusableControls(part = document) {
       const { x, y, width, height } = boxOf(control);
       return [x + width / 2 - area.x - area.width / 2, y + height / 2 - area.y - area.height / 2];
     };
-    for (const area of clippers(control).filter((it) => it !== control)) {
+    for (const area of clippers(control).filter((clipper) => clipper !== control)) {
       const { overflowX, overflowY } = getComputedStyle(area);
       const [left, top] = offset(area.getBoundingClientRect()).map((distance) => distance / (area.currentCSSZoom ?? 1));
       area.scrollBy({ left: isScrollable(overflowX) ? left : 0, top: isScrollable(overflowY) ? top : 0, behavior: 'instant' });
@@ -93,7 +93,7 @@ export function unusableControls(part = document) {
     // The box of a horizontal link has no height.
     if (Math.max(box.width, box.height) < 2 || (control instanceof HTMLElement && Math.min(box.width, box.height) < 2)) return 'has no size';
     if (!isInside(box, new DOMRect(0, 0, innerWidth, innerHeight))) return 'is outside the viewport';
-    const cutter = clippers(control).find((it) => !isInside(box, it.getBoundingClientRect()));
+    const cutter = clippers(control).find((clipper) => !isInside(box, clipper.getBoundingClientRect()));
     if (cutter) return `is cut off by ${nameOf(cutter)}`;
     const tops = targets(control, box).map(({ x, y }) => topElement(x, y));
     // The ring passes a press on any link to the nearest one.
@@ -102,7 +102,7 @@ export function unusableControls(part = document) {
     const [top] = tops;
     const above = lineage(top);
     // An open menu covers the page on purpose.
-    const menu = above.find((it) => it.matches(':popover-open'));
+    const menu = above.find((element) => element.matches(':popover-open'));
     if (menu && !lineage(control).includes(menu)) return undefined;
     return `is covered by ${top ? nameOf(top) : 'nothing that can be hit'}`;
   }
@@ -130,7 +130,7 @@ export function unusableControls(part = document) {
       const holder = texts.currentNode.parentElement;
       if (holder.closest('.unseen, title') || !texts.currentNode.data.trim()) continue;
       range.selectNode(texts.currentNode);
-      const areas = [control, ...clippers(holder).filter((it) => control.contains(it))].map((it) => it.getBoundingClientRect());
+      const areas = [control, ...clippers(holder).filter((element) => control.contains(element))].map((element) => element.getBoundingClientRect());
       for (const line of range.getClientRects()) {
         // A font's box is taller than its letters.
         const letters = new DOMRect(line.x, line.y + line.height / 4, line.width, line.height / 2);

@@ -57,7 +57,7 @@ export class Choices {
 
   /** @returns {import("../element/web.js").ClipOptions} */
   options() {
-    const chosen = (/** @type {string} */ name) => [...this.element.querySelectorAll("input")].filter((it) => it.name === name && it.checked).map((it) => it.value);
+    const chosen = (/** @type {string} */ name) => [...this.element.querySelectorAll("input")].filter((input) => input.name === name && input.checked).map((input) => input.value);
     const [fromUs, toUs] = this.#ends.map((input) => this.#times[input.valueAsNumber]);
     const [[show], [theme], [width], included] = ["show", "theme", "width", "include"].map(chosen);
     return {

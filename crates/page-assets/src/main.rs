@@ -27,7 +27,9 @@ fn main() -> Result<(), Box<dyn Error>> {
         let name = format!("examples.{}.bin", lang.file_tag());
         fs::write(folder.join(name), library(lang).to_bytes())?;
     }
-    let sources: BTreeMap<_, _> = raft_scenario::included::all().map(|it| (it.name, it.source)).collect();
+    let sources: BTreeMap<_, _> = raft_scenario::included::all()
+        .map(|example| (example.name, example.source))
+        .collect();
     fs::write(folder.join("sources.json"), serde_json::to_string(&sources)?)?;
     for topic in SCRIPT_TOPICS {
         fs::write(

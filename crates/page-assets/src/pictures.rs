@@ -187,7 +187,7 @@ mod tests {
                 let before = known.len();
                 for name in layers
                     .iter()
-                    .flat_map(|it| it.split(' '))
+                    .flat_map(|list| list.split(' '))
                     .chain(has_logs.then_some("logs"))
                 {
                     if !known.contains(&name) {

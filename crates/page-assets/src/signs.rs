@@ -35,7 +35,7 @@ pub(crate) fn drawings() -> BTreeMap<&'static str, String> {
 
 fn drawing(sign: Sign) -> String {
     let Sample { shapes, bounds } = sample(sign, Lang::En);
-    let view_box = [bounds.left, bounds.top, bounds.width, bounds.height].map(|it| tenths(it).to_string());
+    let view_box = [bounds.left, bounds.top, bounds.width, bounds.height].map(|length| tenths(length).to_string());
     let element = |shape| Element::of(shape, Colors::Variable).to_string();
     format!(
         r#"<svg class="sign" viewBox="{}" aria-hidden="true">{}</svg>"#,

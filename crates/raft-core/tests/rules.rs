@@ -26,7 +26,8 @@ fn read_lines(directory: &Path, lines: &mut Vec<String>) {
         let path = entry.unwrap().path();
         if path.is_dir() {
             read_lines(&path, lines);
-        } else if path.file_name().unwrap() != "rules.rs" && path.extension().is_some_and(|it| it == "rs") {
+        } else if path.file_name().unwrap() != "rules.rs" && path.extension().is_some_and(|extension| extension == "rs")
+        {
             let text = fs::read_to_string(path).unwrap().replace("\r\n", "\n");
             let code = text.split("#[cfg(test)]\nmod tests").next().unwrap();
             let is_code = |line: &&str| !line.trim_start().starts_with("//");

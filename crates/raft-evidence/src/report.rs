@@ -107,7 +107,7 @@ mod tests {
 
     #[test]
     fn a_report_has_the_words_of_the_page() {
-        let example = raft_scenario::included::all().find(|it| it.name == "one-vote-per-term");
+        let example = raft_scenario::included::all().find(|example| example.name == "one-vote-per-term");
         let play = example.unwrap().scenario().play();
         let text = history(&play.recording, play.end).join("\n");
         for words in [

@@ -27,7 +27,7 @@ fn facts(scene: &Scene) -> String {
     let servers = scene
         .servers
         .iter()
-        .map(|it| (it.role, it.term, it.leader, it.voted_for));
+        .map(|server| (server.role, server.term, server.leader, server.voted_for));
     let logs = scene
         .logs
         .iter()

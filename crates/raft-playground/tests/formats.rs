@@ -151,7 +151,11 @@ fn trace_links_open_from_any_writer() {
             }
         }
         let scene = opening.finish().expect("a trace").scene();
-        let trace = scene.trace.as_ref().and_then(|it| it.open()).expect("an open trace");
+        let trace = scene
+            .trace
+            .as_ref()
+            .and_then(|trace| trace.open())
+            .expect("an open trace");
         assert_eq!(trace.broken[0].headline.text(Lang::En), text(&traces["headline"]));
     }
 }

@@ -18,7 +18,11 @@ about a rule also exists with that rule on: put `with-` before its name.
 #[test]
 fn the_manual_lists_each_example_with_its_steps() {
     let mut page = HEAD.to_owned();
-    for chapter in library(Lang::En).chapters.iter().filter(|it| !it.examples.is_empty()) {
+    for chapter in library(Lang::En)
+        .chapters
+        .iter()
+        .filter(|chapter| !chapter.examples.is_empty())
+    {
         write!(
             page,
             "\n## {}\n\n| name | title | steps |\n| --- | --- | --- |\n",

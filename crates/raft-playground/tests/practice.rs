@@ -91,7 +91,7 @@ fn solutions() -> [(&'static str, Vec<UserStep>); 16] {
     let write = || Click(Action::WriteNext);
     let heal = Click(Action::Do(Command::HealAll));
     let is_replaced = |session: &mut Session| session.scene().leader.is_some_and(|leader| leader != 1);
-    let is_answered = |session: &mut Session| session.world().clients().iter().all(|it| it.call().is_none());
+    let is_answered = |session: &mut Session| session.world().clients().iter().all(|client| client.call().is_none());
     let read = |server, mode| Click(Action::ReadFrom { server, mode });
     let sides = [true, false, false, true, true].into();
     [
@@ -314,7 +314,7 @@ fn a_guess_resumes_playback_and_shows_at_the_next_caption() {
     assert_eq!(&*words[right], "Nobody");
     let mut session = open(example.clone());
     run_until(&mut session, |_| false);
-    let guess = |session: &mut Session| session.scene().practice.as_ref().and_then(|it| it.guess);
+    let guess = |session: &mut Session| session.scene().practice.as_ref().and_then(|practice| practice.guess);
     session.update(Action::Reply(ExerciseInput::Choose(1)));
     run_until(&mut session, |_| false);
     assert_eq!(
@@ -364,8 +364,11 @@ fn prediction_answers_match_what_the_cluster_does() {
             "ask for votes first",
         );
         let servers = session.scene().servers.clone();
-        let candidates = servers.iter().filter(|it| it.role == Role::Candidate);
-        assert_eq!(candidates.map(|it| format!("S{}", it.id)).collect::<Vec<_>>(), [first]);
+        let candidates = servers.iter().filter(|server| server.role == Role::Candidate);
+        assert_eq!(
+            candidates.map(|server| format!("S{}", server.id)).collect::<Vec<_>>(),
+            [first]
+        );
         wait(&mut session);
         assert_eq!(answer(&mut session, Action::WriteNext, "get a reply"), "Yes");
 
@@ -466,7 +469,7 @@ fn the_question_about_timers_waits_until_the_last_heartbeat_has_arrived() {
         let timers = scene
             .servers
             .iter()
-            .filter_map(|it| Some((it.timer.as_ref()?.deadline_us, it.id)));
+            .filter_map(|server| Some((server.timer.as_ref()?.deadline_us, server.id)));
         let (_, shortest) = timers.min().unwrap();
         session.update(Action::Reply(ExerciseInput::Predict(0)));
         run_until(&mut session, |_| false);

@@ -269,7 +269,7 @@ fn dials_apply_to_one_link_or_to_all() {
         .scene()
         .settings
         .iter()
-        .map(|it| it.dial.amount(it.value).text(Lang::En))
+        .map(|setting| setting.dial.amount(setting.value).text(Lang::En))
         .collect();
     assert_eq!(shown, ["10 ms", "15 ms", "20%", "0%", "0%", "100 ms"]);
 }
@@ -308,7 +308,7 @@ fn a_selected_link_shows_its_settings() {
     let loss = details
         .settings
         .iter()
-        .find(|it| it.dial == Dial::Loss)
+        .find(|setting| setting.dial == Dial::Loss)
         .expect("a loss dial");
     assert_eq!((loss.value, loss.back), (0, Some(500_000)));
     session.update(Action::Select(Selection::Link(4, 3)));
@@ -369,7 +369,12 @@ fn a_read_uses_the_last_written_key() {
     };
     assert_eq!((&**key, *to), ("key", session.world().leader()));
     session.update(Action::SeekTo { us: 3 * SECOND_US });
-    let told: Vec<_> = session.scene().story.iter().map(|it| it.what.text(Lang::En)).collect();
+    let told: Vec<_> = session
+        .scene()
+        .story
+        .iter()
+        .map(|line| line.what.text(Lang::En))
+        .collect();
     assert!(told.iter().any(|line| line.contains("key")), "{told:?}");
 }
 

@@ -169,7 +169,10 @@ fn a_write_reaches_every_log_and_every_map() {
     let leader = scene.leader.unwrap();
     for row in scene.logs.iter() {
         let expected = (row.server != leader).then_some((4, 3));
-        assert_eq!(row.progress.map(|it| (it.next_index, it.match_index)), expected);
+        assert_eq!(
+            row.progress.map(|progress| (progress.next_index, progress.match_index)),
+            expected
+        );
     }
 }
 
@@ -891,7 +894,7 @@ fn clusters_of_every_size_work() {
         let scene = session.scene();
         assert_eq!(scene.servers.len() as u64, servers);
         assert!(scene.logs.iter().all(|row| state(row) == "x=1"), "{servers} servers");
-        assert!(scene.properties.len() == 9 && scene.properties.iter().all(|it| it.violation.is_none()));
+        assert!(scene.properties.len() == 9 && scene.properties.iter().all(|property| property.violation.is_none()));
     }
 }
 
@@ -924,7 +927,13 @@ fn pre_vote_is_shown_and_explained() {
         ..Settings::default()
     };
     let mut session = playing_with(raft, 7);
-    let asking = |scene: &Scene| scene.servers.iter().find(|it| it.role == Role::PreCandidate).cloned();
+    let asking = |scene: &Scene| {
+        scene
+            .servers
+            .iter()
+            .find(|server| server.role == Role::PreCandidate)
+            .cloned()
+    };
     let scene = play_until(&mut session, |scene| asking(scene).is_some());
     let server = asking(&scene).unwrap();
     assert_eq!((server.term, server.voted_for), (0, None), "nothing is promised yet");
@@ -958,7 +967,12 @@ fn two_stage_elections_are_shown_and_explained() {
         timers.all(|kind| kind == Some(TimerKind::ElectionDelay))
     };
     let scene = play_until(&mut session, waits);
-    assert!(scene.servers.iter().all(|it| (it.role, it.term) == (Role::Follower, 1)));
+    assert!(
+        scene
+            .servers
+            .iter()
+            .all(|server| (server.role, server.term) == (Role::Follower, 1))
+    );
 
     let scene = play_until(&mut session, |scene| leader(scene).is_some());
     let (server, term) = (leader(&scene).unwrap(), 1);

@@ -117,7 +117,7 @@ fn a_branch_keeps_its_number_whichever_is_shown() {
         let branches = branches(session);
         (
             branches.number,
-            branches.others.iter().map(|it| it.number).collect::<Vec<_>>(),
+            branches.others.iter().map(|branch| branch.number).collect::<Vec<_>>(),
         )
     };
     assert_eq!(list(&mut session), (2, vec![1]));
@@ -129,7 +129,7 @@ fn a_branch_keeps_its_number_whichever_is_shown() {
     let index = branches(&mut session)
         .others
         .iter()
-        .find(|it| it.number == 2)
+        .find(|branch| branch.number == 2)
         .unwrap()
         .index;
     session.update(Action::Compare(Some(index)));

@@ -304,7 +304,9 @@ fn a_trace_opens_where_its_test_failed() {
         let scene = viewer.scene();
         let broken = trace_view(&scene).broken.iter();
         assert_eq!(
-            broken.map(|it| it.headline.text(Lang::En)).collect::<Vec<_>>(),
+            broken
+                .map(|violation| violation.headline.text(Lang::En))
+                .collect::<Vec<_>>(),
             expected
         );
         assert_eq!(viewer.time_us()[0], 3_000_000);

@@ -167,7 +167,11 @@ fn a_write_reports_waiting_and_pauses_at_a_retry() {
         limit.count();
         session.update(Action::NextStage);
         let details = write_of(&mut session);
-        if let Some(tries) = details.stages[0].notes.get(1).filter(|it| it.is_like(&write::tries(0))) {
+        if let Some(tries) = details.stages[0]
+            .notes
+            .get(1)
+            .filter(|note| note.is_like(&write::tries(0)))
+        {
             break tries.clone();
         }
         assert!(session.now_us() < 5 * SECOND_US, "{details:?}");
@@ -279,7 +283,7 @@ fn a_retry_explains_the_timeout() {
     let heal: Disturbance = |s| s.update(Action::Do(Command::HealAll));
     let lose: Disturbance = |s| s.update(Action::Do(lossy_for_all()));
     let drop: Disturbance = |s| {
-        let is_it = |it: &&InFlight| matches!(it.packet, Packet::Request(_));
+        let is_it = |flight: &&InFlight| matches!(flight.packet, Packet::Request(_));
         let question = s.world().in_flight().find(is_it).unwrap().id;
         s.update(Action::Do(Command::Drop { message: question }));
     };
@@ -417,7 +421,7 @@ fn a_lost_answer_explains_the_timeout() {
     let answer = loop {
         limit.count();
         session.update(Action::StepForward);
-        let is_it = |it: &&InFlight| matches!(it.packet, Packet::Reply(_));
+        let is_it = |flight: &&InFlight| matches!(flight.packet, Packet::Reply(_));
         if let Some(answer) = session.world().in_flight().find(is_it) {
             break answer.id;
         }
@@ -444,7 +448,7 @@ fn only_a_recent_delay_explains_the_timeout() {
         let put = Command::put(ClientId(1), "x", "1").to(NodeId(2));
         session.update(Action::Do(put.clone()));
         let question = |session: &Session| {
-            let is_it = |it: &&InFlight| matches!(it.packet, Packet::Request(_));
+            let is_it = |flight: &&InFlight| matches!(flight.packet, Packet::Request(_));
             session.world().in_flight().find(is_it).unwrap().id
         };
         let message = question(&session);
@@ -470,11 +474,11 @@ fn adopting_a_term_or_leader_is_explained() {
     let mut session = with_leader(7);
     let decisions = |reason: fn(&Reason) -> bool, session: &Session| -> Vec<Event> {
         let events = session.timeline().events().iter();
-        let is_it = |event: &&Event| matches!(&event.kind, EventKind::Because(it) if reason(it));
+        let is_it = |event: &&Event| matches!(&event.kind, EventKind::Because(why) if reason(why));
         events.filter(is_it).cloned().collect()
     };
-    let took_over = decisions(|it| matches!(it, Reason::HigherTerm { .. }), &session);
-    let heard = decisions(|it| matches!(it, Reason::LeaderHeard { .. }), &session);
+    let took_over = decisions(|reason| matches!(reason, Reason::HigherTerm { .. }), &session);
+    let heard = decisions(|reason| matches!(reason, Reason::LeaderHeard { .. }), &session);
     for (events, words) in [(took_over, "moved to term 1"), (heard, "follows S2")] {
         assert!(!events.is_empty());
         for event in events {
@@ -508,7 +512,7 @@ fn violation_causes_include_the_disabled_rule() {
         let broken = loop {
             session.update(Action::StepForward);
             let scene = session.scene();
-            if let Some(broken) = scene.properties.iter().find_map(|it| it.violation.as_ref()) {
+            if let Some(broken) = scene.properties.iter().find_map(|property| property.violation.as_ref()) {
                 break broken.event;
             }
             assert!(session.now_us() < 5 * SECOND_US, "seed {seed}: no violation");
@@ -743,7 +747,7 @@ fn election_causes_end_at_the_users_crash() {
         let why = event_of(&mut session, done);
         assert_eq!((why.causes.len(), why.root), (0, RootCause::ByHand));
         session.update(Action::SeekTo { us: 3 * SECOND_US });
-        let is_elected = |it: &&Milestone| matches!(it.kind, MilestoneKind::Elected(_));
+        let is_elected = |milestone: &&Milestone| matches!(milestone.kind, MilestoneKind::Elected(_));
         let elected = *session.timeline().milestones().iter().rev().find(is_elected).unwrap();
         let next = elected.server.unwrap().0;
         assert_ne!(next, leader);
@@ -786,7 +790,7 @@ fn election_causes_include_a_clock_jump() {
     let by_us = -SECOND_US.cast_signed();
     session.update(Action::Do(Command::SetClock { server, by_us }));
     session.update(Action::SeekTo { us: 2 * SECOND_US });
-    let is_elected = |it: &&Milestone| matches!(it.kind, MilestoneKind::Elected(_));
+    let is_elected = |milestone: &&Milestone| matches!(milestone.kind, MilestoneKind::Elected(_));
     let elected = *session.timeline().milestones().iter().rev().find(is_elected).unwrap();
     assert_ne!(elected.server, Some(server));
     let causes = cause_chain(&event_of(&mut session, elected.event.0));
@@ -823,7 +827,7 @@ fn election_causes_skip_writes() {
     });
     session.update(Action::Crash { server });
     session.update(Action::SeekTo { us: 3 * SECOND_US });
-    let is_elected = |it: &&Milestone| matches!(it.kind, MilestoneKind::Elected(_));
+    let is_elected = |milestone: &&Milestone| matches!(milestone.kind, MilestoneKind::Elected(_));
     let elected = session
         .timeline()
         .milestones()
@@ -949,7 +953,8 @@ fn causes_include_earlier_decisions() {
                 }
                 EventKind::Applied { index, .. } | EventKind::Because(Reason::CommitLearned { index, .. }) => {
                     let mut turns = session.timeline().milestones().iter();
-                    let is_commit = |it: &&Milestone| matches!(it.kind, MilestoneKind::Committed(to) if to >= index);
+                    let is_commit =
+                        |milestone: &&Milestone| matches!(milestone.kind, MilestoneKind::Committed(to) if to >= index);
                     let commit = *turns.find(is_commit).unwrap();
                     let why = event_of(&mut session, event.id.0);
                     let is_told = why.causes.iter().any(|line| line.event == commit.event.0);
@@ -1032,8 +1037,10 @@ fn term_causes_name_the_candidate_that_was_heard() {
             };
             let stood: Vec<_> = milestones
                 .iter()
-                .filter(|it| it.kind == MilestoneKind::BecameCandidate(theirs) && it.event < event.id)
-                .filter_map(|it| it.server)
+                .filter(|milestone| {
+                    milestone.kind == MilestoneKind::BecameCandidate(theirs) && milestone.event < event.id
+                })
+                .filter_map(|milestone| milestone.server)
                 .collect();
             if stood.len() > 1 && stood[1..].contains(&from) {
                 let lines = cause_chain(&event_of(&mut session, event.id.0));
@@ -1129,7 +1136,7 @@ fn commit_causes_end_at_the_clients_request() {
     // Going to a cause moves the cursor and keeps the details open.
     session.update(Action::GoToEvent { event: first.event });
     assert_eq!(session.now_us(), first.at_us);
-    assert!(matches!(session.scene().details.as_deref(), Some(Details::Event(it)) if it.event == committed));
+    assert!(matches!(session.scene().details.as_deref(), Some(Details::Event(details)) if details.event == committed));
     // An event that does not exist in the new branch is deselected.
     session.update(Action::Crash { server: 1 });
     assert_eq!(session.scene().selection, Selection::LatestWrite);
@@ -1314,7 +1321,7 @@ fn every_way_forward_stops_where_a_property_is_violated() {
         session
             .world()
             .properties()
-            .is_some_and(|it| it.violations().next().is_some())
+            .is_some_and(|properties| properties.violations().next().is_some())
     };
     let mut stopped = [0; 2];
     for seed in 0..50 {
@@ -1351,7 +1358,10 @@ fn a_stale_read_shows_both_answers_and_the_server() {
     let code = raft_sim::Code::new(play.recording.clone(), play.end, play.trace_hash).encode();
     let (mut session, _) = Session::with_code(&code).unwrap();
     let scene = session.scene();
-    let mut broken = scene.properties.iter().filter_map(|it| it.violation.as_ref());
+    let mut broken = scene
+        .properties
+        .iter()
+        .filter_map(|property| property.violation.as_ref());
     let broken = broken.next().unwrap();
     let facts = broken.facts.sentence(Lang::En);
     assert_eq!(
@@ -1369,8 +1379,8 @@ fn a_stale_read_shows_both_answers_and_the_server() {
     let accused: Vec<u64> = scene
         .servers
         .iter()
-        .filter(|it| it.violates_property)
-        .map(|it| it.id)
+        .filter(|server| server.violates_property)
+        .map(|server| server.id)
         .collect();
     assert_eq!(accused, [1]);
 }
@@ -1384,7 +1394,10 @@ fn violation_answers_survive_redraws() {
         let (mut session, _) = Session::with_code(&code).unwrap();
         let answers = |session: &mut Session| -> Vec<Vec<_>> {
             let scene = session.scene();
-            let broken = scene.properties.iter().filter_map(|it| it.violation.as_ref());
+            let broken = scene
+                .properties
+                .iter()
+                .filter_map(|property| property.violation.as_ref());
             broken.map(|broken| broken.answers.to_vec()).collect()
         };
         let first = answers(&mut session);

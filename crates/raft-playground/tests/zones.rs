@@ -41,10 +41,10 @@ fn layouts(voters: u64) -> Vec<Vec<u64>> {
 fn the_verdicts_agree_with_quorum_arithmetic() {
     let sizes = (2..=9)
         .flat_map(layouts)
-        .filter(|it| (2..=Zones::ZONES_MAX).contains(&it.len()));
+        .filter(|layout| (2..=Zones::ZONES_MAX).contains(&layout.len()));
     // The order of the zones only matters for the names of the servers, so large clusters are tried in one order.
-    let sizes = sizes.filter(|it| it.iter().sum::<u64>() <= 5 || it.is_sorted());
-    let texts = sizes.map(|it| it.iter().map(u64::to_string).collect::<Vec<_>>().join("+"));
+    let sizes = sizes.filter(|layout| layout.iter().sum::<u64>() <= 5 || layout.is_sorted());
+    let texts = sizes.map(|layout| layout.iter().map(u64::to_string).collect::<Vec<_>>().join("+"));
     let others = ["3+2L", "1L+1", "2/1L+1/2L", "1+1+1+2L@0", "2+2+1@2,15,15"].map(str::to_owned);
     let mut rows = 0;
     for text in texts.chain(others) {
@@ -117,7 +117,12 @@ fn removing_a_dead_member_without_a_majority_is_reported_as_stuck() {
         session.update(Action::Do(Command::ChangeMembers { change }));
         let us = session.now_us() + 50_000;
         session.update(Action::SeekTo { us });
-        let story: Vec<String> = session.scene().story.iter().map(|it| it.what.text(Lang::En)).collect();
+        let story: Vec<String> = session
+            .scene()
+            .story
+            .iter()
+            .map(|line| line.what.text(Lang::En))
+            .collect();
         let says = |words| story.iter().any(|line| line.contains(words));
         assert_eq!(
             (says("cannot be committed"), says("switched to a configuration")),
@@ -212,7 +217,7 @@ fn one_action_fails_a_zone_and_another_brings_it_back() {
     let mut toggle = |zone, fault| {
         session.update(Action::ToggleZone { zone, fault });
         let scene = session.scene();
-        let states = scene.zones.iter().map(|it| match (it.is_down, it.is_cut_off) {
+        let states = scene.zones.iter().map(|zone| match (zone.is_down, zone.is_cut_off) {
             (true, _) => 'x',
             (_, true) => '|',
             _ => '.',
@@ -293,7 +298,7 @@ fn a_row_that_can_write_has_times_even_if_the_timeout_is_too_short() {
         [("zones", "1+1+1"), ("disk-write", "200")],
     ] {
         let table = table(&mut Session::with_config(read_options(options).0, 1));
-        assert_eq!(table.short_timeout.map(|it| it.slowest_us), Some(200_000));
+        assert_eq!(table.short_timeout.map(|timeout| timeout.slowest_us), Some(200_000));
         assert_eq!(table.rows[0].writes, Writes::Yes);
         assert!(
             table.rows[0]
@@ -336,7 +341,7 @@ fn of_two_zones_that_were_cut_off_only_one_comes_back() {
             let fault = ZoneFault::CutOff;
             session.update(Action::ToggleZone { zone, fault });
         }
-        let cut_off: Vec<bool> = session.scene().zones.iter().map(|it| it.is_cut_off).collect();
+        let cut_off: Vec<bool> = session.scene().zones.iter().map(|zone| zone.is_cut_off).collect();
         assert_eq!(cut_off, [0, 1, 2].map(|zone| zone == second));
     }
 }

@@ -155,7 +155,10 @@ impl Attempts {
             self.best = Some(attempt);
         }
         self.has_failed |= attempt.failed_line.is_some();
-        let is_stopped = play.failures.iter().any(|it| it.kind == FailureKind::TooManySteps);
+        let is_stopped = play
+            .failures
+            .iter()
+            .any(|failure| failure.kind == FailureKind::TooManySteps);
         if is_stopped || attempt.failed_line.is_none() {
             self.untried.clear();
         }
@@ -170,7 +173,8 @@ impl Attempts {
                 ..self.scenario.open
             };
             let current = self.first.with(Behavior::of(&Config::default()), relevant);
-            self.untried.extend(Some(current).filter(|&it| it != self.first));
+            self.untried
+                .extend(Some(current).filter(|&current| current != self.first));
         }
         let next = self.untried.pop_front();
         if let Some(behavior) = next {

@@ -263,7 +263,8 @@ impl Head {
 
     pub(crate) fn finish(self, mut script: Vec<ScriptStep>, last_line: usize) -> Result<Scenario, ParseError> {
         let (mut config, has_chosen_terms) = self.config()?;
-        let is_open = |sets: fn(&Setting) -> bool| !self.has_version && !self.settings.iter().any(|(_, it)| sets(it));
+        let is_open =
+            |sets: fn(&Setting) -> bool| !self.has_version && !self.settings.iter().any(|(_, setting)| sets(setting));
         let open = OpenSettings {
             former_leaders: is_open(|setting| matches!(setting, Setting::FormerLeadersAnswer(_))),
             reserve: is_open(|setting| matches!(setting, Setting::ManualSnapshotReserve(_))),
@@ -327,7 +328,7 @@ impl Head {
         let (zones, others): (Vec<_>, Vec<_>) = self
             .settings
             .iter()
-            .partition(|(_, it)| matches!(it, Setting::Zones(_)));
+            .partition(|(_, setting)| matches!(setting, Setting::Zones(_)));
         for (line, setting) in zones.into_iter().chain(others) {
             setting.apply_to(&mut config);
             errors.extend(config.check().err().map(|error| (*line, error)));

@@ -523,7 +523,11 @@ impl ScriptRunner {
             match (0..question.choices.len()).filter(is_true).collect::<Vec<_>>()[..] {
                 [right] => self.stops[question.stop].right_choice = Some(right),
                 ref all => {
-                    let asked: Vec<_> = question.choices.into_iter().flat_map(|it| it.conditions).collect();
+                    let asked: Vec<_> = question
+                        .choices
+                        .into_iter()
+                        .flat_map(|choice| choice.conditions)
+                        .collect();
                     self.fail(
                         question.line,
                         &question.text,

@@ -53,7 +53,8 @@ impl Scenario {
     pub fn search(&self, attempts: u64) -> Option<Findings> {
         let (puzzle, play) = (self.puzzle.as_ref()?, self.play());
         let first = play.stops.first().filter(|_| play.failures.is_empty())?;
-        let [mut goal, mut idea] = [&first.task, &puzzle.idea].map(|it| Judge::new(it, &play.recording, first.moment));
+        let [mut goal, mut idea] =
+            [&first.task, &puzzle.idea].map(|task| Judge::new(task, &play.recording, first.moment));
         let mut start = Timeline::replay(goal.start().clone());
         start.seek(first.moment);
         let known = moves_of(&play, first.moment);

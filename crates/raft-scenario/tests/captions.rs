@@ -63,13 +63,13 @@ fn claims(caption: &str) -> Vec<String> {
     let mut claims = Vec::new();
     for sentence in caption
         .split_inclusive(['.', ':', '!', '?'])
-        .filter(|it| !it.ends_with('?'))
+        .filter(|sentence| !sentence.ends_with('?'))
     {
         let words = sentence.split([' ', ',', '.', ':', '!']);
         let words: Vec<&str> = words
-            .filter(|it| !["", "both", "still", "just", "which"].contains(it))
+            .filter(|word| !["", "both", "still", "just", "which"].contains(word))
             .collect();
-        for (index, server) in words.iter().enumerate().filter(|(_, it)| is_server(it)) {
+        for (index, server) in words.iter().enumerate().filter(|(_, word)| is_server(word)) {
             // "S1 and S2 ask" is about both, "from S1, and S2 asks" is not.
             let rest = match &words[index + 1..] {
                 ["and", other, rest @ ..]
@@ -81,9 +81,9 @@ fn claims(caption: &str) -> Vec<String> {
             };
             for (phrases, condition) in PHRASES {
                 let found = phrases.iter().find_map(|phrase| claim(rest, phrase, condition));
-                claims.extend(found.map(|it| match it.strip_prefix("NOT ") {
-                    Some(it) => format!("not {server} {it}"),
-                    None => format!("{server} {it}"),
+                claims.extend(found.map(|claim| match claim.strip_prefix("NOT ") {
+                    Some(claim) => format!("not {server} {claim}"),
+                    None => format!("{server} {claim}"),
                 }));
             }
         }
@@ -117,10 +117,10 @@ fn check(source: &str) -> (usize, Vec<String>) {
 fn each_caption_is_true_at_its_moment() {
     let (mut claims, mut wrong) = (0, Vec::new());
     // In the tour the reader acts between the captions.
-    for example in all().filter(|it| it.name != "tour") {
+    for example in all().filter(|example| example.name != "tour") {
         let (count, failures) = check(example.source);
         claims += count;
-        wrong.extend(failures.iter().map(|it| format!("{}: {it}", example.name)));
+        wrong.extend(failures.iter().map(|failure| format!("{}: {failure}", example.name)));
     }
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
     assert!(claims > 100, "only {claims} claims were understood");

@@ -20,7 +20,7 @@ fn homework_is_judged_like_the_original() {
     for text in puzzles() {
         let homework = Scenario::parse(&without_solution(text).unwrap()).unwrap();
         let original = Scenario::parse(text).unwrap();
-        let [moves, original_moves] = [&homework, &original].map(|it| it.puzzle.as_ref().unwrap().moves);
+        let [moves, original_moves] = [&homework, &original].map(|scenario| scenario.puzzle.as_ref().unwrap().moves);
         assert_eq!(
             (moves, &homework.title, &homework.text),
             (original_moves, &original.title, &original.text)
@@ -128,7 +128,7 @@ fn a_puzzle_needs_neither_moves_nor_a_solution() {
             .recording
             .commands
             .iter()
-            .any(|(_, it)| *it == Command::Crash { server: NodeId(1) })
+            .any(|(_, command)| *command == Command::Crash { server: NodeId(1) })
     );
     assert!(findings.shorter.is_none() && findings.around.is_none());
 

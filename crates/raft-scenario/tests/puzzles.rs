@@ -87,7 +87,7 @@ fn the_search_finds_the_flaws_of_a_careless_puzzle() {
             .recording
             .commands
             .iter()
-            .any(|(_, it)| *it == crash)
+            .any(|(_, command)| *command == crash)
     );
 }
 
@@ -319,7 +319,7 @@ fn questions_have_choices_in_both_languages() {
         assert!(question.right_choice.is_some(), "{}", question.text.en);
         let mut choices = question.choices.iter();
         assert!(
-            choices.all(|it| it.en != it.zh || it.en.len() == 2),
+            choices.all(|choice| choice.en != choice.zh || choice.en.len() == 2),
             "{}",
             question.text.en
         );
@@ -337,7 +337,7 @@ fn exactly_one_choice_must_come_true() {
             .unwrap()
             .failures
             .into_iter()
-            .map(|it| it.kind)
+            .map(|failure| failure.kind)
             .collect::<Vec<_>>()
     };
     // What happened before the question does not count.

@@ -9,7 +9,7 @@ const FILE: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../raft-sim/tests/viola
 #[test]
 fn violated_properties_have_golden_recordings() {
     let scenarios: Vec<_> = included::all().map(Included::scenario).collect();
-    let violating = |property| scenarios.iter().find(|it| it.violates().contains(property));
+    let violating = |property| scenarios.iter().find(|scenario| scenario.violates().contains(property));
     let violating: Vec<_> = Property::ALL.iter().filter_map(violating).collect();
     if std::env::var_os("UPDATE_GOLDENFILES").is_some() {
         let lines = violating.iter().map(|scenario| {

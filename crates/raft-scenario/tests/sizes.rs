@@ -61,7 +61,9 @@ fn errors_and_failures_shorten_what_they_quote() {
             Err(error) => vec![error.describe()],
             Ok(scenario) => {
                 let failures = scenario.play().failures.into_iter();
-                failures.flat_map(|it| [it.describe(), it.situation]).collect()
+                failures
+                    .flat_map(|failure| [failure.describe(), failure.situation])
+                    .collect()
             }
         };
         let len: usize = said.iter().map(|text| text.text(Lang::En).len()).sum();

@@ -208,7 +208,7 @@ fn a_rewritten_line_is_only_suggested_if_it_parses() {
         ("latency: 20 to 10", None),
     ] {
         let error = Scenario::parse(&format!("title: t\n{line}")).expect_err(line);
-        assert_eq!(error.hint.map(|it| it.text(Lang::En)).as_deref(), hint, "{line}");
+        assert_eq!(error.hint.map(|hint| hint.text(Lang::En)).as_deref(), hint, "{line}");
     }
 }
 

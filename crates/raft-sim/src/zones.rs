@@ -95,7 +95,9 @@ impl Zones {
     }
 
     fn servers_before(&self, zone: usize) -> u64 {
-        let sizes = self.list[..zone].iter().map(|it| it.voters.saturating_add(it.learners));
+        let sizes = self.list[..zone]
+            .iter()
+            .map(|zone| zone.voters.saturating_add(zone.learners));
         sizes.fold(0, u64::saturating_add)
     }
 

@@ -20,7 +20,7 @@ pub(crate) fn explain(history: &History, violations: &mut [Violation]) {
     let has_snapshot = |event: u32| installs_snapshot(history.changes(event as usize));
     let logs_differ = violations
         .iter()
-        .any(|it| it.guarantee == Guarantee::LogMatching && !has_snapshot(it.event));
+        .any(|violation| violation.guarantee == Guarantee::LogMatching && !has_snapshot(violation.event));
     for slot in 0..violations.len() {
         let (earlier, rest) = violations.split_at_mut(slot);
         let violation = &mut rest[0];
@@ -35,7 +35,9 @@ pub(crate) fn explain(history: &History, violations: &mut [Violation]) {
         }
     }
     // The checker only sees when the logs begin to differ, so date the first step to when its entry was written.
-    let matching = violations.iter_mut().find(|it| it.guarantee == Guarantee::LogMatching);
+    let matching = violations
+        .iter_mut()
+        .find(|violation| violation.guarantee == Guarantee::LogMatching);
     if let Some([first, _]) = matching.map(|violation| &mut violation.contradiction[..]) {
         first.event = written_at(history, first).unwrap_or(first.event);
     }

@@ -108,14 +108,14 @@ impl Checker {
     pub fn verdict(mut self, history: &History) -> Verdict {
         let mut violations = std::mem::take(&mut self.found);
         if let Some(doubt) = history.logs_in_doubt {
-            for violation in violations.extract_if(.., |it| it.guarantee.is_about_logs()) {
+            for violation in violations.extract_if(.., |violation| violation.guarantee.is_about_logs()) {
                 self.raise_doubt(doubt, violation.event);
             }
         }
         cause::explain(history, &mut violations);
         let uncompared = violations
             .first()
-            .filter(|it| it.rule == Some(Rule::BoundCommitByMatch));
+            .filter(|violation| violation.rule == Some(Rule::BoundCommitByMatch));
         if let Some(violation) = uncompared.filter(|_| history.messages().is_empty()) {
             self.raise_doubt(Doubt::WhichCheck, violation.event);
         }
@@ -178,7 +178,7 @@ impl Checker {
 
     /// Whether these changes could come from an unreported restart.
     fn may_have_restarted(&self, id: ServerId, changes: &[Change], history: &History) -> bool {
-        let is_active = changes.iter().any(|it| match *it {
+        let is_active = changes.iter().any(|change| match *change {
             Change::Log(slot) => history.log_change(slot).0.removes_from.is_some(),
             Change::Received(_) => true,
             _ => false,

@@ -183,8 +183,12 @@ pub fn guessed_run(line: u32) -> Text {
 
 /// The verdict if nothing is broken. It says whether events may be missing.
 pub fn all_hold(skipped: &[Skipped]) -> Text {
-    let loses_nothing =
-        |it: &Skipped| matches!(it.problem, Problem::NotJson | Problem::OtherUnit(_) | Problem::AfterEnd);
+    let loses_nothing = |skipped: &Skipped| {
+        matches!(
+            skipped.problem,
+            Problem::NotJson | Problem::OtherUnit(_) | Problem::AfterEnd
+        )
+    };
     match skipped.iter().all(loses_nothing) {
         true => words::all_hold(),
         false => words::all_read_hold(),

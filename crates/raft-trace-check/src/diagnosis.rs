@@ -39,7 +39,7 @@ pub fn diagnose(history: &History, names: &[Rc<str>], violation: &Violation, all
             mistake: None,
         };
     }
-    let first = all.iter().find(|it| Some(it.guarantee) == violation.follows_from);
+    let first = all.iter().find(|other| Some(other.guarantee) == violation.follows_from);
     let first = first.unwrap_or(violation);
     let mistake = match first.guarantee {
         Guarantee::TermsNeverFall => None,
@@ -88,7 +88,7 @@ fn explains(history: &History, mistake: &Mistake, violation: &Violation) -> bool
         Reach::SecondVote(term) | Reach::Leadership(term) if is_about_votes => Some(*term) == contested_term,
         Reach::Leadership(term) => has_led(history, history.events()[mistake.event as usize].server, *term),
         Reach::Entries(reached) => {
-            indexes(violation).is_none_or(|it| it.start() <= reached.end() && reached.start() <= it.end())
+            indexes(violation).is_none_or(|range| range.start() <= reached.end() && reached.start() <= range.end())
         }
         Reach::SecondVote(_) | Reach::Refusals => false,
     }

@@ -33,7 +33,12 @@ pub(crate) fn resolve(name: &str) -> Option<&'static str> {
 pub(crate) fn find(object: &[u8]) -> Option<String> {
     let mut found = Vec::new();
     collect(object, "", DEPTH_MAX, &mut found);
-    let first = |field: &str| Some(format!("{} → {field}", found.iter().find(|(it, _)| *it == field)?.1));
+    let first = |field: &str| {
+        Some(format!(
+            "{} → {field}",
+            found.iter().find(|(name, _)| *name == field)?.1
+        ))
+    };
     first("server")?;
     let renames: Vec<String> = ALIASES.iter().filter_map(|(field, _)| first(field)).collect();
     Some(renames.join(", "))

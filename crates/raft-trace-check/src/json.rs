@@ -124,11 +124,12 @@ pub(crate) fn canonical(value: &JsonValue<'_>, depth: u8) -> String {
         JsonValue::Bool(is) => is.to_string(),
         JsonValue::Number(digits) => (*digits).to_string(),
         JsonValue::Text(text) => format!("\"{}\"", text.replace('"', "\\\"")),
-        JsonValue::List(text) if depth < DEPTH_MAX && items(text, |it| parts.push(inner(it))).is_ok() => {
+        JsonValue::List(text) if depth < DEPTH_MAX && items(text, |item| parts.push(inner(item))).is_ok() => {
             format!("[{}]", parts.join(","))
         }
         JsonValue::Object(text)
-            if depth < DEPTH_MAX && fields(text, |key, it| parts.push(format!("\"{key}\":{}", inner(it)))).is_ok() =>
+            if depth < DEPTH_MAX
+                && fields(text, |key, value| parts.push(format!("\"{key}\":{}", inner(value)))).is_ok() =>
         {
             parts.sort_unstable();
             format!("{{{}}}", parts.join(","))

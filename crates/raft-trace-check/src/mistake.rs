@@ -156,13 +156,15 @@ impl<'a> Scan<'a> {
         };
         self.state.advance(self.history);
         let (event, received) = (self.event, self.received());
-        let has_log = self.changes().iter().any(|it| matches!(it, Change::Log(_)));
+        let has_log = self.changes().iter().any(|change| matches!(change, Change::Log(_)));
         let record = self.record();
         record.has_log |= has_log;
         if starts {
             (record.started, record.request, record.unanswered) = (Some(event), None, 0);
         }
-        if received.is_some_and(|it| matches!(it.kind, MessageKind::AppendEntries | MessageKind::InstallSnapshot)) {
+        if received
+            .is_some_and(|message| matches!(message.kind, MessageKind::AppendEntries | MessageKind::InstallSnapshot))
+        {
             (record.request, record.unanswered) = (received.copied(), record.unanswered + 1);
         }
         before

@@ -74,7 +74,7 @@ pub(crate) fn read(
         }
     })?;
     let (at_ns, run) = (fields.at_ns.or(fields.logged_ns), fields.run.take());
-    let has_wrong_time = || ["t", "ms", "us", "ns"].iter().any(|it| unread.contains(&wrong(it)));
+    let has_wrong_time = || ["t", "ms", "us", "ns"].iter().any(|unit| unread.contains(&wrong(unit)));
     let line = match (fields.server.as_ref().map(JsonValue::as_name), at_ns) {
         (None, _) => fields
             .end

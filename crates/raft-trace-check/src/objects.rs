@@ -339,7 +339,7 @@ fn torn_len(text: &[u8]) -> Option<usize> {
 }
 
 fn find(text: &[u8], part: &[u8]) -> Option<usize> {
-    text.windows(part.len()).position(|it| it == part)
+    text.windows(part.len()).position(|window| window == part)
 }
 
 fn line_feeds(text: &[u8]) -> u32 {

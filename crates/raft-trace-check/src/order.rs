@@ -41,10 +41,11 @@ pub(crate) fn runs_backwards(statements: &Statements) -> Option<u32> {
     let term = |position: usize| statements.reported(position).term;
     let term_falls =
         || matches!((term(0), term(statements.records.len() - 1)), (Some(first), Some(last)) if last < first);
-    let falls: u64 = clocks.iter().map(|it| it.falls).sum();
-    let is_whole_file = (falls > 1 || falls == 1 && term_falls()) && clocks.iter().all(|it| it.falls >= it.rises);
-    clocks.retain(|it| it.falls > 2 * it.rises && (is_whole_file || it.falls >= BACKWARDS_MIN));
-    clocks.iter().filter_map(|it| it.first_fall).min()
+    let falls: u64 = clocks.iter().map(|clock| clock.falls).sum();
+    let is_whole_file =
+        (falls > 1 || falls == 1 && term_falls()) && clocks.iter().all(|clock| clock.falls >= clock.rises);
+    clocks.retain(|clock| clock.falls > 2 * clock.rises && (is_whole_file || clock.falls >= BACKWARDS_MIN));
+    clocks.iter().filter_map(|clock| clock.first_fall).min()
 }
 
 pub(crate) fn order(statements: &Statements, positions: &[u32]) -> Order {

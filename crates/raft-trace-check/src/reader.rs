@@ -129,14 +129,14 @@ impl Reader {
         }
         self.objects.statements.shrink_to_fit();
         let (statements, mut skipped) = (self.objects.statements, self.objects.skipped);
-        let is_backwards = skipped.iter().any(|it| it.problem == Problem::NewestFirst);
+        let is_backwards = skipped.iter().any(|lines| lines.problem == Problem::NewestFirst);
         let other_log = self
             .objects
             .other_log
             .filter(|_| statements.records.is_empty() && !is_backwards);
         // Advice on fields and syntax would mislead. Only 6.5840 output can have a faulty trace mixed into it.
         if other_log.is_some_and(|log| log != OtherLog::Course) {
-            skipped.retain(|it| it.problem == Problem::NotJson);
+            skipped.retain(|lines| lines.problem == Problem::NotJson);
         }
         let mut parts = runs::split(&statements, self.objects.marks);
         if parts.len() > self.limits.runs {

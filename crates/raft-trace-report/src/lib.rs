@@ -35,10 +35,14 @@ pub fn report(trace: &Trace) -> Report {
         let mut verdict = verdict(&run.history);
         violations += verdict.violations.len();
         is_withheld |= withhold_verdict(&run.history, &mut verdict);
-        for first in verdict.violations.iter().filter(|it| it.follows_from.is_none()) {
+        for first in verdict
+            .violations
+            .iter()
+            .filter(|violation| violation.follows_from.is_none())
+        {
             add_violation(&run.history, first, &verdict.violations, &mut lines);
         }
-        lines.extend(verdict.doubts.iter().map(|it| indented(&describe::doubt(it))));
+        lines.extend(verdict.doubts.iter().map(|doubt| indented(&describe::doubt(doubt))));
         if let Some(TestFailure { event, headline }) = TestFailure::find(&run.history) {
             has_failed = true;
             let step = step_line(&run.history, event as usize, &describe::short(headline));
@@ -47,10 +51,10 @@ pub fn report(trace: &Trace) -> Report {
     }
     if !trace.skipped.is_empty() {
         lines.push(texts::skipped().to_owned());
-        lines.extend(trace.skipped.iter().map(|it| indented(&describe::skipped(it))));
+        lines.extend(trace.skipped.iter().map(|lines| indented(&describe::skipped(lines))));
     }
     lines.push(match (trace.runs.len(), violations) {
-        (0, _) if trace.skipped.iter().any(|it| it.problem == Problem::NewestFirst) => {
+        (0, _) if trace.skipped.iter().any(|lines| lines.problem == Problem::NewestFirst) => {
             texts::nothing_checked().to_owned()
         }
         (0, _) => shown(&describe::no_events(texts::the_file())) + texts::see_help(),
@@ -73,7 +77,10 @@ fn add_violation(history: &History, violation: &Violation, all: &[Violation], li
     lines.extend(steps.map(|(event, what)| step_line(history, *event as usize, &shown(what))));
     let causes: Vec<String> = diagnosis.causes.iter().map(cause_text).collect();
     lines.extend(conclusion(&causes, diagnosis.shows_mistake));
-    for later in all.iter().filter(|it| it.follows_from == Some(violation.guarantee)) {
+    for later in all
+        .iter()
+        .filter(|other| other.follows_from == Some(violation.guarantee))
+    {
         let guarantee = shown(&describe::guarantee(later.guarantee)[0]);
         let headline = shown(&describe::headline(&names, later));
         let line = history.events()[later.event as usize].line;

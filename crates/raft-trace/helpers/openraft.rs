@@ -24,7 +24,7 @@ pub async fn watch<C: RaftTypeConfig<NodeId = u64>>(raft: Raft<C>, mut storage: 
             ServerState::Candidate => "candidate",
             _ => "follower",
         };
-        let log: Vec<u64> = entries.iter().map(|it| term(it.get_log_id().leader_id)).collect();
+        let log: Vec<u64> = entries.iter().map(|entry| term(entry.get_log_id().leader_id)).collect();
         let members: Vec<u64> = now.membership_config.voter_ids().collect();
         let (term, commit) = (term(now.vote.leader_id), now.last_applied.map_or(0, |last| last.index));
         let log = format!(r#""snapshot":{after},"after":{after},"log":{log:?},"commit":{commit}"#);

@@ -223,7 +223,12 @@ fn a_leader_that_keeps_its_role_is_found_without_messages() {
 
 #[test]
 fn consequences_need_a_common_cause() {
-    let causes = |text: &str| check(text).iter().map(|it| it.follows_from).collect::<Vec<_>>();
+    let causes = |text: &str| {
+        check(text)
+            .iter()
+            .map(|violation| violation.follows_from)
+            .collect::<Vec<_>>()
+    };
     assert_eq!(
         causes(&trace_without_rule("persist-vote"))[..2],
         [None, Some(Guarantee::OneVotePerTerm)]

@@ -36,10 +36,10 @@ fn check(table: &str, broken: &[Guarantee], doubts: &[(Doubt, u32)]) {
     let verdicts: Vec<_> = trace.runs.iter().map(|run| raft_trace::verdict(&run.history)).collect();
     let found: Vec<_> = verdicts
         .iter()
-        .flat_map(|it| &it.violations)
-        .map(|it| it.guarantee)
+        .flat_map(|verdict| &verdict.violations)
+        .map(|violation| violation.guarantee)
         .collect();
-    let doubted: Vec<_> = verdicts.into_iter().flat_map(|it| it.doubts).collect();
+    let doubted: Vec<_> = verdicts.into_iter().flat_map(|verdict| verdict.doubts).collect();
     assert_eq!((&found[..], &doubted[..]), (broken, doubts));
 }
 

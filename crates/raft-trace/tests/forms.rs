@@ -25,7 +25,11 @@ fn check(bytes: impl AsRef<[u8]>, [first, second]: [u32; 2]) {
     let trace = read(&bytes);
     let text = String::from_utf8_lossy(bytes.as_ref());
     assert_eq!((&trace.skipped[..], report(&trace).violations), (&[][..], 1), "{text}");
-    let events = trace.runs[0].history.events().iter().map(|it| (it.at_us, it.line));
+    let events = trace.runs[0]
+        .history
+        .events()
+        .iter()
+        .map(|event| (event.at_us, event.line));
     assert_eq!(events.collect::<Vec<_>>(), [(0, first), (1_000_000, second)], "{text}");
 }
 

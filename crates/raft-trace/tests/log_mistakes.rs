@@ -105,7 +105,9 @@ fn a_lower_commit_index_is_blamed_on_a_removal_only_if_that_took_committed_entri
         );
         let trace = raft_trace::read(format!("{START}{lines}").as_bytes()).unwrap();
         let violations = raft_trace::check(&trace.runs[0].history);
-        let fell = violations.iter().find(|it| it.guarantee == Guarantee::CommitsNeverFall);
+        let fell = violations
+            .iter()
+            .find(|violation| violation.guarantee == Guarantee::CommitsNeverFall);
         fell.unwrap().rule
     };
     assert_eq!(rule("AppendEntries", "[2]"), Some(Rule::TruncateOnlyOnConflict));

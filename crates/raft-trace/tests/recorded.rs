@@ -62,7 +62,10 @@ fn inferred_logs_match_etcd() {
         assert_eq!(log.last_index(), last, "line {line}");
         for (index, &term) in (first..).zip(terms) {
             let inferred = log.get(index).and_then(|entry| history.entry(entry).term);
-            assert!(inferred.is_none_or(|it| it == term), "line {line}, entry {index}");
+            assert!(
+                inferred.is_none_or(|inferred| inferred == term),
+                "line {line}, entry {index}"
+            );
             (known, all) = (known + u32::from(inferred.is_some()), all + 1);
         }
     }

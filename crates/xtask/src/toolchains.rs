@@ -72,7 +72,7 @@ impl Toolchain {
         let has_toolchain = |name: &&str| {
             [PYTHON, GO, GO_FOR_LABS, JAVA]
                 .iter()
-                .any(|it| name.ends_with(it.suffix))
+                .any(|toolchain| name.ends_with(toolchain.suffix))
         };
         if let Some(name) = names.clone().find(|name| !has_toolchain(name)) {
             return Err(format!(

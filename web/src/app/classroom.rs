@@ -19,7 +19,12 @@ use crate::ui::{Intent, Tab};
 impl App {
     pub(super) fn on_lesson_intent(&mut self, ctx: &Context<App>, intent: LessonIntent) {
         let mut classroom = self.panels.classroom.as_deref().cloned().unwrap_or_default();
-        let progress = |classroom: &Classroom| classroom.progress.as_ref().map(|it| (it.nth(), it.is_over()));
+        let progress = |classroom: &Classroom| {
+            classroom
+                .progress
+                .as_ref()
+                .map(|progress| (progress.nth(), progress.is_over()))
+        };
         let before = progress(&classroom);
         if !matches!(intent, LessonIntent::PageLeft) {
             self.panels.share_status = ShareStatus::Nothing;
@@ -122,7 +127,11 @@ impl App {
 
     /// Shows a lesson beside the cluster. Its examples are loaded right away, in case the network is lost during class.
     pub(super) fn hold(&mut self, ctx: &Context<App>, classroom: &mut Classroom, progress: LessonProgress) {
-        let has_examples = progress.lesson().moments.iter().any(|it| it.target.example().is_some());
+        let has_examples = progress
+            .lesson()
+            .moments
+            .iter()
+            .any(|moment| moment.target.example().is_some());
         classroom.progress = Some(progress);
         if self.appearance.is_full_page {
             classroom.store_progress();
@@ -219,7 +228,12 @@ impl App {
             self.ui.send(LessonIntent::ResumeExperiment);
             return false;
         }
-        let attempt = self.drawing.scene.practice.as_ref().and_then(|it| it.attempt.as_ref());
+        let attempt = self
+            .drawing
+            .scene
+            .practice
+            .as_ref()
+            .and_then(|practice| practice.attempt.as_ref());
         if classroom.awaits_own_attempt && attempt.is_some_and(|attempt| attempt.is_from_link) {
             self.ui.send(LessonIntent::AdoptAttempt);
         }

@@ -151,12 +151,16 @@ impl Snapshot {
             servers: servers
                 .map(|(server, row)| server_snapshot(server, row, locale))
                 .collect(),
-            messages: scene.messages.iter().map(|it| message_snapshot(it, locale)).collect(),
+            messages: scene
+                .messages
+                .iter()
+                .map(|message| message_snapshot(message, locale))
+                .collect(),
             clients: scene.clients.iter().map(client_snapshot).collect(),
             properties: scene
                 .properties
                 .iter()
-                .map(|it| property_snapshot(it, locale))
+                .map(|property| property_snapshot(property, locale))
                 .collect(),
             story: scene.story.iter().map(|item| item.what.text(locale)).collect(),
         }

@@ -117,7 +117,7 @@ impl App {
             // The address may already have opened the example.
             Some(_)
                 if (classroom.experiment.as_ref().zip(scene.example.as_ref()))
-                    .is_some_and(|(it, open)| it.0 == open.example.id) =>
+                    .is_some_and(|(experiment, open)| experiment.0 == open.example.id) =>
             {
                 None
             }

@@ -66,7 +66,7 @@ pub(crate) fn view(props: &Props) -> Html {
                 if open.has_left {
                     <p>{ words::has_left().text(ui.locale) }</p>
                 } else {
-                    if let Some(it) = open.answer.and_then(|index| example.questions.get(index)) { { answer(it, ui.locale) } }
+                    if let Some(question) = open.answer.and_then(|index| example.questions.get(index)) { { answer(question, ui.locale) } }
                     <div aria-live="polite">{ caption(props) }</div>
                 }
             </div>
@@ -107,7 +107,7 @@ fn caption(props: &Props) -> Html {
             if stop.is_question && stop.choices().is_none() && !open.is_running { <p class="think">{ words::think_first().text(ui.locale) }</p> }
             if is_last { { outcomes(&open.example, ui.locale) } }
             if is_last && !props.is_in_article {
-                { for other_questions.map(|(_, it)| answer(it, ui.locale)) }
+                { for other_questions.map(|(_, question)| answer(question, ui.locale)) }
                 { end_of_course(props) }
             }
         </>

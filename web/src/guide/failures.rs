@@ -47,12 +47,12 @@ pub(crate) fn view(props: &Props) -> Html {
             <table class={names_class(&config.zones)}>
                 <thead>
                     <tr>
-                        { for headings.map(|it| html! { <th scope="col" rowspan="2">{ it.text(locale) }</th> }) }
+                        { for headings.map(|heading| html! { <th scope="col" rowspan="2">{ heading.text(locale) }</th> }) }
                         <th colspan={config.zones.list.len().to_string()}>{ words::write_time().text(locale) }</th>
                     </tr>
                     <tr>{ for config.zones.list.iter().map(|zone| html! { <th scope="col"><span>{ zone.name.to_string() }</span></th> }) }</tr>
                 </thead>
-                <tbody>{ for table.rows.iter().enumerate().map(|(nth, it)| row(nth, it, &config.zones, ui)) }</tbody>
+                <tbody>{ for table.rows.iter().enumerate().map(|(nth, failure)| row(nth, failure, &config.zones, ui)) }</tbody>
             </table>
             <p class="remark">{ words::no_prediction().text(locale) }</p>
             <>{ for table.notes().iter().map(|note| html! { <p class="remark">{ note.text(locale) }</p> }) }</>

@@ -34,7 +34,11 @@ pub(crate) fn view(props: &Props) -> Html {
         let row = FigureRow {
             clause,
             light: props.lights.of(clause).cloned(),
-            is_quoted: props.lights.quoted.as_ref().is_some_and(|it| it.act.clause == clause),
+            is_quoted: props
+                .lights
+                .quoted
+                .as_ref()
+                .is_some_and(|quote| quote.act.clause == clause),
             is_on: clause.rule().is_none_or(|rule| !props.cluster.off.contains(&rule)),
             refusal: props.refusal.clone(),
             is_readonly: props.is_readonly,

@@ -88,7 +88,7 @@ impl PanelFocus {
             self.has_changed = (is_new_card || is_in(".body")) && !is_in_panel;
             if self.has_changed {
                 // A menu item is hidden by then, so the focus returns to the menu's button instead.
-                let menu = focused.as_ref().and_then(|it| it.closest(".popover").ok()?);
+                let menu = focused.as_ref().and_then(|element| element.closest(".popover").ok()?);
                 self.opener = menu
                     .and_then(|menu| menu.previous_element_sibling())
                     .or(focused)

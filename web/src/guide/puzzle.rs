@@ -70,7 +70,7 @@ pub(crate) fn view(props: &Props) -> Html {
                 </div>
                 { goals::list(task.goals(), &props.percents, locale) }
                 if !is_solved { <p class="may">{ allowed_moves(&attempt.allowed, locale) }</p> }
-                if let Some(it) = props.hand_in.as_ref().filter(|it| is_solved || !it.is_empty() || !puzzle.has_solution) { { hand_in::summary(it, ui) } }
+                if let Some(work) = props.hand_in.as_ref().filter(|work| is_solved || !work.is_empty() || !puzzle.has_solution) { { hand_in::summary(work, ui) } }
             </div>
             // Outside the scrolling area, so that it is always visible.
             <div class="news" role="status">{ feedback(props) }</div>
@@ -81,7 +81,7 @@ pub(crate) fn view(props: &Props) -> Html {
 
 /// Moves can contain commas and "or", so they are joined here and passed on as a single item.
 fn allowed_moves(moves: &[Text], locale: Locale) -> String {
-    let has_inner_list = moves.iter().any(|it| it.text(locale).contains('、'));
+    let has_inner_list = moves.iter().any(|allowed| allowed.text(locale).contains('、'));
     let join = if has_inner_list {
         situations::semicolon
     } else {

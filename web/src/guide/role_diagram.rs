@@ -42,7 +42,7 @@ pub(crate) fn view(diagram: &RoleDiagram, ui: &Ui) -> Html {
     // After a leadership transfer, a server skips the stages in between. This arrow is shown only after such a
     // transition.
     let indices = |last: &RoleChange| {
-        let index = |stage: RoleState| stages.iter().position(|it| *it == stage);
+        let index = |stage: RoleState| stages.iter().position(|other| *other == stage);
         Some((index(last.from?)?, index(last.to?)?))
     };
     let skipping = last

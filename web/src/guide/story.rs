@@ -79,7 +79,7 @@ pub(crate) fn view(props: &Props) -> Html {
     let repeats = |line: usize| line > 0 && story[line].why.is_some() && story[line].why == story[line - 1].why;
     html! {
         <section class="story" role="tabpanel" aria-label={controls::what_happened().text(ui.locale)}>
-            if let Some(it) = props.quorum { { quorum(it, ui.locale) } }
+            if let Some(count) = props.quorum { { quorum(count, ui.locale) } }
             <ol class="scroller" tabindex="0" role="list" aria-label={controls::what_happened().text(ui.locale)} onscroll={on_seen}
                 onfocusin={on_focus.clone()} onfocusout={on_focus} onkeydown={|event: KeyboardEvent| on_key(&event)}>
                 // A separate list, so that Yew matches its lines by key.

@@ -67,7 +67,7 @@ pub(crate) fn violations((trace, ui): &(TraceHandle, Ui)) -> Html {
 fn other_violations(others: &[TraceViolation], are_consequences: bool, ui: &Ui) -> Html {
     let others: Vec<&TraceViolation> = others
         .iter()
-        .filter(|it| it.is_consequence == are_consequences)
+        .filter(|violation| violation.is_consequence == are_consequences)
         .collect();
     let heading = if are_consequences {
         words::consequences()

@@ -95,7 +95,10 @@ impl LogScroll {
     /// Finds the scrolling element. A new one is given the previous one's position.
     fn find(&mut self, root: &Element) -> Option<Element> {
         let scroller = dom::find(root, SCROLLER);
-        if let Some(scroller) = scroller.as_ref().filter(|it| self.scroller.as_ref() != Some(*it)) {
+        if let Some(scroller) = scroller
+            .as_ref()
+            .filter(|element| self.scroller.as_ref() != Some(*element))
+        {
             if self.viewport.at_end {
                 go_to_end(scroller);
                 self.end = Some(scroller.scroll_left());

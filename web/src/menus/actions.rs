@@ -32,7 +32,7 @@ pub(crate) fn view((state, [presets, more]): &(RowState, [Part; 2])) -> Html {
             // This button comes last, so that the others don't shift when it appears.
             { to_old_leader }
             <div class="rest">
-                if state.practice.as_ref().is_some_and(|it| it.asks_questions) {
+                if state.practice.as_ref().is_some_and(|practice| practice.asks_questions) {
                     <button class="asking" aria-pressed="true" title={practice::stop_asking().text(ui.locale)}
                         onclick={ui.click(Action::Reply(ExerciseInput::ToggleQuestions))}>{ practice::asking().text(ui.locale) }</button>
                 }
@@ -73,7 +73,7 @@ pub(crate) fn more(state: &RowState) -> Html {
         }
     };
     let read_hint = state.why_not(RowButton::Read).cloned().unwrap_or(state.read_hint());
-    let ask = if state.practice.as_ref().is_some_and(|it| it.asks_questions) {
+    let ask = if state.practice.as_ref().is_some_and(|practice| practice.asks_questions) {
         practice::stop_asking()
     } else {
         practice::ask_me()

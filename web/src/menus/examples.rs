@@ -61,7 +61,7 @@ fn on_search_key(event: &KeyboardEvent) {
         "Enter" => first("[role=group] button").iter().for_each(HtmlElement::click),
         "ArrowDown" => first("[role=group] button, summary")
             .iter()
-            .for_each(|it| dom::focus(it)),
+            .for_each(|item| dom::focus(item)),
         _ => return,
     }
     dom::consume(event);
@@ -76,7 +76,7 @@ fn content(props: &Props, library: &Library) -> Html {
             <span class="unseen" aria-live="polite">{ is_search.then(|| controls::results(found.len() as u64).text(props.ui.locale)) }</span>
             if is_search { { results(props, &found) } }
             if found.is_empty() {
-                { for library.chapters.iter().map(|it| chapter(props, it)) }
+                { for library.chapters.iter().map(|section| chapter(props, section)) }
                 <a class="to-tutorial" href={first_steps::comparison_address().text(props.ui.locale)}>{ first_steps::comparison().text(props.ui.locale) }</a>
             }
         </>

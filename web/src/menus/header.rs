@@ -66,7 +66,7 @@ fn logo() -> Html {
     html! {
         <svg class="logo" viewBox="-12 -12 24 24" aria-hidden="true">
             { for points.iter().enumerate().map(|(server, point)| {
-                let [cx, cy] = [point.x, point.y].map(|it| tenths(it).to_string());
+                let [cx, cy] = [point.x, point.y].map(|length| tenths(length).to_string());
                 html! { <circle class={if server == 0 { "leader" } else { "" }} {cx} {cy} r="2.9" /> }
             }) }
         </svg>

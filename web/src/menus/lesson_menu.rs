@@ -52,7 +52,7 @@ fn menu(props: &Props, mine: &Lesson) -> Html {
                     value={mine.title.to_string()} oninput={on_input(ui, Edit::Name)} onkeydown={stop_shortcuts} />
             </div>
             <p class="hint" hidden={!is_empty}><b>{ words::about().whole_sentence(ui.locale) }</b>{ " " }{ words::how_to().text(ui.locale) }</p>
-            <ol class="scroller">{ for mine.moments.iter().enumerate().map(|(nth, it)| moment(props, nth, it, mine.moments.len())) }</ol>
+            <ol class="scroller">{ for mine.moments.iter().enumerate().map(|(nth, item)| moment(props, nth, item, mine.moments.len())) }</ol>
             <div class="ways" hidden={is_empty}>
                 <button popovertarget="lesson" popovertargetaction="hide" onclick={ui.click(LessonIntent::Teach(LessonSource::Mine))}>{ words::hold().text(ui.locale) }</button>
                 { button(ui, None, &words::copy_link(), LessonIntent::CopyLink) }

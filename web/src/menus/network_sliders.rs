@@ -10,7 +10,11 @@ use crate::ui::{Ui, dom};
 
 /// The sliders that apply to all links and all disks.
 pub(crate) fn all(settings: &[Setting], ui: &Ui) -> Html {
-    let of_disks = |disks: bool| settings.iter().filter(move |it| (it.dial == Dial::Disk) == disks);
+    let of_disks = |disks: bool| {
+        settings
+            .iter()
+            .filter(move |setting| (setting.dial == Dial::Disk) == disks)
+    };
     html! {
         <>
             <h2>{ words::all_links().text(ui.locale) }</h2>

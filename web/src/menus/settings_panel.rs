@@ -70,12 +70,13 @@ pub(crate) fn settings(props: &Props) -> Html {
         </>
     };
     // With zones, the round trips take the place of the latency.
-    let is_offered = |it: &Setting| cluster.zones.is_empty() || !matches!(it.dial, Dial::LatencyMin | Dial::LatencyMax);
+    let is_offered =
+        |setting: &Setting| cluster.zones.is_empty() || !matches!(setting.dial, Dial::LatencyMin | Dial::LatencyMax);
     let dials: Vec<_> = props.settings.iter().copied().filter(is_offered).collect();
     html! {
         <div class="settings">
-            { limited(practice.and_then(|it| it.no_switches.as_ref()), locale, options) }
-            { limited(practice.and_then(|it| it.no_dials.as_ref()), locale, network_sliders::all(&dials, ui)) }
+            { limited(practice.and_then(|practice| practice.no_switches.as_ref()), locale, options) }
+            { limited(practice.and_then(|practice| practice.no_dials.as_ref()), locale, network_sliders::all(&dials, ui)) }
         </div>
     }
 }
@@ -182,7 +183,10 @@ pub(crate) fn rule_switches(props: &Props) -> Html {
             }) }
         </div>
     };
-    let why_not = props.practice.as_ref().and_then(|it| it.no_switches.as_ref());
+    let why_not = props
+        .practice
+        .as_ref()
+        .and_then(|practice| practice.no_switches.as_ref());
     html! {
         <>
             <button class="to-figure" popovertarget="rules" popovertargetaction="hide" onclick={ui.click(Intent::Tab(Tab::Rules))}>

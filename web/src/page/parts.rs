@@ -84,7 +84,7 @@ pub(super) fn failures(page: &Page) -> Option<Part> {
             .scene
             .details
             .clone()
-            .filter(|it| matches!(**it, Details::Failures(_)))?,
+            .filter(|details| matches!(**details, Details::Failures(_)))?,
         is_readonly: page.appearance.is_readonly,
         share_status: page.panels.share_status.clone(),
         ui: page.ui.clone(),
@@ -234,8 +234,12 @@ pub(super) fn share_menu(page: &Page) -> Part {
     let example = page.scene.example.as_ref().map(|open| &open.example);
     let puzzle = example.and_then(|example| example.puzzle());
     let is_custom = example.is_some_and(|example| example.is_custom());
-    let attempt = page.scene.practice.as_ref().and_then(|it| it.attempt.as_ref());
-    let is_solved = attempt.is_some_and(|it| matches!(it.outcome, AttemptResult::Solved { .. }));
+    let attempt = page
+        .scene
+        .practice
+        .as_ref()
+        .and_then(|practice| practice.attempt.as_ref());
+    let is_solved = attempt.is_some_and(|attempt| matches!(attempt.outcome, AttemptResult::Solved { .. }));
     let props = share::Props {
         share_status: page.panels.share_status.clone(),
         is_readonly: page.appearance.is_readonly,
@@ -273,7 +277,10 @@ pub(super) fn example_or_puzzle(page: &Page) -> Option<Part> {
     let (open, library, ui) = (page.scene.example.clone()?, page.library.cloned(), page.ui.clone());
     let practice = page.scene.practice.as_deref().cloned().unwrap_or_default();
     let can_edit = page.appearance.can_edit();
-    let is_homework = page.panels.current_lesson().is_some_and(|it| it.lesson().is_homework());
+    let is_homework = page
+        .panels
+        .current_lesson()
+        .is_some_and(|progress| progress.lesson().is_homework());
     // Homework has its own display of the name and answer. Nobody collects solutions to a built-in puzzle in an
     // article.
     let is_collected = page.appearance.is_full_page || open.example.id.contains('.');

@@ -198,7 +198,7 @@ impl DragState {
     }
 
     fn release(&mut self, event: &PointerEvent) {
-        let Some(pressed) = self.pressed.take_if(|it| it.pointer_id == event.pointer_id()) else {
+        let Some(pressed) = self.pressed.take_if(|pressed| pressed.pointer_id == event.pointer_id()) else {
             return;
         };
         if let Some(picture) = self.canvas.borrow().area() {

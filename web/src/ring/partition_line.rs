@@ -114,7 +114,7 @@ pub(crate) fn view(props: &Props) -> Html {
     let ring = &props.ring;
     let is_partition = network::partition_of_sides(&sides).is_some();
     let side = |side: bool| {
-        let ids = (1..).zip(&sides).filter(move |&(_, &it)| it == side);
+        let ids = (1..).zip(&sides).filter(move |&(_, &other)| other == side);
         let names = ids.map(|(id, _)| story::server(id).text(props.locale));
         names.collect::<Vec<_>>().join(" ")
     };

@@ -23,13 +23,13 @@ pub(crate) fn group<'a>(class: &'static str, shapes: impl IntoIterator<Item = &'
 
 /// An invisible rectangle that takes pointer events.
 pub(super) fn hit_area(area: Rect) -> Html {
-    let [x, y, width, height] = [area.left, area.top, area.width, area.height].map(|it| tenths(it).to_string());
+    let [x, y, width, height] = [area.left, area.top, area.width, area.height].map(|length| tenths(length).to_string());
     html! { <rect class="hit" {x} {y} {width} {height} rx="8" /> }
 }
 
 pub(crate) fn view_box(area: Rect) -> String {
     [area.left, area.top, area.width, area.height]
-        .map(|it| tenths(it).to_string())
+        .map(|length| tenths(length).to_string())
         .join(" ")
 }
 

@@ -57,7 +57,10 @@ fn end_of(end_us: u64, leader: Option<(u64, u64)>, locale: Locale) -> String {
 
 fn item(branch: &Branch, branches: &Branches, ui: &Ui) -> Html {
     let (locale, index) = (ui.locale, branch.index);
-    let is_compared = branches.comparison.as_ref().is_some_and(|it| it.index == index);
+    let is_compared = branches
+        .comparison
+        .as_ref()
+        .is_some_and(|comparison| comparison.index == index);
     let button = |action: Action, words: Text, pressed: Option<&'static str>| {
         html! { <button onclick={ui.click(action)} aria-pressed={pressed}>{ words.text(locale) }</button> }
     };

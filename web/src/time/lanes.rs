@@ -145,7 +145,7 @@ fn time_for_key(slider: &Element, event: &KeyboardEvent, span_us: u64) -> Option
 
 /// Draws the history in all lanes.
 pub(crate) fn past(props: &Props) -> Html {
-    let part = |(row, it): (u64, &Lane)| Part::new(lane, (it.clone(), row, props.span_us)).keyed(it.server);
+    let part = |(row, data): (u64, &Lane)| Part::new(lane, (data.clone(), row, props.span_us)).keyed(data.server);
     (0..).zip(props.lanes.iter()).map(part).collect()
 }
 
@@ -154,9 +154,9 @@ fn lane((lane, row, span_us): &(Lane, u64, u64)) -> Html {
     html! {
         <g>
             { empty(*row) }
-            { for lane.stretches.iter().enumerate().map(|(index, &it)| {
+            { for lane.stretches.iter().enumerate().map(|(index, &period)| {
                 let next = lane.stretches.get(index + 1);
-                stretch(it, next.map_or(*span_us, |next| next.from_us), *row, *span_us)
+                stretch(period, next.map_or(*span_us, |next| next.from_us), *row, *span_us)
             }) }
         </g>
     }

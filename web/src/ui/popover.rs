@@ -43,7 +43,7 @@ pub(crate) fn open(target: &Element, id: &str) {
     if let Some(button) = button.and_then(|button| button.dyn_into::<HtmlElement>().ok()) {
         button.click();
         let content = button.next_element_sibling();
-        if let Some(content) = content.filter(|it| it.matches(":popover-open").unwrap_or(false)) {
+        if let Some(content) = content.filter(|content| content.matches(":popover-open").unwrap_or(false)) {
             // Wait for Yew to render the content, which may not exist yet.
             spawn_local(async move {
                 move_focus(&content, "Home");

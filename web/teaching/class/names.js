@@ -48,7 +48,7 @@ export const isDamaged = (name) => /[\ufffd?]|\d[.,]\d+E\+\d/.test(name);
 export function differ(one, other) {
   const [fewer, more] = [one, other].map(partsOf).sort((first, second) => first.length - second.length);
   const isInitial = (/** @type {string} */ short, /** @type {string} */ long) => /^[a-z]$/.test(short) && long.startsWith(short);
-  const isShared = (/** @type {string} */ part) => more.some((it) => it === part || isInitial(it, part) || isInitial(part, it));
+  const isShared = (/** @type {string} */ part) => more.some((other) => other === part || isInitial(other, part) || isInitial(part, other));
   return ![one, other].some(isDamaged) && !fewer.every(isShared) && fewer.join("") !== more.join("");
 }
 

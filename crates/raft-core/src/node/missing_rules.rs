@@ -17,7 +17,7 @@ impl<C: Command> MissingRules<C> {
     /// The rule that would prevent or change an effect.
     #[must_use]
     pub fn of(&self, effect: &Effect<C>) -> Option<Rule> {
-        self.0.iter().find(|(it, _)| it == effect).map(|(_, rule)| *rule)
+        self.0.iter().find(|(other, _)| other == effect).map(|(_, rule)| *rule)
     }
 }
 
@@ -57,7 +57,11 @@ impl<C: Command> Node<C> {
         let actual = self.trial(rules, now, input);
         let mut last = None;
         for &rule in Rule::ALL.iter().filter(|&&rule| !self.rule(rule)) {
-            if actual.effects.iter().all(|it| self.influence(rule, it).is_none()) {
+            if actual
+                .effects
+                .iter()
+                .all(|effect| self.influence(rule, effect).is_none())
+            {
                 continue;
             }
             // Each rule stays on for the next trial, because two disabled rules can mask each other.

@@ -31,7 +31,7 @@ fn time(Instant(us): Instant) -> String {
 pub(crate) fn end(scenario: &Scenario, play: &Play, out: &mut String) {
     if scenario.has_chosen_terms {
         let disks = scenario.config.initial_disks.iter();
-        let terms: Vec<String> = disks.map(|it| format!("S{}: {}", it.server, it.term)).collect();
+        let terms: Vec<String> = disks.map(|disk| format!("S{}: {}", disk.server, disk.term)).collect();
         let terms = terms.join(", ");
         let _ = writeln!(
             out,

@@ -25,11 +25,11 @@ pub(super) struct Script {
 impl Script {
     /// The actions up to a step, latest first. Each range runs from an action's first command to its last.
     fn actions_until(&self, step: u64) -> impl Iterator<Item = Range> {
-        let mut commands = &self.commands[..self.commands.partition_point(|it| it.step <= step)];
+        let mut commands = &self.commands[..self.commands.partition_point(|command| command.step <= step)];
         std::iter::from_fn(move || {
             let last_us = commands.last()?.at.0;
             let (earlier, action) =
-                commands.split_at(commands.partition_point(|it| it.at.0 + SAME_ACTION_US < last_us));
+                commands.split_at(commands.partition_point(|command| command.at.0 + SAME_ACTION_US < last_us));
             commands = earlier;
             Some(action[0].at.0..=last_us)
         })
@@ -58,7 +58,7 @@ impl Clip {
 
     /// The range from the first command to the consequences of the last one.
     pub(super) fn whole_script(&mut self, script: &Script) -> Range {
-        let us = |command: Option<&Moment>| command.map_or(0, |it| it.at.0);
+        let us = |command: Option<&Moment>| command.map_or(0, |command| command.at.0);
         let commands = us(script.commands.first())..=us(script.commands.last());
         self.consequences(commands, script.timeout_us)
     }
@@ -95,7 +95,11 @@ impl Clip {
         let settled =
             Motion::survey(&mut *self.player, &ahead).map(|motion| motion.settles_at(last_us, 5 * timeout_us / 2));
         let settled = settled.unwrap_or(last_us + 3 * timeout_us);
-        let times: Vec<u64> = self.steps(&(first_us..=settled)).iter().map(|it| it.at_us).collect();
+        let times: Vec<u64> = self
+            .steps(&(first_us..=settled))
+            .iter()
+            .map(|step| step.at_us)
+            .collect();
         let later = &times[times.partition_point(|&us| us < last_us)..];
         let has_workload = self.scene_at(Position::at(last_us)).cluster.writes_per_second > 0;
         let end = match later {

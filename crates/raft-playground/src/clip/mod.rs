@@ -102,11 +102,13 @@ impl Clip {
         let locale = scene.locale(locale);
         let traces = scene.trace.iter().filter_map(|trace| trace.open());
         let mut violations = traces.flat_map(|trace| trace.broken.iter());
-        let violation = violations.find(|it| it.steps.iter().any(|cause| cause.at_us == now_us));
+        let violation = violations.find(|violation| violation.steps.iter().any(|cause| cause.at_us == now_us));
         let mut clip = Clip {
             player,
             example: None,
-            stops: violation.map(|it| Step::of_violation(it, locale)).unwrap_or_default(),
+            stops: violation
+                .map(|violation| Step::of_violation(violation, locale))
+                .unwrap_or_default(),
             default: 0..=end_us,
             shown: (Rc::clone(&scene), now_us),
             locale,
@@ -140,7 +142,7 @@ impl Clip {
         let reach = before.first().copied().unwrap_or(from)..=after.last().copied().unwrap_or(to);
         let steps = self.steps(&reach);
         let mut choices: Vec<(u64, String)> = (self.stops.iter().chain(&steps))
-            .map(|it| (it.at_us, it.text()))
+            .map(|step| (step.at_us, step.text()))
             .collect();
         choices.extend([from, to].map(|us| (us, String::new())));
         if after.len() < CHOICES {

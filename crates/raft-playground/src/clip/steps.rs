@@ -60,7 +60,7 @@ impl Step {
                 is_stop: true,
                 ..Step::line(
                     causes[0].at_us,
-                    joined(causes.iter().map(|it| it.what.text(locale)), locale),
+                    joined(causes.iter().map(|cause| cause.what.text(locale)), locale),
                 )
             })
             .collect();
@@ -113,7 +113,10 @@ impl Clip {
             let runs = steps.chunk_by(|one, next| !one.is_stop && !next.is_stop);
             steps = runs.flat_map(abridged).cloned().collect();
         }
-        if steps.first().is_none_or(|it| !it.is_stop || it.at_us > *range.start()) {
+        if steps
+            .first()
+            .is_none_or(|step| !step.is_stop || step.at_us > *range.start())
+        {
             steps.insert(0, self.start(range, layers));
         }
         steps

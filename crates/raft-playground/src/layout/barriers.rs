@@ -44,7 +44,9 @@ impl Barriers {
 
     /// Where a message from one server to another is stopped, if it is.
     pub fn stop(&self, ring: &Ring, from: u64, to: u64) -> Option<Point> {
-        let blocks = |it: &&Barrier| (it.from, it.to) == (from, to) || !it.is_one_way && (it.to, it.from) == (from, to);
+        let blocks = |barrier: &&Barrier| {
+            (barrier.from, barrier.to) == (from, to) || !barrier.is_one_way && (barrier.to, barrier.from) == (from, to)
+        };
         if let Some(barrier) = self.on_links.iter().find(blocks) {
             return Some(barrier.at);
         }

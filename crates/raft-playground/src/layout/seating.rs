@@ -159,7 +159,10 @@ fn roomiest(mut ring: Ring) -> Option<Ring> {
                     Point { y: -0.45..0.45, .. } => flank,
                     _ => rest,
                 };
-                let cards: Vec<Card> = directions.iter().map(|&it| card(&ring, it, placement(it))).collect();
+                let cards: Vec<Card> = directions
+                    .iter()
+                    .map(|&direction| card(&ring, direction, placement(direction)))
+                    .collect();
                 let looseness = 3.0 * top.looseness() + flank.looseness() + rest.looseness();
                 for &aspect_max in aspects {
                     ring.seats = stretched(&ring, &directions, &cards, aspect_max);
@@ -223,8 +226,8 @@ fn stretched(ring: &Ring, directions: &[Point], cards: &[Card], aspect_max: f64)
         };
         directions.iter().zip(cards).map(extent).collect()
     };
-    let across = extents(|it| it.x, |it| [it.left, it.right()]);
-    let down = extents(|it| it.y, |it| [it.top, it.bottom()]);
+    let across = extents(|point| point.x, |rect| [rect.left, rect.right()]);
+    let down = extents(|point| point.y, |rect| [rect.top, rect.bottom()]);
     let neighbors = directions.first().zip(directions.get(1));
     let radius_max = SPREAD_MAX * reach / neighbors.map_or(1.0, |(first, second)| first.distance(*second));
     let x = largest_radius(&across, room.width).min(radius_max);
@@ -270,11 +273,11 @@ fn largest_radius(extents: &[Extent], length: f64) -> f64 {
 fn middle(extents: &[Extent], radius: f64) -> f64 {
     let first = extents
         .iter()
-        .map(|it| it.direction * radius + it.before)
+        .map(|extent| extent.direction * radius + extent.before)
         .fold(f64::INFINITY, f64::min);
     let last = extents
         .iter()
-        .map(|it| it.direction * radius + it.after)
+        .map(|extent| extent.direction * radius + extent.after)
         .fold(f64::NEG_INFINITY, f64::max);
     first.midpoint(last)
 }
@@ -342,7 +345,7 @@ fn crowded(spec: RingSpec) -> Ring {
         let title = Rect::around(ring.seats[nth].center + offset, NAME.0, NAME.1);
         let nothing = Rect { height: 0.0, ..title };
         if ring.labels().all(|label| !label.overlaps(title))
-            && ring.seats.iter().all(|it| title.distance(it.center) >= ring.radius)
+            && ring.seats.iter().all(|seat| title.distance(seat.center) >= ring.radius)
         {
             ring.seats[nth].card = Some(Card {
                 bounds: title,

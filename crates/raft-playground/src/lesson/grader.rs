@@ -85,7 +85,10 @@ impl Grader {
 
     /// The id and the title of each built-in puzzle.
     pub fn puzzles(&self) -> Vec<(&str, &str)> {
-        self.library.puzzles().map(|it| (&*it.id, &*it.title)).collect()
+        self.library
+            .puzzles()
+            .map(|puzzle| (&*puzzle.id, &*puzzle.title))
+            .collect()
     }
 
     /// Sets the puzzle in this link's fragment as the homework for all later grading, and returns its title. If the
@@ -93,8 +96,8 @@ impl Grader {
     pub fn set_homework(&mut self, link: &str) -> Option<String> {
         // A link to a step of the solution names the puzzle as an example.
         let puzzle = target_of(link).and_then(|target| self.find(target.example()?.0));
-        self.homework = puzzle.filter(|it| it.puzzle().is_some());
-        self.homework.as_ref().map(|it| it.title.to_string())
+        self.homework = puzzle.filter(|example| example.puzzle().is_some());
+        self.homework.as_ref().map(|example| example.title.to_string())
     }
 
     /// Whether every part of a link's fragment can be decoded. Nothing is simulated.

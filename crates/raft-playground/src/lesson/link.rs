@@ -46,7 +46,7 @@ impl Lesson {
     /// Finds the lesson in a link, or in a text that contains such a link.
     pub fn in_link(text: &str) -> Option<Result<Lesson, LinkError>> {
         let lesson = Lesson::decode(field_in(text, FIELD)?);
-        Some(lesson.and_then(|it| (!it.moments.is_empty()).then_some(it).ok_or(LinkError::Damaged)))
+        Some(lesson.and_then(|lesson| (!lesson.moments.is_empty()).then_some(lesson).ok_or(LinkError::Damaged)))
     }
 
     pub fn encode(&self) -> String {

@@ -79,7 +79,10 @@ impl Moment {
     /// The title to use if the author gave none. `nth` is the moment's index.
     pub fn default_title(&self, nth: usize, library: Option<&Library>, lang: Lang) -> String {
         let example = self.target.example().and_then(|(id, _)| library?.find(id));
-        example.map_or_else(|| words::moment(nth as u64 + 1).text(lang), |it| it.title.to_string())
+        example.map_or_else(
+            || words::moment(nth as u64 + 1).text(lang),
+            |example| example.title.to_string(),
+        )
     }
 
     /// The ID of the built-in puzzle whose solution is playing at this moment.
@@ -127,7 +130,7 @@ impl Lesson {
         self.moments.iter().any(|moment| {
             let source = moment.target.example().and_then(|(id, _)| example_text(id));
             let puzzle = source.and_then(|source| Scenario::parse(&source).ok()?.puzzle);
-            puzzle.is_some_and(|it| it.line.is_some())
+            puzzle.is_some_and(|puzzle| puzzle.line.is_some())
                 || moment.built_in_solution(library).is_some()
                 || matches!(moment.target, LinkTarget::Puzzle { proof: Some(_), .. })
         })

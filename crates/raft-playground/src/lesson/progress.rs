@@ -161,7 +161,7 @@ impl LessonProgress {
         let [lesson, nth, ticked, back_to, has_left] = record.first_chunk()?;
         let mut progress = LessonProgress::new(Lesson::decode(lesson).ok()?)?;
         progress.go_to(nth.parse().ok()?)?;
-        progress.ticked = Some(records::read_flags(ticked)).filter(|it| it.len() == progress.ticked.len())?;
+        progress.ticked = Some(records::read_flags(ticked)).filter(|flags| flags.len() == progress.ticked.len())?;
         progress.back_to = LinkTarget::read(back_to)?;
         if records::read_flags(has_left) == [true] {
             progress.state = MomentState::Left;
@@ -172,6 +172,6 @@ impl LessonProgress {
 
 /// Ignores the commands' moments, because they change when an older link is opened.
 fn is_same_history(one: &Recording, other: &Recording) -> bool {
-    let [commands, others] = [one, other].map(|it| it.commands.iter().map(|(_, command)| command));
+    let [commands, others] = [one, other].map(|recording| recording.commands.iter().map(|(_, command)| command));
     one.seed == other.seed && one.config == other.config && commands.eq(others)
 }

@@ -66,7 +66,7 @@ impl Remote<'_> {
             .lesson()
             .moments
             .get(progress.nth() + 1)
-            .map(|it| it.target.clone());
+            .map(|moment| moment.target.clone());
         let open = self.open.filter(|open| progress.includes(open));
         let is_next_here = |open: &OpenExample| {
             !open.is_running && next.as_ref().and_then(LinkTarget::example) == Some((&open.example.id, open.reached))

@@ -239,7 +239,7 @@ fn a_moment_ends_with_its_example_or_at_the_next_moment() {
     assert_eq!(numbers[..5], [0, 1, 1, 2, 3]);
     for (nth, target) in targets.iter().enumerate() {
         assert_eq!(
-            shown.iter().find(|(at, _)| *at == Some(nth)).map(|(_, it)| it),
+            shown.iter().find(|(at, _)| *at == Some(nth)).map(|(_, shown)| shown),
             Some(target)
         );
     }

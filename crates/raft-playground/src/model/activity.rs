@@ -189,7 +189,7 @@ pub(crate) fn calmed(effects: &[Effect]) -> Vec<Effect> {
         let is_recent = |earlier: &&Effect| earlier.at_us + ROUTINE_EFFECTS * effect.lasts_us > effect.at_us;
         let recent = effects[..=nth].iter().rev().take_while(is_recent);
         let is_routine = matches!(effect.kind, EffectKind::Committed { .. })
-            && recent.filter(|it| is_alike(it, effect)).count() >= COMMITS_ROUTINE;
+            && recent.filter(|other| is_alike(other, effect)).count() >= COMMITS_ROUTINE;
         if !is_routine {
             kept.retain(|earlier| !is_alike(earlier, effect));
             kept.push(effect.clone());

@@ -186,7 +186,9 @@ impl Library {
     /// The example to watch before this one.
     pub fn before(&self, id: &str) -> Option<Rc<Example>> {
         let mut pairs = self.examples().zip(self.examples().skip(1));
-        pairs.find(|(_, next)| &*next.id == id).map(|(it, _)| it.clone())
+        pairs
+            .find(|(_, next)| &*next.id == id)
+            .map(|(example, _)| example.clone())
     }
 
     /// The variant with the rule off, given the variant with the rule on.

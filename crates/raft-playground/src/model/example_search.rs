@@ -56,25 +56,31 @@ impl Library {
         let index = self.index.0.get_or_init(|| Index::new(self));
         let query = index.query(query);
         let matches = ranking::rank(index, &query);
-        let anything_fits = matches.iter().any(|it| it.fits);
+        let anything_fits = matches.iter().any(|found| found.fits);
         let score_min = matches.first().map_or(0.0, |best| best.score * SHARE_MIN);
         let strong_min = STRONG_SCORE_MIN.max(matches.get(3).map_or(0.0, |fourth| fourth.score + STRONG_LEAD_MIN));
 
-        let (mut by_title, others): (Vec<_>, Vec<_>) =
-            matches.into_iter().partition(|it| it.indexed.title_contains(&query));
+        let (mut by_title, others): (Vec<_>, Vec<_>) = matches
+            .into_iter()
+            .partition(|found| found.indexed.title_contains(&query));
         // Shorter titles come first, because the query covers more of them.
-        by_title.sort_by_key(|it| it.indexed.title.len());
-        let hit = |it: &Match<'_>, question| SearchHit {
-            example: it.indexed.example.clone(),
+        by_title.sort_by_key(|found| found.indexed.title.len());
+        let hit = |found: &Match<'_>, question| SearchHit {
+            example: found.indexed.example.clone(),
             question,
-            is_weak: it.score < strong_min && !it.indexed.title_contains(&query),
+            is_weak: found.score < strong_min && !found.indexed.title_contains(&query),
         };
-        let titles = by_title.iter().map(|it| hit(it, None));
+        let titles = by_title.iter().map(|found| hit(found, None));
         // The best title match is also listed with its answer, for readers who want the answer without having to guess
         // first.
-        let answered = by_title.first().filter(|it| it.question.is_some());
-        let fitting = others.iter().take_while(|it| anything_fits && it.score >= score_min);
-        let answers = answered.into_iter().chain(fitting).map(|it| hit(it, it.question));
+        let answered = by_title.first().filter(|found| found.question.is_some());
+        let fitting = others
+            .iter()
+            .take_while(|found| anything_fits && found.score >= score_min);
+        let answers = answered
+            .into_iter()
+            .chain(fitting)
+            .map(|found| hit(found, found.question));
         titles.chain(answers).take(RESULTS_MAX).collect()
     }
 }

@@ -56,7 +56,7 @@ pub(crate) fn write(write: &kv::Write) -> Rc<str> {
 /// A write's label, or a read's key.
 pub(crate) fn operation(operation: &Operation) -> Rc<str> {
     match operation {
-        Operation::Write(it) => write(it),
+        Operation::Write(written) => write(written),
         Operation::Read { key, .. } => (&**key).into(),
     }
 }

@@ -168,7 +168,7 @@ impl Layers {
     /// Whether a lost message leaves a cross on its link.
     pub fn shows_losses(self) -> bool {
         let between_servers = [Layers::HEARTBEATS, Layers::ENTRIES, Layers::REPLIES, Layers::ELECTIONS];
-        self.has(Layers::LINKS) && self.has(Layers::EFFECTS) && between_servers.into_iter().any(|it| self.has(it))
+        self.has(Layers::LINKS) && self.has(Layers::EFFECTS) && between_servers.into_iter().any(|layer| self.has(layer))
     }
 
     /// Whether a server with this role gets a title. A crash is always shown.

@@ -142,7 +142,7 @@ fn healed_first(cuts: impl Iterator<Item = Command>) -> Vec<Command> {
 /// Partitions the servers by which side of a line they are on. `None` if one side is empty.
 pub fn partition_of_sides(sides: &[bool]) -> Option<Command> {
     let side = |side: bool| -> Vec<NodeId> {
-        let here = (1..).zip(sides).filter(|&(_, &it)| it == side);
+        let here = (1..).zip(sides).filter(|&(_, &other)| other == side);
         here.map(|(id, _)| NodeId(id)).collect()
     };
     // The first server's side comes first.

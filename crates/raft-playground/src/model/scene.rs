@@ -271,8 +271,12 @@ impl Scene {
     /// Whether the reader's next move depends on the timers: either a puzzle is paused with no leader, or a question is
     /// about timers that look the same.
     pub fn needs_countdowns(&self) -> bool {
-        let is_puzzle = self.practice.as_ref().is_some_and(|it| it.attempt.is_some());
-        is_puzzle && !self.playing && self.leader.is_none() || self.prediction().is_some_and(|it| it.is_close)
+        let is_puzzle = self
+            .practice
+            .as_ref()
+            .is_some_and(|practice| practice.attempt.is_some());
+        is_puzzle && !self.playing && self.leader.is_none()
+            || self.prediction().is_some_and(|prediction| prediction.is_close)
     }
 
     /// The open question about the running cluster.
@@ -284,9 +288,9 @@ impl Scene {
     pub fn awaits_guess(&self) -> bool {
         let open = self.example.as_ref().filter(|open| !open.has_left && !open.is_running);
         open.is_some_and(|open| open.stop().is_some_and(|stop| stop.choices().is_some()))
-            || self
-                .prediction()
-                .is_some_and(|it| !it.choices.is_empty() && it.guess.is_none() && it.answer.is_none())
+            || self.prediction().is_some_and(|prediction| {
+                !prediction.choices.is_empty() && prediction.guess.is_none() && prediction.answer.is_none()
+            })
     }
 
     pub fn selected(&self) -> Option<u64> {

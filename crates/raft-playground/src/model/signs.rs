@@ -217,7 +217,7 @@ fn in_log(row: &LogRow) -> impl Iterator<Item = Sign> {
         any(&|index, _| !row.crashed && index == row.commit_index, Sign::Applied),
         any(&|_, entry| &*entry.label == NO_OP_LABEL, Sign::NoOp),
         any(
-            &|index, _| row.lag().is_some_and(|it| it.match_index == index),
+            &|index, _| row.lag().is_some_and(|lag| lag.match_index == index),
             Sign::MatchIndex,
         ),
         row.lag().is_some().then_some(Sign::NextIndex),

@@ -224,7 +224,7 @@ impl ZoneEdit {
             ZoneEdit::Layout(mut new) => {
                 let longest_us = old.round_trips_us.iter().copied().max();
                 for (pair, us) in new.pairs().zip(&mut new.round_trips_us) {
-                    let kept = old.pairs().position(|it| it == pair);
+                    let kept = old.pairs().position(|other| other == pair);
                     *us = kept.map_or(longest_us.unwrap_or(*us), |at| old.round_trips_us[at]);
                 }
                 new

@@ -272,7 +272,10 @@ impl Picture {
             ],
         };
         let font = self.ring.metrics().note;
-        let text = font.fitting(wordings.iter().map(|it| self.words(it)), tray.width - 2.0 * GAP);
+        let text = font.fitting(
+            wordings.iter().map(|wording| self.words(wording)),
+            tray.width - 2.0 * GAP,
+        );
         let text = Glyph::Text {
             text,
             font,

@@ -26,7 +26,7 @@ impl Picture {
     pub fn barriers(&self, links: &[LinkView]) -> Vec<Shape> {
         let Barriers { walls, on_links } = Barriers::new(&self.ring, links);
         let thickness = self.ring.radius * 0.2;
-        let mut shapes: Vec<Shape> = walls.iter().flat_map(|&it| wall(it, thickness)).collect();
+        let mut shapes: Vec<Shape> = walls.iter().flat_map(|&barrier| wall(barrier, thickness)).collect();
         // When there are many barriers and no wall, emphasize the links that still work.
         let is_tangle = walls.is_empty() && on_links.len() > 2 && 2 * on_links.len() >= links.len();
         let working = links.iter().filter(|link| is_tangle && !link.is_cut());

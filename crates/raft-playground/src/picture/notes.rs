@@ -27,7 +27,7 @@ impl Picture {
 
     pub(super) fn note_glyph(&self, note: &Note, width_max: f64) -> Glyph {
         let font = self.ring.metrics().note;
-        let text = font.fitting(note.wordings.iter().map(|it| self.words(it)), width_max);
+        let text = font.fitting(note.wordings.iter().map(|wording| self.words(wording)), width_max);
         Glyph::text(text, font, note.color)
     }
 

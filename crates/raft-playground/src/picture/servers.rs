@@ -49,8 +49,8 @@ impl Picture {
         let has_crown = server.role == Role::Leader && self.ring.detail > Detail::Mini && server.value.is_none();
         let cross = (server.role == Role::Crashed).then_some(radius * 0.62);
         let heights = [
-            name.as_ref().map(|it| it.1.size()),
-            detail.as_ref().map(|it| it.1.size()),
+            name.as_ref().map(|name| name.1.size()),
+            detail.as_ref().map(|detail| detail.1.size()),
             cross,
         ];
         let mut top = -heights.into_iter().flatten().sum::<f64>() / 2.0 + if has_crown { 0.15 * radius } else { 0.0 };
@@ -161,7 +161,7 @@ impl Picture {
             ],
             None if self.layers.has(Layers::TERMS) && !self.layers.has(Layers::VALUES) => {
                 [words::term(server.term), picture::term_in_short(server.term)]
-                    .map(|it| self.words(&it))
+                    .map(|wording| self.words(&wording))
                     .into()
             }
             None => return None,

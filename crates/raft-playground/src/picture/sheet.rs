@@ -121,7 +121,7 @@ pub(super) fn key(still: &Still, scenes: &[&Scene], row: Rect) -> Vec<Element> {
         return Vec::new();
     }
     let marks = Picture::new(scenes[0], Still::SIZE, still.layers, still.locale).table_key(scenes, row);
-    marks.iter().map(|it| mark(it, still.colors)).collect()
+    marks.iter().map(|item| mark(item, still.colors)).collect()
 }
 
 /// Returns a still as a group whose top left corner is at `corner`, together with its height.

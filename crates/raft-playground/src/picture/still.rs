@@ -106,7 +106,7 @@ impl Still {
         };
         let table = table.map(|place| {
             let marks = picture.table(scene, place.width);
-            Element::group_at(Point::new(place.left, place.top)).containing(marks.iter().map(|it| mark(it, colors)))
+            Element::group_at(Point::new(place.left, place.top)).containing(marks.iter().map(|item| mark(item, colors)))
         });
         let title = Element::new("title").with_text(picture.summary(&scene.servers).text(picture.locale));
         let mut content = vec![title, ground(frame, PANEL, colors)];
@@ -140,7 +140,7 @@ impl Picture {
     /// The whole ring, in the order of the page's layers.
     fn element(&self, scene: &Scene, now_us: u64, colors: Colors) -> Element {
         let group = |origin, shapes: Vec<Shape>| {
-            Element::group_at(origin).containing(shapes.iter().map(|it| Element::of(it, colors)))
+            Element::group_at(origin).containing(shapes.iter().map(|shape| Element::of(shape, colors)))
         };
         let links = if self.layers.has(Layers::LINKS) {
             &scene.links[..]
@@ -168,7 +168,11 @@ impl Picture {
         Element::new("g")
             .containing([group(Point::ORIGIN, behind)])
             .containing(each_server(Picture::server))
-            .containing(self.marks(scene, Clock::at(now_us)).iter().map(|it| mark(it, colors)))
+            .containing(
+                self.marks(scene, Clock::at(now_us))
+                    .iter()
+                    .map(|item| mark(item, colors)),
+            )
             .containing(each_server(Picture::server_face))
             .containing([group(Point::ORIGIN, above)])
     }

@@ -72,7 +72,12 @@ fn server(state: &State, id: u64) -> &Server {
 }
 
 fn tails(run: &PreparedRun, state: &State, leader: Option<&Server>) -> Vec<LogTail> {
-    let longest = state.servers().iter().map(|it| it.log.last_index()).max().unwrap_or(0);
+    let longest = state
+        .servers()
+        .iter()
+        .map(|server| server.log.last_index())
+        .max()
+        .unwrap_or(0);
     let tail = |server: &Server| {
         LogTail::new(server.log.base(), server.log.last_index(), longest, |index| {
             let entry = server.log.get(index)?;

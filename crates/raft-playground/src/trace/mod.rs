@@ -274,7 +274,7 @@ impl Viewer {
             skipped: self.skipped.iter().map(describe::skipped).collect(),
             doubts: run.doubts.clone(),
             all_hold: describe::all_hold(&self.skipped),
-            checked: words::checked(run.properties.iter().map(|it| it.name.clone()).collect()),
+            checked: words::checked(run.properties.iter().map(|property| property.name.clone()).collect()),
             broken: run.broken.clone(),
         };
         match &self.last.trace {
@@ -357,7 +357,7 @@ impl Player for Viewer {
                     .last
                     .diagram
                     .as_ref()
-                    .and_then(|it| it.next_to(Some(from), forward));
+                    .and_then(|diagram| diagram.next_to(Some(from), forward));
                 self.selected = next.or(self.selected);
             }
             Action::OpenRun(run) => self.open_run(run),
@@ -374,7 +374,7 @@ impl Player for Viewer {
         let us = self.playback.advance_us(elapsed_us, self.playback.slowdown_milli());
         self.play_to(self.now_us + us);
         let [_, until_us] = self.window.range_us(self.now_us);
-        let is_left = |it: &Rc<Diagram>| it.follows && it.to_us != until_us;
+        let is_left = |diagram: &Rc<Diagram>| diagram.follows && diagram.to_us != until_us;
         self.dirty.panels |= self.last.diagram.as_ref().is_some_and(is_left);
     }
 

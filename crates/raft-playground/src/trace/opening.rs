@@ -137,13 +137,16 @@ impl Opening {
                 (None, no_events) => no_events,
             };
             // Lines that are not JSON are usually just the program's other output, so don't blame them.
-            let reasons = self.skipped.iter().filter(|it| it.problem != Problem::NotJson);
+            let reasons = self
+                .skipped
+                .iter()
+                .filter(|skipped| skipped.problem != Problem::NotJson);
             return Err(
-                match reasons.max_by_key(|it| (it.problem == Problem::NewestFirst, it.count)) {
-                    Some(it) if matches!(it.problem, Problem::Archive(_) | Problem::NewestFirst) => {
-                        words::not_read_because(&self.name, describe::skipped(it))
+                match reasons.max_by_key(|skipped| (skipped.problem == Problem::NewestFirst, skipped.count)) {
+                    Some(skipped) if matches!(skipped.problem, Problem::Archive(_) | Problem::NewestFirst) => {
+                        words::not_read_because(&self.name, describe::skipped(skipped))
                     }
-                    Some(it) => words::no_events_because(no_events, describe::skipped(it)),
+                    Some(skipped) => words::no_events_because(no_events, describe::skipped(skipped)),
                     None => no_events,
                 },
             );
@@ -193,17 +196,23 @@ impl RunCheck {
         let overview = overview_builder.finish(end_us);
         // The page leads with what has failed the test, as the test's own report does. The rest is in order of time.
         let failure = TestFailure::find(&history);
-        let seen = failure.and_then(|failure| violations.iter().position(|it| failure.is(it, &history)));
+        let seen = failure.and_then(|failure| violations.iter().position(|violation| failure.is(violation, &history)));
         let mut listed: Vec<&Violation> = violations.iter().collect();
         if let Some(slot) = seen {
             listed[..=slot].rotate_right(1);
         }
         let failure = failure.filter(|_| seen.is_none());
-        let leading = listed.first().filter(|_| failure.is_none()).map(|it| it.guarantee);
-        let failed_test = failure.map(|it| (broken::failed_test(it), it.event));
-        let broken_guarantees = listed
-            .iter()
-            .map(|it| (broken::broken(&history, &names, it, &violations, leading), it.event));
+        let leading = listed
+            .first()
+            .filter(|_| failure.is_none())
+            .map(|violation| violation.guarantee);
+        let failed_test = failure.map(|failure| (broken::failed_test(failure), failure.event));
+        let broken_guarantees = listed.iter().map(|violation| {
+            (
+                broken::broken(&history, &names, violation, &violations, leading),
+                violation.event,
+            )
+        });
         let (broken, failing_events): (Vec<_>, Vec<_>) = failed_test.into_iter().chain(broken_guarantees).unzip();
         let violated = broken.iter().zip(&failing_events).map(|(broken, &event)| Property {
             violation: Some(ViolationView {
@@ -216,7 +225,9 @@ impl RunCheck {
             name: broken.name.clone(),
             meaning: broken.meaning.clone(),
         });
-        let holds = |it: &&Guarantee| !is_withheld && violations.iter().all(|violation| violation.guarantee != **it);
+        let holds = |guarantee: &&Guarantee| {
+            !is_withheld && violations.iter().all(|violation| violation.guarantee != **guarantee)
+        };
         let held = Guarantee::ALL.iter().filter(holds).map(|&guarantee| {
             let [name, meaning] = describe::guarantee(guarantee);
             Property {

@@ -73,7 +73,7 @@ pub(super) fn servers(run: &PreparedRun, state: &State) -> Vec<ServerView> {
     let broken = run
         .violations
         .iter()
-        .filter(|it| (it.event as usize) < state.position());
+        .filter(|violation| (violation.event as usize) < state.position());
     let steps = broken.flat_map(|violation| &violation.contradiction);
     let violators: Vec<ServerId> = steps.map(|step| step.server).collect();
     let server = |(index, server): (usize, &TracedServer)| {

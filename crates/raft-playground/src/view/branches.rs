@@ -101,9 +101,12 @@ impl Comparison {
         } = timeline.difference(index)?;
         let other = &timeline.branches()[index];
         let left = other.end.at;
-        let client = |it: &ClientDifference| {
-            let waits_for = it.waits_for.each_ref().map(|call| call.as_ref().map(label::operation));
-            (it.client.0, waits_for)
+        let client = |difference: &ClientDifference| {
+            let waits_for = difference
+                .waits_for
+                .each_ref()
+                .map(|call| call.as_ref().map(label::operation));
+            (difference.client.0, waits_for)
         };
         Some(Comparison {
             index,

@@ -134,7 +134,7 @@ pub(super) fn answer_to(timeline: &Timeline, client: ClientId, serial: Serial, a
 
 /// The operation of a client's request, if it is still recorded.
 pub(super) fn operation(timeline: &Timeline, client: ClientId, serial: Serial) -> Option<&Operation> {
-    let client_now = timeline.world().clients().iter().find(|it| it.id() == client);
+    let client_now = timeline.world().clients().iter().find(|other| other.id() == client);
     let call = client_now.and_then(raft_sim::Client::call);
     let call = call.filter(|call| call.serial == serial).map(|call| &call.operation);
     let returned = client_now.and_then(raft_sim::Client::returned);

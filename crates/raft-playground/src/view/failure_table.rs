@@ -139,7 +139,7 @@ fn worst_run(config: &Config, outage: Option<Outage>) -> Run {
 
 /// The zones on the side that has the best chance of a majority after a fault.
 fn larger_side(zones: &Zones, zone: usize, fault: ZoneFault) -> Vec<usize> {
-    let all: u64 = zones.list.iter().map(|it| it.voters).sum();
+    let all: u64 = zones.list.iter().map(|zone| zone.voters).sum();
     let stays_alone = fault == ZoneFault::CutOff && 2 * zones.list[zone].voters > all;
     (0..zones.list.len())
         .filter(|&other| (other == zone) == stays_alone)

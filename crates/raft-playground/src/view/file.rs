@@ -21,8 +21,8 @@ impl OpenedFile {
         let guessed = decoded
             .as_ref()
             .ok()
-            .filter(|it| it.is_guess)
-            .map(|it| it.encoding.clone());
+            .filter(|decoded| decoded.is_guess)
+            .map(|decoded| decoded.encoding.clone());
         let lossy = || String::from_utf8_lossy(bytes).replace('\0', "");
         let text = decoded.as_ref().map_or_else(|_| lossy(), |saved| saved.text.clone());
         let has_events = ["\"server\"", "\"nid\""].iter().any(|field| text.contains(field));

@@ -163,7 +163,12 @@ mod tests {
     #[test]
     fn a_running_server_shows_the_value_that_it_has_applied() {
         let scenes = scenes();
-        assert!(ring("values", &scenes[0]).servers.iter().all(|it| it.value.is_none()));
+        assert!(
+            ring("values", &scenes[0])
+                .servers
+                .iter()
+                .all(|server| server.value.is_none())
+        );
         for server in ring("values", &scenes[399]).servers.iter() {
             assert_eq!(server.value.as_deref(), (server.role != Role::Crashed).then_some("x=1"));
         }

@@ -38,13 +38,15 @@ mod included {
     pub fn library(lang: Lang) -> Library {
         // Cache the bytes, because a library cannot be shared between threads.
         static FILES: OnceLock<[Vec<u8>; Lang::ALL.len()]> = OnceLock::new();
-        let files = FILES.get_or_init(|| libraries().map(|it| it.to_bytes()));
+        let files = FILES.get_or_init(|| libraries().map(|library| library.to_bytes()));
         Library::from_bytes(&files[lang.index()]).expect("it was written just now")
     }
 
     /// Plays each scenario once and builds the library for every language.
     fn libraries() -> [Library; Lang::ALL.len()] {
-        let played = CHAPTERS.iter().map(|it| it.scenarios.iter().map(examples).collect());
+        let played = CHAPTERS
+            .iter()
+            .map(|chapter| chapter.scenarios.iter().map(examples).collect());
         let played: Vec<Vec<_>> = played.collect();
         Lang::ALL.map(|lang| {
             let [_, mut translation] = lang.translations();
@@ -54,7 +56,7 @@ mod included {
                 Chapter {
                     title: translation.get(chapter.en).unwrap_or(title).into(),
                     is_course: chapter.is_course,
-                    examples: examples.map(|it| translated(it, &mut translation)).collect(),
+                    examples: examples.map(|example| translated(example, &mut translation)).collect(),
                 }
             });
             let library = Library::new(chapters.collect(), SYNONYMS);
@@ -260,7 +262,7 @@ pub(super) fn to_example(scenario: &Scenario, play: &Play, end: Moment, code: Rc
     }
     if scenario.has_chosen_terms {
         let disks = scenario.config.initial_disks.iter();
-        let terms = words::chosen_terms(disks.map(|it| words::term_of(it.server.0, it.term.0)).collect());
+        let terms = words::chosen_terms(disks.map(|disk| words::term_of(disk.server.0, disk.term.0)).collect());
         stops[0].text = [&*stops[0].text, &terms.text(lang)].join("\n").trim_start().into();
         // The run changes the logs, so show the initial logs first.
         if !has_captions && end != Moment::default() {
@@ -270,7 +272,7 @@ pub(super) fn to_example(scenario: &Scenario, play: &Play, end: Moment, code: Rc
         }
     }
     let questions = scenario.questions.iter();
-    let also = questions.clone().map(|it| &it.question).chain([&scenario.title]);
+    let also = questions.clone().map(|pair| &pair.question).chain([&scenario.title]);
     let also = also.map(|text| in_lang(text, if lang == Lang::En { Lang::Zh } else { Lang::En }));
     let keywords = [&scenario.keywords.en, &scenario.keywords.zh];
     let keywords = keywords.into_iter().flat_map(|words| words.split([',', '，', '、']));
@@ -283,7 +285,9 @@ pub(super) fn to_example(scenario: &Scenario, play: &Play, end: Moment, code: Rc
         title: local(&scenario.title),
         text: local(&scenario.text),
         code,
-        questions: questions.map(|it| (local(&it.question), local(&it.answer))).collect(),
+        questions: questions
+            .map(|pair| (local(&pair.question), local(&pair.answer)))
+            .collect(),
         also: also.join("\n").into(),
         with_rule: None,
         outcomes: Vec::new(),

@@ -157,7 +157,7 @@ fn note(calls: &mut Vec<ComparedCall>, checker: &mut Linearizability, event: &Ev
         } => {
             let call = calls
                 .iter_mut()
-                .rfind(|it| (it.client, it.serial) == (*client, *serial));
+                .rfind(|call| (call.client, call.serial) == (*client, *serial));
             if let Some(call) = call {
                 call.is_wrong = checker.returned(*client, *serial, answer).is_err();
                 call.answer = Some(answer.clone());
@@ -170,8 +170,10 @@ fn note(calls: &mut Vec<ComparedCall>, checker: &mut Linearizability, event: &Ev
 /// How many guarantees hold, or which ones do not.
 fn verdict(world: &World) -> Text {
     let guarantees = Property::ALL.iter().copied();
-    let guarantees: Vec<Property> = guarantees.filter(|it| it.kind() != PropertyKind::Sometimes).collect();
-    let is_violated = |it: &Property| world.properties().is_some_and(|all| all.violation(*it).is_some());
+    let guarantees: Vec<Property> = guarantees
+        .filter(|property| property.kind() != PropertyKind::Sometimes)
+        .collect();
+    let is_violated = |property: &Property| world.properties().is_some_and(|all| all.violation(*property).is_some());
     let violated: Vec<Text> = guarantees
         .iter()
         .copied()
@@ -200,9 +202,9 @@ fn difference(ends: &[HistoryEnd; 2], id: NodeId, detail: Detail, lang: Lang) ->
     let details = servers.map(|server| detail.of(server, lang));
     let differs = details[0] != details[1];
     // Compare only the leaders' terms, because the other servers' terms follow from them.
-    let roles = servers.map(ServerSummary::of).map(|it| {
-        let is_leader = it.condition == ServerStatus::Leader;
-        (it.condition, is_leader.then_some(it.term))
+    let roles = servers.map(ServerSummary::of).map(|summary| {
+        let is_leader = summary.condition == ServerStatus::Leader;
+        (summary.condition, is_leader.then_some(summary.term))
     });
     if !differs && roles[0] == roles[1] {
         return None;

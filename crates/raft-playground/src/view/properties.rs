@@ -34,7 +34,7 @@ pub(super) fn properties(timeline: &Timeline, last: Option<&[Property]>) -> Vec<
     };
     let guaranteed = SimProperty::ALL
         .iter()
-        .filter(|it| it.kind() != PropertyKind::Sometimes);
+        .filter(|property| property.kind() != PropertyKind::Sometimes);
     guaranteed.copied().map(property).collect()
 }
 
@@ -43,7 +43,9 @@ fn rules_off(timeline: &Timeline, event: EventId) -> Rc<[Rule]> {
     let Recording { config, commands, .. } = timeline.recording();
     // The violation is reported in the same step as the event that caused it.
     let mut milestones = timeline.milestones().iter();
-    let step = milestones.find(|it| it.event >= event).map(|it| it.moment.step);
+    let step = milestones
+        .find(|milestone| milestone.event >= event)
+        .map(|milestone| milestone.moment.step);
     let before = commands
         .iter()
         .take_while(|(moment, _)| step.is_none_or(|step| moment.step < step));
@@ -77,7 +79,7 @@ pub(super) fn seen(world: &World) -> Vec<SometimesProperty> {
     let event = |property| world.properties().and_then(|properties| properties.seen(property));
     let sometimes = SimProperty::ALL
         .iter()
-        .filter(|it| it.kind() == PropertyKind::Sometimes);
+        .filter(|property| property.kind() == PropertyKind::Sometimes);
     let seen = sometimes.map(|&property| SometimesProperty {
         name: name(property),
         meaning: says(property),

@@ -48,7 +48,12 @@ pub(crate) fn after(timeline: &Timeline, commands: &[Command], had_leader: Optio
             ..
         } => ahead.is_answered(*client, &label::write(write)),
         _ => {
-            let heals = |it: &Command| matches!(it, Command::Heal { .. } | Command::HealAll | Command::Restart { .. });
+            let heals = |command: &Command| {
+                matches!(
+                    command,
+                    Command::Heal { .. } | Command::HealAll | Command::Restart { .. }
+                )
+            };
             let of_entry = commands.iter().any(heals).then(|| ahead.which_entry_stays()).flatten();
             of_entry.or_else(|| ahead.who_asks_first(had_leader?, commands))
         }
@@ -151,7 +156,7 @@ impl Lookahead<'_> {
             return None;
         }
         let mut clients = world.clients().iter();
-        clients.find(|it| it.id() == client && it.call().is_some() && it.queued() == 0)?;
+        clients.find(|other| other.id() == client && other.call().is_some() && other.queued() == 0)?;
         let answered = |_: &World, events: &[Event]| {
             events.iter().find_map(|event| match event.kind {
                 EventKind::Returned { client: to, from, .. } if to == client => Some(from),
@@ -181,8 +186,9 @@ impl Lookahead<'_> {
                 })
         });
         let differs = |index, term| nodes(world).any(|node| node.log().term_at(index) != Some(term));
-        let is_known =
-            |index, term| nodes(world).any(|it| it.commit_index() >= index && it.log().term_at(index) == Some(term));
+        let is_known = |index, term| {
+            nodes(world).any(|node| node.commit_index() >= index && node.log().term_at(index) == Some(term))
+        };
         let mut undecided = undecided.filter(|&(_, index, term, _)| differs(index, term) && !is_known(index, term));
         let (server, index, term, write) = undecided.next()?;
         let fate = |world: &World, _: &[Event]| {

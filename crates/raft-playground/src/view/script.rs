@@ -160,7 +160,11 @@ impl ScenarioRun {
             failure: failure.map(describe),
             note: self.attempts.note(),
             timeline: is_long(last).then(|| Box::new(timeline)),
-            remarks: play.failures.iter().map(|it| Remark::of_failure(it, locale)).collect(),
+            remarks: play
+                .failures
+                .iter()
+                .map(|failure| Remark::of_failure(failure, locale))
+                .collect(),
             lines: ScriptLines::of(play),
         })
     }

@@ -53,8 +53,14 @@ fn running(
             };
             (follower.election_timer.map(|timer| (kind, timer)), None)
         }
-        CoreRole::PreCandidate(it) => (Some((TimerKind::Election, it.election_timer)), Some(&it.votes)),
-        CoreRole::Candidate(it) => (Some((TimerKind::Election, it.election_timer)), Some(&it.votes)),
+        CoreRole::PreCandidate(candidate) => (
+            Some((TimerKind::Election, candidate.election_timer)),
+            Some(&candidate.votes),
+        ),
+        CoreRole::Candidate(candidate) => (
+            Some((TimerKind::Election, candidate.election_timer)),
+            Some(&candidate.votes),
+        ),
         CoreRole::Leader(leader) => (Some((TimerKind::Heartbeat, leader.heartbeat_timer)), None),
     };
     let votes = known.map(|known| votes(world, node, known)).unwrap_or_default();

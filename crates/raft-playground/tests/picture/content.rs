@@ -47,7 +47,7 @@ fn texts(session: &mut Session) -> Vec<String> {
 fn assert_says(session: &mut Session, wanted: &[&str]) {
     let texts = texts(session);
     for text in wanted {
-        assert!(texts.iter().any(|it| it == text), "no “{text}” in {texts:?}");
+        assert!(texts.iter().any(|shown| shown == text), "no “{text}” in {texts:?}");
     }
 }
 
@@ -427,7 +427,7 @@ fn a_stream_of_commits_has_no_effects() {
         with_effect += scene
             .activity
             .effects_at(us)
-            .filter(|(it, _)| matches!(it.kind, EffectKind::Committed { .. }))
+            .filter(|(effect, _)| matches!(effect.kind, EffectKind::Committed { .. }))
             .count();
     }
     assert!(session.scene().activity.last_index() > 100);
@@ -507,7 +507,7 @@ fn each_highlighted_thing_gets_a_ground_in_the_ring_and_in_the_table() {
         ("S1 index 1, S1 index 2", 1, 2),
         ("S9, index 99, S9 index 1", 0, 0),
     ] {
-        let found = [Arrangement::RingOnly, Arrangement::LogsOnly].map(|it| grounds(targets, it));
+        let found = [Arrangement::RingOnly, Arrangement::LogsOnly].map(|arrangement| grounds(targets, arrangement));
         assert_eq!(found, [in_ring, in_table], "{targets}");
     }
 }

@@ -54,7 +54,7 @@ fn collisions(svg: &Element) -> Vec<String> {
 /// Calls back at every stop of every example and puzzle.
 fn at_every_stop(lang: Lang, mut check: impl FnMut(&mut Session) -> Vec<String>) {
     let (mut stops, mut problems) = (0, Vec::new());
-    for chapter in library(lang).chapters.iter().filter(|it| !it.is_course) {
+    for chapter in library(lang).chapters.iter().filter(|chapter| !chapter.is_course) {
         for example in &chapter.examples {
             let mut session = Session::new(1);
             session.update(Action::OpenExample {

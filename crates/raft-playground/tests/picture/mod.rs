@@ -70,7 +70,7 @@ fn frame(svg: &Element) -> Rect {
 fn words(svg: &Element) -> Vec<Word> {
     fn collect(element: &Element, origin: Point, message: Option<u64>, found: &mut Vec<Word>) {
         let shift = attribute(element, "transform").map(numbers);
-        let origin = origin + shift.map_or(Point::ORIGIN, |it| Point::new(it[0], it[1]));
+        let origin = origin + shift.map_or(Point::ORIGIN, |shift| Point::new(shift[0], shift[1]));
         let message = attribute(element, "data-message")
             .map(|id| id.parse().unwrap())
             .or(message);

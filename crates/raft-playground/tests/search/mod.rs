@@ -221,7 +221,7 @@ fn words_of_a_title_find_it_first() {
     let found = zh
         .search("两地三中心")
         .into_iter()
-        .map(|it| (it.example.id.to_string(), it.question));
+        .map(|hit| (hit.example.id.to_string(), hit.question));
     let expected = [None, Some(0)].map(|question| ("third-site".to_owned(), question));
     assert_eq!(found.take(2).collect::<Vec<_>>(), expected);
     assert_eq!(&*zh.search("瓜分")[0].example.id, "split-vote");

@@ -65,11 +65,11 @@ fn every_suggested_wording_parses() {
         for text in catalog.map(|(.., text)| text).chain(advice) {
             // A quotation that is nothing but an argument repeats what the author wrote.
             let is_echo = |wording: &str| wording.starts_with('{') && wording.find('}') == Some(wording.len() - 1);
-            for wording in quotations(&text).filter(|it| !is_echo(it) && !MENTIONS.contains(it)) {
+            for wording in quotations(&text).filter(|quote| !is_echo(quote) && !MENTIONS.contains(quote)) {
                 let filled = |sample| {
                     ["{0}", "{0:name}", "{1}"]
                         .iter()
-                        .fold(wording.to_owned(), |it, arg| it.replace(arg, sample))
+                        .fold(wording.to_owned(), |text, arg| text.replace(arg, sample))
                 };
                 count += 1;
                 if !SAMPLES.into_iter().any(|sample| is_accepted(&filled(sample))) {
@@ -92,7 +92,7 @@ fn only_advice_and_repairs_pass_wordings_to_hints() {
             files.for_each(|file| check(&file.unwrap().path()));
         } else if !["advice.rs", "advice/tests.rs", "repair.rs"]
             .iter()
-            .any(|it| path.ends_with(it))
+            .any(|file| path.ends_with(file))
         {
             let source = fs::read_to_string(path).unwrap();
             let passes_wording = source.contains("hints::write(") || source.contains("hints::try_like(");

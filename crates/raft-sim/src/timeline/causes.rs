@@ -60,7 +60,7 @@ impl Timeline {
         let mut changes = self.role_changes_before(event.server, event.id);
         let last = changes.next()?;
         let first = match last.kind.is_candidacy() {
-            true => changes.take_while(|it| it.kind.is_candidacy()).last(),
+            true => changes.take_while(|change| change.kind.is_candidacy()).last(),
             false => None,
         };
         Some(first.unwrap_or(last).event)
@@ -68,9 +68,12 @@ impl Timeline {
 
     /// A server's role changes before an event, latest first.
     fn role_changes_before(&self, server: Option<NodeId>, event: EventId) -> impl Iterator<Item = &Milestone> {
-        let before = self.journal.milestones.partition_point(|it| it.event < event);
+        let before = self
+            .journal
+            .milestones
+            .partition_point(|milestone| milestone.event < event);
         let latest_first = self.journal.milestones[..before].iter().rev();
-        latest_first.filter(move |it| it.server == server && it.kind.changes_role())
+        latest_first.filter(move |milestone| milestone.server == server && milestone.kind.changes_role())
     }
 
     /// Follows a chain of events backward. `previous` receives an event and the one that it led to, and returns the
@@ -117,11 +120,11 @@ impl Timeline {
         let Some(event) = find(&events, id) else {
             return Vec::new();
         };
-        let after = events[events.partition_point(|it| it.id < id)..].iter();
+        let after = events[events.partition_point(|other| other.id < id)..].iter();
         let own = after
-            .take_while(|it| it.step == event.step)
-            .filter(|it| it.server == event.server);
-        own.filter_map(|it| match it.kind {
+            .take_while(|other| other.step == event.step)
+            .filter(|other| other.server == event.server);
+        own.filter_map(|event| match event.kind {
             EventKind::Because(reason) => Some(reason),
             _ => None,
         })

@@ -34,7 +34,7 @@ impl World {
         // If an earlier write is still in progress, the disk is further behind.
         let mut writes = disk
             .writes()
-            .filter(|(_, write, _)| write.suffix.as_ref().is_some_and(|it| it.first_index <= index));
+            .filter(|(_, write, _)| write.suffix.as_ref().is_some_and(|suffix| suffix.first_index <= index));
         disk.stable().log.get(index).filter(|_| writes.nth(1).is_none())
     }
 
@@ -61,8 +61,8 @@ impl World {
     #[must_use]
     pub fn has_answer(&self, candidate: NodeId, voter: NodeId) -> Option<bool> {
         match self.node_of(candidate)?.role() {
-            Role::PreCandidate(it) => Some(it.votes.contains(voter)),
-            Role::Candidate(it) => Some(it.votes.contains(voter)),
+            Role::PreCandidate(candidate) => Some(candidate.votes.contains(voter)),
+            Role::Candidate(candidate) => Some(candidate.votes.contains(voter)),
             Role::Follower(_) | Role::Leader(_) => None,
         }
     }
@@ -115,7 +115,10 @@ impl World {
     /// violated.
     #[must_use]
     pub fn is_sound(&self) -> bool {
-        self.rules().keep_messages_sound() && self.properties().is_none_or(|it| it.violations().next().is_none())
+        self.rules().keep_messages_sound()
+            && self
+                .properties()
+                .is_none_or(|properties| properties.violations().next().is_none())
     }
 
     /// Whether a server is paused.
@@ -142,7 +145,7 @@ impl World {
     /// Whether a server's disk has an entry, or a snapshot beyond it.
     #[must_use]
     pub fn has_on_disk(&self, server: NodeId, index: Index, term: Term) -> bool {
-        let log = self.server(server).map(|it| &it.disk().stable().log);
+        let log = self.server(server).map(|server| &server.disk().stable().log);
         log.is_some_and(|log| index < log.base().index || log.term_at(index) == Some(term))
     }
 }

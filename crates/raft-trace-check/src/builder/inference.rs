@@ -62,8 +62,9 @@ impl Inference {
             has_commits: facts().any(|fact| matches!(fact, Claim::Commit(_))),
             has_lengths: facts().any(|fact| matches!(fact, Claim::LastIndex(_))),
             has_replication: facts().any(|fact| matches!(fact, Claim::Received(_)))
-                && messages().any(|it| it.kind == MessageKind::AppendEntries && it.index.is_some())
-                && messages().any(|it| it.kind == MessageKind::AppendEntriesReply && it.accepts.is_some()),
+                && messages().any(|message| message.kind == MessageKind::AppendEntries && message.index.is_some())
+                && messages()
+                    .any(|message| message.kind == MessageKind::AppendEntriesReply && message.accepts.is_some()),
             followers: vec![Follower::default(); servers],
             ..Inference::default()
         }
@@ -126,7 +127,8 @@ impl Builder {
         let (commits, last) = (line.commit > now.commit, now.log.last_index());
         let new_last = line.last_index.unwrap_or(last);
         let mut pending = self.follower(server).pending.iter().map(|(request, _)| *request);
-        let snapshot = pending.rfind(|it| it.kind == MessageKind::InstallSnapshot && it.index == line.commit);
+        let snapshot =
+            pending.rfind(|message| message.kind == MessageKind::InstallSnapshot && message.index == line.commit);
         if !self.inference.has_replication {
             self.forget_uncommitted(server);
         }

@@ -94,7 +94,7 @@ impl Builder {
         let is_unknown = |entry: &EntryId| self.history.entry(*entry).term.is_none();
         let unknown = (1..=index)
             .rev()
-            .map_while(|index| log.get(index).filter(|it| term.is_some() && is_unknown(it)));
+            .map_while(|index| log.get(index).filter(|entry| term.is_some() && is_unknown(entry)));
         let mut unknown: Vec<EntryId> = unknown.collect();
         let before = index - unknown.len() as u64;
         // The first term is 1.

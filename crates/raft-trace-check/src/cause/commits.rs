@@ -45,8 +45,9 @@ pub(super) fn committed_differently(history: &History, first: &Step, second: &St
 /// Whether the follower has accepted a request of this term that begins after the index. `None` if the trace has no
 /// requests.
 fn accepted_after(history: &History, follower: &Step, index: u64, term: Option<u64>) -> Option<bool> {
-    let is_request =
-        |it: &&Flight| it.arrived && it.message.kind == MessageKind::AppendEntries && it.message.index.is_some();
+    let is_request = |flight: &&Flight| {
+        flight.arrived && flight.message.kind == MessageKind::AppendEntries && flight.message.index.is_some()
+    };
     history.messages().iter().find(is_request)?;
     let mut is_unanswered = false;
     let events = (0..history.events().len()).filter(|&event| history.events()[event].server == follower.server);

@@ -87,7 +87,7 @@ pub(super) fn elected_without(history: &History, lacks: &Step, holders: &[Server
         history.events()[event].server == lacks.server && history.changes(event).contains(&Change::Role(Role::Leader))
     };
     let event = (0..=lacks.event).rfind(is_election);
-    let event = event.filter(|&it| history.state(it as usize + 1).server(lacks.server).term == Some(term));
+    let event = event.filter(|&event| history.state(event as usize + 1).server(lacks.server).term == Some(term));
     let elected = Step {
         event: event.unwrap_or(lacks.event),
         ..*lacks

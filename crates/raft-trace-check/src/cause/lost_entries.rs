@@ -147,7 +147,8 @@ pub(super) fn removed_committed(history: &History, fell: &Step) -> Option<Rule> 
         _ => false,
     };
     changes.iter().find(removes_committed)?;
-    let is_received = |it: &&Flight| it.arrived && it.message.to == Some(fell.server) && it.ended <= fell.event;
+    let is_received =
+        |flight: &&Flight| flight.arrived && flight.message.to == Some(fell.server) && flight.ended <= fell.event;
     let received = history.messages().iter().filter(is_received);
     let request = received.max_by_key(|flight| flight.ended);
     match request.map(|flight| (flight.message.kind, flight.message.index)) {

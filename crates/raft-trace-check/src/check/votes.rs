@@ -175,7 +175,7 @@ impl Checker {
             true => !campaigns && record.is_half_changed,
             false => {
                 let own_vote = self.votes.get(&(candidate, term));
-                let is_candidate = own_vote.is_some_and(|it| it.candidate == candidate);
+                let is_candidate = own_vote.is_some_and(|vote| vote.candidate == candidate);
                 server.role == Role::Candidate || record.is_half_changed && !is_candidate
             }
         };

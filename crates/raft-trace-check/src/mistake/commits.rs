@@ -101,7 +101,7 @@ impl Scan<'_> {
         for flight in history.messages().iter().filter(is_reply) {
             let reply = &flight.message;
             let has_arrived = flight.arrived && (started..=self.event).contains(&flight.ended);
-            let is_current = reply.term.is_none_or(|it| it >= term);
+            let is_current = reply.term.is_none_or(|replied| replied >= term);
             // A reply without an index cannot be about an entry that did not exist yet.
             let covers = reply
                 .index
@@ -147,27 +147,28 @@ impl Scan<'_> {
     /// Whether the first request of this term that reaches the index begins after it, unlike an earlier request.
     fn skips(&self, follower: ServerId, term: u64, index: u64) -> bool {
         let messages = || self.history.messages().iter().map(|flight| &flight.message);
-        let mut requests = messages().filter(|it| {
-            matches!(it.kind, MessageKind::AppendEntries | MessageKind::InstallSnapshot)
-                && (it.from, it.to, it.term) == (Some(self.id), Some(follower), Some(term))
+        let mut requests = messages().filter(|message| {
+            matches!(message.kind, MessageKind::AppendEntries | MessageKind::InstallSnapshot)
+                && (message.from, message.to, message.term) == (Some(self.id), Some(follower), Some(term))
         });
-        let reaches = |it: &&Message| {
-            it.index
-                .is_none_or(|after| after.saturating_add(it.entries.into()) >= index)
+        let reaches = |message: &&Message| {
+            message
+                .index
+                .is_none_or(|after| after.saturating_add(message.entries.into()) >= index)
         };
         // A trace need not say how many entries a request has.
-        messages().any(|it| it.entries > 0)
+        messages().any(|message| message.entries > 0)
             && requests.next().is_some_and(|first| !reaches(&first))
             && requests
                 .find(reaches)
-                .is_some_and(|it| it.kind == MessageKind::AppendEntries && it.index >= Some(index))
+                .is_some_and(|message| message.kind == MessageKind::AppendEntries && message.index >= Some(index))
     }
 }
 
 /// The bugs that would turn `had` of `all` servers into a majority.
 fn causes(excuses: &[Excuse], had: usize, all: usize) -> Vec<Cause> {
     let mut causes = Vec::new();
-    let fits = |excuse: Excuse| (had + excuses.iter().filter(|&&it| it == excuse).count()) * 2 > all;
+    let fits = |excuse: Excuse| (had + excuses.iter().filter(|&&other| other == excuse).count()) * 2 > all;
     if fits(Excuse::StaleReply) {
         causes.push(Cause::new(words::blame_stale_reply()));
     }

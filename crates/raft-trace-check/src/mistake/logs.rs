@@ -37,13 +37,18 @@ impl Scan<'_> {
     /// Detects an entry from the current term that no leader has.
     fn appended_without_leading(&self, before: &Before) -> Option<Mistake> {
         let (now, last) = (self.server(), self.server().log.last_index());
-        let is_request = self.received().is_none() && self.changes().iter().any(|it| matches!(it, Change::Noted(_)));
+        let is_request =
+            self.received().is_none() && self.changes().iter().any(|change| matches!(change, Change::Noted(_)));
         let is_not_leading = before.role == now.role && matches!(now.role, Role::Follower | Role::Candidate);
         if !is_request || !is_not_leading || last <= before.last_index || self.term_at(now, last) != now.term {
             return None;
         }
         let entry = now.log.get(last)?;
-        let holders = self.state.servers().iter().filter(|it| self.has(it, last, entry));
+        let holders = self
+            .state
+            .servers()
+            .iter()
+            .filter(|server| self.has(server, last, entry));
         (holders.count() == 1).then(|| {
             let what = words::appended_without_leading(self.name(self.id), last);
             self.mistake(

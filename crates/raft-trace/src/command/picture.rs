@@ -77,7 +77,7 @@ impl Picture<'_> {
 
 /// A trace can also go to a pipe or a device.
 fn is_regular(file: &Path) -> bool {
-    fs::symlink_metadata(file).is_ok_and(|it| it.is_file())
+    fs::symlink_metadata(file).is_ok_and(|metadata| metadata.is_file())
 }
 
 /// Tells the user to drop the trace onto the page, for when there is no link.

@@ -136,7 +136,7 @@ fn overtaken_entry(timeline: &Timeline, narrator: &Narrator, chain: &[Event]) ->
 /// new term.
 fn underlying_milestone(timeline: &Timeline, event: &Event) -> Option<Milestone> {
     let milestones = timeline.milestones();
-    let before = &milestones[..milestones.partition_point(|it| it.event < event.id)];
+    let before = &milestones[..milestones.partition_point(|milestone| milestone.event < event.id)];
     let index = match (&event.kind, timeline.reason(event.id)?) {
         (EventKind::Applied { index, .. }, _) => *index,
         (_, Reason::CommitLearned { index, .. }) => index,
@@ -144,7 +144,8 @@ fn underlying_milestone(timeline: &Timeline, event: &Event) -> Option<Milestone>
         _ => return None,
     };
     // Take the first commit that includes the index, because a deposed leader may later learn of a lower commit index.
-    let includes_index = |it: &&Milestone| matches!(it.kind, MilestoneKind::Committed(committed) if committed >= index);
+    let includes_index =
+        |milestone: &&Milestone| matches!(milestone.kind, MilestoneKind::Committed(committed) if committed >= index);
     before.iter().find(includes_index).copied()
 }
 
@@ -156,8 +157,10 @@ fn candidate_of_term(
     term: Term,
 ) -> Option<Milestone> {
     loop {
-        let knows = |it: &Milestone| matches!(it.kind, MilestoneKind::BecameCandidate(of) | MilestoneKind::BecameFollower(of) if of == term);
-        let first = before.iter().position(|it| it.server == Some(informant) && knows(it))?;
+        let knows = |milestone: &Milestone| matches!(milestone.kind, MilestoneKind::BecameCandidate(of) | MilestoneKind::BecameFollower(of) if of == term);
+        let first = before
+            .iter()
+            .position(|milestone| milestone.server == Some(informant) && knows(milestone))?;
         if matches!(before[first].kind, MilestoneKind::BecameCandidate(_)) {
             return Some(before[first]);
         }
@@ -214,7 +217,7 @@ fn chain_of_lines(
         let is_command = |event: &Event| matches!(event.kind, EventKind::Commanded(_));
         let mut step = std::iter::once(cause)
             .chain(before)
-            .take_while(|it| it.step == last_step);
+            .take_while(|event| event.step == last_step);
         let by_hand = step.any(is_command);
         causes.push(match story_line {
             Some(line) => EventCause::new(line, by_hand),

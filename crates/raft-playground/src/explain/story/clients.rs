@@ -90,8 +90,8 @@ impl StepContext<'_> {
                     kv::Answer::NotAsExpected => (reasons::not_as_expected(), Paper("5.3")),
                     kv::Answer::Value(_) => self.why_read(event, NodeId(server)),
                 };
-                let is_cause = |it: &&Event| [event.cause, event.reason].contains(&Some(it.id));
-                let missing_rule = self.events.iter().filter(is_cause).find_map(|it| it.missing_rule);
+                let is_cause = |other: &&Event| [event.cause, event.reason].contains(&Some(other.id));
+                let missing_rule = self.events.iter().filter(is_cause).find_map(|cause| cause.missing_rule);
                 Some(story(what).because(why).without(missing_rule).see(section))
             }
             Err(RetryReason::OutcomeUnknown { .. }) => {

@@ -149,11 +149,11 @@ impl StepContext<'_> {
         };
         let is_connected = |id| !network.is_cut(leader.id(), id) && !network.is_cut(id, leader.id());
         // A server that is being added starts after this step.
-        let can_answer = |id| world.server(id).is_none_or(|it| it.node().is_some()) && is_connected(id);
+        let can_answer = |id| world.server(id).is_none_or(|server| server.node().is_some()) && is_connected(id);
         leader.commit_index() < index
             && world
                 .configuration(server)
-                .is_some_and(|it| *it == *leader.configuration())
+                .is_some_and(|known| *known == *leader.configuration())
             && !leader.configuration().is_quorum(leader.settings().rules, can_answer)
     }
 
@@ -326,7 +326,7 @@ impl StepContext<'_> {
     /// The number of voters in a server's configuration.
     fn voters(&self, server: NodeId) -> u64 {
         let configuration = self.world().configuration(server).into_iter();
-        let members = configuration.flat_map(|it| it.members().filter(|&id| it.is_voter(id)));
+        let members = configuration.flat_map(|config| config.members().filter(|&id| config.is_voter(id)));
         members.count() as u64
     }
 }

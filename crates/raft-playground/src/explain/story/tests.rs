@@ -596,7 +596,7 @@ fn message_commands_get_lines() {
         test.timeline
             .world()
             .in_flight()
-            .find(|it| matches!(it.packet, Packet::Request(_)))
+            .find(|flight| matches!(flight.packet, Packet::Request(_)))
             .unwrap()
             .id
     };

@@ -54,8 +54,11 @@ impl GroundTruth {
         let compare = |to| Some(old.log().last_position().cmp(&node(before, to)?.log().last_position()));
         Some(match reason {
             Reason::VoteGranted { to, term } => {
-                let is_second = self.votes.iter().any(|it| (it.0, it.2) == (id, term) && it.1 != to);
-                let waits = matches!(new.role(), raft_core::Role::Follower(it) if it.waits_to_stand);
+                let is_second = self
+                    .votes
+                    .iter()
+                    .any(|vote| (vote.0, vote.2) == (id, term) && vote.1 != to);
+                let waits = matches!(new.role(), raft_core::Role::Follower(follower) if follower.waits_to_stand);
                 vec![
                     ("resets its election timer", !waits),
                     ("no other vote", !is_second),
@@ -92,7 +95,7 @@ impl GroundTruth {
                 appended,
                 ..
             } => {
-                let has = |node: &Node<_>, it: &Position| node.log().term_at(it.index) == Some(it.term);
+                let has = |node: &Node<_>, entry: &Position| node.log().term_at(entry.index) == Some(entry.term);
                 let first = raft_core::Index(matched.0 + 1 - appended);
                 let conflicts = old.log().term_at(first) != new.log().term_at(first);
                 let agrees = |leader: &Node<_>| {
@@ -107,7 +110,7 @@ impl GroundTruth {
                 vec![
                     (
                         "never committed",
-                        self.applied.iter().all(|it| !has(old, it) || has(new, it)),
+                        self.applied.iter().all(|entry| !has(old, entry) || has(new, entry)),
                     ),
                     ("same index, different term", conflicts),
                     ("nothing conflicts", !conflicts || appended == 0),
@@ -129,8 +132,8 @@ fn checked_story(name: &str, recording: Recording, steps: u64) -> Vec<String> {
         narrator.update(&timeline);
         let events = timeline.events().iter().rev();
         events
-            .take_while(|it| it.id.0 > before.events())
-            .for_each(|it| past.note(it));
+            .take_while(|event| event.id.0 > before.events())
+            .for_each(|event| past.note(event));
         for StoryLine { event, story } in narrator.lines_between(before.events(), u64::MAX) {
             let why = story.why.as_ref().map(|why| why.text(Lang::En)).unwrap_or_default();
             for (words, is_true) in past.claims(event, &before, timeline.world()).unwrap_or_default() {
@@ -165,7 +168,7 @@ fn the_example_of_each_rule_names_it_and_gives_no_false_reason() {
 
 #[test]
 fn the_other_examples_give_no_false_reason() {
-    for example in all().filter(|it| it.chapter != "rules") {
+    for example in all().filter(|example| example.chapter != "rules") {
         let play = example.scenario().play();
         checked_story(example.name, play.recording, play.end.step);
     }
@@ -178,7 +181,7 @@ fn last_heartbeats_explain_who_times_out_first() {
     while !timeline
         .events()
         .last()
-        .is_some_and(|it| timeline.reason(it.id) == Some(Reason::HeartbeatDue))
+        .is_some_and(|event| timeline.reason(event.id) == Some(Reason::HeartbeatDue))
     {
         assert!(timeline.moment().at < Instant(2_000_000), "no heartbeat is due");
         timeline.step_forward();

@@ -207,7 +207,7 @@ mod tests {
             .scene()
             .clients
             .iter()
-            .filter(|it| it.is_own && it.call.is_some())
+            .filter(|client| client.is_own && client.call.is_some())
             .count();
         assert_eq!(own, 1, "another client writes to the other side, and waits");
         session.update(Action::Do(Command::HealAll));

@@ -32,8 +32,8 @@ pub(super) fn of_commands(commands: &[Command]) -> Text {
             .collect()
     };
     match &commands[commands.len() - 1] {
-        _ if is_each(|it| matches!(it, Command::Crash { .. })) => words::crash_all(servers()),
-        _ if is_each(|it| matches!(it, Command::Restart { .. })) => words::restart_all(servers()),
+        _ if is_each(|command| matches!(command, Command::Crash { .. })) => words::crash_all(servers()),
+        _ if is_each(|command| matches!(command, Command::Restart { .. })) => words::restart_all(servers()),
         Command::Crash { server } | Command::CrashWhileWriting { server } => words::crash(server.0),
         Command::Restart { server } => words::restart(server.0),
         Command::Pause { server } => words::pause(server.0),

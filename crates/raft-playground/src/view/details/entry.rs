@@ -105,15 +105,15 @@ fn verdict(world: &World, at: Index, term: Term) -> Text {
     let is_committed = |node: &Node<kv::Command>| at <= node.commit_index() && node.log().term_at(at) == Some(term);
     let leader = leader_node(world);
     let configuration = leader.or(nodes().next()).map(Node::configuration);
-    let is_voter = |server: &&Server| configuration.is_none_or(|it| it.is_voter(server.id()));
+    let is_voter = |server: &&Server| configuration.is_none_or(|config| config.is_voter(server.id()));
     let voters = world.servers().iter().filter(is_voter);
     let stored = voters.clone().filter(|server| replica(server, at, term).is_stored());
     let (stored, all) = (stored.count() as u64, voters.count() as u64);
-    let needed = configuration.map_or(all / 2 + 1, |it| it.majority() as u64);
+    let needed = configuration.map_or(all / 2 + 1, |config| config.majority() as u64);
     // The only server that knew about the commit may have crashed.
     let was_committed = world
         .properties()
-        .is_some_and(|it| it.committed().term_at(at) == Some(term));
+        .is_some_and(|properties| properties.committed().term_at(at) == Some(term));
     let is_known = was_committed || nodes().any(is_committed);
     if is_known || world.config().is_committed_at_start(Position { term, index: at }) {
         return match stored >= needed {
@@ -177,9 +177,13 @@ fn fate(timeline: &Timeline, server: &Server, at: Index, term: Term) -> Text {
 
 /// The term in which `leader` was last elected before an event.
 fn leader_term(timeline: &Timeline, leader: NodeId, event: &Event) -> Option<Term> {
-    let before = timeline.milestones().iter().rev().filter(|it| it.event < event.id);
-    let mut own = before.filter(|it| it.server == Some(leader));
-    own.find_map(|it| match it.kind {
+    let before = timeline
+        .milestones()
+        .iter()
+        .rev()
+        .filter(|milestone| milestone.event < event.id);
+    let mut own = before.filter(|milestone| milestone.server == Some(leader));
+    own.find_map(|milestone| match milestone.kind {
         MilestoneKind::Elected(term) => Some(term),
         _ => None,
     })
@@ -190,7 +194,7 @@ fn committed(timeline: &Timeline, at: Index) -> Option<EventLine> {
     let until = timeline.world().events();
     let reached = timeline.milestones().iter();
     let mut reached = reached.take_while(|milestone| milestone.event.0 <= until);
-    let found = reached.find(|it| matches!(it.kind, MilestoneKind::Committed(index) if index >= at))?;
+    let found = reached.find(|milestone| matches!(milestone.kind, MilestoneKind::Committed(index) if index >= at))?;
     Some(EventLine {
         event: found.event.0,
         at_us: found.moment.at.0,

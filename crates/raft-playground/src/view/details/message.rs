@@ -20,7 +20,7 @@ impl MessageDetails {
         let packet = timeline.world().in_flight().find(|in_flight| in_flight.id.0 == id)?;
         let mut duplicates: Vec<MessageView> = messages.into_iter().chain(requests).collect();
         let message = duplicates.iter().find(|message| message.id == id)?.clone();
-        let is_copy = |it: &&InFlight| it.origin == packet.origin && it.id != packet.id;
+        let is_copy = |other: &&InFlight| other.origin == packet.origin && other.id != packet.id;
         let copies = timeline.world().in_flight().filter(is_copy);
         let copies: Vec<u64> = copies.map(|copy| copy.id.0).collect();
         duplicates.retain(|message| copies.contains(&message.id));

@@ -209,8 +209,8 @@ fn sessions(server: &raft_sim::Server) -> FieldList {
 
 fn votes_of(world: &World, node: &Node<kv::Command>) -> Vec<VoteMark> {
     match node.role() {
-        CoreRole::PreCandidate(it) => votes::votes(world, node, &it.votes),
-        CoreRole::Candidate(it) => votes::votes(world, node, &it.votes),
+        CoreRole::PreCandidate(candidate) => votes::votes(world, node, &candidate.votes),
+        CoreRole::Candidate(candidate) => votes::votes(world, node, &candidate.votes),
         CoreRole::Follower(_) | CoreRole::Leader(_) => Vec::new(),
     }
 }

@@ -35,21 +35,21 @@ pub(super) fn record_event(world: &World, event: &Event, arrows: &mut BTreeMap<u
             let sent = world.in_flight().filter(|in_flight| in_flight.id == *message);
             arrows.extend(sent.filter_map(flight::between_servers).map(|sent| {
                 let words = flight::short_text(sent.1);
-                let it = flight::message(sent);
+                let flying = flight::message(sent);
                 let arrow = Arrow {
                     event: event.id.0,
                     ended_by: None,
-                    kind: it.kind,
+                    kind: flying.kind,
                     words,
-                    term: it.term,
-                    from: it.from,
-                    to: it.to,
+                    term: flying.term,
+                    from: flying.from,
+                    to: flying.to,
                     sent_us: event.at.0,
-                    end_us: it.arrives_us,
+                    end_us: flying.arrives_us,
                     fate: Fate::InFlight,
                     is_highlighted: false,
                 };
-                (it.id, arrow)
+                (flying.id, arrow)
             }));
         }
         EventKind::Commanded(Command::Delay { message, .. }) => {

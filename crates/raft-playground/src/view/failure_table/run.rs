@@ -100,7 +100,7 @@ impl Run {
         let term = self
             .world
             .node_of(leader)
-            .filter(|it| it.leader_state().is_some())?
+            .filter(|node| node.leader_state().is_some())?
             .current_term();
         let patience_us = self.world.settings().election_timeout_us_min;
         let mut times_us = Vec::new();

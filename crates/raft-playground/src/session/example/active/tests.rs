@@ -198,8 +198,8 @@ fn the_tour_advances_when_the_visitor_acts() {
         .scene()
         .servers
         .iter()
-        .filter(|it| it.role == Role::Follower)
-        .map(|it| it.id)
+        .filter(|server| server.role == Role::Follower)
+        .map(|server| server.id)
         .collect();
     let mut acts: Vec<Action> = followers[..3].iter().map(|&server| Action::Crash { server }).collect();
     acts.push(Action::WriteNext);

@@ -143,7 +143,8 @@ fn old_events(timeline: &Timeline, write: &FollowedWrite) -> Vec<Event> {
     let index = logged.find_map(|(index, other)| write.is(other.client, other.serial).then_some(index));
     let committed = index.and_then(|index| {
         let mut milestones = timeline.milestones().iter();
-        let commit = milestones.find(|it| matches!(it.kind, MilestoneKind::Committed(until) if until >= index))?;
+        let commit =
+            milestones.find(|milestone| matches!(milestone.kind, MilestoneKind::Committed(until) if until >= index))?;
         Some(commit.moment.at)
     });
     let mut events = Vec::new();
