@@ -232,7 +232,7 @@ export interface Snapshot {
   cut: [from: number, to: number][];
   /** The rules that are turned off. */
   rulesOff: Rule[];
-  /** The open example, or `null` if there is none or the reader has changed its cluster. Steps are numbered from 1. */
+  /** The open example, or `null` if there is none or the reader has changed its cluster. `step` is 0 before the first caption. */
   example: { id: string; step: number; steps: number } | null;
   /** While homework is open, the suffix that adds the assignment to a link. `shareUrl()` already includes it. */
   task: string | null;

@@ -3,9 +3,8 @@
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 use core::fmt;
-use core::iter::once_with;
 
-use crate::{Configuration, Entry, Index, Message, NodeId, ReadId, Reason, Seq, Sink, Snapshot, Term, Write};
+use crate::{Configuration, Entry, Index, Message, NodeId, ReadId, Reason, Seq, Snapshot, Term, Write};
 
 /// An event outside the node.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -219,86 +218,6 @@ impl fmt::Display for Refusal {
 
 impl core::error::Error for Refusal {}
 
-/// The effects of one call, in the order in which the host must carry them out.
-///
-/// A host keeps one of these, passes it to each call and [drains](Effects::drain) it afterwards.
-#[derive(Clone, Debug, PartialEq, Eq, Hash)]
-#[must_use = "the host must carry out the effects"]
-pub struct Effects<C> {
-    list: Vec<Effect<C>>,
-    has_reasons: bool,
-}
-
-impl<C> Default for Effects<C> {
-    fn default() -> Self {
-        Effects {
-            list: Vec::new(),
-            has_reasons: true,
-        }
-    }
-}
-
-impl<C> Effects<C> {
-    /// Creates an empty list.
-    pub fn new() -> Effects<C> {
-        Effects::default()
-    }
-
-    /// Creates an empty list that omits [`Effect::Because`], for a host that does not log reasons.
-    pub fn without_reasons() -> Effects<C> {
-        Effects {
-            has_reasons: false,
-            ..Effects::default()
-        }
-    }
-
-    /// Removes and returns the effects in order.
-    pub fn drain(&mut self) -> impl Iterator<Item = Effect<C>> + '_ {
-        self.list.drain(..)
-    }
-
-    /// Iterates over the effects in order.
-    pub fn iter(&self) -> impl Iterator<Item = &Effect<C>> {
-        self.list.iter()
-    }
-
-    /// Whether there are no effects.
-    #[must_use]
-    pub fn is_empty(&self) -> bool {
-        self.list.is_empty()
-    }
-}
-
-impl<C: Clone> Sink<C> for Effects<C> {
-    fn push(&mut self, effect: Effect<C>) {
-        self.list.push(effect);
-    }
-
-    fn send(&mut self, after: Seq, message: impl FnOnce() -> Message<C>) {
-        self.list.extend(once_with(|| {
-            let message = message();
-            Effect::Send { message, after }
-        }));
-    }
-
-    fn apply(&mut self, index: Index, entry: &Entry<C>) {
-        self.list.extend(once_with(|| {
-            let entry = entry.clone();
-            Effect::Apply { index, entry }
-        }));
-    }
-
-    fn because(&mut self, reason: Reason) {
-        if self.has_reasons {
-            self.list.extend(once_with(|| Effect::Because(reason)));
-        }
-    }
-
-    fn wants_reasons(&self) -> bool {
-        self.has_reasons
-    }
-}
-
 #[cfg(test)]
 mod tests {
     use alloc::string::ToString;
@@ -317,18 +236,5 @@ mod tests {
             change.to_string(),
             "replace the members with voters 1, 2, 4; learners 5"
         );
-    }
-
-    #[test]
-    fn reasons_are_optional() {
-        let why = Refusal::NoChange;
-        let mut effects = Effects::<u64>::new();
-        effects.because(Reason::HeartbeatDue);
-        effects.push(Effect::Refused { why });
-        let mut without = Effects::<u64>::without_reasons();
-        without.because(Reason::HeartbeatDue);
-        without.push(Effect::Refused { why });
-        assert!(effects.iter().skip(1).eq(without.iter()));
-        assert_eq!(without.iter().count(), 1);
     }
 }

@@ -213,7 +213,7 @@
 //! | `settings.rs`, `rules.rs`, `node/missing_rules.rs` | the settings, the rules that can be switched off and how a disabled rule changes a step |
 //! | `reason.rs` | [`Reason`]: why the node did something, as data |
 //! | `session.rs` | [`session`]: client sessions for the host's state machine |
-//! | `encoding.rs` | `serde` support for types with invariants |
+//! | `encoding.rs`, `bytes_encoding.rs` | `serde` support for types with invariants, and for bytes |
 
 #![no_std]
 #![forbid(unsafe_code)]
@@ -224,6 +224,8 @@ extern crate alloc;
 extern crate std;
 
 mod by_node;
+#[cfg(feature = "serde")]
+mod bytes_encoding;
 mod durability;
 mod effects;
 #[cfg(feature = "serde")]
@@ -253,7 +255,7 @@ mod time;
 struct Readme;
 
 pub use by_node::ByNode;
-pub use effects::{Change, Effect, Effects, Input, ReadMode, Refusal};
+pub use effects::{Change, Effect, Input, ReadMode, Refusal};
 pub use entries::Entries;
 pub use entry::{Command, Entry, Payload, Position};
 pub use ids::{Index, NodeId, ReadId, Round, Seq, Term};
@@ -270,7 +272,7 @@ pub use reason::{EntriesRejection, IgnoreReason, Reason, VoteDenial, aliases};
 pub use role::{Candidate, Follower, Leader, PendingRead, PreCandidate, Role, Transfer};
 pub use rules::{Rule, Rules};
 pub use settings::{ElectionStyle, Settings, SettingsError};
-pub use sink::Sink;
+pub use sink::{Effects, Sink};
 pub use snapshot::{Retention, Snapshot};
 pub use stable::{HardState, SnapshotWrite, Stable, Suffix, Write};
 pub use time::{Instant, Timer};

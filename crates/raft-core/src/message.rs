@@ -112,7 +112,7 @@ pub struct InstallSnapshot {
     /// The chunk's offset in the snapshot, in bytes.
     pub offset: u64,
     /// The chunk's bytes.
-    #[cfg_attr(feature = "serde", serde(with = "crate::encoding::bytes"))]
+    #[cfg_attr(feature = "serde", serde(with = "crate::bytes_encoding"))]
     pub data: Vec<u8>,
     /// Whether this is the last chunk.
     pub done: bool,

@@ -15,7 +15,7 @@ pub struct Snapshot {
     /// The configuration in effect at that entry.
     pub configuration: Configuration,
     /// The state machine in the host's encoding. The core never looks inside.
-    #[cfg_attr(feature = "serde", serde(with = "crate::encoding::bytes"))]
+    #[cfg_attr(feature = "serde", serde(with = "crate::bytes_encoding"))]
     pub data: Vec<u8>,
 }
 

@@ -1,5 +1,8 @@
 //! A server's persistent state, and the writes that change it.
 
+#[cfg(feature = "serde")]
+mod encoding;
+
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 
@@ -13,7 +16,7 @@ use crate::{Configuration, Entries, Index, Log, NodeId, Position, Snapshot, Term
 #[cfg_attr(
     feature = "serde",
     derive(serde::Serialize, serde::Deserialize),
-    serde(try_from = "crate::encoding::StableParts<C>"),
+    serde(try_from = "encoding::StableParts<C>"),
     serde(bound(deserialize = "C: Clone + serde::Deserialize<'de>"))
 )]
 pub struct Stable<C> {

@@ -27,7 +27,6 @@ use raft_sim::{
 use crate::cost::Usages;
 use crate::liveness::{LivenessChecker, Outage};
 use crate::members::{MembersChecker, WrongMembers};
-use crate::reproduce::before_last_step;
 use crate::swarm::{Fault, Swarm, coin, pick};
 use surprises::Surprises;
 
@@ -700,6 +699,14 @@ impl Campaign {
     fn put(&mut self, client: ClientId) -> Command {
         self.values += 1;
         Command::put(client, "a", self.values.to_string())
+    }
+}
+
+/// The moment right before the last step that the world has started: the last one before a failed assertion.
+pub(crate) fn before_last_step(world: &World) -> Moment {
+    Moment {
+        step: world.steps().saturating_sub(1),
+        at: world.now(),
     }
 }
 

@@ -7,7 +7,7 @@ use raft_sim::{ClientId, Command, Event, EventKind, Instant, Moment, Observer, P
 
 use crate::campaign::returns::may_lose_disk;
 use crate::campaign::strains::is_redundant_follower;
-use crate::campaign::{self, Finding};
+use crate::campaign::{self, Finding, before_last_step};
 use crate::liveness::{LivenessChecker, Outage};
 use crate::members::{MembersChecker, WrongMembers};
 use crate::script::TimedHistory;
@@ -53,14 +53,6 @@ pub struct Counterexample {
     pub moment: Moment,
     /// The problem.
     pub goal: Goal,
-}
-
-/// The moment right before the last step that the world has started: the last one before a failed assertion.
-pub fn before_last_step(world: &World) -> Moment {
-    Moment {
-        step: world.steps().saturating_sub(1),
-        at: world.now(),
-    }
 }
 
 /// Plays a script until the problem occurs, or until a time.

@@ -4,8 +4,9 @@ use std::rc::Rc;
 
 use playground_text::Lang;
 use raft_playground::model::example::Example;
+use raft_playground::model::exercise::{ExerciseInput, Hint};
 use raft_playground::model::network::Preset;
-use raft_playground::model::practice::{Attempt, AttemptResult, ExerciseInput, Hint, Prediction, RowButton};
+use raft_playground::model::practice::{Attempt, AttemptResult, Prediction, RowButton};
 use raft_playground::model::{Role, Selection};
 use raft_playground::session::{Action, Change, Command, NodeId, ReadMode, Session, check_solution};
 use raft_playground::view::{ScenarioRun, library};

@@ -6,7 +6,6 @@ use playground_text::{Lang, Text, grammar, mistakes};
 use raft_sim::ConfigError;
 
 use crate::invalid::describe_config_error;
-use crate::repair::Repair;
 use crate::size::SizeLimit;
 
 /// Why a text is not a scenario.
@@ -187,3 +186,11 @@ impl fmt::Display for ParseError {
 }
 
 impl std::error::Error for ParseError {}
+
+/// A line as it reads once a hint has been followed.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Repair {
+    pub(crate) line: String,
+    /// The column after the rewritten part.
+    pub(crate) end_column: usize,
+}

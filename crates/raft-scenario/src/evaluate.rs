@@ -3,7 +3,7 @@
 use raft_core::{Configuration, Index, Log, Node, NodeId, Payload, Role, Snapshot, Term};
 
 use crate::condition::{Belief, ClientState, Condition, MemberList, Membership, ServerState};
-use crate::server_selector::ServerSelector;
+use crate::server_selector::{ServerSelector, configuration};
 use crate::tally::{Epoch, EventTally};
 use raft_sim::{Client, Property, PropertyKind, Server, World, kv};
 
@@ -80,17 +80,6 @@ impl Condition {
             },
         }
     }
-}
-
-/// The current configuration: the leader's or, without a leader, the one in the most up-to-date log.
-pub(crate) fn configuration(world: &World) -> Configuration {
-    let leader = world.leader().and_then(|id| world.server(id));
-    let end = |server: &&Server| {
-        let log = server.log();
-        (log.term_at(log.last_index()), log.last_index())
-    };
-    let server = leader.or_else(|| world.servers().iter().max_by_key(end));
-    server.map(Server::configuration).unwrap_or_default()
 }
 
 /// Whether `who` selects the server `meant`. Without a selector, whether `meant` is `None`.

@@ -4,6 +4,7 @@ mod commands;
 mod parse;
 mod request;
 mod server_action;
+mod servers;
 
 use raft_core::Rule;
 use raft_core::session::ClientId;
@@ -16,8 +17,8 @@ use raft_sim::{DiskConfig, Operation};
 pub use request::AdminRequest;
 pub use server_action::ServerAction;
 
-pub(crate) use parse::{disk, drift_ppm, rule};
-pub(crate) use request::members;
+pub(crate) use parse::drift_ppm;
+pub(crate) use request::{describe_request, members};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Instruction {

@@ -111,6 +111,7 @@ mod play;
 mod presentation;
 mod progress;
 mod puzzle;
+mod quantities;
 mod refusal;
 mod repair;
 mod script_of;

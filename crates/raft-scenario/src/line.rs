@@ -9,8 +9,8 @@ use std::collections::HashMap;
 use playground_text::{ServerNames, Text, grammar, hints};
 
 use crate::advice::advice;
-use crate::error::{NameKind, ParseError, ParseErrorKind};
-use crate::repair::{self, Repair};
+use crate::error::{NameKind, ParseError, ParseErrorKind, Repair};
+use crate::repair;
 use crate::size::SizeLimit;
 use crate::spelling::{in_ascii, is_keyword, nearest};
 

@@ -1,9 +1,10 @@
 //! Requests that a server refuses: membership changes and leadership transfers.
 
-use raft_core::{Change, Configuration, Index, Node, NodeId, Refusal};
+use raft_core::{Index, Node, NodeId, Refusal};
 
 use crate::condition::{Condition, EventFilter, ServerEvent};
 use crate::failure::FailureKind;
+use crate::instruction::describe_request;
 use crate::server_selector::ServerSelector;
 use raft_sim::{Command, Event, EventKind, World};
 
@@ -59,31 +60,6 @@ fn wait_for<C: raft_core::Command>(node: &Node<C>, why: Refusal) -> Option<Index
         Refusal::ChangeUnderWay { index } if node.configuration().is_joint() => Some(index.next()),
         Refusal::ChangeUnderWay { index } => Some(index),
         _ => None,
-    }
-}
-
-/// What the command asks a leader to do, as a script would write it; `None` if it is not a request.
-pub(crate) fn describe_request(command: &Command) -> Option<String> {
-    Some(match command {
-        Command::ChangeMembers { change } | Command::ChangeMembersAt { change, .. } => match change {
-            Change::AddVoter(id) => format!("add voter S{id}"),
-            Change::AddLearner(id) => format!("add learner S{id}"),
-            Change::Remove(id) => format!("remove S{id}"),
-            Change::Replace(next) => format!("replace members by {}", members(next)),
-        },
-        Command::TransferLeadership { to } | Command::TransferLeadershipAt { to, .. } => {
-            format!("transfer leadership to S{to}")
-        }
-        _ => return None,
-    })
-}
-
-/// Formats members like "S1, S2 and learner S4".
-fn members(configuration: &Configuration) -> String {
-    let voters = ServerSelector::List(configuration.voters().to_vec()).to_string();
-    match configuration.learners() {
-        [] => voters,
-        learners => format!("{voters} and learner {}", ServerSelector::List(learners.to_vec())),
     }
 }
 

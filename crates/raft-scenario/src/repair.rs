@@ -3,18 +3,10 @@
 
 use playground_text::{Text, grammar, hints};
 
-use crate::error::ParseError;
+use crate::error::{ParseError, Repair};
 
 /// How many mistakes in one line a hint corrects at most.
 const REPAIRS_MAX: usize = 4;
-
-/// A line as it reads once a hint has been followed.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Repair {
-    pub(crate) line: String,
-    /// The column after the rewritten part.
-    pub(crate) end_column: usize,
-}
 
 /// The usual hint for a repair.
 pub(crate) fn write(wording: &str) -> Text {

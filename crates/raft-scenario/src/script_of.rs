@@ -12,6 +12,7 @@ use raft_sim::{Command, Config, Moment, Recording, Replayer, World};
 use crate::attempts::{VERSION_LINE, has_manual_snapshot};
 use crate::instruction::Instruction;
 use crate::line::{SourceLine, TIME_US_MAX};
+use crate::quantities::time;
 use crate::refusal::refusal;
 use crate::setting::reserve_line;
 use crate::spelling::in_ascii;
@@ -194,31 +195,4 @@ fn closest(wordings: &[String], world: &World) -> String {
         Some(_) => format!("{wording}  # Not exactly what was recorded."),
         None => format!("# A script cannot do this here: {wording}"),
     }
-}
-
-/// Formats a time like "2 s" or "1.25 ms".
-fn time(us: u64) -> String {
-    match us {
-        1.. if us.is_multiple_of(1_000_000) => format!("{} s", us / 1_000_000),
-        _ => format!("{} ms", decimal(us, 3)),
-    }
-}
-
-/// Formats a range like "10 to 15 ms", or a single time if both ends are equal.
-fn times(us_min: u64, us_max: u64) -> String {
-    match us_min == us_max {
-        true => time(us_min),
-        false => format!("{} to {} ms", decimal(us_min, 3), decimal(us_max, 3)),
-    }
-}
-
-pub(crate) fn percent(ppm: u64) -> String {
-    decimal(ppm, 4) + "%"
-}
-
-/// Formats a fixed-point number with up to `places` decimal places, without trailing zeros.
-pub(crate) fn decimal(number: u64, places: usize) -> String {
-    let mut digits = format!("{number:0width$}", width = places + 1);
-    digits.insert(digits.len() - places, '.');
-    digits.trim_end_matches('0').trim_end_matches('.').to_string()
 }

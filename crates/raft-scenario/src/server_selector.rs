@@ -3,11 +3,9 @@
 use std::fmt;
 
 use playground_text::grammar;
-use raft_core::{NodeId, Role};
+use raft_core::{Configuration, NodeId, Role};
 
 use crate::error::ParseError;
-use crate::evaluate::configuration;
-use crate::failure::FailureKind;
 use crate::line::Line;
 use raft_sim::{Server, World};
 
@@ -97,40 +95,6 @@ impl ServerSelector {
         }
     }
 
-    /// The servers for an instruction.
-    ///
-    /// # Errors
-    ///
-    /// If no server matches, or a named server does not exist.
-    pub(crate) fn resolve(&self, world: &World) -> Result<Vec<NodeId>, FailureKind> {
-        let ids = self.named(world)?;
-        match ids.iter().find(|&&id| world.server(id).is_none()) {
-            Some(&id) => Err(FailureKind::NoServer(id)),
-            None => Ok(ids),
-        }
-    }
-
-    /// Like [`ServerSelector::resolve`], but a named server need not exist yet.
-    ///
-    /// # Errors
-    ///
-    /// If no server matches.
-    pub(crate) fn named(&self, world: &World) -> Result<Vec<NodeId>, FailureKind> {
-        let mut ids = self.ids(world);
-        if *self == ServerSelector::Anybody {
-            ids.retain(|&id| world.server(id).is_some_and(|server| server.node().is_some()));
-            ids.truncate(1);
-        }
-        if *self == ServerSelector::Majority {
-            ids.truncate(ids.len() / 2 + 1);
-        }
-        match self {
-            _ if !ids.is_empty() => Ok(ids),
-            ServerSelector::Zone(_) => Err(FailureKind::NoZone),
-            _ => Err(FailureKind::NoMatch),
-        }
-    }
-
     /// Whether `holds` is true for all these servers, and there is at least one. For "somebody" one is enough, and for "a
     /// majority" more than half.
     pub(crate) fn holds_for(&self, world: &World, holds: impl Fn(NodeId) -> bool) -> bool {
@@ -195,4 +159,15 @@ impl fmt::Display for ServerSelector {
             }
         }
     }
+}
+
+/// The current configuration: the leader's or, without a leader, the one in the most up-to-date log.
+pub(crate) fn configuration(world: &World) -> Configuration {
+    let leader = world.leader().and_then(|id| world.server(id));
+    let end = |server: &&Server| {
+        let log = server.log();
+        (log.term_at(log.last_index()), log.last_index())
+    };
+    let server = leader.or_else(|| world.servers().iter().max_by_key(end));
+    server.map(Server::configuration).unwrap_or_default()
 }

@@ -3,8 +3,7 @@
 use playground_text::{grammar, hints};
 use raft_core::{ElectionStyle, ReadMode, Retention, Rule, Settings};
 
-use crate::error::{ParseError, ParseErrorKind};
-use crate::instruction::{disk, rule};
+use crate::error::{NameKind, ParseError, ParseErrorKind};
 use crate::line::Line;
 use crate::lists::one_of;
 use crate::server_selector::ServerSelector;
@@ -426,4 +425,17 @@ fn workload(line: &mut Line<'_>) -> Result<Workload, ParseError> {
         }
     }
     Ok(workload)
+}
+
+pub(crate) fn disk(line: &mut Line<'_>) -> Result<DiskConfig, ParseError> {
+    let (write_us_min, write_us_max) = line.times_us()?;
+    Ok(DiskConfig {
+        write_us_min,
+        write_us_max,
+    })
+}
+
+pub(crate) fn rule(line: &mut Line<'_>) -> Result<Rule, ParseError> {
+    let found = Rule::ALL.iter().find(|rule| line.accept(rule.id()));
+    found.copied().ok_or_else(|| line.unknown(NameKind::Rule))
 }

@@ -7,9 +7,10 @@ use raft_core::session::ClientId;
 use raft_core::{Configuration, Index, Node, NodeId, Payload, Role};
 
 use crate::condition::{Belief, Condition, ServerState};
-use crate::evaluate::{Context, configuration};
+use crate::evaluate::Context;
 use crate::lists::join;
-use crate::script_of::percent;
+use crate::quantities::percent;
+use crate::server_selector::configuration;
 
 use raft_sim::{Client, Config, Server, World, kv};
 

@@ -25,6 +25,7 @@ mod engine;
 mod error;
 mod moments;
 mod tags;
+mod text_context;
 mod texts;
 
 use crate::{Command, Config, Moment, Recording, TraceHash};

@@ -1,10 +1,13 @@
 //! The configuration of a simulated cluster.
 
+pub(crate) mod initial_disk;
+pub(crate) mod zones;
+
 use std::fmt;
 
 use raft_core::{ReadMode, Retention, Settings, SettingsError};
 
-use crate::{InitialDisk, InitialDiskError, Zones, ZonesError, initial_disk};
+use crate::{InitialDisk, InitialDiskError, Zones, ZonesError};
 
 /// A cluster with its network, disks and clients.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]

@@ -38,7 +38,6 @@ mod event_queue;
 pub mod history;
 mod history_hash;
 mod ids;
-mod initial_disk;
 pub mod kv;
 pub mod linearizability;
 mod network;
@@ -53,7 +52,6 @@ mod sorted_map;
 mod timeline;
 mod violation;
 mod world;
-mod zones;
 
 pub use client::{Call, Client, Operation, Reply, Request, RetryReason};
 pub use clock::Clock;
@@ -61,13 +59,14 @@ pub use code::{
     Code, CodeError, CodeProblem, CodeSection, Conversion, ENGINE, example_name, example_text, pack, unpack,
 };
 pub use command::{Command, Links};
+pub use config::initial_disk::{InitialDisk, InitialDiskError, InitialDiskProblem};
+pub use config::zones::{Zone, Zones, ZonesError};
 pub use config::{Config, ConfigError, DiskConfig, NetworkConfig, Workload};
 pub use difference::{ClientDifference, Difference, DifferingKey, ServerDifference, ServerStatus, ServerSummary};
 pub use disk::Disk;
 pub use event::{Event, EventKind, Observer};
 pub use history_hash::TraceHash;
 pub use ids::{EventId, MessageId, Moment};
-pub use initial_disk::{InitialDisk, InitialDiskError, InitialDiskProblem};
 pub use network::Network;
 pub use packet::{InFlight, Packet};
 pub use properties::Properties;
@@ -78,7 +77,6 @@ pub use server::{Crash, Server};
 pub use timeline::{Branch, Cursor, Milestone, MilestoneKind, Timeline};
 pub use violation::{Fact, Violation};
 pub use world::World;
-pub use zones::{Zone, Zones, ZonesError};
 
 pub use raft_core::session::{ClientId, Serial};
 pub use raft_core::{Index, Instant, NodeId, Term};

@@ -24,7 +24,10 @@
 //! has run with no other call open. That call's answer reveals the value, and a new history starts there. The answers
 //! in between are counted in [`Linearizability::unjudged`].
 
+use call::OpenCall;
+
 mod answers;
+mod call;
 mod explanation;
 mod register;
 mod search;
@@ -38,7 +41,7 @@ use raft_core::session::{ClientId, Serial};
 use crate::client::Operation;
 use crate::kv::Answer;
 use crate::{Config, InitialDisk};
-use register::{CheckResult, OpenCall, Register};
+use register::{CheckResult, Register};
 
 /// Identifies a client's call.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]

@@ -23,13 +23,12 @@ use raft_core::session::{ClientId, Serial};
 use raft_core::{Configuration, Effects, Index, Instant, NodeId, Random, Rule, Settings};
 
 use crate::client::Client;
+use crate::config::initial_disk;
 use crate::event_queue::{EventQueue, Scheduled};
 use crate::network::Network;
 use crate::properties::Contradiction;
 use crate::sorted_map::SortedMap;
-use crate::{
-    Config, DiskConfig, Event, EventId, EventKind, Observer, Properties, Server, TraceHash, Violation, initial_disk, kv,
-};
+use crate::{Config, DiskConfig, Event, EventId, EventKind, Observer, Properties, Server, TraceHash, Violation, kv};
 
 /// A cluster with its network, disks and clients.
 ///

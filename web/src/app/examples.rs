@@ -3,7 +3,8 @@
 use std::rc::Rc;
 
 use playground_text::{Lang, Text};
-use raft_playground::model::example::{Example, Library};
+use raft_playground::model::example::Example;
+use raft_playground::model::library::Library;
 use raft_playground::view::PlayedExample;
 
 use super::practice;

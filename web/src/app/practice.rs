@@ -2,7 +2,9 @@
 
 use std::rc::Rc;
 
-use raft_playground::model::example::{Example, Library, NEXT_PUZZLE};
+use raft_playground::model::example::{Example, NEXT_PUZZLE};
+
+use raft_playground::model::library::Library;
 use raft_playground::session::Session;
 use serde::Serialize;
 

@@ -6,7 +6,7 @@ use std::rc::Rc;
 use playground_text::practice;
 use raft_playground::lesson::{HandIn, Lesson, LessonProgress, LinkTarget, Navigation, Visit};
 use raft_playground::model::Selection;
-use raft_playground::model::practice::ExerciseInput;
+use raft_playground::model::exercise::ExerciseInput;
 use raft_playground::session::Action;
 use yew::prelude::*;
 

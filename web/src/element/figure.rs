@@ -4,7 +4,8 @@ use std::rc::Rc;
 
 use playground_text::{Locale, Text, problems};
 use raft_playground::clip::{Clip, Look};
-use raft_playground::model::example::{Example, Library};
+use raft_playground::model::example::Example;
+use raft_playground::model::library::Library;
 use raft_playground::model::{Layers, PartSet};
 use raft_playground::palette::Theme;
 use raft_playground::picture::Arrangement;

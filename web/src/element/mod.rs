@@ -8,7 +8,7 @@ mod teaching;
 use std::cell::Cell;
 
 use playground_text::{Lang, Text, problems};
-use raft_playground::model::example::Library;
+use raft_playground::model::library::Library;
 use raft_playground::model::zones::parse_zones;
 use raft_playground::model::{Highlight, PartSet, Selection};
 use raft_playground::session::{Action, Command, Config, NodeId, Rule, SLOWDOWN_MILLI_DEFAULT, parse_election_timeout};

@@ -1,7 +1,7 @@
 //! The API that the editor and the class list in `web/teaching/` call.
 
 use playground_text::Lang;
-use raft_playground::model::example::Library;
+use raft_playground::model::library::Library;
 use raft_playground::{lesson, view};
 use wasm_bindgen::prelude::*;
 

@@ -1,7 +1,7 @@
 //! The words below a figure: an example's caption, or else the latest news.
 
 use raft_playground::model::example::{OpenExample, Stop};
-use raft_playground::model::practice::ExerciseInput;
+use raft_playground::model::exercise::ExerciseInput;
 use yew::prelude::*;
 
 use super::prediction;

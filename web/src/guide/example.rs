@@ -4,8 +4,9 @@ use std::rc::Rc;
 
 use playground_text::{Locale, Text, examples as words, lesson, practice, story};
 use raft_playground::model::LogRow;
-use raft_playground::model::example::{Example, ExampleKind, Library, OpenExample, Stop, TOUR};
-use raft_playground::model::practice::{ExerciseInput, Subject};
+use raft_playground::model::example::{Example, ExampleKind, OpenExample, Stop, TOUR};
+use raft_playground::model::exercise::{ExerciseInput, Subject};
+use raft_playground::model::library::Library;
 use raft_playground::session::Action;
 use yew::prelude::*;
 

@@ -5,8 +5,8 @@
 use playground_text::{Text, first_steps as words, practice};
 use raft_playground::model::Scene;
 use raft_playground::model::example::{NEXT_PUZZLE, TOUR};
+use raft_playground::model::exercise::Hint;
 use raft_playground::model::first_steps::{FirstStep, Intervention, Stage};
-use raft_playground::model::practice::Hint;
 use raft_playground::session::Action;
 use raft_playground::view::{Headline, headline};
 use yew::prelude::*;

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use playground_text::{Locale, Text, examples as words, first_steps, practice};
-use raft_playground::model::practice::Hint;
+use raft_playground::model::exercise::Hint;
 use web_sys::Element;
 use yew::prelude::*;
 

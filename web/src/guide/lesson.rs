@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use playground_text::lesson as words;
 use raft_playground::lesson::{HandIn, LessonProgress};
-use raft_playground::model::example::Library;
+use raft_playground::model::library::Library;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;

@@ -6,8 +6,10 @@ use std::rc::Rc;
 
 use playground_text::{Locale, Text, examples, practice as words, situations};
 use raft_playground::lesson::HandIn;
-use raft_playground::model::example::{Example, Library, OpenExample};
-use raft_playground::model::practice::{Attempt, AttemptResult, ExerciseInput, Hint, Puzzle};
+use raft_playground::model::example::{Example, OpenExample};
+use raft_playground::model::exercise::{ExerciseInput, Hint, Puzzle};
+use raft_playground::model::library::Library;
+use raft_playground::model::practice::{Attempt, AttemptResult};
 use raft_playground::session::Action;
 use yew::prelude::*;
 

@@ -2,8 +2,9 @@
 
 use playground_text::{Text, cluster, controls as words, details, practice, story};
 use raft_playground::model::TimePanel;
+use raft_playground::model::exercise::ExerciseInput;
 use raft_playground::model::network::Preset;
-use raft_playground::model::practice::{ExerciseInput, RowButton};
+use raft_playground::model::practice::RowButton;
 use raft_playground::session::Action;
 use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;

@@ -3,8 +3,9 @@
 use std::rc::Rc;
 
 use playground_text::{controls, examples as words, first_steps, practice, problems};
-use raft_playground::model::example::{Chapter, Example, Library};
-use raft_playground::model::example_search::SearchHit;
+use raft_playground::model::example::{Chapter, Example};
+use raft_playground::model::library::Library;
+use raft_playground::model::library::SearchHit;
 use raft_playground::session::Action;
 use wasm_bindgen::JsCast;
 use web_sys::{HtmlElement, HtmlInputElement};

@@ -13,7 +13,8 @@ pub(crate) mod state;
 use std::rc::Rc;
 
 use playground_text::{Text, cluster, controls, examples as words, practice, trace as trace_words};
-use raft_playground::model::example::{ExampleKind, Library};
+use raft_playground::model::example::ExampleKind;
+use raft_playground::model::library::Library;
 use raft_playground::model::{PartSet, Scene, ServerView, Target};
 use raft_playground::picture::Picture;
 use raft_playground::session::{SPEED_STEPS, TRACE_SPEED_STEPS};

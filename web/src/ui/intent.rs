@@ -123,3 +123,9 @@ impl Tab {
         }
     }
 }
+
+impl From<LessonIntent> for Intent {
+    fn from(intent: LessonIntent) -> Intent {
+        Intent::Classroom(intent)
+    }
+}

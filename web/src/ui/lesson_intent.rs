@@ -4,8 +4,6 @@ use std::rc::Rc;
 
 use raft_playground::lesson::Edit;
 
-use super::Intent;
-
 /// Variants refer to a lesson's moments by index.
 #[derive(Clone)]
 pub(crate) enum LessonIntent {
@@ -50,10 +48,4 @@ pub(crate) enum LessonSource {
     Last,
     /// The course with this index.
     Course(usize),
-}
-
-impl From<LessonIntent> for Intent {
-    fn from(intent: LessonIntent) -> Intent {
-        Intent::Classroom(intent)
-    }
 }

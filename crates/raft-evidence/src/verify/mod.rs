@@ -42,11 +42,9 @@ mod counterexample;
 mod fingerprint;
 mod model;
 mod network;
-mod properties;
 mod report;
 mod run;
 mod server;
-mod start;
 mod state;
 
 pub use bound::{Bound, LeaderRequest, Start};

@@ -1,5 +1,8 @@
 //! The model for `stateright`: the states of a cluster, the possible actions, and their results.
 
+mod properties;
+mod start;
+
 use std::borrow::Cow;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
@@ -12,10 +15,9 @@ use stateright::{Model, Property};
 use super::bound::{Bound, LeaderRequest};
 use super::fingerprint::Fingerprinted;
 use super::network::{Envelope, Messages, SentMessages};
-use super::properties::{self, Discoveries};
 use super::server::{CallContext, ModelServer, SharedServer};
-use super::start;
 use super::state::{BoundUsage, ClusterState, Committed, ObservedPast, server_slot};
+use properties::Discoveries;
 
 /// A cluster within a bound.
 #[derive(Debug)]
@@ -27,7 +29,7 @@ pub struct ClusterModel {
     /// Whether servers that have not acted yet act in the order of their numbers.
     is_symmetric: bool,
     pub(super) seen: Coverage,
-    pub(super) found: Discoveries,
+    found: Discoveries,
 }
 
 /// An event in the cluster.
@@ -202,7 +204,10 @@ impl ClusterModel {
                 Arc::make_mut(&mut network).send(message);
             }
         }
-        let is_dead = |envelope: Envelope| self.removes_dead && envelope.is_dead(&servers[server_slot(envelope.to())]);
+        let is_dead = |envelope: Envelope| {
+            let receiver = &servers[server_slot(envelope.to())];
+            self.removes_dead && envelope.is_dead(&receiver.node, &receiver.disk)
+        };
         if network.iter().any(is_dead) {
             Arc::make_mut(&mut network).retain(|envelope| !is_dead(envelope));
         }

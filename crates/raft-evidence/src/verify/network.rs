@@ -5,9 +5,7 @@
 use std::collections::HashMap;
 use std::sync::RwLock;
 
-use raft_core::{Body, Leader, Message, NodeId, Role, Term};
-
-use super::server::ModelServer;
+use raft_core::{Body, Leader, Message, Node, NodeId, Role, Stable, Term};
 
 /// A short form of a message, with the fields that are needed most often. Equal messages have equal envelopes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -48,7 +46,7 @@ impl Envelope {
     /// the receiver is not a candidate or leader of that term and will not become one. It is also true for an
     /// acknowledgement of less than the leader already knows: the later acknowledgement has the same effects. Requests
     /// of earlier terms are answered, so they are not dead.
-    pub(super) fn is_dead(self, ModelServer { node, disk, .. }: &ModelServer) -> bool {
+    pub(super) fn is_dead(self, node: &Node<u64>, disk: &Stable<u64>) -> bool {
         let (term, durable) = (Term(self.term.into()), disk.hard_state.current_term);
         let is_over = term < durable || term == durable && node.current_term() == term;
         match (self.kind, node.role()) {

@@ -9,6 +9,7 @@ mod frame;
 mod geometry;
 mod numbers;
 mod ring;
+mod route;
 mod routes;
 mod seating;
 mod time;
@@ -22,6 +23,6 @@ pub use numbers::{Tenths, percent, tenths};
 pub use ring::{
     Card, Detail, FOOTER_ROW, Metrics, NAME_FONT_MIN, Ring, RingSpec, SERVERS_MAX, Seat, ZoneSpec, is_dense,
 };
-pub use routes::Route;
+pub use route::Route;
 pub use time::{mark_at, share, time_at, timer_left};
 pub use words::{ems, shortened};

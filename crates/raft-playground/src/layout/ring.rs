@@ -2,7 +2,7 @@
 //!
 //! It depends on the area and the number of servers, but never on what the servers are doing, so nothing jumps.
 
-use super::routes::RouteCache;
+use super::route::RouteCache;
 use super::{Font, Point, Rect};
 
 /// The maximum number of servers for which every server gets a card. A trace can have more.

@@ -1,11 +1,7 @@
 //! The paths of messages. Between servers, a message follows its link and keeps to the right of oncoming traffic. A client
 //! has no links, so its messages take whichever of a few curves crosses the least.
 
-use std::cell::RefCell;
-
-use rustc_hash::FxHashMap;
-
-use super::{Curve, Detail, Point, Rect, Ring};
+use super::{Curve, Detail, Point, Rect, Ring, Route};
 use crate::model::Actor;
 
 /// How far a lane's control points are from its link. In the middle, two signs can pass each other.
@@ -20,31 +16,6 @@ const ARRIVAL_GAP: f64 = 7.0;
 const STEPS: u32 = 60;
 /// The cache is emptied when it has this many routes.
 const ROUTES_MAX: usize = 4_000;
-
-/// A message's path, and the parameters at which things happen on it.
-#[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Route {
-    pub curve: Curve,
-    /// Where the curve leaves the sender and where it reaches the destination.
-    pub line: [f64; 2],
-    /// The stretch on which the message touches neither end.
-    pub clear: [f64; 2],
-    /// Where the message's center is when it is sent and when it arrives.
-    pub travel: [f64; 2],
-}
-
-impl Route {
-    /// The curve parameter once this share of the flight has passed.
-    pub fn parameter(&self, share: f64) -> f64 {
-        self.travel[0] + (self.travel[1] - self.travel[0]) * share
-    }
-}
-
-/// The sender, the receiver, and the width and height of the message.
-type Key = (Actor, Actor, [u16; 2]);
-
-#[derive(Debug, Default)]
-pub(super) struct RouteCache(RefCell<FxHashMap<Key, Route>>);
 
 impl Ring {
     /// The route of a message of a given size.

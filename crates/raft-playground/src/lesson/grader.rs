@@ -12,8 +12,10 @@ use serde::Serialize;
 
 use super::run::Run;
 use super::{HandIn, Lesson, LinkTarget};
-use crate::model::example::{Example, Library};
-use crate::model::practice::{AttemptResult, Exercise};
+use crate::model::example::Example;
+use crate::model::exercise::Exercise;
+use crate::model::library::Library;
+use crate::model::practice::AttemptResult;
 use crate::session::check_solution;
 use crate::view::ScenarioRun;
 

@@ -30,7 +30,9 @@ pub use progress::LessonProgress;
 pub use remote::{Navigation, Remote};
 pub use visit::Visit;
 
-use crate::model::example::{Chapter, Library};
+use crate::model::example::Chapter;
+
+use crate::model::library::Library;
 
 pub const MOMENTS_MAX: usize = 100;
 /// The maximum lengths of a title and a note, in characters.

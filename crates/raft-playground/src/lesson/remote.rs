@@ -8,7 +8,8 @@ use std::rc::Rc;
 
 use super::{LessonProgress, LinkTarget};
 use crate::model::Action;
-use crate::model::example::{Example, ExampleKind, Library, OpenExample, TOUR};
+use crate::model::example::{Example, ExampleKind, OpenExample, TOUR};
+use crate::model::library::Library;
 use crate::session::Session;
 
 /// The context of a key press.

@@ -1,30 +1,8 @@
-//! A server's condition apart from its role: membership, connectivity, disk and clock.
+//! Words for a server's condition apart from its role: membership, connectivity, disk and clock.
 
 use playground_text::{Text, ring, trace};
 
-use super::{Role, ServerView};
-
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
-pub enum Membership {
-    #[default]
-    Voter,
-    /// Receives the log but has no vote.
-    Learner,
-    /// The server was removed or was never added.
-    NotAMember,
-    /// The trace has not mentioned the server yet.
-    Unknown,
-}
-
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
-pub enum DiskState {
-    /// At least as fast as when the cluster started.
-    #[default]
-    Normal,
-    Slow,
-    /// No write becomes durable.
-    Stalled,
-}
+use super::{DiskState, Membership, Role, ServerView};
 
 impl ServerView {
     /// Everything unusual about the server, most important first. Membership is left out because [`ServerView::title`]

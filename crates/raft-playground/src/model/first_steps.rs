@@ -1,6 +1,6 @@
 //! The first steps: four things that a new user should try, each in several stages.
 
-use super::practice::Hint;
+use super::exercise::Hint;
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct FirstStep {

@@ -6,7 +6,7 @@ use playground_text::{Arg, Text, messages, story, trace};
 use raft_core::{Change, Configuration, Entry, Index, NodeId, Payload};
 use raft_sim::{Command, Operation, kv};
 
-use crate::model::NO_OP_LABEL;
+pub const NO_OP_LABEL: &str = "—";
 
 /// `x=3`, `x=2→3`, a dash for a no-op, or the members.
 pub(crate) fn entry(entry: &Entry<kv::Command>) -> Rc<str> {

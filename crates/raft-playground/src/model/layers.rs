@@ -5,8 +5,7 @@
 use playground_text::{Text, problems};
 use serde::{Deserialize, Serialize};
 
-use super::example::OpenExample;
-use super::{Membership, Role, Scene, ServerView};
+use super::{Membership, Role, ServerView};
 
 /// A set of layers, one bit each.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -180,12 +179,9 @@ impl Layers {
         }
     }
 
-    /// Hides the disks and the leader's indexes during the tour, which explains neither.
+    /// Hides the disks and the leader's indexes, which the tour does not explain.
     #[must_use]
-    pub fn for_scene(self, scene: &Scene) -> Layers {
-        match scene.example.as_ref().is_some_and(OpenExample::is_tour) {
-            true => Layers(self.0 & !(Layers::PROGRESS.0 | Layers::DETAILS.0)),
-            false => self,
-        }
+    pub(crate) fn for_tour(self) -> Layers {
+        Layers(self.0 & !(Layers::PROGRESS.0 | Layers::DETAILS.0))
     }
 }

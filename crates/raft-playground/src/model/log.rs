@@ -212,5 +212,3 @@ pub struct LogEntry {
     /// Whether the client retried, so that the same write occurs earlier in the log. Only the first copy takes effect.
     pub is_copy: bool,
 }
-
-pub const NO_OP_LABEL: &str = "—";

@@ -1,54 +1,8 @@
-//! The reader's exercises and progress: goals, hints, puzzles and predictions.
-
-use std::rc::Rc;
+//! The reader's progress with goals, puzzles and predictions.
 
 use playground_text::Text;
-use serde::{Deserialize, Serialize};
 
 use super::Action;
-
-/// What a caption asks of the reader.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub enum Exercise {
-    /// The reader predicts what the next caption will say.
-    Choices {
-        words: Vec<Rc<str>>,
-        /// The index of the correct choice.
-        right: usize,
-    },
-    /// The reader makes something happen, in a step of the tour or in a puzzle.
-    Goals {
-        /// The input for [`raft_scenario::Task::parse`].
-        task: Rc<str>,
-        words: Vec<Rc<str>>,
-        puzzle: Option<Puzzle>,
-    },
-}
-
-/// A puzzle's data apart from its goals. The captions after the first one show a solution, and the last one explains
-/// why it works.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Puzzle {
-    /// The length of the shortest known solution, if the author gives it.
-    pub moves: Option<u64>,
-    pub hint: Rc<str>,
-    /// Homework has no solution; its only other caption is empty.
-    pub has_solution: bool,
-}
-
-/// The reader's response to an exercise.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum ExerciseInput {
-    /// Chooses an answer to the open example's question and resumes playback.
-    Choose(usize),
-    /// Chooses an answer to the question about the running cluster.
-    Predict(usize),
-    /// Closes the question about the running cluster.
-    Dismiss,
-    /// Switches questions about the running cluster on or off.
-    ToggleQuestions,
-    ShowHint,
-}
 
 /// The reader's progress at the cursor.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -125,39 +79,4 @@ pub struct Prediction {
     pub guess: Option<usize>,
     /// The index of the correct choice and the explanation, once the outcome is known.
     pub answer: Option<(usize, Text)>,
-}
-
-/// What the reader should do next in the tour, the first steps or a puzzle. It never takes more than one click.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Hint {
-    Play,
-    /// The reader wanted to write while there was no leader.
-    PlayBeforeWriting,
-    /// Time is running, and the reader only needs to watch.
-    Watch,
-    Write,
-    /// Write to a deposed leader that has not stepped down yet.
-    WriteTo(u64),
-    /// Write to the deposed leader and to the new one.
-    WriteToBoth,
-    CrashLeader(u64),
-    CrashAnother,
-    Restart(u64),
-    CutLeaderOff,
-    Heal,
-    /// Enough time has passed since the last move, and the puzzle is still unsolved.
-    TryMore,
-    /// The puzzle allows no more moves, and waiting will not solve it.
-    DeadEnd,
-    /// The moves will solve the puzzle, and playback is skipping the wait.
-    Skipping,
-}
-
-/// What the page points out in a step of the tour.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Subject {
-    /// The first candidate, which may have become the leader by now.
-    Candidate,
-    /// The empty entry with which the first leader begins its term.
-    NoOp,
 }

@@ -9,16 +9,17 @@ use super::cluster::ClusterSettings;
 use super::details::Details;
 use super::diagram::Diagram;
 use super::example::{OpenExample, Stop};
+use super::exercise::{Hint, Subject};
 use super::first_steps::FirstStep;
 use super::menu::ServerMenu;
 use super::network::Setting;
-use super::practice::{AttemptResult, Hint, Practice, Prediction, Subject};
+use super::practice::{AttemptResult, Practice, Prediction};
 use super::situation::Situation;
 use super::trace::TraceHandle;
 use super::zones::ZoneView;
 use super::{
-    Activity, Cast, ClientView, Lane, LinkView, LogRow, Mark, MessageView, Presentation, Property, ServerView,
-    SometimesProperty, Story, Target,
+    Activity, Cast, ClientView, Lane, LinkView, LogRow, Mark, MessageView, Presentation, Property, Selection,
+    ServerView, SometimesProperty, Story, Target,
 };
 
 #[derive(Clone, Debug, Default, Eq)]
@@ -329,44 +330,6 @@ impl Scene {
                     ..self.clone()
                 }
     }
-}
-
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
-pub enum Selection {
-    #[default]
-    Nothing,
-    Server(u64),
-    Client(u64),
-    Message(u64),
-    /// The lower server number comes first.
-    Link(u64, u64),
-    /// An entry in a server's log. The term distinguishes it from other entries at the same index.
-    Entry {
-        server: u64,
-        index: u64,
-        term: u64,
-    },
-    Event(u64),
-    /// Raft's guarantees and any violations of them; see [`Scene::properties`].
-    Guarantees,
-    /// The table that shows which outages the cluster survives.
-    Failures,
-    /// The latest write before the cursor; the user's own writes take precedence over the workload.
-    LatestWrite,
-    Write {
-        client: u64,
-        /// The serial number of the client's request.
-        serial: u64,
-    },
-}
-
-/// The panel above the time slider.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum TimePanel {
-    #[default]
-    Nothing,
-    Branches,
-    Diagram,
 }
 
 /// Compares pointers first: most parts are shared with the last scene, and `==` would still compare every element.

@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use playground_text::{Text, ring};
 
-use super::{DiskState, Electorate, Membership};
+use super::{Electorate, Tally, VoteMark, VoteState};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ServerView {
@@ -54,6 +54,15 @@ pub struct ServerView {
 }
 
 impl ServerView {
+    /// The votes of a candidate or pre-candidate.
+    pub fn vote_tally(&self) -> Option<Tally> {
+        let state_of = |voter| {
+            let mark = self.votes.iter().find(|mark| mark.from == voter);
+            mark.map_or(VoteState::Missing, |mark| mark.state)
+        };
+        (!self.votes.is_empty()).then(|| self.electorate.tally(state_of))
+    }
+
     /// Whether two views differ only in the timer's progress.
     pub fn differs_in_motion_only(&self, other: &ServerView) -> bool {
         self.timer.map(|timer| timer.kind) == other.timer.map(|timer| timer.kind)
@@ -119,13 +128,6 @@ pub enum TimerKind {
     Heartbeat,
 }
 
-/// What a candidate knows about one vote.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct VoteMark {
-    pub from: u64,
-    pub state: VoteState,
-}
-
 impl VoteMark {
     pub fn words(&self) -> Text {
         match self.state {
@@ -137,19 +139,31 @@ impl VoteMark {
     }
 }
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum VoteState {
-    Granted,
-    Denied,
-    /// The request or the reply is in flight, or the candidate's vote for itself is being written to disk.
-    Pending,
-    /// Neither a request nor a reply is in flight, because one was lost or the voter is down.
-    Missing,
-}
-
 /// How much of a server's log survived its crash, in entries.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct LogAfterCrash {
     pub kept: u64,
     pub had: u64,
+}
+
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
+pub enum Membership {
+    #[default]
+    Voter,
+    /// Receives the log but has no vote.
+    Learner,
+    /// The server was removed or was never added.
+    NotAMember,
+    /// The trace has not mentioned the server yet.
+    Unknown,
+}
+
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
+pub enum DiskState {
+    /// At least as fast as when the cluster started.
+    #[default]
+    Normal,
+    Slow,
+    /// No write becomes durable.
+    Stalled,
 }

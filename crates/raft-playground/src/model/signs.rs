@@ -2,7 +2,7 @@
 
 use playground_text::{Text, logs, ring};
 
-use super::log::NO_OP_LABEL;
+use super::label::NO_OP_LABEL;
 use super::{DiskState, LinkView, LogRow, Membership, MessageKind, Role, Scene, ServerView, VoteState};
 
 /// How many entries at the end of each log count as visible.

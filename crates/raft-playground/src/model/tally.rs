@@ -1,7 +1,5 @@
 //! Progress toward a majority: a candidate's votes, or the copies of an entry.
 
-use super::{ServerView, VoteMark, VoteState};
-
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Tally {
     /// Normally one group of voters. In joint consensus, the old group is followed by the new one (§6).
@@ -68,15 +66,6 @@ impl Electorate {
 }
 
 impl Tally {
-    /// The votes of a candidate or pre-candidate.
-    pub fn of_votes(server: &ServerView) -> Option<Tally> {
-        let state_of = |voter| {
-            let mark = server.votes.iter().find(|mark| mark.from == voter);
-            mark.map_or(VoteState::Missing, |mark| mark.state)
-        };
-        (!server.votes.is_empty()).then(|| server.electorate.tally(state_of))
-    }
-
     pub fn is_met(&self) -> bool {
         self.groups.iter().all(|group| group.count() >= group.needed)
     }
@@ -87,4 +76,21 @@ impl TallyGroup {
         let granted = self.marks.iter().filter(|mark| mark.state == VoteState::Granted);
         granted.count() as u64
     }
+}
+
+/// What a candidate knows about one vote.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct VoteMark {
+    pub from: u64,
+    pub state: VoteState,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub enum VoteState {
+    Granted,
+    Denied,
+    /// The request or the reply is in flight, or the candidate's vote for itself is being written to disk.
+    Pending,
+    /// Neither a request nor a reply is in flight, because one was lost or the voter is down.
+    Missing,
 }

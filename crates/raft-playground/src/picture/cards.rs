@@ -7,7 +7,7 @@ use super::servers::{SIZE_MIN, not_on_disk};
 use super::shape::{Label, Shape};
 use super::{Clock, Mark, Picture};
 use crate::layout::{Detail, Font, Point, Rect};
-use crate::model::{Membership, Role, Scene, ServerView, Tally, VoteMark, prose};
+use crate::model::{Membership, Role, Scene, ServerView, VoteMark, prose};
 use crate::palette::{BAD, INK, MUTED, STAGE, Shade};
 
 /// The space between a title and its tally.
@@ -34,7 +34,7 @@ impl Picture {
 
     /// The position of each vote in a candidate's tally.
     pub fn vote_places(&self, server: &ServerView) -> Vec<(VoteMark, Rect)> {
-        let Some((tally, row)) = Tally::of_votes(server).zip(self.tally_row(server)) else {
+        let Some((tally, row)) = server.vote_tally().zip(self.tally_row(server)) else {
             return Vec::new();
         };
         let pips = Pips::new(&tally, row);

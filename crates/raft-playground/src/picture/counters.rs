@@ -31,7 +31,7 @@ impl Picture {
     /// A candidate's votes. For a leader: the votes that have just elected it, the copies that have just committed an entry,
     /// or else the copies of its oldest uncommitted entry.
     pub(super) fn counter(&self, scene: &Scene, server: &ServerView, clock: Clock) -> Option<Counter> {
-        if let Some(tally) = Tally::of_votes(server) {
+        if let Some(tally) = server.vote_tally() {
             return Some(Counter::of_votes(server, tally));
         }
         let (activity, is_own) = (&scene.activity, |copies: &&Copies| copies.leader == server.id);

@@ -8,7 +8,7 @@ use super::first_steps::Plan;
 use super::requests::Requests;
 use super::workbench::{Undone, Workbench};
 use super::{Feedback, Session, config, faults, speed};
-use crate::model::practice::ExerciseInput;
+use crate::model::exercise::ExerciseInput;
 use crate::model::situation::Situation;
 use crate::model::{Action, Selection};
 use crate::view::menu;

@@ -4,9 +4,19 @@ use std::rc::Rc;
 
 use playground_text::trace;
 
+use crate::model::example::OpenExample;
 use crate::model::{DiskState, EffectKind, Layers, MessageKind, MessageView, Role, Scene, ServerView};
 
 impl Layers {
+    /// The layers that apply to a scene.
+    #[must_use]
+    pub fn for_scene(self, scene: &Scene) -> Layers {
+        match scene.example.as_ref().is_some_and(OpenExample::is_tour) {
+            true => self.for_tour(),
+            false => self,
+        }
+    }
+
     /// The scene for the ring to draw, with the hidden messages and server marks removed.
     pub fn ring_of(self, scene: &Rc<Scene>) -> Rc<Scene> {
         let layers = self.for_scene(scene);

@@ -8,7 +8,7 @@ use raft_sim::Moment;
 
 use super::cast::cast;
 use crate::model::example::{Example, Stop};
-use crate::model::practice::{Exercise, Puzzle};
+use crate::model::exercise::{Exercise, Puzzle};
 use crate::model::{Layers, PartSet, Presentation};
 
 #[cfg(not(target_family = "wasm"))]
@@ -26,7 +26,8 @@ mod included {
 
     use super::*;
     use crate::model::Cast;
-    use crate::model::example::{Chapter, Library};
+    use crate::model::example::Chapter;
+    use crate::model::library::Library;
     use crate::model::rules::rule_texts;
     use crate::view::outcomes::{HistoryEnd, outcomes};
 

@@ -1,7 +1,7 @@
 //! The search for examples: real questions, titles, typing errors, and questions that no example answers.
 
 use playground_text::Lang;
-use raft_playground::model::example_search::SearchHit;
+use raft_playground::model::library::SearchHit;
 use raft_playground::view::library;
 
 #[derive(Debug, Default)]

@@ -5,11 +5,10 @@ use raft_core::Index;
 
 use super::{Belief, DenialReason, EventFilter, MemberList, Membership, MessageFate, ServerEvent, ServerState};
 use crate::error::ParseError;
-use crate::instruction::{AdminRequest, members};
+use crate::instruction::{AdminRequest, describe_request, members};
 use crate::line::Line;
 use crate::lists::one_of;
 use crate::message_filter::MessageFilter;
-use crate::refusal::describe_request;
 use crate::server_selector::ServerSelector;
 
 impl MemberList {

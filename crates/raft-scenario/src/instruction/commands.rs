@@ -4,6 +4,7 @@ use std::sync::Arc;
 
 use raft_core::NodeId;
 
+use super::server_action::link_command;
 use super::{Group, Instruction, LinkChange, LinkEnds, MessageScope, ServerAction};
 use crate::failure::FailureKind;
 use crate::server_selector::ServerSelector;
@@ -169,14 +170,6 @@ impl LinkChange {
             LinkChange::Duplication(ppm) => Command::SetDuplication { on, ppm },
             LinkChange::Reordering(ppm) => Command::SetReordering { on, ppm },
         }
-    }
-}
-
-pub(super) fn link_command((from, to): (NodeId, NodeId), cut: bool) -> Command {
-    if cut {
-        Command::Cut { from, to }
-    } else {
-        Command::Heal { from, to }
     }
 }
 

@@ -3,17 +3,18 @@
 use std::sync::Arc;
 
 use playground_text::{grammar, hints};
+use raft_core::ReadMode;
 use raft_core::session::ClientId;
-use raft_core::{ReadMode, Rule};
 
 use super::{Group, Instruction, LinkChange, LinkEnds, MessageFault, MessageScope, ServerAction};
-use crate::error::{NameKind, ParseError};
+use crate::error::ParseError;
 use crate::line::Line;
 use crate::lists::one_of;
 use crate::message_filter::MessageFilter;
 use crate::server_selector::ServerSelector;
 use crate::setting::Setting;
-use raft_sim::{Clock, DiskConfig, Operation, kv};
+use crate::setting::{disk, rule};
+use raft_sim::{Clock, Operation, kv};
 
 /// What can be set for all links, or for some.
 const LINK_SETTINGS: [&str; 4] = ["latency", "loss", "duplication", "reordering"];
@@ -339,14 +340,6 @@ fn parse_jump(line: &mut Line<'_>, who: ServerSelector) -> Result<Instruction, P
     Ok(Instruction::Clock(who, sign * us.cast_signed()))
 }
 
-pub(crate) fn disk(line: &mut Line<'_>) -> Result<DiskConfig, ParseError> {
-    let (write_us_min, write_us_max) = line.times_us()?;
-    Ok(DiskConfig {
-        write_us_min,
-        write_us_max,
-    })
-}
-
 fn expect_key(line: &mut Line<'_>, key: &Arc<str>) -> Result<(), ParseError> {
     let ahead = *line;
     if line.word(grammar::same_key())? == &**key {
@@ -399,11 +392,6 @@ fn parse_ends(line: &mut Line<'_>) -> Result<LinkEnds, ParseError> {
     }
     let to = end(line, from.is_some())?;
     Ok(LinkEnds { from, to, both_ways })
-}
-
-pub(crate) fn rule(line: &mut Line<'_>) -> Result<Rule, ParseError> {
-    let found = Rule::ALL.iter().find(|rule| line.accept(rule.id()));
-    found.copied().ok_or_else(|| line.unknown(NameKind::Rule))
 }
 
 impl MessageScope {

@@ -6,10 +6,9 @@ use raft_core::{Change, Configuration, NodeId};
 
 use super::Instruction;
 use crate::error::{ParseError, ParseErrorKind};
-use crate::evaluate::configuration;
 use crate::failure::FailureKind;
 use crate::line::Line;
-use crate::server_selector::ServerSelector;
+use crate::server_selector::{ServerSelector, configuration};
 use raft_sim::{Command, Server, World};
 
 /// An administrator's request to the leader.
@@ -209,5 +208,30 @@ fn another_member(line: &mut Line<'_>) -> Result<(), ParseError> {
     match goes_on.contains(&&*ahead.peek().to_ascii_lowercase()) {
         true => Ok(()),
         false => Err(ahead.expected(grammar::end_of_list())),
+    }
+}
+
+/// What the command asks a leader to do, as a script would write it; `None` if it is not a request.
+pub(crate) fn describe_request(command: &Command) -> Option<String> {
+    Some(match command {
+        Command::ChangeMembers { change } | Command::ChangeMembersAt { change, .. } => match change {
+            Change::AddVoter(id) => format!("add voter S{id}"),
+            Change::AddLearner(id) => format!("add learner S{id}"),
+            Change::Remove(id) => format!("remove S{id}"),
+            Change::Replace(next) => format!("replace members by {}", describe_members(next)),
+        },
+        Command::TransferLeadership { to } | Command::TransferLeadershipAt { to, .. } => {
+            format!("transfer leadership to S{to}")
+        }
+        _ => return None,
+    })
+}
+
+/// Formats members like "S1, S2 and learner S4".
+fn describe_members(configuration: &Configuration) -> String {
+    let voters = ServerSelector::List(configuration.voters().to_vec()).to_string();
+    match configuration.learners() {
+        [] => voters,
+        learners => format!("{voters} and learner {}", ServerSelector::List(learners.to_vec())),
     }
 }

@@ -2,7 +2,6 @@
 
 use raft_core::NodeId;
 
-use super::commands::link_command;
 use crate::failure::FailureKind;
 use raft_sim::{Command, Server, World};
 
@@ -76,4 +75,12 @@ fn all_links(world: &World, server: NodeId, cut: bool) -> Vec<Command> {
     let others = world.servers().iter().map(Server::id).filter(|&other| other != server);
     let links = others.flat_map(|other| [(server, other), (other, server)]);
     links.map(|link| link_command(link, cut)).collect()
+}
+
+pub(super) fn link_command((from, to): (NodeId, NodeId), cut: bool) -> Command {
+    if cut {
+        Command::Cut { from, to }
+    } else {
+        Command::Heal { from, to }
+    }
 }

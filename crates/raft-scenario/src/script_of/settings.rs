@@ -1,12 +1,11 @@
 //! Writes settings. The structs are destructured field by field, so that a new field does not compile until it has
 //! been added here.
 
-use raft_core::{ElectionStyle, Rule, Settings};
+use raft_core::{ElectionStyle, ReadMode, Rule, Settings};
 use raft_sim::{Config, DiskConfig, InitialDisk, NetworkConfig, Workload};
 
-use super::wordings::read_mode;
-use super::{percent, time, times};
 use crate::line::SourceLine;
+use crate::quantities::{percent, time, times};
 use crate::setting::{Setting, former_leaders_line};
 
 /// The header lines for the settings that differ from the default.
@@ -203,4 +202,12 @@ fn of_workload(workload: &Workload) -> String {
         }
     }
     line + &read_mode(mode, ", ")
+}
+
+pub(super) fn read_mode(mode: ReadMode, separator: &str) -> String {
+    match mode {
+        ReadMode::ReadIndex => String::new(),
+        ReadMode::Lease => format!("{separator}with lease"),
+        ReadMode::Local => format!("{separator}locally"),
+    }
 }

@@ -1,13 +1,14 @@
 //! The instructions that can express a command.
 
-use raft_core::{NodeId, ReadMode};
+use raft_core::NodeId;
 use raft_sim::{Command, Links, MessageId, Operation, World, kv};
 
-use super::{is_line_break, percent, settings, time, times};
-use crate::instruction::ServerAction;
+use super::settings::read_mode;
+use super::{is_line_break, settings};
+use crate::instruction::{ServerAction, describe_request};
 use crate::message_filter::describe_message;
 use crate::play::delays_election;
-use crate::refusal::describe_request;
+use crate::quantities::{percent, time, times};
 use crate::server_selector::ServerSelector;
 use crate::spelling::char_in_ascii;
 
@@ -134,14 +135,6 @@ fn call(operation: &Operation) -> String {
             format!("write {key}={}{condition}", word(write.value()))
         }
         Operation::Read { key, mode } => format!("read {}{}", word(key), read_mode(*mode, " ")),
-    }
-}
-
-pub(super) fn read_mode(mode: ReadMode, separator: &str) -> String {
-    match mode {
-        ReadMode::ReadIndex => String::new(),
-        ReadMode::Lease => format!("{separator}with lease"),
-        ReadMode::Local => format!("{separator}locally"),
     }
 }
 

@@ -5,7 +5,7 @@ use raft_core::{NodeId, Term};
 
 use super::CodeProblem;
 use super::bits::{BitReader, BitWriter};
-use super::texts::TextContext;
+use super::text_context::TextContext;
 use crate::MessageId;
 
 /// The maximum length of any list: a partition's groups, a group's members, the initial disks or a disk's entries.

@@ -2,59 +2,9 @@
 
 use std::sync::Arc;
 
-use raft_core::NodeId;
-use raft_core::session::ClientId;
-
 use super::CodeProblem;
 use super::codec::{Codec, Reader, Writer, unzigzag, zigzag};
-use crate::client::Operation;
-use crate::{Command, kv};
-
-/// What has already appeared in the recording. Keys tend to repeat, and the values from the page's write button count
-/// up.
-pub(super) struct TextContext {
-    /// All non-numeric strings, in order of first appearance.
-    words: Vec<Arc<str>>,
-    /// The most recent numeric string.
-    number: u64,
-    /// The client, server and key of the last put.
-    client: ClientId,
-    to: Option<NodeId>,
-    key: Arc<str>,
-}
-
-impl Default for TextContext {
-    /// Starts as if the write button had just written a zero.
-    fn default() -> TextContext {
-        TextContext {
-            words: Vec::new(),
-            number: 0,
-            client: ClientId(1),
-            to: None,
-            key: "x".into(),
-        }
-    }
-}
-
-impl TextContext {
-    /// The command that the write button would issue next: the last put, with the next number as its value.
-    fn next_write(&self) -> Command {
-        let (key, value) = (self.key.clone(), self.number.wrapping_add(1).to_string().into());
-        Command::Ask {
-            client: self.client,
-            to: self.to,
-            operation: Operation::Write(kv::Write::Put { key, value }),
-        }
-    }
-
-    fn note(&mut self, command: &Command) {
-        if let Command::Ask { client, to, operation } = command
-            && let Operation::Write(kv::Write::Put { key, .. }) = operation
-        {
-            (self.client, self.to, self.key) = (*client, *to, key.clone());
-        }
-    }
-}
+use crate::Command;
 
 /// Writes a command. If it is the write button's next write, it takes a single bit.
 pub(super) fn put_command(command: &Command, w: &mut Writer) {

@@ -1,7 +1,7 @@
 //! An explanation: the current value of a key, and what its open calls have done.
 
 use super::answers::Value;
-use super::register::OpenCall;
+use super::call::OpenCall;
 use crate::client::Operation;
 use crate::kv::Write;
 

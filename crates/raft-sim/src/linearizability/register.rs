@@ -3,6 +3,7 @@
 use std::sync::Arc;
 
 use super::answers::{AnswerConstraints, Constraint, Value};
+use super::call::OpenCall;
 use super::explanation::{CallState, Explanation, remove_covered};
 use super::search::{ExplanationSearch, TooManyExplanations};
 use super::{Against, CallId, Linearizability};
@@ -31,20 +32,6 @@ pub(super) struct Register {
     pub(super) answers: AnswerConstraints,
     /// Whether no other call was open when the latest one started.
     pub(super) alone: bool,
-}
-
-/// A call that has not returned yet.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) struct OpenCall {
-    pub(super) id: CallId,
-    pub(super) operation: Operation,
-    /// What the answers given before this call started say about the value.
-    pub(super) answers: AnswerConstraints,
-    /// The latest compare-and-set that has returned since this call started and replaced the value that this call
-    /// expects.
-    pub(super) rival: Option<CallId>,
-    /// The latest call that has returned since this call started and saw the value that this call writes.
-    pub(super) seen: Option<CallId>,
 }
 
 impl Register {

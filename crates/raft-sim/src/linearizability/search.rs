@@ -2,8 +2,8 @@
 
 use super::Linearizability;
 use super::answers::Value;
+use super::call::OpenCall;
 use super::explanation::Explanation;
-use super::register::OpenCall;
 use crate::client::Operation;
 use crate::kv::{Answer, Write};
 

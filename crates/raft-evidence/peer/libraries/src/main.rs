@@ -58,7 +58,9 @@ fn correct_runs(seeds: Range<u64>, file: &Path) -> bool {
         for detail in Detail::ALL {
             let text = detail.write(&lines);
             let history = history(&text);
-            let mut problem = raft_trace::check(&history).first().map(|violation| format!("{violation:?}"));
+            let mut problem = raft_trace::check(&history)
+                .first()
+                .map(|violation| format!("{violation:?}"));
             if detail.logs == Logs::Lengths {
                 problem = problem.or(compare(&history, &truth).map(|known| compared += known).err());
             }

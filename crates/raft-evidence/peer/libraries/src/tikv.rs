@@ -70,7 +70,10 @@ impl Cluster {
         let is_up = self.server(chosen).node.is_some();
         let dice = self.random.u32(0..100);
         match dice {
-            0..3 => self.servers.iter_mut().for_each(|server| server.side = self.random.bool()),
+            0..3 => self
+                .servers
+                .iter_mut()
+                .for_each(|server| server.side = self.random.bool()),
             3..6 => self.servers.iter_mut().for_each(|server| server.side = false),
             6..16 if is_up => self.crash(chosen),
             16..20 => self.act(chosen, None, |node| {

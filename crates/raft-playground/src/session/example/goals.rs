@@ -8,7 +8,7 @@ use raft_scenario::{Judge, Task, Verdict};
 use raft_sim::{Moment, Recording, Timeline};
 
 use crate::model::example::Stop;
-use crate::model::practice::Exercise;
+use crate::model::exercise::Exercise;
 
 #[derive(Debug)]
 pub(super) struct Goals {

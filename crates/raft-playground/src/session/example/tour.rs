@@ -6,7 +6,7 @@ use raft_sim::{Command, Server, ServerSummary, Timeline, World, kv};
 
 use crate::model::Action;
 use crate::model::example::{Example, TOUR};
-use crate::model::practice::{Hint, Subject};
+use crate::model::exercise::{Hint, Subject};
 use crate::model::situation::Situation;
 use crate::session::playhead::Playhead;
 use crate::session::requests::commands_before_cursor;

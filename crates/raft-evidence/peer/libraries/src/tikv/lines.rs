@@ -81,7 +81,9 @@ impl Line {
             state: format!(r#","role":"{role:?}","term":{term},"vote":{vote},"commit":{commit},"members":{members:?}"#),
             entries: format!(r#","snapshot":{after},"after":{after},"log":{terms:?}"#),
             length: format!(r#","log":{last}"#),
-            message: received.map(|received| message("receive", received)).unwrap_or_default(),
+            message: received
+                .map(|received| message("receive", received))
+                .unwrap_or_default(),
         }
     }
 

@@ -5,7 +5,7 @@ use raft_sim::Command;
 
 use super::*;
 use crate::model::Role;
-use crate::model::example::Library;
+use crate::model::library::Library;
 use crate::model::network::Preset;
 use crate::session::Session;
 use crate::view::{self, library};

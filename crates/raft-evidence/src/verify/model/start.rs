@@ -6,9 +6,9 @@ use std::sync::Arc;
 
 use raft_core::NodeId;
 
-use super::bound::{Bound, Start};
-use super::model::{ClusterModel, Transition};
-use super::state::{BoundUsage, ClusterState};
+use super::{ClusterModel, Transition};
+use crate::verify::bound::{Bound, Start};
+use crate::verify::state::{BoundUsage, ClusterState};
 
 const LEADER: NodeId = NodeId(1);
 

@@ -18,7 +18,8 @@ use playground_text::{Text, problems};
 
 use self::index::Index;
 use self::ranking::Match;
-use super::example::{Example, Library};
+use super::Library;
+use crate::model::example::Example;
 
 /// A search result, with the index of the example's best-matching question. If the title contains every word of the
 /// query, the title describes the result best and there is no question.

@@ -6,10 +6,10 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use raft_core::{Configuration, Entry, Index, Log, Payload, Role, Rule};
 use stateright::Property;
 
-use super::bound::{Bound, LeaderRequest};
-use super::model::ClusterModel;
-use super::server::SharedServer;
-use super::state::ClusterState;
+use super::ClusterModel;
+use crate::verify::bound::{Bound, LeaderRequest};
+use crate::verify::server::SharedServer;
+use crate::verify::state::ClusterState;
 
 /// The properties that have been discovered so far. The checker evaluates them in every state and stores the last
 /// discovery, which is expensive, so only the first one is reported to it.

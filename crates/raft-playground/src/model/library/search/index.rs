@@ -5,7 +5,8 @@ use std::rc::Rc;
 
 use super::lexicon::{self, Lexicon, OFF_TOPIC, is_chinese};
 use super::spelling::Speller;
-use crate::model::example::{Example, Library};
+use crate::model::example::Example;
+use crate::model::library::Library;
 
 // How much a match counts in each kind of text. A match in the question itself counts 1.
 /// The question in the other language.

@@ -1,0 +1,33 @@
+//! A message's path, and the cache of a layout's paths.
+
+use std::cell::RefCell;
+
+use rustc_hash::FxHashMap;
+
+use super::Curve;
+use crate::model::Actor;
+
+/// A message's path, and the parameters at which things happen on it.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct Route {
+    pub curve: Curve,
+    /// Where the curve leaves the sender and where it reaches the destination.
+    pub line: [f64; 2],
+    /// The stretch on which the message touches neither end.
+    pub clear: [f64; 2],
+    /// Where the message's center is when it is sent and when it arrives.
+    pub travel: [f64; 2],
+}
+
+impl Route {
+    /// The curve parameter once this share of the flight has passed.
+    pub fn parameter(&self, share: f64) -> f64 {
+        self.travel[0] + (self.travel[1] - self.travel[0]) * share
+    }
+}
+
+/// The sender, the receiver, and the width and height of the message.
+type Key = (Actor, Actor, [u16; 2]);
+
+#[derive(Debug, Default)]
+pub(super) struct RouteCache(pub(super) RefCell<FxHashMap<Key, Route>>);
