@@ -19,217 +19,233 @@ pub(crate) type CommandFn = fn(&Flags) -> TaskResult;
 /// The commands, in the order in which `cargo xtask` lists them.
 fn commands() -> Vec<(Command, CommandFn)> {
     vec![
-        (
-            Command::new("serve")
-                .about("Build the page and serve it on 127.0.0.1")
-                .arg(port("Port to serve on [default: 8080, or the next free port]"))
-                .arg(switch(
-                    "quick",
-                    "Build quickly, at the cost of a larger, slower page [default]",
-                ))
-                .arg(
-                    switch(
-                        "optimised",
-                        "Build the optimized page that visitors get; takes several minutes",
-                    )
-                    .conflicts_with("quick"),
-                ),
-            serve::run,
-        ),
-        (
-            Command::new("test")
-                .about("Run all native and browser tests")
-                .arg(
-                    switch(
-                        "quick",
-                        "Run the native tests, and the journeys in Chromium on the page that `serve` builds",
-                    )
-                    .conflicts_with_all(["native", "browser"]),
-                )
-                .arg(switch("native", "Run only the tests that don't need a browser"))
-                .arg(switch("browser", "Build the page and run only the browser tests"))
-                .arg(no_skip()),
-            test::run,
-        ),
-        (
-            Command::new("check")
-                .about(
-                    "Check formatting, lints, docs, spelling, dependencies and licenses; run this before each \
-                    commit",
-                )
-                .arg(switch(
-                    "all",
-                    "Also compile the fuzz targets and the comparisons with other crates; needs protoc",
-                )),
-            check::run,
-        ),
-        (
-            Command::new("build")
-                .about("Build the page into dist/, ready to be copied to any web server")
-                .arg(quick()),
-            page::run,
-        ),
-        (
-            Command::new("site")
-                .about(
-                    "Build the page for public hosting into target/site/, with a compressed copy alongside each file",
-                )
-                .arg(page_address("The site's URL, which link previews in chats need"))
-                .arg(no_build()),
-            site::run,
-        ),
-        (
-            Command::new("package")
-                .about("Build the raft-playground npm package into target/npm/")
-                .arg(page_address("The page's URL, used in the links that readers share"))
-                .arg(no_build()),
-            package::run,
-        ),
-        (
-            Command::new("systems")
-                .about(
-                    "Build and open sites that use the npm package with Next.js, Angular, Vite and others; needs \
-                    Node 24",
-                )
-                .arg(
-                    Arg::new("name")
-                        .value_name("NAME")
-                        .num_args(0..)
-                        .help("A folder in e2e/systems [default: all]"),
-                ),
-            systems::run,
-        ),
-        (
-            Command::new("prepare")
-                .about("Install the tools that the page needs (called by Trunk)")
-                .hide(true),
-            trunk::prepare,
-        ),
-        (
-            Command::new("assets")
-                .about("Write the page's text and examples (called by Trunk)")
-                .hide(true),
-            trunk::write_assets,
-        ),
-        (
-            Command::new("finish")
-                .about("Add the scripts and licenses to the page (called by Trunk)")
-                .hide(true),
-            trunk::finish,
-        ),
-        (
-            Command::new("test-trunk").about("Install Trunk, build the page with it and open the result in Chromium"),
-            trunk::test,
-        ),
-        (
-            Command::new("size").about("Build the page and check the first visit's download size against the budget"),
-            size::run,
-        ),
-        (
-            Command::new("bench")
-                .about("Measure speed and memory use and check them against their budgets")
-                .arg(switch("browser", "Measure the page in a browser instead")),
-            bench::run,
-        ),
-        (
-            Command::new("figure16").about(
-                "Measure how long elections take and compare the results with Figure 16 of \
-                the Raft paper",
-            ),
-            figure16::run,
-        ),
+        (serve(), serve::run),
+        (test(), test::run),
+        (check(), check::run),
+        (build(), page::run),
+        (site(), site::run),
+        (package(), package::run),
+        (systems(), systems::run),
+        (prepare(), trunk::prepare),
+        (assets(), trunk::write_assets),
+        (finish(), trunk::finish),
+        (test_trunk(), trunk::test),
+        (size(), size::run),
+        (bench(), bench::run),
+        (figure16(), figure16::run),
         (fuzz(), fuzz::run),
-        (
-            Command::new("play")
-                .about("Play a scenario file, report any failures or refused requests, and print a link to the page")
-                .after_help(
-                    "Example: cargo xtask play my.raft\n\n\
-                     docs/scenarios.md describes the scenario language. The exit code is 1 if an expectation fails or \
-                     a server unexpectedly refuses a request.",
-                )
-                .arg(
-                    Arg::new("file")
-                        .value_name("FILE")
-                        .required(true)
-                        .value_parser(value_parser!(PathBuf))
-                        .help("The scenario file; see crates/raft-scenario/scenarios for examples"),
-                )
-                .arg(switch("code", "Print only the recording's code"))
-                .arg(switch("events", "Also print every event"))
-                .arg(
-                    Arg::new("trace")
-                        .long("trace")
-                        .value_name("OUT")
-                        .value_parser(value_parser!(PathBuf))
-                        .help("Write the history to this file as a trace"),
-                )
-                .arg(switch("all-rules", "Turn on all rules, overriding the scenario"))
-                .arg(number("seed", "Use this random seed instead of the scenario's").value_parser(value_parser!(u64)))
-                .arg(
-                    number(
-                        "search",
-                        "Make N attempts at a puzzle to look for shorter or unintended solutions",
-                    )
-                    .value_parser(value_parser!(u64)),
-                )
-                .arg(port(
-                    "The port that `cargo xtask serve` listens on, used in the link [default: 8080]",
-                )),
-            play::run,
-        ),
-        (
-            Command::new("trace")
-                .about("Check a trace from any Raft implementation; the exit code is 1 if a guarantee is broken")
-                .after_help("Example: cargo xtask trace my.jsonl")
-                .arg(
-                    Arg::new("file")
-                        .value_name("FILE")
-                        .required(true)
-                        .value_parser(value_parser!(PathBuf))
-                        .help("The trace file; docs/traces.md describes the format"),
-                ),
-            trace::run,
-        ),
-        (
-            Command::new("libraries")
-                .about("Test the trace reader on random runs of the raft and openraft crates and on planted bugs")
-                .arg(
-                    number("seeds", "Number of runs per library [default: 50]")
-                        .value_parser(value_parser!(u64).range(1..)),
-                )
-                .arg(number("from", "The first seed [default: 0]").value_parser(value_parser!(u64))),
-            libraries::run,
-        ),
-        (
-            Command::new("servers")
-                .about("Test `raft-trace run` on correct servers and planted bugs, using many seeds")
-                .arg(
-                    number("seeds", "Number of seeds per correct server [default: 10000]")
-                        .value_parser(value_parser!(u64).range(1..)),
-                )
-                .arg(number("from", "The first seed [default: 1]").value_parser(value_parser!(u64)))
-                .arg(no_skip()),
-            servers::run,
-        ),
-        (
-            Command::new("rules").about(
-                "Turn off each rule in turn, find what breaks, and write a table of the \
-                results",
-            ),
-            rules::run,
-        ),
-        (
-            Command::new("verify")
-                .about("Explore every interleaving of small clusters with a model checker, with and without each rule")
-                .arg(switch("large", "Also explore the large bounds, which take hours")),
-            verify::run,
-        ),
-        (
-            Command::new("screenshots")
-                .about("Build the page, take screenshots for review, and make the README's clip and the link previews"),
-            screenshots::run,
-        ),
+        (play(), play::run),
+        (trace(), trace::run),
+        (libraries(), libraries::run),
+        (servers(), servers::run),
+        (rules(), rules::run),
+        (verify(), verify::run),
+        (screenshots(), screenshots::run),
     ]
+}
+
+fn serve() -> Command {
+    Command::new("serve")
+        .about("Build the page and serve it on 127.0.0.1")
+        .arg(port("Port to serve on [default: 8080, or the next free port]"))
+        .arg(switch(
+            "quick",
+            "Build quickly, at the cost of a larger, slower page [default]",
+        ))
+        .arg(
+            switch(
+                "optimised",
+                "Build the optimized page that visitors get; takes several minutes",
+            )
+            .conflicts_with("quick"),
+        )
+}
+
+fn test() -> Command {
+    Command::new("test")
+        .about("Run all native and browser tests")
+        .arg(
+            switch(
+                "quick",
+                "Run the native tests, and the journeys in Chromium on the page that `serve` builds",
+            )
+            .conflicts_with_all(["native", "browser"]),
+        )
+        .arg(switch("native", "Run only the tests that don't need a browser"))
+        .arg(switch("browser", "Build the page and run only the browser tests"))
+        .arg(no_skip())
+}
+
+fn check() -> Command {
+    Command::new("check")
+        .about(
+            "Check formatting, lints, docs, spelling, dependencies and licenses; run this before each \
+                    commit",
+        )
+        .arg(switch(
+            "all",
+            "Also compile the fuzz targets and the comparisons with other crates; needs protoc",
+        ))
+}
+
+fn build() -> Command {
+    Command::new("build")
+        .about("Build the page into dist/, ready to be copied to any web server")
+        .arg(quick())
+}
+
+fn site() -> Command {
+    Command::new("site")
+        .about("Build the page for public hosting into target/site/, with a compressed copy alongside each file")
+        .arg(page_address("The site's URL, which link previews in chats need"))
+        .arg(no_build())
+}
+
+fn package() -> Command {
+    Command::new("package")
+        .about("Build the raft-playground npm package into target/npm/")
+        .arg(page_address("The page's URL, used in the links that readers share"))
+        .arg(no_build())
+}
+
+fn systems() -> Command {
+    Command::new("systems")
+        .about(
+            "Build and open sites that use the npm package with Next.js, Angular, Vite and others; needs \
+                    Node 24",
+        )
+        .arg(
+            Arg::new("name")
+                .value_name("NAME")
+                .num_args(0..)
+                .help("A folder in e2e/systems [default: all]"),
+        )
+}
+
+fn prepare() -> Command {
+    Command::new("prepare")
+        .about("Install the tools that the page needs (called by Trunk)")
+        .hide(true)
+}
+
+fn assets() -> Command {
+    Command::new("assets")
+        .about("Write the page's text and examples (called by Trunk)")
+        .hide(true)
+}
+
+fn finish() -> Command {
+    Command::new("finish")
+        .about("Add the scripts and licenses to the page (called by Trunk)")
+        .hide(true)
+}
+
+fn test_trunk() -> Command {
+    Command::new("test-trunk").about("Install Trunk, build the page with it and open the result in Chromium")
+}
+
+fn size() -> Command {
+    Command::new("size").about("Build the page and check the first visit's download size against the budget")
+}
+
+fn bench() -> Command {
+    Command::new("bench")
+        .about("Measure speed and memory use and check them against their budgets")
+        .arg(switch("browser", "Measure the page in a browser instead"))
+}
+
+fn figure16() -> Command {
+    Command::new("figure16").about(
+        "Measure how long elections take and compare the results with Figure 16 of \
+                the Raft paper",
+    )
+}
+
+fn play() -> Command {
+    Command::new("play")
+        .about("Play a scenario file, report any failures or refused requests, and print a link to the page")
+        .after_help(
+            "Example: cargo xtask play my.raft\n\n\
+                     docs/scenarios.md describes the scenario language. The exit code is 1 if an expectation fails or \
+                     a server unexpectedly refuses a request, and 2 if the script cannot be read.",
+        )
+        .arg(
+            Arg::new("file")
+                .value_name("FILE")
+                .required(true)
+                .value_parser(value_parser!(PathBuf))
+                .help("The scenario file; see crates/raft-scenario/scenarios for examples"),
+        )
+        .arg(switch("code", "Print only the recording's code"))
+        .arg(switch("events", "Also print every event"))
+        .arg(
+            Arg::new("trace")
+                .long("trace")
+                .value_name("OUT")
+                .value_parser(value_parser!(PathBuf))
+                .help("Write the history to this file as a trace"),
+        )
+        .arg(switch("all-rules", "Turn on all rules, overriding the scenario"))
+        .arg(number("seed", "Use this random seed instead of the scenario's").value_parser(value_parser!(u64)))
+        .arg(
+            number(
+                "search",
+                "Make N attempts at a puzzle to look for shorter or unintended solutions",
+            )
+            .value_parser(value_parser!(u64)),
+        )
+        .arg(port(
+            "The port that `cargo xtask serve` listens on, used in the link [default: 8080]",
+        ))
+}
+
+fn trace() -> Command {
+    Command::new("trace")
+        .about("Check a trace from any Raft implementation; the exit code is 1 if a guarantee is broken")
+        .after_help("Example: cargo xtask trace my.jsonl")
+        .arg(
+            Arg::new("file")
+                .value_name("FILE")
+                .required(true)
+                .value_parser(value_parser!(PathBuf))
+                .help("The trace file; docs/traces.md describes the format"),
+        )
+}
+
+fn libraries() -> Command {
+    Command::new("libraries")
+        .about("Test the trace reader on random runs of the raft and openraft crates and on planted bugs")
+        .arg(number("seeds", "Number of runs per library [default: 50]").value_parser(value_parser!(u64).range(1..)))
+        .arg(number("from", "The first seed [default: 0]").value_parser(value_parser!(u64)))
+}
+
+fn servers() -> Command {
+    Command::new("servers")
+        .about("Test `raft-trace run` on correct servers and planted bugs, using many seeds")
+        .arg(
+            number("seeds", "Number of seeds per correct server [default: 10000]")
+                .value_parser(value_parser!(u64).range(1..)),
+        )
+        .arg(number("from", "The first seed [default: 1]").value_parser(value_parser!(u64)))
+        .arg(no_skip())
+}
+
+fn rules() -> Command {
+    Command::new("rules").about(
+        "Turn off each rule in turn, find what breaks, and write a table of the \
+                results",
+    )
+}
+
+fn verify() -> Command {
+    Command::new("verify")
+        .about("Explore every interleaving of small clusters with a model checker, with and without each rule")
+        .arg(switch("large", "Also explore the large bounds, which take hours"))
+}
+
+fn screenshots() -> Command {
+    Command::new("screenshots")
+        .about("Build the page, take screenshots for review, and make the README's clip and the link previews")
 }
 
 fn fuzz() -> Command {
