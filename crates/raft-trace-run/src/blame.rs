@@ -8,7 +8,7 @@ use raft_trace_check::{Cause, History, Mistake, Role, ServerId, State, Violation
 use raft_trace_report::{cause_text, conclusion, names, step_line};
 
 use crate::clients::Contradiction;
-use crate::judge::timed;
+use crate::finding::timed;
 use crate::recovery::Stuck;
 use crate::server::name;
 use crate::stall::{self, Evidence, Exchange, Suspect};

@@ -1,60 +1,19 @@
 //! Finds and describes the first problem in a run.
 
-use command_text::recovery as texts;
 use raft_trace_check::internal::TEST_FAILED;
-use raft_trace_check::{Guarantee, History, Reader, Trace, check};
+use raft_trace_check::{History, check};
 use raft_trace_report::report;
 use serde_json::{Value, json};
 
-use crate::recovery::Stuck;
+use crate::finding::{Finding, Judged, Judgement, read, timed};
+use crate::recovery::stuck_headline;
 use crate::server::{Error, name};
 use crate::world::{Halt, PlayedRun};
-use crate::{blame, lab};
-
-/// What is wrong with a server.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Finding {
-    /// The server breaks one of Raft's guarantees.
-    Broken(Guarantee),
-    /// No order of the requests explains the replies.
-    NotLinearizable,
-    /// No leader is elected after the faults end.
-    NoLeader,
-    /// After the faults end, there is a leader, but the logs do not agree or writes fail.
-    NoProgress,
-    /// The server exited, for example with an exception.
-    Stopped,
-    /// The server never stops sending messages.
-    Flood,
-}
-
-pub(crate) struct Judged {
-    pub(crate) failure: Option<Judgement>,
-    pub(crate) warnings: Vec<Warning>,
-}
-
-/// A mistake that has done no harm. Only the first of each kind is shown.
-pub(crate) struct Warning {
-    pub(crate) kind: String,
-    pub(crate) summary: String,
-    pub(crate) text: String,
-}
-
-pub(crate) struct Judgement {
-    pub(crate) finding: Finding,
-    /// Distinguishes a solution's failures that share a [`Finding`].
-    pub(crate) kind: String,
-    pub(crate) at_us: u64,
-    pub(crate) text: String,
-    /// Other mistakes in the run, and remarks. A report shows them first, so that it ends with the finding.
-    pub(crate) asides: String,
-    /// The server that gets a note in the trace, if the trace alone would not show which finding failed the run.
-    pub(crate) noted_at: Option<usize>,
-}
+use crate::{blame, lab_judge};
 
 pub(crate) fn judge(played: &PlayedRun) -> Result<Judged, Error> {
     match &played.lab {
-        Some(run) => lab::verdict::judge(played, run),
+        Some(run) => lab_judge::judge(played, run),
         None => Ok(Judged {
             failure: first_problem(played)?,
             warnings: Vec::new(),
@@ -121,11 +80,6 @@ fn first_problem(played: &PlayedRun) -> Result<Option<Judgement>, Error> {
     }))
 }
 
-/// Says what the cluster is waiting for, and lists its servers.
-pub(crate) fn stuck_headline(stuck: &Stuck) -> String {
-    texts::stuck(&stuck.headline, stuck.timeouts, stuck.servers.join("\n     "))
-}
-
 impl Judgement {
     /// The trace of the run, with this verdict in it.
     pub(crate) fn trace(&self, played: &PlayedRun) -> String {
@@ -151,17 +105,4 @@ fn offset_after(trace: &str, at_us: u64) -> usize {
         |line: &str| serde_json::from_str::<Value>(line).is_ok_and(|event| event["us"].as_u64() > Some(at_us));
     let lines = trace.split_inclusive('\n').take_while(|line| !is_later(line));
     lines.map(str::len).sum()
-}
-
-pub(crate) fn read(trace: &str) -> Trace {
-    let mut reader = Reader::default();
-    reader.push(trace.as_bytes());
-    reader.finish()
-}
-
-/// One line for each fact, laid out as in the report of a trace.
-pub(crate) fn timed(facts: &[(u64, String)]) -> String {
-    let line =
-        |(at_us, what): &(u64, String)| format!("{:>6}.{:03} s  {what}\n", at_us / 1_000_000, at_us / 1_000 % 1_000);
-    facts.iter().map(line).collect()
 }

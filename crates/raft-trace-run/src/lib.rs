@@ -12,9 +12,12 @@
 mod blame;
 mod clients;
 mod cluster;
+mod finding;
+mod habits;
 mod judge;
 #[doc(hidden)]
 pub mod lab;
+mod lab_judge;
 mod maelstrom;
 mod plots;
 mod probe;
@@ -27,11 +30,12 @@ mod script;
 mod search;
 mod server;
 mod shrink;
+mod solution;
 mod stall;
 mod swarm;
 mod world;
 
-pub use judge::Finding;
+pub use finding::Finding;
 pub use maelstrom::Maelstrom;
 pub use program::Program;
 #[doc(hidden)]

@@ -5,12 +5,12 @@ use command_text::recovery as texts;
 use raft_trace_check::Role;
 
 use crate::clients::Clients;
-use crate::judge::Finding;
+use crate::finding::Finding;
+use crate::habits::Habits;
 use crate::protocol::role_name;
 use crate::recorder::TracedState;
 use crate::script::Group;
 use crate::server::name;
-use crate::world::Habits;
 
 /// How many election timeouts recovery can take. A leader that backs up one entry per heartbeat needs about 30.
 const TIMEOUTS_MAX: u64 = 100;
@@ -229,4 +229,9 @@ fn describe((index, server): (usize, &TracedState)) -> String {
         false => texts::role_unknown(),
     };
     format!("{}: {role}{numbers}", name(index))
+}
+
+/// Says what the cluster is waiting for, and lists its servers.
+pub(crate) fn stuck_headline(stuck: &Stuck) -> String {
+    texts::stuck(&stuck.headline, stuck.timeouts, stuck.servers.join("\n     "))
 }

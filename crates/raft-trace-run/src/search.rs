@@ -16,12 +16,13 @@ use command_text::search as texts;
 use self::interrupt::Interrupt;
 pub use self::outcome::{Found, Totals, Warned};
 use crate::cluster::{RunningCluster, Subject};
-use crate::judge::{Judged, judge};
-use crate::lab::Lab;
+use crate::finding::Judged;
+use crate::judge::judge;
 use crate::probe::{self, in_seed};
 use crate::script::FaultScript;
 use crate::server::{Error, Server};
 use crate::shrink::{Case, shrink};
+use crate::solution::Lab;
 use crate::swarm::{Fault, Swarm};
 use crate::world::play;
 

@@ -3,7 +3,8 @@
 use std::time::{Duration, Instant};
 
 use crate::cluster::RunningCluster;
-use crate::judge::{Finding, Judged, Judgement, judge};
+use crate::finding::{Finding, Judged, Judgement};
+use crate::judge::judge;
 use crate::script::FaultScript;
 use crate::world::{PlayedRun, play};
 

@@ -5,9 +5,9 @@
 
 use raft_core::Random;
 
-use crate::lab::Part;
 use crate::plots::{self, Plot, Stop};
 use crate::script::{FaultScript, Group, LabConditions, NetworkFaults, ScriptStep, StepAction, StepTarget, Trigger};
+use crate::solution::Part;
 
 /// A kind of fault that can be left out.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -14,11 +14,12 @@ use raft_core::Random;
 
 use crate::clients::Clients;
 use crate::cluster::RunningCluster;
-use crate::lab::protocol::LabRun;
+use crate::habits::Habits;
 use crate::recorder::Recorder;
 use crate::recovery::{Recovery, RecoveryStep, Stuck};
 use crate::script::{FaultScript, Group, NetworkFaults, StepAction, Trigger};
 use crate::server::Error;
+use crate::solution::protocol::LabRun;
 
 /// The result of playing a script.
 pub(crate) struct PlayedRun {
@@ -49,24 +50,6 @@ impl PlayedRun {
     /// The script of this run, for `raft-trace lab --replay`.
     pub(crate) fn saved_script(&self, script: &FaultScript) -> String {
         script.write(self.lab.as_ref().is_some_and(|run| run.withholds_hints))
-    }
-}
-
-/// What the servers' answers reveal, but the trace does not.
-#[derive(Clone, Copy, Debug, Default)]
-pub(crate) struct Habits {
-    pub(crate) has_saved: bool,
-    /// The time and server at which refusing a vote first postponed an election timer.
-    pub(crate) postponed: Option<(u64, usize)>,
-    has_shown_role: bool,
-    has_shown_leader: bool,
-    /// A Maelstrom node's role is inferred from its messages, and any that we cannot read may be a leader's.
-    has_unreadable_messages: bool,
-}
-
-impl Habits {
-    pub(crate) fn shows_roles(self) -> bool {
-        self.has_shown_leader || self.has_shown_role && !self.has_unreadable_messages
     }
 }
 

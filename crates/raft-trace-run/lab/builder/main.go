@@ -18,7 +18,7 @@ import (
 	"strings"
 )
 
-// description mirrors Description in src/lab/build.rs.
+// description mirrors Description in src/solution/build.rs.
 type description struct {
 	IsTinyKV     bool    `json:"is_tinykv"`
 	HasSnapshots bool    `json:"has_snapshots"`
@@ -28,7 +28,7 @@ type description struct {
 	Limit *limit `json:"limit"`
 }
 
-// limit mirrors Limit in src/lab/limit.rs.
+// limit mirrors Limit in src/solution/limit.rs.
 type limit struct {
 	// Kind is version, unsupported, signature or rewriting.
 	Kind string `json:"kind"`

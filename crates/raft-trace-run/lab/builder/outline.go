@@ -9,7 +9,7 @@ import (
 	"slices"
 )
 
-// outline is what a report needs to know about the solution's code. It mirrors Outline in src/lab/source.rs.
+// outline is what a report needs to know about the solution's code. It mirrors Outline in src/solution/source.rs.
 type outline struct {
 	// Paths maps a file's name in reports to its path.
 	Paths        map[string]string `json:"paths,omitempty"`

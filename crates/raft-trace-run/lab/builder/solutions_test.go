@@ -9,7 +9,7 @@ import (
 	"testing"
 )
 
-// TestMain sets up the environment as src/lab/build.rs does.
+// TestMain sets up the environment as src/solution/build.rs does.
 func TestMain(m *testing.M) {
 	root, err := exec.Command("go", "env", "GOROOT").Output()
 	if err != nil {

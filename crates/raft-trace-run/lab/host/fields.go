@@ -8,7 +8,7 @@ import (
 	"rafttrace/lab/sim"
 )
 
-// Field is one field of a message, as a report prints it. It mirrors MessageField in src/lab/journal.rs.
+// Field is one field of a message, as a report prints it. It mirrors MessageField in src/solution/journal.rs.
 type Field struct {
 	Name  string `json:"name"`
 	Value string `json:"value"`

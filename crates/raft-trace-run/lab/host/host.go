@@ -196,17 +196,17 @@ func Report(found Harm) {
 
 func harm() *Harm {
 	if failed := sim.Failed; firstHarm == nil && failed != nil {
-		firstHarm = &Harm{Kind: failed.Kind, Server: max(failed.Server, 0), Text: failed.Text, At: failed.At}
+		firstHarm = &Harm{Kind: failed.Kind, Server: max(failed.Server, 0), Details: failed.Details, At: failed.At}
 	}
 	return firstHarm
 }
 
 // Warn keeps the first warning of each kind.
-func Warn(kind, text string) {
+func Warn(kind string, details ...string) {
 	for _, known := range warnings {
 		if known.Kind == kind {
 			return
 		}
 	}
-	warnings = append(warnings, Warning{kind, text})
+	warnings = append(warnings, Warning{kind, details})
 }

@@ -10,7 +10,7 @@ import (
 )
 
 // Write is a change to one of a server's fields, and the statement that has made it. It mirrors Write in
-// src/lab/journal.rs.
+// src/solution/journal.rs.
 type Write struct {
 	Server int    `json:"server"`
 	Us     int64  `json:"us"`

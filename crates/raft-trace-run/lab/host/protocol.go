@@ -6,7 +6,7 @@ import (
 	"rafttrace/lab/sim"
 )
 
-// These types mirror src/lab/protocol.rs, which documents the protocol.
+// These types mirror src/solution/protocol.rs, which documents the protocol.
 
 // State is what the picture shows of a server.
 type State struct {
@@ -45,10 +45,10 @@ type Message struct {
 
 // Harm is something that the course's tests would reject. It ends the run.
 type Harm struct {
-	Kind   string   `json:"kind"`
-	Server int      `json:"server"`
-	Text   string   `json:"text,omitempty"`
-	At     []string `json:"at,omitempty"`
+	Kind    string   `json:"kind"`
+	Server  int      `json:"server"`
+	Details []string `json:"details,omitempty"`
+	At      []string `json:"at,omitempty"`
 	// The field This holds the offending delivery, and Other holds the one that it contradicts.
 	This  *Delivery `json:"this,omitempty"`
 	Other *Delivery `json:"other,omitempty"`
@@ -61,8 +61,8 @@ type Harm struct {
 
 // Warning is a mistake that has done no harm so far.
 type Warning struct {
-	Kind string `json:"kind"`
-	Text string `json:"text"`
+	Kind    string   `json:"kind"`
+	Details []string `json:"details"`
 }
 
 type printed struct {

@@ -93,7 +93,7 @@ func (s *Server) Apply(index int, command any, sent sim.Sent) {
 			firstApplied[index] = this
 		}
 		if this.Promised != 0 && this.Promised != index {
-			Warn("promise", fmt.Sprintf("%d %d", this.Promised, index))
+			Warn("promise", fmt.Sprint(this.Promised), fmt.Sprint(index))
 		}
 		s.countProgress(index, command)
 	}
@@ -105,7 +105,7 @@ func judgeRepeat(this, last Delivery) {
 	switch year := sim.Settings.Project.TesterYear; {
 	case year == 2020 || year == 2021:
 	case year >= 2022 && sim.Settings.SnapshotInterval == 0:
-		Warn("repeat", fmt.Sprint(this.Index, " ", sim.Innermost(this.At)))
+		Warn("repeat", fmt.Sprint(this.Index), sim.Innermost(this.At))
 	default:
 		Report(*misdelivery("repeat", this, last))
 	}

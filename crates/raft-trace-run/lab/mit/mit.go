@@ -111,7 +111,7 @@ func (a *adapter) Summarize(summary *host.Summary) {
 		summary.Saves = summary.Saves || disk.RaftStateSize() > 0
 	}
 	if len(labgob.Unexported) > 0 {
-		summary.Warnings = append(summary.Warnings, host.Warning{Kind: "unexported", Text: labgob.Unexported[0]})
+		summary.Warnings = append(summary.Warnings, host.Warning{Kind: "unexported", Details: labgob.Unexported[:1]})
 	}
 	a.guesser.summarize(summary)
 }

@@ -33,7 +33,7 @@ type handler struct {
 var handlers = map[string]handler{}
 
 func init() {
-	labgob.OnReuse = func(field string) { host.Warn("reused", field+" "+sim.Here()) }
+	labgob.OnReuse = func(field string) { host.Warn("reused", field, sim.Here()) }
 }
 
 func (n *node) call(to int, method string, args, reply any) bool {
@@ -80,8 +80,8 @@ func (n *node) handle(c *call) {
 
 // handlerOf reports a call that labrpc would reject, at the caller's line.
 func (n *node) handlerOf(c *call) (found handler, isAccepted bool) {
-	reject := func(kind, text string) (handler, bool) {
-		host.Report(host.Harm{Kind: kind, Server: c.caller.server.Index, Text: text, At: c.site.Lines()})
+	reject := func(kind string, details ...string) (handler, bool) {
+		host.Report(host.Harm{Kind: kind, Server: c.caller.server.Index, Details: details, At: c.site.Lines()})
 		return handler{}, false
 	}
 	found, isKnown := handlers[c.target]
@@ -91,7 +91,7 @@ func (n *node) handlerOf(c *call) (found handler, isAccepted bool) {
 			return reject("handler", c.method)
 		}
 		if expected := bareType(reflect.TypeOf(n.raft)).Name() + "." + c.method; c.target != expected {
-			return reject("service", c.target+"|"+expected)
+			return reject("service", c.target, expected)
 		}
 		found = handler{method.Func, sim.Position(method.Func.Pointer())}
 		handlers[c.target] = found
@@ -99,7 +99,7 @@ func (n *node) handlerOf(c *call) (found handler, isAccepted bool) {
 	// Since 2026, labrpc decodes the arguments into whatever type the handler takes.
 	passed, taken := reflect.TypeOf(c.args), found.function.Type().In(1)
 	if !passed.AssignableTo(taken) && sim.Settings.Project.TesterYear < 2026 {
-		return reject("arguments", fmt.Sprintf("%s|%v|%v", c.method, passed, taken))
+		return reject("arguments", c.method, fmt.Sprint(passed), fmt.Sprint(taken))
 	}
 	return found, true
 }

@@ -12,7 +12,7 @@ import (
 )
 
 // limit is something that this package cannot simulate. It is never the solution's fault. It mirrors Limit in
-// src/lab/limit.rs.
+// src/solution/limit.rs.
 type limit struct {
 	// Kind is hang, initializer or internal.
 	Kind string `json:"kind"`

@@ -10,6 +10,7 @@ import (
 	"fmt"
 	"math/rand"
 	"runtime/debug"
+	"strings"
 )
 
 const (
@@ -65,10 +66,10 @@ type Task struct {
 
 // Failure is a panic, an exit or an endless loop. No task runs after it.
 type Failure struct {
-	Kind   string
-	Text   string
-	Server int
-	At     []string
+	Kind    string
+	Details []string
+	Server  int
+	At      []string
 }
 
 var (
@@ -173,7 +174,7 @@ func Loop() {
 		pause(timerMin)
 		task.spins = min(task.spins, spinsMax-4)
 	case task.spins > lockedSpinsMax:
-		Fail("loop", "")
+		Fail("loop")
 	case task.spins > lockedSpinsFree && task.spins%spinsMax == 0:
 		pause(timerMin)
 	}
@@ -187,17 +188,17 @@ func Count() {
 }
 
 // Fail ends the run because of what the running task has done. It does not return.
-func Fail(kind, text string) {
+func Fail(kind string, details ...string) {
 	if current == driver {
-		panic(text)
+		panic(strings.Join(details, " "))
 	}
-	record(kind, text)
+	record(kind, details...)
 	handOver()
 }
 
-func record(kind, text string) {
+func record(kind string, details ...string) {
 	if Failed == nil {
-		Failed = &Failure{Kind: kind, Text: text, Server: current.server.Index, At: fullStack()}
+		Failed = &Failure{Kind: kind, Details: details, Server: current.server.Index, At: fullStack()}
 	}
 }
 

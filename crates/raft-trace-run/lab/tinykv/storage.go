@@ -75,7 +75,7 @@ func (s *storage) install(snapshot *pb.SnapshotMetadata) {
 func (s *storage) append(entries []pb.Entry) {
 	for _, entry := range entries {
 		if entry.Index > s.last()+1 {
-			sim.Fail("unstable", fmt.Sprintf("%d|%d", entry.Index, s.last()))
+			sim.Fail("unstable", fmt.Sprint(entry.Index), fmt.Sprint(s.last()))
 		}
 		if entry.Index > s.truncated.Index {
 			s.entries = append(s.entries[:entry.Index-s.truncated.Index-1], entry)

@@ -87,7 +87,7 @@ func (n *node) run() {
 	for n.raw = raw; ; {
 		for count := 0; raw.HasReady(); count++ {
 			if count == readysMax {
-				sim.Fail("ready", "")
+				sim.Fail("ready")
 			}
 			n.handle(raw.Ready())
 		}

@@ -1,4 +1,7 @@
 //! Finds the Raft package in a student's folder.
+//!
+//! This is a search of the text, because the package's `go.mod` decides which Go can parse it. The builder then checks
+//! the constructor with Go's type checker.
 
 use std::fs;
 use std::path::{Path, PathBuf};

@@ -4,14 +4,15 @@ use command_text::lab_setup as texts;
 use raft_trace_check::describe::plain;
 
 use super::Lab;
-use super::numbering;
-use super::protocol::Printed;
 use crate::cluster::{RunningCluster, Subject};
-use crate::judge::{judge, timed};
+use crate::finding::timed;
+use crate::judge::judge;
 use crate::script::{FaultScript, NO_HINTS_KEY};
 use crate::search::Found;
 use crate::server::{Error, name};
 use crate::shrink::Case;
+use crate::solution::numbering;
+use crate::solution::protocol::Printed;
 use crate::world::play;
 
 /// The outcome of [`Lab::replay`].

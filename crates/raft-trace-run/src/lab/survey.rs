@@ -1,53 +1,17 @@
 //! Surveys a solution in two gentle runs to find its election timeout, the parts that it implements and its fields.
 
-use std::collections::BTreeMap;
-
 use command_text::survey as texts;
 use raft_trace_check::describe::plain;
-use serde::{Deserialize, Serialize};
 
-use super::harm::HarmKind;
-use super::{Lab, Part};
 use crate::cluster::{RunningCluster, Subject};
-use crate::script::{FaultScript, LabConditions, NetworkFaults, ScriptStep, StepAction, StepTarget};
 use crate::server::Error;
+use crate::solution::harm::HarmKind;
+use crate::solution::survey::{Guess, Survey, USUAL_TIMEOUT_US, script};
+use crate::solution::{Lab, Part};
 use crate::world::{Halt, PlayedRun, play};
 
-/// The fallback for a solution that fails before its first election. The search then reports that failure.
-const USUAL_TIMEOUT_US: u64 = 400_000;
 /// How long the servers are watched while they hear nothing.
 const SILENCE_US: u64 = 10_000_000;
-
-pub(super) struct Survey {
-    pub(super) timeout_us: u64,
-    pub(super) part: Part,
-    /// `None` while the survey is running.
-    pub(super) guess: Option<Guess>,
-}
-
-/// Mirrors `guess` in `lab/mit/guess.go`. An empty name means that no field fits.
-#[derive(Clone, Default, Deserialize, Serialize)]
-pub(super) struct Guess {
-    pub(super) log: String,
-    offset: String,
-    last: String,
-    pub(super) commit: String,
-    pub(super) vote: String,
-    is_offset_unsure: bool,
-    has_indexes: bool,
-    #[serde(default)]
-    rejected: BTreeMap<String, String>,
-}
-
-impl Default for Survey {
-    fn default() -> Survey {
-        Survey {
-            timeout_us: USUAL_TIMEOUT_US,
-            part: Part::A,
-            guess: None,
-        }
-    }
-}
 
 pub(super) fn take(lab: &Lab) -> Result<Survey, Error> {
     let mut cluster = RunningCluster::new(Subject::Lab(lab));
@@ -126,42 +90,6 @@ fn election_timeout_us(cluster: &mut RunningCluster<'_>) -> Result<u64, Error> {
     intervals.sort_unstable();
     let median = intervals.get(intervals.len() / 2);
     Ok(median.map_or(USUAL_TIMEOUT_US, |&us| us.max(10_000)))
-}
-
-/// A steady stream of writes, during which the leader is replaced and falls behind by more than a snapshot.
-pub(super) fn script(timeout_us: u64, part: Part) -> FaultScript {
-    let step = |quarters: u64, action| ScriptStep {
-        at_us: timeout_us * quarters / 4,
-        target: StepTarget::Leaders(0),
-        action,
-    };
-    let mut steps = vec![step(30, StepAction::Isolate), step(64, StepAction::Heal)];
-    steps.extend(
-        (16..72)
-            .filter(|_| part > Part::A)
-            .map(|at| step(at, StepAction::Write)),
-    );
-    steps.sort_by_key(|step| step.at_us);
-    FaultScript {
-        seed: 0,
-        servers: 3,
-        timeout_us,
-        network: NetworkFaults {
-            latency_us: (timeout_us / 50 + 1).min(LabConditions::LATENCY_US_MAX),
-            ..NetworkFaults::default()
-        },
-        disk_us: 0,
-        steps,
-        end_us: timeout_us * 20,
-        heals: true,
-        loses_minority: false,
-        tests_commits: false,
-        lab: Some(LabConditions {
-            has_clients: part > Part::A,
-            stalls: false,
-            snapshot_interval: if part == Part::D { 10 } else { 0 },
-        }),
-    }
 }
 
 /// Why the part after this one is not tested.

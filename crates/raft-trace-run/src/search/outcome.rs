@@ -6,7 +6,7 @@ use command_text::search as texts;
 use raft_trace_check::describe::grouped;
 
 use super::story;
-use crate::judge::Finding;
+use crate::finding::Finding;
 use crate::shrink::Case;
 use crate::world::PlayedRun;
 

@@ -4,10 +4,11 @@ use std::cmp::Reverse;
 
 use command_text::story as texts;
 
-use crate::judge::timed;
-use crate::lab::{numbering, stricter};
+use crate::finding::timed;
+use crate::lab_judge::stricter;
 use crate::script::FaultScript;
 use crate::shrink::Case;
+use crate::solution::numbering;
 use crate::world::StoryLine;
 
 /// With more steps than this, a report no longer fits on a screen.

@@ -7,7 +7,7 @@ use raft_trace_check::describe::grouped;
 use raft_trace_check::{Flight, History, Message, MessageKind, ServerId};
 
 use super::REPEATS_MIN;
-use crate::judge::timed;
+use crate::finding::timed;
 use crate::script::Group;
 
 /// The last of several identical requests, and its reply.

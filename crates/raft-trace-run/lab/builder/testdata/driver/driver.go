@@ -1,7 +1,11 @@
 // Package driver takes the host's place in the builder's tests.
 package driver
 
-import "rafttrace/lab/sim"
+import (
+	"fmt"
+
+	"rafttrace/lab/sim"
+)
 
 // Run calls a function on one server, and lets time pass until it returns.
 func Run(f func()) {
@@ -13,7 +17,7 @@ func Run(f func()) {
 	})
 	for sim.Settle(); !hasReturned; sim.Settle() {
 		if sim.Failed != nil {
-			panic(sim.Failed.Kind + ": " + sim.Failed.Text + " at " + sim.Innermost(sim.Failed.At))
+			panic(fmt.Sprint(sim.Failed.Kind, ": ", sim.Failed.Details, " at ", sim.Innermost(sim.Failed.At)))
 		}
 		at, exists := server.NextTimer()
 		if !exists {

@@ -21,27 +21,27 @@ const SOURCES: &[(&str, &str)] = &include!(concat!(env!("OUT_DIR"), "/lab_source
 /// The same as `goVersionMin` in `lab/builder/module.go`.
 const GO_MINOR_MIN: u32 = 21;
 
-pub(super) struct Built {
+pub(crate) struct Built {
     /// The program's working directory, so that files which a library writes end up here.
-    pub(super) folder: WorkFolder,
-    pub(super) program: PathBuf,
-    pub(super) description: Description,
+    pub(crate) folder: WorkFolder,
+    pub(crate) program: PathBuf,
+    pub(crate) description: Description,
 }
 
 /// What the builder has read from the solution's sources.
 #[derive(Deserialize)]
-pub(super) struct Description {
-    pub(super) is_tinykv: bool,
+pub(crate) struct Description {
+    pub(crate) is_tinykv: bool,
     /// Passed on to the program unread; see `Project` in `lab/sim/settings.go`.
-    pub(super) project: Value,
+    pub(crate) project: Value,
     /// Whether the skeleton's function for snapshots has been filled in.
-    pub(super) has_snapshots: bool,
+    pub(crate) has_snapshots: bool,
     #[serde(deserialize_with = "shared")]
-    pub(super) outline: Arc<Outline>,
+    pub(crate) outline: Arc<Outline>,
     limit: Option<Limit>,
 }
 
-pub(super) fn build(package: &Path, debug: bool) -> Result<Built, Error> {
+pub(crate) fn build(package: &Path, debug: bool) -> Result<Built, Error> {
     let folder = unpack().map_err(|error| Error(texts::no_temporary_folder(&error)))?;
     let kit = folder.path().join("kit");
     let program = folder.path().join("cluster").with_extension(env::consts::EXE_EXTENSION);

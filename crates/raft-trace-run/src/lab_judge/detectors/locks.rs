@@ -3,12 +3,12 @@
 use command_text::deadlock as texts;
 
 use super::Clues;
-use crate::lab::cause::Cause;
-use crate::lab::deadlock::{Activity, Hold};
-use crate::lab::explanation::Proof;
-use crate::lab::inquiry::Inquiry;
-use crate::lab::place::{Focus, Place};
-use crate::lab::source::{Frame, Outline};
+use crate::lab_judge::cause::Cause;
+use crate::lab_judge::explanation::Proof;
+use crate::lab_judge::inquiry::Inquiry;
+use crate::solution::deadlock::{Activity, Hold};
+use crate::solution::place::{Focus, Place};
+use crate::solution::source::{Frame, Outline};
 
 /// The function that took the lock has returned.
 pub(super) fn leaked_lock(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> Option<Proof> {

@@ -4,10 +4,10 @@ use std::path::{Path, PathBuf};
 use std::{env, fs, io, process};
 
 /// Dropping it removes the folder.
-pub(super) struct WorkFolder(PathBuf);
+pub(crate) struct WorkFolder(PathBuf);
 
 impl WorkFolder {
-    pub(super) fn new() -> io::Result<WorkFolder> {
+    pub(crate) fn new() -> io::Result<WorkFolder> {
         let builder = &mut fs::DirBuilder::new();
         #[cfg(unix)]
         std::os::unix::fs::DirBuilderExt::mode(builder, 0o700);
@@ -23,7 +23,7 @@ impl WorkFolder {
         }
     }
 
-    pub(super) fn path(&self) -> &Path {
+    pub(crate) fn path(&self) -> &Path {
         &self.0
     }
 }

@@ -6,7 +6,7 @@ use serde::Deserialize;
 
 /// Mirrors `limit` in `lab/builder/main.go` and `lab/sim/limits.go`.
 #[derive(Deserialize)]
-pub(super) struct Limit {
+pub(crate) struct Limit {
     kind: Kind,
     text: String,
     /// A line of the solution, or empty.
@@ -34,7 +34,7 @@ enum Kind {
 
 impl Limit {
     /// Parses the limit that the running program can send instead of an answer.
-    pub(super) fn in_answer(line: &[u8]) -> Option<Limit> {
+    pub(crate) fn in_answer(line: &[u8]) -> Option<Limit> {
         #[derive(Deserialize)]
         struct Answer {
             limit: Limit,
@@ -46,7 +46,7 @@ impl Limit {
     }
 
     /// If the limit comes from the running program, the text continues a sentence that starts with a server's name.
-    pub(super) fn describe(&self) -> String {
+    pub(crate) fn describe(&self) -> String {
         let text = plain(&self.text);
         let at = match self.at.as_str() {
             "" => String::new(),
@@ -66,7 +66,7 @@ impl Limit {
 }
 
 /// The compiler's messages, each after a line break.
-pub(super) fn indented(problems: &str) -> String {
+pub(crate) fn indented(problems: &str) -> String {
     let lines = problems.lines().filter(|line| !line.starts_with("exit status "));
     let mut lines: Vec<String> = lines.map(|line| format!("\n  {}", plain(line.trim()))).collect();
     lines.dedup();

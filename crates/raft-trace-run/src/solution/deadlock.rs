@@ -18,19 +18,19 @@ const HANDLERS_MIN: usize = 10;
 /// Mirrors `Wait` in `lab/sim/waits.go`.
 #[derive(Default, Deserialize)]
 #[serde(default)]
-pub(super) struct Wait {
+pub(crate) struct Wait {
     server: usize,
     name: String,
-    pub(super) what: Activity,
+    pub(crate) what: Activity,
     at: Option<Vec<String>>,
     holder: Option<Box<Wait>>,
     locked_at: Vec<String>,
-    pub(super) is_self: bool,
+    pub(crate) is_self: bool,
 }
 
 #[derive(Clone, Copy, Default, PartialEq, Deserialize)]
 #[serde(rename_all = "snake_case")]
-pub(super) enum Activity {
+pub(crate) enum Activity {
     Lock,
     Send,
     Receive,
@@ -43,21 +43,21 @@ pub(super) enum Activity {
     Ended,
 }
 
-pub(super) struct Deadlock<'a> {
+pub(crate) struct Deadlock<'a> {
     /// Each goroutine waits for a lock that the next one holds. There is at least one.
     chain: Vec<&'a Wait>,
     all: &'a [Wait],
 }
 
 /// The goroutine at the end of a deadlock's chain, and where it took the lock that it never releases.
-pub(super) struct Hold<'a> {
-    pub(super) holder: &'a Wait,
-    pub(super) locked_at: &'a [String],
+pub(crate) struct Hold<'a> {
+    pub(crate) holder: &'a Wait,
+    pub(crate) locked_at: &'a [String],
 }
 
 impl<'a> Deadlock<'a> {
     /// Returns `None` if the waits are not a deadlock.
-    pub(super) fn find(all: &'a [Wait]) -> Option<Deadlock<'a>> {
+    pub(crate) fn find(all: &'a [Wait]) -> Option<Deadlock<'a>> {
         // Prefer the service's call to `Snapshot`, because a send on applyCh waits for the service.
         let rank = |wait: &&Wait| {
             (
@@ -73,12 +73,12 @@ impl<'a> Deadlock<'a> {
         Some(Deadlock { chain, all })
     }
 
-    pub(super) fn server(&self) -> usize {
+    pub(crate) fn server(&self) -> usize {
         self.chain[0].server
     }
 
     /// `None` if no lock is involved.
-    pub(super) fn hold(&self) -> Option<Hold<'a>> {
+    pub(crate) fn hold(&self) -> Option<Hold<'a>> {
         let holder = self.last();
         let waiter = match holder.is_self {
             true => holder,
@@ -90,12 +90,12 @@ impl<'a> Deadlock<'a> {
         })
     }
 
-    pub(super) fn place(&self) -> Place {
+    pub(crate) fn place(&self) -> Place {
         Place::new(texts::endless_wait(), self.last().stack())
     }
 
     /// The chain, as newline-terminated lines.
-    pub(super) fn describe(&self, outline: &Outline) -> String {
+    pub(crate) fn describe(&self, outline: &Outline) -> String {
         let (first, last) = (self.chain[0], self.last());
         let mut lines = Vec::new();
         let mut who = match first.name.as_str() {
@@ -134,7 +134,7 @@ impl<'a> Deadlock<'a> {
 }
 
 /// Finds where the goroutine that ran `stack` has been waiting since. The place is empty if it is not waiting.
-pub(super) fn idle_place(idle: &[Wait], server: usize, stack: &[String], outline: &Outline) -> Place {
+pub(crate) fn idle_place(idle: &[Wait], server: usize, stack: &[String], outline: &Outline) -> Place {
     let frames = outline.frames(stack);
     // Every goroutine that `Make` starts has it on its stack.
     let is_shared = |frame: &Frame<'_>| {
@@ -146,7 +146,7 @@ pub(super) fn idle_place(idle: &[Wait], server: usize, stack: &[String], outline
 }
 
 impl Wait {
-    pub(super) fn stack(&self) -> &[String] {
+    pub(crate) fn stack(&self) -> &[String] {
         self.at.as_deref().unwrap_or_default()
     }
 

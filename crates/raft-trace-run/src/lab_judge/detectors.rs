@@ -18,11 +18,11 @@ mod votes;
 
 use raft_trace_check::{Mistake, Violation};
 
-use super::deadlock::Deadlock;
 use super::explanation::Proof;
-use super::harm::Harm;
 use super::inquiry::Inquiry;
 use crate::blame::Stall;
+use crate::solution::deadlock::Deadlock;
+use crate::solution::harm::Harm;
 
 /// What is known about a failure. Each detector picks the clues that it needs.
 #[derive(Default)]

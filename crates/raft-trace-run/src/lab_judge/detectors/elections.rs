@@ -8,11 +8,11 @@ use raft_trace_check::internal::{has_led, indexes};
 use raft_trace_check::{Change, Fact, Flight, MessageKind, Role, Step, Violation};
 
 use super::Clues;
-use crate::lab::cause::Cause;
-use crate::lab::explanation::Proof;
-use crate::lab::inquiry::Inquiry;
-use crate::lab::journal::Field;
-use crate::lab::place::{Focus, Place};
+use crate::lab_judge::cause::Cause;
+use crate::lab_judge::explanation::Proof;
+use crate::lab_judge::inquiry::Inquiry;
+use crate::solution::journal::Field;
+use crate::solution::place::{Focus, Place};
 
 /// A candidate becomes the leader and moves to a new term in the same step.
 pub(super) fn new_term_on_winning(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> Option<Proof> {

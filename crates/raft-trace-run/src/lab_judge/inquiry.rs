@@ -1,13 +1,16 @@
 //! Joins a run's trace with its journal: which line is behind an event, and which message led to it.
 
+use std::collections::BTreeSet;
+
 use command_text::lab_code as texts;
 use raft_trace_check::internal::{Scope, find_mistake};
 use raft_trace_check::{Change, Fact, Flight, History, MessageKind, Mistake, Role, Server, ServerId, Step};
 use raft_trace_report::names;
 
-use super::journal::{Field, MessageField, Write};
-use super::place::Place;
-use super::protocol::LabRun;
+use crate::solution::harm::Harm;
+use crate::solution::journal::{Field, MessageField, Write};
+use crate::solution::place::Place;
+use crate::solution::protocol::LabRun;
 
 #[derive(Clone, Copy)]
 pub(super) struct Inquiry<'a> {
@@ -96,6 +99,21 @@ impl<'a> Inquiry<'a> {
         let last = writes.clone().next()?;
         let step: Vec<&Write> = writes.by_ref().take_while(|write| write.us == last.us).collect();
         step.into_iter().rfind(|write| write.removes_entries()).or(Some(last))
+    }
+
+    /// Whether the failing line, or a line that has called it, depends on the write's field.
+    pub(super) fn is_input(self, harm: &Harm, write: &Write) -> bool {
+        let frames = self.run.outline.frames(&harm.at);
+        let mut fields = frames.iter().flat_map(|frame| &frame.inputs().fields);
+        fields.any(|field| field == write.name())
+    }
+
+    /// The last write to each field on which the failing line depends, newest first.
+    pub(super) fn inputs(self, harm: &Harm) -> Vec<&'a Write> {
+        let mut fields = BTreeSet::new();
+        let writes = self.run.journal.before(harm.server, u64::MAX);
+        let latest = writes.filter(|write| fields.insert(&write.field));
+        latest.filter(|write| self.is_input(harm, write)).collect()
     }
 
     pub(super) fn sent(self, event: u32) -> Option<&'a Flight> {

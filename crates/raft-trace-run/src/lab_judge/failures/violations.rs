@@ -7,19 +7,19 @@ use raft_trace_check::{Fact, Guarantee, Mistake, Step, Violation, describe, diag
 use raft_trace_report::names;
 
 use super::conclude;
-use crate::judge::timed;
-use crate::lab::cause::BlindSpot;
-use crate::lab::detectors::Clues;
-use crate::lab::explanation::Explanation;
-use crate::lab::inquiry::Inquiry;
-use crate::lab::journal::Field;
-use crate::lab::place::Place;
+use crate::finding::timed;
+use crate::lab_judge::cause::BlindSpot;
+use crate::lab_judge::detectors::Clues;
+use crate::lab_judge::explanation::Explanation;
+use crate::lab_judge::inquiry::Inquiry;
+use crate::solution::journal::Field;
+use crate::solution::place::Place;
 
 /// The maximum number of steps shown before a violation.
 const STEPS_MAX: usize = 5;
 
 /// Explains a violation that the course's tests can see, or that is shown as a warning.
-pub(in crate::lab) fn explain(inquiry: Inquiry<'_>, violation: &Violation, all: &[Violation]) -> Explanation {
+pub(in crate::lab_judge) fn explain(inquiry: Inquiry<'_>, violation: &Violation, all: &[Violation]) -> Explanation {
     let names = names(inquiry.history);
     let sentence = |step: &Step| {
         let what = describe::sentence(inquiry.history, &names, step);
@@ -79,7 +79,7 @@ pub(super) fn hints(
 }
 
 /// Explains a mistake that is not tied to a violation.
-pub(in crate::lab) fn of_mistake(inquiry: Inquiry<'_>, mistake: Mistake) -> Explanation {
+pub(in crate::lab_judge) fn of_mistake(inquiry: Inquiry<'_>, mistake: Mistake) -> Explanation {
     let at_us = inquiry.at_us(mistake.event);
     let what = shown(&mistake.what);
     let clues = Clues {

@@ -5,12 +5,12 @@ use raft_core::Rule;
 use raft_trace_check::{Change, Fact, MessageKind, Step};
 
 use super::Clues;
-use crate::lab::cause::Cause;
-use crate::lab::explanation::Proof;
-use crate::lab::harm::HarmKind;
-use crate::lab::inquiry::Inquiry;
-use crate::lab::journal::Field;
-use crate::lab::place::Place;
+use crate::lab_judge::cause::Cause;
+use crate::lab_judge::explanation::Proof;
+use crate::lab_judge::inquiry::Inquiry;
+use crate::solution::harm::HarmKind;
+use crate::solution::journal::Field;
+use crate::solution::place::Place;
 use crate::stall::Suspect;
 
 /// A server that lost entries in a crash had not saved anything since it appended them.
@@ -61,7 +61,7 @@ pub(super) fn wrong_previous_term(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> Op
 /// A TinyKV follower overwrites an entry, but `stabled` goes on saying that the storage has it.
 pub(super) fn stabled_not_lowered(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> Option<Proof> {
     let harm = clues.harm.filter(|harm| harm.kind == HarmKind::Unsaved)?;
-    let index: i64 = harm.text.parse().ok()?;
+    let index: i64 = harm.detail(0).parse().ok()?;
     let journal = &inquiry.run.journal;
     let received = |event: &u32| {
         inquiry.server(*event) == harm.server && inquiry.has(*event, |change| matches!(change, Change::Received(_)))

@@ -5,11 +5,11 @@ use raft_trace_check::internal::Reach;
 use raft_trace_check::{Flight, MessageKind, Mistake, Role};
 
 use super::Clues;
-use crate::lab::cause::Cause;
-use crate::lab::explanation::Proof;
-use crate::lab::inquiry::Inquiry;
-use crate::lab::journal::Field;
-use crate::lab::place::Place;
+use crate::lab_judge::cause::Cause;
+use crate::lab_judge::explanation::Proof;
+use crate::lab_judge::inquiry::Inquiry;
+use crate::solution::journal::Field;
+use crate::solution::place::Place;
 
 /// The mistake is a single message or a single change to a field, and the journal has its line.
 pub(super) fn traced_mistake(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> Option<Proof> {

@@ -7,19 +7,19 @@ use raft_trace_check::{Flight, Guarantee, Role, Violation};
 
 use super::{conclude, violations};
 use crate::blame::Stall;
-use crate::judge::timed;
-use crate::lab::cause::BlindSpot;
-use crate::lab::deadlock::{Deadlock, idle_place};
-use crate::lab::detectors::Clues;
-use crate::lab::explanation::{Conclusion, Explanation};
-use crate::lab::inquiry::Inquiry;
-use crate::lab::journal::{Field, Write};
-use crate::lab::place::Place;
+use crate::finding::timed;
+use crate::lab_judge::cause::BlindSpot;
+use crate::lab_judge::detectors::Clues;
+use crate::lab_judge::explanation::{Conclusion, Explanation};
+use crate::lab_judge::inquiry::Inquiry;
 use crate::recovery::Stuck;
 use crate::server::name;
+use crate::solution::deadlock::{Deadlock, idle_place};
+use crate::solution::journal::{Field, Write};
+use crate::solution::place::Place;
 use crate::stall::{Exchange, Suspect};
 
-pub(in crate::lab) fn of_deadlock(inquiry: Inquiry<'_>, deadlock: &Deadlock<'_>) -> Explanation {
+pub(in crate::lab_judge) fn of_deadlock(inquiry: Inquiry<'_>, deadlock: &Deadlock<'_>) -> Explanation {
     let clues = Clues {
         deadlock: Some(deadlock),
         ..Clues::default()
@@ -34,7 +34,7 @@ pub(in crate::lab) fn of_deadlock(inquiry: Inquiry<'_>, deadlock: &Deadlock<'_>)
 }
 
 /// The facts and hints for a cluster that is `stuck`, or else repeats an exchange so fast that it floods the network.
-pub(in crate::lab) fn explain(
+pub(in crate::lab_judge) fn explain(
     inquiry: Inquiry<'_>,
     stall: &Stall,
     stuck: Option<&Stuck>,
@@ -55,7 +55,7 @@ pub(in crate::lab) fn explain(
 }
 
 /// The hints for a server that never stops sending, when no exchange repeats.
-pub(in crate::lab) fn of_flood(inquiry: Inquiry<'_>, server: usize) -> Explanation {
+pub(in crate::lab_judge) fn of_flood(inquiry: Inquiry<'_>, server: usize) -> Explanation {
     let is_request = |flight: &&Flight| {
         flight.message.from.is_some_and(|id| usize::from(id.0) == server) && flight.message.accepts.is_none()
     };

@@ -19,7 +19,7 @@ const COURSE_FILES: [&str; 2] = ["persister.go", "config.go"];
 /// Mirrors `outline` in `lab/builder/outline.go`.
 #[derive(Default, Deserialize)]
 #[serde(default)]
-pub(super) struct Outline {
+pub(crate) struct Outline {
     paths: BTreeMap<String, PathBuf>,
     declarations: Vec<Declaration>,
     fields: BTreeMap<String, String>,
@@ -36,20 +36,20 @@ struct Declaration {
 /// What a line uses, directly or through local variables.
 #[derive(Default, Deserialize)]
 #[serde(default)]
-pub(super) struct Inputs {
-    pub(super) fields: Vec<String>,
-    pub(super) uses_parameter: bool,
+pub(crate) struct Inputs {
+    pub(crate) fields: Vec<String>,
+    pub(crate) uses_parameter: bool,
 }
 
 /// A position in one of the solution's declarations.
-pub(super) struct Frame<'a> {
+pub(crate) struct Frame<'a> {
     declaration: &'a Declaration,
     line: usize,
 }
 
 impl Outline {
     /// Takes positions such as `raft.go:12`, innermost first.
-    pub(super) fn frames(&self, stack: &[String]) -> Vec<Frame<'_>> {
+    pub(crate) fn frames(&self, stack: &[String]) -> Vec<Frame<'_>> {
         let mut frames: Vec<Frame<'_>> = stack.iter().filter_map(|position| self.frame(position)).collect();
         let is_own = |frame: &Frame<'_>| !COURSE_FILES.contains(&&*frame.declaration.file);
         if frames.iter().any(is_own) {
@@ -66,17 +66,17 @@ impl Outline {
     }
 
     /// The innermost positions with their functions, in one line.
-    pub(super) fn describe(&self, stack: &[String]) -> String {
+    pub(crate) fn describe(&self, stack: &[String]) -> String {
         chain(&self.frames(stack), 0)
     }
 
     /// The position at which a struct declares a field, given as `Struct.field`.
-    pub(super) fn field(&self, path: &str) -> Option<&String> {
+    pub(crate) fn field(&self, path: &str) -> Option<&String> {
         self.fields.get(path)
     }
 
     /// The numbered lines around the frame, each ending with a newline.
-    pub(super) fn quote(&self, frame: &Frame<'_>, is_marked: bool) -> String {
+    pub(crate) fn quote(&self, frame: &Frame<'_>, is_marked: bool) -> String {
         let bytes = self.paths.get(&frame.declaration.file).map(fs::read);
         let bytes = bytes.and_then(Result::ok).unwrap_or_default();
         frame.quote(&String::from_utf8_lossy(&bytes), is_marked)
@@ -94,12 +94,12 @@ impl Outline {
 
 impl<'a> Frame<'a> {
     /// Empty outside a function.
-    pub(super) fn function(&self) -> &'a str {
+    pub(crate) fn function(&self) -> &'a str {
         &self.declaration.function
     }
 
     /// As in `raft.go:12 in Start`.
-    pub(super) fn position(&self) -> String {
+    pub(crate) fn position(&self) -> String {
         let file = plain(&self.declaration.file);
         let line = self.line;
         match self.function() {
@@ -109,16 +109,16 @@ impl<'a> Frame<'a> {
     }
 
     /// The number of statements in the function.
-    pub(super) fn statements(&self) -> usize {
+    pub(crate) fn statements(&self) -> usize {
         self.declaration.statements
     }
 
-    pub(super) fn inputs(&self) -> &'a Inputs {
+    pub(crate) fn inputs(&self) -> &'a Inputs {
         &self.declaration.lines[&self.line]
     }
 
     /// Whether any line of the function uses a field of this name.
-    pub(super) fn function_uses(&self, field: &str) -> bool {
+    pub(crate) fn function_uses(&self, field: &str) -> bool {
         let mut fields = self.declaration.lines.values().flat_map(|line| &line.fields);
         fields.any(|name| name == field)
     }
@@ -147,7 +147,7 @@ impl<'a> Frame<'a> {
 }
 
 /// The innermost positions in one line, at least as far as the frame in this slot.
-pub(super) fn chain(frames: &[Frame<'_>], slot: usize) -> String {
+pub(crate) fn chain(frames: &[Frame<'_>], slot: usize) -> String {
     let positions: Vec<String> = frames
         .iter()
         .take(CALLERS_MAX.max(slot + 1))

@@ -5,11 +5,11 @@ use raft_core::Rule;
 use raft_trace_check::{Change, Fact, Step};
 
 use super::Clues;
-use crate::lab::cause::Cause;
-use crate::lab::explanation::Proof;
-use crate::lab::inquiry::Inquiry;
-use crate::lab::journal::{Field, Write};
-use crate::lab::place::Place;
+use crate::lab_judge::cause::Cause;
+use crate::lab_judge::explanation::Proof;
+use crate::lab_judge::inquiry::Inquiry;
+use crate::solution::journal::{Field, Write};
+use crate::solution::place::Place;
 
 /// Between the two votes, a line lowers the term.
 pub(super) fn lowered_term(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> Option<Proof> {

@@ -7,12 +7,12 @@ use raft_core::Rule;
 use raft_trace_check::{Change, Fact, Flight, Guarantee, MessageKind, Role, ServerId, Violation};
 
 use super::Clues;
-use crate::lab::cause::Cause;
-use crate::lab::explanation::Proof;
-use crate::lab::harm::HarmKind;
-use crate::lab::inquiry::Inquiry;
-use crate::lab::journal::{Field, Write};
-use crate::lab::place::Place;
+use crate::lab_judge::cause::Cause;
+use crate::lab_judge::explanation::Proof;
+use crate::lab_judge::inquiry::Inquiry;
+use crate::solution::harm::HarmKind;
+use crate::solution::journal::{Field, Write};
+use crate::solution::place::Place;
 
 /// A leader relies on a matchIndex that no reply from its term supports, for a follower that lacks the entry.
 pub(super) fn unearned_match(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> Option<Proof> {
@@ -83,7 +83,7 @@ pub(super) fn lowered_commit(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> Option<
             inquiry.write(violation.event, Field::Commit)?
         }
         (_, Some(harm)) if harm.kind == HarmKind::Panic => {
-            let inputs = harm.inputs(inquiry.run);
+            let inputs = inquiry.inputs(harm);
             let input = |kind| inputs.iter().copied().find(|write| write.kind == kind);
             let applied = input(Field::Applied)?;
             let commit = input(Field::Commit).filter(|write| write.new < applied.new)?;

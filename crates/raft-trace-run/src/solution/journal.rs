@@ -8,7 +8,7 @@ use serde::Deserialize;
 use super::survey::Guess;
 
 #[derive(Default)]
-pub(super) struct Journal {
+pub(crate) struct Journal {
     /// Oldest first.
     writes: Vec<Write>,
     /// The fields of each message in the trace.
@@ -21,33 +21,33 @@ pub(super) struct Journal {
 /// Mirrors `Write` in `lab/host/journal.go`.
 #[derive(Default, Deserialize)]
 #[serde(default)]
-pub(super) struct Write {
-    pub(super) server: usize,
-    pub(super) us: u64,
-    pub(super) field: String,
+pub(crate) struct Write {
+    pub(crate) server: usize,
+    pub(crate) us: u64,
+    pub(crate) field: String,
     /// For a log, these are lengths, and `kept` is the number of leading entries that are unchanged.
-    pub(super) old: i64,
-    pub(super) new: i64,
-    pub(super) is_log: bool,
-    pub(super) kept: i64,
+    pub(crate) old: i64,
+    pub(crate) new: i64,
+    pub(crate) is_log: bool,
+    pub(crate) kept: i64,
     /// Whether this is the field's first value since the server started.
-    pub(super) is_first: bool,
+    pub(crate) is_first: bool,
     /// The stack of the write. Empty for a field's initial value.
-    pub(super) at: Vec<String>,
+    pub(crate) at: Vec<String>,
     #[serde(skip)]
-    pub(super) kind: Field,
+    pub(crate) kind: Field,
 }
 
 /// Mirrors `Field` in `lab/host/fields.go`.
 #[derive(Deserialize)]
-pub(super) struct MessageField {
-    pub(super) name: String,
+pub(crate) struct MessageField {
+    pub(crate) name: String,
     value: String,
 }
 
 /// What a field is for, judging by its name.
 #[derive(Clone, Copy, Default, PartialEq)]
-pub(super) enum Field {
+pub(crate) enum Field {
     Term,
     Vote,
     Role,
@@ -71,7 +71,7 @@ pub(super) enum Field {
 }
 
 impl Journal {
-    pub(super) fn new(guess: Guess, is_tinykv: bool) -> Journal {
+    pub(crate) fn new(guess: Guess, is_tinykv: bool) -> Journal {
         Journal {
             writes: Vec::new(),
             messages: Vec::new(),
@@ -80,29 +80,29 @@ impl Journal {
         }
     }
 
-    pub(super) fn extend(&mut self, writes: Vec<Write>) {
+    pub(crate) fn extend(&mut self, writes: Vec<Write>) {
         for write in writes {
             let kind = self.kind_of(&write);
             self.writes.push(Write { kind, ..write });
         }
     }
 
-    pub(super) fn add_message(&mut self, fields: Vec<MessageField>) {
+    pub(crate) fn add_message(&mut self, fields: Vec<MessageField>) {
         self.messages.push(fields);
     }
 
     /// The fields of the trace's message at this position.
-    pub(super) fn message(&self, slot: usize) -> &[MessageField] {
+    pub(crate) fn message(&self, slot: usize) -> &[MessageField] {
         self.messages.get(slot).map_or(&[], Vec::as_slice)
     }
 
     /// Whether any field has been recognized as this kind.
-    pub(super) fn knows(&self, kind: Field) -> bool {
+    pub(crate) fn knows(&self, kind: Field) -> bool {
         self.writes.iter().any(|write| write.kind == kind)
     }
 
     /// The writes after the last save in the life that includes `at_us`. Empty if saves cannot be seen.
-    pub(super) fn unsaved(&self, server: usize, at_us: u64) -> Vec<&Write> {
+    pub(crate) fn unsaved(&self, server: usize, at_us: u64) -> Vec<&Write> {
         let mut life = self.life(server, at_us);
         let last_save = life.iter().rposition(|write| write.kind == Field::Saves);
         life.drain(..last_save.unwrap_or(life.len()));
@@ -111,7 +111,7 @@ impl Journal {
     }
 
     /// The server's writes between the start before `at_us` and the next crash.
-    pub(super) fn life(&self, server: usize, at_us: u64) -> Vec<&Write> {
+    pub(crate) fn life(&self, server: usize, at_us: u64) -> Vec<&Write> {
         let mut life: Vec<&Write> = Vec::new();
         for write in self.writes.iter().filter(|write| write.server == server) {
             let is_initial = |write: &Write| write.is_first && write.at.is_empty();
@@ -127,7 +127,7 @@ impl Journal {
     }
 
     /// The server's writes from its last start until `at_us`, newest first.
-    pub(super) fn before(&self, server: usize, at_us: u64) -> impl Iterator<Item = &Write> + Clone {
+    pub(crate) fn before(&self, server: usize, at_us: u64) -> impl Iterator<Item = &Write> + Clone {
         self.life(server, at_us)
             .into_iter()
             .rev()
@@ -135,7 +135,7 @@ impl Journal {
     }
 
     /// The last write to a field of this kind. If it only copied another such field, returns the write to the original.
-    pub(super) fn last(&self, server: usize, at_us: u64, kind: Field) -> Option<&Write> {
+    pub(crate) fn last(&self, server: usize, at_us: u64, kind: Field) -> Option<&Write> {
         let mut writes = self.before(server, at_us).filter(|write| write.kind == kind);
         let last = writes.next()?;
         let original = writes.take_while(|write| write.new == last.new && write.field != last.field && !write.is_first);
@@ -143,17 +143,17 @@ impl Journal {
     }
 
     /// The writes of all servers, oldest first.
-    pub(super) fn all(&self) -> &[Write] {
+    pub(crate) fn all(&self) -> &[Write] {
         &self.writes
     }
 
     /// A server's ID in the solution.
-    pub(super) fn id(&self, server: usize) -> i64 {
+    pub(crate) fn id(&self, server: usize) -> i64 {
         self.first_id + i64::try_from(server).unwrap_or(0)
     }
 
     /// Whether the field is one server's element of a slice or a map.
-    pub(super) fn is_about(&self, write: &Write, server: usize) -> bool {
+    pub(crate) fn is_about(&self, write: &Write, server: usize) -> bool {
         write.field.contains(&format!("[{}]", self.id(server)))
     }
 
@@ -189,27 +189,27 @@ impl Journal {
 
 impl Write {
     /// The last name in the field's path, without a subscript.
-    pub(super) fn name(&self) -> &str {
+    pub(crate) fn name(&self) -> &str {
         let last = self.field.rsplit('.').next().unwrap_or_default();
         last.split('[').next().unwrap_or_default()
     }
 
     /// The new value as an index. Some solutions use -1 where the paper has 0.
-    pub(super) fn index(&self) -> u64 {
+    pub(crate) fn index(&self) -> u64 {
         u64::try_from(self.new).unwrap_or(0)
     }
 
-    pub(super) fn removes_entries(&self) -> bool {
+    pub(crate) fn removes_entries(&self) -> bool {
         self.is_log && self.kept < self.old
     }
 }
 
 impl MessageField {
-    pub(super) fn number(&self) -> Option<i64> {
+    pub(crate) fn number(&self) -> Option<i64> {
         self.value.parse().ok()
     }
 
-    pub(super) fn is_flag(&self) -> bool {
+    pub(crate) fn is_flag(&self) -> bool {
         self.value.parse::<bool>().is_ok()
     }
 }

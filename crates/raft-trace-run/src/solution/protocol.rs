@@ -53,43 +53,43 @@ pub(crate) struct LabProcess {
 /// What only the program knows about a run.
 #[derive(Default)]
 pub(crate) struct LabRun {
-    pub(super) harm: Option<Harm>,
-    pub(super) printed: Vec<Printed>,
-    pub(super) summary: Summary,
+    pub(crate) harm: Option<Harm>,
+    pub(crate) printed: Vec<Printed>,
+    pub(crate) summary: Summary,
     pub(crate) is_tinykv: bool,
-    pub(super) has_snapshots: bool,
+    pub(crate) has_snapshots: bool,
     pub(crate) withholds_hints: bool,
     /// Empty unless the run is played for a report.
-    pub(super) journal: Journal,
-    pub(super) outline: Arc<Outline>,
+    pub(crate) journal: Journal,
+    pub(crate) outline: Arc<Outline>,
 }
 
 #[derive(Default, Deserialize)]
 #[serde(default)]
-pub(super) struct Summary {
-    pub(super) waits: Vec<Wait>,
+pub(crate) struct Summary {
+    pub(crate) waits: Vec<Wait>,
     /// Goroutines that have waited a long time for something other than a lock. Empty without a journal.
-    pub(super) idle: Vec<Wait>,
-    pub(super) warnings: Vec<Note>,
+    pub(crate) idle: Vec<Wait>,
+    pub(crate) warnings: Vec<Note>,
     #[serde(flatten)]
-    pub(super) abilities: Abilities,
-    pub(super) guess: Option<Guess>,
-    pub(super) is_guess_wrong: bool,
+    pub(crate) abilities: Abilities,
+    pub(crate) guess: Option<Guess>,
+    pub(crate) is_guess_wrong: bool,
 }
 
 #[derive(Default, Deserialize)]
-pub(super) struct Abilities {
-    pub(super) replicates: bool,
-    pub(super) saves: bool,
-    pub(super) snapshots: bool,
+pub(crate) struct Abilities {
+    pub(crate) replicates: bool,
+    pub(crate) saves: bool,
+    pub(crate) snapshots: bool,
 }
 
 #[derive(Deserialize)]
-pub(super) struct Printed {
+pub(crate) struct Printed {
     /// -1 for a goroutine that belongs to no server.
-    pub(super) server: i64,
-    pub(super) us: u64,
-    pub(super) text: String,
+    pub(crate) server: i64,
+    pub(crate) us: u64,
+    pub(crate) text: String,
 }
 
 #[derive(Serialize)]

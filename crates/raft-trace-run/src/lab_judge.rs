@@ -1,17 +1,32 @@
-//! Decides whether a run of a solution fails. A broken rule that does no harm is only a warning.
+//! Decides whether a run of a course's solution fails, and explains why.
+//!
+//! Only what the course's tests can see makes a seed fail, and none of that depends on a guessed field. A broken rule
+//! that does no harm is only a warning. The guesses are only used to draw the picture and to name causes.
+//!
+//! For its report, a failure is played once more with a journal of which line changes which field. `failures` says
+//! what was seen and where. Only the `detectors` name a `cause`, and only for a line that the run shows breaking a
+//! rule. Both look things up through an `inquiry`, and fill in an `explanation`.
+
+mod cause;
+mod detectors;
+mod explanation;
+mod failures;
+mod inquiry;
+pub(crate) mod stricter;
 
 use command_text::lab_verdict as texts;
 use raft_trace_check::{Change, Fact, Guarantee, History, Role, ServerId, Violation, check};
 
-use super::deadlock::Deadlock;
-use super::explanation::Explanation;
-use super::failures::{harms, stalls, violations};
-use super::inquiry::Inquiry;
-use super::notes::Note;
-use super::protocol::LabRun;
+use self::explanation::Explanation;
+use self::failures::{harms, stalls, violations};
+use self::inquiry::Inquiry;
 use crate::blame::Stall;
-use crate::judge::{Finding, Judged, Judgement, Warning, read, stuck_headline};
+use crate::finding::{Finding, Judged, Judgement, Warning, read};
+use crate::recovery::stuck_headline;
 use crate::server::Error;
+use crate::solution::deadlock::Deadlock;
+use crate::solution::notes::Note;
+use crate::solution::protocol::LabRun;
 use crate::world::{Halt, PlayedRun};
 
 pub(crate) fn judge(played: &PlayedRun, run: &LabRun) -> Result<Judged, Error> {

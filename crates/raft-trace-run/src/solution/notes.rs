@@ -9,15 +9,15 @@ use super::source::Outline;
 
 /// Mirrors `Warning` in `lab/host/protocol.go`.
 #[derive(Deserialize)]
-pub(super) struct Note {
-    pub(super) kind: NoteKind,
-    text: String,
+pub(crate) struct Note {
+    pub(crate) kind: NoteKind,
+    details: Vec<String>,
 }
 
-/// Each comment gives the words of the note's text.
+/// Each comment gives the note's details.
 #[derive(Clone, Copy, Debug, Deserialize)]
 #[serde(rename_all = "snake_case")]
-pub(super) enum NoteKind {
+pub(crate) enum NoteKind {
     /// A field and a position.
     Reused,
     /// An index and a position.
@@ -32,19 +32,18 @@ pub(super) enum NoteKind {
 
 impl Note {
     /// The headline and its place.
-    pub(super) fn describe(&self, outline: &Outline) -> (String, Place) {
-        let text = plain(&self.text);
-        let (first, second) = text.split_once(' ').unwrap_or((&text, ""));
+    pub(crate) fn describe(&self, outline: &Outline) -> (String, Place) {
+        let detail = |slot: usize| self.details.get(slot).map_or("", String::as_str);
         let happened = |position: &str| Place::new(texts::that_happened(), &[position.to_owned()]);
         match self.kind {
-            NoteKind::Reused => (harm::reused_variable(first), happened(second)),
-            NoteKind::Repeat => (harm::applied_twice(first), happened(second)),
-            NoteKind::Members => (harm::ignores_conf_state().to_owned(), happened(&text)),
-            NoteKind::Promise => (texts::broken_promise(first, second), Place::default()),
+            NoteKind::Reused => (harm::reused_variable(plain(detail(0))), happened(detail(1))),
+            NoteKind::Repeat => (harm::applied_twice(detail(0)), happened(detail(1))),
+            NoteKind::Members => (harm::ignores_conf_state().to_owned(), happened(detail(0))),
+            NoteKind::Promise => (texts::broken_promise(detail(0), detail(1)), Place::default()),
             NoteKind::Unexported => {
-                let position = outline.field(&self.text).cloned();
+                let position = outline.field(detail(0)).cloned();
                 (
-                    texts::lowercase_field(&text),
+                    texts::lowercase_field(plain(detail(0))),
                     Place::new(texts::declared(), position.as_slice()),
                 )
             }

@@ -4,13 +4,13 @@ use command_text::harm as texts;
 use raft_trace_check::Role;
 
 use super::Clues;
-use crate::lab::cause::Cause;
-use crate::lab::explanation::Proof;
-use crate::lab::harm::HarmKind;
-use crate::lab::inquiry::Inquiry;
-use crate::lab::journal::{Field, Write};
-use crate::lab::place::Place;
+use crate::lab_judge::cause::Cause;
+use crate::lab_judge::explanation::Proof;
+use crate::lab_judge::inquiry::Inquiry;
 use crate::server::name;
+use crate::solution::harm::HarmKind;
+use crate::solution::journal::{Field, Write};
+use crate::solution::place::Place;
 
 /// A line reads before the start of a compacted log, at an index that can rightly be that old: one that a message or
 /// the service has passed in, or a follower's progress.
@@ -18,7 +18,7 @@ pub(super) fn read_of_compacted_entry(inquiry: Inquiry<'_>, clues: &Clues<'_>) -
     let harm = clues
         .harm
         .filter(|harm| harm.index_out_of_range().is_some_and(|index| index < 0))?;
-    let inputs = harm.inputs(inquiry.run);
+    let inputs = inquiry.inputs(harm);
     let used = |kind| inputs.iter().filter(move |write| write.kind == kind);
     let snapshot = inquiry.at_end(harm.server)?.snapshot;
     if snapshot == 0 || used(Field::Log).all(|log| log.new == 0) || used(Field::Applied).next().is_some() {
@@ -43,7 +43,7 @@ pub(super) fn read_of_former_leader(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> 
         .harm
         .filter(|harm| harm.index_out_of_range().is_some_and(|index| index >= 0))?;
     let server = inquiry.at_end(harm.server)?;
-    let inputs = harm.inputs(inquiry.run);
+    let inputs = inquiry.inputs(harm);
     let is_beyond = |write: &&Write| write.kind == Field::Next && write.index() > server.log.last_index() + 1;
     let next = inputs.iter().copied().find(is_beyond)?;
     let what = texts::read_as_follower(name(harm.server), &next.field, next.new, server.log.last_index());

@@ -4,10 +4,10 @@ use command_text::{lab_causes, lab_code as texts};
 use raft_trace_report::conclusion;
 
 use super::cause::{BlindSpot, Cause};
-use super::place::Place;
-use super::protocol::LabRun;
-use super::source::Outline;
-use crate::judge::timed;
+use crate::finding::timed;
+use crate::solution::place::Place;
+use crate::solution::protocol::LabRun;
+use crate::solution::source::Outline;
 
 #[derive(Default)]
 pub(super) struct Explanation {

@@ -2,9 +2,9 @@
 
 use command_text::lab_verdict as texts;
 
-use super::harm::{Harm, HarmKind};
-use super::protocol::LabRun;
 use crate::script::{FaultScript, StepAction};
+use crate::solution::harm::{Harm, HarmKind};
+use crate::solution::protocol::LabRun;
 
 /// Returns a newline-terminated remark, or an empty string if the course's tests have all of the script's faults.
 pub(crate) fn remark(script: &FaultScript, is_tinykv: bool) -> String {

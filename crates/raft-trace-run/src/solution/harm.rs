@@ -1,38 +1,35 @@
 //! Behavior that the course's tests would reject, as the program reports it.
 
-use std::collections::BTreeSet;
-
 use command_text::{deliveries, harm as texts};
 use raft_trace_check::describe::plain;
 use serde::Deserialize;
 
-use super::journal::Write;
 use super::place::{Focus, Place};
-use super::protocol::LabRun;
-use crate::judge::timed;
+use crate::finding::timed;
 use crate::protocol::short;
 use crate::server::{Error, name};
 
 /// Mirrors `Harm` in `lab/host/protocol.go`.
 #[derive(Default, Deserialize)]
 #[serde(default)]
-pub(super) struct Harm {
-    pub(super) kind: HarmKind,
-    pub(super) server: usize,
-    pub(super) text: String,
-    pub(super) at: Vec<String>,
-    pub(super) this: Delivery,
-    pub(super) other: Delivery,
+pub(crate) struct Harm {
+    pub(crate) kind: HarmKind,
+    pub(crate) server: usize,
+    /// What the headline of this kind quotes, such as a panic's message.
+    details: Vec<String>,
+    pub(crate) at: Vec<String>,
+    pub(crate) this: Delivery,
+    pub(crate) other: Delivery,
     /// Where the skipped entry or snapshot was eventually handed over.
-    pub(super) late_at: Vec<String>,
-    pub(super) is_overtaken: bool,
-    pub(super) senders_differ: bool,
+    pub(crate) late_at: Vec<String>,
+    pub(crate) is_overtaken: bool,
+    pub(crate) senders_differ: bool,
 }
 
 /// [`Harm::headline`] says what each kind means.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Deserialize)]
 #[serde(rename_all = "snake_case")]
-pub(super) enum HarmKind {
+pub(crate) enum HarmKind {
     #[default]
     Panic,
     Exit,
@@ -58,22 +55,22 @@ pub(super) enum HarmKind {
 /// An entry or a snapshot that a server has handed to its state machine, or the snapshot from which it has started.
 #[derive(Default, Deserialize)]
 #[serde(default)]
-pub(super) struct Delivery {
-    pub(super) kind: DeliveryKind,
+pub(crate) struct Delivery {
+    pub(crate) kind: DeliveryKind,
     server: usize,
-    pub(super) us: u64,
-    pub(super) index: i64,
+    pub(crate) us: u64,
+    pub(crate) index: i64,
     command: String,
     /// The index that `Start` has returned for the command, or 0.
     promised: i64,
     at: Vec<String>,
     /// Whether a snapshot has replaced later entries.
-    pub(super) is_outdated: bool,
+    pub(crate) is_outdated: bool,
 }
 
 #[derive(Clone, Copy, Default, PartialEq, Deserialize)]
 #[serde(rename_all = "snake_case")]
-pub(super) enum DeliveryKind {
+pub(crate) enum DeliveryKind {
     #[default]
     Entry,
     Snapshot,
@@ -82,21 +79,25 @@ pub(super) enum DeliveryKind {
 
 impl Harm {
     /// Whether the harm is a panic outside the solution's code.
-    pub(super) fn is_ours(&self) -> bool {
+    pub(crate) fn is_ours(&self) -> bool {
         self.kind == HarmKind::Panic && self.at.is_empty()
     }
 
-    pub(super) fn as_error(&self) -> Error {
-        Error(texts::wrong_signature(short(&self.text)))
+    pub(crate) fn detail(&self, slot: usize) -> &str {
+        self.details.get(slot).map_or("", String::as_str)
     }
 
-    pub(super) fn headline(&self, run: &LabRun) -> String {
+    pub(crate) fn as_error(&self) -> Error {
+        Error(texts::wrong_signature(short(self.detail(0))))
+    }
+
+    pub(crate) fn headline(&self, is_tinykv: bool) -> String {
         let server = name(self.server);
-        let text = short(&self.text);
+        let text = short(self.detail(0));
         let index = self.this.index;
-        let channel = if run.is_tinykv { "CommittedEntries" } else { "applyCh" };
+        let channel = if is_tinykv { "CommittedEntries" } else { "applyCh" };
         let out_of_order = |headline| deliveries::out_of_order(headline, index, self.other.index + 1);
-        let part = |slot| plain(self.text.split('|').nth(slot).unwrap_or_default());
+        let part = |slot| plain(self.detail(slot));
         match self.kind {
             HarmKind::Panic => texts::panics(server, text),
             HarmKind::Exit => texts::exits(server, text),
@@ -121,50 +122,35 @@ impl Harm {
     }
 
     /// The two deliveries that contradict each other, as newline-terminated lines.
-    pub(super) fn deliveries(&self) -> String {
+    pub(crate) fn deliveries(&self) -> String {
         timed(&[self.other.describe(), self.this.describe()])
     }
 
     /// Where the server has stopped.
-    pub(super) fn place(&self) -> Place {
+    pub(crate) fn place(&self) -> Place {
         Place::new(texts::stopped(name(self.server)), &self.at).with_focus(Focus::Panic)
     }
 
     /// The index in a panic such as `index out of range [-2]` or `slice bounds out of range [:7]`.
-    pub(super) fn index_out_of_range(&self) -> Option<i64> {
-        let (_, rest) = self.text.split_once("out of range [")?;
+    pub(crate) fn index_out_of_range(&self) -> Option<i64> {
+        let (_, rest) = self.detail(0).split_once("out of range [")?;
         let index = rest.split([':', ']']).find(|part| !part.is_empty())?;
         // TinyKV's indexes are unsigned, so a negative one has wrapped around.
         index.parse().ok().or(index.parse().ok().map(u64::cast_signed))
     }
-
-    /// Whether the failing line, or a line that has called it, depends on the write's field.
-    pub(super) fn uses(&self, run: &LabRun, write: &Write) -> bool {
-        let frames = run.outline.frames(&self.at);
-        let mut fields = frames.iter().flat_map(|frame| &frame.inputs().fields);
-        fields.any(|field| field == write.name())
-    }
-
-    /// The last write to each field that the harm [`uses`](Harm::uses), newest first.
-    pub(super) fn inputs<'a>(&self, run: &'a LabRun) -> Vec<&'a Write> {
-        let mut fields = BTreeSet::new();
-        let writes = run.journal.before(self.server, u64::MAX);
-        let latest = writes.filter(|write| fields.insert(&write.field));
-        latest.filter(|write| self.uses(run, write)).collect()
-    }
 }
 
 impl Delivery {
-    pub(super) fn is_restart(&self) -> bool {
+    pub(crate) fn is_restart(&self) -> bool {
         self.kind == DeliveryKind::Start && self.us > 0
     }
 
     /// Whether the entry is applied at another index than `Start` has returned for it.
-    pub(super) fn is_misplaced(&self) -> bool {
+    pub(crate) fn is_misplaced(&self) -> bool {
         self.promised != 0 && self.promised != self.index
     }
 
-    pub(super) fn place(&self) -> Place {
+    pub(crate) fn place(&self) -> Place {
         let what = match self.kind {
             DeliveryKind::Snapshot => deliveries::handed_over_snapshot(name(self.server)),
             _ => deliveries::handed_over_entry(name(self.server), self.index),
@@ -207,7 +193,7 @@ mod tests {
             ("runtime error: makeslice: len out of range", None),
         ] {
             let harm = Harm {
-                text: text.to_owned(),
+                details: vec![text.to_owned()],
                 ..Harm::default()
             };
             assert_eq!(harm.index_out_of_range(), index, "{text}");

@@ -3,13 +3,13 @@
 use command_text::{deliveries as texts, lab_code};
 
 use super::Clues;
-use crate::lab::cause::Cause;
-use crate::lab::explanation::Proof;
-use crate::lab::harm::{DeliveryKind, Harm, HarmKind};
-use crate::lab::inquiry::Inquiry;
-use crate::lab::journal::{Field, Write};
-use crate::lab::place::Place;
+use crate::lab_judge::cause::Cause;
+use crate::lab_judge::explanation::Proof;
+use crate::lab_judge::inquiry::Inquiry;
 use crate::server::name;
+use crate::solution::harm::{DeliveryKind, Harm, HarmKind};
+use crate::solution::journal::{Field, Write};
+use crate::solution::place::Place;
 
 /// A save erases the snapshot that a restart or a follower then needs.
 pub(super) fn erased_snapshot(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> Option<Proof> {
@@ -40,7 +40,7 @@ pub(super) fn applied_not_restored(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> O
     let initial = applied(inquiry, harm).last()?;
     let restored = match harm.kind {
         HarmKind::Repeat if harm.other.is_restart() => harm.other.index,
-        HarmKind::Panic if harm.index_out_of_range()? < 0 && harm.uses(inquiry.run, initial) => {
+        HarmKind::Panic if harm.index_out_of_range()? < 0 && inquiry.is_input(harm, initial) => {
             journal
                 .last(harm.server, initial.us, Field::SavedSnapshot)
                 .filter(|save| save.new > 0)?;

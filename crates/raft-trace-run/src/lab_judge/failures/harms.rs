@@ -7,20 +7,20 @@ use raft_trace_check::internal::{Reach, indexes};
 use raft_trace_check::{Mistake, Violation};
 
 use super::{conclude, violations};
-use crate::lab::cause::BlindSpot;
-use crate::lab::detectors::Clues;
-use crate::lab::explanation::Explanation;
-use crate::lab::harm::{Harm, HarmKind};
-use crate::lab::inquiry::Inquiry;
-use crate::lab::journal::{Field, Write};
-use crate::lab::place::Place;
-use crate::lab::stricter;
+use crate::lab_judge::cause::BlindSpot;
+use crate::lab_judge::detectors::Clues;
+use crate::lab_judge::explanation::Explanation;
+use crate::lab_judge::inquiry::Inquiry;
+use crate::lab_judge::stricter;
 use crate::server::name;
+use crate::solution::harm::{Harm, HarmKind};
+use crate::solution::journal::{Field, Write};
+use crate::solution::place::Place;
 
 /// How many of a server's last writes are listed.
 const WRITES_MAX: usize = 4;
 
-pub(in crate::lab) fn explain(inquiry: Inquiry<'_>, harm: &Harm, all: &[Violation]) -> Explanation {
+pub(in crate::lab_judge) fn explain(inquiry: Inquiry<'_>, harm: &Harm, all: &[Violation]) -> Explanation {
     let found = match harm.kind {
         HarmKind::Disagreement => disagreement(inquiry, harm, all),
         HarmKind::Gap | HarmKind::Repeat => disorder(inquiry, harm),
@@ -33,7 +33,7 @@ pub(in crate::lab) fn explain(inquiry: Inquiry<'_>, harm: &Harm, all: &[Violatio
         _ => stop(inquiry, harm),
     };
     Explanation {
-        headline: harm.headline(inquiry.run),
+        headline: harm.headline(inquiry.run.is_tinykv),
         ..found
     }
 }
@@ -139,7 +139,7 @@ fn last_writes<'a>(inquiry: Inquiry<'a>, harm: &Harm) -> Vec<&'a Write> {
         let writes = inquiry.run.journal.before(harm.server, u64::MAX);
         return writes.filter(|write| write.kind == Field::Log).take(2).collect();
     }
-    let mut writes = harm.inputs(inquiry.run);
+    let mut writes = inquiry.inputs(harm);
     writes.retain(|write| match write.kind {
         Field::Term | Field::Vote | Field::Role => false,
         Field::Other => write.name() != "me" && !write.field.contains('['),

@@ -11,7 +11,7 @@ const ACCESSOR_STATEMENTS_MAX: usize = 7;
 
 /// An action of the solution, such as sending a reply, and the code that performed it.
 #[derive(Clone, Default)]
-pub(super) struct Place {
+pub(crate) struct Place {
     what: String,
     /// The call stack, innermost function first. Empty if the place is unknown.
     stack: Vec<String>,
@@ -20,7 +20,7 @@ pub(super) struct Place {
 
 /// Which function on a stack has made the decision, as opposed to a helper that has carried it out.
 #[derive(Clone, Default)]
-pub(super) enum Focus {
+pub(crate) enum Focus {
     /// The innermost function that is more than a setter or a wrapper.
     #[default]
     Statement,
@@ -35,7 +35,7 @@ pub(super) enum Focus {
 
 impl Focus {
     /// Returns the position of the function to focus on.
-    pub(super) fn among(&self, frames: &[Frame<'_>]) -> usize {
+    pub(crate) fn among(&self, frames: &[Frame<'_>]) -> usize {
         let longer_than = |statements| frames.iter().position(|frame| frame.statements() > statements);
         let preferred = match self {
             Focus::Statement => None,
@@ -50,7 +50,7 @@ impl Focus {
 }
 
 impl Place {
-    pub(super) fn new(what: impl Into<String>, stack: &[String]) -> Place {
+    pub(crate) fn new(what: impl Into<String>, stack: &[String]) -> Place {
         Place {
             what: what.into(),
             stack: stack.to_vec(),
@@ -59,7 +59,7 @@ impl Place {
     }
 
     /// Where a field got a value.
-    pub(super) fn of_write(write: &Write) -> Place {
+    pub(crate) fn of_write(write: &Write) -> Place {
         let Write { field, old, new, .. } = write;
         let server = name(write.server);
         let what = match write.is_log {
@@ -71,32 +71,32 @@ impl Place {
         Place::new(what, &write.at)
     }
 
-    pub(super) fn with_focus(self, focus: Focus) -> Place {
+    pub(crate) fn with_focus(self, focus: Focus) -> Place {
         Place { focus, ..self }
     }
 
-    pub(super) fn is_known(&self, outline: &Outline) -> bool {
+    pub(crate) fn is_known(&self, outline: &Outline) -> bool {
         !outline.frames(&self.stack).is_empty()
     }
 
-    pub(super) fn is_at(&self, other: &Place) -> bool {
+    pub(crate) fn is_at(&self, other: &Place) -> bool {
         self.stack == other.stack
     }
 
-    pub(super) fn position(&self, outline: &Outline) -> String {
+    pub(crate) fn position(&self, outline: &Outline) -> String {
         let frames = outline.frames(&self.stack);
         let frame = frames.get(self.focus.among(&frames));
         frame.map(Frame::position).unwrap_or_default()
     }
 
     /// What happened and where, as a newline-terminated line.
-    pub(super) fn line(&self, outline: &Outline) -> String {
+    pub(crate) fn line(&self, outline: &Outline) -> String {
         let frames = outline.frames(&self.stack);
         texts::place(&self.what, chain(&frames, self.focus.among(&frames)))
     }
 
     /// Quotes the code, and names its function if that is not the innermost one.
-    pub(super) fn quote(&self, outline: &Outline, is_marked: bool) -> String {
+    pub(crate) fn quote(&self, outline: &Outline, is_marked: bool) -> String {
         let frames = outline.frames(&self.stack);
         let named = |frame: &Frame<'_>| format!("    {}:\n{}", frame.position(), outline.quote(frame, is_marked));
         match (self.focus.among(&frames), &frames[..]) {

@@ -1,0 +1,57 @@
+//! What a judge can find in a run, and what all judges need to read a run and to list facts.
+
+use raft_trace_check::{Guarantee, Reader, Trace};
+
+/// What is wrong with a server.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Finding {
+    /// The server breaks one of Raft's guarantees.
+    Broken(Guarantee),
+    /// No order of the requests explains the replies.
+    NotLinearizable,
+    /// No leader is elected after the faults end.
+    NoLeader,
+    /// After the faults end, there is a leader, but the logs do not agree or writes fail.
+    NoProgress,
+    /// The server exited, for example with an exception.
+    Stopped,
+    /// The server never stops sending messages.
+    Flood,
+}
+
+pub(crate) struct Judged {
+    pub(crate) failure: Option<Judgement>,
+    pub(crate) warnings: Vec<Warning>,
+}
+
+/// A mistake that has done no harm. Only the first of each kind is shown.
+pub(crate) struct Warning {
+    pub(crate) kind: String,
+    pub(crate) summary: String,
+    pub(crate) text: String,
+}
+
+pub(crate) struct Judgement {
+    pub(crate) finding: Finding,
+    /// Distinguishes a solution's failures that share a [`Finding`].
+    pub(crate) kind: String,
+    pub(crate) at_us: u64,
+    pub(crate) text: String,
+    /// Other mistakes in the run, and remarks. A report shows them first, so that it ends with the finding.
+    pub(crate) asides: String,
+    /// The server that gets a note in the trace, if the trace alone would not show which finding failed the run.
+    pub(crate) noted_at: Option<usize>,
+}
+
+pub(crate) fn read(trace: &str) -> Trace {
+    let mut reader = Reader::default();
+    reader.push(trace.as_bytes());
+    reader.finish()
+}
+
+/// One line for each fact, laid out as in the report of a trace.
+pub(crate) fn timed(facts: &[(u64, String)]) -> String {
+    let line =
+        |(at_us, what): &(u64, String)| format!("{:>6}.{:03} s  {what}\n", at_us / 1_000_000, at_us / 1_000 % 1_000);
+    facts.iter().map(line).collect()
+}

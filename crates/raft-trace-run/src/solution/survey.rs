@@ -1,0 +1,78 @@
+//! What a survey finds out about a solution, and the script that it plays.
+
+use std::collections::BTreeMap;
+
+use serde::{Deserialize, Serialize};
+
+use super::Part;
+use crate::script::{FaultScript, LabConditions, NetworkFaults, ScriptStep, StepAction, StepTarget};
+
+/// The fallback for a solution that fails before its first election. The search then reports that failure.
+pub(crate) const USUAL_TIMEOUT_US: u64 = 400_000;
+
+pub(crate) struct Survey {
+    pub(crate) timeout_us: u64,
+    pub(crate) part: Part,
+    /// `None` while the survey is running.
+    pub(crate) guess: Option<Guess>,
+}
+
+/// Mirrors `guess` in `lab/mit/guess.go`. An empty name means that no field fits.
+#[derive(Clone, Default, Deserialize, Serialize)]
+pub(crate) struct Guess {
+    pub(crate) log: String,
+    pub(crate) offset: String,
+    last: String,
+    pub(crate) commit: String,
+    pub(crate) vote: String,
+    pub(crate) is_offset_unsure: bool,
+    has_indexes: bool,
+    #[serde(default)]
+    pub(crate) rejected: BTreeMap<String, String>,
+}
+
+impl Default for Survey {
+    fn default() -> Survey {
+        Survey {
+            timeout_us: USUAL_TIMEOUT_US,
+            part: Part::A,
+            guess: None,
+        }
+    }
+}
+
+/// A steady stream of writes, during which the leader is replaced and falls behind by more than a snapshot.
+pub(crate) fn script(timeout_us: u64, part: Part) -> FaultScript {
+    let step = |quarters: u64, action| ScriptStep {
+        at_us: timeout_us * quarters / 4,
+        target: StepTarget::Leaders(0),
+        action,
+    };
+    let mut steps = vec![step(30, StepAction::Isolate), step(64, StepAction::Heal)];
+    steps.extend(
+        (16..72)
+            .filter(|_| part > Part::A)
+            .map(|at| step(at, StepAction::Write)),
+    );
+    steps.sort_by_key(|step| step.at_us);
+    FaultScript {
+        seed: 0,
+        servers: 3,
+        timeout_us,
+        network: NetworkFaults {
+            latency_us: (timeout_us / 50 + 1).min(LabConditions::LATENCY_US_MAX),
+            ..NetworkFaults::default()
+        },
+        disk_us: 0,
+        steps,
+        end_us: timeout_us * 20,
+        heals: true,
+        loses_minority: false,
+        tests_commits: false,
+        lab: Some(LabConditions {
+            has_clients: part > Part::A,
+            stalls: false,
+            snapshot_interval: if part == Part::D { 10 } else { 0 },
+        }),
+    }
+}
