@@ -7,6 +7,9 @@ playground_text::texts! {
     misplaced(server) = "{server}'s entries first got out of place", "{server} 的条目开始错位";
     skips(server, channel) = "{server} skips an entry on {channel}", "{server} 在 {channel} 上跳过了条目";
     repeats(server, channel) = "{server} repeats an entry on {channel}", "{server} 在 {channel} 上重复交付了条目";
+    has_no_index(server, channel) =
+        "{server} puts an entry without a valid index on {channel}",
+        "{server} 在 {channel} 上交付了索引无效的条目";
     out_of_order(headline, this, next) =
         "{headline}: it hands over entry {this} when {next} is next",
         "{headline}：应当交付条目 {next}，交付的却是 {this}";

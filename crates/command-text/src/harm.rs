@@ -23,7 +23,7 @@ playground_text::texts! {
         "The solution cannot be tested, probably because a signature differs from the course's: {panic}",
         "无法测试，可能是某个函数的签名与课程要求的不同：{panic}";
     did_that(server) = "{server} did that", "{server} 这样做";
-    stopped(server) = "{server} stopped", "{server} 停止运行";
+    stopped(server) = "{server} stopped", "{server} 出错";
     exits(server, text) = "{server} exits: {text}", "{server} 退出了：{text}";
     loops(server) = "{server} loops forever while it holds a lock", "{server} 持有锁时陷入了死循环";
     cannot_encode(server, text) =

@@ -6,6 +6,9 @@ playground_text::texts! {
     lowered_term =
         "a server goes back to an earlier term, and forgets its vote on the way",
         "节点退回到了更早的任期，同时丢掉了自己投过的票";
+    vote_with_old_term =
+        "a reply carries the term that the server had before the request, so its vote counts for the wrong election",
+        "回复里带的是处理请求之前的旧任期，这张选票因此被算到了另一轮选举上";
     overwritten_vote =
         "a server overwrites its vote even though its term has not changed",
         "任期没有变，节点却改写了已投出的选票";
@@ -28,12 +31,16 @@ playground_text::texts! {
     reads_without_leading =
         "a server that is no longer the leader reads its log at nextIndex. Check the role under the same lock that reads the log",
         "节点已经不是 Leader，却还按 nextIndex 读取日志。检查角色和读取日志应当在同一次加锁内完成";
+    match_not_reset = "a new leader does not reset matchIndex", "节点当选时没有重置 matchIndex";
     heartbeat_beyond_match =
         "a heartbeat carries a commit index beyond the follower's Match, so the follower commits entries that nobody has compared",
         "心跳里的提交位置超过了 Follower 的 Match，Follower 因此提交了未经核对的条目";
     false_acknowledgement =
         "a follower acknowledges an entry that it does not have",
         "Follower 确认了自己并没有的条目";
+    keeps_conflicting_log =
+        "a follower installs a snapshot but keeps a log that conflicts with it. If the log has another term at lastIncludedIndex, all of it must go",
+        "Follower 安装了快照，却保留了与之冲突的日志。如果日志在 lastIncludedIndex 处的任期不同，就必须整个丢弃";
     stabled_not_lowered = "`stabled` is not lowered when entries are overwritten", "覆盖条目时没有调低 `stabled`";
     reads_compacted_entry =
         "a server reads its log at an index that its snapshot has replaced",
@@ -77,6 +84,9 @@ playground_text::texts! {
     rejected_call = "the call does not match the RPC's handler", "这次调用与 RPC 的处理函数不匹配";
 
     unknown(blind_spot) = "  Cause unknown: {blind_spot}.", "  原因不明：{blind_spot}。";
+    interrupted =
+        "the search was interrupted before it could look. Use `--replay` for the whole report",
+        "搜索在查找原因之前被中断。加上 `--replay` 可以看到完整的报告";
     unseen_field(name) =
         "no field was recognized as {name}, so its changes could not be followed",
         "没有识别出哪个字段是 {name}，因此无法跟踪它的变化";
@@ -93,6 +103,6 @@ playground_text::texts! {
         "the run shows what the code did, but not which line should have done more, or how its timers were set",
         "只能看到代码做了什么，看不到哪一行漏做了什么，也看不到计时器是如何设置的";
     unseen_conditions =
-        "no line was seen to break a rule. The run shows where fields changed, but not the conditions that led there",
-        "没有看到哪一行违反了规则。只能看到字段在哪里被修改，看不到执行到那里的条件";
+        "no line was seen to cause this. The run shows where fields changed, but not the conditions that led there",
+        "没有看到是哪一行引起的。只能看到字段在哪里被修改，看不到执行到那里的条件";
 }

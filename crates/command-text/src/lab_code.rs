@@ -4,7 +4,8 @@ playground_text::texts! {
     lab_code;
 
     summary(headline, position) = "{headline} ({position})", "{headline}，见 {position}";
-    answered(sender, kind, fields) = "{sender} answered the {kind} with {fields}", "{sender} 回复 {kind}（{fields}）";
+    answered(sender, kind) = "{sender} answered the {kind}", "{sender} 回复 {kind}";
+    answered_with(sender, kind, fields) = "{sender} answered the {kind} with {fields}", "{sender} 回复 {kind}（{fields}）";
     sent_message(sender) = "{sender} sent the message", "{sender} 发送消息";
     sent(sender, kind) = "{sender} sent the {kind}", "{sender} 发送 {kind}";
     place(what, positions) = "  {what} at {positions}\n", "  {what}的位置：{positions}\n";
@@ -33,6 +34,15 @@ playground_text::texts! {
     led_with_votes(server, term, votes, servers) =
         "{server} took the lead with {votes} of {servers} votes from term {term}, counting its own",
         "{server} 成为 Leader 时，任期 {term} 的 {servers} 张选票里只有 {votes} 张（含自己的一票）";
+    answered_with_term(voter, term, claimed) =
+        "{voter} and the request were both in term {term}, but the reply says term {claimed}",
+        "{voter} 和请求都在任期 {term}，回复里写的却是任期 {claimed}";
+    kept_after_snapshot(server, index, own_term, term, last) =
+        "{server}'s entry {index} was from term {own_term} and the snapshot's from term {term}, but it kept its entries up to {last}",
+        "{server} 的条目 {index} 来自任期 {own_term}，快照的来自任期 {term}，它却保留了直到 {last} 的条目";
+    acknowledged_beyond_log(follower, index, last) =
+        "{follower} accepted a request up to entry {index}, but its log then ended at {last}",
+        "{follower} 接受了直到条目 {index} 的请求，它的日志却只到 {last}";
     compared_logs(voter, own_index, own_term, index, term) =
         "{voter}'s log ends at entry {own_index} from term {own_term}, and the request says entry {index} from term {term}",
         "{voter} 的日志止于任期 {own_term} 的条目 {own_index}，而请求里是任期 {term} 的条目 {index}";

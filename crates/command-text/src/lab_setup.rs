@@ -5,8 +5,8 @@ playground_text::texts! {
 
     no_temporary_folder(error) = "cannot write to the temporary folder: {error}", "无法写入临时目录：{error}";
     download_advice =
-        "\nIt imports a library that Go could not download. Run `go mod download` in its folder while you are online.",
-        "\n代码引用了一个 Go 无法下载的库。请联网后在代码目录里运行 `go mod download`。";
+        "\nIt imports a library that Go could not download. While you are online, run `go mod download` in its folder, or `go mod init` and `go mod tidy` if it has no go.mod.",
+        "\n代码引用了一个 Go 无法下载的库。请联网后在代码目录里运行 `go mod download`；如果没有 go.mod，则运行 `go mod init` 和 `go mod tidy`。";
     does_not_build(lines, advice) = "The solution does not build:{lines}{advice}", "你的代码无法编译：{lines}{advice}";
     old_go(minor, installed) =
         "This command needs Go 1.{minor} or later, but the installed version is older ({installed}). See https://go.dev/dl/",
@@ -58,8 +58,8 @@ playground_text::texts! {
         "The script could not be written to {name}: {error}",
         "脚本无法写入 {name}：{error}";
     seed_zero =
-        "Seed 0 is a gentle run that comes before every search.\n",
-        "种子 0 是每次搜索之前都会先跑的一次温和的运行。\n";
+        "Seed 0 comes before every search, and only isolates one leader for a while.\n",
+        "每次搜索都先跑种子 0，它只把 Leader 暂时隔离一次。\n";
     only_raft(name) =
         "This tests only Raft. None of the code in {name} is run.",
         "只测试 Raft，不会运行 {name} 里的任何代码。";

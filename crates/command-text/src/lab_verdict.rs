@@ -8,11 +8,11 @@ playground_text::texts! {
     reordering = "reordered messages", "消息乱序";
     repeats = "repeated messages", "消息重复";
     pauses = "pauses", "节点暂停";
-    one_way_links = "links that fail in one direction", "单向断开的链路";
-    stalls = "goroutines that are held up", "被延迟的 goroutine";
+    one_way_links = "links that fail in one direction", "链路单向断开";
+    stalls = "goroutines that are held up", "goroutine 延迟";
     stricter(faults) =
         "  Stricter than the course: this run has {faults}. Raft must cope with that, but the course's tests may pass.\n",
-        "  比课程更严格：这次运行用到了{faults}。Raft 应当能应对，但课程的测试可能照样通过。\n";
+        "  比课程更严格：这次运行出现了{faults}。Raft 应当能应对，但课程的测试可能照样通过。\n";
     and = " and ", "、";
     simultaneous_start =
         "  Stricter than the course: here all servers start at the same instant. Its tests start them a moment apart, which can hide this bug.\n",
@@ -34,6 +34,6 @@ playground_text::texts! {
         "字段 {text} 以小写字母开头，gob 既不会发送也不会保存它";
     declared = "It is declared", "声明该字段";
     guess_was_wrong =
-        "  After a snapshot in this run, entries were not at the indexes that Start had returned. Either the solution computes its offset wrongly, or the guessed offset is wrong, so the picture shows no logs.\n",
-        "  这次运行生成快照之后，条目的位置与 Start 返回的索引不符。可能是你的代码算错了偏移，也可能是猜测的 offset 不对，所以图中不显示日志。\n";
+        "  The picture shows no logs, because the guessed offset does not fit them after a snapshot. The guess may be wrong (see `--fields`), or the solution may misplace entries.\n",
+        "  生成快照之后，猜测的 offset 与日志对不上，所以图中不显示日志。可能是猜错了（见 `--fields`），也可能是条目确实放错了位置。\n";
 }

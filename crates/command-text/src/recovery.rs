@@ -25,9 +25,9 @@ playground_text::texts! {
     restless =
         "a candidate does not wait for a new election timeout before it tries again",
         "Candidate 没有等到新的选举超时就再次参选";
-    endless_elections(server, elections, timeouts) =
-        "{server} has started {elections} elections within {timeouts} election timeouts",
-        "{server} 在 {timeouts} 个选举超时内发起了 {elections} 次选举";
+    endless_elections(server, elections, us: u64, timeout_us: u64) =
+        "{server} has started {elections} elections in {us:s} s, although its election timeout was measured at {timeout_us:ms} ms",
+        "{server} 在 {us:s} 秒内发起了 {elections} 次选举，而实测的选举超时是 {timeout_us:ms} ms";
     in_flight(count) = "{count} messages are in flight at once", "同时有 {count} 条消息在途中";
     messages_sent(count) = "the servers have sent {count} messages", "各节点已经发出 {count} 条消息";
     last_message(kind, to, source) = "{kind} to {to}, sent at {source}", "发给 {to} 的 {kind}，发送位置 {source}";

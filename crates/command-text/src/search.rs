@@ -16,8 +16,8 @@ playground_text::texts! {
         "已从 {before} 步精简到 {after} 步；一步可能对应下面的好几行。\n\n{report}";
     needs_no_faults(report) = "No faults are needed for this failure.\n\n{report}", "不注入任何故障也会失败。\n\n{report}";
     needs_only_conditions(report) =
-        "This failure needs only the conditions below.\n\n{report}",
-        "只要有下面这些条件就会失败。\n\n{report}";
+        "This failure needs no crash or partition, only the conditions below.\n\n{report}",
+        "不需要宕机或分区，只要有下面这些条件就会失败。\n\n{report}";
     totals(seeds, seconds, crashes, elections, commits, replies) =
         "Seeds: {seeds}, virtual seconds: {seconds}, crashes: {crashes}, elections: {elections}, commits: {commits}, replies: {replies}.",
         "共 {seeds} 个种子，虚拟时间 {seconds} 秒，宕机 {crashes} 次，选举 {elections} 次，提交 {commits} 次，回复 {replies} 次。";

@@ -8,7 +8,7 @@ use command_text::language::shown;
 use command_text::report as texts;
 use playground_text::{Text, trace as words};
 use raft_trace_check::internal::{TestFailure, withhold_verdict};
-use raft_trace_check::{Cause, History, Problem, Trace, Violation, describe, diagnose, verdict};
+use raft_trace_check::{Cause, History, Problem, Trace, Verdict, Violation, describe, diagnose, verdict};
 
 /// The result of a check, formatted for a terminal.
 #[derive(Debug, Default)]
@@ -35,14 +35,7 @@ pub fn report(trace: &Trace) -> Report {
         let mut verdict = verdict(&run.history);
         violations += verdict.violations.len();
         is_withheld |= withhold_verdict(&run.history, &mut verdict);
-        for first in verdict
-            .violations
-            .iter()
-            .filter(|violation| violation.follows_from.is_none())
-        {
-            add_violation(&run.history, first, &verdict.violations, &mut lines);
-        }
-        lines.extend(verdict.doubts.iter().map(|doubt| indented(&describe::doubt(doubt))));
+        lines.extend(verdict_lines(&run.history, &verdict, |_| None));
         if let Some(TestFailure { event, headline }) = TestFailure::find(&run.history) {
             has_failed = true;
             let step = step_line(&run.history, event as usize, &describe::short(headline));
@@ -67,7 +60,34 @@ pub fn report(trace: &Trace) -> Report {
     Report { text, violations }
 }
 
-fn add_violation(history: &History, violation: &Violation, all: &[Violation], lines: &mut Vec<String>) {
+/// Describes the guarantees that one run breaks. Where the trace can only guess at a violation's cause, `known_cause` can
+/// name it.
+pub fn describe_run(history: &History, known_cause: impl Fn(&Violation) -> Option<String>) -> String {
+    let lines = verdict_lines(history, &verdict(history), known_cause);
+    lines.join("\n").trim().to_owned()
+}
+
+fn verdict_lines(
+    history: &History,
+    verdict: &Verdict,
+    known_cause: impl Fn(&Violation) -> Option<String>,
+) -> Vec<String> {
+    let mut lines = Vec::new();
+    let all = &verdict.violations;
+    for first in all.iter().filter(|violation| violation.follows_from.is_none()) {
+        add_violation(history, first, all, known_cause(first), &mut lines);
+    }
+    lines.extend(verdict.doubts.iter().map(|doubt| indented(&describe::doubt(doubt))));
+    lines
+}
+
+fn add_violation(
+    history: &History,
+    violation: &Violation,
+    all: &[Violation],
+    known_cause: Option<String>,
+    lines: &mut Vec<String>,
+) {
     let names = names(history);
     let guarantee = shown(&describe::guarantee(violation.guarantee)[0]);
     let headline = shown(&describe::headline(&names, violation));
@@ -76,7 +96,10 @@ fn add_violation(history: &History, violation: &Violation, all: &[Violation], li
     let steps = diagnosis.steps.iter();
     lines.extend(steps.map(|(event, what)| step_line(history, *event as usize, &shown(what))));
     let causes: Vec<String> = diagnosis.causes.iter().map(cause_text).collect();
-    lines.extend(conclusion(&causes, diagnosis.shows_mistake));
+    lines.extend(match known_cause {
+        Some(cause) if !diagnosis.shows_mistake => conclusion(&[cause], true),
+        _ => conclusion(&causes, diagnosis.shows_mistake),
+    });
     for later in all
         .iter()
         .filter(|other| other.follows_from == Some(violation.guarantee))

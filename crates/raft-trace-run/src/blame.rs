@@ -4,7 +4,7 @@ use command_text::causes as texts;
 use command_text::language::shown;
 use raft_core::Rule;
 use raft_trace_check::internal::{self, Reach, Scope};
-use raft_trace_check::{Cause, History, Mistake, Role, ServerId, State, Violation};
+use raft_trace_check::{History, Mistake, Role, ServerId, State, Violation};
 use raft_trace_report::{cause_text, conclusion, names, step_line};
 
 use crate::clients::Contradiction;
@@ -14,15 +14,10 @@ use crate::server::name;
 use crate::stall::{self, Evidence, Exchange, Suspect};
 use crate::world::PlayedRun;
 
-/// If the program never saves anything, replaces the violation's cause with that simpler one.
-pub(crate) fn violation(played: &PlayedRun, violation: &Violation, report: String) -> String {
-    match violation.rule {
-        Some(rule @ (Rule::PersistVote | Rule::PersistBeforeAcknowledge)) if never_saves(played) => report.replace(
-            &listed(&[cause_text(&Cause::of(rule))], false),
-            &listed(&[texts::never_saves()], true),
-        ),
-        _ => report,
-    }
+/// A program that never saves anything explains a lost vote or entry more simply than the trace can.
+pub(crate) fn violation(played: &PlayedRun, violation: &Violation) -> Option<String> {
+    let is_lost = matches!(violation.rule, Some(Rule::PersistVote | Rule::PersistBeforeAcknowledge));
+    (is_lost && never_saves(played)).then(|| texts::never_saves().to_owned())
 }
 
 pub(crate) fn wrong_reply(played: &PlayedRun, history: &History, wrong: &Contradiction) -> String {

@@ -2,7 +2,7 @@
 
 use raft_trace_check::internal::TEST_FAILED;
 use raft_trace_check::{History, check};
-use raft_trace_report::report;
+use raft_trace_report::describe_run;
 use serde_json::{Value, json};
 
 use crate::finding::{Finding, Judged, Judgement, read, timed};
@@ -27,14 +27,11 @@ fn first_problem(played: &PlayedRun) -> Result<Option<Judgement>, Error> {
     let empty = History::default();
     let history = trace.runs.first().map_or(&empty, |run| &run.history);
     if let Some(first) = check(history).first() {
-        let text = blame::violation(played, first, report(&trace).text);
-        // Drop the first and last lines, which count events and violations.
-        let lines: Vec<&str> = text.lines().skip(1).collect();
         return Ok(Some(Judgement {
             finding: Finding::Broken(first.guarantee),
             kind: String::new(),
             at_us: history.events()[first.event as usize].at_us,
-            text: lines[..lines.len().saturating_sub(1)].join("\n").trim().to_string(),
+            text: describe_run(history, |violation| blame::violation(played, violation)),
             asides: String::new(),
             noted_at: None,
         }));

@@ -85,12 +85,17 @@ pub(crate) fn judge(played: &PlayedRun, run: &LabRun) -> Result<Judged, Error> {
             };
             Some(judgement(Finding::Flood, "", Some(*server), beneath(text, found)))
         }
-        (_, Some(Halt::Stuck(stuck)), _) => Some(match Deadlock::find(&run.summary.waits) {
-            Some(deadlock) => {
+        (_, Some(Halt::Stuck(stuck)), _) => Some(match (Deadlock::find(&run.summary.waits), &run.summary.misplaced) {
+            (Some(deadlock), _) => {
                 let found = stalls::of_deadlock(inquiry, &deadlock);
                 judgement(Finding::NoProgress, "deadlock", Some(deadlock.server()), found)
             }
-            None => {
+            // Writes do get applied, but a service would never find them.
+            (None, Some(note)) if stuck.has_leader => {
+                let found = stalls::of_misplaced_write(inquiry, note);
+                judgement(Finding::NoProgress, "misplaced", Some(0), found)
+            }
+            (None, _) => {
                 let stall = Stall::of(played, history, stuck);
                 let found = stalls::explain(inquiry, &stall, Some(stuck), &broken);
                 judgement(stuck.finding(), "", Some(0), beneath(&stuck_headline(stuck), found))
@@ -107,8 +112,7 @@ pub(crate) fn judge(played: &PlayedRun, run: &LabRun) -> Result<Judged, Error> {
 /// Lists the other mistakes in a failing run, as newline-terminated lines.
 fn asides(inquiry: Inquiry<'_>, found: &Explanation) -> String {
     let run = inquiry.run;
-    // Only the run that is played for the report has a journal.
-    if run.withholds_hints || run.journal.all().is_empty() {
+    if run.withholds_hints || !run.has_journal {
         return String::new();
     }
     // The cause usually shows many times in a run.

@@ -37,7 +37,7 @@ pub struct Lab {
 pub struct LabOptions {
     /// The last part to test. `None` tests every part that the solution implements.
     pub part: Option<Part>,
-    /// The user's corrections to the guessed fields, keyed by the names in [`FIELDS`].
+    /// The user's corrections to the guessed fields, keyed by the names in [`FIELDS`](crate::lab::FIELDS).
     pub fields: BTreeMap<String, String>,
     /// Whether to switch the solution's `Debug` constant on, and collect what it prints.
     pub debug: bool,

@@ -6,7 +6,9 @@ import (
 	"go/types"
 	"path"
 	"path/filepath"
+	"regexp"
 	"slices"
+	"strings"
 )
 
 // outline is what a report needs to know about the solution's code. It mirrors Outline in src/solution/source.rs.
@@ -23,6 +25,8 @@ type declaration struct {
 	File       string `json:"file"`
 	Function   string `json:"function"`
 	Statements int    `json:"statements"`
+	// IsLockWrapper is set for a function that is meant to return with a lock held.
+	IsLockWrapper bool `json:"is_lock_wrapper,omitempty"`
 	// Lines leaves out blank lines and comments.
 	Lines map[int]*codeLine `json:"lines"`
 }
@@ -56,7 +60,7 @@ func (s *solution) outline() outline {
 func (s *solution) describe(f *file, syntax ast.Decl) declaration {
 	described := declaration{File: f.name, Lines: map[int]*codeLine{}}
 	if function, isFunction := syntax.(*ast.FuncDecl); isFunction {
-		described.Function = function.Name.Name
+		described.Function, described.IsLockWrapper = function.Name.Name, isLockWrapper(function)
 	}
 	lineAt := func(position token.Pos) *codeLine {
 		number := s.positions.PositionFor(position, false).Line
@@ -81,6 +85,22 @@ func (s *solution) describe(f *file, syntax ast.Decl) declaration {
 		return true
 	})
 	return described
+}
+
+var lockerPattern = regexp.MustCompile(`^(?i:[rw]?lock|acquire)|Lock`)
+
+// isLockWrapper goes by the name too, because a function that forgets to unlock has the same shape.
+func isLockWrapper(function *ast.FuncDecl) bool {
+	locks, unlocks := false, false
+	ast.Inspect(function, func(node ast.Node) bool {
+		if selector, isSelector := node.(*ast.SelectorExpr); isSelector {
+			name := strings.ToLower(selector.Sel.Name)
+			locks = locks || name == "lock" || name == "rlock"
+			unlocks = unlocks || strings.Contains(name, "unlock")
+		}
+		return true
+	})
+	return locks && !unlocks && lockerPattern.MatchString(function.Name.Name)
 }
 
 // dataFlow says where a function's variables get their values. It ignores the order of the statements.

@@ -169,7 +169,7 @@ func (c *cluster) complete(reported *answer) *answer {
 }
 
 func (c *cluster) summarize(now int64) *Summary {
-	summary := &Summary{Warnings: warnings}
+	summary := &Summary{Warnings: warnings, Misplaced: misplaced}
 	for _, server := range c.servers {
 		if server != nil && sim.Failed == nil {
 			summary.Waits = append(summary.Waits, server.LongWaits(now-longWait)...)

@@ -89,6 +89,8 @@ type Summary struct {
 	Waits    []sim.Wait `json:"waits,omitempty"`
 	Idle     []sim.Wait `json:"idle,omitempty"`
 	Warnings []Warning  `json:"warnings,omitempty"`
+	// Misplaced is set if the newest applied command was not at the index that Start had returned.
+	Misplaced *Warning `json:"misplaced,omitempty"`
 	// These record which features the run has shown the solution to implement.
 	Replicates bool `json:"replicates"`
 	Saves      bool `json:"saves"`

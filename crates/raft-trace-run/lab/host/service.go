@@ -45,6 +45,8 @@ var (
 	Promises = map[int]Promise{}
 	// firstApplied is indexed by the entry's index.
 	firstApplied = map[int]Delivery{}
+	// misplaced describes the newest applied command, unless it was at the promised index.
+	misplaced *Warning
 )
 
 // Applied returns the last index that the state machine contains.
@@ -91,11 +93,18 @@ func (s *Server) Apply(index int, command any, sent sim.Sent) {
 	default:
 		if s.last = this; !isKnown {
 			firstApplied[index] = this
-		}
-		if this.Promised != 0 && this.Promised != index {
-			Warn("promise", fmt.Sprint(this.Promised), fmt.Sprint(index))
+			checkPromise(this)
 		}
 		s.countProgress(index, command)
+	}
+}
+
+func checkPromise(applied Delivery) {
+	if applied.Promised == applied.Index {
+		misplaced = nil
+	} else if applied.Promised != 0 {
+		misplaced = &Warning{"promise", []string{fmt.Sprint(applied.Promised), fmt.Sprint(applied.Index)}}
+		Warn(misplaced.Kind, misplaced.Details...)
 	}
 }
 

@@ -30,6 +30,8 @@ type guess struct {
 type guesser struct {
 	guess
 	isSurvey, hasCandidates, isContradicted bool
+	// hasReadCompacted is set once the remaining layouts have fitted a log with a snapshot and later entries.
+	hasReadCompacted bool
 	// misplaced counts, for each server, the readings in which an entry was not where Start had promised it.
 	misplaced map[int]int
 	// The likeliest candidates come first.
@@ -148,10 +150,16 @@ func (g *guesser) eliminate(known evidence) {
 		g.checkChoices(known.raft)
 	}
 	fitting := slices.DeleteFunc(slices.Clone(g.logs), func(l logLayout) bool { return !known.allows(l) })
-	if len(fitting) == 0 && len(snapshotIndexes) > 0 {
+	hasLostEntries := len(fitting) == 0 && g.hasReadCompacted && slices.ContainsFunc(g.logs, known.keepsPromises)
+	switch {
+	case hasLostEntries:
+		// The solution has lost entries that it had applied, which says nothing about the layout.
+		return
+	case len(fitting) == 0 && len(snapshotIndexes) > 0:
 		g.IsOffsetUnsure = true
-	} else if !g.IsOffsetUnsure {
+	case !g.IsOffsetUnsure:
 		g.logs = fitting
+		g.hasReadCompacted = g.hasReadCompacted || known.savedSnapshot > 0 && known.applied > known.savedSnapshot
 	}
 	g.votes = slices.DeleteFunc(g.votes, func(vote *path) bool {
 		return known.newVote >= 0 && vote.number(known.raft) != known.newVote
@@ -200,6 +208,11 @@ func (g *guesser) checkChoices(raft reflect.Value) {
 			g.Rejected[role] = "type"
 		}
 	}
+}
+
+func (known evidence) keepsPromises(layout logLayout) bool {
+	_, fitsPromises := layout.read(known.raft, known.savedSnapshot)
+	return fitsPromises
 }
 
 // allows reports whether a layout yields a log that has what the server has started and applied.

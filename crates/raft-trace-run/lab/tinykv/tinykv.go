@@ -204,6 +204,11 @@ func commandOf(entry pb.Entry) int {
 func describe(m *pb.Message) *host.Message {
 	number := func(value uint64) *int { converted := int(value); return &converted }
 	described, ok := &host.Message{Type: m.MsgType.String(), Term: number(m.Term), Fields: host.FieldsOf(m)}, !m.Reject
+	for i, field := range described.Fields {
+		if field.Name == "MsgType" {
+			described.Fields[i].Value = described.Type
+		}
+	}
 	switch m.MsgType {
 	case pb.MessageType_MsgRequestVote:
 		described.Type, described.Index, described.IndexTerm = "RequestVote", number(m.Index), number(m.LogTerm)

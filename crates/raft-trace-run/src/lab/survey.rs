@@ -5,6 +5,7 @@ use raft_trace_check::describe::plain;
 
 use crate::cluster::{RunningCluster, Subject};
 use crate::server::Error;
+use crate::solution::deadlock::Deadlock;
 use crate::solution::harm::HarmKind;
 use crate::solution::survey::{Guess, Survey, USUAL_TIMEOUT_US, script};
 use crate::solution::{Lab, Part};
@@ -31,8 +32,9 @@ pub(super) fn take(lab: &Lab) -> Result<Survey, Error> {
         &script(timeout_us, asked.unwrap_or(written).min(written)),
         &mut cluster,
     ))?;
-    let shows_nothing = played.counts.elections == 0 || matches!(played.halt, Some(Halt::Harm | Halt::Stopped(..)));
+    let has_stopped = matches!(played.halt, Some(Halt::Harm | Halt::Stopped(..)));
     let summary = played.lab.unwrap_or_default().summary;
+    let shows_nothing = played.counts.elections == 0 || has_stopped || Deadlock::find(&summary.waits).is_some();
     let implemented = match summary.abilities {
         // Test everything, so that the search reproduces the failure.
         _ if shows_nothing => written,

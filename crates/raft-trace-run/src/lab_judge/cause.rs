@@ -13,6 +13,7 @@ pub(super) enum Cause {
     /// A mistake that the trace checker has found and named.
     Traced(Text, Option<Rule>),
     LoweredTerm,
+    VoteWithOldTerm,
     ClearedVote,
     OverwrittenVote,
     UnrecordedVote,
@@ -28,6 +29,7 @@ pub(super) enum Cause {
     LoweredCommit,
     FalseAcknowledgement,
     WrongPreviousTerm,
+    KeepsConflictingLog,
     StabledNotLowered,
     ReadsCompactedEntry,
     TwoSenders,
@@ -57,6 +59,8 @@ pub(super) enum BlindSpot {
     LocalVariables,
     Omissions,
     Conditions,
+    /// The failure could not be played again with a journal.
+    Interrupted,
 }
 
 impl Cause {
@@ -70,9 +74,10 @@ impl Cause {
             }
             Cause::ClearedVote => return traced(words::blame_cleared_vote()),
             Cause::MatchTooHigh => return traced(words::blame_match_too_high()),
-            Cause::MatchNotReset => return traced(words::blame_match_not_reset()),
             Cause::StaleReply => return traced(words::blame_stale_reply()),
             Cause::WrongPreviousTerm => command_text::stalls::wrong_previous_term(),
+            Cause::VoteWithOldTerm => texts::vote_with_old_term(),
+            Cause::MatchNotReset => texts::match_not_reset(),
             Cause::LoweredTerm => texts::lowered_term(),
             Cause::OverwrittenVote => texts::overwritten_vote(),
             Cause::UnrecordedVote => texts::unrecorded_vote(),
@@ -84,6 +89,7 @@ impl Cause {
             Cause::ReadsWithoutLeading => texts::reads_without_leading(),
             Cause::HeartbeatBeyondMatch => texts::heartbeat_beyond_match(),
             Cause::FalseAcknowledgement => texts::false_acknowledgement(),
+            Cause::KeepsConflictingLog => texts::keeps_conflicting_log(),
             Cause::StabledNotLowered => texts::stabled_not_lowered(),
             Cause::ReadsCompactedEntry => texts::reads_compacted_entry(),
             Cause::TwoSenders => texts::two_senders(),
@@ -114,6 +120,7 @@ impl BlindSpot {
             BlindSpot::SnapshotData => texts::unseen_snapshot_data().to_owned(),
             BlindSpot::LocalVariables => texts::unseen_local_variables().to_owned(),
             BlindSpot::Omissions => texts::unseen_omissions().to_owned(),
+            BlindSpot::Interrupted => texts::interrupted().to_owned(),
             BlindSpot::Conditions => texts::unseen_conditions().to_owned(),
         }
     }

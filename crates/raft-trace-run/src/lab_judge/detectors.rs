@@ -41,6 +41,7 @@ type Detector = fn(Inquiry<'_>, &Clues<'_>) -> Option<Proof>;
 /// The first proof wins, so a bug comes before the bugs that it can make a correct line appear to have.
 const DETECTORS: &[Detector] = &[
     // Terms and votes.
+    votes::vote_with_old_term,
     votes::lowered_term,
     votes::unsaved_vote,
     votes::vote_not_restored,
@@ -54,11 +55,13 @@ const DETECTORS: &[Detector] = &[
     logs::unsaved_entries,
     logs::request_from_earlier_term,
     logs::needless_removal,
+    logs::kept_conflicting_log,
     commits::unearned_match,
     commits::commit_of_earlier_term,
     commits::heartbeat_beyond_match,
     commits::commit_beyond_request,
     mistakes::traced_mistake,
+    logs::false_acknowledgement,
     logs::wrong_previous_term,
     commits::lowered_commit,
     logs::stabled_not_lowered,

@@ -60,6 +60,11 @@ impl Explanation {
             text += &match &self.conclusion {
                 Some(Conclusion::Proven(proof)) => self.accusation(proof, &run.outline),
                 Some(Conclusion::Unknown(blind_spot)) => {
+                    let blind_spot = if run.has_journal {
+                        *blind_spot
+                    } else {
+                        BlindSpot::Interrupted
+                    };
                     self.sighting(texts::noticed_here(), &run.outline) + &lab_causes::unknown(blind_spot.text())
                 }
                 None => self.sighting("", &run.outline),

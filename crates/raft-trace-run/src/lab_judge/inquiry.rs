@@ -189,8 +189,11 @@ impl<'a> Inquiry<'a> {
             MessageKind::Other => return Place::new(texts::sent_message(sender), &self.stack(flight)),
             kind => return Place::new(texts::sent(sender, format!("{kind:?}")), &self.stack(flight)),
         };
-        let content = self.content(flight).unwrap_or_default();
-        let what = texts::answered(sender, format!("{request:?}"), content);
+        let request = format!("{request:?}");
+        let what = match self.content(flight) {
+            Some(content) => texts::answered_with(sender, request, content),
+            None => texts::answered(sender, request),
+        };
         Place::new(what, &self.stack(flight))
     }
 

@@ -7,7 +7,7 @@ use raft_trace_check::describe::plain;
 use serde::Deserialize;
 
 use super::place::Place;
-use super::source::{Frame, Outline};
+use super::source::Outline;
 use crate::server::name;
 
 /// The functions through which the tester uses a Raft. The other names are those of RPC handlers.
@@ -135,13 +135,8 @@ impl<'a> Deadlock<'a> {
 
 /// Finds where the goroutine that ran `stack` has been waiting since. The place is empty if it is not waiting.
 pub(crate) fn idle_place(idle: &[Wait], server: usize, stack: &[String], outline: &Outline) -> Place {
-    let frames = outline.frames(stack);
-    // Every goroutine that `Make` starts has it on its stack.
-    let is_shared = |frame: &Frame<'_>| {
-        frame.function() != "Make" && frames.iter().any(|other| other.function() == frame.function())
-    };
     let mut stacks = idle.iter().filter(|wait| wait.server == server).map(Wait::stack);
-    let found = stacks.find(|stack| outline.frames(stack).iter().any(is_shared));
+    let found = stacks.find(|waiting| outline.share_function(waiting, stack));
     Place::new(texts::idle_since(name(server)), found.unwrap_or_default())
 }
 

@@ -103,6 +103,7 @@ impl Harm {
             HarmKind::Exit => texts::exits(server, text),
             HarmKind::Loop => texts::loops(server),
             HarmKind::Gap => out_of_order(deliveries::skips(server, channel)),
+            HarmKind::Repeat if index <= 0 => out_of_order(deliveries::has_no_index(server, channel)),
             HarmKind::Repeat => out_of_order(deliveries::repeats(server, channel)),
             HarmKind::Snapshot => match self.other.index {
                 0 => deliveries::damaged_snapshot(server, index, deliveries::data_damaged()),

@@ -127,7 +127,7 @@ impl Journal {
     }
 
     /// The server's writes from its last start until `at_us`, newest first.
-    pub(crate) fn before(&self, server: usize, at_us: u64) -> impl Iterator<Item = &Write> + Clone {
+    pub(crate) fn before(&self, server: usize, at_us: u64) -> impl DoubleEndedIterator<Item = &Write> + Clone {
         self.life(server, at_us)
             .into_iter()
             .rev()

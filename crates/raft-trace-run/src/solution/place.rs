@@ -36,7 +36,7 @@ pub(crate) enum Focus {
 impl Focus {
     /// Returns the position of the function to focus on.
     pub(crate) fn among(&self, frames: &[Frame<'_>]) -> usize {
-        let longer_than = |statements| frames.iter().position(|frame| frame.statements() > statements);
+        let longer_than = |statements| frames.iter().position(|frame| !frame.is_helper(statements));
         let preferred = match self {
             Focus::Statement => None,
             Focus::Panic => longer_than(ACCESSOR_STATEMENTS_MAX),

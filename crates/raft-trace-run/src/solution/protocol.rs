@@ -59,7 +59,8 @@ pub(crate) struct LabRun {
     pub(crate) is_tinykv: bool,
     pub(crate) has_snapshots: bool,
     pub(crate) withholds_hints: bool,
-    /// Empty unless the run is played for a report.
+    /// Whether the run is played for a report. If not, the journal is empty.
+    pub(crate) has_journal: bool,
     pub(crate) journal: Journal,
     pub(crate) outline: Arc<Outline>,
 }
@@ -71,6 +72,8 @@ pub(crate) struct Summary {
     /// Goroutines that have waited a long time for something other than a lock. Empty without a journal.
     pub(crate) idle: Vec<Wait>,
     pub(crate) warnings: Vec<Note>,
+    /// Set if the newest applied command was not at the index that `Start` had returned.
+    pub(crate) misplaced: Option<Note>,
     #[serde(flatten)]
     pub(crate) abilities: Abilities,
     pub(crate) guess: Option<Guess>,
@@ -170,6 +173,7 @@ impl LabProcess {
             run: LabRun {
                 is_tinykv: built.description.is_tinykv,
                 withholds_hints: lab.settings.withholds_hints,
+                has_journal: keeps_journal,
                 journal: Journal::new(
                     lab.survey.guess.clone().unwrap_or_default(),
                     built.description.is_tinykv,

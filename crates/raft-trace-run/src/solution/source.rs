@@ -30,6 +30,8 @@ struct Declaration {
     file: String,
     function: String,
     statements: usize,
+    #[serde(default)]
+    is_lock_wrapper: bool,
     lines: BTreeMap<usize, Inputs>,
 }
 
@@ -63,6 +65,15 @@ impl Outline {
             is_new
         });
         frames
+    }
+
+    /// Whether some function is on both stacks. Every goroutine that `Make` starts has `Make` on its stack, so that one does not count.
+    pub(crate) fn share_function(&self, one: &[String], other: &[String]) -> bool {
+        let others = self.frames(other);
+        let functions = self.frames(one).into_iter().map(|frame| frame.function());
+        functions
+            .filter(|&function| function != "Make")
+            .any(|function| others.iter().any(|frame| frame.function() == function))
     }
 
     /// The innermost positions with their functions, in one line.
@@ -108,9 +119,9 @@ impl<'a> Frame<'a> {
         }
     }
 
-    /// The number of statements in the function.
-    pub(crate) fn statements(&self) -> usize {
-        self.declaration.statements
+    /// Whether the function only wraps a lock, or has at most this many statements.
+    pub(crate) fn is_helper(&self, statements_max: usize) -> bool {
+        self.declaration.is_lock_wrapper || self.declaration.statements <= statements_max
     }
 
     pub(crate) fn inputs(&self) -> &'a Inputs {

@@ -47,7 +47,10 @@ impl Exchange {
             let reply = reply
                 .filter(|reply| reply_kind(kind) == Some(reply.message.kind))
                 .map(|reply| **reply);
-            let key = (from, to, kind as u8, index, reply.map(|reply| reply.message.accepts));
+            let accepts = reply.map(|reply| reply.message.accepts);
+            // A request that gets nowhere grows with the leader's log. An accepted one must not count as a heartbeat.
+            let has_entries = accepts == Some(Some(true)) && request.message.entries > 0;
+            let key = (from, to, kind as u8, index, accepts, has_entries);
             let count = exchanges.get(&key).map_or(0, |exchange: &Exchange| exchange.count) + 1;
             exchanges.insert(key, Exchange { request, reply, count });
         }

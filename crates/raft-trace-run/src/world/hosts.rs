@@ -236,7 +236,8 @@ impl VirtualWorld<'_, '_> {
         let text = command_text::recovery::endless_elections(
             name(server),
             grouped(CAMPAIGNS_MAX),
-            self.now_us.div_ceil(self.script.timeout_us),
+            self.now_us,
+            self.script.timeout_us / 1_000 * 1_000,
         );
         Err(Halt::Flood(server, text, Some(command_text::recovery::restless())))
     }

@@ -9,7 +9,7 @@ use crate::lab_judge::inquiry::Inquiry;
 use crate::server::name;
 use crate::solution::harm::{DeliveryKind, Harm, HarmKind};
 use crate::solution::journal::{Field, Write};
-use crate::solution::place::Place;
+use crate::solution::place::{Focus, Place};
 
 /// A save erases the snapshot that a restart or a follower then needs.
 pub(super) fn erased_snapshot(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> Option<Proof> {
@@ -70,22 +70,40 @@ pub(super) fn overtaken_delivery(_: Inquiry<'_>, clues: &Clues<'_>) -> Option<Pr
 }
 
 /// A snapshot sets the state machine back, so the next entry leaves a gap.
-pub(super) fn outdated_snapshot(_: Inquiry<'_>, clues: &Clues<'_>) -> Option<Proof> {
+pub(super) fn outdated_snapshot(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> Option<Proof> {
     let harm = clues
         .harm
         .filter(|harm| harm.kind == HarmKind::Gap && harm.other.is_outdated)?;
-    Some(Proof::new(Cause::OutdatedSnapshot, harm.other.place()))
+    if !inquiry.run.is_tinykv {
+        return Some(Proof::new(Cause::OutdatedSnapshot, harm.other.place()));
+    }
+    // `Ready` only passes on the snapshot that an earlier step has accepted.
+    let writes = inquiry.run.journal.before(harm.server, harm.other.us);
+    let arrived_us = inquiry.at_us(inquiry.last_snapshot(harm.server)?.ended);
+    let mut step = writes.filter(|write| write.us == arrived_us);
+    let setback = step.rfind(|write| {
+        matches!(write.kind, Field::Commit | Field::Applied) && write.new < write.old || write.removes_entries()
+    })?;
+    // The function that reads the message's snapshot is the one that should have refused it.
+    let focus = Focus::Using(vec!["Snapshot".to_owned()]);
+    Some(Proof::new(
+        Cause::OutdatedSnapshot,
+        Place::of_write(setback).with_focus(focus),
+    ))
 }
 
 /// One write moves the last applied index over exactly the entries that are missing.
 pub(super) fn applied_skips(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> Option<Proof> {
-    let harm = clues.harm.filter(|harm| harm.kind == HarmKind::Gap)?;
+    let harm = clues
+        .harm
+        .filter(|harm| harm.kind == HarmKind::Gap && !harm.other.is_outdated)?;
     let skips = |write: &&Write| !write.is_first && write.old <= harm.other.index && write.new == harm.this.index - 1;
     let write = applied(inquiry, harm).find(skips)?;
     // A restarted server is right to skip to its log's start. It is the snapshot on its disk that is wrong.
     let restarted_at = inquiry.start(harm.server).map(|event| inquiry.after(event).log.base());
     let is_log_start = harm.other.is_restart() && restarted_at.is_none_or(|base| write.index() <= base);
-    (!is_log_start).then(|| Proof::new(Cause::AppliedSkips, Place::of_write(write)))
+    (!is_log_start && !may_follow_short_batch(inquiry, harm, write))
+        .then(|| Proof::new(Cause::AppliedSkips, Place::of_write(write)))
 }
 
 /// A write moves the last applied index back below the repeated entry.
@@ -101,14 +119,36 @@ pub(super) fn entry_after_its_snapshot(inquiry: Inquiry<'_>, clues: &Clues<'_>) 
     if (harm.kind, harm.other.kind) != (HarmKind::Repeat, DeliveryKind::Snapshot) {
         return None;
     }
+    let at_snapshot = applied(inquiry, harm).find(|write| write.us <= harm.other.us);
+    let mut later = applied(inquiry, harm).take_while(|write| write.us > harm.other.us);
     let cause = if harm.senders_differ {
         Cause::SnapshotOvertakes
-    } else if applied(inquiry, harm).map(|write| write.new).max()? < harm.other.index {
+    } else if at_snapshot?.new < harm.this.index && later.all(|write| write.old < write.new) {
         Cause::AppliedBehindSnapshot
     } else {
         return None;
     };
     Some(Proof::new(cause, harm.other.place()))
+}
+
+/// Whether the write only catches up with the commit index, as it should after a batch. If that batch was too short, the
+/// bug is wherever it was collected. The write itself is wrong if the batch had rightly ended at an earlier commit index.
+fn may_follow_short_batch(inquiry: Inquiry<'_>, harm: &Harm, write: &Write) -> bool {
+    let earlier = inquiry.run.journal.before(harm.server, write.us);
+    let commits: Vec<&Write> = earlier.filter(|change| change.kind == Field::Commit).collect();
+    let Some(commit) = commits.first() else {
+        return true;
+    };
+    // A function that installs a snapshot moves both indexes.
+    let writer = write.at.get(..1).unwrap_or_default();
+    let moves_both = commits
+        .iter()
+        .any(|change| change.us == write.us && inquiry.run.outline.share_function(writer, &change.at));
+    let has_rested_at_end = commits
+        .windows(2)
+        .any(|pair| pair[1].new == harm.other.index && pair[1].us < pair[0].us);
+    let is_earlier_batch = write.old < harm.other.index && harm.other.us <= write.us && has_rested_at_end;
+    commit.new == write.new && !moves_both && !is_earlier_batch
 }
 
 /// The writes to the last applied index in the server's current life, newest first.

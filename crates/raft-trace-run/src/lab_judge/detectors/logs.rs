@@ -2,7 +2,8 @@
 
 use command_text::lab_code as texts;
 use raft_core::Rule;
-use raft_trace_check::{Change, Fact, MessageKind, Step};
+use raft_trace_check::internal::indexes;
+use raft_trace_check::{Change, Fact, Flight, MessageKind, Step};
 
 use super::Clues;
 use crate::lab_judge::cause::Cause;
@@ -52,10 +53,85 @@ pub(super) fn needless_removal(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> Optio
     is_needless.then(|| Proof::new(cause, Place::of_write(write)))
 }
 
+/// A follower keeps the entries after a snapshot, although its entry at the snapshot's index was from another term. It
+/// then refuses what follows the snapshot, or the violation involves one of those entries.
+pub(super) fn kept_conflicting_log(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> Option<Proof> {
+    let history = inquiry.history;
+    let refusal = clues
+        .stall
+        .and_then(|stall| stall.exchange.as_ref())
+        .filter(|exchange| exchange.is_refused());
+    let is_involved = |event: u32, index: u64, last: u64| {
+        let is_refused = refusal.is_some_and(|exchange| {
+            let request = exchange.request.message;
+            (request.to, request.index) == (Some(inquiry.id(event)), Some(index))
+        });
+        let is_violated = clues.violation.is_some_and(|violation| {
+            let steps = violation.steps();
+            indexes(violation).is_some_and(|wrong| (index + 1..=last).contains(wrong.start()))
+                && steps
+                    .iter()
+                    .any(|step| step.server == inquiry.id(event) && step.event >= event)
+        });
+        is_refused || is_violated
+    };
+    let mut snapshots = history
+        .messages()
+        .iter()
+        .filter(|flight| flight.arrived && flight.message.kind == MessageKind::InstallSnapshot);
+    snapshots.find_map(|flight| {
+        let (event, index, term) = (flight.ended, flight.message.index?, flight.message.index_term?);
+        let (before, after) = (inquiry.before(event), inquiry.after(event));
+        let own_term = history.entry(before.log.get(index)?).term?;
+        let last = before.log.last_index();
+        let is_kept = after.snapshot == index && last > index && inquiry.shares(&after, &before, last)?;
+        let write = inquiry
+            .log_write(event)
+            .filter(|write| write.us == inquiry.at_us(event))?;
+        let what = texts::kept_after_snapshot(inquiry.name(event), index, own_term, term, last);
+        let proof = Proof::new(Cause::KeepsConflictingLog, Place::of_write(write));
+        (own_term != term && is_kept && is_involved(event, index, last)).then(|| proof.with_evidence(write.us, what))
+    })
+}
+
+/// A follower keeps refusing what follows an entry that it has acknowledged to this leader, but did not have.
+pub(super) fn false_acknowledgement(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> Option<Proof> {
+    let refused = clues
+        .stall?
+        .exchange
+        .as_ref()
+        .filter(|exchange| exchange.is_refused())?
+        .request;
+    let wanted = (
+        MessageKind::AppendEntriesReply,
+        Some(true),
+        refused.message.to,
+        refused.message.term,
+    );
+    let replies = inquiry.inbox(refused.sent?);
+    let mut accepted =
+        replies.filter(|Flight { message, .. }| (message.kind, message.accepts, message.from, message.term) == wanted);
+    accepted.find_map(|reply| {
+        let (sent, index) = (reply.sent?, reply.message.index?);
+        let (request, last) = (
+            inquiry.last_request(sent)?.message,
+            inquiry.after(sent).log.last_index(),
+        );
+        // Accepting a request whose previous entry is missing is another bug, which the trace checker finds.
+        let has_dropped_entries = request.index? <= last && last < index;
+        let what = texts::acknowledged_beyond_log(inquiry.name(sent), index, last);
+        let proof = Proof::new(Cause::FalseAcknowledgement, inquiry.place(reply));
+        (has_dropped_entries && refused.message.index == Some(index))
+            .then(|| proof.with_evidence(inquiry.at_us(sent), what))
+    })
+}
+
 /// A leader keeps sending a request that contradicts its own log.
 pub(super) fn wrong_previous_term(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> Option<Proof> {
     let request = inquiry.sent(clues.stall?.shows_only(Suspect::WrongPreviousTerm)?)?;
-    Some(Proof::new(Cause::WrongPreviousTerm, inquiry.place(request)))
+    // The term of the snapshot's last entry is only inferred. The line that stored it may be the one at fault.
+    let is_in_log = request.message.index? > inquiry.after(request.sent?).snapshot;
+    is_in_log.then(|| Proof::new(Cause::WrongPreviousTerm, inquiry.place(request)))
 }
 
 /// A TinyKV follower overwrites an entry, but `stabled` goes on saying that the storage has it.

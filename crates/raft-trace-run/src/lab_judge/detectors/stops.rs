@@ -21,7 +21,9 @@ pub(super) fn read_of_compacted_entry(inquiry: Inquiry<'_>, clues: &Clues<'_>) -
     let inputs = inquiry.inputs(harm);
     let used = |kind| inputs.iter().filter(move |write| write.kind == kind);
     let snapshot = inquiry.at_end(harm.server)?.snapshot;
-    if snapshot == 0 || used(Field::Log).all(|log| log.new == 0) || used(Field::Applied).next().is_some() {
+    // The end of an empty log is at -1, too.
+    let may_read_end = |log: &&Write| log.new == 0 && harm.index_out_of_range() == Some(-1);
+    if snapshot == 0 || used(Field::Log).all(may_read_end) || used(Field::Applied).next().is_some() {
         return None;
     }
     let is_progress = used(Field::Next).chain(used(Field::Match)).next().is_some();

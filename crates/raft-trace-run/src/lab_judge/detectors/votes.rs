@@ -2,7 +2,7 @@
 
 use command_text::lab_code as texts;
 use raft_core::Rule;
-use raft_trace_check::{Change, Fact, Step};
+use raft_trace_check::{Change, Fact, MessageKind, Step};
 
 use super::Clues;
 use crate::lab_judge::cause::Cause;
@@ -10,6 +10,20 @@ use crate::lab_judge::explanation::Proof;
 use crate::lab_judge::inquiry::Inquiry;
 use crate::solution::journal::{Field, Write};
 use crate::solution::place::Place;
+
+/// A TinyKV vote only looks like a second one, because its reply carries an earlier term than the request and the voter have.
+pub(super) fn vote_with_old_term(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> Option<Proof> {
+    let reply = inquiry.ballot(&DoubleVote::find(inquiry, clues)?.second)?;
+    let (sent, claimed) = (reply.sent?, reply.message.term?);
+    let requests = inquiry
+        .inbox(sent)
+        .filter(|flight| flight.message.kind == MessageKind::RequestVote && flight.message.from == reply.message.to);
+    let asked = requests.max_by_key(|flight| flight.ended)?.message.term?;
+    let what = texts::answered_with_term(inquiry.name(sent), asked, claimed);
+    let proof = Proof::new(Cause::VoteWithOldTerm, inquiry.place(reply));
+    (claimed < asked && inquiry.after(sent).term == Some(asked) && inquiry.run.is_tinykv)
+        .then(|| proof.with_evidence(inquiry.at_us(sent), what))
+}
 
 /// Between the two votes, a line lowers the term.
 pub(super) fn lowered_term(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> Option<Proof> {
@@ -84,12 +98,8 @@ pub(super) fn replaced_vote(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> Option<P
     // If the field is never empty, another one says whether it counts.
     let mut writes = inquiry.run.journal.all().iter();
     writes.find(|write| write.field == record.field && votes.is_empty(write))?;
-    let granting = outline.frames(&inquiry.stack(inquiry.ballot(&votes.second)?));
-    let changing = outline.frames(&change.at);
-    let is_second_vote = change.us == votes.second_us
-        && changing
-            .iter()
-            .any(|frame| granting.iter().any(|other| other.function() == frame.function()));
+    let granting = inquiry.stack(inquiry.ballot(&votes.second)?);
+    let is_second_vote = change.us == votes.second_us && outline.share_function(&change.at, &granting);
     let cause = match is_second_vote {
         true => Cause::Breaks(Rule::OneVotePerTerm),
         false => Cause::OverwrittenVote,

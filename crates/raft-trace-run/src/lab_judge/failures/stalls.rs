@@ -16,6 +16,7 @@ use crate::recovery::Stuck;
 use crate::server::name;
 use crate::solution::deadlock::{Deadlock, idle_place};
 use crate::solution::journal::{Field, Write};
+use crate::solution::notes::Note;
 use crate::solution::place::Place;
 use crate::stall::{Exchange, Suspect};
 
@@ -29,6 +30,20 @@ pub(in crate::lab_judge) fn of_deadlock(inquiry: Inquiry<'_>, deadlock: &Deadloc
         observations: deadlock.describe(&inquiry.run.outline),
         places: vec![deadlock.place()],
         conclusion: Some(conclude(inquiry, &clues, BlindSpot::Omissions)),
+        ..Explanation::default()
+    }
+}
+
+/// A cluster whose writes are applied at other indexes than `Start` has returned.
+pub(in crate::lab_judge) fn of_misplaced_write(inquiry: Inquiry<'_>, note: &Note) -> Explanation {
+    let run = inquiry.run;
+    let end = inquiry.history.state(inquiry.history.events().len());
+    let leader = end.servers().iter().position(|server| server.role == Role::Leader);
+    let append = leader.and_then(|leader| run.journal.last(leader, inquiry.end_us, Field::Log));
+    Explanation {
+        headline: note.describe(&run.outline).0,
+        places: Vec::from_iter(append.map(Place::of_write)),
+        conclusion: Some(Conclusion::Unknown(BlindSpot::LocalVariables)),
         ..Explanation::default()
     }
 }

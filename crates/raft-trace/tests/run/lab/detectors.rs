@@ -3,6 +3,11 @@
 use super::reports::planted;
 
 planted! {
+    vote_with_old_term_in_a_lab: TinyKv {
+        "raft.go": "if m.Term > r.Term {" => "before := r.Term\nif m.Term > r.Term {",
+        "raft.go": "Reject: !grants})" => "Reject: !grants})\nif before > 0 {\nr.msgs[len(r.msgs)-1].Term = before\n}",
+    } proven("", &["Reject=false", "but the reply says term"], "the wrong election", "Reject: !grants");
+
     lowered_term_in_a_lab: Polling {
         "raft.go": "lastTerm :="
             => "if args.Term < rf.term && !rf.isLeader {\nrf.term, rf.votedFor = args.Term, -1\nrf.persist()\n}\nlastTerm :=",
@@ -34,6 +39,11 @@ planted! {
         "raft.go": "rf.postpone() // a heartbeat" => "rf.postpone()\nrf.votedFor = -1",
     } proven("", &["in AppendEntries"], "clears its vote", "rf.votedFor = -1");
 
+    replaced_vote_by_another_server_in_a_lab: Polling {
+        "raft.go": "rf.votedFor == args.Candidate)" => "rf.votedFor == len(rf.peers))",
+        "raft.go": "rf.postpone() // a heartbeat" => "rf.postpone()\nrf.votedFor = len(rf.peers)",
+    } proven("", &["in AppendEntries"], "overwrites its vote", "rf.votedFor = len(rf.peers)");
+
     new_term_on_winning_in_a_lab: Polling {
         "raft.go": "func (rf *Raft) lead() {" => "func (rf *Raft) lead() {\nrf.term++\nrf.persist()",
     } proven("", &[], "changes its term when it wins", "rf.term++");
@@ -46,6 +56,10 @@ planted! {
         "raft.go": "rf.sees(reply.Term) && rf.term == args.Term && reply" => "reply",
         "raft.go": "Success" => "WasGranted",
     } proven("", &["Two leaders in term"], "(rule match-vote-term)", "rf.lead()");
+
+    too_few_votes_for_a_wrong_majority_in_a_lab: Polling {
+        "raft.go": "votes == len(rf.peers)/2+1" => "votes == max(2, len(rf.peers)/2)",
+    } proven("--servers 5", &["with 2 of 5 votes"], "no majority has voted", "rf.lead()");
 
     request_of_non_leader_in_a_lab: Polling {
         "raft.go": "if !rf.isLeader {" => "if rf.next == nil || rf.next[peer] > rf.last()+1 {",
@@ -76,10 +90,25 @@ planted! {
         "raft.go": "index > rf.base && rf.termAt(index) != added.Term" => "index > rf.base && added.Term > 0",
     } proven("", &[], "(rule truncate-only-on-conflict)", "rf.log = append(");
 
+    kept_conflicting_log_in_a_lab: Polling {
+        "raft.go": " && rf.termAt(index) == args.LastIncludedTerm" => "",
+    } proven("", &["but it kept its entries"], "keeps a log that conflicts", "rf.log = rf.log[index-rf.base:]");
+
     unearned_match_in_a_lab: Polling {
         "raft.go": "rf.next = append(rf.next, rf.last()+1)"
             => "rf.next = append(rf.next, rf.last()+1)\nrf.match[len(rf.next)-1] = rf.last()",
     } proven("", &["in lead"], "matchIndex higher", "rf.match[len(rf.next)-1] = rf.last()");
+
+    unearned_match_from_before_the_election_in_a_lab: Polling {
+        "raft.go": "rf.next, rf.match = true, nil, make([]int, len(rf.peers))" => "rf.next = true, nil",
+        "raft.go": "rf.run()" => "for range peers {\nrf.match = append(rf.match, rf.last())\n}\nrf.run()",
+    } proven("", &["became the leader"], "does not reset matchIndex", "rf.lead()");
+
+    /// The seeds before these do not delay a reply for long enough.
+    unearned_match_from_a_stale_reply_in_a_lab: Polling {
+        "raft.go": "!rf.sees(reply.Term) || rf.term != term:" => "!rf.sees(reply.Term) && !reply.Success || term == 0:",
+        "raft.go": "entry{rf.term, command})" => "entry{rf.term, command})\nrf.eachPeer(rf.replicate)",
+    } proven("--from 390", &["had acknowledged only"], "reply from an earlier term", "rf.match[peer], rf.next[peer] = last");
 
     unearned_match_behind_a_heartbeat_in_a_lab: TinyKv {
         "../proto/pkg/eraftpb/eraftpb.go": "MessageType_MsgSnapshot"
@@ -138,6 +167,15 @@ planted! {
         "raft.go": "rf.isLeader = term, -1, false" => "rf.isLeader = term, -1, rf.isLeader",
     } proven("", &["in sees"], "does not become a follower", "rf.isLeader = term");
 
+    traced_mistake_in_a_reply_in_a_lab: Polling {
+        "raft.go": "rf.termAt(previous) != args.PrevLogTerm {" => "rf.termAt(previous) != args.PrevLogTerm {\nreply.Success = previous > rf.last()",
+    } proven("", &["Success=true"], "(rule check-previous-entry)", "reply.Success = previous");
+
+    false_acknowledgement_in_a_lab: Polling {
+        "raft.go": "args.Entries[i:]...)" => "args.Entries[i:i+1]...)",
+        "raft.go": "rf.commitIndex < previous+len(args.Entries)" => "rf.commitIndex < min(rf.last(), previous+len(args.Entries))",
+    } proven("", &["its log then ended at"], "acknowledges an entry that it does not have", "reply.Success = true");
+
     wrong_previous_term_in_a_lab: Polling {
         "raft.go": "rf.termAt(previous), rf.commitIndex" => "min(previous, 1) * rf.term, rf.commitIndex",
     } proven("--part B", &["claims term"], "prevLogTerm is not the term", "Call(method");
@@ -165,6 +203,19 @@ planted! {
         "style.go": "rf.deliver(messages)" => "go rf.deliver(messages)",
     } proven("", &["skips an entry on applyCh"], "two goroutines send on applyCh", "go rf.deliver(messages)");
 
+    overtaken_delivery_by_one_goroutine_in_a_lab: Polling {
+        "raft.go": "messages = append(messages, ApplyMsg{CommandValid: true, Command: command, CommandIndex: rf.lastApplied})"
+            => "messages = append([]ApplyMsg{{CommandValid: true, Command: command, CommandIndex: rf.lastApplied}}, messages...)",
+    } proven("", &["skips an entry on applyCh"], "that precede them", "rf.");
+
+    outdated_snapshot_in_tinykv_in_a_lab: TinyKv {
+        "raft.go": "case snapshot.Index <= r.Commit:" => "case false:",
+        "raft.go": "case snapshot.Index <= r.last().Index &&" => "case false &&",
+        "raft.go": "r.Commit, r.Applied, r.stabled = snapshot.Index, snapshot.Index, snapshot.Index"
+            => "r.log = append(r.log, kept...)\nr.Commit, r.Applied, r.stabled = max(r.Commit, snapshot.Index), max(r.Applied, snapshot.Index), snapshot.Index",
+        "raft.go": "r.log, r.pending =" => "var kept []pb.Entry\nif r.log[0].Index <= snapshot.Index && snapshot.Index < r.Commit {\nkept = r.from(snapshot.Index + 1)\n} else if snapshot.Index <= r.Commit {\nbreak\n}\nr.log, r.pending =",
+    } proven("", &["in handleSnapshot"], "later entries have already been applied", "r.log, r.pending =");
+
     outdated_snapshot_in_a_lab: Conditions {
         "raft.go": "if !reply.Success ||"
             => "if index < rf.lastApplied {\ngo rf.deliver([]ApplyMsg{{SnapshotValid: true, Snapshot: args.Data, SnapshotIndex: index}})\n}\nif !reply.Success ||",
@@ -174,6 +225,12 @@ planted! {
         "raft.go": "rf.snapshot = index, index, args.Data"
             => "rf.snapshot, rf.lastApplied = index, index, args.Data, index",
     } proven("", &["skips an entry on applyCh", "in InstallSnapshot"], "moves past entries", "rf.lastApplied = index");
+
+    /// The commit index rises while the applier hands over a batch without the lock.
+    applied_skips_after_a_batch_in_a_lab: Conditions {
+        "style.go": "messages = rf.takeCommitted(); return" => "from := rf.lastApplied; messages = rf.takeCommitted(); rf.lastApplied = from; return",
+        "style.go": "rf.deliver(messages)" => "rf.deliver(messages)\ntime.Sleep(time.Millisecond)\nrf.mu.Lock()\nrf.lastApplied = rf.commitIndex\nrf.mu.Unlock()",
+    } proven("", &["skips an entry on applyCh"], "moves past entries", "rf.lastApplied = rf.commitIndex");
 
     applied_skips_in_tinykv_in_a_lab: TinyKv {
         "raft.go": "r.pending, r.msgs}" => "pb.Snapshot{}, r.msgs}",
@@ -188,6 +245,13 @@ planted! {
         "raft.go": "rf.log = rf.log[index-rf.base:]\n"
             => "go rf.deliver([]ApplyMsg{{SnapshotValid: true, Snapshot: args.Data, SnapshotIndex: index}})\nreturn\n",
     } proven("", &["repeats an entry on applyCh", "in InstallSnapshot"], "that the snapshot covers", "go rf.deliver(");
+
+    entry_after_its_snapshot_from_one_goroutine_in_a_lab: Conditions {
+        "raft.go": "snapshot []byte\n" => "snapshot []byte\npending []ApplyMsg\n",
+        "raft.go": "rf.log = rf.log[index-rf.base:]\n"
+            => "rf.pending = []ApplyMsg{{SnapshotValid: true, Snapshot: args.Data, SnapshotIndex: index}}\nreturn\n",
+        "raft.go": "if rf.lastApplied < rf.base {" => "messages, rf.pending = rf.pending, nil\nif rf.lastApplied < rf.base {",
+    } proven("", &["repeats an entry on applyCh"], "without moving the last applied index", "rf.deliver(");
 
     read_of_compacted_entry_in_a_lab: Conditions {
         "raft.go": " || index <= rf.commitIndex" => "",
@@ -213,6 +277,27 @@ planted! {
         "style.go": "go every(100," => "time.AfterFunc(time.Second, func() { rf.mu.Lock() })\ngo every(100,",
     } proven("", &["Deadlock on S", "waits for a lock at style.go:20", "taken at style.go:27 in run by a goroutine that has ended"],
         "without releasing the lock", "rf.mu.Lock()");
+
+    leaked_lock_behind_a_wrapper_in_a_lab: Polling {
+        "style.go": "func every(" => "func (rf *Raft) lock(who string) {\ndebugf(\"%s waits\", who)\nrf.mu.Lock()\ndebugf(\"%s has the lock\", who)\ndebugf(\"\")\n}\n\nfunc every(",
+        "raft.go": "(index, term int, isLeader bool) {" => "(index, term int, isLeader bool) {\nrf.lock(\"Start\")\nif !rf.isLeader {\nreturn\n}\nrf.mu.Unlock()",
+    } proven("", &["Deadlock on S"], "without releasing the lock", "rf.lock(\"Start\")");
+
+    /// The survey must not take this for a `Start` that has not been written yet.
+    wait_under_lock_behind_a_wrapper_in_a_lab: Polling {
+        "style.go": "func every(" => "func (rf *Raft) lock(who string) {\ndebugf(\"%s waits\", who)\nrf.mu.Lock()\ndebugf(\"%s has the lock\", who)\ndebugf(\"\")\n}\n\nfunc every(",
+        "raft.go": "(index, term int, isLeader bool) {" => "(index, term int, isLeader bool) {\nrf.lock(\"Start\")\nrf.GetState()\nrf.mu.Unlock()",
+    } proven("", &["Deadlock on S"], "takes a lock that it already holds", "rf.GetState()");
+
+    wait_under_lock_for_another_lock_in_a_lab: Polling {
+        "style.go": "struct{ mu sync.Mutex }" => "struct{ mu, other sync.Mutex }",
+        "style.go": "rf.deliver(messages)" => "rf.other.Lock()\nrf.deliver(messages)\ntime.Sleep(time.Millisecond)\nrf.GetState()\nrf.other.Unlock()",
+        "raft.go": "rf.commit(last)" => "rf.other.Lock()\nrf.commit(last)\nrf.other.Unlock()",
+    } proven("", &["Deadlock on S"], "each other's locks", "rf.");
+
+    wait_under_lock_for_a_channel_in_a_lab: Polling {
+        "raft.go": "rf.commit(last)" => "<-make(chan bool)",
+    } proven("", &["Deadlock on S"], "waits while it holds the lock", "<-make(chan bool)");
 
     wait_under_lock_for_the_same_lock_in_a_lab: Conditions {
         "raft.go": "rf.commit(last)" => "rf.GetState()",

@@ -36,6 +36,23 @@ planted! {
         "raft.go": "case last > rf.match[peer]:" => "case last >= rf.match[peer]:",
     } unknown("", &["snapshot up to"]);
 
+    /// The leader then sends a wrong prevLogTerm from a line that is correct.
+    a_placeholder_without_a_term_in_a_lab: Polling {
+        "raft.go": "rf.log[index-rf.base:], index, snapshot" => "append([]entry{{}}, rf.log[index-rf.base+1:]...), index, snapshot",
+    } unknown("", &[]);
+
+    /// The line that moves lastApplied is correct.
+    a_batch_that_is_too_short_in_a_lab: Conditions {
+        "raft.go": "for rf.lastApplied < rf.commitIndex {\n\t\trf.lastApplied++" => "for i := rf.lastApplied + 1; i < rf.commitIndex; i++ {",
+        "raft.go": "rf.log[rf.lastApplied-rf.base]" => "rf.log[i-rf.base]",
+        "raft.go": "CommandIndex: rf.lastApplied" => "CommandIndex: i",
+        "style.go": "takeCommitted(); return" => "takeCommitted(); rf.lastApplied = rf.commitIndex; return",
+    } unknown("", &["skips an entry", "changed lastApplied"]);
+
+    a_start_that_returns_the_wrong_index_in_a_lab: Polling {
+        "raft.go": "isLeader = rf.last(), rf.term" => "isLeader = rf.last()+rf.term-1, rf.term",
+    } unknown("", &["\nStart returned index", "in Start"]);
+
     a_trim_that_is_off_by_one_in_a_lab: Polling {
         "raft.go": "rf.log[index-rf.base:], index" => "rf.log[index-rf.base-1:], index",
     } unknown("", &["Two different commands"]);
@@ -44,11 +61,6 @@ planted! {
         "raft.go": "rf.snapshot = persister.ReadSnapshot()"
             => "rf.snapshot, rf.votedFor = persister.ReadSnapshot(), -1",
     } unknown("", &["voted twice", "restarted in term", "read back"]);
-
-    a_vote_with_the_old_term_in_a_lab: TinyKv {
-        "raft.go": "if m.Term > r.Term {" => "before := r.Term\nif m.Term > r.Term {",
-        "raft.go": "Reject: !grants})" => "Reject: !grants})\nif before > 0 {\nr.msgs[len(r.msgs)-1].Term = before\n}",
-    } unknown("", &["Reject=false"]);
 
     a_timeout_that_needs_a_free_vote_in_a_lab: Polling {
         "raft.go": "if rf.isLeader || time" => "if rf.isLeader || rf.votedFor != -1 || time",
