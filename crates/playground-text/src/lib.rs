@@ -37,7 +37,7 @@ pub use locale::{Locale, ServerNames};
 #[cfg(not(target_family = "wasm"))]
 pub use table::{SCRIPT_TOPICS, all, missing, names, table};
 pub use table::{install, is_installed};
-pub use text::{Arg, Text, shortened};
+pub use text::{Arg, Text, grouped, shortened};
 pub use translation::Translation;
 #[cfg(not(target_family = "wasm"))]
 pub use usage::unused;

@@ -7,6 +7,7 @@ use playground_text::{Text, failures, hints, mistakes};
 use raft_core::Body;
 
 use crate::tally::EventTally;
+use playground_text::grouped;
 use raft_sim::{MessageId, Packet, World};
 
 const STEPS_MAX: u64 = 1_000_000;
@@ -90,14 +91,4 @@ fn name<C>(body: &Body<C>) -> Text {
         Body::InstallSnapshotReply { .. } => failures::snapshot_replies(),
         _ => failures::election_messages(),
     }
-}
-
-/// Formats a number with thousands separators, as in 1,000,000.
-fn grouped(number: u64) -> String {
-    let digits = number.to_string();
-    let needs_comma = |at: usize| at > 0 && (digits.len() - at).is_multiple_of(3);
-    let chars = digits.chars().enumerate();
-    chars
-        .flat_map(|(at, digit)| needs_comma(at).then_some(',').into_iter().chain([digit]))
-        .collect()
 }

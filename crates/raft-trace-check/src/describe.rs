@@ -5,10 +5,11 @@ use std::rc::Rc;
 use playground_text::{Text, properties, trace as words};
 use raft_core::Rule;
 
-pub use crate::quote::{grouped, plain, short};
+pub use crate::quote::{plain, short};
 use crate::{
     Doubt, EntryId, Fact, Guarantee, History, Problem, ServerId, Skipped, Step, Violation, Vote, field_aliases,
 };
+pub use playground_text::grouped;
 
 /// The name of a guarantee, and what it says.
 pub fn guarantee(guarantee: Guarantee) -> [Text; 2] {

@@ -4,7 +4,7 @@ use std::fmt;
 
 use playground_text::{Lang, Text, trace as words};
 
-use crate::quote::grouped;
+use playground_text::grouped;
 
 const MB: usize = 1_000_000;
 

@@ -1,4 +1,4 @@
-//! Formats a file's texts and numbers for a message.
+//! Formats a file's texts for a message.
 
 use playground_text::shortened;
 
@@ -23,17 +23,4 @@ pub fn plain(text: &str) -> String {
         true => format!("\u{2068}{plain}\u{2069}"),
         false => plain,
     }
-}
-
-/// Formats a number with thousands separators, as in `18,204`.
-pub fn grouped(number: u64) -> String {
-    let digits = number.to_string();
-    let mut text = String::new();
-    for (offset, digit) in digits.chars().enumerate() {
-        if offset > 0 && (digits.len() - offset).is_multiple_of(3) {
-            text.push(',');
-        }
-        text.push(digit);
-    }
-    text
 }

@@ -7,6 +7,7 @@ use raft_core::ElectionStyle;
 use super::bound::Bound;
 use super::catalogue::{NeededRule, bounds, large_bounds, needed_rules};
 use super::run::{Exploration, Explored, SearchOrder, run};
+use playground_text::grouped;
 
 /// Runs everything; the large bounds only if `is_large`. Returns whether all results are as expected: no violation with all rules on, all examples seen, and
 /// a violation without each rule.
@@ -121,18 +122,6 @@ fn figures(explored: &Explored) -> String {
         grouped(*steps as u64),
         duration(*took)
     )
-}
-
-/// Formats 1234567 as 1,234,567.
-fn grouped(number: u64) -> String {
-    let digits = number.to_string();
-    let groups: Vec<&str> = digits
-        .as_bytes()
-        .rchunks(3)
-        .rev()
-        .map(|group| std::str::from_utf8(group).expect("digits"))
-        .collect();
-    groups.join(",")
 }
 
 fn duration(duration: Duration) -> String {
