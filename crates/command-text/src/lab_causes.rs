@@ -7,8 +7,8 @@ playground_text::texts! {
         "a server goes back to an earlier term, and forgets its vote on the way",
         "节点退回到了更早的任期，同时丢掉了自己投过的票";
     vote_with_old_term =
-        "a reply carries the term that the server had before the request, so its vote counts for the wrong election",
-        "回复里带的是处理请求之前的旧任期，这张选票因此被算到了另一轮选举上";
+        "a reply carries the term that the server had before the request",
+        "回复里带的是处理请求之前的旧任期";
     overwritten_vote =
         "a server overwrites its vote even though its term has not changed",
         "任期没有变，节点却改写了已投出的选票";
@@ -43,8 +43,8 @@ playground_text::texts! {
         "Follower 安装了快照，却保留了与之冲突的日志。如果日志在 lastIncludedIndex 处的任期不同，就必须整个丢弃";
     stabled_not_lowered = "`stabled` is not lowered when entries are overwritten", "覆盖条目时没有调低 `stabled`";
     reads_compacted_entry =
-        "a server reads its log at an index that its snapshot has replaced",
-        "节点读取日志时，用到了已被快照取代的索引";
+        "a server reads before the start of its compacted log. The line lacks a check for an old index, or converts the index wrongly",
+        "日志压缩之后，节点读到了日志起点之前。这一行没有检查过旧的索引，或者把索引换算错了";
     two_senders =
         "two goroutines send on applyCh, so one can overtake the other. Let a single goroutine send all entries and snapshots",
         "有两个 goroutine 都在向 applyCh 发送，后发的可能先到。应当只用一个 goroutine 发送所有条目和快照";

@@ -34,9 +34,6 @@ playground_text::texts! {
     led_with_votes(server, term, votes, servers) =
         "{server} took the lead with {votes} of {servers} votes from term {term}, counting its own",
         "{server} 成为 Leader 时，任期 {term} 的 {servers} 张选票里只有 {votes} 张（含自己的一票）";
-    answered_with_term(voter, term, claimed) =
-        "{voter} and the request were both in term {term}, but the reply says term {claimed}",
-        "{voter} 和请求都在任期 {term}，回复里写的却是任期 {claimed}";
     kept_after_snapshot(server, index, own_term, term, last) =
         "{server}'s entry {index} was from term {own_term} and the snapshot's from term {term}, but it kept its entries up to {last}",
         "{server} 的条目 {index} 来自任期 {own_term}，快照的来自任期 {term}，它却保留了直到 {last} 的条目";

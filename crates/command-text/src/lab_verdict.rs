@@ -25,6 +25,9 @@ playground_text::texts! {
     withdrawn_vote(server, term, candidate) =
         "{server} gave up its candidacy in term {term}, and then voted for {candidate} in the same term",
         "{server} 在任期 {term} 放弃竞选后，又在同一任期投票给了 {candidate}";
+    mislabeled_vote(server, term, claimed) =
+        "{server} voted in term {term}, but its reply says term {claimed}",
+        "{server} 在任期 {term} 投票，回复里写的却是任期 {claimed}";
     that_happened = "That happened", "发生";
     broken_promise(promised, actual) =
         "Start returned index {promised} for a command that was then applied at index {actual}",

@@ -45,7 +45,7 @@ pub(crate) fn judge(played: &PlayedRun, run: &LabRun) -> Result<Judged, Error> {
         noted_at,
     };
     let failure = match (
-        broken.iter().find(|violation| is_harmful(violation, history)),
+        broken.iter().find(|violation| is_harmful(inquiry, violation)),
         &played.halt,
         &run.harm,
     ) {
@@ -91,7 +91,7 @@ pub(crate) fn judge(played: &PlayedRun, run: &LabRun) -> Result<Judged, Error> {
                 judgement(Finding::NoProgress, "deadlock", Some(deadlock.server()), found)
             }
             // Writes do get applied, but a service would never find them.
-            (None, Some(note)) if stuck.has_leader => {
+            (None, Some(note)) if stuck.has_leader && broken.is_empty() => {
                 let found = stalls::of_misplaced_write(inquiry, note);
                 judgement(Finding::NoProgress, "misplaced", Some(0), found)
             }
@@ -136,7 +136,7 @@ fn asides(inquiry: Inquiry<'_>, found: &Explanation) -> String {
 }
 
 fn warnings(inquiry: Inquiry<'_>, played: &PlayedRun, all: &[Violation]) -> Vec<Warning> {
-    let Inquiry { run, history, .. } = inquiry;
+    let run = inquiry.run;
     let warning = |kind: &str, found: Explanation| Warning {
         kind: kind.to_owned(),
         summary: found.summary(run),
@@ -148,8 +148,17 @@ fn warnings(inquiry: Inquiry<'_>, played: &PlayedRun, all: &[Violation]) -> Vec<
     };
     let broken = all.iter().filter(is_shown).map(|violation| {
         let found = violations::explain(inquiry, violation, all);
+        if let Some(headline) = mislabeled_vote(inquiry, violation) {
+            // The trace's steps would repeat the reply's false claim.
+            let found = Explanation {
+                headline,
+                conclusion: found.conclusion,
+                ..Explanation::default()
+            };
+            return warning(violation.guarantee.id(), found);
+        }
         let headline = match violation.guarantee {
-            Guarantee::OneVotePerTerm | Guarantee::TermsNeverFall => withdrawn_vote(history, violation),
+            Guarantee::OneVotePerTerm | Guarantee::TermsNeverFall => withdrawn_vote(inquiry, violation),
             _ if run.is_tinykv => None,
             _ => Some(texts::if_guessed_right(&found.headline)),
         };
@@ -179,12 +188,13 @@ fn beneath(text: &str, found: Explanation) -> Explanation {
 }
 
 /// Whether the violation is two leaders in a term, or two votes that can both count. Neither depends on a guessed
-/// field. A second vote is harmless if the voter has only given up its own candidacy, or if it goes to a server that
-/// has already won.
-fn is_harmful(violation: &Violation, history: &History) -> bool {
+/// field. A second vote is harmless if the voter has only given up its own candidacy, if it goes to a server that
+/// has already won, or if it was really cast in a later term.
+fn is_harmful(inquiry: Inquiry<'_>, violation: &Violation) -> bool {
+    let history = inquiry.history;
     match (violation.guarantee, &violation.contradiction[..]) {
         (Guarantee::ElectionSafety, _) => true,
-        (Guarantee::OneVotePerTerm, [first, second]) => {
+        (Guarantee::OneVotePerTerm, [first, second]) if inquiry.true_term(second).is_none() => {
             let (Fact::Voted { term, candidate: one }, Fact::Voted { candidate: other, .. }) =
                 (first.fact, second.fact)
             else {
@@ -203,7 +213,20 @@ fn is_harmful(violation: &Violation, history: &History) -> bool {
     }
 }
 
-fn withdrawn_vote(history: &History, violation: &Violation) -> Option<String> {
+fn mislabeled_vote(inquiry: Inquiry<'_>, violation: &Violation) -> Option<String> {
+    let vote = violation.contradiction.last()?;
+    let Fact::Voted { term, .. } = vote.fact else {
+        return None;
+    };
+    Some(texts::mislabeled_vote(
+        inquiry.name(vote.event),
+        inquiry.true_term(vote)?,
+        term,
+    ))
+}
+
+fn withdrawn_vote(inquiry: Inquiry<'_>, violation: &Violation) -> Option<String> {
+    let history = inquiry.history;
     let [first, second] = violation.contradiction[..] else {
         return None;
     };
@@ -212,7 +235,8 @@ fn withdrawn_vote(history: &History, violation: &Violation) -> Option<String> {
     };
     let server = history.name(first.server);
     let candidate = history.name(candidate);
-    (own == first.server).then(|| texts::withdrawn_vote(server, term, candidate))
+    let is_withdrawn = own == first.server && !inquiry.restarts_between(&first, &second);
+    is_withdrawn.then(|| texts::withdrawn_vote(server, term, candidate))
 }
 
 fn explain_note(note: &Note, run: &LabRun) -> Explanation {

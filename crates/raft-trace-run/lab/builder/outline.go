@@ -87,7 +87,7 @@ func (s *solution) describe(f *file, syntax ast.Decl) declaration {
 	return described
 }
 
-var lockerPattern = regexp.MustCompile(`^(?i:[rw]?lock|acquire)|Lock`)
+var lockerPattern = regexp.MustCompile(`^(?i:[rw]?lock|acquire)|^[A-Za-z][a-z]*Lock$`)
 
 // isLockWrapper goes by the name too, because a function that forgets to unlock has the same shape.
 func isLockWrapper(function *ast.FuncDecl) bool {

@@ -33,8 +33,10 @@ type Delivery struct {
 	At       []string `json:"at,omitempty"`
 	// IsOutdated is set for a snapshot that replaces later entries.
 	IsOutdated bool `json:"is_outdated,omitempty"`
-	command    any
-	sender     *sim.Task
+	// IsFollowedByInvalid is set if a message has come since that is neither an entry nor a snapshot.
+	IsFollowedByInvalid bool `json:"is_followed_by_invalid,omitempty"`
+	command             any
+	sender              *sim.Task
 }
 
 // Promise is the position at which a leader has said that it will try to commit a command.
@@ -67,6 +69,9 @@ func (s *Server) Restore(kind string, index int, sent sim.Sent) {
 		s.countProgress(i, CommandAt(i))
 	}
 }
+
+// Ignore notes a message that is flagged neither as an entry nor as a snapshot.
+func (s *Server) Ignore() { s.last.IsFollowedByInvalid = true }
 
 // Apply checks that the entry is the next one, and that no server has applied a different one at its index.
 func (s *Server) Apply(index int, command any, sent sim.Sent) {

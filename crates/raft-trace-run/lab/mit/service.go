@@ -41,6 +41,8 @@ func (n *node) serve(receive func() (sim.Sent, bool)) {
 			if interval := sim.Settings.SnapshotInterval; isNew && interval > 0 && (index+1)%interval == 0 {
 				n.takeSnapshot(index)
 			}
+		default:
+			n.server.Ignore()
 		}
 	}
 }

@@ -31,13 +31,18 @@ pub fn find_package(folder: &Path) -> Result<PathBuf, Error> {
     let mut constructors = Vec::new();
     search(&absolute, DEPTH_MAX, &mut constructors);
     if !constructors.iter().any(Constructor::has_right_name)
-        && let Some(module) = absolute.ancestors().skip(1).find(|it| it.join("go.mod").is_file())
+        && let Some(module) = absolute
+            .ancestors()
+            .skip(1)
+            .find(|parent| parent.join("go.mod").is_file())
     {
         search(module, DEPTH_MAX, &mut constructors);
     }
     constructors.sort();
-    let usable = constructors.iter().filter(|it| it.has_right_name());
-    let mut found: Vec<PathBuf> = usable.filter_map(|it| Some(it.file.parent()?.to_owned())).collect();
+    let usable = constructors.iter().filter(|constructor| constructor.has_right_name());
+    let mut found: Vec<PathBuf> = usable
+        .filter_map(|constructor| Some(constructor.file.parent()?.to_owned()))
+        .collect();
     found.dedup();
     if let ([], Some(renamed)) = (&found[..], constructors.first()) {
         let Constructor {
@@ -100,7 +105,8 @@ fn search(folder: &Path, depth: usize, found: &mut Vec<Constructor>) {
 }
 
 fn constructors(file: &Path) -> Vec<Constructor> {
-    let is_source = file.extension().is_some_and(|it| it == "go") && !file.to_string_lossy().ends_with("_test.go");
+    let is_source =
+        file.extension().is_some_and(|extension| extension == "go") && !file.to_string_lossy().ends_with("_test.go");
     let bytes = if is_source {
         fs::read(file).unwrap_or_default()
     } else {
@@ -110,7 +116,7 @@ fn constructors(file: &Path) -> Vec<Constructor> {
     let constructor = |(start, keyword): (usize, &str)| {
         let declaration = &text[start + keyword.len()..];
         let name = declaration
-            .split(|it: char| !it.is_alphanumeric() && it != '_')
+            .split(|letter: char| !letter.is_alphanumeric() && letter != '_')
             .next()?;
         let signature = declaration.split('{').next()?;
         let is_function = keyword.contains("func") && !name.is_empty();

@@ -69,6 +69,12 @@ impl<'a> Inquiry<'a> {
         events.rfind(|&event| self.server(event) == server && self.has(event, |change| *change == Change::Started))
     }
 
+    /// Whether the first step's server restarts before the second step.
+    pub(super) fn restarts_between(self, first: &Step, second: &Step) -> bool {
+        let restarts = |event| self.id(event) == first.server && self.has(event, |change| *change == Change::Started);
+        (first.event + 1..=second.event).any(restarts)
+    }
+
     pub(super) fn first_mistake(self, is_wanted: &dyn Fn(&Mistake) -> bool) -> Option<Mistake> {
         find_mistake(
             self.history,
@@ -131,6 +137,14 @@ impl<'a> Inquiry<'a> {
         self.inbox(event).max_by_key(|flight| flight.ended)
     }
 
+    /// The message that the server received at the moment when the run ended.
+    pub(super) fn fatal_message(self, server: usize) -> Option<&'a Flight> {
+        let messages = self.history.messages().iter();
+        let arrivals = messages.filter(|flight| flight.arrived && self.server(flight.ended) == server);
+        let last = arrivals.max_by_key(|flight| flight.ended)?;
+        (self.at_us(last.ended) == self.end_us).then_some(last)
+    }
+
     /// The last entries or snapshot that the server received. A delayed handler can act several events later.
     pub(super) fn last_request(self, event: u32) -> Option<&'a Flight> {
         let kinds = [MessageKind::AppendEntries, MessageKind::InstallSnapshot];
@@ -160,6 +174,17 @@ impl<'a> Inquiry<'a> {
             };
             is_ballot && (message.from, message.term) == (Some(vote.server), Some(term))
         })
+    }
+
+    /// The term in which a TinyKV server has really cast a vote, if its reply names an earlier one.
+    pub(super) fn true_term(self, vote: &Step) -> Option<u64> {
+        let reply = self.ballot(vote).filter(|_| self.run.is_tinykv)?;
+        let wanted = (MessageKind::RequestVote, reply.message.to);
+        let requests = self
+            .inbox(reply.sent?)
+            .filter(|flight| (flight.message.kind, flight.message.from) == wanted);
+        let asked = requests.max_by_key(|flight| flight.ended)?.message.term?;
+        (reply.message.term? < asked && self.after(reply.sent?).term == Some(asked)).then_some(asked)
     }
 
     /// The message's fields under the solution's own names. Empty for a request of 6.5840.

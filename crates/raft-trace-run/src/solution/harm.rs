@@ -66,6 +66,8 @@ pub(crate) struct Delivery {
     at: Vec<String>,
     /// Whether a snapshot has replaced later entries.
     pub(crate) is_outdated: bool,
+    /// Whether the next message on applyCh was flagged neither as an entry nor as a snapshot.
+    pub(crate) is_followed_by_invalid: bool,
 }
 
 #[derive(Clone, Copy, Default, PartialEq, Deserialize)]

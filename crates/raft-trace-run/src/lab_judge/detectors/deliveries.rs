@@ -94,9 +94,11 @@ pub(super) fn outdated_snapshot(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> Opti
 
 /// One write moves the last applied index over exactly the entries that are missing.
 pub(super) fn applied_skips(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> Option<Proof> {
-    let harm = clues
-        .harm
-        .filter(|harm| harm.kind == HarmKind::Gap && !harm.other.is_outdated)?;
+    let harm = clues.harm.filter(|harm| harm.kind == HarmKind::Gap)?;
+    // The missing entries were handed over, and then undone or ignored.
+    if harm.other.is_outdated || harm.other.is_followed_by_invalid {
+        return None;
+    }
     let skips = |write: &&Write| !write.is_first && write.old <= harm.other.index && write.new == harm.this.index - 1;
     let write = applied(inquiry, harm).find(skips)?;
     // A restarted server is right to skip to its log's start. It is the snapshot on its disk that is wrong.
@@ -121,10 +123,11 @@ pub(super) fn entry_after_its_snapshot(inquiry: Inquiry<'_>, clues: &Clues<'_>) 
     }
     let at_snapshot = applied(inquiry, harm).find(|write| write.us <= harm.other.us);
     let mut later = applied(inquiry, harm).take_while(|write| write.us > harm.other.us);
-    let cause = if harm.senders_differ {
-        Cause::SnapshotOvertakes
-    } else if at_snapshot?.new < harm.this.index && later.all(|write| write.old < write.new) {
+    let is_behind = at_snapshot.is_some_and(|write| write.new < harm.this.index);
+    let cause = if is_behind && later.all(|write| write.old < write.new) {
         Cause::AppliedBehindSnapshot
+    } else if harm.senders_differ {
+        Cause::SnapshotOvertakes
     } else {
         return None;
     };

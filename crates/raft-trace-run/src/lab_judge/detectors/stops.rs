@@ -15,14 +15,13 @@ use crate::solution::place::Place;
 /// A line reads before the start of a compacted log, at an index that can rightly be that old: one that a message or
 /// the service has passed in, or a follower's progress.
 pub(super) fn read_of_compacted_entry(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> Option<Proof> {
-    let harm = clues
-        .harm
-        .filter(|harm| harm.index_out_of_range().is_some_and(|index| index < 0))?;
+    let harm = clues.harm?;
+    let position = harm.index_out_of_range().filter(|&position| position < 0)?;
     let inputs = inquiry.inputs(harm);
     let used = |kind| inputs.iter().filter(move |write| write.kind == kind);
     let snapshot = inquiry.at_end(harm.server)?.snapshot;
     // The end of an empty log is at -1, too.
-    let may_read_end = |log: &&Write| log.new == 0 && harm.index_out_of_range() == Some(-1);
+    let may_read_end = |log: &&Write| log.new == 0 && position == -1;
     if snapshot == 0 || used(Field::Log).all(may_read_end) || used(Field::Applied).next().is_some() {
         return None;
     }

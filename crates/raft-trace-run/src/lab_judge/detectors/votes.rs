@@ -2,7 +2,7 @@
 
 use command_text::lab_code as texts;
 use raft_core::Rule;
-use raft_trace_check::{Change, Fact, MessageKind, Step};
+use raft_trace_check::{Fact, Step};
 
 use super::Clues;
 use crate::lab_judge::cause::Cause;
@@ -13,16 +13,12 @@ use crate::solution::place::Place;
 
 /// A TinyKV vote only looks like a second one, because its reply carries an earlier term than the request and the voter have.
 pub(super) fn vote_with_old_term(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> Option<Proof> {
-    let reply = inquiry.ballot(&DoubleVote::find(inquiry, clues)?.second)?;
-    let (sent, claimed) = (reply.sent?, reply.message.term?);
-    let requests = inquiry
-        .inbox(sent)
-        .filter(|flight| flight.message.kind == MessageKind::RequestVote && flight.message.from == reply.message.to);
-    let asked = requests.max_by_key(|flight| flight.ended)?.message.term?;
-    let what = texts::answered_with_term(inquiry.name(sent), asked, claimed);
-    let proof = Proof::new(Cause::VoteWithOldTerm, inquiry.place(reply));
-    (claimed < asked && inquiry.after(sent).term == Some(asked) && inquiry.run.is_tinykv)
-        .then(|| proof.with_evidence(inquiry.at_us(sent), what))
+    let vote = DoubleVote::find(inquiry, clues)?.second;
+    inquiry.true_term(&vote)?;
+    Some(Proof::new(
+        Cause::VoteWithOldTerm,
+        inquiry.place(inquiry.ballot(&vote)?),
+    ))
 }
 
 /// Between the two votes, a line lowers the term.
@@ -134,8 +130,6 @@ impl<'a> DoubleVote<'a> {
         let Fact::Voted { candidate, .. } = first.fact else {
             return None;
         };
-        let restarts =
-            |event| inquiry.id(event) == first.server && inquiry.has(event, |change| *change == Change::Started);
         let server = inquiry.server(first.event);
         let first_us = inquiry.at_us(first.event);
         Some(DoubleVote {
@@ -145,7 +139,7 @@ impl<'a> DoubleVote<'a> {
             first_us,
             second_us: inquiry.at_us(second.event),
             is_own: candidate == first.server,
-            has_restart: (first.event + 1..=second.event).any(restarts),
+            has_restart: inquiry.restarts_between(&first, &second),
             candidate: journal.id(candidate.0.into()),
             lowest_id: journal.id(0),
             life: journal.life(server, first_us),

@@ -114,7 +114,7 @@ fn last_erasure(inquiry: Inquiry<'_>, server: usize) -> Option<Place> {
 fn stop(inquiry: Inquiry<'_>, harm: &Harm) -> Explanation {
     let writes = last_writes(inquiry, harm);
     let mut places = vec![harm.place()];
-    places.extend(last_message(inquiry, harm.server));
+    places.extend(inquiry.fatal_message(harm.server).map(|flight| inquiry.place(flight)));
     places.extend(writes.iter().map(|write| Place::of_write(write)));
     let mistake = removal_of_committed_entry(inquiry, harm);
     let removal = mistake
@@ -131,15 +131,6 @@ fn stop(inquiry: Inquiry<'_>, harm: &Harm) -> Explanation {
         conclusion: Some(conclude(inquiry, &clues, BlindSpot::LocalVariables)),
         ..Explanation::default()
     }
-}
-
-/// Where the message that the server received as it stopped came from.
-fn last_message(inquiry: Inquiry<'_>, server: usize) -> Option<Place> {
-    let arrivals = inquiry.history.messages().iter().filter(|flight| flight.arrived);
-    let last = arrivals
-        .filter(|flight| inquiry.server(flight.ended) == server)
-        .max_by_key(|flight| flight.ended)?;
-    (inquiry.at_us(last.ended) == inquiry.end_us).then(|| inquiry.place(last))
 }
 
 /// Where the indexes that the failing line uses got their values. If it was our side that noticed the harm, these are

@@ -37,9 +37,14 @@ pub(in crate::lab_judge) fn of_deadlock(inquiry: Inquiry<'_>, deadlock: &Deadloc
 /// A cluster whose writes are applied at other indexes than `Start` has returned.
 pub(in crate::lab_judge) fn of_misplaced_write(inquiry: Inquiry<'_>, note: &Note) -> Explanation {
     let run = inquiry.run;
-    let end = inquiry.history.state(inquiry.history.events().len());
-    let leader = end.servers().iter().position(|server| server.role == Role::Leader);
-    let append = leader.and_then(|leader| run.journal.last(leader, inquiry.end_us, Field::Log));
+    let is_in_start = |write: &&Write| {
+        run.outline
+            .frames(&write.at)
+            .iter()
+            .any(|frame| frame.function() == "Start")
+    };
+    let appends = run.journal.all().iter().filter(|write| write.is_log);
+    let append = appends.rev().find(is_in_start);
     Explanation {
         headline: note.describe(&run.outline).0,
         places: Vec::from_iter(append.map(Place::of_write)),

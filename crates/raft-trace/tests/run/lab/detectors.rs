@@ -1,13 +1,36 @@
 //! A planted bug for each of the lab's detectors, in their order. A test's name begins with its detector's name.
 
+use super::projects::Project;
 use super::reports::planted;
 
-planted! {
-    vote_with_old_term_in_a_lab: TinyKv {
-        "raft.go": "if m.Term > r.Term {" => "before := r.Term\nif m.Term > r.Term {",
-        "raft.go": "Reject: !grants})" => "Reject: !grants})\nif before > 0 {\nr.msgs[len(r.msgs)-1].Term = before\n}",
-    } proven("", &["Reject=false", "but the reply says term"], "the wrong election", "Reject: !grants");
+/// The vote is still cast only once, so this is a warning.
+#[test]
+#[ignore = "needs Go 1.21"]
+fn vote_with_old_term_in_a_lab() {
+    let project = Project::tinykv("vote_with_old_term");
+    project.edit(
+        "raft.go",
+        "if m.Term > r.Term {",
+        "before := r.Term\nif m.Term > r.Term {",
+    );
+    project.edit(
+        "raft.go",
+        "Reject: !grants})",
+        "Reject: !grants})\nif before > 0 {\nr.msgs[len(r.msgs)-1].Term = before\n}",
+    );
+    project.edit(
+        "raft.go",
+        "case m.Term < r.Term:",
+        "case m.Term < r.Term && m.MsgType != pb.MessageType_MsgRequestVoteResponse:",
+    );
+    let text = project.expect("--seeds 1 --trace warning.jsonl", 0, "but its reply says term");
+    assert!(
+        text.contains(&project.position("Reject: !grants")) && !text.contains("voted twice"),
+        "{text}"
+    );
+}
 
+planted! {
     lowered_term_in_a_lab: Polling {
         "raft.go": "lastTerm :="
             => "if args.Term < rf.term && !rf.isLeader {\nrf.term, rf.votedFor = args.Term, -1\nrf.persist()\n}\nlastTerm :=",
@@ -244,25 +267,28 @@ planted! {
     entry_after_its_snapshot_in_a_lab: Conditions {
         "raft.go": "rf.log = rf.log[index-rf.base:]\n"
             => "go rf.deliver([]ApplyMsg{{SnapshotValid: true, Snapshot: args.Data, SnapshotIndex: index}})\nreturn\n",
-    } proven("", &["repeats an entry on applyCh", "in InstallSnapshot"], "that the snapshot covers", "go rf.deliver(");
+    } proven("", &["repeats an entry on applyCh", "in InstallSnapshot"], "without moving the last applied", "go rf.deliver(");
 
-    entry_after_its_snapshot_from_one_goroutine_in_a_lab: Conditions {
-        "raft.go": "snapshot []byte\n" => "snapshot []byte\npending []ApplyMsg\n",
-        "raft.go": "rf.log = rf.log[index-rf.base:]\n"
-            => "rf.pending = []ApplyMsg{{SnapshotValid: true, Snapshot: args.Data, SnapshotIndex: index}}\nreturn\n",
-        "raft.go": "if rf.lastApplied < rf.base {" => "messages, rf.pending = rf.pending, nil\nif rf.lastApplied < rf.base {",
-    } proven("", &["repeats an entry on applyCh"], "without moving the last applied index", "rf.deliver(");
+    entry_after_its_snapshot_from_a_slow_applier_in_a_lab: Conditions {
+        "style.go": "rf.deliver(messages)" => "time.Sleep(time.Second)\nrf.deliver(messages)",
+        "raft.go": "rf.snapshot = index, index, args.Data"
+            => "rf.snapshot, rf.lastApplied = index, index, args.Data, index\ngo rf.deliver([]ApplyMsg{{SnapshotValid: true, Snapshot: args.Data, SnapshotIndex: index}})",
+    } proven("", &["repeats an entry on applyCh", "in InstallSnapshot"], "that the snapshot covers", "go rf.deliver(");
 
     read_of_compacted_entry_in_a_lab: Conditions {
         "raft.go": " || index <= rf.commitIndex" => "",
     } proven("", &["panics: runtime error: index out of range", "in InstallSnapshot"],
-        "its snapshot has replaced", "rf.termAt(index)");
+        "of its compacted log", "rf.termAt(index)");
 
     read_of_compacted_entry_beside_another_mistake_in_a_lab: Polling {
         "raft.go": "for i, added :="
             => "if len(args.Entries) > 0 && previous+len(args.Entries) >= rf.lastApplied {\nrf.log = rf.log[:previous+1-rf.base]\n}\nfor i, added :=",
         "raft.go": "previous >= rf.base && " => "",
-    } proven("", &["panics"], "its snapshot has replaced", "rf.termAt(previous)");
+    } proven("", &["panics"], "of its compacted log", "rf.termAt(previous)");
+
+    read_of_compacted_entry_with_a_double_offset_in_a_lab: Polling {
+        "raft.go": "rf.termAt(previous), rf.commitIndex" => "rf.termAt(previous-rf.base), rf.commitIndex",
+    } proven("", &["panics"], "converts the index wrongly", "rf.termAt(previous-rf.base)");
 
     read_of_former_leader_in_a_lab: Polling {
         "raft.go": "if !rf.isLeader {"
@@ -282,6 +308,11 @@ planted! {
         "style.go": "func every(" => "func (rf *Raft) lock(who string) {\ndebugf(\"%s waits\", who)\nrf.mu.Lock()\ndebugf(\"%s has the lock\", who)\ndebugf(\"\")\n}\n\nfunc every(",
         "raft.go": "(index, term int, isLeader bool) {" => "(index, term int, isLeader bool) {\nrf.lock(\"Start\")\nif !rf.isLeader {\nreturn\n}\nrf.mu.Unlock()",
     } proven("", &["Deadlock on S"], "without releasing the lock", "rf.lock(\"Start\")");
+
+    leaked_lock_in_a_function_named_after_it_in_a_lab: Polling {
+        "style.go": "func every(" => "func (rf *Raft) leadsWithLock() bool {\nrf.mu.Lock()\nleads := rf.isLeader\ndebugf(\"%v\", leads)\nreturn leads\n}\n\nfunc every(",
+        "raft.go": "var reply Reply\n\tif args == nil ||" => "var reply Reply\nif args == nil || !rf.leadsWithLock() ||",
+    } proven("", &["Deadlock on S"], "without releasing the lock", "rf.mu.Lock()");
 
     /// The survey must not take this for a `Start` that has not been written yet.
     wait_under_lock_behind_a_wrapper_in_a_lab: Polling {

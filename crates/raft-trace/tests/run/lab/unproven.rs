@@ -53,6 +53,10 @@ planted! {
         "raft.go": "isLeader = rf.last(), rf.term" => "isLeader = rf.last()+rf.term-1, rf.term",
     } unknown("", &["\nStart returned index", "in Start"]);
 
+    a_snapshot_without_its_flag_in_a_lab: Polling {
+        "raft.go": "SnapshotValid: true, " => "",
+    } unknown("", &["skips an entry"]);
+
     a_trim_that_is_off_by_one_in_a_lab: Polling {
         "raft.go": "rf.log[index-rf.base:], index" => "rf.log[index-rf.base-1:], index",
     } unknown("", &["Two different commands"]);
