@@ -99,7 +99,7 @@ pub(super) const STAGES: &[Stage] = &[
         some_tests_need: &[&tools::CHINESE_FONT],
         after: Some(PAGE_BUILD),
         ..Stage::new("Chromium tests", Suite::Browser, |missing| {
-            playwright("chromium", script("test", "about 6 minutes", missing)?, &[])
+            playwright("chromium", script("test", "about 10 minutes", missing)?, &[])
         })
     },
     Stage {
@@ -129,7 +129,7 @@ pub(super) const STAGES: &[Stage] = &[
 
 /// `web` is built only for WebAssembly. Its unit tests run in `crates/raft-playground/tests/web_units.rs`.
 fn native() -> TaskResult {
-    say::step("running every crate's native tests: about 7 minutes from a cold build");
+    say::step("running every crate's native tests: about 8 minutes from a cold build");
     process::run(process::cargo("test --locked --no-fail-fast"))
 }
 
