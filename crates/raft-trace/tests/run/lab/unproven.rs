@@ -39,7 +39,7 @@ planted! {
     /// The leader then sends a wrong prevLogTerm from a line that is correct.
     a_placeholder_without_a_term_in_a_lab: Polling {
         "raft.go": "rf.log[index-rf.base:], index, snapshot" => "append([]entry{{}}, rf.log[index-rf.base+1:]...), index, snapshot",
-    } unknown("", &[]);
+    } unknown("", &["prevLogTerm=0", "refuses Term="]);
 
     /// The line that moves lastApplied is correct.
     a_batch_that_is_too_short_in_a_lab: Conditions {
