@@ -56,9 +56,14 @@ fn scenarios_of_129c5561_keep_their_histories() {
 }
 
 #[test]
-fn solutions_from_129c5561_solve_the_current_puzzles() {
+fn scenarios_of_f6458532_keep_their_histories() {
+    assert_eq!(play_release("f6458532"), (109, Vec::new()));
+}
+
+#[test]
+fn released_solutions_solve_the_current_puzzles() {
     let mut count = 0;
-    for (name, _, text) in scenarios_of("129c5561") {
+    for (name, _, text) in ["129c5561", "f6458532"].into_iter().flat_map(scenarios_of) {
         let released = Scenario::parse(&text).unwrap();
         let name = name.rsplit('/').next().unwrap().trim_end_matches(".raft");
         if released.puzzle.is_none() {
@@ -74,7 +79,7 @@ fn solutions_from_129c5561_solve_the_current_puzzles() {
         assert!(matches!(verdict, Verdict::Solved { .. }), "{name}: {verdict:?}");
         count += 1;
     }
-    assert_eq!(count, 16);
+    assert_eq!(count, 2 * 16);
 }
 
 #[test]
