@@ -67,7 +67,8 @@ export class CanvasRenderer {
     const canvas = Object.assign(this.#scratch, { width: 2 * x, height: 2 * y });
     const context = /** @type {OffscreenCanvasRenderingContext2D} */ (canvas.getContext("2d"));
     context.setTransform(scale, 0, 0, scale, x, y);
-    Object.assign(context, { lineCap: "round", lineJoin: "round", textAlign: "center" });
+    // A canvas would otherwise take its direction from the page.
+    Object.assign(context, { lineCap: "round", lineJoin: "round", textAlign: "center", direction: "ltr" });
     for (const { content, font, place, fill, pen, opacity } of steps) {
       context.globalAlpha = opacity;
       if (fill !== undefined) context.fillStyle = this.#colors[fill];

@@ -1,5 +1,6 @@
-// Notices when an element may cover a different number of screen pixels although its layout has not changed. Browsers have no
-// event for a transform, so this watches what causes one.
+// Notices when an element may cover a different number of screen pixels although its layout has not changed.
+
+import { watchSurroundings, withAncestors } from "./surroundings.js";
 
 /**
  * Calls `onChange` at most once per frame, and often when nothing has changed. Returns a function that stops watching.
@@ -30,11 +31,7 @@ export function watchScale(element, onChange) {
     }, { signal, once: true });
   };
 
-  const attributes = new MutationObserver(schedule);
-  for (const box of boxes) {
-    attributes.observe(box, { attributes: true });
-    for (const end of ["animationend", "transitionend"]) box.addEventListener(end, ({ target }) => target === box && schedule(), { signal });
-  }
+  watchSurroundings(element, schedule, signal);
   const size = new ResizeObserver(schedule);
   size.observe(element);
   view.addEventListener("resize", schedule, { signal });
@@ -42,18 +39,7 @@ export function watchScale(element, onChange) {
 
   return () => {
     controller.abort();
-    attributes.disconnect();
     size.disconnect();
     view.cancelAnimationFrame(frame);
   };
-}
-
-/**
- * An element and all boxes around it, including those in other components' shadow trees.
- * @param {Element} element
- * @returns {Element[]}
- */
-function withAncestors(element) {
-  const parent = element.assignedSlot ?? element.parentElement ?? /** @type {ShadowRoot | null} */ (element.parentNode)?.host;
-  return parent ? [element, ...withAncestors(parent)] : [element];
 }

@@ -33,13 +33,13 @@ const MOVES = {
   },
   reset({ element, opener }) {
     element.reset();
-    return opener.done;
+    return hasOpened(opener);
   },
   example({ element, opener }, example) {
     // These attributes would override the example.
     for (const name of ["at", "step", "puzzle"]) element.removeAttribute(name);
     element.setAttribute("example", example);
-    return opener.done;
+    return hasOpened(opener);
   },
 };
 
@@ -92,6 +92,13 @@ const afterEvents = () => new Promise((done) => setTimeout(done));
 function numbers(element, list) {
   const named = (/** @type {string} */ word) => element.snapshot().servers.find(({ name }) => name.toLowerCase() === word.toLowerCase());
   return list.split(",").map((server) => named(server.trim())?.id ?? Number(server.trim().replace(/^s/i, "")));
+}
+
+/** @param {Lifecycle["opener"]} opener */
+async function hasOpened(opener) {
+  const outcome = await opener.done;
+  if (outcome === "abandoned") throw new DOMException("The cluster was replaced.", "AbortError");
+  return outcome === "opened";
 }
 
 /** @param {Element} element */

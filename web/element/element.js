@@ -56,7 +56,7 @@ export class RaftPlayground extends (globalThis.HTMLElement ?? Object) {
    * @param {string | null} value
    */
   attributeChangedCallback(name, before, value) {
-    const { playground, opener, isEager } = this.#lifecycle;
+    const { playground, opener, isEager, isReady } = this.#lifecycle;
     // Setting the same example or puzzle again restarts it.
     if (before === value && name !== "example" && name !== "puzzle") return;
     if (!playground) {
@@ -65,6 +65,8 @@ export class RaftPlayground extends (globalThis.HTMLElement ?? Object) {
       else if (this.isConnected && HISTORY.includes(name)) prepareToPrint(this.#lifecycle);
       return;
     }
+    // Until the element is ready, its content overrides these, as if they had been set from the start.
+    if (isReady && ["seed", ...CLUSTER].includes(name)) opener.cancel();
     if (name === "theme") updateTheme(this.#lifecycle);
     else if (name === "lang") playground.change(name, value ?? languages(this)[0]);
     else if (["example", "puzzle", "scenario", "src", "state", "trace"].includes(name)) this.#lifecycle.whenReady(() => this.reset());
@@ -148,6 +150,7 @@ export class RaftPlayground extends (globalThis.HTMLElement ?? Object) {
   setState(code) {
     const playground = this.#lifecycle.running();
     if (typeof code !== "string") throw new TypeError("setState(code): code must be a string.");
+    this.#lifecycle.opener.cancel();
     return playground.setState(parseLink(code).code ?? code);
   }
   /** A link to this moment, or to the open trace. */

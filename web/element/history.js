@@ -17,6 +17,9 @@ let hasActed = false;
 // Whether the page has restored the current entry, so that its address must not be opened as well.
 let isRestored = false;
 
+/** The name of the tab's current entry, which survives a reload and a change of its URL. */
+export const entryName = () => /** @type {string | undefined} */ (history.state?.raftPlayground);
+
 /** @returns {[name: string, visit: string][]} */
 function stored() {
   try {
@@ -25,6 +28,9 @@ function stored() {
     return [];
   }
 }
+
+/** What the current entry showed when the reader last left it. Empty if that cannot be restored. */
+export const storedVisit = () => stored().find(([name]) => name === current)?.[1] ?? "";
 
 /** @param {string} visit what the current entry shows; empty if it cannot be restored */
 function store(visit) {
@@ -55,18 +61,20 @@ const visitOf = ({ opener, playground }) => (opener.hasTrace ? "" : (playground?
  */
 export function followHistory(instance) {
   const { opener } = instance;
-  current = history.state?.raftPlayground ?? "";
+  current = entryName() ?? "";
   if (!current) nameEntry("replaceState");
   for (const name of ["click", "keydown", "paste", "drop", "change"]) addEventListener(name, () => (hasActed = true), true);
-  addEventListener("pagehide", () => opener.isInPage() && store(visitOf(instance)));
+  // Until the element is ready, the entry's stored visit has not been restored.
+  const leave = () => opener.isInPage() && instance.isReady && store(visitOf(instance));
+  addEventListener("pagehide", leave);
   addEventListener("popstate", ({ state }) => {
     if (!opener.isInPage()) return;
-    store(visitOf(instance));
+    leave();
     hasActed = false;
     // An entry without a name is new: the reader has followed a link or edited the address.
     if (state?.raftPlayground) current = state.raftPlayground;
     else nameEntry("replaceState");
-    const [, visit] = stored().find(([name]) => name === current) ?? [];
+    const visit = storedVisit();
     isRestored = Boolean(visit);
     if (!visit) return;
     opener.hasTrace = false;

@@ -1,11 +1,13 @@
 // Tells the program about lessons in links, and about page exits and reloads. `visits.rs` is the other end.
 
 import { linkedFigure } from "./address.js";
+import { entryName, storedVisit } from "./history.js";
 import { instances } from "./sheets.js";
 
 /** @typedef {import("./lifecycle.js").Lifecycle} Lifecycle */
 
-// The storage key of the URL at which the reader left. The saved visit is only restored at that same URL.
+// The storage key of the history entry that the reader left. The saved visit is only restored there. The URL won't do,
+// because a playing example can change it after a reload has begun. Releases up to `f6458532` stored the URL.
 const LEFT_AT = "raft-playground-left-at";
 const ATTRIBUTES = ["state", "example", "puzzle"];
 
@@ -36,7 +38,9 @@ export function attachLessonListeners(instance) {
   const { element } = instance;
   const inAttributes = () => ATTRIBUTES.map((name) => element.getAttribute(name) ?? "").join(" ");
   const link = instance.isPage ? (arrival ?? "") : inAttributes();
-  if (instance.isPage && isReloaded()) instance.playground?.restoreVisit();
+  const hasReturned = instance.isPage && Boolean(arrival) && isReturn();
+  if (hasReturned && wasLeftLast()) instance.playground?.restoreVisit();
+  else if (hasReturned && storedVisit()) instance.playground?.restoreVisit(storedVisit());
   else if (/lesson=|by=/.test(link)) instance.opener.lesson(link);
   if (instance.isPage) arrival = "";
   if (!instance.detachedState && linkedFigure(element)) openFigure(element, instance.opener);
@@ -48,7 +52,7 @@ export function attachLessonListeners(instance) {
   const leave = () => {
     if (element.isConnected) instance.playground?.storeVisit();
     try {
-      sessionStorage.setItem(LEFT_AT, location.href);
+      sessionStorage.setItem(LEFT_AT, entryName() ?? location.href);
     } catch {
       // A sandboxed page has no storage, so nothing is saved.
     }
@@ -58,10 +62,17 @@ export function attachLessonListeners(instance) {
   document.addEventListener("visibilitychange", () => document.hidden && leave());
 }
 
-function isReloaded() {
+/** Whether the page was loaded by a reload, Back or Forward. */
+function isReturn() {
   const [navigation] = /** @type {PerformanceNavigationTiming[]} */ (performance.getEntriesByType("navigation"));
+  return navigation?.type !== "navigate";
+}
+
+/** Whether this is the history entry at which the tab last left a playground. */
+function wasLeftLast() {
   try {
-    return navigation?.type !== "navigate" && sessionStorage.getItem(LEFT_AT) === arrival;
+    const leftAt = sessionStorage.getItem(LEFT_AT);
+    return leftAt === entryName() || leftAt === arrival;
   } catch {
     return false;
   }

@@ -3,7 +3,7 @@
 
 import loadingTexts from "texts:loading";
 
-import { linkedExample, linkedFigure } from "./address.js";
+import { kindOf, linkedExample, linkedFigure } from "./address.js";
 import { readAttributes } from "./attributes.js";
 import { CanvasRenderer } from "./canvas-renderer.js";
 import { watchScale } from "./canvas-scale.js";
@@ -19,7 +19,7 @@ import { loadProgram, loadTexts, stopped, stoppedWords } from "./program.js";
 import { Shadow, blocked, box } from "./shadow.js";
 import { instances } from "./sheets.js";
 import { beOneTabStop } from "./tab-stop.js";
-import { followTheme, followsPage } from "./theme.js";
+import { followTheme, followsPage, updateBackground } from "./theme.js";
 import { allowTranslation } from "./translation.js";
 import { closestLanguage, wordsOf } from "./words.js";
 
@@ -74,6 +74,8 @@ export class Lifecycle {
   detachedState;
   /** The current language, or the best guess until the program has started. */
   locale = { lang: "en", title: "" };
+  /** The page's theme when the playground last followed it. */
+  pageTheme = "";
   /** @type {(element: Element) => void} */
   #resolve = () => {};
   /** @type {(error: Error) => void} */
@@ -116,6 +118,8 @@ export class Lifecycle {
   connected() {
     instances.add(this);
     this.#stopWatchingScale = watchScale(this.element, () => this.playground?.rescale());
+    // A move gives the element other surroundings.
+    if (this.#listening) this.#listenToPage();
     this.#clearFailure();
     if (stopped) this.stopped(stopped);
     else if (this.playground) this.playground.connected(true);
@@ -129,7 +133,6 @@ export class Lifecycle {
   /** Called when the element has moved to another document, such as an iframe's or a popup's. */
   adopted() {
     this.shadow.adoptStyles();
-    if (this.#listening) this.#listenToPage();
   }
 
   disconnected() {
@@ -191,6 +194,8 @@ export class Lifecycle {
     this.mount.classList.toggle("on-host", followsPage(this.element));
     this.mount.classList.toggle("without-page", !pageAddress());
     this.mount.classList.toggle("in-folder", folder === location.origin + location.pathname.replace(/[^/]*$/, ""));
+    this.pageTheme = "";
+    updateBackground(this);
     this.shadow.prepare(this.mount);
     this.#stage = "starting";
     this.playground = reused?.playground ?? new web.Playground(this.mount);
@@ -259,6 +264,10 @@ export class Lifecycle {
     const [snapshot, trace] = [playground.snapshot(), opener.traceAddress()];
     this.detachedState = { code: playground.getState(), example: opener.example, trace, snapshot, then: [] };
     if (trace) this.detachedState.then.push(() => element.seek(snapshot.nowUs));
+    // An example would otherwise play up to its first caption again.
+    const step = snapshot.example?.step;
+    const isPuzzle = opener.example && kindOf(opener.example) === "puzzle";
+    if (step && !isPuzzle) this.detachedState.then.push(() => this.playground?.change("step", String(step)));
     if (snapshot.playing) this.detachedState.then.push(() => element.play());
     playground.stop();
     free.push({ mount, playground });

@@ -56,7 +56,10 @@ export function onNotice(instance, [event, detail]) {
       break;
     case "opened":
       opener.opened(detail);
-      if (detail !== "example") instance.opened();
+      instance.opened();
+      break;
+    case "abandoned":
+      opener.abandon();
       break;
     case "unopened":
       if (!instance.isReady) instance.shadow.setUnopened(true);
@@ -96,8 +99,6 @@ async function loadExamples(instance, lang) {
   } catch (reason) {
     offerReload(instance, reason);
     instance.playground?.examplesArrived(lang, undefined);
-    // Otherwise an element that is waiting for an example would never become ready.
-    if (!instance.isReady) onNotice(instance, ["error", /** @type {Error} */ (reason).message]);
   }
 }
 

@@ -12,6 +12,8 @@ import { readScript, tooLarge } from "./script-file.js";
 import { openClass } from "./teaching.js";
 import { wordsOf } from "./words.js";
 
+/** @typedef {"opened" | "failed" | "abandoned"} Outcome */
+
 export class Opener {
   // The open example and its step, as in `split-vote&step=2`.
   example = "";
@@ -23,14 +25,19 @@ export class Opener {
   traceCode;
   // The URL that the open trace was fetched from. Empty if it came from a file or was embedded in a link.
   traceUrl = "";
-  // Resolves when `reset` has finished opening its content. The result is false if opening failed.
-  done = Promise.resolve(true);
-  /** @type {((isOpen: boolean) => void) | undefined} */
+  /**
+   * Resolves when `reset` has finished opening its content.
+   * @type {Promise<Outcome>}
+   */
+  done = Promise.resolve("opened");
+  /** @type {((outcome: Outcome) => void) | undefined} */
   #onDone;
   // Whether the link to the latest recording asks for the failure table.
   #opensTable = false;
   /** @type {{ src: string, text: Promise<string> } | undefined} */
   #script;
+  // Counts the requests to open something.
+  #requests = 0;
   #instance;
 
   /** @param {import("./lifecycle.js").Lifecycle} instance */
@@ -46,6 +53,8 @@ export class Opener {
   /** Opens content that a newly started playground cannot open by itself. Returns whether there is any. */
   begin() {
     const { element, detachedState, isPage } = this.#instance;
+    // A scenario that is too long for a link has no ID to open it by.
+    if (detachedState?.snapshot.example?.id === "") return this.#open(asked(element));
     if (detachedState) return this.#open({ trace: detachedState.trace, ...parseLink(`#example=${detachedState.example}`) });
     const example = isPage && linkedExample();
     return this.#open({ ...asked(element), ...(example && { example }) });
@@ -57,16 +66,30 @@ export class Opener {
    */
   reset(playground) {
     const { element } = this.#instance;
+    this.cancel();
     if (!element.hasAttribute("autoplay")) playground.pause();
     playground.change("highlight", element.getAttribute("highlight") ?? "");
     this.#opensTable = false;
-    this.#onDone?.(false);
     this.done = new Promise((done) => (this.#onDone = done));
     const wanted = asked(element);
     if (this.#open(wanted)) return;
     const code = wanted.code ?? element.getAttribute("state");
     const isValid = playground.change(code ? "state" : "seed", code || (element.getAttribute("seed") ?? ""));
     this.opened(isValid ? "recording" : undefined);
+  }
+
+  /** Gives up whatever is still loading, because a script or a link is about to replace the cluster. */
+  cancel() {
+    this.#instance.playground?.cancelOpening();
+    this.abandon();
+  }
+
+  /** Stops waiting for whatever is still loading. */
+  abandon() {
+    this.#requests++;
+    this.#onDone?.("abandoned");
+    this.#onDone = undefined;
+    this.#instance.opened();
   }
 
   /** Like `reset`, but synchronous. Returns false unless the attributes' scenario is still open. */
@@ -91,12 +114,17 @@ export class Opener {
 
   /** @param {string} src */
   #openScript(src) {
-    // The element may be reset to something else while the file loads.
-    const { done } = this;
+    const isLatest = this.#newRequest();
     this.fetchScript(src).then(
-      (text) => done === this.done && this.scenario(text),
-      ({ message }) => done === this.done && this.#instance.playground?.notOpened(message),
+      (text) => isLatest() && this.scenario(text),
+      ({ message }) => isLatest() && this.#instance.playground?.notOpened(message),
     );
+  }
+
+  /** Returns a function that tells whether this is still the latest request. A slow one must not replace a later one. */
+  #newRequest() {
+    const request = ++this.#requests;
+    return () => request === this.#requests;
   }
 
   /**
@@ -144,7 +172,7 @@ export class Opener {
     const onDone = this.#onDone;
     this.#onDone = undefined;
     if (onDone && kind) this.goToStart();
-    onDone?.(Boolean(kind));
+    onDone?.(kind ? "opened" : "failed");
   }
 
   /** Goes to the `step` and the time `at` in the attributes, and opens the failure table if requested. */
@@ -172,8 +200,9 @@ export class Opener {
    * @param {import("./web.js").Target} target
    */
   goTo(target) {
+    const isLatest = this.#newRequest();
     if (!target.id.includes(".")) this.#instance.playground?.openExample(target);
-    else unpack(target.id).then((text) => this.#instance.playground?.playScenario(text, target));
+    else unpack(target.id).then((text) => isLatest() && this.#instance.playground?.playScenario(text, target));
   }
 
   /**
@@ -220,6 +249,7 @@ export class Opener {
   code(code, opensTable = false) {
     this.#opensTable = opensTable;
     this.#instance.whenReady(() => {
+      this.cancel();
       this.#instance.playground?.change("state", code);
       this.#openLinkedTable();
     });
@@ -233,7 +263,9 @@ export class Opener {
   /** @param {string} file */
   scenario(file) {
     const { text, step } = opened(file);
-    pack(text).catch(() => "").then((id) => this.#instance.playground?.playScenario(text, { id, step }));
+    const isLatest = this.#newRequest();
+    // A scenario that is too long for a link has no ID.
+    pack(text).catch(() => "").then((id) => isLatest() && this.#instance.playground?.playScenario(text, { id, step }));
   }
 
   /** @param {string} name the name of a scenario that is too large to read */
@@ -247,12 +279,14 @@ export class Opener {
    * @param {Omit<import("./web.js").ShortFile, "guess">} file
    */
   async file(file) {
+    const isLatest = this.#newRequest();
     const guess = await guessEncoding(file.bytes);
-    this.#instance.playground?.openFile({ ...file, guess });
+    if (isLatest()) this.#instance.playground?.openFile({ ...file, guess });
   }
 
   /** @param {import("./web.js").TraceSource} source */
   trace(source) {
+    this.#requests++;
     addEntry(this.#instance);
     this.#instance.playground?.readTrace(source);
   }

@@ -65,6 +65,15 @@ export class Shadow {
     if (!this.#sizedBox.classList.contains("unopened")) this.#sizedBox.before(sheet);
   }
 
+  /**
+   * Calls `onChange` when the page's text color changes, whatever causes that; see `styles.js`.
+   * @param {() => void} onChange
+   * @param {AbortSignal} signal Stops the watching.
+   */
+  watchTextColor(onChange, signal) {
+    this.#width.addEventListener("transitionend", ({ target }) => target === this.#width && onChange(), { signal });
+  }
+
   adoptStyles() {
     this.#root.adoptedStyleSheets = sheetsOf(this.#root.ownerDocument);
   }

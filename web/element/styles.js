@@ -27,6 +27,8 @@ export const FRAME = `
   :host([layers]), ${started(".as-figure")} { --table-key: 0 }
   ${started(".has-table-key")} { --table-key: 1 }
   .width { container-type: inline-size; height: 100% }
+  /* The end of this transition is the only event for a new inherited color. */
+  .width::after { content: ""; display: block; transition: color 1ms }
   .sized-box {
     display: grid; grid-template: minmax(0, 1fr) / minmax(0, 1fr); height: 100%;
     --ring-height: var(--narrow-ring); --ring-min: calc(var(--narrow-ring) - 40px); --key-height: 34px; --caption-height: 69px;

@@ -1,11 +1,12 @@
 // Matches an embedded playground's theme to the host page.
 
+import { watchSurroundings } from "./surroundings.js";
+
 /** @typedef {import("./lifecycle.js").Lifecycle} Lifecycle */
 
 const PREFERS_DARK = "(prefers-color-scheme: dark)";
-// Pages switch themes with an attribute on their root, and some animate the change, so the theme is checked again after
-// this long.
-const FADED_MS = 600;
+// A page's script may add its rules some time after it has marked the theme, and in a way that nothing can observe.
+const LOOK_AGAIN_MS = 600;
 
 /** @param {HTMLElement} element */
 export function followsPage(element) {
@@ -19,6 +20,18 @@ export function followsPage(element) {
 export function updateTheme({ element, playground, mount }) {
   mount?.classList.toggle("on-host", followsPage(element));
   playground?.change("theme", (followsPage(element) ? themeAround(element) : element.getAttribute("theme")) ?? "auto");
+  playground?.recolor();
+}
+
+/**
+ * Tells the playground's style sheet and its canvas which color is behind them.
+ * @param {Lifecycle} instance
+ */
+export function updateBackground({ element, playground, mount }) {
+  const color = colorBehind(element) ?? "Canvas";
+  if (!mount || mount.style.getPropertyValue("--host") === color) return;
+  mount.style.setProperty("--host", color);
+  playground?.recolor();
 }
 
 /**
@@ -28,22 +41,22 @@ export function updateTheme({ element, playground, mount }) {
  */
 export function followTheme(instance, signal) {
   const { element } = instance;
-  let last = "";
   const look = () => {
-    if (signal.aborted) return;
+    if (signal.aborted || !element.isConnected) return;
     const theme = themeAround(element);
-    instance.mount?.style.setProperty("--host", colorBehind(element) ?? "Canvas");
+    updateBackground(instance);
     // The reader's own choice stays until the page's theme changes.
-    if (theme !== last && followsPage(element)) updateTheme(instance);
-    last = theme;
+    if (theme !== instance.pageTheme && followsPage(element)) updateTheme(instance);
+    instance.pageTheme = theme;
   };
+  let timer = 0;
   const onChange = () => {
     look();
-    setTimeout(look, FADED_MS);
+    clearTimeout(timer);
+    timer = window.setTimeout(look, LOOK_AGAIN_MS);
   };
-  const observer = new MutationObserver(onChange);
-  for (const root of [element.ownerDocument.documentElement, element.ownerDocument.body]) observer.observe(root, { attributes: true });
-  signal.addEventListener("abort", () => observer.disconnect());
+  watchSurroundings(element, onChange, signal);
+  instance.shadow.watchTextColor(onChange, signal);
   matchMedia(PREFERS_DARK).addEventListener("change", onChange, { signal });
   look();
 }

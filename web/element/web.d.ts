@@ -99,6 +99,8 @@ export class Playground {
   textsArrived(arrived: boolean): void;
   /** Answers the `examples` notice. */
   examplesArrived(lang: string, file: Uint8Array | undefined): void;
+  /** Gives up the example, trace or recording that is still loading. */
+  cancelOpening(): void;
   openExample(target: Target): void;
   /** Plays a scenario as an example. `text` is undefined if the link was corrupt. */
   playScenario(text: string | undefined, target: Target): void;
@@ -110,6 +112,8 @@ export class Playground {
   renderInWorker(worker: { postMessage(message: import("./canvas-renderer.js").Message, transfer: Transferable[]): void }): void;
   /** Redraws the ring's canvas if it now covers a different number of screen pixels. */
   rescale(): void;
+  /** Redraws the ring's canvas after the color behind it has changed. */
+  recolor(): void;
   openLesson(link: string): void;
   openClass(): void;
   showEditor(isShown: boolean): void;
@@ -118,8 +122,10 @@ export class Playground {
    */
   playDraft(text: string, id: string, line?: number): void;
   goToLine(line: number): void;
+  /** Stores what the page shows before it returns. */
   storeVisit(): void;
-  restoreVisit(): void;
+  /** Restores this result of `visit`, or else what `storeVisit` stored. */
+  restoreVisit(visit?: string): void;
   /** A copy of the history for making clips. The caller frees it. */
   clip(): Clip;
   /** Serializes what the page shows, for `returnTo`. */
@@ -183,10 +189,12 @@ export type Notice =
   | ["shown" | "lang", { lang: string; title: string }]
   | ["texts" | "examples", string]
   | ["share", [kind: string, example: string]]
-  // Content that loads asynchronously has opened.
+  // Content that loads asynchronously has opened. An example is already in the document.
   | ["opened", "example" | "trace" | "recording"]
   // A slow, cancellable operation has started.
   | ["busy" | "unopened" | "start-over" | "rendered", null]
+  // The reader has chosen something else while content was loading.
+  | ["abandoned", null]
   // Some attributes were invalid at startup.
   | ["ignored", string]
   // The user wants to edit an example, or else this script, which reproduces the cluster.
@@ -234,6 +242,7 @@ export interface Snapshot {
   /** The server that would receive a write. */
   leader: number | null;
   servers: ServerSnapshot[];
+  example: { id: string; step: number } | null;
 }
 
 export interface ServerSnapshot {

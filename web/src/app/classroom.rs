@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use playground_text::lesson as words;
-use raft_playground::lesson::{Edit, Lesson, LessonProgress, LinkTarget, Moment, Navigation, Remote, Visit};
+use raft_playground::lesson::{Edit, Lesson, LessonProgress, LinkTarget, Moment, Navigation, Remote};
 use raft_playground::model::Selection;
 use raft_playground::session::{Action, example_text};
 use yew::prelude::*;
@@ -26,9 +26,7 @@ impl App {
                 .map(|progress| (progress.nth(), progress.is_over()))
         };
         let before = progress(&classroom);
-        if !matches!(intent, LessonIntent::PageLeft) {
-            self.panels.share_status = ShareStatus::Nothing;
-        }
+        self.panels.share_status = ShareStatus::Nothing;
         let step = self.apply_lesson_intent(ctx, &mut classroom, intent);
         if self.appearance.is_full_page && progress(&classroom) != before {
             classroom.store_progress();
@@ -59,9 +57,11 @@ impl App {
             LessonIntent::Backward => return self.follow_remote(classroom, false),
             LessonIntent::TogglePointer => classroom.is_pointing ^= true,
             LessonIntent::LinkOpened(link) => self.open_lesson_in(ctx, classroom, &link),
-            LessonIntent::PageLeft => self.store_visit(),
-            LessonIntent::Returned(visit) => return self.return_to(ctx, classroom, Visit::read(&visit)?),
-            LessonIntent::PageReloaded => return self.restore_visit(ctx, classroom),
+            LessonIntent::Returned(text) => {
+                let visit = self.begin_restoring(text)?;
+                return self.return_to(ctx, classroom, visit);
+            }
+            LessonIntent::PageReloaded(text) => return self.restore_visit(ctx, classroom, text),
             LessonIntent::OpenMenu => {
                 classroom.problem = None;
                 classroom.read_stored();
@@ -203,6 +203,7 @@ impl App {
     }
 
     pub(super) fn open_recording(&mut self, ctx: &Context<App>, code: &str) {
+        self.abandon_opening(&ctx.props().host);
         self.reset_playback();
         let mut problem = None;
         if !self.session.get_mut().return_home_to(code) {

@@ -132,6 +132,7 @@ impl App {
             self.examples
                 .remember_scenario(draft.scenario.clone(), self.ui.locale.lang);
             self.problems = Rc::new([]);
+            self.abandon_opening(&ctx.props().host);
             self.act(Action::OpenExample { example, stop: 0 });
         }
         self.on_intent(ctx, Intent::Act(to_line));

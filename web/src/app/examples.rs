@@ -1,5 +1,6 @@
 //! The example files, which are loaded on first use.
 
+use std::cell::RefCell;
 use std::rc::Rc;
 
 use playground_text::{Lang, Text};
@@ -15,7 +16,7 @@ pub(crate) struct Examples {
     libraries: Vec<(Lang, Rc<Library>)>,
     pub(crate) state: Loading,
     /// The ID of the example to open once the library has loaded, and where to open it.
-    pending: Option<(String, Position)>,
+    pending: RefCell<Option<(String, Position)>>,
     /// The user's latest scenario, and the language it was played in.
     scenario: Option<(UserScenario, Lang)>,
     /// A note about the file being opened, shown once the file has been played.
@@ -115,11 +116,19 @@ impl Examples {
 
     /// Whether an example is waiting to open but the library failed to load.
     pub(crate) fn has_failed_to_open(&self) -> bool {
-        self.state == Loading::Failed && self.pending.is_some()
+        self.state == Loading::Failed && self.has_pending()
+    }
+
+    pub(crate) fn has_pending(&self) -> bool {
+        self.pending.borrow().is_some()
+    }
+
+    pub(crate) fn cancel_pending(&self) {
+        self.pending.take();
     }
 
     pub(crate) fn open_when_loaded(&mut self, id: String, position: Position) {
-        self.pending = Some((id, position));
+        self.pending.replace(Some((id, position)));
     }
 
     /// Takes the pending example once the library has loaded. Fails if its ID is unknown.

@@ -6,8 +6,6 @@ use playground_text::problems;
 use raft_playground::model::{Selection, TimePanel};
 use raft_playground::session::Action;
 use raft_playground::trace;
-use yew::html::Scope;
-use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use super::drawing::Pace;
@@ -21,20 +19,7 @@ use crate::page::frame;
 use crate::page::options::{Theme, random_seed};
 use crate::ring::legend;
 use crate::ui::solved::Solved;
-use crate::ui::{Intent, Tab, render_now};
-
-/// Queues an intent for [`App::on_intent`].
-///
-/// After 16 ms of work, Yew defers the rest of its queue to a later task, including anything that a click adds in the
-/// meantime. If the intent cannot wait that long, the whole queue is run now, so that the intent still sees the effects
-/// of earlier ones.
-pub(super) fn send(app: &Scope<App>, intent: Intent) {
-    let is_urgent = intent.needs_user_activation();
-    app.send_message(intent);
-    if is_urgent {
-        spawn_local(async { render_now() });
-    }
-}
+use crate::ui::{Intent, Tab};
 
 impl App {
     /// Returns whether a render is needed.
@@ -160,6 +145,13 @@ impl App {
         // The editor reopens its draft after every change, which must not add to the browser's history.
         if is_trip && !self.panels.is_editing || matches!(action, Action::CloseExample | Action::Reset { .. }) {
             self.announce_leaving(host);
+        }
+        if action.replaces_cluster() {
+            self.abandon_opening(host);
+        }
+        // The reader has settled for the cluster that stands in for an example that failed to load.
+        if changes_cluster && self.examples.has_failed_to_open() {
+            self.restoring = None;
         }
         let is_first_try = matches!(action, Action::WriteNext | Action::ReadNext | Action::Toggle { .. });
         let closes_outage = matches!(action, Action::CloseExample) && self.drawing.scene.example.is_none();

@@ -12,6 +12,8 @@ use web_sys::MessageChannel;
 use yew::html::Scope;
 use yew::{Callback, Component};
 
+use super::queue;
+
 /// How long a job may block the page.
 const SLICE_MS: f64 = 16.0;
 /// Progress appears only after this delay: most jobs finish before anyone would notice them.
@@ -32,9 +34,10 @@ pub(super) struct Job(RefCell<Rc<ProgressText>>);
 impl Job {
     pub(super) fn begin<C: Component>(&self, owner: &Scope<C>) -> JobRunner<C::Message> {
         self.cancel();
+        let owner = owner.clone();
         JobRunner {
             progress: Rc::downgrade(&self.0.borrow()),
-            send: owner.callback(|message: C::Message| message),
+            send: Callback::from(move |message: C::Message| queue::send(&owner, message)),
             yield_at_ms: Date::now() + SLICE_MS,
             show_at_ms: Date::now() + SHOWN_AFTER_MS,
         }
@@ -42,6 +45,10 @@ impl Job {
 
     pub(super) fn cancel(&self) {
         self.0.take();
+    }
+
+    pub(super) fn is_running(&self) -> bool {
+        Rc::weak_count(&self.0.borrow()) > 0
     }
 
     pub(super) fn progress(&self) -> Option<Text> {

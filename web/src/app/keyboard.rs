@@ -8,7 +8,7 @@ use web_sys::Element;
 use yew::html::Scope;
 use yew::prelude::*;
 
-use crate::app::{App, intents};
+use crate::app::{App, queue};
 use crate::guide::panel_focus;
 use crate::logs;
 use crate::menus::controls::{Control, Effect};
@@ -79,7 +79,7 @@ pub(crate) fn on_key(event: &KeyboardEvent, by_tab: bool, link: &Scope<App>) {
         return;
     }
     match command {
-        KeyCommand::Press(action) => link.send_message(Intent::Act(action)),
+        KeyCommand::Press(action) => queue::send(link, Intent::Act(action)),
         KeyCommand::FocusServer(server) => focus_server(&target, |_, _| server),
         KeyCommand::FocusNextServer(step) => focus_server(&target, |current, servers| {
             (current + servers - 1).wrapping_add_signed(step) % servers + 1
@@ -173,7 +173,7 @@ fn run(control: &Control, target: &Element, link: &Scope<App>) {
         }),
     };
     if let Some(intent) = intent {
-        intents::send(link, intent);
+        queue::send(link, intent);
     }
 }
 

@@ -23,13 +23,21 @@ impl App {
         match msg {
             examples::Msg::Load => {}
             examples::Msg::FileNote(note) => return self.examples.file_note = note,
-            examples::Msg::Arrived(lang, library) => self.examples.arrived(lang, library),
+            examples::Msg::Arrived(lang, library) => {
+                self.examples.arrived(lang, library);
+                if self.examples.has_failed_to_open() {
+                    host.notify("unopened", &());
+                    host.error(&problems::examples_not_loaded().text(self.ui.locale));
+                }
+            }
             examples::Msg::Play(Some(scenario), position) => {
+                self.cancel_opening();
                 self.examples.remember_scenario(scenario.clone(), self.ui.locale.lang);
                 self.play_scenario(ctx, scenario, Some(position));
             }
             examples::Msg::Play(None, _) => {
-                self.report_problems(ctx, Rc::new([problems::bad_link(problems::link_damaged())]));
+                let problem = problems::bad_link(problems::link_damaged());
+                ctx.link().send_message(Msg::Failed(problem));
             }
             examples::Msg::Played(played, position) => {
                 let example = Rc::new(played.example);
@@ -51,6 +59,7 @@ impl App {
             examples::Msg::Open(id, position) => {
                 // Pause the old cluster while the examples load.
                 self.session.get_mut().update(Action::Pause);
+                self.cancel_opening();
                 self.examples.open_when_loaded(id, position);
             }
         }
@@ -70,14 +79,14 @@ impl App {
     fn play_scenario(&self, ctx: &Context<App>, scenario: UserScenario, position: Option<Position>) {
         let runner = self.job.begin(ctx.link());
         let locale = Locale {
-            names: self.appearance.asked.names,
+            names: self.names.get(),
             ..self.ui.locale
         };
         spawn_local(script::play(scenario, locale, position, runner));
     }
 
     /// Translates the open example once the current language's library has loaded.
-    fn translate_example(&mut self, ctx: &Context<App>) {
+    pub(super) fn translate_example(&mut self, ctx: &Context<App>) {
         let Some(open) = &self.drawing.scene.example else {
             return;
         };

@@ -19,6 +19,7 @@ pub(crate) mod links;
 pub(crate) mod mount_point;
 mod phrases;
 mod practice;
+pub(crate) mod queue;
 mod reader;
 mod reporting;
 mod root;
@@ -108,6 +109,8 @@ pub(crate) enum Msg {
     Resized,
     /// The host page's scale or the screen's resolution may have changed.
     Rescaled,
+    /// The color behind the playground has changed.
+    Recolored,
     /// The log table shows this scene, and the browser has laid it out while it was idle.
     LogsRendered(Rc<Scene>),
     Examples(examples::Msg),
@@ -163,7 +166,6 @@ pub(crate) enum AttributeChange {
     Theme(Theme),
     Show(Option<PartSet>),
     Layers(Option<Layers>),
-    Names(ServerNames),
     Highlight(Highlight),
     Readonly(bool),
     /// The value is invalid.
@@ -184,11 +186,19 @@ pub(crate) struct App {
     editor: editor::Editor,
     /// Error messages about anything that could not be read or loaded.
     problems: Rc<[Text]>,
+    /// The latest of those messages that said why the requested content did not open.
+    opening_problems: Rc<[Text]>,
     is_outdated: bool,
     /// Whether the script is waiting for the next render.
     confirms_render: bool,
+    /// Whether an example has opened since the last render.
+    has_new_example: bool,
+    /// The visit that the page is returning to, while its content is still loading.
+    restoring: Option<Rc<str>>,
 
     ui: Ui,
+    /// The `names` attribute. The script sets it between messages, so that its next call can use the names.
+    pub(crate) names: Cell<ServerNames>,
     appearance: Appearance,
     panels: Panels,
     partitioning: Partitioning,
@@ -246,7 +256,7 @@ impl Component for App {
         };
         let canvas = RingCanvas::new(first_moment, ctx.props().renderer.clone());
         let app = link.clone();
-        let ui = Ui::new(locale, Callback::from(move |intent| intents::send(&app, intent)));
+        let ui = Ui::new(locale, Callback::from(move |intent| queue::send(&app, intent)));
         App {
             address: Address {
                 seed: session.seed().to_string(),
@@ -262,8 +272,12 @@ impl Component for App {
             job,
             editor: editor::Editor::default(),
             problems,
+            opening_problems: Rc::new([]),
             is_outdated: false,
             confirms_render: false,
+            has_new_example: false,
+            restoring: None,
+            names: Cell::new(options.presentation.names),
             appearance,
             panels: Panels::new(options),
             partitioning: Partitioning::default(),
@@ -286,6 +300,9 @@ impl Component for App {
 
     fn update(&mut self, ctx: &Context<App>, msg: Msg) -> bool {
         let renders = self.handle(ctx, msg);
+        if !self.is_opening() {
+            self.restoring = None;
+        }
         if renders {
             self.drawing.begin_render();
             self.before_render();
@@ -339,6 +356,9 @@ impl Component for App {
         // Notify only after the render, because an element that is waiting for an example becomes visible when
         // notified.
         self.sync_example_to_address(&ctx.props().host);
+        if std::mem::take(&mut self.has_new_example) {
+            ctx.props().host.notify("opened", &"example");
+        }
         self.mark_played_line(&ctx.props().host);
         self.panels.scroll_to_new_content(&root, &self.drawing.scene);
         self.panels.focus.rendered(&root, &self.drawing.scene);
@@ -388,8 +408,9 @@ impl App {
                 return self.show(ctx, Pace::Whole);
             }
             Msg::ExampleOpened => {
-                host.notify("opened", &"example");
-                return false;
+                self.has_new_example = true;
+                // The language may have changed while the example was being played.
+                self.translate_example(ctx);
             }
             Msg::PauseOver => return self.announcer.resume(),
             Msg::Resized => {
@@ -398,6 +419,10 @@ impl App {
             }
             Msg::Rescaled => {
                 self.drawing.painter.rescale();
+                return false;
+            }
+            Msg::Recolored => {
+                self.drawing.painter.recolor();
                 return false;
             }
             Msg::OnScreen(is_on_screen) => {
@@ -427,7 +452,10 @@ impl App {
             Msg::Examples(msg) => self.update_examples(ctx, msg),
             Msg::Editor(msg) => self.update_editor(ctx, msg),
             Msg::OpenFile(file) => spawn_local(script::identify(file, self.job.begin(ctx.link()))),
-            Msg::ReadTrace(source) => spawn_local(traces::read(source, self.job.begin(ctx.link()))),
+            Msg::ReadTrace(source) => {
+                self.cancel_opening();
+                spawn_local(traces::read(source, self.job.begin(ctx.link())));
+            }
             Msg::TraceOpened(player) => {
                 self.trace.replace(Some(player));
                 self.session.get_mut().update(Action::Pause);
@@ -449,7 +477,8 @@ impl App {
             Msg::Failed(problem) => {
                 host.notify("unopened", &());
                 let note = self.examples.file_note.take();
-                self.report_problems(ctx, [problem].into_iter().chain(note).collect());
+                self.opening_problems = [problem].into_iter().chain(note).collect();
+                self.report_problems(ctx, Rc::clone(&self.opening_problems));
             }
             Msg::Shared(status) => self.panels.share_status = status,
             Msg::ConfirmRender => self.confirms_render = true,
@@ -461,10 +490,13 @@ impl App {
 
     fn on_attribute(&mut self, ctx: &Context<App>, change: AttributeChange) {
         // The script sets the theme and the time as soon as the playground appears; that must not clear the problems.
+        let has_not_opened = self.problems == self.opening_problems;
         let keeps_problems = match change {
             AttributeChange::Theme(_) => true,
-            AttributeChange::Moved => self.problems == ctx.props().options.problems,
-            _ => false,
+            AttributeChange::Moved => has_not_opened || self.problems == ctx.props().options.problems,
+            // These come with every new start.
+            AttributeChange::Applied | AttributeChange::Highlight(_) => false,
+            _ => has_not_opened,
         };
         if !keeps_problems {
             self.problems = Rc::new([]);
@@ -477,7 +509,6 @@ impl App {
             }
             AttributeChange::Theme(theme) => self.appearance.theme = theme,
             AttributeChange::Show(show) => self.appearance.asked.show = show,
-            AttributeChange::Names(names) => self.appearance.asked.names = names,
             AttributeChange::Layers(layers) => {
                 self.appearance.asked.layers = layers;
                 self.appearance.has_countdowns = None;
@@ -506,8 +537,25 @@ impl App {
         self.player().update(action);
     }
 
-    fn reset_playback(&self) {
+    fn is_opening(&self) -> bool {
+        self.job.is_running() || self.examples.has_pending()
+    }
+
+    /// Like [`App::cancel_opening`], when the reader has chosen something else. The script may be waiting.
+    fn abandon_opening(&self, host: &ElementScript) {
+        if self.is_opening() {
+            host.notify("abandoned", &());
+        }
+        self.cancel_opening();
+    }
+
+    /// Gives up whatever is still loading, so that the latest request wins instead of the slowest.
+    pub(crate) fn cancel_opening(&self) {
         self.job.cancel();
+        self.examples.cancel_pending();
+    }
+
+    fn reset_playback(&self) {
         self.trace.take();
         self.reader.take();
         self.drawing.ran_to_us.take();
@@ -515,6 +563,7 @@ impl App {
 
     /// Opens the history that a code describes. If `scope` is given, a long history is replayed as a job.
     pub(crate) fn open(&self, code: &str, scope: Option<&Scope<App>>) -> links::OpenedLink {
+        self.cancel_opening();
         self.reset_playback();
         self.address.is_overridden.set(true);
         let runner = scope.map(|scope| self.job.begin(scope));
@@ -529,7 +578,7 @@ impl App {
 
     fn locale_for(&self, scene: &Scene) -> Locale {
         scene.locale(Locale {
-            names: self.appearance.asked.names,
+            names: self.names.get(),
             ..self.ui.locale
         })
     }

@@ -8,7 +8,8 @@ use std::rc::Rc;
 use yew::html::Scope;
 use yew::prelude::*;
 
-use crate::app::{App, AppProps, Msg};
+use crate::app::{App, AppProps, Msg, queue};
+use crate::ui::translation;
 
 /// Sends messages to one playground.
 #[derive(Clone, Default)]
@@ -44,7 +45,7 @@ impl PlaygroundHandle {
     pub(crate) fn send(&self, msg: Msg) {
         match &mut *self.0.borrow_mut() {
             MountState::Waiting(messages) => messages.push(msg),
-            MountState::Running(app) => app.send_message(msg),
+            MountState::Running(app) => queue::send(app, msg),
             MountState::Stopped => {}
         }
     }
@@ -70,6 +71,8 @@ pub(crate) struct Props {
 
 #[component]
 pub(crate) fn MountPoint(props: &Props) -> Html {
+    // This also makes the script let go of the previous playground's nodes.
+    translation::before_render();
     let settings = props.settings.clone();
     settings.map_or_else(
         Html::default,

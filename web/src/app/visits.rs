@@ -40,6 +40,10 @@ impl App {
 
     /// Serializes what the page shows, for [`App::restore_visit`] to read.
     pub(crate) fn visit(&self) -> String {
+        // The page only shows a stand-in so far.
+        if let Some(visit) = &self.restoring {
+            return visit.to_string();
+        }
         let (scene, classroom) = (
             self.player().scene(),
             self.panels.classroom.as_deref().cloned().unwrap_or_default(),
@@ -62,16 +66,28 @@ impl App {
         }
     }
 
-    pub(super) fn store_visit(&self) {
+    pub(crate) fn store_visit(&self) {
         // If the write fails, an older visit must not be restored instead.
         if VISIT.write(&self.visit()).is_none() {
             VISIT.remove();
         }
     }
 
+    /// Reads a visit, which remains the page's state until its content has loaded.
+    pub(super) fn begin_restoring(&mut self, text: Rc<str>) -> Option<Visit> {
+        let visit = Visit::read(&text)?;
+        self.restoring = Some(text);
+        Some(visit)
+    }
+
     /// Restores the page after a reload: the settings, the lesson and the cluster.
-    pub(super) fn restore_visit(&mut self, ctx: &Context<App>, classroom: &mut Classroom) -> Option<Navigation> {
-        let visit = Visit::read(&VISIT.read()?)?;
+    pub(super) fn restore_visit(
+        &mut self,
+        ctx: &Context<App>,
+        classroom: &mut Classroom,
+        text: Option<Rc<str>>,
+    ) -> Option<Navigation> {
+        let visit = self.begin_restoring(text.or_else(|| VISIT.read().map(Rc::from))?)?;
         let session = self.session.get_mut();
         if session.chosen_slowdown_milli() != visit.slowdown_milli {
             let milli = visit.slowdown_milli;

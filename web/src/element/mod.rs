@@ -22,7 +22,7 @@ use crate::app::host::ElementScript;
 use crate::app::mount_point::{self, MountPoint};
 use crate::app::snapshot::snapshot;
 use crate::app::still::Purpose;
-use crate::app::{App, AppProps, AttributeChange, Msg, examples};
+use crate::app::{App, AppProps, AttributeChange, Msg, examples, queue};
 use crate::menus::share::ShareStatus;
 use crate::page::options::{self, Attributes, random_seed};
 use crate::ring::shapes::node_of;
@@ -118,6 +118,7 @@ impl Playground {
             settings: Some(settings),
             generation: self.generation,
         });
+        queue::run_soon();
     }
 
     /// Stops the playground and frees everything except the mount point.
@@ -225,6 +226,8 @@ impl Playground {
 
     /// The current moment as an SVG element for printing.
     pub fn sheet(&self) -> Option<Element> {
+        // A script can change an attribute and print in one task.
+        queue::run_now();
         node_of(&self.with_app(|app| app.still(Purpose::Print))?)
     }
 
@@ -320,7 +323,10 @@ impl Playground {
             }),
             "show" => options::parse_override(value, PartSet::parse).map(AttributeChange::Show),
             "layers" => options::parse_override(value, Layers::parse).map(AttributeChange::Layers),
-            "names" => options::parse_names(value).map(AttributeChange::Names),
+            "names" => options::parse_names(value).map(|names| {
+                self.with_app(|app| app.names.set(names));
+                AttributeChange::Applied
+            }),
             "step" => {
                 let open = self.with_app(|app| app.read(|_, scene, _| scene.example.clone()));
                 let Some(open) = open.flatten() else { return false };
@@ -391,6 +397,11 @@ impl Playground {
         self.send(Msg::Rescaled);
     }
 
+    /// Redraws the ring after the color behind it has changed.
+    pub fn recolor(&self) {
+        self.send(Msg::Recolored);
+    }
+
     /// Plays a scenario and opens it as an example. A missing `text` means that the link is damaged.
     #[wasm_bindgen(js_name = playScenario)]
     pub fn play_scenario(&self, text: Option<String>, target: &Target) {
@@ -409,6 +420,12 @@ impl Playground {
         self.send(Msg::Shared(shared));
     }
 
+    /// Gives up the example, trace or recording that is still loading.
+    #[wasm_bindgen(js_name = cancelOpening)]
+    pub fn cancel_opening(&self) {
+        self.with_app(App::cancel_opening);
+    }
+
     /// Opens a built-in example.
     #[wasm_bindgen(js_name = openExample)]
     pub fn open_example(&self, target: &Target) {
@@ -424,17 +441,19 @@ impl Playground {
     /// Stores what the page shows, for a reload.
     #[wasm_bindgen(js_name = storeVisit)]
     pub fn store_visit(&self) {
-        self.send(Msg::User(LessonIntent::PageLeft.into()));
+        queue::run_now();
+        self.with_app(App::store_visit);
     }
 
-    /// Restores what the page showed before a reload.
+    /// Restores what the page showed before it was loaded again: this visit, or else the one that `storeVisit` stored.
     #[wasm_bindgen(js_name = restoreVisit)]
-    pub fn restore_visit(&self) {
-        self.send(Msg::User(LessonIntent::PageReloaded.into()));
+    pub fn restore_visit(&self, visit: Option<String>) {
+        self.send(Msg::User(LessonIntent::PageReloaded(visit.map(Into::into)).into()));
     }
 
     /// Serializes what the page shows, for an entry in the browser's history.
     pub fn visit(&self) -> String {
+        queue::run_now();
         self.with_app(App::visit).unwrap_or_default()
     }
 

@@ -10,7 +10,6 @@ mod write;
 
 use std::rc::Rc;
 
-use gloo_timers::callback::Timeout;
 use playground_text::{Text, controls};
 use raft_playground::model::details::{Details, EventLine};
 use raft_playground::model::practice::Practice;
@@ -54,22 +53,9 @@ pub(crate) fn view(props: &Props) -> Html {
     }
 }
 
-/// Scrolls to a write's next stage, or to its last. It first waits until `done` stages are rendered as done, because a
-/// slow browser renders the details a few frames after their surroundings.
-pub(crate) fn show_stage(root: &Element, done: usize) {
-    const TRIES_MAX: u32 = 20;
-    try_to_show_stage(root, done, TRIES_MAX);
-}
-
-fn try_to_show_stage(root: &Element, done: usize, tries: u32) {
-    const AGAIN_AFTER_MS: u32 = 16;
+/// Scrolls to a write's next stage, or to its last.
+pub(crate) fn show_stage(root: &Element) {
     const LEAST_ROOM_PX: f64 = 40.0;
-    let shown = root.query_selector_all(".write-details li.done");
-    if tries > 0 && shown.is_ok_and(|shown| shown.length() as usize != done) {
-        let root = root.clone();
-        Timeout::new(AGAIN_AFTER_MS, move || try_to_show_stage(&root, done, tries - 1)).forget();
-        return;
-    }
     let find = |selector| dom::find(root, selector);
     let (Some(panel), Some(stage)) = (
         find(".write-details"),

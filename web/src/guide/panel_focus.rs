@@ -1,10 +1,6 @@
 //! Manages the focus when a panel opens over the guide. `details.css` hides whatever the panel covers, so the focus
 //! moves into the panel and returns when it closes. If a render removes the focused element, the focus stays nearby.
 
-use std::cell::Cell;
-use std::rc::Rc;
-
-use gloo_timers::callback::Timeout;
 use raft_playground::model::details::Details;
 use raft_playground::model::{Scene, Selection};
 use web_sys::Element;
@@ -18,7 +14,7 @@ pub(crate) struct PanelFocus {
     /// The element that had the focus when the panel opened.
     opener: Option<Element>,
     /// Whether the focus moves into the panel.
-    moves_in: Rc<Cell<bool>>,
+    moves_in: bool,
     /// Whether a panel has just opened or closed.
     has_changed: bool,
     /// The element that had the focus before the render, and the part of the page that contained it.
@@ -95,58 +91,35 @@ impl PanelFocus {
                     .or_else(|| dom::find_near(root?, ".stage"));
             }
         } else {
-            self.has_changed = self.moves_in.take() && is_in_panel;
+            self.has_changed = std::mem::take(&mut self.moves_in) && is_in_panel;
         }
     }
 
     fn follow_panel(&mut self, root: &Element, scene: &Scene) {
-        const TRIES_MAX: u32 = 20;
         if !std::mem::take(&mut self.has_changed) {
             return;
         }
         if !has_panel(scene) {
             if let Some(opener) = self.opener.take() {
-                move_back(root, opener, TRIES_MAX);
+                move_back(root, &opener);
             }
-        } else if let Some(opener) = self.opener.clone() {
-            self.moves_in.set(takes_focus(scene));
-            move_into_panel(root, opener, Rc::clone(&self.moves_in), TRIES_MAX);
+        } else if let (Some(opener), Some(panel)) = (&self.opener, dom::find(root, PANEL)) {
+            self.moves_in = takes_focus(scene) || !is_visible(opener);
+            if self.moves_in {
+                let _ = panel.set_attribute("tabindex", "-1");
+                focus_without_scrolling(&panel);
+            }
         }
     }
 }
 
-/// Retries, because a slow browser renders the panel a few frames after its surroundings.
-fn move_into_panel(root: &Element, opener: Element, moves_in: Rc<Cell<bool>>, tries: u32) {
-    let Some(panel) = dom::find(root, PANEL) else {
-        return try_again(root, tries, move |root, tries| {
-            move_into_panel(root, opener, moves_in, tries);
-        });
-    };
-    if moves_in.get() || !is_visible(&opener) {
-        moves_in.set(true);
-        let _ = panel.set_attribute("tabindex", "-1");
-        focus_without_scrolling(&panel);
-    }
-}
-
-fn move_back(root: &Element, opener: Element, tries: u32) {
-    if matches!(root.query_selector(PANEL), Ok(Some(_))) {
-        return try_again(root, tries, move |root, tries| move_back(root, opener, tries));
-    }
-    focus_without_scrolling(&opener);
-    if focused(root).as_ref() != Some(&opener)
+fn move_back(root: &Element, opener: &Element) {
+    focus_without_scrolling(opener);
+    if focused(root).as_ref() != Some(opener)
         && let Ok(Some(tab)) = root.query_selector(".tabs [aria-selected=true]")
     {
         // The opener has been removed or disabled.
         focus_without_scrolling(&tab);
-    }
-}
-
-fn try_again(root: &Element, tries: u32, again: impl FnOnce(&Element, u32) + 'static) {
-    const AFTER_MS: u32 = 16;
-    if tries > 0 {
-        let root = root.clone();
-        Timeout::new(AFTER_MS, move || again(&root, tries - 1)).forget();
     }
 }
 

@@ -10,7 +10,7 @@ use yew::prelude::*;
 use crate::menus::controls::POINTER;
 use crate::menus::share::{self, ShareStatus};
 use crate::ui::lesson_intent::{LessonIntent, LessonSource};
-use crate::ui::{Intent, Ui, dom, popover, render_now};
+use crate::ui::{Intent, Ui, dom, popover};
 
 #[derive(PartialEq)]
 pub(crate) struct Props {
@@ -179,7 +179,6 @@ fn focus_in_row(event: &MouseEvent, nth: usize, selector: &str) {
     let menu = dom::closest(event, ".lesson-menu");
     let selector = format!("ol > li:nth-child({}) {selector}", nth + 1);
     let focus = move || {
-        render_now();
         if let Some(found) = menu.and_then(|menu| menu.query_selector(&selector).ok()?) {
             dom::focus(&found);
         }

@@ -198,6 +198,11 @@ impl Painter {
         self.canvas.borrow_mut().rescale();
     }
 
+    /// Redraws the canvas in the style sheet's current colors.
+    pub(crate) fn recolor(&self) {
+        self.canvas.borrow_mut().restyle();
+    }
+
     /// Shows a scene that differs from the rendered one only in messages and timers. If anything else has changed, the
     /// next render calls [`Painter::bind`].
     pub(crate) fn update_motion(&mut self, scene: &Rc<Scene>) {

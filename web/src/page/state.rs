@@ -30,7 +30,7 @@ pub(crate) struct Appearance {
     pub(crate) theme: Theme,
     /// The language to switch to as soon as its texts are loaded, and whether the user has chosen it.
     pub(crate) next_lang: Option<(Lang, bool)>,
-    /// What the attributes ask for.
+    /// The parts and layers that the attributes ask for.
     pub(crate) asked: Presentation,
     /// The reader's choice, if any.
     pub(crate) has_countdowns: Option<bool>,
@@ -189,7 +189,7 @@ impl Panels {
             branches::show_comparison(root);
         }
         if stages != stages_before {
-            details::show_stage(root, stages);
+            details::show_stage(root);
         }
         let goals = scene.practice.iter().flat_map(|practice| &practice.goals);
         let goals_met = goals.filter(|&&percent| percent == 100).count();

@@ -134,6 +134,12 @@ impl RingCanvas {
         }
     }
 
+    /// Reads the canvas's size and colors again, and redraws it.
+    pub(crate) fn restyle(&mut self) {
+        self.style = None;
+        self.draw();
+    }
+
     pub(crate) fn show(&mut self, moment: CanvasMoment) {
         if !Rc::ptr_eq(&self.shown.picture.ring, &moment.picture.ring) {
             self.style = None;
@@ -324,9 +330,7 @@ impl Observer {
     fn new(canvas: Weak<RefCell<RingCanvas>>) -> Option<Observer> {
         let on_change = Closure::new(move || {
             if let Some(canvas) = canvas.upgrade() {
-                let mut canvas = canvas.borrow_mut();
-                canvas.style = None;
-                canvas.draw();
+                canvas.borrow_mut().restyle();
             }
         });
         let callback: &js_sys::Function = on_change.as_ref().unchecked_ref();

@@ -63,20 +63,6 @@ pub(crate) enum Intent {
     Share(&'static str),
 }
 
-impl Intent {
-    /// Whether the intent may copy to the clipboard, open a tab, pick or save a file, or enter full screen. Safari
-    /// allows these only during the click or key press.
-    pub(crate) fn needs_user_activation(&self) -> bool {
-        matches!(
-            self,
-            Intent::Share(_)
-                | Intent::ToggleLecture
-                | Intent::Classroom(LessonIntent::CopyLink | LessonIntent::CopyHomework(_) | LessonIntent::Save)
-                | Intent::Classroom(LessonIntent::Forward | LessonIntent::Backward)
-        )
-    }
-}
-
 impl From<Action> for Intent {
     fn from(action: Action) -> Intent {
         Intent::Act(action)

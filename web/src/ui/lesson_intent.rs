@@ -13,8 +13,8 @@ pub(crate) enum LessonIntent {
     TogglePointer,
     /// A link was opened, which may contain a lesson.
     LinkOpened(Rc<str>),
-    PageLeft,
-    PageReloaded,
+    /// The page has loaded again: after this visit, or else after the last one that was stored.
+    PageReloaded(Option<Rc<str>>),
     /// The browser has gone back or forward to this visit.
     Returned(Rc<str>),
     OpenMenu,

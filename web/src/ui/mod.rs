@@ -13,9 +13,6 @@ pub(crate) mod solved;
 pub(crate) mod storage;
 pub(crate) mod translation;
 
-use std::pin::pin;
-use std::task;
-
 use playground_text::{Locale, Text};
 use yew::{Callback, Html, MouseEvent, html};
 
@@ -60,10 +57,4 @@ impl Ui {
         let ui = self.clone();
         Callback::from(move |event| to_intent(event).into_iter().for_each(|intent| ui.send(intent)))
     }
-}
-
-/// Runs everything in Yew's queue, including what it has put off after 16 ms of work.
-pub(crate) fn render_now() {
-    // One poll runs the queue. Awaiting would hang: two pending flushes keep waking each other.
-    let _ = pin!(yew::scheduler::flush()).poll(&mut task::Context::from_waker(task::Waker::noop()));
 }
