@@ -55,7 +55,7 @@ export default defineConfig([
       // One test covers several widths or servers, and what it expects depends on them.
       'playwright/no-conditional-expect': 'off',
       'playwright/no-conditional-in-test': 'off',
-      'playwright/expect-expect': ['error', { assertFunctionNames: ['stop', 'walk'] }],
+      'playwright/expect-expect': ['error', { assertFunctionNames: ['stop', 'walk', 'expectPixels', 'expectTicks'] }],
       'no-restricted-syntax': [
         'error',
         { selector: "CallExpression[callee.name='setTimeout'][arguments.1.value>0]", message: 'Wait for a condition, not for a time.' },

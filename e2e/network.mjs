@@ -8,3 +8,11 @@ export function failOnce(page, pattern) {
   let requests = 0;
   return page.route(pattern, (route) => (requests++ === 0 ? route.abort() : route.continue()));
 }
+
+/** Holds back the matching requests until the returned function is called. */
+export async function hold(page, pattern) {
+  let release;
+  const released = new Promise((resolve) => (release = resolve));
+  await page.route(pattern, (route) => released.then(() => route.fallback()));
+  return release;
+}

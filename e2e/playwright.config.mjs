@@ -10,7 +10,7 @@ import { availableParallelism } from 'node:os';
 
 import { defineConfig } from '@playwright/test';
 
-import { pageFolder } from './machine.mjs';
+import { pageFolder, throttle } from './machine.mjs';
 
 export const port = Number(process.env.PLAYGROUND_PORT ?? 4173);
 
@@ -45,8 +45,9 @@ export default defineConfig({
   // A test that only passes on a retry has failed.
   retries: 0,
   forbidOnly: true,
-  // The page animates in real time: a browser needs a core to itself, and a larger machine keeps some for the rest.
-  workers: Math.min(8, Math.ceil(availableParallelism() * 0.75)),
+  // The page animates in real time: a browser needs a core to itself, and a larger machine keeps some for the rest. A throttled
+  // one leaves its core idle for much of the time.
+  workers: Math.min(8, Math.ceil(availableParallelism() * 0.75 * (1 + throttle) / 2)),
   timeout: 60_000,
   expect: { timeout: 15_000 },
   reporter: [['list'], ['./failures.mjs']],

@@ -116,6 +116,8 @@ test('removed elements do not leak', async ({ page }) => {
         element.seed = String(nth);
         document.querySelector('main').prepend(element);
         await element.ready;
+        // The last change to its text then comes from the painter, and not from a render.
+        await element.command('--pause');
         element.remove();
         await new Promise((resolve) => setTimeout(resolve));
       }
@@ -124,8 +126,11 @@ test('removed elements do not leak', async ({ page }) => {
     const memory = await page.evaluate(async (name) => (await (await import(`./${name}`)).default()).memory.buffer.byteLength, bindings);
     return { nodes, jsEventListeners, memory };
   };
+  await new Playground(page.locator('#second')).ready();
+  const start = await remaining();
   await round();
   const [before, after] = [await round(), await round()];
+  expect(after.nodes - start.nodes, 'only an empty mount point is kept').toBeLessThan(20);
   expect(after.nodes).toBeLessThanOrEqual(before.nodes);
   expect(after.jsEventListeners).toBeLessThanOrEqual(before.jsEventListeners);
   expect(after.memory).toBe(before.memory);

@@ -91,8 +91,8 @@ isolated('closing the dialog resumes playback, and a Chinese link opens in Chine
 });
 
 isolated('saving can be canceled, and a range that is too long names the limit', async ({ page, watch }) => {
-  // The policy blocks the canvas's worker, which logs an error.
-  watch.expects(/trusted-types/);
+  // The policy blocks the canvas's worker and, a few seconds later, the service worker. Each logs an error.
+  watch.expects(/trusted-?(type|ScriptURL)/i);
   const playground = await Playground.openPaused(page, 'strict/index.html#example=commit-own-term-only');
   const dialog = await openDialog(playground.host);
   await dialog.getByRole('button', { name: t('clip.save_as', 'GIF') }).click();

@@ -1,12 +1,8 @@
 // Figures in other people's documentation: their layout, a reader's click, posters, printing and the code from Share.
 
-import { execFileSync } from 'node:child_process';
-import { writeFileSync } from 'node:fs';
-import { join } from 'node:path';
-
-import { pageFolder } from '../machine.mjs';
 import { t } from '../texts.mjs';
 import { expect, isolated as test, Playground } from './playground.mjs';
+import { render } from './posters.mjs';
 
 const SCRIPT = `title: A member never starts
 servers: 3
@@ -44,13 +40,6 @@ when S1 leads
 +1 s: say: The others elect a new leader.
 `;
 const POSTER = '<img src="figure.svg" alt="infra1 leads.">';
-
-/** Draws a script's poster, and returns its tag. */
-function render(script) {
-  const [source, poster] = ['figure.raft', 'figure.svg'].map((name) => test.info().outputPath(name));
-  writeFileSync(source, script);
-  return execFileSync(process.execPath, [join(pageFolder, 'cli.mjs'), 'render', source, '-o', poster], { encoding: 'utf8', stdio: 'pipe' });
-}
 
 /** Serves an article with a 680-pixel column, the script and its poster. Returns the first figure. */
 async function article(page, body, script = SCRIPT) {

@@ -4,13 +4,12 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import { extname, join } from 'node:path';
 
-import { test as base } from '@playwright/test';
-
 import { pageFolder } from '../machine.mjs';
-import { failOnce } from '../network.mjs';
+import { failOnce, hold } from '../network.mjs';
 import { TYPES } from '../server.mjs';
 import { ANY, inOrder, t } from '../texts.mjs';
 import { expect, isolated, Playground } from './playground.mjs';
+import { throttled } from './throttle.mjs';
 
 const HASH = /(?<=[-?])[\da-f]{12,16}(?=\.\w|_bg\.wasm|")/g;
 
@@ -56,9 +55,7 @@ isolated('the button and `ready` both retry a failed load', async ({ page, watch
 });
 
 isolated('an example link hides the cluster until the example has loaded', async ({ page }) => {
-  let letGo;
-  const held = new Promise((resolve) => (letGo = resolve));
-  await page.route('**/examples.en-*.js', (route) => held.then(() => route.continue()));
+  const letGo = await hold(page, '**/examples.en-*.js');
   await page.goto('index.html#example=split-vote&step=2');
   await expect(page.locator('.ring')).toBeAttached();
   await expect(page.locator('.ring')).toBeHidden();
@@ -68,9 +65,7 @@ isolated('an example link hides the cluster until the example has loaded', async
 
 isolated('a lesson opens from a link that is pasted while the program loads', async ({ page }) => {
   const formats = JSON.parse(readFileSync(new URL('../../crates/raft-playground/tests/formats.json', import.meta.url), 'utf8'));
-  let letGo;
-  const held = new Promise((resolve) => (letGo = resolve));
-  await page.route('**/*.wasm', (route) => held.then(() => route.continue()));
+  const letGo = await hold(page, '**/*.wasm');
   await page.goto('index.html', { waitUntil: 'domcontentloaded' });
   await page.evaluate((hash) => (location.hash = hash), formats.lesson.link);
   letGo();
@@ -95,7 +90,7 @@ isolated('a language that failed to load can be tried again, and its error goes 
   await expect(page.getByRole('alert')).toHaveCount(0);
 });
 
-const test = base.extend({
+const test = throttled.extend({
   /** A host that lets browsers cache everything except pages for an hour. `publish` deploys a build with new hashes. */
   site: async ({ page }, use) => {
     let files = new Map(readdirSync(pageFolder).map((name) => [name, readFileSync(join(pageFolder, name))]));

@@ -1,17 +1,18 @@
 // Shared by every test: a watcher for background errors, and a
 // `Playground`, which locates the parts of one <raft-playground> the way a reader would.
 
-import { test as base, expect } from '@playwright/test';
+import { expect } from '@playwright/test';
 
 import { needs } from '../machine.mjs';
 import { port } from '../playwright.config.mjs';
 import { startingWith, t } from '../texts.mjs';
+import { throttled } from './throttle.mjs';
 import { timersIn } from './timers.mjs';
 
 export { expect };
 
 /** Gives each test its own page, for testing page loads and other browser settings. */
-export const isolated = base.extend({
+export const isolated = throttled.extend({
   /** Preferences of Firefox: it has no other way to ask for a language or a color scheme. */
   prefs: [{}, { option: true, scope: 'worker' }],
 
@@ -66,7 +67,7 @@ export const test = isolated.extend({
 /** Skips the rest of a test that measures Chinese text, if this machine has no font for it. */
 export function needsChineseFont() {
   const { skip } = needs('a Chinese font');
-  if (skip) base.info().skip(true, skip);
+  if (skip) throttled.info().skip(true, skip);
 }
 
 /** Leaves Chinese out of a list of languages if this machine has no font for it. */

@@ -1,7 +1,7 @@
-// A reader goes through “Raft, understood in 30 minutes”: in English on a desktop, and in Chinese on a phone. Each marked word is
-// pressed in reading order after the guess. To show that a word always leads to the same history, it is also pressed in reverse
-// order before the guess, and the reader crashes servers in between. Both languages have the same commands, so one of them is
-// enough for that.
+// A reader goes through “Raft, understood in 30 minutes” in three sittings: in English on a desktop, and in Chinese on a phone. Each
+// marked word is pressed in reading order after the guess. To show that a word always leads to the same history, it is also pressed
+// in reverse order before the guess, and the reader crashes servers in between. Both languages have the same commands, so one of
+// them is enough for that.
 
 import { readFileSync } from 'node:fs';
 
@@ -144,18 +144,57 @@ test('the figures that both languages share have the same commands', () => {
   expect(chinese).toEqual(english);
 });
 
-journey('the tutorial, with its marked words in any order', async ({ page, stop, isPhone }) => {
-  const lang = isPhone ? 'zh' : 'en';
-  if (lang === 'zh') needsChineseFont();
-  const labels = LANGUAGES[lang];
-  await open(page, labels.file);
-  await new Playground(page.locator('#one')).ready();
+journey('the tutorial on elections, with its marked words in any order', async ({ page, stop, isPhone }) => {
+  const lang = await arrive(page, isPhone);
   await expect(page.locator('#one .shape'), 'the first figure is on the first screen').toBeInViewport({ ratio: 1 });
   await page.locator('nav summary').click();
   await stop('the contents');
-  await pickMajorities(page, labels);
+  await pickMajorities(page, LANGUAGES[lang]);
+  await read(page, lang, stop, ['one', 'stages']);
+  await expectTicks(page, 7);
+});
 
-  for (const [id, { right, opens, words }] of Object.entries(FIGURES)) {
+journey('the tutorial on logs, with its marked words in any order', async ({ page, stop, isPhone }) => {
+  await read(page, await arrive(page, isPhone), stop, ['write', 'join']);
+  await expectTicks(page, 6);
+});
+
+journey('the end of the tutorial, with its rules, experiments and questions', async ({ page, stop, isPhone }) => {
+  const lang = await arrive(page, isPhone);
+  await read(page, lang, stop, ['old', 'deaf']);
+  await breakTheRules(page, LANGUAGES[lang]);
+  await stop('the rules');
+  await measure(page, LANGUAGES[lang]);
+  await stop('the experiments');
+
+  const questions = page.locator('#questions details');
+  await expect(questions).toHaveCount(12);
+  for (const question of await questions.all()) await question.locator('summary').click();
+  await stop('the questions');
+  await questions.nth(9).getByRole('link').click();
+  await expect(page.locator('#members > h2')).toBeInViewport();
+  await expectTicks(page, 4);
+});
+
+/** Opens the tutorial in this screen's language, and returns that language. */
+async function arrive(page, isPhone) {
+  const lang = isPhone ? 'zh' : 'en';
+  if (lang === 'zh') needsChineseFont();
+  await open(page, LANGUAGES[lang].file);
+  await new Playground(page.locator('#one')).ready();
+  return lang;
+}
+
+async function expectTicks(page, sections) {
+  await page.reload();
+  await expect(page.locator('nav .tick')).toHaveCount(sections);
+}
+
+/** Tries every figure from the first to the last. */
+async function read(page, lang, stop, [first, last]) {
+  const ids = Object.keys(FIGURES);
+  for (const id of ids.slice(ids.indexOf(first), ids.indexOf(last) + 1)) {
+    const { right, opens, words } = FIGURES[id];
     if (!words[0][lang]) continue;
     const figure = await Figure.reach(page, id);
     const marked = figure.scene.locator(':is(.text, .exercise) [commandfor]');
@@ -189,24 +228,9 @@ journey('the tutorial, with its marked words in any order', async ({ page, stop,
       const history = await press(index, { byKey: index % 2 === 1 });
       if (triesAnyOrder) expect(history, `${id}: word ${index} shows the same history`).toBe(histories[index]);
     }
-    if (id === 'ballot') await solvePuzzle(page, labels, stop);
+    if (id === 'ballot') await solvePuzzle(page, LANGUAGES[lang], stop);
   }
-
-  await breakTheRules(page, labels);
-  await stop('the rules');
-  await measure(page, labels);
-  await stop('the experiments');
-
-  const questions = page.locator('#questions details');
-  await expect(questions).toHaveCount(12);
-  for (const question of await questions.all()) await question.locator('summary').click();
-  await stop('the questions');
-  await questions.nth(9).getByRole('link').click();
-  await expect(page.locator('#members > h2')).toBeInViewport();
-
-  await page.reload();
-  await expect(page.locator('nav .tick')).toHaveCount(17);
-});
+}
 
 async function pickMajorities(page, labels) {
   const figure = page.locator('.majorities');

@@ -1,0 +1,16 @@
+// Posters, drawn by the command that authors use.
+
+import { execFileSync } from 'node:child_process';
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+
+import { test } from '@playwright/test';
+
+import { pageFolder } from '../machine.mjs';
+
+/** Draws a script's poster into `figure.svg` in the test's output folder, and returns its tag. */
+export function render(script) {
+  const [source, poster] = ['figure.raft', 'figure.svg'].map((name) => test.info().outputPath(name));
+  writeFileSync(source, script);
+  return execFileSync(process.execPath, [join(pageFolder, 'cli.mjs'), 'render', source, '-o', poster], { encoding: 'utf8', stdio: 'pipe' });
+}
