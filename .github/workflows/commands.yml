@@ -45,6 +45,10 @@ jobs:
             run: |
               apt-get update && apt-get install --yes fonts-liberation
               cargo xtask test --browser --no-skip
+          - name: journeys on a slow processor
+            run: cargo xtask test --journeys --throttle 4 --repeat 15 --no-skip
+          - name: browser tests on a slow processor
+            run: cargo xtask test --browser --throttle 4 --repeat 2 --no-skip
           - name: random input
             run: RANDOM_FROM=$((GITHUB_RUN_NUMBER * 14)) RANDOM_SEEDS=14 RANDOM_STEPS=500 cargo xtask test --browser --no-skip
           - name: scenarios and traces

@@ -1,5 +1,5 @@
-# Runs the README's test command for each commit on every supported system, with the oldest supported toolchains. It builds the page
-# and opens it in the runner's Chrome. No test may be skipped.
+# Runs the README's test command and all native tests for each commit on every supported system, with the oldest supported
+# toolchains. It builds the page and opens it in the runner's Chrome. No test may be skipped.
 
 name: platforms
 
@@ -54,6 +54,7 @@ jobs:
       - if: runner.os == 'Linux'
         run: sudo apt-get update && sudo apt-get install --yes fonts-noto-cjk fonts-liberation
       - run: cargo xtask test --quick --no-skip
+      - run: cargo xtask test --native --no-skip
       # `publish` builds the optimized page on Linux.
       - if: runner.os != 'Linux'
         run: cargo xtask site
@@ -64,4 +65,4 @@ jobs:
           go-version: "1.19"
           cache: false
       - if: runner.os == 'Linux'
-        run: cargo test --locked --test integration -- --ignored _in_go
+        run: cargo test --locked --profile suite --test integration -- --ignored _in_go

@@ -51,7 +51,8 @@ const FOUND_SOON: [Rule; 11] = [
 
 #[test]
 fn needed_rules_prevent_their_violations() {
-    for NeededRule { rule, breaks, bound } in soon() {
+    let rules = std::env::var_os("QUICK_TESTS").map_or(FOUND_SOON.len(), |_| 3);
+    for NeededRule { rule, breaks, bound } in soon().take(rules) {
         let steps = steps_without(rule);
         let last = steps.last().expect("a violation has steps");
         assert!(last.starts_with(breaks), "without {}: {last}", rule.id());

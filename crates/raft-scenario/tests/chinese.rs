@@ -32,7 +32,8 @@ fn english_of(failure: &Failure) -> impl Iterator<Item = String> {
 fn mutated_scenarios_are_explained_in_chinese() {
     let (mut tried, mut english) = (BTreeSet::new(), BTreeSet::new());
     let (mut errors, mut failures) = (0, 0);
-    for included in included::all() {
+    let every = std::env::var_os("QUICK_TESTS").map_or(1, |_| 6);
+    for included in included::all().step_by(every) {
         let lines: Vec<&str> = included.source.lines().collect();
         for (number, line) in lines.iter().enumerate() {
             let words: Vec<&str> = line.split(' ').collect();
@@ -68,7 +69,10 @@ fn mutated_scenarios_are_explained_in_chinese() {
         }
     }
     assert!(english.is_empty(), "{english:#?}");
-    assert!(errors > 1_000 && failures > 10, "{errors} errors, {failures} failures");
+    assert!(
+        errors > 1_000 / every && failures > 10 / every,
+        "{errors} errors, {failures} failures"
+    );
 }
 
 #[test]

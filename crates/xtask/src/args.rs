@@ -65,14 +65,31 @@ fn test() -> Command {
     Command::new("test")
         .about("Run all native and browser tests")
         .arg(
+            switch("quick", "Run every crate's tests with fewer seeds, and the journeys")
+                .conflicts_with_all(["native", "browser"]),
+        )
+        .arg(
             switch(
-                "quick",
-                "Run the native tests, and the journeys in Chromium on the page that `serve` builds",
+                "journeys",
+                "Run only the journeys, in Chromium on the page that `serve` builds",
             )
-            .conflicts_with_all(["native", "browser"]),
+            .conflicts_with_all(["quick", "native", "browser"]),
         )
         .arg(switch("native", "Run only the tests that don't need a browser"))
         .arg(switch("browser", "Build the page and run only the browser tests"))
+        .arg(
+            number(
+                "throttle",
+                "Slow the page's processor down N times in the Chromium tests",
+            )
+            .value_parser(value_parser!(u8).range(1..=20))
+            .conflicts_with("native"),
+        )
+        .arg(
+            number("repeat", "Run each Chromium test N times")
+                .value_parser(value_parser!(u16).range(1..))
+                .conflicts_with("native"),
+        )
         .arg(no_skip())
 }
 

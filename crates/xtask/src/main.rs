@@ -15,6 +15,7 @@ mod flags;
 mod fuzz;
 mod libraries;
 mod metadata;
+mod native;
 mod notices;
 mod one_file;
 mod package;

@@ -9,7 +9,7 @@ use crate::say;
 use crate::serve::DEFAULT_PORT;
 
 pub(crate) fn run(flags: &Flags) -> TaskResult {
-    let player = format!("target/debug/examples/play{}", std::env::consts::EXE_SUFFIX);
+    let player = format!("target/suite/examples/play{}", std::env::consts::EXE_SUFFIX);
     if !process::root().join(player).is_file() {
         say::note("building the player: a few minutes the first time");
     }
@@ -28,7 +28,7 @@ pub(crate) fn run(flags: &Flags) -> TaskResult {
 fn command(file: &Path, flags: &Flags) -> Command {
     let manifest = process::root().join("Cargo.toml");
     // Without `--package`, cargo chooses the same features as for the tests and reuses their build.
-    let mut command = process::cargo("run --quiet --locked --example play --manifest-path");
+    let mut command = process::cargo("run --quiet --locked --profile suite --example play --manifest-path");
     command.arg(manifest).arg("--").arg(file);
     for name in ["all-rules", "events", "code"] {
         if flags.get_flag(name) {

@@ -4,9 +4,9 @@
 
 use std::borrow::BorrowMut;
 use std::ffi::{OsStr, OsString};
-use std::io::ErrorKind;
+use std::io::{ErrorKind, Read};
 use std::path::{Path, PathBuf};
-use std::process::{Command, Stdio};
+use std::process::{Command, ExitStatus, Stdio};
 
 /// The error is a sentence for the user.
 pub(crate) type TaskResult = Result<(), String>;
@@ -53,6 +53,19 @@ pub(crate) fn script(name: &str) -> Command {
 pub(crate) fn run(mut command: impl BorrowMut<Command>) -> TaskResult {
     let command = command.borrow_mut();
     let status = command.status().map_err(|error| not_started(command, &error))?;
+    outcome(command, status)
+}
+
+/// Runs a program, and lets `read` follow its output. Its error messages go to the terminal.
+pub(crate) fn run_reading(command: &mut Command, read: impl FnOnce(&mut dyn Read)) -> TaskResult {
+    let child = command.stdout(Stdio::piped()).spawn();
+    let mut child = child.map_err(|error| not_started(command, &error))?;
+    read(&mut child.stdout.take().expect("the output is piped"));
+    let status = child.wait().map_err(|error| not_started(command, &error))?;
+    outcome(command, status)
+}
+
+fn outcome(command: &Command, status: ExitStatus) -> TaskResult {
     if status.success() {
         return Ok(());
     }
@@ -64,9 +77,7 @@ pub(crate) fn read(mut command: impl BorrowMut<Command>) -> Result<String, Strin
     let command = command.borrow_mut();
     let output = command.stderr(Stdio::inherit()).output();
     let output = output.map_err(|error| not_started(command, &error))?;
-    if !output.status.success() {
-        return Err(format!("`{}` failed ({})", line(command), output.status));
-    }
+    outcome(command, output.status)?;
     Ok(String::from_utf8_lossy(&output.stdout).into_owned())
 }
 

@@ -12,7 +12,7 @@ use crate::process::TaskResult;
 use crate::say;
 use crate::tools::{self, Tool};
 use report::{Report, Verdict};
-use stages::{PAGE_BUILD, STAGES, Stage, Suite};
+use stages::{PAGE_BUILD, STAGES, Setup, Stage, Suite};
 
 pub(crate) fn run(flags: &Flags) -> TaskResult {
     let suites = chosen_suites(flags);
@@ -31,21 +31,26 @@ pub(crate) fn run(flags: &Flags) -> TaskResult {
             return Err("--no-skip requires every test to run".to_owned());
         }
     }
+    let setup = &Setup {
+        missing,
+        throttle: flags.get_one("throttle").copied().unwrap_or(1),
+        repeat: flags.get_one("repeat").copied().unwrap_or(1),
+    };
     thread::scope(|scope| {
         // The page is built during the native stages, because much of its build can use only one core.
         let can_begin = |stage: &&&Stage| stage.name == PAGE_BUILD && report.obstacle(stage).is_none();
         let build = stages.iter().find(can_begin);
-        let mut build = build.map(|stage| scope.spawn(|| Verdict::of(stage, missing)));
+        let mut build = build.map(|stage| scope.spawn(|| Verdict::of(stage, setup)));
         for stage in &stages {
             report.add(stage, || match build.take_if(|_| stage.name == PAGE_BUILD) {
                 Some(build) => build.join().expect("a stage does not panic"),
-                None => Verdict::of(stage, missing),
+                None => Verdict::of(stage, setup),
             });
         }
     });
     say::step("summary");
     say::line(&report.table());
-    if suites.contains(&Suite::Journeys) {
+    if flags.get_flag("quick") {
         say::line(&left_out());
     }
     say::line(&report.totals());
@@ -54,21 +59,26 @@ pub(crate) fn run(flags: &Flags) -> TaskResult {
 
 /// `--native` and `--browser` together mean the same as neither.
 fn chosen_suites(flags: &Flags) -> &'static [Suite] {
-    match ["quick", "native", "browser"].map(|name| flags.get_flag(name)) {
-        [true, ..] => &[Suite::Native, Suite::Journeys],
-        [_, true, false] => &[Suite::Native],
-        [_, false, true] => &[Suite::Browser],
+    match ["quick", "journeys", "native", "browser"].map(|name| flags.get_flag(name)) {
+        [true, ..] => &[Suite::QuickNative, Suite::Journeys],
+        [_, true, ..] => &[Suite::Journeys],
+        [.., true, false] => &[Suite::Native],
+        [.., false, true] => &[Suite::Browser],
         _ => &[Suite::Native, Suite::Browser],
     }
 }
 
 fn left_out() -> String {
-    let stages = STAGES
+    let (quick, others): (Vec<&Stage>, Vec<&Stage>) = STAGES
         .iter()
-        .filter(|stage| stage.suite == Suite::Browser && stage.name != PAGE_BUILD);
-    let names: Vec<&str> = stages.map(|stage| stage.name).collect();
+        .partition(|stage| matches!(stage.suite, Suite::QuickNative | Suite::Journeys));
+    let names: Vec<&str> = others
+        .iter()
+        .map(|stage| stage.name)
+        .filter(|name| quick.iter().all(|stage| stage.name != *name))
+        .collect();
     format!(
-        "--quick left out the optimized page and its stages: {}.\nRun them with `cargo xtask test --browser`.\n",
+        "--quick used fewer seeds, and left out: {}.\nRun everything with `cargo xtask test`.\n",
         names.join(", ")
     )
 }
@@ -79,13 +89,25 @@ mod tests {
     use crate::args::tests::flags;
 
     #[test]
-    fn quick_and_browser_together_cover_every_stage() {
-        let covered = ["test --quick", "test --browser"]
+    fn the_quick_and_the_plain_run_together_cover_every_stage() {
+        let covered = ["test --quick", "test"]
             .map(|line| chosen_suites(&flags(line)))
             .concat();
         assert!(STAGES.iter().all(|stage| covered.contains(&stage.suite)));
-        for line in ["test", "test --native --browser"] {
-            assert_eq!(chosen_suites(&flags(line)), [Suite::Native, Suite::Browser]);
-        }
+        assert_eq!(
+            chosen_suites(&flags("test --native --browser")),
+            chosen_suites(&flags("test"))
+        );
+        assert_eq!(chosen_suites(&flags("test --journeys --throttle 4")), [Suite::Journeys]);
+    }
+
+    #[test]
+    fn the_quick_run_names_only_what_it_left_out() {
+        let note = left_out();
+        assert!(
+            note.contains("packaged core") && note.contains("Firefox tests"),
+            "{note}"
+        );
+        assert!(!note.contains("native tests") && !note.contains(PAGE_BUILD), "{note}");
     }
 }

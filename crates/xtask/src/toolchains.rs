@@ -5,7 +5,7 @@
 //! needs.
 
 use crate::process::{self, TaskResult};
-use crate::say;
+use crate::{native, say};
 
 pub(crate) struct Toolchain {
     name: &'static str,
@@ -48,7 +48,7 @@ pub(crate) const ABSENT: Toolchain = Toolchain {
 };
 
 /// With the same packages as the native tests, so that cargo compiles nothing again.
-const TEST: &str = "test --quiet --locked --no-fail-fast --test integration -- --ignored";
+const TEST: &str = "--quiet --test integration -- --ignored";
 
 impl Toolchain {
     /// Why its tests cannot run, if they cannot.
@@ -62,8 +62,10 @@ impl Toolchain {
 
     pub(crate) fn test(&self) -> TaskResult {
         say::step(&format!("running the tests that need {}", self.name));
-        let list = process::read(process::cargo(TEST).args(["--list", "--format=terse"]))?;
-        process::run(process::cargo(TEST).arg("--exact").args(self.tests_in(&list)?))
+        let list = process::read(native::cargo_test(TEST).args(["--list", "--format=terse"]))?;
+        let mut tests = native::cargo_test(TEST);
+        tests.arg("--exact").args(self.tests_in(&list)?);
+        native::run(tests)
     }
 
     /// Selects its tests from a list of the ignored tests. No test may be left without a toolchain.

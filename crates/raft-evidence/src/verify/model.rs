@@ -446,12 +446,14 @@ mod tests {
 
     /// Compares the reachable states with and without an optimization, in some respect.
     fn compare<T: Eq + Hash>(leave_out: fn(&mut ClusterModel), respect: fn(&ClusterState) -> T) {
+        let bounds = [
+            (1, 0, true, vec![LeaderRequest::Write]),
+            (1, 1, true, vec![]),
+            (2, 0, false, vec![]),
+        ];
+        let count = std::env::var_os("QUICK_TESTS").map_or(bounds.len(), |_| 1);
         for style in [ElectionStyle::Standard, ElectionStyle::TWO_STAGE] {
-            for (timeouts, crashes, slow_disks, requests) in [
-                (2, 0, false, vec![]),
-                (1, 1, true, vec![]),
-                (1, 0, true, vec![LeaderRequest::Write]),
-            ] {
+            for (timeouts, crashes, slow_disks, requests) in bounds[..count].iter().cloned() {
                 let bound = Bound {
                     timeouts,
                     crashes,

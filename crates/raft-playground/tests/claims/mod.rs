@@ -15,6 +15,8 @@ use raft_playground::picture::{Clock, Glyph, Mark, Picture, Still};
 use raft_playground::session::{Action, Command, Session};
 use raft_playground::view::{Layers, headline};
 
+/// Enough for every claim to be made. `CLAIM_SEEDS` asks for more or fewer.
+const SEEDS: u64 = 60;
 const ACTIONS: usize = 24;
 
 fn sentences(session: &mut Session) -> Vec<String> {
@@ -94,7 +96,7 @@ fn check(session: &mut Session, picture: &Picture, seen: &mut BTreeSet<&str>) ->
 
 #[test]
 fn every_claim_is_true_whatever_the_reader_does() {
-    let seeds = std::env::var("CLAIM_SEEDS").map_or(60, |seeds| seeds.parse().expect("a number of seeds"));
+    let seeds = std::env::var("CLAIM_SEEDS").map_or(SEEDS, |seeds| seeds.parse().expect("a number of seeds"));
     let mut seen = BTreeSet::new();
     for seed in 0..seeds {
         let mut random = Random::new(seed);
@@ -120,7 +122,7 @@ fn every_claim_is_true_whatever_the_reader_does() {
         .map(|(pattern, _)| pattern)
         .filter(|pattern| !seen.contains(*pattern))
         .collect();
-    assert!(unseen.is_empty(), "never claimed: {unseen:#?}");
+    assert!(seeds < SEEDS || unseen.is_empty(), "never claimed: {unseen:#?}");
 }
 
 /// Each case has a sentence that is right on the expected path but wrong here, and the one that explains what happens instead.

@@ -138,7 +138,7 @@ fn a_failure_repeats_and_replays_in_a_lab() {
     let source = history.source(history.messages()[0].sent.unwrap());
     assert_eq!(source.unwrap().split(" ← ").next(), Some(&*call));
 
-    let text = project.expect("--debug", 1, "(rule commit-own-term-only)");
+    let text = project.expect("--debug --seeds 1000", 1, "(rule commit-own-term-only)");
     let is_printed = |line: &&str| line.contains(" s  S") && line.contains("  campaigns in term ");
     let times = text
         .lines()

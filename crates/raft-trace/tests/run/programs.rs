@@ -125,7 +125,7 @@ fn a_forgotten_maelstrom_flag_is_pointed_out() {
 #[ignore = "needs Python"]
 fn a_finding_is_explained_in_chinese_in_python() {
     let server = changed(PYTHON, "len(servers) // 2 + 1", "len(servers) // 2");
-    let words = "run --lang zh --servers 4 --jobs 1 --page https://example.org/ -- python3 raft.py";
+    let words = "run --lang zh --servers 4 --seeds 1000 --jobs 1 --page https://example.org/ -- python3 raft.py";
     let text = expect(&folder("chinese", "raft.py", &server), words, 1, "（规则 majority）");
     let mut english = [" the ", " to ", " of ", " for ", " line ", "Seed"].into_iter();
     assert_eq!(english.find(|word| text.contains(word)), None, "{text}");
@@ -141,7 +141,7 @@ fn a_finding_has_its_seed_its_trace_and_a_link_in_python() {
     );
     let text = expect(
         &folder,
-        "run --servers 4 --jobs 1 --page https://example.org/raft/ -- python3 raft.py",
+        "run --servers 4 --seeds 1000 --jobs 1 --page https://example.org/raft/ -- python3 raft.py",
         1,
         "(rule majority)",
     );
@@ -267,7 +267,7 @@ fn check_maelstrom(program: &str, file: &str, text: &str, check: [&str; 2]) {
     // Each play starts new processes, so shrinking takes too long for each commit.
     if count > 1 {
         fs::write(folder.join(file), changed(text, check[0], check[1])).unwrap();
-        expect(&folder, &format!("{words} -- {program}"), 1, "is broken");
+        expect(&folder, &format!("{words} --seeds 1000 -- {program}"), 1, "is broken");
     }
 }
 

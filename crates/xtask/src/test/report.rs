@@ -6,7 +6,7 @@
 use std::fmt;
 use std::time::{Duration, Instant};
 
-use super::stages::Stage;
+use super::stages::{Setup, Stage};
 use crate::process::TaskResult;
 use crate::say;
 use crate::toolchains::Toolchain;
@@ -148,9 +148,9 @@ impl fmt::Display for Row {
 
 impl Verdict {
     /// Runs a stage.
-    pub(super) fn of(stage: &Stage, missing: &[Missing]) -> Verdict {
+    pub(super) fn of(stage: &Stage, setup: &Setup) -> Verdict {
         let started = Instant::now();
-        match (stage.run)(missing) {
+        match (stage.run)(setup) {
             Ok(()) => Verdict::Passed(started.elapsed()),
             Err(reason) => Verdict::Failed(started.elapsed(), reason),
         }
@@ -167,6 +167,8 @@ impl Verdict {
 
 #[cfg(test)]
 mod tests {
+    use std::sync::LazyLock;
+
     use super::super::stages::Suite;
     use super::*;
     use crate::tools::{CHINESE_FONT, CHROMIUM, FIREFOX, WASM_TARGET};
@@ -176,10 +178,17 @@ mod tests {
 
     /// Runs the stages on a machine that lacks three tools, checks the totals and returns the table.
     fn check(stages: &[&Stage], totals: &str) -> String {
-        let missing = [&FIREFOX, &CHINESE_FONT, &WASM_TARGET].map(|tool| tool.missing("too old".to_owned()));
-        let mut report = Report::new(&missing);
+        // Wording the advice asks the system's package manager, which takes seconds.
+        static MISSING: LazyLock<[Missing; 3]> =
+            LazyLock::new(|| [&FIREFOX, &CHINESE_FONT, &WASM_TARGET].map(|tool| tool.missing("too old".to_owned())));
+        let mut report = Report::new(&*MISSING);
+        let setup = Setup {
+            missing: &*MISSING,
+            throttle: 1,
+            repeat: 1,
+        };
         for stage in stages {
-            report.add(stage, || Verdict::of(stage, &missing));
+            report.add(stage, || Verdict::of(stage, &setup));
         }
         assert_eq!(report.totals(), format!("stages: {totals}"));
         assert_eq!(report.outcome().is_ok(), totals.contains(" 0 failed"));

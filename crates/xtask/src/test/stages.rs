@@ -6,7 +6,7 @@ use crate::page::profile::Profile;
 use crate::process::{self, TaskResult};
 use crate::toolchains::{GO, GO_FOR_LABS, JAVA, PYTHON, Toolchain};
 use crate::tools::{self, Missing, Tool};
-use crate::{bench, browser, package, page, say, site, size};
+use crate::{bench, browser, native, package, page, say, site, size};
 
 pub(super) struct Stage {
     pub(super) name: &'static str,
@@ -17,12 +17,21 @@ pub(super) struct Stage {
     pub(super) toolchain: Option<&'static Toolchain>,
     /// The stage that has to pass first.
     pub(super) after: Option<&'static str>,
-    pub(super) run: fn(&[Missing]) -> TaskResult,
+    pub(super) run: fn(&Setup) -> TaskResult,
+}
+
+/// What a stage needs to know about this run.
+pub(super) struct Setup<'a> {
+    pub(super) missing: &'a [Missing],
+    /// How many times slower the page's processor is in the Chromium tests.
+    pub(super) throttle: u8,
+    /// How many times each Chromium test runs.
+    pub(super) repeat: u16,
 }
 
 impl Stage {
     /// A stage that needs nothing.
-    pub(super) const fn new(name: &'static str, suite: Suite, run: fn(&[Missing]) -> TaskResult) -> Stage {
+    pub(super) const fn new(name: &'static str, suite: Suite, run: fn(&Setup) -> TaskResult) -> Stage {
         Stage {
             name,
             suite,
@@ -37,6 +46,9 @@ impl Stage {
 
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(super) enum Suite {
+    /// Every crate's tests, with fewer seeds.
+    QuickNative,
+    /// Every test that needs no browser.
     Native,
     /// The journeys alone, on the page that `serve` builds.
     Journeys,
@@ -46,8 +58,12 @@ pub(super) enum Suite {
 
 pub(super) const PAGE_BUILD: &str = "page build";
 
+/// These variables shorten the longest searches. Every test still runs.
+const FEWER_SEEDS: &[(&str, &str)] = &[("QUICK_TESTS", "1"), ("CLAIM_SEEDS", "12"), ("PROPTEST_CASES", "100")];
+
 pub(super) const STAGES: &[Stage] = &[
-    Stage::new("native tests", Suite::Native, |_| native()),
+    Stage::new("native tests", Suite::QuickNative, |_| crates(FEWER_SEEDS)),
+    Stage::new("native tests", Suite::Native, |_| crates(&[])),
     Stage {
         toolchain: Some(&PYTHON),
         ..Stage::new("Python tests", Suite::Native, |_| PYTHON.test())
@@ -98,16 +114,16 @@ pub(super) const STAGES: &[Stage] = &[
         needs: &[tools::FOR_CHROMIUM],
         some_tests_need: &[&tools::CHINESE_FONT],
         after: Some(PAGE_BUILD),
-        ..Stage::new("Chromium tests", Suite::Browser, |missing| {
-            playwright("chromium", script("test", "about 10 minutes", missing)?, &[])
+        ..Stage::new("Chromium tests", Suite::Browser, |setup| {
+            chromium(script("test", "about 10 minutes", setup)?, setup, &[])
         })
     },
     Stage {
         needs: &[&[&tools::BROWSER_TESTS, &tools::FIREFOX]],
         some_tests_need: &[&tools::CHINESE_FONT],
         after: Some(PAGE_BUILD),
-        ..Stage::new("Firefox tests", Suite::Browser, |missing| {
-            playwright("firefox", script("test", "about 2 minutes", missing)?, &[])
+        ..Stage::new("Firefox tests", Suite::Browser, |setup| {
+            playwright("firefox", script("test", "about 2 minutes", setup)?, &[])
         })
     },
     Stage {
@@ -128,9 +144,11 @@ pub(super) const STAGES: &[Stage] = &[
 ];
 
 /// `web` is built only for WebAssembly. Its unit tests run in `crates/raft-playground/tests/web_units.rs`.
-fn native() -> TaskResult {
-    say::step("running every crate's native tests: about 8 minutes from a cold build");
-    process::run(process::cargo("test --locked --no-fail-fast"))
+fn crates(variables: &[(&str, &str)]) -> TaskResult {
+    say::step("running every crate's native tests: about 6 minutes from a cold build");
+    let mut tests = native::cargo_test("-- --format=terse");
+    tests.envs(variables.iter().copied());
+    native::run(tests)
 }
 
 fn bare_metal() -> TaskResult {
@@ -155,38 +173,44 @@ fn packaged() -> TaskResult {
     process::run(&mut test)
 }
 
-fn journeys(missing: &[Missing]) -> TaskResult {
-    let mut script = script("test", "about 2 minutes", missing)?;
+fn journeys(setup: &Setup) -> TaskResult {
+    let mut script = script("test", "about 2 minutes", setup)?;
     script.env("PLAYGROUND_DIST", Profile::Quick.page_folder());
-    playwright("chromium", script, &["journeys/"])
+    chromium(script, setup, &["journeys/"])
+}
+
+fn chromium(mut script: Command, setup: &Setup, filters: &[&str]) -> TaskResult {
+    script.env("PLAYGROUND_THROTTLE", setup.throttle.to_string());
+    let repeat = format!("--repeat-each={}", setup.repeat);
+    playwright("chromium", script, &[&[repeat.as_str()], filters].concat())
 }
 
 /// The failure message names the tests, because the end of a run is what people see first.
-fn playwright(browser: &str, mut script: Command, filters: &[&str]) -> TaskResult {
+fn playwright(browser: &str, mut script: Command, words: &[&str]) -> TaskResult {
     let failed = process::root().join("e2e/results/failed.txt");
     let _ = std::fs::remove_file(&failed);
-    process::run(script.args(["--", &format!("--project={browser}")]).args(filters)).map_err(|reason| {
+    process::run(script.args(["--", &format!("--project={browser}")]).args(words)).map_err(|reason| {
         let tests = std::fs::read_to_string(failed).unwrap_or_default();
         tests.lines().fold(reason, |reason, test| reason + "\n" + test)
     })
 }
 
 /// What others get: the npm package, and the folder for a public address.
-fn published(missing: &[Missing]) -> TaskResult {
+fn published(setup: &Setup) -> TaskResult {
     package::make(None)?;
     site::make(None)?;
-    process::run(script("package", "about 1 minute", missing)?)
+    process::run(script("package", "about 1 minute", setup)?)
 }
 
 /// A script in `e2e/` that skips the tests whose tools are missing; see `e2e/machine.mjs`.
-fn script(name: &str, takes: &str, missing: &[Missing]) -> Result<Command, String> {
+fn script(name: &str, takes: &str, setup: &Setup) -> Result<Command, String> {
     let names = [
         (&tools::CHROMIUM, "Chromium"),
         (&tools::FIREFOX, "Firefox"),
         (&tools::CHINESE_FONT, "a Chinese font"),
         (&tools::GIT, "git"),
     ];
-    let lacking = names.iter().filter(|(tool, _)| tool.find_in(missing).is_some());
+    let lacking = names.iter().filter(|(tool, _)| tool.find_in(setup.missing).is_some());
     let lacking: Vec<&str> = lacking.map(|&(_, name)| name).collect();
     let mut script = browser::command(name, takes)?;
     script.env("PLAYGROUND_MISSING", lacking.join(","));

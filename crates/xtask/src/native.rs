@@ -1,0 +1,64 @@
+//! Runs tests under cargo, with a dot for each test, and names the failed ones at the end.
+
+use std::io::{self, Read, Write};
+use std::process::Command;
+
+use crate::process::{self, TaskResult};
+
+/// `cargo test` in the profile that all stages share, so that nothing is compiled twice.
+pub(crate) fn cargo_test(words: &str) -> Command {
+    process::cargo(&format!("test --locked --no-fail-fast --profile suite {words}"))
+}
+
+/// Runs a `cargo test` command. The failure message names the tests, because the end of a run is what people see first.
+pub(crate) fn run(mut command: Command) -> TaskResult {
+    let mut output = Vec::new();
+    let result = process::run_reading(&mut command, |stdout| show_and_keep(stdout, &mut output));
+    result.map_err(|reason| {
+        let failures = failures_in(&String::from_utf8_lossy(&output));
+        failures.iter().fold(reason, |reason, failure| reason + "\n" + failure)
+    })
+}
+
+fn show_and_keep(from: &mut dyn Read, kept: &mut Vec<u8>) {
+    let mut buffer = [0; 4096];
+    while let Ok(length @ 1..) = from.read(&mut buffer) {
+        kept.extend(&buffer[..length]);
+        // A line of dots can take a minute to fill.
+        let _ = io::stdout()
+            .write_all(&buffer[..length])
+            .and_then(|()| io::stdout().flush());
+    }
+}
+
+/// One line for each failed test: its name, and the place and first line of its panic.
+fn failures_in(output: &str) -> Vec<String> {
+    let failure = |section: &str| {
+        let (name, rest) = section.split_once(" stdout ----")?;
+        let Some((_, panic)) = rest.split_once("panicked at ") else {
+            return Some(name.to_owned());
+        };
+        let lines: Vec<&str> = panic.lines().take(2).collect();
+        Some(format!("{name}: {:.200}", lines.join(" ")))
+    };
+    output.split("\n---- ").skip(1).filter_map(failure).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn each_failed_test_is_named_with_its_place_and_message() {
+        let output = "running 3 tests\n.FF\nfailures:\n\n\
+            ---- log::appends stdout ----\nsome output\n\n\
+            thread 'log::appends' (7) panicked at src/log.rs:9:5:\nthe log is empty\nnote: run with a backtrace\n\n\
+            ---- log::reads stdout ----\nError: NotFound\n\n\
+            failures:\n    log::appends\n    log::reads\n";
+        assert_eq!(
+            failures_in(output),
+            ["log::appends: src/log.rs:9:5: the log is empty", "log::reads"]
+        );
+        assert_eq!(failures_in("running 1 test\n.\ntest result: ok."), [""; 0]);
+    }
+}
