@@ -31,7 +31,9 @@ async function decodedGIF(element) {
     const context = new OffscreenCanvas(width, image.displayHeight).getContext('2d', { willReadFrequently: true });
     context.drawImage(image, 0, 0);
     grounds.add(context.getImageData(3, 3, 1, 1).data.join());
-    looks.add(context.getImageData(0, 0, width, image.displayHeight).data.reduce((hash, byte) => (hash * 31 + byte) | 0, 0));
+    // Hashing in JavaScript would take longer than making the clip.
+    const digest = await crypto.subtle.digest('SHA-1', context.getImageData(0, 0, width, image.displayHeight).data);
+    looks.add(new Uint32Array(digest).join());
     delays.push(image.duration / 1_000);
     image.close();
   }
