@@ -196,9 +196,11 @@ isolated('the page links to the tutorial, which works offline after one visit', 
   const { host } = await Playground.open(page, 'index.html');
   await expect(host.locator('dialog .to-tutorial')).toHaveAttribute('href', 'learn.html');
   await host.getByRole('link', { name: t('first_steps.read_the_tutorial') }).click();
-  await expect(page.locator('#offline')).toBeVisible();
+  await figure(page, 'one');
+  // The page saves its files in the meantime.
   const { violations } = await new AxeBuilder({ page }).setLegacyMode().options({ resultTypes: ['violations'] }).analyze();
   expect(violations.map(({ id, nodes }) => `${id}: ${nodes[0].target}`)).toEqual([]);
+  await expect(page.locator('#offline')).toBeVisible();
   await context.route('**', (route) => route.abort('internetdisconnected'));
   await context.setOffline(true);
   await page.getByRole('link', { name: '中文' }).click();
