@@ -145,7 +145,7 @@ pub(super) const STAGES: &[Stage] = &[
 
 /// `web` is built only for WebAssembly. Its unit tests run in `crates/raft-playground/tests/web_units.rs`.
 fn crates(variables: &[(&str, &str)]) -> TaskResult {
-    say::step("running every crate's native tests: about 6 minutes from a cold build");
+    say::step("running every crate's native tests: about 9 minutes from a cold build");
     let mut tests = native::cargo_test("-- --format=terse");
     tests.envs(variables.iter().copied());
     native::run(tests)
@@ -174,7 +174,7 @@ fn packaged() -> TaskResult {
 }
 
 fn journeys(setup: &Setup) -> TaskResult {
-    let mut script = script("test", "about 2 minutes", setup)?;
+    let mut script = script("test", "about 3 minutes", setup)?;
     script.env("PLAYGROUND_DIST", Profile::Quick.page_folder());
     chromium(script, setup, &["journeys/"])
 }
