@@ -44,7 +44,7 @@ export default defineConfig([
     languageOptions: { globals: { ...globals.node, ...globals.browser } },
   },
   {
-    files: ['crates/raft-trace/**/*.cjs'],
+    files: ['crates/raft-trace/**/*.cjs', 'web/cli/*.js'],
     languageOptions: { globals: globals.node },
   },
   {

@@ -25,6 +25,8 @@ const STYLE_FOLDERS = ["ui", "menus", "ring", "logs", "time", "guide", "page"];
 const BASE_SHEETS = ["ui/base.css", "guide/panel.css", "ui/popover.css"];
 // Loaded when they are first opened, each from its folder.
 const TOOLS = { "editor.js": "teaching", "class.js": "teaching", "clip.js": "clips" };
+// Our own articles and what only they need. `raft-playground copy` takes all other files.
+const ARTICLES = /^(learn|compare|experiments?|article|example|preferences)[.-]/;
 // The oldest browsers supported according to docs/using.md.
 const TARGET = ["chrome120", "firefox128", "safari17.4"];
 // The syntax of the scripts that tell older browsers that they are unsupported: any browser with `import()` can parse it.
@@ -42,7 +44,7 @@ await addExperiments();
 await addFrame();
 await addTutorial();
 // Browsers fetch neither the command nor the previews, so they come after the service worker has listed its files.
-add("cli.mjs", await bundle("cli.mjs", { named: Object.keys(names).filter((name) => /^(bindings|web_bg|texts)\./.test(name)) }));
+add("cli.mjs", await bundle("cli/main.js", { named: Object.keys(names).filter((name) => !ARTICLES.test(name)) }));
 // Tells Node that the scripts that the command imports are modules.
 add("package.json", '{ "type": "module" }\n');
 for (const name of readdirSync(join(web, "previews"))) add(name, readFileSync(join(web, "previews", name)));

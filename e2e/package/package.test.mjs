@@ -2,8 +2,7 @@
 // TypeScript. `cargo xtask test` builds it in target/npm.
 
 import assert from 'node:assert/strict';
-import { spawnSync } from 'node:child_process';
-import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { after, before, test } from 'node:test';
@@ -121,39 +120,4 @@ test('Vite bundles the package', needs('Chromium'), async () => {
   await page.getByRole('button', { name: t('loading.try_again') }).click();
   await page.waitForFunction(() => document.title === '3 servers, term 0');
   await server.close();
-});
-
-test('the command draws the first recipe, and leaves the old picture alone if the script is wrong', () => {
-  const recipes = readFileSync(new URL('../../docs/recipes.md', import.meta.url), 'utf8').replaceAll('\r', '');
-  const [, script] = /```text\n(.*?)```/s.exec(recipes);
-  const [source, picture] = ['learner.raft', 'learner.svg'].map((name) => join(work, name));
-  const render = (...flags) => spawnSync(process.execPath, [join(installed, 'cli.mjs'), 'render', source, ...flags], { encoding: 'utf8' });
-  writeFileSync(source, script);
-  npm(app, 'exec', '--no', '--', 'raft-playground', 'render', source, '-o', picture);
-  assert.equal(render('-o', picture).stdout.trim(), /<img .*/.exec(recipes)[0]);
-  const svg = readFileSync(picture, 'utf8');
-  assert.match(svg, /<title>infra1 leads/);
-  assert.equal(render().stdout, svg);
-  assert.match(render('--step', '2', '--lang', 'zh', '--theme', 'dark').stdout, /lang="zh-CN".*>member add --learner</);
-  assert.match(render('--strip').stdout, /<title>Add a learner\. infra1 leads.*After member add/);
-  assert.deepEqual([render('--step', '3').status, render('--theme', 'blue').status], [1, 2]);
-  for (const [right, wrong, line] of [['time out', 'tmie out', 7], ['is a learner', 'is a voter', 12]]) {
-    writeFileSync(source, script.replace(right, wrong));
-    const { status, stderr } = render('-o', picture);
-    assert.equal(status, 1);
-    assert.match(stderr, new RegExp(`learner.raft: .*line ${line}\\b`, 'i'));
-    assert.equal(readFileSync(picture, 'utf8'), svg);
-  }
-  for (const bytes of [200_000, 1_500_000, 20_000_000]) {
-    writeFileSync(source, script.replace('x=1', `x=${'v'.repeat(bytes)}`));
-    const { status, stderr } = render();
-    assert.deepEqual([status, stderr.length < 1_000], [2, true]);
-    assert.match(stderr, /at most/);
-  }
-  const older = 'title: t\noptions: check-quorum\nat 0 ms: time out S1\nwhen S1 has all matched: isolate S1; write x=1 to S1\n'
-    + 'when S1 lost its quorum\n+20 ms: expect c1 was never refused by S1';
-  writeFileSync(source, older);
-  assert.match(render().stderr, /older releases.*former leaders: stay silent/);
-  writeFileSync(source, `version: 2\n${older}`);
-  assert.equal(render().status, 1);
 });

@@ -190,11 +190,10 @@ test('Share gives readable code that opens at the first caption', async ({ page 
   await expect(figure.host.locator('.said')).toContainText('infra1 leads.');
   await figure.button(t('share.share')).click();
   await figure.host.getByRole('button', { name: t('share.element') }).click();
+  await figure.host.getByRole('radio', { name: t('clip.as_html') }).check();
   const field = figure.host.getByLabel(t('clip.code'));
   await expect(field).toHaveValue(/names: infra1[^]*<p>infra1 leads\. <a href=/);
   const code = await field.inputValue();
-  const [download] = await Promise.all([page.waitForEvent('download'), figure.button(t('clip.save_poster')).click()]);
-  expect(await field.inputValue()).toContain(`<img src="${download.suggestedFilename()}" style="display: block;`);
   const pasted = await started(page, code);
   await expect(caption(pasted)).toHaveText('infra1 leads.');
   expect((await pasted.snapshot()).playing).toBe(false);
@@ -205,6 +204,7 @@ test('Share’s code for a cluster that has not started opens with a leader, as 
   await figure.call('seek', 0);
   await figure.button(t('share.share')).click();
   await figure.host.getByRole('button', { name: t('share.element') }).click();
+  await figure.host.getByRole('radio', { name: t('clip.as_html') }).check();
   const field = figure.host.getByLabel(t('clip.code'));
   await expect(field).toHaveValue(/state=/);
   const pasted = await started(page, await field.inputValue());

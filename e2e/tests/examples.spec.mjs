@@ -135,6 +135,7 @@ isolated('a moment can be shared as a link, a picture and a file', async ({ page
   await expect(playground.host.locator('#share .shared')).toHaveText(t('share.copied'));
   const link = await copied();
   await share(t('share.element'));
+  await playground.host.getByRole('radio', { name: t('clip.as_html') }).check();
   await playground.button(t('clip.copy_code')).click();
   await page.keyboard.press('Escape');
   await expect.poll(copied).toMatch(/^<script type="module" src="http.*raft-playground\.js"><\/script>\n<raft-playground state="v1\./);

@@ -1,4 +1,4 @@
-// Posters, drawn by the command that authors use.
+// Posters and images, drawn by the command that authors use.
 
 import { execFileSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
@@ -13,4 +13,9 @@ export function render(script) {
   const [source, poster] = ['figure.raft', 'figure.svg'].map((name) => test.info().outputPath(name));
   writeFileSync(source, script);
   return execFileSync(process.execPath, [join(pageFolder, 'cli.mjs'), 'render', source, '-o', poster], { encoding: 'utf8', stdio: 'pipe' });
+}
+
+/** The text of the image that `render` puts beside a script. */
+export function imageOf(script) {
+  return execFileSync(process.execPath, [join(pageFolder, 'cli.mjs'), 'render', '-', '--theme', 'auto'], { encoding: 'utf8', input: script });
 }

@@ -176,6 +176,7 @@ test('`show="all"` in an article offers examples and includes the language when 
   await all.host.getByRole('button', { name: zh('share.frame') }).click();
   await expect.poll(() => page.evaluate(() => globalThis.copied)).toContain('embed.html?lang=zh-CN#v1.');
   await all.host.getByRole('button', { name: zh('share.element') }).click();
+  await all.host.getByRole('radio', { name: zh('clip.as_html') }).check();
   await expect(all.host.getByLabel(zh('clip.code'))).toHaveValue(/lang="zh-CN"/);
   await page.keyboard.press('Escape');
   await all.button(zh('examples.examples')).click();

@@ -1,6 +1,6 @@
 // Writes the HTML that embeds a figure.
 
-/** @typedef {Awaited<ReturnType<typeof import("../element/clips.js").figureOf>>} Figure */
+/** @typedef {Awaited<ReturnType<typeof import("../element/clips.js").embeddingOf>>} Figure */
 
 /** @param {string} text */
 const escaped = (text) => text.replaceAll("&", "&amp;").replaceAll("<", "&lt;").replaceAll('"', "&quot;");
@@ -17,7 +17,7 @@ export function embedCode({ scriptAddress, attributes, script = "" }, look, fall
   const needsAttribute = /<(\/script|!--)/i.test(script);
   const all = Object.entries({ ...attributes, ...look, ...(needsAttribute && { scenario: lines.join("\n") }) });
   return [
-    `<script type="module" src="${escaped(scriptAddress)}"></script>`,
+    scriptTag(scriptAddress),
     `<raft-playground ${all.map(([name, value]) => (value ? `${name}="${escaped(value)}"` : name)).join(" ")}>`,
     ...(script && !needsAttribute ? ['  <script type="text/x-raft">', ...lines.map((line) => `    ${line}`), "  </script>"] : []),
     `  ${fallback}`,
@@ -25,13 +25,16 @@ export function embedCode({ scriptAddress, attributes, script = "" }, look, fall
   ].join("\n");
 }
 
+/** @param {string} address */
+export const scriptTag = (address) => `<script type="module" src="${escaped(address)}"></script>`;
+
 /**
  * The poster takes exactly the live figure's place, even before the script has loaded.
  * @type {(name: string, svg: string, caption: string) => string}
  */
 export function posterTag(name, svg, caption) {
   const height = / height="(\d+)"/.exec(svg)?.[1];
-  return `<img src="${escaped(name)}" style="display: block; margin: 1em 0; width: 100%; height: ${height}px" alt="${oneLine(caption)}">`;
+  return `<img src="${encodeURIComponent(name)}" style="display: block; margin: 1em 0; width: 100%; height: ${height}px" alt="${oneLine(caption)}">`;
 }
 
 /** @type {(caption: string, link: string, label: string) => string} */

@@ -1,22 +1,34 @@
-// The dialog's content for a figure: its poster at an article's width, and the code that embeds it.
+// The dialog's content for a figure: its image at an article's width, and the Markdown or the HTML that embeds it.
+
+import renderTexts from "texts:render";
 
 import { download } from "../element/download.js";
+import { wordsOf } from "../element/words.js";
 import { button, html } from "../experiments/dom.js";
-import { embedCode, posterTag, sentenceTag } from "./embed-code.js";
+import { embedCode, scriptTag, sentenceTag } from "./embed-code.js";
 import { group } from "./form.js";
-import { fileName, inLanguage, isLocal } from "./markdown.js";
+import { ScriptImage } from "./image.js";
+import { fileName, inLanguage, isLocal, markdown } from "./markdown.js";
 import { Preview } from "./preview.js";
+
+/** @typedef {{ format?: "image" | "html", show: "ring" | "ring logs" | "logs", steps?: "one" | "all" }} Choices */
 
 export class FigureContent {
   #subject;
   #figure;
   #words;
+  /** The first caption or the headline, and the moment that it describes. */
+  #opening;
   #status = html("div", { role: "status" });
-  #preview = new Preview((reason) => this.#status.replaceChildren(/** @type {Error} */ (reason).message));
+  #preview = new Preview((reason) => this.#say(/** @type {Error} */ (reason).message));
   #form = html("form", { class: "choices-of-clip" });
-  #hasPoster = html("input", { type: "checkbox" });
-  #code = html("textarea", { class: "embed-code", readonly: "", wrap: "off" });
-  #poster = { name: "", svg: "" };
+  #steps;
+  #code = html("textarea", { class: "embed-code", readonly: "" });
+  #about = html("div", { class: "about-image" });
+  #saveButton;
+  #copyButton;
+  /** @type {{ name: string, svg: string } | undefined} */
+  #file;
   #savedName = "";
 
   /**
@@ -26,29 +38,34 @@ export class FigureContent {
    * @param {import("../element/words.js").Words} words
    */
   constructor(dialog, subject, figure, words) {
+    const { clip, image } = subject;
     this.#subject = subject;
     this.#figure = figure;
     this.#words = words;
-    const { show, theme } = subject.clip.defaults();
-    this.#code.ariaLabel = words("code");
+    this.#opening = clip.opening();
+    this.#steps = group(words("steps"), "radio", "steps", [["one", words("one_step", image?.step ?? 1)], ["all", words("all_steps")]], ["one"]);
+    // The single-file build has no script that a page could load.
+    if (!figure.frame) this.#about.append(html("p", {}, words("about_image")), html("code", {}, scriptTag(figure.scriptAddress)));
+    if (!figure.frame && isLocal(figure.link)) this.#about.append(html("p", {}, words("local_link")));
+    if (image) this.#form.append(group(words("format"), "radio", "format", [["image", words("as_image")], ["html", words("as_html")]], ["image"]));
     this.#form.append(
-      group(words("show"), "radio", "show", [["ring", words("ring")], ["ring logs", words("both")], ["logs", words("table")]], [show]),
-      group(words("theme"), "radio", "theme", [["light", words("light")], ["dark", words("dark")]], [theme]),
-      html("label", {}, this.#hasPoster, " ", words("with_poster")),
+      group(words("show"), "radio", "show", [["ring", words("ring")], ["ring logs", words("both")], ["logs", words("table")]], [clip.defaults().show]),
+      this.#steps,
       this.#code,
+      this.#about,
     );
     this.#form.addEventListener("change", () => this.#update());
     this.#form.addEventListener("submit", (event) => event.preventDefault());
-    const copy = button("primary", words("copy_code"), () => this.#copy());
-    const buttons = html("fieldset", { class: "saving" }, copy, button("", words("save_poster"), () => this.#save()));
+    this.#saveButton = button("primary", words("save_image"), () => this.#save());
+    this.#copyButton = button("", "", () => this.#copy());
     dialog.append(
-      html("div", { class: "preview as-in-article" }, html("div", {}, this.#preview.canvas)),
+      html("div", { class: "preview as-in-article" }, html("div", { tabindex: "0" }, this.#preview.canvas)),
       html("fieldset", { class: "inputs" }, this.#form),
-      html("div", { class: "outcome" }, buttons, this.#status),
+      html("div", { class: "outcome" }, html("fieldset", { class: "saving" }, this.#saveButton, this.#copyButton), this.#status),
     );
     dialog.showModal();
     this.#update();
-    copy.focus({ preventScroll: true });
+    (image ? this.#saveButton : this.#copyButton).focus({ preventScroll: true });
   }
 
   close() {
@@ -57,43 +74,97 @@ export class FigureContent {
   }
 
   #update() {
+    const { format, show, steps } = /** @type {Choices} */ (Object.fromEntries(new FormData(this.#form)));
+    const isImage = format === "image";
+    this.#say();
+    this.#file = undefined;
+    this.#saveButton.hidden = this.#about.hidden = this.#steps.hidden = !isImage;
+    this.#copyButton.textContent = this.#words(isImage ? "markdown" : "copy_code");
+    this.#copyButton.classList.toggle("primary", !isImage);
+    this.#code.ariaLabel = this.#words(isImage ? "image_code" : "code");
+    this.#code.wrap = isImage ? "soft" : "off";
+    this.#code.value = "";
+    try {
+      if (isImage) this.#showImage(show, steps === "all");
+      else this.#showHtml(show);
+    } catch (reason) {
+      this.#say(/** @type {Error} */ (reason).message);
+    }
+    this.#saveButton.disabled = this.#copyButton.disabled = this.#preview.canvas.hidden = !this.#code.value;
+  }
+
+  /** The moment of the figure, if it is not the cursor's. A cluster in which nothing has happened yet skips ahead. */
+  get #laterUs() {
+    const [, atUs] = this.#opening;
+    return this.#figure.attributes.state && atUs !== this.#figure.nowUs ? atUs : undefined;
+  }
+
+  /**
+   * The choices go into the script, so that `render` draws the same image from it.
+   * @type {(show: Choices["show"], isStrip: boolean) => void}
+   */
+  #showImage(show, isStrip) {
+    const { clip, lang, image } = this.#subject;
+    if (!image) return;
+    const { web, step } = image;
+    let script = image.script(this.#laterUs);
+    if (show !== clip.defaults().show) script = web.withHeading(script, "show", show);
+    script = web.withHeading(script, "image", isStrip ? "strip" : `step ${step}`);
+    const played = new ScriptImage(web, script, { theme: "auto", lang: lang.replace("zh-CN", "zh") }, wordsOf(lang, renderTexts));
+    try {
+      played.play();
+      const { svg, alternative } = played.draw();
+      const name = fileName(new URL(this.#figure.link).hash.slice(1), svg, "raft.svg", "figure");
+      this.#file = { name, svg };
+      this.#code.value = markdown(alternative, name, "");
+      this.#display(svg, alternative);
+    } finally {
+      played.free();
+    }
+  }
+
+  /** @param {Choices["show"]} show */
+  #showHtml(show) {
     const { clip, lang } = this.#subject;
-    const { attributes, nowUs, link, frame } = this.#figure;
-    const options = /** @type {{ show: "ring", theme: "light" }} */ (Object.fromEntries(new FormData(this.#form)));
-    const [svg, caption, atUs] = clip.poster(options);
-    const name = fileName(new URL(link).hash.slice(1), svg, "svg", "figure");
-    const fallback = this.#hasPoster.checked ? posterTag(name, svg, caption) : sentenceTag(caption, inLanguage(link, lang), this.#words("open_live"));
+    const { link, frame } = this.#figure;
+    const [caption] = this.#opening;
     const look = {
-      // The poster skips to a moment worth showing if nothing has happened yet.
-      ...(attributes.state && atUs !== nowUs && { at: `${atUs / 1_000} ms` }),
-      ...(options.show !== clip.defaults().show && { show: `${options.show} headline controls` }),
+      ...(this.#laterUs !== undefined && { at: `${this.#laterUs / 1_000} ms` }),
+      ...(show !== clip.defaults().show && { show: `${show} headline controls` }),
       lang,
     };
-    this.#poster = { name, svg };
-    this.#code.value = frame ?? embedCode(this.#figure, look, fallback);
-    this.#preview.canvas.ariaLabel = caption || this.#words("preview");
+    this.#code.value = frame ?? embedCode(this.#figure, look, sentenceTag(caption, inLanguage(link, lang), this.#words("open_live")));
+    this.#display(clip.poster({ show }), caption);
+  }
+
+  /** @type {(svg: string, alternative: string) => void} */
+  #display(svg, alternative) {
+    this.#preview.canvas.ariaLabel = alternative || this.#words("preview");
     this.#preview.show(svg);
-    this.#status.replaceChildren();
   }
 
   #save() {
-    this.#hasPoster.checked = true;
-    this.#update();
-    const { name, svg } = this.#poster;
+    if (!this.#file) return;
+    const { name, svg } = this.#file;
     download(svg, "image/svg+xml", (this.#savedName = name));
-    this.#status.replaceChildren(this.#words("saved", name, Math.ceil(svg.length / 1_000)));
+    this.#say(this.#words("saved", name, Math.ceil(new Blob([svg]).size / 1_000)));
   }
 
   /** Don't await anything first: Safari only allows copying during the click. */
   async #copy() {
-    const { name } = this.#poster;
-    const outcome = !this.#hasPoster.checked ? "code_copied" : name === this.#savedName ? "copied" : "copied_unsaved";
+    const name = this.#file?.name;
     try {
       await navigator.clipboard.writeText(this.#code.value);
-      this.#status.replaceChildren(this.#words(outcome, name), isLocal(this.#figure.link) ? ` ${this.#words("local_link")}` : "");
+      if (name) this.#say(this.#words(name === this.#savedName ? "copied" : "copied_unsaved", name));
+      else this.#say(this.#words("code_copied"), isLocal(this.#figure.link) ? ` ${this.#words("local_link")}` : "");
     } catch {
-      this.#status.replaceChildren(this.#words("cannot_copy"));
+      this.#say(this.#words("cannot_copy"));
       this.#code.select();
     }
+  }
+
+  /** @param {string[]} sentences */
+  #say(...sentences) {
+    this.#status.replaceChildren(...sentences);
   }
 }

@@ -53,8 +53,14 @@ export function linksToTable() {
  */
 export function linkedFigure(element) {
   const figure = /&figure=(\d+)/.exec(location.hash)?.[1];
-  return Boolean(figure) && document.querySelectorAll("raft-playground")[Number(figure) - 1] === element;
+  return Boolean(figure) && Number(figure) === figureNumber(element);
 }
+
+/**
+ * An element's number in links, from 1. Images come alive in any order, so their elements don't count.
+ * @param {Element} element
+ */
+export const figureNumber = (element) => [...document.querySelectorAll("raft-playground:not(.raft-figure > *)")].indexOf(element) + 1;
 
 /**
  * A URL's origin, or undefined if the URL is invalid. Older browsers lack `URL.canParse`.

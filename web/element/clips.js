@@ -3,6 +3,8 @@
 import { kindOf } from "./address.js";
 import { embedding, fragmentLink, traceLink } from "./links.js";
 import { loadScript } from "./loader.js";
+import { loadProgram } from "./program.js";
+import { sourceOf } from "./save.js";
 import { unpack } from "./scenario.js";
 import { withTool } from "./teaching.js";
 
@@ -23,9 +25,10 @@ export async function openClipDialog(instance, kind, wasPlaying) {
   await withTool(instance, "dialog.clip", async (box, playground) => {
     const { ClipDialog } = await loadScript("clip.js");
     if (!dialogs.has(box)) dialogs.set(box, new ClipDialog(box));
-    const figure = kind === "figure" ? await figureOf(instance) : undefined;
+    const figure = kind === "figure" ? await embeddingOf(instance) : undefined;
+    const image = figure && (await imageOf(instance, figure));
     const isInFolder = Boolean(box.closest(".in-folder"));
-    dialogs.get(box).open({ kind, clip: playground.clip(), lang: instance.locale.lang, linkTo, isInFolder, figure });
+    dialogs.get(box).open({ kind, clip: playground.clip(), lang: instance.locale.lang, linkTo, isInFolder, figure, image });
     if (wasPlaying) box.addEventListener("close", () => element.play(), { once: true });
   });
 }
@@ -34,7 +37,7 @@ export async function openClipDialog(instance, kind, wasPlaying) {
  * The open example from its first caption, with its script if it is the reader's own; or else this moment.
  * @param {Lifecycle} instance
  */
-export async function figureOf({ element, opener }) {
+export async function embeddingOf({ element, opener }) {
   const [id] = opener.example.split("&");
   const isPuzzle = kindOf(opener.example) === "puzzle";
   const embedded = { ...embedding(element, id && (isPuzzle ? id : `${id}&step=1`)), nowUs: element.snapshot().nowUs };
@@ -45,6 +48,26 @@ export async function figureOf({ element, opener }) {
   if (!script) attributes.unshift([kindOf(opener.example), id]);
   if (!isPuzzle) attributes.push(["step", "1"]);
   return { ...embedded, attributes: Object.fromEntries(attributes), script };
+}
+
+/**
+ * What the dialog needs for a figure's image: the open example's script, or else one that reproduces the cluster.
+ * @param {Lifecycle} instance
+ * @param {Awaited<ReturnType<typeof embeddingOf>>} embedded
+ */
+export async function imageOf(instance, { attributes, hasTask }) {
+  const { element, opener } = instance;
+  // An image cannot carry a task or open the failure table, and a puzzle's script would give its solution away.
+  if (hasTask || "failure-table" in attributes || (opener.example && kindOf(opener.example) === "puzzle")) return undefined;
+  const [id] = opener.example.split("&");
+  const [web, source] = await Promise.all([loadProgram(), id && sourceOf(id)]);
+  const { names, example } = element.snapshot();
+  /** @param {number} [untilUs] The end of a script that has to be written, if it is not the cursor. */
+  const script = (untilUs) => {
+    const text = source || instance.running().script(untilUs);
+    return names.length > 0 && (attributes.names || !source) ? web.withHeading(text, "names", names.join(", ")) : text;
+  };
+  return { web, script, step: (source && example?.step) || 1 };
 }
 
 /**

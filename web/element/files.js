@@ -1,11 +1,14 @@
 // Opens files that the reader picks, drops or pastes, and the trace named in the URL.
 
 import { originOf } from "./address.js";
+import { sourceIn } from "./image-file.js";
 
 /** @typedef {import("./opener.js").Opener} Opener */
 
 // A file larger than this can only be opened as a trace.
 const SHORT_BYTES = 2_000_000;
+// More than the largest script needs inside its image.
+const IMAGE_BYTES_MAX = 20_000_000;
 // A scenario's title.
 const TITLE = /^[ \t]*(title|[标標][题題])[ \t]*[:：]/im;
 // A trace in a link is gzipped and base64url-encoded. `crates/raft-trace-check/src/link.rs` uses the same format and limit.
@@ -78,6 +81,7 @@ function openLink(text, opener) {
  */
 export async function openFile(file, opener) {
   const trace = () => opener.trace(source(file.name, opener, async () => ({ stream: file.stream(), size: file.size })));
+  if (await isImage(file)) return opener.image(file.name, sourceIn(await file.slice(0, IMAGE_BYTES_MAX).text()));
   if (file.size > SHORT_BYTES && (await isScenario(file))) return opener.refuseScenario(file.name);
   // An unreadable file also goes to the trace reader, which reports the error.
   const buffer = file.size <= SHORT_BYTES && (await file.arrayBuffer().catch(() => undefined));
@@ -89,6 +93,12 @@ export async function openFile(file, opener) {
     scenario: (text) => opener.scenario(text),
     other: (text, encoding) => openLink(text, opener) || opener.classList({ text, guessed: encoding ? { bytes, encoding } : undefined }) || opener.link(text) || trace(),
   });
+}
+
+/** @param {File} file */
+async function isImage(file) {
+  const beginning = await file.slice(0, 4_096).text().catch(() => "");
+  return /^image\/(png|jpeg|gif|webp)$/.test(file.type) || (/^\s*</.test(beginning) && /<svg\s/.test(beginning));
 }
 
 /**

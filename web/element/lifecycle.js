@@ -193,7 +193,9 @@ export class Lifecycle {
     allowTranslation(this.mount);
     this.mount.classList.toggle("on-host", followsPage(this.element));
     this.mount.classList.toggle("without-page", !pageAddress());
-    this.mount.classList.toggle("in-folder", folder === location.origin + location.pathname.replace(/[^/]*$/, ""));
+    // The folder that `raft-playground copy` writes lacks the tutorial and its service worker.
+    const isWhole = !document.documentElement.hasAttribute("data-without-tutorial");
+    this.mount.classList.toggle("in-folder", isWhole && folder === location.origin + location.pathname.replace(/[^/]*$/, ""));
     this.pageTheme = "";
     updateBackground(this);
     this.shadow.prepare(this.mount);

@@ -1,6 +1,6 @@
 // Builds the link to an element's current state, and the HTML that embeds that state in another page.
 
-import { kindOf, namedFolder, originOf, query } from "./address.js";
+import { figureNumber, kindOf, namedFolder, originOf, query } from "./address.js";
 import { folder } from "./loader.js";
 
 /** @typedef {import("./element.js").RaftPlayground} Element */
@@ -31,9 +31,9 @@ export function currentLink({ element, opener, detachedState }, example) {
  */
 export function link(element, example) {
   const [page, here] = [pageAddress(), location.href.split("#")[0]];
-  if (page && !example && showsTable(element)) return `${page}${moment(element, "")}&failure-table`;
-  const names = namesOf(element) && `?names=${encodeURIComponent(namesOf(element))}`;
-  return page ? page + names + moment(element, example) : `${here}${moment(element, example)}&figure=${figure(element)}`;
+  const names = namesOption("?", namesOf(element, example));
+  if (page && !example && showsTable(element)) return `${page}${names}${moment(element, "")}&failure-table`;
+  return page ? page + names + moment(element, example) : `${here}${moment(element, example)}&figure=${figureNumber(element)}`;
 }
 
 /**
@@ -78,14 +78,21 @@ function tableLink(element, options) {
   return pageAddress() && options ? `${pageAddress()}?${encodeURI(options)}` : link(element, "");
 }
 
-/** @param {Element} element */
-const namesOf = (element) => (element.hasAttribute("full-page") && query().get("names")) || element.getAttribute("names") || "";
+/**
+ * The names that a link has to carry. An example brings its own, but a recording has none.
+ * @param {Element} element
+ * @param {string} example
+ */
+function namesOf(element, example) {
+  const given = (element.hasAttribute("full-page") && query().get("names")) || element.getAttribute("names");
+  return given || (example ? "" : element.snapshot().names.join(", "));
+}
+
+/** @type {(separator: string, names: string) => string} */
+const namesOption = (separator, names) => names && `${separator}names=${encodeURIComponent(names)}`;
 
 /** @param {Element} element */
 const showsTable = (element) => Boolean(element.shadowRoot?.querySelector(".failures"));
-
-/** @param {Element} element */
-const figure = (element) => [...document.querySelectorAll("raft-playground")].indexOf(element) + 1;
 
 /** @param {string} text */
 const escaped = (text) => text.replaceAll("&", "&amp;");
@@ -96,7 +103,7 @@ const escaped = (text) => text.replaceAll("&", "&amp;");
  */
 function frame(element, example) {
   const [table, height] = showsTable(element) ? ["&failure-table", 700] : ["", kindOf(example) === "puzzle" ? 590 : 500];
-  const names = namesOf(element) && `&names=${encodeURIComponent(namesOf(element))}`;
+  const names = namesOption("&", namesOf(element, example));
   const options = `?lang=${element.snapshot().lang}${names}${table}`;
   const address = `${isOneFile ? pageAddress() : new URL("embed.html", pageAddress())}${options}${moment(element, example)}`;
   return `<iframe src="${escaped(address)}" title="Raft Playground" width="100%" height="${height}" frameborder="0" loading="lazy"></iframe>`;
@@ -110,7 +117,7 @@ function frame(element, example) {
 export function embedding(element, example) {
   /** @type {Record<string, string>} */
   const history = example ? { [kindOf(example)]: example + task(element) } : { state: element.getState() + task(element) };
-  const names = namesOf(element);
+  const names = namesOf(element, example);
   return {
     scriptAddress: new URL("raft-playground.js", pageAddress()).href,
     /** @type {Record<string, string>} */

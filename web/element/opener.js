@@ -7,9 +7,9 @@ import { asked } from "./attributes.js";
 import { guessEncoding } from "./encoding.js";
 import { openAddress } from "./files.js";
 import { addEntry } from "./history.js";
-import { opened, pack, unpack } from "./scenario.js";
+import { opened, pack, saved, unpack } from "./scenario.js";
 import { readScript, tooLarge } from "./script-file.js";
-import { openClass } from "./teaching.js";
+import { openClass, openEditor } from "./teaching.js";
 import { wordsOf } from "./words.js";
 
 /** @typedef {"opened" | "failed" | "abandoned"} Outcome */
@@ -266,6 +266,23 @@ export class Opener {
     const isLatest = this.#newRequest();
     // A scenario that is too long for a link has no ID.
     pack(text).catch(() => "").then((id) => isLatest() && this.#instance.playground?.playScenario(text, { id, step }));
+  }
+
+  /**
+   * Opens the script of a figure's image at the image's step, and on the full page also in the editor.
+   * @param {string} name
+   * @param {import("./image-file.js").Source | undefined} source
+   */
+  async image(name, source) {
+    const instance = this.#instance;
+    if (!source) {
+      const words = wordsOf(instance.locale.lang, loadingTexts);
+      instance.playground?.notOpened(words("script_not_read", name, words("image_without_script")));
+      return;
+    }
+    const { text } = opened(source.script);
+    this.scenario(saved(text, source.step === "strip" ? "1" : String(source.step)));
+    if (instance.isPage) await openEditor(instance, { script: text });
   }
 
   /** @param {string} name the name of a scenario that is too large to read */

@@ -52,8 +52,9 @@ async function painterOf(instance) {
     const at = element.getAttribute("at") || example?.at;
     const figure = new web.Figure({ ...instance.attributes(), theme: "light" });
     try {
-      if (isBuiltIn) figure.openExample(library, example.id, step);
-      else if (file.text) figure.play(file.text, step);
+      if (isBuiltIn) figure.chooseExample(library, example.id);
+      else if (file.text) figure.play(file.text);
+      figure.open(step);
       if (at) figure.seek(String(at));
       return figure.sheet();
     } finally {
@@ -64,6 +65,8 @@ async function painterOf(instance) {
 
 /** @param {Lifecycle} instance */
 function addSheet(instance) {
+  // A figure that came from an image prints as that image.
+  if (instance.element.closest(".raft-figure")) return;
   try {
     const picture = instance.isReady ? instance.playground?.sheet() : painters.get(instance)?.();
     if (!picture) return;

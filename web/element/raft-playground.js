@@ -6,6 +6,7 @@ import "./unsupported.js";
 
 import { defineProperties } from "./attributes.js";
 import { RaftPlayground } from "./element.js";
+import { watchImages } from "./images.js";
 import { listenToInvokers } from "./invokers.js";
 import { listenToPrinting } from "./print.js";
 
@@ -15,6 +16,7 @@ if (!first) {
   defineProperties(RaftPlayground.prototype);
   globalThis.customElements?.define("raft-playground", RaftPlayground);
   listenToPrinting();
+  watchImages();
   listenToInvokers((target) => (target instanceof RaftPlayground ? target : undefined));
 } else if (first.version !== version) {
   const other = first.version ? `version ${first.version}` : "another version";

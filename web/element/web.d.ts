@@ -52,14 +52,28 @@ export class Figure {
   note(): string | undefined;
   constructor(attributes: Attributes);
   /** Returns the scenario's first failure, if any. */
-  play(scenario: string, step: string): string | undefined;
-  openExample(library: Uint8Array, id: string, step: string): void;
+  play(scenario: string): string | undefined;
+  outline(): Outline;
+  chooseExample(library: Uint8Array, id: string): void;
+  /** Opens the scenario or the example at a step, if there is one. */
+  open(step: string): void;
   seek(time: string): void;
   poster(): [svg: string, alternative: string];
-  strip(): string;
+  strip(): [svg: string, alternative: string];
   sheet(): Element | undefined;
   free(): void;
 }
+
+export interface Outline {
+  steps: number;
+  /** The most steps that a strip can have. */
+  stillsMax: number;
+  /** The script's `image:` line. Without a step, it asks for a strip. */
+  asked: { line: number; step: number | null } | null;
+}
+
+/** A scenario with this line in its header, instead of any other with the same heading. */
+export function withHeading(scenario: string, heading: "names" | "show" | "image", value: string): string;
 
 export class Playground {
   /** A mount point that successive playgrounds can reuse. */
@@ -128,6 +142,8 @@ export class Playground {
   restoreVisit(visit?: string): void;
   /** A copy of the history for making clips. The caller frees it. */
   clip(): Clip;
+  /** A scenario that reproduces the cluster up to a time, or else up to the cursor. */
+  script(untilUs?: number): string;
   /** Serializes what the page shows, for `returnTo`. */
   visit(): string;
   returnTo(visit: string): void;
@@ -242,6 +258,7 @@ export interface Snapshot {
   /** The server that would receive a write. */
   leader: number | null;
   servers: ServerSnapshot[];
+  names: string[];
   example: { id: string; step: number } | null;
 }
 
@@ -295,8 +312,11 @@ export interface Clip {
   plan(options: ClipOptions): [width: number, height: number, delaysMs: number[]];
   /** Renders a frame of the most recently planned clip as SVG. */
   frame(nth: number): string;
+  /** The first caption's moment as SVG. Throws if an option is invalid. */
+  poster(options: ClipOptions): string;
+  /** The sentence that stands for a figure, and its time. */
+  opening(): [sentence: string, atUs: number];
   /** Throws if the range is too long. */
-  poster(options: ClipOptions): [svg: string, alternative: string, atUs: number];
   strip(options: ClipOptions): string;
   describe(options: ClipOptions): [alternative: string, fragment: string];
   free(): void;

@@ -228,6 +228,8 @@ export interface Snapshot {
   /** The server that would receive a write. */
   leader: number | null;
   servers: Server[];
+  /** The names that the author has given, including those of servers that have not been added. */
+  names: string[];
   /** One pair for each link direction that is cut. */
   cut: [from: number, to: number][];
   /** The rules that are turned off. */

@@ -158,7 +158,8 @@ export class Editor {
       // Tab accepts a completion if there is one, and otherwise moves the focus.
       keymap.of([{ key: "Tab", run: acceptCompletion }, ...defaultKeymap, ...historyKeymap]),
       EditorView.lineWrapping,
-      EditorView.domEventHandlers({ beforeinput: replaceSelection }),
+      // The page opens a dropped file. The editor would also paste it into the draft.
+      EditorView.domEventHandlers({ beforeinput: replaceSelection, drop: ({ dataTransfer }) => Boolean(dataTransfer?.files.length) }),
       EditorView.contentAttributes.of({ "aria-label": words("script"), tabindex: "0" }),
       EditorState.phrases.of({ Completions: words("completions") }),
       EditorView.updateListener.of((update) => this.#onUpdate(update)),

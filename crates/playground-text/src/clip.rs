@@ -47,10 +47,17 @@ crate::texts! {
 
     // A figure for a web page.
     figure = "Embed as a figure", "嵌入为插图";
+    format = "Format", "格式";
+    as_image = "Markdown image", "Markdown 图片";
+    as_html = "HTML", "HTML";
+    steps = "Steps", "步骤";
+    one_step(step) = "Step {step}", "第 {step} 步";
+    all_steps = "All, as a strip", "全部（分步图）";
+    image_code = "Markdown for your page", "放进文档的 Markdown";
     code = "HTML for your page", "放进网页的 HTML";
-    with_poster = "Use a poster, which shows at once, in print and without JavaScript", "使用封面图：立即显示，打印或禁用脚本时也能看到";
+    about_image = "The image carries its script, and this tag brings it to life. On another site, the tag needs CORS from this one.", "图片自带脚本，网页里加上这个标签，它就能动起来。用在别的网站时，本站须允许跨域（CORS）。";
     copy_code = "Copy the code", "复制代码";
-    save_poster = "Save the poster", "保存封面图";
+    save_image = "Save the image", "保存图片";
     code_copied = "Copied.", "已复制。";
     open_live = "Open it in the Raft Playground.", "在 Raft 演练场中打开。";
 }

@@ -27,7 +27,7 @@ crate::texts! {
     too_few = "Too few servers are running to form a majority.", "运行的节点不过半，凑不齐多数派。";
     bring_one_back = "No new write can be committed until more are back.", "更多节点恢复之前，新的写入都无法提交。";
     no_side = "No server can reach a majority.", "没有哪个节点能联系上多数派。";
-    heal_to_go_on = "No new write can be committed. Heal the network.", "新的写入都无法提交，请恢复网络。";
+    heal_to_go_on = "No new write can be committed until the network is healed.", "网络恢复之前，新的写入都无法提交。";
 
     // A leader in trouble.
     cut_off(leader, reached, voters) = "{leader:name}’s side is cut off: {reached} of {voters} servers.", "{leader:name} 一侧被隔离：{voters} 个节点中只有 {reached} 个。";
@@ -51,6 +51,13 @@ crate::texts! {
         "{write} 迟迟没有确认，客户端重试，{server:name} 又记了一遍。";
     applied_once(write: &str, server) = "A retry repeated {write} in {server:name}’s log, but it takes effect only once.", "重试让 {write} 在 {server:name} 的日志里重复出现，但它只生效一次。";
     committed_on_retry(server, write: &str) = "{server:name} could not commit {write}, but the client’s retry succeeded.", "{server:name} 没能提交 {write}，客户端重试后才成功。";
+
+    // The same, in a figure that hides the clients.
+    copies(leader, write: &str) = "{leader:name} replicates {write} to the others.", "{leader:name} 把 {write} 复制给其他节点。";
+    on_its_way(write: &str, server) = "{write} is on its way to {server:name}.", "{write} 正在发往 {server:name}。";
+    not_logged(write: &str) = "No log has {write}.", "哪份日志里都没有 {write}。";
+    logged_again(write: &str, server) = "{write} is unconfirmed, and {server:name} has logged it again.", "{write} 迟迟没有确认，{server:name} 又记了一遍。";
+    committed_elsewhere(server, write: &str) = "{server:name} could not commit {write}, but a retry succeeded.", "{server:name} 没能提交 {write}，重试后才成功。";
 
     // With a rule switched off, only the facts are certain.
     news(what: crate::Text) = "{what}.", "{what}。";

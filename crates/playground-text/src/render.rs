@@ -1,17 +1,60 @@
-//! The npm package's command, `web/cli.mjs`.
+//! The npm package's command, `web/cli/`, and the images that it draws.
 
 crate::texts! {
     render;
 
-    usage(command: &str) = "Usage: {command}", "用法：{command}";
-    about = "Draws a scenario as an SVG image, and fails if the scenario doesn’t do what it says.", "把场景画成 SVG 图片；场景的运行结果与预期不符时报错。";
-    output = "the file to write, instead of standard output", "要写入的文件，默认写到标准输出";
-    step = "the caption to draw, instead of the first", "要画第几条解说，默认第一条";
+    // The help.
+    usage = "Usage:", "用法：";
+    about_folder = "draw NAME.raft.svg beside every NAME.raft under a folder", "为目录下的每个 NAME.raft 在旁边生成 NAME.raft.svg";
+    about_file = "draw one script to standard output; “-” reads standard input", "画一个脚本，写到标准输出；“-”表示从标准输入读取";
+    about_copy = "put the files that bring images to life into a site’s folder", "把让图片动起来所需的文件放进网站的目录";
+    options = "Options of render:", "render 的选项：";
+    check = "write nothing, and fail if an image is out of date", "不写文件；有图片过期就报错";
+    watch = "draw again whenever a script is saved", "每次保存脚本后重画";
+    output = "the file to write for one script", "只画一个脚本时，要写入的文件";
+    step = "the caption to draw, instead of the script’s choice", "要画第几条解说，优先于脚本里的设置";
     strip = "draw all captions as a strip", "把所有解说画成分步图";
-    theme = "the theme; the first is the default", "主题，默认为前者";
-    lang = "the picture’s language; the first is the default", "图片的语言，默认为前者";
+    theme = "the default is auto for NAME.raft.svg, and otherwise light", "NAME.raft.svg 默认为 auto，其他默认为 light";
+    lang = "the default is the script’s language for NAME.raft.svg, and otherwise en", "NAME.raft.svg 默认用脚本的语言，其他默认为 en";
+
+    // A wrong command line.
+    see_help = "See “raft-playground render --help”.", "用法见“raft-playground render --help”。";
+    no_command(given: &str) = "“{given}” is not a command. Use render or copy.", "没有“{given}”这个命令，应为 render 或 copy。";
+    one_path(command: &str) = "{command} takes exactly one path.", "{command} 后面要写一个路径，且只能写一个。";
+    no_option(flag: &str, command: &str) = "{flag} is not an option of {command}.", "{command} 没有 {flag} 这个选项。";
+    needs_value(flag: &str) = "{flag} needs a value.", "{flag} 后面要写一个值。";
+    takes_no_value(flag: &str) = "{flag} takes no value.", "{flag} 不带值。";
     bad_value(flag: &str, given: &str, known: &str) = "{flag} must be one of {known}, not “{given}”.", "{flag} 只能是 {known} 之一，不能是“{given}”。";
     conflict(one: &str, other: &str) = "{one} and {other} cannot be combined.", "{one} 和 {other} 不能同时使用。";
     not_svg(name: &str) = "The picture is an SVG image, but the name “{name}” has another extension.", "图片是 SVG 格式，与“{name}”的扩展名不符。";
+    output_of_folder(folder: &str) = "{folder} is a folder, so each image goes beside its script. Leave out -o.", "{folder} 是目录，图片会放在各自的脚本旁边，请去掉 -o。";
+    step_of_folder(folder: &str, flag: &str) = "{folder} is a folder, so {flag} does not apply. Put “image: step 2” or “image: strip” in a script’s header.",
+        "{folder} 是目录，不能用 {flag}。请在脚本的文件头写“image: step 2”或“image: strip”。";
+    needs_file(flag: &str) = "{flag} needs a folder or a file, not standard input or output.", "{flag} 只能用于目录或文件，不能用于标准输入输出。";
+
+    // Drawing.
+    no_such_step(asked: &str, steps) = "“{asked}” cannot be drawn, because the script has {steps} {steps|step|steps}.", "无法按“{asked}”来画：脚本共有 {steps} 步。";
+    long_strip(asked: &str, max) = "“{asked}” cannot be drawn, because a strip has at most {max} steps. Give the script between 1 and {max} captions, or draw one step.",
+        "无法按“{asked}”来画：分步图最多 {max} 步。请给脚本写 1 到 {max} 条解说，或只画一步。";
+    in_line(line, why: &str) = "line {line}: {why}", "第 {line} 行：{why}";
+    no_scripts(folder: &str) = "There are no .raft files under {folder}.", "{folder} 下没有 .raft 文件。";
+    written(name: &str) = "Wrote {name}", "已写入 {name}";
+    unchanged(name: &str) = "The image of {name} is up to date.", "{name} 的图片已是最新。";
+    stale(name: &str) = "{name} is out of date.", "{name} 已过期。";
+    missing(name: &str) = "{name} is missing.", "缺少 {name}。";
+    how_to_update = "Run the same command without --check to draw the images again.", "去掉 --check 再运行一次，即可重画图片。";
+    up_to_date(count) = "{count} {count|image is|images are} up to date.", "{count} 张图片是最新的。";
+    watching(name: &str) = "Watching {name}. Press Ctrl+C to stop.", "正在监视 {name}，按 Ctrl+C 停止。";
+
+    // Files.
+    standard_input = "standard input", "标准输入";
     not_written(name: &str, why: &str) = "{name} could not be written: {why}", "{name} 写入失败：{why}";
+    no_such_file = "there is no such file or folder", "没有这个文件或目录";
+    no_permission = "permission was denied", "没有权限";
+    is_folder = "it is a folder", "这是一个目录";
+    not_a_folder = "its path leads through a file, not a folder", "路径中有一级是文件而不是目录";
+    copied(count, folder: &str) = "{folder} has the {count} files that a site needs. Load raft-playground.js from there.",
+        "网站所需的 {count} 个文件已放进 {folder}，请从这里加载 raft-playground.js。";
+    in_the_way(folder: &str, names: &str) = "Nothing was copied. These files in {folder} were not written by this command, or have been edited since: {names}. Delete them if you don’t need them, or give the playground a folder of its own.",
+        "没有复制任何文件。{folder} 里的这些文件不是本命令写的，或者后来被修改过：{names}。不需要的话请先删除，否则请给演练场单独用一个目录。";
 }

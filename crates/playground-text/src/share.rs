@@ -13,7 +13,7 @@ crate::texts! {
     edit_hint = "to write your own example or puzzle", "用来编写自己的示例或谜题";
     for_your_page = "For a web page", "放进网页";
     element = "Embed as a figure…", "嵌入为插图…";
-    element_hint = "a few lines of HTML, and a poster", "几行 HTML，可配封面图";
+    element_hint = "one image that comes alive, or a few lines of HTML", "一张能动起来的图片，或几行 HTML";
     frame = "Copy iframe", "复制 iframe 代码";
     frame_hint = "for sites that block scripts", "适合不允许脚本的网站";
     for_an_article = "For a README or an article", "放进 README 或文章";

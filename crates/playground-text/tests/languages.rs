@@ -53,6 +53,16 @@ const LATIN_IN_CHINESE: &[&str] = &[
     "time",
     "controls",
     "all",
+    // The npm package's command and its files.
+    "raft",
+    "playground",
+    "render",
+    "copy",
+    "check",
+    "NAME",
+    "svg",
+    "js",
+    "CORS",
     // Values of URL options.
     "on",
     "off",
@@ -86,7 +96,15 @@ const LATIN_IN_CHINESE: &[&str] = &[
 ];
 
 /// The topics that quote scenarios, whose keywords are English in every language.
-const QUOTING_TOPICS: &[&str] = &["mistakes", "grammar", "hints", "failures", "situations", "cheat_sheet"];
+const QUOTING_TOPICS: &[&str] = &[
+    "mistakes",
+    "grammar",
+    "hints",
+    "failures",
+    "situations",
+    "cheat_sheet",
+    "render",
+];
 
 /// Each text of a language with its name.
 fn texts(lang: Lang) -> Vec<(&'static str, String)> {

@@ -13,13 +13,12 @@ const RUST_FOLDERS: &[&str] = &[
 ];
 
 /// Relative to `web/`.
-const SCRIPT_FOLDERS: [&str; 4] = ["element", "teaching", "clips", "experiments"];
+const SCRIPT_FOLDERS: [&str; 5] = ["cli", "element", "teaching", "clips", "experiments"];
 
 #[test]
 fn every_text_is_used() {
     let web = Path::new("../../web");
-    let scripts =
-        SCRIPT_FOLDERS.map(|folder| scripts_in(&web.join(folder))).concat() + include_str!("../../../web/cli.mjs");
+    let scripts = SCRIPT_FOLDERS.map(|folder| scripts_in(&web.join(folder))).concat();
     let mut unused = playground_text::unused(playground_text::names(), RUST_FOLDERS);
     unused.retain(|&(topic, name)| {
         let is_in_script = playground_text::SCRIPT_TOPICS.contains(&topic) && scripts.contains(&format!("\"{name}\""));

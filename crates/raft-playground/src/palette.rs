@@ -250,6 +250,15 @@ mod tests {
 
     const THEMES: [Theme; 2] = [Theme::Light, Theme::Dark];
 
+    /// `Element::following_theme` finds a shade by its light color.
+    #[test]
+    fn a_light_color_has_one_dark_color() {
+        for shade in shades() {
+            let mut same = shades().filter(|other| other.light == shade.light);
+            assert!(same.all(|other| other.dark == shade.dark), "{}", shade.name);
+        }
+    }
+
     /// The WCAG 2 contrast ratio: 1 for equal colors and 21 for black on white.
     fn contrast(a: Rgb, b: Rgb) -> f64 {
         let channel = |value: u8| {

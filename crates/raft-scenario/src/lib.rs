@@ -148,7 +148,7 @@ pub use judge::{Judge, Verdict};
 pub use message_filter::{Endpoint, MessageFilter, MessageKind};
 pub use phrase::{Phrase, PhraseError};
 pub use play::{Play, PlayProgress, Playing};
-pub use presentation::{PageSetting, Presentation, parse_names};
+pub use presentation::{ImageSetting, PageSetting, Presentation, parse_names, with_heading};
 pub use puzzle::Puzzle;
 pub use script_of::script_of;
 #[cfg(not(target_family = "wasm"))]

@@ -4,6 +4,7 @@
 //! names: infra1, infra2, infra3
 //! show: ring logs
 //! layers: -heartbeats -timers
+//! image: step 2
 //! ```
 
 use playground_text::{ServerNames, Text, grammar, mistakes};
@@ -11,6 +12,7 @@ use raft_sim::Config;
 
 use crate::error::{ParseError, ParseErrorKind};
 use crate::line::{Line, SourceLine};
+use crate::parse::{Parser, lines_with_endings, without_byte_order_mark};
 use crate::server_selector::ServerSelector;
 use crate::spelling::in_ascii;
 
@@ -43,6 +45,32 @@ pub struct Presentation {
     pub names: ServerNames,
     pub show: Option<PageSetting>,
     pub layers: Option<PageSetting>,
+    pub image: Option<ImageSetting>,
+}
+
+/// What the scenario's image shows.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct ImageSetting {
+    pub line: usize,
+    /// The caption to show, counted from 1. Without one, the image is a strip of all captions.
+    pub step: Option<u64>,
+}
+
+impl ImageSetting {
+    fn parse(line: &mut Line<'_>) -> Result<ImageSetting, ParseError> {
+        let step = if line.accept("step") {
+            Some(line.integer(grammar::number())?)
+        } else if line.accept("strip") {
+            None
+        } else {
+            return Err(line.expected(grammar::step_or_strip()));
+        };
+        line.expect_end()?;
+        Ok(ImageSetting {
+            line: line.number(),
+            step,
+        })
+    }
 }
 
 /// A setting whose words only the page knows.
@@ -66,7 +94,7 @@ impl PageSetting {
 }
 
 impl Presentation {
-    pub(crate) const HEADINGS: [&str; 3] = ["names", "show", "layers"];
+    pub(crate) const HEADINGS: [&str; 4] = ["names", "show", "layers", "image"];
 
     /// Returns whether the line belongs to the presentation.
     pub(crate) fn parse_line(&mut self, line: &mut Line<'_>) -> Result<bool, ParseError> {
@@ -76,9 +104,11 @@ impl Presentation {
         };
         line.expect_colon(&start)?;
         let value = *line;
-        let words = line.rest_before_comment();
-        let is_repeated = if heading == "names" {
-            let names = parse_names(words).map_err(|why| value.error(ParseErrorKind::Invalid(why)))?;
+        let is_repeated = if heading == "image" {
+            self.image.replace(ImageSetting::parse(line)?).is_some()
+        } else if heading == "names" {
+            let names =
+                parse_names(line.rest_before_comment()).map_err(|why| value.error(ParseErrorKind::Invalid(why)))?;
             !std::mem::replace(&mut self.names, names).given().is_empty()
         } else {
             let field = if heading == "show" {
@@ -89,7 +119,7 @@ impl Presentation {
             let setting = PageSetting {
                 line: value.number(),
                 column: value.column(),
-                words: in_ascii(words).to_lowercase(),
+                words: in_ascii(line.rest_before_comment()).to_lowercase(),
             };
             field.replace(setting).is_some()
         };
@@ -98,6 +128,39 @@ impl Presentation {
             false => Ok(true),
         }
     }
+}
+
+/// The text of a scenario whose header has this line of the presentation, such as `image: strip`, instead of any that it had.
+pub fn with_heading(text: &str, heading: &str, value: &str) -> String {
+    let text = without_byte_order_mark(text);
+    let parser = Parser::new(text);
+    let mut lines: Vec<(&str, &str)> = lines_with_endings(text).collect();
+    let heading_of = |written: &str| {
+        let source = SourceLine::new(1, written);
+        let line = source.line();
+        let is_heading = !parser.is_indented(written) && !line.is_at_end();
+        is_heading.then(|| line.peek().to_ascii_lowercase())
+    };
+    let own = lines
+        .iter()
+        .position(|(written, _)| heading_of(written).is_some_and(|other| other == heading));
+    // The line above a title is the only place that every header has.
+    let title = || {
+        lines
+            .iter()
+            .position(|(written, _)| heading_of(written).is_some_and(|other| other != "version"))
+    };
+    let Some(at) = own.or_else(title) else {
+        return text.to_owned();
+    };
+    let (written, ending) = lines[at];
+    let margin = &written[..written.len() - written.trim_start().len()];
+    let line = format!("{margin}{heading}: {value}");
+    lines.splice(at..at + usize::from(own.is_some()), [(&*line, ending)]);
+    lines
+        .into_iter()
+        .flat_map(|(written, ending)| [written, ending])
+        .collect()
 }
 
 /// The names that a line declares, if it does so correctly.

@@ -24,7 +24,7 @@ impl App {
         });
         let has_lesson_changed = self.follow_scene();
         let has_new_lights = self.update_lights();
-        let mut spoken = self.player().announcements();
+        let mut spoken = self.player().announcements(self.appearance.layers);
         let notices = self.player().notices();
         let now_us = self.now().us;
         let has_jumped = self.drawing.has_jumped_to(now_us);

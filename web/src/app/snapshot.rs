@@ -30,6 +30,8 @@ struct Snapshot {
     /// The server that would receive a write.
     leader: Option<u64>,
     servers: Vec<ServerSnapshot>,
+    /// The names that the author has given, including those of servers that have not been added.
+    names: Vec<String>,
     /// The cut links, one `[from, to]` pair per direction.
     cut: Vec<[u64; 2]>,
     rules_off: Vec<&'static str>,
@@ -137,6 +139,7 @@ impl Snapshot {
             cut: scene.links.iter().flat_map(directions).flatten().collect(),
             rules_off: scene.cluster.off.iter().map(|rule| rule.id()).collect(),
             task: None,
+            names: locale.names.given().iter().map(ToString::to_string).collect(),
             example: example.map(|open| ExampleSnapshot {
                 id: open.example.id.to_string(),
                 step: open.reached,

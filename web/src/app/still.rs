@@ -1,11 +1,13 @@
-//! The current moment as an SVG image, and the history as a clip.
+//! The current moment as an SVG image, and the history as a clip or as a figure's script.
 
-use playground_text::Lang;
+use playground_text::{Lang, share};
 use raft_playground::clip::{Clip, Look};
 use raft_playground::model::PartSet;
 use raft_playground::palette::Theme;
 use raft_playground::picture::svg::{Colors, Element};
 use raft_playground::picture::{Arrangement, Still};
+use raft_playground::session::{Instant, Moment};
+use raft_playground::view::script_of;
 
 use super::App;
 
@@ -43,6 +45,15 @@ impl App {
             ..Look::default()
         };
         (clip, look, locale.lang)
+    }
+
+    pub(crate) fn script(&self, until_us: Option<u64>) -> String {
+        let (recording, cursor) = self.session.borrow().recorded();
+        let end = until_us.map_or(cursor, |us| Moment {
+            step: u64::MAX,
+            at: Instant(us),
+        });
+        script_of(&recording, end, &share::a_cluster().text(self.ui.locale))
     }
 
     pub(crate) fn still(&self, purpose: Purpose) -> Element {

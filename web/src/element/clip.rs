@@ -25,6 +25,11 @@ impl Playground {
             film: None,
         })
     }
+
+    /// A scenario that reproduces the cluster up to a time, or else up to the cursor.
+    pub fn script(&self, until_us: Option<f64>) -> Option<String> {
+        self.with_app(|app| app.script(until_us.map(|us| us as u64)))
+    }
 }
 
 #[wasm_bindgen]
@@ -112,15 +117,19 @@ impl Clip {
             .map_err(|problem| self.error(&problem))
     }
 
-    /// Returns the poster as SVG, its alt text and its time in microseconds. An example's poster shows its first caption.
+    /// Renders the moment at which a figure opens as SVG.
     ///
     /// # Errors
     /// Fails if an option is invalid.
-    pub fn poster(&mut self, options: &JsValue) -> Result<JsValue, JsError> {
+    pub fn poster(&mut self, options: &JsValue) -> Result<String, JsError> {
         let (_, look) = self.read(options).map_err(|problem| self.error(&problem))?;
-        let poster = self.clip.choose_poster(Some(0), &look);
-        let svg = poster.draw_responsive().to_string();
-        Ok(to_js(&(svg, poster.description(), poster.now_us as f64)))
+        Ok(self.clip.poster(Some(0), &look).to_string())
+    }
+
+    /// Returns the sentence that stands for a figure, and its time in microseconds. For an example, it is the first caption.
+    pub fn opening(&mut self) -> JsValue {
+        let poster = self.clip.choose_poster(Some(0), &self.look);
+        to_js(&(poster.description(), poster.now_us as f64))
     }
 
     /// Returns the alt text for a planned range, and the fragment of a link to the range's start.

@@ -1,18 +1,21 @@
-//! Draws a figure without a playground or a document: for printing an element that has not started, and under Node.
+//! Draws a figure without a playground or a document: for printing an element that has not started, and for images.
 
 use std::rc::Rc;
 
 use playground_text::{Locale, Text, problems};
-use raft_playground::clip::{Clip, Look};
+use raft_playground::clip::{Clip, Look, STILLS_MAX};
 use raft_playground::model::example::Example;
 use raft_playground::model::library::Library;
 use raft_playground::model::{Layers, PartSet};
 use raft_playground::palette::Theme;
 use raft_playground::picture::Arrangement;
+use raft_playground::picture::svg::Element;
 use raft_playground::session::{Action, Session};
-use raft_playground::view::ScenarioRun;
+use raft_playground::view::{ImageSetting, ScenarioRun, with_heading};
+use serde::Serialize;
 use wasm_bindgen::prelude::*;
 
+use crate::app::host::to_js;
 use crate::page::options::{self, Attributes, Options};
 use crate::ring::shapes::node_of;
 
@@ -21,8 +24,31 @@ use crate::ring::shapes::node_of;
 pub struct Figure {
     session: Session,
     options: Options,
+    example: Option<Rc<Example>>,
+    image: Option<ImageSetting>,
     note: Option<Text>,
     exceeds_limit: bool,
+}
+
+/// See `Outline` in `web.d.ts`.
+#[derive(Serialize)]
+#[serde(rename_all = "camelCase")]
+struct Outline {
+    steps: usize,
+    stills_max: usize,
+    asked: Option<Asked>,
+}
+
+#[derive(Serialize)]
+struct Asked {
+    line: usize,
+    step: Option<u64>,
+}
+
+/// A scenario with this line in its header, instead of any other with the same heading.
+#[wasm_bindgen(js_name = withHeading)]
+pub fn script_with_heading(text: &str, heading: &str, value: &str) -> String {
+    with_heading(text, heading, value)
 }
 
 #[wasm_bindgen]
@@ -43,24 +69,31 @@ impl Figure {
         Ok(Figure {
             session,
             options,
+            example: None,
+            image: None,
             note: None,
             exceeds_limit: false,
         })
     }
 
-    /// Plays a scenario and opens it at a step. Returns its first failure, if any.
-    pub fn play(&mut self, text: &str, step: &str) -> Result<Option<String>, JsError> {
+    /// Plays a scenario. Returns its first failure, if any.
+    pub fn play(&mut self, text: &str) -> Result<Option<String>, JsError> {
         let run = ScenarioRun::parse(text, self.options.presentation.names).map_err(|error| {
             self.exceeds_limit = error.exceeds_limit();
-            problems::bad_file(error.describe())
+            error.describe()
         });
         let played = run.map_err(|why| self.error(&why))?.finish(self.options.lang);
         self.exceeds_limit = played.is_err();
         let played = played.map_err(|why| self.error(&why))?;
         self.note = played.note;
         self.session.take_history(played.timeline);
-        self.open(Rc::new(played.example), step)?;
-        Ok(played.failure.map(|failure| failure.text(self.locale())))
+        self.image = played.image;
+        let locale = Locale {
+            lang: self.options.lang,
+            names: self.options.presentation.names.or(played.example.presentation.names),
+        };
+        self.example = Some(Rc::new(played.example));
+        Ok(played.failure.map(|failure| failure.text(locale)))
     }
 
     /// What the author should know about the scenario that was played, if its result depends on an older behavior.
@@ -74,12 +107,32 @@ impl Figure {
         self.exceeds_limit
     }
 
-    /// Opens a built-in example at a step.
-    #[wasm_bindgen(js_name = openExample)]
-    pub fn open_example(&mut self, library: &[u8], id: &str, step: &str) -> Result<(), JsError> {
+    /// What an image of the scenario can show, and what the scenario asks for.
+    pub fn outline(&self) -> JsValue {
+        to_js(&Outline {
+            steps: self.example.as_ref().map_or(0, |example| example.stops.len()),
+            stills_max: STILLS_MAX,
+            asked: self.image.map(|ImageSetting { line, step }| Asked { line, step }),
+        })
+    }
+
+    /// Takes a built-in example instead of a scenario.
+    #[wasm_bindgen(js_name = chooseExample)]
+    pub fn choose_example(&mut self, library: &[u8], id: &str) -> Result<(), JsError> {
         let example = Library::from_bytes(library).and_then(|library| library.find(id));
-        let example = example.ok_or_else(|| self.error(&problems::no_example(id)))?;
-        self.open(example, step)
+        self.example = Some(example.ok_or_else(|| self.error(&problems::no_example(id)))?);
+        Ok(())
+    }
+
+    /// Opens the scenario or the example at a step, if there is one.
+    pub fn open(&mut self, step: &str) -> Result<(), JsError> {
+        let Some(example) = self.example.clone() else {
+            return Ok(());
+        };
+        let stop = example.parse_step(step).map_err(|why| self.error(&why))?;
+        self.session.update(Action::OpenExample { example, stop });
+        self.session.update(Action::GoToStop(stop));
+        Ok(())
     }
 
     /// Goes to a time, written as in the `at` attribute.
@@ -92,7 +145,7 @@ impl Figure {
     /// The current step as the text of an SVG file, and its alt text.
     pub fn poster(&mut self) -> Vec<String> {
         let poster = self.clip().choose_poster(None, &self.look());
-        vec![poster.draw_responsive().to_string(), poster.description()]
+        vec![self.file_of(poster.draw_responsive()), poster.description()]
     }
 
     /// The current step as an SVG element for printing.
@@ -100,22 +153,30 @@ impl Figure {
         node_of(&self.clip().poster(None, &self.look()))
     }
 
-    /// All steps as the text of an SVG file.
-    pub fn strip(&mut self) -> Result<String, JsError> {
-        let strip = self.clip().strip_of_example(&self.look());
-        Ok(strip.map_err(|why| self.error(&why))?.to_string())
+    /// All steps as the text of an SVG file, and its alt text.
+    pub fn strip(&mut self) -> Result<Vec<String>, JsError> {
+        let (locale, look) = (self.locale(), self.look());
+        // Without captions, the steps are the events in a clip's default range.
+        let mut clip = match self.example.as_ref().is_some_and(|example| example.has_captions()) {
+            true => self.clip(),
+            false => Clip::of_session(&mut self.session, locale),
+        };
+        let strip = clip.strip_of_example(&look).map_err(|why| self.error(&why))?;
+        let title = strip.children.iter().find(|child| child.name == "title");
+        let description = title.map(|title| title.text.clone()).unwrap_or_default();
+        Ok(vec![self.file_of(strip), description])
     }
 
-    fn open(&mut self, example: Rc<Example>, step: &str) -> Result<(), JsError> {
-        let stop = example.parse_step(step).map_err(|why| self.error(&why))?;
-        self.session.update(Action::OpenExample { example, stop });
-        self.session.update(Action::GoToStop(stop));
-        Ok(())
+    fn file_of(&self, image: Element) -> String {
+        match self.options.theme {
+            options::Theme::Light | options::Theme::Dark => image.to_string(),
+            options::Theme::Auto => image.following_theme().to_string(),
+        }
     }
 
     fn clip(&mut self) -> Clip {
         let locale = self.locale();
-        Clip::of_session(&mut self.session, locale)
+        Clip::of_moment(&mut self.session, locale)
     }
 
     fn look(&mut self) -> Look {

@@ -29,7 +29,7 @@ use crate::ring::shapes::node_of;
 use crate::ui::lesson_intent::LessonIntent;
 use crate::ui::{dom, translation};
 
-pub use figure::Figure;
+pub use figure::{Figure, script_with_heading};
 pub use teaching::{Grader, completions, without_solution};
 
 const SOME_COMMANDS: &str = "--play --seek=520ms --crash=2 --crash-leader --partition=1,2/3,4,5 --heal --write=x=1";

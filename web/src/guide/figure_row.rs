@@ -1,13 +1,13 @@
 //! The one row below a figure: an invitation to click, and either the example's steps or the cluster's controls.
 
-use playground_text::{Text, controls, examples as words};
+use playground_text::{Text, cluster, controls, examples as words};
 use raft_playground::model::Scene;
 use raft_playground::model::example::OpenExample;
 use raft_playground::session::Action;
 use yew::prelude::*;
 
 use super::example;
-use crate::menus::controls::PLAY_OR_PAUSE;
+use crate::menus::controls::{HEAL, PLAY_OR_PAUSE};
 use crate::ui::{Intent, Part, Ui};
 
 #[derive(PartialEq)]
@@ -15,6 +15,8 @@ pub(crate) struct Props {
     pub(crate) prompt: Prompt,
     pub(crate) controls: Controls,
     pub(crate) can_start_over: bool,
+    /// Whether links are cut, and no other button heals them.
+    pub(crate) needs_heal: bool,
     pub(crate) ui: Ui,
 }
 
@@ -59,6 +61,7 @@ pub(crate) fn view(props: &Props) -> Html {
         <div class="figure-row" part={(!has_controls).then_some("invitation")}>
             <div class="lead">
                 <div class="prompt" part="invitation">{ prompt(props) }</div>
+                if props.needs_heal { <button class="lone-heal" part="invitation" onclick={HEAL.on_click(ui)}>{ cluster::heal().text(ui.locale) }</button> }
                 if props.can_start_over { <button part="invitation" onclick={ui.click(Intent::StartOver)}>{ words::start_over().text(ui.locale) }</button> }
                 if matches!(props.controls, Controls::Steps { playing: true, .. }) {
                     <button class="icon plain pause" title={pause.clone()} aria-label={pause} onclick={PLAY_OR_PAUSE.on_click(ui)}>

@@ -8,7 +8,7 @@ use raft_playground::model::example::{NEXT_PUZZLE, TOUR};
 use raft_playground::model::exercise::Hint;
 use raft_playground::model::first_steps::{FirstStep, Intervention, Stage};
 use raft_playground::session::Action;
-use raft_playground::view::{Headline, headline};
+use raft_playground::view::{Headline, Layers, headline};
 use yew::prelude::*;
 
 use super::goals;
@@ -38,7 +38,7 @@ const ORDER: [usize; 4] = [1, 0, 2, 3];
 impl Props {
     pub(crate) fn new(scene: &Scene, tour_step: usize, ui: Ui) -> Props {
         Props {
-            headline: headline(scene),
+            headline: headline(scene, Layers::DEFAULT),
             progress: scene.first_steps.map(progress),
             is_any_down: !scene.situation.down.is_empty(),
             done: scene.first_steps.map(|step| step.is_done),

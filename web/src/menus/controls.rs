@@ -172,7 +172,7 @@ pub(crate) const PARTITION: Control = with_button(
         is_disabled: |_| false,
     },
 );
-const HEAL: Control = with_button(
+pub(crate) const HEAL: Control = with_button(
     control(&["h"], help::heal, Effect::Act(|| Action::Do(Command::HealAll))),
     Button {
         kind: RowButton::Heal,

@@ -63,6 +63,7 @@ fn invitation(page: &Page) -> Option<Part> {
         prompt: Prompt::invitation(scene),
         controls: Controls::None,
         can_start_over: page.has_acted,
+        needs_heal: page.needs_heal_button(),
         ui: page.ui.clone(),
     })?;
     Some(Part::new(figure_row::view, props))

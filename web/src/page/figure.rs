@@ -104,13 +104,16 @@ fn row(page: &Page) -> Option<Part> {
     };
     let prompt = match appearance.is_readonly || !show.has(PartSet::RING) {
         true => Prompt::Nothing,
-        false if page.has_acted && !show.has_captions() => Prompt::News(headline(scene).main),
+        false if page.has_acted && !show.has_captions() => Prompt::News(headline(scene, appearance.layers).main),
         false => Prompt::invitation(scene),
     };
+    // An example's steps need the room, and its captions say what happens to the network.
+    let needs_heal = page.needs_heal_button() && !matches!(controls, Controls::Steps { .. });
     let props = (prompt != Prompt::Nothing || controls != Controls::None).then(|| figure_row::Props {
         prompt,
         controls,
         can_start_over: if has_steps(page) { has_left } else { page.has_acted },
+        needs_heal,
         ui: page.ui.clone(),
     })?;
     Some(Part::new(figure_row::view, props))

@@ -15,7 +15,7 @@ use std::rc::Rc;
 use playground_text::{Text, cluster, controls, examples as words, practice, trace as trace_words};
 use raft_playground::model::example::ExampleKind;
 use raft_playground::model::library::Library;
-use raft_playground::model::{PartSet, Scene, ServerView, Target};
+use raft_playground::model::{LinkView, PartSet, Scene, ServerView, Target};
 use raft_playground::picture::Picture;
 use raft_playground::session::{SPEED_STEPS, TRACE_SPEED_STEPS};
 use raft_playground::view::Layers;
@@ -220,6 +220,10 @@ impl Page<'_> {
             zones: scene.zones.clone(),
             selection: scene.selection,
             marked: scene.marked,
+            is_puzzle: scene
+                .example
+                .as_ref()
+                .is_some_and(|open| open.kind == ExampleKind::Puzzle),
             ui: ui.clone(),
         };
         html! {
@@ -247,6 +251,18 @@ impl Page<'_> {
             }
             None => Part::default(),
         }
+    }
+
+    /// Whether an embed has cut links, but not the row of actions with its Heal button.
+    fn needs_heal_button(&self) -> bool {
+        let Appearance {
+            show,
+            layers,
+            is_readonly,
+            ..
+        } = self.appearance;
+        let has_actions = show.has(PartSet::CONTROLS) && layers.has(Layers::ACTIONS);
+        !is_readonly && !has_actions && self.scene.links.iter().any(LinkView::is_cut)
     }
 
     fn row_state(&self) -> RowState {

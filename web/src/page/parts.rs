@@ -252,7 +252,10 @@ pub(super) fn share_menu(page: &Page) -> Part {
 }
 
 pub(super) fn headline(page: &Page) -> Part {
-    Part::new(headline::view, (view::headline(page.scene), page.ui.locale))
+    Part::new(
+        headline::view,
+        (view::headline(page.scene, page.appearance.layers), page.ui.locale),
+    )
 }
 
 pub(super) fn story(page: &Page) -> Part {

@@ -1,4 +1,5 @@
-//! The ring's links. Each is a button that cuts or heals the link; a right click or a long press only selects it.
+//! The ring's links. Each is a button that cuts or heals the link; a right click or a long press only selects it. A click on
+//! a wall heals the network.
 //!
 //! Links cross each other, and their wide hit areas overlap. A click therefore applies to the nearest link, not to the
 //! topmost element.
@@ -8,8 +9,8 @@ use std::rc::Rc;
 use playground_text::{Locale, cluster};
 use raft_playground::layout::{Point, Ring, tenths};
 use raft_playground::model::{LinkView, Selection};
-use raft_playground::picture::Picture;
-use raft_playground::session::Action;
+use raft_playground::picture::{BarrierTarget, Picture};
+use raft_playground::session::{Action, Command};
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -25,12 +26,17 @@ pub(crate) struct Props {
     pub(crate) picture: Picture,
     /// The ends of the selected link, if any.
     pub(crate) selected: Option<(u64, u64)>,
+    /// A puzzle's moves are single links, so there a click goes through a wall to the link below.
+    pub(crate) is_puzzle: bool,
     pub(crate) ui: Ui,
 }
 
 /// All links. One of them is a tab stop; the arrow keys reach the others.
 pub(crate) fn view(props: &Props) -> Html {
     let tab_stop = props.selected.unwrap_or((1, 2));
+    let barriers = props
+        .picture
+        .barrier_targets(if props.is_puzzle { &[] } else { &props.links });
     html! {
         <g class="links" role="group" aria-label={cluster::links().text(props.ui.locale)} onpointermove={highlight_nearest(Rc::clone(&props.picture.ring))}>
             { for props.links.iter().map(|link| {
@@ -39,6 +45,27 @@ pub(crate) fn view(props: &Props) -> Html {
             }) }
             // Barriers are drawn above all the lines.
             { shapes::group("barriers", &props.picture.barriers(&props.links)) }
+            <g aria-hidden="true">
+                { for barriers.into_iter().map(|target| barrier(target, &props.ui)) }
+            </g>
+        </g>
+    }
+}
+
+/// The keyboard needs no such target, because it reaches every link and the Heal button.
+fn barrier(BarrierTarget { path, middle, link }: BarrierTarget, ui: &Ui) -> Html {
+    let heal = link.map_or(Action::Do(Command::HealAll), |(a, b)| Action::ToggleLink { a, b });
+    let on_menu = link.map(|(a, b)| {
+        ui.on(move |event: MouseEvent| {
+            event.prevent_default();
+            Action::Select(Selection::Link(a, b))
+        })
+    });
+    let (x, y) = (tenths(middle.x).to_string(), tenths(middle.y).to_string());
+    html! {
+        <g class="barrier" onclick={ui.click(heal)} oncontextmenu={on_menu}>
+            <path class="link-hit" d={path} />
+            <text class="link-hint" {x} {y} dy="-1.2em">{ cluster::click_to_heal().text(ui.locale) }</text>
         </g>
     }
 }
@@ -62,14 +89,13 @@ fn nearest(event: &MouseEvent, hit: (u64, u64), ring: &Ring) -> (u64, u64) {
 /// Marks the nearest link, so that the style sheet can highlight it.
 fn highlight_nearest(ring: Rc<Ring>) -> Callback<PointerEvent> {
     Callback::from(move |event: PointerEvent| {
-        let Some(link) = dom::closest(&event, "[data-link]") else {
+        let Some(group) = dom::closest(&event, ".links") else {
             return;
         };
-        let (Some(hit), Some(group)) = (ends(&link), link.parent_element()) else {
-            return;
-        };
-        let (a, b) = nearest(&event, hit, &ring);
-        let pointed = dom::find(&group, &format!("[data-link='{a} {b}']"));
+        // There is none if the pointer is on a barrier.
+        let hit = dom::closest(&event, "[data-link]").and_then(|link| ends(&link));
+        let nearest = hit.map(|hit| nearest(&event, hit, &ring));
+        let pointed = nearest.and_then(|(a, b)| dom::find(&group, &format!("[data-link='{a} {b}']")));
         let before = dom::find(&group, "[data-pointed]");
         if before != pointed {
             if let Some(before) = before {

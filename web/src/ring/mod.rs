@@ -40,6 +40,7 @@ pub(crate) struct Props {
     pub(crate) selection: Selection,
     /// The server that shortcuts apply to.
     pub(crate) marked: Option<u64>,
+    pub(crate) is_puzzle: bool,
     pub(crate) ui: Ui,
 }
 
@@ -69,6 +70,7 @@ pub(crate) fn view(props: &Props) -> Html {
                 picture: picture.clone(),
                 links: if picture.layers.has(Layers::LINKS) { props.links.clone() } else { Rc::default() },
                 selected: selected_link,
+                is_puzzle: props.is_puzzle,
                 ui: ui.clone(),
             }).html() }
             { for servers.iter().map(|server| Part::new(server::view, server::Props {

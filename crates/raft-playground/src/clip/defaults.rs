@@ -9,6 +9,8 @@ const SAME_ACTION_US: u64 = 20_000;
 /// A clip without stops has at most this many captions and lasts at most this long.
 const STEPS_MAX: usize = 6;
 const MS_MAX: u64 = 30_000;
+/// More commands than fit into such a clip. Looking at the rest of a long script would take many seconds.
+const COMMANDS_MAX: usize = 200;
 /// How far an action's consequences are followed, in election timeouts. The longest timeout is twice the shortest.
 const TIMEOUTS_AHEAD: u64 = 8;
 /// How many of the reader's latest actions are searched for one that had any effect.
@@ -56,10 +58,10 @@ impl Clip {
         fitting.unwrap_or(times[step]..=times[step])
     }
 
-    /// The range from the first command to the consequences of the last one.
+    /// The range from the first command to the consequences of the last one that a clip could reach.
     pub(super) fn whole_script(&mut self, script: &Script) -> Range {
         let us = |command: Option<&Moment>| command.map_or(0, |command| command.at.0);
-        let commands = us(script.commands.first())..=us(script.commands.last());
+        let commands = us(script.commands.first())..=us(script.commands.iter().take(COMMANDS_MAX).next_back());
         self.consequences(commands, script.timeout_us)
     }
 
@@ -114,8 +116,12 @@ impl Clip {
     /// Drops steps from the end of a range until it is short enough.
     fn shortened(&mut self, range: Range, times: &[u64]) -> Range {
         let (from, to) = range.into_inner();
-        let mut ends = std::iter::once(to).chain(times.iter().rev().copied().filter(|&us| us < to));
-        let end = ends.find(|&end| self.duration_ms(&(from..=end)).is_some_and(|ms| ms <= MS_MAX));
-        from..=end.unwrap_or(from)
+        let mut fits = |end: u64| self.duration_ms(&(from..=end)).is_some_and(|ms| ms <= MS_MAX);
+        if fits(to) {
+            return from..=to;
+        }
+        // A longer range never plays faster.
+        let fitting = times.partition_point(|&end| end < to && fits(end));
+        from..=times[..fitting].last().copied().unwrap_or(from)
     }
 }

@@ -64,11 +64,29 @@ impl Clip {
     /// A clip of a session. By default, it shows the open example, or else the reader's last action and its
     /// consequences.
     pub fn of_session(session: &mut Session, locale: impl Into<Locale>) -> Clip {
+        let mut clip = Clip::of_moment(session, locale);
+        let (recording, now) = session.recorded();
+        let script = Script {
+            commands: recording.commands.iter().map(|&(moment, _)| moment).collect(),
+            timeout_us: session.world().settings().election_timeout_us_min,
+        };
+        let scene = session.scene();
+        clip.default = match scene.example.as_ref().filter(|_| clip.example.is_some()) {
+            Some(_) if clip.stops.is_empty() => clip.whole_script(&script),
+            Some(open) => clip.whole_example(&script, open.reached),
+            None => clip.last_action(&script, now),
+        };
+        clip
+    }
+
+    /// A clip whose default range is only the moment on screen. It is enough for a poster or for a strip of captions, and
+    /// saves the search for a range, which examines every event.
+    pub fn of_moment(session: &mut Session, locale: impl Into<Locale>) -> Clip {
         let scene = session.scene();
         let locale = scene.locale(locale);
         let open = (scene.example.as_ref()).filter(|open| session.shows_example() && !open.is_attempt());
         let stops = open.iter().flat_map(|open| &open.example.stops);
-        let mut clip = Clip {
+        Clip {
             player: session.copy(),
             example: open.map(|open| Rc::clone(&open.example)),
             stops: (stops
@@ -76,21 +94,10 @@ impl Clip {
                 .filter(|(_, stop)| !stop.is_end && !stop.text.is_empty()))
             .map(|(nth, stop)| Step::of_stop(nth, stop, locale.names))
             .collect(),
-            default: 0..=0,
+            default: session.now_us()..=session.now_us(),
             shown: (Rc::clone(&scene), session.now_us()),
             locale,
-        };
-        let (recording, now) = session.recorded();
-        let script = Script {
-            commands: recording.commands.iter().map(|&(moment, _)| moment).collect(),
-            timeout_us: session.world().settings().election_timeout_us_min,
-        };
-        clip.default = match open {
-            Some(_) if clip.stops.is_empty() => clip.whole_script(&script),
-            Some(open) => clip.whole_example(&script, open.reached),
-            None => clip.last_action(&script, now),
-        };
-        clip
+        }
     }
 
     /// A clip of a trace. By default, it shows what led to the violation at the cursor, or else the steps that led up
@@ -198,18 +205,18 @@ impl Clip {
         if let Some(last) = steps.last_mut().filter(|last| !last.is_stop) {
             last.pose.us = last.pose.us.max(*range.end());
         }
-        self.draw_strip(&steps, look)
+        self.draw_strip(&steps, None, look)
     }
 
     /// Draws a strip of exactly the example's captions, however far apart they are.
     pub fn strip_of_example(&mut self, look: &Look) -> Result<Element, Text> {
         match self.stops.is_empty() {
             true => self.strip(&self.default_range(), look),
-            false => self.draw_strip(&self.stops.clone(), look),
+            false => self.draw_strip(&self.stops.clone(), self.title().as_deref(), look),
         }
     }
 
-    fn draw_strip(&mut self, steps: &[Step], look: &Look) -> Result<Element, Text> {
+    fn draw_strip(&mut self, steps: &[Step], heading: Option<&str>, look: &Look) -> Result<Element, Text> {
         if steps.len() > STILLS_MAX {
             return Err(words::too_many_stills(steps.len() as u64, STILLS_MAX as u64));
         }
@@ -225,7 +232,13 @@ impl Clip {
             })
             .collect();
         let width = look.width.unwrap_or(picture::poster::WIDTH);
-        Ok(strip::draw(&self.still(look), panels, width, &self.describe(steps)))
+        Ok(strip::draw(
+            &self.still(look),
+            panels,
+            width,
+            heading,
+            &self.describe(steps),
+        ))
     }
 
     /// The example's title and the captions of a strip, for readers who cannot see the picture.

@@ -10,7 +10,7 @@ use crate::picture::Still;
 use crate::picture::poster::Poster;
 use crate::picture::svg::{Colors, Element};
 use crate::session::Position;
-use crate::view::{Headline, headline};
+use crate::view::{Headline, Layers, headline};
 
 /// A cluster that has not started is followed for this long, in search of its first leader.
 const SEARCH_US: u64 = 30_000_000;
@@ -49,7 +49,7 @@ impl Clip {
         let captions = match step {
             _ if !look.has_captions => Vec::new(),
             Some(_) => self.stops.iter().map(|step| step.caption.clone()).collect(),
-            None => Vec::from_iter(self.lone_caption(&scene)),
+            None => Vec::from_iter(self.lone_caption(&scene, look.layers)),
         };
         let choice_count = |step: &Step| Some(example.as_ref()?.stops.get(step.example_stop?)?.choices()?.0.len());
         Poster {
@@ -67,7 +67,7 @@ impl Clip {
     }
 
     /// A puzzle's task, the description of a scenario without captions, or else the headline.
-    fn lone_caption(&self, scene: &Scene) -> Option<Vec<Span>> {
+    fn lone_caption(&self, scene: &Scene, layers: Layers) -> Option<Vec<Span>> {
         let task = scene.current_stop().filter(|stop| !stop.is_end).map(|stop| &stop.text);
         match task
             .or(self.example.as_ref().map(|example| &example.text))
@@ -78,7 +78,7 @@ impl Clip {
                 Some(vec![Span::words(scene.latest_news()?.what.whole_sentence(self.locale))])
             }
             None => {
-                let Headline { main, detail } = headline(scene);
+                let Headline { main, detail } = headline(scene, layers);
                 let texts = [main].into_iter().chain(detail).map(|text| text.text(self.locale));
                 Some(vec![Span::words(sentences(texts, self.locale))])
             }

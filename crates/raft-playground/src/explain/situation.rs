@@ -2,8 +2,8 @@
 
 use playground_text::{Text, headline as words, story};
 
-use crate::model::Scene;
 use crate::model::situation::{Fate, Leader, Shortage, Situation, Standing, Write};
+use crate::model::{Layers, Scene};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Headline {
@@ -12,10 +12,11 @@ pub struct Headline {
     pub detail: Option<Text>,
 }
 
-pub fn headline(scene: &Scene) -> Headline {
+/// Mentions clients only if the layers show them.
+pub fn headline(scene: &Scene, layers: Layers) -> Headline {
     let situation = &*scene.situation;
     if !situation.is_raft {
-        let latest = scene.latest_news().map(|line| words::news(line.what.clone()));
+        let latest = scene.latest_news_in(layers).map(|line| words::news(line.what.clone()));
         let mut violated = scene.properties.iter().filter(|property| property.violation.is_some());
         return match violated.next() {
             Some(property) => Headline {
@@ -34,7 +35,7 @@ pub fn headline(scene: &Scene) -> Headline {
         (Some(Shortage::TooFewRunning), _) => (words::too_few(), Some(words::bring_one_back())),
         (Some(Shortage::Disconnected), _) => (words::no_side(), Some(words::heal_to_go_on())),
         (None, []) => (election(situation), down(situation).map(words::down)),
-        (None, [leader]) if leader.standing == Standing::Sound => return replication(situation, leader),
+        (None, [leader]) if leader.standing == Standing::Sound => return replication(situation, leader, layers),
         (None, [new, old, ..]) if new.standing == Standing::Sound => match old.standing {
             Standing::CutOff => (
                 words::split(new.server, old.server),
@@ -51,10 +52,10 @@ pub fn headline(scene: &Scene) -> Headline {
     let retried = situation
         .main_write()
         .filter(|_| situation.leaders.len() > 1)
-        .and_then(detour);
+        .and_then(|write| detour(write, layers));
     Headline {
         main,
-        detail: pending.map(fate).or(retried).or(consequence),
+        detail: pending.map(|write| fate(write, layers)).or(retried).or(consequence),
     }
 }
 
@@ -89,7 +90,9 @@ fn trouble(situation: &Situation, leader: &Leader) -> (Text, Option<Text>) {
     )
 }
 
-fn replication(situation: &Situation, leader: &Leader) -> Headline {
+fn replication(situation: &Situation, leader: &Leader, layers: Layers) -> Headline {
+    let fate = |write| fate(write, layers);
+    let detour = |write| detour(write, layers);
     let Leader {
         server,
         reached,
@@ -129,10 +132,15 @@ fn replication(situation: &Situation, leader: &Leader) -> Headline {
     Headline { main, detail }
 }
 
-fn fate(write: &Write) -> Text {
+fn fate(write: &Write, layers: Layers) -> Text {
     let label = &write.label;
+    let hides_clients = !layers.has(Layers::CLIENTS);
     match (write.fate, write.doubled_on) {
         (Fate::Committed { .. }, _) => words::on_a_majority(label),
+        (Fate::Copying { leader, .. }, _) if hides_clients => words::copies(leader, label),
+        (_, Some(server)) if hides_clients => words::logged_again(label, server),
+        (Fate::Sent { to }, _) if hides_clients => words::on_its_way(label, to),
+        (Fate::InNoLog, _) if hides_clients => words::not_logged(label),
         (
             Fate::Copying {
                 leader,
@@ -150,12 +158,16 @@ fn fate(write: &Write) -> Text {
 }
 
 /// What was unusual about a committed write's way into the logs.
-fn detour(write: &Write) -> Option<Text> {
+fn detour(write: &Write, layers: Layers) -> Option<Text> {
     let Fate::Committed { failed_at, .. } = write.fate else {
         return None;
     };
     let doubled = write.doubled_on.map(|server| words::applied_once(&write.label, server));
-    doubled.or_else(|| failed_at.map(|server| words::committed_on_retry(server, &write.label)))
+    let retried = match layers.has(Layers::CLIENTS) {
+        true => words::committed_on_retry,
+        false => words::committed_elsewhere,
+    };
+    doubled.or_else(|| failed_at.map(|server| retried(server, &write.label)))
 }
 
 fn down(situation: &Situation) -> Option<Vec<Text>> {

@@ -3,9 +3,10 @@
 //! Labels are laid out without a browser, so the ring uses typefaces that share Helvetica's widths instead of the
 //! system's own, whose widths differ by a quarter between platforms.
 
-/// If none of these fonts is installed, the picture squeezes the fallback font to the same widths.
-pub const FONT_FAMILY: &str =
-    "Helvetica, Arial, 'Liberation Sans', Arimo, 'PingFang SC', 'Microsoft YaHei', 'Noto Sans CJK SC', sans-serif";
+/// If none of the first four fonts is installed, the picture squeezes the fallback font to the same widths. DejaVu Sans is
+/// named for resvg, which takes `sans-serif` to mean Arial, and draws no text without a font.
+pub const FONT_FAMILY: &str = "Helvetica, Arial, 'Liberation Sans', Arimo, 'PingFang SC', 'Microsoft YaHei', \
+    'Noto Sans CJK SC', 'DejaVu Sans', sans-serif";
 
 /// CairoSVG tries only the first font, and usually runs on Linux.
 pub const CODE_FAMILY: &str = "'DejaVu Sans Mono', Menlo, 'Liberation Mono', 'Courier New', monospace";
@@ -23,6 +24,14 @@ const BOLD: [u8; 95] = [
     98, 72, 72, 72, 72, 67, 61, 78, 72, 28, 56, 72, 61, 83, 72, 78, 67, 78, 72, 67, 61, 72, 67, 94, 67, 67, 61, 33, 28, 33, 58, 56,
     33, 56, 61, 56, 61, 56, 33, 61, 61, 28, 28, 56, 28, 89, 61, 61, 61, 61, 39, 56, 33, 61, 56, 78, 56, 56, 50, 39, 28, 39, 58,
 ];
+/// The regular widths of DejaVu Sans, which is the widest of the usual fallback fonts.
+#[rustfmt::skip]
+const FALLBACK: [u8; 95] = [
+    32, 40, 46, 84, 64, 95, 78, 27, 39, 39, 50, 84, 32, 36, 32, 34, 64, 64, 64, 64, 64, 64, 64, 64, 64, 64, 34, 34, 84, 84, 84, 53,
+    100, 68, 69, 70, 77, 63, 58, 77, 75, 29, 29, 66, 56, 86, 75, 79, 60, 79, 69, 63, 61, 73, 68, 99, 69, 61, 69, 39, 34, 39, 84, 50,
+    50, 61, 63, 55, 63, 62, 35, 63, 63, 28, 28, 58, 28, 97, 63, 61, 63, 63, 41, 52, 39, 63, 59, 82, 59, 59, 52, 64, 34, 64, 84,
+];
+const FALLBACK_BOLD_RATIO: f64 = 1.12;
 /// The width reserved for a letter from any other script.
 const UNKNOWN: u8 = 115;
 
@@ -72,6 +81,19 @@ impl Font {
         hundredths.sum::<f64>() * self.size() / 100.0
     }
 
+    /// The width that a text needs whichever font draws it, if nothing squeezes it.
+    pub fn width_in_any_font(self, text: &str) -> f64 {
+        let hundredths = text.chars().map(|letter| {
+            let own = self.advance(letter).unwrap_or(UNKNOWN);
+            let fallback = match letter {
+                ' '..='~' if !self.is_code => FALLBACK[letter as usize - ' ' as usize],
+                _ => 0,
+            };
+            f64::from(own).max(f64::from(fallback) * if self.is_bold { FALLBACK_BOLD_RATIO } else { 1.0 })
+        });
+        hundredths.sum::<f64>() * self.size() / 100.0
+    }
+
     /// Whether [`Font::width`] is exact for a text rather than an upper bound.
     pub fn knows(self, text: &str) -> bool {
         text.chars().all(|letter| self.advance(letter).is_some())
@@ -92,7 +114,7 @@ impl Font {
 
     /// Breaks a text into lines; see [`break_lines`].
     pub fn wrapped(self, text: &str, width_max: f64) -> Vec<String> {
-        let lines = break_lines(text.chars().map(|letter| (letter, self)), width_max);
+        let lines = break_lines(text.chars().map(|letter| (letter, self)), width_max, Font::width);
         lines
             .iter()
             .map(|line| line.iter().map(|(letter, _)| letter).collect())
@@ -145,7 +167,11 @@ impl Font {
 
 /// Breaks a text at spaces and between Chinese characters, but not before a closing or after an opening punctuation mark.
 /// A word that is longer than a line is split.
-pub fn break_lines(letters: impl Iterator<Item = (char, Font)>, width_max: f64) -> Vec<Vec<(char, Font)>> {
+pub fn break_lines(
+    letters: impl Iterator<Item = (char, Font)>,
+    width_max: f64,
+    measure: fn(Font, &str) -> f64,
+) -> Vec<Vec<(char, Font)>> {
     let is_wide = |letter: char| letter >= '\u{2e80}';
     let can_break = |before: char, after: char| {
         before == ' '
@@ -153,7 +179,7 @@ pub fn break_lines(letters: impl Iterator<Item = (char, Font)>, width_max: f64) 
                 && !"，。、；：？！）》”… ".contains(after)
                 && !"（《“".contains(before)
     };
-    let width = |&(letter, font): &(char, Font)| font.width(letter.encode_utf8(&mut [0; 4]));
+    let width = |&(letter, font): &(char, Font)| measure(font, letter.encode_utf8(&mut [0; 4]));
     let mut lines = Vec::new();
     let mut line: Vec<(char, Font)> = Vec::new();
     for (letter, font) in letters {

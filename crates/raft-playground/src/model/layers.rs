@@ -5,7 +5,7 @@
 use playground_text::{Text, problems};
 use serde::{Deserialize, Serialize};
 
-use super::{Membership, Role, ServerView};
+use super::{Actor, Membership, Role, ServerView};
 
 /// A set of layers, one bit each.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -162,6 +162,11 @@ impl Layers {
         let is_shown = self.has(Layers::PAST_VOTES) || server.leader.is_none();
         let counts = server.membership != Membership::NotAMember;
         server.follower_vote().filter(|_| is_shown && counts)
+    }
+
+    /// Whether the picture has the subject of a story's line.
+    pub fn shows_actor(self, actor: Actor) -> bool {
+        self.has(Layers::CLIENTS) || !matches!(actor, Actor::Client(_))
     }
 
     /// Whether a lost message leaves a cross on its link.

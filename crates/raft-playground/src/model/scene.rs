@@ -18,7 +18,7 @@ use super::situation::Situation;
 use super::trace::TraceHandle;
 use super::zones::ZoneView;
 use super::{
-    Activity, Cast, ClientView, Lane, LinkView, LogRow, Mark, MessageView, Presentation, Property, Selection,
+    Activity, Cast, ClientView, Lane, Layers, LinkView, LogRow, Mark, MessageView, Presentation, Property, Selection,
     ServerView, SometimesProperty, Story, Target,
 };
 
@@ -193,10 +193,13 @@ impl PartialEq for Scene {
 impl Scene {
     /// The story's latest important line, or else its latest line.
     pub fn latest_news(&self) -> Option<&Story> {
-        self.story
-            .iter()
-            .find(|line| line.kind.is_important())
-            .or(self.story.first())
+        self.latest_news_in(Layers::ALL)
+    }
+
+    /// Like [`Scene::latest_news`], but only about what these layers show.
+    pub fn latest_news_in(&self, layers: Layers) -> Option<&Story> {
+        let mut lines = self.story.iter().filter(|line| layers.shows_actor(line.who));
+        lines.clone().find(|line| line.kind.is_important()).or(lines.next())
     }
 
     /// The open example's stop, as long as its caption still matches what is shown.

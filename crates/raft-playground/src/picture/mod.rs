@@ -41,6 +41,7 @@ pub use flight::Flight;
 pub use glyph::Glyph;
 pub use legend::{Sample, sample};
 pub use mark::Mark;
+pub use network::BarrierTarget;
 pub use shape::{Dash, Label, Pen, Shape};
 pub use sheet::Caption;
 pub use still::{Arrangement, Still, rules_still};

@@ -9,6 +9,15 @@ use crate::model::LinkView;
 use crate::model::zones::ZoneView;
 use crate::palette::{BAD, INK, MUTED, STAGE, WIRE};
 
+/// A wall or a bar, as something to click.
+pub struct BarrierTarget {
+    /// Its middle line, in SVG's path syntax.
+    pub path: String,
+    pub middle: Point,
+    /// The link that a bar cuts. A wall cuts all that cross it.
+    pub link: Option<(u64, u64)>,
+}
+
 impl Picture {
     /// An idle link is barely visible, and so is a cut one, which has its wall or barrier. A link with its own settings stands out.
     pub fn link(&self, link: &LinkView) -> Shape {
@@ -51,6 +60,24 @@ impl Picture {
         }
         shapes.extend(self.wall_label(&walls).map(Shape::Label));
         shapes
+    }
+
+    pub fn barrier_targets(&self, links: &[LinkView]) -> Vec<BarrierTarget> {
+        let Barriers { walls, on_links } = Barriers::new(&self.ring, links);
+        let walls = walls.into_iter().map(|wall| BarrierTarget {
+            path: shape::curve(wall),
+            middle: wall.at(0.5),
+            link: None,
+        });
+        let bars = on_links.into_iter().map(|Barrier { from, to, at, .. }| {
+            let direction = self.ring.center(from).direction(self.ring.center(to));
+            BarrierTarget {
+                path: bar(at, direction, self.ring.radius),
+                middle: at,
+                link: Some((from.min(to), from.max(to))),
+            }
+        });
+        walls.chain(bars).collect()
     }
 
     /// The band behind a zone's servers.
@@ -121,11 +148,7 @@ pub(super) fn wall(curve: Curve, thickness: f64) -> [Shape; 2] {
 
 /// A short wall across one link. If only one direction is cut, an arrow points into the wall.
 pub(super) fn barrier(at: Point, direction: Point, is_one_way: bool, radius: f64) -> Vec<Shape> {
-    let half = direction.right() * (radius * 0.3);
-    let mut shapes = vec![Shape::stroked(
-        shape::polyline([at - half, at + half]),
-        Pen::new(BAD, radius * 0.17),
-    )];
+    let mut shapes = vec![Shape::stroked(bar(at, direction, radius), Pen::new(BAD, radius * 0.17))];
     if is_one_way {
         let tip = at - direction * (radius * 0.16);
         shapes.push(Shape::stroked(
@@ -138,4 +161,9 @@ pub(super) fn barrier(at: Point, direction: Point, is_one_way: bool, radius: f64
         ));
     }
     shapes
+}
+
+fn bar(at: Point, direction: Point, radius: f64) -> String {
+    let half = direction.right() * (radius * 0.3);
+    shape::polyline([at - half, at + half])
 }

@@ -1,61 +1,60 @@
 //! A caption in a saved picture, broken into lines.
+//!
+//! Some programs, such as rsvg-convert, cannot squeeze a fallback font. Each line is therefore one text that flows by itself,
+//! and is short enough for any font.
 
-use super::shape::{self, Label, Shape};
 use super::svg::{Colors, Element};
-use crate::layout::{Font, Point, Rect, break_lines};
+use crate::layout::{Font, Point, break_lines};
 use crate::model::prose::Span;
-use crate::palette::{FAINT, Shade};
+use crate::palette::Shade;
 
 /// Captions with more lines than this are truncated.
 const LINES_MAX: usize = 12;
 
 pub(super) struct Paragraph {
     lines: Vec<Vec<(char, Font)>>,
-    line_height: f64,
+    font: Font,
 }
 
 impl Paragraph {
     pub(super) fn new(spans: &[Span], font: Font, width: f64) -> Paragraph {
+        Paragraph::measured_by(Font::width_in_any_font, spans, font, width)
+    }
+
+    /// The height of a caption in a live figure, where the browser breaks the lines.
+    pub(super) fn live_height(spans: &[Span], font: Font, width: f64) -> f64 {
+        Paragraph::measured_by(Font::width, spans, font, width).height()
+    }
+
+    fn measured_by(measure: fn(Font, &str) -> f64, spans: &[Span], font: Font, width: f64) -> Paragraph {
         let letters = spans.iter().flat_map(|span| {
             let font = if span.is_code { font.for_code() } else { font };
             span.text.chars().map(move |letter| (letter, font))
         });
-        let mut lines = break_lines(letters, width);
+        let mut lines = break_lines(letters, width, measure);
         if lines.len() > LINES_MAX {
             lines.truncate(LINES_MAX);
             lines[LINES_MAX - 1].pop();
             lines[LINES_MAX - 1].push(('…', font));
         }
-        Paragraph {
-            lines,
-            line_height: font.size() + 6.0,
-        }
+        Paragraph { lines, font }
     }
 
     pub(super) fn height(&self) -> f64 {
-        self.lines.len() as f64 * self.line_height
+        self.lines.len() as f64 * self.line_height()
     }
 
     pub(super) fn elements(&self, corner: Point, color: Shade, colors: Colors) -> Vec<Element> {
-        let mut elements = Vec::new();
-        for (nth, line) in self.lines.iter().enumerate() {
-            let mut right = corner + Point::new(0.0, (nth as f64 + 0.5) * self.line_height);
-            for run in line.chunk_by(|(_, font), (_, next)| font == next) {
-                let (_, font) = run[0];
-                let text: String = run.iter().map(|(letter, _)| letter).collect();
-                right.x += font.width(&text);
-                // SVG drops the spaces at the ends of a text.
-                let width = font.width(text.trim());
-                let center = right - Point::new(font.width(text.trim_start()) - width / 2.0, 0.0);
-                if font.is_code {
-                    let plate = Rect::around(center, width + 3.0, self.line_height - 3.0);
-                    let plate = Shape::filled(shape::rounded(plate, 3.0), FAINT).faded(0.45);
-                    elements.push(Element::of(&plate, colors));
-                }
-                let label = Label::new(text.trim().to_owned(), center, font, color);
-                elements.push(Element::left_aligned(&label, colors));
-            }
-        }
-        elements
+        let element = |(nth, line): (usize, &Vec<(char, Font)>)| {
+            let runs = line.chunk_by(|(_, font), (_, next)| font == next);
+            let runs = runs.map(|run| (run.iter().map(|(letter, _)| letter).collect(), run[0].1));
+            let start = corner + Point::new(0.0, (nth as f64 + 0.5) * self.line_height());
+            Element::line_of_text(runs.collect(), start, self.font, colors.of(color))
+        };
+        self.lines.iter().enumerate().map(element).collect()
+    }
+
+    fn line_height(&self) -> f64 {
+        self.font.size() + 6.0
     }
 }

@@ -8,7 +8,7 @@ use std::rc::Rc;
 use serde::Serialize;
 
 use super::paragraph::Paragraph;
-use super::shape::{self, Label, Pen, Shape};
+use super::shape::{self, Pen, Shape};
 use super::sheet::{key, key_height, placed};
 use super::still::image;
 use super::svg::Element;
@@ -85,7 +85,8 @@ pub struct Poster {
 impl Poster {
     /// The image for an article's column.
     pub fn draw(&self) -> Element {
-        self.root().containing(self.content(WIDTH))
+        let height = self.height();
+        self.root(height).containing(self.content(WIDTH, height))
     }
 
     /// The image with a second layout, which browsers show if a page narrows the image to a phone's column but keeps its
@@ -101,10 +102,12 @@ impl Poster {
             .with("class", "narrow")
             .with("display", "none")
             .with("transform", format!("translate(0 {top:.1}) scale({scale})"));
-        self.root().containing([
+        self.root(height).containing([
             Element::new("style").with_text(rule),
-            Element::new("g").with("class", "wide").containing(self.content(WIDTH)),
-            narrow.containing(self.content(PHONE_WIDTH_MAX)),
+            Element::new("g")
+                .with("class", "wide")
+                .containing(self.content(WIDTH, height)),
+            narrow.containing(self.content(PHONE_WIDTH_MAX, height)),
         ])
     }
 
@@ -117,20 +120,23 @@ impl Poster {
         )
     }
 
-    fn root(&self) -> Element {
-        let whole = Rect::new(0.0, 0.0, WIDTH, self.height());
+    fn root(&self, height: f64) -> Element {
+        let whole = Rect::new(0.0, 0.0, WIDTH, height);
         image(whole, 1.0, self.still.colors, self.still.locale)
             .containing([Element::new("title").with_text(self.description())])
     }
 
     fn height(&self) -> f64 {
         let ring = RingHeights::of(self.scene.seats());
-        let with_choices = (self.captions.iter().zip(&self.choice_counts))
-            .map(|(caption, &count)| paragraph(caption, PHONE_WIDTH_MIN).height() + count as f64 * CHOICE_HEIGHT);
+        let on_phone = |caption: &Vec<Span>| Paragraph::live_height(caption, FONT, PHONE_WIDTH_MIN - 2.0 * MARGIN);
+        let on_phone: Vec<f64> = self.captions.iter().map(on_phone).collect();
+        let with_choices =
+            (on_phone.iter().zip(&self.choice_counts)).map(|(height, &count)| height + count as f64 * CHOICE_HEIGHT);
+        let in_article = self.caption_height(WIDTH);
         let needs = [
-            self.picture_height(ring.wide) + self.caption_height(WIDTH).min(CAPTION_HEIGHT),
-            self.picture_height(ring.wide_min) + self.caption_height(WIDTH),
-            self.picture_height(ring.narrow_min) + self.caption_height(PHONE_WIDTH_MIN),
+            self.picture_height(ring.wide) + in_article.min(CAPTION_HEIGHT),
+            self.picture_height(ring.wide_min) + in_article,
+            self.picture_height(ring.narrow_min) + room_for(on_phone.iter().copied()),
             self.picture_height(ring.squeezed) + with_choices.fold(0.0, f64::max),
         ];
         (needs.into_iter().fold(0.0, f64::max) + ROW_HEIGHT).round()
@@ -150,12 +156,11 @@ impl Poster {
     }
 
     fn caption_height(&self, width: f64) -> f64 {
-        let height = |caption: &Vec<Span>| (paragraph(caption, width).height() + 6.0).max(CAPTION_HEIGHT);
-        self.captions.iter().map(height).fold(0.0, f64::max)
+        room_for(self.captions.iter().map(|caption| paragraph(caption, width).height()))
     }
 
-    fn content(&self, width: f64) -> Vec<Element> {
-        let (colors, whole) = (self.still.colors, Rect::new(0.0, 0.0, width, self.height()));
+    fn content(&self, width: f64, height: f64) -> Vec<Element> {
+        let (colors, whole) = (self.still.colors, Rect::new(0.0, 0.0, width, height));
         let room = whole.height - ROW_HEIGHT - self.caption_height(width);
         let ring_height = room - self.picture_height(0.0);
         let caption_top = self.picture_height(ring_height);
@@ -180,26 +185,25 @@ impl Poster {
         if let Some(caption) = self.captions.get(self.step) {
             content.extend(paragraph(caption, width).elements(Point::new(MARGIN, caption_top + 3.0), INK, colors));
         }
-        content.extend(self.footer(width, whole.height - ROW_HEIGHT / 2.0));
+        content.push(self.title(width, whole.height - ROW_HEIGHT / 2.0));
         content
     }
 
-    fn footer(&self, width: f64, y: f64) -> Vec<Element> {
-        let Still { colors, locale, .. } = self.still;
+    fn title(&self, width: f64, y: f64) -> Element {
+        // The rest of the width is for a wider font.
         let title = SMALL_FONT.shortened(&self.title, 0.8 * width);
-        let center = Point::new(MARGIN + SMALL_FONT.width(&title) / 2.0, y);
-        let title = Label::new(title, center, SMALL_FONT, MUTED);
-        let mut elements = vec![Element::left_aligned(&title, colors)];
-        if self.captions.len() > 1 {
-            let count = playground_text::examples::step_in_short(self.step as u64 + 1, self.captions.len() as u64);
-            let count = count.text(locale);
-            let center = Point::new(width - MARGIN - SMALL_FONT.width(&count) / 2.0, y);
-            elements.push(Element::of(&Shape::text(count, center, SMALL_FONT, MUTED), colors));
-        }
-        elements
+        let fill = self.still.colors.of(MUTED);
+        Element::line_of_text(vec![(title, SMALL_FONT)], Point::new(MARGIN, y), SMALL_FONT, fill)
     }
 }
 
 fn paragraph(caption: &[Span], poster_width: f64) -> Paragraph {
     Paragraph::new(caption, FONT, poster_width - 2.0 * MARGIN)
+}
+
+/// The room that every one of these captions fits into.
+fn room_for(heights: impl Iterator<Item = f64>) -> f64 {
+    heights
+        .map(|height| (height + 6.0).max(CAPTION_HEIGHT))
+        .fold(0.0, f64::max)
 }

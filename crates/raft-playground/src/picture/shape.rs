@@ -70,6 +70,8 @@ impl Pen {
 
 impl Label {
     pub const HALO_WIDTH: f64 = 3.5;
+    /// How far the baseline is below the middle of a line.
+    pub(super) const BASELINE_EMS: f64 = 0.35;
 
     pub(super) fn new(text: String, center: Point, font: Font, color: Shade) -> Label {
         Label {
@@ -86,7 +88,7 @@ impl Label {
     }
 
     pub fn baseline(&self) -> f64 {
-        self.center.y + 0.35 * self.font.size()
+        self.center.y + Label::BASELINE_EMS * self.font.size()
     }
 
     pub fn bounds(&self) -> Rect {

@@ -13,12 +13,14 @@ use super::{Arrangement, Picture, Still};
 use crate::layout::{Font, Point, Rect};
 use crate::model::Scene;
 use crate::model::prose::Span;
-use crate::palette::{INK, PANEL};
+use crate::palette::{INK, MUTED, PANEL};
 
 const FONT: Font = Font::regular(15.0);
 /// The space around the strip, and between its stills.
 const MARGIN: f64 = 6.0;
 const GAP: f64 = 18.0;
+/// The room for the heading. A page that brings the image to life puts a button beside it.
+const HEADING_HEIGHT: f64 = 48.0;
 /// The disk behind a step's number.
 const NUMBER_RADIUS: f64 = 11.0;
 const NUMBER_WIDTH: f64 = 30.0;
@@ -33,7 +35,8 @@ pub struct Panel {
     pub caption: Vec<Span>,
 }
 
-pub fn draw(still: &Still, mut panels: Vec<Panel>, width: f64, title: &str) -> Element {
+/// `heading` is drawn above the stills, and `description` is the alternative text.
+pub fn draw(still: &Still, mut panels: Vec<Panel>, width: f64, heading: Option<&str>, description: &str) -> Element {
     let room = width - 2.0 * MARGIN;
     let columns = columns(still, &panels, room);
     let pitch = (room + GAP) / columns as f64;
@@ -45,8 +48,16 @@ pub fn draw(still: &Still, mut panels: Vec<Panel>, width: f64, title: &str) -> E
     let mut labels = take_labels(&mut panels).into_iter();
     let mut pictures = Vec::new();
     let mut shapes = Vec::new();
-    let mut captions = Vec::new();
-    let mut bottom = MARGIN;
+    let mut captions = Vec::from_iter(heading.map(|heading| {
+        let runs = vec![(FONT.shortened(heading, 0.62 * width), FONT)];
+        Element::line_of_text(
+            runs,
+            Point::new(MARGIN + 4.0, HEADING_HEIGHT / 2.0),
+            FONT,
+            still.colors.of(MUTED),
+        )
+    }));
+    let mut bottom = if heading.is_some() { HEADING_HEIGHT } else { MARGIN };
     for row in panels.chunks(columns) {
         let top = bottom;
         for ((column, panel), label) in row.iter().enumerate().zip(&mut labels) {
@@ -73,7 +84,7 @@ pub fn draw(still: &Still, mut panels: Vec<Panel>, width: f64, title: &str) -> E
     let scenes: Vec<&Scene> = panels.iter().map(|panel| &*panel.scene).collect();
     image(whole, 1.0, still.colors, still.locale)
         .containing([
-            Element::new("title").with_text(title.to_owned()),
+            Element::new("title").with_text(description.to_owned()),
             ground(whole, PANEL, still.colors),
         ])
         .containing(pictures)

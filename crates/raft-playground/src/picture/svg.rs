@@ -1,12 +1,15 @@
 //! The SVG writer. It turns shapes into elements, which the page renders, and elements into the text of an image file.
 
+use std::collections::BTreeSet;
 use std::fmt::{self, Display};
 
 use super::shape::{self, Label, Shape};
-use crate::layout::{Point, tenths};
-use crate::palette::{PANEL, STAGE, Shade, Theme};
+use crate::layout::{Font, Point, tenths};
+use crate::palette::{PANEL, STAGE, Shade, Theme, shades};
 
 pub const NAMESPACE: &str = "http://www.w3.org/2000/svg";
+/// How much wider than its place a label can be without touching its neighbors, on both sides together.
+const OVERHANG_MAX: f64 = 4.0;
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct Element {
@@ -96,15 +99,58 @@ impl Element {
                     halo: None,
                     ..label.clone()
                 };
-                Element::new("g").containing([Element::of(&plate, colors), text(&letters, label.center.x, colors)])
+                Element::new("g").containing([Element::of(&plate, colors), text(&letters, colors)])
             }
-            Shape::Label(label) => text(label, label.center.x, colors),
+            Shape::Label(label) => text(label, colors),
         }
     }
 
-    /// A label that keeps its left edge in programs that ignore `textLength`, such as CairoSVG.
-    pub(super) fn left_aligned(label: &Label, colors: Colors) -> Element {
-        text(label, label.bounds().left, colors).with("text-anchor", "start")
+    /// A line that begins at `start`, on its middle height. Its runs are in `font`, or are code.
+    pub(super) fn line_of_text(runs: Vec<(String, Font)>, start: Point, font: Font, fill: String) -> Element {
+        let line = Element::new("text")
+            .with("x", tenths(start.x))
+            .with("y", tenths(start.y + Label::BASELINE_EMS * font.size()))
+            .with("font-size", tenths(font.size()))
+            .with("fill", fill)
+            .with("text-anchor", "start");
+        if runs.iter().all(|(_, font)| !font.is_code) {
+            return line.with_text(runs.into_iter().map(|(text, _)| text).collect());
+        }
+        let span = |(text, font): (String, Font)| {
+            Element::new("tspan")
+                .with_some("font-family", font.is_code.then_some(crate::layout::CODE_FAMILY))
+                .with_some("font-size", font.is_code.then(|| tenths(font.size())))
+                .with_text(text)
+        };
+        // Otherwise some programs drop the spaces around code.
+        line.with("xml:space", "preserve")
+            .containing(runs.into_iter().map(span))
+    }
+
+    /// Makes an image in the light theme turn dark in a browser that prefers that. Its attributes stay light, because
+    /// converters know neither media queries nor custom properties.
+    #[must_use]
+    pub fn following_theme(self) -> Element {
+        let mut rules = BTreeSet::new();
+        self.add_dark_rules(&mut rules);
+        let rules: String = rules.into_iter().collect();
+        self.containing([Element::new("style").with_text(format!("@media(prefers-color-scheme:dark){{{rules}}}"))])
+    }
+
+    fn add_dark_rules(&self, rules: &mut BTreeSet<String>) {
+        for (name, value) in self
+            .attributes
+            .iter()
+            .filter(|(name, _)| ["fill", "stroke"].contains(name))
+        {
+            if let Some(shade) = shades().find(|shade| shade.light.to_string() == *value) {
+                // `:root` keeps the rule from applying to a page that inlines the image.
+                rules.insert(format!("svg:root [{name}='{value}']{{{name}:{}}}", shade.dark));
+            }
+        }
+        for child in &self.children {
+            child.add_dark_rules(rules);
+        }
     }
 }
 
@@ -126,16 +172,30 @@ pub(super) fn fraction(opacity: f64) -> Option<String> {
     (opacity < 0.995).then(|| format!("{opacity:.2}"))
 }
 
-fn text(label: &Label, x: f64, colors: Colors) -> Element {
+fn text(label: &Label, colors: Colors) -> Element {
     // A fallback typeface is squeezed to the width that the layout has reserved.
-    let width = (label.font.knows(&label.text) && label.text.chars().count() > 1).then(|| tenths(label.width()));
+    let is_measured = label.font.knows(&label.text) && label.text.chars().count() > 1;
+    // rsvg-convert cannot do that. So a file narrows a long label for it, and the other programs stretch the label back.
+    let share = (label.width() + OVERHANG_MAX) / label.font.width_in_any_font(&label.text);
+    let is_narrowed = is_measured && colors != Colors::Variable && share < 0.99;
+    let share = if is_narrowed {
+        (share * 100.0).round() / 100.0
+    } else {
+        1.0
+    };
+    // Older versions misplace a narrowed label that is anchored at its middle.
+    let shift = tenths(label.bounds().left - label.center.x * share);
+    let narrowing = is_narrowed.then(|| format!("matrix({share} 0 0 1 {shift} 0)"));
+    let width = is_measured.then(|| tenths(label.width() / share));
     Element::new("text")
-        .with("x", tenths(x))
+        .with("x", tenths(label.center.x))
         .with("y", tenths(label.baseline()))
         .with_some("font-family", label.font.is_code.then_some(crate::layout::CODE_FAMILY))
         .with("font-size", tenths(label.font.size()))
         .with("font-weight", if label.font.is_bold { "700" } else { "400" })
         .with("fill", colors.of(label.color))
+        .with_some("transform", narrowing)
+        .with_some("text-anchor", is_narrowed.then_some("start"))
         .with_some("textLength", width)
         .with_some("lengthAdjust", width.map(|_| "spacingAndGlyphs"))
         .with_some("stroke", label.halo.map(|halo| colors.of(halo)))

@@ -8,7 +8,7 @@ use raft_sim::{EventKind, Timeline, World};
 
 use crate::explain::story::{Narrator, StoryLine};
 use crate::model::details::EventDetails;
-use crate::model::{Actor, MarkKind, Story, StoryKind};
+use crate::model::{Actor, Layers, MarkKind, Story, StoryKind};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Notice {
@@ -76,9 +76,10 @@ impl Announcer {
         timeline: &Timeline,
         narrator: &Narrator,
         last_change: Option<Text>,
+        layers: Layers,
     ) -> Vec<Text> {
         let action = self.last_action.take();
-        let action = action.and_then(|action| action.describe(timeline, narrator, last_change));
+        let action = action.and_then(|action| action.describe(timeline, narrator, last_change, layers));
         let lines = narrator.lines_between(self.last_event, timeline.world().events());
         // When a disabled rule changed a decision, announce the reason too.
         let decisions = lines
@@ -93,7 +94,10 @@ impl Announcer {
         let is_result = |line: &&StoryLine| {
             matches!(line.event.kind, EventKind::Returned { .. }) || is_quiet && line.story.kind == StoryKind::Committed
         };
-        let results = lines.iter().filter(is_result).map(|line| line.story.what.clone());
+        let results = lines.iter().filter(is_result).map(|line| &line.story);
+        let results = results
+            .filter(|story| layers.shows_actor(story.who))
+            .map(|story| story.what.clone());
         action.into_iter().chain(reasons).chain(results).collect()
     }
 }
@@ -109,7 +113,13 @@ pub(crate) enum LastAction {
 }
 
 impl LastAction {
-    fn describe(self, timeline: &Timeline, narrator: &Narrator, last_change: Option<Text>) -> Option<Text> {
+    fn describe(
+        self,
+        timeline: &Timeline,
+        narrator: &Narrator,
+        last_change: Option<Text>,
+        layers: Layers,
+    ) -> Option<Text> {
         let story_of = |step| narrator.line_of_step(step, None).map(|line| &line.story);
         match self {
             LastAction::Stepped => {
@@ -119,7 +129,7 @@ impl LastAction {
                     Some(EventDetails::of(timeline, narrator, first.id.0)?.what)
                 })
             }
-            LastAction::Command(step) => match story_of(step) {
+            LastAction::Command(step) => match story_of(step).filter(|story| layers.shows_actor(story.who)) {
                 // Notices already report these, in chronological order.
                 Some(story) if matches!(story.kind, StoryKind::Crashed | StoryKind::Restarted) => None,
                 Some(story) => Some(story.what.clone()),
@@ -139,7 +149,7 @@ mod tests {
     use crate::session::{Action, Command, Player, Session};
 
     fn announced(session: &mut Session) -> Vec<String> {
-        let texts = session.announcements();
+        let texts = session.announcements(crate::model::Layers::DEFAULT);
         session.notices();
         texts.iter().map(|text| text.text(Lang::En)).collect()
     }

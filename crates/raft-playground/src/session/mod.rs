@@ -52,7 +52,7 @@ mod workbench;
 use raft_sim::{Timeline, World};
 
 // The types of the commands for `Action::Do`.
-pub use raft_core::{Change, Configuration, NodeId, ReadMode, Rule, Settings};
+pub use raft_core::{Change, Configuration, Instant, NodeId, ReadMode, Rule, Settings};
 pub use raft_sim::{CodeError, Command, Config, DiskConfig, Links, MessageId, Moment, Recording, Zones, example_text};
 
 pub use announcer::Notice;

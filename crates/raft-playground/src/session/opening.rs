@@ -83,7 +83,9 @@ mod tests {
         session.update(Action::Play);
         for _ in 0..seconds * 1_000_000 / FRAME_US {
             session.tick(FRAME_US);
-            let sentence = headline(&session.scene()).main.text(Lang::En);
+            let sentence = headline(&session.scene(), crate::model::Layers::DEFAULT)
+                .main
+                .text(Lang::En);
             match all.last_mut().filter(|(last, _)| *last == sentence) {
                 Some((_, ms)) => *ms += FRAME_US / 1_000,
                 None => all.push((sentence, 0)),

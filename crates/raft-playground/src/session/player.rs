@@ -7,7 +7,7 @@ use raft_core::Instant;
 
 use super::example::ActiveExample;
 use super::{Moment, Notice, Session};
-use crate::model::{Action, Scene};
+use crate::model::{Action, Layers, Scene};
 
 /// Up to this distance, playing forward is faster than starting from a checkpoint.
 const SMALL_MOVE_US: u64 = 1_000_000;
@@ -42,8 +42,9 @@ pub trait Player {
     /// A scene in which only the ring is guaranteed to be up to date.
     fn ring_scene(&mut self) -> Rc<Scene>;
 
-    /// The user's last action and the results of requests since the last call of [`Player::notices`].
-    fn announcements(&mut self) -> Vec<Text> {
+    /// The user's last action and the results of requests since the last call of [`Player::notices`]. Clients are
+    /// mentioned only if the layers show them.
+    fn announcements(&mut self, _: Layers) -> Vec<Text> {
         Vec::new()
     }
 
@@ -89,9 +90,9 @@ impl Player for Session {
         Session::ring_scene(self)
     }
 
-    fn announcements(&mut self) -> Vec<Text> {
+    fn announcements(&mut self, layers: Layers) -> Vec<Text> {
         let last_change = self.bench.last_change_name();
-        self.bench.playhead.take_announcements(last_change)
+        self.bench.playhead.take_announcements(last_change, layers)
     }
 
     fn notices(&mut self) -> Vec<Notice> {

@@ -12,6 +12,7 @@ use super::announcer::{Announcer, LastAction, Notice};
 use super::playback::Playback;
 use super::speed::{SLOWDOWN_MILLI_DEFAULT, SLOWDOWN_MILLI_MIN};
 use crate::explain::story::{Narrator, STORY_US};
+use crate::model::Layers;
 
 /// A new cluster starts this long before its first election timeout.
 const LEAD_IN_US: u64 = 20_000;
@@ -107,12 +108,12 @@ impl Playhead {
     }
 
     /// `last_change` names what undo would revert.
-    pub(crate) fn take_announcements(&mut self, last_change: Option<Text>) -> Vec<Text> {
+    pub(crate) fn take_announcements(&mut self, last_change: Option<Text>, layers: Layers) -> Vec<Text> {
         if self.is_story_outdated {
             return Vec::new();
         }
         self.announcer
-            .take_announcements(&self.timeline, &self.narrator, last_change)
+            .take_announcements(&self.timeline, &self.narrator, last_change, layers)
     }
 }
 

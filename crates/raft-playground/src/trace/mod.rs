@@ -19,7 +19,7 @@ use raft_trace_check::{History, Skipped, State, Violation, describe};
 use crate::model::diagram::Diagram;
 use crate::model::situation::Situation;
 use crate::model::trace::{OpenTrace, TraceHandle, TraceViolation};
-use crate::model::{Action, Actor, Mark, MarkKind, Property, Role, Scene, Selection, Story, TimePanel};
+use crate::model::{Action, Actor, Layers, Mark, MarkKind, Property, Role, Scene, Selection, Story, TimePanel};
 use crate::session::playback::Playback;
 use crate::session::{Moment, Notice, Player, Position, Recording, SLOWDOWN_MILLI_MAX, speed};
 use crate::view::diagram::Window;
@@ -390,7 +390,7 @@ impl Player for Viewer {
         self.build(true)
     }
 
-    fn announcements(&mut self) -> Vec<Text> {
+    fn announcements(&mut self, _: Layers) -> Vec<Text> {
         let scene = std::mem::take(&mut self.has_stepped).then(|| self.scene());
         Vec::from_iter(scene.and_then(|scene| Some(scene.story.first()?.what.clone())))
     }

@@ -300,7 +300,9 @@ pub(super) fn to_example(scenario: &Scenario, play: &Play, end: Moment, code: Rc
 
 /// Reads the header lines whose words only the page knows.
 pub fn presentation(scenario: &Scenario) -> Result<Presentation, ParseError> {
-    let raft_scenario::Presentation { names, show, layers } = &scenario.presentation;
+    let raft_scenario::Presentation {
+        names, show, layers, ..
+    } = &scenario.presentation;
     Ok(Presentation {
         names: *names,
         show: show

@@ -60,7 +60,7 @@ pub(crate) use layers::layer_of;
 pub use library::library;
 pub use library::presentation;
 pub use lights::lights;
-pub use raft_scenario::{completions, parse_names, script_of, without_solution};
+pub use raft_scenario::{ImageSetting, completions, parse_names, script_of, with_heading, without_solution};
 pub use script::{PlayedExample, ScenarioRun};
 pub(crate) use session_view::SessionView;
 #[cfg(not(target_family = "wasm"))]

@@ -1,7 +1,7 @@
 //! Plays the text of a scenario piece by piece, so that the page stays responsive.
 
 use playground_text::{Lang, Locale, ServerNames, Text, examples as words, problems};
-use raft_scenario::{Attempts, Failure, FailureKind, Judged, ParseError, Play, Playing, Scenario};
+use raft_scenario::{Attempts, Failure, FailureKind, ImageSetting, Judged, ParseError, Play, Playing, Scenario};
 use raft_sim::{Code, Instant, Moment, Timeline};
 
 use super::editing::{Remark, ScriptLines, with_situation};
@@ -52,6 +52,7 @@ pub struct PlayedExample {
     /// For the editor.
     pub lines: ScriptLines,
     pub remarks: Vec<Remark>,
+    pub image: Option<ImageSetting>,
 }
 
 impl ScenarioRun {
@@ -140,7 +141,7 @@ impl ScenarioRun {
         let is_stopped = failure.is_some_and(is_stop);
         Code::decode(&code).map_err(|error| match failure.filter(|_| is_stopped) {
             Some(failure) => describe(failure),
-            None => problems::bad_file(why_undecodable(&error)),
+            None => problems::too_many_commands(why_undecodable(&error)),
         })?;
         let mut example = to_example(self.attempts.scenario(), &play, last, code.into(), lang);
         if let ([], [.., end]) = (&*play.stops, &mut *example.stops) {
@@ -166,6 +167,7 @@ impl ScenarioRun {
                 .map(|failure| Remark::of_failure(failure, locale))
                 .collect(),
             lines: ScriptLines::of(play),
+            image: self.attempts.scenario().presentation.image,
         })
     }
 }

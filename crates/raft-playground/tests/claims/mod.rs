@@ -9,6 +9,7 @@ use std::collections::BTreeSet;
 use oracle::{CLAIMS, Oracle};
 use playground_text::Lang;
 use raft_core::{NodeId, Random};
+use raft_playground::model::Scene;
 use raft_playground::model::first_steps::Stage;
 use raft_playground::model::network::Preset;
 use raft_playground::picture::{Clock, Glyph, Mark, Picture, Still};
@@ -20,7 +21,7 @@ const SEEDS: u64 = 60;
 const ACTIONS: usize = 24;
 
 fn sentences(session: &mut Session) -> Vec<String> {
-    let headline = headline(&session.scene());
+    let headline = headline(&session.scene(), Layers::DEFAULT);
     [headline.main]
         .into_iter()
         .chain(headline.detail)
@@ -183,4 +184,30 @@ fn off_the_expected_path_the_oracle_rejects_the_usual_sentence() {
         let verdicts = [wrong, right].map(|sentence| Oracle(session.world()).judge(sentence).unwrap().1);
         assert_eq!(verdicts, [false, true], "{instructions}");
     }
+}
+
+#[test]
+fn hidden_clients_are_not_mentioned() {
+    let hidden = Layers::parse("-clients").expect("a layer");
+    let mut mentions = 0;
+    for seed in 0..8 {
+        let (mut session, mut random) = (Session::new(seed), Random::new(seed));
+        for step in 0..600 {
+            let action = if step % 25 == 0 {
+                random_action(&mut random, &session)
+            } else {
+                Action::StepForward
+            };
+            session.update(action);
+            let has_client = |layers, scene: &Scene| {
+                let headline = headline(scene, layers);
+                let mut texts = [headline.main].into_iter().chain(headline.detail);
+                texts.any(|text| text.text(Lang::En).to_lowercase().contains("client"))
+            };
+            let scene = session.scene();
+            assert!(!has_client(hidden, &scene), "seed {seed}, step {step}");
+            mentions += usize::from(has_client(Layers::DEFAULT, &scene));
+        }
+    }
+    assert!(mentions > 100, "{mentions}");
 }

@@ -46,7 +46,7 @@ pub(super) const CLAIMS: &[(&str, Check)] = &[
     ("* cannot reach every server, but has a majority: * of *.", |o, g| o.can_commit(g.server(0)) && o.reach(g.server(0)) == g.number(1) && g.number(1) < o.all()),
     ("Too few servers are running to form a majority.", |o, _| !o.is_majority(o.running().count())),
     ("No server can reach a majority.", |o, _| !o.has_majority()),
-    ("No new write can be committed. Heal the network.", |o, _| !o.has_majority() && o.is_majority(o.running().count())),
+    ("No new write can be committed until the network is healed.", |o, _| !o.has_majority() && o.is_majority(o.running().count())),
     ("No new write can be committed until more are back.", |o, _| !o.is_majority(o.running().count())),
     ("*’s side is cut off: * of * servers.", |o, g| o.is_stranded(g.server(0)) && o.reach(g.server(0)) == g.number(1)),
     ("* accepts writes but cannot commit them.", |o, g| o.is_stranded(g.server(0)) && !o.0.is_paused(g.server(0))),

@@ -2,7 +2,7 @@
 
 use raft_playground::clip::{Clip, Look};
 use raft_playground::model::example::Example;
-use raft_playground::view::{library, parse_names};
+use raft_playground::view::{library, parse_names, with_heading};
 
 use super::*;
 
@@ -142,7 +142,7 @@ fn names_and_notes_reach_the_picture_and_the_story() {
         let has_number = |text: &&String| (1..=4).any(|id| text.contains(&format!("S{id}")));
         assert_eq!(texts.iter().chain(&story).find(has_number), None);
     }
-    assert!(texts(&poster).contains(&"member add".to_owned()));
+    assert!(poster.to_string().contains(">member add</tspan><tspan> raises"));
     session.update(Action::StepForward);
     assert!(session.scene().notes().is_empty());
 }
@@ -204,6 +204,52 @@ fn the_lines_of_a_caption_start_at_one_edge_whatever_the_font() {
         .map(|line| (attribute(line, "text-anchor"), attribute(line, "x")))
         .collect();
     assert_eq!(starts, [(Some("start"), Some("15")); 3]);
+}
+
+#[test]
+fn an_image_turns_every_color_dark_and_counts_no_steps() {
+    let mut clip = Clip::of_moment(&mut session_of(example(SCRIPT).unwrap(), 1), Lang::En);
+    let [light, dark] = [Theme::Light, Theme::Dark].map(|theme| {
+        clip.poster(
+            Some(1),
+            &Look {
+                theme,
+                ..Look::default()
+            },
+        )
+    });
+    assert!(!texts(&light).iter().any(|text| text.ends_with(" of 2")));
+    let mut switched = light.to_string();
+    let image = light.following_theme();
+    // Applies the style sheet's rules, which look like `svg:root [fill='#ffffff']{fill:#1b1e24}`.
+    for rule in image.children.last().unwrap().text.split("svg:root [").skip(1) {
+        let parts: Vec<&str> = rule.split(['=', '\'', ':', '}']).collect();
+        let (name, from, to) = (parts[0], parts[2], parts[4]);
+        switched = switched.replace(&format!(" {name}=\"{from}\""), &format!(" {name}=\"dark{to}\""));
+    }
+    assert_eq!(switched.replace("=\"dark#", "=\"#"), dark.to_string());
+}
+
+#[test]
+fn the_header_says_what_the_image_shows() {
+    let asked = |script: &str| {
+        let played = ScenarioRun::new(script).and_then(|run| run.finish(Lang::En));
+        played
+            .map(|played| played.image.map(|image| (image.line, image.step)))
+            .map_err(|why| why.text(Lang::En))
+    };
+    assert_eq!(asked(SCRIPT), Ok(None));
+    let stepped = with_heading(&format!("# A comment.\r\nversion: 2\r\n{SCRIPT}"), "image", "step 2");
+    assert_eq!(asked(&stepped), Ok(Some((3, Some(2)))));
+    assert_eq!(asked(&with_heading(&stepped, "image", "Strip")), Ok(Some((3, None))));
+    assert_eq!(
+        example(&stepped).unwrap().code,
+        example(&format!("version: 2\n{SCRIPT}")).unwrap().code
+    );
+    for wrong in ["2", "step", "step two", "strip 3"] {
+        let problem = asked(&with_heading(SCRIPT, "image", wrong)).unwrap_err();
+        assert!(problem.contains("line 1"), "{wrong}: {problem}");
+    }
 }
 
 #[test]

@@ -1,0 +1,96 @@
+// Reads and checks the command line, and describes it.
+
+import { extname } from "node:path";
+import { parseArgs } from "node:util";
+
+import { NAMES } from "../element/built.js";
+import { Refusal, WRONG_USAGE } from "./refusal.js";
+import { words } from "./words.js";
+
+/**
+ * @typedef {object} Flags
+ * @property {boolean} [check]
+ * @property {boolean} [watch]
+ * @property {string} [output]
+ * @property {string} [step]
+ * @property {boolean} [strip]
+ * @property {string} [theme]
+ * @property {string} [lang]
+ * @property {boolean} [help]
+ * @property {boolean} [version]
+ */
+
+/** The path that stands for standard input or output. */
+export const STANDARD = "-";
+
+/** @type {NonNullable<import("node:util").ParseArgsConfig["options"]>} */
+const OPTIONS = {
+  check: { type: "boolean" },
+  watch: { type: "boolean" },
+  output: { type: "string", short: "o" },
+  step: { type: "string" },
+  strip: { type: "boolean" },
+  theme: { type: "string" },
+  lang: { type: "string" },
+  help: { type: "boolean", short: "h" },
+  version: { type: "boolean" },
+};
+const COPY_OPTIONS = ["lang", "help", "version"];
+const CHOICES = { theme: ["auto", "light", "dark"], lang: Object.keys(NAMES).flatMap((name) => /^texts\.(.+)\.js$/.exec(name)?.[1] ?? []) };
+
+/** @param {string} message */
+export const wrongUsage = (message) => new Refusal(`${message}\n${words("see_help")}`, WRONG_USAGE);
+
+export function parseCommandLine() {
+  // Node's own checks would speak only English, and suggest syntax that we don't have.
+  const { values, positionals: [command, path, ...extra], tokens } = parseArgs({ options: OPTIONS, strict: false, tokens: true });
+  const flags = /** @type {Flags} */ (values);
+  if (flags.help || flags.version) return { command, path, flags };
+  if (command === undefined) throw new Refusal(help(), WRONG_USAGE);
+  if (command !== "render" && command !== "copy") throw wrongUsage(words("no_command", command));
+  for (const token of tokens) if (token.kind === "option") checkOption(command, token);
+  if (!path || extra.length > 0) throw wrongUsage(words("one_path", command));
+  flags.lang &&= flags.lang.replace(/^zh-CN$/i, "zh");
+  checkValues(flags);
+  return { command, path, flags };
+}
+
+/** @type {(command: string, option: { name: string, rawName: string, value?: string }) => void} */
+function checkOption(command, { name, rawName, value }) {
+  const known = command === "copy" ? COPY_OPTIONS : Object.keys(OPTIONS);
+  if (!known.includes(name)) throw wrongUsage(words("no_option", rawName, command));
+  const needsValue = OPTIONS[name].type === "string";
+  if (needsValue && (value === undefined || value.startsWith("--"))) throw wrongUsage(words("needs_value", rawName));
+  if (!needsValue && value !== undefined) throw wrongUsage(words("takes_no_value", rawName));
+}
+
+/** @param {Flags} flags */
+function checkValues(flags) {
+  const { output } = flags;
+  if (flags.strip && flags.step !== undefined) throw wrongUsage(words("conflict", "--step", "--strip"));
+  if (flags.check && flags.watch) throw wrongUsage(words("conflict", "--check", "--watch"));
+  if (output !== undefined && output !== STANDARD && extname(output).toLowerCase() !== ".svg") throw wrongUsage(words("not_svg", output));
+  for (const name of /** @type {const} */ (["theme", "lang"])) {
+    const value = flags[name];
+    if (value !== undefined && !CHOICES[name].includes(value)) throw wrongUsage(words("bad_value", `--${name}`, value, CHOICES[name].join(", ")));
+  }
+}
+
+export function help() {
+  const table = (/** @type {string[][]} */ rows) => rows.map(([syntax, about]) => `  ${syntax.padEnd(36)}${about}`);
+  const commands = table([
+    ["raft-playground render FOLDER", words("about_folder")],
+    ["raft-playground render FILE.raft", words("about_file")],
+    ["raft-playground copy FOLDER", words("about_copy")],
+  ]);
+  const options = table([
+    ["--check", words("check")],
+    ["--watch", words("watch")],
+    ["-o, --output FILE.svg", words("output")],
+    ["--step N", words("step")],
+    ["--strip", words("strip")],
+    [`--theme ${CHOICES.theme.join("|")}`, words("theme")],
+    [`--lang ${CHOICES.lang.join("|")}`, words("lang")],
+  ]);
+  return [words("usage"), ...commands, "", words("options"), ...options].join("\n");
+}

@@ -1,0 +1,19 @@
+#!/usr/bin/env node
+// The npm package's command, `raft-playground`. The build bundles it into `cli.mjs`.
+
+import { VERSION } from "../element/built.js";
+import { help, parseCommandLine } from "./command-line.js";
+import { copy } from "./copy.js";
+import { Refusal, report } from "./refusal.js";
+import { render } from "./render.js";
+
+try {
+  const { command, path, flags } = parseCommandLine();
+  if (flags.help) console.log(help());
+  else if (flags.version) console.log(VERSION);
+  else if (command === "copy") copy(path);
+  else await render(path, flags);
+} catch (reason) {
+  if (!(reason instanceof Refusal)) throw reason;
+  report(reason);
+}

@@ -1,0 +1,109 @@
+// `raft-playground render`: decides where each image goes, and writes, checks or keeps updating it.
+
+import { basename } from "node:path";
+import { setTimeout as sleep } from "node:timers/promises";
+
+import { posterTag } from "../clips/embed-code.js";
+import { STANDARD, wrongUsage } from "./command-line.js";
+import { draw } from "./draw.js";
+import { contentOf, replaceFile, scriptsUnder, statusOf } from "./files.js";
+import { FAILED, Refusal, report } from "./refusal.js";
+import { words } from "./words.js";
+
+/** @typedef {import("./command-line.js").Flags} Flags */
+/** @typedef {"current" | "written" | "stale" | "failed"} Outcome */
+
+// Polling also sees editors that replace a file, and folders that are mounted into a container.
+const WATCH_MS = 200;
+
+/** @type {(path: string, flags: Flags) => Promise<void>} */
+export async function render(path, flags) {
+  const isFolder = path !== STANDARD && Boolean(statusOf(path)?.isDirectory());
+  const mode = (flags.check && "--check") || (flags.watch && "--watch");
+  if (isFolder && flags.output !== undefined) throw wrongUsage(words("output_of_folder", path));
+  if (isFolder && (flags.strip || flags.step !== undefined)) throw wrongUsage(words("step_of_folder", path, flags.strip ? "--strip" : "--step"));
+  if (mode && (path === STANDARD || flags.output === STANDARD)) throw wrongUsage(words("needs_file", mode));
+
+  const findScripts = () => (isFolder ? scriptsUnder(path) : [path]);
+  if (flags.watch && statusOf(path)) await watch(path, findScripts, flags);
+  else if (isFolder || mode) await updateAll(path, findScripts(), flags);
+  else await renderOne(path, flags);
+}
+
+/** @type {(file: string, flags: Flags) => Promise<void>} */
+async function renderOne(file, flags) {
+  const { output = STANDARD } = flags;
+  const { svg, alternative, step } = await draw(file, output, flags);
+  if (output === STANDARD) {
+    process.stdout.write(svg);
+    return;
+  }
+  replaceFile(output, svg);
+  if (step !== "strip") console.log(posterTag(basename(output), svg, alternative));
+}
+
+/** @type {(path: string, scripts: string[], flags: Flags) => Promise<void>} */
+async function updateAll(path, scripts, flags) {
+  /** @type {Outcome[]} */
+  const outcomes = [];
+  for (const script of scripts) outcomes.push(await update(script, flags));
+  // A site may have no figures yet, but checking none is probably a mistake.
+  if (scripts.length === 0) report(new Refusal(words("no_scripts", path), flags.check ? FAILED : 0));
+  else if (outcomes.includes("stale")) console.error(words("how_to_update"));
+  else if (!outcomes.includes("failed")) console.log(words("up_to_date", scripts.length));
+}
+
+/**
+ * Reports a failure instead of throwing it, so that one run names every script that needs attention.
+ * @type {(script: string, flags: Flags) => Promise<Outcome>}
+ */
+async function update(script, flags) {
+  const { output = `${script}.svg` } = flags;
+  try {
+    const { svg } = await draw(script, output, flags);
+    const old = contentOf(output)?.toString();
+    // Git may have changed the last line's ending. An untouched file also spares the generator a rebuild.
+    if (old?.trimEnd() === svg.trimEnd()) return "current";
+    if (flags.check) {
+      report(new Refusal(words(old === undefined ? "missing" : "stale", output)));
+      return "stale";
+    }
+    replaceFile(output, svg);
+    console.log(words("written", output));
+    return "written";
+  } catch (reason) {
+    if (!(reason instanceof Refusal)) throw reason;
+    report(new Refusal(reason.message));
+    return "failed";
+  }
+}
+
+/** @type {(path: string, findScripts: () => string[], flags: Flags) => Promise<never>} */
+async function watch(path, findScripts, flags) {
+  /** @type {Map<string, string>} */
+  let drawn = new Map();
+  /** @param {boolean} confirms Whether to say so if an image needs no change, as after a mistake has been undone. */
+  const updateChanged = async (confirms) => {
+    const versions = new Map(findScripts().map((script) => [script, versionOf(script)]));
+    for (const [script, version] of versions) {
+      const outcome = version && version !== drawn.get(script) && (await update(script, flags));
+      if (outcome === "current" && confirms) console.log(words("unchanged", script));
+    }
+    drawn = versions;
+  };
+  await updateChanged(false);
+  console.log(words("watching", path));
+  for (;;) {
+    await sleep(WATCH_MS);
+    await updateChanged(true);
+  }
+}
+
+/**
+ * Changes whenever the file is saved. It is empty while an editor is replacing the file.
+ * @param {string} path
+ */
+function versionOf(path) {
+  const status = statusOf(path);
+  return status ? `${status.ino} ${status.size} ${status.ctimeMs}` : "";
+}

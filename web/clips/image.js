@@ -1,0 +1,84 @@
+// Draws a script as the image that carries it. The command and the Share dialog both do so here, and get the same file.
+
+import { withSource } from "../element/image-file.js";
+import { opened } from "../element/scenario.js";
+
+/**
+ * What to draw instead of what the script asks for.
+ * @typedef {{ step?: string, strip?: boolean }} Choice
+ */
+
+/** A script that has been played. Errors are worded for its author. */
+export class ScriptImage {
+  #figure;
+  #script;
+  #lang;
+  #words;
+
+  /**
+   * @param {typeof import("../element/web.js")} web
+   * @param {string} script
+   * @param {{ theme: string, lang: string }} look
+   * @param {import("../element/words.js").Words} words of the topic `render`
+   */
+  constructor(web, script, { theme, lang }, words) {
+    // A checkout on Windows gives the same image.
+    this.#script = script.replace(/\r\n?/g, "\n");
+    this.#lang = lang;
+    this.#words = words;
+    this.#figure = new web.Figure({ seed: "1", theme, lang, languages: [], autoplay: false, readonly: true, fullPage: false });
+  }
+
+  /** Throws if the script cannot be played. Returns its first failure, and a note if it depends on an older release. */
+  play() {
+    return { failure: this.#figure.play(this.#script), note: this.#figure.note() };
+  }
+
+  get exceedsLimit() {
+    return this.#figure.exceedsLimit();
+  }
+
+  get outline() {
+    return this.#figure.outline();
+  }
+
+  /** @param {Choice} choice */
+  draw(choice = {}) {
+    const { steps, stillsMax } = this.outline;
+    const { step, refusal } = this.#request(choice);
+    if (step !== "strip" && !(Number.isInteger(step) && step >= 1 && step <= steps)) throw refusal("no_such_step", steps);
+    this.#figure.open(step === "strip" ? "1" : String(step));
+    let drawn;
+    try {
+      drawn = step === "strip" ? this.#figure.strip() : this.#figure.poster();
+    } catch (reason) {
+      // The program's own advice is about a clip's range.
+      throw reason instanceof WebAssembly.RuntimeError ? reason : refusal("long_strip", stillsMax);
+    }
+    const [svg, alternative] = drawn;
+    return { svg: withSource(svg, { script: this.#script, step, lang: this.#lang }), alternative, step };
+  }
+
+  free() {
+    this.#figure.free();
+  }
+
+  /**
+   * What to draw, and how to refuse it in the words in which it was asked for.
+   * @param {Choice} choice
+   * @returns {{ step: number | "strip", refusal: (text: string, limit: number) => Error }}
+   */
+  #request({ step, strip }) {
+    const { asked } = this.outline;
+    /** @type {(written: string, line?: number) => (text: string, limit: number) => Error} */
+    const refusalOf = (written, line) => (text, limit) => {
+      const why = this.#words(text, written, limit);
+      return new Error(line ? this.#words("in_line", line, why) : why);
+    };
+    if (strip) return { step: "strip", refusal: refusalOf("--strip") };
+    if (step !== undefined) return { step: Number(step), refusal: refusalOf(`--step ${step}`) };
+    if (asked) return { step: asked.step ?? "strip", refusal: refusalOf(`image: ${asked.step === null ? "strip" : `step ${asked.step}`}`, asked.line) };
+    const saved = opened(this.#script).step;
+    return { step: saved, refusal: refusalOf(this.#script.split("\n", 1)[0], 1) };
+  }
+}

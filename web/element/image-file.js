@@ -1,0 +1,41 @@
+// The script inside a figure's image. It is JSON in the SVG's `<metadata>`, so that it survives tools that change line endings
+// or collapse white space. No XML parser reads it: Node has none, and Trusted Types forbid the browser's.
+
+/**
+ * @typedef {object} Source
+ * @property {string} script
+ * @property {number | "strip"} step What the image shows.
+ * @property {string} lang
+ */
+
+const VERSION = 1;
+const METADATA = /<metadata\s[^>]*\bid=["']raft-playground["'][^>]*>([^<]*)</;
+/** @type {Record<string, string>} */
+const ENTITIES = { amp: "&", lt: "<", gt: ">", quot: '"', apos: "'" };
+
+/**
+ * @param {string} svg
+ * @param {Source} source
+ */
+export function withSource(svg, source) {
+  // JSON's own escapes also cover what XML cannot hold.
+  const escaped = (/** @type {string} */ letter) => `\\u${letter.charCodeAt(0).toString(16).padStart(4, "0")}`;
+  const json = JSON.stringify({ version: VERSION, ...source }).replace(/[<>&\ufffe\uffff]| (?= )/g, escaped);
+  return svg.replace(/<\/svg>$/, (end) => `<metadata id="raft-playground">${json}</metadata>${end}\n`);
+}
+
+/**
+ * Returns undefined for any other image.
+ * @param {string} svg
+ * @returns {Source | undefined}
+ */
+export function sourceIn(svg) {
+  // An editor that has saved the file again may have added entities.
+  const json = METADATA.exec(svg)?.[1].replace(/&(amp|lt|gt|quot|apos);/g, (_, name) => ENTITIES[name]);
+  try {
+    const { version, script, step, lang } = JSON.parse(json ?? "");
+    return version === VERSION && typeof script === "string" ? { script, step, lang } : undefined;
+  } catch {
+    return undefined;
+  }
+}

@@ -1,0 +1,115 @@
+// Finds the images that carry a script, also those that a single-page site adds later, and brings each to life when the
+// reader gets near it. The page's own nodes are never changed or moved, because a framework may own them.
+
+import { hydrated } from "./hydration.js";
+import { sourceIn } from "./image-file.js";
+import { LiveImage } from "./live-image.js";
+
+// Generators rename `a.raft.svg`, as in `a.raft.D3jb.svg`, `a.raft-61d0.svg` and `a.raft1.svg`, or inline it.
+const FIGURE_ADDRESS = /^data:image\/svg\+xml|^(?!data:).*\.raft[^/]*\.svg\b/i;
+// A click on these already has a meaning.
+const TAKEN = "a[href], button, summary, [contenteditable]:not([contenteditable=false]), raft-playground, .raft-figure";
+// A narrower image is a thumbnail.
+const WIDTH_MIN = 200;
+
+/**
+ * The figures that are loading or live.
+ * @type {Set<LiveImage>}
+ */
+const figures = new Set();
+
+export function watchImages() {
+  if (!globalThis.document) return;
+  const near = new IntersectionObserver((entries) => {
+    for (const { isIntersecting, target } of entries) {
+      if (isIntersecting) bringToLife(/** @type {HTMLImageElement} */ (target));
+    }
+  }, { rootMargin: "100% 0px" });
+
+  new MutationObserver((records) => {
+    for (const figure of [...figures].filter(({ isOutdated }) => isOutdated)) {
+      remove(figure);
+      watch(figure.image);
+    }
+    for (const { type, target, addedNodes, removedNodes } of records) {
+      for (const image of [...removedNodes].flatMap(imagesIn)) if (!image.isConnected) near.unobserve(image);
+      (type === "attributes" ? [target] : [...addedNodes]).flatMap(imagesIn).forEach(watch);
+    }
+  }).observe(document, { childList: true, subtree: true, attributeFilter: ["src"] });
+  [...document.images].forEach(watch);
+
+  /** @param {HTMLImageElement} image */
+  function watch(image) {
+    // Observing an image anew reports whether it is near now.
+    near.unobserve(image);
+    if (image.isConnected && FIGURE_ADDRESS.test(image.src)) near.observe(image);
+  }
+}
+
+/**
+ * @param {Node} node
+ * @returns {HTMLImageElement[]}
+ */
+function imagesIn(node) {
+  if (node instanceof HTMLImageElement) return [node];
+  return node instanceof Element ? [...node.getElementsByTagName("img")] : [];
+}
+
+/**
+ * After a failure, the image stays, and is tried again when the reader comes back to it.
+ * @param {HTMLImageElement} image
+ */
+async function bringToLife(image) {
+  const holder = holderOf(image);
+  if (image.closest(TAKEN) || holder.textContent?.trim() || [...figures].some((figure) => figure.holder === holder)) return;
+  // A site that restores a saved copy of its page has also copied an earlier figure.
+  if (holder.previousElementSibling?.matches(".raft-figure")) holder.previousElementSibling.remove();
+  const figure = new LiveImage(image, holder);
+  figures.add(figure);
+  try {
+    await loaded(image);
+    const source = image.naturalWidth && image.width >= WIDTH_MIN && sourceIn(await textOf(image.src));
+    if (source) await hydrated(holder);
+    if (source && figures.has(figure)) await figure.start(source);
+    else remove(figure);
+  } catch (reason) {
+    if (figures.has(figure)) console.warn(`<raft-playground> cannot bring ${image.src.slice(0, 200)} to life:`, reason);
+    remove(figure);
+  }
+}
+
+/** @param {LiveImage} figure */
+function remove(figure) {
+  figures.delete(figure);
+  figure.remove();
+}
+
+/**
+ * The element that the figure replaces. mdBook puts each image into a label, where a click enlarges it.
+ * @param {HTMLImageElement} image
+ * @returns {Element}
+ */
+const holderOf = (image) => image.closest("label") ?? image.closest("picture") ?? image;
+
+/** @param {HTMLImageElement} image */
+async function loaded(image) {
+  if (image.complete) return;
+  await new Promise((done) => ["load", "error"].forEach((event) => image.addEventListener(event, done, { once: true })));
+}
+
+/** @param {string} address */
+async function textOf(address) {
+  // A Content Security Policy rarely allows fetching a `data:` URL.
+  const [, type, data] = /^data:([^,]*),(.*)/s.exec(address) ?? [];
+  if (type?.endsWith(";base64")) return new TextDecoder().decode(Uint8Array.from(atob(unescaped(data)), (byte) => byte.charCodeAt(0)));
+  if (type) return unescaped(data);
+  const answer = await fetch(address);
+  if (!answer.ok) throw new Error(`${answer.status} ${answer.statusText}`);
+  return answer.text();
+}
+
+/**
+ * Unlike `decodeURIComponent`, this accepts a stray percent sign, as a browser does in an image's address.
+ * @param {string} text
+ */
+const unescaped = (text) => text.replace(/(%[\da-f]{2})+/gi, (bytes) => new URLSearchParams(`=${bytes}`).get("") ?? "");
