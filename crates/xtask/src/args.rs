@@ -128,14 +128,13 @@ fn package() -> Command {
 fn systems() -> Command {
     Command::new("systems")
         .about(
-            "Build and open sites that use the npm package with Next.js, Angular, Vite and others; needs \
+            "Build and open sites that use the npm package with MkDocs, Docusaurus, Next.js and others; needs \
                     Node 24",
         )
         .arg(
-            Arg::new("name")
-                .value_name("NAME")
-                .num_args(0..)
-                .help("A folder in e2e/systems [default: all]"),
+            Arg::new("name").value_name("NAME").num_args(0..).help(
+                "`recipes`, `converters`, or a folder in e2e/systems/apps or e2e/systems/generators [default: all]",
+            ),
         )
 }
 

@@ -1,9 +1,19 @@
-//! `cargo xtask systems`: installs the npm package into the sites of `e2e/systems/`, builds each for production, and uses the
-//! result in Chromium.
+//! `cargo xtask systems`: installs the npm package into the sites of `e2e/systems/`, builds each for production as the manual
+//! says, and uses the result in Chromium.
 
 use crate::flags::Flags;
 use crate::process::{self, TaskResult};
+use crate::tools::Tool;
 use crate::{browser, package, page, tools};
+
+/// The tests that have no folder of their own.
+const OTHERS: [&str; 2] = ["converters", "recipes"];
+
+const NEEDS: [(&str, &[&Tool]); 3] = [
+    ("mdbook", &[&tools::MDBOOK]),
+    ("hugo", &[&tools::HUGO]),
+    ("converters", &[&tools::RESVG, &tools::RSVG]),
+];
 
 pub(crate) fn run(flags: &Flags) -> TaskResult {
     let chosen: Vec<&str> = flags
@@ -11,20 +21,36 @@ pub(crate) fn run(flags: &Flags) -> TaskResult {
         .unwrap_or_default()
         .map(String::as_str)
         .collect();
-    let folder = process::root().join("e2e/systems");
-    if let Some(name) = chosen.iter().find(|name| !folder.join(name).is_dir()) {
+    if let Some(name) = chosen.iter().find(|name| !is_known(name)) {
         return Err(format!(
-            "unknown system `{name}`: use the name of a folder in e2e/systems"
+            "unknown system `{name}`: use `converters`, `recipes` or the name of a folder in e2e/systems/apps or \
+             e2e/systems/generators"
         ));
     }
+    let is_chosen = |name| chosen.is_empty() || chosen.contains(&name);
     // Some systems also build with an older Node.js.
     if chosen.is_empty() {
         tools::require(&[&tools::NODE_24])?;
     }
-    tools::require(&[tools::FOR_PAGE, tools::FOR_CHROMIUM].concat())?;
+    if is_chosen("mkdocs") || is_chosen("sphinx") {
+        tools::require(&[&tools::PYTHON_VENV])?;
+    }
+    let needs = NEEDS.into_iter().filter(|(name, _)| is_chosen(name));
+    let needs: Vec<&Tool> = needs.flat_map(|(_, tools)| tools).copied().collect();
+    tools::require(&[tools::FOR_PAGE, tools::FOR_CHROMIUM, &needs].concat())?;
     page::build()?;
     package::make(None)?;
-    process::run(
-        browser::command("systems", "about 4 minutes for all systems")?.env("PLAYGROUND_SYSTEMS", chosen.join(" ")),
-    )
+    let mut tests = browser::command("systems", "about 10 minutes for all systems")?;
+    tests
+        .env("PATH", tools::path())
+        .env("PLAYGROUND_SYSTEMS", chosen.join(" "));
+    process::run(tests)
+}
+
+fn is_known(name: &str) -> bool {
+    let folder = process::root().join("e2e/systems");
+    OTHERS.contains(&name)
+        || ["apps", "generators"]
+            .iter()
+            .any(|kind| folder.join(kind).join(name).is_dir())
 }

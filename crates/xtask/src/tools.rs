@@ -48,6 +48,8 @@ enum Source {
     /// Any font for Chinese will do; this is the package to install if there is none.
     Font(Package),
     Node(Node),
+    /// Python with `venv`, which Debian ships separately; this is the package to install.
+    Python(Package),
 }
 
 pub(crate) const NODE: Tool = Tool {
@@ -152,6 +154,32 @@ pub(crate) const CARGO_FUZZ: Tool = Tool {
         package: "cargo-fuzz",
         version: "0.13.1",
         programs: &["cargo-fuzz"],
+        options: "",
+        has_version_flag: true,
+    }),
+};
+
+pub(crate) const MDBOOK: Tool = Tool {
+    name: "mdBook 0.5.4",
+    purpose: "builds a site from the manual's recipe",
+    takes: "about 2 minutes, once per machine",
+    source: Source::Program(Program {
+        package: "mdbook",
+        version: "0.5.4",
+        programs: &["mdbook"],
+        options: " --no-default-features --features search",
+        has_version_flag: true,
+    }),
+};
+
+pub(crate) const RESVG: Tool = Tool {
+    name: "resvg 0.47.0",
+    purpose: "must draw a figure's image as Chromium does",
+    takes: "about 1 minute, once per machine",
+    source: Source::Program(Program {
+        package: "resvg",
+        version: "0.47.0",
+        programs: &["resvg"],
         options: "",
         has_version_flag: true,
     }),
@@ -290,6 +318,39 @@ pub(crate) const PROTOC: Tool = Tool {
     }),
 };
 
+pub(crate) const HUGO: Tool = Tool {
+    name: "Hugo",
+    purpose: "builds a site from the manual's recipe",
+    takes: "about 20 seconds",
+    source: Source::Package(Package {
+        names: &["hugo"],
+        programs: &["hugo"],
+        variable: None,
+    }),
+};
+
+pub(crate) const PYTHON_VENV: Tool = Tool {
+    name: "Python 3 with venv",
+    purpose: "runs MkDocs and Sphinx",
+    takes: "about 20 seconds",
+    source: Source::Python(Package {
+        names: &["python3-venv"],
+        programs: &[],
+        variable: None,
+    }),
+};
+
+pub(crate) const RSVG: Tool = Tool {
+    name: "rsvg-convert",
+    purpose: "must draw a figure's image as Chromium does",
+    takes: "about 20 seconds",
+    source: Source::Package(Package {
+        names: &["librsvg2-bin"],
+        programs: &["rsvg-convert"],
+        variable: None,
+    }),
+};
+
 /// The tools that build the page.
 pub(crate) const FOR_PAGE: &[&Tool] = &[&NODE, &WASM_TARGET, &WASM_OPT];
 
@@ -339,6 +400,8 @@ pub(crate) fn path() -> OsString {
         &TYPOS,
         &CARGO_SHEAR,
         &CARGO_FUZZ,
+        &MDBOOK,
+        &RESVG,
         &WASM_OPT,
         &BROWSER_TESTS,
     ];
@@ -371,7 +434,10 @@ impl Tool {
 
     /// Whether it is a system package, which most users' commands cannot install.
     pub(crate) fn is_from_system(&self) -> bool {
-        matches!(self.source, Source::Package(_) | Source::Browser(..) | Source::Font(_))
+        matches!(
+            self.source,
+            Source::Package(_) | Source::Browser(..) | Source::Font(_) | Source::Python(_)
+        )
     }
 
     fn ensure(&self) -> Result<(), Missing> {
@@ -408,6 +474,9 @@ impl Tool {
             Source::Package(package) | Source::Browser(package, _) => package.program().is_some(),
             Source::Font(package) => font::has_chinese(package),
             Source::Node(node) => node.check().is_ok(),
+            Source::Python(_) => {
+                process::try_read(process::program("python3").args(["-c", "import ensurepip"])).is_some()
+            }
         }
     }
 
@@ -422,12 +491,13 @@ impl Tool {
             Source::Program(program) => announced(&|| program.install()),
             Source::Folder(_) if !NODE.is_ready() => Err("it needs Node.js".to_owned()),
             Source::Folder(folder) => announced(&|| folder.install()),
-            Source::Package(package) | Source::Browser(package, _) | Source::Font(package) => {
-                match apt::can_install() {
-                    true => announced(&|| package.install()),
-                    false => Err("not installed".to_owned()),
-                }
-            }
+            Source::Package(package)
+            | Source::Browser(package, _)
+            | Source::Font(package)
+            | Source::Python(package) => match apt::can_install() {
+                true => announced(&|| package.install()),
+                false => Err("not installed".to_owned()),
+            },
             Source::Node(node) => node.check(),
         }
     }
@@ -438,7 +508,10 @@ impl Tool {
             Source::Component(component) => component.by_hand(),
             Source::Program(program) => program.by_hand(),
             Source::Folder(folder) => folder.by_hand(),
-            Source::Package(package) | Source::Browser(package, _) | Source::Font(package) => package.by_hand(),
+            Source::Package(package)
+            | Source::Browser(package, _)
+            | Source::Font(package)
+            | Source::Python(package) => package.by_hand(),
             Source::Node(_) => "see https://nodejs.org".to_owned(),
         }
     }

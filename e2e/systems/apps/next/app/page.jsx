@@ -7,6 +7,7 @@ export default function Page() {
     <>
       <p><button commandfor="one" command="--crash-leader">Crash the leader</button></p>
       <raft-playground id="one" example="split-vote">Two candidates share the votes.</raft-playground>
+      <p><img src="/learner.raft.svg" alt="A learner" /></p>
     </>
   );
 }

@@ -1,0 +1,5 @@
+//! Before the figure.
+//!
+// THE_IMAGE
+//!
+//! After the figure.

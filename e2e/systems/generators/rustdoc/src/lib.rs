@@ -1,0 +1,3 @@
+//! [Go to the figure](guide)
+
+pub mod guide;
