@@ -51,7 +51,7 @@ test('a folder gets an image beside each script, and --check finds those that ar
   write('docs/guide/b c.raft', script);
   const checked = command('render', 'docs', '--check');
   assert.equal(checked.status, 1);
-  assert.match(checked.stderr, /a\.raft: .*line 13.*\(infra.*\n.*b c\.raft\.svg is out of date/);
+  assert.match(checked.stderr, /a\.raft: .*line 13.*\(.*infra4 is a learner.*\n.*b c\.raft\.svg is out of date/);
   assert.equal(command('render', 'docs').status, 1);
   assert.deepEqual(['docs/a.raft.svg', 'docs/guide/b c.raft.svg'].map((name) => sourceIn(read(name)).script), [script, script]);
 });
