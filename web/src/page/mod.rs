@@ -255,14 +255,8 @@ impl Page<'_> {
 
     /// Whether an embed has cut links, but not the row of actions with its Heal button.
     fn needs_heal_button(&self) -> bool {
-        let Appearance {
-            show,
-            layers,
-            is_readonly,
-            ..
-        } = self.appearance;
-        let has_actions = show.has(PartSet::CONTROLS) && layers.has(Layers::ACTIONS);
-        !is_readonly && !has_actions && self.scene.links.iter().any(LinkView::is_cut)
+        let is_cut = self.scene.links.iter().any(LinkView::is_cut);
+        is_cut && !self.appearance.is_readonly && !self.appearance.has_actions()
     }
 
     fn row_state(&self) -> RowState {

@@ -9,7 +9,6 @@ use raft_playground::model::{LogRow, PartSet, Role, Scene, Selection, ServerView
 use raft_playground::view::{self, Layers};
 
 use super::Page;
-use super::state::Appearance;
 use crate::guide::panel_focus::has_details;
 use crate::guide::{
     details, example, failures, figure, first_steps, guarantees, hand_in, headline, lesson, prediction, progress,
@@ -93,13 +92,8 @@ pub(super) fn failures(page: &Page) -> Option<Part> {
 }
 
 pub(super) fn zone_bar(page: &Page) -> Option<Part> {
-    let Appearance {
-        show,
-        layers,
-        is_readonly,
-        ..
-    } = page.appearance;
-    let has_buttons = show.has(PartSet::CONTROLS) && layers.has(Layers::ACTIONS);
+    let is_readonly = page.appearance.is_readonly;
+    let has_buttons = page.appearance.has_actions();
     let is_outage = page.scene.is_away && page.scene.example.is_none();
     let props = (page.scene.zones.clone(), is_readonly, is_outage, page.ui.clone());
     (has_buttons && !props.0.is_empty()).then(|| Part::new(zone_bar::view, props))

@@ -63,6 +63,11 @@ impl Appearance {
         }
     }
 
+    /// Whether the buttons that act on the cluster are shown.
+    pub(crate) fn has_actions(&self) -> bool {
+        self.show.has(PartSet::CONTROLS) && self.layers.has(Layers::ACTIONS)
+    }
+
     /// Adapts to the open example. Returns whether anything has changed.
     pub(crate) fn present(&mut self, scene: &Scene) -> bool {
         let before = *self;
