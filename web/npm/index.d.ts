@@ -167,7 +167,7 @@ export type Layer =
   | "logs" | "copies" | "quorum" | "members" | "effects" | "key"
   | "values" | "leader" | "roles" | "timers" | "countdowns" | "terms" | "votes" | "clients" | "links"
   | "messages" | "heartbeats" | "entries" | "replies" | "elections" | "requests"
-  | "commits" | "progress" | "details" | "actions" | "timeline" | "fields" | "waits";
+  | "commits" | "progress" | "details" | "actions" | "timeline" | "fields" | "waits" | "states" | "disks";
 /** The Raft rules that can be turned off. */
 export type Rule =
   | "one-vote-per-term" | "persist-vote" | "record-own-vote" | "match-vote-term" | "distinct-votes" | "majority"

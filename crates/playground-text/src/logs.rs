@@ -29,6 +29,7 @@ crate::texts! {
     commit_index = "commitIndex", "commitIndex";
     match_index = "matchIndex", "matchIndex";
     next_index = "nextIndex", "nextIndex";
+    lowest_next_index = "lowest nextIndex", "nextIndex 曾退到";
     numbers_are_terms = "by term", "各条目的任期";
     snapshot = "snapshot", "快照";
     snapshot_of(last_index, term) = "Snapshot of entries 1 to {last_index}; the last entry is from term {term}",

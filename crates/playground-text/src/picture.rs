@@ -135,6 +135,8 @@ crate::texts! {
     key_vote_request = "vote request", "请求投票";
     key_no_vote = "vote denied", "拒绝投票";
     key_pre_vote = "pre-vote, replies", "预投票及回复";
+    key_tally = "votes or copies, needed up to the bar", "票数或副本数，到竖线即足够";
+    key_tally_in_short = "count needed", "所需数量";
     key_lost = "lost message", "丢失的消息";
     key_stored = "stored", "已存下";
     key_slow_link = "link with its own delay or loss", "单独设置的链路";

@@ -209,10 +209,12 @@ fn the_tours_clip_ends_before_its_next_task() {
 
 #[test]
 fn a_long_description_keeps_its_ending() {
-    let mut clip = Clip::of_session(&mut with_example("commit-own-term-only", Lang::En), Lang::En);
+    let mut session = with_example("commit-own-term-only", Lang::En);
+    let example = session.scene().example.clone().expect("it is open").example;
+    let mut clip = Clip::of_session(&mut session, Lang::En);
     assert!(
         clip.description(&clip.default_range())
-            .ends_with("S5 could not have won.")
+            .ends_with(&*example.stops[3].text)
     );
 }
 

@@ -15,7 +15,7 @@ use crate::LocalizedText;
 use crate::error::{ParseError, ParseErrorKind};
 use crate::failure::FailureKind;
 use crate::line::Line;
-use crate::presentation::check_width;
+use crate::presentation::{Presentation, check_width};
 use crate::server_selector::ServerSelector;
 use crate::task::{Choice, Task};
 use raft_sim::{Moment, World};
@@ -33,6 +33,8 @@ pub struct Caption {
     pub is_question: bool,
     /// Each with its line's number and text, for reporting a failure.
     pub annotations: Vec<(usize, String, Annotation)>,
+    /// How the picture differs from the header's at this caption.
+    pub look: Box<Presentation>,
     /// The possible answers to the question.
     pub choices: Vec<Choice>,
     /// The reader's task from here on. It has no goals if there is no task.
@@ -108,6 +110,8 @@ pub(crate) enum CaptionLine {
     Choice,
     /// A goal, in the rest of the line.
     Goal,
+    /// A line such as `layers:`, which applies to this caption only.
+    Look,
 }
 
 const WORDS: &[(&[&str], bool, bool)] = &[
@@ -144,6 +148,9 @@ impl CaptionLine {
             if line.accept(name) {
                 return line.expect_colon(&start).map(|()| Some(kind));
             }
+        }
+        if is_sequence && line.accept_any(&["show", "layers", "hide", "lifelines"]) {
+            return line.expect_colon(&start).map(|()| Some(CaptionLine::Look));
         }
         if line.accept_any(&["note on", "note"]) {
             return CaptionLine::parse_note(line, &start, is_sequence).map(Some);

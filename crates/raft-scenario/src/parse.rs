@@ -403,6 +403,10 @@ fn add_to_caption(
             let caption = last.ok_or_else(no_caption)?;
             caption.annotations.push((line.number(), text, annotation));
         }
+        CaptionLine::Look => {
+            let mut whole = start;
+            last.ok_or_else(no_caption)?.look.parse_line(&mut whole)?;
+        }
         CaptionLine::Goal => last.ok_or_else(no_caption)?.task.parse_goal(&mut line)?,
         CaptionLine::Choice => {
             let no_question = || {

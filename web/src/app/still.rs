@@ -2,7 +2,7 @@
 
 use playground_text::{Lang, share};
 use raft_playground::clip::{Clip, Look};
-use raft_playground::model::PartSet;
+use raft_playground::model::{Layers, PartSet};
 use raft_playground::palette::Theme;
 use raft_playground::picture::svg::{Colors, Element};
 use raft_playground::picture::{Arrangement, Still};
@@ -46,7 +46,10 @@ impl App {
                 Some(show) if self.appearance.is_full_page => show.has(PartSet::SEQUENCE),
                 _ => self.appearance.show.has(PartSet::SEQUENCE),
             },
-            layers: self.appearance.layers,
+            layers: match self.appearance.has_ring_instead {
+                true => self.drawing.scene.presentation().layers.unwrap_or(Layers::DEFAULT),
+                false => self.appearance.layers,
+            },
             highlight: self.drawing.picture.highlight.clone(),
             ..Look::default()
         };
@@ -56,7 +59,11 @@ impl App {
     /// A figure that shows a sequence diagram by its example's choice has room for all of it, up to a limit.
     pub(super) fn fit_sequence(&self, root: &web_sys::Element) {
         const HEIGHT_MIN: f64 = 180.0;
-        const HEIGHT_MAX: f64 = 600.0;
+        const HEIGHT_MAX: f64 = 720.0;
+        // A figure that the reader has changed keeps its height.
+        if self.drawing.scene.example.as_ref().is_some_and(|open| open.has_left) {
+            return;
+        }
         let is_chosen = self.appearance.show.has(PartSet::SEQUENCE) && !self.appearance.has_own_parts();
         let height = is_chosen.then(|| {
             let (mut clip, look, _) = self.clip();

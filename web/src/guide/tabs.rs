@@ -34,6 +34,11 @@ pub(crate) fn view(props: &Props) -> Html {
     let has_room = !frame.is_cramped() && !props.is_editing && (frame.has_logs || !props.has_violation);
     // The first screen has as few controls as possible.
     let offers_rules = has_room && props.tab != Tab::Start;
+    let offers_sequence = match props.tab {
+        Tab::Start => frame.fits_logs,
+        Tab::Rules => frame.is_wide,
+        _ => true,
+    };
     let has_example = props.example.is_some();
     let example = props.example.clone().unwrap_or_else(controls::guide);
     let has_start = props.has_first_steps && !has_example;
@@ -42,8 +47,8 @@ pub(crate) fn view(props: &Props) -> Html {
         (Tab::Start, controls::first_steps(), has_start),
         (Tab::Example, example, has_example),
         (Tab::Story, controls::what_happened(), true),
-        (Tab::Logs, controls::logs(), !frame.fits_logs && props.tab != Tab::Start),
-        (Tab::Sequence, sequence::tab(), frame.is_wide || props.tab != Tab::Rules),
+        (Tab::Logs, controls::logs(), !frame.fits_logs),
+        (Tab::Sequence, sequence::tab(), offers_sequence),
         (
             Tab::Rules,
             rules::rules(),

@@ -10,7 +10,7 @@ use std::rc::Rc;
 
 use playground_text::{Locale, Text, controls, logs};
 use raft_playground::layout;
-use raft_playground::model::table::{Omissions, Pointer};
+use raft_playground::model::table::{Omissions, Pointer, StepBack};
 use raft_playground::model::{Highlight, LogEntry, LogRow, NO_OP_LABEL, Role, Selection, ServerView, Target, prose};
 use raft_playground::palette::term_class;
 use raft_playground::session::Action;
@@ -33,6 +33,7 @@ pub(crate) struct Props {
     pub(crate) servers: Rc<[ServerView]>,
     pub(crate) layers: Layers,
     pub(crate) omissions: Omissions,
+    pub(crate) steps_back: Vec<StepBack>,
     pub(crate) selection: Selection,
     /// The server that shortcuts apply to.
     pub(crate) marked: Option<u64>,
@@ -99,7 +100,7 @@ pub(crate) fn view(props: &Props) -> Html {
                     <tbody>
                         { for rows.map(|(row, server)| Part::new(self::row, RowProps {
                             row: row.clone(),
-                            pointers: row.pointers(server.role == Role::Leader, props.layers),
+                            pointers: row.pointers(server.role == Role::Leader, &props.steps_back, props.layers),
                             omissions: props.omissions,
                             hidden_columns: hidden_columns.clone(),
                             has_buttons: props.has_buttons,

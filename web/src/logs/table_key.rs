@@ -11,8 +11,16 @@ pub(crate) fn view((rows, layers, locale): &(Rc<[LogRow]>, Layers, Locale)) -> H
     let has_commits = layers.has(Layers::COMMITS);
     let has_conflict = layers.has(Layers::DETAILS) && rows.iter().any(|row| !row.differing.is_empty());
     let items = [
-        (has_commits, "solid", picture::key_committed()),
-        (has_commits, "dashed", picture::key_uncommitted()),
+        (
+            has_commits && rows.iter().any(LogRow::has_committed),
+            "solid",
+            picture::key_committed(),
+        ),
+        (
+            has_commits && rows.iter().any(LogRow::has_uncommitted),
+            "dashed",
+            picture::key_uncommitted(),
+        ),
         (has_conflict, "flagged", picture::key_differs_in_short()),
         (rows.iter().any(|row| row.crashed), "faint", picture::key_kept()),
     ];

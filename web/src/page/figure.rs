@@ -1,6 +1,6 @@
 //! The usual layout of an embed: the picture at full width, its caption, and one row of controls.
 
-use raft_playground::model::example::ExampleKind;
+use raft_playground::model::example::{ExampleKind, OpenExample};
 use raft_playground::model::{Layers, PartSet};
 use raft_playground::view::headline;
 use yew::prelude::*;
@@ -29,6 +29,7 @@ pub(super) fn classes(page: &Page) -> Classes {
         show.has(PartSet::RING).then_some("has-ring"),
         show.has(PartSet::LOGS).then_some("has-logs"),
         show.has(PartSet::SEQUENCE).then_some("has-sequence"),
+        page.appearance.has_ring_instead.then_some("ring-instead"),
         show.has(PartSet::TIME).then_some("has-time"),
         show.has(PartSet::CONTROLS).then_some("has-controls"),
         has_steps(page).then_some("has-steps"),
@@ -42,7 +43,7 @@ pub(super) fn view(page: &Page) -> Html {
         show.has(PartSet::TIME) || show.has(PartSet::CONTROLS) && page.appearance.layers.has(Layers::FIGURE_TIMELINE);
     html! {
         <>
-            if show.has(PartSet::RING) { { page.stage(Html::default()) } }
+            if show.has(PartSet::RING) || page.appearance.has_ring_instead { { page.stage(Html::default()) } }
             if show.has(PartSet::LOGS) { { parts::logs(page).html() } }
             if has_table_key(page) { { table_key(page).html() } }
             if show.has(PartSet::SEQUENCE) { { parts::sequence(page).html() } }
@@ -57,11 +58,7 @@ pub(super) fn view(page: &Page) -> Html {
 
 /// The caption and its buttons, for the whole page's sequence diagram while it follows an example.
 pub(super) fn steps(page: &Page) -> Html {
-    let is_followed = page
-        .scene
-        .example
-        .as_ref()
-        .is_some_and(|open| open.kind == ExampleKind::Plain && !open.has_left);
+    let is_followed = page.scene.example.as_ref().is_some_and(OpenExample::is_followed);
     html! {
         if is_followed && has_steps(page) {
             { caption(page).html() }

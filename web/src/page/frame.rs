@@ -44,8 +44,8 @@ pub(crate) fn measure(root: &Element, scene: &Scene, is_lecture: bool) -> Frame 
 
 /// Tells `styles.js` how tall the sequence diagram is, if that is known.
 pub(crate) fn set_sequence_height(root: &Element, height: Option<f64>) {
-    /// The diagram's margins, and the room that the captions of an example take beyond the usual.
-    const SPARE: f64 = 48.0;
+    /// The diagram's margins.
+    const SPARE: f64 = 12.0;
     let Some(container) = root
         .closest(".sized-box")
         .ok()

@@ -75,6 +75,7 @@ pub(super) fn sequence(page: &Page) -> Part {
     let props = sequence::Props {
         sequence: scene.sequence.clone(),
         example: open.map(|open| (open.example.clone(), reached(open))),
+        look: appearance.stop_look(scene).cloned(),
         clients_min: open.map_or(u64::from(!is_fixed), |open| open.example.cast.clients as u64),
         layers: appearance.layers,
         size: appearance.sequence_size,
@@ -191,6 +192,7 @@ pub(super) fn logs(page: &Page) -> Part {
         servers: page.servers.clone(),
         layers,
         omissions: page.appearance.omissions,
+        steps_back: page.scene.steps_back().to_vec(),
         selection: page.scene.selection,
         marked: page.scene.marked,
         pointed: page.panels.pointed,

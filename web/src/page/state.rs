@@ -7,7 +7,9 @@ use playground_text::Lang;
 use raft_playground::layout::Frame;
 use raft_playground::lesson::{HandIn, LessonProgress};
 use raft_playground::model::details::Details;
+use raft_playground::model::example::OpenExample;
 use raft_playground::model::figure::{Clause, Lights};
+use raft_playground::model::sequence_options::StopLook;
 use raft_playground::model::table::Omissions;
 use raft_playground::model::{PartSet, Presentation, Scene, Sign};
 use raft_playground::picture::Still;
@@ -40,6 +42,8 @@ pub(crate) struct Appearance {
     pub(crate) show: PartSet,
     pub(crate) layers: Layers,
     pub(crate) omissions: Omissions,
+    /// Whether the current caption shows the ring in the place of a figure's sequence diagram.
+    pub(crate) has_ring_instead: bool,
     pub(crate) is_full_page: bool,
     /// Whether the playground is read-only.
     pub(crate) is_readonly: bool,
@@ -60,6 +64,7 @@ impl Appearance {
             show: options.presentation.show.unwrap_or(PartSet::ARTICLE),
             layers: options.presentation.layers.unwrap_or(Layers::DEFAULT),
             omissions: Omissions::default(),
+            has_ring_instead: false,
             is_full_page: options.full_page,
             is_readonly: options.readonly,
             is_lecture: false,
@@ -79,6 +84,13 @@ impl Appearance {
         self.show.has(PartSet::CONTROLS) && self.layers.has(Layers::ACTIONS)
     }
 
+    /// The current caption's own look, unless the element chooses the layers or a reader of the whole page has left the example.
+    pub(crate) fn stop_look<'a>(&self, scene: &'a Scene) -> Option<&'a StopLook> {
+        let open = scene.example.as_ref()?;
+        let is_overridden = self.asked.layers.is_some() || open.has_left && self.asked.show == Some(PartSet::ALL);
+        if is_overridden { None } else { open.look() }
+    }
+
     /// Adapts to the open example. Returns whether anything has changed.
     pub(crate) fn present(&mut self, scene: &Scene) -> bool {
         let before = *self;
@@ -90,7 +102,14 @@ impl Appearance {
         } else {
             self.asked.or(scene.presentation())
         };
-        let layers = wanted.layers.unwrap_or(Layers::DEFAULT);
+        let ring_look = self
+            .stop_look(scene)
+            .filter(|look| look.is_ring && !self.has_own_parts());
+        let layers = ring_look
+            .and_then(|look| look.layers)
+            .or(wanted.layers)
+            .unwrap_or(Layers::DEFAULT);
+        self.has_ring_instead = ring_look.is_some();
         self.omissions = wanted.omissions;
         self.show = wanted.show.unwrap_or(PartSet::ARTICLE);
         self.layers = self
@@ -142,11 +161,17 @@ impl Appearance {
         }
     }
 
-    /// What the whole page shows below a tab of the guide. An example can choose.
+    /// What the whole page shows below a tab of the guide. An example can choose. In a tall window, its choice takes the
+    /// ring's place for as long as the reader follows its captions.
     pub(super) fn below_guide(&self, tab: Tab, scene: &Scene) -> Option<SecondPicture> {
         let frame = self.frame;
         let chosen = scene.presentation().show.unwrap_or(PartSet::RING);
-        let has_room = frame.is_wide && !frame.is_low;
+        let is_followed = scene.example.as_ref().is_some_and(OpenExample::is_followed);
+        let has_room = if frame.is_wide {
+            !frame.is_low
+        } else {
+            is_followed && !chosen.has(PartSet::RING)
+        };
         match tab {
             _ if self.show != PartSet::ALL => None,
             Tab::Example if has_room && chosen.has(PartSet::SEQUENCE) => Some(SecondPicture::Sequence),

@@ -6,6 +6,7 @@ use playground_text::sequence as words;
 use raft_playground::layout::{Rect, tenths};
 use raft_playground::model::example::Example;
 use raft_playground::model::sequence::Sequence;
+use raft_playground::model::sequence_options::StopLook;
 use raft_playground::model::{Layers, Selection};
 use raft_playground::picture::sequence::{HEADS_HEIGHT, Head, Part, Subject, Target, draw};
 use raft_playground::session::Action;
@@ -20,6 +21,7 @@ pub(crate) struct Props {
     pub(crate) sequence: Option<Rc<Sequence>>,
     /// The open example, and how many of its captions have been reached.
     pub(crate) example: Option<(Rc<Example>, usize)>,
+    pub(crate) look: Option<StopLook>,
     pub(crate) clients_min: u64,
     pub(crate) layers: Layers,
     pub(crate) size: (f64, f64),
@@ -44,6 +46,7 @@ fn content(sequence: &Sequence, props: &Props) -> Html {
         sequence,
         example: props.example.as_ref().map(|(example, _)| &**example),
         reached: props.example.as_ref().map_or(0, |(_, reached)| *reached),
+        look: props.look.as_ref(),
         clients_min: props.clients_min,
         layers: props.layers,
         locale: props.ui.locale,

@@ -1,10 +1,11 @@
 //! A stretch of a history as one sequence diagram, with the captions that fall into it.
 
 use super::{Clip, Look, Range};
-use crate::model::example::Stop;
-use crate::model::prose;
+use crate::model::example::{OpenExample, Stop};
 use crate::model::sequence::Plot;
-use crate::picture::poster::WIDTH;
+use crate::model::sequence_options::StopLook;
+use crate::model::{Layers, prose};
+use crate::picture::poster::{RingHeights, WIDTH};
 use crate::picture::sequence::image::{Words, draw_image};
 use crate::picture::sequence::{HEADS_HEIGHT, Subject, draw};
 use crate::picture::svg::{Colors, Element};
@@ -12,6 +13,12 @@ use crate::session::Position;
 
 /// A whole story does not end with arrows in midair, unless they take longer than this.
 const LANDING_US: u64 = 25_000;
+
+/// What a live figure's margins and scrollbar leave of an article's column.
+const LIVE_WIDTH: f64 = WIDTH - 18.0;
+
+/// Each stop that is measured costs a replay.
+const MEASURED_STOPS_MAX: usize = 12;
 
 impl Clip {
     /// The example up to a stop. Without one, all of the example, or else what led to the moment on screen.
@@ -23,41 +30,69 @@ impl Clip {
             us: last.us,
             step: Some(last.step),
         });
+        let own_look = stop.and_then(|stop| example.as_ref()?.sequence.looks.get(stop));
+        let plot = match stop {
+            Some(_) => self.plot(),
+            None => self.plot().map(Plot::unbroken),
+        };
         self.draw_sequence(
-            self.plot().as_ref(),
+            plot.as_ref(),
             until,
             stop.map_or(stops.len(), |stop| stop + 1),
+            own_look,
             look,
         )
     }
 
-    /// The height of the open example's whole diagram in an article's column, without its captions.
+    /// The height of the open example's tallest diagram in an article's column, without its captions.
     pub fn sequence_height(&mut self, look: &Look) -> Option<f64> {
         let example = self.example.clone()?;
-        let last = example.stops.last()?;
-        self.player.go_to_position(Position {
-            us: last.us,
-            step: Some(last.step),
-        });
-        let subject = Subject {
-            sequence: &self.player.sequence(Some(&example.plot())),
-            example: Some(&example),
-            reached: example.stops.len(),
-            clients_min: example.cast.clients as u64,
-            layers: look.layers,
-            locale: self.locale,
-        };
-        Some(HEADS_HEIGHT + draw(&subject, WIDTH - 12.0, 0.0).height)
+        let plot = example.plot();
+        let looks = &example.sequence.looks;
+        let heights = (1..=example.stops.len())
+            .rev()
+            .take(MEASURED_STOPS_MAX)
+            .filter_map(|reached| {
+                let own_look = looks.get(reached - 1);
+                if own_look.is_some_and(|look| look.is_ring) {
+                    return Some(RingHeights::of(example.cast.servers).wide);
+                }
+                let last = example.stops[..reached].last()?;
+                self.player.go_to_position(Position {
+                    us: last.us,
+                    step: Some(last.step),
+                });
+                let subject = Subject {
+                    sequence: &self.player.sequence(Some(&plot)),
+                    example: Some(&example),
+                    reached,
+                    look: own_look,
+                    clients_min: example.cast.clients as u64,
+                    layers: look.layers,
+                    locale: self.locale,
+                };
+                Some(HEADS_HEIGHT + draw(&subject, LIVE_WIDTH, 0.0).height)
+            });
+        heights.reduce(f64::max)
     }
 
     /// What led to the moment on screen.
     pub fn sequence_so_far(&mut self, look: &Look) -> Element {
-        self.draw_sequence(self.plot().as_ref(), Position::at(self.shown.1), usize::MAX, look)
+        let own_look = self.shown.0.example.as_ref().and_then(OpenExample::look).cloned();
+        self.draw_sequence(
+            self.plot().as_ref(),
+            Position::at(self.shown.1),
+            usize::MAX,
+            own_look.as_ref(),
+            look,
+        )
     }
 
     /// A figure that the reader has changed still begins where its story did.
     fn plot(&self) -> Option<Plot> {
-        self.shown.0.example.as_ref().map(|open| open.example.plot())
+        let scene = &self.shown.0;
+        let left_after = scene.sequence.as_ref().and_then(|sequence| sequence.left_after);
+        Some(scene.example.as_ref()?.example.plot().until(left_after))
     }
 
     pub(super) fn sequence_of_range(&mut self, range: &Range, look: &Look) -> Element {
@@ -66,20 +101,30 @@ impl Clip {
             _ => {
                 let plot = Plot {
                     from_us: *range.start(),
-                    ..self.plot().unwrap_or_default()
+                    from_step: None,
+                    ..self.plot().unwrap_or_default().unbroken()
                 };
-                self.draw_sequence(Some(&plot), Position::at(*range.end()), usize::MAX, look)
+                self.draw_sequence(Some(&plot), Position::at(*range.end()), usize::MAX, None, look)
             }
         }
     }
 
-    fn draw_sequence(&mut self, plot: Option<&Plot>, until: Position, reached: usize, look: &Look) -> Element {
+    fn draw_sequence(
+        &mut self,
+        plot: Option<&Plot>,
+        until: Position,
+        reached: usize,
+        own_look: Option<&StopLook>,
+        look: &Look,
+    ) -> Element {
         self.player.go_to_position(until);
         let mut sequence = self.player.sequence(plot);
         if self
             .example
             .as_ref()
             .is_some_and(|example| reached == example.stops.len())
+            // The states would not include the effects of the later arrivals.
+            && !look.layers.has(Layers::STATES)
         {
             self.player.go_to_position(Position::at(until.us + LANDING_US));
             sequence.complete_arrivals(&self.player.sequence(plot));
@@ -98,6 +143,7 @@ impl Clip {
                 Some(open) if self.example.is_none() => open.reached,
                 _ => reached,
             },
+            look: own_look,
             clients_min: 0,
             layers: look.layers,
             locale: self.locale,

@@ -149,7 +149,9 @@ impl Font {
 
     /// This font, shrunk as far as `size_min` if the text would not fit otherwise.
     pub fn shrunk_for(self, text: &str, width_max: f64, size_min: f64) -> Font {
-        let size = (self.size() * width_max / self.width(text).max(1.0)).max(size_min);
+        // Sizes are in tenths, and one that is rounded up would not fit.
+        let tenths = (10.0 * self.size() * width_max / self.width(text).max(1.0)).floor();
+        let size = (tenths / 10.0).max(size_min);
         Font::regular(size.min(self.size())).with_weight(self.is_bold)
     }
 

@@ -339,7 +339,7 @@ impl Ring {
         const DIRECTIONS: u32 = 16;
         const STEP: f64 = 6.0;
         /// A spot on a link is as bad as one this much farther away.
-        const ON_LINK: f64 = 30.0;
+        const ON_LINK: f64 = 45.0;
         let mut best: Option<(f64, Rect)> = None;
         for distance in (0..=(distance_max / STEP) as u32).map(|step| f64::from(step) * STEP) {
             if best.is_some_and(|(cost, _)| cost <= distance) {

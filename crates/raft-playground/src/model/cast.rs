@@ -44,6 +44,7 @@ pub enum Symbol {
     Snapshot,
     Lost,
     SlowLink,
+    Tally,
 }
 
 impl Symbol {

@@ -9,7 +9,8 @@ use serde::{Deserialize, Serialize};
 
 use super::exercise::{Exercise, Hint, Puzzle, Subject};
 use super::sequence::Plot;
-use super::sequence_options::SequenceOptions;
+use super::sequence_options::{SequenceOptions, StopLook};
+use super::table::StepBack;
 use super::{Cast, Presentation};
 
 /// The ID of the built-in tour of Raft.
@@ -64,6 +65,8 @@ impl Example {
         let notes = self.sequence.notes.iter().map(|note| (note.step, note.us));
         Plot {
             from_us: self.sequence.from_us,
+            from_step: self.sequence.from_step,
+            breaks: self.sequence.breaks.clone(),
             told: captions.chain(notes).collect(),
         }
     }
@@ -130,6 +133,7 @@ pub struct Stop {
     pub clients: Vec<u64>,
     /// The words to show beside these servers.
     pub notes: Vec<(u64, Rc<str>)>,
+    pub steps_back: Vec<StepBack>,
     pub exercise: Option<Exercise>,
 }
 
@@ -213,6 +217,11 @@ impl OpenExample {
         self.kind == ExampleKind::Tour
     }
 
+    /// Whether the user only watches, and has not changed the cluster.
+    pub fn is_followed(&self) -> bool {
+        self.kind == ExampleKind::Plain && !self.has_left
+    }
+
     /// Whether the user is working on a puzzle rather than watching its solution.
     pub fn is_attempt(&self) -> bool {
         self.kind == ExampleKind::Puzzle && !self.address.contains("&step=")
@@ -221,6 +230,16 @@ impl OpenExample {
     /// The number of steps. The tour's last caption is a summary and does not count.
     pub fn steps(&self) -> usize {
         self.example.stops.len() - usize::from(self.is_tour())
+    }
+
+    /// The look of the caption that is shown, or that the example is playing toward.
+    pub fn look(&self) -> Option<&StopLook> {
+        let nth = if self.is_running {
+            self.reached
+        } else {
+            self.reached.saturating_sub(1)
+        };
+        self.example.sequence.looks.get(nth)
     }
 
     /// The stop whose caption is shown.

@@ -5,7 +5,7 @@
 use playground_text::{Text, problems};
 use serde::{Deserialize, Serialize};
 
-use super::{Actor, Membership, Role, ServerView};
+use super::{Actor, EntryState, Membership, Role, ServerView};
 
 /// A set of layers, one bit each.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -61,13 +61,22 @@ impl Layers {
     pub const FIELDS: Layers = Layers(1 << 28);
     /// The time that passes between the rows of a sequence diagram.
     pub const WAITS: Layers = Layers(1 << 29);
+    /// What each lifeline holds, above and below the events of a sequence diagram.
+    pub const STATES: Layers = Layers(1 << 30);
+    /// The moment at which a write reaches a disk, in a sequence diagram.
+    pub const DISKS: Layers = Layers(1 << 31);
+    /// The moment at which a follower applies a write.
+    pub(crate) const APPLYING: Layers = Layers(Layers::COMMITS.0 | Layers::EFFECTS.0);
+    /// The moment at which a timer runs out, in a diagram that also shows the states.
+    pub(crate) const TIMEOUTS: Layers = Layers(Layers::TIMERS.0 | Layers::STATES.0);
 
     pub const NONE: Layers = Layers(0);
     /// Everything but the values, which would replace the terms.
-    pub const ALL: Layers = Layers(((1 << 30) - 1) & !Layers::VALUES.0);
+    pub const ALL: Layers = Layers(!Layers::VALUES.0);
     /// Everything but the values, the countdowns, the votes of past elections, members that never change, a figure's
-    /// timeline and the fields.
-    pub const DEFAULT: Layers = Layers(Layers::ALL.0 & !(1 << 4 | 1 << 19 | 1 << 26 | 1 << 27 | 1 << 28));
+    /// timeline, and a sequence diagram's fields, states and disks.
+    pub const DEFAULT: Layers =
+        Layers(Layers::ALL.0 & !(1 << 4 | 1 << 19 | 1 << 26 | 1 << 27 | 1 << 28 | 1 << 30 | 1 << 31));
 
     /// The names that [`Layers::without`] accepts.
     pub const OPTIONAL: [&str; 8] = [
@@ -84,7 +93,7 @@ impl Layers {
     const MESSAGES: Layers =
         Layers(Layers::HEARTBEATS.0 | Layers::ENTRIES.0 | Layers::REPLIES.0 | Layers::ELECTIONS.0 | Layers::REQUESTS.0);
 
-    const NAMES: [(&str, Layers); 30] = [
+    const NAMES: [(&str, Layers); 32] = [
         ("values", Layers::VALUES),
         ("leader", Layers::LEADER),
         ("roles", Layers::ROLES),
@@ -113,6 +122,8 @@ impl Layers {
         ("key", Layers::KEY),
         ("fields", Layers::FIELDS),
         ("waits", Layers::WAITS),
+        ("states", Layers::STATES),
+        ("disks", Layers::DISKS),
         ("all", Layers::ALL),
         ("none", Layers::NONE),
     ];
@@ -120,6 +131,11 @@ impl Layers {
     /// Parses names separated by spaces or commas. A minus sign removes a layer and a plus sign adds one: to the default
     /// layers, unless others are listed before it. An empty text selects the default layers, and `none` shows only the servers.
     pub fn parse(text: &str) -> Result<Layers, Text> {
+        Layers::DEFAULT.changed_by(text)
+    }
+
+    /// Like [`Layers::parse`], with these layers as the default.
+    pub fn changed_by(self, text: &str) -> Result<Layers, Text> {
         let words = text.split(|letter: char| letter == ',' || letter.is_whitespace());
         let mut layers = None;
         for word in words.filter(|word| !word.is_empty()) {
@@ -128,12 +144,12 @@ impl Layers {
             let unknown = || problems::bad_layer(word, &Layers::NAMES.map(|(name, _)| name).join(", "));
             let (_, layer) = known.ok_or_else(unknown)?;
             layers = Some(match word.chars().next() {
-                Some('-') => layers.unwrap_or(Layers::DEFAULT.0) & !layer.own_bits(),
-                Some('+') => layers.unwrap_or(Layers::DEFAULT.0) | layer.0,
+                Some('-') => layers.unwrap_or(self.0) & !layer.own_bits(),
+                Some('+') => layers.unwrap_or(self.0) | layer.0,
                 _ => layers.unwrap_or(0) | layer.0,
             });
         }
-        Ok(layers.map_or(Layers::DEFAULT, Layers))
+        Ok(layers.map_or(self, Layers))
     }
 
     /// A layer's bits, without those of the layers that it merely needs.
@@ -195,6 +211,17 @@ impl Layers {
     /// Whether the log table shows each server's state machine.
     pub fn shows_states(self) -> bool {
         self.has(Layers::DETAILS) || self.has(Layers::VALUES)
+    }
+
+    /// Without the "commits" layer, an entry looks neither committed nor uncommitted.
+    pub(crate) fn shown_state(self, state: EntryState) -> EntryState {
+        match state {
+            EntryState::Kept => state,
+            _ if !self.has(Layers::COMMITS) => EntryState::Unknown,
+            EntryState::NotDurable if !self.has(Layers::DETAILS) => EntryState::Uncommitted,
+            EntryState::CommittedElsewhere if !self.has(Layers::DETAILS) => EntryState::Committed,
+            _ => state,
+        }
     }
 
     /// Hides the disks and the leader's indexes, which the tour does not explain.

@@ -56,6 +56,15 @@ impl LogRow {
             .filter(|progress| (progress.match_index, progress.next_index) != (last, last + 1))
     }
 
+    /// A crashed server's entries look neither committed nor uncommitted.
+    pub fn has_committed(&self) -> bool {
+        !self.crashed && self.commit_index >= self.first_index
+    }
+
+    pub fn has_uncommitted(&self) -> bool {
+        !self.crashed && self.commit_index < self.last_index()
+    }
+
     /// Whether the leader has a different entry at this index.
     pub fn differs(&self, index: u64) -> bool {
         self.differing.binary_search(&index).is_ok()

@@ -41,6 +41,7 @@ mod server;
 mod signs;
 pub mod situation;
 pub mod source;
+pub mod states;
 mod story;
 pub mod table;
 mod tally;

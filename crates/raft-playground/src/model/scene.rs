@@ -15,6 +15,7 @@ use super::network::Setting;
 use super::practice::{AttemptResult, Practice, Prediction};
 use super::sequence::Sequence;
 use super::situation::Situation;
+use super::table::StepBack;
 use super::trace::TraceHandle;
 use super::zones::ZoneView;
 use super::{
@@ -213,10 +214,16 @@ impl Scene {
 
     /// The current caption's notes. They describe one moment, so they go as soon as time moves on.
     pub fn notes(&self) -> &[(u64, Rc<str>)] {
-        let is_at_stop = !self.playing && self.example.as_ref().is_some_and(|open| open.is_at_stop);
-        self.current_stop()
-            .filter(|_| is_at_stop)
-            .map_or(&[], |stop| &stop.notes)
+        self.stop_at_cursor().map_or(&[], |stop| &stop.notes)
+    }
+
+    pub fn steps_back(&self) -> &[StepBack] {
+        self.stop_at_cursor().map_or(&[], |stop| &stop.steps_back)
+    }
+
+    fn stop_at_cursor(&self) -> Option<&Stop> {
+        let is_at_stop = !self.playing && self.example.as_ref()?.is_at_stop;
+        if is_at_stop { self.current_stop() } else { None }
     }
 
     /// Whether the caption on screen is a question. The picture then holds back its verdicts, which would often be the answer.

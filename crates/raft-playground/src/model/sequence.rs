@@ -3,7 +3,9 @@
 //! `view/sequence` and `trace/sequence.rs` collect this, and `picture/sequence` orders it into rows and draws it.
 
 use playground_text::Text;
+use raft_core::Rule;
 
+use super::states::States;
 use super::{Actor, Layers, MessageKind, Role};
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -14,6 +16,13 @@ pub struct Sequence {
     pub cuts: Vec<(u64, u64)>,
     /// In the order in which they began.
     pub items: Vec<Item>,
+    /// What the lifelines held before the first item, and what they hold at the cursor. Only a story has these.
+    pub before: Option<States>,
+    pub after: Option<States>,
+    /// Each zone's name and servers. Only a story has these.
+    pub zones: Vec<(String, Vec<u64>)>,
+    /// The step after which the diagram begins, if its author has chosen one. Earlier items are messages that were in flight then.
+    pub break_step: Option<u64>,
     /// The step at the cursor.
     pub step: u64,
     /// The last step that follows the open example, if the reader has changed what came after it.
@@ -24,8 +33,9 @@ pub struct Sequence {
     pub has_earlier: bool,
     /// Whether automatic clients are at work. They get no lifelines.
     pub has_workload: bool,
-    /// The IDs of the rules that are switched off at the cursor.
-    pub rules_off: Vec<&'static str>,
+    pub has_two_stage_elections: bool,
+    /// The rules that are switched off at the cursor.
+    pub rules_off: Vec<Rule>,
     /// The event of the selected message or change.
     pub selected: Option<u64>,
     /// The events that led to the selected one, or to a trace's violation.
@@ -57,8 +67,43 @@ impl Sequence {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Plot {
     pub from_us: u64,
+    /// The last step at that time that is not part of the story.
+    pub from_step: Option<u64>,
+    /// The steps and times after which the diagram begins anew, in order.
+    pub breaks: Vec<(u64, u64)>,
     /// The steps and times of the captions and notes. The messages that they are about are shown even if they are routine.
     pub told: Vec<(u64, u64)>,
+}
+
+impl Plot {
+    /// The step and time after which the diagram of a later step begins.
+    pub fn last_break_before(&self, step: u64) -> Option<(u64, u64)> {
+        let start = self.from_step.map(|from_step| (from_step, self.from_us));
+        start
+            .iter()
+            .chain(&self.breaks)
+            .copied()
+            .rfind(|&(earlier, _)| earlier < step)
+    }
+
+    /// The story up to the step at which a reader has changed it, if any.
+    #[must_use]
+    pub fn until(mut self, left_after: Option<u64>) -> Plot {
+        if let Some(last) = left_after {
+            self.breaks.retain(|&(step, _)| step < last);
+            self.from_step.take_if(|step| *step > last);
+        }
+        self
+    }
+
+    /// The story in one piece.
+    #[must_use]
+    pub fn unbroken(self) -> Plot {
+        Plot {
+            breaks: Vec::new(),
+            ..self
+        }
+    }
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -165,6 +210,10 @@ pub struct Content {
     pub bare_name: Option<&'static str>,
     /// Whether a client has sent this request before.
     pub is_retry: bool,
+    /// Whether it is an answer after which the client has to try again.
+    pub asks_to_retry: bool,
+    /// Whether it carries or acknowledges nothing but a no-op.
+    pub is_no_op: bool,
 }
 
 impl Content {
@@ -179,6 +228,8 @@ impl Content {
             commit: None,
             bare_name: None,
             is_retry: false,
+            asks_to_retry: false,
+            is_no_op: false,
         }
     }
 }
@@ -190,7 +241,7 @@ pub enum Fate {
     ReceiverDown,
 }
 
-/// Something that happened on one lifeline. Only servers have more than notes.
+/// Something that happened on one lifeline. Only servers have a standing.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Change {
     pub at: Stamp,
@@ -214,12 +265,20 @@ impl Change {
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Badge {
-    /// Names the new standing, and for a leader that steps down, the reason.
+    /// Names the new standing, and for a leader, its votes or why it steps down.
     Role(Option<Text>),
     /// Names a follower's new term.
     Term,
     /// Is shown only with this layer.
     Fact(Text, Layers),
+    /// A commit of nothing but a no-op.
+    NoOpCommit(Text),
+    /// The terms of the server's entries.
+    Log(Text),
+    /// Like a fact, but part of every election, so that it is folded with them.
+    Routine(Text, Layers),
+    Pauses,
+    Resumes,
     Fault(Text),
     Violation(Text),
     /// An author's or a trace's own words.
@@ -240,10 +299,23 @@ pub enum BandKind {
     /// The directions of links, as sender and receiver.
     Cut(Vec<(u64, u64)>),
     Healed(Vec<(u64, u64)>),
+    /// A change of the whole network, with all directions that are cut from now on.
+    Network(Text, Vec<(u64, u64)>),
     Fault(Text),
     Violation(Text),
     Other(Text),
     Folded(Fold),
+}
+
+impl BandKind {
+    /// Whether it may cause the loss of a message.
+    pub fn is_fault(&self) -> bool {
+        match self {
+            BandKind::Cut(_) | BandKind::Fault(_) => true,
+            BandKind::Network(_, cuts) => !cuts.is_empty(),
+            _ => false,
+        }
+    }
 }
 
 /// One line that stands for many items.

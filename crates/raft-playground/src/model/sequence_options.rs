@@ -5,19 +5,36 @@ use std::rc::Rc;
 use playground_text::{Text, problems};
 use serde::{Deserialize, Serialize};
 
-use super::{Actor, MessageKind};
+use super::table::Omissions;
+use super::{Actor, Layers, MessageKind};
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct SequenceOptions {
     pub from_us: u64,
+    pub from_step: Option<u64>,
+    /// See [`Plot::breaks`](super::sequence::Plot::breaks).
+    pub breaks: Vec<(u64, u64)>,
     /// From left to right. Empty for all.
     pub lifelines: Vec<Actor>,
+    pub omissions: Omissions,
     /// Whether the operator acts in the story, and so has a lifeline from the start.
     pub has_operator: bool,
     /// Other names for lifelines and kinds of messages, each after the word that a script uses, in lower case.
     pub labels: Vec<Label>,
     /// The notes that belong to no caption, in order.
     pub notes: Vec<Note>,
+    /// One for each caption.
+    pub looks: Vec<StopLook>,
+}
+
+/// How the picture at one caption, and on the way to it, differs from what the header says.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct StopLook {
+    /// Whether a figure shows the ring in the diagram's place. The rest then describes the ring.
+    pub is_ring: bool,
+    pub layers: Option<Layers>,
+    pub lifelines: Option<Vec<Actor>>,
+    pub omissions: Option<Omissions>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

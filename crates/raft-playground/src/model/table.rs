@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use playground_text::{ServerNames, Text, logs as words, problems, sequence, trace};
+use raft_sim::Config;
 use serde::{Deserialize, Serialize};
 
 use super::sequence_options::SequenceOptions;
@@ -22,6 +23,16 @@ pub enum PointerKind {
     Commit,
     Match,
     Next,
+    /// The lowest value that nextIndex has had since the previous caption.
+    LowestNext,
+}
+
+/// How far a leader has lowered a follower's nextIndex between two captions.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct StepBack {
+    pub server: u64,
+    pub from: u64,
+    pub to: u64,
 }
 
 impl Pointer {
@@ -30,6 +41,7 @@ impl Pointer {
             PointerKind::Commit => words::commit_index(),
             PointerKind::Match => words::match_index(),
             PointerKind::Next => words::next_index(),
+            PointerKind::LowestNext => words::lowest_next_index(),
         }
     }
 
@@ -64,8 +76,9 @@ impl LogRow {
         own.chain(lacking)
     }
 
-    /// A leader's commit index, or what the leader knows about a follower that is not up to date.
-    pub fn pointers(&self, is_leader: bool, layers: Layers) -> Vec<Pointer> {
+    /// A leader's commit index, or what the leader knows about a follower that is not up to date. A repair is over
+    /// in a moment, so the next caption still shows its steps back.
+    pub fn pointers(&self, is_leader: bool, steps_back: &[StepBack], layers: Layers) -> Vec<Pointer> {
         let at = |kind, index| Pointer {
             kind,
             index,
@@ -80,6 +93,11 @@ impl LogRow {
                 from: progress.first_next_index,
                 ..at(PointerKind::Next, progress.next_index)
             });
+        } else if let Some(step) = steps_back.iter().find(|step| step.server == self.server) {
+            pointers.push(Pointer {
+                from: Some(step.from),
+                ..at(PointerKind::LowestNext, step.to)
+            });
         }
         pointers.retain(|pointer| pointer.index > 0 && layers.has(Layers::PROGRESS));
         pointers
@@ -90,26 +108,41 @@ impl LogRow {
     }
 }
 
-/// What an author leaves out of the table.
+/// What an author leaves out of the table and the sequence diagram.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Omissions {
     /// One bit for each server, by its number.
     rows: u16,
-    no_ops: bool,
+    /// One bit for each pair of servers whose messages are left out; see [`link_bit`].
+    links: u128,
+    pub no_ops: bool,
+    /// A client's further attempts at a request, and the refusals that lead to them.
+    pub retries: bool,
 }
 
 impl Omissions {
-    /// Parses a list such as `S4, S5, no-ops`.
+    /// Parses a list such as `S4, no-ops, retries, S1 <-> S2`.
     pub fn parse(text: &str, names: ServerNames, servers_max: u64) -> Result<Omissions, Text> {
         let mut omissions = Omissions::default();
+        let server = |word: &str| match SequenceOptions::parse_lifelines(word, names.given(), servers_max).as_deref() {
+            Ok(&[Actor::Server(server)]) => Some(server),
+            _ => None,
+        };
         for word in text.split_terminator([',', '，', '、']).map(str::trim) {
-            match SequenceOptions::parse_lifelines(word, names.given(), servers_max).as_deref() {
-                _ if ["no-op", "no-ops"].contains(&&*word.to_lowercase()) => omissions.no_ops = true,
-                Ok([Actor::Server(server)]) => omissions.rows |= 1 << server,
-                _ => return Err(problems::bad_hidden(word, "S4, S5, no-ops")),
+            let servers: Vec<Option<u64>> = word.replace('↔', "<->").split("<->").map(server).collect();
+            match (&*word.to_lowercase(), &servers[..]) {
+                ("no-op" | "no-ops", _) => omissions.no_ops = true,
+                ("retry" | "retries", _) => omissions.retries = true,
+                (_, [Some(server)]) => omissions.rows |= 1 << server,
+                (_, &[Some(one), Some(other)]) if one != other => omissions.links |= link_bit(one, other),
+                _ => return Err(problems::bad_hidden(word, "S4, no-ops, retries, S1 <-> S2")),
             }
         }
         Ok(omissions)
+    }
+
+    pub fn hides_link(self, one: u64, other: u64) -> bool {
+        one.max(other) <= Config::SERVERS_MAX && self.links & link_bit(one, other) != 0
     }
 
     pub fn hides_row(self, server: u64) -> bool {
@@ -135,4 +168,8 @@ impl Omissions {
     pub fn hides_entry(self, row: &LogRow, index: u64) -> bool {
         self.no_ops && (index..=row.last_index()).all(|index| row.is_no_op(index))
     }
+}
+
+fn link_bit(one: u64, other: u64) -> u128 {
+    1 << (one.min(other) * Config::SERVERS_MAX + one.max(other))
 }

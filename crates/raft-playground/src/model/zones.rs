@@ -239,3 +239,11 @@ impl ZoneEdit {
         }
     }
 }
+
+/// A zone's name in a picture. A single letter would not be recognized as a name.
+pub(crate) fn title(name: &str) -> Text {
+    match name.len() {
+        1 => words::zone(name),
+        _ => trace::name(name),
+    }
+}

@@ -78,7 +78,7 @@ impl Picture {
             lines,
             size: [widest.max(width_min), height].map(tenths),
             colors: [color.line, color.fill],
-            state: self.shown_state(entry.state),
+            state: self.layers.shown_state(entry.state),
             differs: entry.differs && self.layers.has(Layers::DETAILS),
             is_stack: false,
         }
@@ -119,17 +119,6 @@ impl Picture {
 
     pub(super) fn write_name(&self, label: &str) -> String {
         self.ring.metrics().note.abridged(label, 64.0)
-    }
-
-    /// Without the "commits" layer, an entry looks neither committed nor uncommitted.
-    fn shown_state(&self, state: EntryState) -> EntryState {
-        match state {
-            EntryState::Kept => state,
-            _ if !self.layers.has(Layers::COMMITS) => EntryState::Unknown,
-            EntryState::NotDurable if !self.layers.has(Layers::DETAILS) => EntryState::Uncommitted,
-            EntryState::CommittedElsewhere if !self.layers.has(Layers::DETAILS) => EntryState::Committed,
-            _ => state,
-        }
     }
 }
 
@@ -180,29 +169,12 @@ impl Chip {
     }
 
     pub(super) fn shapes(&self) -> Vec<Shape> {
-        let ((width, height), [line, fill]) = (self.size(), self.colors);
+        let ((width, height), [line, _]) = (self.size(), self.colors);
         let bounds = Rect::around(Point::ORIGIN, width, height);
-        let outline = |offset: f64| shape::rounded(bounds.grown(-0.6).moved(Point::new(offset, -offset)), height / 6.0);
-        let pen = Pen::new(line, 1.3);
-        let (ground, pen, ink) = match self.state {
-            EntryState::Committed => (line, Some(pen), PANEL),
-            EntryState::Uncommitted => (fill, Some(pen.with(Dash::Dashed)), INK),
-            EntryState::NotDurable | EntryState::CommittedElsewhere => (fill, Some(pen.with(Dash::Dotted)), MUTED),
-            EntryState::Kept => (fill, None, MUTED),
-            EntryState::Unknown => (fill, None, INK),
-        };
-        let mut shapes = Vec::new();
+        let (mut shapes, ink) = entry_box(bounds, self.state, self.colors);
         if self.is_stack {
-            shapes.push(Shape::path(
-                outline(STACK_OFFSET),
-                Some(PANEL),
-                Some(Pen::new(line, 1.0)),
-            ));
-        }
-        shapes.push(Shape::path(outline(0.0), Some(ground), pen));
-        if pen.is_none() {
-            // A hairline keeps the entry visible in forced-colors mode, where every fill becomes the background.
-            shapes.push(Shape::stroked(outline(0.0), Pen::new(line, 1.0)).faded(0.35));
+            let behind = outline(bounds.moved(Point::new(STACK_OFFSET, -STACK_OFFSET)));
+            shapes.insert(0, Shape::path(behind, Some(PANEL), Some(Pen::new(line, 1.0))));
         }
         if self.differs {
             let (corner, side) = (
@@ -224,4 +196,26 @@ impl Chip {
         }
         shapes
     }
+}
+
+/// The box of an entry in a term's line and fill colors, and the color for its words.
+pub(super) fn entry_box(bounds: Rect, state: EntryState, [line, fill]: [Shade; 2]) -> (Vec<Shape>, Shade) {
+    let pen = Pen::new(line, 1.3);
+    let (ground, pen, ink) = match state {
+        EntryState::Committed => (line, Some(pen), PANEL),
+        EntryState::Uncommitted => (fill, Some(pen.with(Dash::Dashed)), INK),
+        EntryState::NotDurable | EntryState::CommittedElsewhere => (PANEL, Some(pen.with(Dash::Dotted)), MUTED),
+        EntryState::Kept => (fill, None, MUTED),
+        EntryState::Unknown => (fill, None, INK),
+    };
+    let mut shapes = vec![Shape::path(outline(bounds), Some(ground), pen)];
+    if pen.is_none() {
+        // A hairline keeps the entry visible in forced-colors mode, where every fill becomes the background.
+        shapes.push(Shape::stroked(outline(bounds), Pen::new(line, 1.0)).faded(0.35));
+    }
+    (shapes, ink)
+}
+
+fn outline(bounds: Rect) -> String {
+    shape::rounded(bounds.grown(-0.6), bounds.height / 6.0)
 }

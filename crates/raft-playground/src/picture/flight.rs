@@ -9,6 +9,8 @@ use crate::palette::{LINK, MUTED, Shade};
 
 /// The length of an arrowhead.
 const ARROWHEAD: f64 = 7.0;
+/// How much of the shaft shows between a message and its arrowhead.
+const SHAFT: f64 = 4.0;
 const ROUTINE_ARROWHEAD: f64 = 5.0;
 const ROUTINE_OPACITY: f64 = 0.65;
 /// The maximum distance that a message is assumed to have moved since the user aimed at it.
@@ -96,7 +98,7 @@ impl Flight<'_> {
             Curve::straight(curve.at(now), left.toward(right, 0.5)),
             Pen::new(self.color, 1.8),
         );
-        let faint = [behind].into_iter().chain(ahead).map(|mark| mark.faded(0.55));
+        let faint = [behind].into_iter().chain(ahead).map(|mark| mark.faded(0.8));
         faint.chain([shaft])
     }
 
@@ -132,9 +134,9 @@ impl Flight<'_> {
         // The back of a stack sticks out at the top right.
         let is_stack = matches!(&self.glyph, Glyph::Entry(chip) if chip.is_stack);
         let gap = if is_stack && direction.x > direction.y {
-            3.5
+            SHAFT + 3.0
         } else {
-            0.5
+            SHAFT
         };
         let (across, down) = (direction.x.abs(), direction.y.abs());
         let to_edge = match self.glyph {

@@ -8,7 +8,7 @@ use super::key::Key;
 use super::pips::Pips;
 use super::{Clock, Mark, Picture};
 use crate::layout::{Detail, FOOTER_ROW, Font, Point, Rect, Ring};
-use crate::model::{Role, Scene, Symbol, TallyGroup};
+use crate::model::{LogRow, Role, Scene, Symbol, TallyGroup};
 use crate::palette::{BAD, INK, PANEL};
 use crate::view::Layers;
 
@@ -147,8 +147,8 @@ impl Picture {
         let has_commits = self.layers.has(Layers::COMMITS);
         let has_conflict = logs().any(|log| (log.first_index..=log.last_index()).any(|index| log.differs(index)));
         let symbols = [
-            has_commits.then_some(Symbol::Committed),
-            has_commits.then_some(Symbol::Uncommitted),
+            (has_commits && logs().any(LogRow::has_committed)).then_some(Symbol::Committed),
+            (has_commits && logs().any(LogRow::has_uncommitted)).then_some(Symbol::Uncommitted),
             (has_conflict && self.layers.has(Layers::DETAILS)).then_some(Symbol::Differs),
             logs().any(|log| log.crashed).then_some(Symbol::Kept),
         ];

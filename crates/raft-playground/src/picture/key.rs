@@ -8,8 +8,8 @@ use super::glyph::{Glyph, Plate};
 use super::messages::{kind_glyph, lost_message, routine_reply};
 use super::shape::Pen;
 use crate::layout::{FOOTER_ROW, Font, Point, Rect, SERVERS_MAX, tenths};
-use crate::model::{EntryState, MessageKind, Scene, Symbol};
-use crate::palette::{MUTED, NO_TERM, WIRE};
+use crate::model::{EntryState, MessageKind, Scene, Symbol, VoteState};
+use crate::palette::{INK, MUTED, NO_TERM, WIRE};
 use crate::view::{Layers, layer_of};
 
 /// The space after each sign of an item, and between items.
@@ -43,6 +43,7 @@ impl Key {
             Symbol::Differs | Symbol::NotDurable | Symbol::Kept => has_logs && layers.has(Layers::DETAILS),
             Symbol::Lost => layers.shows_losses(),
             Symbol::SlowLink => layers.has(Layers::LINKS),
+            Symbol::Tally => layers.has(Layers::COPIES) || layers.has(Layers::PAST_VOTES),
             Symbol::Timer => layers.has(Layers::TIMERS) && !is_trace,
             _ => messages(*symbol).iter().all(|&kind| layers.has(layer_of(kind))),
         };
@@ -114,6 +115,9 @@ impl Key {
         let entry = |state| Chip::blank(state, 15.0, 12.0);
         let sign = |&kind| kind_glyph(kind, Some(String::new()), NO_TERM.line, SIGN_FONT, self.lang).0;
         let mut glyphs: Vec<Glyph> = messages(symbol).iter().map(sign).collect();
+        if symbol == Symbol::Tally {
+            glyphs.extend(tally_sign());
+        }
         glyphs.extend(match symbol {
             Symbol::Committed => Some(Glyph::Entry(entry(EntryState::Committed))),
             Symbol::Uncommitted => Some(Glyph::Entry(entry(EntryState::Uncommitted))),
@@ -172,9 +176,27 @@ impl Key {
             (Symbol::Stored, _) if self.has_routine_replies => words::key_stored(),
             (Symbol::Stored, _) => words::ack(),
             (Symbol::Rejected, _) => words::rejected(),
+            (Symbol::Tally, Wording::Long) => words::key_tally(),
+            (Symbol::Tally, Wording::Short) => words::key_tally_in_short(),
             (Symbol::TakeOver, _) => words::take_over(),
         }
     }
+}
+
+/// A tick, and the bar that marks a majority.
+fn tally_sign() -> [Glyph; 2] {
+    let tick = Glyph::Pip {
+        state: VoteState::Granted,
+        size: tenths(10.0),
+        color: NO_TERM.line,
+    };
+    let bar = Plate {
+        size: [1.4, 13.0].map(tenths),
+        radius: tenths(0.0),
+        fill: Some(INK),
+        pen: None,
+    };
+    [tick, Glyph::Plate(bar)]
 }
 
 /// The messages whose signs stand for a symbol.
@@ -256,10 +278,12 @@ mod tests {
                 // A laptop, an article, and a phone.
                 for size in [(838.0, 453.0), (670.0, 344.0), (382.0, 316.0)] {
                     let Picture { ring, key, .. } = Picture::new(&session.scene(), size, layers, lang);
-                    let wanted = match ring.has_words() {
+                    let mut wanted = match ring.has_words() {
                         true => key.source.without_message_signs().symbols,
                         false => key.source.symbols.clone(),
                     };
+                    // A tally has its own words, so a phone's key can do without it.
+                    wanted.retain(|&symbol| symbol != Symbol::Tally || size.0 > 400.0);
                     if ring.seats.len() <= 5 && key.marks.iter().filter(is_meaning).count() < wanted.len() {
                         problems.push(format!("{id} in {lang:?} at {size:?}: {wanted:?}"));
                     }

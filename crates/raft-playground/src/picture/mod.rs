@@ -36,7 +36,8 @@ mod table;
 
 use std::rc::Rc;
 
-use playground_text::{Locale, Text, zones};
+use crate::model::zones;
+use playground_text::{Locale, Text};
 
 pub use flight::Flight;
 pub use glyph::Glyph;
@@ -193,11 +194,7 @@ fn spec(scene: &Scene, (width, height): (f64, f64), layers: Layers, locale: Loca
     let zone = |zone: &ZoneView| ZoneSpec {
         first: zone.first,
         last: zone.last,
-        // A single letter would not be recognized as a name.
-        name: match zone.name.len() {
-            1 => zones::zone(&zone.name).text(locale),
-            _ => zone.name.to_string(),
-        },
+        name: zones::title(&zone.name).text(locale),
     };
     let (cast, clients) = (scene.cast(), &scene.activity.clients);
     let automatic_clients = scene.activity.automatic_clients;

@@ -23,9 +23,10 @@ impl Picture {
     /// and a crashed server has none.
     pub fn link(&self, link: &LinkView) -> Shape {
         let line = shape::polyline(self.ring.link(link.a, link.b));
-        let opacity = if self.ring.seats.len() > 6 { 0.4 } else { 0.65 };
+        let is_dense = self.ring.seats.len() > 6;
+        let opacity = if is_dense { 0.55 } else { 0.8 };
         if link.cut_a_to_b && link.cut_b_to_a {
-            Shape::stroked(line, Pen::new(BAD, 1.1).with(Dash::Dotted)).faded(0.5 * opacity)
+            Shape::stroked(line, Pen::new(BAD, 1.1).with(Dash::Dotted)).faded(if is_dense { 0.0 } else { 0.35 })
         } else if link.is_dead {
             Shape::stroked(line, Pen::new(WIRE, 1.0)).faded(0.0)
         } else if link.has_own_settings {
@@ -100,12 +101,11 @@ impl Picture {
     pub fn zone_name(&self, nth: usize, zone: &ZoneView) -> Option<Shape> {
         let (place, name) = self.ring.zone_names.get(nth)?;
         let font = self.ring.metrics().title.with_weight(true);
-        Some(Shape::text(
-            name.clone(),
-            place.center(),
-            font,
-            if zone.is_down { BAD } else { INK },
-        ))
+        let color = if zone.is_down { BAD } else { INK };
+        Some(Shape::Label(Label {
+            halo: Some(STAGE),
+            ..Label::new(name.clone(), place.center(), font, color)
+        }))
     }
 
     /// Says what the first bar of each kind means. The others look the same.

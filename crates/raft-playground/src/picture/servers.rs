@@ -169,9 +169,10 @@ impl Picture {
         // The term is lower down in the shape, where there is less room.
         let (font, width_max) = match server.value {
             Some(_) => (metrics.name, 1.7 * self.ring.radius),
-            None => (metrics.note, 1.55 * self.ring.radius),
+            None => (metrics.note, 1.6 * self.ring.radius),
         };
-        let font = font.shrunk_for(&wordings[0], width_max, SIZE_MIN);
+        // "term 10" gets a little smaller, so that it does not become "T10" beside "term 9".
+        let font = font.shrunk_for(&wordings[0], width_max, SIZE_MIN - 1.0);
         Some((font.fitting(wordings, width_max), font))
     }
 

@@ -174,7 +174,7 @@ impl Picture {
             log,
             server,
             top: HEAD + ROW * nth as f64,
-            pointers: log.pointers(server.role == Role::Leader, self.layers),
+            pointers: log.pointers(server.role == Role::Leader, scene.steps_back(), self.layers),
         };
         all.filter(|(log, _)| !omissions.hides_row(log.server))
             .enumerate()

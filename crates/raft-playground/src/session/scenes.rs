@@ -2,7 +2,6 @@
 
 use std::rc::Rc;
 
-use super::example::ActiveExample;
 use super::{Feedback, Session};
 use crate::model::Scene;
 use crate::model::practice::Practice;
@@ -25,7 +24,7 @@ impl Session {
                 left_after,
                 ..self
                     .bench
-                    .sequence(self.example.open().map(ActiveExample::plot).as_ref())
+                    .sequence(self.example.open().map(|open| open.plot().until(left_after)).as_ref())
             }),
             branch_list: self.bench.time_view.branch_list(&self.bench.playhead),
             first_steps: self

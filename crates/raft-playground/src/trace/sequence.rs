@@ -48,7 +48,7 @@ fn read(run: &PreparedRun, from_us: u64, position: usize, events_max: usize) -> 
         record(run, &state, &causes, &mut recorder);
     }
     let first_us = history.events().get(first).map_or(0, |event| event.at_us);
-    let sequence = recorder.sequence(first_us.max(from_us), end as u64, ITEMS_MAX);
+    let sequence = recorder.sequence(first_us.max(from_us), None, end as u64, ITEMS_MAX);
     Sequence {
         has_earlier: sequence.has_earlier || first > 0 && first_us > from_us,
         causes,
@@ -176,6 +176,8 @@ fn content(flight: &Flight) -> Content {
         commit: message.commit,
         bare_name: bare_name(flight),
         is_retry: false,
+        asks_to_retry: false,
+        is_no_op: false,
     }
 }
 

@@ -14,7 +14,7 @@ use crate::model::situation::Situation;
 use crate::model::{Cargo, Cast, EffectKind, EntryState, EntryView, NO_OP_LABEL, Symbol};
 
 /// A longer history would take too long to replay, so it gets the usual symbols.
-const STEPS_MAX: u64 = 20_000;
+pub(super) const STEPS_MAX: u64 = 20_000;
 /// How many moments between two stops are examined.
 const SAMPLES: u64 = 12;
 
@@ -31,7 +31,7 @@ pub(super) fn cast(play: &Play, stops: &[Stop]) -> Cast {
         ..Cast::default()
     };
     let mut timeline = Timeline::replay(play.recording.clone());
-    let (mut at_stops, mut between) = (BTreeSet::from([Symbol::Timer]), BTreeSet::new());
+    let (mut at_stops, mut between) = (BTreeSet::from([Symbol::Timer, Symbol::Tally]), BTreeSet::new());
     let mut previous = None;
     for stop in stops.iter().take_while(|stop| stop.step <= STEPS_MAX && !stop.is_end) {
         let from = previous.replace(stop.step).unwrap_or(stop.step);

@@ -138,7 +138,7 @@ mod tests {
     #[test]
     fn all_includes_every_layer_but_the_values() {
         let every = "roles countdowns terms votes messages links commits progress details actions timeline \
-            logs copies quorum members effects key fields waits";
+            logs copies quorum members effects key fields waits states disks";
         for layers in [" all ", every] {
             assert_eq!(Layers::parse(layers), Ok(Layers::ALL), "{layers}");
         }

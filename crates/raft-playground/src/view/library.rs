@@ -3,16 +3,17 @@
 use std::rc::Rc;
 
 use playground_text::{Lang, examples as words};
-use raft_scenario::{Instruction, Lifeline, LocalizedText, ParseError, Play, Scenario, ScriptAction};
-use raft_sim::{Command, Config, Moment};
+use raft_scenario::{Lifeline, LocalizedText, Play, Scenario, ScriptAction};
+use raft_sim::{Command, Moment};
 
 use super::cast::cast;
+use super::looks::{presentation, sequence_options};
 use super::sequence::story_start_us;
+use super::steps_back::add_steps_back;
 use crate::model::example::{Example, Stop};
 use crate::model::exercise::{Exercise, Puzzle};
 use crate::model::sequence_options::{Note, SequenceOptions};
-use crate::model::table::Omissions;
-use crate::model::{Actor, Layers, PartSet, Presentation, label};
+use crate::model::{Actor, label};
 
 #[cfg(not(target_family = "wasm"))]
 pub use included::library;
@@ -202,7 +203,14 @@ mod included {
                 }],
                 outcomes: example.outcomes.clone(),
                 presentation: example.presentation,
-                sequence: example.sequence.clone(),
+                // This history has other steps.
+                sequence: SequenceOptions {
+                    from_step: None,
+                    looks: Vec::new(),
+                    breaks: Vec::new(),
+                    notes: Vec::new(),
+                    ..example.sequence.clone()
+                },
                 cast: Cast {
                     names_indexes: example.cast.names_indexes,
                     ..self.cast.clone()
@@ -292,8 +300,12 @@ pub(super) fn to_example(scenario: &Scenario, play: &Play, end: Moment, code: Rc
         },
         text: local(text),
     };
-    let from_us =
-        diagram_start_us(scenario, play).unwrap_or_else(|| story_start_us(&play.recording, stops[0].moment()));
+    let (start, breaks) = diagram_starts(scenario, play);
+    let from_us = start.map_or_else(
+        || story_start_us(&play.recording, stops[0].moment()),
+        |start| start.at.0,
+    );
+    add_steps_back(&play.recording, &mut stops);
     let is_operator =
         |(moment, command): &(Moment, Command)| moment.at.0 >= from_us && label::request_to_leader(command).is_some();
     let mut cast = cast(play, &stops);
@@ -314,6 +326,8 @@ pub(super) fn to_example(scenario: &Scenario, play: &Play, end: Moment, code: Rc
         presentation: presentation(scenario).expect("it was checked when the scenario was parsed"),
         sequence: SequenceOptions {
             from_us,
+            from_step: start.map(|start| start.step),
+            breaks: breaks.iter().map(|moment| (moment.step, moment.at.0)).collect(),
             has_operator: play.recording.commands.iter().any(is_operator),
             notes: play.notes.iter().map(note).collect(),
             ..sequence_options(scenario).expect("it was checked when the scenario was parsed")
@@ -322,73 +336,28 @@ pub(super) fn to_example(scenario: &Scenario, play: &Play, end: Moment, code: Rc
     }
 }
 
-/// Reads the header lines whose words only the page knows.
-pub fn presentation(scenario: &Scenario) -> Result<Presentation, ParseError> {
-    let raft_scenario::Presentation {
-        names,
-        show,
-        layers,
-        hide,
-        ..
-    } = &scenario.presentation;
-    let parse_omissions = |text: &str| Omissions::parse(text, *names, servers_max(scenario));
-    Ok(Presentation {
-        names: *names,
-        show: show
-            .as_ref()
-            .map(|show| show.parse(PartSet::parse))
-            .transpose()?
-            .map(PartSet::with_steps),
-        layers: layers.as_ref().map(|layers| layers.parse(Layers::parse)).transpose()?,
-        omissions: hide
-            .as_ref()
-            .map(|hide| hide.parse(parse_omissions))
-            .transpose()?
-            .unwrap_or_default(),
-    })
-}
-
-/// The highest number that one of the scenario's servers can have.
-fn servers_max(scenario: &Scenario) -> u64 {
-    let mut actions = scenario.script.iter().flat_map(|step| &step.actions);
-    let can_add_servers = actions.any(|(.., action)| matches!(action, ScriptAction::Do(Instruction::Request { .. })));
-    if can_add_servers {
-        Config::SERVERS_MAX
-    } else {
-        scenario.config.servers
+/// When `begin the diagram` ran: for the last time before the first caption, and each time after it.
+fn diagram_starts(scenario: &Scenario, play: &Play) -> (Option<Moment>, Vec<Moment>) {
+    let (mut start, mut breaks) = (None, Vec::new());
+    let mut has_caption = false;
+    let moment = |line: usize| {
+        play.lines
+            .iter()
+            .find(|(played, _)| *played == line)
+            .map(|(_, moment)| *moment)
+    };
+    for step in &scenario.script {
+        for (line, _, action) in &step.actions {
+            match action {
+                ScriptAction::Say(_) => has_caption = true,
+                ScriptAction::BeginDiagram if has_caption => breaks.extend(moment(*line)),
+                // The step's other instructions belong to the story.
+                ScriptAction::BeginDiagram => start = moment(step.line),
+                _ => {}
+            }
+        }
     }
-}
-
-/// What a scenario's header says about its sequence diagram.
-pub(super) fn sequence_options(scenario: &Scenario) -> Result<SequenceOptions, ParseError> {
-    let raft_scenario::Presentation {
-        names,
-        lifelines,
-        labels,
-        ..
-    } = &scenario.presentation;
-    let parse_lifelines = |text: &str| SequenceOptions::parse_lifelines(text, names.given(), servers_max(scenario));
-    Ok(SequenceOptions {
-        lifelines: lifelines
-            .as_ref()
-            .map(|setting| setting.parse(parse_lifelines))
-            .transpose()?
-            .unwrap_or_default(),
-        labels: labels
-            .as_ref()
-            .map(|setting| setting.parse(SequenceOptions::parse_labels))
-            .transpose()?
-            .unwrap_or_default(),
-        ..SequenceOptions::default()
-    })
-}
-
-/// When the script's last `begin the diagram` ran, if it has one.
-fn diagram_start_us(scenario: &Scenario, play: &Play) -> Option<u64> {
-    let mut actions = scenario.script.iter().flat_map(|step| &step.actions);
-    let (line, ..) = actions.rfind(|(.., action)| matches!(action, ScriptAction::BeginDiagram))?;
-    let (_, moment) = play.lines.iter().find(|(played, _)| played == line)?;
-    Some(moment.at.0)
+    (start, breaks)
 }
 
 fn at(moment: Moment) -> Stop {

@@ -21,6 +21,7 @@ mod library;
 mod lights;
 pub(crate) mod links;
 mod logs;
+mod looks;
 pub(crate) mod majorities;
 mod marks;
 pub(crate) mod menu;
@@ -37,6 +38,7 @@ mod servers;
 mod session_view;
 pub(crate) mod shared;
 mod situation;
+mod steps_back;
 mod tails;
 #[cfg(not(target_family = "wasm"))]
 mod transcript;
@@ -57,8 +59,8 @@ pub(crate) use in_flight::{in_flight, latest_kinds};
 pub(crate) use layers::layer_of;
 #[cfg(not(target_family = "wasm"))]
 pub use library::library;
-pub use library::presentation;
 pub use lights::lights;
+pub use looks::presentation;
 pub use raft_scenario::{ImageSetting, completions, parse_names, script_of, with_heading, without_solution};
 pub use script::{PlayedExample, ScenarioRun};
 pub(crate) use session_view::SessionView;

@@ -5,7 +5,8 @@ use raft_scenario::{Attempts, Failure, FailureKind, ImageSetting, Judged, ParseE
 use raft_sim::{Code, Instant, Moment, Timeline};
 
 use super::editing::{Remark, ScriptLines, with_situation};
-use super::library::{presentation, sequence_options, to_example};
+use super::library::to_example;
+use super::looks::{presentation, sequence_options};
 use crate::explain::link::why_undecodable;
 use crate::model::example::Example;
 

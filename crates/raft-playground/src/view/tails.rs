@@ -46,7 +46,7 @@ pub(super) fn entry_view(world: &World, index: Index, entry: &Entry<kv::Command>
 }
 
 /// Asks every server that has the entry, because some may have compacted the configuration before it.
-fn member_change(world: &World, index: Index, entry: &Entry<kv::Command>) -> MemberChange {
+pub(super) fn member_change(world: &World, index: Index, entry: &Entry<kv::Command>) -> MemberChange {
     let holders = world
         .servers()
         .iter()

@@ -71,6 +71,20 @@ fn next_index_steps_back_in_its_own_row_even_past_the_end_of_a_log() {
 }
 
 #[test]
+fn the_caption_after_a_repair_shows_how_far_next_index_went_back() {
+    let repaired = format!("{GIVEN_LOGS}when S1 has all matched: say: Repaired.");
+    let words = table(&repaired).unwrap();
+    let find = |words: &[&Word], text: &str| words.iter().find(|word| word.text == text).expect(text).bounds;
+    for (server, index) in [("S2", "5"), ("S3", "4")] {
+        let column = find(&Vec::from_iter(&words), index).center().x;
+        let distance = column - find(&row(&words, server), "lowest nextIndex").right();
+        assert!((0.0..12.0).contains(&distance), "{server}: {distance}");
+    }
+    let later = table(&format!("{repaired}\n+100 ms: say: Later.")).unwrap();
+    assert!(later.iter().all(|word| !word.text.contains("nextIndex")), "{later:?}");
+}
+
+#[test]
 fn a_value_that_a_follower_lacks_is_named() {
     let script =
         "servers: 3\nat 0 ms: time out S1\nwhen S1 has all matched: write x=1 by c1\nwhen S1 has x=1: say: Committed.";

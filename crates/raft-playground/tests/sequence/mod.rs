@@ -1,6 +1,7 @@
 //! The sequence diagram, from the outside: scripts and actions in, rows out.
 
 mod order;
+mod story;
 
 use std::rc::Rc;
 
@@ -29,6 +30,7 @@ fn draw_scene(scene: &Scene, layers: Layers, width: f64, lang: Lang) -> Drawing 
         sequence: scene.sequence.as_ref().expect("the diagram is shown"),
         example: scene.example.as_ref().map(|open| &*open.example),
         reached: scene.example.as_ref().map_or(0, |open| open.reached),
+        look: scene.example.as_ref().and_then(|open| open.look()),
         clients_min: 0,
         layers,
         locale: scene.locale(lang),
@@ -67,10 +69,12 @@ fn at_last_stop(example: Rc<raft_playground::model::example::Example>) -> Sessio
     session
 }
 
+/// A built-in example's whole history, without its choices for the picture.
 fn example(id: &str) -> Session {
-    let chapters = library(Lang::En).chapters;
-    let mut examples = chapters.into_iter().flat_map(|chapter| chapter.examples);
-    at_last_stop(examples.find(|example| &*example.id == id).expect("a known ID"))
+    let mut example = Rc::unwrap_or_clone(library(Lang::En).find(id).expect("a known ID"));
+    example.sequence = Default::default();
+    example.presentation.layers = Layers::parse("-heartbeats -replies -entries").ok();
+    at_last_stop(Rc::new(example))
 }
 
 fn rows_of(script: &str) -> Vec<String> {
@@ -265,7 +269,7 @@ fn a_cut_from_before_the_diagram_is_shown_at_its_top() {
 fn a_joint_commit_is_not_explained_by_one_majority() {
     let rows = rows(&drawing(&mut example("all-at-once")));
     assert!(
-        rows.iter().any(|row| row.ends_with("commits joint configuration")),
+        rows.iter().any(|row| row.ends_with("commits “old+new voters”")),
         "{rows:#?}"
     );
 }

@@ -3,6 +3,7 @@
 //! For a longer run: `SEQUENCE_SEEDS=2000 cargo test -p raft-playground --test integration sequence::order`
 
 use std::collections::HashMap;
+use std::rc::Rc;
 
 use playground_text::Lang;
 use raft_core::{Instant, Random, Reason};
@@ -115,7 +116,8 @@ fn check_completeness(sequence: &Sequence, drawing: &Drawing, events: &HashMap<u
     let is_skipped = |event: &Event| folds.iter().any(|fold| fold.contains(&event.step));
     let inside = events
         .values()
-        .filter(|event| event.id.0 >= first && event.step <= sequence.step);
+        .filter(|event| event.id.0 >= first && event.step <= sequence.step)
+        .filter(|event| Some(event.step) > sequence.break_step);
     match inside
         .filter(is_decisive)
         .find(|event| !is_drawn(event) && !is_skipped(event))
@@ -153,8 +155,9 @@ fn check(session: &mut Session) -> Result<usize, String> {
         events.insert(event.id.0, event.clone());
     });
     let mut late = 0;
+    let layers = Layers::parse("+states +disks").expect("known layers");
     for (width, lang) in [(668.0, Lang::En), (360.0, Lang::Zh)] {
-        let drawing = draw_session(session, Layers::DEFAULT, width, lang);
+        let drawing = draw_session(session, layers, width, lang);
         late = check_order(&drawing, &events)?;
         check_completeness(&super::sequence(session), &drawing, &events)?;
         check_layout(&drawing)?;
@@ -171,7 +174,12 @@ fn every_stop_of_every_example_is_drawn_in_order() {
     for example in chapters.flat_map(|chapter| chapter.examples) {
         for stop in 0..example.stops.len() {
             let mut session = shown(Session::new(0));
-            let example = example.clone();
+            let mut example = example.clone();
+            // Nothing may be missing unless the author has hidden it.
+            let options = &mut Rc::make_mut(&mut example).sequence;
+            options.omissions = Default::default();
+            options.lifelines.clear();
+            options.looks.clear();
             let id = example.id.clone();
             session.update(Action::OpenExample { example, stop: 0 });
             session.update(Action::GoToStop(stop));

@@ -7,10 +7,11 @@ use super::canvas::{
 };
 use super::labels::{ArrowLabel, fields};
 use super::rows::reaches_receiver;
+use super::walls::WALL_WIDTH;
 use super::{Part, Target};
 use crate::layout::{Font, Point, Rect};
 use crate::model::sequence::{Fate, Message, Stamp};
-use crate::model::{Actor, Layers, MessageKind};
+use crate::model::{Actor, Layers, MessageKind, Role};
 use crate::palette::{BAD, GOOD, INK, MUTED, SPOT, STAGE, Shade};
 use crate::picture::shape::{self, Dash, Pen, Shape};
 use crate::view::sequence::is_reply;
@@ -20,13 +21,13 @@ const CLEARANCE: f64 = 9.0;
 /// The room below a label, with the arrow in its middle.
 const ARROW_HEIGHT: f64 = 10.0;
 /// A late message runs this far beside its sender's lifeline, and each further one a little farther.
-const LANE: f64 = 9.0;
+const LANE: f64 = 16.0;
 const LANE_PITCH: f64 = 4.0;
 const LANES: u8 = 5;
 /// A cross or a tip can be right below the label, which then needs this much more room.
 const CROSS_CLEARANCE: f64 = 3.0;
-/// A cross is this far below a line that goes on to other receivers.
-const FORK_DROP: f64 = 8.0;
+/// The distance between the lines of a broadcast that does not reach everybody.
+const FAN_PITCH: f64 = 10.0;
 const HEAD_LENGTH: f64 = 8.0;
 
 /// Lines of text above an arrow.
@@ -42,6 +43,10 @@ impl Canvas<'_> {
     pub(super) fn sent(&mut self, level: &[&Message], late: &[&Message]) {
         let first = level.first().or(late.first()).expect("a row has a message");
         let from = self.x(first.from);
+        // A client often acts because of what has just happened.
+        if first.from.server().is_none() {
+            self.begin_row();
+        }
         let mut part = match level {
             [] => self.blank_row(from),
             // The label also stands for the late ones, which may well arrive.
@@ -109,14 +114,22 @@ impl Canvas<'_> {
         let ends = messages.iter().map(|message| self.x(message.to));
         let (left, right) = ends.fold((sender, sender), |(left, right), x| (left.min(x), right.max(x)));
         // A reader who is told a caption has time to wonder about an open tip.
-        let is_at_caption = self
-            .subject
-            .stops()
-            .last()
-            .is_some_and(|(_, stop)| stop.step == self.subject.sequence.step);
-        let is_in_flight = is_at_caption && messages.iter().all(|message| message.end.is_none());
-        let remark = remark.or(is_in_flight.then(words::in_flight));
+        let is_at_caption = self.subject.current_stop().is_some();
+        let name = |actor| trace::name(&self.subject.name_of(actor, &self.lifelines));
+        let flying = messages.iter().filter(|message| is_at_caption && message.end.is_none());
+        let flying: Vec<Text> = flying.map(|message| name(message.to)).collect();
+        let is_in_flight = !flying.is_empty();
+        let remark = remark.or_else(|| match flying.len() {
+            0 => None,
+            count if count == messages.len() => Some(words::in_flight()),
+            _ => Some(words::in_flight_to(flying)),
+        });
         let says_lost = remark.is_some() && fate_remark(messages).is_some();
+        let remark = self
+            .term_remark(messages)
+            .into_iter()
+            .chain(remark)
+            .reduce(words::with_comma);
         let label = self.subject.arrow_label(first, remark);
         let selected = messages
             .iter()
@@ -141,8 +154,8 @@ impl Canvas<'_> {
             } else {
                 CROSS_CLEARANCE
             };
-        let has_fork = messages.iter().any(|message| self.forks(message, messages));
-        let below = if has_fork { FORK_DROP } else { 0.0 };
+        let drops = messages.iter().map(|message| self.drop_in_fan(message, messages));
+        let below = drops.fold(0.0, f64::max);
         let area = self.place(
             (left - 5.0).min(center_x - width / 2.0),
             (right + 5.0).max(center_x + width / 2.0),
@@ -153,7 +166,10 @@ impl Canvas<'_> {
         let plate = Rect::new(center_x - width / 2.0 - 2.0, top, width + 4.0, text_height);
         let lifelines = self.lifelines.iter().map(|&actor| self.x(actor));
         let lanes = self.lanes.iter().map(|(_, corner)| corner.x);
-        let mut lines_behind = lifelines.chain(lanes).chain([from]);
+        let mut lines_behind = lifelines
+            .chain(lanes)
+            .chain(self.walls.positions.iter().copied())
+            .chain([from]);
         let covers_line = lines_behind.any(|x| (plate.left - 2.0..plate.right() + 2.0).contains(&x));
         let mut shapes = Vec::new();
         if covers_line {
@@ -176,7 +192,6 @@ impl Canvas<'_> {
         ));
         shapes.extend(self.line_and_tips(messages, Point::new(from, y)));
 
-        let name = |actor| trace::name(&self.subject.name_of(actor, &self.lifelines));
         let receiver = |message: &&Message| match message.end {
             Some((_, Fate::Lost)) if !says_lost => words::in_parentheses(name(message.to), words::lost()),
             Some((_, Fate::ReceiverDown)) => words::in_parentheses(name(message.to), words::down()),
@@ -191,8 +206,8 @@ impl Canvas<'_> {
             .join("; ");
         let arrivals = messages.iter().filter(|message| reaches_receiver(message));
         Part {
-            target: Some(match first.from {
-                Actor::Operator => Target::Event(first.sent.event),
+            target: Some(match (first.from, first.to) {
+                (Actor::Operator, _) | (_, Actor::Operator) => Target::Event(first.sent.event),
                 _ => Target::Message(selected.unwrap_or(&first).sent.event),
             }),
             area,
@@ -240,7 +255,7 @@ impl Canvas<'_> {
                 (
                     halves
                         .iter()
-                        .flat_map(|half| wrapped(half, SMALL_FONT, room, 2))
+                        .flat_map(|half| wrapped(half, SMALL_FONT, room, 3))
                         .collect(),
                     SMALL_FONT,
                     span,
@@ -269,48 +284,86 @@ impl Canvas<'_> {
         }
     }
 
+    /// Names the term of a leader's message if a receiver is in another, or is a candidate, because the term then decides.
+    fn term_remark(&self, messages: &[&Message]) -> Option<Text> {
+        let (content, layers) = (&messages[0].content, self.subject.layers);
+        let term = content.term?;
+        let decides = |message: &&Message| {
+            let receiver = self.standings.iter().rfind(|(actor, ..)| *actor == message.to);
+            let is_at_odds =
+                receiver.is_some_and(|(.., own)| own.term > 0 && own.term != term || own.role == Role::Candidate);
+            is_at_odds && message.end.is_none_or(|(_, fate)| fate == Fate::Arrived)
+        };
+        let is_from_leader = matches!(content.kind, MessageKind::Heartbeat | MessageKind::Entries(_));
+        let is_wanted = layers.has(Layers::STATES) && layers.has(Layers::TERMS) && !layers.has(Layers::FIELDS);
+        (is_from_leader && is_wanted && messages.iter().any(decides)).then(|| words::term(term))
+    }
+
     fn line_and_tips(&self, messages: &[&Message], start: Point) -> Vec<Shape> {
-        let (mut tips, mut reach) = (Vec::new(), (start.x, start.x));
+        let mut shapes = Vec::new();
         for message in messages {
             let (to, color) = (self.x(message.to), self.arrow_color(message));
             let direction = Point::new(self.side(message), 0.0);
-            let before = |distance: f64| Point::new(to - direction.x * distance, start.y);
-            let cross = |at: Point| Shape::stroked(shape::cross(at, 4.0), Pen::new(BAD, 2.0));
-            let distance = match message.end {
+            let drop = self.drop_in_fan(message, messages);
+            let before = |distance: f64| Point::new(to - direction.x * distance, start.y + drop);
+            let wall = self.wall_against(message);
+            if wall.is_none() {
+                // A wall has a gap for a client's message.
+                let gaps = self
+                    .walls_across(message)
+                    .map(|x| Rect::around(Point::new(x, start.y + drop), WALL_WIDTH + 2.0, 16.0));
+                shapes.extend(gaps.map(|gap| Shape::filled(shape::rounded(gap, 0.0), STAGE)));
+            }
+            let end = before(match message.end {
+                _ if let Some(x) = wall => (to - x).abs() + WALL_WIDTH + 2.0,
                 Some((_, Fate::Arrived)) => HEAD_LENGTH,
                 Some((_, Fate::ReceiverDown)) => 6.0,
                 Some((_, Fate::Lost)) => 0.2 * self.pitch,
                 None => 0.3 * self.pitch,
-            };
-            let end = before(distance);
+            });
+            let bend = Point::new(start.x + direction.x * drop.min(0.15 * self.pitch), end.y);
+            if drop > 0.0 || self.farther(message, messages) == 0 {
+                shapes.push(Shape::stroked(shape::polyline([start, bend, end]), self.pen(message)));
+            }
             match message.end {
                 Some((_, Fate::Arrived)) => {
                     let head = shape::arrowhead(before(2.0), direction, HEAD_LENGTH);
-                    tips.push(Shape::filled(shape::polygon(head), color));
+                    shapes.push(Shape::filled(shape::polygon(head), color));
                 }
-                Some(_) if self.forks(message, messages) => {
-                    let end = Point::new(end.x, end.y + FORK_DROP);
-                    let branch = shape::polyline([before(distance + 2.5 * FORK_DROP), end]);
-                    tips.extend([Shape::stroked(branch, self.pen(message)), cross(end)]);
-                }
-                Some(_) => tips.push(cross(end)),
+                Some(_) => shapes.push(Shape::stroked(shape::cross(end, 4.0), Pen::new(BAD, 2.0))),
                 None => {
                     let [tip, one, other] = shape::arrowhead(end, direction, HEAD_LENGTH - 1.0);
-                    tips.push(Shape::stroked(shape::polyline([one, tip, other]), Pen::new(color, 1.4)));
+                    shapes.push(Shape::stroked(shape::polyline([one, tip, other]), Pen::new(color, 1.4)));
+                    let rest = shape::polyline([end + direction * 4.0, before(0.0)]);
+                    let rest = Shape::stroked(rest, Pen::new(color, 1.4).with(Dash::Dotted)).faded(0.6);
+                    shapes.extend(wall.is_none().then_some(rest));
                 }
             }
-            reach = (reach.0.min(end.x), reach.1.max(end.x));
         }
-        let line = shape::polyline([reach.0, reach.1].map(|x| Point::new(x, start.y)));
-        std::iter::once(Shape::stroked(line, self.pen(messages[0])))
-            .chain(tips)
-            .collect()
+        shapes
     }
 
-    /// Whether a message does not arrive, while another of its broadcast goes farther.
-    fn forks(&self, message: &Message, broadcast: &[&Message]) -> bool {
-        let goes_farther = |other: &&Message| (self.x(other.to) - self.x(message.to)) * self.side(message) > 0.0;
-        message.end.is_some_and(|(_, fate)| fate != Fate::Arrived) && broadcast.iter().any(goes_farther)
+    /// How far a message's line is below its broadcast's. On a side where all arrive, they share one line.
+    fn drop_in_fan(&self, message: &Message, broadcast: &[&Message]) -> f64 {
+        let mut on_side = broadcast
+            .iter()
+            .filter(|other| self.side(other) * self.side(message) > 0.0);
+        // A message in flight would soon join the others, and move the rows below it.
+        let is_ordinary = |other: &&Message| match other.end {
+            Some((_, fate)) => fate == Fate::Arrived,
+            None => self.subject.current_stop().is_none(),
+        };
+        if on_side.all(is_ordinary) {
+            0.0
+        } else {
+            FAN_PITCH * self.farther(message, broadcast) as f64
+        }
+    }
+
+    /// How many messages of a broadcast go beyond this one's receiver.
+    fn farther(&self, message: &Message, broadcast: &[&Message]) -> usize {
+        let distances = broadcast.iter().map(|other| self.x(other.to) - self.x(message.to));
+        distances.filter(|distance| distance * self.side(message) > 0.0).count()
     }
 
     fn branches(&self, messages: &[&Message], area: Rect) -> Vec<(Rect, u64)> {
@@ -339,12 +392,9 @@ impl Canvas<'_> {
     fn arrow_color(&self, message: &Message) -> Shade {
         match message.content.kind {
             kind if kind.is_refusal() => BAD,
-            MessageKind::VoteGranted | MessageKind::PreVoteGranted | MessageKind::Answer
-                if message.content.bare_name.is_none() =>
-            {
-                GOOD
-            }
-            MessageKind::Request => INK,
+            MessageKind::VoteGranted | MessageKind::PreVoteGranted if message.content.bare_name.is_none() => GOOD,
+            // An answer can be stale, so it is not green.
+            MessageKind::Request | MessageKind::Answer => INK,
             _ => self.color(message.content.term.unwrap_or(0)).line,
         }
     }

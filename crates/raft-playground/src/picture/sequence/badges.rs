@@ -3,12 +3,13 @@
 use playground_text::{Text, sequence as words, trace};
 
 use super::canvas::{Canvas, SMALL_FONT, block_width, line_height, text_block, wrapped};
-use super::labels::{band_label, wait_label};
-use super::{Part, Target};
+use super::labels::{band_label, links_label, wait_label};
+use super::selection::links_between;
+use super::{Part, Subject, Target};
 use crate::layout::{Font, Point, Rect};
 use crate::model::sequence::{Badge, Band, BandKind, Change, Item, Stamp, Standing};
-use crate::model::{Actor, Layers, Role};
-use crate::palette::{BAD, FAINT, INK, MUTED, PANEL, STAGE, Shade, WIRE};
+use crate::model::{Actor, Layers, Role, zones};
+use crate::palette::{BAD, EDGE, FAINT, INK, MUTED, PANEL, STAGE, Shade, WIRE};
 use crate::picture::shape::{self, Dash, Pen, Shape};
 
 const FONT: Font = Font::regular(12.0);
@@ -34,17 +35,35 @@ impl Style {
 impl Canvas<'_> {
     /// Draws the servers as they are when the diagram begins. A follower goes without saying.
     pub(super) fn start(&mut self) {
-        let layers = self.subject.layers;
+        let Subject { layers, sequence, .. } = self.subject;
+        self.zones();
+        let mut rows = self.state_rows(sequence.before.as_ref());
+        // At the start of a story, badges are enough for the roles, and a diagram without events has its state below.
+        if rows.len() == 1 && !self.subject.has_broken() || sequence.items.is_empty() {
+            rows.clear();
+        }
+        if !rows.is_empty() {
+            self.add(self.states(&words::state_before(), &rows));
+        }
         let servers = (1..).zip(&self.subject.sequence.servers);
         let servers: Vec<_> = servers
             .filter(|(server, _)| self.lifelines.contains(&Actor::Server(*server)))
             .collect();
         for &(server, start) in &servers {
             let Some(standing) = start.standing else { continue };
-            self.standings.push((Actor::Server(server), 0.0, standing));
+            let state = sequence
+                .before
+                .as_ref()
+                .and_then(|states| states.servers.get(server as usize - 1));
+            let is_paused = state.is_some_and(|state| state.is_paused);
+            self.standings.push((Actor::Server(server), 0.0, is_paused, standing));
             // A diagram that begins with a victory does not show the campaign.
             let changes_at_once = matches!(self.subject.sequence.items.first(), Some(Item::Change(first)) if first.new_standing().is_some_and(|(other, new)| other == server && new.role == Role::Leader));
-            if standing.role != Role::Follower && !changes_at_once && layers.shows_title(standing.role) {
+            if rows.is_empty()
+                && standing.role != Role::Follower
+                && !changes_at_once
+                && layers.shows_title(standing.role)
+            {
                 self.badge(
                     Actor::Server(server),
                     &self.subject.standing_label(standing),
@@ -53,18 +72,39 @@ impl Canvas<'_> {
                 );
             }
         }
-        for &(server, start) in servers.iter().filter(|_| layers.has(Layers::LOGS)) {
-            if let Some(log) = &start.log {
+        for &(server, start) in &servers {
+            if let Some(log) = &start.log
+                && layers.has(Layers::LOGS)
+                && !layers.has(Layers::STATES)
+            {
                 self.badge(Actor::Server(server), log, Style::new(STAGE, WIRE, INK), None);
             }
         }
-        let cuts = &self.subject.sequence.cuts;
+        let cuts = links_between(&sequence.cuts, &self.lifelines);
         if !cuts.is_empty() && layers.has(Layers::LINKS) {
             self.band(&Band {
                 at: Stamp::default(),
-                kind: BandKind::Cut(cuts.clone()),
+                kind: BandKind::Network(words::already_cut(links_label(&cuts)), cuts),
             });
         }
+    }
+
+    /// A named bracket across each run of lifelines that are in one zone.
+    fn zones(&mut self) {
+        let all = &self.subject.sequence.zones;
+        let zone_of = |actor: &Actor| {
+            let server = actor.server()?;
+            all.iter().find(|(_, servers)| servers.contains(&server))
+        };
+        let lifelines = self.lifelines.clone();
+        for run in lifelines.chunk_by(|one, next| zone_of(one) == zone_of(next)) {
+            let Some((name, _)) = zone_of(&run[0]) else { continue };
+            let text = zones::title(name);
+            let room = run.len() as f64 * self.pitch - 3.0 * PADDING;
+            let line = FONT.shortened(&self.subject.words(&text), room);
+            self.add(self.badge_part(run, &text, &[line], Style::new(EDGE, EDGE, INK)));
+        }
+        self.begin_row();
     }
 
     pub(super) fn change(&mut self, change: &Change) {
@@ -81,22 +121,29 @@ impl Canvas<'_> {
             term: 0,
         });
         if badge.is_some() {
-            self.keep_apart_from_earlier(at);
+            self.keep_apart_from_earlier(change);
         }
         let y = match badge {
             Some(Badge::Role(why)) => {
                 let label = self.subject.standing_label(current);
-                let label = why.iter().cloned().fold(label, words::in_parentheses);
+                let label = match why {
+                    Some(_) if current.role == Role::Leader && !self.subject.layers.has(Layers::PAST_VOTES) => label,
+                    Some(why) => words::in_parentheses(label, why.clone()),
+                    None => label,
+                };
                 self.badge(actor, &label, self.role_style(current), Some(at))
             }
             Some(Badge::Term) => self.badge(actor, &words::term(current.term), self.role_style(current), Some(at)),
-            Some(Badge::Fact(text, _)) => self.badge(
+            Some(Badge::Routine(text, _)) => self.badge(actor, text, Style::new(STAGE, WIRE, INK), Some(at)),
+            Some(Badge::Fact(text, _) | Badge::NoOpCommit(text) | Badge::Log(text)) => self.badge(
                 actor,
                 text,
                 Style::new(STAGE, self.color(current.term).line, INK),
                 Some(at),
             ),
             Some(Badge::Fault(text)) => self.badge(actor, text, Style::new(STAGE, BAD, BAD), Some(at)),
+            Some(Badge::Pauses) => self.badge(actor, &words::paused(), Style::new(STAGE, BAD, BAD), Some(at)),
+            Some(Badge::Resumes) => self.badge(actor, &words::resumes(), Style::new(STAGE, WIRE, INK), Some(at)),
             Some(Badge::Violation(text)) => self.badge(actor, text, Style::new(BAD, BAD, PANEL), Some(at)),
             Some(Badge::Note(_) | Badge::Conditional(_)) => return self.note(&[change]),
             // The color changes where the last thing happened to this server.
@@ -107,7 +154,9 @@ impl Canvas<'_> {
                 part.map_or(0.0, |part| part.y)
             }
         };
-        self.standings.extend(standing.map(|standing| (actor, y, standing)));
+        if standing.is_some() || matches!(badge, Some(Badge::Pauses | Badge::Resumes)) {
+            self.standings.push((actor, y, *badge == Some(Badge::Pauses), current));
+        }
     }
 
     fn role_style(&self, Standing { role, term }: Standing) -> Style {
@@ -195,10 +244,18 @@ impl Canvas<'_> {
     }
 
     /// What shares a row seems to happen at once, so a badge goes below whatever was clearly earlier.
-    fn keep_apart_from_earlier(&mut self, at: Stamp) {
-        let is_earlier = |part: &&Part| part.points.iter().any(|(_, other)| other.us + SAME_ROW_US < at.us);
+    fn keep_apart_from_earlier(&mut self, change: &Change) {
+        // In a story, the order of faults and campaigns is often the point.
+        let is_turn =
+            matches!(change.badge, Some(Badge::Fault(_) | Badge::Role(_))) && self.subject.layers.has(Layers::STATES);
+        let tolerance_us = if is_turn { 0 } else { SAME_ROW_US };
+        let is_earlier = |part: &&Part| {
+            part.points
+                .iter()
+                .any(|(_, other)| other.us + tolerance_us < change.at.us)
+        };
         if let Some(earlier) = self.parts.iter().rfind(is_earlier) {
-            self.continue_below(earlier.area.bottom());
+            self.continue_below(earlier.area.bottom() + self.spacing);
         }
     }
 
@@ -207,10 +264,7 @@ impl Canvas<'_> {
         if matches!(band.kind, BandKind::Folded(_)) {
             return self.stripe(&band_label(&band.kind), vec![(Actor::Cluster, band.at)]);
         }
-        let color = if matches!(
-            band.kind,
-            BandKind::Cut(_) | BandKind::Fault(_) | BandKind::Violation(_)
-        ) {
+        let color = if band.kind.is_fault() || matches!(band.kind, BandKind::Violation(_)) {
             BAD
         } else {
             MUTED
@@ -231,6 +285,9 @@ impl Canvas<'_> {
             Shape::filled(shape::rounded(plate, 4.0), fill),
         ];
         shapes.extend(text_block(&lines, center, font, ink));
+        if self.subject.layers.has(Layers::LINKS) {
+            self.move_walls(&band.kind, center.y);
+        }
         self.add(Part {
             target: (band.at.event > 0).then_some(Target::Event(band.at.event)),
             area,

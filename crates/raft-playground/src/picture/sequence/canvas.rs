@@ -1,10 +1,15 @@
 //! The place of everything in a sequence diagram: the lifelines' columns, and each part as high as those before it allow.
 
-use playground_text::Text;
+use playground_text::{Text, sequence as words};
 
+use super::numbers::{Numbers, number_in_margin};
+use super::state_rows::{StateRow, state_rows};
+use super::states::HEADINGS_WIDTH;
+use super::walls::Walls;
 use super::{Drawing, HEADS_HEIGHT, Head, Part, Subject, Target};
 use crate::layout::{Font, Point, Rect};
 use crate::model::sequence::{Stamp, Standing};
+use crate::model::states::States;
 use crate::model::{Actor, Layers, Role};
 use crate::palette::{BAD, INK, MUTED, NO_TERM, SPOT, STAGE, Shade, TermColor, WIRE, term_color};
 use crate::picture::shape::{self, Dash, Pen, Shape};
@@ -27,6 +32,10 @@ pub(super) struct Canvas<'a> {
     pub(super) subject: Subject<'a>,
     pub(super) lifelines: Vec<Actor>,
     pub(super) pitch: f64,
+    /// The extra space between two rows.
+    pub(super) spacing: f64,
+    /// Whether there are tables of states.
+    has_states: bool,
     /// The first lifeline's position.
     first_x: f64,
     /// The edges of what the parts can use.
@@ -35,19 +44,33 @@ pub(super) struct Canvas<'a> {
     pub(super) parts: Vec<Part>,
     /// No later part is higher than this, so that time never seems to run up.
     floor: f64,
-    /// Each server's role and term from a height on, in order.
-    pub(super) standings: Vec<(Actor, f64, Standing)>,
+    /// From a height on, whether a server is paused, and its role and term. In order.
+    pub(super) standings: Vec<(Actor, f64, bool, Standing)>,
     /// The late messages that are under way: each one's sending, and the corner at which it turns down.
     pub(super) lanes: Vec<(Stamp, Point)>,
     pub(super) lane_shapes: Vec<Shape>,
+    pub(super) walls: Walls,
 }
 
 impl<'a> Canvas<'a> {
-    pub(super) fn new(subject: Subject<'a>, lifelines: Vec<Actor>, width: f64) -> Canvas<'a> {
+    pub(super) fn new(
+        subject: Subject<'a>,
+        lifelines: Vec<Actor>,
+        width: f64,
+        spacing: f64,
+        has_states: bool,
+    ) -> Canvas<'a> {
         let left = MARGIN + if subject.numbers_captions() { GUTTER } else { 0.0 };
         let count = lifelines.len().max(1) as f64;
+        let begins_with_server = lifelines.first().is_some_and(|actor| actor.server().is_some());
+        let spare = (width - MARGIN - left - count * PITCH_MIN).max(0.0);
+        let indent = if has_states && begins_with_server {
+            HEADINGS_WIDTH.min(spare)
+        } else {
+            0.0
+        };
+        let room = width - MARGIN - left - indent;
         // The outer lifelines need only half a badge beside them.
-        let room = width - MARGIN - left;
         let pitch = (room / count)
             .max((room - 130.0) / (count - 1.0).max(1.0))
             .clamp(PITCH_MIN, PITCH_MAX);
@@ -56,14 +79,17 @@ impl<'a> Canvas<'a> {
             subject,
             lifelines,
             pitch,
-            first_x: (left + right - (count - 1.0) * pitch) / 2.0,
+            spacing,
+            has_states,
+            first_x: (left + indent + right - (count - 1.0) * pitch) / 2.0,
             left,
             right,
             parts: Vec::new(),
-            floor: 0.0,
+            floor: (spacing / 2.0).floor(),
             standings: Vec::new(),
             lanes: Vec::new(),
             lane_shapes: Vec::new(),
+            walls: Walls::default(),
         }
     }
 
@@ -75,7 +101,11 @@ impl<'a> Canvas<'a> {
     /// The highest place for something between two edges: below whatever is there, and no higher than the previous part.
     pub(super) fn place(&self, left: f64, right: f64, height: f64) -> Rect {
         let overlaps = |part: &&Part| part.area.left < right && left < part.area.right();
-        let below = self.parts.iter().filter(overlaps).map(|part| part.area.bottom());
+        let below = self
+            .parts
+            .iter()
+            .filter(overlaps)
+            .map(|part| part.area.bottom() + self.spacing);
         let top = below.fold(self.floor, f64::max);
         Rect::new(left, top, right - left, height)
     }
@@ -114,10 +144,14 @@ impl<'a> Canvas<'a> {
         sequence.causes.contains(&at.event) || sequence.selected == Some(at.event)
     }
 
-    /// Muted words across the diagram.
-    pub(super) fn remark(&mut self, text: &Text, target: Option<Target>) {
-        let (lines, height) = self.remark_lines(text);
-        let text = self.subject.words(text);
+    /// Muted sentences across the diagram, each on its own line.
+    pub(super) fn remark(&mut self, sentences: &[Text], target: Option<Target>) {
+        let (lines, height) = self.remark_lines(sentences);
+        let text = sentences
+            .iter()
+            .map(|text| self.subject.words(text))
+            .collect::<Vec<_>>()
+            .join(" ");
         let area = self.place_across(height);
         let center = Point::new(f64::midpoint(self.left, self.right), area.center().y);
         let mut shapes = vec![Shape::filled(shape::rounded(area, 0.0), STAGE)];
@@ -134,8 +168,9 @@ impl<'a> Canvas<'a> {
     }
 
     /// A remark's lines, and its height.
-    fn remark_lines(&self, text: &Text) -> (Vec<String>, f64) {
-        let lines = SMALL_FONT.wrapped(&self.subject.words(text), self.right - self.left);
+    fn remark_lines(&self, sentences: &[Text]) -> (Vec<String>, f64) {
+        let wrap = |text| SMALL_FONT.wrapped(&self.subject.words(text), self.right - self.left);
+        let lines: Vec<String> = sentences.iter().flat_map(wrap).collect();
         let height = 11.0 + lines.len() as f64 * line_height(SMALL_FONT);
         (lines, height)
     }
@@ -148,20 +183,47 @@ impl<'a> Canvas<'a> {
         })
     }
 
-    pub(super) fn finish(mut self, numbers: Vec<Shape>, footer: Option<Text>, window_height: f64) -> Drawing {
-        let footer_height = footer.as_ref().map_or(0.0, |text| self.remark_lines(text).1);
-        let bottom = self.place_across(0.0).top + 10.0;
-        let window_top = bottom + footer_height - window_height;
+    /// The rows of a table of states. There are none if the diagram has no such tables.
+    pub(super) fn state_rows(&self, states: Option<&States>) -> Vec<StateRow> {
+        match states {
+            Some(states) if self.has_states => state_rows(&self.subject, states, &self.lifelines),
+            _ => Vec::new(),
+        }
+    }
+
+    pub(super) fn finish(mut self, mut numbers: Numbers, footer: &[Text], window_height: f64) -> Drawing {
+        let rows = self.state_rows(self.subject.sequence.after.as_ref());
+        let current = if rows.is_empty() {
+            None
+        } else {
+            numbers.take_current(self.subject.sequence.step)
+        };
+        let mut numbers = numbers.finish(&mut self);
+        let table = |canvas: &Canvas| (!rows.is_empty()).then(|| canvas.states(&words::state_now(), &rows));
+        let table_height = table(&self).map_or(0.0, |table| table.area.height);
+        let footer_height = if footer.is_empty() {
+            0.0
+        } else {
+            self.remark_lines(footer).1
+        };
+        let bottom = self.place_across(0.0).top + if rows.is_empty() { 10.0 } else { 1.0 };
+        let window_top = bottom + table_height + footer_height - window_height;
         let bottom = (bottom + self.next_gap(window_top) - window_top).floor();
+        // The lifelines lead into the table.
+        let end = bottom + table_height / 2.0;
         let mut behind: Vec<Shape> = self
             .lifelines
             .iter()
-            .flat_map(|&actor| self.lifeline(actor, bottom))
+            .flat_map(|&actor| self.lifeline(actor, end))
             .collect();
+        behind.extend(self.walls.finish(end));
         behind.append(&mut self.lane_shapes);
         self.floor = bottom;
-        if let Some(footer) = footer {
-            self.remark(&footer, None);
+        self.spacing = 0.0;
+        self.parts.extend(table(&self));
+        numbers.extend(current.into_iter().flat_map(|nth| number_in_margin(nth, bottom + 16.0)));
+        if !footer.is_empty() {
+            self.remark(footer, None);
         }
         Drawing {
             width: self.right + MARGIN,
@@ -217,7 +279,8 @@ impl<'a> Canvas<'a> {
         }
     }
 
-    /// A leader's line is thick and has its term's color, and a crashed server's is dotted. A server has none before it is added.
+    /// A leader's line is thick and has its term's color, a paused server's is dashed and a crashed server's is dotted.
+    /// A server has none before it is added.
     fn lifeline(&self, actor: Actor, bottom: f64) -> Vec<Shape> {
         let line = |from: f64, to: f64| shape::polyline([from, to].map(|y| Point::new(self.x(actor), y)));
         let plain = Pen::new(WIRE, 1.2);
@@ -225,10 +288,11 @@ impl<'a> Canvas<'a> {
             return vec![Shape::stroked(line(0.0, bottom), plain)];
         }
         let own: Vec<_> = self.standings.iter().filter(|(other, ..)| *other == actor).collect();
-        let ends = own.iter().skip(1).map(|(_, y, _)| *y).chain([bottom]);
-        let stretch = |(&&(_, from, Standing { role, term }), to): (&&(Actor, f64, Standing), f64)| {
+        let ends = own.iter().skip(1).map(|(_, y, ..)| *y).chain([bottom]);
+        let stretch = |from, to, is_paused, Standing { role, term }| {
             let color = if term == 0 { NO_TERM.line } else { self.color(term).line };
             match role {
+                _ if is_paused => Shape::stroked(line(from, to), Pen::new(MUTED, 2.5).with(Dash::Dashed)),
                 Role::Crashed => Shape::stroked(line(from, to), Pen::new(BAD, 1.5).with(Dash::Dotted)),
                 Role::Leader if self.subject.layers.has(Layers::LEADER) => {
                     Shape::stroked(line(from, to), Pen::new(color, 4.0))
@@ -236,7 +300,9 @@ impl<'a> Canvas<'a> {
                 _ => Shape::stroked(line(from, to), plain),
             }
         };
-        own.iter().zip(ends).map(stretch).collect()
+        let all = own.iter().zip(ends);
+        all.map(|(&&(_, from, is_paused, standing), to)| stretch(from, to, is_paused, standing))
+            .collect()
     }
 }
 

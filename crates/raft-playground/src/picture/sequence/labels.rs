@@ -24,8 +24,11 @@ impl Subject<'_> {
             return label.to_owned();
         }
         let clients = lifelines.iter().filter(|other| matches!(other, Actor::Client(_)));
+        // Other captions may show other clients.
+        let has_own_lifelines = self.look.is_some_and(|look| look.lifelines.is_some());
+        let is_unambiguous = !has_own_lifelines || self.example.is_some_and(|example| example.cast.clients == 1);
         let name = match actor {
-            Actor::Client(_) if clients.count() == 1 => Some(words::client()),
+            Actor::Client(_) if clients.count() == 1 && is_unambiguous => Some(words::client()),
             Actor::Client(client) => Some(words::numbered_client(client)),
             _ => actor.name(),
         };
@@ -182,25 +185,35 @@ pub(super) fn band_label(kind: &BandKind) -> Text {
     match kind {
         BandKind::Cut(links) => words::cut(links_label(links)),
         BandKind::Healed(links) => words::healed(links_label(links)),
-        BandKind::Fault(text) | BandKind::Violation(text) | BandKind::Other(text) => text.clone(),
+        BandKind::Network(text, _) | BandKind::Fault(text) | BandKind::Violation(text) | BandKind::Other(text) => {
+            text.clone()
+        }
         BandKind::Folded(fold) => fold.text.clone(),
     }
 }
 
-/// Lists each server's links once, as in `S1 ↔ S2, S3`.
-fn links_label(links: &[(u64, u64)]) -> Text {
+/// Lists each server's links once, as in `S1, S2 ↔ S3, S4`.
+pub(super) fn links_label(links: &[(u64, u64)]) -> Text {
     let mut rest = links.to_vec();
-    let mut groups = Vec::new();
+    let mut groups: Vec<(Vec<u64>, &str, Vec<u64>)> = Vec::new();
     while let Some(&(from, to)) = rest.first() {
         let is_mutual = |to: u64| links.contains(&(to, from));
         let is_alike = |&(other, end): &(u64, u64)| other == from && is_mutual(end) == is_mutual(to);
         let ends: Vec<u64> = rest.iter().filter(|link| is_alike(link)).map(|(_, end)| *end).collect();
         rest.retain(|&(one, other)| !(is_alike(&(one, other)) || other == from && ends.contains(&one)));
-        let ends = ends.into_iter().map(story::server).reduce(words::with_comma);
-        groups.extend(ends.map(|ends| words::link(from, if is_mutual(to) { "↔" } else { "→" }, ends)));
+        let arrow = if is_mutual(to) { "↔" } else { "→" };
+        match groups
+            .iter_mut()
+            .find(|(_, known, others)| *known == arrow && *others == ends)
+        {
+            Some((starts, ..)) => starts.push(from),
+            None => groups.push((vec![from], arrow, ends)),
+        }
     }
+    let list = |servers: Vec<u64>| servers.into_iter().map(story::server).reduce(words::with_comma);
     groups
         .into_iter()
+        .filter_map(|(starts, arrow, ends)| Some(words::link(list(starts)?, arrow, list(ends)?)))
         .reduce(words::with_semicolon)
         .unwrap_or_else(|| trace::name(""))
 }

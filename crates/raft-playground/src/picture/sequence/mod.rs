@@ -1,21 +1,25 @@
 //! The sequence diagram, as shapes that both the page and the SVG writer emit.
 //!
-//! `selection` chooses the lifelines and items, and `abridging` shortens a long story. `rows` orders the items, and `canvas`
+//! `selection` chooses the lifelines and items, less what `hiding` removes, and `abridging` shortens a long story. `rows` orders the items, and `canvas`
 //! finds each row's place. `arrows`, `badges` and `notes` draw the rows with the words from `labels`, and `numbers` refers to the captions.
-//! `image` adds those captions to a saved picture.
+//! `states` draws what each lifeline holds, from `state_rows`. `image` adds the captions to a saved picture.
 
 mod abridging;
 mod arrows;
 mod badges;
 mod canvas;
+mod hiding;
 pub mod image;
 mod labels;
 mod notes;
 mod numbers;
 mod rows;
 mod selection;
+mod state_rows;
+mod states;
+mod walls;
 
-use playground_text::{Locale, sequence as words};
+use playground_text::{Locale, Text, sequence as words};
 
 use self::canvas::Canvas;
 use self::numbers::Numbers;
@@ -24,11 +28,19 @@ use self::selection::Selection;
 use super::Shape;
 use crate::layout::Rect;
 use crate::model::example::{Example, Stop};
+use crate::model::rules::rule_texts;
 use crate::model::sequence::{Sequence, Stamp};
+use crate::model::sequence_options::StopLook;
+use crate::model::table::Omissions;
 use crate::model::{Actor, Layers};
 
 /// The height of the row with the lifelines' heads.
 pub const HEADS_HEIGHT: f64 = 38.0;
+
+/// A story's rows move at most this much farther apart to fill their window.
+const SPACING_MAX: f64 = 72.0;
+/// In a window lower than this, the events need the room more than the states do, unless both fit.
+const HEIGHT_FOR_STATES: f64 = 340.0;
 
 /// What to draw.
 #[derive(Clone, Copy)]
@@ -37,6 +49,8 @@ pub struct Subject<'a> {
     pub example: Option<&'a Example>,
     /// How many of the example's captions have been reached.
     pub reached: usize,
+    /// The current caption's own look, which overrides the example's and the layers.
+    pub look: Option<&'a StopLook>,
     /// This many clients have a lifeline before they act, so that a growing diagram keeps its columns.
     pub clients_min: u64,
     pub layers: Layers,
@@ -100,16 +114,34 @@ impl<'a> Subject<'a> {
             .example
             .iter()
             .flat_map(|example| example.stops.iter().enumerate().take(self.reached));
+        let ends_earlier_diagram = |stop: &Stop| Some(stop.step) == self.sequence.break_step && self.has_broken();
         stops
-            .filter(|(_, stop)| !stop.is_end && steps.contains(&stop.step))
+            .filter(|(_, stop)| !stop.is_end && steps.contains(&stop.step) && !ends_earlier_diagram(stop))
             .collect()
+    }
+
+    /// Whether the diagram has begun anew since the story's start.
+    fn has_broken(&self) -> bool {
+        let from_step = self.example.and_then(|example| example.sequence.from_step);
+        self.sequence.break_step > from_step
     }
 
     fn first_step(&self) -> u64 {
         match self.sequence.items.first() {
             Some(first) if self.sequence.has_earlier => first.at().step,
-            _ => 0,
+            _ => self.sequence.break_step.unwrap_or(0),
         }
+    }
+
+    fn omissions(&self) -> Omissions {
+        let usual = self.example.map(|example| example.sequence.omissions);
+        self.look.and_then(|look| look.omissions).or(usual).unwrap_or_default()
+    }
+
+    /// The caption at the cursor.
+    fn current_stop(&self) -> Option<&'a Stop> {
+        let (_, stop) = self.stops().pop()?;
+        (stop.step == self.sequence.step).then_some(stop)
     }
 
     fn numbers_captions(&self) -> bool {
@@ -121,19 +153,45 @@ impl<'a> Subject<'a> {
 /// The lifelines are drawn on until the diagram, with its heads, fills a window of this height. If it is taller, they are drawn on until
 /// the window, scrolled to the end, cuts through no row.
 pub fn draw(subject: &Subject, width: f64, window_height: f64) -> Drawing {
-    let Selection {
-        lifelines,
-        items,
-        left_out,
-    } = Selection::of(subject);
-    let mut canvas = Canvas::new(*subject, lifelines, width);
+    let look = subject.look.filter(|look| !look.is_ring);
+    let layers = look.and_then(|look| look.layers).unwrap_or(subject.layers);
+    let subject = &Subject {
+        look,
+        layers,
+        ..*subject
+    };
+    let selection = Selection::of(subject);
+    let draw = |spacing, has_states, window_height| {
+        let canvas = Canvas::new(*subject, selection.lifelines.clone(), width, spacing, has_states);
+        draw_rows(subject, canvas, &selection, window_height)
+    };
+    let wants_states = subject.layers.has(Layers::STATES);
+    if subject.example.is_none() || window_height <= 0.0 {
+        return draw(0.0, wants_states, window_height);
+    }
+    // A figure has one height for all its steps, so a short step spreads out.
+    let height = |spacing, has_states| HEADS_HEIGHT + draw(spacing, has_states, 0.0).height;
+    let has_states = wants_states && (window_height >= HEIGHT_FOR_STATES || height(0.0, true) <= window_height);
+    let tight = height(0.0, has_states);
+    let spacing = if tight < window_height {
+        let growth = (height(SPACING_MAX, has_states) - tight).max(1.0);
+        (SPACING_MAX * (window_height - tight) / growth)
+            .min(SPACING_MAX)
+            .floor()
+    } else {
+        0.0
+    };
+    draw(spacing, has_states, window_height)
+}
+
+fn draw_rows(subject: &Subject, mut canvas: Canvas, selection: &Selection, window_height: f64) -> Drawing {
     if let Some(first) = subject.sequence.items.first().filter(|_| subject.sequence.has_earlier) {
-        canvas.remark(&words::earlier(), Some(Target::Earlier(first.at().event)));
+        canvas.remark(&[words::earlier()], Some(Target::Earlier(first.at().event)));
     }
     canvas.start();
     let mut numbers = Numbers::new(subject);
     let shows_waits = subject.layers.has(Layers::WAITS);
-    let mut rows = rows::rows(&items, subject.sequence.last_round(), shows_waits)
+    let mut rows = rows::rows(&selection.items, subject.sequence.last_round(), shows_waits)
         .into_iter()
         .peekable();
     while let Some(row) = rows.next() {
@@ -156,13 +214,32 @@ pub fn draw(subject: &Subject, width: f64, window_height: f64) -> Drawing {
             Row::Ended { messages, is_slow } => canvas.ended(&messages, is_slow),
         }
     }
-    let numbers = numbers.finish(&mut canvas);
-    let rules_off = &subject.sequence.rules_off;
-    let footer = [
-        (!rules_off.is_empty()).then(|| words::rules_off(rules_off.len() as u64, &rules_off.join(", "))),
-        (!left_out.is_empty()).then(|| words::left_out(left_out)),
-    ];
-    let footer = footer.into_iter().flatten().reduce(words::with_space);
-    let footer = if subject.layers.has(Layers::KEY) { footer } else { None };
-    canvas.finish(numbers, footer, window_height - HEADS_HEIGHT)
+    canvas.finish(
+        numbers,
+        &footer(subject, &selection.left_out),
+        window_height - HEADS_HEIGHT,
+    )
+}
+
+/// Says how this Raft differs from the paper's, and what is left out.
+fn footer(subject: &Subject, left_out: &[Text]) -> Vec<Text> {
+    if !subject.layers.has(Layers::KEY) {
+        return Vec::new();
+    }
+    let rules = match &subject.sequence.rules_off[..] {
+        [] => None,
+        // The rule would answer the question.
+        _ if subject.current_stop().is_some_and(|stop| stop.is_question) => None,
+        [only] => {
+            let [says, _] = rule_texts(*only);
+            Some(words::without_rule(says))
+        }
+        several => {
+            let ids: Vec<&str> = several.iter().map(|rule| rule.id()).collect();
+            Some(words::rules_off(ids.len() as u64, &ids.join(", ")))
+        }
+    };
+    let left_out = (!left_out.is_empty()).then(|| words::left_out(left_out.to_vec()));
+    let variant = subject.sequence.has_two_stage_elections.then(words::two_stages);
+    [variant, rules, left_out].into_iter().flatten().collect()
 }

@@ -44,6 +44,13 @@ impl<'a> Numbers<'a> {
         }
     }
 
+    /// Takes the number of the caption at the cursor, which goes beside the states.
+    pub(super) fn take_current(&mut self, step: u64) -> Option<usize> {
+        self.waiting
+            .pop_back_if(|(_, stop)| stop.step == step)
+            .map(|(nth, _)| nth + 1)
+    }
+
     pub(super) fn finish(mut self, canvas: &mut Canvas) -> Vec<Shape> {
         while let Some((nth, stop)) = self.waiting.pop_front() {
             self.add(nth, stop, canvas);
@@ -59,8 +66,7 @@ impl<'a> Numbers<'a> {
             .filter(|part| part.points.iter().all(|(_, at)| Some(at.step) > self.previous_step));
         let beside = new.next_back().or(own.last()).map(|part| part.y);
         let y = beside.unwrap_or_else(|| canvas.place_across(0.0).top + NUMBER_RADIUS + 2.0);
-        self.shapes
-            .extend(number(nth + 1, Point::new(MARGIN + NUMBER_RADIUS + 1.0, y)));
+        self.shapes.extend(number_in_margin(nth + 1, y));
         canvas.continue_below(y + NUMBER_RADIUS + 2.0);
         (self.previous_step, self.parts_before) = (Some(stop.step), canvas.parts.len());
     }
@@ -85,6 +91,10 @@ fn comes_before(stop: &Stop, row: &Row) -> bool {
             ends.all(|(end, _)| stop.step < end.step)
         }
     }
+}
+
+pub(super) fn number_in_margin(nth: usize, y: f64) -> [Shape; 2] {
+    number(nth, Point::new(MARGIN + NUMBER_RADIUS + 1.0, y))
 }
 
 pub(super) fn number(number: usize, center: Point) -> [Shape; 2] {

@@ -146,7 +146,7 @@ fn is_slow(message: &Message, slow_us: u64) -> bool {
 /// When links were cut, or something else went wrong with the whole cluster.
 fn faults(items: &[Item]) -> Vec<Stamp> {
     let fault = |item: &Item| match item {
-        Item::Band(band) => matches!(band.kind, BandKind::Cut(_) | BandKind::Fault(_)).then_some(band.at),
+        Item::Band(band) => band.kind.is_fault().then_some(band.at),
         Item::Sent(_) | Item::Change(_) => None,
     };
     items.iter().filter_map(fault).collect()

@@ -4,13 +4,16 @@ use playground_text::{Text, sequence as words, trace};
 
 use super::Subject;
 use super::abridging::abridged;
-use crate::model::sequence::{Badge, Band, BandKind, Change, Item, Message, Sequence, Stamp, Standing};
+use super::hiding::{Hidden, shows_badge};
+use crate::model::sequence::{Badge, Band, BandKind, Change, Item, Message, Sequence, Stamp};
 use crate::model::sequence_options::Note;
 use crate::model::{Actor, Layers, MessageKind};
-use crate::view::layers::layer_of;
 
 /// Beyond the [`Stamp::nth`] of anything that has happened.
 const AFTER_ALL: u64 = u64::MAX / 2;
+
+/// Nobody would read a longer list of the kinds of messages that are left out.
+const NAMED_KINDS_MAX: usize = 3;
 
 pub(super) struct Selection {
     /// From left to right.
@@ -24,26 +27,34 @@ impl Selection {
     pub(super) fn of(subject: &Subject) -> Selection {
         let Subject { sequence, layers, .. } = *subject;
         let everybody = everybody(subject);
-        let chosen = subject
-            .example
-            .map(|example| &example.sequence.lifelines)
-            .filter(|chosen| !chosen.is_empty());
+        let usual = subject.example.map(|example| &example.sequence.lifelines);
+        let chosen = subject.look.and_then(|look| look.lifelines.as_ref()).or(usual);
+        let chosen = chosen.filter(|chosen| !chosen.is_empty());
         let mut lifelines = chosen.unwrap_or(&everybody).clone();
+        if chosen.is_none() {
+            lifelines.retain(|actor| {
+                !actor
+                    .server()
+                    .is_some_and(|server| subject.omissions().hides_row(server))
+            });
+        }
         // Without its requests, a client's lifeline would be empty.
         lifelines
             .retain(|&actor| layers.shows_actor(actor) && (actor.server().is_some() || layers.has(Layers::REQUESTS)));
 
         let has_ends = |message: &Message| lifelines.contains(&message.from) && lifelines.contains(&message.to);
-        let mut hidden_layers = Vec::new();
         let mut items = Vec::new();
+        let mut hidden = Hidden::default();
         for item in sequence.items.iter().cloned().chain(notes(subject)) {
             match item {
                 Item::Sent(messages) if messages[0].from == Actor::Operator && !has_ends(&messages[0]) => {
                     items.extend(as_band(&messages[0]));
                 }
+                Item::Sent(messages) if messages[0].to == Actor::Operator && !has_ends(&messages[0]) => {
+                    items.extend(lifelines.contains(&messages[0].from).then(|| as_badge(&messages[0])));
+                }
                 Item::Sent(mut messages) => {
                     let key = messages[0].sent.nth;
-                    let layer = layer_of(messages[0].content.kind);
                     messages.retain(has_ends);
                     if messages
                         .iter()
@@ -51,63 +62,40 @@ impl Selection {
                     {
                         continue;
                     }
-                    if layers.has(layer) || messages.iter().any(|message| explains(message, key, subject)) {
-                        items.push(Item::Sent(messages));
-                    } else {
-                        hidden_layers.push(layer);
-                    }
+                    messages.retain(|message| !hidden.takes(message, key, subject));
+                    items.extend((!messages.is_empty()).then_some(Item::Sent(messages)));
                 }
                 Item::Change(change) if !lifelines.contains(&change.actor) => {}
                 Item::Change(mut change) => {
-                    change
-                        .badge
-                        .take_if(|badge| !shows_badge(layers, badge, change.standing));
+                    if !shows_badge(subject, &change) {
+                        change.badge = None;
+                    }
                     items.extend((change.badge.is_some() || change.standing.is_some()).then_some(Item::Change(change)));
                 }
                 Item::Band(ref band)
                     if matches!(band.kind, BandKind::Cut(_) | BandKind::Healed(_)) && !layers.has(Layers::LINKS) =>
                 {
-                    hidden_layers.push(Layers::LINKS);
+                    hidden.layers.push(Layers::LINKS);
                 }
-                Item::Band(_) => items.push(item),
+                Item::Band(mut band) => {
+                    if let BandKind::Cut(links) | BandKind::Healed(links) = &mut band.kind {
+                        *links = links_between(links, &lifelines);
+                        if links.is_empty() {
+                            continue;
+                        }
+                    }
+                    items.push(Item::Band(band));
+                }
             }
         }
         items.sort_by_key(Item::at);
         if subject.example.is_some() {
             let steps: Vec<u64> = subject.stops().iter().map(|(_, stop)| stop.step).collect();
+            keep_first_violation(&mut items);
             items = abridged(&items, &steps);
         }
 
-        let kinds = [
-            (Layers::ELECTIONS, words::elections()),
-            (Layers::ENTRIES, words::entries()),
-            (Layers::REPLIES, words::replies()),
-            (Layers::REQUESTS, words::requests()),
-            (Layers::HEARTBEATS, words::heartbeats()),
-            (Layers::LINKS, words::cut_links()),
-        ];
-        let shown_layers: Vec<Layers> = items
-            .iter()
-            .flat_map(Item::messages)
-            .map(|message| layer_of(message.content.kind))
-            .collect();
-        let absent = everybody
-            .iter()
-            .filter(|&&actor| actor != Actor::Operator && !lifelines.contains(&actor));
-        let mut left_out: Vec<Text> = absent.filter_map(|actor| actor.name()).collect();
-        left_out.extend(sequence.has_workload.then(words::automatic_clients));
-        left_out.extend(
-            kinds
-                .into_iter()
-                .filter(|(layer, _)| hidden_layers.contains(layer))
-                .map(|(layer, name)| {
-                    if shown_layers.contains(&layer) {
-                        words::other(name)
-                    } else {
-                        name
-                    }
-                }),
-        );
+        let mut messages = hidden.names(&items);
         let first = sequence.items.first().map(Item::at).unwrap_or_default();
         let is_heartbeat = |item: &&Item| {
             item.messages()
@@ -116,14 +104,20 @@ impl Selection {
         };
         let shown_heartbeats = items.iter().filter(is_heartbeat).count() as u64;
         if sequence.last_round().heartbeats > first.heartbeats + shown_heartbeats
-            && !hidden_layers.contains(&Layers::HEARTBEATS)
+            && !hidden.layers.contains(&Layers::HEARTBEATS)
         {
-            left_out.push(words::routine_heartbeats());
+            messages.push(words::routine_heartbeats());
         }
         let hides_retries = items.iter().filter_map(Item::fold).any(|fold| fold.has_retries);
         if sequence.last_round().repeats > first.repeats || hides_retries {
-            left_out.push(words::repeats());
+            messages.push(words::repeats());
         }
+        if messages.len() > NAMED_KINDS_MAX {
+            messages = vec![words::other_messages()];
+        }
+        let mut left_out = absent(subject, &everybody, &lifelines);
+        left_out.extend(sequence.has_workload.then(words::automatic_clients));
+        left_out.extend(messages);
         Selection {
             lifelines,
             items,
@@ -132,29 +126,65 @@ impl Selection {
     }
 }
 
-/// Whether a heartbeat or a rejection stays although its layer is hidden, because a new role, a new term or a repair of a log would
-/// have no visible cause without it. `key` is the [`Stamp::nth`] of its item.
-fn explains(message: &Message, key: u64, subject: &Subject) -> bool {
-    let Subject { sequence, layers, .. } = *subject;
-    let is_reaction = |at: Stamp| message.end.is_some_and(|(end, _)| end.step == at.step);
-    let is_shown_reaction = |item: &Item| match item {
-        Item::Change(change) => {
-            let is_shown = |badge| shows_badge(layers, badge, change.standing);
-            let is_new_role_or_term = change.standing.is_some() && change.badge.as_ref().is_some_and(is_shown);
-            is_new_role_or_term && change.actor == message.to && is_reaction(change.at)
-        }
-        Item::Sent(messages) => {
-            let reply = &messages[0];
-            let is_rejection = reply.content.kind == MessageKind::Rejected && !reply.is_routine;
-            is_rejection && layers.has(Layers::ENTRIES) && reply.from == message.to && reply.request == Some(key)
-        }
-        Item::Band(_) => false,
-    };
-    match message.content.kind {
-        MessageKind::Rejected if layers.has(Layers::ENTRIES) => true,
-        MessageKind::Heartbeat | MessageKind::Rejected => sequence.items.iter().any(is_shown_reaction),
-        _ => false,
+/// The links whose two ends have lifelines.
+pub(super) fn links_between(links: &[(u64, u64)], lifelines: &[Actor]) -> Vec<(u64, u64)> {
+    let is_shown = |server| lifelines.contains(&Actor::Server(server));
+    links
+        .iter()
+        .copied()
+        .filter(|&(from, to)| is_shown(from) && is_shown(to))
+        .collect()
+}
+
+/// In a story, the later violations follow from the first.
+fn keep_first_violation(items: &mut Vec<Item>) {
+    let mut has_one = false;
+    items.retain(|item| match item {
+        Item::Change(Change {
+            badge: Some(Badge::Violation(_)),
+            ..
+        })
+        | Item::Band(Band {
+            kind: BandKind::Violation(_),
+            ..
+        }) => !std::mem::replace(&mut has_one, true),
+        _ => true,
+    });
+}
+
+/// Names the servers that exist and the clients that act, but have no lifelines.
+fn absent(subject: &Subject, everybody: &[Actor], lifelines: &[Actor]) -> Vec<Text> {
+    let is_absent = |actor: &Actor| !lifelines.contains(actor);
+    let is_client = |actor: &Actor| matches!(actor, Actor::Client(_));
+    let sequence = subject.sequence;
+    let count = sequence
+        .after
+        .as_ref()
+        .map_or(u64::MAX, |states| states.servers.len() as u64);
+    let servers = everybody
+        .iter()
+        .copied()
+        .filter(|actor| actor.server().is_some_and(|server| server <= count));
+    let mut names: Vec<Text> = servers.filter(is_absent).filter_map(Actor::name).collect();
+    let mut ends = sequence.messages().flat_map(|message| [message.from, message.to]);
+    if ends.any(|actor| is_client(&actor) && is_absent(&actor)) {
+        names.push(if lifelines.iter().any(is_client) {
+            words::other(words::clients())
+        } else {
+            words::clients()
+        });
     }
+    names
+}
+
+/// A refusal of the operator's request, in a diagram without its arrow.
+fn as_badge(refusal: &Message) -> Item {
+    Item::Change(Change {
+        at: refusal.sent,
+        actor: refusal.from,
+        standing: None,
+        badge: refusal.content.subject.clone().map(Badge::Fault),
+    })
 }
 
 /// The operator's request, in a diagram without its arrow.
@@ -246,13 +276,4 @@ fn note_item(note: &Note, nth: u64, sequence: &Sequence) -> Item {
             Badge::Note(text)
         }),
     })
-}
-
-fn shows_badge(layers: Layers, badge: &Badge, standing: Option<Standing>) -> bool {
-    match badge {
-        Badge::Term => layers.has(Layers::TERMS) && standing.is_some_and(|standing| standing.term > 0),
-        Badge::Role(_) => standing.is_some_and(|standing| layers.shows_title(standing.role)),
-        Badge::Fact(_, layer) => layers.has(*layer),
-        Badge::Fault(_) | Badge::Violation(_) | Badge::Note(_) | Badge::Conditional(_) => true,
-    }
 }

@@ -2,14 +2,15 @@
 
 use std::collections::{HashMap, HashSet};
 
-use playground_text::{Text, sequence as words};
+use playground_text::{Text, sequence as words, story};
 use raft_core::session::{ClientId, Serial};
-use raft_core::{EntriesRejection, Index, NodeId, Payload, Reason};
-use raft_sim::{Command, Event, EventKind, MessageId, Server, Timeline, World};
+use raft_core::{EntriesRejection, IgnoreReason, Index, Log, NodeId, Payload, Reason, Seq};
+use raft_sim::{Command, Event, EventKind, MessageId, Server, Timeline, World, kv};
 
 use super::messages::{self, entries_of};
 use super::recorder::Recorder;
 use crate::explain::flight;
+use crate::model::cluster::Switch;
 use crate::model::sequence::{Badge, BandKind, Fate, Standing};
 use crate::model::{Actor, Layers, Role, label, property};
 
@@ -25,6 +26,10 @@ pub(super) struct Listener {
     refusals: HashMap<(u64, u64), Text>,
     /// The followers that have rejected entries because of their logs. Each one's log is shown when it next changes.
     in_repair: HashSet<u64>,
+    /// Each server's log when it last changed, to name the entries that it deletes.
+    logs: HashMap<u64, Log<kv::Command>>,
+    /// The entries on their way to a server's disk.
+    writes: Vec<(u64, Seq, Text)>,
     /// The last request that each client has sent.
     asked: HashMap<ClientId, Serial>,
     /// A client ignores an outdated answer without an event, so only its time tells that it has arrived.
@@ -45,7 +50,13 @@ impl Listener {
             commits: world.servers().iter().filter_map(commit).collect(),
             refusals: HashMap::new(),
             in_repair: HashSet::new(),
-            asked: HashMap::new(),
+            logs: world
+                .servers()
+                .iter()
+                .map(|server| (server.id().0, server.log().clone()))
+                .collect(),
+            writes: Vec::new(),
+            asked: world.calls().map(|(client, serial, _)| (client, serial)).collect(),
             answers: Vec::new(),
             held: HashMap::new(),
             read_step: None,
@@ -60,7 +71,7 @@ impl Listener {
         match (&event.kind, event.server) {
             (EventKind::Commanded(command), _) => {
                 self.operator_step = Some(event.step);
-                self.observe_command(world, command);
+                self.observe_command(timeline, world, command);
             }
             (EventKind::Duplicated { message, of }, _) => self.recorder.duplicate(message.0, of.0),
             (EventKind::Delivered { message, .. } | EventKind::RequestDelivered { message, .. }, _) => {
@@ -130,6 +141,10 @@ impl Listener {
             EventKind::Duplicated { message, of } if self.answers.iter().any(|(id, _)| *id == of) => {
                 self.await_answer(world, message);
             }
+            EventKind::ClientTimedOut { client, .. } if self.recorder.is_story() && timeline.is_own(client) => {
+                self.recorder
+                    .change_client(client.0, Badge::Routine(words::times_out(), Layers::TIMEOUTS));
+            }
             EventKind::RequestLost { message, .. } => {
                 let is_down = event.server.is_some_and(|server| {
                     self.recorder
@@ -148,26 +163,49 @@ impl Listener {
         self.answers.extend(flying.map(|flying| (id, flying.arrives_at.0)));
     }
 
-    fn observe_command(&mut self, world: &World, command: &Command) {
+    fn observe_command(&mut self, timeline: &Timeline, world: &World, command: &Command) {
         let mut fault = |server: &NodeId, text| self.recorder.change(server.0, None, Badge::Fault(text));
         match command {
             Command::StallDisk { server } => fault(server, words::disk_stalls()),
             Command::EraseDisk { server } => fault(server, words::disk_erased()),
-            Command::SetClock { server, .. } => fault(server, words::clock_jumps()),
+            Command::SetClock {
+                server,
+                by_us: by_us @ ..0,
+            } => fault(server, words::clock_jumps_back(by_us.unsigned_abs())),
+            Command::SetClock { server, by_us } => fault(server, words::clock_jumps_ahead(by_us.unsigned_abs())),
+            Command::SetDisk {
+                server: Some(server),
+                disk,
+            } => self.fact(server.0, words::disk_takes(disk.write_us_max), Layers::DISKS),
+            Command::SetSettings(settings) => {
+                let before = timeline.settings_before(settings);
+                for switch in Switch::ALL
+                    .into_iter()
+                    .filter(|switch| switch.is_on(before) != switch.is_on(settings))
+                {
+                    let text = if switch.is_on(settings) {
+                        story::option_on
+                    } else {
+                        story::option_off
+                    };
+                    self.recorder.band(BandKind::Other(text(switch.name())));
+                }
+            }
             Command::SetDrift { server, ppm: 1.. } => self.fact(server.0, words::clock_is_fast(), Layers::DETAILS),
             Command::SetDrift { server, ppm: ..=-1 } => self.fact(server.0, words::clock_is_slow(), Layers::DETAILS),
             Command::UnstallDisk { server } => self.fact(server.0, words::disk_works(), Layers::NONE),
             Command::Delay { message, .. } => self.recorder.delay(message.0),
             Command::Cut { from, to } => self.recorder.band(BandKind::Cut(vec![(from.0, to.0)])),
             Command::Heal { from, to } => self.recorder.band(BandKind::Healed(vec![(from.0, to.0)])),
-            Command::Partition { groups } => self
-                .recorder
-                .band(BandKind::Fault(words::partition(label::groups(groups, " | ")))),
-            Command::HealAll => self.recorder.band(BandKind::Other(words::all_healed())),
+            Command::Partition { groups } => self.recorder.band(BandKind::Network(
+                words::partition(label::groups(groups, " | ")),
+                cuts(world),
+            )),
+            Command::HealAll => self.recorder.band(BandKind::Network(words::all_healed(), Vec::new())),
             Command::SetRule { rule, on: true } => self.recorder.band(BandKind::Other(words::rule_on(rule.id()))),
             Command::SetRule { rule, on: false } => self.recorder.band(BandKind::Fault(words::rule_off(rule.id()))),
             _ => {
-                if let Some(request) = label::request_to_leader(command) {
+                if let Some(request) = messages::wish(command) {
                     self.observe_request(world, command, request);
                 }
             }
@@ -227,10 +265,30 @@ impl Listener {
                 );
             }
             EventKind::WriteFailed { .. } => fault(None, words::write_fails()),
-            EventKind::Paused => fault(None, words::paused()),
+            EventKind::Paused => self.recorder.change(server, None, Badge::Pauses),
             // A client's refusal is an answer.
-            EventKind::Refused { .. } if self.operator_step == Some(event.step) => fault(None, words::refuses()),
-            EventKind::Resumed => self.fact(server, words::resumes(), Layers::NONE),
+            EventKind::Refused { why } if self.operator_step == Some(event.step) => {
+                self.recorder
+                    .hand_over((Actor::Server(server), Actor::Operator), messages::refusal(why));
+            }
+            EventKind::WriteIssued {
+                seq,
+                entries: Some((first, last)),
+            } => {
+                self.logs.insert(server, whole.log().clone());
+                if self.recorder.is_story() && !are_no_ops(whole, first.0, last.0) {
+                    self.writes
+                        .push((server, seq, entries_of(world, server, first.0, last.0)));
+                }
+            }
+            EventKind::WriteDurable { seq } => {
+                let is_done = |write: &mut (u64, Seq, Text)| write.0 == server && write.1 <= seq;
+                for (.., entries) in self.writes.extract_if(.., is_done) {
+                    self.recorder
+                        .change(server, None, Badge::Fact(words::on_disk(entries), Layers::DISKS));
+                }
+            }
+            EventKind::Resumed => self.recorder.change(server, None, Badge::Resumes),
             EventKind::Started { term } => {
                 let badge = if self.recorder.standing(server).is_some() {
                     Badge::Fact(words::restarts(), Layers::NONE)
@@ -243,6 +301,8 @@ impl Listener {
                 };
                 self.commits
                     .insert(server, whole.node().map_or(0, |node| node.commit_index().0));
+                self.logs.insert(server, whole.log().clone());
+                self.writes.retain(|(writer, ..)| *writer != server);
                 self.recorder.change(server, Some(follower), badge);
             }
             EventKind::Because(reason) => self.observe_reason(world, whole, event.step, reason),
@@ -252,13 +312,29 @@ impl Listener {
 
     fn observe_reason(&mut self, world: &World, whole: &Server, step: u64, reason: Reason) {
         let server = whole.id().0;
+        let was_asking = self
+            .recorder
+            .standing(server)
+            .is_some_and(|standing| standing.role == Role::PreCandidate);
+        let is_timeout = !was_asking
+            && matches!(
+                reason,
+                Reason::ElectionTimedOut { .. } | Reason::ElectionDelayEnded { .. } | Reason::PreVoteBegan { .. }
+            );
+        if is_timeout && self.recorder.is_story() {
+            self.recorder
+                .change(server, None, Badge::Routine(words::timer_runs_out(), Layers::TIMEOUTS));
+        }
         let mut become_current = |why| self.recorder.set_standing(server, standing(whole), why);
         match reason {
             Reason::ElectionTimedOut { .. }
             | Reason::ElectionDelayEnded { .. }
             | Reason::PreVoteBegan { .. }
-            | Reason::Elected { .. }
             | Reason::LeaderHeard { .. } => become_current(None),
+            // In joint consensus, these are only one group's votes.
+            Reason::Elected { votes, .. } => {
+                become_current((!whole.configuration().is_joint()).then(|| words::votes(votes)));
+            }
             Reason::HigherTerm { from, .. } => become_current(Some(words::term_from(from.0))),
             Reason::QuorumLost { .. } => become_current(Some(words::no_majority())),
             Reason::Removed { .. } => become_current(Some(words::no_voter())),
@@ -278,13 +354,24 @@ impl Listener {
             Reason::EntriesAccepted {
                 truncated: count @ 1.., ..
             } => {
-                self.recorder
-                    .change(server, None, Badge::Fault(words::overwrites(count)));
+                if let Some(entries) = self.deleted(world, whole, count) {
+                    self.recorder
+                        .change(server, None, Badge::Fault(words::deletes(entries)));
+                    self.recorder.change(server, None, Badge::Log(log_of(whole)));
+                }
                 self.in_repair.remove(&server);
-                self.fact(server, log_of(whole), Layers::LOGS);
             }
             Reason::EntriesAccepted { appended: 1.., .. } if self.in_repair.remove(&server) => {
-                self.fact(server, log_of(whole), Layers::LOGS);
+                self.recorder.change(server, None, Badge::Log(log_of(whole)));
+            }
+            Reason::Ignored { by, .. } => {
+                let why = match by {
+                    IgnoreReason::LeaderAlive { .. } => words::has_a_leader(),
+                    IgnoreReason::UnknownServer => words::not_a_member(),
+                    _ => return,
+                };
+                self.recorder
+                    .change(server, None, Badge::Routine(words::ignores(why), Layers::ELECTIONS));
             }
             Reason::WentBack { to, next_index } => {
                 self.fact(server, words::next_index(to.0, next_index.0), Layers::PROGRESS);
@@ -303,7 +390,11 @@ impl Listener {
                     true => words::commits(entries),
                     false => words::commits_with(entries, servers, configuration.voters().len() as u64),
                 };
-                self.fact(server, text, Layers::COMMITS);
+                let badge = match are_no_ops(whole, first, index.0) {
+                    true => Badge::NoOpCommit(text),
+                    false => Badge::Fact(text, Layers::COMMITS),
+                };
+                self.recorder.change(server, None, badge);
             }
             Reason::CommitLearned { index, .. } => {
                 let first = self.advance_commit(server, index);
@@ -317,7 +408,7 @@ impl Listener {
                     self.fact(
                         server,
                         words::applies(entries_of(world, server, first, index.0)),
-                        Layers::COMMITS,
+                        Layers::APPLYING,
                     );
                 }
             }
@@ -330,7 +421,13 @@ impl Listener {
             }
             Reason::SnapshotInstalled { last, .. } => {
                 self.advance_commit(server, last.index);
-                self.fact(server, words::installs_snapshot(), Layers::EFFECTS);
+                self.fact(server, words::installs_snapshot(), Layers::ENTRIES);
+                let old_last = self.logs.get(&server).map_or(0, |log| log.last_index().0);
+                if let Some(entries) = self.deleted(world, whole, old_last.saturating_sub(last.index.0)) {
+                    self.recorder
+                        .change(server, None, Badge::Fault(words::deletes(entries)));
+                }
+                self.logs.insert(server, whole.log().clone());
             }
             Reason::Compacted { last, .. } => self.fact(server, words::compacts(last.index.0), Layers::LOGS),
             Reason::TransferAbandoned { .. } => self.fact(server, words::gives_up_transfer(), Layers::NONE),
@@ -340,13 +437,23 @@ impl Listener {
             }
             Reason::ReadAsks { .. } if world.config().workload.is_none() => self.read_step = Some(step),
             Reason::ReadConfirmed { .. } if world.config().workload.is_none() => {
-                self.fact(server, words::confirmed(), Layers::REQUESTS);
+                self.fact(server, words::confirmed(), Layers::HEARTBEATS);
             }
             Reason::EntriesAccepted { appended: 1.., .. } | Reason::FollowerLostEntries { .. } => {
                 self.recorder.arrival_matters(server);
             }
             _ => {}
         }
+    }
+
+    /// Names those of a server's last `count` entries that it has truncated and not appended again.
+    fn deleted(&self, world: &World, server: &Server, count: u64) -> Option<Text> {
+        let old = self.logs.get(&server.id().0)?;
+        let last = old.last_index().0;
+        let mut truncated = (last.saturating_sub(count) + 1..=last).map(Index);
+        let first = truncated.find(|&index| old.get(index) != server.log().get(index))?;
+        let entries: Vec<_> = old.iter_from(first).map(|(_, entry)| entry).collect();
+        messages::entries(world, first.0, &entries)
     }
 
     /// Returns the first index that is newly committed.
@@ -358,6 +465,18 @@ impl Listener {
     fn fact(&mut self, server: u64, text: Text, layer: Layers) {
         self.recorder.change(server, None, Badge::Fact(text, layer));
     }
+}
+
+/// The directions of links that are cut, as sender and receiver.
+pub(super) fn cuts(world: &World) -> Vec<(u64, u64)> {
+    let ids = || world.servers().iter().map(Server::id);
+    let links = ids().flat_map(|from| ids().map(move |to| (from, to)));
+    let cuts = links.filter(|&(from, to)| from != to && world.network().is_cut(from, to));
+    cuts.map(|(from, to)| (from.0, to.0)).collect()
+}
+
+fn are_no_ops(server: &Server, first: u64, last: u64) -> bool {
+    (first..=last).all(|index| server.log().get(Index(index)).is_some_and(messages::is_no_op))
 }
 
 fn standing(server: &Server) -> Standing {

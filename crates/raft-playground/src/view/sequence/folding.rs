@@ -1,8 +1,8 @@
 //! Folds a run of elections that nobody wins into one line. The first and the last of them stay.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
-use playground_text::sequence as words;
+use playground_text::{Text, sequence as words, story};
 
 use crate::model::sequence::{Badge, Change, Fold, Item, Standing};
 use crate::model::{MessageKind, Role};
@@ -39,9 +39,14 @@ pub(super) fn can_be_folded(item: &Item) -> bool {
     match item {
         Item::Sent(messages) => match messages[0].content.kind {
             M::VoteRequest | M::VoteGranted | M::VoteDenied => true,
-            M::PreVoteRequest | M::PreVoteGranted | M::PreVoteDenied | M::RequestRejected => true,
+            M::PreVoteRequest | M::PreVoteGranted | M::PreVoteDenied => true,
+            M::RequestRejected => messages[0].content.asks_to_retry,
             _ => messages[0].content.is_retry,
         },
+        Item::Change(Change {
+            badge: Some(Badge::Routine(..)),
+            ..
+        }) => true,
         Item::Change(Change { standing, badge, .. }) => {
             matches!(badge, Some(Badge::Role(_) | Badge::Term))
                 && standing.is_some_and(|standing| standing.role != Role::Leader)
@@ -69,7 +74,7 @@ fn fold(mut run: Vec<Item>, won_term: Option<u64>) -> Vec<Item> {
     };
     let hidden = &run[start..end];
     let fold = Fold {
-        text: words::failed_elections(rest.len() as u64 - 1, last_term),
+        text: words::failed_elections(candidates(hidden), rest.len() as u64 - 1, last_term),
         has_retries: hidden
             .iter()
             .flat_map(Item::messages)
@@ -81,7 +86,17 @@ fn fold(mut run: Vec<Item>, won_term: Option<u64>) -> Vec<Item> {
     run
 }
 
-/// The index of each term's first candidate, and that term.
+fn candidates(items: &[Item]) -> Vec<Text> {
+    let standings = items.iter().filter_map(|item| match item {
+        Item::Change(change) => change.new_standing(),
+        _ => None,
+    });
+    let campaigns = standings.filter(|(_, standing)| standing.role == Role::Candidate);
+    let servers: BTreeSet<u64> = campaigns.map(|(server, _)| server).collect();
+    servers.into_iter().map(story::server).collect()
+}
+
+/// The index at which each term's first campaign begins, and that term.
 fn elections(run: &[Item]) -> Vec<(usize, u64)> {
     let mut elections: Vec<(usize, u64)> = Vec::new();
     for (index, item) in run.iter().enumerate() {
@@ -94,7 +109,19 @@ fn elections(run: &[Item]) -> Vec<(usize, u64)> {
         }) = *item
             && elections.last().is_none_or(|&(_, last)| last < term)
         {
-            elections.push((index, term));
+            let is_timeout = |item: &Item| {
+                matches!(
+                    item,
+                    Item::Change(Change {
+                        badge: Some(Badge::Routine(..)),
+                        ..
+                    })
+                )
+            };
+            let has_timeout = run[..index]
+                .last()
+                .is_some_and(|last| is_timeout(last) && last.at().step == item.at().step);
+            elections.push((index - usize::from(has_timeout), term));
         }
     }
     elections

@@ -1,15 +1,17 @@
 //! What the simulation's messages say, as far as a sequence diagram tells it.
 
-use playground_text::{Text, messages, sequence as words, trace};
-use raft_core::{Body, EntriesRejection, Entry, Index, Message, Payload, Position, ReadMode, VoteDenial};
-use raft_sim::{Operation, RetryReason, World, kv};
+use playground_text::{Text, messages, sequence as words, story, trace};
+use raft_core::{Body, Change, EntriesRejection, Entry, Index, Message, Payload, Position, ReadMode, VoteDenial};
+use raft_sim::{Command, Operation, RetryReason, World, kv};
 
 use crate::explain::flight;
 use crate::model::sequence::Content;
 use crate::model::{MessageKind, label};
+use crate::view::queries::has_initial_logs;
+use crate::view::tails::member_change;
 
 /// More entries than this are given by their indexes.
-const NAMED_ENTRIES_MAX: usize = 2;
+const NAMED_ENTRIES_MAX: usize = 3;
 
 /// `refusal` is the reason that the sender has given, if the message is one.
 pub(super) fn content(world: &World, message: &Message<kv::Command>, refusal: Option<Text>) -> Content {
@@ -29,7 +31,9 @@ pub(super) fn content(world: &World, message: &Message<kv::Command>, refusal: Op
             ..at(*last)
         },
         Body::AppendEntries(request) => Content {
+            is_no_op: !request.entries.is_empty() && request.entries.iter().all(is_no_op),
             subject: entries(
+                world,
                 request.previous.index.0 + 1,
                 &request.entries.iter().collect::<Vec<_>>(),
             ),
@@ -39,6 +43,7 @@ pub(super) fn content(world: &World, message: &Message<kv::Command>, refusal: Op
         },
         Body::AppendEntriesReply { match_index, .. } => Content {
             subject: (match_index.0 > 0).then(|| words::has(entry_at(world, message.from.0, *match_index))),
+            is_no_op: world.entry(message.from, *match_index).is_some_and(is_no_op),
             index: Some(match_index.0),
             ..plain
         },
@@ -67,6 +72,22 @@ pub(super) fn content(world: &World, message: &Message<kv::Command>, refusal: Op
             ..plain
         },
         Body::TimeoutNow => plain,
+    }
+}
+
+/// What the operator asks for. A story's line has room for the learners too.
+pub(super) fn wish(command: &Command) -> Option<Text> {
+    match command {
+        Command::ChangeMembers {
+            change: Change::Replace(members),
+        }
+        | Command::ChangeMembersAt {
+            change: Change::Replace(members),
+            ..
+        } => Some(words::set_voters(
+            members.voters().iter().map(|id| story::server(id.0)).collect(),
+        )),
+        _ => label::request_to_leader(command),
     }
 }
 
@@ -112,10 +133,25 @@ pub(super) fn answer(operation: Option<&Operation>, result: &Result<kv::Answer, 
     };
     Content {
         subject: Some(subject),
+        asks_to_retry: result.is_err(),
         ..Content::of_kind(match result {
             Err(_) | Ok(kv::Answer::NotAsExpected) => MessageKind::RequestRejected,
             Ok(_) => MessageKind::Answer,
         })
+    }
+}
+
+/// A server's refusal of the operator's request.
+pub(super) fn refusal(why: raft_core::Refusal) -> Content {
+    let reason = match why {
+        raft_core::Refusal::NotLeader { leader: Some(leader) } => Some(words::try_at(leader.0)),
+        raft_core::Refusal::NotLeader { leader: None } => Some(words::not_the_leader()),
+        raft_core::Refusal::ChangeUnderWay { .. } => Some(words::change_under_way()),
+        _ => None,
+    };
+    Content {
+        subject: Some(reason.into_iter().fold(words::refuses(), words::with_colon)),
+        ..Content::of_kind(MessageKind::RequestRejected)
     }
 }
 
@@ -143,7 +179,7 @@ pub(super) fn entries_of(world: &World, server: u64, first: u64, last: u64) -> T
     let found = (first..=last).map(|index| world.entry(raft_core::NodeId(server), Index(index)));
     let found = is_few.then(|| found.collect::<Option<Vec<_>>>()).flatten();
     found
-        .and_then(|found| entries(first, &found))
+        .and_then(|found| entries(world, first, &found))
         .unwrap_or_else(|| by_index(first, last))
 }
 
@@ -151,20 +187,23 @@ fn entry_at(world: &World, server: u64, index: Index) -> Text {
     entries_of(world, server, index.0, index.0)
 }
 
-fn entries(first: u64, entries: &[&Entry<kv::Command>]) -> Option<Text> {
-    let name = |entry: &&Entry<kv::Command>| match &entry.payload {
+pub(super) fn is_no_op(entry: &Entry<kv::Command>) -> bool {
+    matches!(entry.payload, Payload::NoOp)
+}
+
+/// Names the entries that begin at an index.
+pub(super) fn entries(world: &World, first: u64, entries: &[&Entry<kv::Command>]) -> Option<Text> {
+    let name = |(index, entry): (u64, &&Entry<kv::Command>)| match &entry.payload {
         Payload::NoOp => words::no_op(),
+        Payload::Command(_) if has_initial_logs(world) => words::entry(index),
         Payload::Command(_) => trace::name(&label::entry(entry)),
-        Payload::Configuration(members) if members.is_joint() => words::joint_configuration(),
-        Payload::Configuration(_) => words::new_configuration(),
+        Payload::Configuration(_) => words::in_quotes(member_change(world, Index(index), entry).text()),
     };
-    let is_write = |entry: &&Entry<kv::Command>| matches!(entry.payload, Payload::Command(_));
-    match entries {
-        [] => None,
-        [only] => Some(name(only)),
-        [one, other] if is_write(one) || is_write(other) => Some(words::with_comma(name(one), name(other))),
-        _ => Some(by_index(first, first + entries.len() as u64 - 1)),
+    let have_names = entries.len() <= NAMED_ENTRIES_MAX && !has_initial_logs(world);
+    if entries.len() > 1 && (!have_names || entries.iter().copied().all(is_no_op)) {
+        return Some(by_index(first, first + entries.len() as u64 - 1));
     }
+    (first..).zip(entries).map(name).reduce(words::with_comma)
 }
 
 fn by_index(first: u64, last: u64) -> Text {

@@ -4,14 +4,17 @@ mod events;
 mod folding;
 mod messages;
 mod recorder;
+mod states;
 
-use raft_core::{Instant, Rule};
-use raft_sim::{Command, Cursor, EventId, MilestoneKind, Moment, Recording, Server, Timeline};
+use raft_core::{ElectionStyle, Instant, Rule};
+use raft_sim::{Command, Cursor, EventId, MilestoneKind, Moment, Recording, Timeline, World};
 
-use self::events::{Listener, log_of};
+use self::events::{Listener, cuts, log_of};
 use self::recorder::READ_ITEMS_MAX;
 pub(crate) use self::recorder::{Recorder, is_reply};
+use self::states::{counts, states};
 use crate::model::sequence::{Plot, Sequence};
+use crate::model::states::States;
 
 /// A diagram reaches back at most this many milestones, such as elections and commits, and this many items.
 pub(crate) const MILESTONES_MAX: usize = 60;
@@ -29,16 +32,26 @@ pub(crate) struct SequenceView {
     replay: Option<Replay>,
     /// The selected event and its causes.
     causes: (u64, Vec<u64>),
+    /// The states at the diagram's end. They stay while the cursor visits a selected message.
+    after: Option<States>,
 }
 
 #[derive(Debug)]
 struct Replay {
     cursor: Cursor,
     listener: Listener,
-    /// The time from which it is complete, and the servers' logs and the cut links then.
+    /// The time from which it is complete, and the step of the break at that time, if there is one.
     since_us: u64,
+    break_step: Option<u64>,
+    opening: Opening,
+}
+
+/// The cluster when a diagram begins.
+#[derive(Debug)]
+struct Opening {
     logs: Vec<Option<playground_text::Text>>,
     cuts: Vec<(u64, u64)>,
+    states: States,
 }
 
 impl SequenceView {
@@ -63,12 +76,15 @@ impl SequenceView {
             .map_or(0, |nth| milestones[nth].moment.at.0);
         // A reader who rewinds to before the story sees what led to it.
         let story_us = plot.map(|plot| if plot.from_us <= until.at.0 { plot.from_us } else { 0 });
+        let last_break = plot.and_then(|plot| plot.last_break_before(until.step));
+        let (break_step, break_us) = last_break.filter(|&(_, us)| us >= reach_us).unzip();
+        let story_us = break_us.or(story_us);
         let told = plot.map_or(&[][..], |plot| &plot.told);
         let from_us = reach_us.max(story_us.unwrap_or(0));
         let is_usable = |replay: &Replay| {
             let is_near = from_us <= replay.cursor.world().now().0 + SKIP_US;
             let has_start = if story_us == Some(from_us) {
-                replay.since_us == from_us
+                (replay.since_us, replay.break_step) == (from_us, break_step)
             } else {
                 replay.since_us <= from_us
             };
@@ -78,13 +94,17 @@ impl SequenceView {
         let kept = self.replay.take().filter(is_usable);
         let replay = self
             .replay
-            .insert(kept.unwrap_or_else(|| Replay::new(timeline, from_us, told)));
+            .insert(kept.unwrap_or_else(|| Replay::new(timeline, from_us, break_step, told)));
         replay.advance(timeline, until.at);
-        let mut sequence = replay.listener.recorder.sequence(from_us, until.step, items_max);
+        let mut sequence = replay
+            .listener
+            .recorder
+            .sequence(from_us, break_step, until.step, items_max);
         sequence.has_earlier |= from_us > story_us.unwrap_or(0);
         if !sequence.has_earlier {
-            sequence.cuts.clone_from(&replay.cuts);
-            for (server, log) in sequence.servers.iter_mut().zip(&replay.logs) {
+            sequence.cuts.clone_from(&replay.opening.cuts);
+            sequence.before = plot.map(|_| replay.opening.states.clone());
+            for (server, log) in sequence.servers.iter_mut().zip(&replay.opening.logs) {
                 server.log.clone_from(log);
             }
         }
@@ -94,11 +114,25 @@ impl SequenceView {
             let events = causes.iter().flatten().flat_map(|event| [Some(event.id), event.reason]);
             self.causes = (selected.unwrap_or(0), events.flatten().map(|id| id.0).collect());
         }
+        if plot.is_some() {
+            if until == timeline.moment() {
+                self.after = Some(States {
+                    counts: counts(timeline),
+                    ..states(timeline.world())
+                });
+            }
+            sequence.after.clone_from(&self.after);
+            sequence.zones = zones(timeline.world());
+        }
         let rules = timeline.world().settings().rules;
         let rules_off = Rule::ALL.iter().filter(|rule| !rules.has(**rule));
         Sequence {
             has_workload,
-            rules_off: rules_off.map(|rule| rule.id()).collect(),
+            has_two_stage_elections: matches!(
+                timeline.world().settings().election_style,
+                ElectionStyle::TwoStage { .. }
+            ),
+            rules_off: rules_off.copied().collect(),
             selected,
             causes: self.causes.1.clone(),
             ..sequence
@@ -113,34 +147,36 @@ impl SequenceView {
 }
 
 impl Replay {
-    fn new(timeline: &Timeline, since_us: u64, told: &[(u64, u64)]) -> Replay {
+    fn new(timeline: &Timeline, since_us: u64, break_step: Option<u64>, told: &[(u64, u64)]) -> Replay {
         let warm_us = since_us.saturating_sub(WARM_UP_US);
         let mut cursor = timeline.cursor_before(Instant(warm_us));
         if let Some(before_us) = warm_us.checked_sub(1) {
             timeline.advance_cursor(&mut cursor, Instant(before_us), |_, _| {});
         }
-        let mut replay = Replay {
-            listener: Listener::new(cursor.world()),
-            cursor,
-            since_us,
-            logs: Vec::new(),
-            cuts: Vec::new(),
-        };
-        replay.listener.recorder.told = told.to_vec();
+        let mut listener = Listener::new(cursor.world());
+        listener.recorder.told = told.to_vec();
         if let Some(before_us) = since_us.checked_sub(1) {
-            replay.advance(timeline, Instant(before_us));
+            timeline.advance_cursor(&mut cursor, Instant(before_us), |world, event| {
+                listener.observe(timeline, world, event);
+            });
         }
-        let world = replay.cursor.world();
-        let ids = || world.servers().iter().map(Server::id);
-        let links = ids().flat_map(|from| ids().map(move |to| (from, to)));
-        let cuts = links.filter(|&(from, to)| from != to && world.network().is_cut(from, to));
-        replay.cuts = cuts.map(|(from, to)| (from.0, to.0)).collect();
-        // Logs that agree tell nothing.
-        let logs: Vec<_> = replay.cursor.world().servers().iter().map(log_of).collect();
-        if logs.iter().any(|log| *log != logs[0]) {
-            replay.logs = logs.into_iter().map(Some).collect();
+        let mut opening = Opening::of(cursor.world());
+        // A break can fall between two steps of the same microsecond.
+        if let Some(break_step) = break_step {
+            timeline.advance_cursor(&mut cursor, Instant(since_us), |world, event| {
+                listener.observe(timeline, world, event);
+                if event.step <= break_step {
+                    opening = Opening::of(world);
+                }
+            });
         }
-        replay
+        Replay {
+            cursor,
+            listener,
+            since_us,
+            break_step,
+            opening,
+        }
     }
 
     fn advance(&mut self, timeline: &Timeline, until: Instant) {
@@ -148,6 +184,28 @@ impl Replay {
             self.listener.observe(timeline, world, event);
         });
     }
+}
+
+impl Opening {
+    fn of(world: &World) -> Opening {
+        let mut logs: Vec<_> = world.servers().iter().map(|server| Some(log_of(server))).collect();
+        // Logs that agree tell nothing.
+        if logs.iter().all(|log| *log == logs[0]) {
+            logs.clear();
+        }
+        Opening {
+            logs,
+            cuts: cuts(world),
+            states: states(world),
+        }
+    }
+}
+
+fn zones(world: &World) -> Vec<(String, Vec<u64>)> {
+    let zones = &world.config().zones;
+    let servers = |nth| zones.servers_of(nth).map(|id| id.0).collect();
+    let all = zones.list.iter().enumerate();
+    all.map(|(nth, zone)| (zone.name.to_string(), servers(nth))).collect()
 }
 
 /// Where an example's diagram begins unless its author says so: after an election that only sets the stage, or else at the start.

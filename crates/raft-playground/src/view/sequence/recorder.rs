@@ -99,7 +99,7 @@ impl Recorder {
         };
     }
 
-    pub(crate) fn send(&mut self, id: u64, (from, to): Link, content: Content) {
+    pub(crate) fn send(&mut self, id: u64, (from, to): Link, mut content: Content) {
         let is_routine = self.is_routine((from, to), &content);
         let link = self.links.entry((from, to)).or_default();
         // A reply is compared with the previous reply, so that a changed answer always shows.
@@ -112,6 +112,9 @@ impl Recorder {
             Some(back) if is_reply(content.kind) => back.last_request,
             _ => None,
         };
+        if let Some(request) = request.and_then(|place| self.message(place)) {
+            content.is_no_op &= request.content.is_no_op || request.content.kind == MessageKind::Heartbeat;
+        }
         if !is_routine {
             self.make_matter(request);
         }
@@ -252,7 +255,7 @@ impl Recorder {
         self.current.get(server as usize - 1).copied().flatten()
     }
 
-    /// Notes a server's role and term, unless they are as before. `why` is shown only for a leader that steps down.
+    /// Notes a server's role and term, unless they are as before. `why` is shown only for a leader that is elected or steps down.
     pub(crate) fn set_standing(&mut self, server: u64, standing: Standing, why: Option<Text>) {
         let before = self.standing(server);
         if before == Some(standing) {
@@ -260,7 +263,7 @@ impl Recorder {
         }
         let badge = match (before.map(|before| before.role), standing.role) {
             (None | Some(Role::Follower), Role::Follower) => Badge::Term,
-            (Some(Role::Leader), _) => Badge::Role(why),
+            (Some(Role::Leader), _) | (_, Role::Leader) => Badge::Role(why),
             _ => Badge::Role(None),
         };
         self.change(server, Some(standing), badge);
@@ -282,6 +285,22 @@ impl Recorder {
                 badge: Some(badge),
             }),
         );
+    }
+
+    pub(crate) fn change_client(&mut self, client: u64, badge: Badge) {
+        let at = self.stamp();
+        let change = Change {
+            at,
+            actor: Actor::Client(client),
+            standing: None,
+            badge: Some(badge),
+        };
+        self.items.insert(at.nth, Item::Change(change));
+    }
+
+    /// Only a story can ask for the minor badges, which would use up the rows of other diagrams.
+    pub(super) fn is_story(&self) -> bool {
+        !self.told.is_empty()
     }
 
     /// Whether the current event has put a badge on a lifeline.
@@ -314,11 +333,11 @@ impl Recorder {
         self.forgotten_step.is_none_or(|forgotten| forgotten < step)
     }
 
-    /// The last items that began from a time on, as they were known at a step.
-    pub(crate) fn sequence(&self, from_us: u64, step: u64, items_max: usize) -> Sequence {
+    /// The last items that began from a time on and after a break, as they were known at a step.
+    pub(crate) fn sequence(&self, from_us: u64, break_step: Option<u64>, step: u64, items_max: usize) -> Sequence {
         let passed = self.items.values().rev().skip_while(|item| item.at().step > step);
         let mut shown = passed
-            .take_while(|item| item.at().us >= from_us)
+            .take_while(|item| item.at().us >= from_us && Some(item.at().step) > break_step)
             .filter_map(|item| as_known_at(item, step));
         let mut items = Vec::new();
         let mut unfoldable = 0;
@@ -343,6 +362,9 @@ impl Recorder {
             apply(&mut servers, &item);
         }
         let has_earlier = excess > 0 || shown.next().is_some() || self.forgotten_step.is_some();
+        if let Some(break_step) = break_step {
+            items.splice(..0, self.in_flight_after(break_step, step));
+        }
         let rounds = &self.rounds[..self.rounds.partition_point(|round| round.step <= step)];
         Sequence {
             servers: servers
@@ -353,8 +375,32 @@ impl Recorder {
             step,
             rounds: rounds[rounds.len().saturating_sub(ROUNDS_MAX)..].to_vec(),
             has_earlier,
+            break_step,
             ..Sequence::default()
         }
+    }
+
+    /// The messages that were on their way at a break and have not been lost, as they were known at a later step.
+    fn in_flight_after(&self, break_step: u64, step: u64) -> impl Iterator<Item = Item> {
+        let earlier = self.items.values().take_while(move |item| item.at().step <= break_step);
+        earlier.filter_map(move |item| {
+            let Item::Sent(mut messages) = as_known_at(item, step)? else {
+                return None;
+            };
+            messages.retain(|message| {
+                message
+                    .end
+                    .is_none_or(|(end, fate)| end.step > break_step && fate != Fate::Lost)
+            });
+            // Of the servers' replies, only those that still change something are worth a row.
+            messages.retain(|message| {
+                let is_between_servers = message.to.server().is_some();
+                !(is_between_servers && is_reply(message.content.kind))
+                    || message.is_delayed
+                    || message.matters_since > Some(break_step)
+            });
+            (!messages.is_empty()).then_some(Item::Sent(messages))
+        })
     }
 
     fn stamp(&mut self) -> Stamp {

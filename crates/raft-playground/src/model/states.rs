@@ -1,0 +1,48 @@
+//! What each lifeline holds at one moment. A sequence diagram shows this above and below its events.
+
+use std::rc::Rc;
+
+use playground_text::Text;
+
+use super::sequence::Standing;
+use super::{LogTail, Tally};
+
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct States {
+    /// The first is S1.
+    pub servers: Vec<ServerState>,
+    /// The clients that have no answer yet.
+    pub waiting_clients: Vec<u64>,
+    /// Only the states at the cursor have these.
+    pub counts: Vec<Count>,
+}
+
+/// What a candidate or a leader is counting.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Count {
+    pub server: u64,
+    /// The entry whose copies a leader counts, or `None` for votes.
+    pub entry: Option<Text>,
+    pub tally: Tally,
+}
+
+/// For a crashed server, this is what its disk holds.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct ServerState {
+    pub standing: Standing,
+    /// Its role, unless it is paused or has no vote.
+    pub title: Text,
+    pub is_paused: bool,
+    pub voted_for: Option<u64>,
+    /// The voters according to its own log. Joint consensus has two groups.
+    pub voters: Vec<Vec<u64>>,
+    pub log: LogTail,
+    /// The indexes in `log` that repeat an earlier write.
+    pub retries: Vec<u64>,
+    /// The time left on its election timer.
+    pub timer_us: Option<u64>,
+    /// The first pairs of its state machine, such as `x=1`.
+    pub values: Vec<Rc<str>>,
+    /// Whether its own clock says that it has a lease.
+    pub has_lease: bool,
+}

@@ -1,0 +1,157 @@
+//! Which messages and badges an author's `layers:` and `hide:` remove, and which of them stay because a change needs its cause.
+
+use std::collections::BTreeSet;
+
+use playground_text::{Text, sequence as words};
+
+use super::Subject;
+use super::labels::links_label;
+use crate::model::sequence::{Badge, Change, Fate, Item, Message, Stamp};
+use crate::model::{Layers, MessageKind};
+use crate::view::layers::layer_of;
+
+/// What has been removed so far.
+#[derive(Default)]
+pub(super) struct Hidden {
+    pub(super) layers: Vec<Layers>,
+    has_no_ops: bool,
+    has_retries: bool,
+    /// In both directions.
+    links: BTreeSet<(u64, u64)>,
+}
+
+impl Hidden {
+    /// Returns whether a message is hidden, and if so, remembers that. `key` is the [`Stamp::nth`] of its item.
+    pub(super) fn takes(&mut self, message: &Message, key: u64, subject: &Subject) -> bool {
+        let (content, omissions) = (&message.content, subject.omissions());
+        let layer = match answers_hidden_heartbeat(message, subject) {
+            true => Layers::HEARTBEATS,
+            false => layer_of(content.kind),
+        };
+        let link = message.from.server().zip(message.to.server());
+        let link = link.filter(|&(from, to)| omissions.hides_link(from, to));
+        let is_no_op = omissions.no_ops && content.is_no_op;
+        let is_retry = omissions.retries && (content.is_retry || content.asks_to_retry);
+        let is_wanted = subject.layers.has(layer) && link.is_none() && !is_no_op && !is_retry;
+        if is_wanted || changes_receiver(message, subject) || link.is_none() && is_part_of_repair(message, key, subject)
+        {
+            return false;
+        }
+        if let Some((from, to)) = link {
+            self.links.extend([(from, to), (to, from)]);
+        } else if !subject.layers.has(layer) {
+            self.layers.push(layer);
+        } else {
+            self.has_no_ops |= is_no_op;
+            self.has_retries |= is_retry;
+        }
+        true
+    }
+
+    /// Names what has been removed. If some of a kind are among the `shown` items, the rest are the "other" ones.
+    pub(super) fn names(&self, shown: &[Item]) -> Vec<Text> {
+        let name =
+            |text: Text, is_one: &dyn Fn(&Message) -> bool| match shown.iter().flat_map(Item::messages).any(is_one) {
+                true => words::other(text),
+                false => text,
+            };
+        let kinds = [
+            (Layers::ELECTIONS, words::elections()),
+            (Layers::ENTRIES, words::entries()),
+            (Layers::REPLIES, words::replies()),
+            (Layers::REQUESTS, words::requests()),
+            (Layers::HEARTBEATS, words::heartbeats()),
+            (Layers::LINKS, words::cut_links()),
+        ];
+        let mut names = Vec::new();
+        for (layer, text) in kinds.into_iter().filter(|(layer, _)| self.layers.contains(layer)) {
+            names.push(name(text, &|message| layer_of(message.content.kind) == layer));
+        }
+        if self.has_no_ops {
+            names.push(name(words::no_ops(), &|message| message.content.is_no_op));
+        }
+        if self.has_retries {
+            names.push(name(words::retries(), &|message| message.content.is_retry));
+        }
+        if !self.links.is_empty() {
+            let links: Vec<_> = self.links.iter().copied().collect();
+            let is_on_one = |message: &Message| {
+                let link = message.from.server().zip(message.to.server());
+                link.is_some_and(|link| links.contains(&link))
+            };
+            names.push(name(words::on_links(links_label(&links)), &is_on_one));
+        }
+        names
+    }
+}
+
+/// Such a reply would come out of nowhere, unless it leads to a commit.
+fn answers_hidden_heartbeat(message: &Message, subject: &Subject) -> bool {
+    let is_reply = message.content.kind == MessageKind::Accepted && !subject.layers.has(Layers::HEARTBEATS);
+    let is_heartbeat = |request: &Message| request.content.kind == MessageKind::Heartbeat;
+    let is_effect = |item: &Item| message.end.is_some_and(|(arrival, _)| arrival.step == item.at().step);
+    is_reply && request_of(message, subject).is_some_and(is_heartbeat) && !subject.sequence.items.iter().any(is_effect)
+}
+
+/// The first message of the item that a reply answers.
+fn request_of<'a>(reply: &Message, subject: &Subject<'a>) -> Option<&'a Message> {
+    subject
+        .sequence
+        .messages()
+        .find(|request| Some(request.sent.nth) == reply.request)
+}
+
+/// Whether a new role, a new term, a deletion or a client's answer would have no visible cause without this message.
+fn changes_receiver(message: &Message, subject: &Subject) -> bool {
+    let Some((arrival, Fate::Arrived)) = message.end else {
+        return false;
+    };
+    let is_reaction = |at: Stamp| at.step == arrival.step;
+    let mut reactions = subject.sequence.items.iter().filter(|item| is_reaction(item.at()));
+    match message.content.kind {
+        MessageKind::Request => !reactions
+            .flat_map(Item::messages)
+            .any(|reply| reply.content.asks_to_retry),
+        MessageKind::Heartbeat | MessageKind::Rejected | MessageKind::Entries(_) => reactions.any(|item| match item {
+            Item::Change(change) if change.actor == message.to && shows_badge(subject, change) => {
+                change.standing.is_some() || matches!(change.badge, Some(Badge::Fault(_)))
+            }
+            _ => false,
+        }),
+        _ => false,
+    }
+}
+
+/// Whether a message is rejected because of its receiver's log, or is that rejection.
+fn is_part_of_repair(message: &Message, key: u64, subject: &Subject) -> bool {
+    let is_rejection = |reply: &Message| reply.content.kind == MessageKind::Rejected && !reply.is_routine;
+    let sequence = subject.sequence;
+    // A rejection because of a term has another term than its request.
+    let is_in_same_term = |other: &Message| other.content.term == message.content.term;
+    if !subject.layers.has(Layers::ENTRIES) {
+        false
+    } else if message.content.kind == MessageKind::Rejected {
+        request_of(message, subject).is_none_or(is_in_same_term)
+    } else {
+        let mut replies = sequence
+            .messages()
+            .filter(|reply| reply.from == message.to && reply.request == Some(key));
+        replies.any(|reply| is_rejection(reply) && (is_in_same_term(reply) || changes_receiver(reply, subject)))
+    }
+}
+
+pub(super) fn shows_badge(subject: &Subject, change: &Change) -> bool {
+    let layers = subject.layers;
+    let Some(badge) = &change.badge else { return false };
+    match badge {
+        Badge::Term => layers.has(Layers::TERMS) && change.standing.is_some_and(|standing| standing.term > 0),
+        Badge::Role(_) => change
+            .standing
+            .is_some_and(|standing| layers.shows_title(standing.role)),
+        Badge::Fact(_, layer) | Badge::Routine(_, layer) => layers.has(*layer),
+        Badge::NoOpCommit(_) => layers.has(Layers::COMMITS) && !subject.omissions().no_ops,
+        Badge::Log(_) => layers.has(Layers::LOGS) && !layers.has(Layers::STATES),
+        Badge::Pauses | Badge::Resumes => true,
+        Badge::Fault(_) | Badge::Violation(_) | Badge::Note(_) | Badge::Conditional(_) => true,
+    }
+}

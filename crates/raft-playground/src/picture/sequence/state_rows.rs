@@ -1,0 +1,272 @@
+//! Chooses and words the rows of a table of states. `states.rs` draws them.
+
+use playground_text::{Text, logs, picture, sequence as words, story, trace};
+
+use super::Subject;
+use crate::model::sequence::Standing;
+use crate::model::states::{Count, ServerState, States};
+use crate::model::{Actor, EntryState, EntryView, Layers, LogTail, NO_OP_LABEL, Role, TallyGroup, VoteMark, VoteState};
+
+/// A table shows at most this many indexes, from the end of the logs.
+const INDEXES_MAX: u64 = 6;
+
+/// More tallies of one kind than this are left out.
+const TALLIES_MAX: usize = 2;
+
+pub(super) struct StateRow {
+    /// A sentence above the cells.
+    pub(super) title: Option<Text>,
+    /// From the longest wording to the shortest. The row of the roles needs none.
+    pub(super) headings: Vec<Text>,
+    pub(super) cells: Vec<(Actor, Cell)>,
+}
+
+pub(super) struct Cell {
+    /// From the longest wording to the shortest. For a plain cell, these are its lines instead.
+    pub(super) wordings: Vec<Text>,
+    pub(super) kind: CellKind,
+}
+
+#[derive(Clone, Copy, PartialEq)]
+pub(super) enum CellKind {
+    Plain,
+    Role(Standing),
+    Entry {
+        term: u64,
+        state: EntryState,
+    },
+    Snapshot,
+    /// A voter, and whether it counts.
+    Voter(bool),
+}
+
+impl Cell {
+    fn plain(text: Text) -> Cell {
+        Cell {
+            wordings: vec![text],
+            kind: CellKind::Plain,
+        }
+    }
+
+    fn nothing() -> Cell {
+        Cell::plain(trace::name("–"))
+    }
+}
+
+/// The roles, and then whatever the layers ask for.
+pub(super) fn state_rows(subject: &Subject, states: &States, lifelines: &[Actor]) -> Vec<StateRow> {
+    let layers = subject.layers;
+    let all = (1..).map(Actor::Server).zip(&states.servers);
+    let servers: Vec<(Actor, &ServerState)> = all.filter(|(actor, _)| lifelines.contains(actor)).collect();
+    let row = |headings: Vec<Text>, cell: &dyn Fn(&ServerState) -> Cell| StateRow {
+        title: None,
+        headings,
+        cells: servers.iter().map(|&(actor, state)| (actor, cell(state))).collect(),
+    };
+    let has_any = |test: fn(&ServerState) -> bool| servers.iter().any(|(_, state)| test(state));
+
+    let mut roles = row(Vec::new(), &|state| role(state, layers));
+    let clients = states.waiting_clients.iter().copied().map(Actor::Client);
+    let clients = clients.filter(|client| lifelines.contains(client));
+    roles
+        .cells
+        .extend(clients.map(|client| (client, Cell::plain(words::no_answer_yet()))));
+    let mut rows = vec![roles];
+    if layers.has(Layers::PAST_VOTES) && has_any(|state| state.standing.term > 0) {
+        rows.push(row(Vec::new(), &vote));
+    }
+    if has_any(|state| state.has_lease) {
+        rows.push(row(Vec::new(), &lease));
+    }
+    if layers.has(Layers::COUNTDOWNS) {
+        rows.push(row(vec![picture::key_timer(), picture::key_timer_in_short()], &timer));
+    }
+    if layers.has(Layers::MEMBERS) {
+        rows.push(row(vec![words::voters()], &voters));
+    }
+    if layers.has(Layers::LOGS) {
+        let logs: Vec<&LogTail> = servers.iter().map(|(_, state)| &state.log).collect();
+        if logs.iter().all(|log| log.last_index == 0) && has_any(|state| state.standing.term > 0) {
+            rows.push(row(Vec::new(), &|_| Cell::plain(words::empty_log())));
+        }
+        let first = first_index(subject);
+        for index in indexes(&logs, subject.omissions().no_ops)
+            .into_iter()
+            .filter(|&index| index >= first)
+        {
+            let headings = vec![words::entry(index), trace::name(&index.to_string())];
+            rows.push(row(headings, &|state| log_cell(state, index, layers)));
+        }
+    }
+    if layers.has(Layers::VALUES) && (rows.len() > 1 || has_any(|state| !state.values.is_empty())) {
+        rows.push(row(vec![logs::state(), words::values()], &values));
+    }
+    for (layer, is_votes) in [(Layers::COPIES, false), (Layers::PAST_VOTES, true)] {
+        let is_wanted =
+            |count: &&Count| count.entry.is_none() == is_votes && lifelines.contains(&Actor::Server(count.server));
+        let counts: Vec<&Count> = states.counts.iter().filter(is_wanted).collect();
+        if layers.has(layer) && counts.len() <= TALLIES_MAX {
+            rows.extend(counts.into_iter().flat_map(|count| tally_rows(count, lifelines)));
+        }
+    }
+    rows
+}
+
+/// One row for each group of voters, with a cell below each voter.
+fn tally_rows(count: &Count, lifelines: &[Actor]) -> Vec<StateRow> {
+    let names = match count.tally.groups.len() {
+        1 => vec![words::voters()],
+        _ => vec![words::old_voters(), words::new_voters()],
+    };
+    let cell = |mark: &VoteMark| {
+        let is_counted = mark.state == VoteState::Granted;
+        let text = if is_counted {
+            words::counted()
+        } else {
+            words::not_counted()
+        };
+        (
+            Actor::Server(mark.from),
+            Cell {
+                wordings: vec![text],
+                kind: CellKind::Voter(is_counted),
+            },
+        )
+    };
+    let row = |(group, name): (&TallyGroup, Text)| {
+        let share = words::share_of(group.count(), group.marks.len() as u64, name, group.needed);
+        StateRow {
+            title: Some(match &count.entry {
+                Some(entry) => words::copies_known(count.server, entry.clone(), share),
+                None => words::votes_counted(count.server, share),
+            }),
+            headings: Vec::new(),
+            cells: group
+                .marks
+                .iter()
+                .map(cell)
+                .filter(|(actor, _)| lifelines.contains(actor))
+                .collect(),
+        }
+    };
+    count.tally.groups.iter().zip(names).map(row).collect()
+}
+
+fn timer(state: &ServerState) -> Cell {
+    state
+        .timer_us
+        .map_or_else(Cell::nothing, |us| Cell::plain(words::time_left(us / 1_000)))
+}
+
+fn role(state: &ServerState, layers: Layers) -> Cell {
+    let (title, term) = (state.title.clone(), state.standing.term);
+    let terms = if term > 0 && layers.has(Layers::TERMS) {
+        vec![words::term(term), picture::term_in_short(term)]
+    } else {
+        Vec::new()
+    };
+    Cell {
+        wordings: with_terms(title, terms),
+        kind: CellKind::Role(state.standing),
+    }
+}
+
+/// A name with each wording of its term, and then by itself.
+fn with_terms(name: Text, terms: Vec<Text>) -> Vec<Text> {
+    let mut wordings: Vec<Text> = terms
+        .into_iter()
+        .map(|term| words::with_comma(name.clone(), term))
+        .collect();
+    wordings.push(name);
+    wordings
+}
+
+fn vote(state: &ServerState) -> Cell {
+    Cell::plain(state.voted_for.map_or_else(words::no_vote_recorded, words::voted_for))
+}
+
+fn lease(state: &ServerState) -> Cell {
+    if state.has_lease {
+        Cell::plain(words::has_lease())
+    } else {
+        Cell::nothing()
+    }
+}
+
+fn voters(state: &ServerState) -> Cell {
+    let list = |group: &Vec<u64>| group.iter().copied().map(story::server).reduce(words::with_space);
+    let groups: Vec<Text> = state.voters.iter().filter_map(list).collect();
+    match &groups[..] {
+        [only] => Cell::plain(only.clone()),
+        [old, new] => Cell {
+            wordings: vec![words::old_group(old.clone()), words::new_group(new.clone())],
+            kind: CellKind::Plain,
+        },
+        _ => Cell::nothing(),
+    }
+}
+
+fn values(state: &ServerState) -> Cell {
+    match state.values[..] {
+        _ if state.standing.role == Role::Crashed => Cell::nothing(),
+        [] => Cell::plain(logs::state_empty()),
+        _ => Cell::plain(trace::name(&state.values.join(", "))),
+    }
+}
+
+/// The logs begin at the first entry that the next caption looks at.
+fn first_index(subject: &Subject) -> u64 {
+    let mut stops = subject.example.iter().flat_map(|example| &example.stops);
+    let next = stops.find(|stop| stop.step >= subject.sequence.step);
+    next.and_then(|stop| stop.entries.iter().copied().min()).unwrap_or(1)
+}
+
+fn indexes(logs: &[&LogTail], hides_no_ops: bool) -> Vec<u64> {
+    let last = logs.iter().map(|log| log.last_index).max().unwrap_or(0);
+    // A longer log without a lifeline can leave these tails without their first entries.
+    let is_known = |&index: &u64| {
+        let is_outside = |log: &LogTail| index <= log.compacted_index || log.last_index < index;
+        logs.iter().all(|log| is_outside(log) || log.get(index).is_some())
+    };
+    let is_wanted = |&index: &u64| {
+        let mut entries = logs.iter().filter_map(|log| log.get(index));
+        index > 1 || !hides_no_ops || entries.any(|entry| &*entry.label != NO_OP_LABEL)
+    };
+    let known = (last.saturating_sub(INDEXES_MAX) + 1..=last).filter(is_known);
+    // Only the first no-op goes, because a later one may have replaced a write.
+    known.filter(is_wanted).collect()
+}
+
+fn log_cell(server: &ServerState, index: u64, layers: Layers) -> Cell {
+    let log = &server.log;
+    match log.get(index) {
+        Some(entry) => Cell {
+            wordings: entry_wordings(entry, server.retries.contains(&index), layers),
+            kind: CellKind::Entry {
+                term: entry.term,
+                state: if layers.has(Layers::COMMITS) {
+                    layers.shown_state(entry.state)
+                } else {
+                    EntryState::Unknown
+                },
+            },
+        },
+        None if index <= log.compacted_index => Cell {
+            wordings: vec![words::in_snapshot(), logs::snapshot()],
+            kind: CellKind::Snapshot,
+        },
+        None => Cell::nothing(),
+    }
+}
+
+fn entry_wordings(entry: &EntryView, is_retry: bool, layers: Layers) -> Vec<Text> {
+    let terms = vec![words::term(entry.term), picture::term_in_short(entry.term)];
+    let name = match (entry.change, &*entry.label) {
+        (Some(change), _) => change.text(),
+        (None, "") => return terms,
+        (None, NO_OP_LABEL) => words::no_op(),
+        (None, label) if is_retry => words::retried(label),
+        (None, label) => trace::name(label),
+    };
+    with_terms(name, if layers.has(Layers::TERMS) { terms } else { Vec::new() })
+}

@@ -1,0 +1,84 @@
+//! A wall runs between two lifelines for as long as no server on its left can exchange messages with one on its right.
+
+use super::canvas::Canvas;
+use crate::layout::Rect;
+use crate::model::sequence::{BandKind, Fate, Message};
+use crate::palette::BAD;
+use crate::picture::shape::{self, Shape};
+
+pub(super) const WALL_WIDTH: f64 = 7.0;
+
+#[derive(Default)]
+pub(super) struct Walls {
+    /// The directions of links that are cut, as sender and receiver.
+    cuts: Vec<(u64, u64)>,
+    /// Where the current walls are, and the height at which they began.
+    pub(super) positions: Vec<f64>,
+    top: f64,
+    ended: Vec<Shape>,
+}
+
+impl Walls {
+    fn end_at(&mut self, bottom: f64) {
+        for x in self.positions.drain(..) {
+            let area = Rect::new(x - WALL_WIDTH / 2.0, self.top, WALL_WIDTH, bottom - self.top);
+            self.ended
+                .push(Shape::filled(shape::rounded(area, 0.0), BAD).faded(0.35));
+        }
+        self.top = bottom;
+    }
+
+    pub(super) fn finish(&mut self, bottom: f64) -> Vec<Shape> {
+        self.end_at(bottom);
+        std::mem::take(&mut self.ended)
+    }
+}
+
+impl Canvas<'_> {
+    /// Call this for each band, with its height.
+    pub(super) fn move_walls(&mut self, band: &BandKind, y: f64) {
+        match band {
+            BandKind::Cut(links) => self.walls.cuts.extend(links),
+            BandKind::Healed(links) => self.walls.cuts.retain(|link| !links.contains(link)),
+            BandKind::Network(_, cuts) => self.walls.cuts.clone_from(cuts),
+            _ => return,
+        }
+        self.walls.end_at(y);
+        let servers: Vec<(u64, f64)> = self
+            .lifelines
+            .iter()
+            .filter_map(|&actor| Some((actor.server()?, self.x(actor))))
+            .collect();
+        let cuts = &self.walls.cuts;
+        let is_cut = |one, other| cuts.contains(&(one, other)) && cuts.contains(&(other, one));
+        let divides = |&count: &usize| {
+            let (left, right) = servers.split_at(count);
+            left.iter()
+                .all(|&(one, _)| right.iter().all(|&(other, _)| is_cut(one, other)))
+        };
+        let counts = (1..servers.len()).filter(divides);
+        self.walls.positions = counts.map(|count| servers[count - 1].1 + self.pitch / 2.0).collect();
+    }
+
+    /// The walls between a message's sender and its receiver.
+    pub(super) fn walls_across(&self, message: &Message) -> impl Iterator<Item = f64> {
+        let (from, to) = (self.x(message.from), self.x(message.to));
+        self.walls
+            .positions
+            .iter()
+            .copied()
+            .filter(move |x| (from.min(to)..from.max(to)).contains(x))
+    }
+
+    /// The wall that a message between servers has not passed, if any.
+    pub(super) fn wall_against(&self, message: &Message) -> Option<f64> {
+        message.from.server().and(message.to.server())?;
+        let distance = |x: &f64| (x - self.x(message.from)).abs();
+        match message.end {
+            None | Some((_, Fate::Lost)) => self
+                .walls_across(message)
+                .min_by(|one, other| distance(one).total_cmp(&distance(other))),
+            Some(_) => None,
+        }
+    }
+}

@@ -1,0 +1,95 @@
+//! Reads the lifelines' states from the world.
+
+use playground_text::{ring, sequence as words};
+use raft_core::Index;
+use raft_sim::{Server, Timeline, World, kv};
+
+use super::messages::entries_of;
+use crate::model::sequence::Standing;
+use crate::model::situation::Situation;
+use crate::model::states::{Count, ServerState, States};
+use crate::model::{LogTail, Outlook, Role, TimerKind, label};
+use crate::view::majorities::copies;
+use crate::view::servers;
+use crate::view::tails::tails;
+
+/// More pairs than a lifeline's column has room for.
+const VALUES_MAX: usize = 12;
+
+pub(super) fn states(world: &World) -> States {
+    let servers = world.servers().iter().zip(tails(world));
+    States {
+        servers: servers.map(|(server, log)| state(world, server, log)).collect(),
+        waiting_clients: world.calls().map(|(client, ..)| client.0).collect(),
+        counts: Vec::new(),
+    }
+}
+
+/// The leaders' copies, and then the candidates' votes.
+pub(super) fn counts(timeline: &Timeline) -> Vec<Count> {
+    let world = timeline.world();
+    let copies = copies(world, &Situation::of(timeline).leaders)
+        .into_iter()
+        // The ring leaves crashed servers out of the tally, which would contradict the commit.
+        .filter(|copies| copies.outlook != Outlook::Committed || copies.tally.is_met())
+        .map(|copies| Count {
+            server: copies.leader,
+            entry: Some(entries_of(world, copies.leader, copies.index, copies.index)),
+            tally: copies.tally,
+        });
+    let views = world
+        .servers()
+        .iter()
+        .map(|server| servers::server(world, server, None));
+    let candidates = views.filter(|view| view.role == Role::Candidate);
+    let votes = candidates.filter_map(|view| {
+        Some(Count {
+            server: view.id,
+            entry: None,
+            tally: view.vote_tally()?,
+        })
+    });
+    // A server's own vote or copy counts only once it is on disk.
+    let has_begun = |count: &Count| count.tally.groups.iter().any(|group| group.count() > 0);
+    copies.chain(votes).filter(has_begun).collect()
+}
+
+fn state(world: &World, server: &Server, log: LogTail) -> ServerState {
+    let view = servers::server(world, server, None);
+    let members = server.configuration();
+    let groups = [members.outgoing(), members.voters()]
+        .into_iter()
+        .filter(|group| !group.is_empty());
+    let pairs = server.state().into_iter().flat_map(kv::Store::iter).take(VALUES_MAX);
+    let lease = server.node().and_then(|node| node.leader_state()?.lease);
+    let is_retry = |&index: &u64| label::original(Index(index), |index| server.log().get(index)).is_some();
+    let timer = view.timer.filter(|timer| timer.kind != TimerKind::Heartbeat);
+    ServerState {
+        standing: Standing {
+            role: view.role,
+            term: view.term,
+        },
+        title: match view.role {
+            Role::Crashed => words::down(),
+            _ if view.paused => words::paused(),
+            _ if timer.is_some_and(|timer| timer.kind == TimerKind::ElectionDelay) => words::waiting(),
+            role if members.is_voter(server.id()) => role.word(),
+            Role::Follower if members.learners().contains(&server.id()) => ring::learner(),
+            Role::Follower if log.last_index == 0 => words::newcomer(),
+            Role::Follower => ring::not_a_member(),
+            role => role.word(),
+        },
+        is_paused: view.paused,
+        voted_for: view.voted_for,
+        voters: groups.map(|group| group.iter().map(|id| id.0).collect()).collect(),
+        retries: (1..=log.last_index)
+            .rev()
+            .take(log.entries.len())
+            .filter(is_retry)
+            .collect(),
+        timer_us: timer.map(|timer| timer.deadline_us.saturating_sub(world.now().0)),
+        log,
+        values: pairs.map(|(key, value)| format!("{key}={value}").into()).collect(),
+        has_lease: lease.is_some_and(|lease| !lease.is_due(server.clock().shows_at(world.now()))),
+    }
+}

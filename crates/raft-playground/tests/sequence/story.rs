@@ -1,0 +1,134 @@
+//! What makes a diagram show its caption: the tables of states, the breaks, and what an author hides.
+
+use super::*;
+
+/// S1 is cut off with x=1, and loses that entry when it comes back.
+const OVERWRITE: &str = "then: isolate S1; write x=1 by c1 to S1
+when S1 has entry 2 on disk: time out S2
+when S2 has committed 2
+    say: The logs differ.
+    begin the diagram
++1 ms: rejoin S1
+when S1 removed 1 entry: say: They agree.
+";
+
+fn overwrite(header: &str) -> Session {
+    played(&format!("show: sequence\n{header}\n{ELECTED}{OVERWRITE}")).expect("a valid script")
+}
+
+#[test]
+fn a_break_begins_with_the_state_that_the_previous_caption_showed() {
+    let mut session = overwrite("layers: +states -copies");
+    let second = rows(&drawing(&mut session));
+    let expected = ["State before: ", "cut: S1 ↔ S2, S3", "S1: deletes x=1", "State now: "];
+    assert_in_order(&second, &expected);
+    assert!(!second.concat().contains("RequestVote"), "{second:#?}");
+    assert!(
+        second[0].contains("entry 2 x=1, term 1 (not known to be committed); S2 leader, term 2"),
+        "{second:#?}"
+    );
+
+    session.update(Action::GoToStop(0));
+    let first = rows(&drawing(&mut session));
+    assert_in_order(
+        &first,
+        &[
+            "write x=1",
+            "RequestVote",
+            &second[0].replace("State before", "State now"),
+        ],
+    );
+}
+
+#[test]
+fn a_reader_who_acts_before_a_break_keeps_the_diagram() {
+    let mut session = overwrite("");
+    session.update(Action::GoToStop(0));
+    session.update(Action::Toggle { server: 3 });
+    session.update(Action::SeekTo {
+        us: session.now_us() + 50_000,
+    });
+    assert_in_order(&rows(&drawing(&mut session)), &["write x=1", "S3: crashes"]);
+}
+
+#[test]
+fn a_message_in_flight_at_a_break_is_drawn_when_it_arrives() {
+    let steps = "then: write x=1 by c1 to S1\n+1 ms\n  say: Sent.\n  begin the diagram\nwhen S1 has x=1: say: Done.";
+    let rows = rows_of(&format!("layers: +disks\n{ELECTED}{steps}"));
+    assert_in_order(
+        &rows,
+        &["client to S1: write x=1", "S1: writes x=1 to disk", "S1: commits x=1"],
+    );
+}
+
+#[test]
+fn each_server_shows_the_voters_that_it_knows() {
+    let steps = "then: isolate S3; remove S3\nwhen S1 has committed 2: say: Removed.";
+    let rows = rows_of(&format!("layers: +states +members -logs -copies\n{ELECTED}{steps}"));
+    let states = "S2 follower, term 1, voters S1 S2; S3 follower, term 1, voters S1 S2 S3";
+    assert_in_order(&rows, &["commits “remove S3”", states]);
+}
+
+#[test]
+fn what_an_author_hides_is_named_in_the_footer() {
+    let steps = "at 0 ms: begin the diagram; time out S1\nwhen S1 has all matched: write x=1 by c1 to S2\n\
+                 when c1 was told x=1: say: Written.";
+    let all = rows_of(steps).concat();
+    let fewer = rows_of(&format!("hide: no-ops, retries, S1 <-> S3\n{steps}"));
+    for hidden in ["[no-op]", "commits no-op", "ask S1", "S3 to S1"] {
+        assert!(
+            all.contains(hidden) && !fewer.concat().contains(hidden),
+            "{hidden}: {fewer:#?}"
+        );
+    }
+    let footer = "no-op messages, other retries";
+    assert_in_order(&fewer, &["S1 to S2: AppendEntries [x=1]", "x=1 written", footer]);
+}
+
+#[test]
+fn a_hidden_no_op_stays_if_it_overwrites_an_entry() {
+    let rows = rows(&drawing(&mut overwrite("hide: no-ops")));
+    assert_in_order(&rows, &["S2 to S1: AppendEntries [no-op]", "S1: deletes x=1"]);
+}
+
+#[test]
+fn a_leader_counts_both_groups_of_a_joint_configuration() {
+    let steps = "then: cut S1 <-> S4, S5; replace members by S1, S4, S5\n+50 ms: remove S2; expect S1 refused\nthen: say: Stuck.";
+    let rows = rows_of(&format!("layers: +states\n{ELECTED}{steps}"));
+    let refusal = "S1 to operator: refuses: a change is pending";
+    assert_in_order(
+        &rows,
+        &["make S1, S4 and S5 the voters", refusal, "3 of 3 old voters, 2 needed"],
+    );
+    assert_in_order(&rows, &["1 of 3 new voters, 2 needed"]);
+}
+
+#[test]
+fn a_caption_changes_the_look_of_its_own_step_only() {
+    let script = |lines: &str| {
+        format!(
+            "show: sequence\nlayers: -replies\n{ELECTED}then: write x=1 by c1 to S1\nwhen S1 has x=1\n  say: One.\n{lines}+20 ms: say: Two."
+        )
+    };
+    let mut session = played(&script("  layers: +fields\n  lifelines: S1, S2\n")).unwrap();
+    assert_in_order(&rows(&drawing(&mut session)), &["client to S1", "S1 to S2 and S3"]);
+    session.update(Action::GoToStop(0));
+    let expected = [
+        "S1 to S2: AppendEntries [x=1]; term 1",
+        "Not shown: S3, clients and AppendEntries replies",
+    ];
+    assert_in_order(&rows(&drawing(&mut session)), &expected);
+    for (line, given) in [("  show: logs\n", "“logs”"), ("  layers: +stats\n", "“+stats”")] {
+        let why = played(&script(line)).expect_err("a refusal");
+        assert!(why.contains(given) && why.contains("line 11"), "{why}");
+    }
+}
+
+#[test]
+fn the_footer_does_not_answer_a_question_with_the_rule() {
+    let names_rule = |caption: &str| {
+        let rows = rows_of(&format!("without: persist-vote\n{ELECTED}then: {caption}"));
+        rows.concat().contains("writes its vote to disk")
+    };
+    assert!(names_rule("say: Elected.") && !names_rule("ask: What is missing?"));
+}
