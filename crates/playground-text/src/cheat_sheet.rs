@@ -74,7 +74,10 @@ crate::texts! {
     zones = "Places the servers in zones; then “crash zone east” or “isolate zone west”",
         "把节点分到机房；之后可以“crash zone east”“isolate zone west”";
     seed = "Gives a different run of the same script", "换一个随机种子";
-    election_timeout = "With long timeouts, your script decides when elections start", "超时设长一些，选举就只由脚本触发";
+    zone_of = "The zone of a server that is added later", "之后添加的节点属于哪个机房";
+    leader = "Elects S1 before the first step", "在第一步之前先选出 S1";
+    timeouts = "Only “time out” starts an election", "选举只由“time out”触发";
+    election_timeout = "The default is 150 to 300 ms", "默认 150 到 300 ms";
     latency = "Also “loss: 5%”", "还有“loss: 5%”";
     options = "Raft extensions", "Raft 的扩展";
     without = "Starts with a rule turned off", "一开始就关掉一条规则";

@@ -25,6 +25,25 @@ crate::texts! {
     cannot_set(why: Text, script: &str) = "this cannot be set because {why}: {script}", "{why}，所以无法执行“{script}”";
     not_true(script: &str) = "this is not true: {script}", "“{script}”不成立";
     violated(property: &str) = "{property} was violated", "违反了“{property}”";
+    not_elected(server) = "{server:name} was not elected; it must be a voter with an up-to-date log and term",
+        "{server:name} 没有当选；它必须是投票成员，日志和任期也要足够新";
+    not_a_member(server, script: &str) = "{server:name} is not a member: {script}",
+        "{server:name} 不是成员，无法执行“{script}”";
+    unplaced(server) = "the new server {server:name} is in no zone", "新节点 {server:name} 不属于任何机房";
+    other_zone(script: &str) = "only a scenario can choose a new server's zone: {script}",
+        "只有场景脚本才能指定新节点的机房：“{script}”";
+    one_sided(script: &str) = "\"{script}\" does not say whether the other servers stay together",
+        "“{script}”没有说明其余节点之间是否连通";
+
+    // Conditions that are neither true nor false.
+    cannot_tell(why: Text, script: &str) = "cannot tell, because {why}: {script}", "{why}，无法判断“{script}”是否成立";
+    memory_is_lost(server) = "{server:name} is down and kept this only in memory",
+        "{server:name} 已宕机，而这项状态只保存在内存中";
+    log_is_compacted(server) = "{server:name} has replaced that part of its log with a snapshot",
+        "{server:name} 的这段日志已压缩成快照";
+    server_is_missing(server) = "there is no {server:name}", "没有 {server:name} 这个节点";
+    leader_is_missing = "there is no leader", "此时没有 Leader";
+    zone_is_missing = "there is no such zone", "没有这个机房";
 
     // Questions and puzzles.
     true_choices(count, script: &str) = "exactly one choice must be true at the next caption, but {count} are: {script}",

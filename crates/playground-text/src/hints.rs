@@ -82,8 +82,10 @@ crate::texts! {
         "客户端不会宕机，也不能被隔离；要丢弃它们的消息，请写“drop every message from c1”";
     no_bandwidth = "the simulated network has no bandwidth limit", "模拟的网络没有带宽限制";
     no_deletes = "the simulated store cannot delete keys", "模拟的存储不支持删除键";
-    cannot_elect = "a script cannot choose the leader, but \"time out S1\" starts an election",
-        "脚本不能指定 Leader，但可以用“time out S1”发起选举";
+    cannot_elect = "write \"leader: S1\" in the header, or start an election with \"time out S1\"",
+        "请在文件头写“leader: S1”，或用“time out S1”发起选举";
+    manual_timeouts = "to keep servers from timing out, write \"timeouts: manual\" in the header",
+        "不想让节点自行超时，请在文件头写“timeouts: manual”";
     drop_each = "write \"drop the next heartbeat\" once for each message", "每条消息写一次“drop the next heartbeat”";
     name_message_kind = "name a kind, like \"message\", \"heartbeat\" or \"vote\"", "请写出消息类型，如“message”“heartbeat”或“vote”";
     name_both_ends = "name both ends, like \"S3 <-> the rest\"", "请写出链路的两端，如“S3 <-> the rest”";
@@ -91,27 +93,23 @@ crate::texts! {
         "请指明新的 Leader，如“transfer leadership to a follower”";
     replace_members = "write \"replace members by\" and list all members to change several at once",
         "要一次变更多个，请写“replace members by”并列出全部成员";
-    added_without_zone = "a server that is added later belongs to no zone; try something like \"zones: 2 + 1/1L\"",
-        "后来添加的节点不属于任何机房；请仿照“zones: 2 + 1/1L”来写";
+    name_zone(server) = "add a header line like \"zone of S{server}: east\" or \"zone of S{server}: none\"",
+        "请在文件头加一行，如“zone of S{server}: east”或“zone of S{server}: none”";
+    name_other_side = "try something like \"partition S1 | the rest\" or \"partition S1 | the rest alone\"",
+        "请仿照“partition S1 | the rest”或“partition S1 | the rest alone”来写";
 
     // Conditions.
-    negate = "try something like \"S1 does not lead\" or \"S1 never crashed\"", "请仿照“S1 does not lead”或“S1 never crashed”来写";
     never_or_not = "try something like \"S1 was never elected\" or \"S1 does not lead\"",
         "请仿照“S1 was never elected”或“S1 does not lead”来写";
     negate_group = "try something like \"nobody leads\" or \"not everybody has x=1\"", "请仿照“nobody leads”或“not everybody has x=1”来写";
-    not_on_disk = "try something like \"not S1 has entry 2 on disk\"", "请仿照“not S1 has entry 2 on disk”来写";
     name_answer = "try something like \"c1 was told x=1\" or \"c1 was told a value\"", "请仿照“c1 was told x=1”或“c1 was told a value”来写";
     commit_index = "try something like \"S1 has commit index 2\" or \"S1 has not committed 3\"",
         "请仿照“S1 has commit index 2”或“S1 has not committed 3”来写";
     wait_for_new_leader = "write \"somebody leads\", or \"S2 or S3 leads\" if the old leader may not have stepped down yet",
         "请写成“somebody leads”；如果旧 Leader 可能还在任，请写成“S2 or S3 leads”";
-    no_zone_of_leader = "a condition cannot ask for the leader's zone; name the servers, like \"S1 or S2 leads\"",
-        "条件不能询问 Leader 在哪个机房；请逐个写出节点，如“S1 or S2 leads”";
     no_parentheses = "there are no parentheses, but \"and\" takes precedence over \"or\"",
         "条件中不能用括号，不过“and”的优先级高于“or”";
     name_clients = "name each client, like \"c1 waits and c2 waits\"", "请逐个写出客户端，如“c1 waits and c2 waits”";
-    only_match_index = "a condition can only check the match index, like \"S1 believes S2 has entry 1\"",
-        "条件只能检查已匹配的索引，如“S1 believes S2 has entry 1”";
 
     // Limits.
     shorten_run = "wait for less time, or make the workload's clients write less often", "请缩短等待时间，或降低客户端的写入频率";

@@ -8,6 +8,8 @@ crate::texts! {
     at_column(line, column, message: Text) = "line {line}, column {column}: {message}", "第 {line} 行第 {column} 列：{message}";
     in_line(line, message: Text) = "line {line}: {message}", "第 {line} 行：{message}";
     with_hint(mistake: Text, hint: Text) = "{mistake}; {hint}", "{mistake}；{hint}";
+    with_nearest(message: Text, lines: Text) = "{message} (nearest valid wording: {lines})",
+        "{message}（最接近的正确写法：{lines}）";
 
     // The script. `what` is from the topic `grammar`.
     line_ends(what: Text) = "expected {what}, but the line ends", "这里缺少{what}";
@@ -35,6 +37,24 @@ crate::texts! {
     no_heartbeat_timeout = "the standard election has no heartbeat timeout", "标准选举没有心跳超时";
     number_of_choices = "a question needs two to four choices", "一个问题要有两到四个选项";
     number_of_tasks = "exactly one caption, the task, must come before the solution", "解法之前必须恰好有一段解说，也就是题目";
+    only_one_server = "this must be a single server", "这里只能写一个节点";
+    in_two_groups(server) = "{server:name} is in two groups; to cut only some links, write \"cut S1 <-> S3\"",
+        "{server:name} 同时出现在两组中；只想切断部分链路，请写“cut S1 <-> S3”";
+    impossible_message = "no message of this kind can have that sender, receiver or content",
+        "这种消息不可能有这样的发送方、接收方或内容";
+    subject_is_endpoint = "the condition's subject is already at this end of the message",
+        "消息的这一端就是条件的主语，不能再写别的节点";
+    unused_key(word: &str) = "\"{word}\" is not a key that the script uses; if it is meant as a key, put it in quotes",
+        "脚本没有用到“{word}”这个键；如果它确实是键，请加上引号";
+    swallowed_action(action: &str) =
+        "\"{action}\" would become part of the text; give it its own line, indented like the caption",
+        "“{action}”会被当成文字的一部分；请把它单独写成一行，缩进与解说相同";
+    note_needs_sequence = "only a sequence diagram can have this note; add \"show: sequence\", or write \"say: …\"",
+        "只有时序图才能加这条注释；请加上“show: sequence”，或改用“say: …”";
+    unknown_zone(name: &str) = "there is no zone \"{name}\"; declare it, as in \"zones: east: 2 + west: 1\"",
+        "没有“{name}”这个机房；请先声明，如“zones: east: 2 + west: 1”";
+    two_zones(server) = "{server:name} already has another zone, and a server cannot move",
+        "{server:name} 的机房已经确定，不能更换";
 
     // A single instruction, from a button or a link.
     timed_fault = "only a scenario can end a fault after a given time", "只有场景脚本才能让故障在指定时间后结束";

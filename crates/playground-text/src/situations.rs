@@ -55,6 +55,7 @@ crate::texts! {
     is_leader(server) = "{server:name} is the leader", "{server:name} 是 Leader";
     no_leader = "there is no leader", "没有 Leader";
     not_leader(who: Vec<Text>) = "{who} {who|is|are} not the leader", "{who} 不是 Leader";
+    needs_entry(server, index) = "{server:name} needs entry {index} next", "{server:name} 接下来需要条目 {index}";
     has_entry(server, index) = "{server:name} has entry {index}", "{server:name} 有条目 {index}";
     no_followers(who: Vec<Text>) = "{who} {who|has|have} no followers", "{who} 没有 Follower";
 

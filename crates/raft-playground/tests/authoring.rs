@@ -5,8 +5,10 @@ use std::rc::Rc;
 use playground_text::Lang;
 use raft_playground::lesson::{GradeVerdict, Grader, HandIn, Lesson, LinkTarget, Moment};
 use raft_playground::model::Role;
+use raft_playground::model::zones::ZoneFault;
+use raft_playground::picture::{Picture, Shape};
 use raft_playground::session::{Action, Session};
-use raft_playground::view::{PlayedExample, ScenarioRun, library, without_solution};
+use raft_playground::view::{Layers, PlayedExample, ScenarioRun, library, without_solution};
 use raft_sim::{example_name, example_text};
 
 const EXAMPLE: &str = "title: t
@@ -328,4 +330,32 @@ fn a_name_stays_with_its_puzzle() {
     assert_eq!(HandIn::for_task(&received, None, Some(&mine)), Some(hand_in));
     assert!(HandIn::for_task(&received, None, Some(&other)).unwrap().is_empty());
     assert_eq!(HandIn::for_task(&received, None, None), None);
+}
+
+#[test]
+fn a_figure_begins_after_the_election_of_its_given_leader() {
+    let played = played("title: t\nleader: S2\nat 0 ms: say: Look.");
+    assert_eq!(open(&played).scene().servers[1].role, Role::Leader);
+    assert_eq!(played.example.sequence.from_us, played.example.stops[0].us);
+}
+
+#[test]
+fn a_note_is_drawn_on_an_empty_seat() {
+    let played = played("title: t\nservers: 2\nnames: a, b, c\nthen: say: Look.\n  note on c: on order");
+    let picture = Picture::new(&open(&played).scene(), (800.0, 600.0), Layers::DEFAULT, Lang::En);
+    let is_note = |shape: &Shape| matches!(shape, Shape::Label(label) if &*label.text == "on order");
+    assert!(picture.empty_seats().iter().any(is_note));
+}
+
+#[test]
+fn a_newcomer_goes_down_with_its_zone() {
+    let played = played("title: t\nzones: 1 + 2\nleader: S2\nthen: add voter S4 in zone A\n+1 s: say: Look.");
+    let mut session = open(&played);
+    session.update(Action::ToggleZone {
+        zone: 0,
+        fault: ZoneFault::Down,
+    });
+    let scene = session.scene();
+    assert_eq!(scene.zones[0].newcomers, [4]);
+    assert_eq!(scene.servers[3].role, Role::Crashed);
 }

@@ -46,12 +46,22 @@ const ADVICE: &[Row] = &[
         &["on pre-vote", "on prevote", "on check-quorum", "on checkquorum"],
         || try_like("set options: pre-vote, check-quorum"),
     ),
+    (&["vote request", "request vote"], || {
+        try_like("drop the next RequestVote")
+    }),
+    (&["AppendEntries reply", "AppendEntries response"], || {
+        try_like("drop the next acknowledgement")
+    }),
     (&["bandwidth"], hints::no_bandwidth),
     (&["delete"], hints::no_deletes),
     (&["steps down", "S# steps down"], || {
         write("transfer leadership to a follower")
     }),
-    (&["elect"], hints::cannot_elect),
+    (&["elect", "make S# leader", "make S# the leader"], hints::cannot_elect),
+    (
+        &["timers", "the timers", "timeout never", "timeout off"],
+        hints::manual_timeouts,
+    ),
     (&["the next #"], hints::drop_each),
     (
         &["write # values", "write # entries", "write # keys", "# writes per"],
@@ -59,11 +69,9 @@ const ADVICE: &[Row] = &[
     ),
     (&["commit index of S# #"], hints::no_initial_commit),
     (&["wait", "sleep"], hints::wait_is_step),
-    (&["S# in zone", "S# to zone"], hints::added_without_zone),
     (&["of everybody", "of everyone", "of all"], hints::name_servers),
     // Conditions.
-    (&["is in zone"], hints::no_zone_of_leader),
-    (&["sent no", "got no"], || try_like("S1 never sent snapshot to S3")),
+    (&["is in zone"], || try_like("zone east leads")),
     (&["("], hints::no_parentheses),
     (&["no election", "the term is"], || try_like("nobody is past term 2")),
     (&["term # or less"], || try_like("S1 is not past term 2")),
@@ -72,14 +80,16 @@ const ADVICE: &[Row] = &[
         &["committed at most", "commit index", "commit index at"],
         hints::commit_index,
     ),
-    (&["entry # is committed"], || try_like("the leader has committed 1")),
-    (&["x=# is committed", "committed x=#"], || {
-        try_like("the leader has x=1")
+    (&["committed x=#"], || try_like("S1 applied x=1")),
+    (&["all logs", "all logs are equal"], || {
+        write("everybody has the same log")
     }),
-    (&["all logs"], || write("everybody has the log of the leader")),
+    (&["an empty log"], || try_like("S1 has no entries")),
+    (&["when S# times out", "S# timed out"], || {
+        try_like("S1 became a candidate")
+    }),
     (&["c# timed out"], || try_like("c1 asked again")),
     (&["every client"], hints::name_clients),
-    (&["nextIndex", "matchIndex"], hints::only_match_index),
     (&["exactly one", "only one"], || {
         write("somebody leads and not two servers lead")
     }),

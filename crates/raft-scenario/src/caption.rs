@@ -8,6 +8,7 @@
 //!     note on S1: knows no better | 还蒙在鼓里
 //! ```
 
+use playground_text::mistakes;
 use raft_core::session::ClientId;
 use raft_core::{Index, NodeId};
 
@@ -169,11 +170,13 @@ impl CaptionLine {
 
     fn parse_note(line: &mut Line<'_>, start: &Line<'_>, is_sequence: bool) -> Result<CaptionLine, ParseError> {
         let is_server = |lifeline: &Lifeline| matches!(lifeline, Lifeline::Server(_));
-        let has_others = is_sequence
-            && line
-                .clone()
-                .optional(Lifeline::parse_list)
-                .is_some_and(|list| !list.iter().all(is_server));
+        let mut ahead = if is_sequence { *line } else { line.aside() };
+        let has_others = ahead
+            .optional(Lifeline::parse_list)
+            .is_some_and(|list| !list.iter().all(is_server));
+        if has_others && !is_sequence {
+            return Err(line.error(ParseErrorKind::Invalid(mistakes::note_needs_sequence())));
+        }
         let owner = if has_others {
             NoteOwner::Lifelines(Lifeline::parse_list(line)?)
         } else {
@@ -277,7 +280,8 @@ impl Stop {
                 }
             }
             Annotation::Note(who, note) => {
-                let servers = who.resolve(world)?;
+                // A server that has not been added yet has an empty seat.
+                let servers = who.named(world)?;
                 self.notes
                     .extend(servers.into_iter().map(|server| (server, note.clone())));
             }

@@ -9,7 +9,7 @@ use crate::parse::{Parser, lines, without_byte_order_mark};
 use crate::spelling::in_ascii;
 
 /// Stands in for the word at the cursor. Without the colon, the header's parser would treat the line as prose.
-const PROBE: &str = "\0:";
+pub(crate) const PROBE: &str = "\0:";
 
 /// What can be typed at the cursor.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

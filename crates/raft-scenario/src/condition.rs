@@ -1,5 +1,6 @@
 //! Conditions: statements about a cluster or its history. Steps wait for them, and expectations check them.
 
+mod negation;
 mod parse;
 mod server;
 
@@ -13,7 +14,7 @@ use crate::server_selector::ServerSelector;
 use crate::times::Times;
 use raft_sim::Property;
 
-/// A statement that is true or false at a given moment.
+/// A statement that is true, false or unknown at a given moment.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Condition {
     Not(Box<Condition>),
@@ -34,6 +35,8 @@ pub enum Condition {
     Members(MemberList),
     /// A matching message is in flight and will not be lost.
     InFlight(MessageFilter),
+    /// An event on any server, however long ago.
+    Ever(EventFilter),
     NobodyLeads,
     /// At least two servers believe that they lead.
     TwoLead,
@@ -70,6 +73,8 @@ pub enum Membership {
 /// A state that a server can be in. "It" is the server.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum ServerState {
+    /// The opposite of a state. Unlike [`Condition::Not`], it applies to each server of a group.
+    Not(Box<ServerState>),
     /// It is the leader, of this term if one is named.
     Leads(Option<Term>),
     /// It is a candidate, in this term if one is named.
@@ -119,12 +124,6 @@ pub enum ServerState {
         /// Whether the entry must be durable.
         on_disk: bool,
     },
-    /// It has no entry at this index, or the entry there is from another term.
-    Lacks {
-        index: Index,
-        /// `None` matches any term.
-        term: Option<Term>,
-    },
     /// Its log's entries are from exactly these terms, in this order.
     Log(Vec<Term>),
     /// Its log is the same as this server's.
@@ -139,10 +138,24 @@ pub enum ServerState {
     Committed(Index),
     /// Its commit index is exactly this.
     CommitIndex(Index),
-    /// Its state machine has this value for the key; `None` if it has no value.
+    /// Its state machine has this value for the key; `None` matches any value.
     Value(Arc<str>, Option<Arc<str>>),
     /// It is a leader, and all followers have all its entries.
     AllMatched,
+}
+
+impl ServerState {
+    fn negated(self) -> ServerState {
+        ServerState::Not(Box::new(self))
+    }
+
+    /// The state without its negations.
+    pub(crate) fn positive(&self) -> &ServerState {
+        match self {
+            ServerState::Not(state) => state.positive(),
+            state => state,
+        }
+    }
 }
 
 /// What a server believes, whether it is true or not.
@@ -156,6 +169,10 @@ pub enum Belief {
     LeadsItself,
     /// The server leads, and its match index for these servers is at least this index.
     HasEntry(ServerSelector, Index),
+    /// The server leads, and has exactly this next index for these servers.
+    NextIndex(ServerSelector, Index),
+    /// The server leads, and has exactly this match index for these servers.
+    MatchIndex(ServerSelector, Index),
 }
 
 /// The events on a server that a condition counts.
@@ -193,11 +210,13 @@ pub enum ServerEvent {
     RejectedTerm,
     /// It rejected another server's entries because they do not match its log.
     RejectedEntries,
-    /// It removed this many entries from its log.
-    Truncated(u64),
+    /// It removed entries from its log: this many at once, if a number is named.
+    Truncated(Option<u64>),
     /// As leader, it did not commit an entry because the entry is from an earlier term.
     HeldCommitBack,
     Applied(Index),
+    /// It applied an entry that writes this value.
+    AppliedWrite(Arc<str>, Arc<str>),
     InstalledSnapshot,
     /// As leader, it stepped down because it had not heard from a majority.
     LostQuorum,

@@ -32,10 +32,7 @@ impl DiskLines {
         let Some(kind) = BEGINNINGS.iter().position(|words| line.accept(words)) else {
             return Ok(false);
         };
-        let mut servers = vec![line.server()?];
-        while line.accept_sign(",") || line.accept("and") {
-            servers.push(line.server()?);
-        }
+        let servers = line.servers()?;
         line.expect_colon(&start)?;
         let value = *line;
         for server in servers {

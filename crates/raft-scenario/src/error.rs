@@ -6,6 +6,7 @@ use playground_text::{Lang, Text, grammar, mistakes};
 use raft_sim::ConfigError;
 
 use crate::invalid::describe_config_error;
+use crate::lists::one_of;
 use crate::size::SizeLimit;
 
 /// Why a text is not a scenario.
@@ -18,6 +19,7 @@ pub struct ParseError {
     pub kind: ParseErrorKind,
     /// How to fix it, if `kind` does not say.
     pub hint: Option<Text>,
+    pub(crate) nearest: Option<Box<NearestLines>>,
     /// The result of following the hint, until that has been tried.
     pub(crate) repair: Option<Box<Repair>>,
 }
@@ -78,6 +80,8 @@ pub enum ParseErrorKind {
     NumberOfChoices,
     /// A puzzle has no caption before its solution, or several.
     NumberOfTasks,
+    /// The words fit the grammar, but cannot be what the author means.
+    Unmeant(Text),
     /// A name, a note or a [`PageSetting`](crate::PageSetting) is not valid.
     Invalid(Text),
     /// The cluster cannot be simulated. The error points to the first setting that made it invalid.
@@ -100,16 +104,35 @@ impl ParseError {
 
     /// What is wrong and how to fix it, without the position.
     pub fn message(&self) -> Text {
-        let message = match &self.hint {
+        let mut message = match &self.hint {
             Some(hint) => mistakes::with_hint(self.kind.text(), hint.clone()),
             None => self.kind.text(),
         };
+        if !self.nearest().is_empty() {
+            let lines: Vec<&str> = self.nearest().iter().map(String::as_str).collect();
+            message = mistakes::with_nearest(message, one_of(&lines));
+        }
         message.shortened()
+    }
+
+    /// The valid lines that are most like the refused one, best first.
+    pub fn nearest(&self) -> &[String] {
+        self.nearest.as_ref().map_or(&[], |lines| &lines.0)
     }
 
     /// Whether the text is refused for its size, rather than for a mistake in it.
     pub fn exceeds_limit(&self) -> bool {
         matches!(self.kind, ParseErrorKind::ExceedsLimit(_))
+    }
+
+    /// Whether other words could fix the line.
+    pub(crate) fn is_about_wording(&self) -> bool {
+        use ParseErrorKind::{Expected, NegatedGroup, NeverOfState, NoColon, Unknown, Unmeant};
+        match self.kind {
+            Expected { .. } | Unknown { .. } | NeverOfState | NegatedGroup | Unmeant(_) => true,
+            NoColon => self.hint.is_none(),
+            _ => false,
+        }
     }
 
     /// An error that concerns a whole line.
@@ -119,6 +142,7 @@ impl ParseError {
             column: 1,
             kind,
             hint: None,
+            nearest: None,
             repair: None,
         }
     }
@@ -137,7 +161,7 @@ impl ParseErrorKind {
         match self {
             Self::Expected { what, found } if found.is_empty() => mistakes::line_ends(what.clone()),
             Self::Expected { what, found } => mistakes::unexpected(what.clone(), found),
-            Self::Invalid(why) => why.clone(),
+            Self::Invalid(why) | Self::Unmeant(why) => why.clone(),
             Self::Unknown { what, name } => match what {
                 NameKind::Rule => mistakes::unknown_rule(name),
                 NameKind::Property => mistakes::unknown_property(name),
@@ -194,3 +218,7 @@ pub(crate) struct Repair {
     /// The column after the rewritten part.
     pub(crate) end_column: usize,
 }
+
+/// A type of its own, so that it can be boxed to keep the parser's results small.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct NearestLines(pub(crate) Vec<String>);

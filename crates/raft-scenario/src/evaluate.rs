@@ -1,11 +1,17 @@
 //! Evaluates conditions against a cluster and its history.
 
-use raft_core::{Configuration, Index, Log, Node, NodeId, Payload, Role, Snapshot, Term};
+mod server;
 
-use crate::condition::{Belief, ClientState, Condition, MemberList, Membership, ServerState};
+use raft_core::{Configuration, NodeId, Term};
+
+use crate::condition::{ClientState, Condition, EventFilter, MemberList, Membership, ServerState};
 use crate::server_selector::{ServerSelector, configuration};
 use crate::tally::{Epoch, EventTally};
-use raft_sim::{Client, Property, PropertyKind, Server, World, kv};
+use crate::times::Times;
+use crate::truth::{self, Truth};
+use raft_sim::{Client, Property, PropertyKind, World};
+
+pub(crate) use server::term_and_vote;
 
 /// What conditions are evaluated against.
 #[derive(Clone, Copy)]
@@ -17,25 +23,38 @@ pub(crate) struct Context<'a> {
 }
 
 impl Condition {
+    /// Whether the condition is known to be true.
     pub(crate) fn holds(&self, context: Context<'_>) -> bool {
+        self.truth(context) == Ok(true)
+    }
+
+    pub(crate) fn truth_of_all(conditions: &[Condition], context: Context<'_>) -> Truth {
+        truth::all(conditions.iter().map(|condition| condition.truth(context)))
+    }
+
+    fn truth(&self, context: Context<'_>) -> Truth {
         let Context { world, tally, since } = context;
         tally.add_work(1);
-        match self {
-            Condition::Not(condition) => !condition.holds(context),
-            Condition::Either(groups) => groups
-                .iter()
-                .any(|conditions| conditions.iter().all(|condition| condition.holds(context))),
-            Condition::Server(who, state) => who.holds_for(world, |id| {
-                let server = world.server(id);
-                server.is_some_and(|server| state.holds(server, context))
-            }),
-            Condition::Happened(who, event) => who.holds_for(world, |id| tally.times(event, id, since, world) > 0),
-            Condition::HappenedTimes(who, event, times) => {
+        Ok(match self {
+            Condition::Not(condition) => !condition.truth(context)?,
+            Condition::Either(groups) => {
+                truth::any(groups.iter().map(|group| Condition::truth_of_all(group, context)))?
+            }
+            Condition::Server(ServerSelector::Leader, ServerState::Leads(_)) if world.leader().is_none() => false,
+            Condition::Server(who, state) => who.holds_for(world, |id| state.truth(id, context))?,
+            Condition::Happened(who, event) => {
+                who.holds_for(world, |id| event.happened(id, Times::AtLeast(1), context))?
+            }
+            Condition::HappenedTimes(who @ ServerSelector::Anybody, event, times) => {
                 let count = |id| tally.times(event, id, since, world);
-                match who {
-                    ServerSelector::Anybody => times.fit(who.ids(world).into_iter().map(count).sum()),
-                    who => who.holds_for(world, |id| times.fit(count(id))),
-                }
+                times.fit(who.ids(world).into_iter().map(count).sum())
+            }
+            Condition::HappenedTimes(who, event, times) => {
+                who.holds_for(world, |id| event.happened(id, *times, context))?
+            }
+            Condition::Ever(event) => {
+                let mut servers = world.servers().iter();
+                servers.any(|server| tally.times(event, server.id(), Epoch::FIRST, world) > 0)
             }
             Condition::Client(client, ClientState::Waits) => world.client(*client).and_then(Client::call).is_some(),
             Condition::Client(client, ClientState::Believes(leader)) => refers_to(
@@ -49,7 +68,7 @@ impl Condition {
             }
             Condition::Member(who, membership) => {
                 let configuration = configuration(world);
-                who.holds_for(world, |id| membership.applies_to(id, &configuration))
+                who.holds_for(world, |id| Ok(membership.applies_to(id, &configuration)))?
             }
             Condition::Members(members) => members.equal_to(&configuration(world)),
             Condition::InFlight(filter) => {
@@ -78,6 +97,22 @@ impl Condition {
                 }
                 PropertyKind::Always | PropertyKind::Eventually => is_violated(world, *property),
             },
+        })
+    }
+}
+
+impl EventFilter {
+    /// With a group as its peer, as in "got a vote from everybody", the event must involve each server of the group.
+    fn happened(&self, on: NodeId, times: Times, context: Context<'_>) -> Truth {
+        let Context { world, tally, since } = context;
+        let peers = match self {
+            EventFilter::Event(_, peers) => peers.as_ref(),
+            EventFilter::Message(fate, filter) => filter.peers(*fate),
+        };
+        let fits = |peer| Ok(times.fit(tally.times_with(self, on, peer, since, world)));
+        match peers {
+            Some(group) if group.is_group() => group.holds_for_peers(on, world, |peer| fits(Some(peer))),
+            _ => fits(None),
         }
     }
 }
@@ -94,8 +129,8 @@ fn refers_to(who: Option<&ServerSelector>, meant: Option<NodeId>, world: &World)
 fn is_vote_split(world: &World) -> bool {
     let configuration = configuration(world);
     let vote = |id: &NodeId| {
-        let node = world.node_of(*id)?;
-        Some((node.current_term(), node.voted_for()?))
+        let (term, vote) = term_and_vote(world.server(*id)?);
+        Some((term, vote?))
     };
     let votes: Option<Vec<(Term, NodeId)>> = configuration.voters().iter().map(vote).collect();
     votes.is_some_and(|votes| {
@@ -119,25 +154,6 @@ impl MemberList {
     }
 }
 
-impl Belief {
-    fn is_held_by(&self, node: &Node<kv::Command>, world: &World) -> bool {
-        match self {
-            Belief::Members(members) => members.equal_to(node.configuration()),
-            Belief::Member(who, membership) => {
-                who.holds_for(world, |id| membership.applies_to(id, node.configuration()))
-            }
-            Belief::LeadsItself => node.leader() == Some(node.id()),
-            Belief::Leader(who) => refers_to(who.as_ref(), node.leader(), world),
-            Belief::HasEntry(who, index) => node.leader_state().is_some_and(|leader| {
-                who.holds_for(world, |id| match id == node.id() {
-                    true => node.log().last_index() >= *index,
-                    false => leader.progress.get(id).is_some_and(|peer| peer.match_index >= *index),
-                })
-            }),
-        }
-    }
-}
-
 impl Membership {
     fn applies_to(self, id: NodeId, configuration: &Configuration) -> bool {
         match self {
@@ -147,133 +163,4 @@ impl Membership {
             Membership::NonMember => !configuration.contains(id),
         }
     }
-}
-
-impl ServerState {
-    fn holds(&self, server: &Server, context: Context<'_>) -> bool {
-        let Context { world, tally, .. } = context;
-        let Some(node) = server.node() else {
-            return self.holds_down(server);
-        };
-        let in_term = |term: &Option<Term>| term.is_none_or(|term| node.current_term() == term);
-        match self {
-            ServerState::Leads(term) => matches!(node.role(), Role::Leader(_)) && in_term(term),
-            ServerState::IsCandidate(term) => matches!(node.role(), Role::Candidate(_)) && in_term(term),
-            ServerState::Follows(of) => match (node.role(), of) {
-                (Role::Follower(_), None) => true,
-                (Role::Follower(follower), Some(who)) => follower.leader.is_some_and(|id| who.ids(world).contains(&id)),
-                _ => false,
-            },
-            ServerState::Waits => matches!(node.role(), Role::Follower(follower) if follower.waits_to_stand),
-            ServerState::IsDown => false,
-            ServerState::IsUp => true,
-            ServerState::IsPaused => server.is_paused(),
-            ServerState::DiskIsStalled => server.disk().is_stalled(),
-            ServerState::IsWriting => server.disk().pending() > 0,
-            ServerState::ClockRuns(ppm) => server.clock().drift_ppm() == *ppm,
-            ServerState::AsksForPreVotes => matches!(node.role(), Role::PreCandidate(_)),
-            ServerState::HasVotes(votes) => match node.role() {
-                Role::Candidate(candidate) => {
-                    let granted = candidate.votes.values().filter(|&&granted| granted).count();
-                    granted as u64 == *votes
-                }
-                _ => false,
-            },
-            ServerState::HasCommittedInTerm => {
-                let is_leader = matches!(node.role(), Role::Leader(_));
-                is_leader && node.log().term_at(node.commit_index()) == Some(node.current_term())
-            }
-            ServerState::HasLease => {
-                let lease = node.leader_state().and_then(|leader| leader.lease);
-                lease.is_some_and(|lease| !lease.is_due(server.clock().shows_at(world.now())))
-            }
-            ServerState::HasVoteOnDisk => server.volatile_state() == (None, None),
-            ServerState::HasSnapshot(last) => has_snapshot(node.snapshot(), *last),
-            ServerState::IsJoint => node.configuration().is_joint(),
-            ServerState::Believes(belief) => belief.is_held_by(node, world),
-            ServerState::Reaches(who, is_reachable) => {
-                who.holds_for(world, |id| world.network().is_cut(server.id(), id) != *is_reachable)
-            }
-            ServerState::IsIsolated => {
-                let is_cut = |from, to| from == to || world.network().is_cut(from, to);
-                let mut others = world.servers().iter().map(Server::id);
-                others.all(|id| is_cut(server.id(), id) && is_cut(id, server.id()))
-            }
-            ServerState::InTerm(term) => node.current_term() == *term,
-            ServerState::PastTerm(term) => node.current_term() > *term,
-            ServerState::Lacks { index, term } => lacks(node.log(), *index, *term),
-            ServerState::VotedFor(who) => match (node.voted_for(), who) {
-                (None, None) => true,
-                (Some(id), Some(who)) => who.ids(world) == [id],
-                _ => false,
-            },
-            ServerState::Entries(entries) => node.log().last_index().0 == *entries,
-            ServerState::Entry { index, term, on_disk } => {
-                let has = node.log().last_index() >= *index;
-                let of_term = term.is_none_or(|term| node.log().term_at(*index) == Some(term));
-                has && of_term && (!on_disk || node.durable_index() >= *index)
-            }
-            // The comparison ends at the first difference, so the length of the log does not matter.
-            ServerState::Log(terms) => {
-                let log = node.log().iter_from(Index(1)).map(|(_, entry)| entry.term);
-                log.eq(terms.iter().copied())
-            }
-            ServerState::SameLog(who) => {
-                let same = |id: &NodeId| {
-                    let other = world.node_of(*id);
-                    other.is_some_and(|other| tally.have_same_log(node, other))
-                };
-                let ids = who.ids(world);
-                !ids.is_empty() && ids.iter().all(same)
-            }
-            ServerState::Logged(key, value) => tally.has_logged(node, key, value),
-            ServerState::LoggedAnyValue => {
-                let mut entries = node.log().iter_from(Index(1));
-                entries.any(|(_, entry)| matches!(entry.payload, Payload::Command(_)))
-            }
-            ServerState::AnyValue => server.state().is_some_and(|state| state.iter().next().is_some()),
-            ServerState::Committed(index) => node.commit_index() >= *index,
-            ServerState::CommitIndex(index) => node.commit_index() == *index,
-            ServerState::Value(key, value) => server.state().and_then(|state| state.get(key)) == value.as_ref(),
-            ServerState::AllMatched => node.leader_state().is_some_and(|leader| {
-                let last = node.log().last_index();
-                let members = node.configuration().members().filter(|&id| id != node.id());
-                let mut matched = members.map(|id| leader.progress.get(id).map(|peer| peer.match_index));
-                matched.all(|matched| matched == Some(last))
-            }),
-        }
-    }
-
-    /// Evaluates the state for a server that is down, using only its disk and its clock.
-    fn holds_down(&self, server: &Server) -> bool {
-        let stable = server.disk().stable();
-        match self {
-            ServerState::IsDown | ServerState::HasVoteOnDisk => true,
-            ServerState::DiskIsStalled => server.disk().is_stalled(),
-            ServerState::ClockRuns(ppm) => server.clock().drift_ppm() == *ppm,
-            ServerState::HasSnapshot(last) => has_snapshot(&stable.snapshot, *last),
-            ServerState::IsJoint => server.configuration().is_joint(),
-            ServerState::InTerm(term) => stable.hard_state.current_term == *term,
-            ServerState::PastTerm(term) => stable.hard_state.current_term > *term,
-            ServerState::Lacks { index, term } => lacks(&stable.log, *index, *term),
-            ServerState::Entries(entries) => stable.log.last_index().0 == *entries,
-            ServerState::Entry { index, term, .. } => {
-                let has = stable.log.last_index() >= *index;
-                has && term.is_none_or(|term| stable.log.term_at(*index) == Some(term))
-            }
-            _ => false,
-        }
-    }
-}
-
-fn has_snapshot(snapshot: &Snapshot, last: Option<Index>) -> bool {
-    match last {
-        Some(last) => snapshot.last.index == last,
-        None => snapshot.last.index > Index(0),
-    }
-}
-
-fn lacks(log: &Log<kv::Command>, index: Index, term: Option<Term>) -> bool {
-    let is_other = |term: Term| log.term_at(index) != Some(term);
-    log.last_index() < index || term.is_some_and(is_other)
 }

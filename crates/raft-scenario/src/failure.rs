@@ -7,6 +7,7 @@ use raft_core::{Index, Instant, NodeId, Refusal, SettingsError};
 
 use crate::allowed::Objection;
 use crate::invalid::describe_settings_error;
+use crate::truth::Unknown;
 use raft_sim::Property;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -58,6 +59,18 @@ pub enum FailureKind {
     Settings(SettingsError),
     /// An expectation is false.
     False,
+    /// An expectation is neither true nor false, or a step timed out on such a condition.
+    CannotTell(Unknown),
+    /// The server that `leader:` names did not win its election.
+    NotElected(NodeId),
+    /// A request was skipped because it promotes, demotes or replaces a server that is not a member.
+    NotAMember(NodeId),
+    /// A server was added to a cluster with zones, but the script does not say to which.
+    Unplaced(NodeId),
+    /// A single instruction was skipped because it names a zone that the cluster has not planned for its server.
+    OtherZone,
+    /// A partition was skipped because it has one group and does not say whether the other servers stay together.
+    OneSided,
     /// A property was violated unexpectedly.
     Violated(Property),
     /// The script was stopped because it exceeded a limit, which the situation names.
@@ -114,6 +127,12 @@ impl Failure {
             FailureKind::NoMessage => failures::no_message(script),
             FailureKind::Settings(error) => failures::cannot_set(describe_settings_error(*error), script),
             FailureKind::False => failures::not_true(script),
+            FailureKind::CannotTell(why) => failures::cannot_tell(why.text(), script),
+            FailureKind::NotElected(id) => failures::not_elected(id.0),
+            FailureKind::NotAMember(id) => failures::not_a_member(id.0, script),
+            FailureKind::Unplaced(id) => mistakes::with_hint(failures::unplaced(id.0), hints::name_zone(id.0)),
+            FailureKind::OtherZone => failures::other_zone(script),
+            FailureKind::OneSided => mistakes::with_hint(failures::one_sided(script), hints::name_other_side()),
             FailureKind::Violated(property) => mistakes::with_hint(
                 failures::violated(property.id()),
                 hints::expect_violation(property.id()),

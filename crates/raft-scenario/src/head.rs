@@ -6,14 +6,18 @@ use raft_core::Instant;
 use crate::attempts::OpenSettings;
 use crate::disks::DiskLines;
 use crate::error::{ParseError, ParseErrorKind};
+use crate::indentation::Indentation;
 use crate::instruction::Instruction;
 use crate::line::Line;
+use crate::newcomers::{self, Placement};
+use crate::opening::Opening;
 use crate::presentation::Presentation;
 use crate::setting::Setting;
 use crate::spelling::in_ascii;
 use crate::task::Task;
+use crate::timeouts;
 use crate::{Caption, LocalizedText, Puzzle, Question, Scenario, ScriptAction, ScriptStep, When};
-use raft_sim::{Config, ConfigError, ZonesError};
+use raft_sim::{Config, ConfigError, ManualTimeout, ZonesError};
 
 /// How long a step waits, in microseconds, unless the scenario says otherwise.
 const WAIT_US_MAX: u64 = 5_000_000;
@@ -33,6 +37,9 @@ pub(crate) struct Head {
     /// Settings of single servers and links, each with its line and text. They are carried out before the script.
     initial_actions: Vec<(usize, String, ScriptAction)>,
     disks: DiskLines,
+    opening: Option<Opening>,
+    manual_timeouts: Vec<ManualTimeout>,
+    placements: Vec<Placement>,
     pub(crate) presentation: Presentation,
     seed: Option<u64>,
     wait_us_max: Option<u64>,
@@ -123,7 +130,7 @@ pub(crate) enum Continuation {
     Step,
     /// A caption whose first line is indented this far.
     Caption {
-        indentation: usize,
+        indentation: Indentation,
         is_chinese: bool,
     },
 }
@@ -185,6 +192,21 @@ impl Head {
             if std::mem::replace(&mut self.has_version, true) {
                 return Err(repeated(start, grammar::quoted("version")));
             }
+        } else if !is_prose && line.accept("leader") {
+            line.expect_colon(&start)?;
+            line.refuse_displayed_name()?;
+            let opening = Opening {
+                leader: line.server()?,
+                line: start.number(),
+                text: line.written_since(&start).to_owned(),
+            };
+            if self.opening.replace(opening).is_some() {
+                return Err(repeated(start, grammar::this_setting()));
+            }
+        } else if !is_prose && let Some(timeouts) = timeouts::parse(line)? {
+            self.manual_timeouts.extend(timeouts);
+        } else if let Some(placement) = Placement::parse(line)? {
+            self.placements.push(placement);
         } else if line.accept("moves") {
             line.expect_colon(&start)?;
             if self.puzzle.moves.replace(line.integer(grammar::number())?).is_some() {
@@ -276,8 +298,8 @@ impl Head {
             let hint = hints::pair_questions();
             missing(first_unpaired_line.unwrap_or(last_line), grammar::answer(), hint)
         })?;
-        if script.is_empty() && !config.initial_disks.is_empty() {
-            // Initial logs are worth looking at even without a script.
+        if script.is_empty() && (!config.initial_disks.is_empty() || self.opening.is_some()) {
+            // Initial logs and leaders are worth looking at even without a script.
             script.push(ScriptStep {
                 line: last_line,
                 text: String::new(),
@@ -289,6 +311,15 @@ impl Head {
         if script.is_empty() {
             let hint = hints::add_step();
             return Err(missing(last_line, grammar::script(), hint));
+        }
+        config.manual_timeouts = self.manual_timeouts;
+        let mut unplaced = newcomers::place(&self.placements, &script, &mut config.zones)?;
+        if !self.has_version && !newcomers::depends_on_zones(&script) {
+            // An older script had no way to name the zone, and this one does not rely on it.
+            unplaced.clear();
+        }
+        if let Some(opening) = &self.opening {
+            script.splice(..0, opening.steps(&config, &self.initial_actions));
         }
         if let Some((line, text, _)) = self.initial_actions.first() {
             let first = ScriptStep {
@@ -312,6 +343,8 @@ impl Head {
             config,
             has_chosen_terms,
             open,
+            opening: self.opening,
+            unplaced,
             seed: self.seed.unwrap_or(1),
             wait_us_max: self.wait_us_max.unwrap_or(WAIT_US_MAX),
             script,

@@ -1,5 +1,7 @@
 //! Removes everything from a puzzle that could give its solution away, so that it can be set as homework.
 
+use playground_text::ServerNames;
+
 use crate::head::heading_names;
 use crate::line::Line;
 use crate::parse::{Parser, lines_with_endings, without_byte_order_mark};
@@ -13,7 +15,7 @@ const PUBLIC_HEADINGS: &[&str] = &["title", "标题", "標題", "text", "descrip
 /// comments. The result has the same start and goals, so it accepts the same solutions. `None` if the text is not a
 /// valid puzzle.
 pub fn without_solution(text: &str) -> Option<String> {
-    let scenario = Scenario::parse(text)
+    let scenario = Scenario::parse_without_suggestions(text, ServerNames::default())
         .ok()
         .filter(|scenario| scenario.puzzle.is_some())?;
     let solution_line = line_after_task(&scenario).unwrap_or(usize::MAX);

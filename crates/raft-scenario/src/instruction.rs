@@ -1,13 +1,14 @@
 //! Instructions: what a script does to a cluster.
 
+mod call;
 mod commands;
 mod parse;
 mod request;
 mod server_action;
 mod servers;
 
-use raft_core::Rule;
 use raft_core::session::ClientId;
+use raft_core::{NodeId, Rule};
 
 use crate::message_filter::MessageFilter;
 use crate::server_selector::ServerSelector;
@@ -49,6 +50,8 @@ pub enum Instruction {
     Messages(MessageFault, MessageScope, MessageFilter),
     /// Stops dropping, delaying and duplicating messages.
     LeaveMessages,
+    /// Ends `timeouts: manual`.
+    AutomaticTimeouts,
     /// A client makes a call, to this server if one is named.
     Ask(ClientId, Option<ServerSelector>, Operation),
     /// Asks the leader for something that it may refuse.
@@ -56,6 +59,8 @@ pub enum Instruction {
         request: AdminRequest,
         /// The server to ask instead of the leader.
         at: Option<ServerSelector>,
+        /// The server that the request adds, and the name of its zone.
+        zone: Option<(NodeId, String)>,
         /// Whether a refusal is acceptable, as with "try to".
         may_be_refused: bool,
     },
@@ -84,6 +89,8 @@ pub enum Group {
     Servers(Vec<ServerSelector>),
     /// All servers that no other group names.
     Rest,
+    /// The same servers, each in a group of its own.
+    RestAlone,
 }
 
 /// A change to the quality of links.

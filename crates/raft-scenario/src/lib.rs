@@ -29,7 +29,7 @@
 //!
 //! **The script** is a list of steps. A step begins with its time:
 //!
-//! - `at 50 ms`: the time since the start of the cluster;
+//! - `at 50 ms`: the time since the start of the cluster, or since the election that `leader: S1` asks for;
 //! - `+20 ms` or `then`: the time since the step before;
 //! - `when …`: as soon as a [condition](Condition) is true. Events count from the last `when` on, including those
 //!   during timed steps like `+20 ms`. An event that happened while the last `when` waited for something else counts
@@ -47,7 +47,7 @@
 //!
 //! **Expectations** begin with `expect` and contain the same conditions. They are checked where they appear, and events
 //! count since the start of the cluster. If the script does not expect a property to be violated, a violation is a
-//! failure.
+//! failure. If the answer to a condition is [unknown](Unknown), neither the condition nor its negation holds.
 //!
 //! **Captions** narrate a moment: `say: …` or `说: …` in Chinese, `ask: …` or `问: …` for a question that the
 //! next caption answers, `look at S1, entry 3 and c1`, and `note on S4: never started`.
@@ -98,13 +98,18 @@ mod file;
 mod head;
 mod homework;
 pub mod included;
+mod indentation;
 mod instruction;
 mod invalid;
 mod judge;
+mod keys;
 mod limits;
 mod line;
 mod lists;
 mod message_filter;
+mod nearest;
+mod newcomers;
+mod opening;
 mod parse;
 mod phrase;
 mod play;
@@ -124,9 +129,11 @@ mod size;
 mod spelling;
 mod tally;
 mod task;
+mod timeouts;
 mod times;
+mod truth;
 
-use raft_core::{Instant, Rules};
+use raft_core::{Instant, NodeId, Rules};
 
 pub use allowed::{Allowed, Limit, Objection, Permit, Tool};
 pub use attempts::{Attempts, Judged};
@@ -158,6 +165,7 @@ pub use setting::Setting;
 pub use size::SizeLimit;
 pub use task::{Choice, Goal, Task};
 pub use times::Times;
+pub use truth::Unknown;
 
 use raft_sim::{Config, Property};
 
@@ -177,6 +185,10 @@ pub struct Scenario {
     /// logs.
     pub has_chosen_terms: bool,
     open: attempts::OpenSettings,
+    /// The election that `leader:` asks for.
+    opening: Option<opening::Opening>,
+    /// The servers that the script cannot add, because it does not say which zone they are in.
+    unplaced: Vec<NodeId>,
     pub seed: u64,
     /// How long a step waits for its condition, in microseconds.
     pub wait_us_max: u64,

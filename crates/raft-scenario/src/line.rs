@@ -2,22 +2,29 @@
 
 mod names;
 mod numbers;
+mod verbs;
 
 use std::cell::{Cell, OnceCell, RefCell};
-use std::collections::HashMap;
+use std::collections::BTreeMap;
+use std::rc::Rc;
 
 use playground_text::{ServerNames, Text, grammar, hints};
 
 use crate::advice::advice;
 use crate::error::{NameKind, ParseError, ParseErrorKind, Repair};
+use crate::keys::Keys;
 use crate::repair;
 use crate::size::SizeLimit;
-use crate::spelling::{in_ascii, is_keyword, nearest};
+use crate::spelling::{in_ascii, nearest};
+use verbs::Inflection;
 
 pub(crate) use numbers::TIME_US_MAX;
 
 /// The longest line that a hint rewrites. Errors shorten longer quotations, which would spoil the wording.
-const QUOTED_CHARS_MAX: usize = 250;
+pub(crate) const QUOTED_CHARS_MAX: usize = 250;
+
+/// A longer line gets no completions or corrections of its spelling, which would make it slow to parse.
+const NOTED_BYTES_MAX: usize = 10_000;
 
 /// A line of the scenario, and the keywords that the parser has tried in it.
 #[derive(Debug)]
@@ -25,6 +32,7 @@ pub(crate) struct SourceLine<'a> {
     number: usize,
     written: &'a str,
     names: ServerNames,
+    keys: Rc<Keys>,
     /// The same line with ASCII characters instead of their typographic variants. Both versions have the same number of
     /// characters.
     ascii: String,
@@ -33,7 +41,7 @@ pub(crate) struct SourceLine<'a> {
     /// For each character, its position in bytes in `ascii` and in `written`.
     offsets: OnceCell<Vec<(usize, usize)>>,
     /// Keywords that would have been valid, by their position in bytes.
-    tried: RefCell<HashMap<usize, Vec<(&'static str, Offer)>>>,
+    tried: RefCell<BTreeMap<usize, Vec<(&'static str, Offer)>>>,
     /// Whether errors are discarded. They then need no hints, which are slow to compute.
     hides_errors: Cell<bool>,
     /// Where the parser has found a comment, in bytes. A "#" in prose does not begin one.
@@ -59,6 +67,7 @@ impl<'a> SourceLine<'a> {
             number,
             written,
             names: ServerNames::default(),
+            keys: Rc::default(),
             end: ascii.trim_end().len(),
             ascii,
             offsets: OnceCell::new(),
@@ -72,6 +81,10 @@ impl<'a> SourceLine<'a> {
     /// Lets the line refer to servers by these names too.
     pub(crate) fn with_names(self, names: ServerNames) -> SourceLine<'a> {
         SourceLine { names, ..self }
+    }
+
+    pub(crate) fn with_keys(self, keys: Rc<Keys>) -> SourceLine<'a> {
+        SourceLine { keys, ..self }
     }
 
     pub(crate) fn written(&self) -> &'a str {
@@ -109,7 +122,7 @@ impl<'a> SourceLine<'a> {
         let mut line = Line {
             source: self,
             at: 0,
-            adverb: (0, 0),
+            inflection: Inflection::default(),
             offer: Offer::Preferred,
         };
         line.skip_space();
@@ -145,8 +158,7 @@ pub(crate) struct Line<'a> {
     source: &'a SourceLine<'a>,
     /// The current position in bytes.
     at: usize,
-    /// The start and end of a word ahead that has already been read, like the "not" of "is not the leader".
-    adverb: (usize, usize),
+    inflection: Inflection,
     /// Applies to the keywords that are tried from here.
     offer: Offer,
 }
@@ -171,6 +183,9 @@ impl<'a> Line<'a> {
 
     /// Records that these words would have been valid here, for completions and suggestions.
     fn note(&self, words: &'static str, offer: Offer) {
+        if self.source.end > NOTED_BYTES_MAX {
+            return;
+        }
         let mut tried = self.source.tried.borrow_mut();
         tried.entry(self.at).or_default().push((words, offer.max(self.offer)));
     }
@@ -212,9 +227,24 @@ impl<'a> Line<'a> {
     fn skip(&mut self, bytes: usize) {
         self.at += bytes;
         self.skip_space();
-        if self.at == self.adverb.0 {
-            self.at = self.adverb.1;
-        }
+        self.at = self.inflection.next_unread(self.at);
+    }
+
+    /// Reads a word or a sign, unless the line has ended.
+    pub(crate) fn token(&mut self) -> Option<&'a str> {
+        let len = self.rest().chars().next()?.len_utf8().max(self.peek().len());
+        let token = &self.rest()[..len];
+        self.skip(len);
+        Some(token)
+    }
+
+    /// Skips everything up to the next semicolon, if there is one, and that too.
+    pub(crate) fn skip_past_semicolon(&mut self) -> bool {
+        let Some(offset) = self.rest().find(';') else {
+            return false;
+        };
+        self.skip(offset + 1);
+        true
     }
 
     /// Whether any of the line has been consumed.
@@ -357,6 +387,14 @@ impl<'a> Line<'a> {
     }
 
     fn word_of_any_length(&mut self, what: Text) -> Result<&'a str, ParseError> {
+        if self.accept_sign("'") || self.accept_sign("‘") {
+            let start = *self;
+            let len = self.rest().find(['\'', '’']);
+            self.at += len.ok_or_else(|| self.expected(grammar::closing_quote()))?;
+            let text = self.written_since(&start);
+            self.token();
+            return Ok(text);
+        }
         let is_quoted = self.accept_sign("\"");
         let (start, word) = (*self, self.peek());
         if !is_quoted && word.is_empty() {
@@ -382,15 +420,13 @@ impl<'a> Line<'a> {
         let mut ahead = *self;
         let mut missing = words;
         for word in words.split(' ') {
-            let token = ahead.peek();
-            if !is_keyword(token, word) {
+            if !ahead.accept_word(word) {
                 self.note(words, offer);
                 if ahead.at > self.at {
                     ahead.note(missing, offer);
                 }
                 return false;
             }
-            ahead.skip(token.len());
             missing = missing[word.len()..].trim_start();
         }
         // In "leader@east", the first word is only the beginning of a name.
@@ -410,25 +446,6 @@ impl<'a> Line<'a> {
     /// Like [`Line::accept_any`], for phrases whose preferred wording is tried elsewhere.
     pub(crate) fn accept_synonyms(&mut self, ways: &[&'static str]) -> bool {
         ways.iter().any(|words| self.accept_as(words, Offer::Synonym))
-    }
-
-    /// Reads an adverb that comes next or follows "is", "has" or "was". That verb remains to be read, so "is not the
-    /// leader" continues as "is the leader".
-    pub(crate) fn accept_adverb(&mut self, adverb: &'static str) -> bool {
-        let mut ahead = *self;
-        let follows_verb = ["is", "has", "was"].iter().any(|verb| is_keyword(self.peek(), verb));
-        if !follows_verb {
-            // A bare "not" goes before the subject.
-            return self.accept(if adverb == "not" { "does not" } else { adverb });
-        }
-        ahead.skip(self.peek().len());
-        let start = ahead.at;
-        // In "has still=1" the word is a key.
-        let is_adverb = ahead.accept(adverb) && !ahead.rest().starts_with('=');
-        if is_adverb {
-            self.adverb = (start, ahead.at);
-        }
-        is_adverb
     }
 
     /// Skips these keywords, which must follow.

@@ -2,11 +2,13 @@
 
 use std::sync::Arc;
 
-use playground_text::{grammar, hints};
+use playground_text::{grammar, hints, mistakes};
 use raft_core::session::ClientId;
 use raft_core::{Body, Index, Payload, Term};
 
-use crate::error::{NameKind, ParseError};
+use crate::condition::MessageFate;
+use crate::error::{NameKind, ParseError, ParseErrorKind};
+use crate::failure::FailureKind;
 use crate::line::Line;
 use crate::server_selector::ServerSelector;
 use raft_sim::{InFlight, MessageId, Operation, Packet, World, kv};
@@ -125,7 +127,7 @@ pub struct MessageFilter {
 impl MessageFilter {
     pub(crate) fn parse(line: &mut Line<'_>) -> Result<MessageFilter, ParseError> {
         let kind = MessageKind::parse(line)?;
-        let mut filter = MessageFilter {
+        let filter = MessageFilter {
             kind,
             number: None,
             of_term: None,
@@ -134,27 +136,74 @@ impl MessageFilter {
             from: None,
             to: None,
         };
-        // The clauses can come in any order, but each only once.
+        filter.with_clauses(line)
+    }
+
+    /// Parses further clauses. They can come in any order, but each only once.
+    pub(crate) fn with_clauses(mut self, line: &mut Line<'_>) -> Result<MessageFilter, ParseError> {
         loop {
-            if filter.of_term.is_none() && line.accept("of term") {
-                filter.of_term = Some(line.term()?);
-            } else if filter.with_entry.is_none() && filter.with_write.is_none() && line.accept("with") {
+            let start = *line;
+            if self.of_term.is_none() && line.accept("of term") {
+                self.of_term = Some(line.term()?);
+            } else if self.with_entry.is_none() && self.with_write.is_none() && line.accept("with") {
                 match line.optional(Line::key_value) {
-                    Some(write) => filter.with_write = Some(write),
+                    Some(write) => self.with_write = Some(write),
                     None => {
                         let _is_optional = line.accept("entry");
-                        filter.with_entry = Some(line.index()?);
+                        self.with_entry = Some(line.index()?);
                     }
                 }
-            } else if filter.number.is_none() && line.accept("number") {
-                filter.number = Some(MessageId(line.integer(grammar::number())?));
-            } else if filter.from.is_none() && line.accept("from") {
-                filter.from = Some(Endpoint::parse(line)?);
-            } else if filter.to.is_none() && line.accept("to") {
-                filter.to = Some(Endpoint::parse(line)?);
+            } else if self.number.is_none() && line.accept("number") {
+                self.number = Some(MessageId(line.integer(grammar::number())?));
+            } else if self.from.is_none() && line.accept("from") {
+                self.from = Some(Endpoint::parse(line)?);
+            } else if self.to.is_none() && line.accept("to") {
+                self.to = Some(Endpoint::parse(line)?);
             } else {
-                return Ok(filter);
+                return Ok(self);
             }
+            if !self.is_possible() {
+                return Err(start.error(ParseErrorKind::Unmeant(mistakes::impossible_message())));
+            }
+        }
+    }
+
+    /// Whether any message could match.
+    fn is_possible(&self) -> bool {
+        use MessageKind::{Answer, AppendEntries, Entries, Message, Request};
+        let fits = |end: &Option<Endpoint>, is_client: bool| {
+            end.iter().all(|end| matches!(end, Endpoint::Client(_)) == is_client)
+        };
+        let has_entries = matches!(self.kind, AppendEntries | Entries);
+        self.kind == Message
+            || fits(&self.from, self.kind == Request)
+                && fits(&self.to, self.kind == Answer)
+                && (self.of_term.is_none() || !matches!(self.kind, Request | Answer))
+                && (self.with_entry.is_none() || has_entries)
+                && (self.with_write.is_none() || has_entries || self.kind == Request)
+    }
+
+    /// Whether a server can meet such a message in this way. Only clients send requests and get answers.
+    pub(crate) fn can_involve_server(&self, fate: MessageFate) -> bool {
+        match fate {
+            MessageFate::Sent => self.kind != MessageKind::Request,
+            MessageFate::Received | MessageFate::Missed => self.kind != MessageKind::Answer,
+        }
+    }
+
+    /// The end at which the message meets this fate, and the other end.
+    pub(crate) fn ends(&self, fate: MessageFate) -> (Option<&Endpoint>, Option<&Endpoint>) {
+        match fate {
+            MessageFate::Sent => (self.from.as_ref(), self.to.as_ref()),
+            MessageFate::Received | MessageFate::Missed => (self.to.as_ref(), self.from.as_ref()),
+        }
+    }
+
+    /// The servers at the other end.
+    pub(crate) fn peers(&self, fate: MessageFate) -> Option<&ServerSelector> {
+        match self.ends(fate) {
+            (_, Some(Endpoint::Server(who))) => Some(who),
+            _ => None,
         }
     }
 
@@ -174,16 +223,17 @@ impl MessageFilter {
     }
 
     /// Replaces roles by the numbers of the servers that have them now.
-    pub(crate) fn settled(self, world: &World) -> MessageFilter {
-        let settle = |end| match end {
-            Endpoint::Server(who) => Endpoint::Server(ServerSelector::List(who.ids(world))),
-            Endpoint::Client(client) => Endpoint::Client(client),
-        };
-        MessageFilter {
-            from: self.from.map(settle),
-            to: self.to.map(settle),
-            ..self
+    pub(crate) fn settled(mut self, world: &World) -> Result<MessageFilter, FailureKind> {
+        for end in [&mut self.from, &mut self.to] {
+            if let Some(Endpoint::Server(who)) = end {
+                let ids = who.ids(world);
+                if ids.is_empty() {
+                    return Err(FailureKind::NoMatch);
+                }
+                *who = ServerSelector::List(ids);
+            }
         }
+        Ok(self)
     }
 
     /// Whether an instruction applies to this message. A message that the network will lose anyway must be named by its

@@ -1,5 +1,9 @@
 //! Parses the text of a scenario, line by line.
 
+mod prose;
+
+use std::rc::Rc;
+
 use playground_text::{ServerNames, grammar, hints};
 use raft_core::Instant;
 
@@ -7,16 +11,20 @@ use crate::caption::{Annotation, Caption, CaptionLine, NoteOwner};
 use crate::condition::Condition;
 use crate::disks::DiskLines;
 use crate::error::{ParseError, ParseErrorKind};
-use crate::head::{Continuation, Head, heading_names, hint_at_time, parse_version};
+use crate::head::{Continuation, Head, heading_names, hint_at_time};
+use crate::indentation::Indentation;
 use crate::instruction::Instruction;
+use crate::keys::Keys;
 use crate::line::{Line, SourceLine};
 use crate::lists::one_of_or_end;
+use crate::nearest::{Grammar, with_nearest};
 use crate::presentation::declared_names;
 use crate::repair::with_tried_hint;
 use crate::setting::Setting;
 use crate::size::SizeLimit;
 use crate::task::Choice;
 use crate::{Scenario, ScriptAction, ScriptStep, When};
+use prose::{ActionKind, check_no_action, continue_text, is_certainly_script, swallowed};
 
 impl Scenario {
     /// Parses a scenario. The [module](super) describes the format.
@@ -34,6 +42,29 @@ impl Scenario {
     ///
     /// The first error, with its position.
     pub fn parse_with_names(text: &str, names: ServerNames) -> Result<Scenario, ParseError> {
+        Scenario::parse_without_suggestions(text, names).map_err(|error| {
+            if !error.is_about_wording() {
+                return error;
+            }
+            let text = without_byte_order_mark(text);
+            let above = error.line - 1;
+            match (
+                Parser::after(text, names, lines(text).take(above)),
+                lines(text).nth(above),
+            ) {
+                (Ok(parser), Some(written)) => parser.with_nearest(error, written),
+                _ => error,
+            }
+        })
+    }
+
+    /// Like [`Scenario::parse_with_names`], but without the search for the [nearest](ParseError::nearest) valid lines,
+    /// which takes much longer than parsing.
+    ///
+    /// # Errors
+    ///
+    /// The first error, with its position.
+    pub fn parse_without_suggestions(text: &str, names: ServerNames) -> Result<Scenario, ParseError> {
         let text = without_byte_order_mark(text);
         check_size(text)?;
         let parser = Parser::after(text, names, lines(text)).map_err(|error| {
@@ -65,6 +96,7 @@ pub(crate) struct Parser {
     margin: usize,
     /// Read in advance, because the header can use the names above the line that declares them.
     names: ServerNames,
+    keys: Rc<Keys>,
 }
 
 impl Parser {
@@ -77,6 +109,7 @@ impl Parser {
             continues: Continuation::Nothing,
             margin,
             names: headings.find_map(declared_names).unwrap_or_default(),
+            keys: Rc::new(Keys::of(text)),
         }
     }
 
@@ -96,7 +129,24 @@ impl Parser {
     }
 
     pub(crate) fn source<'a>(&self, number: usize, written: &'a str) -> SourceLine<'a> {
-        SourceLine::new(number, written).with_names(self.names)
+        SourceLine::new(number, written)
+            .with_names(self.names)
+            .with_keys(Rc::clone(&self.keys))
+    }
+
+    /// Adds suggestions to the error of the next line.
+    fn with_nearest(&self, error: ParseError, written: &str) -> ParseError {
+        let mut after = self.context();
+        if after.parse_line(&self.source(1, written)).is_ok() {
+            // The line only conflicts with an earlier one.
+            return error;
+        }
+        let grammar = Grammar {
+            source: &|written| self.source(1, written),
+            parse: &|source| self.context().parse_line(source),
+            is_header: after.script.is_empty(),
+        };
+        with_nearest(error, written, &grammar)
     }
 
     /// A cheap copy that accepts the same keywords in the next line but leaves out the earlier lines.
@@ -145,7 +195,7 @@ impl Parser {
             return Ok(());
         }
         if self.is_indented(written) {
-            return self.parse_continuation(line, indentation(written));
+            return self.parse_continuation(line, Indentation::of(written));
         }
         let when = match self.head.begins_solution(&mut line, &self.script)? {
             true => Some(Ok(When::After(0))),
@@ -155,6 +205,7 @@ impl Parser {
             self.parse_step(line, when)
         } else if let Some(step) = self.script.last_mut() {
             // An action or expectation that belongs to the last step.
+            self.continues = Continuation::Step;
             let start = line;
             let parsed = actions(&mut line, step, is_sequence);
             parsed.map(|_| ()).map_err(|error| hint_at_time(start, error))
@@ -194,7 +245,7 @@ impl Parser {
         self.script.last_mut().expect("there is a step")
     }
 
-    fn parse_continuation(&mut self, mut line: Line<'_>, indentation: usize) -> Result<(), ParseError> {
+    fn parse_continuation(&mut self, mut line: Line<'_>, indentation: Indentation) -> Result<(), ParseError> {
         let is_sequence = self.head.presentation.shows_sequence();
         match self.continues {
             Continuation::Text(of) if !is_certainly_script(line) => {
@@ -203,10 +254,17 @@ impl Parser {
             Continuation::Caption {
                 indentation: column,
                 is_chinese,
-            } if indentation > column => {
+            } if indentation.is_deeper_than(column)
+                || indentation.looks_deeper_than(column) && ActionKind::of(line).is_none() =>
+            {
                 let step = self.script.last_mut().expect("there is a step");
                 if let Some((_, _, ScriptAction::Say(caption))) = step.actions.last_mut() {
-                    continue_text(caption.words_mut(is_chinese), line.rest_as_written());
+                    let text = caption.words_mut(is_chinese);
+                    if ActionKind::of(line).is_some_and(|kind| kind.cannot_continue(text)) {
+                        return Err(swallowed(line));
+                    }
+                    check_no_action(line, ActionKind::Instruction)?;
+                    continue_text(text, line.rest_as_written());
                 }
             }
             Continuation::Step | Continuation::Caption { .. } => {
@@ -302,28 +360,6 @@ fn indentation(line: &str) -> usize {
     line.chars().take_while(|char| char.is_whitespace()).count()
 }
 
-/// Whether an indented line is a complete setting or step, so that it cannot be meant to continue a text.
-fn is_certainly_script(line: Line<'_>) -> bool {
-    let (mut setting, mut step) = (line.aside(), line.aside());
-    let is_setting = matches!(Setting::parse(&mut setting), Ok(Some(_))) && setting.is_at_end();
-    let is_step = matches!(When::parse(&mut step), Ok(Some(_))) && step.accept_sign(":");
-    let is_version = parse_version(&mut line.aside()) == Ok(true);
-    is_setting || is_version || is_step && (step.is_at_end() || action(&mut step).is_ok())
-}
-
-fn continue_text(text: &mut String, more: &str) {
-    let is_cjk = |char: char| char as u32 >= 0x2e80;
-    let is_mark = |char: char| "，。；：？！、（）“”".contains(char);
-    // Words need a space between them; Chinese characters and punctuation do not.
-    match (text.chars().last(), more.chars().next()) {
-        (Some('\n') | None, _) => {}
-        (Some(last), Some(first)) if is_mark(last) || is_mark(first) => {}
-        (Some(last), Some(first)) if is_cjk(last) && is_cjk(first) => {}
-        _ => text.push(' '),
-    }
-    text.push_str(more);
-}
-
 /// Skips the colon, which must follow if an action comes next.
 fn expect_colon_of_step(line: &mut Line<'_>) -> Result<(), ParseError> {
     if line.accept_sign(":") {
@@ -352,6 +388,14 @@ fn actions(line: &mut Line<'_>, step: &mut ScriptStep, is_sequence: bool) -> Res
     loop {
         let start = *line;
         if let Some(caption_line) = CaptionLine::parse(line, is_sequence)? {
+            match caption_line {
+                CaptionLine::Words { .. } => check_no_action(*line, ActionKind::Instruction)?,
+                // A note is so terse that it can read like an instruction.
+                CaptionLine::Annotation(Annotation::Note(..)) | CaptionLine::Note(..) => {
+                    check_no_action(*line, ActionKind::Unmistakable)?;
+                }
+                _ => {}
+            }
             return add_to_caption(caption_line, *line, start, step, is_sequence);
         }
         let action = action(line)?;
@@ -480,12 +524,14 @@ fn late_error(start: Line<'_>) -> Option<ParseError> {
         ),
         Ok(Some(_)) => Some(late()),
         Ok(None) | Err(_) => {
-            let mut names = heading_names().chain(["version", "seed", "patience", "may", "moves", "idea"]);
+            let mut names = heading_names().chain([
+                "version", "seed", "patience", "may", "moves", "idea", "leader", "timeouts",
+            ]);
             let is_heading = names.any(|name| {
                 let mut line = start;
                 line.accept(name) && line.accept_sign(":")
             });
-            (is_heading || DiskLines::begin(start)).then(late)
+            (is_heading || DiskLines::begin(start) || start.aside().accept_any(&["zone of", "timeouts of"])).then(late)
         }
     }
 }

@@ -9,6 +9,7 @@ use crate::failure::{Failure, FailureKind};
 use crate::instruction::Instruction;
 use crate::judge::Judge;
 use crate::line::{Line, SourceLine};
+use crate::nearest::{Grammar, with_nearest};
 use crate::progress::step_and_count;
 use crate::repair::with_tried_hint;
 use crate::situation::describe_roles;
@@ -56,7 +57,7 @@ impl Phrase<'_> {
         if matches!(instruction, Instruction::Messages(..) | Instruction::LeaveMessages) {
             return Err(PhraseError::NeedsScript);
         }
-        if matches!(instruction, Instruction::For(..)) {
+        if matches!(instruction, Instruction::For(..) | Instruction::AutomaticTimeouts) {
             return Err(PhraseError::Timed);
         }
         let failed = |kind: FailureKind| {
@@ -109,17 +110,24 @@ impl Phrase<'_> {
     }
 
     fn parse<T>(self, parse: impl Fn(&mut Line<'_>) -> Result<T, ParseError>) -> Result<T, PhraseError> {
-        let parse_whole = |text: &str| {
-            if text.len() > SizeLimit::Line.bytes_max() {
-                return Err(ParseError::in_line(1, ParseErrorKind::ExceedsLimit(SizeLimit::Line)));
-            }
-            let source = SourceLine::new(1, text).with_names(self.names);
+        let parse_source = |source: &SourceLine<'_>| {
             let mut line = source.line();
             let parsed = parse(&mut line).and_then(|parsed| line.expect_end().map(|()| parsed));
             parsed.map_err(|error| source.cause_of(error))
         };
+        let grammar = Grammar {
+            source: &|text| SourceLine::new(1, text).with_names(self.names),
+            parse: &|source| parse_source(source).map(drop),
+            is_header: false,
+        };
+        let parse_whole = |text: &str| {
+            if text.len() > SizeLimit::Line.bytes_max() {
+                return Err(ParseError::in_line(1, ParseErrorKind::ExceedsLimit(SizeLimit::Line)));
+            }
+            parse_source(&(grammar.source)(text))
+        };
         let tried = |error| with_tried_hint(error, |text| parse_whole(text).map(drop));
-        parse_whole(self.text).map_err(|error| PhraseError::Parse(tried(error)))
+        parse_whole(self.text).map_err(|error| PhraseError::Parse(with_nearest(tried(error), self.text, &grammar)))
     }
 }
 

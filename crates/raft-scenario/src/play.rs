@@ -9,7 +9,7 @@ use std::collections::VecDeque;
 use playground_text::Text;
 use raft_core::{ElectionStyle, Instant, NodeId};
 
-use crate::caption::{Caption, Lifeline, NoteOwner, Stop};
+use crate::caption::{Annotation, Caption, Lifeline, NoteOwner, Stop};
 use crate::condition::Condition;
 use crate::ending::Endings;
 use crate::evaluate::Context;
@@ -17,18 +17,24 @@ use crate::failure::{Failure, FailureKind};
 use crate::instruction::{Instruction, MessageFault, MessageScope, ServerAction};
 use crate::limits::{FAILURES_MAX, Limits};
 use crate::message_filter::MessageFilter;
+use crate::opening::Opening;
 use crate::refusal::{expected_refusers, refusal};
 use crate::server_selector::ServerSelector;
 use crate::situation::{describe_servers, situation};
 use crate::tally::{Epoch, EventTally, Latest};
 use crate::task::Choice;
-use crate::{LocalizedText, Puzzle, Scenario, ScriptAction, ScriptStep, When};
-use raft_sim::{Command, Event, InFlight, MessageId, Moment, Property, PropertyKind, Recording, TraceHash, World};
+use crate::truth::Unknown;
+use crate::{LocalizedText, Puzzle, Scenario, ScriptAction, ScriptStep, When, newcomers, timeouts};
+use raft_sim::{
+    Command, Event, InFlight, ManualTimeout, MessageId, Moment, Property, PropertyKind, Recording, TraceHash, World,
+};
 
 /// The result of playing a script.
 #[derive(Clone, Debug)]
 pub struct Play {
     pub recording: Recording,
+    /// When the election that `leader:` asks for was over.
+    pub story_start: Option<Instant>,
     pub end: Moment,
     /// The trace hash at the last moment.
     pub trace_hash: TraceHash,
@@ -146,6 +152,14 @@ struct OpenQuestion {
 
 #[derive(Debug)]
 struct ScriptRunner {
+    /// The election that `leader:` asks for, until it is over.
+    opening: Option<Opening>,
+    /// When it was over. `at` counts from here.
+    story_start: Option<Instant>,
+    /// The servers that have no zone but need one.
+    unplaced: Vec<NodeId>,
+    /// How many servers have a name, and so a seat even if they are never added.
+    named_seats: u64,
     world: World,
     recording: Recording,
     events: Vec<Event>,
@@ -305,6 +319,12 @@ impl Playing {
     /// The result of the part of the script that has been played.
     pub fn finish(self) -> Play {
         let mut runner = self.runner;
+        // A limit can stop the script during its opening.
+        runner.end_opening();
+        if self.puzzle.is_none() {
+            // The reader takes over an ordinary cluster.
+            runner.end_manual_timeouts();
+        }
         if self.script.is_empty() {
             runner.check_servers();
             if let Some(puzzle) = &self.puzzle {
@@ -313,6 +333,7 @@ impl Playing {
         }
         runner.check_violations(&self.violates);
         Play {
+            story_start: runner.story_start,
             end: runner.world.moment(),
             trace_hash: runner.world.trace_hash(),
             world: runner.world,
@@ -348,6 +369,10 @@ fn conditions(scenario: &Scenario) -> impl Iterator<Item = &Condition> {
 impl ScriptRunner {
     fn new(scenario: &Scenario, keeps_events: bool) -> ScriptRunner {
         let mut runner = ScriptRunner {
+            opening: scenario.opening.clone(),
+            story_start: None,
+            unplaced: scenario.unplaced.clone(),
+            named_seats: scenario.presentation.names.given().len() as u64,
             world: World::new(scenario.config.clone(), scenario.seed),
             recording: Recording::new(scenario.config.clone(), scenario.seed),
             events: Vec::new(),
@@ -369,6 +394,11 @@ impl ScriptRunner {
             question: None,
             failures: Vec::new(),
         };
+        if let Some(opening) = &scenario.opening {
+            runner
+                .world
+                .set_manual_timeouts(opening.timeouts_during(&scenario.config));
+        }
         runner.process_events(0);
         runner
     }
@@ -395,10 +425,11 @@ impl ScriptRunner {
         let now = self.world.now();
         let conditions = match &step.when {
             When::At(at) | When::AtStep(at, _) => {
-                if *at < now {
+                let at = self.story_start.map_or(*at, |start| start.after_us(at.0));
+                if at < now {
                     self.fail(step.line, &step.text, FailureKind::TimePassed, &[]);
                 }
-                let mut wait = Wait::until(*at);
+                let mut wait = Wait::until(at);
                 if let When::AtStep(_, steps) = step.when {
                     wait.steps_left = Some(steps);
                 }
@@ -471,11 +502,12 @@ impl ScriptRunner {
                 self.restore(*checkpoint, epoch);
             } else {
                 self.world.idle_until(wait.until);
-                let has_been = self.holds(conditions, Epoch::FIRST);
-                let kind = if has_been {
-                    FailureKind::TrueTooEarly
-                } else {
-                    FailureKind::TimedOut
+                let truth = Condition::truth_of_all(conditions, self.context(Epoch::FIRST));
+                let kind = match (&self.opening, truth) {
+                    (Some(opening), _) => FailureKind::NotElected(opening.leader),
+                    (None, Ok(true)) => FailureKind::TrueTooEarly,
+                    (None, Ok(false) | Err(Unknown::NoLeader)) => FailureKind::TimedOut,
+                    (None, Err(why)) => FailureKind::CannotTell(why),
                 };
                 self.fail(step.line, &step.text, kind, conditions);
                 self.missed_line = Some(step.line);
@@ -483,6 +515,27 @@ impl ScriptRunner {
         }
         self.since_wait = epoch;
         self.since = self.tally.begin_epoch();
+        self.end_opening();
+    }
+
+    /// The opening ends with the first wait for a condition, which is its own.
+    fn end_opening(&mut self) {
+        if let Some(opening) = self.opening.take() {
+            self.story_start = Some(self.world.now());
+            self.set_manual_timeouts(opening.timeouts_after(&self.recording.config, &self.world));
+        }
+    }
+
+    fn end_manual_timeouts(&mut self) {
+        self.set_manual_timeouts(timeouts::ended(
+            &self.recording.config.manual_timeouts,
+            self.world.now(),
+        ));
+    }
+
+    fn set_manual_timeouts(&mut self, timeouts: Vec<ManualTimeout>) {
+        self.recording.config.manual_timeouts.clone_from(&timeouts);
+        self.world.set_manual_timeouts(timeouts);
     }
 
     /// Undoes everything since the start of an epoch.
@@ -500,8 +553,10 @@ impl ScriptRunner {
     fn act(&mut self, line: usize, text: &str, action: &ScriptAction) {
         let done = match action {
             ScriptAction::Expect(conditions) | ScriptAction::ExpectWithin(conditions, _) => {
-                if !self.holds(conditions, Epoch::FIRST) {
-                    self.fail(line, text, FailureKind::False, conditions);
+                match Condition::truth_of_all(conditions, self.context(Epoch::FIRST)) {
+                    Ok(true) => {}
+                    Ok(false) => self.fail(line, text, FailureKind::False, conditions),
+                    Err(why) => self.fail(line, text, FailureKind::CannotTell(why), conditions),
                 }
                 Ok(())
             }
@@ -526,7 +581,6 @@ impl ScriptRunner {
         }
     }
 
-    /// Adds a stop for a caption, and determines the right answer to the preceding question.
     fn note(&mut self, line: usize, text: &str, owner: &NoteOwner, note: &LocalizedText) {
         let lifelines = match owner {
             NoteOwner::Lifelines(lifelines) => lifelines.clone(),
@@ -545,6 +599,7 @@ impl ScriptRunner {
         }
     }
 
+    /// Adds a stop for a caption, and determines the right answer to the preceding question.
     fn say(&mut self, line: usize, text: &str, caption: &Caption) {
         if let Some(question) = self.question.take() {
             let is_true = |position: &usize| self.holds(&question.choices[*position].conditions, question.since);
@@ -570,6 +625,11 @@ impl ScriptRunner {
             ..caption.at(self.world.moment())
         };
         for (line, text, annotation) in &caption.annotations {
+            if let Annotation::Note(who, _) = annotation {
+                let needs_seat = |id: &NodeId| id.0 > self.named_seats && self.world.server(*id).is_none();
+                let unseated = who.ids(&self.world).into_iter().filter(needs_seat);
+                self.future_servers.extend(unseated.map(|id| (*line, text.clone(), id)));
+            }
             if let Err(kind) = stop.annotate(annotation, &self.world) {
                 self.fail(*line, text, kind, &[]);
             }
@@ -667,10 +727,11 @@ impl ScriptRunner {
     fn carry_out(&mut self, instruction: &Instruction) -> Result<(), FailureKind> {
         match instruction {
             Instruction::LeaveMessages => self.fault_rules.clear(),
+            Instruction::AutomaticTimeouts => self.end_manual_timeouts(),
             Instruction::Messages(fault, which, filter) if *which != MessageScope::Now => {
                 self.fault_rules.push(FaultRule {
                     fault: *fault,
-                    filter: filter.clone().settled(&self.world),
+                    filter: filter.clone().settled(&self.world)?,
                     once: *which == MessageScope::Next,
                 });
             }
@@ -680,7 +741,13 @@ impl ScriptRunner {
                     _ => None,
                 };
                 let mut refused = None;
-                for command in instruction.commands(&self.world)? {
+                let commands = match instruction.commands(&self.world) {
+                    Err(kind @ FailureKind::NotAMember(_)) if self.is_expected(instruction, &kind) => return Ok(()),
+                    commands => commands?,
+                };
+                let is_added = |id: &NodeId| commands.iter().any(|command| newcomers::adds(command, *id));
+                let unplaced = self.unplaced.iter().copied().find(is_added);
+                for command in commands {
                     self.endings.note(&command, lasts_us, &self.world);
                     if let (Instruction::To(ServerAction::TimeOut, _), &Command::TimeOut { server }) =
                         (instruction, &command)
@@ -691,6 +758,10 @@ impl ScriptRunner {
                     self.record(command);
                     refused = refused.or_else(|| refusal(&self.events[first..], &self.world));
                     self.process_events(first);
+                }
+                if let (None, Some(id)) = (&refused, unplaced) {
+                    self.unplaced.retain(|&other| other != id);
+                    return Err(FailureKind::Unplaced(id));
                 }
                 return refused
                     .filter(|refused| !self.is_expected(instruction, refused))

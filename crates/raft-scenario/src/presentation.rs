@@ -14,7 +14,7 @@ use crate::error::{ParseError, ParseErrorKind};
 use crate::line::{Line, SourceLine};
 use crate::parse::{Parser, lines_with_endings, without_byte_order_mark};
 use crate::server_selector::ServerSelector;
-use crate::spelling::in_ascii;
+use crate::spelling::{in_ascii, len_of_name};
 
 /// The longest name that fits on a server's card.
 const NAME_COLUMNS_MAX: u64 = 16;
@@ -126,8 +126,8 @@ impl Presentation {
             let (field, words) = match heading {
                 "show" => (&mut self.show, keywords()),
                 "layers" => (&mut self.layers, keywords()),
-                "hide" => (&mut self.hide, written.to_owned()),
-                "lifelines" => (&mut self.lifelines, written.to_owned()),
+                "hide" => (&mut self.hide, respelled(written, line.names())),
+                "lifelines" => (&mut self.lifelines, respelled(written, line.names())),
                 _ => (&mut self.labels, written.to_owned()),
             };
             let setting = PageSetting {
@@ -142,6 +142,18 @@ impl Presentation {
             false => Ok(true),
         }
     }
+}
+
+/// Spells the names in a list as they were declared.
+fn respelled(list: &str, names: ServerNames) -> String {
+    const COMMAS: [char; 3] = [',', '，', '、'];
+    let respell = |item: &str| {
+        let written = item.trim_end_matches(COMMAS).trim();
+        let is_meant = |name: &&String| len_of_name(written, name) == Some(written.len());
+        let declared = names.given().iter().find(is_meant);
+        declared.map_or_else(|| item.to_owned(), |name| item.replace(written, name))
+    };
+    list.split_inclusive(COMMAS).map(respell).collect()
 }
 
 /// The text of a scenario whose header has this line of the presentation, such as `image: strip`, instead of any that it had.
@@ -208,7 +220,7 @@ pub fn parse_names(text: &str) -> Result<ServerNames, Text> {
         }
         if names[..nth]
             .iter()
-            .any(|other| in_ascii(other).eq_ignore_ascii_case(&plain))
+            .any(|other| len_of_name(other, name) == Some(other.len()))
         {
             return Err(mistakes::repeated_name(name));
         }

@@ -12,6 +12,7 @@ use raft_sim::{Command, Config, Moment, Recording, Replayer, World};
 use crate::attempts::{VERSION_LINE, has_manual_snapshot};
 use crate::instruction::Instruction;
 use crate::line::{SourceLine, TIME_US_MAX};
+use crate::newcomers;
 use crate::quantities::time;
 use crate::refusal::refusal;
 use crate::setting::reserve_line;
@@ -58,7 +59,8 @@ fn head(recording: &Recording, title: &str) -> String {
     if recording.seed != 1 {
         text += &format!("seed: {}\n", recording.seed);
     }
-    for line in settings::of_config(&recording.config) {
+    let settings = settings::of_config(&recording.config);
+    for line in settings.into_iter().chain(newcomers::header_lines(recording)) {
         text.extend([&line, "\n"]);
     }
     let retention = recording.config.manual_retention;

@@ -2,11 +2,12 @@
 
 use std::fmt;
 
-use playground_text::grammar;
+use playground_text::{grammar, mistakes};
 use raft_core::{Configuration, NodeId, Role};
 
-use crate::error::ParseError;
+use crate::error::{ParseError, ParseErrorKind};
 use crate::line::Line;
+use crate::truth::{self, Truth, Unknown};
 use raft_sim::{Server, World};
 
 /// One or more servers. Roles are looked up when the instruction is carried out or the condition is evaluated.
@@ -33,6 +34,8 @@ pub enum ServerSelector {
     List(Vec<NodeId>),
     /// "zone east": all of its servers.
     Zone(String),
+    /// At least one of a zone's servers, as in "zone east leads".
+    AnyInZone(String),
 }
 
 impl ServerSelector {
@@ -52,7 +55,8 @@ impl ServerSelector {
             Ok(ServerSelector::Everybody)
         } else if line.accept_any(&["somebody", "someone", "anybody", "anyone", "any server", "a server"]) {
             Ok(ServerSelector::Anybody)
-        } else if line.accept_any(&["a majority", "the majority", "a majority of the servers"]) {
+        } else if line.accept_any(&["a majority", "the majority"]) {
+            line.accept_synonyms(&["of the servers"]);
             Ok(ServerSelector::Majority)
         } else if line.accept("zone") {
             Ok(ServerSelector::Zone(line.word(grammar::zone_name())?.to_string()))
@@ -89,6 +93,30 @@ impl ServerSelector {
         Ok(ServerSelector::of(list))
     }
 
+    /// Like [`ServerSelector::parse`], where only one server makes sense.
+    pub(crate) fn parse_single(line: &mut Line<'_>) -> Result<ServerSelector, ParseError> {
+        let start = *line;
+        let who = ServerSelector::parse(line)?;
+        if who.is_group() || matches!(who, ServerSelector::List(_)) {
+            return Err(start.error(ParseErrorKind::Unmeant(mistakes::only_one_server())));
+        }
+        Ok(who)
+    }
+
+    /// Whether this means several servers without naming them.
+    pub(crate) fn is_group(&self) -> bool {
+        matches!(self, Self::Everybody | Self::Followers | Self::Majority)
+    }
+
+    /// The servers that are named by number, rather than by role or zone.
+    pub(crate) fn numbers(&self) -> &[NodeId] {
+        match self {
+            ServerSelector::Server(id) => std::slice::from_ref(id),
+            ServerSelector::List(ids) => ids,
+            _ => &[],
+        }
+    }
+
     fn of(ids: Vec<NodeId>) -> ServerSelector {
         match ids[..] {
             [id] => ServerSelector::Server(id),
@@ -98,13 +126,28 @@ impl ServerSelector {
 
     /// Whether `holds` is true for all these servers, and there is at least one. For "somebody" one is enough, and for "a
     /// majority" more than half.
-    pub(crate) fn holds_for(&self, world: &World, holds: impl Fn(NodeId) -> bool) -> bool {
-        let ids = self.ids(world);
-        match self {
-            ServerSelector::Anybody => ids.into_iter().any(holds),
-            ServerSelector::Majority => 2 * ids.iter().filter(|&&id| holds(id)).count() > ids.len(),
-            _ => !ids.is_empty() && ids.into_iter().all(holds),
+    pub(crate) fn holds_for(&self, world: &World, holds: impl Fn(NodeId) -> Truth) -> Truth {
+        let truths = self.ids(world).into_iter().map(holds);
+        match (self, truths.len()) {
+            (ServerSelector::Leader, 0) => Err(Unknown::NoLeader),
+            (ServerSelector::Zone(_) | ServerSelector::AnyInZone(_), 0) => Err(Unknown::NoZone),
+            (_, 0) => Ok(false),
+            (ServerSelector::Anybody | ServerSelector::AnyInZone(_), _) => truth::any(truths),
+            (ServerSelector::Majority, voters) => truth::at_least(voters / 2 + 1, truths),
+            _ => truth::all(truths),
         }
+    }
+
+    /// Like [`ServerSelector::holds_for`], for how `subject` relates to these servers. The subject counts toward a
+    /// majority, but "somebody" means somebody else.
+    pub(crate) fn holds_for_peers(&self, subject: NodeId, world: &World, holds: impl Fn(NodeId) -> Truth) -> Truth {
+        self.holds_for(world, |id| {
+            if id == subject {
+                Ok(*self != ServerSelector::Anybody)
+            } else {
+                holds(id)
+            }
+        })
     }
 
     /// The numbers of these servers. Some may not exist.
@@ -131,11 +174,11 @@ impl ServerSelector {
             ServerSelector::Everybody | ServerSelector::Anybody => world.servers().iter().map(Server::id).collect(),
             ServerSelector::Majority => configuration(world).voters().to_vec(),
             ServerSelector::List(ids) => ids.clone(),
-            ServerSelector::Zone(name) => {
+            ServerSelector::Zone(name) | ServerSelector::AnyInZone(name) => {
                 let zones = &world.config().zones;
                 zones
                     .named(name)
-                    .map_or_else(Vec::new, |zone| zones.servers_of(zone).collect())
+                    .map_or_else(Vec::new, |zone| world.servers_in_zone(zone).collect())
             }
         }
     }
@@ -153,7 +196,7 @@ impl fmt::Display for ServerSelector {
             ServerSelector::Everybody => f.write_str("everybody"),
             ServerSelector::Anybody => f.write_str("somebody"),
             ServerSelector::Majority => f.write_str("a majority"),
-            ServerSelector::Zone(name) => write!(f, "zone {name}"),
+            ServerSelector::Zone(name) | ServerSelector::AnyInZone(name) => write!(f, "zone {name}"),
             ServerSelector::List(ids) => {
                 let names: Vec<String> = ids.iter().map(|id| format!("S{id}")).collect();
                 f.write_str(&names.join(", "))

@@ -4,15 +4,16 @@ use std::sync::Arc;
 
 use playground_text::{Text, grammar, situations};
 use raft_core::session::ClientId;
-use raft_core::{Configuration, Index, Node, NodeId, Payload, Role};
+use raft_core::{Configuration, Index, Node, NodeId, Role};
 
 use crate::condition::{Belief, Condition, ServerState};
-use crate::evaluate::Context;
+use crate::evaluate::{Context, term_and_vote};
 use crate::lists::join;
 use crate::quantities::percent;
 use crate::server_selector::configuration;
+use crate::tally::key_and_value;
 
-use raft_sim::{Client, Config, Server, World, kv};
+use raft_sim::{Client, Config, Server, World};
 
 /// A condition can be arbitrarily wide, so only this many aspects are described. "a client" alone has one for each client.
 const ASPECTS_MAX: usize = Config::CLIENTS_MAX as usize + 8;
@@ -45,6 +46,7 @@ enum ServerAspect {
     KnownLeaders,
     /// What each leader believes about the logs of the others.
     KnownLogs,
+    NextIndexes,
     Value(Arc<str>),
 }
 
@@ -89,6 +91,7 @@ impl Aspect {
             Condition::Member(..) | Condition::Members(_) => Aspect::Members,
             Condition::Client(client, _) | Condition::ClientTimes(client, ..) => Aspect::Client(*client),
             Condition::Server(_, state) => ServerAspect::of(state).map_or(Aspect::Roles, Aspect::Servers),
+            Condition::Ever(_) => Aspect::Servers(ServerAspect::Committed),
             _ => Aspect::Roles,
         };
         if all.len() < ASPECTS_MAX && !all.contains(&asked) {
@@ -108,11 +111,11 @@ impl Aspect {
 
 impl ServerAspect {
     fn of(state: &ServerState) -> Option<ServerAspect> {
-        Some(match state {
+        Some(match state.positive() {
             ServerState::VotedFor(_) => Self::Votes,
             ServerState::Entries(_) => Self::Entries,
-            ServerState::Entry { index, .. } | ServerState::Lacks { index, .. } => Self::Entry(*index),
-            ServerState::Log(_) => Self::Log,
+            ServerState::Entry { index, .. } => Self::Entry(*index),
+            ServerState::Log(_) | ServerState::SameLog(_) => Self::Log,
             ServerState::Logged(key, _) => Self::Logged(key.clone()),
             ServerState::Committed(_) | ServerState::CommitIndex(_) => Self::Committed,
             ServerState::HasSnapshot(_) => Self::Snapshots,
@@ -120,7 +123,8 @@ impl ServerAspect {
             ServerState::ClockRuns(_) => Self::Clocks,
             ServerState::IsJoint | ServerState::Believes(Belief::Members(_) | Belief::Member(..)) => Self::KnownMembers,
             ServerState::Believes(Belief::Leader(_)) => Self::KnownLeaders,
-            ServerState::Believes(Belief::HasEntry(..)) => Self::KnownLogs,
+            ServerState::Believes(Belief::HasEntry(..) | Belief::MatchIndex(..)) => Self::KnownLogs,
+            ServerState::Believes(Belief::NextIndex(..)) => Self::NextIndexes,
             ServerState::Value(key, _) => Self::Value(key.clone()),
             _ => return None,
         })
@@ -152,7 +156,7 @@ impl ServerAspect {
         let node = server.node();
         let log = server.log();
         Some(match self {
-            Self::Votes => match node?.voted_for() {
+            Self::Votes => match term_and_vote(server).1 {
                 Some(candidate) => situations::voted_for(who, candidate.0),
                 None => situations::not_voted(who),
             },
@@ -171,21 +175,18 @@ impl ServerAspect {
                 }
             }
             Self::Log => {
-                let terms = node?.log().iter_from(Index(1)).map(|(_, entry)| entry.term.to_string());
+                let terms = log.iter_from(Index(1)).map(|(_, entry)| entry.term.to_string());
                 match &*joined(terms, " ") {
                     "" => situations::no_entries(who),
                     terms => situations::log(who, terms),
                 }
             }
             Self::Logged(key) => {
-                let entries = node?.log().iter_from(Index(1));
-                let puts = entries.filter_map(|(_, entry)| match &entry.payload {
-                    Payload::Command(command) => match &command.write {
-                        kv::Write::Put { key: put, value } if put == key => Some(format!("{key}={value}")),
-                        _ => None,
-                    },
-                    _ => None,
-                });
+                let entries = log.iter_from(Index(1));
+                let writes = entries.filter_map(|(_, entry)| key_and_value(&entry.payload));
+                let puts = writes
+                    .filter(|(written, _)| *written == key)
+                    .map(|(_, value)| format!("{key}={value}"));
                 match &*joined(puts, ", ") {
                     "" => situations::not_logged(who, key),
                     puts => situations::logged(who, puts),
@@ -213,12 +214,15 @@ impl ServerAspect {
                 Some(leader) => situations::believe(who, situations::is_leader(leader.0)),
                 None => situations::believe(who, situations::no_leader()),
             },
-            Self::KnownLogs => {
+            Self::KnownLogs | Self::NextIndexes => {
                 let Some(leader) = node?.leader_state() else {
                     return Some(situations::not_leader(who));
                 };
                 let peers = leader.progress.iter();
-                let peers = peers.map(|(id, peer)| situations::has_entry(id.0, peer.match_index.0));
+                let peers = peers.map(|(id, peer)| match self {
+                    Self::NextIndexes => situations::needs_entry(id.0, peer.next_index.0),
+                    _ => situations::has_entry(id.0, peer.match_index.0),
+                });
                 match join(&peers.collect::<Vec<_>>(), situations::and) {
                     Some(peers) => situations::believe(who, peers),
                     None => situations::no_followers(who),

@@ -1,5 +1,7 @@
 //! Tolerates spelling: typographic variants of ASCII characters, plurals, synonyms and typing errors.
 
+use unicode_normalization::char::decompose_canonical;
+
 /// Replaces typographic variants by ASCII characters, one for one, so that columns stay the same.
 pub(crate) fn in_ascii(text: &str) -> String {
     text.chars().map(char_in_ascii).collect()
@@ -44,6 +46,53 @@ pub(crate) fn is_keyword(token: &str, keyword: &str) -> bool {
             .any(|[one, many]| same(token, one) && same(keyword, many) || same(token, many) && same(keyword, one))
 }
 
+/// Whether a word is another tense of a keyword, as "crash" is of "crashed" and "taken" of "took".
+pub(crate) fn is_tense_of(token: &str, keyword: &str) -> bool {
+    const IRREGULAR: &[&[&str]] = &[
+        &["was", "is", "been"],
+        &["became", "become"],
+        &["began", "begin", "begun"],
+        &["denied", "deny", "denies"],
+        &["applied", "apply", "applies"],
+        &["gave", "give", "given"],
+        &["got", "get", "gotten"],
+        &["held", "hold"],
+        &["lost", "lose"],
+        &["met", "meet"],
+        &["sent", "send"],
+        &["took", "take", "taken"],
+        &["caught", "catch"],
+    ];
+    let is_regular = keyword.strip_suffix("ed").is_some_and(|stem| {
+        // "crashed", "voted" and "logged".
+        let is_doubled = matches!(stem.as_bytes(), [.., one, other] if one == other && *one != b's');
+        let base = if is_doubled {
+            &stem[..stem.len() - 1]
+        } else {
+            &keyword[..=stem.len()]
+        };
+        is_keyword(token, stem) || is_keyword(token, base)
+    });
+    let is_irregular = |forms: &&[&str]| forms[0] == keyword && forms.iter().any(|form| is_keyword(token, form));
+    is_regular || IRREGULAR.iter().any(is_irregular)
+}
+
+/// The length in bytes of a name at the start of a text. An accented letter can be one character or two.
+pub(crate) fn len_of_name(text: &str, name: &str) -> Option<usize> {
+    let mut letters = Vec::new();
+    for letter in name.chars().map(char_in_ascii) {
+        decompose_canonical(letter, |part| letters.push(part.to_ascii_lowercase()));
+    }
+    let mut found = Vec::new();
+    for (offset, letter) in text.char_indices() {
+        decompose_canonical(char_in_ascii(letter), |part| found.push(part.to_ascii_lowercase()));
+        if found.len() >= letters.len() {
+            return (found == letters).then_some(offset + letter.len_utf8());
+        }
+    }
+    None
+}
+
 /// Words that mean the same as a keyword, in both languages. The parser rejects them and suggests the keyword.
 const SYNONYMS: &[(&str, &[&str])] = &[
     ("servers", &["cluster", "节点", "节点数", "服务器"]),
@@ -69,6 +118,11 @@ const SYNONYMS: &[(&str, &[&str])] = &[
     ("partition", &["分区"]),
     ("time out", &["超时"]),
     ("write", &["写入", "写"]),
+    ("look", &["highlight"]),
+    ("say", &["caption"]),
+    ("entry", &["index"]),
+    ("acknowledgement", &["reply", "replies", "response", "ack"]),
+    ("answer", &["reply", "replies", "response"]),
     ("read", &["读取", "读"]),
 ];
 
@@ -97,6 +151,26 @@ pub(crate) fn nearest<'a>(text: &str, keywords: impl Iterator<Item = &'a str>) -
         }
     }
     nearest.map(str::to_string)
+}
+
+/// Whether a word is a misspelling, a synonym or another form of a keyword.
+pub(crate) fn resembles(token: &str, keyword: &str) -> bool {
+    let pairs = token.bytes().zip(keyword.bytes());
+    let common = pairs.take_while(|(one, other)| one.eq_ignore_ascii_case(other)).count();
+    let has_same_stem = common >= 4 && common + 2 >= token.len().min(keyword.len());
+    let mut synonyms = SYNONYMS
+        .iter()
+        .filter(|(word, _)| *word == keyword)
+        .flat_map(|(_, synonyms)| *synonyms);
+    // "InstallSnapshot" and "snapshot".
+    let is_part = |part: &str, whole: &str| {
+        part.len() >= 4 && whole.contains(char::is_uppercase) && whole.to_ascii_lowercase().ends_with(part)
+    };
+    has_same_stem
+        || is_part(token, keyword)
+        || is_part(keyword, token)
+        || synonyms.any(|synonym| is_keyword(token, synonym))
+        || common > 0 && (is_tense_of(token, keyword) || is_mistyped(token, keyword))
 }
 
 /// Whether a token is the keyword apart from spaces, hyphens and one slip of the finger: a letter that is added, missing,

@@ -10,7 +10,7 @@ use std::sync::Arc;
 
 use raft_core::aliases::TimeoutNowReceived;
 use raft_core::session::{ClientId, Serial};
-use raft_core::{EntriesRejection, Index, Node, NodeId, Payload, Reason, Refusal, Term, VoteDenial};
+use raft_core::{EntriesRejection, Index, NodeId, Payload, Reason, Refusal, Term, VoteDenial};
 
 use crate::condition::{ClientState, Condition, DenialReason, EventFilter, MessageFate, ServerEvent, ServerState};
 use crate::message_filter::MessageFilter;
@@ -116,7 +116,10 @@ pub(crate) struct EventTally {
     messages: Vec<Messages>,
     latest: Latest,
     /// For each write that the script looks for in logs: where servers have written it. It may have been removed since.
-    written: HashMap<Put, BTreeSet<(NodeId, Index)>>,
+    written: HashMap<Put, BTreeSet<(Index, Term)>>,
+    /// The same writes, by their positions.
+    written_at: HashMap<(Index, Term), Put>,
+    has_read_initial_logs: bool,
     /// For two servers whose logs have been compared: the last index up to which they are known to be the same.
     same_until: RefCell<HashMap<(NodeId, NodeId), Index>>,
     work: Cell<u64>,
@@ -130,14 +133,18 @@ impl EventTally {
             match condition {
                 Condition::Not(condition) => rest.push(condition),
                 Condition::Either(groups) => rest.extend(groups.iter().flatten()),
-                Condition::Happened(_, event) | Condition::HappenedTimes(_, event, _) => tally.prepare(event),
+                Condition::Happened(_, event) | Condition::HappenedTimes(_, event, _) | Condition::Ever(event) => {
+                    tally.prepare(event);
+                }
                 Condition::Client(client, state) | Condition::ClientTimes(client, state, _) => {
                     tally
                         .counts
                         .extend(CountKey::of_client(*client, state).map(|count_key| (count_key, HashMap::new())));
                 }
-                Condition::Server(_, ServerState::Logged(key, value)) => {
-                    tally.written.entry((key.clone(), value.clone())).or_default();
+                Condition::Server(_, state) => {
+                    if let ServerState::Logged(key, value) = state.positive() {
+                        tally.written.entry((key.clone(), value.clone())).or_default();
+                    }
                 }
                 Condition::WriteVanished => tally.latest.writes = Some(BTreeSet::new()),
                 _ => {}
@@ -147,6 +154,9 @@ impl EventTally {
     }
 
     fn prepare(&mut self, filter: &EventFilter) {
+        if let EventFilter::Event(ServerEvent::AppliedWrite(key, value), _) = filter {
+            self.written.entry((key.clone(), value.clone())).or_default();
+        }
         match filter {
             EventFilter::Event(event, _) => drop(self.counts.entry(CountKey::Server(event.clone())).or_default()),
             EventFilter::Message(fate, filter) if self.messages_of(*fate, filter).is_none() => {
@@ -221,6 +231,11 @@ impl EventTally {
     /// messages.
     pub(crate) fn count(&mut self, events: &[Event], sent: &[InFlight], world: &World) {
         self.add_work(events.len() as u64);
+        if !std::mem::replace(&mut self.has_read_initial_logs, true) {
+            for server in world.servers() {
+                self.record_written(Some(server), Index(1), server.log().last_index());
+            }
+        }
         if self.needs_messages() {
             let sent = sent.iter().map(|in_flight| (in_flight.id, in_flight.clone()));
             self.latest.in_flight.extend(sent);
@@ -247,7 +262,12 @@ impl EventTally {
         let on = event.server;
         match &event.kind {
             EventKind::Because(reason) => self.count_reason(on, *reason),
-            EventKind::Applied { index, .. } => self.add_event(ServerEvent::Applied(*index), (on, None)),
+            EventKind::Applied { index, term } => {
+                self.add_event(ServerEvent::Applied(*index), (on, None));
+                if let Some((key, value)) = self.written_at.get(&(*index, *term)).cloned() {
+                    self.add_event(ServerEvent::AppliedWrite(key, value), (on, None));
+                }
+            }
             EventKind::Refused { .. } | EventKind::ReadRefused { .. } => {
                 self.add_event(ServerEvent::Refused, (on, None));
             }
@@ -329,7 +349,10 @@ impl EventTally {
                 by: EntriesRejection::LowerTerm { .. },
             } => (ServerEvent::RejectedTerm, Some(from)),
             Reason::EntriesRejected { from, .. } => (ServerEvent::RejectedEntries, Some(from)),
-            Reason::EntriesAccepted { truncated, .. } => (ServerEvent::Truncated(truncated), None),
+            Reason::EntriesAccepted { truncated, .. } if truncated > 0 => {
+                self.add_event(ServerEvent::Truncated(None), (on, None));
+                (ServerEvent::Truncated(Some(truncated)), None)
+            }
             Reason::CommitHeld { .. } => (ServerEvent::HeldCommitBack, None),
             Reason::SnapshotInstalled { .. } => (ServerEvent::InstalledSnapshot, None),
             Reason::QuorumLost { .. } => {
@@ -407,7 +430,7 @@ impl EventTally {
     }
 
     fn record_written(&mut self, server: Option<&Server>, first: Index, last: Index) {
-        let Some((server, node)) = server.and_then(|server| Some((server, server.node()?))) else {
+        let Some(node) = server.and_then(Server::node) else {
             return;
         };
         if self.written.is_empty() && self.latest.writes.is_none() {
@@ -421,7 +444,9 @@ impl EventTally {
             if let Some((key, value)) = key_and_value(&entry.payload)
                 && let Some(locations) = self.written.get_mut(&(key.clone(), value.clone()))
             {
-                locations.insert((server.id(), index));
+                locations.insert((index, entry.term));
+                self.written_at
+                    .insert((index, entry.term), (key.clone(), value.clone()));
             }
         }
     }
@@ -431,11 +456,24 @@ impl EventTally {
 impl EventTally {
     /// How many matching events there have been on a server since the start of an epoch.
     pub(crate) fn times(&self, filter: &EventFilter, id: NodeId, since: Epoch, world: &World) -> usize {
+        self.times_with(filter, id, None, since, world)
+    }
+
+    /// Like [`EventTally::times`], but only counts the events that involve `only`, if that is a server.
+    pub(crate) fn times_with(
+        &self,
+        filter: &EventFilter,
+        id: NodeId,
+        only: Option<NodeId>,
+        since: Epoch,
+        world: &World,
+    ) -> usize {
         let (event, peer) = match filter {
             EventFilter::Event(event, peer) => (event, peer),
-            EventFilter::Message(fate, filter) => return self.times_of_messages(*fate, filter, id, since, world),
+            EventFilter::Message(fate, filter) => return self.times_of_messages(*fate, filter, id, only, since, world),
         };
         let counts = self.counts.get(&CountKey::Server(event.clone())).into_iter().flatten();
+        let counts = counts.filter(|((_, other), _)| only.is_none() || only == *other);
         let matching = counts.filter(|((on, other), _)| *on == Some(id) && selects(peer.as_ref(), *other, world));
         self.sum(matching.map(|(_, count)| count.since(since)))
     }
@@ -445,6 +483,7 @@ impl EventTally {
         fate: MessageFate,
         filter: &MessageFilter,
         id: NodeId,
+        only: Option<NodeId>,
         since: Epoch,
         world: &World,
     ) -> usize {
@@ -454,6 +493,7 @@ impl EventTally {
         };
         let counts = self.messages_of(fate, filter).map(|messages| &messages.counts);
         let counts = counts.into_iter().flatten();
+        let counts = counts.filter(|((_, other), _)| only.is_none() || only == *other);
         let matching = counts.filter(|((on, _), (first, _))| *on == id && from_here.matches(first, world));
         self.sum(matching.map(|(_, (_, count))| count.since(since)))
     }
@@ -476,19 +516,10 @@ impl EventTally {
         usize::try_from(total).unwrap_or(usize::MAX)
     }
 
-    /// Whether a server's log has an entry that puts this value.
-    pub(crate) fn has_logged(&self, node: &Node<kv::Command>, key: &Arc<str>, value: &Arc<str>) -> bool {
-        let puts = |index: Index| {
-            self.add_work(1);
-            let write = node.log().get(index).and_then(|entry| key_and_value(&entry.payload));
-            write == Some((key, value))
-        };
-        let locations = self.written.get(&(key.clone(), value.clone()));
-        let all = (node.id(), Index(0))..=(node.id(), Index(u64::MAX));
-        let mut locations = locations
-            .into_iter()
-            .flat_map(|locations| locations.range(all.clone()).rev());
-        locations.any(|(_, index)| puts(*index))
+    /// Where any server has logged this write, starting with the highest index.
+    pub(crate) fn positions_of(&self, key: &Arc<str>, value: &Arc<str>) -> impl Iterator<Item = (Index, Term)> {
+        let positions = self.written.get(&(key.clone(), value.clone())).into_iter().flatten();
+        positions.rev().copied().inspect(|_| self.add_work(1))
     }
 
     /// Whether a client's write was once in a log but is no longer in any. An entry in a snapshot counts as kept.
@@ -501,7 +532,7 @@ impl EventTally {
     }
 
     /// Whether two servers have the same entries in their logs.
-    pub(crate) fn have_same_log(&self, one: &Node<kv::Command>, other: &Node<kv::Command>) -> bool {
+    pub(crate) fn have_same_log(&self, one: &Server, other: &Server) -> bool {
         let pair = (one.id(), other.id());
         let (one, other) = (one.log(), other.log());
         // Compare the ends rather than the lengths, because one log may have been compacted further.
@@ -573,13 +604,10 @@ fn reported_value(operation: &Operation, answer: &kv::Answer) -> Option<KeyValue
     Some((operation.key().clone(), value))
 }
 
-/// The key and the value that an entry puts; `None` if it does something else.
-fn key_and_value(payload: &Payload<kv::Command>) -> Option<(&Arc<str>, &Arc<str>)> {
+/// The key and the value that an entry writes; `None` if it does something else.
+pub(crate) fn key_and_value(payload: &Payload<kv::Command>) -> Option<(&Arc<str>, &Arc<str>)> {
     match payload {
-        Payload::Command(command) => match &command.write {
-            kv::Write::Put { key, value } => Some((key, value)),
-            kv::Write::CompareAndSet { .. } => None,
-        },
+        Payload::Command(command) => Some((command.write.key(), command.write.value())),
         _ => None,
     }
 }

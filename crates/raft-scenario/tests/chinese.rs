@@ -3,7 +3,7 @@
 
 use std::collections::BTreeSet;
 
-use playground_text::{Lang, Text};
+use playground_text::{Lang, ServerNames, Text};
 use raft_scenario::{Failure, Scenario, included};
 
 /// The Chinese text, if it contains a lower-case English word outside quotation marks.
@@ -52,7 +52,7 @@ fn mutated_scenarios_are_explained_in_chinese() {
                 for mutant in &mutants[..if index == 0 { 4 } else { 3 }] {
                     let mutant = mutant.join(" ");
                     let text = [&lines[..number], &[&mutant], &lines[number + 1..]].concat().join("\n");
-                    match Scenario::parse(&text) {
+                    match Scenario::parse_without_suggestions(&text, ServerNames::default()) {
                         Err(error) => {
                             errors += 1;
                             english.extend(english_in(&error.describe()));
@@ -95,12 +95,12 @@ fn rare_errors_are_explained_in_chinese() {
         "title: t\nthen: drop",
         "title: t\nthen\nheartbeat: 5 ms",
         "title: t\nwhen a new leader",
-        "title: t\nwhen S1 did not crash",
+        "title: t\nwhen S1 has no quorum",
         "title: t\nwhen S1 crashed at least",
         "title: t\nwhen S1 refused to sing",
         "title: t\nwhen S1 denied S2 because of its mood",
         "title: t\nwhen S1 believes S2 sings",
-        "title: t\nwhen S1 lacks entry 2 on disk",
+        "title: t\nthen: say: a; crash S1",
         "title: t\nwhen seen",
         "title: t\n-- note",
         "title: t\nmay: crash except the leader",

@@ -243,16 +243,8 @@ fn common_mistakes_get_a_hint() {
     for (written, hint) in [
         ("at 0: crash S1 S2", "separate servers with commas, like \"S1, S2\""),
         (
-            "when S1 did not crash",
-            "try something like \"S1 does not lead\" or \"S1 never crashed\"",
-        ),
-        (
             "at 0: write x=hello world by c1",
             "a value must be one word, like \"hello-world\"",
-        ),
-        (
-            "when S1 lacks entry 2 on disk",
-            "try something like \"not S1 has entry 2 on disk\"",
         ),
         ("100 ms: crash S1", "write \"at 100 ms:\" or \"+100 ms:\""),
     ] {
@@ -306,7 +298,7 @@ fn misspelt_keywords_get_a_suggestion() {
             .unwrap_err()
             .to_string();
         assert!(
-            error.ends_with(&format!("did you mean \"{meant}\"?")),
+            error.contains(&format!("did you mean \"{meant}\"?")),
             "{written}: {error}"
         );
     }
@@ -316,7 +308,7 @@ fn misspelt_keywords_get_a_suggestion() {
 fn chinese_is_for_titles_and_texts() {
     let error = Scenario::parse("标题: 题\n任期 2: crash S1").unwrap_err().to_string();
     assert!(
-        error.ends_with("found \"任期\"; only titles and prose can be in Chinese"),
+        error.contains("found \"任期\"; only titles and prose can be in Chinese"),
         "{error}"
     );
 }

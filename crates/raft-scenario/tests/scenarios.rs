@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 use std::sync::Mutex;
 use std::sync::atomic::{AtomicUsize, Ordering};
 
-use playground_text::Lang;
+use playground_text::{Lang, ServerNames};
 use raft_core::{ElectionStyle, NodeId, Rule, Rules, SettingsError};
 use raft_scenario::included::{Included, all, named};
 use raft_scenario::{FailureKind, ParseErrorKind, Play, Scenario};
@@ -133,7 +133,7 @@ fn scenario_names_are_unique() {
 const HEAD: &str = "title: t\n标题：题\ntext: t\n说明：文\n";
 
 fn error(rest: &str) -> String {
-    let scenario = Scenario::parse(&format!("{HEAD}{rest}"));
+    let scenario = Scenario::parse_without_suggestions(&format!("{HEAD}{rest}"), ServerNames::default());
     scenario.map_or_else(|error| error.to_string(), |_| "no error".to_string())
 }
 
@@ -535,15 +535,15 @@ fn a_failure_describes_the_subject_of_its_condition() {
         ("c1 was told x=1", "c1 has no answer yet and is waiting"),
         ("c2 waits", "c2 was last told no y"),
         ("S1 has x=1", "S1 and S2 have no x; S3 is down"),
-        ("S2 logged x=1", "S1 logged x=1; S2 logged no x; S3 is down"),
+        ("S2 logged x=1", "S1 logged x=1; S2 and S3 logged no x"),
         ("S2 has 2 entries", "S1 has 2 entries; S2 and S3 have 1 entry"),
         ("not S1 has entry 1", "S1, S2 and S3 have entry 1 of term 1"),
-        ("S2 has log 1 1", "S1 has log 1 1; S2 has log 1; S3 is down"),
+        ("S2 has log 1 1", "S1 has log 1 1; S2 and S3 have log 1"),
         (
             "S1 has committed 2",
             "S1 has committed 1; S2 has committed 0; S3 is down",
         ),
-        ("S1 voted for S2", "S1 and S2 voted for S1; S3 is down"),
+        ("S1 voted for S2", "S1, S2 and S3 voted for S1"),
         ("S3 is no member", "the members are S1, S2, S3"),
         (
             "S2 leads or S2 has x=1",
@@ -795,7 +795,8 @@ fn edited_scenarios_play_and_replay() {
             if random.below(2) == 0 {
                 mixed.remove(random.below(lines.len()));
             }
-            let Ok(mut scenario) = Scenario::parse(&mixed.join("\n")) else {
+            let Ok(mut scenario) = Scenario::parse_without_suggestions(&mixed.join("\n"), ServerNames::default())
+            else {
                 continue;
             };
             scenario.wait_us_max = 500_000;
@@ -812,7 +813,7 @@ fn random_edits_never_panic_and_errors_point_into_the_text() {
     for _ in 0..20 {
         for included in all().filter(|included| included.chapter != "course") {
             let text = edit(included.source, &mut random);
-            if let Err(error) = Scenario::parse(&text) {
+            if let Err(error) = Scenario::parse_without_suggestions(&text, ServerNames::default()) {
                 let line = text.lines().nth(error.line - 1).unwrap_or_default();
                 assert!(error.column <= line.chars().count() + 1, "{error}\n{line}");
             }

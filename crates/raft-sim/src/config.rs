@@ -5,7 +5,7 @@ pub(crate) mod zones;
 
 use std::fmt;
 
-use raft_core::{ReadMode, Retention, Settings, SettingsError};
+use raft_core::{NodeId, ReadMode, Retention, Settings, SettingsError};
 
 use crate::{InitialDisk, InitialDiskError, Zones, ZonesError};
 
@@ -41,6 +41,17 @@ pub struct Config {
     pub initial_disks: Vec<InitialDisk>,
     /// The zones that the servers are in. The latencies between zones override those in `network`.
     pub zones: Zones,
+    /// The servers that only time out when a command says so.
+    pub manual_timeouts: Vec<ManualTimeout>,
+}
+
+/// Makes a server's election timer start over whenever it expires, unless a command has made it expire.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub struct ManualTimeout {
+    /// The server whose timer starts over.
+    pub server: NodeId,
+    /// The last time at which this applies, in microseconds since the start.
+    pub until_us: u64,
 }
 
 /// Network settings. Each message has its own latency, so messages can overtake each other.
@@ -136,6 +147,7 @@ impl Default for Config {
             newcomers_know_initial_members: true,
             initial_disks: Vec::new(),
             zones: Zones::default(),
+            manual_timeouts: Vec::new(),
         }
     }
 }

@@ -61,7 +61,7 @@ pub use code::{
 pub use command::{Command, Links};
 pub use config::initial_disk::{InitialDisk, InitialDiskError, InitialDiskProblem};
 pub use config::zones::{Zone, Zones, ZonesError};
-pub use config::{Config, ConfigError, DiskConfig, NetworkConfig, Workload};
+pub use config::{Config, ConfigError, DiskConfig, ManualTimeout, NetworkConfig, Workload};
 pub use difference::{ClientDifference, Difference, DifferingKey, ServerDifference, ServerStatus, ServerSummary};
 pub use disk::Disk;
 pub use event::{Event, EventKind, Observer};

@@ -50,7 +50,11 @@ impl Network {
             cut: Vec::new(),
             groups: None,
         };
-        let ids = || (1..=config.zones.servers()).map(NodeId);
+        let ids = || {
+            (1..=Config::SERVERS_MAX)
+                .map(NodeId)
+                .filter(|&id| config.zones.zone_of(id).is_some())
+        };
         for from in ids() {
             for to in ids().filter(|&to| to != from) {
                 let us = config.zones.latency_us(from, to).expect("both are in zones");

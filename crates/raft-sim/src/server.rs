@@ -18,6 +18,8 @@ pub struct Server {
     pub(crate) settings: Option<Arc<Settings>>,
     pub(crate) running: Option<Running>,
     crash: Option<Crash>,
+    /// The commit index and the state machine that the crash destroyed.
+    lost_state: Option<Arc<(Index, kv::Store)>>,
     /// How many times the server has been started. An event that was scheduled for an earlier incarnation is ignored.
     pub(crate) incarnation: u64,
 }
@@ -32,6 +34,8 @@ pub(crate) struct Running {
     pub(crate) held: Vec<(Seq, Option<EventId>, Arc<Message<kv::Command>>)>,
     /// When the node must be called next, in world time, and the event that set the timer.
     pub(crate) timer: Option<(Instant, EventId)>,
+    /// The deadline of the last timer that a command made expire, by the server's clock.
+    pub(crate) forced_deadline: Option<Instant>,
     /// Clients' writes that have been proposed and not applied yet, oldest first.
     pub(crate) writes: Vec<WaitingWrite>,
     /// Clients' reads that the node has not confirmed yet, oldest first.
@@ -85,6 +89,7 @@ impl Server {
             settings: None,
             running: None,
             crash: None,
+            lost_state: None,
             incarnation: 0,
         }
     }
@@ -94,11 +99,13 @@ impl Server {
         assert!(self.running.is_none(), "a running server cannot be started");
         self.incarnation += 1;
         self.crash = None;
+        self.lost_state = None;
         self.running = Some(Running {
             node: Node::new(self.id, settings, self.disk.stable().clone(), seed),
             state: kv::Store::restore(&self.disk.stable().snapshot.data),
             held: Vec::new(),
             timer: None,
+            forced_deadline: None,
             writes: Vec::new(),
             reads: Vec::new(),
             backlog: None,
@@ -120,12 +127,14 @@ impl Server {
             lost_vote,
         };
         self.crash = Some(crash);
+        self.lost_state = Some(Arc::new((running.node.commit_index(), running.state)));
         crash
     }
 
     /// Erases the disk of a server that is down.
     pub(crate) fn erase_disk(&mut self, configuration: Configuration) {
         self.disk = Disk::new(configuration, self.disk.config().clone());
+        self.lost_state = Some(Arc::default());
         if let Some(crash) = &mut self.crash {
             (crash.kept, crash.on_disk) = (Index(0), Index(0));
         }
@@ -196,6 +205,13 @@ impl Server {
     #[must_use]
     pub fn crash(&self) -> Option<&Crash> {
         self.crash.as_ref()
+    }
+
+    /// The commit index and the state machine that the server had when it crashed, if it is still down. Erasing its
+    /// disk empties them.
+    #[must_use]
+    pub fn lost_state(&self) -> Option<&(Index, kv::Store)> {
+        self.lost_state.as_deref()
     }
 
     /// Whether the server is paused.

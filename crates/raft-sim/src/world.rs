@@ -3,7 +3,8 @@
 //! This file owns the state, the clock and the step loop. The other parts of [`World`] are in the submodules: `nodes`
 //! calls the Raft nodes, `effects` carries out what they ask for, `messages` is the network, `disks` finishes writes,
 //! `clients`, `requests` and `workload` are the clients and how servers answer them, `commands` changes the cluster
-//! from outside, `health` decides when the cluster must make progress, and `inspect` has the getters.
+//! from outside, `timeouts` forces and postpones elections, `health` decides when the cluster must make progress, and
+//! `inspect` has the getters.
 
 mod clients;
 mod commands;
@@ -15,6 +16,7 @@ mod messages;
 mod nodes;
 mod queries;
 mod requests;
+mod timeouts;
 mod workload;
 
 use std::sync::Arc;
@@ -196,6 +198,7 @@ impl World {
         };
         self.begin_step(at);
         match timer {
+            Some(pos) if self.is_timeout_postponed(pos) => self.postpone_timeout(pos),
             Some(pos) => self.fire_timer(pos, observer),
             None => {
                 let event = self.queue.pop().expect("the queue has a next event");

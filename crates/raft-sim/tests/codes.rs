@@ -37,6 +37,9 @@ fn describe(code: &Code) -> String {
     config.raft.rules = Rules::ALL;
     // Most of the codes are older than zones.
     let config = format!("{config:?}").replace(&format!(", zones: {:?}", raft_sim::Zones::default()), "");
+    let config = config
+        .replace(", manual_timeouts: []", "")
+        .replace(", newcomers: []", "");
     let _ = write!(text, "  {config}\n{off}");
     for (moment, command) in commands {
         let _ = writeln!(text, "  {}: {command:?}", describe_moment(*moment));
@@ -303,6 +306,12 @@ fn config() -> BoxedStrategy<Config> {
             manual_retention: [Retention::Nothing, Retention::ForFollowers, Retention::ForNextLeader]
                 [servers as usize % 3],
             newcomers_know_initial_members: servers % 2 == 0,
+            manual_timeouts: (5..servers)
+                .map(|id| raft_sim::ManualTimeout {
+                    server: NodeId(id),
+                    until_us: 1_001 * id,
+                })
+                .collect(),
             servers,
             raft,
             network,

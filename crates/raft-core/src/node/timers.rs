@@ -1,10 +1,24 @@
 //! The election timer: how long a follower waits for a leader, and how long a candidate waits for votes.
 
 use super::Node;
-use crate::role::{Follower, Role};
+use crate::role::{Candidate, Follower, PreCandidate, Role};
 use crate::{Command, ElectionStyle, Instant, Rule, Settings, Timer};
 
 impl<C: Command> Node<C> {
+    /// Restarts the election timer, for a host that wants to postpone an election. This is always safe. It does nothing
+    /// on a leader, or during the election delay of the two-stage election.
+    pub fn postpone_election(&mut self, now: Instant) {
+        if matches!(self.role, Role::Follower(_) | Role::Leader(_)) {
+            return self.reset_election_timer(now);
+        }
+        let timer = self.new_election_timer(now);
+        if let Role::PreCandidate(PreCandidate { election_timer, .. })
+        | Role::Candidate(Candidate { election_timer, .. }) = &mut self.role
+        {
+            *election_timer = timer;
+        }
+    }
+
     /// Starts a follower's timer: a random election timeout (§5.2), or the fixed heartbeat timeout of the two-stage
     /// election.
     pub(super) fn new_follower_timer(&mut self, now: Instant) -> Timer {

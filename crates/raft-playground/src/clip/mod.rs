@@ -79,6 +79,12 @@ impl Clip {
             Some(open) => clip.whole_example(&script, open.reached),
             None => clip.last_action(&script, now),
         };
+        if let Some(open) = &scene.example
+            && clip.example.is_some()
+            && clip.default.contains(&open.example.start_us)
+        {
+            clip.default = open.example.start_us..=*clip.default.end();
+        }
         clip
     }
 

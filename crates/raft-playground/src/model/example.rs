@@ -40,6 +40,8 @@ pub struct Example {
     pub text: Rc<str>,
     /// The recording's code, positioned at the first stop.
     pub code: Rc<str>,
+    /// Playback never begins before this time, at which the election of a given leader is over.
+    pub start_us: u64,
     pub stops: Vec<Stop>,
     /// The questions that the example answers, each with its answer.
     pub questions: Vec<(Rc<str>, Rc<str>)>,

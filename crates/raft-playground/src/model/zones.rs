@@ -16,9 +16,11 @@ pub const LAYOUTS: [&str; 5] = ["1+1", "2+2", "3+2", "1+1+1", "2+2+1"];
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ZoneView {
     pub name: Arc<str>,
-    /// The zone's servers are neighbors on the ring, numbered from `first` to `last`.
+    /// The zone's initial servers are neighbors on the ring, numbered from `first` to `last`.
     pub first: u64,
     pub last: u64,
+    /// The servers that have been added to the zone. They can be anywhere on the ring.
+    pub newcomers: Vec<u64>,
     /// Whether all of the zone's servers are down.
     pub is_down: bool,
     /// Whether all links to other zones are cut.

@@ -101,9 +101,14 @@ impl Picture {
 
     /// The lines of the author's note. The smallest cards have no room for any.
     fn note_lines(&self, server: &ServerView) -> Vec<String> {
-        let Some(note) = server.note.as_ref().filter(|_| self.ring.detail > Detail::Mini) else {
-            return Vec::new();
-        };
+        match &server.note {
+            Some(note) if self.ring.detail > Detail::Mini => self.wrapped_note(note),
+            _ => Vec::new(),
+        }
+    }
+
+    /// Breaks a note into at most two lines.
+    pub(super) fn wrapped_note(&self, note: &str) -> Vec<String> {
         let note = prose::plain(note, self.locale.names);
         let mut lines = self
             .ring
@@ -235,6 +240,6 @@ impl Picture {
 }
 
 /// The position nearest to `x` at which something of this width can be centered inside a row.
-fn within(row: Rect, x: f64, width: f64) -> f64 {
+pub(super) fn within(row: Rect, x: f64, width: f64) -> f64 {
     x.min(row.right() - width / 2.0).max(row.left + width / 2.0)
 }

@@ -24,6 +24,7 @@ mod notes;
 mod paragraph;
 mod pips;
 pub mod poster;
+mod seats;
 pub mod sequence;
 mod servers;
 mod shape;
@@ -70,6 +71,8 @@ pub struct Picture {
     /// What the author points at. Captions can add more targets.
     pub highlight: Highlight,
     is_trace: bool,
+    /// The author's notes on empty seats.
+    seat_notes: Vec<(u64, Rc<str>)>,
     key: Rc<DrawnKey>,
 }
 
@@ -127,6 +130,7 @@ impl Picture {
             locale,
             highlight: Highlight::default(),
             is_trace: scene.trace.is_some(),
+            seat_notes: seats::notes(scene),
             key: Rc::new(DrawnKey { source: key, marks }),
         }
     }
@@ -142,6 +146,7 @@ impl Picture {
                 layers,
                 locale,
                 is_trace: scene.trace.is_some(),
+                seat_notes: seats::notes(scene),
                 ..self.clone()
             },
             false => Picture {

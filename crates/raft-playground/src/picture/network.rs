@@ -89,7 +89,13 @@ impl Picture {
     pub fn zone_band(&self, zone: &ZoneView) -> Shape {
         // Repeat the first server, because a path is only drawn if it has a segment, even one of zero length.
         let servers = std::iter::once(zone.first).chain(zone.first..=zone.last);
-        let band = shape::polyline(servers.map(|server| self.ring.center(server)));
+        let mut seats: Vec<Point> = servers.map(|server| self.ring.center(server)).collect();
+        // A server that has joined later has a seat elsewhere, and extends the band at its nearer end.
+        for seat in zone.newcomers.iter().map(|&server| self.ring.center(server)) {
+            let is_near_start = seat.distance(seats[0]) < seat.distance(seats[seats.len() - 1]);
+            seats.insert(if is_near_start { 0 } else { seats.len() }, seat);
+        }
+        let band = shape::polyline(seats);
         Shape::stroked(
             band,
             Pen::new(if zone.is_down { BAD } else { MUTED }, 2.0 * self.ring.reach + 4.0),

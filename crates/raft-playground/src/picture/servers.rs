@@ -1,13 +1,13 @@
 //! A server: its shape, its badges, its timer, and the words inside it.
 
-use playground_text::{picture, ring as words, story};
+use playground_text::{picture, ring as words};
 
 use super::glyph::Icon;
 use super::shape::{self, Dash, Pen, Shape};
 use super::{Clock, Mark, Picture};
 use crate::layout::{Detail, Font, Point, Rect, regular_polygon, timer_left};
 use crate::model::{DiskState, Membership, Role, Scene, ServerView, TimerKind};
-use crate::palette::{BAD, INK, LINK, MUTED, PANEL, STAGE, Shade, TermColor, WIRE};
+use crate::palette::{BAD, INK, LINK, MUTED, PANEL, STAGE, Shade, TermColor};
 use crate::view::Layers;
 
 /// The smallest font size to which text is shrunk to make it fit.
@@ -78,32 +78,6 @@ impl Picture {
                 Some(Pen::new(color, 1.3)),
             ));
             shapes.push(icon.shape(at, size * 0.8, color));
-        }
-        shapes
-    }
-
-    /// The seats of the servers that join later in the example.
-    pub fn empty_seats(&self) -> Vec<Shape> {
-        let metrics = self.ring.metrics();
-        let mut shapes = Vec::new();
-        for (server, seat) in (1..).zip(&self.ring.seats).skip(self.ring.spec.servers) {
-            let pen = Pen::new(WIRE, 1.2).with(Dash::Dotted);
-            shapes.push(Shape::stroked(shape::circle(seat.center, self.ring.radius), pen));
-            let name = self.words(&story::server(server));
-            if let Some(room) = self.ring.name_room() {
-                let font = metrics.title.shrunk_for(&name, room, SIZE_MIN);
-                shapes.push(Shape::text(name.clone(), seat.center, font, MUTED));
-            }
-            if let Some(card) = seat.card.filter(|_| self.ring.detail > Detail::Mini) {
-                let row = if card.log.height > 0.0 { card.log } else { card.title };
-                let lines = [(card.name, name), (row, self.words(&picture::not_added_yet()))];
-                for (row, text) in lines.into_iter().filter(|(row, _)| row.height > 0.0) {
-                    let text = metrics.note.abridged(&text, row.width);
-                    let half = metrics.note.width(&text) / 2.0;
-                    let x = seat.center.x.min(row.right() - half).max(row.left + half);
-                    shapes.push(Shape::text(text, Point::new(x, row.center().y), metrics.note, MUTED));
-                }
-            }
         }
         shapes
     }

@@ -26,6 +26,7 @@ pub(crate) fn current_config(timeline: &Timeline) -> Config {
         former_leaders_answer: true,
         manual_retention: Config::default().manual_retention,
         initial_disks: Vec::new(),
+        manual_timeouts: Vec::new(),
         ..timeline.recording().config.clone()
     }
 }

@@ -109,7 +109,7 @@ pub(crate) fn toggle_zone(timeline: &Timeline, zone: usize, fault: ZoneFault) ->
     let Some(view) = zones(world).into_iter().nth(zone) else {
         return Vec::new();
     };
-    let servers = world.config().zones.servers_of(zone);
+    let servers = world.servers_in_zone(zone);
     match fault {
         ZoneFault::Down if view.is_down => servers.map(|server| Command::Restart { server }).collect(),
         ZoneFault::Down => {
@@ -123,7 +123,8 @@ pub(crate) fn toggle_zone(timeline: &Timeline, zone: usize, fault: ZoneFault) ->
 
 /// The zone becomes the partition's first group, which tells [`reconnect_zone`] that the user chose it.
 fn cut_off_zone(world: &World, zone: &ZoneView) -> Vec<Command> {
-    let is_inside = |server: &Server| (zone.first..=zone.last).contains(&server.id().0);
+    let is_inside =
+        |server: &Server| (zone.first..=zone.last).contains(&server.id().0) || zone.newcomers.contains(&server.id().0);
     let sides: Vec<bool> = world.servers().iter().map(is_inside).collect();
     let mut commands = partition_along_line(world, &sides);
     if let Some(Command::Partition { groups }) = commands.first_mut() {

@@ -301,10 +301,8 @@ pub(super) fn to_example(scenario: &Scenario, play: &Play, end: Moment, code: Rc
         text: local(text),
     };
     let (start, breaks) = diagram_starts(scenario, play);
-    let from_us = start.map_or_else(
-        || story_start_us(&play.recording, stops[0].moment()),
-        |start| start.at.0,
-    );
+    let chosen_start = start.map(|start| start.at).or(play.story_start);
+    let from_us = chosen_start.map_or_else(|| story_start_us(&play.recording, stops[0].moment()), |at| at.0);
     add_steps_back(&play.recording, &mut stops);
     let is_operator =
         |(moment, command): &(Moment, Command)| moment.at.0 >= from_us && label::request_to_leader(command).is_some();
@@ -316,6 +314,7 @@ pub(super) fn to_example(scenario: &Scenario, play: &Play, end: Moment, code: Rc
         title: local(&scenario.title),
         text: local(&scenario.text),
         code,
+        start_us: play.story_start.unwrap_or_default().0,
         questions: questions
             .map(|pair| (local(&pair.question), local(&pair.answer)))
             .collect(),

@@ -16,7 +16,12 @@ pub(crate) fn zones(world: &World) -> Vec<ZoneView> {
             name: zones.list[zone].name.clone(),
             first: servers().next().map_or(0, |id| id.0),
             last: servers().last().map_or(0, |id| id.0),
-            is_down: servers().all(|id| world.node_of(id).is_none()),
+            newcomers: world
+                .servers_in_zone(zone)
+                .skip(servers().count())
+                .map(|id| id.0)
+                .collect(),
+            is_down: world.servers_in_zone(zone).all(|id| world.node_of(id).is_none()),
             is_cut_off: !outer_links.is_empty() && outer_links.into_iter().all(is_cut),
         }
     };
@@ -31,7 +36,7 @@ pub(super) fn has_other_members(world: &World) -> bool {
 
 /// The links that leave a zone, each with the zone's server first.
 pub(crate) fn outer_links(world: &World, zone: usize) -> Vec<(NodeId, NodeId)> {
-    let inside: Vec<_> = world.config().zones.servers_of(zone).collect();
+    let inside: Vec<_> = world.servers_in_zone(zone).collect();
     let outside = world.servers().iter().map(Server::id).filter(|id| !inside.contains(id));
     outside
         .flat_map(|to| inside.iter().map(move |&from| (from, to)))

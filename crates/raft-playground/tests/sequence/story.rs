@@ -81,7 +81,11 @@ fn what_an_author_hides_is_named_in_the_footer() {
             "{hidden}: {fewer:#?}"
         );
     }
-    let footer = "no-op messages, other retries";
+    assert_in_order(
+        &rows_of(&format!("hide: no-ops, retries\n{steps}")),
+        &["Not shown: no-op messages, other retries"],
+    );
+    let footer = "Not shown: other messages.";
     assert_in_order(&fewer, &["S1 to S2: AppendEntries [x=1]", "x=1 written", footer]);
 }
 

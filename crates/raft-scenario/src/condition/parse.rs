@@ -1,12 +1,14 @@
 //! Parses conditions. The module `server` parses the part that describes a server.
 
-use playground_text::{grammar, hints};
+use playground_text::{grammar, hints, mistakes};
+use raft_core::{Index, Term};
 
-use super::{ClientState, Condition, EventFilter, MemberList, Membership, ServerState};
+use super::negation::Negation;
+use super::{Belief, ClientState, Condition, EventFilter, MemberList, Membership, ServerEvent, ServerState};
 use crate::error::{NameKind, ParseError, ParseErrorKind};
 use crate::instruction::{Instruction, drift_ppm};
 use crate::line::Line;
-use crate::message_filter::MessageFilter;
+use crate::message_filter::{Endpoint, MessageFilter};
 use crate::server_selector::ServerSelector;
 use crate::times::Times;
 use raft_sim::{ClientId, Config, Property};
@@ -71,19 +73,16 @@ impl Condition {
         }
     }
 
-    /// Rejects "never" before a state: a condition only sees the current state, not earlier ones.
-    fn check_negation(&self, negation: Option<Negation>, start: Line<'_>) -> Result<(), ParseError> {
-        let is_state = matches!(
-            self,
-            Condition::Server(..)
-                | Condition::Member(..)
-                | Condition::Client(_, ClientState::Waits | ClientState::Believes(_))
-        );
-        if is_state && negation == Some(Negation::Never) {
-            let hint = hints::never_or_not();
-            return Err(start.error(ParseErrorKind::NeverOfState).with_hint(hint));
-        }
-        Ok(())
+    /// Whether the condition is like "S1 sent a vote from S2".
+    fn has_second_subject(&self) -> bool {
+        let (Condition::Happened(who, event) | Condition::HappenedTimes(who, event, _)) = self else {
+            return false;
+        };
+        let EventFilter::Message(fate, filter) = event else {
+            return false;
+        };
+        let (own_end, _) = filter.ends(*fate);
+        own_end.is_some_and(|end| *end != Endpoint::Server(who.clone()))
     }
 
     fn parse_positive(line: &mut Line<'_>, is_awaited: bool) -> Result<Condition, ParseError> {
@@ -109,24 +108,30 @@ impl Condition {
             return property(line).map(Condition::Seen);
         }
         if line.accept_any(&["the members are", "members are"]) {
-            return MemberList::parse(line).map(Condition::Members);
+            let is_negated = line.accept_synonyms(&["not"]);
+            return Ok(Condition::Members(MemberList::parse(line)?).negated_if(is_negated));
         }
         if line.accept("the disk of") {
-            let who = ServerSelector::parse_joined(line)?;
-            line.expect("is stalled")?;
-            return Ok(Condition::Server(who, ServerState::DiskIsStalled));
+            let build = |who, (): &()| Condition::Server(who, ServerState::DiskIsStalled);
+            return about_servers(line, |line| line.expect("is stalled"), build);
         }
         if line.accept("the clock of") {
-            let who = ServerSelector::parse_joined(line)?;
-            line.expect("runs")?;
-            return Ok(Condition::Server(who, ServerState::ClockRuns(drift_ppm(line)?)));
+            let read = |line: &mut Line<'_>| line.expect("runs").and_then(|()| drift_ppm(line));
+            return about_servers(line, read, |who, ppm| {
+                Condition::Server(who, ServerState::ClockRuns(*ppm))
+            });
         }
         let leader = |line: &mut Line<'_>| {
             line.expect("the leader is")?;
-            line.server()
+            let is_negated = line.accept_synonyms(&["not"]);
+            let who = ServerSelector::Server(line.server()?);
+            Ok(Condition::Server(who, ServerState::Leads(None)).negated_if(is_negated))
         };
-        if let Some(id) = line.optional(leader) {
-            return Ok(Condition::Server(ServerSelector::Server(id), ServerState::Leads(None)));
+        if let Some(condition) = line.optional(leader).or_else(|| line.optional(committed)) {
+            return Ok(condition);
+        }
+        if let Some(condition) = variable(line)? {
+            return Ok(condition);
         }
         if line.accept_any(&["there is a leader", "a leader is elected"]) {
             return Ok(Condition::Server(ServerSelector::Anybody, ServerState::Leads(None)));
@@ -137,13 +142,16 @@ impl Condition {
         if line.accept("two servers lead") {
             return Ok(Condition::TwoLead);
         }
-        if line.accept("the vote is split") {
-            return Ok(Condition::SplitVote);
+        for (positive, negative, condition) in [
+            ("the vote is split", "the vote is not split", Condition::SplitVote),
+            ("a write vanished", "no write vanished", Condition::WriteVanished),
+        ] {
+            let is_negated = line.accept_synonyms(&[negative]);
+            if is_negated || line.accept(positive) {
+                return Ok(condition.negated_if(is_negated));
+            }
         }
-        if line.accept("a write vanished") {
-            return Ok(Condition::WriteVanished);
-        }
-        if line.accept("nobody") {
+        if line.accept_any(&["nobody", "no server", "no one"]) {
             return Ok(
                 match Condition::parse_of_servers(line, vec![ServerSelector::Anybody], is_awaited)? {
                     Condition::Server(_, ServerState::Leads(None)) => Condition::NobodyLeads,
@@ -160,8 +168,10 @@ impl Condition {
         if let Some(client) = line.optional(Line::client) {
             let start = *line;
             let negation = Negation::parse(line);
-            let condition = Condition::parse_of_client(line, is_awaited)?(client);
-            condition.check_negation(negation, start)?;
+            let condition = Condition::parse_of_client(line, is_awaited || negation == Some(Negation::Never))?(client);
+            if let Some(negation) = negation {
+                negation.check(&condition, start)?;
+            }
             return Ok(condition.negated_if(negation.is_some()));
         }
         if let Some(subjects) = line.optional(Condition::alternatives) {
@@ -170,9 +180,9 @@ impl Condition {
         let mut start = *line;
         let who = ServerSelector::parse_joined(line);
         // A server can be named "A", which is also how "a vote … is in flight" begins.
-        if let Some(filter) = start.optional(in_flight) {
+        if let Some(condition) = start.optional(in_flight) {
             *line = start;
-            return Ok(Condition::InFlight(filter));
+            return Ok(condition);
         }
         let who = who.map_err(|error| match error.kind {
             ParseErrorKind::Expected { .. } => {
@@ -201,8 +211,17 @@ impl Condition {
         line: &mut Line<'_>,
         is_awaited: bool,
     ) -> Result<impl Fn(ClientId) -> Condition + use<>, ParseError> {
-        let state = ClientState::parse(line)?;
+        let mut ahead = *line;
+        let is_untold =
+            ahead.accept_synonyms(&["was told no", "got no"]) && !ahead.is_at_used_key() && ahead.accept("value");
+        let state = if is_untold {
+            *line = ahead;
+            ClientState::ToldAnyValue(None)
+        } else {
+            in_any_tense(line, ClientState::parse)?
+        };
         let times = match state {
+            _ if is_untold => Some(Times::Exactly(0)),
             ClientState::Waits | ClientState::Believes(_) => None,
             _ => Times::parse(line, is_awaited)?,
         };
@@ -232,37 +251,28 @@ impl Condition {
         is_awaited: bool,
     ) -> Result<Condition, ParseError> {
         let start = *line;
+        if let [who] = &subjects[..]
+            && let Some(condition) = line.optional(|line| same_log(line, who))
+        {
+            return Ok(condition);
+        }
         // "is not a member" is a kind of membership, not a negation.
-        let membership = Membership::parse(line);
-        let negation = membership.map_or_else(|| Negation::parse(line), |_| None);
-        let membership = membership.or_else(|| Membership::parse(line));
-        let condition: Box<dyn Fn(ServerSelector) -> Condition> = if let Some(membership) = membership {
-            Box::new(move |who| Condition::Member(who, membership))
-        } else if let Some(filter) = EventFilter::parse(line)? {
-            match Times::parse(line, is_awaited)? {
-                Some(times) => Box::new(move |who| Condition::HappenedTimes(who, filter.clone(), times)),
-                None => Box::new(move |who| Condition::Happened(who, filter.clone())),
-            }
-        } else {
-            let state = ServerState::parse(line)?;
-            Box::new(move |who| Condition::Server(who, state.clone()))
-        };
-        condition(ServerSelector::Anybody).check_negation(negation, start)?;
+        let mut negation = None;
+        if Membership::parse(&mut line.clone()).is_none() {
+            negation = Negation::parse(line).or_else(|| line.accept_no().then_some(Negation::No));
+        }
+        // "never crashed twice" rules out a third time too.
+        let is_minimum = is_awaited || negation == Some(Negation::Never);
+        let condition = in_any_tense(line, |line| predicate(line, is_minimum))?;
         let mut groups = Vec::new();
         for who in subjects {
-            use ServerSelector::{Anybody, Everybody, Followers, List, Majority, Server};
-            groups.push(vec![match who {
-                _ if negation.is_none() => condition(who),
-                // "S1 and S2 do not lead" means that neither does.
-                List(ids) => {
-                    let each = ids.into_iter().map(|id| vec![condition(Server(id))]);
-                    Condition::Either(each.collect()).negated_if(true)
-                }
-                Anybody | Everybody | Followers | Majority => {
-                    let hint = hints::negate_group();
-                    return Err(start.error(ParseErrorKind::NegatedGroup).with_hint(hint));
-                }
-                _ => condition(who).negated_if(true),
+            let plain = condition(who.clone());
+            if plain.has_second_subject() {
+                return Err(start.error(ParseErrorKind::Unmeant(mistakes::subject_is_endpoint())));
+            }
+            groups.push(vec![match negation {
+                Some(negation) => negation.apply(&condition, who, start)?,
+                None => plain,
             }]);
         }
         Ok(match groups.len() {
@@ -272,34 +282,122 @@ impl Condition {
     }
 }
 
-/// A negation that follows the subject of a condition.
-#[derive(Clone, Copy, PartialEq, Eq)]
-enum Negation {
-    /// "does not lead" or "is not the leader".
-    Not,
-    /// "never crashed" or "was never elected".
-    Never,
+/// What follows the subject, as a function that builds the condition for any servers.
+type Predicate = Box<dyn Fn(ServerSelector) -> Condition>;
+
+fn predicate(line: &mut Line<'_>, is_awaited: bool) -> Result<Predicate, ParseError> {
+    Ok(if let Some(membership) = Membership::parse(line) {
+        Box::new(move |who| Condition::Member(who, membership))
+    } else if let Some(filter) = EventFilter::parse(line)? {
+        match Times::parse(line, is_awaited)? {
+            Some(times) => Box::new(move |who| Condition::HappenedTimes(who, filter.clone(), times)),
+            None => Box::new(move |who| Condition::Happened(who, filter.clone())),
+        }
+    } else {
+        let state = ServerState::parse(line)?;
+        Box::new(move |who| match (who, &state) {
+            (ServerSelector::Zone(name), ServerState::Leads(_)) => {
+                Condition::Server(ServerSelector::AnyInZone(name), state.clone())
+            }
+            (who, _) => Condition::Server(who, state.clone()),
+        })
+    })
 }
 
-impl Negation {
-    /// Also skips "still", which changes nothing.
-    fn parse(line: &mut Line<'_>) -> Option<Negation> {
-        if line.accept_adverb("not") {
-            Some(Negation::Not)
-        } else if line.accept_adverb("never") {
-            Some(Negation::Never)
-        } else {
-            line.accept_adverb("still");
-            None
+/// Parses a phrase as it is, or else in another tense.
+fn in_any_tense<'a, T>(
+    line: &mut Line<'a>,
+    parse: impl Fn(&mut Line<'a>) -> Result<T, ParseError>,
+) -> Result<T, ParseError> {
+    let mut inflected = *line;
+    parse(line).or_else(|error| {
+        inflected.ignore_tense();
+        // Only a verb that has been typed is tried, so that the editor does not offer "has is down".
+        if inflected.peek().is_empty() || inflected.is_after_no() {
+            return Err(error);
         }
+        *line = inflected;
+        parse(line).map_err(|other| if other.column > error.column { other } else { error })
+    })
+}
+
+/// Parses "have the same log" after several servers, which are compared with each other.
+fn same_log(line: &mut Line<'_>, who: &ServerSelector) -> Result<Condition, ParseError> {
+    if !who.is_group() && !matches!(who, ServerSelector::List(_) | ServerSelector::Zone(_)) {
+        return Err(line.expected(grammar::list_of_servers()));
+    }
+    let is_negated = line.accept_adverb("not");
+    line.expect("has the same log")?;
+    if line.accept("as") {
+        return Err(line.expected(grammar::end_of_condition()));
+    }
+    Ok(Condition::Server(who.clone(), ServerState::SameLog(who.clone())).negated_if(is_negated))
+}
+
+/// Parses "x=1 is committed" or "entry 2 is not committed". An entry is committed once any server has applied it.
+fn committed(line: &mut Line<'_>) -> Result<Condition, ParseError> {
+    let event = ServerEvent::parse_applied(line)?;
+    let is_negated = Negation::parse(line).is_some();
+    if !line.accept_synonyms(&["was committed", "has been committed"]) {
+        line.expect("is committed")?;
+    }
+    Ok(Condition::Ever(EventFilter::Event(event, None)).negated_if(is_negated))
+}
+
+/// Parses a variable and its value, like "the term of S1 is 2". Returns `None` if something else follows.
+fn variable(line: &mut Line<'_>) -> Result<Option<Condition>, ParseError> {
+    type Build = fn(ServerSelector, u64) -> Condition;
+    fn leader_believes(belief: Belief) -> Condition {
+        Condition::Server(ServerSelector::Leader, ServerState::Believes(belief))
+    }
+    const VARIABLES: [(&[&str], Build); 4] = [
+        (&["nextIndex of", "next index of"], |who, index| {
+            leader_believes(Belief::NextIndex(who, Index(index)))
+        }),
+        (&["matchIndex of", "match index of"], |who, index| {
+            leader_believes(Belief::MatchIndex(who, Index(index)))
+        }),
+        (&["commitIndex of", "commit index of"], |who, index| {
+            Condition::Server(who, ServerState::CommitIndex(Index(index)))
+        }),
+        (&["currentTerm of", "term of"], |who, term| {
+            Condition::Server(who, ServerState::InTerm(Term(term)))
+        }),
+    ];
+    let mut ahead = *line;
+    ahead.accept_synonyms(&["the"]);
+    let Some((_, build)) = VARIABLES.iter().find(|(names, _)| ahead.accept_any(names)) else {
+        return Ok(None);
+    };
+    *line = ahead;
+    let read = |line: &mut Line<'_>| line.expect("is").and_then(|()| line.integer(grammar::number()));
+    about_servers(line, read, |who, value| build(who, *value)).map(Some)
+}
+
+/// Parses servers, an optional negation and what `read` reads, as in "S1 is not stalled" after "the disk of".
+fn about_servers<T>(
+    line: &mut Line<'_>,
+    read: impl Fn(&mut Line<'_>) -> Result<T, ParseError>,
+    build: impl Fn(ServerSelector, &T) -> Condition,
+) -> Result<Condition, ParseError> {
+    let who = ServerSelector::parse_joined(line)?;
+    let start = *line;
+    let is_negated = line.accept_adverb("not");
+    let value = read(line)?;
+    if is_negated {
+        Negation::Not.apply(|who| build(who, &value), who, start)
+    } else {
+        Ok(build(who, &value))
     }
 }
 
 /// Parses a condition like "a vote from S3 to S1 is in flight".
-fn in_flight(line: &mut Line<'_>) -> Result<MessageFilter, ParseError> {
-    let _article = line.accept_synonyms(&["a", "an", "the"]);
+fn in_flight(line: &mut Line<'_>) -> Result<Condition, ParseError> {
+    let is_none = !line.accept_synonyms(&["a", "an", "the"]) && line.accept_synonyms(&["no"]);
     let filter = MessageFilter::parse(line)?;
-    line.expect("is in flight").map(|()| filter)
+    let is_negated = is_none || line.accept_adverb("not");
+    line.expect("is in flight")?;
+    Ok(Condition::InFlight(filter).negated_if(is_negated))
 }
 
 fn property(line: &mut Line<'_>) -> Result<Property, ParseError> {
@@ -325,8 +423,11 @@ impl ClientState {
             return Ok(ClientState::Believes(Some(leader)));
         }
         if line.accept_any(&["was refused", "was redirected", "was turned away"]) {
-            let by = line.after_keyword(&["by"], ServerSelector::parse)?;
+            let mut by = line.after_keyword(&["by"], ServerSelector::parse)?;
             let to = line.after_keyword(&["to"], ServerSelector::parse)?;
+            if by.is_none() {
+                by = line.after_keyword(&["by"], ServerSelector::parse)?;
+            }
             return Ok(ClientState::TurnedAway { by, to });
         }
         if !line.accept_any(&["was told", "gets", "got"]) {
@@ -352,7 +453,7 @@ impl ClientState {
             None
         };
         if line.accept("no") {
-            let key = line.word(grammar::key())?.into();
+            let key = line.absent_key()?;
             return Ok(ClientState::Told {
                 key,
                 value: None,

@@ -1,10 +1,10 @@
 //! Parses what a condition says about a server.
 
-use playground_text::{grammar, hints};
+use playground_text::{grammar, mistakes};
 use raft_core::Index;
 
 use super::{Belief, DenialReason, EventFilter, MemberList, Membership, MessageFate, ServerEvent, ServerState};
-use crate::error::ParseError;
+use crate::error::{ParseError, ParseErrorKind};
 use crate::instruction::{AdminRequest, describe_request, members};
 use crate::line::Line;
 use crate::lists::one_of;
@@ -51,6 +51,10 @@ const STATES: &[(&[&str], ServerState)] = &[
     (&["logged a value"], ServerState::LoggedAnyValue),
     (&["has a lease"], ServerState::HasLease),
     (
+        &["has a leader"],
+        ServerState::Believes(Belief::Leader(Some(ServerSelector::Anybody))),
+    ),
+    (
         &["has its vote on disk", "has its term and vote on disk"],
         ServerState::HasVoteOnDisk,
     ),
@@ -58,6 +62,14 @@ const STATES: &[(&[&str], ServerState)] = &[
 
 impl ServerState {
     pub(super) fn parse(line: &mut Line<'_>) -> Result<ServerState, ParseError> {
+        // A key that the script uses goes before the grammar's nouns.
+        let mut ahead = *line;
+        if ahead.accept("has") && ahead.is_after_no() && ahead.is_at_used_key() {
+            *line = ahead;
+            let key = line.absent_key()?;
+            let value = line.accept_sign("=").then(|| line.word(grammar::value())).transpose()?;
+            return Ok(ServerState::Value(key, value.map(Into::into)));
+        }
         if line.accept_synonyms(&[
             "has caught up",
             "is caught up",
@@ -83,6 +95,9 @@ impl ServerState {
         if line.accept_any(&["is a candidate", "is candidate", "stands"]) {
             return line.optional_term().map(ServerState::IsCandidate);
         }
+        if line.accept_synonyms(&["follows nobody"]) {
+            return Ok(ServerState::Follows(Some(ServerSelector::Anybody)).negated());
+        }
         if line.accept("follows") {
             return Ok(ServerState::Follows(line.optional(ServerSelector::parse)));
         }
@@ -95,8 +110,15 @@ impl ServerState {
         if line.accept_any(&["can reach", "reaches"]) {
             return ServerSelector::parse(line).map(|who| ServerState::Reaches(who, true));
         }
-        if line.accept_any(&["cannot reach", "can not reach"]) {
-            return ServerSelector::parse(line).map(|who| ServerState::Reaches(who, false));
+        if line.accept_any(&["cannot reach", "can not reach"])
+            || line.accept_sign("can't reach")
+            || line.accept_sign("can’t reach")
+        {
+            use ServerSelector::{Anybody, Everybody, Majority};
+            return Ok(match ServerSelector::parse(line)? {
+                who @ (Anybody | Everybody | Majority) => ServerState::Reaches(who, true).negated(),
+                who => ServerState::Reaches(who, false),
+            });
         }
         if line.accept("is in term") {
             return line.term().map(ServerState::InTerm);
@@ -105,29 +127,21 @@ impl ServerState {
             let candidate = (!line.accept("nobody")).then(|| ServerSelector::parse(line));
             return candidate.transpose().map(ServerState::VotedFor);
         }
+        if line.accept_synonyms(&["voted"]) {
+            return Ok(ServerState::VotedFor(Some(ServerSelector::Anybody)));
+        }
         if line.accept("is past term") {
             return line.term().map(ServerState::PastTerm);
         }
         if line.accept("lacks entry") {
-            let index = line.index()?;
-            let term = line.optional_term()?;
-            let error = line.expected(grammar::end_of_condition());
-            if line.aside().accept("on disk") {
-                return Err(error.with_hint(hints::not_on_disk()));
-            }
-            return Ok(ServerState::Lacks { index, term });
+            return ServerState::parse_entry(line).map(ServerState::negated);
         }
         if line.accept("logged") {
             return line.key_value().map(|(key, value)| ServerState::Logged(key, value));
         }
-        line.accept("has").then_some(()).ok_or_else(|| {
-            let error = line.expected(grammar::server_condition());
-            let mut words = line.rest_as_written().split([' ', '\'', '’']).take(2);
-            match words.any(|word| ["doesn", "isn", "did", "didn", "hasn", "longer"].contains(&word)) {
-                true if error.hint.is_none() => error.with_hint(hints::negate()),
-                _ => error,
-            }
-        })?;
+        if !line.accept("has") {
+            return Err(line.expected(grammar::server_condition()));
+        }
         ServerState::parse_has(line)
     }
 
@@ -135,13 +149,23 @@ impl ServerState {
         if let Some((key, value)) = line.optional(Line::key_value) {
             return Ok(ServerState::Value(key, Some(value)));
         }
-        if line.accept("no") {
-            return Ok(ServerState::Value(line.word(grammar::key())?.into(), None));
+        if line.is_after_no() {
+            let mut ahead = *line;
+            if ahead.accept_any(&["entries", "log entries", "log"]) && !ahead.is_at_digit() {
+                *line = ahead;
+                return Ok(ServerState::at_least(1));
+            }
+            if !line.clone().accept_any(&["snapshot", "entry"]) {
+                return Ok(ServerState::Value(line.absent_key()?, None));
+            }
         }
         if line.accept_any(&["the log of", "the same log as"]) {
             return ServerSelector::parse(line).map(ServerState::SameLog);
         }
         if line.accept("log") {
+            if !line.is_at_digit() {
+                return Err(line.expected(grammar::terms_of_entries()));
+            }
             return Ok(ServerState::Log(line.terms()));
         }
         if line.accept_any(&["commit index", "committed exactly"]) {
@@ -151,34 +175,21 @@ impl ServerState {
             line.accept("at least");
             return line.index().map(ServerState::Committed);
         }
+        let entries = |line: &mut Line<'_>| line.quantity("entries", grammar::number_of_entries());
         if line.accept("at least") {
-            let index = Index(line.quantity("entries", grammar::number_of_entries())?);
-            return Ok(ServerState::Entry {
-                index,
-                term: None,
-                on_disk: false,
-            });
+            return entries(line).map(ServerState::at_least);
         }
         if line.accept("at most") {
-            let index = Index(line.quantity("entries", grammar::number_of_entries())?).next();
-            return Ok(ServerState::Lacks { index, term: None });
+            return Ok(ServerState::at_least(entries(line)? + 1).negated());
         }
         if line.accept_synonyms(&["more than"]) {
-            let index = Index(line.quantity("entries", grammar::number_of_entries())?).next();
-            return Ok(ServerState::Entry {
-                index,
-                term: None,
-                on_disk: false,
-            });
+            return Ok(ServerState::at_least(entries(line)? + 1));
         }
         if line.accept_synonyms(&["fewer than", "less than"]) {
             let start = *line;
-            return match line.quantity("entries", grammar::number_of_entries())? {
+            return match entries(line)? {
                 0 => Err(start.expected(grammar::positive_number())),
-                entries => Ok(ServerState::Lacks {
-                    index: Index(entries),
-                    term: None,
-                }),
+                entries => Ok(ServerState::at_least(entries).negated()),
             };
         }
         if line.accept("a snapshot") {
@@ -186,10 +197,7 @@ impl ServerState {
             return Ok(ServerState::HasSnapshot(last));
         }
         if line.accept("entry") {
-            let index = line.index()?;
-            let term = line.optional_term()?;
-            let on_disk = line.accept("on disk");
-            return Ok(ServerState::Entry { index, term, on_disk });
+            return ServerState::parse_entry(line);
         }
         let what = grammar::after_has();
         let entries = line.integer(what)?;
@@ -198,6 +206,23 @@ impl ServerState {
         }
         line.expect("entries")?;
         Ok(ServerState::Entries(entries))
+    }
+
+    /// Parses an index, which "of term 1" and "on disk" can follow in any order.
+    fn parse_entry(line: &mut Line<'_>) -> Result<ServerState, ParseError> {
+        let index = line.index()?;
+        let on_disk = line.accept("on disk");
+        let term = line.optional_term()?;
+        let on_disk = on_disk || line.accept("on disk");
+        Ok(ServerState::Entry { index, term, on_disk })
+    }
+
+    fn at_least(entries: u64) -> ServerState {
+        ServerState::Entry {
+            index: Index(entries),
+            term: None,
+            on_disk: false,
+        }
     }
 }
 
@@ -282,11 +307,19 @@ impl EventFilter {
             let what = what.ok_or_else(|| start.expected(grammar::request()))?;
             plain(ServerEvent::RefusedTo(what))
         } else if line.accept_any(&["removed", "cut off"]) {
-            let entries = line.integer(grammar::number_of_entries())?;
-            line.accept("entries");
-            plain(ServerEvent::Truncated(entries))
+            if line.accept_any(&["entries", "an entry", "any entries"]) {
+                plain(ServerEvent::Truncated(None))
+            } else {
+                let start = *line;
+                let entries = line.integer(grammar::number_of_entries())?;
+                if entries == 0 {
+                    return Err(start.expected(grammar::positive_number()));
+                }
+                line.accept("entries");
+                plain(ServerEvent::Truncated(Some(entries)))
+            }
         } else if line.accept("applied") {
-            plain(ServerEvent::Applied(line.index()?))
+            plain(ServerEvent::parse_applied(line)?)
         } else if line.accept("ignored") {
             with_peer(ServerEvent::Ignored, line)?
         } else if line.accept("sent") {
@@ -312,7 +345,23 @@ impl EventFilter {
 
     fn parse_message(line: &mut Line<'_>, fate: MessageFate) -> Result<EventFilter, ParseError> {
         let _article = line.accept_synonyms(&["a", "an"]);
-        MessageFilter::parse(line).map(|filter| EventFilter::Message(fate, filter))
+        let start = *line;
+        let filter = MessageFilter::parse(line)?;
+        if !filter.can_involve_server(fate) {
+            return Err(start.error(ParseErrorKind::Unmeant(mistakes::impossible_message())));
+        }
+        Ok(EventFilter::Message(fate, filter))
+    }
+}
+
+impl ServerEvent {
+    /// Parses "x=1", "entry 2" or just "2".
+    pub(super) fn parse_applied(line: &mut Line<'_>) -> Result<ServerEvent, ParseError> {
+        if let Some((key, value)) = line.optional(Line::key_value) {
+            return Ok(ServerEvent::AppliedWrite(key, value));
+        }
+        line.accept("entry");
+        line.index().map(ServerEvent::Applied)
     }
 }
 

@@ -81,7 +81,15 @@ impl Instruction {
                     operation: operation.clone(),
                 }]
             }
-            Instruction::Request { request, at, .. } => request.commands(at.as_ref(), world)?,
+            Instruction::Request { request, at, zone, .. } => {
+                let zones = &world.config().zones;
+                if let Some((server, name)) = zone
+                    && zones.zone_of(*server) != Some(zones.named(name).ok_or(FailureKind::NoZone)?)
+                {
+                    return Err(FailureKind::OtherZone);
+                }
+                request.commands(at.as_ref(), world)?
+            }
             Instruction::Rule(rule, on) => vec![Command::SetRule { rule: *rule, on: *on }],
             Instruction::Set(changes) => {
                 let mut settings = world.settings().clone();
@@ -109,8 +117,8 @@ impl Instruction {
                 ids.sort_unstable();
                 ids.into_iter().map(|message| fault.command(message)).collect()
             }
-            // The script runner carries these out, because only it sees the messages that are sent later.
-            Instruction::Messages(..) | Instruction::LeaveMessages => Vec::new(),
+            // The script runner carries these out, because they concern what happens later.
+            Instruction::Messages(..) | Instruction::LeaveMessages | Instruction::AutomaticTimeouts => Vec::new(),
         };
         // For example, there is no link from a server to itself.
         if commands.is_empty() {
@@ -132,7 +140,7 @@ impl Instruction {
             Instruction::Partition(groups) => {
                 let servers = groups.iter().filter_map(|group| match group {
                     Group::Servers(who) => Some(who),
-                    Group::Rest => None,
+                    Group::Rest | Group::RestAlone => None,
                 });
                 servers.flatten().collect()
             }
@@ -179,10 +187,16 @@ fn partition(groups: &[Group], world: &World) -> Result<Vec<Vec<NodeId>>, Failur
             let ids: Result<Vec<_>, _> = who.iter().map(|who| who.named(world)).collect();
             ids.map(|ids| ids.concat())
         }
-        Group::Rest => Ok(Vec::new()),
+        Group::Rest | Group::RestAlone => Ok(Vec::new()),
     };
     let mut named: Vec<Vec<NodeId>> = groups.iter().map(named).collect::<Result<_, _>>()?;
     let rest = rest(&named.concat(), world);
+    match groups {
+        [Group::Servers(_)] if rest.len() > 1 => return Err(FailureKind::OneSided),
+        // The simulator leaves a server alone if it is in no group.
+        [.., Group::RestAlone] => named.truncate(groups.len() - 1),
+        _ => {}
+    }
     for (group, members) in groups.iter().zip(&mut named) {
         if *group == Group::Rest {
             members.clone_from(&rest);

@@ -1,20 +1,19 @@
 //! Parses instructions.
 
-use std::sync::Arc;
+use std::collections::BTreeSet;
 
-use playground_text::{grammar, hints};
-use raft_core::ReadMode;
-use raft_core::session::ClientId;
+use playground_text::{grammar, hints, mistakes};
+use raft_core::NodeId;
 
 use super::{Group, Instruction, LinkChange, LinkEnds, MessageFault, MessageScope, ServerAction};
-use crate::error::ParseError;
+use crate::error::{ParseError, ParseErrorKind};
 use crate::line::Line;
 use crate::lists::one_of;
 use crate::message_filter::MessageFilter;
 use crate::server_selector::ServerSelector;
 use crate::setting::Setting;
 use crate::setting::{disk, rule};
-use raft_sim::{Clock, Operation, kv};
+use raft_sim::Clock;
 
 /// What can be set for all links, or for some.
 const LINK_SETTINGS: [&str; 4] = ["latency", "loss", "duplication", "reordering"];
@@ -73,11 +72,8 @@ impl Instruction {
             let which = MessageScope::parse(line);
             let filter = MessageFilter::parse(line)?;
             line.expect("by")?;
-            return Ok(Instruction::Messages(
-                MessageFault::Delay(line.time_us()?),
-                which,
-                filter,
-            ));
+            let fault = MessageFault::Delay(line.time_us()?);
+            return Ok(Instruction::Messages(fault, which, filter.with_clauses(line)?));
         }
         Instruction::parse_longer(line)
     }
@@ -94,7 +90,7 @@ impl Instruction {
             return Ok(None);
         };
         let is_of_links = names_links(*line);
-        let links = if is_of_links { Some(parse_ends(line)?) } else { None };
+        let mut links = if is_of_links { Some(parse_ends(line)?) } else { None };
         let _is_optional = is_of_links && line.accept_sign(":") || line.accept_synonyms(&["to"]);
         let change = match which {
             0 => {
@@ -105,6 +101,9 @@ impl Instruction {
             2 => LinkChange::Duplication(line.share_ppm()?),
             _ => LinkChange::Reordering(line.share_ppm()?),
         };
+        if !is_of_links && names_links(line.aside()) {
+            links = Some(parse_ends(line)?);
+        }
         Ok(Some(Instruction::Link(change, links)))
     }
 
@@ -169,6 +168,12 @@ impl Instruction {
     /// Parses what follows "set", like "options of S2: check-quorum with lease drift: 5%".
     fn parse_set(start: &Line<'_>, line: &mut Line<'_>) -> Result<Instruction, ParseError> {
         let _is_optional = line.accept_synonyms(&["the"]);
+        if line.accept("timeouts") {
+            if !line.accept_synonyms(&["to"]) {
+                line.expect_colon(start)?;
+            }
+            return line.expect("automatic").map(|()| Instruction::AutomaticTimeouts);
+        }
         if Instruction::is_change_of_links(line.aside()) {
             return Ok(Instruction::parse_link_change(line)?.expect("it begins so"));
         }
@@ -222,14 +227,25 @@ impl Instruction {
 
     fn parse_partition(line: &mut Line<'_>) -> Result<Instruction, ParseError> {
         let mut groups = Vec::new();
+        let mut named = Vec::new();
         loop {
+            let start = *line;
             if line.accept_any(THE_REST) {
+                if line.accept("alone") {
+                    groups.push(Group::RestAlone);
+                    return Ok(Instruction::Partition(groups));
+                }
                 groups.push(Group::Rest);
             } else {
                 let mut group = vec![ServerSelector::parse(line)?];
                 while line.accept("and") {
                     group.push(ServerSelector::parse(line)?);
                 }
+                let ids: BTreeSet<NodeId> = group.iter().flat_map(ServerSelector::numbers).copied().collect();
+                if let Some(id) = ids.iter().find(|id| named.contains(*id)) {
+                    return Err(start.error(ParseErrorKind::Invalid(mistakes::in_two_groups(id.0))));
+                }
+                named.extend(ids);
                 groups.push(Group::Servers(group));
             }
             if !line.accept_sign("|") && !line.accept_synonyms(&["from"]) {
@@ -247,48 +263,6 @@ impl Instruction {
             return Err(line.expected(one_of(&["runs 5% fast", "jumps back by 100 ms"])));
         }
         drift_ppm(line).map(|ppm| Instruction::Drift(who, ppm))
-    }
-
-    /// Parses "x=1 by c1", "x=2 if x=1 by c1" or "x=2 if no x by c1", each optionally with "to S2".
-    fn parse_write(line: &mut Line<'_>) -> Result<Instruction, ParseError> {
-        let (key, value) = line.key_value()?;
-        let mut write = kv::Write::Put {
-            key: key.clone(),
-            value: value.clone(),
-        };
-        if line.accept("if") {
-            let expected = if line.accept("no") {
-                expect_key(line, &key)?;
-                None
-            } else {
-                expect_key(line, &key)?;
-                line.expect_sign("=")?;
-                Some(line.word(grammar::value())?.into())
-            };
-            write = kv::Write::CompareAndSet { key, expected, value };
-        }
-        let start = *line;
-        let (client, to) = parse_asker(line).map_err(|error| {
-            match error.column > start.column() || start.is_at_digit() && error.hint.is_some() {
-                true => error,
-                false => error.with_hint(hints::one_word()),
-            }
-        })?;
-        Ok(Instruction::Ask(client, to, Operation::Write(write)))
-    }
-
-    /// Parses "x by c1". "locally" or "with lease" can follow the key, and "to S2" can follow the client.
-    fn parse_read(line: &mut Line<'_>) -> Result<Instruction, ParseError> {
-        let key = line.word(grammar::key())?.into();
-        let mode = if line.accept("locally") {
-            ReadMode::Local
-        } else if line.accept("with lease") {
-            ReadMode::Lease
-        } else {
-            ReadMode::ReadIndex
-        };
-        let (client, to) = parse_asker(line)?;
-        Ok(Instruction::Ask(client, to, Operation::Read { key, mode }))
     }
 }
 
@@ -338,31 +312,6 @@ fn parse_jump(line: &mut Line<'_>, who: ServerSelector) -> Result<Instruction, P
         }
     };
     Ok(Instruction::Clock(who, sign * us.cast_signed()))
-}
-
-fn expect_key(line: &mut Line<'_>, key: &Arc<str>) -> Result<(), ParseError> {
-    let ahead = *line;
-    if line.word(grammar::same_key())? == &**key {
-        Ok(())
-    } else {
-        Err(ahead.expected(grammar::same_key()))
-    }
-}
-
-/// Parses "by c2 to S1". The client is c1 unless another one is named.
-fn parse_asker(line: &mut Line<'_>) -> Result<(ClientId, Option<ServerSelector>), ParseError> {
-    let client = if line.accept("by") {
-        line.client()?
-    } else if ["", "to", "on", "from", "and"]
-        .iter()
-        .any(|word| line.peek().eq_ignore_ascii_case(word))
-    {
-        ClientId(1)
-    } else {
-        return Err(line.expected(grammar::quoted("by")));
-    };
-    let to = line.after_keyword(&["to", "on", "from"], ServerSelector::parse)?;
-    Ok((client, to))
 }
 
 fn names_links(mut line: Line<'_>) -> bool {

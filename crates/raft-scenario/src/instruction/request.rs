@@ -18,6 +18,10 @@ pub enum AdminRequest {
     AddVoter(ServerSelector),
     /// Add a learner, or make a voter a learner.
     AddLearner(ServerSelector),
+    /// Make a member a voter.
+    Promote(ServerSelector),
+    /// Make a member a learner.
+    Demote(ServerSelector),
     Remove(ServerSelector),
     /// Replace all members, by joint consensus.
     Replace(Configuration),
@@ -37,11 +41,27 @@ impl Instruction {
         }
         let may_be_refused = asked.is_none() && line.accept("try to");
         match AdminRequest::parse(line)? {
-            Some((request, at)) => Ok(Some(Instruction::Request {
-                request,
-                at: asked.or(at),
-                may_be_refused,
-            })),
+            Some((request, from)) => {
+                let mut at = asked.or(from);
+                let mut zone = None;
+                // The clauses can come in any order, but each only once.
+                loop {
+                    if at.is_none() && line.accept_any(&["at", "on"]) {
+                        at = Some(ServerSelector::parse(line)?);
+                    } else if let (None, Some(server)) = (&zone, request.newcomer())
+                        && line.accept_any(&["in zone", "to zone"])
+                    {
+                        zone = Some((server, line.word(grammar::zone_name())?.to_owned()));
+                    } else {
+                        return Ok(Some(Instruction::Request {
+                            request,
+                            at,
+                            zone,
+                            may_be_refused,
+                        }));
+                    }
+                }
+            }
             None if may_be_refused || asked.is_some() => {
                 let what = grammar::refusable_request();
                 Err(line.expected(what))
@@ -52,18 +72,22 @@ impl Instruction {
 }
 
 impl AdminRequest {
-    /// Also returns the server that is asked, if it is not the leader. `None` if the line does not begin with a
+    /// Also returns the server that a transfer is "from", if it is named. `None` if the line does not begin with a
     /// request.
     pub(crate) fn parse(line: &mut Line<'_>) -> Result<Option<(AdminRequest, Option<ServerSelector>)>, ParseError> {
         let mut from = None;
-        let request = if line.accept_any(&["add learner", "add non-voter"]) || line.accept("demote") {
+        let request = if line.accept_any(&["add learner", "add non-voter"]) {
+            AdminRequest::AddLearner(one(line)?)
+        } else if line.accept("demote") {
             let who = one(line)?;
             line.accept_synonyms(&["to learner", "to a learner", "to non-voter"]);
-            AdminRequest::AddLearner(who)
-        } else if line.accept("add voter") || line.accept("promote") {
+            AdminRequest::Demote(who)
+        } else if line.accept("add voter") {
+            AdminRequest::AddVoter(one(line)?)
+        } else if line.accept("promote") {
             let who = one(line)?;
             line.accept_synonyms(&["to voter", "to a voter"]);
-            AdminRequest::AddVoter(who)
+            AdminRequest::Promote(who)
         } else if line.accept_synonyms(&["add", "make"]) {
             let who = one(line)?;
             match line.accept_any(&["as a learner", "as learner", "a learner"]) {
@@ -96,14 +120,24 @@ impl AdminRequest {
             }
             let hint = hints::name_new_leader();
             line.expect("to").map_err(|error| error.with_hint(hint))?;
-            AdminRequest::Transfer(ServerSelector::parse(line)?)
+            let to = ServerSelector::parse_single(line)?;
+            if from.is_none() {
+                from = line.after_keyword(&["from"], ServerSelector::parse)?;
+            }
+            AdminRequest::Transfer(to)
         } else {
             return Ok(None);
         };
-        if from.is_none() && line.accept_any(&["at", "on"]) {
-            from = Some(ServerSelector::parse(line)?);
-        }
         Ok(Some((request, from)))
+    }
+
+    fn newcomer(&self) -> Option<NodeId> {
+        match self {
+            AdminRequest::AddVoter(ServerSelector::Server(id))
+            | AdminRequest::AddLearner(ServerSelector::Server(id))
+            | AdminRequest::Exchange(_, ServerSelector::Server(id)) => Some(*id),
+            _ => None,
+        }
     }
 
     /// The commands that send the request to the servers `at`, or else to the leader.
@@ -130,14 +164,26 @@ impl AdminRequest {
             Some(server) => Command::TransferLeadershipAt { server, to },
         };
         let each = |ids: Vec<NodeId>, of: fn(NodeId) -> Change| ids.into_iter().map(|id| change(of(id))).collect();
+        // Any other server than a leader refuses the request anyway.
+        let asked = at.or(world.leader()).and_then(|id| world.node_of(id));
+        let leader = asked.filter(|node| node.leader_state().is_some());
+        let members = |ids: Vec<NodeId>| {
+            let is_outsider = |id: &&NodeId| leader.is_some_and(|leader| !leader.configuration().contains(**id));
+            match ids.iter().find(is_outsider) {
+                Some(&id) => Err(FailureKind::NotAMember(id)),
+                None => Ok(ids),
+            }
+        };
         Ok(match self {
             // Servers that are added may not exist yet.
             AdminRequest::AddVoter(who) => each(who.named(world)?, Change::AddVoter),
             AdminRequest::AddLearner(who) => each(who.named(world)?, Change::AddLearner),
+            AdminRequest::Promote(who) => each(members(who.named(world)?)?, Change::AddVoter),
+            AdminRequest::Demote(who) => each(members(who.named(world)?)?, Change::AddLearner),
             AdminRequest::Remove(who) => each(who.resolve(world)?, Change::Remove),
             AdminRequest::Replace(next) => vec![change(Change::Replace(next.clone()))],
             AdminRequest::Exchange(old, new) => {
-                let (old, new) = (old.resolve(world)?, new.named(world)?);
+                let (old, new) = (members(old.resolve(world)?)?, new.named(world)?);
                 let now = configuration(world).leave_joint();
                 let next = old.into_iter().fold(now, |now, id| now.without(id));
                 let next = new.into_iter().fold(next, |next, id| next.with_voter(id));
@@ -151,8 +197,12 @@ impl AdminRequest {
     pub(crate) fn plain_command(&self) -> Option<Command> {
         let change = |change| Some(Command::ChangeMembers { change });
         match *self {
-            AdminRequest::AddVoter(ServerSelector::Server(id)) => change(Change::AddVoter(id)),
-            AdminRequest::AddLearner(ServerSelector::Server(id)) => change(Change::AddLearner(id)),
+            AdminRequest::AddVoter(ServerSelector::Server(id)) | AdminRequest::Promote(ServerSelector::Server(id)) => {
+                change(Change::AddVoter(id))
+            }
+            AdminRequest::AddLearner(ServerSelector::Server(id)) | AdminRequest::Demote(ServerSelector::Server(id)) => {
+                change(Change::AddLearner(id))
+            }
             AdminRequest::Remove(ServerSelector::Server(id)) => change(Change::Remove(id)),
             AdminRequest::Replace(ref next) => change(Change::Replace(next.clone())),
             AdminRequest::Transfer(ServerSelector::Server(to)) => Some(Command::TransferLeadership { to }),

@@ -9,7 +9,7 @@ use raft_core::{Index, NodeId, Term};
 use super::{Line, Offer};
 use crate::error::{ParseError, ParseErrorKind};
 use crate::presentation::has_a_meaning;
-use crate::spelling::{in_ascii, is_keyword};
+use crate::spelling::{is_keyword, len_of_name};
 use raft_sim::Config;
 
 const SERVERS: [&str; Config::SERVERS_MAX as usize] = ["S1", "S2", "S3", "S4", "S5", "S6", "S7", "S8", "S9"];
@@ -26,6 +26,15 @@ impl<'a> Line<'a> {
         self.name(['S', 's'], Config::SERVERS_MAX)
             .map(NodeId)
             .ok_or_else(|| self.expected(grammar::server()))
+    }
+
+    /// Reads "S1, S2 and S3".
+    pub(crate) fn servers(&mut self) -> Result<Vec<NodeId>, ParseError> {
+        let mut servers = vec![self.server()?];
+        while self.accept_sign(",") || self.accept("and") {
+            servers.push(self.server()?);
+        }
+        Ok(servers)
     }
 
     pub(crate) fn names(&self) -> ServerNames {
@@ -54,11 +63,10 @@ impl<'a> Line<'a> {
             .map(NodeId)
             .zip(self.names().given())
             .filter_map(|(server, name)| {
-                let name = in_ascii(name);
-                let (next, after) = self.rest().split_at_checked(name.len())?;
+                let len = len_of_name(self.rest(), name)?;
+                let after = &self.rest()[len..];
                 let is_whole = !after.strip_prefix('-').unwrap_or(after).starts_with(is_in_word);
-                let is_next = is_whole && next.eq_ignore_ascii_case(&name);
-                (is_next && qualifies(&name)).then_some((server, name.len()))
+                (is_whole && qualifies(&self.rest()[..len])).then_some((server, len))
             });
         matches.max_by_key(|&(_, len)| len)
     }
@@ -141,6 +149,20 @@ impl<'a> Line<'a> {
 
     pub(crate) fn index(&mut self) -> Result<Index, ParseError> {
         self.integer(grammar::index()).map(Index)
+    }
+
+    /// Whether the script reads or writes the key that comes next.
+    pub(crate) fn is_at_used_key(&self) -> bool {
+        self.source.keys.is_used(self.peek())
+    }
+
+    /// Reads a key after "no", where a stray word must not pass for one.
+    pub(crate) fn absent_key(&mut self) -> Result<Arc<str>, ParseError> {
+        let word = self.peek();
+        if !word.is_empty() && !self.source.keys.is_plausible(word) {
+            return Err(self.error(ParseErrorKind::Unmeant(mistakes::unused_key(word))));
+        }
+        self.word(grammar::key()).map(Arc::from)
     }
 
     /// Reads a key and a value: "x=1".

@@ -7,6 +7,7 @@ use raft_sim::{Config, DiskConfig, InitialDisk, NetworkConfig, Workload};
 use crate::line::SourceLine;
 use crate::quantities::{percent, time, times};
 use crate::setting::{Setting, former_leaders_line};
+use crate::timeouts;
 
 /// The header lines for the settings that differ from the default.
 pub(super) fn of_config(config: &Config) -> Vec<String> {
@@ -76,6 +77,7 @@ fn cluster(config: &Config) -> Vec<String> {
         newcomers_know_initial_members,
         initial_disks: _,
         zones,
+        manual_timeouts,
     } = config;
     let NetworkConfig {
         latency_us_min,
@@ -104,6 +106,7 @@ fn cluster(config: &Config) -> Vec<String> {
     lines.extend(workload.as_ref().map(of_workload));
     lines.extend(snapshot_every.map(|entries| format!("snapshot every: {entries} entries")));
     lines.push(former_leaders_line(*former_leaders_answer));
+    lines.extend(timeouts::header_lines(manual_timeouts));
     if !newcomers_know_initial_members {
         lines.push(
             "# In the original, a new server takes no snapshot until the leader has named the members.".to_string(),

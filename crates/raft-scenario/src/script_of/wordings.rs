@@ -96,14 +96,11 @@ fn partition(groups: &[Vec<NodeId>]) -> Vec<String> {
         };
         let names: Vec<String> = groups.iter().filter_map(name).collect();
         // A server in no group is alone, so a single group with one server separates all servers.
-        format!(
-            "partition {}",
-            if names.is_empty() {
-                "S1".to_string()
-            } else {
-                names.join(" | ")
-            }
-        )
+        match &names[..] {
+            [] => "partition S1 | the rest alone".to_string(),
+            [group] => format!("partition {group} | the rest alone"),
+            _ => format!("partition {}", names.join(" | ")),
+        }
     };
     vec![wording(Some("the rest")), wording(None)]
 }

@@ -15,7 +15,7 @@ use super::codec::{Codec, Reader, Writer};
 use crate::client::Operation;
 use crate::command::Links;
 use crate::config::{DiskConfig, NetworkConfig};
-use crate::{Command, Config, InitialDisk, Workload, Zone, Zones, kv};
+use crate::{Command, Config, InitialDisk, ManualTimeout, Workload, Zone, Zones, kv};
 
 /// Implements [`Codec`] for an enum, given a tag for each variant. List the variants with named fields first, then
 /// those with a single unnamed field. Tags below 2^`$first` have the shortest encoding.
@@ -178,6 +178,12 @@ by_field!(Config, "configuration field", usual_config(), {
     10 = zones,
     11 = manual_retention,
     12 = newcomers_know_initial_members,
+    13 = manual_timeouts,
+});
+
+by_field!(ManualTimeout, "manual timeout field", ManualTimeout { server: NodeId(0), until_us: 0 }, {
+    1 = server,
+    2 = until_us,
 });
 
 by_field!(Zones, "zones field", Zones::default(), {
@@ -189,6 +195,7 @@ by_field!(Zone, "zone field", Zone::default(), {
     1 = name,
     2 = voters,
     3 = learners,
+    4 = newcomers,
 });
 
 by_field!(InitialDisk, "initial disk field", InitialDisk::new(NodeId(0), Vec::new()), {
@@ -261,6 +268,7 @@ fn usual_config() -> Config {
         newcomers_know_initial_members: true,
         initial_disks: Vec::new(),
         zones: Zones::default(),
+        manual_timeouts: Vec::new(),
     }
 }
 

@@ -34,6 +34,8 @@ pub struct Zone {
     pub voters: u64,
     /// The number of servers that start as learners.
     pub learners: u64,
+    /// The servers that will be in this zone once they are added. The text form leaves them out.
+    pub newcomers: Vec<NodeId>,
 }
 
 impl Zones {
@@ -58,7 +60,7 @@ impl Zones {
         self.servers_before(self.list.len())
     }
 
-    /// The servers of the zone at this position, voters first.
+    /// The initial servers of the zone at this position, voters first.
     pub fn servers_of(&self, zone: usize) -> impl Iterator<Item = NodeId> + Clone + use<> {
         (self.servers_before(zone)..self.servers_before(zone + 1)).map(|before| NodeId(before + 1))
     }
@@ -68,10 +70,11 @@ impl Zones {
         self.servers_of(zone).take(self.list[zone].voters as usize)
     }
 
-    /// The position of a server's zone. A server that was added later has no zone.
+    /// The position of a server's zone. A server that is added later has none, unless it is a zone's newcomer.
     #[must_use]
     pub fn zone_of(&self, server: NodeId) -> Option<usize> {
-        (0..self.list.len()).find(|&zone| self.servers_of(zone).any(|other| other == server))
+        let initial = (0..self.list.len()).find(|&zone| self.servers_of(zone).any(|other| other == server));
+        initial.or_else(|| self.list.iter().position(|zone| zone.newcomers.contains(&server)))
     }
 
     /// The position of the zone with this name, ignoring case.

@@ -2,9 +2,7 @@
 
 use std::sync::Arc;
 
-use raft_core::{
-    Candidate, Change, Configuration, Input, Instant, NodeId, PreCandidate, Refusal, Role, Rule, Settings,
-};
+use raft_core::{Change, Configuration, Input, Instant, NodeId, Refusal, Rule, Settings};
 
 use super::World;
 use super::nodes::leadership;
@@ -173,21 +171,6 @@ impl World {
         let Some(pos) = self.position(server) else { return };
         change(&mut self.servers[pos].clock, self.now);
         self.update_timer(pos, cause);
-    }
-
-    fn time_out(&mut self, server: NodeId, cause: EventId) {
-        let Some(pos) = self.position(server) else { return };
-        let server = &mut self.servers[pos];
-        let deadline = server.node().and_then(|node| match node.role() {
-            // A candidate's next deadline may be just a retransmission, so use its election timer instead.
-            Role::PreCandidate(PreCandidate { election_timer, .. })
-            | Role::Candidate(Candidate { election_timer, .. }) => Some(election_timer.deadline),
-            Role::Follower(_) | Role::Leader(_) => node.next_deadline(),
-        });
-        if let Some(deadline) = deadline {
-            server.clock.jump(self.now, deadline);
-            self.update_timer(pos, cause);
-        }
     }
 
     fn set_disk(&mut self, server: Option<NodeId>, disk: &DiskConfig) {

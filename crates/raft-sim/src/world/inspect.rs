@@ -8,6 +8,12 @@ use crate::{Client, ClientId, Config, InFlight, Moment, Network, Properties, Ser
 
 /// The history so far.
 impl World {
+    /// The servers of the zone at this position, including those that have been added to it so far.
+    pub fn servers_in_zone(&self, zone: usize) -> impl Iterator<Item = NodeId> {
+        let ids = self.servers.iter().map(Server::id);
+        ids.filter(move |&id| self.config.zones.zone_of(id) == Some(zone))
+    }
+
     /// The current time.
     #[must_use]
     pub fn now(&self) -> Instant {

@@ -113,9 +113,8 @@ impl ActiveExample {
             answer: None,
         };
         if stop == 0 && open.kind != ExampleKind::Puzzle {
-            bench
-                .playhead
-                .skip_to_time(Instant(first_us.saturating_sub(LEAD_IN_US)));
+            let start_us = first_us.saturating_sub(LEAD_IN_US).max(open.example.start_us);
+            bench.playhead.skip_to_time(Instant(start_us));
             open.next_stop(bench);
         } else {
             open.go_to_stop(stop, bench);

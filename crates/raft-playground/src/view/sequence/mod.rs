@@ -203,7 +203,7 @@ impl Opening {
 
 fn zones(world: &World) -> Vec<(String, Vec<u64>)> {
     let zones = &world.config().zones;
-    let servers = |nth| zones.servers_of(nth).map(|id| id.0).collect();
+    let servers = |nth| world.servers_in_zone(nth).map(|id| id.0).collect();
     let all = zones.list.iter().enumerate();
     all.map(|(nth, zone)| (zone.name.to_string(), servers(nth))).collect()
 }

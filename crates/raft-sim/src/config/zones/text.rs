@@ -133,7 +133,13 @@ fn read_zone<'a>(text: &'a str, default_name: &str) -> Option<(Zone, &'a str)> {
     };
     let word = first_word(text.trim_start());
     let ((voters, learners), name) = (read_size(word)?, name.trim().into());
-    Some((Zone { name, voters, learners }, &text.trim_start()[word.len()..]))
+    let zone = Zone {
+        name,
+        voters,
+        learners,
+        newcomers: Vec::new(),
+    };
+    Some((zone, &text.trim_start()[word.len()..]))
 }
 
 /// Parses `3`, `2L` or `2/1L` into the numbers of voters and learners.
@@ -202,7 +208,10 @@ impl Zones {
     /// The text form without the round trips, such as `2+2+1`.
     #[must_use]
     pub fn layout(&self) -> String {
-        let write = |(Zone { name, voters, learners }, letter): (&Zone, &str)| {
+        let write = |(zone, letter): (&Zone, &str)| {
+            let Zone {
+                name, voters, learners, ..
+            } = zone;
             let size = match (voters, learners) {
                 (_, 0) => voters.to_string(),
                 (0, _) => format!("{learners}L"),

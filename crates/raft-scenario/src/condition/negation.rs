@@ -1,0 +1,74 @@
+//! The negations that follow the subject of a condition, and what they mean for a group of servers.
+
+use playground_text::hints;
+
+use super::{ClientState, Condition};
+use crate::error::{ParseError, ParseErrorKind};
+use crate::line::Line;
+use crate::server_selector::ServerSelector;
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Negation {
+    /// "does not lead", "isn't the leader" or "no longer leads".
+    Not,
+    /// "never crashed" or "was never elected".
+    Never,
+    /// "has no snapshot" or "sent no vote".
+    No,
+}
+
+impl Negation {
+    /// Also skips "still", which changes nothing.
+    pub(super) fn parse(line: &mut Line<'_>) -> Option<Negation> {
+        if line.accept_adverb("not") || line.accept_adverb("no longer") {
+            Some(Negation::Not)
+        } else if line.accept_adverb("never") {
+            Some(Negation::Never)
+        } else {
+            line.accept_adverb("still");
+            None
+        }
+    }
+
+    /// Rejects "never" before a state: a condition only sees the current state, not earlier ones.
+    pub(super) fn check(self, condition: &Condition, start: Line<'_>) -> Result<(), ParseError> {
+        let is_state = matches!(
+            condition,
+            Condition::Server(..)
+                | Condition::Member(..)
+                | Condition::Client(_, ClientState::Waits | ClientState::Believes(_))
+        );
+        if is_state && self == Negation::Never {
+            let hint = hints::never_or_not();
+            return Err(start.error(ParseErrorKind::NeverOfState).with_hint(hint));
+        }
+        Ok(())
+    }
+
+    /// Negates a condition for each of these servers: "S1 and S2 do not lead" means that neither does.
+    pub(super) fn apply(
+        self,
+        condition: impl Fn(ServerSelector) -> Condition,
+        who: ServerSelector,
+        start: Line<'_>,
+    ) -> Result<Condition, ParseError> {
+        let plain = condition(who.clone());
+        self.check(&plain, start)?;
+        let of_any = match (who, plain) {
+            (who, Condition::Server(_, state)) if self == Negation::No => {
+                return Ok(Condition::Server(who, state.negated()));
+            }
+            (ServerSelector::List(ids), _) => {
+                let each = ids.into_iter().map(|id| vec![condition(ServerSelector::Server(id))]);
+                Condition::Either(each.collect())
+            }
+            (ServerSelector::Zone(name), _) => condition(ServerSelector::AnyInZone(name)),
+            (who, _) if who.is_group() || who == ServerSelector::Anybody => {
+                let hint = hints::negate_group();
+                return Err(start.error(ParseErrorKind::NegatedGroup).with_hint(hint));
+            }
+            (_, plain) => plain,
+        };
+        Ok(Condition::Not(Box::new(of_any)))
+    }
+}

@@ -1,0 +1,190 @@
+//! Evaluates the state of one server. A server that is down has no role, but it still has its disk, clock and links.
+
+use raft_core::{Index, Node, NodeId, Payload, Role, Term};
+use raft_sim::{Server, World, kv};
+
+use super::{Context, refers_to};
+use crate::condition::{Belief, ServerState};
+use crate::tally::key_and_value;
+use crate::truth::{self, Truth, Unknown};
+
+impl ServerState {
+    pub(super) fn truth(&self, id: NodeId, context: Context<'_>) -> Truth {
+        let Context { world, tally, .. } = context;
+        let existing = |id| world.server(id).ok_or(Unknown::NoServer(id));
+        let server = existing(id);
+        let node = world.node_of(id);
+        let role = node.map(Node::role);
+        let leader = node.and_then(Node::leader_state);
+        let in_term = |term: &Option<Term>| term.is_none() || *term == node.map(Node::current_term);
+        Ok(match self {
+            Self::Not(state) => !state.truth(id, context)?,
+            Self::Leads(term) => leader.is_some() && in_term(term),
+            Self::IsCandidate(term) => matches!(role, Some(Role::Candidate(_))) && in_term(term),
+            Self::Follows(who) => match role {
+                Some(Role::Follower(follower)) => who.is_none() || refers_to(who.as_ref(), follower.leader, world),
+                _ => false,
+            },
+            Self::Waits => matches!(role, Some(Role::Follower(follower)) if follower.waits_to_stand),
+            Self::IsDown => server?.node().is_none(),
+            Self::IsUp => node.is_some(),
+            Self::IsPaused => server?.is_paused(),
+            Self::DiskIsStalled => server?.disk().is_stalled(),
+            Self::IsWriting => server?.disk().pending() > 0,
+            Self::ClockRuns(ppm) => server?.clock().drift_ppm() == *ppm,
+            Self::AsksForPreVotes => matches!(role, Some(Role::PreCandidate(_))),
+            Self::HasVotes(votes) => match role {
+                Some(Role::Candidate(candidate)) => {
+                    candidate.votes.values().filter(|&&granted| granted).count() as u64 == *votes
+                }
+                _ => false,
+            },
+            Self::HasCommittedInTerm => {
+                leader.is_some()
+                    && node.is_some_and(|node| node.log().term_at(node.commit_index()) == Some(node.current_term()))
+            }
+            Self::HasLease => {
+                let now = server?.clock().shows_at(world.now());
+                leader
+                    .and_then(|leader| leader.lease)
+                    .is_some_and(|lease| !lease.is_due(now))
+            }
+            Self::HasVoteOnDisk => server?.volatile_state() == (None, None),
+            Self::HasSnapshot(last) => {
+                let snapshot = node.map_or(&*server?.disk().stable().snapshot, Node::snapshot);
+                last.map_or(snapshot.last.index > Index(0), |last| snapshot.last.index == last)
+            }
+            Self::IsJoint => server?.configuration().is_joint(),
+            Self::Believes(belief) => belief.is_held_by(server?, world)?,
+            Self::Reaches(who, is_reachable) => {
+                let fits = |peer| Ok(world.network().is_cut(id, peer) != *is_reachable);
+                // A server always reaches itself.
+                if who.ids(world) == [id] {
+                    *is_reachable
+                } else {
+                    who.holds_for_peers(server?.id(), world, fits)?
+                }
+            }
+            Self::IsIsolated => {
+                let is_cut = |from, to| from == to || world.network().is_cut(from, to);
+                let mut others = world.servers().iter().map(Server::id);
+                others.all(|other| is_cut(id, other) && is_cut(other, id))
+            }
+            Self::InTerm(term) => term_and_vote(server?).0 == *term,
+            Self::PastTerm(term) => term_and_vote(server?).0 > *term,
+            Self::VotedFor(who) => refers_to(who.as_ref(), term_and_vote(server?).1, world),
+            Self::Entries(entries) => server?.log().last_index().0 == *entries,
+            Self::Entry { index, term, on_disk } => {
+                let is_durable = node.is_none_or(|node| node.durable_index() >= *index);
+                (is_durable || !on_disk) && has_entry(server?, *index, *term)?
+            }
+            Self::Log(terms) => has_log(server?, terms)?,
+            Self::SameLog(who) => {
+                who.holds_for_peers(id, world, |peer| Ok(tally.have_same_log(server?, existing(peer)?)))?
+            }
+            Self::Logged(key, value) => {
+                let server = server?;
+                // With a rule off, different entries can have the same index and term.
+                let has_write = |(index, term)| match server.log().get(index) {
+                    Some(entry) => Ok(key_and_value(&entry.payload) == Some((key, value))),
+                    None => has_entry(server, index, Some(term)),
+                };
+                truth::any(tally.positions_of(key, value).map(has_write))?
+            }
+            Self::LoggedAnyValue => has_logged_any_value(server?)?,
+            Self::AnyValue => remembers(server?, |_, state| state.iter().next().is_some())?,
+            Self::Committed(index) => remembers(server?, |commit_index, _| commit_index >= *index)?,
+            Self::CommitIndex(index) => server?.node().ok_or(Unknown::Down(id))?.commit_index() == *index,
+            Self::Value(key, None) => remembers(server?, |_, state| state.get(key).is_some())?,
+            Self::Value(key, value) => remembers(server?, |_, state| state.get(key) == value.as_ref())?,
+            Self::AllMatched => node.zip(leader).is_some_and(|(node, leader)| {
+                let last = node.log().last_index();
+                let mut followers = node.configuration().members().filter(|&member| member != id);
+                followers.all(|id| leader.progress.get(id).is_some_and(|peer| peer.match_index == last))
+            }),
+        })
+    }
+}
+
+impl Belief {
+    fn is_held_by(&self, server: &Server, world: &World) -> Truth {
+        let node = server.node().ok_or(Unknown::Down(server.id()));
+        let leader = node.map(Node::leader_state);
+        let progress = |id| Ok(leader?.and_then(|leader| leader.progress.get(id)));
+        match self {
+            Belief::Members(members) => Ok(members.equal_to(&server.configuration())),
+            Belief::Member(who, membership) => {
+                let configuration = server.configuration();
+                who.holds_for(world, |id| Ok(membership.applies_to(id, &configuration)))
+            }
+            Belief::LeadsItself => Ok(leader.is_ok_and(|leader| leader.is_some())),
+            Belief::Leader(who) => Ok(refers_to(who.as_ref(), node?.leader(), world)),
+            Belief::HasEntry(who, index) => who.holds_for(world, |id| {
+                if id == server.id() {
+                    return Ok(leader?.is_some() && server.log().last_index() >= *index);
+                }
+                Ok(progress(id)?.is_some_and(|peer| peer.match_index >= *index))
+            }),
+            Belief::NextIndex(who, index) => who.holds_for(world, |id| {
+                Ok(progress(id)?.is_some_and(|peer| peer.next_index == *index))
+            }),
+            Belief::MatchIndex(who, index) => who.holds_for(world, |id| {
+                Ok(progress(id)?.is_some_and(|peer| peer.match_index == *index))
+            }),
+        }
+    }
+}
+
+/// Reads them from the disk if the server is down.
+pub(crate) fn term_and_vote(server: &Server) -> (Term, Option<NodeId>) {
+    let durable = server.disk().stable().hard_state;
+    match server.node() {
+        Some(node) => (node.current_term(), node.voted_for()),
+        None => (durable.current_term, durable.voted_for),
+    }
+}
+
+/// Asks about the commit index and the state machine, which are only in memory. A crashed server certainly lacks what
+/// it lacked when it crashed. What it had is gone for now but can come back, so neither answer would be right.
+fn remembers(server: &Server, has: impl Fn(Index, &kv::Store) -> bool) -> Truth {
+    if let Some((node, state)) = server.node().zip(server.state()) {
+        return Ok(has(node.commit_index(), state));
+    }
+    match server.lost_state() {
+        Some((commit_index, state)) if !has(*commit_index, state) => Ok(false),
+        _ => Err(Unknown::Down(server.id())),
+    }
+}
+
+/// An entry in a snapshot counts, but only the term of the last one is known.
+fn has_entry(server: &Server, index: Index, term: Option<Term>) -> Truth {
+    let log = server.log();
+    match (term, log.term_at(index)) {
+        _ if index > log.last_index() => Ok(false),
+        (None, _) => Ok(true),
+        (Some(term), Some(actual)) => Ok(term == actual),
+        // Terms never decrease along a log.
+        (Some(term), None) if term > log.base().term => Ok(false),
+        (Some(_), None) => Err(Unknown::Compacted(server.id())),
+    }
+}
+
+/// `terms` can describe the whole log, or the entries that compaction has left.
+fn has_log(server: &Server, terms: &[Term]) -> Truth {
+    let log = server.log();
+    if terms.len() as u64 == log.last_index().0 {
+        let entries = (1..).map(Index).zip(terms);
+        return truth::all(entries.map(|(index, term)| has_entry(server, index, Some(*term))));
+    }
+    Ok(log.iter_from(Index(1)).map(|(_, entry)| &entry.term).eq(terms))
+}
+
+fn has_logged_any_value(server: &Server) -> Truth {
+    let mut entries = server.log().iter_from(Index(1));
+    let has_write = entries.any(|(_, entry)| matches!(entry.payload, Payload::Command(_)));
+    if has_write || server.log().base().index == Index(0) {
+        Ok(has_write)
+    } else {
+        Err(Unknown::Compacted(server.id()))
+    }
+}

@@ -1,0 +1,94 @@
+//! Parses a client's reads and writes. Their clauses can come in any order, but each only once.
+
+use std::sync::Arc;
+
+use playground_text::{grammar, hints};
+use raft_core::ReadMode;
+use raft_sim::{ClientId, Operation, kv};
+
+use super::Instruction;
+use crate::error::ParseError;
+use crate::line::Line;
+use crate::server_selector::ServerSelector;
+
+impl Instruction {
+    /// Parses "x=1", "x=2 if x=1" or "x=2 if no x", each optionally with "by c2" and "to S2".
+    pub(super) fn parse_write(line: &mut Line<'_>) -> Result<Instruction, ParseError> {
+        let (key, value) = line.key_value()?;
+        let mut route = Route::default();
+        route.parse(line)?;
+        let write = match line.after_keyword(&["if"], |line| expected_value(line, &key))? {
+            Some(expected) => kv::Write::CompareAndSet { key, expected, value },
+            None => kv::Write::Put { key, value },
+        };
+        route.parse(line)?;
+        if route == Route::default() && !line.peek().is_empty() && !line.aside().accept("and") {
+            let error = line.expected(grammar::quoted("by"));
+            let is_explained = line.is_at_digit() && error.hint.is_some();
+            return Err(if is_explained {
+                error
+            } else {
+                error.with_hint(hints::one_word())
+            });
+        }
+        Ok(route.call(Operation::Write(write)))
+    }
+
+    /// Parses "x", "x locally" or "x with lease", each optionally with "by c2" and "to S2".
+    pub(super) fn parse_read(line: &mut Line<'_>) -> Result<Instruction, ParseError> {
+        if line.aside().accept("locally") {
+            return Err(line.expected(grammar::key()));
+        }
+        let key = line.word(grammar::key())?.into();
+        let mut route = Route::default();
+        route.parse(line)?;
+        let mode = if line.accept("locally") {
+            ReadMode::Local
+        } else if line.accept("with lease") {
+            ReadMode::Lease
+        } else {
+            ReadMode::ReadIndex
+        };
+        route.parse(line)?;
+        Ok(route.call(Operation::Read { key, mode }))
+    }
+}
+
+/// Who asks whom.
+#[derive(Default, PartialEq)]
+struct Route {
+    client: Option<ClientId>,
+    server: Option<ServerSelector>,
+}
+
+impl Route {
+    fn parse(&mut self, line: &mut Line<'_>) -> Result<(), ParseError> {
+        loop {
+            if self.client.is_none() && line.accept("by") {
+                self.client = Some(line.client()?);
+            } else if self.server.is_none() && line.accept_any(&["to", "on", "from"]) {
+                self.server = Some(ServerSelector::parse_single(line)?);
+            } else {
+                return Ok(());
+            }
+        }
+    }
+
+    fn call(self, operation: Operation) -> Instruction {
+        Instruction::Ask(self.client.unwrap_or(ClientId(1)), self.server, operation)
+    }
+}
+
+/// Parses the "x=1" or "no x" of a compare-and-set.
+fn expected_value(line: &mut Line<'_>, key: &str) -> Result<Option<Arc<str>>, ParseError> {
+    let is_unset = line.accept("no");
+    let start = *line;
+    if line.word(grammar::same_key())? != key {
+        return Err(start.expected(grammar::same_key()));
+    }
+    if is_unset {
+        return Ok(None);
+    }
+    line.expect_sign("=")?;
+    Ok(Some(line.word(grammar::value())?.into()))
+}

@@ -1,0 +1,100 @@
+//! Reads the regular forms of a verb phrase as the plain phrase, so that the grammar lists each phrase only once.
+
+use super::Line;
+use crate::spelling::{is_keyword, is_tense_of};
+
+/// How the words ahead differ from the grammar's phrase. Positions are in bytes.
+#[derive(Clone, Copy, Debug, Default)]
+pub(super) struct Inflection {
+    /// The start and end of words ahead that have already been read, like the "not" of "is not the leader".
+    skipped: (usize, usize),
+    /// Whether those words replace an article, like the "no" of "has no snapshot".
+    replaces_article: bool,
+    /// A verb that can be in any tense, like the "crash" of "did not crash".
+    verb: Option<usize>,
+}
+
+impl Inflection {
+    pub(super) fn next_unread(self, at: usize) -> usize {
+        if at == self.skipped.0 { self.skipped.1 } else { at }
+    }
+}
+
+impl Line<'_> {
+    /// Skips one word of a phrase, if it follows.
+    pub(super) fn accept_word(&mut self, keyword: &str) -> bool {
+        let Inflection { skipped, verb, .. } = self.inflection;
+        let mut token = self.peek();
+        if (self.at + 1..self.at + token.len()).contains(&skipped.0) {
+            // The "is" of "isn't".
+            token = &token[..skipped.0 - self.at];
+        }
+        if is_keyword(token, keyword) || verb == Some(self.at) && is_tense_of(token, keyword) {
+            self.skip(token.len());
+            return true;
+        }
+        self.is_after_no() && ["a", "an", "its"].contains(&keyword)
+    }
+
+    pub(crate) fn is_after_no(&self) -> bool {
+        self.inflection.replaces_article && self.at == self.inflection.skipped.1
+    }
+
+    /// Reads an adverb that comes next or follows an auxiliary verb. That verb remains to be read, so "is not the
+    /// leader" continues as "is the leader".
+    pub(crate) fn accept_adverb(&mut self, adverb: &'static str) -> bool {
+        let is_auxiliary = |word| {
+            ["is", "has", "was", "does", "did", "would"]
+                .iter()
+                .any(|verb| is_keyword(word, verb))
+        };
+        let word = self.peek();
+        let mut ahead = *self;
+        ahead.skip(word.len());
+        let mut start = ahead.at;
+        let is_adverb = if is_auxiliary(word) {
+            // In "has still=1" the word is a key.
+            ahead.accept(adverb) && !ahead.rest().starts_with('=')
+        } else if adverb != "not" {
+            return self.accept(adverb);
+        } else if let Some(verb) = word.strip_suffix('n').filter(|verb| is_auxiliary(verb)) {
+            start = self.at + verb.len();
+            ahead.accept_sign("'t") || ahead.accept_sign("’t")
+        } else {
+            // A bare "not" goes before the subject.
+            return self.accept("does not");
+        };
+        if is_adverb {
+            ahead.accept_synonyms(&["yet"]);
+            self.inflection.skipped = (start, ahead.at);
+            self.accept_word("does");
+        }
+        is_adverb
+    }
+
+    /// Reads a "no" after the next verb, which remains to be read: "took no snapshot" continues as "took a snapshot".
+    pub(crate) fn accept_no(&mut self) -> bool {
+        let mut ahead = *self;
+        if !ahead.accept("has") {
+            ahead = ahead.aside();
+            ahead.skip(ahead.peek().len());
+        }
+        let start = ahead.at;
+        let is_no = start > self.at && ahead.accept("no") && !ahead.rest().starts_with('=');
+        if is_no {
+            self.inflection.skipped = (start, ahead.at);
+            self.inflection.replaces_article = true;
+        }
+        is_no
+    }
+
+    /// Lets "crashes", "did crash" and "has crashed" all continue as "crashed".
+    pub(crate) fn ignore_tense(&mut self) {
+        let is_perfect = self.accept_word("has");
+        self.accept_word("did");
+        // After "has", a bare "vote" or "log" is a noun.
+        if !is_perfect || self.peek().ends_with('n') || self.peek() == "become" {
+            self.inflection.verb = Some(self.at);
+        }
+    }
+}

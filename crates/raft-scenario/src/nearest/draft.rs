@@ -1,0 +1,245 @@
+//! Scores a new wording by how many of the author's words it keeps, in which order, and how many it adds.
+
+use std::cmp::Ordering;
+use std::collections::HashMap;
+
+use playground_text::ServerNames;
+
+use crate::line::Offer;
+use crate::spelling::{in_ascii, is_keyword, resembles};
+
+/// The score for keeping one of the author's words.
+const KEPT: i32 = 12;
+/// The score for keeping one of the [`FILLERS`].
+const KEPT_FILLER: i32 = 4;
+/// The remaining scores are penalties.
+const RESPELLED: i32 = 3;
+const SYNONYM: i32 = 1;
+const SKIPPED: i32 = 1;
+const MOVED_BACK: i32 = 2;
+const ADDED: i32 = 5;
+const ADDED_FILLER: i32 = 2;
+/// How much worse than the best suggestion another can be.
+const MARGIN: i32 = 3;
+/// The most that a draft can lose to penalties.
+const PENALTY_MAX: i32 = 18;
+
+/// A longer clause is prose.
+const WORDS_MAX: usize = 16;
+#[rustfmt::skip]
+const FILLERS: &[&str] = &[
+    "a", "an", "the", "its", "is", "was", "has", "does", "of", "to", "from", "by", "on", "in", "at", "for", "with",
+    "and", "that", "as", ":", ",", "|",
+];
+const NEGATIONS: &[&str] = &[
+    "not", "no", "never", "nobody", "nothing", "cannot", "lacks", "neither", "none",
+];
+/// What the parser reads without offering it.
+const SAMPLES: [&str; 5] = [":", "1", "x=1", "%", "|"];
+
+/// The beginning of a new wording.
+#[derive(Clone, Default)]
+pub(super) struct Draft {
+    pub(super) text: String,
+    pub(super) score: i32,
+    penalty: i32,
+    /// One bit for each of the author's words that the draft has used.
+    used: u32,
+    /// The position after the word that was used last.
+    next: usize,
+    negations: usize,
+    /// Whether the last phrase has none of the author's words.
+    ends_with_addition: bool,
+}
+
+/// The words of a refused clause.
+pub(super) struct Words {
+    words: Vec<Word>,
+    names: ServerNames,
+    /// For each keyword so far: the words that it can stand for, each with its position and penalty.
+    matches: HashMap<&'static str, Vec<(usize, i32)>>,
+}
+
+struct Word {
+    text: String,
+    worth: i32,
+}
+
+impl Words {
+    pub(super) fn of(clause: &str, names: ServerNames) -> Option<Words> {
+        let mut text = in_ascii(clause)
+            .replace('’', "'")
+            .replace("n't", " not")
+            .replace("'s ", " ");
+        text = text.replace(['(', ')', '[', ']', '{', '}'], " ");
+        for sign in [":", ",", "|", "%"] {
+            text = text.replace(sign, &format!(" {sign} "));
+        }
+        let word = |text: &str| Word {
+            text: text.to_owned(),
+            worth: if is_among(text, FILLERS) { KEPT_FILLER } else { KEPT },
+        };
+        let words: Vec<Word> = text.trim_end_matches('.').split_whitespace().map(word).collect();
+        (words.len() <= WORDS_MAX).then(|| Words {
+            words,
+            names,
+            matches: HashMap::new(),
+        })
+    }
+
+    /// Continues a draft with each of the author's values and each phrase that the grammar offers.
+    pub(super) fn continuations(&mut self, draft: &Draft, offers: &[(&'static str, Offer)]) -> Vec<Draft> {
+        let mut drafts = Vec::new();
+        for (position, word) in self.unused(draft) {
+            // Any word can be a key or a zone, but only where the author has put it.
+            let is_in_place = position == draft.next
+                && !draft.ends_with_addition
+                && offers.iter().all(|(phrase, _)| !is_keyword(&word.text, phrase));
+            let is_value = !word.text.chars().all(char::is_alphabetic);
+            if is_value || word.worth == KEPT && (is_in_place || word.text.len() == 1) {
+                let mut longer = draft.followed_by(&word.text);
+                longer.keep(position, word.worth, 0);
+                drafts.push(longer);
+            }
+        }
+        for &(phrase, offer) in offers.iter().chain(&SAMPLES.map(|sample| (sample, Offer::Preferred))) {
+            // The verb after it would need another form, and a leading "not" says the same.
+            if phrase == "does not" {
+                continue;
+            }
+            let mut longer = draft.followed_by(phrase);
+            for keyword in phrase.split(' ') {
+                self.score(keyword, &mut longer);
+            }
+            if offer == Offer::Synonym {
+                longer.penalize(SYNONYM);
+            }
+            let may_add = offer == Offer::Preferred && self.may_add(phrase, draft);
+            if (may_add || !longer.ends_with_addition) && longer.penalty <= PENALTY_MAX {
+                drafts.push(longer);
+            }
+        }
+        drafts
+    }
+
+    /// One server is as good an example as another, and "or" would change the meaning.
+    fn may_add(&self, phrase: &str, draft: &Draft) -> bool {
+        let is_name = phrase.starts_with(['S', 'c']) && phrase[1..].parse::<u8>().is_ok()
+            || self.names.given().iter().any(|name| name == phrase);
+        let example = if draft.text.contains("S1") { "S2" } else { "S1" };
+        if is_name {
+            phrase == example || phrase == "c1"
+        } else {
+            !["or", "that", "still", "zone", "in zone", "at"].contains(&phrase)
+        }
+    }
+
+    fn score(&mut self, keyword: &'static str, draft: &mut Draft) {
+        let matches = self.matches.entry(keyword).or_insert_with(|| {
+            let words = self.words.iter().enumerate();
+            words
+                .filter_map(|(position, word)| Some((position, word.distance_to(keyword)?)))
+                .collect()
+        });
+        let unused = matches.iter().filter(|(position, _)| !draft.has_used(*position));
+        match unused.min_by_key(|(position, penalty)| (*penalty, *position < draft.next)) {
+            Some(&(position, penalty)) => draft.keep(position, self.words[position].worth, penalty),
+            None if FILLERS.contains(&keyword) => draft.penalize(ADDED_FILLER),
+            None => draft.penalize(ADDED),
+        }
+    }
+
+    fn unused(&self, draft: &Draft) -> impl Iterator<Item = (usize, &Word)> {
+        self.words
+            .iter()
+            .enumerate()
+            .filter(|(position, _)| !draft.has_used(*position))
+    }
+
+    fn unused_worth(&self, draft: &Draft) -> i32 {
+        self.unused(draft).map(|(_, word)| word.worth).sum()
+    }
+
+    fn negations(&self) -> usize {
+        self.words.iter().filter(|word| is_among(&word.text, NEGATIONS)).count()
+    }
+}
+
+impl Word {
+    /// The penalty for writing a keyword in place of this word, if they are related.
+    fn distance_to(&self, keyword: &str) -> Option<i32> {
+        if is_keyword(&self.text, keyword) || self.text.strip_suffix("es") == Some(keyword) {
+            return Some(0);
+        }
+        let both_negate = keyword != "never" && NEGATIONS.contains(&keyword) && is_among(&self.text, NEGATIONS);
+        (both_negate || resembles(&self.text, keyword)).then_some(RESPELLED)
+    }
+}
+
+impl Draft {
+    /// Whether the draft keeps enough of the clause, and does not say the opposite.
+    pub(super) fn is_faithful(&self, words: &Words) -> bool {
+        self.score > 0 && !self.adds_separator() && self.negations == words.negations()
+    }
+
+    /// Whether it lacks at most a few fillers.
+    pub(super) fn is_close(&self, words: &Words) -> bool {
+        words.unused_worth(self) < KEPT && self.penalty <= 2 * ADDED
+    }
+
+    pub(super) fn adds_separator(&self) -> bool {
+        self.ends_with_addition && (self.text.ends_with([',', ':']) || self.text.ends_with(" and"))
+    }
+
+    pub(super) fn sorted_words(&self) -> Vec<&str> {
+        let mut words: Vec<&str> = self.text.split([' ', ',', ':']).collect();
+        words.sort_unstable();
+        words
+    }
+
+    pub(super) fn rivals(&self, best: &Draft) -> bool {
+        self.score + MARGIN > best.score
+    }
+
+    /// Whether the draft could still rival the best one.
+    pub(super) fn is_promising(&self, best: Option<&Draft>, words: &Words) -> bool {
+        let score_max = self.score + words.unused_worth(self);
+        self.negations <= words.negations() && score_max + MARGIN > best.map_or(0, |best| best.score)
+    }
+
+    fn followed_by(&self, phrase: &str) -> Draft {
+        let is_attached = self.text.is_empty() || [":", ","].contains(&phrase);
+        Draft {
+            text: [&self.text, phrase].join(if is_attached { "" } else { " " }),
+            negations: self.negations + phrase.split(' ').filter(|word| is_among(word, NEGATIONS)).count(),
+            ends_with_addition: true,
+            ..*self
+        }
+    }
+
+    fn has_used(&self, position: usize) -> bool {
+        self.used & (1 << position) != 0
+    }
+
+    fn keep(&mut self, position: usize, worth: i32, penalty: i32) {
+        self.score += worth;
+        self.penalize(penalty);
+        match position.cmp(&self.next) {
+            Ordering::Less => self.penalize(MOVED_BACK),
+            Ordering::Equal => {}
+            Ordering::Greater => self.penalize(SKIPPED),
+        }
+        self.used |= 1 << position;
+        self.next = position + 1;
+        self.ends_with_addition = false;
+    }
+
+    fn penalize(&mut self, penalty: i32) {
+        self.score -= penalty;
+        self.penalty += penalty;
+    }
+}
+
+fn is_among(word: &str, keywords: &[&str]) -> bool {
+    keywords.iter().any(|keyword| word.eq_ignore_ascii_case(keyword))
+}

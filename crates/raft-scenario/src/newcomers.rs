@@ -1,0 +1,110 @@
+//! The zones of servers that a script adds: `add voter S4 in zone east`, or `zone of S4: east` in the header.
+
+use playground_text::{grammar, mistakes};
+use raft_core::{Change, NodeId};
+use raft_sim::{Command, Config, Recording, Zones};
+
+use crate::error::{ParseError, ParseErrorKind};
+use crate::line::Line;
+use crate::spelling::is_keyword;
+use crate::{Instruction, ScriptAction, ScriptStep};
+
+#[derive(Clone, Debug)]
+pub(crate) struct Placement {
+    line: usize,
+    servers: Vec<NodeId>,
+    /// `None` if the servers are meant to be in no zone.
+    zone: Option<String>,
+}
+
+impl Placement {
+    /// Parses a header line. Returns `None` if the line begins with something else.
+    pub(crate) fn parse(line: &mut Line<'_>) -> Result<Option<Placement>, ParseError> {
+        let start = *line;
+        let Some(servers) = line.after_keyword(&["zone of"], Line::servers)? else {
+            return Ok(None);
+        };
+        line.expect_colon(&start)?;
+        let zone = if line.accept("none") {
+            None
+        } else {
+            Some(line.word(grammar::zone_name())?.to_owned())
+        };
+        Ok(Some(Placement {
+            line: line.number(),
+            servers,
+            zone,
+        }))
+    }
+
+    fn of_action((line, _, action): &(usize, String, ScriptAction)) -> Option<Placement> {
+        let ScriptAction::Do(Instruction::Request { zone, .. }) = action else {
+            return None;
+        };
+        let (server, zone) = zone.clone()?;
+        Some(Placement {
+            line: *line,
+            servers: vec![server],
+            zone: Some(zone),
+        })
+    }
+}
+
+/// Puts the newcomers into their zones. Returns the servers that would need a zone if they were added.
+pub(crate) fn place(header: &[Placement], script: &[ScriptStep], zones: &mut Zones) -> Result<Vec<NodeId>, ParseError> {
+    let mut unplaced = Vec::new();
+    if !zones.is_empty() {
+        unplaced.extend((zones.servers() + 1..=Config::SERVERS_MAX).map(NodeId));
+    }
+    let actions = script.iter().flat_map(|step| &step.actions);
+    for placement in header.iter().cloned().chain(actions.filter_map(Placement::of_action)) {
+        let invalid = |why| ParseError::in_line(placement.line, ParseErrorKind::Invalid(why));
+        let find = |name| zones.named(name).ok_or_else(|| invalid(mistakes::unknown_zone(name)));
+        let zone = placement.zone.as_deref().map(find).transpose()?;
+        for server in placement.servers {
+            if let Some(zone) = zone
+                && unplaced.contains(&server)
+            {
+                zones.list[zone].newcomers.push(server);
+                zones.list[zone].newcomers.sort_unstable();
+            }
+            if zones.zone_of(server) != zone {
+                return Err(invalid(mistakes::two_zones(server.0)));
+            }
+            unplaced.retain(|&other| other != server);
+        }
+    }
+    Ok(unplaced)
+}
+
+/// Whether an instruction names a zone after the script has begun to change the members.
+pub(crate) fn depends_on_zones(script: &[ScriptStep]) -> bool {
+    let actions = script.iter().flat_map(|step| &step.actions);
+    actions
+        .skip_while(|(.., action)| !matches!(action, ScriptAction::Do(Instruction::Request { .. })))
+        .filter(|(.., action)| matches!(action, ScriptAction::Do(_)))
+        .any(|(_, text, _)| text.split_whitespace().any(|word| is_keyword(word, "zone")))
+}
+
+/// Whether a command asks for this server to be a member.
+pub(crate) fn adds(command: &Command, server: NodeId) -> bool {
+    let (Command::ChangeMembers { change } | Command::ChangeMembersAt { change, .. }) = command else {
+        return false;
+    };
+    match change {
+        Change::AddVoter(id) | Change::AddLearner(id) => *id == server,
+        Change::Replace(members) => members.contains(server),
+        Change::Remove(_) => false,
+    }
+}
+
+pub(crate) fn header_lines(recording: &Recording) -> impl Iterator<Item = String> {
+    let Config { servers, zones, .. } = &recording.config;
+    let is_added = |server| recording.commands.iter().any(|(_, command)| adds(command, server));
+    let line = move |server| match zones.zone_of(server) {
+        Some(zone) => Some(format!("zone of S{server}: \"{}\"", zones.list[zone].name)),
+        None if !zones.is_empty() && is_added(server) => Some(format!("zone of S{server}: none")),
+        None => None,
+    };
+    (servers + 1..=Config::SERVERS_MAX).map(NodeId).filter_map(line)
+}

@@ -1,0 +1,72 @@
+//! `leader: S1`: a real election that runs before the author's first step.
+
+use raft_core::{Instant, NodeId};
+use raft_sim::{Config, ManualTimeout, World};
+
+use crate::line::TIME_US_MAX;
+use crate::{
+    Condition, Instruction, LinkChange, ScriptAction, ScriptStep, ServerAction, ServerSelector, ServerState, When,
+};
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Opening {
+    pub(crate) leader: NodeId,
+    /// The number of the header line, which is also that of the election's steps.
+    pub(crate) line: usize,
+    pub(crate) text: String,
+}
+
+impl Opening {
+    /// The election's steps. `initial_actions` are the header's settings for single servers and links.
+    pub(crate) fn steps(&self, config: &Config, initial_actions: &[(usize, String, ScriptAction)]) -> [ScriptStep; 2] {
+        /// Enough for the slowest zones, whatever the script's patience is.
+        const WAIT_US_MAX: u64 = 20_000_000;
+        let leader = ServerSelector::Server(self.leader);
+        let is_loss =
+            |action: &ScriptAction| matches!(action, ScriptAction::Do(Instruction::Link(LinkChange::Loss(_), _)));
+        let may_never_match = config.workload.is_some() || initial_actions.iter().any(|(.., action)| is_loss(action));
+        // The repair of given logs belongs to the story.
+        let conditions = if may_never_match || !config.initial_disks.is_empty() {
+            vec![Condition::Server(leader.clone(), ServerState::Leads(None))]
+        } else {
+            let others = (1..=config.servers).map(NodeId).filter(|&id| id != self.leader);
+            let follows =
+                |id| Condition::Server(ServerSelector::Server(id), ServerState::Follows(Some(leader.clone())));
+            let all_matched = Condition::Server(leader.clone(), ServerState::AllMatched);
+            others.map(follows).chain([all_matched]).collect()
+        };
+        let step = |when, actions| ScriptStep {
+            line: self.line,
+            text: self.text.clone(),
+            when,
+            wait_us_max: Some(WAIT_US_MAX),
+            actions,
+        };
+        let time_out = ScriptAction::Do(Instruction::To(ServerAction::TimeOut, leader));
+        [
+            step(When::At(Instant(0)), vec![(self.line, self.text.clone(), time_out)]),
+            step(When::Until(conditions), Vec::new()),
+        ]
+    }
+
+    /// The manual timeouts during the election: the author's, and the rivals'.
+    pub(crate) fn timeouts_during(&self, config: &Config) -> Vec<ManualTimeout> {
+        let rivals = self.rivals(config, TIME_US_MAX);
+        config.manual_timeouts.iter().copied().chain(rivals).collect()
+    }
+
+    /// The manual timeouts that reproduce an election which has just ended. Usually no rival could have timed out yet.
+    pub(crate) fn timeouts_after(&self, config: &Config, world: &World) -> Vec<ManualTimeout> {
+        let was_needed = |rival: &ManualTimeout| {
+            let shortest_us = world.settings_of(rival.server).leader_stickiness_us();
+            shortest_us.min(config.raft.leader_stickiness_us()) <= rival.until_us
+        };
+        let rivals = self.rivals(config, world.now().0).filter(was_needed);
+        config.manual_timeouts.iter().copied().chain(rivals).collect()
+    }
+
+    fn rivals(&self, config: &Config, until_us: u64) -> impl Iterator<Item = ManualTimeout> {
+        let rivals = (1..=config.servers).map(NodeId).filter(|&id| id != self.leader);
+        rivals.map(move |server| ManualTimeout { server, until_us })
+    }
+}

@@ -1,0 +1,97 @@
+//! Continues an author's texts, and keeps them from swallowing the script around them.
+
+use playground_text::mistakes;
+
+use super::action;
+use crate::caption::{Annotation, CaptionLine};
+use crate::error::{ParseError, ParseErrorKind};
+use crate::head::{Continuation, Head};
+use crate::line::Line;
+use crate::setting::Setting;
+use crate::{ScriptAction, When};
+
+const SENTENCE_ENDS: [char; 6] = ['.', '?', '!', '。', '？', '！'];
+
+/// How clearly some words are an action rather than prose.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum ActionKind {
+    /// "crash the leader" or "look at S1", which can also be the end of a sentence.
+    Instruction,
+    /// An expectation, a note or a translation.
+    Unmistakable,
+}
+
+impl ActionKind {
+    /// Returns `None` for prose. Words that end with a period are a sentence.
+    pub(super) fn of(line: Line<'_>) -> Option<ActionKind> {
+        // A sentence can wrap before these words, as in "the followers say: no".
+        let is_common_word = line.aside().accept_any(&["say", "ask", "goal", "choice"]);
+        match line.aside().optional(|line| CaptionLine::parse(line, true)).flatten() {
+            Some(CaptionLine::Annotation(Annotation::Highlights(_))) => {
+                (!line.rest_as_written().ends_with(SENTENCE_ENDS)).then_some(ActionKind::Instruction)
+            }
+            Some(_) if is_common_word => Some(ActionKind::Instruction),
+            Some(_) => Some(ActionKind::Unmistakable),
+            None => {
+                let mut ahead = line.aside();
+                let kind = match ahead.optional(action)? {
+                    ScriptAction::Do(_) => ActionKind::Instruction,
+                    _ => ActionKind::Unmistakable,
+                };
+                let goes_on = ahead.accept_sign(";") && !line.rest_as_written().ends_with(SENTENCE_ENDS);
+                (goes_on || ahead.is_at_end()).then_some(kind)
+            }
+        }
+    }
+
+    pub(super) fn cannot_continue(self, text: &str) -> bool {
+        self == ActionKind::Unmistakable || text.ends_with(SENTENCE_ENDS)
+    }
+}
+
+/// Refuses a text that has an action after a semicolon, as in "say: S1 leads; crash S1".
+pub(super) fn check_no_action(mut text: Line<'_>, weakest: ActionKind) -> Result<(), ParseError> {
+    /// Keeps the time for a very long line linear.
+    const SEMICOLONS_MAX: usize = 10;
+    for _ in 0..SEMICOLONS_MAX {
+        if text.skip_past_semicolon() && ActionKind::of(text) >= Some(weakest) {
+            return Err(swallowed(text));
+        }
+    }
+    Ok(())
+}
+
+pub(super) fn swallowed(action: Line<'_>) -> ParseError {
+    action.error(ParseErrorKind::Invalid(mistakes::swallowed_action(
+        action.rest_as_written(),
+    )))
+}
+
+/// Whether an indented line is a complete header line or step, so that it cannot be meant to continue a header's text.
+pub(super) fn is_certainly_script(line: Line<'_>) -> bool {
+    let mut setting = line.aside();
+    let is_setting = matches!(Setting::parse(&mut setting), Ok(Some(_))) && setting.is_at_end();
+    let mut title = line.aside();
+    let is_title = title.accept_any(&["title", "标题"]) && title.accept_sign(":");
+    let header = line
+        .aside()
+        .optional(|line| Head::default().parse(line, Continuation::Nothing));
+    let is_header = matches!(header, Some(Continuation::Nothing)) && !line.rest_as_written().contains(SENTENCE_ENDS);
+    let mut step = line.aside();
+    let is_step = matches!(When::parse(&mut step), Ok(Some(_))) && step.accept_sign(":");
+    let has_action = || step.is_at_end() || ActionKind::of(step).is_some() || action(&mut step.aside()).is_ok();
+    is_setting || is_title || is_header || is_step && has_action()
+}
+
+pub(super) fn continue_text(text: &mut String, more: &str) {
+    let is_cjk = |char: char| char as u32 >= 0x2e80;
+    let is_mark = |char: char| "，。；：？！、（）“”".contains(char);
+    // Words need a space between them; Chinese characters and punctuation do not.
+    match (text.chars().last(), more.chars().next()) {
+        (Some('\n') | None, _) => {}
+        (Some(last), Some(first)) if is_mark(last) || is_mark(first) => {}
+        (Some(last), Some(first)) if is_cjk(last) && is_cjk(first) => {}
+        _ => text.push(' '),
+    }
+    text.push_str(more);
+}

@@ -1,0 +1,88 @@
+//! Lines that could be read as something else get their obvious meaning, or an error.
+
+use raft_scenario::Scenario;
+
+/// The first error or failure of a script in a cluster of three that S1 leads.
+fn problem(script: &str) -> Option<String> {
+    match Scenario::parse(&format!("version: 2\ntitle: t\nservers: 3\nleader: S1\n{script}")) {
+        Ok(scenario) => scenario.play().failures.first().map(ToString::to_string),
+        Err(error) => Some(error.to_string()),
+    }
+}
+
+#[test]
+fn these_mean_what_they_say() {
+    for script in [
+        "then: expect S2 has no leader; write leader=me\nwhen S2 has leader=me: expect not S2 has no leader",
+        "then: expect S1 has no color and S1 has no \"quorum\" and S1 has no k2; read color",
+        "then: try to promote S4\n+100 ms: expect S4 is no member",
+        "then: demote S3\n+100 ms: expect S3 is a learner; promote S3\n+100 ms: expect S3 is a voter",
+        "then: write x=1 if no x\nwhen S2 logged x=1",
+        "log of S1, S2, S3: 1\nthen: expect S2 logged x=101",
+        "then: write x='a b'; write y=‘c d’\nwhen S1 has x=\"a b\" and S1 has y=\"c d\"",
+        "names: Li\u{e8}ge, Malmo\u{308}\nthen: expect Lie\u{300}ge leads and Malm\u{f6} follows S1",
+        "names: Leader, follower, 1\nthen: crash S3; expect the leader is S1 and a follower is up",
+        "then: partition S1 | the rest alone; expect S2 cannot reach S3",
+        "then: partition S1, S2; expect S3 is isolated",
+        "loss S3 -> S1: 100%\nthen: expect S1 got a vote from a majority and not S1 got a vote from everybody",
+        "then: reboot S2; reboot S2; reboot S2; expect not S2 never crashed twice",
+        "then: expect nextIndex of S2 is 2 and matchIndex of S2 is 1 and nextIndex of S2 is not 3",
+        "then: say: It is your turn; crash the leader.\nthen: expect S1 leads",
+        "then\n  say: Now try to\n    crash the leader\nthen: expect S1 leads",
+        "then\nsay: Look.\n  note on S2: commit; write x=1",
+        "then\n  say: Look.\ncrash S2\n    crash S3\nthen: expect S3 is down",
+    ] {
+        assert_eq!(problem(script), None, "{script}");
+    }
+}
+
+#[test]
+fn these_are_reported() {
+    for (script, expected) in [
+        ("then: expect S1 has no quorum", "is not a key"),
+        ("then: expect c1 was told no answer", "is not a key"),
+        ("then: remove S2\n+100 ms: demote S2", "S2 is not a member"),
+        ("then: remove S2\n+100 ms: replace S2 by S4", "S2 is not a member"),
+        ("then: promote S5", "S5 is not a member"),
+        ("then: partition S1", "stay together"),
+        ("then: partition S1, S2 | S2, S3", "S2 is in two groups"),
+        ("then: write x=1 to S2, S3", "a single server"),
+        ("then: transfer leadership to everybody", "a single server"),
+        ("then: read locally", "expected a key"),
+        ("then: drop the next answer from S2 to S1", "no message of this kind"),
+        ("then: drop every acknowledgement with 2", "no message of this kind"),
+        ("then: drop every RequestVote from a candidate", "no server matches"),
+        ("then: expect S1 never got an answer", "no message of this kind"),
+        ("then: expect S2 sent vote from S3", "subject"),
+        ("then: expect S2 removed 0 entries", "above 0"),
+        ("then: expect S2 has log", "the terms of its entries"),
+        ("then: say: Goodbye; crash S1", "part of the text"),
+        ("then\n  say: Goodbye.\n    crash S1", "part of the text"),
+        ("then\n  say: Goodbye\n    note on S1: leaves", "part of the text"),
+        (
+            "then: say: Look.\n  note on S1: old; note on S2: new",
+            "part of the text",
+        ),
+        ("then: say: Look.\n  note on c1: waits", "show: sequence"),
+        ("text: Why.\n  seed: 7\nthen", "indented"),
+        ("names: \u{e9}, e\u{301}\nthen", "two servers are named"),
+    ] {
+        let problem = problem(script).unwrap_or_default();
+        assert!(problem.contains(expected), "{script}\n{problem}");
+    }
+}
+
+#[test]
+fn tabs_and_spaces_can_be_mixed() {
+    for (first, second) in [
+        ("\t", "    "),
+        ("    ", "\t"),
+        ("\t", "        "),
+        ("  ", "\t"),
+        ("　　", "    "),
+    ] {
+        let text = format!("title: t\nthen:\n{first}say: One\n{first}  two.\n{second}note on S2: three");
+        let stops = Scenario::parse(&text).expect(&text).play().stops;
+        assert_eq!((&*stops[0].text.en, stops[0].notes.len()), ("One two.", 1), "{text}");
+    }
+}

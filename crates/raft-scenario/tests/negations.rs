@@ -1,0 +1,188 @@
+//! A condition and its negations never hold together, and they are unknown together.
+
+use std::collections::HashMap;
+use std::fmt::Write as _;
+
+use raft_core::{NodeId, Random};
+use raft_scenario::{FailureKind, Scenario, Unknown, completions};
+
+/// Each condition with its negations. A leading "not" is added to those.
+#[rustfmt::skip]
+const OPPOSITES: &[&[&str]] = &[
+    &["S1 leads", "S1 does not lead", "S1 isn't the leader", "S1 no longer leads", "the leader is not S1"],
+    &["somebody leads", "nobody leads", "there is no leader", "no server leads"],
+    &["zone A leads", "zone A does not lead", "S1 and S2 don’t lead"],
+    &["S1 has a snapshot", "S1 has no snapshot", "S1 does not have a snapshot"],
+    &["somebody has a snapshot", "everybody has no snapshot", "nobody has a snapshot"],
+    &["S1 has a lease", "S1 has no lease"],
+    &["S2 has a leader", "S2 has no leader", "S2 believes nobody leads"],
+    &["S2 has a value", "S2 has no value", "S2 has no values"],
+    &["S2 has y=1", "S2 has no y"],
+    &["S2 has x=1", "S2 has no x=1", "S2 doesn't have x=1"],
+    &["the leader has x=1", "the leader does not have x=1"],
+    &["S2 has entry 1", "S2 has no entries", "S2 has no log", "S2 has 0 entries"],
+    &["S1 has entry 2", "S1 lacks entry 2", "S1 has no entry 2", "S1 has at most 1 entry"],
+    &["S1 has entry 2 of term 1", "S1 lacks entry 2 of term 1"],
+    &["S1 has entry 3 on disk", "S1 lacks entry 3 on disk"],
+    &["S1 has committed 2", "S1 has not committed 2", "S1 did not commit 2"],
+    &["S1 logged x=1", "S1 has not logged x=1", "S1 did not log x=1"],
+    &["S1 logged a value", "S1 logged no value"],
+    &["S2 applied x=1", "S2 has not yet applied x=1", "S2 never applied x=1", "S2 didn't apply x=1"],
+    &["x=1 is committed", "x=1 is not committed", "x=1 was never committed", "nobody applied x=1"],
+    &["S2 voted for somebody", "S2 voted for nobody", "S2 has not voted"],
+    &["S1 can reach S2", "S1 cannot reach S2", "S1 can't reach S2"],
+    &["S1 can reach somebody", "S1 cannot reach anybody", "S1 cannot reach S2, S3"],
+    &["S1 can reach everybody", "S1 cannot reach everybody"],
+    &["S1 is up", "S1 is down", "S1 is not up"],
+    &["S3 is a voter", "S3 is no voter", "S3 is not a voter"],
+    &["S1 has crashed", "S1 never crashed", "S1 did not crash", "S1 crashed 0 times"],
+    &["S1 took a snapshot", "S1 took no snapshot", "S1 has not taken a snapshot"],
+    &["S1 was elected", "S1 has never been elected"],
+    &["S1 sent a heartbeat to S2", "S1 sent no heartbeat to S2"],
+    &["S1 removed entries", "S1 never removed entries", "S1 removed no entries"],
+    &["everybody has the same log", "S1, S2, S3 do not have the same log"],
+    &["the term of S2 is 1", "the term of S2 is not 1", "S2 is not in term 1"],
+    &["a message is in flight", "no message is in flight"],
+    &["c1 was told a value", "c1 was told no value", "c1 has not been told a value"],
+];
+
+#[rustfmt::skip]
+const INSTRUCTIONS: &[&str] = &[
+    "write x=1 to S1", "write x=2 by c2", "write y=1 by c3", "crash S1", "crash S2", "restart everybody", "time out S2",
+    "isolate S1; write z=1 by c4 to S1", "heal everything", "take a snapshot on everybody", "try to demote S3",
+];
+
+/// The conditions of the form "S1 has a …" that the editor offers, with their regular negations.
+fn offered_opposites() -> Vec<Vec<String>> {
+    let mut rows = Vec::new();
+    for subject in ["S1", "S1 has"] {
+        for phrase in completions(&format!("then: expect {subject} ")).options {
+            let condition = format!("{subject} {phrase}");
+            if Scenario::parse(&format!("title: t\nthen: expect {condition}")).is_err() {
+                continue;
+            }
+            let mut row = vec![condition.clone()];
+            match condition.split(' ').collect::<Vec<_>>()[1..] {
+                [_, "no" | "not", ..] => {}
+                [_, "a", ..] => row.push(condition.replacen(" a ", " no ", 1)),
+                [verb @ ("is" | "has" | "was"), ..] => row.push(condition.replacen(verb, &format!("{verb} not"), 1)),
+                _ => {}
+            }
+            rows.push(row);
+        }
+    }
+    rows
+}
+
+#[test]
+fn no_condition_holds_together_with_a_negation() {
+    const MOMENTS: usize = 12;
+    let listed = OPPOSITES
+        .iter()
+        .map(|row| row.iter().map(ToString::to_string).collect());
+    let rows: Vec<Vec<String>> = listed.chain(offered_opposites()).collect();
+    assert!(rows.len() > OPPOSITES.len() + 30);
+    let mut unknown = 0;
+    for (nth, mut row) in rows.into_iter().enumerate() {
+        row.push(format!("not {}", row[0]));
+        let mut seen = Vec::new();
+        let is_tested =
+            |seen: &[Option<bool>]| nth >= OPPOSITES.len() || seen.contains(&Some(true)) && seen.contains(&Some(false));
+        for seed in 0..12 {
+            if seed >= 4 && is_tested(&seen) {
+                break;
+            }
+            let mut random = Random::new(seed);
+            let mut text = format!(
+                "version: 2\ntitle: t\nseed: {seed}\nzones: 2 + 1\noptions: check-quorum\nlease drift: 5%\n\
+                 compaction keeps: 0 entries\nmanual snapshot reserve: none\nthen: write x=1; time out S1\n"
+            );
+            let mut first_lines = Vec::new();
+            for _ in 0..MOMENTS {
+                first_lines.push(text.lines().count() + 1);
+                row.iter()
+                    .for_each(|condition| writeln!(text, "expect {condition}").unwrap());
+                let instruction = INSTRUCTIONS[random.between(0, INSTRUCTIONS.len() as u64 - 1) as usize];
+                writeln!(text, "+{} ms: {instruction}", random.between(1, 500)).unwrap();
+            }
+            let scenario = Scenario::parse(&text).unwrap_or_else(|error| panic!("{row:?}: {error}"));
+            let failures = scenario.play().failures.into_iter();
+            let failures: HashMap<_, _> = failures.map(|failure| (failure.line, failure.kind)).collect();
+            let truth = |line| match failures.get(&line) {
+                Some(FailureKind::CannotTell(_)) => None,
+                failure => Some(failure.is_none()),
+            };
+            for first in first_lines {
+                for line in first + 1..first + row.len() {
+                    assert_eq!(truth(line), truth(first).map(|holds| !holds), "line {line} of\n{text}");
+                }
+                seen.push(truth(first));
+            }
+        }
+        assert!(is_tested(&seen), "the histories do not test {row:?}");
+        unknown += usize::from(seen.contains(&None));
+    }
+    assert!(unknown >= 5, "{unknown}");
+}
+
+/// Checks conditions after all three servers have applied x=1 and y=1, and these instructions have followed.
+fn check(instructions: &str, expected: &[(&str, Result<bool, Unknown>)]) {
+    for (condition, truth) in expected {
+        let text = format!(
+            "version: 2\ntitle: t\nservers: 3\nleader: S1\ncompaction keeps: 0 entries\nmanual snapshot reserve: none\n\
+             then: write x=1; write y=1\nwhen everybody has y=1: {instructions}\n+20 ms: expect {condition}"
+        );
+        let failures = Scenario::parse(&text).expect(condition).play().failures;
+        let failure = match truth {
+            Ok(true) => None,
+            Ok(false) => Some(FailureKind::False),
+            Err(why) => Some(FailureKind::CannotTell(*why)),
+        };
+        assert_eq!(
+            failures.first().map(|failure| &failure.kind),
+            failure.as_ref(),
+            "{condition}"
+        );
+    }
+}
+
+#[test]
+fn a_crashed_server_keeps_its_disk_and_links() {
+    let lost = Err(Unknown::Down(NodeId(1)));
+    check(
+        "isolate S1; crash S1",
+        &[
+            ("S1 logged y=1 and S1 has log 1 1 1 and S2 has the log of S1", Ok(true)),
+            ("S1 voted for S1 and S1 believes S2 is a voter", Ok(true)),
+            ("S1 is isolated and S1 cannot reach S3", Ok(true)),
+            ("S1 leads or S1 has x=2 or S1 has committed 4", Ok(false)),
+            ("S1 has x=1", lost),
+            ("S1 has committed 2", lost),
+            ("everybody has x=1", lost),
+            ("a majority has x=1 and x=1 is committed", Ok(true)),
+            ("S1 has x=1 or S2 has x=1", Ok(true)),
+            ("S1 has x=1 and S2 has x=2", Ok(false)),
+            ("the leader has x=1", Err(Unknown::NoLeader)),
+            ("S7 has no x", Err(Unknown::NoServer(NodeId(7)))),
+            ("zone west is not down", Err(Unknown::NoZone)),
+        ],
+    );
+}
+
+#[test]
+fn a_snapshot_hides_what_its_entries_were() {
+    let compacted = Err(Unknown::Compacted(NodeId(2)));
+    check(
+        "take a snapshot on S2",
+        &[
+            ("S2 has entry 2 and S2 has entry 3 of term 1", Ok(true)),
+            (
+                "S2 has entry 2 of term 2 or S2 logged x=9 or S2 has log 1 1 2",
+                Ok(false),
+            ),
+            ("S2 lacks entry 2 of term 1", compacted),
+            ("S2 logged x=1", compacted),
+            ("S2 has log 1 1 1", compacted),
+        ],
+    );
+}

@@ -1,0 +1,136 @@
+//! Setting the stage: a given leader, manual timeouts, newcomers' zones and empty seats.
+
+use raft_scenario::{FailureKind, Play, Scenario, script_of};
+use raft_sim::{Code, NodeId, Timeline};
+
+fn scenario(script: &str) -> Scenario {
+    Scenario::parse(&format!("version: 2\ntitle: t\n{script}")).unwrap_or_else(|error| panic!("{script}\n{error}"))
+}
+
+fn failures(script: &str) -> Vec<FailureKind> {
+    scenario(script)
+        .play()
+        .failures
+        .into_iter()
+        .map(|failure| failure.kind)
+        .collect()
+}
+
+/// Plays a script that must pass. Its link and its rewritten script must give the same history.
+fn play(script: &str) -> Play {
+    let play = scenario(script).play();
+    assert_eq!(play.failures, [], "{script}");
+    let code = Code::new(play.recording.clone(), play.end, play.trace_hash).encode();
+    let mut timeline = Timeline::replay(Code::decode(&code).unwrap().recording);
+    timeline.seek(play.end);
+    assert_eq!(timeline.world().trace_hash(), play.trace_hash, "{script}");
+    let text = script_of(&play.recording, play.end, "t");
+    let again = Scenario::parse(&text).expect(&text).play();
+    assert_eq!((again.failures, again.trace_hash), (vec![], play.trace_hash), "{text}");
+    play
+}
+
+#[test]
+fn the_given_leader_is_really_elected() {
+    for setting in [
+        "servers: 2",
+        "servers: 9",
+        "election: two-stage",
+        "options: pre-vote, check-quorum",
+        "options: check-quorum\nlease drift: 5%",
+        "zones: 2 + 1/1L + 1 @ 100",
+        "loss: 30%",
+        "disk: 50 ms",
+        "workload: 3 clients every 5 ms",
+        "without: no-op-per-term",
+        "election timeout of S3: 80 ms\nlatency: 60 ms",
+        "timeouts: manual\npatience: 1 ms",
+        "timeouts: manual\noptions: check-quorum\nlease drift: 5%",
+        "timeouts: manual\nlatency: 400 ms",
+        "term of S1, S3, S4: 5",
+    ] {
+        for seed in 1..=5 {
+            play(&format!(
+                "{setting}\nseed: {seed}\nleader: S2\nat 0 ms: expect S2 leads and S2 was elected\n+1 s"
+            ));
+        }
+    }
+}
+
+#[test]
+fn times_count_from_the_election() {
+    let given = play("leader: S1\nat 30 ms: add learner S6");
+    let scripted = play("at 0 ms: time out S1\nwhen S1 has all matched\n+30 ms: add learner S6");
+    assert_eq!(given.recording, scripted.recording);
+}
+
+#[test]
+fn given_logs_are_not_repaired_before_the_story() {
+    let logs = "servers: 3\nlog of S1, S2: 1 1\nlog of S3: 1";
+    play(&format!("{logs}\nleader: S1\nthen: expect S1 leads and S3 has log 1"));
+    assert_eq!(
+        failures(&format!("{logs}\nleader: S3")),
+        [FailureKind::NotElected(NodeId(3))]
+    );
+}
+
+#[test]
+fn manual_timeouts_wait_for_the_script() {
+    for setting in [
+        "options: none",
+        "options: pre-vote, check-quorum",
+        "election: two-stage",
+    ] {
+        let start =
+            format!("{setting}\nleader: S1\ntimeouts: manual\nthen: crash S1\n+20 s: expect nobody is past term 1");
+        play(&format!("{start}; time out S4\nwhen S4 leads term 2 within 250 ms"));
+        play(&format!("{start}; set timeouts: automatic\nwhen somebody leads"));
+        let mut world = play(&start).world;
+        world.advance_to(world.now().after_us(3_000_000), &mut ());
+        assert!(
+            world.leader().is_some(),
+            "the cluster is an ordinary one after the script"
+        );
+    }
+    play("timeouts: manual\nthen: isolate S1; time out S1\n+2 s: expect S1 is a candidate in term 1");
+    play("timeouts of S1, S2, S3, S5: manual\nwhen S4 leads term 1");
+}
+
+#[test]
+fn a_newcomer_joins_its_zone() {
+    let start = "zones: north: 2 + south: 1 @ 40\nleader: S1";
+    for addition in [
+        "then: add learner S4 in zone south",
+        "zone of S4: south\nthen: replace S2 by S4",
+    ] {
+        let world = play(&format!(
+            "{start}\n{addition}\n+300 ms: crash zone south; expect S3, S4 are down"
+        ))
+        .world;
+        let latency_us = |to| world.network().link(NodeId(4), NodeId(to)).latency_us_max;
+        assert_eq!([1, 3].map(latency_us), [20_000, 250]);
+    }
+    play(&format!("{start}\nzone of S4: none\nthen: add voter S4"));
+    assert_eq!(
+        failures(&format!("{start}\nthen: add voter S4")),
+        [FailureKind::Unplaced(NodeId(4))]
+    );
+    for (more, count) in [("", 0), ("crash zone south", 1)] {
+        let older = Scenario::parse(&format!("title: t\n{start}\nthen: add voter S4; {more}")).unwrap();
+        assert_eq!(older.play().failures.len(), count, "{more}");
+    }
+    let moved = Scenario::parse(&format!("title: t\n{start}\nthen: add voter S3 in zone north"));
+    assert!(moved.unwrap_err().to_string().contains("cannot move"));
+}
+
+#[test]
+fn an_empty_seat_can_have_a_note() {
+    let script = "servers: 2\nleader: S1\nthen: say: Look.\n  note on S3: on order";
+    for seated in [
+        format!("names: a, b, c\n{script}"),
+        format!("{script}\nthen: add voter S3"),
+    ] {
+        assert_eq!(play(&seated).stops[0].notes[0].0, NodeId(3));
+    }
+    assert_eq!(failures(script), [FailureKind::NoServer(NodeId(3))]);
+}

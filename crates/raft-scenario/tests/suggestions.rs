@@ -1,0 +1,71 @@
+//! A refusal shows the nearest valid lines.
+
+use raft_scenario::Scenario;
+
+/// The suggestions for a line that follows these lines. Each of them must be valid there, and be in the message.
+fn nearest(above: &str, line: &str) -> Vec<String> {
+    let parse = |line: &str| Scenario::parse(&format!("title: t\n{above}\n{line}\nthen"));
+    let Err(error) = parse(line) else {
+        panic!("{line} is valid")
+    };
+    for suggestion in error.nearest() {
+        assert_eq!(parse(suggestion).err(), None, "{line} -> {suggestion}");
+        assert!(error.to_string().contains(suggestion), "{error}");
+    }
+    error.nearest().to_vec()
+}
+
+#[test]
+fn the_first_suggestion_is_what_was_meant() {
+    let step = "names: 甲, beta\nthen: say: Look.";
+    for (above, line, meant) in [
+        ("", "first leader: S3", "leader: S3"),
+        ("", "number of servers: 7", "servers: 7"),
+        (step, "甲 crashes", "crash 甲"),
+        (step, "c2 writes y=5", "write y=5 by c2"),
+        (step, "cut S1 and S3", "cut between S1 and S3"),
+        (step, "heal this split", "heal"),
+        (
+            step,
+            "drop every response from beta",
+            "drop every acknowledgement from beta",
+        ),
+        (step, "look at S3 index 4", "look at S3 and entry 4"),
+        (step, "when S3 has term 4: crash S3", "when S3 is in term 4: crash S3"),
+        (
+            step,
+            "+1 s: take a snapshot of S1; heal",
+            "+1 s: take a snapshot on S1; heal",
+        ),
+        (step, "expect log-matching is violated", "expect violated log-matching"),
+        (step, "expect S3 never leads", "expect not S3 leads"),
+    ] {
+        assert_eq!(nearest(above, line).first().map(String::as_str), Some(meant), "{line}");
+    }
+}
+
+#[test]
+fn a_stray_word_is_left_out_wherever_it_is() {
+    for line in [
+        "delay the next vote to S1 by 5 ms",
+        "when S2 has entry 3 on disk: cut S1 -> S2",
+    ] {
+        for (at, _) in line.match_indices(' ') {
+            let damaged = format!("{} kindly{}", &line[..at], &line[at..]);
+            let found = nearest("then", &damaged);
+            assert!(found.iter().any(|other| other == line), "{damaged}: {found:?}");
+        }
+    }
+}
+
+#[test]
+fn odd_characters_do_not_disturb_the_search() {
+    for line in [
+        "then：crsh　Ｓ１；heal # é",
+        "then: crsh\tS1 ‘",
+        "then: crsh S1 \u{301}İ",
+        "then:crsh S1 \0",
+    ] {
+        assert!(nearest("", line)[0].contains("crash S1"), "{line}");
+    }
+}

@@ -1,0 +1,66 @@
+//! Timers that a command makes expire, and election timers that wait for such a command.
+
+use std::sync::Arc;
+
+use raft_core::{Candidate, Instant, Node, NodeId, PreCandidate, Role};
+
+use super::World;
+use crate::{EventId, ManualTimeout, kv};
+
+impl World {
+    /// Replaces [`Config::manual_timeouts`](crate::Config::manual_timeouts), for a script that only learns while it
+    /// runs when they end. To be replayable, the history so far must be the same with the new list.
+    pub fn set_manual_timeouts(&mut self, timeouts: Vec<ManualTimeout>) {
+        Arc::make_mut(&mut self.config).manual_timeouts = timeouts;
+    }
+
+    pub(super) fn time_out(&mut self, server: NodeId, cause: EventId) {
+        let Some(pos) = self.position(server) else { return };
+        let server = &mut self.servers[pos];
+        if let Some(running) = &mut server.running
+            && let Some(deadline) = deadline(&running.node)
+        {
+            running.forced_deadline = Some(deadline);
+            server.clock.jump(self.now, deadline);
+            self.update_timer(pos, cause);
+        }
+    }
+
+    /// Whether a server's election timer has expired by itself while its timeouts are manual.
+    pub(super) fn is_timeout_postponed(&self, pos: usize) -> bool {
+        let server = &self.servers[pos];
+        let Some(running) = &server.running else { return false };
+        let applies = |manual: &ManualTimeout| manual.server == server.id() && self.now.0 <= manual.until_us;
+        if !self.config.manual_timeouts.iter().any(applies) {
+            return false;
+        }
+        let has_election_timer = match running.node.role() {
+            Role::Follower(follower) => follower.election_timer.is_some() && !follower.waits_to_stand,
+            Role::PreCandidate(_) | Role::Candidate(_) => true,
+            Role::Leader(_) => false,
+        };
+        let deadline = deadline(&running.node);
+        let is_due = deadline.is_some_and(|deadline| deadline <= server.clock.shows_at(self.now));
+        has_election_timer && is_due && deadline != running.forced_deadline
+    }
+
+    pub(super) fn postpone_timeout(&mut self, pos: usize) {
+        let server = &mut self.servers[pos];
+        let running = server.running.as_mut().expect("only a running server has a timer");
+        let (_, set_by) = running.timer.expect("the timer has expired");
+        running.node.postpone_election(server.clock.shows_at(self.now));
+        self.update_timer(pos, set_by);
+        // A cluster that may not hold elections need not make progress.
+        self.restart_liveness();
+    }
+}
+
+/// When a node times out. A candidate's next deadline may be just a retransmission, so its election timer counts.
+fn deadline(node: &Node<kv::Command>) -> Option<Instant> {
+    match node.role() {
+        Role::PreCandidate(PreCandidate { election_timer, .. }) | Role::Candidate(Candidate { election_timer, .. }) => {
+            Some(election_timer.deadline)
+        }
+        Role::Follower(_) | Role::Leader(_) => node.next_deadline(),
+    }
+}
