@@ -20,6 +20,7 @@ crate::texts! {
 
     message_arrived(message: Text) = "{message} · arrived", "{message} · 已到达";
     message_lost(message: Text) = "{message} · lost in transit", "{message} · 途中丢失";
+    message_duplicated(message: Text) = "{message} · duplicated", "{message} · 被复制了一份";
     message_undeliverable(message: Text) = "{message} · the receiver was down", "{message} · 到达时对方已宕机";
 
     // What happened.
@@ -34,6 +35,8 @@ crate::texts! {
     answer_arrived(client, from) = "Client {client} received {from:name}’s reply", "客户端 {client} 收到 {from:name} 的响应";
     client_rejected(client, from) = "{from:name} told client {client} to try again", "{from:name} 让客户端 {client} 重试";
     client_timed_out(client) = "Client {client} timed out waiting for a reply", "客户端 {client} 等待超时";
+    client_ended_pause(client) = "Client {client} ended its pause before retrying",
+        "客户端 {client} 稍等之后准备重试";
     sent(server, to) = "{server:name} sent a message to {to:name}", "{server:name} 向 {to:name} 发送消息";
     arrived(server, from) = "{server:name} received a message from {from:name}", "{server:name} 收到 {from:name} 的消息";
     lost(from, to) = "A message from {from:name} to {to:name} was lost", "{from:name} 发给 {to:name} 的消息丢失";
@@ -60,6 +63,8 @@ crate::texts! {
     counted_vote(server, from) = "{server:name} counted {from:name}’s vote", "{server:name} 计入 {from:name} 的选票";
     noted_denial(server, from) = "{server:name} noted that {from:name} did not vote for it", "{server:name} 得知 {from:name} 拒绝投票";
     counted_pre_vote(server, from) = "{server:name} counted {from:name}’s pre-vote", "{server:name} 计入 {from:name} 的预投票";
+    noted_pre_vote_denial(server, from) = "{server:name} noted that {from:name} would not vote for it",
+        "{server:name} 得知 {from:name} 不会投票给它";
     sent_heartbeats(server) = "{server:name} sent heartbeats", "{server:name} 发送心跳";
     appended(server, index, term) = "{server:name} appended entry {index} from term {term}", "{server:name} 追加任期 {term} 的条目 {index}";
     accepted(server, from, index, appended, deleted) = "{server:name} accepted {from:name}’s log up to entry {index}: {appended} appended, {deleted} deleted",

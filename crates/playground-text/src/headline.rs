@@ -1,5 +1,5 @@
 //! The headline: what the cluster is doing, and what has become of the reader's write. `tests/claims` in `raft-playground`
-//! holds each English sentence against the world.
+//! holds each sentence against the world.
 
 crate::texts! {
     headline;
@@ -8,12 +8,44 @@ crate::texts! {
     nobody_leads = "No server leads yet, so each one waits for its timer.", "还没有 Leader，每个节点都在等自己的定时器。";
     no_heartbeats = "No leader sends heartbeats, so the timers are running out.", "没有 Leader 发心跳，各节点的定时器正在倒数。";
     one_candidate(server) = "{server:name} timed out and asks the others for their votes.", "{server:name} 超时了，正在向其他节点请求投票。";
-    candidates(servers: Vec<crate::Text>) = "{servers} timed out and compete for votes.", "{servers} 都超时了，正在争夺选票。";
+    candidates(servers: Vec<crate::Text>) = "{servers} are candidates and compete for votes.",
+        "{servers} 都成了 Candidate，正在争夺选票。";
+    saving_vote(server) = "{server:name} cannot win until its own vote is on its disk.",
+        "{server:name} 要等自己的选票落盘，才能当选。";
+    successor(server) = "{server:name} was told to take over and asks the others for their votes.",
+        "{server:name} 受命接任，正在向其他节点请求投票。";
+    pre_candidates(servers: Vec<crate::Text>) =
+        "{servers} timed out and {servers|asks|ask} for pre-votes before starting an election.",
+        "{servers} 超时了，正式竞选之前先发起预投票。";
+    refused(servers: Vec<crate::Text>) = "{servers} cannot win this time: too many voters have refused.",
+        "{servers} 这一轮无法当选：拒绝的节点太多了。";
     has_won(leader) = "{leader:name} won a majority of the votes and is now the leader.", "{leader:name} 得到过半选票，成为 Leader。";
-    copying(leader, write: &str) = "A client writes {write}, and {leader:name} copies it to the others.", "客户端写入 {write}，{leader:name} 把它复制给其他节点。";
+    copying(leader, write: &str) = "A client writes {write}, which {leader:name} must copy to the others.",
+        "客户端写入 {write}，{leader:name} 要把它复制给其他节点。";
     on_a_majority(write: &str) = "A majority has stored {write}, so it is committed.", "过半节点已经存下 {write}，它提交了。";
     in_every_log(write: &str, leader) = "Every log has {write}, and {leader:name}’s heartbeats keep it in charge.", "每份日志都有了 {write}，{leader:name} 靠心跳维持领导地位。";
     keeps_leading(leader) = "{leader:name} leads, and the others copy its log.", "{leader:name} 是 Leader，其他节点复制它的日志。";
+
+    // Members, snapshots and reads.
+    leads_voters(leader, voters) = "{leader:name} leads a cluster of {voters} {voters|voter|voters}.",
+        "{leader:name} 是 Leader，集群有 {voters} 个投票成员。";
+    saving(leader, write: &str) = "{leader:name} is the only member and saves {write} to its disk.",
+        "{leader:name} 是唯一的成员，正在把 {write} 写入磁盘。";
+    changing_members(leader) = "{leader:name} has logged a membership change and has yet to commit it.",
+        "{leader:name} 记下了一次成员变更，还没有提交。";
+    joint(leader) = "{leader:name} is changing the members and needs a majority of both old and new voters.",
+        "{leader:name} 正在变更成员，新旧配置都要过半。";
+    transferring(leader, to) = "{leader:name} is transferring leadership to {to:name}.",
+        "{leader:name} 正在把领导权移交给 {to:name}。";
+    sending_snapshot(leader, to) = "{leader:name} sends {to:name} a snapshot in place of compacted entries.",
+        "条目已被压缩，{leader:name} 改向 {to:name} 发送快照。";
+    has_snapshot(server, index) = "{server:name} has a snapshot of its state up to entry {index}.",
+        "{server:name} 已把截至条目 {index} 的状态存成快照。";
+    keeps_entries(server) = "{server:name} keeps the latest of those entries for servers that fall behind.",
+        "最近的条目还留在 {server:name} 的日志里，供落后的节点补齐。";
+    reading(key: &str) = "A read of {key} is waiting for its answer.", "对 {key} 的读请求正在等待响应。";
+    has_read(key: &str) = "The read of {key} was answered. Reads add nothing to the log.",
+        "对 {key} 的读请求已得到响应，读取不写日志。";
 
     // Missing servers.
     down(servers: Vec<crate::Text>) = "{servers} {servers|is|are} down.", "{servers} 已宕机。";
@@ -27,10 +59,14 @@ crate::texts! {
     too_few = "Too few servers are running to form a majority.", "运行的节点不过半，凑不齐多数派。";
     bring_one_back = "No new write can be committed until more are back.", "更多节点恢复之前，新的写入都无法提交。";
     no_side = "No server can reach a majority.", "没有哪个节点能联系上多数派。";
-    heal_to_go_on = "No new write can be committed until the network is healed.", "网络恢复之前，新的写入都无法提交。";
+    heal_to_go_on = "No new write can be committed until a majority is connected.",
+        "过半节点重新连通之前，新的写入都无法提交。";
 
     // A leader in trouble.
-    cut_off(leader, reached, voters) = "{leader:name}’s side is cut off: {reached} of {voters} servers.", "{leader:name} 一侧被隔离：{voters} 个节点中只有 {reached} 个。";
+    cut_off(leader, reached, voters) = "{leader:name}’s side is cut off: {reached} of {voters} voters.",
+        "{leader:name} 一侧被隔离：{voters} 个投票成员中只有 {reached} 个。";
+    cut_off_in_joint(leader) = "{leader:name} cannot reach a majority of both the old and the new voters.",
+        "{leader:name} 无法在新旧配置中都联系上过半成员。";
     cannot_commit(leader) = "{leader:name} accepts writes but cannot commit them.", "{leader:name} 仍接受写入，但不过半，无法提交。";
     deaf(leader) = "{leader:name} leads, but too few replies can reach it.", "{leader:name} 是 Leader，却收不到足够的响应。";
     still_heard = "Its heartbeats still arrive, so its followers don’t time out.", "它的心跳仍能送达，所以 Follower 不会超时。";
@@ -42,6 +78,8 @@ crate::texts! {
 
     // A write in trouble.
     sent(write: &str, server) = "A client sends {write} to {server:name}.", "客户端把 {write} 发给 {server:name}。";
+    resent(write: &str, server) = "The client tries again and sends {write} to {server:name}.",
+        "客户端重试，把 {write} 发给 {server:name}。";
     in_no_log(write: &str) = "No log has {write}, so its client keeps trying.", "哪份日志里都没有 {write}，客户端会继续重试。";
     stuck(write: &str, copies, leader) = "{write} is stuck in {copies} {copies|log|logs}: too few replies reach {leader:name}.",
         "{write} 卡在 {copies} 份日志里：{leader:name} 收不到过半确认。";
@@ -49,7 +87,9 @@ crate::texts! {
     copying_again(leader, write: &str) = "The client retries {write}, and {leader:name} copies it to the others.", "客户端重试 {write}，{leader:name} 把它复制给其他节点。";
     doubled(write: &str, server) = "{write} is unconfirmed, so its client retried, and {server:name} logged it again.",
         "{write} 迟迟没有确认，客户端重试，{server:name} 又记了一遍。";
-    applied_once(write: &str, server) = "A retry repeated {write} in {server:name}’s log, but it takes effect only once.", "重试让 {write} 在 {server:name} 的日志里重复出现，但它只生效一次。";
+    applied_once(write: &str, server) =
+        "A repeated request put {write} in {server:name}’s log again, but it takes effect only once.",
+        "重复的请求让 {write} 在 {server:name} 的日志里再次出现，但它只生效一次。";
     committed_on_retry(server, write: &str) = "{server:name} could not commit {write}, but the client’s retry succeeded.", "{server:name} 没能提交 {write}，客户端重试后才成功。";
 
     // The same, in a figure that hides the clients.

@@ -70,8 +70,10 @@ crate::texts! {
     stored_on_majority(servers, voters) = "Committed: stored on {servers} of {voters} voters.",
         "已提交：{voters} 个投票成员中，已有 {servers} 个落盘。";
     /// Adds a sentence about a duplicate entry to its verdict.
-    copy_of(verdict: Text, first) = "{verdict} It duplicates entry {first} because the client retried its request; only the first takes effect (§8).",
-        "{verdict}它与条目 {first} 重复，因为客户端重发了请求：只有第一个生效（§8）。";
+    copy_of(verdict: Text, first) =
+        "{verdict} It duplicates entry {first} because the same request arrived again; only the first takes effect \
+         (§8).",
+        "{verdict}它与条目 {first} 重复，因为同一个请求再次送达：只有第一个生效（§8）。";
     committed_on_too_few(servers, voters) = "Treated as committed, but stored on only {servers} of {voters} voters.",
         "被当作已提交，但 {voters} 个投票成员中只有 {servers} 个落盘。";
     committed_before = "Committed: a majority stored it, and every later leader has it.",
@@ -80,8 +82,12 @@ crate::texts! {
     committed_at_start =
         "Committed from the start: a majority has it, and no server without it can be elected. The servers find out when a leader commits an entry from its own term (§5.4.2).",
         "启动时就已提交：过半节点都有它，没有它的节点无法当选。等 Leader 提交了本任期的条目，各节点才会得知（§5.4.2）。";
-    stored_on_too_few(servers, needed) = "Not committed: stored on {servers} {servers|server|servers}; {needed} are needed.",
-        "尚未提交：已在 {servers} 个节点上落盘，需要 {needed} 个。";
+    stored_on_too_few(servers, needed) =
+        "Not committed: stored on {servers} {servers|voter|voters}; {needed} {needed|is|are} needed.",
+        "尚未提交：已在 {servers} 个投票成员上落盘，需要 {needed} 个。";
+    lacks_both_majorities =
+        "Not committed: it must be stored on a majority of the old voters and a majority of the new ones.",
+        "尚未提交：要在新旧配置中分别过半落盘才行。";
     of_earlier_term(term) =
         "Stored on a majority but not committed: it is from an earlier term, so it can only be committed along with an entry from term {term} (§5.4.2).",
         "虽已在过半节点上落盘，仍未提交：它属于更早的任期，要等任期 {term} 的条目提交，才随之提交（§5.4.2）。";
@@ -89,6 +95,11 @@ crate::texts! {
         "已在过半节点上落盘，但 Leader 还没有收到足够的确认。";
     no_leader = "Not committed, and there is no leader: a later leader may keep it or overwrite it.",
         "尚未提交，且没有 Leader：之后的 Leader 可能保留它，也可能覆盖它。";
+    leader_lacks(leader) = "Not committed, and the leader, {leader:name}, does not have it.",
+        "尚未提交，而且 Leader {leader:name} 的日志里没有它。";
+    superseded(index, term) =
+        "It can never be committed: it conflicts with entry {index} from term {term}, which is committed.",
+        "它不可能再提交了：任期 {term} 的条目 {index} 已经提交，与它冲突。";
 
     // What happened to an entry that a server does not have.
 

@@ -29,8 +29,9 @@ crate::texts! {
     acknowledges(from, to) = "{from:name} acknowledges {to:name}’s heartbeat", "{from:name} 向 {to:name} 确认心跳";
     acknowledges_entries(from, to, match_index) = "{from:name} acknowledges {to:name}’s entries up to index {match_index}",
         "{from:name} 向 {to:name} 确认：条目 {match_index} 及之前的都已落盘";
-    rejects_entries(from, to, previous_index) = "{from:name} rejects {to:name}’s entries: {from:name} has no matching entry {previous_index}",
-        "{from:name} 响应 {to:name}：自己的日志中没有匹配的条目 {previous_index}";
+    rejects_entries(from, to, previous_index) =
+        "{from:name} rejects {to:name}’s AppendEntries that starts after index {previous_index}",
+        "{from:name} 拒绝 {to:name} 接在索引 {previous_index} 之后的复制请求";
     requests_pre_vote(from, to, term, log: Text) =
         "{from:name} asks whether {to:name} would vote for it in term {term}; {from:name}’s log {log}",
         "{from:name} 向 {to:name} 请求预投票，准备在任期 {term} 竞选；{from:name} 的日志{log}";

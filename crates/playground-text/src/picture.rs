@@ -31,7 +31,7 @@ crate::texts! {
     voters(voters, needed) = "{voters} {voters|voter|voters} · a majority is {needed}", "{voters} 个投票成员 · 多数派为 {needed} 个";
     /// With the rule for majorities switched off.
     voters_and_quorum(voters, needed) = "{voters} {voters|voter|voters} · {needed} must agree", "{voters} 个投票成员 · 需 {needed} 个同意";
-    /// Two leaders may disagree about the members.
+    /// Servers may disagree about the members.
     according_to(server: crate::Text, voters: crate::Text) = "for {server}: {voters}", "在 {server} 看来：{voters}";
     joint_voters(old_needed, old, new_needed, new) = "needs {old_needed} of {old} old voters and {new_needed} of {new} new voters",
         "需旧配置 {old} 个中的 {old_needed} 个，以及新配置 {new} 个中的 {new_needed} 个";
@@ -42,6 +42,8 @@ crate::texts! {
     not_a_member_in_short = "outsider", "非成员";
     saving_vote = "saving its own vote", "自己的选票正在落盘";
     pre_votes(votes, needed) = "{votes} in favor, needs {needed}", "{votes} 个同意，需 {needed} 个";
+    of_its_voters(tally: crate::Text, voters) = "{tally} of its {voters}",
+        "{tally}（按 {voters} 个成员算）";
     copies_of(entry: &str, copies, needed) = "{entry}: knows of {copies} {copies|copy|copies}, needs {needed}",
         "{entry}：已确认 {copies} 份，需要 {needed} 份";
     known_copies_and_needed(copies, needed) = "knows of {copies} {copies|copy|copies}, needs {needed}", "已确认 {copies} 份，需要 {needed} 份";
@@ -73,6 +75,7 @@ crate::texts! {
     won_both = "won both majorities", "新旧配置均过半";
     refused = "refused a request", "拒绝了请求";
     installed_snapshot = "installed a snapshot", "已安装快照";
+    took_snapshot = "took a snapshot", "已生成快照";
     overwritten(count) = "{count} {count|entry|entries} overwritten", "{count} 个条目被覆盖";
     overwritten_entry(entry: &str) = "{entry} overwritten", "{entry}被覆盖";
     overwritten_in_short(count) = "{count} overwritten", "覆盖 {count} 条";

@@ -16,9 +16,14 @@ crate::texts! {
     /// Explains a new election.
     election_timed_out(waited_ms) = "No heartbeat for {waited_ms} ms: its election timeout expired.",
         "{waited_ms} ms 内没有收到心跳：选举超时，于是开始竞选。";
+    by_own_clock = "That time was measured by its own clock, which runs at the wrong speed.",
+        "这是按它自己的时钟算的，而它的时钟走得不准。";
     /// Explains a candidate that starts another election.
-    no_majority(waited_ms) = "It did not win a majority within {waited_ms} ms: the vote was split, or too few servers voted for it.",
-        "竞选 {waited_ms} ms 仍未获得过半选票（选票被瓜分，或同意的太少）：重新选举。";
+    no_majority(waited_ms) = "It did not win the last election within {waited_ms} ms.",
+        "上一轮竞选 {waited_ms} ms 仍未当选，于是重新选举。";
+    ballot(granted, denied, missing) = "Votes: {granted} granted, {denied} denied, {missing} unanswered.",
+        "当时 {granted} 票赞成，{denied} 票反对，{missing} 票没有回音。";
+    own_vote_unsaved = "Its own vote had not reached its disk.", "它投给自己的一票一直没能落盘。";
     /// Explains any timeout.
     made_to_time_out = "The timeout was triggered manually.", "超时由手动触发，不是定时器到期。";
     /// Explains a request that is sent again.
@@ -32,8 +37,12 @@ crate::texts! {
         "它在本任期没有投给别人的记录（先到先得），而且 {to:name} 的日志至少和它自己的一样新。";
 
     // These explain a denied vote.
-    candidate_in_lower_term(to, mine, theirs) = "{to:name} is a candidate in term {theirs}, but the current term is already {mine}.",
-        "{to:name} 在任期 {theirs} 竞选，而现在已是任期 {mine}。";
+    candidate_in_lower_term(to, mine, theirs) =
+        "{to:name} asked for a vote in term {theirs}, but the current term is already {mine}.",
+        "{to:name} 请求的是任期 {theirs} 的选票，而现在已是任期 {mine}。";
+    term_has_begun(to, mine, theirs) =
+        "{to:name} asked about starting term {theirs}, but this server has already reached term {mine}.",
+        "{to:name} 想开启任期 {theirs}，可它已经进入任期 {mine} 了。";
     voted_for_another(candidate) = "It has already voted for {candidate:name}: one vote per term, first come, first served.",
         "它已经投票给 {candidate:name}：每个任期只有一票，先到先得。";
     voted_for_itself = "It has already voted for itself: one vote per term, first come, first served.",
@@ -42,7 +51,10 @@ crate::texts! {
         "它自己的日志更新一些：它的日志{mine}，而 {to:name} 已落盘的日志{theirs}。";
 
     /// Explains a new leader.
-    majority_voted(votes, servers) = "{votes} of {servers} servers voted for it, which is a majority.", "{servers} 个节点中有 {votes} 个投票给它，已过半。";
+    majority_voted(votes, voters) = "{votes} of {voters} {voters|voter|voters} chose it, which is a majority.",
+        "{voters} 个投票成员中有 {votes} 个投票给它，已过半。";
+    both_majorities_voted = "A majority of the old voters and a majority of the new ones chose it.",
+        "新旧配置中都有过半成员投票给它。";
     vote_restarts_timer(why: Text) = "{why} Voting resets its election timer.", "{why}投票会重置它的选举定时器。";
     /// Explains a timer that is reset although the leader is gone.
     late_heartbeat(from) = "An earlier heartbeat from {from:name} was still in flight. Each heartbeat resets the timer.",
@@ -50,19 +62,30 @@ crate::texts! {
     entries_restart_timer(ms) = "The message reset its election timer to {ms} ms.", "这条消息也重置了它的选举定时器：{ms} ms。";
     /// Explains why a candidate gives up.
     another_won(leader, term) = "{leader:name} has won the election for term {term}.", "{leader:name} 已赢得任期 {term} 的选举。";
+    leader_heard(leader, term) = "It heard from {leader:name}, the leader of term {term}.",
+        "它收到了任期 {term} 的 Leader {leader:name} 发来的消息。";
     /// Explains a pre-vote request.
     checks_before_election(waited_ms) = "No heartbeat for {waited_ms} ms: it checks whether it could win before incrementing its term.",
         "{waited_ms} ms 内没有收到心跳：先确认自己能否当选，再增加任期。";
+    attempt_failed = "Its last attempt to become leader did not succeed in time, so it starts over.",
+        "上一轮直到超时也没能当选，于是从头再来。";
     /// Explains an election after a pre-vote.
-    majority_would_vote(votes, servers) = "{votes} of {servers} servers would vote for it. That is a majority, so it starts the election.",
-        "{servers} 个节点中有 {votes} 个同意，已过半：正式竞选。";
+    majority_would_vote(votes, voters) =
+        "{votes} of {voters} {voters|voter|voters} would choose it. That is a majority, so it starts the election.",
+        "{voters} 个投票成员中有 {votes} 个同意，已过半：正式竞选。";
+    both_majorities_would_vote =
+        "A majority of the old voters and a majority of the new ones would choose it, so it starts the election.",
+        "新旧配置中都有过半成员同意：正式竞选。";
     /// Explains a pre-vote.
-    no_leader_heard(to) = "It has not heard from a leader either, and {to:name}’s log is at least as up-to-date as its own.",
-        "它同样没有收到 Leader 的心跳，而且 {to:name} 的日志至少和它自己的一样新。";
+    no_leader_heard(to) =
+        "It knows of no working leader either, and {to:name}’s log is at least as up-to-date as its own.",
+        "它同样认为眼下没有 Leader，而且 {to:name} 的日志至少和它自己的一样新。";
     /// Explains a denied vote.
     has_leader = "There is a leader, so no election is needed.", "Leader 仍在工作，不需要选举。";
     /// Explains a denied vote.
     heard_leader(ms) = "It heard from a leader {ms} ms ago, so no election is needed.", "它在 {ms} ms 前收到过 Leader 的消息，不需要选举。";
+    may_owe_lease = "It has just started, so it waits until any lease that it may have supported has expired.",
+        "它刚刚启动，要等此前可能承认过的租约到期，才肯投票。";
     /// Explains the first stage of a two-stage election.
     heartbeat_timed_out(waited_ms) = "No heartbeat for {waited_ms} ms: its heartbeat timeout expired. While it waits, it can still vote for another server.",
         "{waited_ms} ms 内没有收到心跳：心跳超时，任期加一。随机等待期间，它的选票仍可投给其他节点。";
@@ -95,6 +118,9 @@ crate::texts! {
     /// Explains a leader's new entry that repeats an earlier one.
     client_repeated(first) = "The client retried its request, so this duplicates entry {first}; only the first takes effect.",
         "客户端重发了请求，所以它与条目 {first} 重复：只有第一个生效。";
+    request_repeated(first) =
+        "The same request arrived again, so this duplicates entry {first}; only the first takes effect.",
+        "同一个请求再次送达，所以它与条目 {first} 重复：只有第一个生效。";
     /// Explains a leader's first entry.
     new_leader = "A new leader starts its term with a no-op. Committing the no-op also commits all earlier entries.",
         "新 Leader 先追加一个本任期的空条目（no-op）：它提交时，之前任期的条目随之提交。";
@@ -126,8 +152,14 @@ crate::texts! {
     follower_differs(to) = "The logs do not match at that index, so the leader looks for the last entry it has in common with {to:name}.",
         "两者的日志在那里不一致：Leader 逐步回退，直到找到与 {to:name} 一致的条目。";
     /// Explains a commit.
-    stored_on_majority(index, servers: Vec<Text>, count, of) = "Entry {index}, from its current term, is stored on {servers}: {count} of {of} servers, which is a majority.",
-        "本任期的条目 {index} 已在{servers}上落盘：{of} 个节点中的 {count} 个，已过半。";
+    stored_on_majority(index, servers: Vec<Text>, count, of) =
+        "Entry {index}, from its current term, is stored on {servers}: {count} of {of} {of|voter|voters}, which is a \
+         majority.",
+        "本任期的条目 {index} 已在{servers}上落盘：{of} 个投票成员中的 {count} 个，已过半。";
+    stored_on_both_majorities(index, old: Vec<Text>, of_old, new: Vec<Text>, of_new) =
+        "Entry {index} is stored on a majority of the {of_old} old {of_old|voter|voters} ({old}) and a majority of \
+         the {of_new} new {of_new|voter|voters} ({new}).",
+        "条目 {index} 在新旧配置中都已过半落盘：旧配置的 {of_old} 个成员中有{old}，新配置的 {of_new} 个成员中有{new}。";
     /// Explains a commit that counts a copy that does not exist.
     counts_missing_copy(index, servers: Vec<Text>) = "It counts {servers}, but entry {index} is not on disk there.",
         "它把{servers}也算在内，可那里的磁盘上并没有条目 {index}。";
@@ -177,12 +209,19 @@ crate::texts! {
     /// Explains a restart.
     restarted(term, entries) = "It comes back as a follower with the state on its disk: term {term}, {entries} {entries|entry|entries}.",
         "它重新成为 Follower，从磁盘恢复：任期 {term}，{entries} 个条目。";
+    restarted_from_snapshot(term, index, entries) =
+        "It comes back as a follower with the state on its disk: term {term}, a snapshot up to entry {index} and \
+         {entries} later {entries|entry|entries}.",
+        "它重新成为 Follower，从磁盘恢复：任期 {term}，截至条目 {index} 的快照，以及之后的 {entries} 个条目。";
 
     // Membership changes, leadership transfers and snapshots.
 
     /// Explains a leader's new entry.
     members_change(index) = "A membership change is replicated like a write: the leader appends it to its own log as entry {index}.",
         "成员变更和写入一样要复制：Leader 先把它追加到自己的日志（条目 {index}）。";
+    leaves_joint(index) =
+        "The joint configuration is committed, so entry {index} completes the change with the new members alone.",
+        "联合配置已经提交，于是追加只含新成员的条目 {index}，完成这次变更。";
     /// Explains a joint configuration.
     joint_consensus(index) = "While the joint configuration in entry {index} is in force, every decision needs a majority of the old voters and a majority of the new ones.",
         "条目 {index} 的联合配置生效期间，每个决定都要旧配置和新配置分别过半同意。";
@@ -196,7 +235,8 @@ crate::texts! {
         "变更配置的条目已被删除，之前的配置重新生效。";
 
     // These explain a transfer of leadership.
-    successor_catches_up(to) = "First, {to:name} receives the entries it is missing. Meanwhile, the leader rejects writes.",
+    successor_catches_up(to) =
+        "First, {to:name} receives any entries it is missing. Meanwhile, the leader rejects writes.",
         "先让 {to:name} 补齐日志；在此期间 Leader 拒绝写入。";
     successor_has_all(to) = "{to:name} has the whole log, so it can win an election right away.", "{to:name} 的日志已经补齐，可以立即当选。";
     successor_silent(to) = "{to:name} did not take over within an election timeout, so the current leader stays in charge.", "{to:name} 没有在一个选举超时内接任：原来的 Leader 继续工作。";
@@ -236,6 +276,7 @@ crate::texts! {
     // These explain a rejected request.
     not_leader(leader) = "It is not the leader; as far as it knows, {leader:name} is.", "它不是 Leader；据它所知，{leader:name} 是。";
     not_leader_either = "It is not the leader and does not know who is.", "它不是 Leader，也不知道谁是。";
+    deposed_during_read = "It stepped down while the read was waiting.", "读请求还在等待，它就退位了。";
     transferring(to) = "It is transferring leadership to {to:name}: try that server shortly.", "它正在把领导权移交给 {to:name}：请稍后向 {to:name} 重试。";
     too_much_uncommitted(bytes) = "{bytes} bytes are already waiting to be committed: try again later.", "已有 {bytes} 字节在等待提交：请稍后再试。";
     leases_off = "Lease reads are switched off.", "没有开启租约读。";
@@ -261,15 +302,21 @@ crate::texts! {
     leader_named(from, leader) = "{from:name} named {leader:name} as the leader.", "{from:name} 说 Leader 是 {leader:name}。";
     /// Explains a client that waits.
     no_leader_named(from) = "{from:name} could not complete the request and did not name another leader.", "{from:name} 无法完成请求，也没有告知谁是 Leader。";
+    successor_named(from, to) = "{from:name} said that it is transferring leadership to {to:name}.",
+        "{from:name} 答复说，它正在把领导权移交给 {to:name}。";
     /// Explains why a former leader does not say that a write has failed.
-    may_still_commit = "It stepped down before the write was committed and cannot know whether another leader will commit it. The retry uses the same request number, so the write is applied only once.",
-        "这条写入还没提交，它就退位了，无从知道别的 Leader 会不会提交它。重试沿用原来的请求编号，所以写入只会执行一次。";
+    may_still_commit =
+        "It stepped down before it could commit the write and cannot know whether another leader will commit it.",
+        "它还没提交这条写入就退位了，无从知道别的 Leader 会不会提交它。";
     /// Explains why a leader sends its log again.
     follower_lost_entries(from, matched) = "{from:name} acknowledged entry {matched} but no longer has it, so it must have lost the data on its disk. The paper assumes that this never happens. Such a server should rejoin with a new ID, because it could vote twice in one term.",
         "{from:name} 确认过条目 {matched}，现在却没有了，说明它的磁盘数据已丢失。论文假定这种情况不会发生。这样的节点可能在同一任期投两次票，应当换一个新编号重新加入。";
     /// Explains a client that tries again.
-    no_answer_in_time = "No reply arrived in time. The retry uses the same request number, so the request is executed only once.",
-        "没有及时收到响应。请求的编号不变，因此不会重复执行。";
+    no_answer_in_time = "No reply arrived in time.", "没有及时收到响应。";
+    told_to_retry(from) = "{from:name} had told it to try again, and it paused before doing so.",
+        "{from:name} 让它重试，它等了一会儿才重发。";
+    executed_once = "The retry uses the same request number, so the write is executed only once.",
+        "重试沿用原来的请求编号，所以写入只会执行一次。";
     /// Explains an outdated value.
     server_behind(from) = "When the client asked, {from:name} had not yet applied entries that other servers had already applied.",
         "客户端发出请求时，{from:name} 还没有应用其他节点已应用的条目。";
@@ -284,6 +331,7 @@ crate::texts! {
     network_loses = "Networks lose messages, so Raft resends them.", "网络会丢失消息：Raft 会重新发送。";
     /// Explains a lost message.
     link_is_cut = "The link is cut, so nothing arrives.", "链路已断开，消息无法送达。";
+    link_was_cut = "The link was still cut when the message was sent.", "这条消息发出时，链路还没有恢复。";
     /// Explains a delayed message.
     network_delays = "Networks delay messages. This can slow Raft down but never makes it unsafe.", "网络会延迟消息：这可能拖慢 Raft，但不会破坏安全性。";
     /// Explains a duplicated message.
@@ -294,9 +342,6 @@ crate::texts! {
     client_will_retry = "Networks lose messages, so the client will retry.", "网络会丢失消息：客户端会重试。";
     /// Explains a lost request.
     server_down(server) = "{server:name} is down, so the client will try another server.", "{server:name} 已宕机：客户端会改试其他节点。";
-    /// Explains a lost answer.
-    retry_is_safe = "Networks lose messages. The client will retry, and its write will still be executed only once.",
-        "网络会丢失消息：客户端会重试，而同一写入只执行一次。";
     /// Explains a link that was cut.
     cut_one_way = "The link was cut in this direction; messages in flight are lost.", "这个方向的链路已断开，在途消息丢失。";
     /// Explains a partition.
@@ -342,16 +387,18 @@ crate::texts! {
     /// Explains a message with entries.
     new_entry = "The leader has a new entry and immediately sends it to its followers.", "Leader 有了新的条目，立即复制给 Follower。";
     /// Explains an acknowledgement.
-    log_matches(index) = "Its log matches the leader’s up to entry {index}, and those entries are on disk.",
-        "条目 {index} 及之前的条目都与 Leader 一致，并且已经落盘。";
+    log_matches(index) =
+        "Its log matches the leader’s up to entry {index}. It acknowledges the entries that are on its disk.",
+        "条目 {index} 及之前的条目都与 Leader 一致；其中已落盘的，它才确认。";
     /// Explains what a leader sends after an acknowledgement.
     follower_acknowledged(from, index) = "{from:name} has acknowledged entry {index}, so the leader sends the next entries or the new commit index.",
         "{from:name} 已确认条目 {index}：Leader 接着发送后面的条目，或新的提交索引。";
     /// Explains a message that brings a new commit index.
     entry_committed(index) = "Entry {index} is committed, so the leader tells its followers.", "条目 {index} 已提交，Leader 通知各 Follower。";
     /// Explains entries that are sent again.
-    resends_from(to, index) = "{to:name}’s log differs at that index, so the leader backs up and sends its log starting at entry {index}.",
-        "{to:name} 的日志在那里不一致：Leader 回退，从条目 {index} 起重新发送。";
+    resends_from(to, index) =
+        "{to:name} rejected an earlier message, so the leader backs up and sends its log starting at entry {index}.",
+        "{to:name} 拒绝了之前的消息：Leader 回退，从条目 {index} 起重新发送。";
     /// Explains a request for a vote.
     is_candidate(term) = "It is a candidate in term {term} and needs votes from a majority.", "它在任期 {term} 竞选，需要过半选票。";
     /// Explains a request for a pre-vote.
@@ -359,6 +406,10 @@ crate::texts! {
         "在任期 {term} 竞选之前，它先确认自己能否当选，以免干扰正常工作的 Leader。";
     /// Explains a counted vote.
     votes_so_far(votes, needed) = "It now has {votes} {votes|vote|votes} and needs {needed} in total.", "已得 {votes} 票，需要 {needed} 票。";
+    pre_votes_so_far(votes, needed) = "It now has {votes} {votes|pre-vote|pre-votes} and needs {needed} in total.",
+        "预投票已有 {votes} 个同意，需要 {needed} 个。";
+    needs_both_majorities = "It needs a majority of the old voters and a majority of the new ones.",
+        "它需要新旧配置分别过半同意。";
     /// Explains a snapshot chunk.
     next_piece = "A snapshot is sent in chunks: once one is acknowledged, the next one follows.", "快照分块发送：一块得到确认后，再发下一块。";
     /// Explains what a leader sends to its successor.

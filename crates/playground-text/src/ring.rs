@@ -44,6 +44,8 @@ crate::texts! {
     // A candidate's votes.
     vote_granted(voter) = "{voter:name}: vote granted", "{voter:name}：已投票";
     vote_denied(voter) = "{voter:name}: vote denied", "{voter:name}：拒绝投票";
+    pre_vote_granted(voter) = "{voter:name}: would vote for it", "{voter:name}：预投票同意";
+    pre_vote_denied(voter) = "{voter:name}: would not vote for it", "{voter:name}：预投票拒绝";
     vote_pending(voter) = "{voter:name}: no reply yet", "{voter:name}：等待响应";
     vote_missing(voter) = "{voter:name}: no reply, nothing in flight", "{voter:name}：无响应，没有在途消息";
 

@@ -15,8 +15,10 @@ crate::texts! {
         "由于关闭了每个节点只计一票的规则，它数的是响应，重复送达的算作两票。";
     majority = "Because the rule that requires a majority is off, it only needs half of the voters, rounded down.",
         "由于关闭了必须过半的规则，只要一半（向下取整）节点同意就够了。";
-    log_up_to_date = "Because the rule against voting for outdated logs is off, it agrees even though its own log is more up-to-date than the candidate’s.",
-        "由于关闭了日志够新才能得票的规则，尽管对方的日志比它的旧，它还是同意了。";
+    log_up_to_date =
+        "Because the rule against voting for outdated logs is off, it agrees even though comparing the logs would \
+         rule the candidate out.",
+        "由于关闭了日志够新才能得票的规则，尽管对方的日志不够新，它还是同意了。";
     compare_term_first = "Because the rule that last terms are compared first is off, it only compares log lengths; comparing the last terms would give the opposite result.",
         "由于关闭了先比末尾任期的规则，它只比日志长度；若先比任期，结论正好相反。";
     commit_own_term_only = "Because the rule against committing old entries by counting replicas is off, it commits an entry from an earlier term, which another leader can still overwrite.",

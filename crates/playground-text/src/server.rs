@@ -66,6 +66,7 @@ crate::texts! {
     volatile = "Volatile, on all servers", "所有节点：易失状态";
     state_machine = "State machine", "状态机";
     votes = "This candidate’s votes", "本次竞选的选票";
+    pre_votes = "Pre-votes for this server", "本次预投票的结果";
     on_leaders = "On leaders", "仅 Leader：对每个 Follower";
     role_state = "Role state", "当前角色的状态";
     timers = "Timers (due, duration) and clock", "定时器：到期时刻（时长）；时钟";
@@ -91,7 +92,10 @@ crate::texts! {
     leader = "known leader", "已知的 Leader";
     last_heard = "last message from a leader", "上次收到 Leader 的消息";
     votes_granted = "votes granted", "已得选票";
+    pre_votes_granted = "pre-votes granted", "预投票同意数";
     votes_of_needed(votes, needed) = "{votes}, {needed} needed", "{votes} 票，需要 {needed} 票";
+    old_and_new(old: Text, new: Text) = "old voters: {old}; new voters: {new}",
+        "旧配置：{old}；新配置：{new}";
     own_vote = "own vote", "自己的一票";
     voted_for_itself = "for itself", "投给自己";
     voted_before = "already given to another candidate", "竞选前已投给其他节点";
@@ -146,11 +150,12 @@ crate::texts! {
 
     role_diagram(stage: Text) = "Role state diagram: {stage}", "角色状态图：{stage}";
     no_change = "Its role has not changed yet.", "还没有角色转变。";
-    started = "It just started, and every server starts as a follower.", "节点启动时都是 Follower。";
+    in_earlier_term(term, why: Text) = "Its role last changed in term {term}. {why}",
+        "它的角色上一次转变是在任期 {term}。{why}";
+    started = "It started, and every server starts as a follower.", "节点启动时都是 Follower。";
     crashed = "It crashed.", "它宕机了。";
     majority_would_vote = "A majority would vote for it, so it becomes a candidate.", "过半节点预投票同意：正式竞选。";
     won(votes, needed) = "It won {votes} {votes|vote|votes} and needed {needed}.", "获得 {votes} 票，需要 {needed} 票。";
-    leader_elected(leader, term) = "{leader:name} is the leader of term {term}, so this server follows it.", "{leader:name} 已是任期 {term} 的 Leader：跟随它。";
     voted_for_another(candidate) = "It voted for {candidate:name}, so it is no longer waiting to become a candidate.",
         "它投票给了 {candidate:name}，不再等待竞选。";
     long_ago = "The reason is no longer recorded.", "原因已没有记录。";

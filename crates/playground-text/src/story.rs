@@ -27,6 +27,10 @@ crate::texts! {
     lost_election(server, leader) = "{server:name} gave up its candidacy and now follows {leader:name}", "{server:name} 放弃竞选，跟随 {leader:name}";
     started_pre_vote(server, term) = "{server:name} asked whether it could win an election in term {term}",
         "{server:name} 发起预投票：能否在任期 {term} 当选";
+    requested_pre_votes_again(server, voters: Vec<Text>) = "{server:name} requested pre-votes from {voters} again",
+        "{server:name} 再次向{voters}请求预投票";
+    ended_pre_vote(server, leader) = "{server:name} stopped asking for pre-votes and now follows {leader:name}",
+        "{server:name} 停止预投票，跟随 {leader:name}";
     /// The first stage of a two-stage election.
     waits_to_campaign(server, term, delay_ms) = "{server:name} moved to term {term} and will wait {delay_ms} ms before becoming a candidate",
         "{server:name} 进入任期 {term}，随机等待 {delay_ms} ms 后再竞选";

@@ -101,6 +101,13 @@ fn templates() -> impl Iterator<Item = (&'static str, &'static Template)> {
     topics.flat_map(|(topic, templates)| templates.iter().map(|template| (*topic, template)))
 }
 
+/// The topic and the template of the text with this number.
+#[cfg(not(target_family = "wasm"))]
+pub(crate) fn declaration(number: u16) -> (&'static str, &'static Template) {
+    static DECLARATIONS: OnceLock<Vec<(&str, &Template)>> = OnceLock::new();
+    DECLARATIONS.get_or_init(|| templates().collect())[usize::from(number)]
+}
+
 /// The topic and the name of each text, by number.
 #[cfg(not(target_family = "wasm"))]
 pub fn names() -> impl Iterator<Item = (&'static str, &'static str)> {

@@ -28,7 +28,7 @@ crate::texts! {
 
     to(server) = "to {server:name}", "发给 {server:name}";
     tries(tries) = "sent {tries} times", "共发送 {tries} 次";
-    rejected(server) = "{server:name} is not the leader and rejected it", "{server:name} 不是 Leader，拒绝了请求";
+    rejected(server) = "{server:name} rejected it", "{server:name} 拒绝了请求";
     outcome_unknown(server) = "{server:name} stepped down before committing it", "{server:name} 还没提交这条写入就退位了";
     redirected(server, leader) = "{server:name} rejected it and named {leader:name} as the leader",
         "{server:name} 拒绝了请求，并说出 Leader 是 {leader:name}";

@@ -37,8 +37,8 @@ fn servers_are_listed() {
     let servers = |ids: &[u64]| ids.iter().copied().map(story::server).collect::<Vec<_>>();
     check(
         &reasons::stored_on_majority(5, servers(&[1, 2, 4]), 3, 5),
-        "Entry 5, from its current term, is stored on S1, S2 and S4: 3 of 5 servers, which is a majority.",
-        "本任期的条目 5 已在 S1、S2 和 S4 上落盘：5 个节点中的 3 个，已过半。",
+        "Entry 5, from its current term, is stored on S1, S2 and S4: 3 of 5 voters, which is a majority.",
+        "本任期的条目 5 已在 S1、S2 和 S4 上落盘：5 个投票成员中的 3 个，已过半。",
     );
     check(
         &story::requested_votes_again(3, servers(&[4])),
@@ -131,8 +131,8 @@ fn an_entry_is_described_for_screen_readers() {
     );
     check(
         &logs::stored_on_too_few(1, 3),
-        "Not committed: stored on 1 server; 3 are needed.",
-        "尚未提交：已在 1 个节点上落盘，需要 3 个。",
+        "Not committed: stored on 1 voter; 3 are needed.",
+        "尚未提交：已在 1 个投票成员上落盘，需要 3 个。",
     );
 }
 

@@ -168,7 +168,7 @@ fn an_overwritten_entry_names_the_leader_that_replaced_it() {
         (details.is_there, details.verdict.clone())
     };
     session.update(Action::Select(entry(3)));
-    assert_eq!(verdict(&mut session), (true, logs::stored_on_too_few(1, 3)));
+    assert_eq!(verdict(&mut session), (true, logs::superseded(2, 2)));
     wait(&mut session, SECOND_US);
     session.update(Action::Isolate { server: old });
     wait(&mut session, SECOND_US);

@@ -12,6 +12,7 @@ mod logs;
 mod manual;
 mod motion;
 mod picture;
+mod play;
 mod practice;
 mod ring;
 #[path = "../../raft-core/tests/script/mod.rs"]

@@ -1088,11 +1088,10 @@ fn the_story_covers_every_notable_event() {
         "granted_vote",
         "went_back",
         "because voted_for_another",
-        "because retry_is_safe",
         "because candidate_in_lower_term",
-        "because no_answer_in_time",
         "because client_wrote",
         "because client_repeated",
+        "because request_repeated",
         "because never_committed",
         "because log_kept",
         "because log_lost",
@@ -1116,7 +1115,6 @@ fn the_story_covers_every_notable_event() {
         "because network_loses",
         "because new_leader",
         "because no_reply",
-        "because no_majority",
         "because not_leader",
         "because not_leader_either",
         "because of_earlier_term",
@@ -1134,7 +1132,6 @@ fn the_story_covers_every_notable_event() {
         "because vote_restarts_timer",
         "because late_heartbeat",
         "restarted_timer",
-        "because may_still_commit",
         "outcome_unknown",
     ];
     let missing: Vec<&str> = expected.into_iter().filter(|name| !told.contains(*name)).collect();

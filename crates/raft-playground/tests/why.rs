@@ -533,7 +533,7 @@ fn violation_causes_include_the_disabled_rule() {
             let words: Vec<&str> = why.split(' ').collect();
             let of = words
                 .windows(4)
-                .find(|words| words[1] == "of" && words[3].starts_with("servers"));
+                .find(|words| words[1] == "of" && words[3].starts_with("voters"));
             let [count, servers] = [0, 2].map(|index| of.unwrap()[index].parse::<u64>().unwrap());
             assert!(2 * count > servers, "{why}");
         }

@@ -140,8 +140,8 @@ pub struct Call {
     pub tries: u64,
     /// The server that the client asked most recently.
     pub asked: NodeId,
-    /// Whether a former leader has reported that the outcome is unknown.
-    pub(crate) is_in_doubt: bool,
+    /// The server that told the client to retry after its latest attempt, if one has.
+    pub(crate) turned_away_by: Option<NodeId>,
     /// For a local read: the highest index that any server had applied when the call started, and the key's value at
     /// that index.
     pub(crate) latest: Option<(Index, Option<Arc<str>>)>,
@@ -222,7 +222,7 @@ impl Client {
             operation: next.operation,
             tries: 0,
             asked: next.to.or(self.known_leader).unwrap_or(fallback),
-            is_in_doubt: false,
+            turned_away_by: None,
             latest: None,
         });
         Some(StartedCall { cause: next.cause })
@@ -240,6 +240,7 @@ impl Client {
         let client = self.id;
         self.call.as_mut().map(|call| {
             call.tries += 1;
+            call.turned_away_by = None;
             Request {
                 client,
                 serial: call.serial,
@@ -267,7 +268,7 @@ impl Client {
                 if has_asked_another {
                     return ReplyAction::Ignore;
                 }
-                call.is_in_doubt |= matches!(why, RetryReason::OutcomeUnknown { .. });
+                call.turned_away_by = Some(reply.from);
                 let named = why.leader().filter(|leader| *leader != reply.from);
                 self.known_leader = match why {
                     RetryReason::Refused(Refusal::NotLeader { .. }) | RetryReason::OutcomeUnknown { .. } => named,

@@ -27,8 +27,9 @@ pub struct Config {
     pub workload: Option<Workload>,
     /// A server takes a snapshot after applying this many entries. If `None`, it takes snapshots only on command.
     pub snapshot_every: Option<u64>,
-    /// Whether a leader that steps down tells its waiting writers to retry immediately. This is off in links from
-    /// before engine 8 and in puzzles, whose stored histories let those clients wait for their timeout.
+    /// Whether a leader that steps down tells its waiting writers to retry immediately, and a client that is told to
+    /// retry pauses for at most an election timeout. This is off in links from before engine 8 and in puzzles, whose
+    /// stored histories let those clients wait longer.
     pub former_leaders_answer: bool,
     /// Which entries a server keeps when it takes a snapshot on command. Whoever asks for a snapshot usually wants to
     /// see it sent, so the default is fewer than for automatic snapshots. In puzzles and in links from before engine 9,

@@ -96,8 +96,13 @@ pub enum EventKind {
         from: NodeId,
         why: RetryReason,
     },
-    /// A client timed out and is retrying with another server.
-    ClientTimedOut { client: ClientId, serial: Serial },
+    /// A client has waited long enough, for a reply or after a refusal, and is retrying with another server.
+    ClientTimedOut {
+        client: ClientId,
+        serial: Serial,
+        /// The server that told the client to retry; `None` if the attempt got no reply.
+        turned_away_by: Option<NodeId>,
+    },
     /// The server was paused.
     Paused,
     /// The server resumed.

@@ -73,7 +73,7 @@ pub use properties::Properties;
 pub use property::{Property, PropertyKind};
 pub use recording::Recording;
 pub use replayer::Replayer;
-pub use server::{Crash, Server};
+pub use server::{Crash, Server, Victory};
 pub use timeline::{Branch, Cursor, Milestone, MilestoneKind, Timeline};
 pub use violation::{Fact, Violation};
 pub use world::World;

@@ -33,6 +33,8 @@ pub struct InFlight {
     pub arrives_at: Instant,
     /// Whether the network drops the message halfway.
     pub lost: bool,
+    /// Whether the link was cut when the message was sent.
+    pub was_link_cut: bool,
     pub(crate) sent_by: EventId,
 }
 

@@ -3,7 +3,9 @@
 use std::sync::Arc;
 
 use raft_core::session::{ClientId, Serial};
-use raft_core::{Configuration, Index, Instant, Log, Message, Node, NodeId, Payload, ReadId, Seq, Settings, Term};
+use raft_core::{
+    Configuration, Index, Instant, Log, Message, Node, NodeId, Payload, ReadId, Rules, Seq, Settings, Term,
+};
 
 use crate::event_queue::Scheduled;
 use crate::{Clock, Disk, DiskConfig, EventId, kv};
@@ -20,6 +22,7 @@ pub struct Server {
     crash: Option<Crash>,
     /// The commit index and the state machine that the crash destroyed.
     lost_state: Option<Arc<(Index, kv::Store)>>,
+    victory: Option<Victory>,
     /// How many times the server has been started. An event that was scheduled for an earlier incarnation is ignored.
     pub(crate) incarnation: u64,
 }
@@ -29,6 +32,7 @@ pub struct Server {
 pub(crate) struct Running {
     pub(crate) node: Node<kv::Command>,
     pub(crate) state: kv::Store,
+    pub(crate) has_known_leader: bool,
     /// Messages that cannot be sent until a write is durable, with their reasons, oldest first. A stalled disk can hold
     /// back thousands, so they are shared with the checkpoints.
     pub(crate) held: Vec<(Seq, Option<EventId>, Arc<Message<kv::Command>>)>,
@@ -80,6 +84,17 @@ pub struct Crash {
     pub lost_vote: Option<NodeId>,
 }
 
+/// An election that a server won, with the members and the rules of that moment.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Victory {
+    /// The number of votes. In joint consensus, it covers only the side with the narrower majority.
+    pub votes: u64,
+    /// The configuration in which the votes were counted.
+    pub configuration: Configuration,
+    /// The rules by which the votes were counted.
+    pub rules: Rules,
+}
+
 impl Server {
     pub(crate) fn new(id: NodeId, configuration: Configuration, disk: DiskConfig) -> Server {
         Server {
@@ -90,6 +105,7 @@ impl Server {
             running: None,
             crash: None,
             lost_state: None,
+            victory: None,
             incarnation: 0,
         }
     }
@@ -103,6 +119,7 @@ impl Server {
         self.running = Some(Running {
             node: Node::new(self.id, settings, self.disk.stable().clone(), seed),
             state: kv::Store::restore(&self.disk.stable().snapshot.data),
+            has_known_leader: false,
             held: Vec::new(),
             timer: None,
             forced_deadline: None,
@@ -138,6 +155,27 @@ impl Server {
         if let Some(crash) = &mut self.crash {
             (crash.kept, crash.on_disk) = (Index(0), Index(0));
         }
+    }
+
+    pub(crate) fn record_victory(&mut self, votes: u64, rules: Rules) {
+        self.victory = Some(Victory {
+            votes,
+            configuration: self.configuration(),
+            rules,
+        });
+    }
+
+    /// Whether the server has followed a leader, or been one, since it started. With lease reads, a server that has
+    /// just started behaves as if it had heard from a leader.
+    #[must_use]
+    pub fn has_known_leader(&self) -> bool {
+        self.running.as_ref().is_some_and(|running| running.has_known_leader)
+    }
+
+    /// The last election that the server won.
+    #[must_use]
+    pub fn victory(&self) -> Option<&Victory> {
+        self.victory.as_ref()
     }
 
     /// The server's ID.

@@ -258,3 +258,22 @@ fn crash_undoes_a_truncation_that_is_not_durable() {
     assert!(crash.kept <= crash.had, "{crash:?}");
     assert_eq!(crash.on_disk.0, crash.kept.0 + 5, "{crash:?}");
 }
+
+#[test]
+fn a_refused_client_pauses_for_an_election_timeout_except_in_old_histories() {
+    for (former_leaders_answer, pause_us) in [(true, 300_000), (false, 5 * SECOND + 1)] {
+        let config = Config {
+            client_timeout_us: 20 * SECOND,
+            former_leaders_answer,
+            ..Config::default()
+        };
+        let mut world = World::new(config, 1);
+        let mut events = Vec::new();
+        world.command(&write_to(NodeId(2), 1, "1"), &mut events);
+        world.advance_to(Instant(6 * SECOND), &mut events);
+        let first = |is: fn(&EventKind) -> bool| events.iter().find(|event| is(&event.kind)).unwrap().at;
+        let refused = first(|kind| matches!(kind, EventKind::TurnedAway { .. }));
+        let retried = first(|kind| matches!(kind, EventKind::ClientTimedOut { .. }));
+        assert_eq!(retried.since_us(refused), pause_us);
+    }
+}

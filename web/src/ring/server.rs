@@ -118,7 +118,7 @@ fn votes(picture: &Picture, server: &ServerView, ui: &Ui) -> Html {
         });
         html! {
             <g class="vote-mark" onclick={on_click}>
-                <title>{ mark.words().text(ui.locale) }</title>
+                <title>{ mark.words(server.role).text(ui.locale) }</title>
                 { shapes::hit_area(place) }
             </g>
         }

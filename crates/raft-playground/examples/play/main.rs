@@ -12,7 +12,7 @@ use std::process::ExitCode;
 
 use clap::{Arg, ArgAction, Command, value_parser};
 use encoding_rs::Encoding;
-use playground_text::{Lang, Text, problems};
+use playground_text::{Lang, Locale, Text, problems};
 use raft_scenario::{Attempts, DecodedFile, Scenario, SizeLimit};
 
 /// The usual address of `cargo xtask serve`.
@@ -63,7 +63,11 @@ fn play(options: &Options) -> Result<ExitCode, String> {
     let bytes = read(path).map_err(|error| format!("cannot read {file}: {error}"))?;
     let saved = decode(&bytes).map_err(|error| format!("{file}: {}", error.text(Lang::En)))?;
     let mut scenario = Scenario::parse(&saved.text).map_err(|error| format!("{file}: {error}"))?;
-    raft_playground::view::presentation(&scenario).map_err(|error| format!("{file}: {error}"))?;
+    let presentation = raft_playground::view::presentation(&scenario).map_err(|error| format!("{file}: {error}"))?;
+    let locale = Locale {
+        lang: Lang::En,
+        names: presentation.names,
+    };
     if saved.is_guess {
         let note = format!("{file}: {}", problems::guessed_encoding(&saved.encoding).text(Lang::En));
         let _ = writeln!(std::io::stderr(), "{}", plain(&note));
@@ -90,13 +94,13 @@ fn play(options: &Options) -> Result<ExitCode, String> {
     let findings = options.search.and_then(|attempts| scenario.search(attempts));
     let mut out = String::new();
     if options.events {
-        report::events(&play, &mut out);
+        report::events(&play, locale, &mut out);
     }
     if options.code {
         out += &(report::code(&play)? + "\n");
     } else {
-        report::end(&scenario, &play, &mut out);
-        report::failures(file, &play, &mut out);
+        report::end(&scenario, &play, locale, &mut out);
+        report::failures(file, &play, locale, &mut out);
         if let Some(puzzle) = &scenario.puzzle {
             report::omissions(puzzle, &mut out);
         }

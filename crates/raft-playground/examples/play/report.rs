@@ -2,7 +2,7 @@
 
 use std::fmt::Write as _;
 
-use playground_text::{Lang, shortened};
+use playground_text::{Lang, Locale, shortened};
 use raft_playground::model::property;
 use raft_playground::session::link_problem;
 use raft_playground::view::{role, transcribe};
@@ -10,15 +10,15 @@ use raft_scenario::{Findings, Play, Puzzle, Scenario};
 use raft_sim::{Code, EventKind, Index, Instant, Server};
 
 /// Adds each event with its time and, on a second line, its reason.
-pub(crate) fn events(play: &Play, out: &mut String) {
+pub(crate) fn events(play: &Play, locale: Locale, out: &mut String) {
     transcribe(&play.recording, play.end, |event, what, why| {
         // Timers and writes are left out, because the decisions that follow say more.
         if matches!(event.kind, EventKind::WriteIssued { .. } | EventKind::TimerFired) {
             return;
         }
-        let _ = writeln!(out, "{:>13}  {}", time(event.at), what.shortened().sentence(Lang::En));
+        let _ = writeln!(out, "{:>13}  {}", time(event.at), what.shortened().sentence(locale));
         if let Some(why) = why {
-            let _ = writeln!(out, "{:>13}    {}", "", why.shortened().sentence(Lang::En));
+            let _ = writeln!(out, "{:>13}    {}", "", why.shortened().sentence(locale));
         }
     });
 }
@@ -28,10 +28,12 @@ fn time(Instant(us): Instant) -> String {
 }
 
 /// Adds the state of the cluster at the end.
-pub(crate) fn end(scenario: &Scenario, play: &Play, out: &mut String) {
+pub(crate) fn end(scenario: &Scenario, play: &Play, locale: Locale, out: &mut String) {
     if scenario.has_chosen_terms {
         let disks = scenario.config.initial_disks.iter();
-        let terms: Vec<String> = disks.map(|disk| format!("S{}: {}", disk.server, disk.term)).collect();
+        let terms: Vec<String> = disks
+            .map(|disk| format!("{}: {}", locale.names.of(disk.server.0), disk.term))
+            .collect();
         let terms = terms.join(", ");
         let _ = writeln!(
             out,
@@ -41,23 +43,27 @@ pub(crate) fn end(scenario: &Scenario, play: &Play, out: &mut String) {
     let ms = play.end.at.0 / 1_000;
     let _ = writeln!(out, "{}: after {ms} ms", shortened(&scenario.title.en));
     for server in play.world.servers() {
-        let _ = writeln!(out, "{}", condition(server));
+        let _ = writeln!(out, "{}", condition(server, locale));
     }
     let properties = play.world.properties().into_iter();
     for violation in properties.flat_map(raft_sim::Properties::violations) {
         let (id, at) = (violation.property.id(), time(violation.at));
-        let facts = property::contradiction(violation.facts).shortened().sentence(Lang::En);
+        let facts = property::contradiction(violation.facts).shortened().sentence(locale);
         let _ = writeln!(out, "{id} was violated after {at}: {facts}");
     }
 }
 
-fn condition(server: &Server) -> String {
+fn condition(server: &Server, locale: Locale) -> String {
+    let name = locale.names.of(server.id().0);
     let Some(node) = server.node() else {
-        return format!("S{}: down", server.id());
+        return format!("{name}: down");
     };
-    let role = role(server).word().text(Lang::En);
-    let mut parts = vec![format!("S{}: {role} in term {}", node.id(), node.current_term())];
-    parts.extend(node.voted_for().map(|id| format!("voted for S{id}")));
+    let role = role(server).word().text(locale);
+    let mut parts = vec![format!("{name}: {role} in term {}", node.current_term())];
+    parts.extend(
+        node.voted_for()
+            .map(|id| format!("voted for {}", locale.names.of(id.0))),
+    );
     let terms: Vec<String> = node
         .log()
         .iter_from(Index(1))
@@ -71,14 +77,15 @@ fn condition(server: &Server) -> String {
     parts.join(", ")
 }
 
-pub(crate) fn failures(file: &str, play: &Play, out: &mut String) {
+pub(crate) fn failures(file: &str, play: &Play, locale: Locale, out: &mut String) {
     *out += match play.failures.len() {
         0 => "\nNo failures.\n",
         1 => "\n1 failure:\n",
         _ => "\nFailures:\n",
     };
     for failure in &play.failures {
-        let _ = writeln!(out, "{file}: {failure}\n    ({})", failure.situation.text(Lang::En));
+        let what = failure.describe().text(locale);
+        let _ = writeln!(out, "{file}: {what}\n    ({})", failure.situation.text(locale));
     }
 }
 

@@ -25,10 +25,10 @@ impl EventDetails {
         let is_decision = matches!(event.kind, EventKind::Sent { .. } | EventKind::Because(_));
         let (why, section) = match story_line {
             Some(story) => (story.why.clone(), story.section),
-            None => match reason::why(timeline, id, server).filter(|_| is_decision) {
-                Some((why, section)) => (Some(why), Some(section)),
-                None => (event.missing_rule.map(rule_is_off), None),
-            },
+            None if is_decision && let Some((why, section)) = reason::why(timeline, narrator, id, server) => {
+                (Some(why), Some(section))
+            }
+            None => (event.missing_rule.map(rule_is_off), None),
         };
         let (causes, root) = causes(timeline, narrator, event, before);
         Some(EventDetails {

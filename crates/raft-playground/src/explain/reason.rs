@@ -1,4 +1,4 @@
-//! Why a server sent a message. Usually this is the reason for its decision.
+//! Why a server sent a message, or made a decision that has no line in the story.
 
 use playground_text::{Text, reasons};
 use raft_core::aliases::{NextIndexDecreased, TimeoutNowReceived};
@@ -6,19 +6,37 @@ use raft_core::{NodeId, Reason};
 use raft_sim::{EventId, EventKind, Timeline};
 
 use super::decision::Decision;
+use super::story::Narrator;
 use crate::model::Section::{self, Dissertation, Paper};
 
 /// A sentence about the decision that led to an event, and the section that explains it.
-pub(crate) fn why(timeline: &Timeline, event: u64, server: u64) -> Option<(Text, Section)> {
+pub(crate) fn why(timeline: &Timeline, narrator: &Narrator, event: u64, server: u64) -> Option<(Text, Section)> {
     let decision = timeline.event(timeline.event(EventId(event))?.reason?)?;
     let EventKind::Because(reason) = decision.kind else {
         return None;
     };
+    let of_decision = || match narrator.line(decision.id.0) {
+        // The story knows the circumstances of the decision.
+        Some(line) => line.story.why.clone().zip(line.story.section),
+        None => {
+            let Decision { why, section, .. } = Decision::of(NodeId(server), &reason).without(decision.missing_rule);
+            Some((why?, section))
+        }
+    };
     if decision.missing_rule.is_some() {
-        let Decision { why, section, .. } = Decision::of(NodeId(server), &reason).without(decision.missing_rule);
-        return Some((why?, section));
+        return of_decision();
     }
+    let is_joint = || {
+        let known = timeline.configuration_after(&decision, NodeId(server));
+        known.is_some_and(|(configuration, _)| configuration.is_joint())
+    };
     Some(match reason {
+        // The numbers in these reasons cover only one of the two sides.
+        Reason::VoteCounted { .. } | Reason::PreVoteCounted { .. } if is_joint() => {
+            (reasons::needs_both_majorities(), Paper("6"))
+        }
+        // An acknowledgment does not always lead to another message.
+        Reason::FollowerMatched { .. } if decision.id.0 == event => return None,
         Reason::HeartbeatDue => (reasons::heartbeat_due(), Paper("5.2")),
         Reason::Elected { .. } => (reasons::just_elected(), Paper("5.2")),
         Reason::Appended { .. } => (reasons::new_entry(), Paper("5.3")),
@@ -35,9 +53,6 @@ pub(crate) fn why(timeline: &Timeline, event: u64, server: u64) -> Option<(Text,
         Reason::SnapshotInstalled { last, .. } => (reasons::log_matches(last.index.0), Paper("7")),
         Reason::TransferBegan { to } | Reason::TransferTold { to } => (reasons::hands_over(to.0), Dissertation("3.10")),
         Reason::ReadAsks { .. } => (reasons::read_waits(), Paper("8")),
-        reason => {
-            let Decision { why, section, .. } = Decision::of(NodeId(server), &reason);
-            (why?, section)
-        }
+        _ => of_decision()?,
     })
 }

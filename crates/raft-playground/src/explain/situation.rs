@@ -2,7 +2,7 @@
 
 use playground_text::{Text, headline as words, story};
 
-use crate::model::situation::{Fate, Leader, Shortage, Situation, Standing, Write};
+use crate::model::situation::{Campaign, Duty, Errand, Fate, Leader, Shortage, Situation, Standing, Write};
 use crate::model::{Layers, Scene};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -59,12 +59,27 @@ pub fn headline(scene: &Scene, layers: Layers) -> Headline {
     }
 }
 
+/// Describes the servers that are closest to winning.
 fn election(situation: &Situation) -> Text {
-    match situation.candidates[..] {
+    let those = |wanted: &[Campaign]| -> Vec<u64> {
+        let found = situation
+            .candidates
+            .iter()
+            .filter(|(_, campaign)| wanted.contains(campaign));
+        found.map(|&(server, _)| server).collect()
+    };
+    let pre_candidates = those(&[Campaign::AsksForPreVotes]);
+    let refused = those(&[Campaign::Refused]);
+    let is = |server, campaign| situation.candidates.contains(&(server, campaign));
+    match those(&[Campaign::AsksForVotes, Campaign::TakesOver, Campaign::SavesOwnVote]).as_slice() {
+        [] if !pre_candidates.is_empty() => words::pre_candidates(names(&pre_candidates)),
+        [] if !refused.is_empty() => words::refused(names(&refused)),
         [] if situation.has_begun => words::no_heartbeats(),
         [] => words::nobody_leads(),
-        [candidate] => words::one_candidate(candidate),
-        _ => words::candidates(names(&situation.candidates)),
+        &[server] if is(server, Campaign::TakesOver) => words::successor(server),
+        &[server] if is(server, Campaign::SavesOwnVote) => words::saving_vote(server),
+        &[server] => words::one_candidate(server),
+        servers => words::candidates(names(servers)),
     }
 }
 
@@ -74,6 +89,9 @@ fn trouble(situation: &Situation, leader: &Leader) -> (Text, Option<Text>) {
     let (main, consequence) = match leader.standing {
         Standing::Paused => (words::paused(server), None),
         Standing::Deaf => (words::deaf(server), Some(words::still_heard())),
+        Standing::CutOff if leader.duty == Some(Duty::JointConsensus) => {
+            (words::cut_off_in_joint(server), Some(words::cannot_commit(server)))
+        }
         Standing::CutOff => (
             words::cut_off(server, leader.reached, leader.voters),
             Some(words::cannot_commit(server)),
@@ -91,45 +109,106 @@ fn trouble(situation: &Situation, leader: &Leader) -> (Text, Option<Text>) {
 }
 
 fn replication(situation: &Situation, leader: &Leader, layers: Layers) -> Headline {
-    let fate = |write| fate(write, layers);
-    let detour = |write| detour(write, layers);
+    let write = situation.main_write();
+    let absence = absence(situation, leader);
+    let errand = situation.errand.as_ref().map(|news| errand(news, leader));
+    let detour = write.and_then(|write| detour(write, layers));
+    let (main, detail) = if let Some(write) = write
+        && !write.is_committed()
+    {
+        (progress(write, leader, layers), absence.or_else(|| duty(leader)))
+    } else if let Some(duty) = duty(leader) {
+        (duty, absence)
+    } else if leader.is_new {
+        (words::has_won(leader.server), absence)
+    } else if let Some(absence) = absence {
+        (
+            absence,
+            errand.or(detour).or_else(|| write.map(|write| fate(write, layers))),
+        )
+    } else if let Some(errand) = errand {
+        (errand, kept_entries(situation))
+    } else if let Some(outcome) = write.and_then(|write| recent_commit(write, leader)) {
+        (outcome, detour)
+    } else if leader.reaches_all {
+        (words::keeps_leading(leader.server), None)
+    } else {
+        (words::leads_voters(leader.server, leader.voters), None)
+    };
+    Headline { main, detail }
+}
+
+/// A request reaches the leader too quickly for a sentence of its own, so one sentence also covers what follows.
+fn progress(write: &Write, leader: &Leader, layers: Layers) -> Text {
+    let is_first_try = write.fate == Fate::Sent { to: leader.server } && !write.is_retry;
+    if is_first_try && leader.voters > 1 && layers.has(Layers::CLIENTS) {
+        words::copying(leader.server, &write.label)
+    } else {
+        fate(write, layers)
+    }
+}
+
+/// Says that a leader does without some of its voters.
+fn absence(situation: &Situation, leader: &Leader) -> Option<Text> {
     let Leader {
         server,
         reached,
         voters,
         ..
     } = *leader;
-    let absence = (reached < voters).then(|| match down(situation) {
-        Some(down) => words::majority_without(down, server, reached, voters),
-        None => words::majority_left(server, reached, voters),
-    });
-    let (main, detail) = match (situation.main_write(), absence) {
-        (Some(write), absence) if !write.is_committed() => (fate(write), absence),
-        (_, absence) if leader.is_new => (words::has_won(server), absence),
-        (write, Some(absence)) => (absence, write.map(|write| detour(write).unwrap_or_else(|| fate(write)))),
-        (
-            Some(
-                write @ Write {
-                    fate: Fate::Committed {
-                        is_everywhere: true, ..
-                    },
-                    ..
-                },
-            ),
-            None,
-        ) => (words::in_every_log(&write.label, server), detour(write)),
-        (
-            Some(
-                write @ Write {
-                    fate: Fate::Committed { entry: Some(_), .. },
-                    ..
-                },
-            ),
-            None,
-        ) => (fate(write), detour(write)),
-        _ => (words::keeps_leading(server), None),
-    };
-    Headline { main, detail }
+    // In joint consensus, the numbers cover only one of the two majorities.
+    if reached == voters || leader.duty == Some(Duty::JointConsensus) {
+        return None;
+    }
+    Some(match down(situation) {
+        Some(down) if down.len() as u64 == voters - reached => words::majority_without(down, server, reached, voters),
+        _ => words::majority_left(server, reached, voters),
+    })
+}
+
+fn duty(leader: &Leader) -> Option<Text> {
+    Some(match leader.duty? {
+        Duty::JointConsensus => words::joint(leader.server),
+        Duty::MemberChange => words::changing_members(leader.server),
+        Duty::Transfer { to } => words::transferring(leader.server, to),
+        Duty::Snapshot { to } => words::sending_snapshot(leader.server, to),
+    })
+}
+
+fn errand(errand: &Errand, leader: &Leader) -> Text {
+    match errand {
+        Errand::Read { key, is_answered: true } => words::has_read(key),
+        Errand::Read { key, .. } => words::reading(key),
+        Errand::Snapshot { server, index, .. } => words::has_snapshot(*server, *index),
+        Errand::MemberChange => words::leads_voters(leader.server, leader.voters),
+    }
+}
+
+/// Explains why a log looks the same after a snapshot.
+fn kept_entries(situation: &Situation) -> Option<Text> {
+    match situation.errand {
+        Some(Errand::Snapshot {
+            server,
+            keeps_entries: true,
+            ..
+        }) => Some(words::keeps_entries(server)),
+        _ => None,
+    }
+}
+
+/// A committed write is news only while the logs show it.
+fn recent_commit(write: &Write, leader: &Leader) -> Option<Text> {
+    match write.fate {
+        Fate::Committed {
+            is_everywhere: true, ..
+        } if leader.voters > 1 => Some(words::in_every_log(&write.label, leader.server)),
+        Fate::Committed {
+            entry: Some(_),
+            is_compacted: false,
+            ..
+        } => Some(words::on_a_majority(&write.label)),
+        _ => None,
+    }
 }
 
 fn fate(write: &Write, layers: Layers) -> Text {
@@ -137,20 +216,16 @@ fn fate(write: &Write, layers: Layers) -> Text {
     let hides_clients = !layers.has(Layers::CLIENTS);
     match (write.fate, write.doubled_on) {
         (Fate::Committed { .. }, _) => words::on_a_majority(label),
-        (Fate::Copying { leader, .. }, _) if hides_clients => words::copies(leader, label),
-        (_, Some(server)) if hides_clients => words::logged_again(label, server),
+        (Fate::Saving { leader }, _) => words::saving(leader, label),
+        (Fate::Copying { leader }, _) if hides_clients => words::copies(leader, label),
+        (Fate::Copying { leader }, _) if write.is_retry => words::copying_again(leader, label),
+        (Fate::Copying { leader }, _) => words::copying(leader, label),
         (Fate::Sent { to }, _) if hides_clients => words::on_its_way(label, to),
-        (Fate::InNoLog, _) if hides_clients => words::not_logged(label),
-        (
-            Fate::Copying {
-                leader,
-                is_retry: false,
-            },
-            _,
-        ) => words::copying(leader, label),
-        (Fate::Copying { leader, is_retry: true }, _) => words::copying_again(leader, label),
-        (_, Some(server)) => words::doubled(label, server),
+        (Fate::Sent { to }, _) if write.is_retry => words::resent(label, to),
         (Fate::Sent { to }, _) => words::sent(label, to),
+        (_, Some(server)) if hides_clients || !write.is_retry => words::logged_again(label, server),
+        (_, Some(server)) => words::doubled(label, server),
+        (Fate::InNoLog, _) if hides_clients => words::not_logged(label),
         (Fate::InNoLog, _) => words::in_no_log(label),
         (Fate::Stuck { leader, copies }, _) => words::stuck(label, copies, leader),
         (Fate::Unconfirmed { copies }, _) => words::unconfirmed(label, copies),

@@ -7,20 +7,20 @@ mod builder;
 mod clients;
 mod commands;
 mod decisions;
+mod majorities;
 mod network;
 mod step;
 #[cfg(test)]
 mod tests;
-#[cfg(test)]
-mod truth_tests;
 
 use std::ops::RangeInclusive;
 
 use playground_text::Text;
 use raft_core::aliases::TimeoutNowReceived;
-use raft_core::{Instant, NodeId, Reason};
+use raft_core::{Configuration, Instant, NodeId, Reason};
 use raft_sim::{ClientId, Event, EventKind, MessageId, Operation, Serial, Timeline};
 
+use self::majorities::Ballot;
 use self::network::notable_message;
 use self::step::StepContext;
 pub(crate) use self::step::is_made_to_time_out;
@@ -50,9 +50,12 @@ pub(crate) struct Narrator {
 /// State from before a step. The step's lines may mention it even though the step has removed it.
 #[derive(Debug, Default)]
 struct StateBefore {
-    /// Messages in flight whose loss would get a line, with their descriptions.
-    notable_messages: Vec<(MessageId, Text)>,
+    /// Messages in flight whose loss would get a line, with their descriptions and whether their link was cut.
+    notable_messages: Vec<(MessageId, Text, bool)>,
     roles: Vec<(NodeId, Role)>,
+    /// The running servers that were in joint consensus.
+    joint_configurations: Vec<(NodeId, Configuration)>,
+    ballots: Vec<Ballot>,
     /// The requests that were awaiting an answer.
     calls: Vec<(ClientId, Serial, Operation)>,
 }
@@ -61,13 +64,20 @@ impl StateBefore {
     /// Runs after every step, so it reuses its memory and copies only new requests.
     fn update(&mut self, timeline: &Timeline) {
         let world = timeline.world();
-        let notable = |in_flight: &raft_sim::InFlight| Some((in_flight.id, notable_message(in_flight)?));
+        let notable =
+            |in_flight: &raft_sim::InFlight| Some((in_flight.id, notable_message(in_flight)?, in_flight.was_link_cut));
         self.notable_messages.clear();
         self.notable_messages.extend(world.in_flight().filter_map(notable));
         let servers = world.servers().iter();
         self.roles.clear();
         self.roles
             .extend(servers.map(|server| (server.id(), flight::role(server))));
+        let joint = world.running_nodes().filter(|node| node.configuration().is_joint());
+        self.joint_configurations.clear();
+        self.joint_configurations
+            .extend(joint.map(|node| (node.id(), node.configuration().clone())));
+        self.ballots.clear();
+        self.ballots.extend(world.running_nodes().filter_map(Ballot::of));
         let known = self.calls.iter().map(|(client, serial, _)| (*client, *serial));
         if !known.eq(world.calls().map(|(client, serial, _)| (client, serial))) {
             self.calls.clear();

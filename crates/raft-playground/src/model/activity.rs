@@ -18,6 +18,8 @@ pub struct Activity {
     pub commits: Vec<Copies>,
     /// Whose votes count, according to the leader or else the most up-to-date server.
     pub electorate: Electorate,
+    /// The server whose view `electorate` is, if others count differently.
+    pub electorate_of: Option<u64>,
     /// Whether the members differ from those at the start.
     pub has_new_members: bool,
     pub clients: Vec<ClientView>,
@@ -123,6 +125,8 @@ pub struct Copies {
     /// `None` if the entry is compacted.
     pub entry: Option<EntryView>,
     pub tally: Tally,
+    /// How many votes elected the leader, but not whose. `None` in a trace.
+    pub winning_votes: Option<Tally>,
     pub outlook: Outlook,
     /// Whether the leader cannot reach a majority.
     pub is_stranded: bool,
@@ -154,6 +158,8 @@ pub enum EffectKind {
     /// The server refused a request from a client or an administrator.
     Refused,
     InstalledSnapshot,
+    /// The server took a snapshot on command.
+    TookSnapshot,
     /// The leader committed the entries up to this index.
     Committed {
         index: u64,

@@ -36,7 +36,7 @@ pub struct ServerView {
     /// Set only for a crashed server.
     pub log_after_crash: Option<LogAfterCrash>,
     pub paused: bool,
-    /// The membership according to the leader or, if there is no leader, according to the server itself.
+    /// The membership according to the leader or, if there is no leader, to the most up-to-date server.
     pub membership: Membership,
     /// Whether all links to and from the server are cut.
     pub is_isolated: bool,
@@ -129,8 +129,11 @@ pub enum TimerKind {
 }
 
 impl VoteMark {
-    pub fn words(&self) -> Text {
+    /// Describes the vote for a server in this role.
+    pub fn words(&self, role: Role) -> Text {
         match self.state {
+            VoteState::Granted if role == Role::PreCandidate => ring::pre_vote_granted(self.from),
+            VoteState::Denied if role == Role::PreCandidate => ring::pre_vote_denied(self.from),
             VoteState::Granted => ring::vote_granted(self.from),
             VoteState::Denied => ring::vote_denied(self.from),
             VoteState::Pending => ring::vote_pending(self.from),

@@ -14,7 +14,7 @@ pub struct Situation {
     pub shortage: Option<Shortage>,
     /// The running servers that consider themselves leaders, highest term first.
     pub leaders: Vec<Leader>,
-    pub candidates: Vec<u64>,
+    pub candidates: Vec<(u64, Campaign)>,
     pub down: Vec<u64>,
     /// Whether any running server is past term 0.
     pub has_begun: bool,
@@ -22,6 +22,45 @@ pub struct Situation {
     pub is_raft: bool,
     /// The writes that are under way and each client's last finished one, oldest first. The workload's don't count.
     pub writes: Vec<Write>,
+    /// The reader's latest request, unless that was a write.
+    pub errand: Option<Errand>,
+}
+
+/// How a server's attempt to become leader is going.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Campaign {
+    AsksForPreVotes,
+    AsksForVotes,
+    /// It asks for votes because the leader told it to.
+    TakesOver,
+    /// It has the other votes that it needs, but its own is not on disk.
+    SavesOwnVote,
+    /// So many voters have refused that the rest are no majority.
+    Refused,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Errand {
+    Read {
+        key: Rc<str>,
+        is_answered: bool,
+    },
+    Snapshot {
+        server: u64,
+        index: u64,
+        /// Whether the log still has entries that the snapshot covers.
+        keeps_entries: bool,
+    },
+    MemberChange,
+}
+
+/// What a leader is busy with besides writes.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Duty {
+    JointConsensus,
+    MemberChange,
+    Transfer { to: u64 },
+    Snapshot { to: u64 },
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -40,6 +79,9 @@ pub struct Leader {
     /// The voters that it can exchange messages with, itself included, and all voters.
     pub reached: u64,
     pub voters: u64,
+    /// Whether there are other servers, and all of them are members that it can exchange messages with.
+    pub reaches_all: bool,
+    pub duty: Option<Duty>,
     /// Whether its election is the latest news: nothing has been done to the cluster or written to it since.
     pub is_new: bool,
     /// Whether its log has an uncommitted write that is not the workload's.
@@ -66,18 +108,22 @@ pub struct Write {
     /// The server whose answer the client is waiting for.
     pub asked: Option<u64>,
     pub fate: Fate,
-    /// A server whose log has the write more than once, because the client retried.
+    /// Whether the client is still waiting and has sent the write more than once.
+    pub is_retry: bool,
+    /// The server that appended the write as leader although its log already had it.
     pub doubled_on: Option<u64>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Fate {
-    /// It is on its way to this server, which cannot commit it at the moment.
+    /// It is on its way to this server.
     Sent { to: u64 },
     /// It was lost, refused or overwritten.
     InNoLog,
-    /// It is on its way to a sound leader, or in that leader's log.
-    Copying { leader: u64, is_retry: bool },
+    /// It is in a sound leader's log.
+    Copying { leader: u64 },
+    /// It is in the log of a leader that is the only member.
+    Saving { leader: u64 },
     /// It is in the log of a leader without a majority.
     Stuck { leader: u64, copies: u64 },
     /// It is in some logs, but no leader is working on it.
@@ -86,6 +132,8 @@ pub enum Fate {
         /// The index and the term of its entry, while that is near the end of the log.
         entry: Option<(u64, u64)>,
         is_everywhere: bool,
+        /// Whether some server has replaced the entry by a snapshot.
+        is_compacted: bool,
         /// The server that was asked first, if another one had to commit a retry.
         failed_at: Option<u64>,
     },

@@ -1,6 +1,6 @@
 //! What a candidate or a leader is counting at the moment, as a tally and in words.
 
-use playground_text::{picture as words, ring};
+use playground_text::{Text, picture as words, ring};
 
 use super::note::Note;
 use super::{Clock, Picture};
@@ -28,11 +28,25 @@ impl Counter {
 }
 
 impl Picture {
+    /// The words beside a server's tally, from the longest wording to the shortest.
+    pub fn tally_wordings(&self, scene: &Scene, server: &ServerView, clock: Clock) -> Vec<Text> {
+        self.counter(scene, server, clock)
+            .map_or_else(Vec::new, |counter| counter.note.wordings)
+    }
+
     /// A candidate's votes. For a leader: the votes that have just elected it, the copies that have just committed an entry,
     /// or else the copies of its oldest uncommitted entry.
     pub(super) fn counter(&self, scene: &Scene, server: &ServerView, clock: Clock) -> Option<Counter> {
         if let Some(tally) = server.vote_tally() {
-            return Some(Counter::of_votes(server, tally));
+            let mut counter = Counter::of_votes(server, tally);
+            if server.electorate != scene.activity.electorate
+                && let [group] = &counter.tally.groups[..]
+                && !is_saving_vote(server)
+            {
+                let wordings = &mut counter.note.wordings;
+                wordings.insert(0, words::of_its_voters(wordings[0].clone(), group.marks.len() as u64));
+            }
+            return Some(counter);
         }
         let (activity, is_own) = (&scene.activity, |copies: &&Copies| copies.leader == server.id);
         let copies = activity.copies.iter().find(is_own).filter(|_| !server.hides_tally)?;
@@ -41,10 +55,11 @@ impl Picture {
             !copies.is_stranded && effects.any(|(effect, _)| effect.server == server.id && effect.kind == kind)
         };
         if !self.layers.has(Layers::COPIES) {
+            let votes = copies.winning_votes.clone()?;
             if !has_just(EffectKind::Elected) {
-                return Some(votes_cast(scene, server, &copies.tally));
+                return Some(votes_cast(scene, server, votes));
             }
-            return Some(Counter::of_votes(server, winning_votes(&copies.tally)));
+            return Some(Counter::of_votes(server, votes));
         }
         if let Some(commit) = activity
             .commits
@@ -60,9 +75,11 @@ impl Picture {
         }
         let mut marks = copies.tally.groups.iter().flat_map(|group| &group.marks);
         let has_replies = marks.any(|mark| mark.from != server.id && mark.state == VoteState::Granted);
-        // A traced server may have taken office without a majority.
-        if has_just(EffectKind::Elected) && !has_replies && !self.is_trace {
-            return Some(Counter::of_votes(server, winning_votes(&copies.tally)));
+        if has_just(EffectKind::Elected)
+            && !has_replies
+            && let Some(votes) = &copies.winning_votes
+        {
+            return Some(Counter::of_votes(server, votes.clone()));
         }
         let is_settled = copies.outlook == Outlook::Committed && !copies.is_stranded;
         let mut note = self.copies_note(scene, server, copies);
@@ -129,25 +146,12 @@ impl Picture {
     }
 }
 
-/// A candidate stops counting as soon as it has the votes that it needs, so those are the votes that it won with. In joint
-/// consensus, one of the two groups may have given it more.
-fn winning_votes(voters: &Tally) -> Tally {
-    let mut tally = voters.clone();
-    for group in &mut tally.groups {
-        let (needed, others) = group.marks.split_at_mut(group.needed as usize);
-        needed.iter_mut().for_each(|mark| mark.state = VoteState::Granted);
-        others.iter_mut().for_each(|mark| mark.state = VoteState::Missing);
-    }
-    tally
-}
-
 /// A while after the election, the tally includes the votes that came too late to matter, because the voters' titles show them.
-fn votes_cast(scene: &Scene, leader: &ServerView, voters: &Tally) -> Counter {
+fn votes_cast(scene: &Scene, leader: &ServerView, mut tally: Tally) -> Counter {
     let has_voted = |voter: u64| {
         let voter = &scene.servers[voter as usize - 1];
         voter.term == leader.term && voter.voted_for == Some(leader.id)
     };
-    let mut tally = winning_votes(voters);
     for group in &mut tally.groups {
         let cast = group.marks.iter().filter(|mark| has_voted(mark.from)).count();
         group.marks[..cast]
@@ -162,10 +166,14 @@ fn votes_cast(scene: &Scene, leader: &ServerView, voters: &Tally) -> Counter {
     }
 }
 
-fn votes_note(server: &ServerView, tally: &Tally) -> Note {
-    // A candidate's own vote counts only once it is on disk, so the candidate waits for that first.
+/// A candidate's own vote counts only once it is on disk, so the candidate waits for that first.
+fn is_saving_vote(server: &ServerView) -> bool {
     let mut votes = server.votes.iter();
-    if votes.any(|mark| mark.from == server.id && mark.state == VoteState::Pending) {
+    votes.any(|mark| mark.from == server.id && mark.state == VoteState::Pending)
+}
+
+fn votes_note(server: &ServerView, tally: &Tally) -> Note {
+    if is_saving_vote(server) {
         return Note::new(INK, [words::saving_vote(), ring::writing_own_vote()]);
     }
     let (count, needed) = tally

@@ -33,7 +33,9 @@ impl Picture {
                         let is_latest = next.is_none_or(|entry| entry.state != EntryState::Committed);
                         role == Role::Leader && !server.violates_property && is_latest && layers.has(Layers::COMMITS)
                     }
-                    EffectKind::Refused | EffectKind::InstalledSnapshot => role != Role::Crashed,
+                    EffectKind::Refused | EffectKind::InstalledSnapshot | EffectKind::TookSnapshot => {
+                        role != Role::Crashed
+                    }
                     EffectKind::Overwritten { .. } => true,
                     EffectKind::Received { .. } => is_moving,
                     // The cross would seem to belong to the next message on the link.

@@ -1,6 +1,6 @@
 //! The lines below the ring: the voters or the warning that no majority is left, and then the key.
 
-use playground_text::{picture as words, zones};
+use playground_text::{Text, picture as words, zones};
 
 use super::counters::Counter;
 use super::glyph::Glyph;
@@ -81,7 +81,8 @@ impl Picture {
         Some(Glyph::plain_text(text, font, BAD))
     }
 
-    fn voters(&self, scene: &Scene, width_max: f64) -> Option<Glyph> {
+    /// The line about the voters, if the picture has one.
+    pub fn voters_line(&self, scene: &Scene) -> Option<Text> {
         let groups = scene.activity.electorate.groups.iter();
         let sizes: Vec<(u64, u64)> = groups.map(|(voters, needed)| (voters.len() as u64, *needed)).collect();
         let text = match sizes[..] {
@@ -93,10 +94,14 @@ impl Picture {
             [(old, old_needed), (new, new_needed)] => words::joint_voters(old_needed, old, new_needed, new),
             _ => return None,
         };
-        let text = match scene.leaders[..] {
-            [newest, _, ..] => words::according_to(scene.servers[newest as usize - 1].name.clone(), text),
-            _ => text,
-        };
+        Some(match scene.activity.electorate_of {
+            Some(server) => words::according_to(scene.servers[server as usize - 1].name.clone(), text),
+            None => text,
+        })
+    }
+
+    fn voters(&self, scene: &Scene, width_max: f64) -> Option<Glyph> {
+        let text = self.voters_line(scene)?;
         let font = self.ring.metrics().title;
         Some(Glyph::plain_text(
             font.shortened(&self.words(&text), width_max),

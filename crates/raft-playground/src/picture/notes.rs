@@ -111,6 +111,7 @@ impl Picture {
             EffectKind::Elected if counter.is_none() || self.is_trace => Note::new(INK, [words::elected()]),
             EffectKind::Refused => Note::new(BAD, [words::refused()]),
             EffectKind::InstalledSnapshot => Note::new(INK, [words::installed_snapshot()]),
+            EffectKind::TookSnapshot => Note::new(INK, [words::took_snapshot()]),
             EffectKind::Elected
             | EffectKind::Committed { .. }
             | EffectKind::Received { .. }

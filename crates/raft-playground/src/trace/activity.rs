@@ -26,6 +26,7 @@ pub(super) fn activity(run: &PreparedRun, state: &State) -> Activity {
         tails: tails(run, state, leader),
         copies: leaders.iter().filter_map(|&id| copies(run, state, id)).collect(),
         electorate: witness.map(|server| electorate(run, state, server)).unwrap_or_default(),
+        electorate_of: (leaders.len() > 1).then(|| leaders[0]),
         effects: effects(run, state),
         ..Activity::default()
     }
@@ -120,6 +121,7 @@ fn copies(run: &PreparedRun, state: &State, id: u64) -> Option<Copies> {
         .is_some_and(|(entry, current)| entry < current);
     (!tally.groups.is_empty()).then(|| Copies {
         leader: id,
+        winning_votes: None,
         is_stranded: !reach(run, state, id).is_met(),
         index,
         entry: Some(entry_view(run, entry, EntryState::Unknown)),

@@ -12,7 +12,7 @@ use super::in_flight::in_flight;
 use super::lanes::{lanes, thinned};
 use super::links::{self, links};
 use super::logs::LogRowBuilder;
-use super::majorities::{commits, copies, current_members, electorate};
+use super::majorities::{commits, copies, current_members, disputed_witness, electorate};
 use super::marks::marks;
 use super::properties::{properties, seen};
 use super::queries::workload_clients;
@@ -83,6 +83,7 @@ impl SceneBuilder {
             automatic_clients: workload_clients(world) as usize,
             commits: commits(world, leaders, &effects),
             electorate: electorate(&members, world.settings().rules),
+            electorate_of: disputed_witness(world),
             has_new_members: members != world.config().initial_members(),
             clients: clients_with_answers(timeline, &self.answers),
             effects,

@@ -57,6 +57,10 @@ fn effect(timeline: &Timeline, event: &Event, known: &[Effect]) -> Option<Effect
     let kind = match event.kind {
         EventKind::Refused { .. } | EventKind::ReadRefused { .. } => EffectKind::Refused,
         EventKind::Because(Reason::SnapshotInstalled { .. }) => EffectKind::InstalledSnapshot,
+        EventKind::Because(Reason::Compacted { .. }) => match timeline.event(event.cause?)?.kind {
+            EventKind::Commanded(_) => EffectKind::TookSnapshot,
+            _ => return None,
+        },
         // On a cut link, the barrier already says that nothing gets through.
         EventKind::Lost { from, .. } if !timeline.world().network().is_cut(from, server) => {
             EffectKind::Lost { from: from.0 }

@@ -1,9 +1,9 @@
 //! Majorities: whose votes count, how many copies a leader knows of, and whether any majority is left.
 
-use raft_core::{Configuration, Index, Node, NodeId, Payload, Rule, Rules, Term};
-use raft_sim::{Config, Server, World, kv};
+use raft_core::{Configuration, Index, Node, NodeId, Payload, Role, Rule, Rules, Term};
+use raft_sim::{Config, Server, Victory, World, kv};
 
-use super::queries::{known_members, leader_node, running_nodes};
+use super::queries::{known_members, running_nodes};
 use super::tails::entry_view;
 use crate::model::situation::{Leader, Standing};
 use crate::model::zones::Quorum;
@@ -31,24 +31,41 @@ pub(super) fn electorate(configuration: &Configuration, rules: Rules) -> Elector
     }
 }
 
-/// The configuration of the leader or, without one, of the server with the most up-to-date log.
-pub(super) fn current_members(world: &World) -> Configuration {
-    let newest = || {
-        let last = |server: &&Server| (server.log().last_position().term, server.log().last_index());
+/// The server whose configuration the page shows: the leader or, without one, the server with the most up-to-date log.
+fn witness(world: &World) -> Option<&Server> {
+    match world.leader() {
+        Some(leader) => world.server(leader),
         // Among equals, take the first: a server that has just been added may not know the members.
-        world.servers().iter().rev().max_by_key(last).map(Server::configuration)
+        None => world
+            .servers()
+            .iter()
+            .rev()
+            .max_by_key(|server| server.log().last_position()),
+    }
+}
+
+pub(super) fn current_members(world: &World) -> Configuration {
+    witness(world).map(Server::configuration).unwrap_or_default()
+}
+
+/// The server that [`current_members`] come from, if one of its voters, a candidate or a leader has other voters.
+pub(super) fn disputed_witness(world: &World) -> Option<u64> {
+    let witness = witness(world)?;
+    let shown = witness.configuration();
+    let disagrees = |node: &Node<_>| {
+        let own = node.configuration();
+        let matters = shown.is_voter(node.id()) || !matches!(node.role(), Role::Follower(_));
+        matters && *own != shown && electorate(own, world.rules()) != electorate(&shown, world.rules())
     };
-    leader_node(world)
-        .map(|leader| leader.configuration().clone())
-        .or_else(newest)
-        .unwrap_or_default()
+    running_nodes(world).any(disagrees).then_some(witness.id().0)
 }
 
 pub(super) fn copies(world: &World, leaders: &[Leader]) -> Vec<Copies> {
     let of_leader = |leader: &Leader| {
         let node = world.node_of(NodeId(leader.server))?;
         let index = Index(node.commit_index().0 + 1).min(node.log().last_index());
-        copies_of(world, leader, index, node.configuration())
+        // Without the rule about no-ops, a leader's log can be empty.
+        copies_of(world, leader, index, node.configuration()).filter(|copies| copies.index > 0)
     };
     leaders.iter().filter_map(of_leader).collect()
 }
@@ -112,9 +129,23 @@ fn copies_of(world: &World, leader: &Leader, index: Index, configuration: &Confi
         } else {
             tally
         },
+        winning_votes: world.server(node.id())?.victory().map(winning_votes),
         outlook,
         is_stranded,
     })
+}
+
+/// In joint consensus, all that is known is that each group gave the votes that were needed.
+fn winning_votes(victory: &Victory) -> Tally {
+    let mut tally = electorate(&victory.configuration, victory.rules).count(|_| false);
+    let is_joint = tally.groups.len() > 1;
+    for group in &mut tally.groups {
+        let votes = if is_joint { group.needed } else { victory.votes };
+        for mark in group.marks.iter_mut().take(votes as usize) {
+            mark.state = VoteState::Granted;
+        }
+    }
+    tally
 }
 
 /// See [`Situation::quorum`](crate::model::situation::Situation::quorum).

@@ -6,12 +6,12 @@ use playground_text::story;
 use raft_core::{Node, NodeId, Role as CoreRole};
 use raft_sim::{World, kv};
 
-use super::majorities::electorate;
+use super::majorities::{current_members, electorate};
 use super::shared::shared_or_new;
 use super::votes::votes;
 use crate::explain::flight::role;
 use crate::model::{DiskState, Electorate, LogAfterCrash, Membership, Role, ServerView, Timer, TimerKind};
-use crate::view::queries::{is_isolated, leader_node, running_nodes};
+use crate::view::queries::{is_isolated, running_nodes};
 
 pub(super) fn servers(world: &World, last: &[ServerView]) -> Vec<ServerView> {
     let last = last.iter().map(Some).chain(std::iter::repeat(None));
@@ -99,10 +99,7 @@ fn running(
 /// A view with only the fields that do not depend on the node filled in.
 fn common_fields(world: &World, server: &raft_sim::Server) -> ServerView {
     let id = server.id();
-    let leader = leader_node(world);
-    let own = server.configuration();
-    let configuration = leader.map_or(&own, |leader| leader.configuration());
-
+    let configuration = current_members(world);
     ServerView {
         id: id.0,
         name: story::server(id.0),

@@ -1,35 +1,30 @@
 //! Derives the [`Situation`] from the world.
 
+mod writes;
+
 use std::cmp::Reverse;
-use std::collections::BTreeMap;
 
-use raft_core::{Index, Node, NodeId, Payload, Role, Rules, Term};
-use raft_sim::{
-    Client, Command, Milestone, MilestoneKind, Moment, Operation, Packet, Serial, Server, Timeline, World, kv,
-};
+use raft_core::{Node, NodeId, Payload, ProgressState, Role, Rules, Term};
+use raft_sim::{Command, Milestone, MilestoneKind, Moment, Operation, Timeline, World, kv};
 
-use super::majorities::{can_answer, current_members, delivers, electorate, quorum, reach};
-use super::queries::{down_servers, running_nodes, workload_clients};
+use self::writes::writes;
+use super::majorities::{can_answer, current_members, delivers, electorate, quorum};
+use super::queries::{down_servers, other_servers, running_nodes, workload_clients};
 use crate::model::label;
-use crate::model::situation::{Fate, Leader, Shortage, Situation, Standing, Write};
+use crate::model::situation::{Campaign, Duty, Errand, Leader, Shortage, Situation, Standing};
 use crate::model::zones::Quorum;
-
-/// A write is looked for in the uncommitted end of each log, and in this many entries before it.
-const COMMITTED_ENTRIES_SEARCHED: u64 = 32;
 
 impl Situation {
     pub(crate) fn of(timeline: &Timeline) -> Situation {
         let world = timeline.world();
         let mut leaders: Vec<Leader> = running_nodes(world).filter_map(|node| leader(timeline, node)).collect();
         leaders.sort_by_key(|leader| Reverse(leader.term));
-        let campaigns = |node: &&Node<_>| {
-            matches!(node.role(), Role::Candidate(_) | Role::PreCandidate(_)) && is_running(world, node.id())
-        };
+        let active = running_nodes(world).filter(|node| is_running(world, node.id()));
         let quorum = quorum(world, &leaders);
         Situation {
             quorum,
             shortage: quorum.filter(|quorum| !quorum.is_met()).map(|_| shortage(world)),
-            candidates: running_nodes(world).filter(campaigns).map(|node| node.id().0).collect(),
+            candidates: active.filter_map(|node| Some((node.id().0, campaign(node)?))).collect(),
             down: down_servers(world).map(|server| server.0).collect(),
             has_begun: running_nodes(world).any(|node| node.current_term() > Term(0)),
             is_raft: world.rules() == Rules::ALL
@@ -37,6 +32,7 @@ impl Situation {
                     .properties()
                     .is_none_or(|checked| checked.violations().next().is_none()),
             writes: writes(timeline, &leaders),
+            errand: errand(timeline),
             leaders,
         }
     }
@@ -71,158 +67,110 @@ fn leader(timeline: &Timeline, node: &Node<kv::Command>) -> Option<Leader> {
     node.leader_state()?;
     let world = timeline.world();
     let id = node.id();
-    let reach = reach(world, node);
     let is_ahead =
         |other: &Node<_>| other.current_term() > node.current_term() && node.configuration().contains(other.id());
     let listens =
         |voter| is_running(world, voter) && delivers(world, id, voter) && !world.node_of(voter).is_some_and(is_ahead);
-    let standing = match reach.is_met() {
+    let is_quorum = |agrees: &dyn Fn(NodeId) -> bool| node.configuration().is_quorum(node.settings().rules, agrees);
+    let answers = |other| can_answer(world, id, other);
+    let standing = match is_quorum(&answers) {
         _ if world.is_paused(id) => Standing::Paused,
-        false if node.configuration().is_quorum(node.settings().rules, listens) => Standing::Deaf,
+        false if is_quorum(&listens) => Standing::Deaf,
         false => Standing::CutOff,
-        true if running_nodes(world).any(|other| is_ahead(other) && can_answer(world, id, other.id())) => {
-            Standing::Outdated
-        }
+        true if running_nodes(world).any(|other| is_ahead(other) && answers(other.id())) => Standing::Outdated,
         true => Standing::Sound,
     };
+    let reach = electorate(node.configuration(), node.settings().rules).count(|voter| answers(NodeId(voter)));
     let (reached, voters) = Quorum::best_of([&reach]).map_or((0, 0), |weakest| (weakest.connected, weakest.voters));
     let last = node.log().get(node.log().last_index());
-    let mut pending = node.log().iter_from(Index(node.commit_index().0 + 1));
+    let last_command = past_commands(timeline).last().map(|(moment, _)| *moment);
+    let elected = election(timeline, node.current_term()).map(|election| election.moment);
+    let mut pending = node.log().iter_from(node.commit_index().next());
+    let has_pending_write = pending.any(
+        |(_, entry)| matches!(&entry.payload, Payload::Command(command) if command.client.0 > workload_clients(world)),
+    );
+    let follows = |other| node.configuration().contains(other) && answers(other);
     Some(Leader {
-        has_pending_write: pending.any(|(_, entry)| matches!(&entry.payload, Payload::Command(command) if command.client.0 > workload_clients(world))),
         server: id.0,
         term: node.current_term().0,
         standing,
         reached,
         voters,
-        is_new: last.is_some_and(|entry| matches!(entry.payload, Payload::NoOp)) && past_commands(timeline).last().map(|(moment, _)| *moment) < election(timeline, node.current_term()).map(|election| election.moment),
+        reaches_all: world.servers().len() > 1 && other_servers(world, id).all(follows),
+        duty: duty(world, node),
+        is_new: last.is_some_and(|entry| matches!(entry.payload, Payload::NoOp)) && last_command < elected,
+        has_pending_write,
     })
 }
 
-fn writes(timeline: &Timeline, leaders: &[Leader]) -> Vec<Write> {
-    let world = timeline.world();
-    let mut requests = BTreeMap::new();
-    let mut latest = BTreeMap::new();
-    for (position, (_, command)) in past_commands(timeline).iter().enumerate() {
-        let Command::Ask { client, to, operation } = command else {
-            continue;
-        };
-        // A client numbers its requests in the order in which it was given them.
-        let serial = Serial(*requests.entry(client).and_modify(|count| *count += 1).or_insert(1));
-        let client = world
-            .client(*client)
-            .filter(|client| client.id().0 > workload_clients(world));
-        if let (Operation::Write(write), Some(client)) = (operation, client)
-            && client.call().is_none_or(|call| call.serial >= serial)
-        {
-            let request = WriteRequest {
-                timeline,
-                client,
-                serial,
-                to: *to,
-            };
-            latest.insert((client.id(), request.call().is_some()), (position, write, request));
-        }
+fn duty(world: &World, node: &Node<kv::Command>) -> Option<Duty> {
+    let leader = node.leader_state()?;
+    let mut pending = node.log().iter_from(node.commit_index().next());
+    if node.configuration().is_joint() {
+        Some(Duty::JointConsensus)
+    } else if let Some(transfer) = leader.transfer {
+        Some(Duty::Transfer { to: transfer.to.0 })
+    } else if pending.any(|(_, entry)| matches!(entry.payload, Payload::Configuration(_))) {
+        Some(Duty::MemberChange)
+    } else {
+        let (to, _) = leader.progress.iter().find(|(to, progress)| {
+            matches!(progress.state, ProgressState::Snapshot { .. }) && can_answer(world, node.id(), *to)
+        })?;
+        Some(Duty::Snapshot { to: to.0 })
     }
-    let describe = |(command, write, request): (usize, _, WriteRequest<'_>)| Write {
-        command,
-        label: label::write(write),
-        asked: request.call().map(|call| call.asked.0),
-        fate: request.committed().unwrap_or_else(|| request.pending(leaders)),
-        doubled_on: world
-            .servers()
-            .iter()
-            .find(|server| request.entries(server).count() > 1)
-            .map(|server| server.id().0),
+}
+
+fn campaign(node: &Node<kv::Command>) -> Option<Campaign> {
+    let (votes, own_vote, asking) = match node.role() {
+        Role::PreCandidate(role) => (&role.votes, true, Campaign::AsksForPreVotes),
+        Role::Candidate(role) if role.transfer => (&role.votes, role.own_vote, Campaign::TakesOver),
+        Role::Candidate(role) => (&role.votes, role.own_vote, Campaign::AsksForVotes),
+        Role::Follower(_) | Role::Leader(_) => return None,
     };
-    let mut writes: Vec<Write> = latest.into_values().map(describe).collect();
-    writes.sort_by_key(|write| write.command);
-    writes
-}
-
-struct WriteRequest<'a> {
-    timeline: &'a Timeline,
-    client: &'a Client,
-    serial: Serial,
-    /// The server that was asked first, if the command says so.
-    to: Option<NodeId>,
-}
-
-impl WriteRequest<'_> {
-    /// `None` once the client has its answer.
-    fn call(&self) -> Option<&raft_sim::Call> {
-        self.client.call().filter(|call| call.serial == self.serial)
-    }
-
-    fn entries(&self, server: &Server) -> impl Iterator<Item = (Index, Term)> {
-        let log = server.log();
-        let settled = server.node().map_or(log.last_index(), Node::commit_index);
-        let first = Index(settled.0.saturating_sub(COMMITTED_ENTRIES_SEARCHED)).max(log.first_index());
-        log.iter_from(first).filter_map(|(index, entry)| match &entry.payload {
-            Payload::Command(command) if (command.client, command.serial) == (self.client.id(), self.serial) => {
-                Some((index, entry.term))
+    let wins_if_rest_votes = |granted| {
+        let vote = |id| {
+            if id == node.id() {
+                own_vote
+            } else {
+                votes.get(id).copied().unwrap_or(granted)
             }
-            _ => None,
-        })
-    }
-
-    fn committed(&self) -> Option<Fate> {
-        let servers = self.timeline.world().servers();
-        let committed_on = |server: &Server| {
-            let commit_index = server.node()?.commit_index();
-            self.entries(server).find(|&(index, _)| index <= commit_index)
         };
-        let entry = servers.iter().find_map(committed_on);
-        let mut sessions = servers
-            .iter()
-            .filter_map(Server::state)
-            .flat_map(|state| state.sessions().iter());
-        let is_applied = sessions.any(|(client, serial, _)| client == self.client.id() && serial >= self.serial);
-        (entry.is_some() || is_applied || self.call().is_none()).then(|| Fate::Committed {
-            entry: entry.map(|(index, term)| (index.0, term.0)),
-            is_everywhere: servers.iter().all(|server| committed_on(server).is_some()),
-            failed_at: entry.and_then(|(_, term)| self.failed_at(term)),
-        })
-    }
+        node.configuration().is_quorum(node.settings().rules, vote)
+    };
+    Some(if !wins_if_rest_votes(true) {
+        Campaign::Refused
+    } else if wins_if_rest_votes(false) {
+        Campaign::SavesOwnVote
+    } else {
+        asking
+    })
+}
 
-    /// The server that was asked first, unless it is the leader of the term in which the write was appended.
-    fn failed_at(&self, term: Term) -> Option<u64> {
-        let election = election(self.timeline, term)?;
-        self.to.filter(|&to| election.server != Some(to)).map(|to| to.0)
-    }
-
-    fn pending(&self, leaders: &[Leader]) -> Fate {
-        let world = self.timeline.world();
-        let holders = world
-            .servers()
-            .iter()
-            .filter(|server| self.entries(server).next().is_some());
-        let holders: Vec<u64> = holders.map(|server| server.id().0).collect();
-        let copies = holders.len() as u64;
-        let sent_to = world.in_flight().find_map(|flight| match &flight.packet {
-            Packet::Request(request) if (request.client, request.serial) == (self.client.id(), self.serial) => {
-                Some(request.to.0)
+fn errand(timeline: &Timeline) -> Option<Errand> {
+    let world = timeline.world();
+    for (_, command) in past_commands(timeline).iter().rev() {
+        return match command {
+            Command::Ask {
+                client,
+                operation: read @ Operation::Read { .. },
+                ..
+            } if timeline.is_own(*client) => Some(Errand::Read {
+                key: label::operation(read),
+                is_answered: world.client(*client)?.call().is_none(),
+            }),
+            Command::Ask { .. } => None,
+            Command::TakeSnapshot { server } => {
+                let node = world.node_of(*server)?;
+                let index = node.snapshot().last.index.0;
+                (index > 0).then_some(Errand::Snapshot {
+                    server: server.0,
+                    index,
+                    keeps_entries: node.log().base().index.0 < index,
+                })
             }
-            _ => None,
-        });
-        let is_retry = self.call().is_some_and(|call| call.tries > 1);
-        let with_leader = leaders.iter().find_map(
-            |&Leader {
-                 server: leader,
-                 standing,
-                 ..
-             }| match standing {
-                Standing::Sound if holders.contains(&leader) || sent_to == Some(leader) => {
-                    Some(Fate::Copying { leader, is_retry })
-                }
-                Standing::CutOff | Standing::Deaf if holders.contains(&leader) => Some(Fate::Stuck { leader, copies }),
-                _ => None,
-            },
-        );
-        with_leader.unwrap_or(match sent_to {
-            _ if copies > 0 => Fate::Unconfirmed { copies },
-            Some(to) if !is_retry => Fate::Sent { to },
-            _ => Fate::InNoLog,
-        })
+            Command::ChangeMembers { .. } | Command::ChangeMembersAt { .. } => Some(Errand::MemberChange),
+            _ => continue,
+        };
     }
+    None
 }

@@ -1,23 +1,33 @@
 //! A whole history in the page's sentences, for `cargo xtask play --events`.
 
-use playground_text::Text;
-use raft_sim::{Event, Moment, Recording, Timeline};
+use std::collections::HashMap;
+
+use playground_text::{Text, events};
+use raft_sim::{Event, EventKind, MessageId, Moment, Recording, Timeline, World};
 
 use crate::explain::event::generic_text;
+use crate::explain::flight;
 use crate::explain::rule_off::rule_is_off;
 use crate::explain::story::Narrator;
+use crate::model::label;
 
 /// Replays a recording up to `end`, and calls `tell` with each event, what happened and, if known, why.
 pub fn transcribe(recording: &Recording, end: Moment, mut tell: impl FnMut(&Event, Text, Option<Text>)) {
     let mut timeline = Timeline::replay(recording.clone());
     let mut narrator = Narrator::new(&timeline);
     let mut told = 0;
+    let mut messages = Messages::default();
     loop {
         let events = timeline.events();
         for event in &events[events.partition_point(|event| event.id.0 <= told)..] {
+            let message = messages.describe(timeline.world(), event);
             match narrator.line(event.id.0) {
                 Some(line) => tell(event, line.story.what.clone(), line.story.why.clone()),
-                None => tell(event, generic_text(event), event.missing_rule.map(rule_is_off)),
+                None => tell(
+                    event,
+                    message.unwrap_or_else(|| generic_text(event)),
+                    event.missing_rule.map(rule_is_off),
+                ),
             }
         }
         told = timeline.world().events();
@@ -25,5 +35,31 @@ pub fn transcribe(recording: &Recording, end: Moment, mut tell: impl FnMut(&Even
             return;
         }
         narrator.update(&timeline);
+    }
+}
+
+/// The messages between servers that have not been received yet. The world forgets a message when it arrives.
+#[derive(Default)]
+struct Messages(HashMap<MessageId, Text>);
+
+impl Messages {
+    /// Says which message an event is about. Must be called for every event, right after its step.
+    fn describe(&mut self, world: &World, event: &Event) -> Option<Text> {
+        match event.kind {
+            EventKind::Sent { message: id, .. } => {
+                let (_, message) = flight::between_servers(world.in_flight().find(|flight| flight.id == id)?)?;
+                self.0.insert(id, flight::short_text(message));
+                Some(flight::text(message, label::entry_name))
+            }
+            EventKind::Duplicated { message, of } => {
+                let original = self.0.get(&of)?.clone();
+                self.0.insert(message, original.clone());
+                Some(events::message_duplicated(original))
+            }
+            EventKind::Delivered { message, .. } => self.0.remove(&message).map(events::message_arrived),
+            EventKind::Lost { message, .. } => self.0.remove(&message).map(events::message_lost),
+            EventKind::Undeliverable { message, .. } => self.0.remove(&message).map(events::message_undeliverable),
+            _ => None,
+        }
     }
 }

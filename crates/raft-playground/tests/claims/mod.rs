@@ -1,194 +1,206 @@
-//! What the page says is held against the world after every event, while a random reader breaks, mends and rewinds a cluster.
+//! What the page says is held against the world after every event, while a random reader breaks, mends and rewinds a
+//! cluster.
 //!
-//! For a longer run: `CLAIM_SEEDS=5000 cargo test -p raft-playground --test integration claims::`
+//! For a longer run: `CLAIM_SEEDS=2000 cargo test -p raft-playground --test integration claims::`
 
+mod cases;
+mod checks;
+mod claim;
+mod cluster;
+mod judge;
 mod oracle;
+mod page;
+mod reader;
 
-use std::collections::BTreeSet;
-
-use oracle::{CLAIMS, Oracle};
-use playground_text::Lang;
-use raft_core::{NodeId, Random};
-use raft_playground::model::Scene;
+use claim::{Claim, Subject};
+use judge::Judge;
+use oracle::Oracle;
+use playground_text::{Lang, Text};
+use raft_core::{NodeId, Random, Retention, Rule, Settings};
 use raft_playground::model::first_steps::Stage;
-use raft_playground::model::network::Preset;
-use raft_playground::picture::{Clock, Glyph, Mark, Picture, Still};
-use raft_playground::session::{Action, Command, Session};
-use raft_playground::view::{Layers, headline};
+use raft_playground::picture::{Picture, Still};
+use raft_playground::session::{Action, Session};
+use raft_playground::view::{Layers, transcribe};
+use raft_scenario::included;
+use raft_sim::{Config, Event};
+pub(crate) use reader::random_action;
 
 /// Enough for every claim to be made. `CLAIM_SEEDS` asks for more or fewer.
 const SEEDS: u64 = 60;
 const ACTIONS: usize = 24;
 
-fn sentences(session: &mut Session) -> Vec<String> {
-    let headline = headline(&session.scene(), Layers::DEFAULT);
-    [headline.main]
-        .into_iter()
-        .chain(headline.detail)
-        .map(|text| text.text(Lang::En))
-        .collect()
-}
-
-pub(crate) fn random_action(random: &mut Random, session: &Session) -> Action {
-    let servers = session.world().servers().len() as u64;
-    let server = random.between(1, servers);
-    let leader = session.world().leader().map_or(server, |leader| leader.0);
-    let everybody = (1..=servers).map(NodeId);
-    match random.between(0, 20) {
-        0..=2 => Action::Toggle { server },
-        3 => Action::Toggle { server: leader },
-        4..=7 => Action::WriteNext,
-        8 => Action::WriteNextTo { server },
-        9 => Action::ReadNext,
-        10 | 11 => Action::Partition(Preset::ALL[random.between(0, Preset::ALL.len() as u64 - 1) as usize]),
-        12 => Action::ToggleLink {
-            a: server,
-            b: server % servers + 1,
-        },
-        13 | 14 => Action::Do(Command::HealAll),
-        15 => Action::Undo,
-        16 => Action::SeekTo {
-            us: random.between(session.now_us() / 2, session.now_us()),
-        },
-        17 if server == 1 => Action::DoAll(everybody.map(|server| Command::Crash { server }).collect()),
-        17 if server == 2 => Action::Do(Command::Pause { server: NodeId(leader) }),
-        17 | 18 => Action::DoAll(
-            everybody
-                .flat_map(|server| [Command::Restart { server }, Command::Resume { server }])
-                .collect(),
-        ),
-        _ => Action::TakeFirstStep(random.between(0, 3) as usize),
-    }
-}
-
-/// Checks the headline, the picture's notes and the tasks. Adds the patterns of the claims to `seen`.
-fn check(session: &mut Session, picture: &Picture, seen: &mut BTreeSet<&str>) -> Result<(), String> {
-    let headline = sentences(session);
-    let mut scene = (*session.scene()).clone();
-    // Only a paused picture spends time on moving messages apart.
-    scene.playing = true;
-    let oracle = Oracle(session.world());
-    let notes = picture
-        .marks(&scene, Clock::at(session.now_us()))
-        .into_iter()
-        .filter_map(|mark| match mark {
-            Mark::Stamp {
-                glyph: Glyph::Text { text, .. },
-                ..
-            } => oracle.judge(&text).map(|_| text),
-            _ => None,
-        });
-    for claim in headline.into_iter().chain(notes) {
-        match oracle.judge(&claim) {
-            Some((pattern, true)) => seen.insert(pattern),
-            Some(_) => return Err(format!("“{claim}” is false")),
-            None => return Err(format!("the oracle does not know “{claim}”")),
-        };
-    }
-    let leads = |server| oracle.leaders().contains(&NodeId(server));
-    let impossible = scene.first_steps.into_iter().find(|step| match step.stage {
-        Stage::AwaitLeader | Stage::AwaitSecondLeader | Stage::AwaitCommit => !oracle.has_majority(),
-        Stage::WriteToBoth([new, old]) => !leads(new) || !leads(old),
-        Stage::WriteTo(server) => !leads(server),
-        _ => false,
-    });
-    impossible.map_or(Ok(()), |step| Err(format!("the task {:?} cannot be done", step.stage)))
-}
-
 #[test]
-fn every_claim_is_true_whatever_the_reader_does() {
+fn every_claim_is_true_and_every_check_catches_a_planted_fault() {
     let seeds = std::env::var("CLAIM_SEEDS").map_or(SEEDS, |seeds| seeds.parse().expect("a number of seeds"));
-    let mut seen = BTreeSet::new();
+    let mut judge = Judge::new();
+    let mut faults = Vec::new();
+    for example in included::all() {
+        faults.extend(
+            read_example(example, &mut judge)
+                .err()
+                .map(|fault| format!("{}: {fault}", example.name)),
+        );
+    }
+    for script in cases::RARE {
+        faults.extend(cases::watch(script, &mut judge).err());
+    }
     for seed in 0..seeds {
-        let mut random = Random::new(seed);
-        let mut session = if seed % 2 == 0 {
-            Session::opening_result()
-        } else {
-            Session::new(seed)
+        faults.extend(
+            explore(seed, &mut judge)
+                .err()
+                .map(|fault| format!("seed {seed}: {fault}")),
+        );
+    }
+    if seeds >= SEEDS {
+        faults.extend(judge.idle_checks());
+    }
+    assert!(faults.is_empty(), "{}", faults.join("\n"));
+}
+
+/// Judges an example's story. The example of a rule must also name that rule as a reason.
+fn read_example(example: &included::Included, judge: &mut Judge) -> Result<(), String> {
+    let play = example.scenario().play();
+    let mut lines = Vec::new();
+    transcribe(&play.recording, play.end, |event, what, why| {
+        lines.extend(why.map(|why| (event.clone(), [what, why])));
+    });
+    if let Some(rule) = Rule::from_id(example.name)
+        && !lines
+            .iter()
+            .any(|(_, [_, why])| rules_blamed(why).any(|blamed| blamed == rule))
+    {
+        return Err("no reason names the rule".to_owned());
+    }
+    let mut oracle = Oracle::new(&play.recording);
+    for (event, texts) in lines {
+        while oracle.now.0.steps() < event.step {
+            oracle.advance(&play.recording);
+        }
+        texts
+            .iter()
+            .try_for_each(|text| check_line(judge, &oracle, &event, text))?;
+        judge.plant_faults(&oracle);
+    }
+    Ok(())
+}
+
+/// Of every four readers, one stays on the first screen, and one also switches rules off.
+fn explore(seed: u64, judge: &mut Judge) -> Result<(), String> {
+    let mut random = Random::new(seed);
+    let session = match seed % 3 {
+        0 => Session::opening_result(),
+        1 => Session::new(seed),
+        _ => Session::with_config(
+            Config {
+                servers: 3,
+                raft: Settings {
+                    compaction_keeps: 0,
+                    ..Settings::default()
+                },
+                manual_retention: Retention::Nothing,
+                ..Config::default()
+            },
+            seed,
+        ),
+    };
+    let mut visit = Visit::new(session);
+    for nth in 0..ACTIONS {
+        let action = match (seed % 4, random.between(0, 9)) {
+            (2, _) if nth == 0 => reader::random_option(&mut random),
+            (1.., 0..=3) => reader::advanced_action(&mut random, &visit.session),
+            (3, 4) => reader::toggle_rule(&mut random, &visit.session),
+            _ => random_action(&mut random, &visit.session),
         };
-        let picture = Picture::new(&session.scene(), Still::SIZE, Layers::DEFAULT, Lang::En);
-        for _ in 0..ACTIONS {
-            let action = random_action(&mut random, &session);
-            let steps = std::iter::repeat_n(Action::StepForward, random.between(0, 11).pow(2) as usize);
-            for action in [action].into_iter().chain(steps) {
-                session.update(action);
-                if let Err(fault) = check(&mut session, &picture, &mut seen) {
-                    panic!("seed {seed}: {fault} at #{}", session.code());
+        visit.act(action, judge)?;
+        for _ in 0..random.between(0, 11).pow(2) {
+            visit.act(Action::StepForward, judge)?;
+        }
+    }
+    Ok(())
+}
+
+/// A session, and the oracle that follows it.
+struct Visit {
+    session: Session,
+    picture: Picture,
+    oracle: Oracle,
+    random: Random,
+}
+
+impl Visit {
+    fn new(mut session: Session) -> Visit {
+        Visit {
+            picture: Picture::new(&session.scene(), Still::SIZE, Layers::DEFAULT, Lang::En),
+            oracle: Oracle::new(session.timeline().recording()),
+            random: Random::new(session.seed()),
+            session,
+        }
+    }
+
+    /// Takes an action, opens the inspector on something and checks the page.
+    fn act(&mut self, action: Action, judge: &mut Judge) -> Result<(), String> {
+        let may_rewind = matches!(action, Action::Undo | Action::SeekTo { .. } | Action::TakeFirstStep(_));
+        self.session.update(action);
+        if may_rewind {
+            self.oracle = Oracle::new(self.session.timeline().recording());
+        }
+        self.session.update(Action::Select(reader::random_selection(
+            &mut self.random,
+            &self.session,
+        )));
+        self.check(judge)
+            .map_err(|fault| format!("{fault} at #{}", self.session.code()))
+    }
+
+    fn check(&mut self, judge: &mut Judge) -> Result<(), String> {
+        let Visit { session, oracle, .. } = self;
+        let scene = session.scene();
+        while oracle.now.0.steps() < session.world().steps() {
+            oracle.advance(session.timeline().recording());
+            for event in &oracle.step {
+                if let Some(line) = scene.story.iter().find(|line| line.event == event.id.0) {
+                    line.why
+                        .iter()
+                        .chain([&line.what])
+                        .try_for_each(|text| check_line(judge, oracle, event, text))?;
                 }
             }
         }
+        assert_eq!(oracle.now.0.trace_hash(), session.world().trace_hash());
+        let overview = page::overview(&scene, &self.picture, session.now_us());
+        for (text, subject) in overview.into_iter().chain(page::inspector(&scene, &oracle.step)) {
+            judge.judge(oracle, &text, subject)?;
+        }
+        judge.plant_faults(oracle);
+        let leads = |server| oracle.now.leads(NodeId(server));
+        let impossible = scene.first_steps.into_iter().find(|step| match step.stage {
+            Stage::AwaitLeader | Stage::AwaitSecondLeader | Stage::AwaitCommit => !oracle.now.has_majority(),
+            Stage::WriteToBoth([new, old]) => !leads(new) || !leads(old),
+            Stage::WriteTo(server) => !leads(server),
+            _ => false,
+        });
+        impossible.map_or(Ok(()), |step| Err(format!("the task {:?} cannot be done", step.stage)))
     }
-    let unseen: Vec<_> = CLAIMS
-        .iter()
-        .map(|(pattern, _)| pattern)
-        .filter(|pattern| !seen.contains(*pattern))
-        .collect();
-    assert!(seeds < SEEDS || unseen.is_empty(), "never claimed: {unseen:#?}");
 }
 
-/// Each case has a sentence that is right on the expected path but wrong here, and the one that explains what happens instead.
-#[test]
-fn off_the_expected_path_the_oracle_rejects_the_usual_sentence() {
-    const SPLIT: &str = "partition S1, S2 | the rest; write y=2 to S1";
-    const COPYING: &str = "A client writes y=2, and S1 copies it to the others.";
-    for (instructions, ms, wrong, right) in [
-        (
-            SPLIT,
-            400,
-            "A majority has stored y=2, so it is committed.",
-            "y=2 is stuck in 2 logs: too few replies reach S1.",
-        ),
-        (
-            "crash S2, S3, S4; write y=2",
-            100,
-            COPYING,
-            "Too few servers are running to form a majority.",
-        ),
-        (
-            "crash everybody",
-            100,
-            "No leader sends heartbeats, so the timers are running out.",
-            "Every server is down.",
-        ),
-        (
-            "cut S2, S3, S4, S5 -> S1; write y=2",
-            100,
-            COPYING,
-            "y=2 is stuck in 5 logs: too few replies reach S1.",
-        ),
-        (
-            "crash S3",
-            100,
-            "S1 leads, and the others copy its log.",
-            "S3 is down, but S1 has a majority: 4 of 5.",
-        ),
-        (
-            "cut S2, S3, S4, S5 -> S1; write y=2",
-            2_000,
-            COPYING,
-            "y=2 is unconfirmed, so its client retried, and S1 logged it again.",
-        ),
-    ] {
-        let mut session = Session::opening_result();
-        instructions
-            .split("; ")
-            .for_each(|instruction| session.perform(instruction).unwrap());
-        session.update(Action::SeekTo {
-            us: session.now_us() + ms * 1_000,
-        });
-        let said = sentences(&mut session);
-        assert!(
-            said.iter().any(|sentence| sentence == right),
-            "{instructions}: {said:?}"
-        );
-        let verdicts = [wrong, right].map(|sentence| Oracle(session.world()).judge(sentence).unwrap().1);
-        assert_eq!(verdicts, [false, true], "{instructions}");
+/// Judges a part of the line about an event in the oracle's last step.
+fn check_line(judge: &mut Judge, oracle: &Oracle, event: &Event, text: &Text) -> Result<(), String> {
+    if rules_blamed(text).any(|rule| oracle.now.has_rule(rule)) {
+        return Err(format!("“{text:?}” blames a rule that is on"));
     }
+    judge.judge(oracle, text, page::subject_of(event))
+}
+
+fn rules_blamed(text: &Text) -> impl Iterator<Item = Rule> {
+    let claims = Claim::all_in(text, Subject::default())
+        .into_iter()
+        .filter(|claim| claim.kind.0 == "rule_off");
+    claims.map(|claim| Rule::from_id(&claim.kind.1.replace('_', "-")).expect("the text is named after its rule"))
 }
 
 #[test]
 fn hidden_clients_are_not_mentioned() {
-    let hidden = Layers::parse("-clients").expect("a layer");
+    let hidden = page::without_clients();
     let mut mentions = 0;
     for seed in 0..8 {
         let (mut session, mut random) = (Session::new(seed), Random::new(seed));
@@ -199,14 +211,14 @@ fn hidden_clients_are_not_mentioned() {
                 Action::StepForward
             };
             session.update(action);
-            let has_client = |layers, scene: &Scene| {
-                let headline = headline(scene, layers);
-                let mut texts = [headline.main].into_iter().chain(headline.detail);
-                texts.any(|text| text.text(Lang::En).to_lowercase().contains("client"))
-            };
             let scene = session.scene();
-            assert!(!has_client(hidden, &scene), "seed {seed}, step {step}");
-            mentions += usize::from(has_client(Layers::DEFAULT, &scene));
+            let has_client = |layers| {
+                page::sentences(&scene, layers)
+                    .iter()
+                    .any(|text| text.text(Lang::En).contains("client"))
+            };
+            assert!(!has_client(hidden), "seed {seed}, step {step}");
+            mentions += usize::from(has_client(Layers::DEFAULT));
         }
     }
     assert!(mentions > 100, "{mentions}");

@@ -1,227 +1,258 @@
-//! Decides whether an English sentence is true of a world. It reads only the simulator, and knows nothing of scenes.
-//!
-//! It assumes that every server is a voter, that no log is compacted, and that no two writes have the same label.
+//! What really happened. The oracle replays a recording in its own simulator, and knows nothing of scenes.
 
-use raft_core::{Index, Node, NodeId, Payload, Role};
-use raft_sim::{Call, Operation, Packet, Server, World, kv};
+use std::collections::HashMap;
 
-/// The words that the gaps of a pattern have matched.
-pub(super) struct Gaps<'a>(Vec<&'a str>);
+use raft_core::{Body, Instant, Message, NodeId, Position, Reason, Term};
+use raft_sim::{ClientId, Event, EventKind, MessageId, Operation, Packet, Recording, Replayer, RetryReason, kv};
 
-impl Gaps<'_> {
-    fn number(&self, nth: usize) -> usize {
-        self.0[nth].parse().unwrap()
-    }
+use super::cluster::{Cluster, writes};
 
-    fn servers(&self, nth: usize) -> Vec<NodeId> {
-        self.0[nth]
-            .chars()
-            .filter_map(|digit| Some(NodeId(digit.to_digit(10)?.into())))
-            .collect()
-    }
-
-    fn server(&self, nth: usize) -> NodeId {
-        self.servers(nth)[0]
-    }
+pub(super) struct Oracle {
+    replayer: Replayer,
+    /// The cluster before and after the last step, and that step's events.
+    pub(super) before: Cluster,
+    pub(super) now: Cluster,
+    pub(super) step: Vec<Event>,
+    /// Every message between servers, and whether it was sent on a cut link.
+    messages: HashMap<MessageId, (Message<kv::Command>, bool)>,
+    requests: Vec<Request>,
+    /// Voter, candidate and term.
+    votes: Vec<(NodeId, NodeId, Term)>,
+    /// By winner and term.
+    elections: HashMap<(NodeId, Term), Election>,
+    /// When each server last heard from a leader since it started.
+    pub(super) heard: HashMap<NodeId, Instant>,
 }
 
-type Check = fn(&Oracle<'_>, &Gaps<'_>) -> bool;
+struct Request {
+    client: ClientId,
+    operation: Operation,
+    /// For each attempt, the server that was asked and its refusal.
+    attempts: Vec<(NodeId, Option<RetryReason>)>,
+}
 
-/// Each sentence, with `*` for its gaps. The first pattern that matches decides.
-#[rustfmt::skip]
-pub(super) const CLAIMS: &[(&str, Check)] = &[
-    ("No server leads yet, so each one waits for its timer.", |o, _| o.leaders().is_empty() && o.candidates().is_empty()),
-    ("No leader sends heartbeats, so the timers are running out.", |o, _| o.leaders().is_empty() && o.has_majority()),
-    ("* timed out and * votes.", |o, g| o.candidates() == g.servers(0)),
-    ("* won a majority of the votes and is now the leader.", |o, g| o.leaders() == g.servers(0) && o.can_commit(g.server(0))),
-    ("* leads, and the others copy its log.", |o, g| o.can_commit(g.server(0)) && o.reach(g.server(0)) == o.all()),
-    ("A client writes *, and * copies it to the others.", |o, g| o.is_copying(g.server(1), g.0[0]) && o.tries(g.0[0]) == 1),
-    ("The client retries *, and * copies it to the others.", |o, g| o.is_copying(g.server(1), g.0[0]) && o.tries(g.0[0]) > 1),
-    ("A majority has stored *, so it is committed.", |o, g| o.is_committed(g.0[0])),
-    ("Every log has *, and *’s heartbeats keep it in charge.", |o, g| o.copies(g.0[0]) == o.all() && o.can_commit(g.server(1))),
-    ("Every server is down.", |o, _| o.down().len() == o.all()),
-    ("Their disks keep the logs. Restart a majority.", |o, _| o.down().len() == o.all()),
-    ("* down, but * has a majority: * of *.", |o, g| o.down() == g.servers(0) && o.can_commit(g.server(1)) && o.reach(g.server(1)) == g.number(2)),
-    ("* down.", |o, g| o.down() == g.servers(0)),
-    ("* cannot reach every server, but has a majority: * of *.", |o, g| o.can_commit(g.server(0)) && o.reach(g.server(0)) == g.number(1) && g.number(1) < o.all()),
-    ("Too few servers are running to form a majority.", |o, _| !o.is_majority(o.running().count())),
-    ("No server can reach a majority.", |o, _| !o.has_majority()),
-    ("No new write can be committed until the network is healed.", |o, _| !o.has_majority() && o.is_majority(o.running().count())),
-    ("No new write can be committed until more are back.", |o, _| !o.is_majority(o.running().count())),
-    ("*’s side is cut off: * of * servers.", |o, g| o.is_stranded(g.server(0)) && o.reach(g.server(0)) == g.number(1)),
-    ("* accepts writes but cannot commit them.", |o, g| o.is_stranded(g.server(0)) && !o.0.is_paused(g.server(0))),
-    ("* leads, but too few replies can reach it.", |o, g| o.is_stranded(g.server(0)) && o.is_heard(g.server(0))),
-    ("Its heartbeats still arrive, so its followers don’t time out.", |o, _| o.0.leader().is_some_and(|leader| o.is_heard(leader))),
-    ("The leader, *, is paused and sends no heartbeats.", |o, g| o.leaders().contains(&g.server(0)) && o.0.is_paused(g.server(0))),
-    ("* still acts as leader, but a newer term has begun.", |o, g| o.is_outdated(g.server(0))),
-    ("* will step down when it learns of the newer term.", |o, g| o.is_outdated(g.server(0))),
-    ("* leads, but * is cut off and unaware.", |o, g| o.can_commit(g.server(0)) && o.is_outdated(g.server(1)) && o.is_stranded(g.server(1))),
-    ("* leads, but * has not heard yet.", |o, g| o.can_commit(g.server(0)) && o.is_outdated(g.server(1))),
-    ("A client sends * to *.", |o, g| o.is_sent(g.0[0], g.server(1))),
-    ("No log has *, so its client keeps trying.", |o, g| o.copies(g.0[0]) == 0 && o.tries(g.0[0]) > 0),
-    ("* is stuck in * log*: too few replies reach *.", |o, g| o.is_open(g.0[0]) && o.copies(g.0[0]) == g.number(1) && o.is_stranded(g.server(3))),
-    ("* is in * log*, but is not known to be committed.", |o, g| o.is_open(g.0[0]) && o.copies(g.0[0]) == g.number(1)),
-    ("* is unconfirmed, so its client retried, and * logged it again.", |o, g| o.is_open(g.0[0]) && o.tries(g.0[0]) > 1 && o.indexes(g.server(1), g.0[0]).len() > 1),
-    ("A retry repeated * in *’s log, but it takes effect only once.", |o, g| o.is_committed(g.0[0]) && o.indexes(g.server(1), g.0[0]).len() > 1),
-    ("* could not commit *, but the client’s retry succeeded.", |o, g| o.is_committed(g.0[1]) && o.tries(g.0[1]) != 1),
-    // The notes in the picture.
-    ("No majority*", |o, _| !o.has_majority()),
-    ("* connected, needs *", |o, g| o.running().map(|id| o.reach(id)).max().unwrap_or(0) == g.number(0) && g.number(1) == o.all() / 2 + 1),
-    ("cannot reach a majority", |o, _| o.leaders().iter().any(|&leader| o.is_stranded(leader))),
-    ("* is committed", |o, g| o.is_committed(g.0[0])),
-    ("* written", |o, g| o.is_committed(g.0[0])),
-    ("* is stuck: no majority", |o, g| o.leaders().iter().any(|&leader| o.is_stranded(leader) && !o.indexes(leader, g.0[0]).is_empty())),
-    ("*: knows of * cop*, needs *", |o, g| o.copies(g.0[0]) > 0 && g.number(1) < g.number(3) && g.number(3) == o.all() / 2 + 1),
-];
+#[derive(Clone, Copy, Default)]
+pub(super) struct Election {
+    pub(super) votes: u64,
+    pub(super) was_joint: bool,
+}
 
-pub(super) struct Oracle<'a>(pub(super) &'a World);
+impl Oracle {
+    pub(super) fn new(recording: &Recording) -> Oracle {
+        let replayer = Replayer::new(recording);
+        Oracle {
+            before: Cluster(replayer.world.clone()),
+            now: Cluster(replayer.world.clone()),
+            replayer,
+            step: Vec::new(),
+            messages: HashMap::new(),
+            requests: Vec::new(),
+            votes: Vec::new(),
+            elections: HashMap::new(),
+            heard: HashMap::new(),
+        }
+    }
 
-impl Oracle<'_> {
-    /// The sentence's pattern and whether the sentence is true; `None` if the oracle does not know it.
-    pub(super) fn judge(&self, sentence: &str) -> Option<(&'static str, bool)> {
-        CLAIMS
+    pub(super) fn advance(&mut self, recording: &Recording) {
+        let mut events = Vec::new();
+        assert!(self.replayer.step(recording, &mut events), "the history has ended");
+        self.before = std::mem::replace(&mut self.now, Cluster(self.replayer.world.clone()));
+        for flight in self
+            .now
+            .0
+            .in_flight()
+            .filter(|flight| flight.id.0 > self.before.0.messages())
+        {
+            if let Packet::Raft(message) = &flight.packet {
+                let is_cut = self.now.0.network().is_cut(message.from, message.to);
+                self.messages.insert(flight.id, (message.clone(), is_cut));
+            }
+        }
+        self.step.clone_from(&events);
+        for event in events {
+            self.note(event);
+        }
+    }
+
+    fn note(&mut self, event: Event) {
+        let server = event.server.unwrap_or_default();
+        match event.kind {
+            EventKind::Called { client, operation, .. } => self.requests.push(Request {
+                client,
+                operation,
+                attempts: Vec::new(),
+            }),
+            EventKind::Asked { client, to, .. } => self.request_mut(client).attempts.push((to, None)),
+            EventKind::TurnedAway { client, why, .. } => {
+                self.request_mut(client).attempts.last_mut().unwrap().1 = Some(why);
+            }
+            EventKind::Started { .. } => _ = self.heard.remove(&server),
+            EventKind::Delivered { message, .. } => {
+                let (message, _) = &self.messages[&message];
+                let is_from_leader = matches!(message.body, Body::AppendEntries(_) | Body::InstallSnapshot(_));
+                if is_from_leader
+                    && message.term == self.now.term(server)
+                    && self.now.known_leader(server) == Some(message.from)
+                {
+                    self.heard.insert(server, event.at);
+                }
+            }
+            EventKind::Because(Reason::VoteGranted { to, term }) => self.votes.push((server, to, term)),
+            EventKind::Because(
+                Reason::ElectionTimedOut { term, .. }
+                | Reason::ToldToStand { term, .. }
+                | Reason::ElectionDelayEnded { term, own_vote: true },
+            ) => self.votes.push((server, server, term)),
+            EventKind::Because(Reason::Elected { term, .. }) => {
+                let votes = self.now.voters_who(server, |voter| self.had_vote(server, voter));
+                let was_joint = self.now.groups(server).len() > 1;
+                self.elections.insert((server, term), Election { votes, was_joint });
+            }
+            _ => {}
+        }
+    }
+
+    fn request_mut(&mut self, client: ClientId) -> &mut Request {
+        self.requests
+            .iter_mut()
+            .rfind(|request| request.client == client)
+            .expect("an earlier call")
+    }
+
+    /// The servers that a write was sent to, in order.
+    pub(super) fn asked(&self, write: &str) -> Vec<NodeId> {
+        let request = self.requests.iter().rfind(|request| writes(&request.operation, write));
+        request
             .iter()
-            .find_map(|(pattern, check)| Some((*pattern, check(self, &gaps(pattern, sentence)?))))
-    }
-
-    pub(super) fn has_majority(&self) -> bool {
-        self.running().any(|id| self.is_majority(self.reach(id)))
-    }
-
-    pub(super) fn leaders(&self) -> Vec<NodeId> {
-        self.0
-            .running_nodes()
-            .filter(|node| node.leader_state().is_some())
-            .map(Node::id)
+            .flat_map(|request| &request.attempts)
+            .map(|&(to, _)| to)
             .collect()
     }
 
-    fn all(&self) -> usize {
-        self.0.servers().len()
+    /// The attempt that a client was at before the last step.
+    pub(super) fn attempt(&self, client: ClientId) -> Option<(NodeId, Option<RetryReason>)> {
+        let tries = self.before.0.client(client)?.call()?.tries as usize;
+        self.requests
+            .iter()
+            .rfind(|request| request.client == client)?
+            .attempts
+            .get(tries - 1)
+            .copied()
     }
 
-    fn is_majority(&self, count: usize) -> bool {
-        2 * count > self.all()
+    pub(super) fn refusal(&self, client: ClientId, from: NodeId) -> Option<RetryReason> {
+        self.attempt(client).filter(|&(asked, _)| asked == from)?.1
     }
 
-    fn ids(&self) -> impl Iterator<Item = NodeId> {
-        self.0.servers().iter().map(Server::id)
+    /// Whether some client's latest call reads a key, and has or has not returned.
+    pub(super) fn reads(&self, key: &str, has_returned: bool) -> bool {
+        let is_read = |operation: &Operation| matches!(operation, Operation::Read { key: read, .. } if **read == *key);
+        self.now.0.clients().iter().any(|client| match client.call() {
+            Some(call) => !has_returned && (is_read(&call.operation) || client.queued() > 0),
+            None => has_returned && client.returned().is_some_and(|(_, operation)| is_read(operation)),
+        })
     }
 
-    fn running(&self) -> impl Iterator<Item = NodeId> {
-        self.0.running_nodes().map(Node::id).filter(|&id| !self.0.is_paused(id))
+    pub(super) fn has_won(&self, server: NodeId, term: Term) -> bool {
+        self.elections.contains_key(&(server, term))
     }
 
-    fn down(&self) -> Vec<NodeId> {
-        self.ids().filter(|&id| self.0.node_of(id).is_none()).collect()
+    /// The election that a server won in its current term.
+    pub(super) fn election(&self, server: NodeId) -> Election {
+        self.elections
+            .get(&(server, self.now.term(server)))
+            .copied()
+            .unwrap_or_default()
     }
 
-    fn candidates(&self) -> Vec<NodeId> {
-        self.running()
-            .filter(|&id| matches!(self.0.node_of(id).unwrap().role(), Role::Candidate(_)))
-            .collect()
+    pub(super) fn has_voted(&self, voter: NodeId, candidate: NodeId, term: Term) -> bool {
+        self.votes.contains(&(voter, candidate, term))
     }
 
-    fn carries(&self, from: NodeId, to: NodeId) -> bool {
-        from == to || !self.0.network().is_cut(from, to)
-    }
-
-    fn reach(&self, server: NodeId) -> usize {
-        self.running()
-            .filter(|&other| self.carries(server, other) && self.carries(other, server))
-            .count()
-    }
-
-    fn is_heard(&self, server: NodeId) -> bool {
-        self.is_majority(self.running().filter(|&other| self.carries(server, other)).count())
-    }
-
-    fn can_commit(&self, server: NodeId) -> bool {
-        self.leaders().contains(&server) && !self.0.is_paused(server) && !self.is_stranded(server)
-    }
-
-    fn is_stranded(&self, server: NodeId) -> bool {
-        self.leaders().contains(&server) && !self.is_majority(self.reach(server))
-    }
-
-    fn is_outdated(&self, server: NodeId) -> bool {
-        let newest = self.0.running_nodes().map(Node::current_term).max();
-        self.leaders().contains(&server) && self.0.node_of(server).map(Node::current_term) < newest
-    }
-
-    fn indexes(&self, server: NodeId, write: &str) -> Vec<Index> {
-        let log = self.0.server(server).unwrap().log();
-        let entries = log
-            .iter_from(log.first_index())
-            .filter(|(_, entry)| match &entry.payload {
-                Payload::Command(command) => is_labeled(&command.write, write),
-                _ => write == "no-op",
-            });
-        entries.map(|(index, _)| index).collect()
-    }
-
-    fn copies(&self, write: &str) -> usize {
-        self.ids().filter(|&id| !self.indexes(id, write).is_empty()).count()
-    }
-
-    /// 0 once the client has its answer.
-    fn tries(&self, write: &str) -> u64 {
-        let mut calls = self.0.clients().iter().filter_map(|client| client.call());
-        calls
-            .find(|Call { operation, .. }| writes(operation, write))
-            .map_or(0, |call| call.tries)
-    }
-
-    fn is_sent(&self, write: &str, to: NodeId) -> bool {
-        self.0.in_flight().any(|flight| matches!(&flight.packet, Packet::Request(request) if request.to == to && writes(&request.operation, write)))
-    }
-
-    /// Whether neither the client nor any server knows the write to be committed.
-    fn is_open(&self, write: &str) -> bool {
-        let knows = |node: &Node<_>| {
-            self.indexes(node.id(), write)
-                .iter()
-                .any(|&index| index <= node.commit_index())
+    /// Whether a candidate or pre-candidate had a vote before the last step, or gained it in that step.
+    pub(super) fn had_vote(&self, server: NodeId, voter: NodeId) -> bool {
+        let is_counted = |event: &Event| match event.kind {
+            EventKind::Because(
+                Reason::VoteCounted { from, granted, .. } | Reason::PreVoteCounted { from, granted, .. },
+            ) => granted && from == voter,
+            EventKind::Because(Reason::PreVoteBegan { .. }) => voter == server,
+            _ => false,
         };
-        self.tries(write) > 0 && !self.0.running_nodes().any(knows)
-    }
-
-    fn is_committed(&self, write: &str) -> bool {
-        let is_on_disk = |&id: &NodeId| {
-            self.indexes(id, write)
+        self.before.vote(server, voter) == Some(true)
+            || self
+                .step
                 .iter()
-                .any(|&index| self.0.entry_on_disk(id, index).is_some())
-        };
-        !self.is_open(write) && self.is_majority(self.ids().filter(is_on_disk).count())
+                .any(|event| event.server == Some(server) && is_counted(event))
     }
 
-    fn is_copying(&self, leader: NodeId, write: &str) -> bool {
-        self.can_commit(leader)
-            && self.is_open(write)
-            && (self.is_sent(write, leader) || !self.indexes(leader, write).is_empty())
+    /// Whether a server appended a write as leader although it already had it.
+    pub(super) fn has_appended_again(&self, server: NodeId, write: &str) -> bool {
+        self.now
+            .entries(server, write)
+            .iter()
+            .skip(1)
+            .any(|entry| self.has_won(server, entry.term))
     }
-}
 
-fn writes(operation: &Operation, label: &str) -> bool {
-    matches!(operation, Operation::Write(write) if is_labeled(write, label))
-}
-
-fn is_labeled(write: &kv::Write, label: &str) -> bool {
-    matches!(write, kv::Write::Put { key, value } if label.split_once('=') == Some((key, value)))
-}
-
-fn gaps<'a>(pattern: &str, sentence: &'a str) -> Option<Gaps<'a>> {
-    let pieces: Vec<&str> = pattern.split('*').collect();
-    let [first, inner @ .., last] = &pieces[..] else {
-        return (pattern == sentence).then(|| Gaps(Vec::new()));
-    };
-    let mut rest = sentence.strip_prefix(first)?.strip_suffix(last)?;
-    let mut gaps = Vec::new();
-    for piece in inner {
-        let (gap, after) = rest.split_once(piece)?;
-        gaps.push(gap);
-        rest = after;
+    /// The message that arrived in the last step.
+    pub(super) fn received(&self) -> Option<&Message<kv::Command>> {
+        self.step.iter().find_map(|event| match event.kind {
+            EventKind::Delivered { message, .. } => Some(&self.messages[&message].0),
+            _ => None,
+        })
     }
-    gaps.push(rest);
-    Some(Gaps(gaps))
+
+    pub(super) fn sender_and_term(&self) -> Option<(NodeId, Term)> {
+        self.received().map(|message| (message.from, message.term))
+    }
+
+    pub(super) fn is_from(&self, sender: NodeId) -> bool {
+        self.received().is_some_and(|message| message.from == sender)
+    }
+
+    pub(super) fn body(&self) -> Option<&Body<kv::Command>> {
+        self.received().map(|message| &message.body)
+    }
+
+    /// The end of the log, according to the request for a vote that has just arrived.
+    pub(super) fn offered(&self) -> Option<Position> {
+        match self.body()? {
+            Body::RequestVote { last, .. } | Body::RequestPreVote { last, .. } => Some(*last),
+            _ => None,
+        }
+    }
+
+    /// The entry before those that have just arrived.
+    pub(super) fn previous(&self) -> Option<Position> {
+        match self.body()? {
+            Body::AppendEntries(request) => Some(request.previous),
+            _ => None,
+        }
+    }
+
+    /// For a message that was lost in the last step, whether its link was cut at its departure and whether it is now.
+    pub(super) fn loss(&self) -> Option<(bool, bool)> {
+        self.step.iter().find_map(|event| match event.kind {
+            EventKind::Lost { message, from } => Some((
+                self.messages[&message].1,
+                self.now.0.network().is_cut(from, event.server?),
+            )),
+            _ => None,
+        })
+    }
+
+    /// The entries that a server's log lost in the last step, other than to a snapshot.
+    pub(super) fn deleted(&self, id: NodeId) -> Vec<Position> {
+        let old = self
+            .before
+            .log(id)
+            .into_iter()
+            .flat_map(|log| log.iter_from(log.first_index()));
+        old.map(|(index, entry)| Position {
+            index,
+            term: entry.term,
+        })
+        .filter(|&entry| !self.now.has(id, entry) && !self.now.has_compacted(id, entry.index))
+        .collect()
+    }
 }

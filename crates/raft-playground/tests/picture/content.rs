@@ -292,7 +292,10 @@ fn joint_consensus_has_two_tallies() {
     let mut session = session_at(&format!("servers: 3\n{START}at 300 ms: replace S3 by S4"), 306);
     assert_says(
         &mut session,
-        &["1/2 old, 1/2 new", "needs 2 of 3 old voters and 2 of 3 new voters"],
+        &[
+            "1/2 old, 1/2 new",
+            "for S2: needs 2 of 3 old voters and 2 of 3 new voters",
+        ],
     );
     step_until(&mut session, "old+new is committed");
     let tally = &session.scene().activity.commits[0].tally;

@@ -34,7 +34,8 @@ variants!(EventKind {
     25 = AnswerLost { message, client, serial },
     26 = Returned { client, serial, from, stale, answer },
     27 = TurnedAway { client, serial, from, why },
-    28 = ClientTimedOut { client, serial },
+    // The refusal is an earlier event.
+    28 = ClientTimedOut { client, serial; turned_away_by },
     29 = Paused,
     30 = Resumed,
     31 = Duplicated { message, of },

@@ -111,6 +111,7 @@ impl World {
             return;
         }
         let asked = call.map(|call| call.asked);
+        let turned_away_by = call.and_then(|call| call.turned_away_by);
         let mut fallback = self.random_server();
         // If possible, avoid the server that has just failed to answer.
         if Some(fallback) == asked && self.servers.len() > 1 {
@@ -118,7 +119,11 @@ impl World {
             fallback = next.unwrap_or(self.servers[0].id());
         }
         self.clients[pos].handle_timeout(fallback);
-        let kind = EventKind::ClientTimedOut { client, serial };
+        let kind = EventKind::ClientTimedOut {
+            client,
+            serial,
+            turned_away_by,
+        };
         let timed_out = self.emit(Some(started_by), None, kind, observer);
         self.send_request(pos, timed_out, observer);
     }
@@ -190,7 +195,7 @@ impl World {
                 };
                 let mut pause_us = self.config.client_timeout_us / 4 + 1;
                 // However long the client's own timeout is, a new leader is expected within an election timeout.
-                if self.clients[pos].call().is_some_and(|call| call.is_in_doubt) {
+                if self.config.former_leaders_answer {
                     pause_us = pause_us.min(self.settings.election_timeout_us_max);
                 }
                 self.start_request_timeout(timeout, pause_us);

@@ -51,7 +51,13 @@ impl World {
                 Effect::Because(reason) => {
                     self.reason = Some(EventId(self.events + 1));
                     let decided = self.emit(event, id, EventKind::Because(reason), observer);
-                    if let Reason::Elected { .. } = reason {
+                    if let Reason::Elected { .. } | Reason::LeaderHeard { .. } = reason
+                        && let Some(running) = &mut self.servers[pos].running
+                    {
+                        running.has_known_leader = true;
+                    }
+                    if let Reason::Elected { votes, .. } = reason {
+                        self.servers[pos].record_victory(votes, self.settings.rules);
                         self.check_properties(decided, observer, |properties, servers, found| {
                             properties.leader_elected(&servers[pos], decided, found);
                         });

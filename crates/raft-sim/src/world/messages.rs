@@ -36,6 +36,7 @@ impl World {
             sent_at: self.now,
             arrives_at: self.now.after_us(delivery.takes_us),
             lost: delivery.lost || is_cut,
+            was_link_cut: is_cut,
             sent_by,
         };
         if let Some(duplicate) = delivery.duplicate {

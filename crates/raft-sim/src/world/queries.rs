@@ -67,7 +67,7 @@ impl World {
         }
     }
 
-    /// The voters that have an entry on disk, as far as the leader knows, sorted by ID.
+    /// The servers that have an entry on disk, as far as the leader knows, sorted by ID.
     #[must_use]
     pub fn stored_on(&self, leader: NodeId, index: Index) -> Vec<NodeId> {
         let Some(node) = self.node_of(leader) else {
@@ -85,7 +85,6 @@ impl World {
             let position = servers.partition_point(|&server| server < leader);
             servers.insert(position, leader);
         }
-        servers.retain(|&server| node.configuration().is_voter(server));
         servers
     }
 

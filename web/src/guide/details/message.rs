@@ -2,7 +2,7 @@
 
 use playground_text::{Locale, Text, controls, details as words};
 use raft_playground::model::details::MessageDetails;
-use raft_playground::model::{Actor, MessageView, Selection, Sign};
+use raft_playground::model::{Actor, MessageKind, MessageView, Selection, Sign};
 use raft_playground::session::{Action, Command, MessageId};
 use yew::prelude::*;
 
@@ -24,6 +24,11 @@ pub(super) fn view(details: &MessageDetails, props: &Props) -> Html {
     let (from, to) = message.ends();
     let title = details.title.text(locale);
     let (nth, of) = details.nth;
+    let badge = match message.kind {
+        // The legend's sample is a made-up write. The real entries are listed below.
+        MessageKind::Entries(_) => Html::default(),
+        kind => legend::picture(Sign::Message(kind), locale),
+    };
     let end = if message.lost {
         words::is_lost()
     } else {
@@ -51,7 +56,7 @@ pub(super) fn view(details: &MessageDetails, props: &Props) -> Html {
                         { title }<span class="way-of">{ " " }{ name(from, locale) }{ " → " }{ name(to, locale) }</span>
                     </>
                 },
-                legend::picture(Sign::Message(message.kind), locale)) }
+                badge) }
             // Above the text, so that the buttons can be reached without scrolling.
             { limited(props.why_not(Command::Drop { message: id }), locale, html! { <div class="deeds">
                 { button("", words::drop().text(locale), Action::Do(Command::Drop { message: id })) }

@@ -1,8 +1,8 @@
 //! A server: its role diagram, its state, and the button that opens its menu.
 
 use playground_text::{Locale, controls, logs, ring, server as words, story as names};
-use raft_playground::model::Sign;
 use raft_playground::model::details::{Field, FieldName, FieldSection, ServerDetails};
+use raft_playground::model::{Role, Sign};
 use raft_playground::session::Action;
 use yew::prelude::*;
 
@@ -71,12 +71,16 @@ fn field(field: &Field, locale: Locale) -> Html {
 /// A candidate's votes, each with a button that explains the vote.
 fn votes(details: &ServerDetails, props: &Props) -> Html {
     let (candidate, locale) = (details.id, props.ui.locale);
+    let heading = match details.role {
+        Role::PreCandidate => words::pre_votes(),
+        _ => words::votes(),
+    };
     html! {
         <details open=true>
-            <summary>{ words::votes().text(locale) }</summary>
+            <summary>{ heading.text(locale) }</summary>
             <ul class="votes" role="list">{ for details.votes.iter().map(|mark| {
                 let voter = mark.from;
-                let words = mark.words().text(locale);
+                let words = mark.words(details.role).text(locale);
                 let ask = controls::why().text(locale);
                 let on_click = props.ui.click(Action::SelectVote { candidate, voter });
                 html! {

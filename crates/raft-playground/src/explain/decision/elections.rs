@@ -28,16 +28,21 @@ pub(super) fn granted_pre_vote(server: u64, to: NodeId, next_term: Term) -> Deci
 }
 
 pub(super) fn denied_pre_vote(server: u64, to: NodeId, by: VoteDenial) -> Decision {
-    let (why, section) = denied(server, to.0, by);
+    let (why, section) = match by {
+        VoteDenial::LowerTerm { mine, theirs } => {
+            (reasons::term_has_begun(to.0, mine.0, theirs.0), Dissertation("9.6"))
+        }
+        _ => denied(server, to.0, by),
+    };
     Decision::new(messages::denies_pre_vote(server, to.0), why, section)
 }
 
 pub(super) fn counted_pre_vote(server: u64, from: NodeId, granted: bool, votes: u64, needed: u64) -> Decision {
     let what = match granted {
         true => events::counted_pre_vote(server, from.0),
-        false => events::noted_denial(server, from.0),
+        false => events::noted_pre_vote_denial(server, from.0),
     };
-    Decision::new(what, reasons::votes_so_far(votes, needed), Dissertation("9.6"))
+    Decision::new(what, reasons::pre_votes_so_far(votes, needed), Dissertation("9.6"))
 }
 
 pub(super) fn began_delay(server: u64, term: Term, waited_us: u64, delay_us: u64) -> Decision {

@@ -83,7 +83,12 @@ pub(crate) fn generic_text(event: &Event) -> Text {
         EventKind::AnswerLost { client, .. } => events::answer_lost(server, client.0),
         EventKind::Returned { client, from, .. } => events::answer_arrived(client.0, from.0),
         EventKind::TurnedAway { client, from, .. } => events::client_rejected(client.0, from.0),
-        EventKind::ClientTimedOut { client, .. } => events::client_timed_out(client.0),
+        EventKind::ClientTimedOut {
+            client, turned_away_by, ..
+        } => match turned_away_by {
+            Some(_) => events::client_ended_pause(client.0),
+            None => events::client_timed_out(client.0),
+        },
         EventKind::Paused => story::paused(server),
         EventKind::Resumed => story::resumed(server),
         EventKind::Duplicated { .. } => events::duplicated(),

@@ -1,11 +1,12 @@
 //! Lines about clients' requests and their answers.
 
 use playground_text::{Text, reasons, story};
-use raft_core::{NodeId, ReadId, ReadMode, Reason, Refusal, Rule};
-use raft_sim::{ClientId, Event, EventKind, Operation, RetryReason, Serial, kv};
+use raft_core::{Index, NodeId, ReadId, ReadMode, Reason, Refusal, Rule};
+use raft_sim::{Client, ClientId, Command, Event, EventKind, Operation, RetryReason, Serial, kv};
 
 use super::step::StepContext;
 use crate::explain::refusals::refusal;
+use crate::explain::rule_off::rule_is_off;
 use crate::model::Section::{self, Dissertation, Paper};
 use crate::model::StoryKind::Notable;
 use crate::model::{Actor, AnswerView, Role, Story, label};
@@ -96,7 +97,19 @@ impl StepContext<'_> {
             }
             Err(RetryReason::OutcomeUnknown { .. }) => {
                 let line = story(story::outcome_unknown(server, client.0));
-                Some(line.because(reasons::may_still_commit()).see(Dissertation("6.2")))
+                Some(
+                    self.retried(line.because(reasons::may_still_commit()), operation)
+                        .see(Dissertation("6.2")),
+                )
+            }
+            Err(RetryReason::Refused(Refusal::NotLeader { .. }))
+                if matches!(operation, Operation::Read { .. }) && self.role_before(NodeId(server)) == Role::Leader =>
+            {
+                Some(
+                    story(story::rejected_read(server))
+                        .because(reasons::deposed_during_read())
+                        .see(Paper("8")),
+                )
             }
             Err(RetryReason::Refused(why)) => {
                 let what = match operation {
@@ -128,7 +141,7 @@ impl StepContext<'_> {
         known.next().unwrap_or_else(|| (reasons::local_read(), Paper("8")))
     }
 
-    pub(super) fn answer_lost(&self, event: &Event, server: NodeId, client: ClientId) -> Option<Story> {
+    pub(super) fn answer_lost(&self, event: &Event, server: NodeId, client: ClientId, serial: Serial) -> Option<Story> {
         let who = Actor::Server(server.0);
         if let Some(dropped) = self.dropped(event, who, Actor::Client(client.0)) {
             return Some(dropped);
@@ -136,13 +149,38 @@ impl StepContext<'_> {
         let story = Story::new(event, who, story::lost_answer(server.0, client.0));
         self.timeline
             .is_own(client)
-            .then(|| self.retried(story, reasons::retry_is_safe()))
+            .then(|| match self.operation(client, serial) {
+                Some(operation) => self.retried(story.because(reasons::client_will_retry()), operation),
+                // Another copy of the answer has arrived.
+                None => story,
+            })
     }
 
-    /// Adds the explanation to a line about a request that the client will retry.
-    fn retried(&self, story: Story, why: Text) -> Story {
-        let missing_rule = self.if_disabled(Rule::DeduplicateRetries);
-        story.because(why).without(missing_rule).see(Paper("8"))
+    /// Adds to the reason for a retry whether a write can take effect twice.
+    fn retried(&self, story: Story, operation: &Operation) -> Story {
+        let story = story.see(Paper("8"));
+        match (operation, self.if_disabled(Rule::DeduplicateRetries)) {
+            (Operation::Read { .. }, _) => story,
+            (Operation::Write(_), None) => story.and(reasons::executed_once()),
+            (Operation::Write(_), missing_rule @ Some(rule)) => Story { missing_rule, ..story }.and(rule_is_off(rule)),
+        }
+    }
+
+    /// Why a leader appends a write that it already has at `first`. The network, too, can repeat a request.
+    pub(super) fn why_repeated(&self, command: &kv::Command, first: Index) -> Text {
+        let call = self.world().client(command.client).and_then(Client::call);
+        let has_retried = call.is_some_and(|call| call.serial == command.serial && call.tries > 1);
+        let mut commands = self.timeline.recording().commands.iter();
+        let may_duplicate = self.world().config().network.duplication_ppm > 0
+            || commands.any(|(moment, command)| {
+                moment.step < self.world().steps()
+                    && matches!(command, Command::Duplicate { .. } | Command::SetDuplication { .. })
+            });
+        if has_retried && !may_duplicate {
+            reasons::client_repeated(first.0)
+        } else {
+            reasons::request_repeated(first.0)
+        }
     }
 
     /// The line about a client receiving its answer. The server's own line already explains the answer.
@@ -164,22 +202,30 @@ impl StepContext<'_> {
             .then(|| story(story::client_received(client.0, from.0, answer.text())))
     }
 
-    pub(super) fn turned_away(&self, event: &Event, client: ClientId, from: NodeId) -> Option<Story> {
-        let (what, why) = match self.asks(client) {
-            Some(NodeId(to)) => (
+    pub(super) fn turned_away(&self, event: &Event, client: ClientId, from: NodeId, why: RetryReason) -> Option<Story> {
+        let (what, why) = match (self.asks(client), why) {
+            (Some(NodeId(to)), _) => (
                 story::client_redirected(client.0, to),
                 reasons::leader_named(from.0, to),
             ),
-            None => (story::client_waits(client.0), reasons::no_leader_named(from.0)),
+            (None, RetryReason::Refused(Refusal::Transferring { to })) => {
+                (story::client_waits(client.0), reasons::successor_named(from.0, to.0))
+            }
+            (None, _) => (story::client_waits(client.0), reasons::no_leader_named(from.0)),
         };
         let story = Story::new(event, Actor::Client(client.0), what);
         self.timeline.is_own(client).then(|| story.because(why).see(Paper("8")))
     }
 
-    pub(super) fn client_timed_out(&self, event: &Event, client: ClientId) -> Option<Story> {
-        let what = story::client_retried(client.0, self.asks(client)?.0);
-        let story = Story::new(event, Actor::Client(client.0), what);
-        Some(self.retried(story, reasons::no_answer_in_time()))
+    pub(super) fn resent(&self, event: &Event, client: ClientId, turned_away_by: Option<NodeId>) -> Option<Story> {
+        let call = self.world().client(client)?.call()?;
+        let story = Story::new(
+            event,
+            Actor::Client(client.0),
+            story::client_retried(client.0, call.asked.0),
+        );
+        let why = turned_away_by.map_or_else(reasons::no_answer_in_time, |from| reasons::told_to_retry(from.0));
+        Some(self.retried(story.because(why), &call.operation))
     }
 
     /// The line about a rejected user command, such as a membership change. A client's rejected request gets its line

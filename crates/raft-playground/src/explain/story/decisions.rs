@@ -2,8 +2,8 @@
 
 use playground_text::{Text, reasons, story};
 use raft_core::aliases::{InvalidMessage, SnapshotChunkReceived, StaleMessage, TimeoutNowReceived};
-use raft_core::{IgnoreReason, Index, NodeId, Payload, Reason, Rule, Term};
-use raft_sim::{Event, EventKind};
+use raft_core::{IgnoreReason, Index, NodeId, Payload, Reason, Rule, Term, VoteDenial};
+use raft_sim::{Event, EventKind, Server};
 
 use super::step::{StepContext, is_made_to_time_out, plain_line};
 use crate::model::Section::{Dissertation, Paper};
@@ -24,14 +24,23 @@ impl StepContext<'_> {
         if is_routine(reason) {
             return None;
         }
-        let line = plain_line(event, id, reason);
+        let mut line = plain_line(event, id, reason);
+        if defends_leader(reason) && !self.world().server(id).is_some_and(Server::has_known_leader) {
+            line = line.because(reasons::may_owe_lease()).see(Dissertation("6.4.1"));
+        }
         Some(match *reason {
             Reason::ElectionTimedOut { waited_us, .. } => {
                 self.why_election(id, waited_us, line).of_kind(StartedElection)
             }
-            Reason::PreVoteBegan { .. } | Reason::HeartbeatTimedOut { .. } | Reason::QuorumLost { .. } => {
+            Reason::PreVoteBegan { .. } | Reason::HeartbeatTimedOut { .. } => {
+                let line = match self.role_before(id) {
+                    Role::PreCandidate | Role::Candidate => line.because(reasons::attempt_failed()),
+                    _ => self.by_own_clock(id, line),
+                };
                 self.timeout(id, line)
             }
+            Reason::QuorumLost { .. } => self.timeout(id, line).of_kind(Notable),
+            Reason::Removed { .. } => line.of_kind(Notable),
             Reason::ElectionDelayEnded { own_vote, .. } => {
                 let line = match self.world().voted_for(id) {
                     Some(to) if !own_vote => line.because(reasons::wait_ended_after_vote(to.0)),
@@ -41,7 +50,10 @@ impl StepContext<'_> {
             }
             TimeoutNowReceived { .. } => line.of_kind(StartedElection),
             Reason::VotesAskedAgain { .. } => {
-                let what = story::requested_votes_again(server, self.sent_to(id));
+                let what = match self.role_before(id) {
+                    Role::PreCandidate => story::requested_pre_votes_again(server, self.sent_to(id)),
+                    _ => story::requested_votes_again(server, self.sent_to(id)),
+                };
                 self.timeout(id, Story { what, ..line }).of_kind(Consequence)
             }
             Reason::HigherTerm { theirs, .. } => self.moved_to_term(id, theirs, line)?,
@@ -57,18 +69,11 @@ impl StepContext<'_> {
             Reason::VoteDenied { .. } | Reason::PreVoteGranted { .. } | Reason::PreVoteDenied { .. } => {
                 line.of_kind(Consequence)
             }
-            // With these rules off, the votes that the candidate counted may not be a real majority.
-            Reason::Elected { .. }
-                if self
-                    .if_disabled(Rule::MatchVoteTerm)
-                    .or(self.if_disabled(Rule::OnlyVotersCount))
-                    .is_some() =>
-            {
-                line.of_kind(Elected)
+            Reason::Elected { votes, .. } => self.why_elected(id, votes, line).of_kind(Elected),
+            Reason::LeaderHeard { leader, term, .. } if self.role_before(id) == Role::PreCandidate => {
+                let what = story::ended_pre_vote(server, leader.0);
+                Story { what, ..line }.because(reasons::leader_heard(leader.0, term.0))
             }
-            Reason::Elected { votes, .. } => line
-                .because(reasons::majority_voted(votes, self.voters(id)))
-                .of_kind(Elected),
             Reason::LeaderHeard { .. } => line.of_kind(LostElection),
             Reason::EntriesAccepted {
                 from,
@@ -78,7 +83,7 @@ impl StepContext<'_> {
             } => {
                 let first = Index(matched.0 + 1 - appended);
                 let (what, why) = self.stored(id, from, [first, matched], truncated);
-                let mut line = Story { what, ..line }.because(why);
+                let mut line = Story { what, why, ..line };
                 if let Some(ms) = self.late_restart_ms(id, from) {
                     line = line.and(reasons::entries_restart_timer(ms));
                 }
@@ -88,12 +93,12 @@ impl StepContext<'_> {
                     _ => line,
                 }
             }
-            Reason::MajorityMatched { index, servers, .. } => {
+            Reason::MajorityMatched { index, .. } => {
                 let [first, last] = self.applied(id)?;
                 let is_no_op = matches!(self.payload(id, first, last), Some(Payload::NoOp));
                 let what = story::committed(server, self.entries(id, first, last));
                 let kind = if is_no_op { Consequence } else { Committed };
-                self.why_committed(id, index, servers, Story { what, kind, ..line })
+                self.why_committed(id, index, Story { what, kind, ..line })
             }
             Reason::CommitLearned { .. } => {
                 let [first, last] = self.applied(id)?;
@@ -116,10 +121,13 @@ impl StepContext<'_> {
         let line = Story { what, ..line }.of_kind(Notable);
         Some(match self.payload(id, index, index)? {
             Payload::NoOp => line.because(reasons::new_leader()).see(Paper("8")).of_kind(Consequence),
+            Payload::Configuration(_) if self.joint_before(id).is_some() => {
+                line.because(reasons::leaves_joint(index.0)).see(Paper("6"))
+            }
             Payload::Configuration(_) => line.because(reasons::members_change(index.0)).see(Paper("6")),
-            Payload::Command(_) => match label::original(index, |index| self.world().entry(id, index)) {
+            Payload::Command(command) => match label::original(index, |index| self.world().entry(id, index)) {
                 Some(first) => line
-                    .because(reasons::client_repeated(first.0))
+                    .because(self.why_repeated(command, first))
                     .without(self.if_disabled(Rule::DeduplicateRetries))
                     .see(Paper("8")),
                 _ => line.because(reasons::client_wrote(index.0)).of_kind(Appended),
@@ -178,14 +186,25 @@ impl StepContext<'_> {
             _ => None,
         });
         if let Some(votes) = votes.last() {
-            let why = reasons::majority_would_vote(votes, self.voters(server));
-            return line.because(why).see(Dissertation("9.6"));
+            return self.why_pre_vote_won(server, votes, line);
         }
-        let line = match self.role_before(server) {
-            Role::Candidate => line.because(reasons::no_majority(waited_us / 1_000)),
-            _ => line,
+        let line = match self.why_not_elected(server) {
+            Some(why) => self
+                .by_own_clock(server, line.because(reasons::no_majority(waited_us / 1_000)))
+                .and(why),
+            // PreVote has been switched off meanwhile.
+            None if self.role_before(server) == Role::PreCandidate => line.because(reasons::attempt_failed()),
+            None => self.by_own_clock(server, line),
         };
         self.timeout(server, line)
+    }
+
+    /// Qualifies the waiting time in a reason if the server's clock drifts.
+    fn by_own_clock(&self, server: NodeId, line: Story) -> Story {
+        match self.world().drift_ppm(server) {
+            0 => line,
+            _ => line.and(reasons::by_own_clock()),
+        }
     }
 
     /// The servers to which a server sent a message in this step.
@@ -234,7 +253,7 @@ impl StepContext<'_> {
     }
 
     /// What a follower did with accepted entries, and why.
-    fn stored(&self, id: NodeId, from: NodeId, [first, last]: [Index; 2], truncated: u64) -> (Text, Text) {
+    fn stored(&self, id: NodeId, from: NodeId, [first, last]: [Index; 2], truncated: u64) -> (Text, Option<Text>) {
         let (server, from) = (id.0, from.0);
         let entries = self.entries(id, first, last);
         let conflict = || match self.world().is_sound() {
@@ -242,19 +261,17 @@ impl StepContext<'_> {
             false => reasons::conflict(from),
         };
         if let Some(old) = self.old_entries(id, first, truncated) {
-            return (story::replaced_these(server, old, entries), conflict());
+            return (story::replaced_these(server, old, entries), Some(conflict()));
         }
         if truncated > 0 {
-            return (story::replaced(server, truncated, entries), conflict());
+            return (story::replaced(server, truncated, entries), Some(conflict()));
         }
         let previous = first.previous();
-        let why = match self.world().term_at(id, previous) {
-            Some(term) if previous > Index(0) && !self.world().is_sound() => {
-                reasons::has_previous(from, previous.0, term.0)
-            }
-            Some(term) if previous > Index(0) => reasons::previous_matches(from, previous.0, term.0),
-            _ => reasons::from_first_entry(from),
-        };
+        let why = self.world().term_at(id, previous).map(|term| match previous {
+            Index(0) => reasons::from_first_entry(from),
+            _ if self.world().is_sound() => reasons::previous_matches(from, previous.0, term.0),
+            _ => reasons::has_previous(from, previous.0, term.0),
+        });
         (story::appended(server, entries), why)
     }
 
@@ -285,35 +302,6 @@ impl StepContext<'_> {
         Some([first, applied.next_back().unwrap_or(first)])
     }
 
-    /// Why a leader commits an entry that `count` servers store.
-    fn why_committed(&self, leader: NodeId, index: Index, count: u64, line: Story) -> Story {
-        let (on, of) = (self.world().stored_on(leader, index), self.voters(leader));
-        let name = |id: &NodeId| story::server(id.0);
-        let term = self.world().term_at(leader, index).unwrap_or_default();
-        let lacking = on.iter().filter(|&&id| !self.world().has_on_disk(id, index, term));
-        let lacking: Vec<Text> = lacking.map(name).collect();
-        if !lacking.is_empty() {
-            let misleading = [
-                Rule::PersistBeforeAcknowledge,
-                Rule::AcknowledgeOnlyTheRequest,
-                Rule::HintIsNotMatch,
-            ];
-            let line =
-                Story { why: None, ..line }.without(misleading.into_iter().find_map(|rule| self.if_disabled(rule)));
-            return line.and(reasons::counts_missing_copy(index.0, lacking));
-        }
-        // In joint consensus, the count covers only one of the two configurations.
-        if on.len() as u64 != count || 2 * count <= of {
-            return line;
-        }
-        line.because(reasons::stored_on_majority(
-            index.0,
-            on.iter().map(name).collect(),
-            count,
-            of,
-        ))
-    }
-
     /// A follower's new election timeout, if the leader that it just heard from has since fallen silent. Every
     /// heartbeat resets the timer, but only the last one determines who times out first.
     fn late_restart_ms(&self, server: NodeId, leader: NodeId) -> Option<u64> {
@@ -322,12 +310,14 @@ impl StepContext<'_> {
         }
         Some(self.world().election_timeout_us(server)? / 1_000)
     }
+}
 
-    /// The number of voters in a server's configuration.
-    fn voters(&self, server: NodeId) -> u64 {
-        let configuration = self.world().configuration(server).into_iter();
-        let members = configuration.flat_map(|config| config.members().filter(|&id| config.is_voter(id)));
-        members.count() as u64
+/// Whether a server withheld its vote because it assumes that there is a leader.
+fn defends_leader(reason: &Reason) -> bool {
+    match *reason {
+        Reason::PreVoteDenied { by, .. } => matches!(by, VoteDenial::LeaderAlive { .. }),
+        Reason::Ignored { by, .. } => matches!(by, IgnoreReason::LeaderAlive { .. }),
+        _ => false,
     }
 }
 

@@ -13,10 +13,12 @@ impl StepContext<'_> {
         if let Some(dropped) = self.dropped(event, Actor::Server(from.0), Actor::Server(to.0)) {
             return Some(dropped);
         }
-        let (_, what) = self.before.notable_messages.iter().find(|(id, _)| *id == message)?;
+        let (_, what, was_cut) = self.before.notable_messages.iter().find(|(id, ..)| *id == message)?;
         let what = story::lost_message(from.0, to.0, what.clone());
         let why = if self.world().network().is_cut(from, to) {
             reasons::link_is_cut()
+        } else if *was_cut {
+            reasons::link_was_cut()
         } else {
             reasons::network_loses()
         };

@@ -64,7 +64,9 @@ impl StepContext<'_> {
                 },
                 Some(server),
             ) => self.answered(event, server, *client, *serial, result),
-            (EventKind::AnswerLost { client, .. }, Some(server)) => self.answer_lost(event, server, *client),
+            (EventKind::AnswerLost { client, serial, .. }, Some(server)) => {
+                self.answer_lost(event, server, *client, *serial)
+            }
             (
                 EventKind::Returned {
                     client,
@@ -78,8 +80,13 @@ impl StepContext<'_> {
                 let answer = AnswerView::of(self.operation(*client, *serial)?, answer);
                 self.returned(event, *client, *from, &answer, *stale)
             }
-            (EventKind::TurnedAway { client, from, .. }, _) => self.turned_away(event, *client, *from),
-            (EventKind::ClientTimedOut { client, .. }, _) => self.client_timed_out(event, *client),
+            (EventKind::TurnedAway { client, from, why, .. }, _) => self.turned_away(event, *client, *from, *why),
+            (
+                EventKind::ClientTimedOut {
+                    client, turned_away_by, ..
+                },
+                _,
+            ) => self.resent(event, *client, *turned_away_by),
             (EventKind::Refused { why }, server) => self.refused(event, server, *why),
             (EventKind::Lost { message, from }, Some(to)) => self.lost(event, *message, *from, to),
             (EventKind::Duplicated { message, of }, _) => self.duplicated(event, *message, *of),
@@ -130,10 +137,14 @@ impl StepContext<'_> {
             let story = Story::new(event, who, story::joined(server.0));
             return story.because(reasons::empty_disk()).see(Paper("6"));
         }
-        let entries = self.world().last_durable(server).0;
+        let last = self.world().last_durable(server).0;
+        let why = match self.world().node_of(server).map(|node| node.snapshot().last.index.0) {
+            Some(index @ 1..) => reasons::restarted_from_snapshot(term.0, index, last.saturating_sub(index)),
+            _ => reasons::restarted(term.0, last),
+        };
         Story::new(event, who, story::restarted(server.0))
             .of_kind(StoryKind::Restarted)
-            .because(reasons::restarted(term.0, entries))
+            .because(why)
             .see(Paper("5.2"))
     }
 

@@ -61,7 +61,7 @@ fn check_all(kinds: &[EventKind], en: &str) {
 fn a_transfer_is_in_the_story() {
     check(
         Reason::TransferBegan { to: OTHER },
-        "S1 started transferring leadership to S2 / First, S2 receives the entries it is missing. Meanwhile, the \
+        "S1 started transferring leadership to S2 / First, S2 receives any entries it is missing. Meanwhile, the \
          leader rejects writes. / dissertation §3.10",
     );
     check(
@@ -521,7 +521,7 @@ fn a_refused_request_is_in_the_story() {
     let mut test = StoryTest::new();
     let (leader, server) = (test.leader(), test.follower());
     let named = format!("It is not the leader; as far as it knows, S{leader} is.");
-    let replace = raft_core::Configuration::new([NodeId(1), NodeId(2)]).with_learners([NodeId(3)]);
+    let replace = Configuration::new([NodeId(1), NodeId(2)]).with_learners([NodeId(3)]);
     for (change, request) in [
         (raft_core::Change::Remove(NodeId(3)), "remove S3"),
         (raft_core::Change::AddVoter(NodeId(4)), "add S4 as a voter"),
@@ -673,4 +673,38 @@ fn rules_settings_and_members_are_in_the_story() {
         test.run(Command::TransferLeadership { to: NodeId(2) }),
         ["Request failed: there is no leader"]
     );
+}
+
+#[test]
+fn last_heartbeats_explain_who_times_out_first() {
+    let mut timeline = Timeline::new(Config::default(), 1);
+    timeline.advance_to(Instant(1_000_000));
+    while !timeline
+        .events()
+        .last()
+        .is_some_and(|event| timeline.reason(event.id) == Some(Reason::HeartbeatDue))
+    {
+        assert!(timeline.moment().at < Instant(2_000_000), "no heartbeat is due");
+        timeline.step_forward();
+    }
+    let server = timeline.world().leader().unwrap();
+    timeline.record(Command::Crash { server });
+    let mut narrator = Narrator::new(&timeline);
+    while narrator.lines.len() < 5 {
+        assert!(timeline.moment().at < Instant(3_000_000), "too few story lines");
+        timeline.step_forward();
+        narrator.update(&timeline);
+    }
+    let deadline_us = |line: &&StoryLine| {
+        let what = line.story.what.text(Lang::En);
+        let (_, ms) = what.split_once("reset its election timer to ").expect(&what);
+        line.story.at_us + 1_000 * ms.trim_end_matches(" ms").parse::<u64>().unwrap()
+    };
+    let (first, election) = (
+        narrator.lines[..4].iter().min_by_key(deadline_us).unwrap(),
+        &narrator.lines[4],
+    );
+    assert!(starts_election(&election.event));
+    assert_eq!(election.story.who, first.story.who);
+    assert!(election.story.at_us - deadline_us(&first) < 1_000);
 }

@@ -1,8 +1,9 @@
 //! The details of a client.
 
-use playground_text::{events, story};
+use playground_text::story;
 use raft_sim::{ClientId, Event, EventKind, Timeline};
 
+use crate::explain::event::generic_text;
 use crate::model::details::{ClientDetails, EventLine};
 use crate::model::label;
 use crate::view::clients::{answer_to, clients, operation};
@@ -56,8 +57,9 @@ fn line(timeline: &Timeline, id: u64, event: &Event) -> Option<EventLine> {
             };
             (client, what)
         }
-        EventKind::TurnedAway { client, from, .. } => (client, events::client_rejected(client.0, from.0)),
-        EventKind::ClientTimedOut { client, .. } => (client, events::client_timed_out(client.0)),
+        EventKind::TurnedAway { client, .. } | EventKind::ClientTimedOut { client, .. } => {
+            (client, generic_text(event))
+        }
         _ => return None,
     };
     (*client == ClientId(id)).then(|| EventLine {

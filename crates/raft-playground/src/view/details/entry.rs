@@ -1,11 +1,12 @@
 //! The details of a log entry: which servers have it, whether it is committed and why, and who first appended it.
 
 use playground_text::{Text, logs};
-use raft_core::{Index, Node, NodeId, Payload, Position, Reason, Rule, Term};
+use raft_core::{Index, Node, NodeId, Payload, Position, Reason, Rule, Rules, Term};
 use raft_sim::{Event, EventKind, InitialDisk, MilestoneKind, Server, Timeline, World, kv};
 
 use crate::model::details::{EntryDetails, EventLine};
 use crate::model::{Selection, label};
+use crate::view::majorities::{current_members, electorate};
 use crate::view::queries::{leader_node, running_nodes};
 
 impl EntryDetails {
@@ -18,7 +19,7 @@ impl EntryDetails {
         let entry = in_log_of(own).or_else(|| world.servers().iter().find_map(in_log_of));
         let is_there = in_log_of(own).is_some();
         let replicas = world.servers().iter();
-        let replicas = replicas.map(|server| (server.id().0, replica(server, at, term).text()));
+        let replicas = replicas.map(|server| (server.id().0, replica(world, server, at, term).text()));
         let neighbour = |index: Index| {
             let Term(term) = own.log().get(index)?.term;
             let Index(index) = index;
@@ -87,53 +88,70 @@ impl Replica {
 }
 
 /// Compares what a server has at index `at` with the entry from `term`.
-fn replica(server: &Server, at: Index, term: Term) -> Replica {
+fn replica(world: &World, server: &Server, at: Index, term: Term) -> Replica {
     let log = server.log();
     match (log.get(at), server.node()) {
         (Some(entry), _) if entry.term != term => Replica::Other(entry.term),
         (Some(_), None) => Replica::DurableAndDown,
         (Some(_), Some(node)) if at <= node.durable_index() => Replica::Durable,
         (Some(_), Some(_)) => Replica::Volatile,
-        (None, _) if at <= log.base().index => Replica::Compacted,
+        (None, _) if at <= log.base().index => match committed_term(world, at) {
+            Some(other) if other != term => Replica::Other(other),
+            _ => Replica::Compacted,
+        },
         (None, _) => Replica::Missing,
     }
 }
 
+/// The term of the entry that was committed at an index, even if the only server that knew of it has crashed.
+fn committed_term(world: &World, at: Index) -> Option<Term> {
+    world.properties()?.committed().term_at(at)
+}
+
 /// Whether the entry is committed, and why or why not.
 fn verdict(world: &World, at: Index, term: Term) -> Text {
-    let nodes = || running_nodes(world);
+    let members = current_members(world);
+    let stores = |id| {
+        world
+            .server(id)
+            .is_some_and(|server| replica(world, server, at, term).is_stored())
+    };
+    let voters = || members.members().filter(|&id| members.is_voter(id));
+    let stored = voters().filter(|&id| stores(id)).count() as u64;
     let is_committed = |node: &Node<kv::Command>| at <= node.commit_index() && node.log().term_at(at) == Some(term);
-    let leader = leader_node(world);
-    let configuration = leader.or(nodes().next()).map(Node::configuration);
-    let is_voter = |server: &&Server| configuration.is_none_or(|config| config.is_voter(server.id()));
-    let voters = world.servers().iter().filter(is_voter);
-    let stored = voters.clone().filter(|server| replica(server, at, term).is_stored());
-    let (stored, all) = (stored.count() as u64, voters.count() as u64);
-    let needed = configuration.map_or(all / 2 + 1, |config| config.majority() as u64);
-    // The only server that knew about the commit may have crashed.
-    let was_committed = world
-        .properties()
-        .is_some_and(|properties| properties.committed().term_at(at) == Some(term));
-    let is_known = was_committed || nodes().any(is_committed);
+    let is_known = committed_term(world, at) == Some(term) || running_nodes(world).any(is_committed);
     if is_known || world.config().is_committed_at_start(Position { term, index: at }) {
-        return match stored >= needed {
+        let all = voters().count() as u64;
+        return match members.is_quorum(Rules::ALL, stores) {
             true if !is_known && world.is_sound() => logs::committed_at_start(),
             true => logs::stored_on_majority(stored, all),
             false if world.is_sound() => logs::committed_before(),
             false => logs::committed_on_too_few(stored, all),
         };
     }
-    let needed = if world.rules().has(Rule::Majority) {
-        needed
-    } else {
-        (all / 2).max(1)
-    };
-    match leader {
-        None => logs::no_leader(),
-        Some(_) if stored < needed => logs::stored_on_too_few(stored, needed),
-        Some(leader) if term < leader.current_term() => logs::of_earlier_term(leader.current_term().0),
-        Some(_) => logs::not_acknowledged(),
+    if world.is_sound()
+        && let Some(rival) = committed_rival(world, at, term)
+    {
+        return logs::superseded(rival.index.0, rival.term.0);
     }
+    let tally = electorate(&members, world.rules()).count(|id| stores(NodeId(id)));
+    match (leader_node(world), &tally.groups[..]) {
+        (None, _) => logs::no_leader(),
+        (Some(leader), _) if leader.log().term_at(at) != Some(term) => logs::leader_lacks(leader.id().0),
+        (_, [group]) if !tally.is_met() => logs::stored_on_too_few(group.count(), group.needed),
+        _ if !tally.is_met() => logs::lacks_both_majorities(),
+        (Some(leader), _) if term < leader.current_term() && world.rules().has(Rule::CommitOwnTermOnly) => {
+            logs::of_earlier_term(leader.current_term().0)
+        }
+        _ => logs::not_acknowledged(),
+    }
+}
+
+/// A committed entry that rules out an uncommitted one: it has the same index, or a lower index and a higher term.
+fn committed_rival(world: &World, at: Index, term: Term) -> Option<Position> {
+    let committed = world.properties()?.committed();
+    let last = committed.last_position();
+    committed.position_at(at).or((last.term > term).then_some(last))
 }
 
 /// Why a server does not have the entry, as far as the recorded events show.
@@ -163,13 +181,12 @@ fn fate(timeline: &Timeline, server: &Server, at: Index, term: Term) -> Text {
         _ => None,
     });
     let is_lost = |event: &Event| matches!(event.kind, EventKind::Crashed { kept, had, .. } if kept < at && at <= had);
-    let log = server.log();
     match removed.next() {
         Some(removed) => removed,
         None if own.clone().any(is_lost) => logs::lost_in_crash(id.0),
-        None if at <= log.base().index => logs::now_in_snapshot(id.0),
-        None => match log.term_at(at) {
-            Some(other) if other > term => logs::replaced_before(other.0, id.0),
+        None => match replica(timeline.world(), server, at, term) {
+            Replica::Compacted => logs::now_in_snapshot(id.0),
+            Replica::Other(other) if other > term => logs::replaced_before(other.0, id.0),
             _ => logs::not_there(id.0),
         },
     }

@@ -8,12 +8,18 @@ use raft_sim::{InFlight, Packet, Timeline, kv};
 
 use crate::explain::flight::between_servers;
 use crate::explain::reason;
+use crate::explain::story::Narrator;
 use crate::model::details::{MessageDetails, MessageField};
 use crate::model::{MessageView, label};
 use crate::view::in_flight;
 
 impl MessageDetails {
-    pub(super) fn of(timeline: &Timeline, id: u64, dragged: Option<(u64, u64)>) -> Option<MessageDetails> {
+    pub(super) fn of(
+        timeline: &Timeline,
+        narrator: &Narrator,
+        id: u64,
+        dragged: Option<(u64, u64)>,
+    ) -> Option<MessageDetails> {
         let (messages, requests) = in_flight(timeline, dragged, None);
         let ids: Vec<u64> = messages.iter().chain(&requests).map(|message| message.id).collect();
         let nth = ids.iter().filter(|&&other| other <= id).count() as u64;
@@ -50,7 +56,7 @@ impl MessageDetails {
         Some(MessageDetails {
             message,
             sent,
-            why: from.and_then(|server| reason::why(timeline, sent, server)),
+            why: from.and_then(|server| reason::why(timeline, narrator, sent, server)),
             title,
             fields: fields.0.into(),
             copies: duplicates.into(),

@@ -41,7 +41,7 @@ impl Details {
         };
         match selection {
             Selection::Client(id) => ClientDetails::of(timeline, id).map(Details::Client),
-            Selection::Message(id) => MessageDetails::of(timeline, id, view.dragged).map(Details::Message),
+            Selection::Message(id) => MessageDetails::of(timeline, narrator, id, view.dragged).map(Details::Message),
             Selection::Link(a, b) => LinkDetails::of(timeline.world(), a, b).map(Details::Link),
             Selection::Entry { server, index, term } => {
                 EntryDetails::of(timeline, server, Index(index), Term(term)).map(Details::Entry)

@@ -1,7 +1,7 @@
 //! A server's role diagram, with its last change of role and the reason for it.
 
 use playground_text::{Text, reasons, server as words};
-use raft_core::{Instant, Node, NodeId, Reason, Role as CoreRole};
+use raft_core::{Instant, Node, NodeId, Reason, Role as CoreRole, Term};
 use raft_sim::{Event, EventKind, Milestone, MilestoneKind, Timeline};
 
 use crate::explain::decision::Decision;
@@ -34,7 +34,7 @@ impl RoleDiagram {
         RoleDiagram {
             stages: stages.into_iter().flatten().collect(),
             now,
-            last: last_role_change(timeline, server.id(), now),
+            last: last_role_change(timeline, server.id(), now).map(|(from, change)| moved(server, from, change)),
         }
     }
 }
@@ -45,15 +45,23 @@ struct RoleMilestone {
     event: u64,
     at: Instant,
     to: Option<RoleState>,
+    /// The term in which the server became a follower, if it did.
+    follows_since: Option<Term>,
     is_start: bool,
     /// Whether the user triggered the timeout.
     is_by_hand: bool,
+    won_pre_vote: bool,
     /// `None` if the event is no longer recorded.
     reason: Option<Reason>,
     missing_rule: Option<raft_core::Rule>,
 }
 
-fn last_role_change(timeline: &Timeline, server: NodeId, now: Option<RoleState>) -> Option<RoleChange> {
+/// The server's previous role, and the change that ended it.
+fn last_role_change(
+    timeline: &Timeline,
+    server: NodeId,
+    now: Option<RoleState>,
+) -> Option<(Option<RoleState>, RoleMilestone)> {
     let until = timeline.world().events();
     let milestones = timeline.milestones();
     let reached = milestones.partition_point(|milestone| milestone.event.0 <= until);
@@ -63,27 +71,29 @@ fn last_role_change(timeline: &Timeline, server: NodeId, now: Option<RoleState>)
         .filter(|milestone| milestone.server == Some(server));
     let mut changes = own.filter_map(|milestone| change(timeline, milestone));
     let mut last = changes.next()?;
-    if last.to == Some(RoleState::Waiting) && now == Some(RoleState::Follower) {
-        // There is no milestone for the end of the wait.
+    if last.to != now && now == Some(RoleState::Follower) {
+        // There is no milestone for giving up a wait or a campaign within a term.
         let ended = |event: &Event| match event.kind {
-            EventKind::Because(reason @ (Reason::LeaderHeard { .. } | Reason::VoteGranted { .. })) => {
-                Some(RoleMilestone {
-                    missing_rule: event.missing_rule,
-                    event: event.id.0,
-                    at: event.at,
-                    to: now,
-                    is_start: false,
-                    is_by_hand: false,
-                    reason: Some(reason),
-                })
-            }
+            EventKind::Because(
+                reason @ (Reason::LeaderHeard { .. } | Reason::VoteGranted { .. } | Reason::RemovalReported { .. }),
+            ) => Some(RoleMilestone {
+                missing_rule: event.missing_rule,
+                event: event.id.0,
+                at: event.at,
+                to: now,
+                follows_since: None,
+                is_start: false,
+                is_by_hand: false,
+                won_pre_vote: false,
+                reason: Some(reason),
+            }),
             _ => None,
         };
         let events = timeline.events().iter().rev();
         let mut later =
             events.filter(|event| event.server == Some(server) && (last.event..=until).contains(&event.id.0));
         if let Some(change) = later.find_map(ended) {
-            return Some(moved(Some(RoleState::Waiting), change));
+            return Some((last.to, change));
         }
     }
     // A follower that moves to a higher term remains a follower.
@@ -92,16 +102,16 @@ fn last_role_change(timeline: &Timeline, server: NodeId, now: Option<RoleState>)
             last = before;
         } else if (before.to, last.to) == (Some(RoleState::Waiting), Some(RoleState::Waiting)) {
             // Between two waits the server was a follower, because it heard from a leader or granted a vote.
-            return Some(moved(Some(RoleState::Follower), last));
+            return Some((Some(RoleState::Follower), last));
         } else {
-            return Some(moved(before.to, last));
+            return Some((before.to, last));
         }
     }
     match last.to {
-        _ if last.is_start => Some(moved(None, last)),
+        _ if last.is_start => Some((None, last)),
         // The server has been a follower since the cluster started, and has only moved to a higher term.
         Some(RoleState::Follower) => None,
-        _ => Some(moved(Some(RoleState::Follower), last)),
+        _ => Some((Some(RoleState::Follower), last)),
     }
 }
 
@@ -129,50 +139,67 @@ fn change(timeline: &Timeline, milestone: &Milestone) -> Option<RoleMilestone> {
         event: milestone.event.0,
         at: milestone.moment.at,
         to,
+        follows_since: match milestone.kind {
+            MilestoneKind::Started(term) | MilestoneKind::BecameFollower(term) => Some(term),
+            _ => None,
+        },
         is_start,
+        won_pre_vote: found.is_some_and(|index| won_pre_vote(&events[..=index])),
         is_by_hand: found.is_some_and(|index| is_made_to_time_out(events, &events[index])),
         reason,
         missing_rule: found.and_then(|index| events[index].missing_rule),
     })
 }
 
-fn moved(from: Option<RoleState>, change: RoleMilestone) -> RoleChange {
+fn moved(server: &raft_sim::Server, from: Option<RoleState>, change: RoleMilestone) -> RoleChange {
+    let won_jointly = server.victory().is_some_and(|victory| victory.configuration.is_joint());
     let (why, section) = match change.reason {
         None if change.to.is_none() => (words::crashed(), None),
         None if from.is_none() => (words::started(), Some(Paper("5.2"))),
         None => (words::long_ago(), None),
-        Some(reason) if change.is_by_hand && !won_pre_vote(from, &reason) => {
-            (reasons::made_to_time_out(), why(from, &reason).1)
-        }
+        Some(_) if change.won_pre_vote => (words::majority_would_vote(), Some(Dissertation("9.6"))),
+        Some(reason) if change.is_by_hand => (reasons::made_to_time_out(), why(from, &reason).1),
+        Some(Reason::Elected { .. }) if won_jointly => (reasons::both_majorities_voted(), Some(Paper("6"))),
         Some(reason) => why(from, &reason),
+    };
+    let why = match change.missing_rule {
+        Some(rule) => why_without(rule, Some(why)),
+        None => why,
     };
     RoleChange {
         from,
         to: change.to,
         at_us: change.at.0,
         event: change.event,
-        why: match change.missing_rule {
-            Some(rule) => why_without(rule, Some(why)),
-            None => why,
+        why: match change.follows_since.zip(server.node()) {
+            Some((term, node)) if term < node.current_term() => words::in_earlier_term(term.0, why),
+            _ => why,
         },
         section,
     }
 }
 
-/// Whether the server became a candidate by winning its pre-vote.
-fn won_pre_vote(from: Option<RoleState>, reason: &Reason) -> bool {
-    from == Some(RoleState::PreCandidate) && matches!(reason, Reason::ElectionTimedOut { .. })
+/// Whether the last of these events made a server a candidate because it won its pre-vote.
+fn won_pre_vote(events: &[Event]) -> bool {
+    let [.., before, last] = events else { return false };
+    matches!(last.kind, EventKind::Because(Reason::ElectionTimedOut { .. }))
+        && matches!(
+            before.kind,
+            EventKind::Because(Reason::PreVoteCounted { .. } | Reason::PreVoteBegan { .. })
+        )
 }
 
 fn why(from: Option<RoleState>, reason: &Reason) -> (Text, Option<Section>) {
     let (why, section) = match *reason {
-        Reason::ElectionTimedOut { .. } if won_pre_vote(from, reason) => {
-            (words::majority_would_vote(), Dissertation("9.6"))
-        }
         Reason::ElectionTimedOut { waited_us, .. } if from == Some(RoleState::Candidate) => {
             (reasons::no_majority(waited_us / 1_000), Paper("5.2"))
         }
-        Reason::LeaderHeard { leader, term, .. } => (words::leader_elected(leader.0, term.0), Paper("5.2")),
+        Reason::ElectionTimedOut { .. } | Reason::PreVoteBegan { .. } | Reason::HeartbeatTimedOut { .. }
+            if matches!(from, Some(RoleState::PreCandidate | RoleState::Candidate)) =>
+        {
+            (reasons::attempt_failed(), Paper("5.2"))
+        }
+        Reason::LeaderHeard { leader, term, .. } => (reasons::leader_heard(leader.0, term.0), Paper("5.2")),
         Reason::VoteGranted { to, .. } => (words::voted_for_another(to.0), Paper("5.2")),
         _ => {
             // Any id will do, because no reason for a role change names the server itself.

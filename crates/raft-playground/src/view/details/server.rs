@@ -11,6 +11,7 @@ use super::fields::{FieldList, servers};
 use crate::explain::flight::role;
 use crate::model::VoteMark;
 use crate::model::details::{FieldSection, Peer, RoleDiagram, ServerDetails};
+use crate::view::majorities::electorate;
 use crate::view::votes;
 
 impl ServerDetails {
@@ -106,17 +107,24 @@ fn role_state(server: &raft_sim::Server, now: Instant) -> FieldList {
     let Some(node) = server.node() else { return section };
     let clock = server.clock();
     let tally = |votes: &ByNode<bool>| {
-        let granted = votes.values().filter(|&&granted| granted).count() as u64;
-        words::votes_of_needed(granted, node.configuration().majority() as u64)
+        let voters = electorate(node.configuration(), node.settings().rules);
+        let tally = voters.count(|voter| votes.get(NodeId(voter)) == Some(&true));
+        let groups = tally
+            .groups
+            .iter()
+            .map(|group| words::votes_of_needed(group.count(), group.needed));
+        groups.reduce(words::old_and_new).unwrap_or_else(words::none)
     };
     match node.role() {
         CoreRole::Follower(follower) => {
             section.value(words::leader(), servers(follower.leader));
-            if let Some(heard) = follower.heard {
+            if let Some(heard) = follower.heard
+                && server.has_known_leader()
+            {
                 section.value(words::last_heard(), controls::seconds(clock.past_time_of(heard, now).0));
             }
         }
-        CoreRole::PreCandidate(candidate) => section.value(words::votes_granted(), tally(&candidate.votes)),
+        CoreRole::PreCandidate(candidate) => section.value(words::pre_votes_granted(), tally(&candidate.votes)),
         CoreRole::Candidate(candidate) => {
             section.value(words::votes_granted(), tally(&candidate.votes));
             let own_vote = match candidate.own_vote {

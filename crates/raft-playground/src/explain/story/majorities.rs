@@ -1,0 +1,145 @@
+//! Reasons that count votes or copies, among the voters that the server had when it decided.
+
+use playground_text::{Text, reasons, story};
+use raft_core::{Configuration, Index, Node, NodeId, Reason, Rule};
+use raft_sim::{EventKind, kv};
+
+use super::step::StepContext;
+use crate::model::Section::{Dissertation, Paper};
+use crate::model::Story;
+
+/// A candidate's count of its votes.
+#[derive(Debug)]
+pub(super) struct Ballot {
+    candidate: NodeId,
+    granted: u64,
+    denied: u64,
+    missing: u64,
+    awaits_own_vote: bool,
+}
+
+impl Ballot {
+    pub(super) fn of(node: &Node<kv::Command>) -> Option<Ballot> {
+        let candidacy = node.candidate_state()?;
+        let members = node.configuration();
+        let vote_of = |voter| match candidacy.votes.get(voter) {
+            None if voter == node.id() && !candidacy.own_vote => Some(false),
+            vote => vote.copied(),
+        };
+        let count = |vote| {
+            members
+                .members()
+                .filter(|&id| members.is_voter(id) && vote_of(id) == vote)
+                .count() as u64
+        };
+        Some(Ballot {
+            candidate: node.id(),
+            granted: count(Some(true)),
+            denied: count(Some(false)),
+            missing: count(None),
+            awaits_own_vote: members.is_voter(node.id()) && vote_of(node.id()).is_none(),
+        })
+    }
+}
+
+impl StepContext<'_> {
+    /// Why the candidacy that has just timed out failed; `None` if the server was no candidate.
+    pub(super) fn why_not_elected(&self, server: NodeId) -> Option<Text> {
+        let ballot = self.before.ballots.iter().find(|ballot| ballot.candidate == server)?;
+        Some(match ballot.awaits_own_vote {
+            true => reasons::own_vote_unsaved(),
+            false => reasons::ballot(ballot.granted, ballot.denied, ballot.missing),
+        })
+    }
+
+    pub(super) fn why_elected(&self, server: NodeId, votes: u64, line: Story) -> Story {
+        let rules = self.world().rules();
+        match self.world().configuration(server) {
+            Some(members) if members.is_joint() => line.because(reasons::both_majorities_voted()).see(Paper("6")),
+            // With these rules off, the votes that the candidate counted may not be a real majority.
+            Some(members) if rules.has(Rule::MatchVoteTerm) && rules.has(Rule::OnlyVotersCount) => {
+                line.because(reasons::majority_voted(votes, members.voters().len() as u64))
+            }
+            _ => line,
+        }
+    }
+
+    pub(super) fn why_pre_vote_won(&self, server: NodeId, votes: u64, line: Story) -> Story {
+        let why = self
+            .world()
+            .configuration(server)
+            .map(|members| match members.is_joint() {
+                true => reasons::both_majorities_would_vote(),
+                false => reasons::majority_would_vote(votes, members.voters().len() as u64),
+            });
+        Story { why, ..line }.see(Dissertation("9.6"))
+    }
+
+    pub(super) fn why_committed(&self, leader: NodeId, index: Index, line: Story) -> Story {
+        let world = self.world();
+        let Some(members) = self.configuration_at(leader, line.event) else {
+            return line;
+        };
+        let mut counted = world.stored_on(leader, index);
+        counted.retain(|&id| members.is_voter(id));
+        let names = |includes: &dyn Fn(NodeId) -> bool| -> Vec<Text> {
+            counted
+                .iter()
+                .filter(|&&id| includes(id))
+                .map(|id| story::server(id.0))
+                .collect()
+        };
+        let term = world.term_at(leader, index).unwrap_or_default();
+        let lacking = names(&|id| !world.has_on_disk(id, index, term));
+        if !lacking.is_empty() {
+            let misleading = [
+                Rule::PersistBeforeAcknowledge,
+                Rule::AcknowledgeOnlyTheRequest,
+                Rule::HintIsNotMatch,
+            ];
+            let line =
+                Story { why: None, ..line }.without(misleading.into_iter().find_map(|rule| self.if_disabled(rule)));
+            return line.and(reasons::counts_missing_copy(index.0, lacking));
+        }
+        let majority = |voters: &[NodeId]| {
+            let stored = names(&|id| voters.contains(&id));
+            (2 * stored.len() > voters.len()).then_some((stored, voters.len() as u64))
+        };
+        match (majority(members.outgoing()), majority(members.voters())) {
+            (Some((old, of_old)), Some((new, of_new))) => line
+                .because(reasons::stored_on_both_majorities(index.0, old, of_old, new, of_new))
+                .see(Paper("6")),
+            _ if members.is_joint() => line.because(reasons::needs_both_majorities()).see(Paper("6")),
+            (_, Some((stored, of))) => {
+                let count = stored.len() as u64;
+                line.because(reasons::stored_on_majority(index.0, stored, count, of))
+            }
+            // A leader that the commit has removed no longer knows whom it counted.
+            _ => line,
+        }
+    }
+
+    /// A server's configuration before the step, if that was a joint one.
+    pub(super) fn joint_before(&self, server: NodeId) -> Option<&Configuration> {
+        let mut joint = self.before.joint_configurations.iter();
+        joint.find(|(id, _)| *id == server).map(|(_, members)| members)
+    }
+
+    /// A server's configuration at an event, if known. A leader leaves joint consensus in the step that commits it.
+    fn configuration_at(&self, server: NodeId, event: u64) -> Option<&Configuration> {
+        let change = self.events.iter().find(|other| {
+            other.server == Some(server)
+                && matches!(other.kind, EventKind::Because(Reason::ConfigurationInForce { .. }))
+        });
+        let is_current = match change {
+            Some(change) => change.id.0 < event,
+            // Without this rule, the commit itself can bring another configuration into force.
+            None => self.world().rules().has(Rule::ConfigurationWhenAppended),
+        };
+        if is_current {
+            self.world().configuration(server)
+        } else {
+            self.joint_before(server)
+        }
+    }
+}

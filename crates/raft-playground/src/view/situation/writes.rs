@@ -1,0 +1,156 @@
+//! What has become of the reader's writes.
+
+use std::collections::BTreeMap;
+
+use raft_core::{Index, Node, NodeId, Payload, Term};
+use raft_sim::{Client, Command, Operation, Packet, Serial, Server, Timeline};
+
+use super::{election, past_commands};
+use crate::model::label;
+use crate::model::situation::{Fate, Leader, Standing, Write};
+use crate::view::queries::workload_clients;
+
+/// A write is looked for in the uncommitted end of each log, and in this many entries before it.
+const COMMITTED_ENTRIES_SEARCHED: u64 = 32;
+
+pub(super) fn writes(timeline: &Timeline, leaders: &[Leader]) -> Vec<Write> {
+    let world = timeline.world();
+    let mut requests = BTreeMap::new();
+    let mut latest = BTreeMap::new();
+    for (position, (_, command)) in past_commands(timeline).iter().enumerate() {
+        let Command::Ask { client, to, operation } = command else {
+            continue;
+        };
+        // A client numbers its requests in the order in which it was given them.
+        let serial = Serial(*requests.entry(client).and_modify(|count| *count += 1).or_insert(1));
+        let client = world
+            .client(*client)
+            .filter(|client| client.id().0 > workload_clients(world));
+        if let (Operation::Write(write), Some(client)) = (operation, client)
+            && client.call().is_none_or(|call| call.serial >= serial)
+        {
+            let request = WriteRequest {
+                timeline,
+                client,
+                serial,
+                to: *to,
+            };
+            latest.insert((client.id(), request.call().is_some()), (position, write, request));
+        }
+    }
+    let describe = |(command, write, request): (usize, _, WriteRequest<'_>)| Write {
+        command,
+        label: label::write(write),
+        asked: request.call().map(|call| call.asked.0),
+        fate: request.committed().unwrap_or_else(|| request.pending(leaders)),
+        is_retry: request.is_retry(),
+        doubled_on: request.doubled_on(),
+    };
+    let mut writes: Vec<Write> = latest.into_values().map(describe).collect();
+    writes.sort_by_key(|write| write.command);
+    writes
+}
+
+struct WriteRequest<'a> {
+    timeline: &'a Timeline,
+    client: &'a Client,
+    serial: Serial,
+    /// The server that was asked first, if the command says so.
+    to: Option<NodeId>,
+}
+
+impl WriteRequest<'_> {
+    /// `None` once the client has its answer.
+    fn call(&self) -> Option<&raft_sim::Call> {
+        self.client.call().filter(|call| call.serial == self.serial)
+    }
+
+    fn entries(&self, server: &Server) -> impl Iterator<Item = (Index, Term)> {
+        let log = server.log();
+        let settled = server.node().map_or(log.last_index(), Node::commit_index);
+        let first = Index(settled.0.saturating_sub(COMMITTED_ENTRIES_SEARCHED)).max(log.first_index());
+        log.iter_from(first).filter_map(|(index, entry)| match &entry.payload {
+            Payload::Command(command) if (command.client, command.serial) == (self.client.id(), self.serial) => {
+                Some((index, entry.term))
+            }
+            _ => None,
+        })
+    }
+
+    fn is_retry(&self) -> bool {
+        self.call().is_some_and(|call| call.tries > 1)
+    }
+
+    /// Followers have the second entry too, but they only copied it.
+    fn doubled_on(&self) -> Option<u64> {
+        self.timeline.world().servers().iter().find_map(|server| {
+            let (_, term) = self.entries(server).skip(1).last()?;
+            (election(self.timeline, term)?.server == Some(server.id())).then_some(server.id().0)
+        })
+    }
+
+    fn committed(&self) -> Option<Fate> {
+        let servers = self.timeline.world().servers();
+        let committed_on = |server: &Server| {
+            let commit_index = server.node()?.commit_index();
+            self.entries(server).find(|&(index, _)| index <= commit_index)
+        };
+        let entry = servers.iter().find_map(committed_on);
+        let mut sessions = servers
+            .iter()
+            .filter_map(Server::state)
+            .flat_map(|state| state.sessions().iter());
+        let is_applied = sessions.any(|(client, serial, _)| client == self.client.id() && serial >= self.serial);
+        (entry.is_some() || is_applied || self.call().is_none()).then(|| Fate::Committed {
+            entry: entry.map(|(index, term)| (index.0, term.0)),
+            is_everywhere: servers.iter().all(|server| committed_on(server).is_some()),
+            is_compacted: entry
+                .is_some_and(|(index, _)| servers.iter().any(|server| index <= server.log().base().index)),
+            failed_at: entry.and_then(|(_, term)| self.failed_at(term)),
+        })
+    }
+
+    /// The server that was asked first, unless it is the leader of the term in which the write was appended.
+    fn failed_at(&self, term: Term) -> Option<u64> {
+        let election = election(self.timeline, term)?;
+        self.to.filter(|&to| election.server != Some(to)).map(|to| to.0)
+    }
+
+    fn pending(&self, leaders: &[Leader]) -> Fate {
+        let world = self.timeline.world();
+        let holders = world
+            .servers()
+            .iter()
+            .filter(|server| self.entries(server).next().is_some());
+        let holders: Vec<u64> = holders.map(|server| server.id().0).collect();
+        let copies = holders.len() as u64;
+        let sent_to = world.in_flight().find_map(|flight| match &flight.packet {
+            Packet::Request(request) if (request.client, request.serial) == (self.client.id(), self.serial) => {
+                Some(request.to.0)
+            }
+            _ => None,
+        });
+        let with_leader = leaders.iter().find_map(
+            |&Leader {
+                 server: leader,
+                 standing,
+                 ..
+             }| {
+                let has_write = holders.contains(&leader);
+                let is_alone = world.configuration(NodeId(leader))?.members().eq([NodeId(leader)]);
+                match standing {
+                    Standing::Sound if has_write && is_alone => Some(Fate::Saving { leader }),
+                    Standing::Sound if has_write => Some(Fate::Copying { leader }),
+                    Standing::Sound if sent_to == Some(leader) => Some(Fate::Sent { to: leader }),
+                    Standing::CutOff | Standing::Deaf if has_write => Some(Fate::Stuck { leader, copies }),
+                    _ => None,
+                }
+            },
+        );
+        with_leader.unwrap_or(match sent_to {
+            _ if copies > 0 => Fate::Unconfirmed { copies },
+            Some(to) if !self.is_retry() => Fate::Sent { to },
+            _ => Fate::InNoLog,
+        })
+    }
+}

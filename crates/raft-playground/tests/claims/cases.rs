@@ -1,0 +1,273 @@
+//! Moments at which the usual sentence would be false, and histories that a random reader rarely finds.
+
+use playground_text::{Text, headline, picture, reasons, server, story};
+use raft_playground::model::Selection;
+use raft_playground::session::{Action, Session};
+use raft_scenario::{Play, Scenario};
+use raft_sim::Code;
+
+use super::claim::{Claim, Subject};
+use super::judge::Judge;
+use super::{Visit, page};
+
+/// Scripts in which S1 is elected at the start.
+pub(super) const RARE: &[&str] = &[
+    "at 1 ms: switch off no-op-per-term\n\
+     +100 ms: expect S1 leads",
+    "servers: 3\n\
+     at 200 ms: snapshot S1; isolate S1; transfer leadership to S2\n\
+     +400 ms: remove S3 at S1; read x by c1 to S1\n\
+     +300 ms: heal all\n\
+     +200 ms: expect S2 is up",
+    "servers: 1\n\
+     at 100 ms: write x=1\n\
+     +50 ms: crash S1",
+    "servers: 3\noptions: pre-vote\n\
+     at 200 ms: replace members by S2, S3, S4\n\
+     when S2 has entry 2 and S3 has entry 2: isolate S1\n\
+     +700 ms: heal all",
+    "servers: 3\n\
+     at 200 ms: crash S1; stall the disk of S2; time out S2\n\
+     +700 ms: restart S1",
+    "servers: 3\n\
+     at 1 ms: stall the disk of S3\n\
+     +200 ms: crash S3; restart S3; isolate S1; stall the disk of S2; time out S2\n\
+     +1 ms: crash S3\n\
+     +400 ms: heal all",
+    "servers: 3\n\
+     at 200 ms: switch off no-op-per-term; cut S2, S3 -> S1; write x=1 to S1\n\
+     +50 ms: crash S1; time out S2\n\
+     +200 ms: heal all",
+    "servers: 3\nmanual snapshot reserve: none\ncompaction keeps: 0 entries\n\
+     at 200 ms: write x=1 to S1; transfer leadership to S2\n\
+     +300 ms: isolate S3; write y=2 to S2\n\
+     +500 ms: snapshot S2; snapshot S1; rejoin S3\n\
+     +700 ms: crash S3; restart S3",
+    "servers: 3\noptions: pre-vote, check-quorum\nlease drift: 10 %\n\
+     at 1 s: crash S1, S2; restart S2; time out S3\n\
+     +50 ms: restart S1",
+];
+
+fn play(script: &str) -> Play {
+    let (settings, steps) = script.split_at(script.find("at ").expect("a step"));
+    let play = Scenario::parse(&format!(
+        "version: 2\ntitle: Case\n{settings}at 0 ms: time out S1\n{steps}"
+    ))
+    .expect(script)
+    .play();
+    assert!(play.failures.is_empty(), "{script}: {}", play.failures[0]);
+    play
+}
+
+/// Checks the page at every step of a script.
+pub(super) fn watch(script: &str, judge: &mut Judge) -> Result<Visit, String> {
+    let play = play(script);
+    let code = Code::new(play.recording, play.end, play.trace_hash).encode();
+    let mut visit = Visit::new(Session::with_code(&code).expect("a valid code").0);
+    visit.act(Action::SeekTo { us: 0 }, judge)?;
+    while visit.session.world().steps() < play.end.step {
+        visit.act(Action::StepForward, judge)?;
+    }
+    Ok(visit)
+}
+
+/// At the end of the script, the page must say `right`, and the oracle must reject `wrong` in its place.
+#[track_caller]
+fn check(script: &str, wrong: &Text, right: &Text) {
+    let mut judge = Judge::new();
+    let Visit {
+        mut session,
+        picture,
+        oracle,
+        ..
+    } = watch(script, &mut judge).unwrap();
+    session.update(Action::Select(Selection::Server(4)));
+    let scene = session.scene();
+    let mut said = [
+        page::overview(&scene, &picture, session.now_us()),
+        page::inspector(&scene, &oracle.step),
+    ]
+    .concat();
+    for event in &oracle.step {
+        let line = scene.story.iter().find(|line| line.event == event.id.0);
+        said.extend(line.and_then(|line| Some((line.why.clone()?, page::subject_of(event)))));
+    }
+    let says_right = |text| {
+        Claim::all_in(text, Subject::default())
+            .iter()
+            .any(|claim| claim.kind == right.kind() && claim.args == right.args())
+    };
+    let Some((_, subject)) = said.iter().find(|(text, _)| says_right(text)) else {
+        panic!(
+            "“{right:?}” is not in {:?}",
+            Vec::from_iter(said.iter().map(|(text, _)| text))
+        );
+    };
+    assert!(
+        judge.judge(&oracle, wrong, *subject).is_err(),
+        "“{wrong:?}” was accepted"
+    );
+}
+
+fn names(servers: &[u64]) -> Vec<Text> {
+    servers.iter().copied().map(story::server).collect()
+}
+
+#[test]
+fn a_write_without_a_majority_is_stuck() {
+    let copying = headline::copying(1, "y=2");
+    let after = |fault| format!("at 200 ms: {fault}; write y=2 to S1\n+100 ms: expect S1 leads");
+    check(
+        &after("partition S1, S2 | the rest"),
+        &headline::on_a_majority("y=2"),
+        &headline::stuck("y=2", 2, 1),
+    );
+    check(&after("crash S2, S3, S4"), &copying, &headline::too_few());
+    check(
+        &after("cut S2, S3, S4, S5 -> S1"),
+        &copying,
+        &headline::stuck("y=2", 5, 1),
+    );
+}
+
+#[test]
+fn crashed_servers_do_nothing() {
+    check(
+        "at 200 ms: crash everybody",
+        &headline::no_heartbeats(),
+        &headline::all_down(),
+    );
+    check(
+        "at 200 ms: crash S3",
+        &headline::keeps_leading(1),
+        &headline::majority_without(names(&[3]), 1, 4, 5),
+    );
+}
+
+#[test]
+fn a_retry_is_logged_by_the_leader() {
+    check(
+        "at 200 ms: transfer leadership to S3\n\
+         +200 ms: cut S1, S2, S4, S5 -> S3; write y=2 to S3\n\
+         +800 ms: expect S3 leads",
+        &headline::doubled("y=2", 1),
+        &headline::doubled("y=2", 3),
+    );
+}
+
+#[test]
+fn a_first_attempt_is_no_retry() {
+    check(
+        "at 200 ms: write y=2 to S1\n\
+         +200 ms: expect S1 leads",
+        &headline::committed_on_retry(1, "y=2"),
+        &headline::in_every_log("y=2", 1),
+    );
+}
+
+#[test]
+fn a_retry_in_flight_is_not_being_copied() {
+    check(
+        "at 200 ms: write y=2 by c1 to S2\n\
+         when c1 was refused by S2",
+        &headline::copying_again(1, "y=2"),
+        &headline::resent("y=2", 1),
+    );
+}
+
+#[test]
+fn switching_a_rule_off_does_not_change_a_past_election() {
+    check(
+        "at 1 ms: expect S1 is a candidate\n\
+         when S1 leads: switch off majority",
+        &picture::won(2),
+        &picture::won(3),
+    );
+}
+
+#[test]
+fn a_refused_candidate_no_longer_asks() {
+    check(
+        "at 200 ms: crash S5; write y=2 to S1\n\
+         +110 ms: restart S5; time out S5\n\
+         +50 ms: expect S5 is a candidate",
+        &headline::one_candidate(5),
+        &headline::refused(names(&[5])),
+    );
+}
+
+#[test]
+fn disputed_voters_are_attributed() {
+    check(
+        "at 200 ms: isolate S3; add voter S6\n\
+         +80 ms: expect S1 leads",
+        &picture::voters(6, 4),
+        &picture::according_to(story::server(1), picture::voters(6, 4)),
+    );
+}
+
+#[test]
+fn a_candidate_with_other_voters_says_so() {
+    check(
+        "at 200 ms: isolate S3; add voter S6; time out S3\n\
+         +80 ms: expect S1 leads",
+        &picture::votes(1, 4),
+        &picture::of_its_voters(picture::votes(1, 3), 5),
+    );
+}
+
+#[test]
+fn an_old_change_of_role_names_its_term() {
+    check(
+        "at 0 ms: isolate S4; time out S4\n\
+         when S1 leads: rejoin S4\n\
+         +200 ms: transfer leadership to S2\n\
+         +200 ms: expect S2 leads",
+        &reasons::leader_heard(1, 1),
+        &server::in_earlier_term(1, reasons::leader_heard(1, 1)),
+    );
+}
+
+#[test]
+fn a_snapshot_is_news() {
+    check(
+        "manual snapshot reserve: none\ncompaction keeps: 0 entries\n\
+         at 200 ms: write y=2 to S1\n\
+         +200 ms: snapshot S1",
+        &headline::in_every_log("y=2", 1),
+        &headline::has_snapshot(1, 2),
+    );
+}
+
+#[test]
+fn a_refusal_is_a_reply() {
+    check(
+        "at 0 ms: write y=2 by c1 to S4\n\
+         when c1 asked again",
+        &reasons::no_answer_in_time(),
+        &reasons::told_to_retry(4),
+    );
+}
+
+#[test]
+fn a_pre_vote_makes_no_candidate() {
+    check(
+        "servers: 3\noptions: pre-vote\n\
+         at 0 ms: isolate S2\n\
+         at 100 ms: crash S1; rejoin S2; time out S2\n\
+         when S3 received a message from S2",
+        &reasons::candidate_in_lower_term(2, 1, 1),
+        &reasons::term_has_begun(2, 1, 1),
+    );
+}
+
+#[test]
+fn a_joint_commit_names_both_majorities() {
+    check(
+        "servers: 2\n\
+         at 200 ms: replace members by S3, S4\n\
+         when S1 has committed 2",
+        &reasons::stored_on_majority(2, names(&[3, 4]), 2, 2),
+        &reasons::stored_on_both_majorities(2, names(&[1, 2]), 2, names(&[3, 4]), 2),
+    );
+}

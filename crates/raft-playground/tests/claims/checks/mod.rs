@@ -1,0 +1,40 @@
+//! For each kind of text, the conditions that make it true. In the tables, `o` is the oracle and `c` is the claim.
+
+mod headline;
+mod inspector;
+mod reasons;
+mod tallies;
+
+use super::claim::{Claim, Kind};
+use super::oracle::Oracle;
+
+pub(super) type Check = fn(&Oracle, &Claim) -> Vec<bool>;
+/// The checks of one topic, by the names of its texts.
+type Table = &'static [(&'static str, Check)];
+
+pub(super) fn all() -> impl Iterator<Item = (Kind, Check)> {
+    let tables = [
+        ("headline", headline::HEADLINE),
+        ("story", reasons::STORY),
+        ("reasons", reasons::REASONS),
+        ("rule_off", reasons::RULE_OFF),
+        ("server", inspector::SERVER),
+        ("logs", inspector::ENTRY),
+        ("picture", tallies::PICTURE),
+    ];
+    tables
+        .into_iter()
+        .flat_map(|(topic, table)| table.iter().map(move |&(name, check)| ((topic, name), check)))
+}
+
+#[test]
+fn every_headline_and_reason_is_checked_or_listed_as_unchecked() {
+    for (topic, unchecked) in [("headline", headline::UNCHECKED), ("reasons", reasons::UNCHECKED)] {
+        let others =
+            playground_text::names().filter(|&kind| kind.0 == topic && all().all(|(checked, _)| checked != kind));
+        assert_eq!(
+            Vec::from_iter(others.map(|(_, name)| name)),
+            Vec::from_iter(unchecked.split_whitespace())
+        );
+    }
+}

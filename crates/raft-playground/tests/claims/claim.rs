@@ -1,0 +1,125 @@
+//! A text as the oracle reads it: its kind, its arguments and what it is shown next to.
+
+use playground_text::{Arg, Text};
+use raft_core::{Index, NodeId, Position, Term};
+use raft_sim::ClientId;
+
+/// A text's topic and name.
+pub(super) type Kind = (&'static str, &'static str);
+
+/// What “it” refers to. Fields that do not apply are 0.
+#[derive(Clone, Copy, Debug, Default)]
+pub(super) struct Subject {
+    pub(super) server: NodeId,
+    pub(super) client: u64,
+    pub(super) entry: Position,
+}
+
+impl Subject {
+    pub(super) fn server(server: u64) -> Subject {
+        Subject {
+            server: NodeId(server),
+            ..Subject::default()
+        }
+    }
+}
+
+#[derive(Clone, Debug)]
+pub(super) struct Claim {
+    pub(super) kind: Kind,
+    pub(super) args: Vec<(&'static str, Arg)>,
+    pub(super) subject: Subject,
+}
+
+impl Claim {
+    /// What a text and the texts inside it claim.
+    pub(super) fn all_in(text: &Text, mut subject: Subject) -> Vec<Claim> {
+        let outer = Claim {
+            kind: text.kind(),
+            args: text.args(),
+            subject,
+        };
+        match outer.kind {
+            // These quote what was said at an earlier moment.
+            ("headline", "news") | ("server", "in_earlier_term") => return vec![outer],
+            ("picture", "according_to") => subject.server = server_in(outer.text("server")),
+            _ => {}
+        }
+        let mut claims = Vec::new();
+        for (_, arg) in &outer.args {
+            if let Arg::Text(inner) = arg {
+                claims.extend(Claim::all_in(inner, subject));
+            }
+        }
+        claims.push(outer);
+        claims
+    }
+
+    fn arg(&self, name: &str) -> &Arg {
+        let found = self.args.iter().find(|(declared, _)| *declared == name);
+        &found.unwrap_or_else(|| panic!("{self:?} has no {name}")).1
+    }
+
+    pub(super) fn it(&self) -> NodeId {
+        self.subject.server
+    }
+
+    pub(super) fn client(&self) -> ClientId {
+        ClientId(self.subject.client)
+    }
+
+    pub(super) fn number(&self, name: &str) -> u64 {
+        match self.arg(name) {
+            Arg::Number(number) => *number,
+            other => panic!("{other:?} is not a number"),
+        }
+    }
+
+    pub(super) fn word(&self, name: &str) -> &str {
+        match self.arg(name) {
+            Arg::Word(word) => word,
+            other => panic!("{other:?} is not a word"),
+        }
+    }
+
+    pub(super) fn text(&self, name: &str) -> &Text {
+        match self.arg(name) {
+            Arg::Text(text) => text,
+            other => panic!("{other:?} is not a text"),
+        }
+    }
+
+    pub(super) fn ids(&self, name: &str) -> Vec<NodeId> {
+        match self.arg(name) {
+            Arg::List(names) => names.iter().map(server_in).collect(),
+            other => panic!("{other:?} is not a list"),
+        }
+    }
+
+    pub(super) fn id(&self, name: &str) -> NodeId {
+        NodeId(self.number(name))
+    }
+
+    pub(super) fn term(&self, name: &str) -> Term {
+        Term(self.number(name))
+    }
+
+    pub(super) fn index(&self, name: &str) -> Index {
+        Index(self.number(name))
+    }
+
+    pub(super) fn leader(&self) -> NodeId {
+        self.id("leader")
+    }
+
+    pub(super) fn write(&self) -> &str {
+        self.word("write")
+    }
+}
+
+fn server_in(name: &Text) -> NodeId {
+    match name.args()[..] {
+        [("server", Arg::Number(server))] => NodeId(server),
+        _ => panic!("{name:?} is not a server"),
+    }
+}

@@ -1,0 +1,111 @@
+//! Collects what the page says, with what each text is about.
+
+use playground_text::{Text, picture as words};
+use raft_core::{Index, Position, Term};
+use raft_playground::model::details::Details;
+use raft_playground::model::{AnswerView, Cargo, Scene};
+use raft_playground::picture::{Clock, Picture};
+use raft_playground::view::{Layers, headline};
+use raft_sim::{Event, EventKind};
+
+use super::claim::Subject;
+
+pub(super) fn sentences(scene: &Scene, layers: Layers) -> Vec<Text> {
+    let headline = headline(scene, layers);
+    [headline.main].into_iter().chain(headline.detail).collect()
+}
+
+pub(super) fn without_clients() -> Layers {
+    Layers::parse("-clients").expect("a layer")
+}
+
+/// The headline, the tallies, the footer and the answers in flight.
+pub(super) fn overview(scene: &Scene, picture: &Picture, now_us: u64) -> Vec<(Text, Subject)> {
+    let mut texts = [Layers::DEFAULT, without_clients()]
+        .map(|layers| sentences(scene, layers))
+        .concat();
+    texts.dedup();
+    texts.extend(picture.voters_line(scene));
+    let lacking = scene.situation.quorum.filter(|quorum| !quorum.is_met());
+    texts.extend(lacking.map(|quorum| words::connected(quorum.connected, quorum.needed)));
+    texts.extend(scene.requests.iter().filter_map(|reply| match &reply.cargo {
+        Cargo::Answer(AnswerView::Written(write)) if scene.situation.is_raft => Some(words::written(write)),
+        _ => None,
+    }));
+    let mut said: Vec<_> = texts.into_iter().map(|text| (text, Subject::default())).collect();
+    for server in scene.servers.iter() {
+        let longest = picture
+            .tally_wordings(scene, server, Clock::at(now_us))
+            .into_iter()
+            .next();
+        said.extend(longest.map(|text| (text, Subject::server(server.id))));
+    }
+    said
+}
+
+/// The details of a server, an entry or a message. A reason counts if its decision is in `step`, or if a
+/// reader could take it for the present.
+pub(super) fn inspector(scene: &Scene, step: &[Event]) -> Vec<(Text, Subject)> {
+    match scene.details.as_deref() {
+        Some(Details::Server(details)) => {
+            let change = details.diagram.last.iter().filter(|change| {
+                step.iter().any(|event| event.id.0 == change.event)
+                    || matches!(
+                        change.why.name(),
+                        "leader_heard" | "in_earlier_term" | "started" | "crashed" | "won" | "majority_would_vote"
+                    )
+            });
+            let fields = details.sections.iter().flat_map(|section| &section.fields);
+            let texts = fields
+                .flat_map(|field| &field.values)
+                .chain(change.map(|change| &change.why));
+            texts.map(|text| (text.clone(), Subject::server(details.id))).collect()
+        }
+        Some(Details::Entry(details)) => {
+            let entry = Position {
+                index: Index(details.index),
+                term: Term(details.term),
+            };
+            let texts = details
+                .replicas
+                .iter()
+                .cloned()
+                .chain([(details.server, details.verdict.clone())]);
+            texts
+                .map(|(server, text)| {
+                    (
+                        text,
+                        Subject {
+                            entry,
+                            ..Subject::server(server)
+                        },
+                    )
+                })
+                .collect()
+        }
+        Some(Details::Message(details)) => {
+            let is_fresh = step
+                .iter()
+                .any(|event| event.id.0 == details.sent && event.reason >= Some(step[0].id));
+            match &details.why {
+                Some((why, _)) if is_fresh => vec![(why.clone(), Subject::server(details.message.from))],
+                _ => Vec::new(),
+            }
+        }
+        _ => Vec::new(),
+    }
+}
+
+/// Whom the line about an event is about.
+pub(super) fn subject_of(event: &Event) -> Subject {
+    let client = match event.kind {
+        EventKind::Called { client, .. }
+        | EventKind::TurnedAway { client, .. }
+        | EventKind::ClientTimedOut { client, .. } => client.0,
+        _ => 0,
+    };
+    Subject {
+        client,
+        ..Subject::server(event.server.unwrap_or_default().0)
+    }
+}

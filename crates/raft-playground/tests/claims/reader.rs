@@ -1,0 +1,132 @@
+//! What a random reader does.
+
+use raft_core::{Change, Configuration, NodeId, Random, ReadMode, Rule};
+use raft_playground::model::Selection;
+use raft_playground::model::cluster::Switch;
+use raft_playground::model::network::Preset;
+use raft_playground::session::{Action, Command, Session};
+use raft_sim::{Links, MessageId};
+
+/// Something that the first screen offers.
+pub(crate) fn random_action(random: &mut Random, session: &Session) -> Action {
+    let servers = session.world().servers().len() as u64;
+    let server = random.between(1, servers);
+    let leader = session.world().leader().map_or(server, |leader| leader.0);
+    let everybody = (1..=servers).map(NodeId);
+    match random.between(0, 20) {
+        0..=2 => Action::Toggle { server },
+        3 => Action::Toggle { server: leader },
+        4..=7 => Action::WriteNext,
+        8 => Action::WriteNextTo { server },
+        9 => Action::ReadNext,
+        10 | 11 => Action::Partition(Preset::ALL[random.between(0, Preset::ALL.len() as u64 - 1) as usize]),
+        12 => Action::ToggleLink {
+            a: server,
+            b: server % servers + 1,
+        },
+        13 | 14 => Action::Do(Command::HealAll),
+        15 => Action::Undo,
+        16 => Action::SeekTo {
+            us: random.between(session.now_us() / 2, session.now_us()),
+        },
+        17 if server == 1 => Action::DoAll(everybody.map(|server| Command::Crash { server }).collect()),
+        17 if server == 2 => Action::Do(Command::Pause { server: NodeId(leader) }),
+        17 | 18 => Action::DoAll(
+            everybody
+                .flat_map(|server| [Command::Restart { server }, Command::Resume { server }])
+                .collect(),
+        ),
+        _ => Action::TakeFirstStep(random.between(0, 3) as usize),
+    }
+}
+
+/// Something from the menus.
+pub(super) fn advanced_action(random: &mut Random, session: &Session) -> Action {
+    let world = session.world();
+    let servers = world.servers().len() as u64;
+    let server = NodeId(random.between(1, servers));
+    let newcomer = NodeId((servers + 1).min(7));
+    let change = |change| Command::ChangeMembers { change };
+    Action::Do(match random.between(0, 21) {
+        0 => change(Change::AddVoter(newcomer)),
+        1 => change(Change::AddLearner(server)),
+        2 => change(Change::Remove(server)),
+        3..=5 => change(Change::Replace(Configuration::new([NodeId(1), server, newcomer]))),
+        6 => Command::TakeSnapshot { server },
+        7 | 8 => Command::TakeSnapshot {
+            server: world.leader().unwrap_or(server),
+        },
+        9 | 10 => Command::TransferLeadership { to: server },
+        11 | 12 => Command::TimeOut { server },
+        13 => Command::StallDisk { server },
+        14 => {
+            return Action::DoAll(
+                (1..=servers)
+                    .map(NodeId)
+                    .map(|server| Command::UnstallDisk { server })
+                    .collect(),
+            );
+        }
+        15 => Command::SetLoss {
+            on: Links::All,
+            ppm: pick(random, &[0, 200_000]),
+        },
+        16 => Command::SetDuplication {
+            on: Links::All,
+            ppm: pick(random, &[0, 300_000]),
+        },
+        17 => {
+            return Action::ReadFrom {
+                server: server.0,
+                mode: pick(random, &[ReadMode::Local, ReadMode::Lease]),
+            };
+        }
+        18 => Command::Delay {
+            message: MessageId(world.messages()),
+            by_us: 50_000,
+        },
+        19 => Command::SetDrift {
+            server,
+            ppm: pick(random, &[-500_000, 0]),
+        },
+        _ => return random_option(random),
+    })
+}
+
+pub(super) fn random_option(random: &mut Random) -> Action {
+    Action::ToggleSwitch(pick(random, &Switch::ALL))
+}
+
+pub(super) fn toggle_rule(random: &mut Random, session: &Session) -> Action {
+    let any = pick(random, Rule::ALL);
+    let rule = pick(random, &[any, any, Rule::Majority]);
+    Action::Do(Command::SetRule {
+        rule,
+        on: !session.world().rules().has(rule),
+    })
+}
+
+/// A message that has just been sent, a server, or one of the last entries in its log.
+pub(super) fn random_selection(random: &mut Random, session: &Session) -> Selection {
+    let world = session.world();
+    if let Some(message) = world.in_flight().find(|message| message.sent_at == world.now())
+        && random.between(0, 1) == 0
+    {
+        return Selection::Message(message.id.0);
+    }
+    let server = pick(random, &Vec::from_iter(world.servers()));
+    let log = server.log();
+    let index = pick(random, &[log.last_index(), log.last_index().previous()]);
+    match log.get(index) {
+        Some(entry) if random.between(0, 1) == 0 => Selection::Entry {
+            server: server.id().0,
+            index: index.0,
+            term: entry.term.0,
+        },
+        _ => Selection::Server(server.id().0),
+    }
+}
+
+fn pick<T: Copy>(random: &mut Random, choices: &[T]) -> T {
+    choices[random.between(0, choices.len() as u64 - 1) as usize]
+}
