@@ -21,7 +21,7 @@ test('the cluster follows the script under a strict policy, and the editor loads
   const { editor, line, text, status, played } = partsOf(playground);
   expect(watch.requests.join()).not.toContain('editor');
   await playground.button(t('examples.edit')).click();
-  await expect(played, 'the open caption').toContainText('ask: The majority side');
+  await expect(played, 'the open caption').toContainText('ask: Two leaders');
   await expect(played).toBeInViewport();
 
   await editor.getByRole('button', { name: t('editor.open') }).click();

@@ -19,16 +19,16 @@ test('a question leads to an example, which plays in steps', async ({ page }) =>
   await expect(first).toBeFocused();
   await page.keyboard.press('Shift+Tab');
   await page.keyboard.press('Enter');
-  await expect(guide(playground)).toContainText('A client sends it x=1');
+  await expect(guide(playground)).toContainText('The network splits');
   await expect(playground.button(t('controls.play'))).toBeVisible();
-  await expect(playground.host.locator('.highlights > [stroke]')).toHaveCount(2);
+  await expect(playground.host.locator('.highlights > [stroke]')).toHaveCount(1);
   await guide(playground).getByRole('button', { name: t('examples.next') }).click();
-  await expect(guide(playground)).toContainText('which entry will stay in the log');
+  await expect(guide(playground)).toContainText('which entry will stay');
   const { nowUs, servers } = await playground.snapshot();
   expect(servers.filter(({ role }) => role === 'leader').map(({ id }) => id)).toEqual([1, 3]);
   await expect(page).toHaveURL(/index\.html#example=partition&step=2$|\/#example=partition&step=2$/);
   await guide(playground).getByRole('button', { name: t('examples.back') }).click();
-  await expect(guide(playground)).toContainText('A client sends it x=1');
+  await expect(guide(playground)).toContainText('The network splits');
   await guide(playground).getByRole('button', { name: t('examples.step_of', 4, 4) }).click();
   await expect(guide(playground)).toContainText(/Can there be two leaders.*? Yes, but never in the same term/);
 
@@ -37,7 +37,7 @@ test('a question leads to an example, which plays in steps', async ({ page }) =>
   await playground.shape(3).click();
   await expect(page).not.toHaveURL(/#/);
   await guide(playground).getByRole('button', { name: t('examples.back_to_example') }).click();
-  await expect(guide(playground)).toContainText('which entry will stay in the log');
+  await expect(guide(playground)).toContainText('which entry will stay');
   expect((await playground.snapshot()).nowUs).toBe(nowUs);
 });
 
@@ -63,7 +63,7 @@ isolated('a link to a moment between captions keeps the step and the time', asyn
   expect(link).toMatch(/#example=partition&step=2&at=500000$/);
   await page.goto('about:blank');
   const other = await Playground.open(page, link);
-  await expect(guide(other)).toContainText('which entry will stay in the log');
+  await expect(guide(other)).toContainText('which entry will stay');
   await expect.poll(async () => (await other.snapshot()).traceHash).toBe(traceHash);
   await other.hurry();
   await guide(other).getByRole('button', { name: t('examples.show_answer') }).click();

@@ -1,7 +1,8 @@
 // The picture beside the ring: the log table with its values and pointers, or the sequence diagram that an example chooses.
 
 import { t } from '../texts.mjs';
-import { expect, Playground, test } from './playground.mjs';
+import { openHost } from './hosts.mjs';
+import { expect, isolated, Playground, test } from './playground.mjs';
 
 test.describe('on a laptop', () => {
   test.use({ viewport: { width: 1366, height: 650 } });
@@ -50,4 +51,26 @@ test('on a phone, all choices of a question are in view', async ({ page }) => {
   const choices = playground.host.locator('.choices button');
   await expect(choices).toHaveCount(3);
   for (const choice of await choices.all()) await expect(choice).toBeInViewport({ ratio: 1 });
+});
+
+isolated("a figure keeps its height and its focus when a caption's ring gives way to the diagram", async ({ page }) => {
+  const [figure] = await openHost(page, '<raft-playground example="turned-away" step="1"></raft-playground>');
+  await expect(figure.host.locator('.stage')).toBeVisible();
+  await expect(figure.host.locator('.sequence')).toBeHidden();
+  await figure.hurry();
+  const { height } = await figure.host.boundingBox();
+  await figure.button(t('examples.next')).press('Enter');
+  await expect(figure.host.locator('.sequence').getByLabel(t('sequence.try_at', 1))).toBeVisible();
+  await expect(figure.host.locator('.stage')).toHaveCount(0);
+  await expect(figure.host.locator('.figure-row :focus')).toHaveCount(1);
+  expect((await figure.host.boundingBox()).height).toBe(height);
+});
+
+test("on a phone, an example's table is in view with its caption, and another tab has the ring", async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 664 });
+  const { host } = await Playground.open(page, 'index.html#example=figure-7&step=4');
+  await expect(host.getByText(t('logs.lowest_next_index'), { exact: true }).last()).toBeInViewport({ ratio: 0.99 });
+  await expect(host.locator('.example .said p').first()).toBeInViewport({ ratio: 0.99 });
+  await host.getByRole('tab', { name: t('controls.what_happened') }).click();
+  await expect(host.locator('.ring').first()).toBeVisible();
 });

@@ -102,6 +102,7 @@ crate::texts! {
     empty_log = "empty log", "日志为空";
     overwrites(count) = "deletes {count} {count|entry|entries}", "删除 {count} 个条目";
     deletes(entries: Text) = "deletes {entries}", "删除 {entries}";
+    appends(entries: Text) = "appends {entries}", "追加 {entries}";
     on_disk(entries: Text) = "writes {entries} to disk", "{entries} 落盘";
     ignores(why: Text) = "ignores it: {why}", "不予理会：{why}";
     not_a_member = "not from a member", "对方不是成员";
@@ -127,7 +128,7 @@ crate::texts! {
     waiting = "waiting", "等待中";
     newcomer = "new server", "新节点";
     no_vote_recorded = "no vote recorded", "没有投票记录";
-    has_lease = "lease is valid by its clock", "按自己的时钟，租约有效";
+    lease = "lease", "租约";
     voters = "voters", "投票者";
     old_group(voters: Text) = "old: {voters}", "旧：{voters}";
     new_group(voters: Text) = "new: {voters}", "新：{voters}";

@@ -210,11 +210,7 @@ impl Figure {
             has_captions: show.has_captions(),
             arrangement: Arrangement::of(show),
             is_sequence: show.has(PartSet::SEQUENCE),
-            // A picture has no legend for the marks of nextIndex and matchIndex.
-            layers: presentation
-                .layers
-                .or(Layers::DEFAULT.without("progress"))
-                .unwrap_or(Layers::DEFAULT),
+            layers: presentation.layers.unwrap_or(Layers::DEFAULT),
             highlight: self.options.highlight.clone(),
         }
     }

@@ -100,7 +100,7 @@ pub(crate) fn view(props: &Props) -> Html {
                     <tbody>
                         { for rows.map(|(row, server)| Part::new(self::row, RowProps {
                             row: row.clone(),
-                            pointers: row.pointers(server.role == Role::Leader, &props.steps_back, props.layers),
+                            pointers: pointers_in_view(row, server, props),
                             omissions: props.omissions,
                             hidden_columns: hidden_columns.clone(),
                             has_buttons: props.has_buttons,
@@ -123,6 +123,14 @@ pub(crate) fn view(props: &Props) -> Html {
             </div>
         </section>
     }
+}
+
+/// The name of a pointer in a column that has scrolled away would be below the row's heading.
+fn pointers_in_view(row: &LogRow, server: &ServerView, props: &Props) -> Vec<Pointer> {
+    let first = props.columns.visible_from;
+    let mut pointers = row.pointers(server.role == Role::Leader, &props.steps_back, props.layers);
+    pointers.retain(|pointer| first <= 1 || pointer.from.unwrap_or(pointer.index) > first);
+    pointers
 }
 
 /// A spacer for the columns that are not rendered. One `em` is the width of a column.

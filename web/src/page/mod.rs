@@ -62,6 +62,9 @@ impl Page<'_> {
                 frame.is_low.then_some("low"),
                 (frame.is_wide && !frame.has_logs).then_some("short"),
                 self.second_picture().map(|picture| match picture {
+                    // The caption keeps its height, so that its buttons stay in place.
+                    SecondPicture::Logs if self.tab() == Tab::Example && state::wants_ring(self.scene) =>
+                        "logs-below with-sequence",
                     SecondPicture::Logs => "logs-below",
                     SecondPicture::Sequence => "with-sequence",
                 }),

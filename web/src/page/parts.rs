@@ -180,13 +180,15 @@ pub(super) fn lesson(page: &Page) -> Option<Part> {
 
 pub(super) fn logs(page: &Page) -> Part {
     let layers = page.table_layers();
-    // Only nextIndex needs a column after the last entry. Like its image, a figure with captions has none in reserve.
+    // Only nextIndex needs a column after the last entry. Like its image, a figure with captions has none in reserve,
+    // and nor do given logs, which must all be in view.
     let rows = || page.scene.logs.iter();
     let last = rows().map(LogRow::last_index).max().unwrap_or(0);
     let points_past_end = rows()
         .filter_map(LogRow::lag)
         .any(|lag| lag.first_next_index.unwrap_or(lag.next_index) > last);
-    let has_spare_column = layers.has(Layers::PROGRESS) && (points_past_end || !page.is_captioned_figure());
+    let is_tight = page.is_captioned_figure() || page.scene.cluster.has_initial_logs;
+    let has_spare_column = layers.has(Layers::PROGRESS) && (points_past_end || !is_tight);
     let props = logs::Props {
         logs: page.scene.logs.clone(),
         servers: page.servers.clone(),

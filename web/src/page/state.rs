@@ -84,10 +84,10 @@ impl Appearance {
         self.show.has(PartSet::CONTROLS) && self.layers.has(Layers::ACTIONS)
     }
 
-    /// The current caption's own look, unless the element chooses the layers or a reader of the whole page has left the example.
+    /// The current caption's own look, unless the element chooses the layers. It would hide what a reader's own actions cause.
     pub(crate) fn stop_look<'a>(&self, scene: &'a Scene) -> Option<&'a StopLook> {
         let open = scene.example.as_ref()?;
-        let is_overridden = self.asked.layers.is_some() || open.has_left && self.asked.show == Some(PartSet::ALL);
+        let is_overridden = self.asked.layers.is_some() || open.has_left;
         if is_overridden { None } else { open.look() }
     }
 
@@ -109,7 +109,7 @@ impl Appearance {
             .and_then(|look| look.layers)
             .or(wanted.layers)
             .unwrap_or(Layers::DEFAULT);
-        self.has_ring_instead = ring_look.is_some();
+        self.has_ring_instead = wants_ring(scene) && !self.has_own_parts();
         self.omissions = wanted.omissions;
         self.show = wanted.show.unwrap_or(PartSet::ARTICLE);
         self.layers = self
@@ -170,10 +170,11 @@ impl Appearance {
         let has_room = if frame.is_wide {
             !frame.is_low
         } else {
-            is_followed && !chosen.has(PartSet::RING)
+            is_followed && !chosen.has(PartSet::RING) && !wants_ring(scene)
         };
         match tab {
             _ if self.show != PartSet::ALL => None,
+            Tab::Example if has_room && wants_ring(scene) => Some(SecondPicture::Logs),
             Tab::Example if has_room && chosen.has(PartSet::SEQUENCE) => Some(SecondPicture::Sequence),
             Tab::Example if has_room && chosen.has(PartSet::LOGS) => Some(SecondPicture::Logs),
             Tab::Start | Tab::Story if frame.fits_logs => Some(SecondPicture::Logs),
@@ -195,6 +196,15 @@ impl Appearance {
             tab => tab.in_frame(self.frame),
         }
     }
+}
+
+/// Whether the current caption shows the ring in the place of its example's sequence diagram.
+pub(super) fn wants_ring(scene: &Scene) -> bool {
+    scene
+        .example
+        .as_ref()
+        .and_then(OpenExample::look)
+        .is_some_and(|look| look.is_ring)
 }
 
 /// The picture beside the ring, on the whole page.

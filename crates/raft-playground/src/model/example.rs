@@ -191,6 +191,8 @@ pub struct OpenExample {
     pub has_left: bool,
     /// Whether the cursor is exactly at the last stop reached.
     pub is_at_stop: bool,
+    /// Whether the sequence diagram will begin anew before the next stop.
+    pub awaits_break: bool,
     pub kind: ExampleKind,
     /// What the user should do next.
     pub hint: Option<Hint>,
@@ -208,6 +210,7 @@ impl OpenExample {
             is_running: stop.is_none(),
             has_left: false,
             is_at_stop: stop.is_some(),
+            awaits_break: false,
             kind: ExampleKind::Plain,
             hint: None,
             subject: None,
@@ -234,9 +237,9 @@ impl OpenExample {
         self.example.stops.len() - usize::from(self.is_tour())
     }
 
-    /// The look of the caption that is shown, or that the example is playing toward.
+    /// The look of the caption that is shown, or that the example is playing toward once its diagram has begun.
     pub fn look(&self) -> Option<&StopLook> {
-        let nth = if self.is_running {
+        let nth = if self.is_running && !self.awaits_break {
             self.reached
         } else {
             self.reached.saturating_sub(1)

@@ -43,6 +43,6 @@ pub struct ServerState {
     pub timer_us: Option<u64>,
     /// The first pairs of its state machine, such as `x=1`.
     pub values: Vec<Rc<str>>,
-    /// Whether its own clock says that it has a lease.
-    pub has_lease: bool,
+    /// The time left of its lease, by its own clock.
+    pub lease_us: Option<u64>,
 }

@@ -89,13 +89,13 @@ impl Picture {
     pub fn zone_band(&self, zone: &ZoneView) -> Shape {
         // Repeat the first server, because a path is only drawn if it has a segment, even one of zero length.
         let servers = std::iter::once(zone.first).chain(zone.first..=zone.last);
-        let mut seats: Vec<Point> = servers.map(|server| self.ring.center(server)).collect();
-        // A server that has joined later has a seat elsewhere, and extends the band at its nearer end.
-        for seat in zone.newcomers.iter().map(|&server| self.ring.center(server)) {
-            let is_near_start = seat.distance(seats[0]) < seat.distance(seats[seats.len() - 1]);
-            seats.insert(if is_near_start { 0 } else { seats.len() }, seat);
-        }
-        let band = shape::polyline(seats);
+        let mut band = shape::polyline(servers.map(|server| self.ring.center(server)));
+        // A server that has joined later has its seat elsewhere.
+        band.extend(
+            zone.newcomers
+                .iter()
+                .map(|&server| shape::polyline([self.ring.center(server); 2])),
+        );
         Shape::stroked(
             band,
             Pen::new(if zone.is_down { BAD } else { MUTED }, 2.0 * self.ring.reach + 4.0),
@@ -103,15 +103,32 @@ impl Picture {
         .faded(0.13)
     }
 
-    /// The name of the zone with index `nth`.
-    pub fn zone_name(&self, nth: usize, zone: &ZoneView) -> Option<Shape> {
-        let (place, name) = self.ring.zone_names.get(nth)?;
+    /// The name of the zone with index `nth`, which is repeated beside each server that has joined it.
+    pub fn zone_name(&self, nth: usize, zone: &ZoneView) -> Vec<Shape> {
+        let Some((place, name)) = self.ring.zone_names.get(nth) else {
+            return Vec::new();
+        };
         let font = self.ring.metrics().title.with_weight(true);
         let color = if zone.is_down { BAD } else { INK };
-        Some(Shape::Label(Label {
-            halo: Some(STAGE),
-            ..Label::new(name.clone(), place.center(), font, color)
-        }))
+        let beside = |&server: &u64| {
+            self.ring.free_spot(
+                self.ring.center(server),
+                place.width,
+                place.height,
+                self.ring.reach + place.width,
+            )
+        };
+        let label = |place: Rect| {
+            Shape::Label(Label {
+                halo: Some(STAGE),
+                ..Label::new(name.clone(), place.center(), font, color)
+            })
+        };
+        [*place]
+            .into_iter()
+            .chain(zone.newcomers.iter().filter_map(beside))
+            .map(label)
+            .collect()
     }
 
     /// Says what the first bar of each kind means. The others look the same.

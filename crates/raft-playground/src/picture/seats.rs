@@ -44,19 +44,16 @@ impl Picture {
         };
         let font = self.ring.metrics().note;
         write(card.name, name, font, MUTED);
-        let mut rows = if card.log.height > 0.0 {
-            [card.log, card.title]
-        } else {
-            [card.title, card.note]
-        };
         if let Some((_, note)) = self.seat_notes.iter().rfind(|(id, _)| *id == server) {
             let lines = self.wrapped_note(note);
+            let mut rows = [card.title, card.note];
             rows[..lines.len()].sort_by(|one, other| one.top.total_cmp(&other.top));
             for (row, line) in rows.into_iter().zip(lines) {
                 write(row, &line, font.with_weight(true), INK);
             }
         } else {
-            write(rows[0], &self.words(&picture::not_added_yet()), font, MUTED);
+            let row = if card.log.height > 0.0 { card.log } else { card.title };
+            write(row, &self.words(&picture::not_added_yet()), font, MUTED);
         }
         shapes
     }

@@ -158,7 +158,7 @@ impl Picture {
                 .zones
                 .iter()
                 .enumerate()
-                .filter_map(|(nth, zone)| self.zone_name(nth, zone)),
+                .flat_map(|(nth, zone)| self.zone_name(nth, zone)),
         );
         let each_server = |draw: fn(&Picture, &ServerView) -> Vec<Shape>| {
             scene

@@ -20,7 +20,12 @@ fn overwrite(header: &str) -> Session {
 fn a_break_begins_with_the_state_that_the_previous_caption_showed() {
     let mut session = overwrite("layers: +states -copies");
     let second = rows(&drawing(&mut session));
-    let expected = ["State before: ", "cut: S1 ↔ S2, S3", "S1: deletes x=1", "State now: "];
+    let expected = [
+        "State before: ",
+        "healed: S1 ↔ S2, S3",
+        "S1: deletes x=1",
+        "State now: ",
+    ];
     assert_in_order(&second, &expected);
     assert!(!second.concat().contains("RequestVote"), "{second:#?}");
     assert!(
@@ -57,7 +62,13 @@ fn a_message_in_flight_at_a_break_is_drawn_when_it_arrives() {
     let rows = rows_of(&format!("layers: +disks\n{ELECTED}{steps}"));
     assert_in_order(
         &rows,
-        &["client to S1: write x=1", "S1: writes x=1 to disk", "S1: commits x=1"],
+        &[
+            "client to S1: write x=1",
+            "S1: appends x=1",
+            "AppendEntries [x=1]",
+            "S1: writes x=1 to disk",
+            "S1: commits x=1",
+        ],
     );
 }
 

@@ -25,7 +25,7 @@ const LANE: f64 = 16.0;
 const LANE_PITCH: f64 = 4.0;
 const LANES: u8 = 5;
 /// A cross or a tip can be right below the label, which then needs this much more room.
-const CROSS_CLEARANCE: f64 = 3.0;
+const CROSS_CLEARANCE: f64 = 4.0;
 /// The distance between the lines of a broadcast that does not reach everybody.
 const FAN_PITCH: f64 = 10.0;
 const HEAD_LENGTH: f64 = 8.0;
@@ -119,18 +119,18 @@ impl Canvas<'_> {
         let flying = messages.iter().filter(|message| is_at_caption && message.end.is_none());
         let flying: Vec<Text> = flying.map(|message| name(message.to)).collect();
         let is_in_flight = !flying.is_empty();
-        let remark = remark.or_else(|| match flying.len() {
+        let status = match flying.len() {
             0 => None,
             count if count == messages.len() => Some(words::in_flight()),
             _ => Some(words::in_flight_to(flying)),
-        });
+        };
         let says_lost = remark.is_some() && fate_remark(messages).is_some();
         let remark = self
             .term_remark(messages)
             .into_iter()
             .chain(remark)
             .reduce(words::with_comma);
-        let label = self.subject.arrow_label(first, remark);
+        let label = self.subject.arrow_label(first, remark, status);
         let selected = messages
             .iter()
             .find(|message| Some(message.sent.event) == self.subject.sequence.selected);

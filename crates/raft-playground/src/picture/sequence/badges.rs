@@ -34,12 +34,13 @@ impl Style {
 
 impl Canvas<'_> {
     /// Draws the servers as they are when the diagram begins. A follower goes without saying.
-    pub(super) fn start(&mut self) {
+    pub(super) fn start(&mut self, first: Option<&Item>) {
         let Subject { layers, sequence, .. } = self.subject;
         self.zones();
         let mut rows = self.state_rows(sequence.before.as_ref());
-        // At the start of a story, badges are enough for the roles, and a diagram without events has its state below.
-        if rows.len() == 1 && !self.subject.has_broken() || sequence.items.is_empty() {
+        let is_unchanged = self.subject.current_stop().is_some() && self.state_rows(sequence.after.as_ref()) == rows;
+        // At the start of a story, badges are enough for the roles.
+        if rows.len() == 1 && !self.subject.has_broken() || is_unchanged {
             rows.clear();
         }
         if !rows.is_empty() {
@@ -81,7 +82,19 @@ impl Canvas<'_> {
             }
         }
         let cuts = links_between(&sequence.cuts, &self.lifelines);
-        if !cuts.is_empty() && layers.has(Layers::LINKS) {
+        // A diagram that begins with the end of a partition need not announce it first.
+        let is_over = match first {
+            Some(Item::Band(Band {
+                kind: BandKind::Healed(links),
+                ..
+            })) => cuts.iter().all(|cut| links.contains(cut)),
+            Some(Item::Band(Band {
+                kind: BandKind::Network(..),
+                ..
+            })) => true,
+            _ => false,
+        };
+        if !cuts.is_empty() && !is_over && layers.has(Layers::LINKS) {
             self.band(&Band {
                 at: Stamp::default(),
                 kind: BandKind::Network(words::already_cut(links_label(&cuts)), cuts),

@@ -112,12 +112,13 @@ fn changes_receiver(message: &Message, subject: &Subject) -> bool {
         MessageKind::Request => !reactions
             .flat_map(Item::messages)
             .any(|reply| reply.content.asks_to_retry),
-        MessageKind::Heartbeat | MessageKind::Rejected | MessageKind::Entries(_) => reactions.any(|item| match item {
-            Item::Change(change) if change.actor == message.to && shows_badge(subject, change) => {
-                change.standing.is_some() || matches!(change.badge, Some(Badge::Fault(_)))
-            }
-            _ => false,
-        }),
+        MessageKind::Heartbeat | MessageKind::Rejected | MessageKind::Entries(_) | MessageKind::Snapshot => reactions
+            .any(|item| match item {
+                Item::Change(change) if change.actor == message.to && shows_badge(subject, change) => {
+                    change.standing.is_some() || matches!(change.badge, Some(Badge::Fault(_)))
+                }
+                _ => false,
+            }),
         _ => false,
     }
 }

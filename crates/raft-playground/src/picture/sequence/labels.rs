@@ -44,8 +44,8 @@ impl Subject<'_> {
         }
     }
 
-    /// `remark` says what the network did to the message.
-    pub(super) fn arrow_label(&self, message: &Message, remark: Option<Text>) -> ArrowLabel {
+    /// `remark` says what the network did to the message, and `status` that it is still on its way.
+    pub(super) fn arrow_label(&self, message: &Message, remark: Option<Text>, status: Option<Text>) -> ArrowLabel {
         use MessageKind as M;
         let Content {
             kind,
@@ -65,7 +65,9 @@ impl Subject<'_> {
             M::VoteRequest => (trace::name("RequestVote"), term.map(words::term)),
             M::PreVoteRequest => (trace::name("PreVote"), term.map(words::proposed_term)),
             // By the time a late vote arrives, there may be another election.
-            M::VoteGranted if remark.is_some() && own_name.is_none() => (words::vote_granted(), term.map(words::term)),
+            M::VoteGranted if (remark.is_some() || status.is_some()) && own_name.is_none() => {
+                (words::vote_granted(), term.map(words::term))
+            }
             M::VoteGranted => (words::vote_granted(), outcome(words::granted())),
             M::VoteDenied => (words::vote_denied(), outcome(words::denied())),
             M::PreVoteGranted => (words::pre_vote_granted(), outcome(words::granted())),
@@ -101,6 +103,11 @@ impl Subject<'_> {
         };
         let remarks = message.is_duplicate.then(words::duplicate).into_iter().chain(remark);
         let detail = detail.into_iter().chain(remarks).reduce(words::with_comma);
+        let (name, detail) = match (detail, status) {
+            (Some(detail), Some(status)) => (name, Some(words::in_parentheses(detail, status))),
+            (None, Some(status)) => (words::in_parentheses(name, status), None),
+            (detail, None) => (name, detail),
+        };
         ArrowLabel {
             whole: self.words(&detail.clone().map_or(name.clone(), |detail| join(name.clone(), detail))),
             name: self.words(&name),

@@ -40,7 +40,7 @@ pub const HEADS_HEIGHT: f64 = 38.0;
 /// A story's rows move at most this much farther apart to fill their window.
 const SPACING_MAX: f64 = 72.0;
 /// In a window lower than this, the events need the room more than the states do, unless both fit.
-const HEIGHT_FOR_STATES: f64 = 340.0;
+const HEIGHT_FOR_STATES: f64 = 260.0;
 
 /// What to draw.
 #[derive(Clone, Copy)]
@@ -188,7 +188,7 @@ fn draw_rows(subject: &Subject, mut canvas: Canvas, selection: &Selection, windo
     if let Some(first) = subject.sequence.items.first().filter(|_| subject.sequence.has_earlier) {
         canvas.remark(&[words::earlier()], Some(Target::Earlier(first.at().event)));
     }
-    canvas.start();
+    canvas.start(selection.items.first());
     let mut numbers = Numbers::new(subject);
     let shows_waits = subject.layers.has(Layers::WAITS);
     let mut rows = rows::rows(&selection.items, subject.sequence.last_round(), shows_waits)

@@ -13,6 +13,7 @@ const INDEXES_MAX: u64 = 6;
 /// More tallies of one kind than this are left out.
 const TALLIES_MAX: usize = 2;
 
+#[derive(PartialEq)]
 pub(super) struct StateRow {
     /// A sentence above the cells.
     pub(super) title: Option<Text>,
@@ -21,6 +22,7 @@ pub(super) struct StateRow {
     pub(super) cells: Vec<(Actor, Cell)>,
 }
 
+#[derive(PartialEq)]
 pub(super) struct Cell {
     /// From the longest wording to the shortest. For a plain cell, these are its lines instead.
     pub(super) wordings: Vec<Text>,
@@ -75,11 +77,14 @@ pub(super) fn state_rows(subject: &Subject, states: &States, lifelines: &[Actor]
     if layers.has(Layers::PAST_VOTES) && has_any(|state| state.standing.term > 0) {
         rows.push(row(Vec::new(), &vote));
     }
-    if has_any(|state| state.has_lease) {
-        rows.push(row(Vec::new(), &lease));
+    if has_any(|state| state.lease_us.is_some()) {
+        rows.push(row(vec![words::lease()], &|state| time_left(state.lease_us)));
     }
     if layers.has(Layers::COUNTDOWNS) {
-        rows.push(row(vec![picture::key_timer(), picture::key_timer_in_short()], &timer));
+        rows.push(row(
+            vec![picture::key_timer(), picture::key_timer_in_short()],
+            &|state| time_left(state.timer_us),
+        ));
     }
     if layers.has(Layers::MEMBERS) {
         rows.push(row(vec![words::voters()], &voters));
@@ -152,10 +157,8 @@ fn tally_rows(count: &Count, lifelines: &[Actor]) -> Vec<StateRow> {
     count.tally.groups.iter().zip(names).map(row).collect()
 }
 
-fn timer(state: &ServerState) -> Cell {
-    state
-        .timer_us
-        .map_or_else(Cell::nothing, |us| Cell::plain(words::time_left(us / 1_000)))
+fn time_left(us: Option<u64>) -> Cell {
+    us.map_or_else(Cell::nothing, |us| Cell::plain(words::time_left(us / 1_000)))
 }
 
 fn role(state: &ServerState, layers: Layers) -> Cell {
@@ -183,14 +186,6 @@ fn with_terms(name: Text, terms: Vec<Text>) -> Vec<Text> {
 
 fn vote(state: &ServerState) -> Cell {
     Cell::plain(state.voted_for.map_or_else(words::no_vote_recorded, words::voted_for))
-}
-
-fn lease(state: &ServerState) -> Cell {
-    if state.has_lease {
-        Cell::plain(words::has_lease())
-    } else {
-        Cell::nothing()
-    }
 }
 
 fn voters(state: &ServerState) -> Cell {

@@ -480,8 +480,15 @@ impl ActiveExample {
             .suggested_slowdown_milli()
             .unwrap_or(playhead.playback.slowdown_milli());
         let is_at_stop = self.stop().map(Stop::moment) == Some(timeline.moment()) && !self.has_diverged(timeline);
+        let ahead = timeline.moment().step..self.example.stops.get(self.reached).map_or(0, |next| next.step);
         OpenExample {
             example: self.example.clone(),
+            awaits_break: self
+                .example
+                .sequence
+                .breaks
+                .iter()
+                .any(|(step, _)| ahead.contains(step)),
             address: self
                 .attempt()
                 .map_or_else(|| self.address().into(), PuzzleAttempt::address),

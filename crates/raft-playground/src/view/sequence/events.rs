@@ -74,8 +74,14 @@ impl Listener {
                 self.observe_command(timeline, world, command);
             }
             (EventKind::Duplicated { message, of }, _) => self.recorder.duplicate(message.0, of.0),
-            (EventKind::Delivered { message, .. } | EventKind::RequestDelivered { message, .. }, _) => {
+            (EventKind::Delivered { message, .. }, _) => self.recorder.end(message.0, Fate::Arrived),
+            (EventKind::RequestDelivered { message, .. }, server) => {
                 self.recorder.end(message.0, Fate::Arrived);
+                if let Some(server) = server.and_then(|id| world.server(id))
+                    && self.recorder.is_story()
+                {
+                    self.observe_append(world, server);
+                }
             }
             (EventKind::Lost { message, .. }, _) => self.recorder.end(message.0, Fate::Lost),
             (EventKind::Undeliverable { message, .. }, _) => self.recorder.end(message.0, Fate::ReceiverDown),
@@ -155,6 +161,19 @@ impl Listener {
                     .end(message.0, if is_down { Fate::ReceiverDown } else { Fate::Lost });
             }
             _ => {}
+        }
+    }
+
+    /// The log tells whether a request was appended. The event that says so comes only after the entry has been sent.
+    fn observe_append(&mut self, world: &World, whole: &Server) {
+        let (server, last) = (whole.id().0, whole.log().last_index());
+        let before = self.logs.insert(server, whole.log().clone());
+        if before.is_some_and(|log| log.last_index() < last) && flight::role(whole) == Role::Leader {
+            self.fact(
+                server,
+                words::appends(entries_of(world, server, last.0, last.0)),
+                Layers::DISKS,
+            );
         }
     }
 

@@ -61,6 +61,7 @@ fn state(world: &World, server: &Server, log: LogTail) -> ServerState {
         .into_iter()
         .filter(|group| !group.is_empty());
     let pairs = server.state().into_iter().flat_map(kv::Store::iter).take(VALUES_MAX);
+    let own_time = server.clock().shows_at(world.now());
     let lease = server.node().and_then(|node| node.leader_state()?.lease);
     let is_retry = |&index: &u64| label::original(Index(index), |index| server.log().get(index)).is_some();
     let timer = view.timer.filter(|timer| timer.kind != TimerKind::Heartbeat);
@@ -90,6 +91,8 @@ fn state(world: &World, server: &Server, log: LogTail) -> ServerState {
         timer_us: timer.map(|timer| timer.deadline_us.saturating_sub(world.now().0)),
         log,
         values: pairs.map(|(key, value)| format!("{key}={value}").into()).collect(),
-        has_lease: lease.is_some_and(|lease| !lease.is_due(server.clock().shows_at(world.now()))),
+        lease_us: lease
+            .filter(|lease| !lease.is_due(own_time))
+            .map(|lease| lease.deadline.0 - own_time.0),
     }
 }
