@@ -14,8 +14,9 @@ crate::texts! {
     // Elections.
 
     /// Explains a new election.
-    election_timed_out(waited_ms) = "No heartbeat for {waited_ms} ms: its election timeout expired.",
-        "{waited_ms} ms 内没有收到心跳：选举超时，于是开始竞选。";
+    election_timed_out(waited_ms) =
+        "No heartbeat in the {waited_ms} ms since its timer started: its election timeout expired.",
+        "本轮计时的 {waited_ms} ms 内没有收到心跳：选举超时，于是开始竞选。";
     by_own_clock = "That time was measured by its own clock, which runs at the wrong speed.",
         "这是按它自己的时钟算的，而它的时钟走得不准。";
     /// Explains a candidate that starts another election.
@@ -65,8 +66,10 @@ crate::texts! {
     leader_heard(leader, term) = "It heard from {leader:name}, the leader of term {term}.",
         "它收到了任期 {term} 的 Leader {leader:name} 发来的消息。";
     /// Explains a pre-vote request.
-    checks_before_election(waited_ms) = "No heartbeat for {waited_ms} ms: it checks whether it could win before incrementing its term.",
-        "{waited_ms} ms 内没有收到心跳：先确认自己能否当选，再增加任期。";
+    checks_before_election(waited_ms) =
+        "No heartbeat in the {waited_ms} ms since its timer started: it checks whether it could win before \
+         incrementing its term.",
+        "本轮计时的 {waited_ms} ms 内没有收到心跳：先确认自己能否当选，再增加任期。";
     attempt_failed = "Its last attempt to become leader did not succeed in time, so it starts over.",
         "上一轮直到超时也没能当选，于是从头再来。";
     /// Explains an election after a pre-vote.
@@ -87,8 +90,10 @@ crate::texts! {
     may_owe_lease = "It has just started, so it waits until any lease that it may have supported has expired.",
         "它刚刚启动，要等此前可能承认过的租约到期，才肯投票。";
     /// Explains the first stage of a two-stage election.
-    heartbeat_timed_out(waited_ms) = "No heartbeat for {waited_ms} ms: its heartbeat timeout expired. While it waits, it can still vote for another server.",
-        "{waited_ms} ms 内没有收到心跳：心跳超时，任期加一。随机等待期间，它的选票仍可投给其他节点。";
+    heartbeat_timed_out(waited_ms) =
+        "No heartbeat in the {waited_ms} ms since its timer started: its heartbeat timeout expired. While it waits, \
+         it can still vote for another server.",
+        "本轮计时的 {waited_ms} ms 内没有收到心跳：心跳超时，任期加一。随机等待期间，它的选票仍可投给其他节点。";
     /// Explains the second stage.
     wait_ended = "Its random wait has ended, and it has not heard from a leader.", "随机等待结束，仍没有收到 Leader 的心跳。";
     /// Explains the second stage if the server has voted in between.
@@ -264,6 +269,8 @@ crate::texts! {
 
     // These explain an answered read.
     leadership_confirmed = "After the request arrived, a majority confirmed that it is still the leader.", "收到请求之后，过半节点确认了它仍是 Leader。";
+    sole_voter = "It is the only voter, so it is a majority on its own.",
+        "它是唯一的投票成员，自己就构成多数派。";
     lease_valid(left_ms) = "By its own clock, its lease lasts another {left_ms} ms, during which no other leader should be elected.",
         "按它的时钟，租约还剩 {left_ms} ms：在此之前不应有别的 Leader 当选。";
     local_read = "It answered from its own state without asking the others, so the value may be outdated.",

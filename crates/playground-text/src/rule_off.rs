@@ -7,8 +7,10 @@ crate::texts! {
         "由于关闭了禁止重复投票的规则，它在本任期已投过票，却又投了一票。";
     persist_vote = "Because the rule that votes must be saved to disk is off, it keeps its vote only in memory: after a restart it can vote again in the same term.",
         "由于关闭了选票必须先落盘的规则，选票只记在内存里：重启后，它能在同一任期再投一次。";
-    record_own_vote = "Because the rule on recording self-votes is off, it counts its own vote and can still vote for another candidate.",
-        "由于关闭了投给自己也要记录的规则，它算上了自己的一票，还能再投给别人。";
+    record_own_vote =
+        "Because the rule on recording self-votes is off, it does not record its own vote and can still vote for \
+         another candidate.",
+        "由于关闭了投给自己也要记录的规则，它没有记下投给自己的一票，还能再投给别人。";
     match_vote_term = "Because the rule against counting old votes is off, it counts a reply from an earlier term.",
         "由于关闭了只统计本任期选票的规则，它把旧任期的响应也算了进来。";
     distinct_votes = "Because the rule that each voter counts once is off, it counts replies, so a duplicated reply is worth two votes.",
@@ -21,8 +23,10 @@ crate::texts! {
         "由于关闭了日志够新才能得票的规则，尽管对方的日志不够新，它还是同意了。";
     compare_term_first = "Because the rule that last terms are compared first is off, it only compares log lengths; comparing the last terms would give the opposite result.",
         "由于关闭了先比末尾任期的规则，它只比日志长度；若先比任期，结论正好相反。";
-    commit_own_term_only = "Because the rule against committing old entries by counting replicas is off, it commits an entry from an earlier term, which another leader can still overwrite.",
-        "由于关闭了不能靠副本数提交旧条目的规则，它提交了旧任期的条目，而这个条目仍可能被别的 Leader 覆盖。";
+    commit_own_term_only =
+        "Because the rule against committing old entries by counting replicas is off, it commits an entry from an \
+         earlier term. A majority does not always protect such an entry from being overwritten.",
+        "由于关闭了不能靠副本数提交旧条目的规则，它提交了旧任期的条目。这类条目仅凭副本过半，不能保证不被覆盖。";
     adopt_higher_term = "Because the rule on adopting higher terms is off, it answers the candidate but stays in its own lower term.",
         "由于关闭了见到更高任期就更新的规则，它响应了 Candidate，自己却留在旧任期。";
     refuse_lower_term = "Because the rule on rejecting lower terms is off, it obeys a leader whose term is lower than its own.",
@@ -45,28 +49,36 @@ crate::texts! {
         "由于关闭了读之前先确认领导权的规则，Leader 直接响应，不确认自己是否已被取代。";
     own_term_before_reads = "Because the rule that a leader must first commit in its term is off, it accepts the read even though it does not yet know which entries are committed.",
         "由于关闭了先提交本任期条目再读的规则，它还不清楚哪些条目已提交，就受理了读请求。";
-    lease_margin = "Because the rule that leases must end early is off, it trusts a lease timed from the last reply, even though another leader may have been elected by now.",
-        "由于关闭了租约要留出余量的规则，它的租约从收到响应时才算起：此时可能已经选出了别的 Leader。";
-    own_term_before_membership = "Because the rule that a leader must first commit in its term is off, it changes the membership even though an earlier leader’s change may still be in progress.",
-        "由于关闭了先提交本任期条目再变更的规则，前任 Leader 的变更可能还没结束，它就开始变更成员。";
+    lease_margin =
+        "Because the rule that leases must end early is off, it trusts a lease timed from the last reply, with no \
+         safety margin.",
+        "由于关闭了租约要留出余量的规则，它的租约从收到响应时才算起，也不留余量。";
+    own_term_before_membership =
+        "Because the rule that a leader must first commit in its term is off, it changes the membership before it has \
+         committed an entry of its own.",
+        "由于关闭了先提交本任期条目再变更的规则，它还没提交过本任期的条目，就开始变更成员。";
     overlapping_majorities = "Because the rule that old and new members must agree is off, it only needs a majority of the new members, not a majority of the old ones as well.",
         "由于关闭了新旧配置都要过半的规则，只要新配置过半就够了，不管旧配置。";
     only_voters_count = "Because the rule that only voters count is off, it counts learners toward its majority.",
         "由于关闭了只统计投票成员的规则，它把 Learner 也计入了多数派。";
-    keep_matching_suffix = "Because the rule on keeping what follows a snapshot is off, it deletes the entries after the snapshot even though its log matches.",
-        "由于关闭了安装快照时保留后续条目的规则，日志明明吻合，它却删除了快照之后的条目。";
+    keep_matching_suffix =
+        "Because the rule on keeping what follows a snapshot is off, it discards its whole log even though the log \
+         matches the snapshot.",
+        "由于关闭了安装快照时保留后续条目的规则，日志明明与快照吻合，它却丢弃了整份日志。";
     configuration_when_appended = "Because the rule that configurations apply immediately is off, it uses the last configuration it knows to be committed.",
         "由于关闭了新配置立即生效的规则，它只认自己确知已提交的配置。";
     deduplicate_retries = "Because the rule on deduplicating retries is off, a retried write can take effect twice.",
         "由于关闭了重试只应用一次的规则，重发的写入可能生效两次。";
-    randomized_timeouts = "Because the rule that randomizes timeouts is off, all servers use the same timeout.",
-        "由于关闭了超时时间必须随机的规则，所有节点等待的时间都一样。";
+    randomized_timeouts =
+        "Because the rule that randomizes timeouts is off, servers with the same settings use the same timeout.",
+        "由于关闭了超时时间必须随机的规则，设置相同的节点，超时时间也都一样。";
     equal_logs_may_win = "Because the rule that lets an equal log win is off, it refuses even though the candidate’s log is as up-to-date as its own.",
         "由于关闭了日志一样新也能得票的规则，对方的日志和它的一样新，它却拒绝了。";
     keep_timer_on_denied_vote = "Because the rule that denials leave the timer alone is off, it resets its election timer anyway.",
         "由于关闭了拒绝投票时不重置定时器的规则，它照样重置了选举定时器。";
-    no_op_per_term = "Because the rule that a term must begin with a no-op is off, it appends nothing, and older entries have to wait for the next write.",
-        "由于关闭了当选后先追加空条目的规则，它什么也不追加：旧条目要等下一次写入才能提交。";
+    no_op_per_term =
+        "Because the rule that a term must begin with a no-op is off, it appends nothing when it is elected.",
+        "由于关闭了当选后先追加空条目的规则，它当选时不追加任何条目。";
     answer_stale_leaders = "Because the rule on telling old leaders the new term is off, it sends no reply.",
         "由于关闭了把新任期告知旧 Leader 的规则，它不作任何响应。";
 }

@@ -149,7 +149,8 @@ crate::texts! {
     // The role diagram, and why the role has changed.
 
     role_diagram(stage: Text) = "Role state diagram: {stage}", "角色状态图：{stage}";
-    no_change = "Its role has not changed yet.", "还没有角色转变。";
+    no_change = "It has not campaigned since it started.",
+        "它启动以来还没有发起过选举。";
     in_earlier_term(term, why: Text) = "Its role last changed in term {term}. {why}",
         "它的角色上一次转变是在任期 {term}。{why}";
     started = "It started, and every server starts as a follower.", "节点启动时都是 Follower。";

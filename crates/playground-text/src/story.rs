@@ -16,6 +16,9 @@ crate::texts! {
     /// The server had already voted for another candidate in this term.
     started_election_without_own_vote(server, term) = "{server:name} became a candidate in term {term} without its own vote",
         "{server:name} 成为 Candidate，但它在任期 {term} 的一票已经投出";
+    started_election_as_non_voter(server, term) =
+        "{server:name} became a candidate in term {term}, but its own vote does not count",
+        "{server:name} 成为任期 {term} 的 Candidate，但自己的一票不计入";
     requested_votes_again(server, voters: Vec<Text>) = "{server:name} requested votes from {voters} again", "{server:name} 再次请求{voters}投票";
     moved_to_term(server, term) = "{server:name} moved to term {term}", "{server:name} 进入任期 {term}";
     stepped_down(server, term) = "{server:name} stepped down as leader: term {term} had begun", "{server:name} 退位：任期 {term} 已经开始";
@@ -79,8 +82,8 @@ crate::texts! {
     // How a server handles a client's request.
 
     queued_read(server) = "{server:name} queued a read", "{server:name} 让读请求排队等待";
-    confirms_leadership(server) = "{server:name} asked the others to confirm its leadership before answering a read",
-        "{server:name} 请其他节点确认它仍是 Leader，以便响应读请求";
+    confirms_leadership(server) = "{server:name} began to confirm its leadership before answering a read",
+        "{server:name} 开始确认自己仍是 Leader，以便响应读请求";
     answered(server, client, answer: Text) = "{server:name} answered client {client}: {answer}", "{server:name} 响应客户端 {client}：{answer}";
     written(label: &str) = "{label} is written", "{label} 已写入";
     not_written(label: &str) = "{label} is not written", "{label} 未写入";
@@ -145,6 +148,10 @@ crate::texts! {
     clock_set_forward(server, us) = "{server:name} had its clock set forward by {us:ms} ms", "{server:name} 的时钟被拨快 {us:ms} ms";
     clock_set_back(server, us) = "{server:name} had its clock set back by {us:ms} ms", "{server:name} 的时钟被拨慢 {us:ms} ms";
     made_to_time_out(server) = "{server:name} was forced to time out", "{server:name} 被强制超时";
+    heartbeat_timer_forced(server) = "{server:name} had its heartbeat timer triggered early",
+        "{server:name} 的心跳定时器被提前触发";
+    timer_forced(server) = "{server:name} had its timer triggered early",
+        "{server:name} 的定时器被提前触发";
     clock_right(server) = "{server:name} has an accurate clock again", "{server:name} 的时钟恢复准确";
     clock_fast(server, ppm) = "{server:name} now has a clock that runs {ppm:%}% fast", "{server:name} 的时钟快 {ppm:%}%";
     clock_slow(server, ppm) = "{server:name} now has a clock that runs {ppm:%}% slow", "{server:name} 的时钟慢 {ppm:%}%";

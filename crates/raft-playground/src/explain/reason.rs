@@ -2,7 +2,7 @@
 
 use playground_text::{Text, reasons};
 use raft_core::aliases::{NextIndexDecreased, TimeoutNowReceived};
-use raft_core::{NodeId, Reason};
+use raft_core::{NodeId, Reason, Rule};
 use raft_sim::{EventId, EventKind, Timeline};
 
 use super::decision::Decision;
@@ -30,7 +30,18 @@ pub(crate) fn why(timeline: &Timeline, narrator: &Narrator, event: u64, server: 
         let known = timeline.configuration_after(&decision, NodeId(server));
         known.is_some_and(|(configuration, _)| configuration.is_joint())
     };
+    let counting_rules = [
+        Rule::Majority,
+        Rule::DistinctVotes,
+        Rule::OnlyVotersCount,
+        Rule::OverlappingMajorities,
+    ];
+    let counts_properly = counting_rules
+        .into_iter()
+        .all(|rule| timeline.world().rules().has(rule));
     Some(match reason {
+        // The numbers in these reasons assume that those rules are on.
+        Reason::VoteCounted { .. } | Reason::PreVoteCounted { .. } if !counts_properly => return None,
         // The numbers in these reasons cover only one of the two sides.
         Reason::VoteCounted { .. } | Reason::PreVoteCounted { .. } if is_joint() => {
             (reasons::needs_both_majorities(), Paper("6"))

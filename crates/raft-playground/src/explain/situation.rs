@@ -161,7 +161,7 @@ fn absence(situation: &Situation, leader: &Leader) -> Option<Text> {
         return None;
     }
     Some(match down(situation) {
-        Some(down) if down.len() as u64 == voters - reached => words::majority_without(down, server, reached, voters),
+        Some(down) if leader.misses_those_down => words::majority_without(down, server, reached, voters),
         _ => words::majority_left(server, reached, voters),
     })
 }

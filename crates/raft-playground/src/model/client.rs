@@ -13,12 +13,23 @@ pub struct ClientView {
     /// The last answer that the client received, unless that event is no longer recorded.
     pub answer: Option<AnswerView>,
     pub flaw: Option<Flaw>,
-    /// The server that has turned the client away since that answer.
+    /// The server that refused `call`, until the client sends it again.
     pub refused_by: Option<u64>,
     /// The request that is awaiting an answer.
     pub call: Option<PendingCall>,
     /// How many requests are queued behind `call`. A client sends only one at a time.
     pub queued: u64,
+}
+
+impl ClientView {
+    /// The last answer, unless a reader could take it for the answer to the pending request.
+    pub fn shown_answer(&self) -> Option<&AnswerView> {
+        self.answer.as_ref().filter(|answer| match (answer, &self.call) {
+            (_, None) => true,
+            (AnswerView::Value { .. }, Some(_)) => false,
+            (AnswerView::Written(write) | AnswerView::NotWritten(write), Some(call)) => **write != *call.label,
+        })
+    }
 }
 
 /// What is wrong with a client's last answer.

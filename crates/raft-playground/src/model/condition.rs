@@ -32,17 +32,17 @@ impl ServerView {
         }
     }
 
-    /// The title that replaces the role of a server that is not a voter.
+    /// The title that replaces the role of a follower that is not a voter.
     pub fn membership_title(&self) -> Option<Text> {
         match (self.membership, self.role) {
-            (_, Role::Crashed | Role::Leader) | (Membership::Voter, _) => None,
+            (_, Role::Crashed | Role::PreCandidate | Role::Candidate | Role::Leader) | (Membership::Voter, _) => None,
             (Membership::Learner, _) => Some(ring::learner()),
             (Membership::NotAMember, _) => Some(ring::not_a_member()),
             (Membership::Unknown, _) => Some(trace::not_heard_of()),
         }
     }
 
-    /// The server's role, or its membership if it is not a voter.
+    /// The server's role, or its membership if it is a follower that does not vote.
     pub fn title(&self) -> Text {
         self.membership_title().unwrap_or_else(|| self.role.word())
     }

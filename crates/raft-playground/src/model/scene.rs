@@ -192,7 +192,7 @@ impl PartialEq for Scene {
 }
 
 impl Scene {
-    /// The story's latest important line, or else its latest line.
+    /// The story's latest newsworthy line, or else its latest line.
     pub fn latest_news(&self) -> Option<&Story> {
         self.latest_news_in(Layers::ALL)
     }
@@ -200,7 +200,7 @@ impl Scene {
     /// Like [`Scene::latest_news`], but only about what these layers show.
     pub fn latest_news_in(&self, layers: Layers) -> Option<&Story> {
         let mut lines = self.story.iter().filter(|line| layers.shows_actor(line.who));
-        lines.clone().find(|line| line.kind.is_important()).or(lines.next())
+        lines.clone().find(|line| line.kind.is_news()).or(lines.next())
     }
 
     /// The open example's stop, as long as its caption still matches what is shown.

@@ -48,7 +48,7 @@ pub enum Errand {
     Snapshot {
         server: u64,
         index: u64,
-        /// Whether the log still has entries that the snapshot covers.
+        /// Whether the server is a voter whose log still has entries that the snapshot covers.
         keeps_entries: bool,
     },
     MemberChange,
@@ -79,6 +79,8 @@ pub struct Leader {
     /// The voters that it can exchange messages with, itself included, and all voters.
     pub reached: u64,
     pub voters: u64,
+    /// Whether the servers that are down are exactly the voters that it cannot reach.
+    pub misses_those_down: bool,
     /// Whether there are other servers, and all of them are members that it can exchange messages with.
     pub reaches_all: bool,
     pub duty: Option<Duty>,

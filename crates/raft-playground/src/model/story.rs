@@ -36,6 +36,8 @@ pub enum StoryKind {
     /// Any other important moment: a request or its answer, an overwritten entry, a leader that steps down, a link that
     /// is cut or healed.
     Notable,
+    /// A snapshot, a pause or its end. It can be the latest news, but a clip does not stop for it.
+    MinorNews,
     /// An expected consequence of another event, such as a vote in an election, a new leader's no-op or a follower
     /// applying entries.
     Consequence,
@@ -44,10 +46,14 @@ pub enum StoryKind {
 }
 
 impl StoryKind {
+    pub fn is_news(self) -> bool {
+        self.is_important() || self == StoryKind::MinorNews
+    }
+
     pub fn is_important(self) -> bool {
         !matches!(
             self,
-            StoryKind::LostElection | StoryKind::Consequence | StoryKind::Other
+            StoryKind::LostElection | StoryKind::MinorNews | StoryKind::Consequence | StoryKind::Other
         )
     }
 }

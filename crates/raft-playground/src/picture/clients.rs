@@ -28,7 +28,7 @@ impl Picture {
             let (bold, width_max) = (font.with_weight(true), place.width - PADDING);
             let status = self.status(client).filter(|_| place.height > 2.5 * font.size());
             // The second line is for the last answer, so a newer request is mentioned in the first.
-            let has_heard = client.answer.is_some() || client.refused_by.is_some();
+            let has_heard = client.shown_answer().is_some() || client.refused_by.is_some();
             let names = match client.call.as_ref().filter(|_| has_heard && client.is_own) {
                 Some(call) => vec![
                     words::client_waits_for(client.id, &call.label),
@@ -58,7 +58,7 @@ impl Picture {
         if let Some(server) = client.refused_by {
             return Some((vec![self.words(&words::refused_by(server))], BAD));
         }
-        let Some(answer) = &client.answer else {
+        let Some(answer) = client.shown_answer() else {
             let wordings = [words::waiting_for(&client.call.as_ref()?.label), words::waiting()];
             return Some((wordings.map(|text| self.words(&text)).into(), MUTED));
         };

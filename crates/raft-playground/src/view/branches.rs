@@ -62,7 +62,7 @@ fn describe_command(command: &Command) -> Text {
         Command::Restart { server } => story::restarted(server.0),
         Command::Pause { server } => story::paused(server.0),
         Command::Resume { server } => story::resumed(server.0),
-        Command::TimeOut { server } => story::made_to_time_out(server.0),
+        Command::TimeOut { server } => story::timer_forced(server.0),
         Command::TakeSnapshot { server } => time::snapshot_taken(server.0),
         Command::Cut { from, to } => story::cut_link(from.0, to.0),
         Command::Heal { from, to } => story::healed_link(from.0, to.0),

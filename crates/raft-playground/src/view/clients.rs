@@ -23,7 +23,7 @@ pub(super) fn clients_with_answers(timeline: &Timeline, answers: &LatestAnswers)
         flaw: answers.of(client.id()).and_then(|last| flaw(world, last)),
         refused_by: client
             .call()
-            .and_then(|call| answers.refusals.get(&(client.id(), call.serial)).copied()),
+            .and_then(|call| answers.refusals.get(&(client.id(), call.serial)).copied().flatten()),
         call: client.call().map(|call| PendingCall {
             label: label::operation(&call.operation),
             asked: call.asked.0,
@@ -58,8 +58,8 @@ struct LastAnswer {
 #[derive(Debug, Default)]
 pub(super) struct LatestAnswers {
     latest: Vec<LastAnswer>,
-    /// The server that last refused each call.
-    refusals: BTreeMap<(ClientId, Serial), u64>,
+    /// The server that refused each call's latest attempt, if one did.
+    refusals: BTreeMap<(ClientId, Serial), Option<u64>>,
     /// The last event that has been processed.
     seen: Option<Event>,
 }
@@ -110,7 +110,10 @@ impl LatestAnswers {
                     from,
                     why: RetryReason::Refused(_),
                 } if lacks(&newer, client) => {
-                    refusals.entry((client, serial)).or_insert(from.0);
+                    refusals.entry((client, serial)).or_insert(Some(from.0));
+                }
+                EventKind::Asked { client, serial, .. } if lacks(&newer, client) => {
+                    refusals.entry((client, serial)).or_insert(None);
                 }
                 _ => {}
             }

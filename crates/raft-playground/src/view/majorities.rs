@@ -48,6 +48,53 @@ pub(super) fn current_members(world: &World) -> Configuration {
     witness(world).map(Server::configuration).unwrap_or_default()
 }
 
+/// The configuration that decides what a server is called. A removal or demotion counts only once the server has it or
+/// it is committed.
+pub(super) fn members_for(world: &World, server: &Server) -> Configuration {
+    let rank = |members: &Configuration| (members.contains(server.id()), members.is_voter(server.id()));
+    let current = current_members(world);
+    let own = server.configuration();
+    if rank(&own) > rank(&current)
+        && let Some(committed) = members_before_pending_change(world)
+        && rank(&committed) > rank(&current)
+    {
+        return std::cmp::min_by_key(own, committed, rank);
+    }
+    current
+}
+
+/// The last committed configuration, unless the [`current_members`] are known to be committed themselves.
+fn members_before_pending_change(world: &World) -> Option<Configuration> {
+    let witness = witness(world)?;
+    let log = witness.log();
+    let commit_index = witness.node().map_or(log.base().index, Node::commit_index);
+    // The witness may not have heard of a commit, or may have forgotten it in a crash.
+    let is_committed = |index| {
+        index <= commit_index
+            || world
+                .properties()
+                .is_some_and(|checked| checked.committed().term_at(index) == log.term_at(index))
+    };
+    let changes_after = |last: Index| {
+        log.iter_from(last.next())
+            .filter_map(|(index, entry)| match &entry.payload {
+                Payload::Configuration(members) => Some((index, members)),
+                _ => None,
+            })
+    };
+    if changes_after(commit_index).all(|(index, _)| is_committed(index)) {
+        return None;
+    }
+    let committed = changes_after(log.base().index).take_while(|&(index, _)| is_committed(index));
+    match committed.last() {
+        Some((_, members)) => Some(Configuration::clone(members)),
+        None => {
+            let node = witness.node().or_else(|| running_nodes(world).next())?;
+            Some(node.snapshot().configuration.clone())
+        }
+    }
+}
+
 /// The server that [`current_members`] come from, if one of its voters, a candidate or a leader has other voters.
 pub(super) fn disputed_witness(world: &World) -> Option<u64> {
     let witness = witness(world)?;

@@ -6,7 +6,7 @@ use playground_text::story;
 use raft_core::{Node, NodeId, Role as CoreRole};
 use raft_sim::{World, kv};
 
-use super::majorities::{current_members, electorate};
+use super::majorities::{electorate, members_for};
 use super::shared::shared_or_new;
 use super::votes::votes;
 use crate::explain::flight::role;
@@ -99,7 +99,7 @@ fn running(
 /// A view with only the fields that do not depend on the node filled in.
 fn common_fields(world: &World, server: &raft_sim::Server) -> ServerView {
     let id = server.id();
-    let configuration = current_members(world);
+    let configuration = members_for(world, server);
     ServerView {
         id: id.0,
         name: story::server(id.0),

@@ -90,12 +90,14 @@ fn leader(timeline: &Timeline, node: &Node<kv::Command>) -> Option<Leader> {
         |(_, entry)| matches!(&entry.payload, Payload::Command(command) if command.client.0 > workload_clients(world)),
     );
     let follows = |other| node.configuration().contains(other) && answers(other);
+    let missing = other_servers(world, id).filter(|&other| node.configuration().is_voter(other) && !answers(other));
     Some(Leader {
         server: id.0,
         term: node.current_term().0,
         standing,
         reached,
         voters,
+        misses_those_down: missing.eq(down_servers(world)),
         reaches_all: world.servers().len() > 1 && other_servers(world, id).all(follows),
         duty: duty(world, node),
         is_new: last.is_some_and(|entry| matches!(entry.payload, Payload::NoOp)) && last_command < elected,
@@ -165,7 +167,7 @@ fn errand(timeline: &Timeline) -> Option<Errand> {
                 (index > 0).then_some(Errand::Snapshot {
                     server: server.0,
                     index,
-                    keeps_entries: node.log().base().index.0 < index,
+                    keeps_entries: node.log().base().index.0 < index && current_members(world).is_voter(*server),
                 })
             }
             Command::ChangeMembers { .. } | Command::ChangeMembersAt { .. } => Some(Errand::MemberChange),

@@ -1,7 +1,7 @@
 //! Moments at which the usual sentence would be false, and histories that a random reader rarely finds.
 
-use playground_text::{Text, headline, picture, reasons, server, story};
-use raft_playground::model::Selection;
+use playground_text::{Text, headline, picture, reasons, ring, server, story};
+use raft_playground::model::{Role, Selection};
 use raft_playground::session::{Action, Session};
 use raft_scenario::{Play, Scenario};
 use raft_sim::Code;
@@ -46,6 +46,18 @@ pub(super) const RARE: &[&str] = &[
     "servers: 3\noptions: pre-vote, check-quorum\nlease drift: 10 %\n\
      at 1 s: crash S1, S2; restart S2; time out S3\n\
      +50 ms: restart S1",
+    "servers: 1\n\
+     at 100 ms: read x by c1 to S1; time out S1\n\
+     +100 ms: write x=1 by c1 to S1; read x by c1 to S1\n\
+     +200 ms: read x by c1 to S1\n\
+     +100 ms: expect S1 leads",
+    "at 200 ms: partition S1, S4 | the rest; remove S4 at S1\n\
+     +50 ms: time out S4\n\
+     +100 ms: expect S4 is a candidate",
+    "at 200 ms: remove S4\n\
+     +200 ms: snapshot S2\n\
+     +10 ms: snapshot S4\n\
+     +200 ms: expect S1 leads",
 ];
 
 fn play(script: &str) -> Play {
@@ -97,6 +109,8 @@ fn check(script: &str, wrong: &Text, right: &Text) {
             .iter()
             .any(|claim| claim.kind == right.kind() && claim.args == right.args())
     };
+    // Several servers can have the same title, and the cases are about S4.
+    said.sort_by_key(|(_, subject)| subject.server.0 != 4);
     let Some((_, subject)) = said.iter().find(|(text, _)| says_right(text)) else {
         panic!(
             "“{right:?}” is not in {:?}",
@@ -270,4 +284,37 @@ fn a_joint_commit_names_both_majorities() {
         &reasons::stored_on_majority(2, names(&[3, 4]), 2, 2),
         &reasons::stored_on_both_majorities(2, names(&[1, 2]), 2, names(&[3, 4]), 2),
     );
+}
+
+#[test]
+fn an_uncommitted_removal_that_a_server_lacks_does_not_change_its_title() {
+    let removal = "at 200 ms: isolate S1; remove S4 at S1";
+    check(removal, &ring::not_a_member(), &Role::Follower.word());
+    check(
+        &format!("{removal}; time out S4\nwhen S4 is a candidate"),
+        &ring::not_a_member(),
+        &Role::Candidate.word(),
+    );
+}
+
+#[test]
+fn a_crashed_learner_is_not_the_missing_voter() {
+    check(
+        "at 200 ms: add learner S6\n\
+         +200 ms: crash S6; isolate S3",
+        &headline::majority_without(names(&[6]), 1, 4, 5),
+        &headline::majority_left(1, 4, 5),
+    );
+}
+
+#[test]
+fn snapshots_and_pauses_are_news_while_a_rule_is_off() {
+    for (command, line) in [
+        ("snapshot S2", story::took_snapshot(2, 1)),
+        ("pause S2", story::paused(2)),
+    ] {
+        let script = format!("at 200 ms: switch off no-op-per-term; {command}");
+        let scene = watch(&script, &mut Judge::new()).unwrap().session.scene();
+        assert_eq!(page::sentences(&scene, page::without_clients()), [headline::news(line)]);
+    }
 }

@@ -128,6 +128,14 @@ impl Cluster {
         groups
     }
 
+    pub(super) fn counts_itself(&self, id: NodeId) -> bool {
+        self.members(id).is_voter(id) || self.groups(id).concat().contains(&id)
+    }
+
+    pub(super) fn is_sole_voter(&self, id: NodeId) -> bool {
+        self.groups(id).iter().all(|group| *group == [id])
+    }
+
     pub(super) fn has_rule(&self, rule: Rule) -> bool {
         self.0.rules().has(rule)
     }

@@ -2,7 +2,8 @@
 
 use std::collections::HashMap;
 
-use raft_core::{Body, Instant, Message, NodeId, Position, Reason, Term};
+use raft_core::aliases::ReadIndexStarted;
+use raft_core::{Body, Configuration, Instant, Message, NodeId, Payload, Position, ReadId, Reason, Role, Term};
 use raft_sim::{ClientId, Event, EventKind, MessageId, Operation, Packet, Recording, Replayer, RetryReason, kv};
 
 use super::cluster::{Cluster, writes};
@@ -22,6 +23,11 @@ pub(super) struct Oracle {
     elections: HashMap<(NodeId, Term), Election>,
     /// When each server last heard from a leader since it started.
     pub(super) heard: HashMap<NodeId, Instant>,
+    /// When a message last arrived, by receiver and sender.
+    arrivals: HashMap<(NodeId, NodeId), Instant>,
+    /// When each leader began to confirm each read.
+    confirmations: Vec<(NodeId, ReadId, Instant)>,
+    first_members: Configuration,
 }
 
 struct Request {
@@ -43,6 +49,7 @@ impl Oracle {
         Oracle {
             before: Cluster(replayer.world.clone()),
             now: Cluster(replayer.world.clone()),
+            first_members: replayer.world.servers()[0].configuration(),
             replayer,
             step: Vec::new(),
             messages: HashMap::new(),
@@ -50,6 +57,8 @@ impl Oracle {
             votes: Vec::new(),
             elections: HashMap::new(),
             heard: HashMap::new(),
+            arrivals: HashMap::new(),
+            confirmations: Vec::new(),
         }
     }
 
@@ -89,6 +98,7 @@ impl Oracle {
             EventKind::Started { .. } => _ = self.heard.remove(&server),
             EventKind::Delivered { message, .. } => {
                 let (message, _) = &self.messages[&message];
+                self.arrivals.insert((server, message.from), event.at);
                 let is_from_leader = matches!(message.body, Body::AppendEntries(_) | Body::InstallSnapshot(_));
                 if is_from_leader
                     && message.term == self.now.term(server)
@@ -97,6 +107,7 @@ impl Oracle {
                     self.heard.insert(server, event.at);
                 }
             }
+            EventKind::Because(ReadIndexStarted { id, .. }) => self.confirmations.push((server, id, event.at)),
             EventKind::Because(Reason::VoteGranted { to, term }) => self.votes.push((server, to, term)),
             EventKind::Because(
                 Reason::ElectionTimedOut { term, .. }
@@ -138,6 +149,54 @@ impl Oracle {
             .attempts
             .get(tries - 1)
             .copied()
+    }
+
+    pub(super) fn latest_attempt(&self, client: ClientId) -> Option<(NodeId, Option<RetryReason>)> {
+        let request = self.requests.iter().rfind(|request| request.client == client)?;
+        request.attempts.last().copied()
+    }
+
+    /// Whether a client's latest call is a read that has returned.
+    pub(super) fn has_read(&self, client: ClientId) -> bool {
+        self.now.0.client(client).is_some_and(|client| {
+            client.call().is_none() && matches!(client.returned(), Some((_, Operation::Read { .. })))
+        })
+    }
+
+    /// Whether a leader confirmed a read in the last step, and has heard from a majority since that read began.
+    pub(super) fn has_confirmed_read(&self, leader: NodeId) -> bool {
+        let confirmed = self.step.iter().rev().find_map(|event| match event.kind {
+            EventKind::Because(Reason::ReadConfirmed { id, .. }) => Some((leader, id)),
+            _ => None,
+        });
+        let read = self
+            .confirmations
+            .iter()
+            .rfind(|&&(server, id, _)| confirmed == Some((server, id)));
+        read.is_some_and(|(_, _, began)| {
+            let has_replied = |voter| voter == leader || self.arrivals.get(&(leader, voter)) >= Some(began);
+            self.now.is_quorum(leader, has_replied)
+        })
+    }
+
+    pub(super) fn committed_members(&self) -> Configuration {
+        let log = self.now.committed();
+        let changes = log
+            .iter_from(log.first_index())
+            .filter_map(|(_, entry)| match &entry.payload {
+                Payload::Configuration(members) => Some(Configuration::clone(members)),
+                _ => None,
+            });
+        changes.last().unwrap_or_else(|| self.first_members.clone())
+    }
+
+    /// The age of the timer that a follower had before the last step, by its own clock.
+    pub(super) fn timer_age_us(&self, id: NodeId) -> Option<u64> {
+        let Role::Follower(follower) = self.before.node(id)?.role() else {
+            return None;
+        };
+        let reading = self.now.0.server(id)?.clock().shows_at(self.now.0.now());
+        Some(reading.since_us(follower.election_timer?.started))
     }
 
     pub(super) fn refusal(&self, client: ClientId, from: NodeId) -> Option<RetryReason> {

@@ -19,7 +19,7 @@ pub(super) fn without_clients() -> Layers {
     Layers::parse("-clients").expect("a layer")
 }
 
-/// The headline, the tallies, the footer and the answers in flight.
+/// The headline, the titles, the tallies, the clients' boxes, the footer and the answers in flight.
 pub(super) fn overview(scene: &Scene, picture: &Picture, now_us: u64) -> Vec<(Text, Subject)> {
     let mut texts = [Layers::DEFAULT, without_clients()]
         .map(|layers| sentences(scene, layers))
@@ -39,11 +39,27 @@ pub(super) fn overview(scene: &Scene, picture: &Picture, now_us: u64) -> Vec<(Te
             .into_iter()
             .next();
         said.extend(longest.map(|text| (text, Subject::server(server.id))));
+        said.push((server.title(), Subject::server(server.id)));
+    }
+    for client in &scene.activity.clients {
+        let status = match (client.refused_by, client.shown_answer()) {
+            (Some(server), _) => words::refused_by(server),
+            (_, Some(AnswerView::Value { key, value })) => match value {
+                Some(value) => words::value(key, value),
+                None => words::no_value(key),
+            },
+            _ => continue,
+        };
+        let subject = Subject {
+            client: client.id,
+            ..Subject::default()
+        };
+        said.push((status, subject));
     }
     said
 }
 
-/// The details of a server, an entry or a message. A reason counts if its decision is in `step`, or if a
+/// The details of a server, an entry, a message or an event. A reason counts if its decision is in `step`, or if a
 /// reader could take it for the present.
 pub(super) fn inspector(scene: &Scene, step: &[Event]) -> Vec<(Text, Subject)> {
     match scene.details.as_deref() {
@@ -82,6 +98,10 @@ pub(super) fn inspector(scene: &Scene, step: &[Event]) -> Vec<(Text, Subject)> {
                     )
                 })
                 .collect()
+        }
+        Some(Details::Event(details)) => {
+            let event = step.iter().find(|event| event.id.0 == details.event);
+            Vec::from_iter(details.why.clone().zip(event.map(subject_of)))
         }
         Some(Details::Message(details)) => {
             let is_fresh = step

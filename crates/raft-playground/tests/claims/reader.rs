@@ -1,11 +1,11 @@
 //! What a random reader does.
 
-use raft_core::{Change, Configuration, NodeId, Random, ReadMode, Rule};
+use raft_core::{Change, Configuration, NodeId, Random, ReadMode, Reason, Rule};
 use raft_playground::model::Selection;
 use raft_playground::model::cluster::Switch;
 use raft_playground::model::network::Preset;
 use raft_playground::session::{Action, Command, Session};
-use raft_sim::{Links, MessageId};
+use raft_sim::{EventKind, Links, MessageId};
 
 /// Something that the first screen offers.
 pub(crate) fn random_action(random: &mut Random, session: &Session) -> Action {
@@ -106,9 +106,15 @@ pub(super) fn toggle_rule(random: &mut Random, session: &Session) -> Action {
     })
 }
 
-/// A message that has just been sent, a server, or one of the last entries in its log.
+/// A vote that has just been counted, a message that has just been sent, a server, or one of its last entries.
 pub(super) fn random_selection(random: &mut Random, session: &Session) -> Selection {
     let world = session.world();
+    if let Some(event) = session.timeline().events().last()
+        && matches!(event.kind, EventKind::Because(Reason::VoteCounted { .. }))
+        && event.at == world.now()
+    {
+        return Selection::Event(event.id.0);
+    }
     if let Some(message) = world.in_flight().find(|message| message.sent_at == world.now())
         && random.between(0, 1) == 0
     {

@@ -135,10 +135,18 @@ fn members_that_never_change_are_stated_only_on_request() {
 }
 
 #[test]
-fn a_client_shows_a_refusal_and_keeps_its_last_answer_while_it_waits() {
+fn a_client_keeps_its_last_write_while_it_waits() {
     let mut session = after_start("at 320 ms: write z=9 by c1 to S3", 321);
     assert_says(&mut session, &["C1 awaits z=9", "x=3 written"]);
-    for text in ["refused a request", "refused by S3", "z=9 written"] {
+    for text in ["refused a request", "z=9 written"] {
+        step_until(&mut session, text);
+    }
+}
+
+#[test]
+fn a_client_shows_a_refusal_until_it_resends() {
+    let mut session = session_at("at 0 ms: write z=9 by c1 to S3", 1);
+    for text in ["refused by S3", "waiting for z=9"] {
         step_until(&mut session, text);
     }
 }

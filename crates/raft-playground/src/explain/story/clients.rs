@@ -132,6 +132,9 @@ impl StepContext<'_> {
         });
         let is_this_read = |id: ReadId| read == Some(id);
         let mut known = self.reasons(server).filter_map(|reason| match *reason {
+            Reason::ReadConfirmed { id, .. } if is_this_read(id) && self.is_sole_voter(server) => {
+                Some((reasons::sole_voter(), Paper("8")))
+            }
             Reason::ReadConfirmed { id, .. } if is_this_read(id) => Some((reasons::leadership_confirmed(), Paper("8"))),
             Reason::LeaseHolds { id, left_us } if is_this_read(id) => {
                 Some((reasons::lease_valid(left_us / 1_000), Dissertation("6.4.1")))

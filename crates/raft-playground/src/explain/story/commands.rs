@@ -10,7 +10,7 @@ use super::step::StepContext;
 use crate::model::StoryKind::Notable;
 use crate::model::cluster::Switch;
 use crate::model::rules::rule_texts;
-use crate::model::{Actor, Role, Story, label};
+use crate::model::{Actor, Story, label};
 
 impl StepContext<'_> {
     /// The line about a command, unless the event that it causes has its own line.
@@ -20,9 +20,16 @@ impl StepContext<'_> {
         let of_cluster = |what: Text| Story::new(event, Actor::Cluster, what);
         match command {
             Command::TimeOut { server } => {
-                let is_up = self.role(*server)? != Role::Crashed;
-                let story = of_server(server.0, story::made_to_time_out(server.0));
-                is_up.then(|| story.because(reasons::clock_set_forward()))
+                let node = self.world().node_of(*server)?;
+                let what = match node.leader_state() {
+                    Some(leader) if node.next_deadline() == Some(leader.heartbeat_timer.deadline) => {
+                        story::heartbeat_timer_forced(server.0)
+                    }
+                    // The timer for CheckQuorum or for a transfer comes first.
+                    Some(_) => story::timer_forced(server.0),
+                    None => story::made_to_time_out(server.0),
+                };
+                Some(of_server(server.0, what).because(reasons::clock_set_forward()))
             }
             Command::SetDrift { server, .. } => {
                 let server = exists(*server)?;

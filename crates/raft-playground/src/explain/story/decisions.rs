@@ -1,13 +1,15 @@
 //! Lines about servers' decisions.
 
 use playground_text::{Text, reasons, story};
-use raft_core::aliases::{InvalidMessage, SnapshotChunkReceived, StaleMessage, TimeoutNowReceived};
+use raft_core::aliases::{InvalidMessage, ReadIndexStarted, SnapshotChunkReceived, StaleMessage, TimeoutNowReceived};
 use raft_core::{IgnoreReason, Index, NodeId, Payload, Reason, Rule, Term, VoteDenial};
 use raft_sim::{Event, EventKind, Server};
 
 use super::step::{StepContext, is_made_to_time_out, plain_line};
 use crate::model::Section::{Dissertation, Paper};
-use crate::model::StoryKind::{Appended, Committed, Consequence, Elected, LostElection, Notable, StartedElection};
+use crate::model::StoryKind::{
+    Appended, Committed, Consequence, Elected, LostElection, MinorNews, Notable, StartedElection,
+};
 use crate::model::{Actor, Role, Story, label};
 
 impl StepContext<'_> {
@@ -27,6 +29,13 @@ impl StepContext<'_> {
         let mut line = plain_line(event, id, reason);
         if defends_leader(reason) && !self.world().server(id).is_some_and(Server::has_known_leader) {
             line = line.because(reasons::may_owe_lease()).see(Dissertation("6.4.1"));
+        }
+        if let Reason::ElectionTimedOut { term, .. }
+        | Reason::ElectionDelayEnded { term, .. }
+        | TimeoutNowReceived { term, .. } = *reason
+            && !self.counts_itself(id)
+        {
+            line.what = story::started_election_as_non_voter(server, term.0);
         }
         Some(match *reason {
             Reason::ElectionTimedOut { waited_us, .. } => {
@@ -111,6 +120,8 @@ impl StepContext<'_> {
             }
             Reason::Appended { index, .. } => self.appended_line(id, index, line)?,
             Reason::ConfigurationInForce { index, joint, .. } => self.configuration_line(id, index, joint, line),
+            ReadIndexStarted { .. } if self.is_sole_voter(id) => line.because(reasons::sole_voter()),
+            Reason::Compacted { .. } | Reason::SnapshotInstalled { .. } => line.of_kind(MinorNews),
             _ => line,
         })
     }

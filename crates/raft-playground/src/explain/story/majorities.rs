@@ -109,7 +109,10 @@ impl StepContext<'_> {
             (Some((old, of_old)), Some((new, of_new))) => line
                 .because(reasons::stored_on_both_majorities(index.0, old, of_old, new, of_new))
                 .see(Paper("6")),
-            _ if members.is_joint() => line.because(reasons::needs_both_majorities()).see(Paper("6")),
+            _ if members.is_joint() => line
+                .because(reasons::needs_both_majorities())
+                .without(self.if_disabled(Rule::OverlappingMajorities))
+                .see(Paper("6")),
             (_, Some((stored, of))) => {
                 let count = stored.len() as u64;
                 line.because(reasons::stored_on_majority(index.0, stored, count, of))
@@ -117,6 +120,26 @@ impl StepContext<'_> {
             // A leader that the commit has removed no longer knows whom it counted.
             _ => line,
         }
+    }
+
+    pub(super) fn counts_itself(&self, server: NodeId) -> bool {
+        self.counted_by(server).contains(&server)
+    }
+
+    pub(super) fn is_sole_voter(&self, server: NodeId) -> bool {
+        self.counted_by(server) == [server]
+    }
+
+    /// The servers that count toward a majority in a server's own configuration.
+    fn counted_by(&self, server: NodeId) -> Vec<NodeId> {
+        let Some(members) = self.world().configuration(server) else {
+            return Vec::new();
+        };
+        let learners_count = !self.world().rules().has(Rule::OnlyVotersCount);
+        members
+            .members()
+            .filter(|&id| learners_count || members.is_voter(id))
+            .collect()
     }
 
     /// A server's configuration before the step, if that was a joint one.

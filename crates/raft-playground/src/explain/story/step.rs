@@ -50,11 +50,15 @@ impl StepContext<'_> {
             (EventKind::Started { term }, Some(server)) => Some(self.started(event, server, *term)),
             (EventKind::Paused, Some(NodeId(server))) => {
                 let story = Story::new(event, Actor::Server(server), story::paused(server));
-                Some(story.because(reasons::frozen()))
+                Some(story.because(reasons::frozen()).of_kind(StoryKind::MinorNews))
             }
             (EventKind::Resumed, Some(NodeId(server))) => {
                 let story = Story::new(event, Actor::Server(server), story::resumed(server));
-                Some(story.because(reasons::handles_queued_messages()))
+                Some(
+                    story
+                        .because(reasons::handles_queued_messages())
+                        .of_kind(StoryKind::MinorNews),
+                )
             }
             (EventKind::Called { client, operation, .. }, _) => self.called(event, *client, operation),
             (EventKind::RequestLost { client, .. }, Some(to)) => self.request_lost(event, *client, to),

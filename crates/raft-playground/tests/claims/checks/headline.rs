@@ -81,6 +81,7 @@ pub(super) const HEADLINE: Table = &[
             o.now
                 .payload(c.id("server"), o.now.snapshot_index(c.id("server")))
                 .is_some(),
+            o.now.members(o.now.foremost()).is_voter(c.id("server")),
         ]
     }),
     ("reading", |o, c| vec![o.reads(c.word("key"), false)]),
@@ -90,8 +91,10 @@ pub(super) const HEADLINE: Table = &[
         vec![o.now.those(|id| o.now.is_down(id)) == c.ids("servers")]
     }),
     ("majority_without", |o, c| {
+        let is_missing = |id| o.now.members(c.leader()).is_voter(id) && !o.now.are_connected(c.leader(), id);
         vec![
             o.now.those(|id| o.now.is_down(id)) == c.ids("servers"),
+            o.now.those(is_missing) == c.ids("servers"),
             o.now.can_commit(c.leader()),
             o.now.reach(c.leader()) == (c.number("reached"), c.number("voters")),
         ]

@@ -2,6 +2,7 @@
 
 mod headline;
 mod inspector;
+mod labels;
 mod reasons;
 mod tallies;
 
@@ -21,6 +22,8 @@ pub(super) fn all() -> impl Iterator<Item = (Kind, Check)> {
         ("server", inspector::SERVER),
         ("logs", inspector::ENTRY),
         ("picture", tallies::PICTURE),
+        ("picture", labels::CLIENTS),
+        ("ring", labels::TITLES),
     ];
     tables
         .into_iter()

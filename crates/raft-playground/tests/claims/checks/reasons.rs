@@ -9,10 +9,15 @@ use super::{Claim, Oracle, Table};
 pub(super) const STORY: Table = &[
     ("started_election", |o, c| {
         vec![
-            o.now.is_candidate(c.id("server")),
+            o.now.is_candidate(c.id("server")) && o.now.counts_itself(c.id("server")),
             o.now.term(c.id("server")) == c.term("term"),
         ]
     }),
+    ("started_election_as_non_voter", |o, c| {
+        vec![o.now.is_candidate(c.id("server")), !o.now.counts_itself(c.id("server"))]
+    }),
+    ("made_to_time_out", |o, c| vec![!o.before.leads(c.id("server"))]),
+    ("heartbeat_timer_forced", |o, c| vec![o.before.leads(c.id("server"))]),
     ("started_pre_vote", |o, c| {
         vec![o.before.term(c.id("server")).next() == c.term("term")]
     }),
@@ -137,6 +142,10 @@ pub(super) const REASONS: Table = &[
     ("majority_would_vote", has_single_majority),
     ("both_majorities_voted", has_both_majorities),
     ("both_majorities_would_vote", has_both_majorities),
+    ("votes_so_far", |o, c| {
+        vec![o.now.tally(c.it(), |voter| o.had_vote(c.it(), voter)) == [(c.number("votes"), c.number("needed"))]]
+    }),
+    ("needs_both_majorities", |o, c| vec![o.before.groups(c.it()).len() == 2]),
     ("another_won", |o, c| vec![o.has_won(c.leader(), c.term("term"))]),
     ("leader_heard", |o, c| {
         vec![
@@ -414,6 +423,13 @@ pub(super) const REASONS: Table = &[
     ("nothing_committed_in_term", |o, c| {
         vec![o.now.term_at(c.it(), o.now.commit_index(c.it())) < Some(o.now.term(c.it()))]
     }),
+    ("may_be_deposed", |o, c| {
+        vec![o.before.leads(c.it()) && !o.now.is_sole_voter(c.it())]
+    }),
+    ("leadership_confirmed", |o, c| {
+        vec![o.has_confirmed_read(c.it()) && !o.now.is_sole_voter(c.it())]
+    }),
+    ("sole_voter", |o, c| vec![o.now.is_sole_voter(c.it())]),
     ("lease_valid", |o, c| {
         vec![o.now.leadership(c.it()).is_some_and(|leader| leader.lease.is_some())]
     }),
@@ -515,6 +531,9 @@ pub(super) const RULE_OFF: Table = &[
                 || !o.now.has_rule(Rule::EqualLogsMayWin),
         ]
     }),
+    ("no_op_per_term", |o, c| {
+        vec![o.now.leads(c.it()), o.now.last(c.it()).term < o.now.term(c.it())]
+    }),
     ("equal_logs_may_win", |o, c| {
         vec![o.offered() == Some(o.before.last(c.it()))]
     }),
@@ -546,18 +565,19 @@ pub(super) const RULE_OFF: Table = &[
 pub(super) const UNCHECKED: &str = "
     both paper dissertation by_own_clock made_to_time_out entries_restart_timer removal_reported second_leader
     deletes_committed not_a_voter piece_out_of_order for_another_server from_no_member invalid_message term_is_over
-    stale_message deletion_lost term_and_vote_lost term_lost vote_lost snapshot_kept_entries may_be_deposed
-    leadership_confirmed local_read too_much_uncommitted already_in_effect no_voters_left only_voters_lead
+    stale_message deletion_lost term_and_vote_lost term_lost vote_lost snapshot_kept_entries
+    local_read too_much_uncommitted already_in_effect no_voters_left only_voters_lead
     anybody_reads one_request_at_a_time follower_lost_entries server_behind not_as_expected client_will_retry
     cut_one_way only_within_groups frozen handles_queued_messages clock_set_forward timers_run_out_early
     timers_run_out_late clocks_differ starts_from_nothing disk_unknown disk_holds_replies broken_on_purpose
-    just_elected votes_so_far pre_votes_so_far needs_both_majorities next_piece read_waits";
+    just_elected pre_votes_so_far next_piece read_waits";
 
 fn waited_for_leader(o: &Oracle, c: &Claim) -> Vec<bool> {
     let is_silent = |heard: &raft_core::Instant| o.now.0.now().since_us(*heard) / 1_000 >= c.number("waited_ms");
+    let is_timer_age = o.timer_age_us(c.it()).map(|us| us / 1_000) == Some(c.number("waited_ms"));
     vec![
         !o.before.campaigns(c.it()),
-        o.now.0.drift_ppm(c.it()) != 0 || o.heard.get(&c.it()).is_none_or(is_silent),
+        o.now.0.drift_ppm(c.it()) != 0 || is_timer_age && o.heard.get(&c.it()).is_none_or(is_silent),
     ]
 }
 
