@@ -25,8 +25,11 @@ crate::texts! {
     cannot_set(why: Text, script: &str) = "this cannot be set because {why}: {script}", "{why}，所以无法执行“{script}”";
     not_true(script: &str) = "this is not true: {script}", "“{script}”不成立";
     violated(property: &str) = "{property} was violated", "违反了“{property}”";
-    not_elected(server) = "{server:name} was not elected; it must be a voter with an up-to-date log and term",
-        "{server:name} 没有当选；它必须是投票成员，日志和任期也要足够新";
+    not_elected(server) = "{server:name} was not elected; it must be a voter with an up-to-date log",
+        "{server:name} 没有当选；它必须是投票成员，日志也要足够新";
+    no_votes_in_time(server) =
+        "{server:name} did not get enough votes in time; check the election timeout against the links and disks",
+        "{server:name} 没能及时得到足够的选票；请对照链路和磁盘的设置检查选举超时";
     not_a_member(server, script: &str) = "{server:name} is not a member: {script}",
         "{server:name} 不是成员，无法执行“{script}”";
     unplaced(server) = "the new server {server:name} is in no zone", "新节点 {server:name} 不属于任何机房";

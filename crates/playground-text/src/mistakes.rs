@@ -37,6 +37,12 @@ crate::texts! {
     no_heartbeat_timeout = "the standard election has no heartbeat timeout", "标准选举没有心跳超时";
     number_of_choices = "a question needs two to four choices", "一个问题要有两到四个选项";
     number_of_tasks = "exactly one caption, the task, must come before the solution", "解法之前必须恰好有一段解说，也就是题目";
+    no_longer_of_event = "an event cannot be undone; this negation needs a state, as in \"S1 is no longer down\"",
+        "事件发生后无法撤销；这种否定只能用于状态，如“S1 is no longer down”";
+    never_within(step: &str) = "\"within\" stops waiting as soon as this is true; to check the whole time, write \"{step}\"",
+        "条件一成立，“within”就不再等待；要检查整段时间，请写成“{step}”";
+    manual_timeouts = "manual timeouts are set before the first step, with \"timeouts: manual\" or \"timeouts of S2, S3: manual\"",
+        "手动超时要在第一个步骤之前设置，写成“timeouts: manual”或“timeouts of S2, S3: manual”";
     only_one_server = "this must be a single server", "这里只能写一个节点";
     in_two_groups(server) = "{server:name} is in two groups; to cut only some links, write \"cut S1 <-> S3\"",
         "{server:name} 同时出现在两组中；只想切断部分链路，请写“cut S1 <-> S3”";

@@ -68,7 +68,7 @@ const ADVICE: &[Row] = &[
         hints::add_workload,
     ),
     (&["commit index of S# #"], hints::no_initial_commit),
-    (&["wait", "sleep"], hints::wait_is_step),
+    (&["wait", "sleep", "after #"], hints::wait_is_step),
     (&["of everybody", "of everyone", "of all"], hints::name_servers),
     // Conditions.
     (&["is in zone"], || try_like("zone east leads")),

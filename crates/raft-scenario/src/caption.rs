@@ -50,6 +50,21 @@ pub enum Annotation {
     Note(ServerSelector, LocalizedText),
 }
 
+impl Annotation {
+    pub(crate) fn servers(&self) -> Vec<&ServerSelector> {
+        match self {
+            Annotation::Note(who, _) => vec![who],
+            Annotation::Highlights(highlights) => highlights
+                .iter()
+                .filter_map(|highlight| match highlight {
+                    Highlight::Servers(who) => Some(who),
+                    Highlight::Entry(_) | Highlight::Client(_) => None,
+                })
+                .collect(),
+        }
+    }
+}
+
 /// Whose lifeline a note is on, in a sequence diagram.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum NoteOwner {
@@ -273,7 +288,7 @@ impl Stop {
             Annotation::Highlights(highlights) => {
                 for highlight in highlights {
                     match highlight {
-                        Highlight::Servers(who) => self.servers.extend(who.resolve(world)?),
+                        Highlight::Servers(who) => self.servers.extend(who.named(world)?),
                         Highlight::Entry(index) => self.entries.push(*index),
                         Highlight::Client(client) => self.clients.push(*client),
                     }

@@ -8,7 +8,7 @@ use crate::condition::{ClientState, Condition, EventFilter, MemberList, Membersh
 use crate::server_selector::{ServerSelector, configuration};
 use crate::tally::{Epoch, EventTally};
 use crate::times::Times;
-use crate::truth::{self, Truth};
+use crate::truth::{self, Truth, Unknown};
 use raft_sim::{Client, Property, PropertyKind, World};
 
 pub(crate) use server::term_and_vote;
@@ -61,7 +61,7 @@ impl Condition {
                 leader.as_ref(),
                 world.client(*client).and_then(Client::known_leader),
                 world,
-            ),
+            )?,
             Condition::Client(client, state) => tally.times_at_client(*client, state, since, world) > 0,
             Condition::ClientTimes(client, state, times) => {
                 times.fit(tally.times_at_client(*client, state, since, world))
@@ -118,12 +118,14 @@ impl EventFilter {
 }
 
 /// Whether `who` selects the server `meant`. Without a selector, whether `meant` is `None`.
-fn refers_to(who: Option<&ServerSelector>, meant: Option<NodeId>, world: &World) -> bool {
-    match (who, meant) {
-        (None, meant) => meant.is_none(),
-        (Some(who), Some(id)) => who.ids(world).contains(&id),
-        (Some(_), None) => false,
+fn refers_to(who: Option<&ServerSelector>, meant: Option<NodeId>, world: &World) -> Truth {
+    let Some(who) = who else { return Ok(meant.is_none()) };
+    if meant.is_some_and(|id| who.ids(world).contains(&id)) {
+        return Ok(true);
     }
+    // An absent server, leader or zone makes the answer unknown.
+    who.holds_for(world, |id| world.server(id).map(|_| true).ok_or(Unknown::NoServer(id)))?;
+    Ok(false)
 }
 
 fn is_vote_split(world: &World) -> bool {

@@ -61,8 +61,10 @@ pub enum FailureKind {
     False,
     /// An expectation is neither true nor false, or a step timed out on such a condition.
     CannotTell(Unknown),
-    /// The server that `leader:` names did not win its election.
+    /// The server that `leader:` names is not a voter, or its log is behind.
     NotElected(NodeId),
+    /// The server that `leader:` names could have won, but its votes were late or lost.
+    NoVotesInTime(NodeId),
     /// A request was skipped because it promotes, demotes or replaces a server that is not a member.
     NotAMember(NodeId),
     /// A server was added to a cluster with zones, but the script does not say to which.
@@ -129,6 +131,7 @@ impl Failure {
             FailureKind::False => failures::not_true(script),
             FailureKind::CannotTell(why) => failures::cannot_tell(why.text(), script),
             FailureKind::NotElected(id) => failures::not_elected(id.0),
+            FailureKind::NoVotesInTime(id) => failures::no_votes_in_time(id.0),
             FailureKind::NotAMember(id) => failures::not_a_member(id.0, script),
             FailureKind::Unplaced(id) => mistakes::with_hint(failures::unplaced(id.0), hints::name_zone(id.0)),
             FailureKind::OtherZone => failures::other_zone(script),

@@ -1,6 +1,6 @@
 //! A scenario's header: titles, texts and settings.
 
-use playground_text::{Text, grammar, hints};
+use playground_text::{Text, failures, grammar, hints};
 use raft_core::Instant;
 
 use crate::attempts::OpenSettings;
@@ -204,7 +204,7 @@ impl Head {
                 return Err(repeated(start, grammar::this_setting()));
             }
         } else if !is_prose && let Some(timeouts) = timeouts::parse(line)? {
-            self.manual_timeouts.extend(timeouts);
+            timeouts.apply_to(&mut self.manual_timeouts);
         } else if let Some(placement) = Placement::parse(line)? {
             self.placements.push(placement);
         } else if line.accept("moves") {
@@ -314,11 +314,15 @@ impl Head {
         }
         config.manual_timeouts = self.manual_timeouts;
         let mut unplaced = newcomers::place(&self.placements, &script, &mut config.zones)?;
-        if !self.has_version && !newcomers::depends_on_zones(&script) {
-            // An older script had no way to name the zone, and this one does not rely on it.
+        if !newcomers::depends_on_zones(&script) {
+            // Earlier releases had no way to name the zone, and this script does not rely on it.
             unplaced.clear();
         }
         if let Some(opening) = &self.opening {
+            if opening.leader.0 > config.servers {
+                let kind = ParseErrorKind::Invalid(failures::server_is_missing(opening.leader.0));
+                return Err(ParseError::in_line(opening.line, kind).with_hint(hints::more_servers(opening.leader.0)));
+            }
             script.splice(..0, opening.steps(&config, &self.initial_actions));
         }
         if let Some((line, text, _)) = self.initial_actions.first() {

@@ -3,8 +3,11 @@
 
 use std::collections::HashSet;
 
+use playground_text::grammar;
+
 use crate::line::{Line, SourceLine};
 use crate::parse::lines;
+use crate::spelling::is_keyword;
 
 /// The default is for a condition without a script, which can be about any key.
 #[derive(Debug, Default)]
@@ -25,8 +28,11 @@ impl Keys {
             let source = SourceLine::new(1, written);
             let mut line = source.line();
             keys.is_complete &= !(line.accept_any(&["goal", "目标"]) && line.accept_sign(":"));
+            let mut begins_clause = true;
             while let Some(verb) = line.token() {
-                keys.used.extend(key_after(verb, line).map(str::to_owned));
+                keys.used
+                    .extend(key_after(verb, line, begins_clause).map(str::to_owned));
+                begins_clause = [":", ";", ","].contains(&verb) || is_keyword(verb, "and");
             }
         }
         keys
@@ -36,27 +42,29 @@ impl Keys {
         self.used.contains(word)
     }
 
-    /// A word like "y" or "k2" can only be a key. Workloads and initial logs use such keys.
+    /// A word like "y" or "k2" can only be a key, unlike "S2" or "2". Workloads and initial logs use such keys.
     pub(crate) fn is_plausible(&self, word: &str) -> bool {
-        !self.is_complete || self.is_used(word) || word.chars().skip(1).all(char::is_numeric)
+        let is_short = word.chars().skip(1).all(char::is_numeric);
+        let is_name = word.len() > 1 && word.starts_with(['S', 's', 'C', 'c']);
+        !self.is_complete || self.is_used(word) || is_short && !is_name && word.starts_with(char::is_alphabetic)
     }
 }
 
-fn key_after<'a>(verb: &str, mut line: Line<'a>) -> Option<&'a str> {
-    let is = |verbs: [&str; 2]| verbs.iter().any(|other| other.eq_ignore_ascii_case(verb));
+fn key_after<'a>(verb: &str, mut line: Line<'a>, begins_clause: bool) -> Option<&'a str> {
+    let is = |verbs: [&str; 2]| verbs.iter().any(|other| is_keyword(verb, other));
     let is_read = is(["read", "get"]);
     if !is_read && !is(["write", "put"]) {
         return None;
     }
-    line.accept_sign("\"");
-    let key = line.token()?;
-    line.accept_sign("\"");
+    let key = line.optional(|line| line.word(grammar::key()))?;
     // These verbs also appear in captions.
     let is_call = if is_read {
-        line.is_at_end()
-            || line.accept_sign(";")
-            || line.accept_sign(",")
-            || line.accept_any(&["by", "to", "on", "from", "locally", "with", "and"])
+        begins_clause
+            && (line.is_at_end()
+                || line.accept_sign(".")
+                || line.accept_sign(";")
+                || line.accept_sign(",")
+                || line.accept_any(&["by", "to", "on", "from", "locally", "with", "and"]))
     } else {
         line.accept_sign("=")
     };

@@ -4,6 +4,7 @@
 //! would offer at each point, and the author's own values. Only lines that the parser accepts are suggested.
 
 mod draft;
+mod idioms;
 
 use std::cmp::Reverse;
 use std::collections::HashSet;
@@ -40,6 +41,18 @@ pub(crate) fn with_nearest(mut error: ParseError, written: &str, grammar: &Gramm
         .map_or(plain.len(), |(offset, _)| offset);
     let (earlier, later) = plain.split_at(at);
     let [before, clause, after] = split(written, &plain, at, grammar.is_header);
+    if !grammar.is_header {
+        if idioms::has_timing(&before, &clause) {
+            return error;
+        }
+        if let Some(clause) = idioms::reworded(&clause) {
+            let line = format!("{before}{clause}{after}");
+            if grammar.accepts(&line) {
+                error.nearest = Some(Box::new(NearestLines(vec![line.trim().to_owned()])));
+            }
+            return error;
+        }
+    }
     let Some(mut words) = Words::of(&clause, (grammar.source)("").line().names()) else {
         return error;
     };

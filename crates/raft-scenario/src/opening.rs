@@ -1,9 +1,11 @@
 //! `leader: S1`: a real election that runs before the author's first step.
 
-use raft_core::{Instant, NodeId};
+use raft_core::{Instant, NodeId, Term};
 use raft_sim::{Config, ManualTimeout, World};
 
+use crate::failure::FailureKind;
 use crate::line::TIME_US_MAX;
+use crate::server_selector::configuration;
 use crate::{
     Condition, Instruction, LinkChange, ScriptAction, ScriptStep, ServerAction, ServerSelector, ServerState, When,
 };
@@ -18,7 +20,7 @@ pub(crate) struct Opening {
 
 impl Opening {
     /// The election's steps. `initial_actions` are the header's settings for single servers and links.
-    pub(crate) fn steps(&self, config: &Config, initial_actions: &[(usize, String, ScriptAction)]) -> [ScriptStep; 2] {
+    pub(crate) fn steps(&self, config: &Config, initial_actions: &[(usize, String, ScriptAction)]) -> Vec<ScriptStep> {
         /// Enough for the slowest zones, whatever the script's patience is.
         const WAIT_US_MAX: u64 = 20_000_000;
         let leader = ServerSelector::Server(self.leader);
@@ -42,11 +44,46 @@ impl Opening {
             wait_us_max: Some(WAIT_US_MAX),
             actions,
         };
-        let time_out = ScriptAction::Do(Instruction::To(ServerAction::TimeOut, leader));
-        [
-            step(When::At(Instant(0)), vec![(self.line, self.text.clone(), time_out)]),
-            step(When::Until(conditions), Vec::new()),
-        ]
+        let time_out = ScriptAction::Do(Instruction::To(ServerAction::TimeOut, leader.clone()));
+        let campaign = |when| step(when, vec![(self.line, self.text.clone(), time_out.clone())]);
+        let mut steps = vec![campaign(When::At(Instant(0)))];
+        if let Some(term) = self.term_to_catch_up_with(config) {
+            let states = [ServerState::InTerm(term), ServerState::Leads(None)];
+            let groups = states.map(|state| vec![Condition::Server(leader.clone(), state)]);
+            steps.push(campaign(When::Until(vec![Condition::Either(groups.into())])));
+        }
+        steps.push(step(When::Until(conditions), Vec::new()));
+        steps
+    }
+
+    /// The highest term, if the leader starts below it and would not campaign a second time by itself.
+    fn term_to_catch_up_with(&self, config: &Config) -> Option<Term> {
+        let disks = &config.initial_disks;
+        let highest = disks.iter().map(|disk| disk.term).max()?;
+        let own = disks
+            .iter()
+            .find(|disk| disk.server == self.leader)
+            .map_or(Term(0), |disk| disk.term);
+        let is_manual = config.manual_timeouts.iter().any(|manual| manual.server == self.leader);
+        (is_manual && own < highest).then_some(highest)
+    }
+
+    /// Why the election has failed.
+    pub(crate) fn failure(&self, world: &World) -> FailureKind {
+        let members = configuration(world);
+        let log_end = |id| {
+            let log = world.server(id)?.log();
+            Some((log.term_at(log.last_index()), log.last_index()))
+        };
+        let supporters = members
+            .voters()
+            .iter()
+            .filter(|&&id| log_end(id) <= log_end(self.leader));
+        if members.is_voter(self.leader) && supporters.count() >= members.majority() {
+            FailureKind::NoVotesInTime(self.leader)
+        } else {
+            FailureKind::NotElected(self.leader)
+        }
     }
 
     /// The manual timeouts during the election: the author's, and the rivals'.

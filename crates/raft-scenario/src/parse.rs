@@ -4,7 +4,7 @@ mod prose;
 
 use std::rc::Rc;
 
-use playground_text::{ServerNames, grammar, hints};
+use playground_text::{ServerNames, grammar, hints, mistakes};
 use raft_core::Instant;
 
 use crate::caption::{Annotation, Caption, CaptionLine, NoteOwner};
@@ -392,7 +392,7 @@ fn actions(line: &mut Line<'_>, step: &mut ScriptStep, is_sequence: bool) -> Res
                 CaptionLine::Words { .. } => check_no_action(*line, ActionKind::Instruction)?,
                 // A note is so terse that it can read like an instruction.
                 CaptionLine::Annotation(Annotation::Note(..)) | CaptionLine::Note(..) => {
-                    check_no_action(*line, ActionKind::Unmistakable)?;
+                    check_no_action(*line, ActionKind::NamesServer)?;
                 }
                 _ => {}
             }
@@ -488,7 +488,14 @@ fn action(line: &mut Line<'_>) -> Result<ScriptAction, ParseError> {
     if line.accept_any(&["expect", "assert", "check", "verify"]) {
         let _is_optional = line.accept_sign(":") || line.accept("that");
         let conditions = Condition::parse_all(line, false)?;
+        let mut within = line.aside();
         return Ok(match within_us(line)? {
+            Some(_) if conditions.iter().all(Condition::denies_event) => {
+                let expectation = within.written_since(&start);
+                within.accept("within");
+                let step = format!("+{}: {expectation}", line.written_since(&within));
+                return Err(start.error(ParseErrorKind::Invalid(mistakes::never_within(&step))));
+            }
             Some(us) => ScriptAction::ExpectWithin(conditions, us),
             None => ScriptAction::Expect(conditions),
         });

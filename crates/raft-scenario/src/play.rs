@@ -9,7 +9,7 @@ use std::collections::VecDeque;
 use playground_text::Text;
 use raft_core::{ElectionStyle, Instant, NodeId};
 
-use crate::caption::{Annotation, Caption, Lifeline, NoteOwner, Stop};
+use crate::caption::{Caption, Lifeline, NoteOwner, Stop};
 use crate::condition::Condition;
 use crate::ending::Endings;
 use crate::evaluate::Context;
@@ -497,14 +497,19 @@ impl ScriptRunner {
             return self.world.idle_until(until);
         };
         self.missed_line = None;
-        if !self.holds(conditions, self.since) {
+        // A follower that is too slow to catch up does not spoil the opening.
+        let is_elected = self
+            .opening
+            .as_ref()
+            .is_some_and(|opening| self.world.leader() == Some(opening.leader));
+        if !self.holds(conditions, self.since) && !is_elected {
             if let Some(checkpoint) = checkpoint {
                 self.restore(*checkpoint, epoch);
             } else {
                 self.world.idle_until(wait.until);
                 let truth = Condition::truth_of_all(conditions, self.context(Epoch::FIRST));
                 let kind = match (&self.opening, truth) {
-                    (Some(opening), _) => FailureKind::NotElected(opening.leader),
+                    (Some(opening), _) => opening.failure(&self.world),
                     (None, Ok(true)) => FailureKind::TrueTooEarly,
                     (None, Ok(false) | Err(Unknown::NoLeader)) => FailureKind::TimedOut,
                     (None, Err(why)) => FailureKind::CannotTell(why),
@@ -515,10 +520,12 @@ impl ScriptRunner {
         }
         self.since_wait = epoch;
         self.since = self.tally.begin_epoch();
-        self.end_opening();
+        if step.actions.is_empty() {
+            self.end_opening();
+        }
     }
 
-    /// The opening ends with the first wait for a condition, which is its own.
+    /// The opening ends with its last step, which waits for a condition and has no actions.
     fn end_opening(&mut self) {
         if let Some(opening) = self.opening.take() {
             self.story_start = Some(self.world.now());
@@ -625,7 +632,7 @@ impl ScriptRunner {
             ..caption.at(self.world.moment())
         };
         for (line, text, annotation) in &caption.annotations {
-            if let Annotation::Note(who, _) = annotation {
+            for who in annotation.servers() {
                 let needs_seat = |id: &NodeId| id.0 > self.named_seats && self.world.server(*id).is_none();
                 let unseated = who.ids(&self.world).into_iter().filter(needs_seat);
                 self.future_servers.extend(unseated.map(|id| (*line, text.clone(), id)));

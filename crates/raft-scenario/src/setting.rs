@@ -7,6 +7,7 @@ use crate::error::{NameKind, ParseError, ParseErrorKind};
 use crate::line::Line;
 use crate::lists::one_of;
 use crate::server_selector::ServerSelector;
+use crate::timeouts::refuse_manual;
 use raft_sim::{Config, ConfigError, DiskConfig, Workload, Zones};
 
 /// A setting and its value. Times are in microseconds, and percentages in parts per million.
@@ -118,6 +119,7 @@ impl Setting {
         } else if is("zones") {
             Setting::Zones(zones(line)?)
         } else if is("election timeout") {
+            refuse_manual(*line)?;
             let (min, max) = line.times_us()?;
             Setting::ElectionTimeout(min, max)
         } else if is("heartbeat") {

@@ -188,6 +188,7 @@ impl ServerAspect {
                     .filter(|(written, _)| *written == key)
                     .map(|(_, value)| format!("{key}={value}"));
                 match &*joined(puts, ", ") {
+                    "" if log.base().index > Index(0) => situations::compacted(who, log.base().index.0),
                     "" => situations::not_logged(who, key),
                     puts => situations::logged(who, puts),
                 }

@@ -1,31 +1,67 @@
 //! `timeouts: manual`: servers that only start an election when the script says `time out`.
 
+use playground_text::mistakes;
 use raft_core::{Instant, NodeId};
 use raft_sim::{Config, ManualTimeout};
 
-use crate::error::ParseError;
+use crate::error::{ParseError, ParseErrorKind};
 use crate::line::{Line, TIME_US_MAX};
 use crate::quantities::time;
 use crate::server_selector::ServerSelector;
 
+/// One `timeouts` line of the header.
+pub(crate) struct Timeouts {
+    servers: Vec<NodeId>,
+    /// `None` for "automatic", which overrides the lines above.
+    until_us: Option<u64>,
+}
+
+impl Timeouts {
+    pub(crate) fn apply_to(&self, timeouts: &mut Vec<ManualTimeout>) {
+        match self.until_us {
+            Some(until_us) => timeouts.extend(self.servers.iter().map(|&server| ManualTimeout { server, until_us })),
+            None => timeouts.retain(|manual| !self.servers.contains(&manual.server)),
+        }
+    }
+}
+
 /// Parses a line like "timeouts of S2, S3: manual until 2 s". Returns `None` if the line is about something else.
-pub(crate) fn parse(line: &mut Line<'_>) -> Result<Option<Vec<ManualTimeout>>, ParseError> {
+pub(crate) fn parse(line: &mut Line<'_>) -> Result<Option<Timeouts>, ParseError> {
     let start = *line;
     if !line.accept("timeouts") {
         return Ok(None);
     }
-    let servers = line.after_keyword(&["of"], Line::servers)?;
+    let after_name = *line;
+    let servers = line
+        .after_keyword(&["of"], Line::servers)
+        .map_err(|error| refuse_manual(after_name).err().unwrap_or(error))?;
     line.expect_colon(&start)?;
     if line.is_at_digit() {
         // "timeout: 150 ms" is meant to be the election timeout.
         *line = start;
         return Ok(None);
     }
-    line.expect("manual")?;
-    let until_us = line.after_keyword(&["until"], Line::time_us)?.unwrap_or(TIME_US_MAX);
+    let until_us = if line.accept_synonyms(&["automatic"]) {
+        None
+    } else {
+        line.expect("manual")?;
+        Some(line.after_keyword(&["until"], Line::time_us)?.unwrap_or(TIME_US_MAX))
+    };
     let servers = servers.unwrap_or_else(|| (1..=Config::SERVERS_MAX).map(NodeId).collect());
-    let manual = |server| ManualTimeout { server, until_us };
-    Ok(Some(servers.into_iter().map(manual).collect()))
+    Ok(Some(Timeouts { servers, until_us }))
+}
+
+/// Points to the header's form if something like "of S2: manual" follows where it is not valid.
+pub(crate) fn refuse_manual(line: Line<'_>) -> Result<(), ParseError> {
+    let mut ahead = line.aside();
+    if ahead.accept("of") {
+        ahead.optional(ServerSelector::parse_joined);
+    }
+    let _is_optional = ahead.accept_sign(":") || ahead.accept("to");
+    if ahead.accept_any(&["manual", "never", "off", "none"]) {
+        return Err(line.error(ParseErrorKind::Invalid(mistakes::manual_timeouts())));
+    }
+    Ok(())
 }
 
 /// Ends the manual timeouts that have no end yet.

@@ -1,11 +1,16 @@
 //! Lines that could be read as something else get their obvious meaning, or an error.
 
+use playground_text::Lang;
 use raft_scenario::Scenario;
 
 /// The first error or failure of a script in a cluster of three that S1 leads.
 fn problem(script: &str) -> Option<String> {
     match Scenario::parse(&format!("version: 2\ntitle: t\nservers: 3\nleader: S1\n{script}")) {
-        Ok(scenario) => scenario.play().failures.first().map(ToString::to_string),
+        Ok(scenario) => scenario
+            .play()
+            .failures
+            .first()
+            .map(|failure| format!("{failure}\n{}", failure.situation.text(Lang::En))),
         Err(error) => Some(error.to_string()),
     }
 }
@@ -13,6 +18,13 @@ fn problem(script: &str) -> Option<String> {
 #[test]
 fn these_mean_what_they_say() {
     for script in [
+        "then: read color.\nexpect S1 has no color",
+        "then: writes color=1; expect S1 has no color",
+        "then\n  say: Now try to\n    crash S1\nthen: expect S1 leads",
+        "disk of S3: 30 s\nthen: expect S1 leads",
+        "names: a1, a2, a3, a4\nthen: say: Look.\n  look at S4",
+        "timeouts: automatic\nthen: crash S1\nwhen somebody leads",
+        "timeouts: manual\ntimeouts of S3: automatic\nthen: crash S1\nwhen S3 leads",
         "then: expect S2 has no leader; write leader=me\nwhen S2 has leader=me: expect not S2 has no leader",
         "then: expect S1 has no color and S1 has no \"quorum\" and S1 has no k2; read color",
         "then: try to promote S4\n+100 ms: expect S4 is no member",
@@ -39,6 +51,27 @@ fn these_mean_what_they_say() {
 #[test]
 fn these_are_reported() {
     for (script, expected) in [
+        (
+            "then: expect S2 was never elected within 2 s",
+            "+2 s: expect S2 was never elected",
+        ),
+        ("then: say: Look.\n  note on S1: a; crash S1", "part of the text"),
+        ("then\n  say: Goodbye\n    crash S1", "part of the text"),
+        ("then: expect S2 no longer crashed", "needs a state"),
+        ("then: expect S1 has no S2", "is not a key"),
+        ("then: expect S1 has no 2", "is not a key"),
+        ("then: say: It must get votes.\nexpect S1 has no votes", "is not a key"),
+        ("then: expect nextIndex of S7 is not 3", "there is no S7"),
+        (
+            "compaction keeps: 0 entries\nmanual snapshot reserve: none\nthen: write x=1\n\
+             +100 ms: take a snapshot on S1\n+100 ms: expect not S1 logged x=1",
+            "S1 has compacted",
+        ),
+        ("latency: 200 ms", "votes in time"),
+        ("then: set timeouts of S1: manual", "timeouts: manual"),
+        ("timeouts of zone west: manual", "timeouts: manual"),
+        ("election timeout: manual", "timeouts: manual"),
+        ("election timeout of S2: never", "timeouts: manual"),
         ("then: expect S1 has no quorum", "is not a key"),
         ("then: expect c1 was told no answer", "is not a key"),
         ("then: remove S2\n+100 ms: demote S2", "S2 is not a member"),

@@ -48,6 +48,8 @@ fn the_given_leader_is_really_elected() {
         "timeouts: manual\noptions: check-quorum\nlease drift: 5%",
         "timeouts: manual\nlatency: 400 ms",
         "term of S1, S3, S4: 5",
+        "timeouts: manual\nterm of S1, S3, S4: 5",
+        "timeouts: manual\noptions: pre-vote\nterm of S1, S3, S4: 5",
     ] {
         for seed in 1..=5 {
             play(&format!(
@@ -111,8 +113,9 @@ fn a_newcomer_joins_its_zone() {
         assert_eq!([1, 3].map(latency_us), [20_000, 250]);
     }
     play(&format!("{start}\nzone of S4: none\nthen: add voter S4"));
+    play(&format!("{start}\nthen: add voter S4"));
     assert_eq!(
-        failures(&format!("{start}\nthen: add voter S4")),
+        failures(&format!("{start}\nthen: add voter S4; crash zone south")),
         [FailureKind::Unplaced(NodeId(4))]
     );
     for (more, count) in [("", 0), ("crash zone south", 1)] {
@@ -133,4 +136,10 @@ fn an_empty_seat_can_have_a_note() {
         assert_eq!(play(&seated).stops[0].notes[0].0, NodeId(3));
     }
     assert_eq!(failures(script), [FailureKind::NoServer(NodeId(3))]);
+}
+
+#[test]
+fn the_given_leader_must_exist() {
+    let error = Scenario::parse("title: t\nleader: S4\nservers: 3").unwrap_err();
+    assert!(error.to_string().contains("there is no S4"), "{error}");
 }

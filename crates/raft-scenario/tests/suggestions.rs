@@ -69,3 +69,22 @@ fn odd_characters_do_not_disturb_the_search() {
         assert!(nearest("", line)[0].contains("crash S1"), "{line}");
     }
 }
+
+#[test]
+fn suggestions_keep_the_meaning() {
+    for (line, meant) in [
+        ("expect neither S2 nor S3 leads", "expect not S2 leads and not S3 leads"),
+        ("expect the followers have x=1", "expect all followers have x=1"),
+        ("expect S1 has x!=1", "expect S1 does not have x=1"),
+        ("expect c1 got no answer", "expect c1 was told no value"),
+        ("write x=1, y=2", "write x=1; write y=2"),
+        (
+            "drop all messages between S1 and S2",
+            "drop all messages from S1 to S2; drop all messages from S2 to S1",
+        ),
+        ("crash S1 after 100 ms", ""),
+        ("expect S1 leads for 1 s", ""),
+    ] {
+        assert_eq!(nearest("then", line).concat(), meant, "{line}");
+    }
+}

@@ -1,16 +1,19 @@
 //! The negations that follow the subject of a condition, and what they mean for a group of servers.
 
-use playground_text::hints;
+use playground_text::{hints, mistakes};
 
 use super::{ClientState, Condition};
 use crate::error::{ParseError, ParseErrorKind};
 use crate::line::Line;
 use crate::server_selector::ServerSelector;
+use crate::times::Times;
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Negation {
-    /// "does not lead", "isn't the leader" or "no longer leads".
+    /// "does not lead" or "isn't the leader".
     Not,
+    /// "no longer leads".
+    NoLonger,
     /// "never crashed" or "was never elected".
     Never,
     /// "has no snapshot" or "sent no vote".
@@ -20,8 +23,10 @@ pub(super) enum Negation {
 impl Negation {
     /// Also skips "still", which changes nothing.
     pub(super) fn parse(line: &mut Line<'_>) -> Option<Negation> {
-        if line.accept_adverb("not") || line.accept_adverb("no longer") {
+        if line.accept_adverb("not") {
             Some(Negation::Not)
+        } else if line.accept_adverb("no longer") {
+            Some(Negation::NoLonger)
         } else if line.accept_adverb("never") {
             Some(Negation::Never)
         } else {
@@ -30,7 +35,8 @@ impl Negation {
         }
     }
 
-    /// Rejects "never" before a state: a condition only sees the current state, not earlier ones.
+    /// Rejects "never" before a state: a condition only sees the current state, not earlier ones. Also rejects
+    /// "no longer" before an event, which cannot be undone.
     pub(super) fn check(self, condition: &Condition, start: Line<'_>) -> Result<(), ParseError> {
         let is_state = matches!(
             condition,
@@ -41,6 +47,9 @@ impl Negation {
         if is_state && self == Negation::Never {
             let hint = hints::never_or_not();
             return Err(start.error(ParseErrorKind::NeverOfState).with_hint(hint));
+        }
+        if !is_state && self == Negation::NoLonger {
+            return Err(start.error(ParseErrorKind::Invalid(mistakes::no_longer_of_event())));
         }
         Ok(())
     }
@@ -70,5 +79,29 @@ impl Negation {
             (_, plain) => plain,
         };
         Ok(Condition::Not(Box::new(of_any)))
+    }
+}
+
+impl Condition {
+    /// Whether the condition says that an event has not happened, so that waiting cannot make it true.
+    pub(crate) fn denies_event(&self) -> bool {
+        match self {
+            Condition::Not(condition) => condition.asserts_event(),
+            Condition::Either(groups) => groups.iter().flatten().all(Condition::denies_event),
+            Condition::HappenedTimes(.., times) | Condition::ClientTimes(.., times) => *times == Times::Exactly(0),
+            _ => false,
+        }
+    }
+
+    fn asserts_event(&self) -> bool {
+        match self {
+            Condition::Either(groups) => groups.iter().flatten().all(Condition::asserts_event),
+            Condition::Happened(..) | Condition::Ever(_) => true,
+            Condition::Client(_, state) => !matches!(state, ClientState::Waits | ClientState::Believes(_)),
+            Condition::HappenedTimes(.., times) | Condition::ClientTimes(.., times) => {
+                matches!(times, Times::AtLeast(_))
+            }
+            _ => false,
+        }
     }
 }

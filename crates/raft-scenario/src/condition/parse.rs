@@ -337,11 +337,16 @@ fn same_log(line: &mut Line<'_>, who: &ServerSelector) -> Result<Condition, Pars
 /// Parses "x=1 is committed" or "entry 2 is not committed". An entry is committed once any server has applied it.
 fn committed(line: &mut Line<'_>) -> Result<Condition, ParseError> {
     let event = ServerEvent::parse_applied(line)?;
-    let is_negated = Negation::parse(line).is_some();
+    let start = *line;
+    let negation = Negation::parse(line);
     if !line.accept_synonyms(&["was committed", "has been committed"]) {
         line.expect("is committed")?;
     }
-    Ok(Condition::Ever(EventFilter::Event(event, None)).negated_if(is_negated))
+    let condition = Condition::Ever(EventFilter::Event(event, None));
+    if let Some(negation) = negation {
+        negation.check(&condition, start)?;
+    }
+    Ok(condition.negated_if(negation.is_some()))
 }
 
 /// Parses a variable and its value, like "the term of S1 is 2". Returns `None` if something else follows.

@@ -21,10 +21,14 @@ impl ServerState {
             Self::Not(state) => !state.truth(id, context)?,
             Self::Leads(term) => leader.is_some() && in_term(term),
             Self::IsCandidate(term) => matches!(role, Some(Role::Candidate(_))) && in_term(term),
-            Self::Follows(who) => match role {
-                Some(Role::Follower(follower)) => who.is_none() || refers_to(who.as_ref(), follower.leader, world),
-                _ => false,
-            },
+            Self::Follows(None) => matches!(role, Some(Role::Follower(_))),
+            Self::Follows(who) => {
+                let followed = match role {
+                    Some(Role::Follower(follower)) => follower.leader,
+                    _ => None,
+                };
+                refers_to(who.as_ref(), followed, world)?
+            }
             Self::Waits => matches!(role, Some(Role::Follower(follower)) if follower.waits_to_stand),
             Self::IsDown => server?.node().is_none(),
             Self::IsUp => node.is_some(),
@@ -66,13 +70,14 @@ impl ServerState {
                 }
             }
             Self::IsIsolated => {
+                let id = server?.id();
                 let is_cut = |from, to| from == to || world.network().is_cut(from, to);
                 let mut others = world.servers().iter().map(Server::id);
                 others.all(|other| is_cut(id, other) && is_cut(other, id))
             }
             Self::InTerm(term) => term_and_vote(server?).0 == *term,
             Self::PastTerm(term) => term_and_vote(server?).0 > *term,
-            Self::VotedFor(who) => refers_to(who.as_ref(), term_and_vote(server?).1, world),
+            Self::VotedFor(who) => refers_to(who.as_ref(), term_and_vote(server?).1, world)?,
             Self::Entries(entries) => server?.log().last_index().0 == *entries,
             Self::Entry { index, term, on_disk } => {
                 let is_durable = node.is_none_or(|node| node.durable_index() >= *index);
@@ -94,7 +99,7 @@ impl ServerState {
             Self::LoggedAnyValue => has_logged_any_value(server?)?,
             Self::AnyValue => remembers(server?, |_, state| state.iter().next().is_some())?,
             Self::Committed(index) => remembers(server?, |commit_index, _| commit_index >= *index)?,
-            Self::CommitIndex(index) => server?.node().ok_or(Unknown::Down(id))?.commit_index() == *index,
+            Self::CommitIndex(index) => remembers(server?, |commit_index, _| commit_index == *index)?,
             Self::Value(key, None) => remembers(server?, |_, state| state.get(key).is_some())?,
             Self::Value(key, value) => remembers(server?, |_, state| state.get(key) == value.as_ref())?,
             Self::AllMatched => node.zip(leader).is_some_and(|(node, leader)| {
@@ -108,20 +113,24 @@ impl ServerState {
 
 impl Belief {
     fn is_held_by(&self, server: &Server, world: &World) -> Truth {
-        let node = server.node().ok_or(Unknown::Down(server.id()));
-        let leader = node.map(Node::leader_state);
-        let progress = |id| Ok(leader?.and_then(|leader| leader.progress.get(id)));
+        // A server that is down has no beliefs, except about the members, which are on its disk.
+        let node = server.node();
+        let leader = node.and_then(Node::leader_state);
+        let progress = |id| match leader.and_then(|leader| leader.progress.get(id)) {
+            None if world.server(id).is_none() => Err(Unknown::NoServer(id)),
+            progress => Ok(progress),
+        };
         match self {
             Belief::Members(members) => Ok(members.equal_to(&server.configuration())),
             Belief::Member(who, membership) => {
                 let configuration = server.configuration();
                 who.holds_for(world, |id| Ok(membership.applies_to(id, &configuration)))
             }
-            Belief::LeadsItself => Ok(leader.is_ok_and(|leader| leader.is_some())),
-            Belief::Leader(who) => Ok(refers_to(who.as_ref(), node?.leader(), world)),
+            Belief::LeadsItself => Ok(leader.is_some()),
+            Belief::Leader(who) => Ok(refers_to(who.as_ref(), node.and_then(Node::leader), world)? && node.is_some()),
             Belief::HasEntry(who, index) => who.holds_for(world, |id| {
                 if id == server.id() {
-                    return Ok(leader?.is_some() && server.log().last_index() >= *index);
+                    return Ok(leader.is_some() && server.log().last_index() >= *index);
                 }
                 Ok(progress(id)?.is_some_and(|peer| peer.match_index >= *index))
             }),

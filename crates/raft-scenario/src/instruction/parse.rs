@@ -13,6 +13,7 @@ use crate::message_filter::MessageFilter;
 use crate::server_selector::ServerSelector;
 use crate::setting::Setting;
 use crate::setting::{disk, rule};
+use crate::timeouts::refuse_manual;
 use raft_sim::Clock;
 
 /// What can be set for all links, or for some.
@@ -169,6 +170,7 @@ impl Instruction {
     fn parse_set(start: &Line<'_>, line: &mut Line<'_>) -> Result<Instruction, ParseError> {
         let _is_optional = line.accept_synonyms(&["the"]);
         if line.accept("timeouts") {
+            refuse_manual(*line)?;
             if !line.accept_synonyms(&["to"]) {
                 line.expect_colon(start)?;
             }

@@ -89,6 +89,8 @@ impl Words {
 
     /// Continues a draft with each of the author's values and each phrase that the grammar offers.
     pub(super) fn continuations(&mut self, draft: &Draft, offers: &[(&'static str, Offer)]) -> Vec<Draft> {
+        // A further instruction must begin with the author's own verb.
+        let needs_verb = draft.ends_with_separator() && offers.iter().any(|(phrase, _)| *phrase == "expect");
         let mut drafts = Vec::new();
         for (position, word) in self.unused(draft) {
             // Any word can be a key or a zone, but only where the author has put it.
@@ -114,7 +116,7 @@ impl Words {
             if offer == Offer::Synonym {
                 longer.penalize(SYNONYM);
             }
-            let may_add = offer == Offer::Preferred && self.may_add(phrase, draft);
+            let may_add = offer == Offer::Preferred && !needs_verb && self.may_add(phrase, draft);
             if (may_add || !longer.ends_with_addition) && longer.penalty <= PENALTY_MAX {
                 drafts.push(longer);
             }
@@ -179,7 +181,7 @@ impl Word {
 impl Draft {
     /// Whether the draft keeps enough of the clause, and does not say the opposite.
     pub(super) fn is_faithful(&self, words: &Words) -> bool {
-        self.score > 0 && !self.adds_separator() && self.negations == words.negations()
+        self.score > 0 && !self.ends_with_separator() && self.negations == words.negations()
     }
 
     /// Whether it lacks at most a few fillers.
@@ -188,7 +190,11 @@ impl Draft {
     }
 
     pub(super) fn adds_separator(&self) -> bool {
-        self.ends_with_addition && (self.text.ends_with([',', ':']) || self.text.ends_with(" and"))
+        self.ends_with_addition && self.ends_with_separator()
+    }
+
+    fn ends_with_separator(&self) -> bool {
+        self.text.ends_with([',', ':']) || self.text.ends_with(" and")
     }
 
     pub(super) fn sorted_words(&self) -> Vec<&str> {

@@ -17,6 +17,8 @@ const SENTENCE_ENDS: [char; 6] = ['.', '?', '!', '。', '？', '！'];
 pub(super) enum ActionKind {
     /// "crash the leader" or "look at S1", which can also be the end of a sentence.
     Instruction,
+    /// "crash S1", which is only prose if the words before it lead up to it.
+    NamesServer,
     /// An expectation, a note or a translation.
     Unmistakable,
 }
@@ -35,6 +37,7 @@ impl ActionKind {
             None => {
                 let mut ahead = line.aside();
                 let kind = match ahead.optional(action)? {
+                    ScriptAction::Do(_) if names_server(line, ahead) => ActionKind::NamesServer,
                     ScriptAction::Do(_) => ActionKind::Instruction,
                     _ => ActionKind::Unmistakable,
                 };
@@ -45,8 +48,31 @@ impl ActionKind {
     }
 
     pub(super) fn cannot_continue(self, text: &str) -> bool {
-        self == ActionKind::Unmistakable || text.ends_with(SENTENCE_ENDS)
+        match self {
+            ActionKind::Instruction => text.ends_with(SENTENCE_ENDS),
+            ActionKind::NamesServer => !leads_up_to_verb(text),
+            ActionKind::Unmistakable => true,
+        }
     }
+}
+
+fn names_server(start: Line<'_>, end: Line<'_>) -> bool {
+    let mut line = start.aside();
+    while line.token().is_some() && line.column() < end.column() {
+        if line.is_at_name('s') {
+            return true;
+        }
+    }
+    false
+}
+
+/// Whether a text breaks off in the middle of a sentence, as "Now try to" does.
+fn leads_up_to_verb(text: &str) -> bool {
+    const WORDS: &[&str] = &[
+        "to", "and", "or", "then", "now", "we", "you", "can", "will", "must", "not", "let's",
+    ];
+    let last = text.rsplit(' ').next().unwrap_or_default();
+    last.ends_with([',', '，']) || WORDS.iter().any(|word| last.eq_ignore_ascii_case(word))
 }
 
 /// Refuses a text that has an action after a semicolon, as in "say: S1 leads; crash S1".
