@@ -56,7 +56,7 @@ crate::texts! {
         "{leader:name} 联系不上部分节点，但仍然过半：{voters} 个中有 {reached} 个。";
     all_down = "Every server is down.", "所有节点都宕机了。";
     disks_remain = "Their disks keep the logs. Restart a majority.", "日志还在磁盘上，请重启过半的节点。";
-    too_few = "Too few servers are running to form a majority.", "运行的节点不过半，凑不齐多数派。";
+    too_few = "Too few voters are running to form a majority.", "运行的投票成员不过半，凑不齐多数派。";
     bring_one_back = "No new write can be committed until more are back.", "更多节点恢复之前，新的写入都无法提交。";
     no_side = "No server can reach a majority.", "没有哪个节点能联系上多数派。";
     heal_to_go_on = "No new write can be committed until a majority is connected.",

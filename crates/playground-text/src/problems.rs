@@ -32,8 +32,8 @@ crate::texts! {
         "“{given}”不能作为生命线。只能写客户端、管理员或存在的节点，且不能重复，例如“c1, S1, S2”。";
     bad_label(given: &str, kinds: &str) = "“{given}” is not a label. Write a client or one of these, then “=” and up to 80 characters: {kinds}.",
         "“{given}”不是有效的名称。请写客户端或下列之一，再写“=”和不超过 80 个字符的名称：{kinds}。";
-    bad_hidden(given: &str, example: &str) = "“{given}” cannot be hidden. Name servers that exist, their links, the no-ops or the retries, as in “{example}”.",
-        "无法隐藏“{given}”。只能写存在的节点、节点间的链路、空条目或重试，例如“{example}”。";
+    bad_hidden(given: &str, example: &str) = "“{given}” cannot be hidden. Name servers that exist, or other things as in “{example}”.",
+        "无法隐藏“{given}”。可以写存在的节点等，例如“{example}”。";
     bad_step_picture(given: &str, example: &str) = "One caption cannot show “{given}”. Only the ring can take the diagram’s place: “{example}”.",
         "单独的一步不能改用“{given}”。只有环形图能代替时序图：“{example}”。";
     bad_field(given: &str, fields: &str) = "This kind of message has no field “{given}”. Its fields are: {fields}.",

@@ -171,7 +171,7 @@ crate::texts! {
     /// Explains a commit if the size of the cluster is unknown.
     replicas(count, needed) = "It counts {count} {count|replica|replicas} and needs {needed}.", "已有 {count} 份副本，需要 {needed} 份。";
     /// Explains a commit that has to wait.
-    of_earlier_term(entry_term, current_term) = "The entry is stored on a majority but is from term {entry_term}, so it can only be committed along with an entry from the leader’s current term, {current_term}.",
+    of_earlier_term(entry_term, current_term) = "The entry is stored on a majority but is from term {entry_term}, so this leader can only commit it along with an entry from its current term, {current_term}.",
         "它已在过半节点上落盘，但属于任期 {entry_term}：要等本任期（{current_term}）的条目过半，才能随之提交。";
     /// Explains applied entries.
     leader_committed(from, index) = "{from:name} told it that all entries up to {index} are committed.", "{from:name} 通知它：条目 {index} 及之前的条目都已提交。";
@@ -231,8 +231,8 @@ crate::texts! {
     joint_consensus(index) = "While the joint configuration in entry {index} is in force, every decision needs a majority of the old voters and a majority of the new ones.",
         "条目 {index} 的联合配置生效期间，每个决定都要旧配置和新配置分别过半同意。";
     /// Explains a configuration that is not joint.
-    change_needs_majority(index) = "Like a write, entry {index} needs a majority, and too few voters are up and connected. Bring servers back first.",
-        "和写入一样，条目 {index} 也需要多数派，而可用的投票成员不够。请先恢复节点。";
+    change_needs_majority(index) = "Like a write, entry {index} needs a majority, and too few voters are up and connected. Restart or reconnect them first.",
+        "和写入一样，条目 {index} 也需要多数派，而可用的投票成员不够。请先重启节点或恢复网络。";
     latest_configuration(index) = "A server uses the latest configuration in its log (here, as of entry {index}), whether or not it is committed.",
         "节点使用日志中最新的配置（截至条目 {index}），不必等到提交。";
     /// Explains a configuration that is not joint.
@@ -264,8 +264,8 @@ crate::texts! {
     // Reads and requests.
 
     /// Explains a leader that confirms its leadership.
-    may_be_deposed = "The others may have elected a new leader without its knowledge, so a majority has to confirm that it is still the leader.",
-        "其他节点可能已选出新的 Leader 而它还不知道，所以要由过半节点确认（ReadIndex）。";
+    may_be_deposed = "The others may have elected a new leader without its knowledge, so it first checks that it is still the leader.",
+        "其他节点可能已选出新的 Leader 而它还不知道，所以要先确认自己仍是 Leader（ReadIndex）。";
 
     // These explain an answered read.
     leadership_confirmed = "After the request arrived, a majority confirmed that it is still the leader.", "收到请求之后，过半节点确认了它仍是 Leader。";

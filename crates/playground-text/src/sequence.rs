@@ -66,6 +66,7 @@ crate::texts! {
     outcome_unknown = "outcome unknown", "结果未知";
     lost = "lost", "丢失";
     in_flight = "in\u{a0}flight", "在途";
+    still_in_flight = "has not arrived yet", "至今尚未到达";
     in_flight_to(servers: Vec<Text>) = "in flight to {servers}", "正发往 {servers}";
     delayed = "delayed", "延迟";
     duplicate = "network’s duplicate", "网络产生的副本";

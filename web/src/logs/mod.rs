@@ -89,7 +89,7 @@ pub(crate) fn view(props: &Props) -> Html {
                 <table>
                     <thead>
                         <tr>
-                            <th class="corner"><span>{ controls::logs().text(ui.locale) }</span><small aria-hidden="true">{ term_key.text(ui.locale) }</small></th>
+                            <th class="corner"><span>{ logs::index_axis().text(ui.locale) }</span><small aria-hidden="true">{ term_key.text(ui.locale) }</small></th>
                             { left_out(columns.before) }
                             <>{ for indexes.into_iter().map(|index| html! { <th key={columns.keys.key(index)} class={classes!("index", props.highlight.has(Target::Index(index)).then_some("spot-column"))} scope="col" data-column={index.to_string()}>{ index }</th> }) }</>
                             { left_out(columns.after) }
@@ -129,6 +129,7 @@ pub(crate) fn view(props: &Props) -> Html {
 fn pointers_in_view(row: &LogRow, server: &ServerView, props: &Props) -> Vec<Pointer> {
     let first = props.columns.visible_from;
     let mut pointers = row.pointers(server.role == Role::Leader, &props.steps_back, props.layers);
+    pointers.retain(|pointer| !props.omissions.hides_pointer(pointer.kind));
     pointers.retain(|pointer| first <= 1 || pointer.from.unwrap_or(pointer.index) > first);
     pointers
 }

@@ -11,9 +11,8 @@ use super::{LogTail, Tally};
 pub struct States {
     /// The first is S1.
     pub servers: Vec<ServerState>,
-    /// The clients that have no answer yet.
+    /// The clients that have no answer yet. Only the states at the cursor have these, and the counts.
     pub waiting_clients: Vec<u64>,
-    /// Only the states at the cursor have these.
     pub counts: Vec<Count>,
 }
 

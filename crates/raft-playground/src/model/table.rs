@@ -115,6 +115,8 @@ pub struct Omissions {
     rows: u16,
     /// One bit for each pair of servers whose messages are left out; see [`link_bit`].
     links: u128,
+    match_index: bool,
+    next_index: bool,
     pub no_ops: bool,
     /// A client's further attempts at a request, and the refusals that lead to them.
     pub retries: bool,
@@ -132,13 +134,28 @@ impl Omissions {
             let servers: Vec<Option<u64>> = word.replace('↔', "<->").split("<->").map(server).collect();
             match (&*word.to_lowercase(), &servers[..]) {
                 ("no-op" | "no-ops", _) => omissions.no_ops = true,
+                ("matchindex", _) => omissions.match_index = true,
+                ("nextindex", _) => omissions.next_index = true,
                 ("retry" | "retries", _) => omissions.retries = true,
                 (_, [Some(server)]) => omissions.rows |= 1 << server,
                 (_, &[Some(one), Some(other)]) if one != other => omissions.links |= link_bit(one, other),
-                _ => return Err(problems::bad_hidden(word, "S4, no-ops, retries, S1 <-> S2")),
+                _ => {
+                    return Err(problems::bad_hidden(
+                        word,
+                        "S4, no-ops, nextIndex, matchIndex, retries, S1 <-> S2",
+                    ));
+                }
             }
         }
         Ok(omissions)
+    }
+
+    pub fn hides_pointer(self, kind: PointerKind) -> bool {
+        match kind {
+            PointerKind::Commit => false,
+            PointerKind::Match => self.match_index,
+            PointerKind::Next | PointerKind::LowestNext => self.next_index,
+        }
     }
 
     pub fn hides_link(self, one: u64, other: u64) -> bool {

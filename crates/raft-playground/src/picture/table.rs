@@ -174,7 +174,11 @@ impl Picture {
             log,
             server,
             top: HEAD + ROW * nth as f64,
-            pointers: log.pointers(server.role == Role::Leader, scene.steps_back(), self.layers),
+            pointers: log
+                .pointers(server.role == Role::Leader, scene.steps_back(), self.layers)
+                .into_iter()
+                .filter(|pointer| !omissions.hides_pointer(pointer.kind))
+                .collect(),
         };
         all.filter(|(log, _)| !omissions.hides_row(log.server))
             .enumerate()
@@ -183,8 +187,8 @@ impl Picture {
     }
 
     fn corner(&self, scene: &Scene) -> Vec<Mark> {
-        let heading = self.words(&controls::logs());
-        let after = Point::new(MARGIN + BOLD.width(&heading) + 6.0, HEAD / 2.0);
+        let heading = self.words(&logs::index_axis());
+        let below = Point::new(MARGIN, HEAD - 6.0);
         let key = if scene.cluster.has_initial_logs {
             logs::numbers_are_terms()
         } else {
@@ -193,8 +197,8 @@ impl Picture {
         let key = self
             .layers
             .has(Layers::TERMS)
-            .then(|| text_at(self.words(&key), NOTE_FONT, MUTED, after));
-        [text_at(heading, BOLD, MUTED, Point::new(MARGIN, HEAD / 2.0))]
+            .then(|| text_at(self.words(&key), POINTER_FONT, MUTED, below));
+        [text_at(heading, BOLD, MUTED, Point::new(MARGIN, 7.5))]
             .into_iter()
             .chain(key)
             .collect()

@@ -105,6 +105,8 @@ fn an_author_leaves_out_rows_and_no_ops() {
     // S3 has another entry at the no-op's index, so the column stays.
     let words = table(&format!("hide: no-ops\n{GIVEN_LOGS}when S1 leads: say: Elected.")).unwrap();
     assert_eq!(text(&row(&words, "S1")), "S1 leader 1 1 1 4 4 5 5 6 6 6");
+    let words = table(&format!("hide: nextIndex\n{GIVEN_LOGS}when S1 leads: say: Elected.")).unwrap();
+    assert_eq!(text(&row(&words, "S2")), "S2 follower 1 1 1 4");
     let why = table(&format!("hide: S4\n{script}")).unwrap_err();
     assert!(why.contains("“S4” cannot be hidden") && why.contains("line 4"), "{why}");
 }

@@ -40,7 +40,7 @@ fn a_break_begins_with_the_state_that_the_previous_caption_showed() {
         &[
             "write x=1",
             "RequestVote",
-            &second[0].replace("State before", "State now"),
+            &second[0].replace("State before:", "State now: client no answer yet;"),
         ],
     );
 }

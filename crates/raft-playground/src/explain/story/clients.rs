@@ -41,6 +41,10 @@ impl StepContext<'_> {
         };
         let what = label::request_text(client.0, to.0, operation);
         let story = Story::new(event, Actor::Client(client.0), what).of_kind(Notable);
+        // A crashed server does none of this.
+        if self.role(to) == Some(Role::Crashed) {
+            return Some(story);
+        }
         let rule = self
             .if_disabled(Rule::ConfirmLeadershipForReads)
             .filter(|_| why == reasons::leader_takes_reads());

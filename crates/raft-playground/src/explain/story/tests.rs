@@ -173,7 +173,7 @@ fn reads_that_have_to_wait_are_in_the_story() {
     check(
         Reason::ReadAsks { id: READ, round },
         "S1 began to confirm its leadership before answering a read / The others may have elected a new \
-         leader without its knowledge, so a majority has to confirm that it is still the leader. / §8",
+         leader without its knowledge, so it first checks that it is still the leader. / §8",
     );
 }
 

@@ -10,7 +10,7 @@ use super::rows::reaches_receiver;
 use super::walls::WALL_WIDTH;
 use super::{Part, Target};
 use crate::layout::{Font, Point, Rect};
-use crate::model::sequence::{Fate, Message, Stamp};
+use crate::model::sequence::{Fate, Item, Message, Stamp};
 use crate::model::{Actor, Layers, MessageKind, Role};
 use crate::palette::{BAD, GOOD, INK, MUTED, SPOT, STAGE, Shade};
 use crate::picture::shape::{self, Dash, Pen, Shape};
@@ -121,6 +121,7 @@ impl Canvas<'_> {
         let is_in_flight = !flying.is_empty();
         let status = match flying.len() {
             0 => None,
+            1 if messages.len() == 1 && self.is_overtaken(first) => Some(words::still_in_flight()),
             count if count == messages.len() => Some(words::in_flight()),
             _ => Some(words::in_flight_to(flying)),
         };
@@ -336,11 +337,23 @@ impl Canvas<'_> {
                     shapes.push(Shape::stroked(shape::polyline([one, tip, other]), Pen::new(color, 1.4)));
                     let rest = shape::polyline([end + direction * 4.0, before(0.0)]);
                     let rest = Shape::stroked(rest, Pen::new(color, 1.4).with(Dash::Dotted)).faded(0.6);
-                    shapes.extend(wall.is_none().then_some(rest));
+                    shapes.extend((wall.is_none() && !self.is_overtaken(message)).then_some(rest));
                 }
             }
         }
         shapes
+    }
+
+    /// Whether the receiver of a message in flight has a new role or term by now. The message must not seem to arrive before that.
+    fn is_overtaken(&self, message: &Message) -> bool {
+        let mut later = self
+            .subject
+            .sequence
+            .items
+            .iter()
+            .filter(|item| item.at() > message.sent);
+        later
+            .any(|item| matches!(item, Item::Change(change) if change.actor == message.to && change.standing.is_some()))
     }
 
     /// How far a message's line is below its broadcast's. On a side where all arrive, they share one line.

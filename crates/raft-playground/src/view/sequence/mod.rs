@@ -12,7 +12,7 @@ use raft_sim::{Command, Cursor, EventId, MilestoneKind, Moment, Recording, Timel
 use self::events::{Listener, cuts, log_of};
 use self::recorder::READ_ITEMS_MAX;
 pub(crate) use self::recorder::{Recorder, is_reply};
-use self::states::{counts, states};
+use self::states::{current_states, states};
 use crate::model::sequence::{Plot, Sequence};
 use crate::model::states::States;
 
@@ -116,10 +116,7 @@ impl SequenceView {
         }
         if plot.is_some() {
             if until == timeline.moment() {
-                self.after = Some(States {
-                    counts: counts(timeline),
-                    ..states(timeline.world())
-                });
+                self.after = Some(current_states(timeline));
             }
             sequence.after.clone_from(&self.after);
             sequence.zones = zones(timeline.world());

@@ -20,13 +20,22 @@ pub(super) fn states(world: &World) -> States {
     let servers = world.servers().iter().zip(tails(world));
     States {
         servers: servers.map(|(server, log)| state(world, server, log)).collect(),
-        waiting_clients: world.calls().map(|(client, ..)| client.0).collect(),
+        waiting_clients: Vec::new(),
         counts: Vec::new(),
     }
 }
 
+/// The states at the cursor, with what is still open then.
+pub(super) fn current_states(timeline: &Timeline) -> States {
+    States {
+        waiting_clients: timeline.world().calls().map(|(client, ..)| client.0).collect(),
+        counts: counts(timeline),
+        ..states(timeline.world())
+    }
+}
+
 /// The leaders' copies, and then the candidates' votes.
-pub(super) fn counts(timeline: &Timeline) -> Vec<Count> {
+fn counts(timeline: &Timeline) -> Vec<Count> {
     let world = timeline.world();
     let copies = copies(world, &Situation::of(timeline).leaders)
         .into_iter()
