@@ -116,9 +116,9 @@ crate::texts! {
     lost(answer: &str) = "{answer} (lost)", "{answer}（丢失）";
     written(write: &str) = "{write} written", "{write} 已写入";
     not_written(write: &str) = "{write} not written", "{write} 未写入";
-    value(key: &str, value: &str) = "{key} is {value}", "{key} 是 {value}";
+    value(key: &str, value: &str) = "{key} was {value}", "{key} 是 {value}";
     no_value_in_short(key: &str) = "no {key}", "无 {key}";
-    no_value(key: &str) = "{key} is not set", "{key} 不存在";
+    no_value(key: &str) = "{key} was unset", "没读到 {key}";
 
     // The key.
     empty_log = "empty log", "日志为空";
@@ -138,7 +138,7 @@ crate::texts! {
     key_vote_request = "vote request", "请求投票";
     key_no_vote = "vote denied", "拒绝投票";
     key_pre_vote = "pre-vote, replies", "预投票及回复";
-    key_tally = "votes or copies, needed up to the bar", "票数或副本数，到竖线即足够";
+    key_tally = "votes or copies; enough at the bar", "票数或副本数，到竖线即足够";
     key_tally_in_short = "count needed", "所需数量";
     key_lost = "lost message", "丢失的消息";
     key_stored = "stored", "已存下";

@@ -26,7 +26,9 @@ impl Picture {
             layers.has(Layers::EFFECTS)
                 && match effect.kind {
                     // The server's role may have changed since it timed out.
-                    EffectKind::TimedOut => !matches!(role, Role::Leader | Role::Crashed),
+                    EffectKind::TimedOut => {
+                        !matches!(role, Role::Leader | Role::Crashed) && server.follower_vote().is_none()
+                    }
                     EffectKind::Elected => role == Role::Leader,
                     EffectKind::Committed { index } => {
                         let next = scene.activity.tails[effect.server as usize - 1].get(index.saturating_add(1));
