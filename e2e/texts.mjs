@@ -1,8 +1,8 @@
 // The page's texts by key, so that tests survive a rewording. A key is the topic and the name of a text in
 // `crates/playground-text`, and the arguments are those of its Rust function:
 //
-//     t('story.elected', 3, 2)      'S3 is the leader of term 2'
-//     t('story.elected', 3, ANY)    /S3 is the leader of term .*/
+//     t('story.elected', 3, 2)      'S3 became the leader of term 2'
+//     t('story.elected', 3, ANY)    /S3 became the leader of term .*/
 //     zh('controls.play')           '播放'
 
 import { readFileSync, statSync } from "node:fs";

@@ -77,8 +77,8 @@ crate::texts! {
     follow_write_hint = "Follow the latest write step by step, from request to response",
         "从请求到响应，一步步跟踪最近一次写入";
     read(key: &str) = "Read {key}", "读取 {key}";
-    read_from_leader(leader) = "The leader, {leader:name}, answers once a majority confirms that it is still the leader (ReadIndex).",
-        "Leader {leader:name} 先向过半节点确认自己仍是 Leader，再响应（ReadIndex）。";
+    read_from_leader(leader) = "Ask {leader:name}. In Raft, a leader answers once a majority confirms that it still leads (ReadIndex).",
+        "向 {leader:name} 读取。按 Raft 的规则，它先向过半节点确认自己仍是 Leader，再响应（ReadIndex）。";
     no_leader = "There is no leader right now, so the client tries each server in turn.",
         "现在没有 Leader：客户端会逐个询问节点。";
     /// Writes to an old leader that has not yet heard of the new one.

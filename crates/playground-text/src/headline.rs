@@ -8,8 +8,8 @@ crate::texts! {
     nobody_leads = "No server leads yet, so each one waits for its timer.", "还没有 Leader，每个节点都在等自己的定时器。";
     no_heartbeats = "No leader sends heartbeats, so the timers are running out.", "没有 Leader 发心跳，各节点的定时器正在倒数。";
     one_candidate(server) = "{server:name} timed out and asks the others for their votes.", "{server:name} 超时了，正在向其他节点请求投票。";
-    candidates(servers: Vec<crate::Text>) = "{servers} are candidates and compete for votes.",
-        "{servers} 都成了 Candidate，正在争夺选票。";
+    candidates(servers: Vec<crate::Text>) = "{servers} are candidates, and each needs a majority.",
+        "{servers} 都成了 Candidate，各自都需要过半选票。";
     saving_vote(server) = "{server:name} cannot win until its own vote is on its disk.",
         "{server:name} 要等自己的选票落盘，才能当选。";
     successor(server) = "{server:name} was told to take over and asks the others for their votes.",
@@ -44,28 +44,32 @@ crate::texts! {
     keeps_entries(server) = "{server:name} keeps the latest of those entries for servers that fall behind.",
         "最近的条目还留在 {server:name} 的日志里，供落后的节点补齐。";
     reading(key: &str) = "A read of {key} is waiting for its answer.", "对 {key} 的读请求正在等待响应。";
-    has_read(key: &str) = "The read of {key} was answered. Reads add nothing to the log.",
-        "对 {key} 的读请求已得到响应，读取不写日志。";
+    has_read(key: &str) = "The last read of {key} was answered. Reads add nothing to the log.",
+        "最近一次对 {key} 的读请求已得到响应，读取不写日志。";
 
     // Missing servers.
     down(servers: Vec<crate::Text>) = "{servers} {servers|is|are} down.", "{servers} 已宕机。";
     majority_without(servers: Vec<crate::Text>, leader, reached, voters) =
         "{servers} {servers|is|are} down, but {leader:name} has a majority: {reached} of {voters}.",
         "{servers} 已宕机，但 {leader:name} 一方仍然过半：{voters} 个中有 {reached} 个。";
-    majority_left(leader, reached, voters) = "{leader:name} cannot reach every server, but has a majority: {reached} of {voters}.",
+    majority_left(leader, reached, voters) = "{leader:name} has lost touch with some voters, but has a majority: {reached} of {voters}.",
         "{leader:name} 联系不上部分节点，但仍然过半：{voters} 个中有 {reached} 个。";
+    disks_stalled(leader) = "{leader:name} cannot commit new writes while a disk that it needs is stalled.",
+        "磁盘卡住，新的写入无法过半落盘，{leader:name} 也就无法提交。";
+    cannot_save_votes(servers: Vec<crate::Text>) = "{servers} cannot save a vote: {servers|its disk is|their disks are} stalled.",
+        "{servers} 的磁盘卡住了，选票无法落盘。";
     all_down = "Every server is down.", "所有节点都宕机了。";
     disks_remain = "Only their disks are left. Restart a majority.", "只剩下磁盘上的数据，请重启过半的节点。";
     too_few = "Too few voters are running to form a majority.", "运行的投票成员不过半，凑不齐多数派。";
     bring_one_back = "No new write can be committed until more are back.", "更多节点恢复之前，新的写入都无法提交。";
-    no_side = "No server can reach a majority.", "没有哪个节点能联系上多数派。";
+    no_side = "No server can gather a majority.", "没有哪个节点能凑齐多数派。";
     heal_to_go_on = "No new write can be committed until a majority is connected.",
         "过半节点重新连通之前，新的写入都无法提交。";
 
     // A leader in trouble.
     cut_off(leader, reached, voters) = "{leader:name}’s side is cut off: {reached} of {voters} voters.",
         "{leader:name} 一侧被隔离：{voters} 个投票成员中只有 {reached} 个。";
-    cut_off_in_joint(leader) = "{leader:name} cannot reach a majority of both the old and the new voters.",
+    cut_off_in_joint(leader) = "{leader:name} needs two majorities, old and new, but too few voters can reply.",
         "{leader:name} 无法在新旧配置中都联系上过半成员。";
     cannot_commit(leader) = "{leader:name} accepts writes but cannot commit them.", "{leader:name} 仍接受写入，但不过半，无法提交。";
     deaf(leader) = "{leader:name} leads, but too few replies can reach it.", "{leader:name} 是 Leader，却收不到足够的响应。";
@@ -84,20 +88,20 @@ crate::texts! {
     stuck(write: &str, copies, leader) = "{write} is stuck in {copies} {copies|log|logs}: too few replies reach {leader:name}.",
         "{write} 卡在 {copies} 份日志里：{leader:name} 收不到过半确认。";
     unconfirmed(write: &str, copies) = "{write} is in {copies} {copies|log|logs}, but is not known to be committed.", "{copies} 份日志里有 {write}，但还不能确定它已提交。";
-    copying_again(leader, write: &str) = "The client retries {write}, and {leader:name} copies it to the others.", "客户端重试 {write}，{leader:name} 把它复制给其他节点。";
-    doubled(write: &str, server) = "{write} is unconfirmed, so its client retried, and {server:name} logged it again.",
-        "{write} 迟迟没有确认，客户端重试，{server:name} 又记了一遍。";
+    copying_again(leader, write: &str) = "The client retries {write}, and {leader:name} must copy it to the others.", "客户端重试 {write}，{leader:name} 要把它复制给其他节点。";
+    doubled(write: &str, server) = "{write} is unconfirmed, so its client retried. {server:name} has logged it more than once.",
+        "{write} 迟迟没有确认，客户端已重试。{server:name} 记了不止一遍。";
     applied_once(write: &str, server) =
         "A repeated request put {write} in {server:name}’s log again, but it takes effect only once.",
         "重复的请求让 {write} 在 {server:name} 的日志里再次出现，但它只生效一次。";
-    committed_on_retry(server, write: &str) = "{server:name} could not commit {write}, but the client’s retry succeeded.", "{server:name} 没能提交 {write}，客户端重试后才成功。";
+    committed_on_retry(server, write: &str) = "Writing {write} at {server:name} failed, but the client’s retry succeeded.", "向 {server:name} 写入 {write} 未果，客户端重试后才成功。";
 
     // The same, in a figure that hides the clients.
     copies(leader, write: &str) = "{leader:name} replicates {write} to the others.", "{leader:name} 把 {write} 复制给其他节点。";
     on_its_way(write: &str, server) = "{write} is on its way to {server:name}.", "{write} 正在发往 {server:name}。";
     not_logged(write: &str) = "No log has {write}.", "哪份日志里都没有 {write}。";
     logged_again(write: &str, server) = "{write} is unconfirmed, and {server:name} has logged it again.", "{write} 迟迟没有确认，{server:name} 又记了一遍。";
-    committed_elsewhere(server, write: &str) = "{server:name} could not commit {write}, but a retry succeeded.", "{server:name} 没能提交 {write}，重试后才成功。";
+    committed_elsewhere(server, write: &str) = "Writing {write} at {server:name} failed, but a retry succeeded.", "向 {server:name} 写入 {write} 未果，重试后才成功。";
 
     // With a rule switched off, only the facts are certain.
     news(what: crate::Text) = "{what}.", "{what}。";

@@ -31,6 +31,8 @@ crate::texts! {
     voters(voters, needed) = "{voters} {voters|voter|voters} · a majority is {needed}", "{voters} 个投票成员 · 多数派为 {needed} 个";
     /// With the rule for majorities switched off.
     voters_and_quorum(voters, needed) = "{voters} {voters|voter|voters} · {needed} must agree", "{voters} 个投票成员 · 需 {needed} 个同意";
+    /// With the rule that only voters count switched off.
+    members_and_quorum(members, needed) = "{members} members · {needed} must agree", "{members} 个成员 · 需 {needed} 个同意";
     /// Servers may disagree about the members.
     according_to(server: crate::Text, voters: crate::Text) = "for {server}: {voters}", "在 {server} 看来：{voters}";
     joint_voters(old_needed, old, new_needed, new) = "needs {old_needed} of {old} old voters and {new_needed} of {new} new voters",
@@ -56,13 +58,15 @@ crate::texts! {
     copies_of_in_short(entry: &str, copies, needed) = "{entry}: {copies} {copies|copy|copies}, needs {needed}",
         "{entry}：已有 {copies} 份，需 {needed} 份";
     copies(copies, needed) = "{copies} {copies|copy|copies}, needs {needed}", "已有 {copies} 份，需 {needed} 份";
+    joint_in_full(old, old_needed, new, new_needed) = "{old} old, needs {old_needed} · {new} new, needs {new_needed}",
+        "旧配置 {old}，需 {old_needed}；新配置 {new}，需 {new_needed}";
     /// Joint consensus. Each argument looks like `1/2`: the votes received and the votes needed.
     joint(old: &str, new: &str) = "{old} old, {new} new", "旧 {old}，新 {new}";
     committed(entry: &str) = "{entry} is committed", "{entry}已提交";
     old_term(entry: &str) = "{entry} waits: it is from an old term", "{entry}来自旧任期，暂不提交";
     old_term_in_short = "old term: must wait", "旧任期，暂不提交";
     stranded(entry: &str) = "{entry} is stuck: no majority", "{entry}无法提交：凑不齐多数派";
-    stranded_idle = "cannot reach a majority", "联系不上多数派";
+    stranded_idle = "no majority can reply", "联系不上多数派";
     stranded_in_short = "no majority", "凑不齐多数派";
     no_majority(connected, voters, needed) = "No majority: {connected} of {voters} {voters|voter|voters} connected, {needed} needed",
         "凑不齐多数派：{voters} 个投票成员中 {connected} 个可用，需要 {needed} 个";

@@ -39,8 +39,8 @@ crate::texts! {
 
     // These explain a denied vote.
     candidate_in_lower_term(to, mine, theirs) =
-        "{to:name} asked for a vote in term {theirs}, but the current term is already {mine}.",
-        "{to:name} 请求的是任期 {theirs} 的选票，而现在已是任期 {mine}。";
+        "{to:name} asked for a vote in term {theirs}, but this server had already reached term {mine}.",
+        "{to:name} 请求的是任期 {theirs} 的选票，而它已经进入任期 {mine}。";
     term_has_begun(to, mine, theirs) =
         "{to:name} asked about starting term {theirs}, but this server has already reached term {mine}.",
         "{to:name} 想开启任期 {theirs}，可它已经进入任期 {mine} 了。";
@@ -145,8 +145,8 @@ crate::texts! {
     never_committed(why: Text) = "{why} They were never committed, so it is safe to delete them.", "{why}被删除的条目从未提交，所以可以丢弃。";
 
     // These explain rejected entries.
-    leader_in_lower_term(from, mine, theirs) = "{from:name} is the leader of term {theirs}, but the current term is already {mine}.",
-        "{from:name} 是任期 {theirs} 的 Leader，而现在已是任期 {mine}。";
+    leader_in_lower_term(from, mine, theirs) = "{from:name} sent the message in term {theirs}, but this server had already reached term {mine}.",
+        "{from:name} 的消息发自任期 {theirs}，而它已经进入任期 {mine}。";
     previous_missing(previous_index, last) = "The leader’s message starts after entry {previous_index}, but the follower’s log ends with entry {last}.",
         "发来的内容应接在条目 {previous_index} 之后，而它的日志只到条目 {last}。";
     log_empty(previous_index) = "The leader’s message starts after entry {previous_index}, but the follower’s log is empty.", "发来的内容应接在条目 {previous_index} 之后，而它的日志是空的。";
@@ -199,10 +199,10 @@ crate::texts! {
     log_was_empty = "Its role and its state are lost; its log was empty.", "它的角色和状态机内容丢失；日志本来就是空的。";
     log_lost(had) = "Its log ({had} {had|entry|entries}) was not on disk yet and is lost, along with its role and its state.",
         "日志中的 {had} 个条目都尚未落盘，全部丢失；角色和状态机内容也丢失。";
-    log_kept(had) = "Its whole log ({had} {had|entry|entries}) is on disk; its role and its state are lost.",
-        "日志中的 {had} 个条目都已落盘，不会丢失；角色和状态机内容丢失。";
-    log_partly_kept(kept, had) = "{kept} of its {had} entries {kept|is|are} on disk; the rest of the log is lost, along with its role and its state.",
-        "{had} 个条目中有 {kept} 个已落盘，其余丢失；角色和状态机内容也丢失。";
+    log_kept(had) = "Its whole log, up to entry {had}, is on disk; its role and its state are lost.",
+        "整份日志（截至条目 {had}）都已落盘，不会丢失；角色和状态机内容丢失。";
+    log_partly_kept(kept, had) = "Its log is on disk up to entry {kept} of {had}; the rest is lost, along with its role and its state.",
+        "日志写到条目 {had}，只落盘到条目 {kept}，其余丢失；角色和状态机内容也丢失。";
 
     /// Explains a crash: deleted entries come back.
     deletion_lost(kept, back) = "It had deleted entries, but the deletion was not on disk yet: it keeps {kept} of its entries and gets {back} deleted {back|entry|entries} back. Its role and its state are lost.",
@@ -234,8 +234,8 @@ crate::texts! {
     joint_consensus(index) = "While the joint configuration in entry {index} is in force, every decision needs a majority of the old voters and a majority of the new ones.",
         "条目 {index} 的联合配置生效期间，每个决定都要旧配置和新配置分别过半同意。";
     /// Explains a configuration that is not joint.
-    change_needs_majority(index) = "Like a write, entry {index} needs a majority, and too few voters are up and connected. Restart or reconnect them first.",
-        "和写入一样，条目 {index} 也需要多数派，而可用的投票成员不够。请先重启节点或恢复网络。";
+    change_needs_majority(index) = "Like a write, entry {index} needs a majority, and too few voters can reply to this leader. Restart or reconnect them.",
+        "和写入一样，条目 {index} 也需要多数派，而能响应这个 Leader 的投票成员不够。请先重启节点或恢复网络。";
     latest_configuration(index) = "A server uses the latest configuration in its log (here, as of entry {index}), whether or not it is committed.",
         "节点使用日志中最新的配置（截至条目 {index}），不必等到提交。";
     /// Explains a configuration that is not joint.
@@ -261,8 +261,8 @@ crate::texts! {
     log_compacted(first_index) = "The snapshot holds the state these entries produced, so the log can start at entry {first_index}.",
         "快照包含这些条目执行后的状态，因此日志可以从条目 {first_index} 开始。";
     /// Explains a snapshot while the log keeps its entries.
-    log_not_compacted = "The snapshot holds the state these entries produced. The entries stay in the log for lagging followers.",
-        "快照包含这些条目执行后的状态。条目暂时留在日志中，供落后的 Follower 补齐。";
+    log_not_compacted = "The snapshot holds the state these entries produced. The entries stay in the log in case another server needs them.",
+        "快照包含这些条目执行后的状态。条目暂时留在日志中，以备其他节点需要。";
 
     // Reads and requests.
 
@@ -325,8 +325,8 @@ crate::texts! {
         "{from:name} 确认过条目 {matched}，现在却没有了，说明它的磁盘数据已丢失。论文假定这种情况不会发生。这样的节点可能在同一任期投两次票，应当换一个新编号重新加入。";
     /// Explains a client that tries again.
     no_answer_in_time = "No reply arrived in time.", "没有及时收到响应。";
-    told_to_retry(from) = "{from:name} could not complete the request, so it paused and tried again.",
-        "{from:name} 没能完成请求，它等了一会儿才重发。";
+    told_to_retry(from) = "{from:name} could not complete the request, so the client waited and tried again.",
+        "{from:name} 没能完成请求，客户端等了一会儿才重发。";
     executed_once = "The retry uses the same request number, so the write is executed only once.",
         "重试沿用原来的请求编号，所以写入只会执行一次。";
     /// Explains an outdated value.

@@ -101,7 +101,7 @@ crate::texts! {
     legend_not_on_disk = "term or vote not on disk", "任期或选票未落盘";
     legend_wall = "partition: nothing gets through", "网络分区：消息无法通过";
     legend_counted = "a vote or a copy that counts", "已计入的选票或副本";
-    legend_majority = "a tally that reaches this bar is a majority", "计数达到这条竖线即为多数派";
+    legend_majority = "a tally must reach this bar: in Raft, a majority", "计数须达到这条竖线：Raft 要求过半";
     legend_kept = "faded: on a crashed server’s disk", "褪色：保存在宕机节点的磁盘上";
     legend_clock = "clock fast or slow", "时钟偏快或偏慢";
 

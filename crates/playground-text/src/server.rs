@@ -115,7 +115,7 @@ crate::texts! {
     transfer_timeout = "transfer deadline", "放弃移交";
     due(us, ms) = "{us:s} s ({ms} ms)", "{us:s} 秒（{ms} ms）";
     expired_ago(ms) = "expired {ms} ms ago by its clock", "已于 {ms} ms 前到期（按本机时钟）";
-    clock_field = "clock", "时钟";
+    clock_field = "clock speed", "时钟速度";
     fast_by(percent) = "{percent}% fast", "快 {percent}%";
     slow_by(percent) = "{percent}% slow", "慢 {percent}%";
     backlog = "messages waiting while it is paused", "暂停期间积压的消息";
@@ -129,6 +129,8 @@ crate::texts! {
     stalled = "stalled: nothing is written", "卡住：无法落盘";
     between(us_min, us_max) = "{us_min:ms}–{us_max:ms} ms", "{us_min:ms}–{us_max:ms} ms";
     crash_now = "a crash now would lose", "此刻宕机会丢失";
+    last_crash = "last crash", "上次宕机";
+    whole_disk = "everything on its disk", "磁盘上的全部数据";
     crash_lost = "the last crash lost", "上次宕机丢失了";
 
     vote_for_itself = "its vote for itself", "投给自己的选票";
@@ -136,8 +138,8 @@ crate::texts! {
     snapshot(last_index) = "the snapshot up to entry {last_index}", "快照（截至条目 {last_index}）";
     truncation(last_index) = "the deletion of all entries after {last_index}", "删除条目 {last_index} 之后的日志";
     leadership = "its leadership, with nextIndex and matchIndex", "领导权，以及 nextIndex 和 matchIndex";
-    memory = "commitIndex, lastApplied and the state machine (rebuilt from the log)",
-        "commitIndex、lastApplied 和状态机（可从日志重建）";
+    memory = "commitIndex, lastApplied and the state machine",
+        "commitIndex、lastApplied 和状态机";
 
     voters = "voters", "投票成员";
     old_voters = "old voters (joint consensus)", "旧投票成员（联合共识）";

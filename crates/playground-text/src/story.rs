@@ -26,7 +26,7 @@ crate::texts! {
         "{server:name} 放弃竞选：任期 {term} 已经开始";
     granted_vote(server, to, term) = "{server:name} voted for {to:name} in term {term}", "{server:name} 在任期 {term} 投票给 {to:name}";
     denied_vote(server, to) = "{server:name} refused to vote for {to:name}", "{server:name} 拒绝投票给 {to:name}";
-    elected(server, term) = "{server:name} is the leader of term {term}", "{server:name} 当选任期 {term} 的 Leader";
+    elected(server, term) = "{server:name} became the leader of term {term}", "{server:name} 当选任期 {term} 的 Leader";
     lost_election(server, leader) = "{server:name} gave up its candidacy and now follows {leader:name}", "{server:name} 放弃竞选，跟随 {leader:name}";
     started_pre_vote(server, term) = "{server:name} asked whether it could win an election in term {term}",
         "{server:name} 发起预投票：能否在任期 {term} 当选";
@@ -67,7 +67,7 @@ crate::texts! {
         "{server:name} 启用新配置：{members}";
     kept_configuration(server) = "{server:name} kept its configuration, which matches the snapshot’s",
         "{server:name} 的配置与快照中的相同，保持不变";
-    change_is_stuck(server) = "{server:name} logged the membership change, but it cannot be committed", "{server:name} 记下了成员变更，但它无法提交";
+    change_is_stuck(server) = "{server:name} logged the membership change but cannot commit it for now", "{server:name} 记下了成员变更，但眼下无法提交";
     entered_joint_consensus(server, members: Vec<Text>) = "{server:name} entered joint consensus, moving to {members}",
         "{server:name} 进入联合共识，新配置为{members}";
     voters(count) = "{count} {count|voter|voters}", "{count} 个投票成员";

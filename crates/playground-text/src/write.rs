@@ -60,6 +60,6 @@ crate::texts! {
         "已被当作提交。可是少了一条规则，提交过的写入也可能丢。";
     stuck = "There will be no progress in the next 2 s unless you do something.", "接下来 2 秒内不会有进展，除非你做些操作。";
     stuck_safe =
-        "Committed, and the client has received the reply. The other servers are down, paused or unreachable and will catch up later.",
-        "已提交，客户端也已收到响应。其余节点已宕机、暂停或无法联系，以后会补齐。";
+        "Committed, and the client has received the reply. The remaining servers cannot catch up for now.",
+        "已提交，客户端也已收到响应。其余节点暂时无法补齐日志。";
 }

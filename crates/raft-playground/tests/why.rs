@@ -704,7 +704,7 @@ fn acknowledgement_causes_skip_heartbeats() {
     let left = cause_chain(&event_of(&mut session, sent.id.0));
     assert_eq!(left[0], format!("S{follower} acknowledges S{leader}’s message"));
     assert_eq!(left[1], format!("S{leader}’s heartbeat timer expired"));
-    assert_eq!(left[2], format!("S{leader} is the leader of term 1"));
+    assert_eq!(left[2], format!("S{leader} became the leader of term 1"));
     let voted = format!(" voted for S{leader} in term 1");
     let voter = left.iter().find_map(|line| line.strip_suffix(&voted)).expect("a vote");
     let durable = format!("The vote for S{leader} in term 1 is on {voter}’s disk");
@@ -845,7 +845,7 @@ fn election_causes_skip_writes() {
     let why = event_of(&mut session, elected);
     let lines = cause_chain(&why);
     assert!(
-        lines.contains(&format!("S{server} is the leader of term 1")),
+        lines.contains(&format!("S{server} became the leader of term 1")),
         "{lines:?}"
     );
     assert!(lines.contains(&format!("S{server} crashed · manual")), "{lines:?}");

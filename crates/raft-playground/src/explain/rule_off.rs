@@ -7,7 +7,13 @@ use raft_core::{Rule, Rules};
 pub(crate) fn why_without(rule: Rule, usual: Option<Text>) -> Text {
     let only_adds = matches!(
         rule,
-        Rule::RandomizedTimeouts | Rule::KeepTimerOnDeniedVote | Rule::NoOpPerTerm | Rule::AnswerStaleLeaders
+        Rule::AdoptHigherTerm
+            | Rule::PersistVote
+            | Rule::RecordOwnVote
+            | Rule::RandomizedTimeouts
+            | Rule::KeepTimerOnDeniedVote
+            | Rule::NoOpPerTerm
+            | Rule::AnswerStaleLeaders
     );
     match usual {
         Some(usual) if only_adds => reasons::both(usual, rule_is_off(rule)),
@@ -23,7 +29,7 @@ pub(crate) fn missing_joint_rule(rules: Rules) -> Option<Rule> {
         .find(|&rule| !rules.has(rule))
 }
 
-/// A sentence of the form "Because the rule … is off, …".
+/// A sentence of the form "Without the rule …, …".
 pub fn rule_is_off(rule: Rule) -> Text {
     match rule {
         Rule::OneVotePerTerm => rule_off::one_vote_per_term(),

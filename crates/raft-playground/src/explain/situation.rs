@@ -28,13 +28,10 @@ pub fn headline(scene: &Scene, layers: Layers) -> Headline {
         (Some(Shortage::AllDown), _) => (words::all_down(), Some(words::disks_remain())),
         (Some(Shortage::TooFewRunning), _) => (words::too_few(), Some(words::bring_one_back())),
         (Some(Shortage::Disconnected), _) => (words::no_side(), Some(words::heal_to_go_on())),
-        (None, []) => (election(situation), down_names(situation).map(words::down)),
+        (None, []) => (election(situation), missing_voters(situation)),
         (None, [leader]) if leader.standing == Standing::Sound => return replication(situation, leader, layers),
         (None, [new, old, ..]) if new.standing == Standing::Sound => match old.standing {
-            Standing::CutOff => (
-                words::split(new.server, old.server),
-                Some(words::cannot_commit(old.server)),
-            ),
+            Standing::CutOff => (words::split(new.server, old.server), accepts_in_vain(old)),
             _ => (
                 words::has_not_heard(new.server, old.server),
                 Some(words::will_step_down(old.server)),
@@ -95,6 +92,20 @@ fn election(situation: &Situation) -> Text {
     }
 }
 
+/// Names servers that cannot take part in an election. A stalled disk comes first, because it is harder to see.
+fn missing_voters(situation: &Situation) -> Option<Text> {
+    if situation.stalled.is_empty() {
+        down_names(situation).map(words::down)
+    } else {
+        Some(words::cannot_save_votes(names(&situation.stalled)))
+    }
+}
+
+/// Says that a leader without a majority still accepts writes, if it does.
+fn accepts_in_vain(leader: &Leader) -> Option<Text> {
+    leader.accepts_writes.then(|| words::cannot_commit(leader.server))
+}
+
 /// Describes a leader that cannot commit, although a majority is left.
 fn trouble(situation: &Situation, leader: &Leader) -> (Text, Option<Text>) {
     let server = leader.server;
@@ -102,11 +113,11 @@ fn trouble(situation: &Situation, leader: &Leader) -> (Text, Option<Text>) {
         Standing::Paused => (words::paused(server), None),
         Standing::Deaf => (words::deaf(server), Some(words::still_heard())),
         Standing::CutOff if leader.duty == Some(Duty::JointConsensus) => {
-            (words::cut_off_in_joint(server), Some(words::cannot_commit(server)))
+            (words::cut_off_in_joint(server), accepts_in_vain(leader))
         }
         Standing::CutOff => (
             words::cut_off(server, leader.reached, leader.voters),
-            Some(words::cannot_commit(server)),
+            accepts_in_vain(leader),
         ),
         Standing::Outdated | Standing::Sound => (words::outdated(server), Some(words::will_step_down(server))),
     };
@@ -163,8 +174,11 @@ fn progress(write: &Write, leader: &Leader, layers: Layers) -> Text {
     }
 }
 
-/// Says that a leader does without some of its voters.
+/// Says that a leader has to do without some of its voters, or without their disks.
 fn describe_absence(situation: &Situation, leader: &Leader) -> Option<Text> {
+    if leader.lacks_disks {
+        return Some(words::disks_stalled(leader.server));
+    }
     let Leader {
         server,
         reached,

@@ -16,6 +16,8 @@ pub struct Situation {
     pub leaders: Vec<Leader>,
     pub candidates: Vec<(u64, Campaign)>,
     pub down: Vec<u64>,
+    /// The running voters whose disks are stalled.
+    pub stalled: Vec<u64>,
     /// Whether any running server is past term 0.
     pub has_begun: bool,
     /// Whether all rules are on and all guarantees have held. If not, what is true of Raft may not be true here.
@@ -83,6 +85,10 @@ pub struct Leader {
     pub misses_those_down: bool,
     /// Whether there are other servers, and all of them are members that it can exchange messages with.
     pub reaches_all: bool,
+    /// Whether stalled disks leave it without a majority that could store a new entry.
+    pub lacks_disks: bool,
+    /// False during a leadership transfer.
+    pub accepts_writes: bool,
     pub duty: Option<Duty>,
     /// Whether its election is the latest news: nothing has been done to the cluster or written to it since.
     pub is_new: bool,

@@ -36,7 +36,7 @@ pub struct Quorum {
     pub needed: u64,
     /// Which voters these numbers cover.
     pub among: VoterGroup,
-    /// The server whose voters were counted, if they are not the ones that the page shows.
+    /// The server whose voters were counted, if they are only one of two groups or not those that the page shows.
     pub counted_by: Option<u64>,
     pub has_learners: bool,
     /// A server that still acts as the leader even though it cannot reach a majority.

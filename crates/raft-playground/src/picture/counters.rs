@@ -223,6 +223,7 @@ fn success_color(server: &ServerView) -> Shade {
 }
 
 fn joint_note(old: &TallyGroup, new: &TallyGroup) -> Note {
+    let in_full = words::joint_in_full(old.count(), old.needed, new.count(), new.needed);
     let [old, new] = [old, new].map(|group| format!("{}/{}", group.count(), group.needed));
-    Note::new(INK, [words::joint(&old, &new)])
+    Note::new(INK, [in_full, words::joint(&old, &new)])
 }

@@ -11,7 +11,7 @@ use super::key::Key;
 use super::pips::Pips;
 use super::{Clock, Mark, Picture};
 use crate::layout::{Detail, FOOTER_ROW, Font, Point, Rect, Ring};
-use crate::model::{LogRow, Role, Scene, Symbol, TallyGroup};
+use crate::model::{LogRow, Membership, Role, Scene, Symbol, TallyGroup};
 use crate::palette::{BAD, INK, PANEL};
 use crate::view::Layers;
 
@@ -88,10 +88,19 @@ impl Picture {
     pub fn voters_line(&self, scene: &Scene) -> Option<Text> {
         let groups = scene.activity.electorate.groups.iter();
         let sizes: Vec<(u64, u64)> = groups.map(|(voters, needed)| (voters.len() as u64, *needed)).collect();
+        let counts_learners = scene
+            .activity
+            .electorate
+            .groups
+            .iter()
+            .flat_map(|(voters, _)| voters)
+            .filter_map(|&id| scene.servers.get(id as usize - 1))
+            .any(|server| server.membership == Membership::Learner);
         let text = match sizes[..] {
             _ if !states_voters(scene, self.layers) => return None,
             // The reader is asked whether the remaining servers are enough.
             _ if scene.is_asking() && scene.situation.shortage.is_some() => return None,
+            [(members, needed)] if counts_learners => words::members_and_quorum(members, needed),
             [(voters, needed)] if needed == voters / 2 + 1 => words::voters(voters, needed),
             [(voters, needed)] => words::voters_and_quorum(voters, needed),
             [(old, old_needed), (new, new_needed)] => words::joint_voters(old_needed, old, new_needed, new),

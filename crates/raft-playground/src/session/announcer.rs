@@ -201,7 +201,7 @@ mod tests {
             session.tick(250_000);
             all.extend(announced(session));
         }
-        let expected = "is the leader of term 1 Because the rule that requires a majority is off";
+        let expected = "became the leader of term 1 Without the rule that requires a majority";
         assert!(all.join(" ").contains(expected), "{all:?}");
     }
 

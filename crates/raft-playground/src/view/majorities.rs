@@ -10,11 +10,11 @@
 use raft_core::{Configuration, Index, Node, NodeId, Payload, Role, Rule, Rules, Term};
 use raft_sim::{Config, Server, Victory, World, kv};
 
-use super::queries::{known_members, running_nodes};
+use super::queries::{known_members, leader_node, running_nodes};
 use super::tails::entry_view;
 use crate::model::situation::{Leader, Standing};
-use crate::model::zones::Quorum;
-use crate::model::{Copies, Effect, EffectKind, Electorate, EntryState, Outlook, Tally, VoteState};
+use crate::model::zones::{Quorum, VoterGroup};
+use crate::model::{Copies, Effect, EffectKind, Electorate, EntryState, Outlook, Tally, VoteState, label};
 
 /// The groups whose agreement a server needs under the given rules.
 pub(super) fn electorate(configuration: &Configuration, rules: Rules) -> Electorate {
@@ -39,16 +39,32 @@ pub(super) fn electorate(configuration: &Configuration, rules: Rules) -> Elector
     }
 }
 
-/// The server whose configuration the page shows: the leader or, without one, the server with the most up-to-date log.
+/// The groups whose votes a candidate or pre-candidate needs. Without `DistinctVotes`, a candidate only compares the
+/// number of granted replies with a majority, whatever the other rules say.
+pub(super) fn candidate_electorate(node: &Node<kv::Command>) -> Electorate {
+    let configuration = node.configuration();
+    let rules = node.settings().rules;
+    if rules.has(Rule::DistinctVotes) || node.candidate_state().is_none() {
+        return electorate(configuration, rules);
+    }
+    let voters = configuration.members().filter(|&id| configuration.is_voter(id));
+    Electorate {
+        groups: vec![(voters.map(|id| id.0).collect(), configuration.majority() as u64)],
+    }
+}
+
+/// The server whose configuration the page shows. That is the leader, unless there is none or a later leader has
+/// appended entries. Otherwise it is the server with the most up-to-date log, which has every committed entry (§5.4.1).
 fn witness(world: &World) -> Option<&Server> {
-    match world.leader() {
-        Some(leader) => world.server(leader),
-        // Among equals, take the first: a server that has just been added may not know the members.
-        None => world
-            .servers()
-            .iter()
-            .rev()
-            .max_by_key(|server| server.log().last_position()),
+    // Among equals, take the first: a server that has just been added may not know the members.
+    let newest = world
+        .servers()
+        .iter()
+        .rev()
+        .max_by_key(|server| server.log().last_position())?;
+    match leader_node(world) {
+        Some(leader) if leader.current_term() >= newest.log().last_position().term => world.server(leader.id()),
+        _ => Some(newest),
     }
 }
 
@@ -186,11 +202,18 @@ fn copies_of(world: &World, leader: &Leader, index: Index, configuration: &Confi
         Outlook::Waiting
     };
 
+    // A duplicate goes by its index, because the write itself may be committed already.
+    let is_duplicate = || label::original(index, |earlier| node.log().get(earlier)).is_some();
+    let named_entry = match entry {
+        Some(_) if outlook != Outlook::Committed && is_duplicate() => None,
+        _ => entry.map(|entry| entry_view(world, index, entry, EntryState::Unknown)),
+    };
+
     let is_stranded = leader.is_stranded();
     Some(Copies {
         leader: node.id().0,
         index: index.0,
-        entry: entry.map(|entry| entry_view(world, index, entry, EntryState::Unknown)),
+        entry: named_entry,
         // An old entry's full tally would contradict the note that there is no majority.
         tally: if is_stranded && outlook == Outlook::Committed {
             reach(world, node)
@@ -225,7 +248,15 @@ pub(super) fn quorum(world: &World, leaders: &[Leader]) -> Option<Quorum> {
 
     // Each server counts by its own configuration. It is enough if any running server can gather a majority.
     let mut members = running.clone();
-    members.retain(|node| node.configuration().is_voter(node.id()) || node.leader_state().is_some());
+    members.retain(|node| node.may_campaign() || node.leader_state().is_some());
+    // A count that leaves out voters who have moved on looks wrong beside the links, so prefer the others.
+    let is_plain = |node: &&Node<_>| {
+        let reach = reach(world, node);
+        reach.is_met() || reach == connected_voters(world, node)
+    };
+    if members.iter().any(is_plain) {
+        members.retain(is_plain);
+    }
     // Among equally good tallies the last one is shown, and that should come from the newest configuration.
     members.sort_by_key(|node| recency(node));
     let reaches: Vec<_> = members.iter().map(|node| reach(world, node)).collect();
@@ -258,13 +289,14 @@ pub(super) fn quorum(world: &World, leaders: &[Leader]) -> Option<Quorum> {
         is_used && round_trip_us >= world.settings().election_timeout_us_min
     };
 
-    // Name the server whose tally is shown if it counts other voters than the witness does.
+    // Name the server whose tally is shown if it counts other voters than the witness does, or only one of two groups.
     let best = members
         .iter()
         .zip(&reaches)
         .rfind(|&(_, reach)| Quorum::best_of([reach]) == Some(quorum));
     if let Some((node, _)) = best
-        && electorate(node.configuration(), rules) != electorate(&current_members(world), rules)
+        && (quorum.among != VoterGroup::All
+            || electorate(node.configuration(), rules) != electorate(&current_members(world), rules))
     {
         quorum.counted_by = Some(node.id().0);
     }
@@ -295,14 +327,26 @@ pub(crate) fn has_majority_without(world: &World, absent: NodeId) -> bool {
     })
 }
 
+fn connected_voters(world: &World, node: &Node<kv::Command>) -> Tally {
+    electorate(node.configuration(), node.settings().rules).count(|voter| can_answer(world, node.id(), NodeId(voter)))
+}
+
 /// The voters that a server can reach, excluding those that have moved on to another configuration and would not
 /// support it.
 pub(super) fn reach(world: &World, node: &Node<kv::Command>) -> Tally {
+    supporters_among(world, node, |voter| can_answer(world, node.id(), voter))
+}
+
+/// A server's available voters, excluding those that have moved on to another configuration.
+pub(super) fn supporters_among(
+    world: &World,
+    node: &Node<kv::Command>,
+    is_available: impl Fn(NodeId) -> bool,
+) -> Tally {
     let has_moved_on =
         |other: &Node<_>| recency(other) > recency(node) && other.configuration() != node.configuration();
-    electorate(node.configuration(), node.settings().rules).count(|voter| {
-        can_answer(world, node.id(), NodeId(voter)) && !world.node_of(NodeId(voter)).is_some_and(has_moved_on)
-    })
+    electorate(node.configuration(), node.settings().rules)
+        .count(|voter| is_available(NodeId(voter)) && !world.node_of(NodeId(voter)).is_some_and(has_moved_on))
 }
 
 /// How up to date a server's log is (§5.4.1).

@@ -1,7 +1,7 @@
 //! Queries about the simulated cluster that are shared by several parts of the view and the session.
 
 use raft_core::{Index, Node, NodeId, Rule, Rules};
-use raft_sim::{Server, World, kv};
+use raft_sim::{Command, Moment, Server, Timeline, World, kv};
 
 use crate::model::members::KnownMembers;
 
@@ -70,4 +70,10 @@ pub(crate) fn down_servers(world: &World) -> impl Iterator<Item = NodeId> {
 
 pub(crate) fn has_cuts(world: &World) -> bool {
     world.network().cuts().next().is_some()
+}
+
+/// The recorded commands that have run before the cursor.
+pub(super) fn past_commands(timeline: &Timeline) -> &[(Moment, Command)] {
+    let commands = &timeline.recording().commands;
+    &commands[..commands.partition_point(|(moment, _)| moment.step < timeline.world().steps())]
 }

@@ -6,7 +6,7 @@ use playground_text::story;
 use raft_core::{Node, NodeId, Role as CoreRole};
 use raft_sim::{World, kv};
 
-use super::majorities::{electorate, members_for};
+use super::majorities::{candidate_electorate, members_for};
 use super::shared::shared_or_new;
 use super::votes::votes;
 use crate::explain::flight::role;
@@ -78,7 +78,7 @@ fn running_view(
         _ => None,
     };
     let electorate = match received_votes {
-        Some(_) => electorate(node.configuration(), node.settings().rules),
+        Some(_) => candidate_electorate(node),
         None => Electorate::default(),
     };
 

@@ -8,11 +8,11 @@ mod writes;
 use std::cmp::Reverse;
 
 use raft_core::{Node, NodeId, Payload, ProgressState, Role, Rules, Term};
-use raft_sim::{Command, Milestone, MilestoneKind, Moment, Operation, Timeline, World, kv};
+use raft_sim::{Command, Milestone, MilestoneKind, Operation, Timeline, World, kv};
 
 use self::writes::writes;
-use super::majorities::{can_answer, current_members, delivers, electorate, quorum};
-use super::queries::{down_servers, other_servers, running_nodes, workload_clients};
+use super::majorities::{can_answer, current_members, delivers, electorate, quorum, supporters_among};
+use super::queries::{down_servers, other_servers, past_commands, running_nodes, workload_clients};
 use crate::model::label;
 use crate::model::situation::{Campaign, Duty, Errand, Leader, Shortage, Situation, Standing};
 use crate::model::zones::Quorum;
@@ -30,6 +30,7 @@ impl Situation {
             shortage: lacks_majority.then(|| shortage(world)),
             candidates: active.filter_map(|node| Some((node.id().0, campaign(node)?))).collect(),
             down: down_servers(world).map(|server| server.0).collect(),
+            stalled: stalled_voters(world),
             has_begun: running_nodes(world).any(|node| node.current_term() > Term(0)),
             is_raft: world.rules() == Rules::ALL
                 && world
@@ -46,11 +47,27 @@ fn is_running(world: &World, server: NodeId) -> bool {
     can_answer(world, server, server)
 }
 
+fn has_stalled_disk(world: &World, server: NodeId) -> bool {
+    world.server(server).is_some_and(|server| server.disk().is_stalled())
+}
+
+fn stalled_voters(world: &World) -> Vec<u64> {
+    running_nodes(world)
+        .map(Node::id)
+        .filter(|&id| has_stalled_disk(world, id) && current_members(world).is_voter(id))
+        .map(|id| id.0)
+        .collect()
+}
+
 fn shortage(world: &World) -> Shortage {
     let running = electorate(&current_members(world), world.rules()).count(|voter| is_running(world, NodeId(voter)));
+    // A server that has missed an uncommitted membership change counts other voters.
+    let could_win_once_healed = |node: &Node<_>| {
+        node.may_campaign() && supporters_among(world, node, |voter| is_running(world, voter)).is_met()
+    };
     match running_nodes(world).next() {
         None => Shortage::AllDown,
-        Some(_) if running.is_met() => Shortage::Disconnected,
+        Some(_) if running.is_met() || running_nodes(world).any(could_win_once_healed) => Shortage::Disconnected,
         Some(_) => Shortage::TooFewRunning,
     }
 }
@@ -62,13 +79,8 @@ fn election(timeline: &Timeline, term: Term) -> Option<&Milestone> {
         .rfind(|milestone| milestone.kind == MilestoneKind::Elected(term))
 }
 
-fn past_commands(timeline: &Timeline) -> &[(Moment, Command)] {
-    let commands = &timeline.recording().commands;
-    &commands[..commands.partition_point(|(moment, _)| moment.step < timeline.world().steps())]
-}
-
 fn leader(timeline: &Timeline, node: &Node<kv::Command>) -> Option<Leader> {
-    node.leader_state()?;
+    let leadership = node.leader_state()?;
     let world = timeline.world();
     let id = node.id();
     let answers = |other| can_answer(world, id, other);
@@ -84,6 +96,7 @@ fn leader(timeline: &Timeline, node: &Node<kv::Command>) -> Option<Leader> {
     );
 
     let follows = |other| node.configuration().contains(other) && answers(other);
+    let can_store = |other| answers(other) && !has_stalled_disk(world, other);
     let missing = other_servers(world, id).filter(|&other| node.configuration().is_voter(other) && !answers(other));
     Some(Leader {
         server: id.0,
@@ -93,6 +106,8 @@ fn leader(timeline: &Timeline, node: &Node<kv::Command>) -> Option<Leader> {
         voters,
         misses_those_down: missing.eq(down_servers(world)),
         reaches_all: world.servers().len() > 1 && other_servers(world, id).all(follows),
+        lacks_disks: reach.is_met() && !node.configuration().is_quorum(node.settings().rules, can_store),
+        accepts_writes: leadership.transfer.is_none(),
         duty: duty(world, node),
         is_new: last.is_some_and(|entry| matches!(entry.payload, Payload::NoOp)) && last_command < elected,
         has_pending_write,
@@ -128,7 +143,11 @@ fn standing(world: &World, leader: &Node<kv::Command>) -> Standing {
 
 fn duty(world: &World, node: &Node<kv::Command>) -> Option<Duty> {
     let leader = node.leader_state()?;
-    let mut pending = node.log().iter_from(node.commit_index().next());
+    // An earlier leader may have committed the entries from earlier terms.
+    let mut pending = node
+        .log()
+        .iter_from(node.commit_index().next())
+        .filter(|(_, entry)| entry.term == node.current_term());
     if node.configuration().is_joint() {
         Some(Duty::JointConsensus)
     } else if let Some(transfer) = leader.transfer {
@@ -170,6 +189,17 @@ fn campaign(node: &Node<kv::Command>) -> Option<Campaign> {
     })
 }
 
+/// Whether one of the user's clients is waiting for the value of `key`.
+fn is_being_read(timeline: &Timeline, key: &str) -> bool {
+    timeline
+        .world()
+        .clients()
+        .iter()
+        .filter(|client| timeline.is_own(client.id()))
+        .filter_map(|client| client.call())
+        .any(|call| matches!(&call.operation, Operation::Read { key: read, .. } if **read == *key))
+}
+
 /// The latest request before the cursor, if it is the user's read, a snapshot or a membership change.
 fn errand(timeline: &Timeline) -> Option<Errand> {
     let world = timeline.world();
@@ -181,7 +211,7 @@ fn errand(timeline: &Timeline) -> Option<Errand> {
                 ..
             } if timeline.is_own(*client) => Some(Errand::Read {
                 key: label::operation(read),
-                is_answered: world.client(*client)?.call().is_none(),
+                is_answered: world.client(*client)?.call().is_none() && !is_being_read(timeline, read.key()),
             }),
             Command::Ask { .. } => None,
             Command::TakeSnapshot { server } => {

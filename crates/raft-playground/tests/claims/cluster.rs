@@ -181,6 +181,9 @@ impl Cluster {
     }
 
     pub(super) fn vote_tally(&self, id: NodeId) -> Vec<(u64, u64)> {
+        if self.is_candidate(id) && !self.has_rule(Rule::DistinctVotes) {
+            return vec![(self.votes(id, Some(true)), self.members(id).majority() as u64)];
+        }
         self.tally(id, |voter| self.vote(id, voter) == Some(true))
     }
 
@@ -246,15 +249,22 @@ impl Cluster {
 
     pub(super) fn has_majority(&self) -> bool {
         self.any(|id| {
-            (self.members(id).is_voter(id) || self.leads(id)) && self.is_quorum(id, |voter| self.supports(voter, id))
+            (self.node(id).is_some_and(Node::may_campaign) || self.leads(id))
+                && self.is_quorum(id, |voter| self.supports(voter, id))
         })
     }
 
-    /// The leader, or else the first server with the most up-to-date log.
+    /// The leader, if no log has an entry from a later term, or else the first server with the most up-to-date log.
     pub(super) fn foremost(&self) -> NodeId {
+        let newest = self.those(|id| self.all(|other| self.last(other) <= self.last(id)))[0];
         self.world
             .leader()
-            .unwrap_or_else(|| self.those(|id| self.all(|other| self.last(other) <= self.last(id)))[0])
+            .filter(|&leader| self.term(leader) >= self.last(newest).term)
+            .unwrap_or(newest)
+    }
+
+    pub(super) fn is_stalled(&self, id: NodeId) -> bool {
+        self.world.server(id).is_some_and(|server| server.disk().is_stalled())
     }
 
     pub(super) fn are_enough_running(&self) -> bool {

@@ -7,7 +7,7 @@
 //! only for trouble: a message that the user has dropped, a retry or an outdated read.
 
 use playground_text::{Text, reasons, story};
-use raft_core::{Index, NodeId, ReadId, Reason, Refusal, Rule};
+use raft_core::{Index, NodeId, ReadId, ReadMode, Reason, Refusal, Rule};
 use raft_sim::{Client, ClientId, Command, Event, EventKind, Operation, RetryReason, Serial, kv};
 
 use super::step::StepContext;
@@ -41,9 +41,16 @@ impl StepContext<'_> {
         let what = label::request_text(client.0, to.0, operation);
         let line = Story::new(event, Actor::Client(client.0), what).of_kind(Notable);
 
+        let has_leases = self.world().settings_of(to).lease_drift_ppm_max.is_some();
         // A leader that does not yet know that it has been deposed still accepts requests.
         let line = match (self.role(to), operation) {
             (Some(Role::Crashed), _) => return Some(line),
+            (
+                _,
+                Operation::Read {
+                    mode: ReadMode::Lease, ..
+                },
+            ) if !has_leases => return Some(line),
             _ if !operation.is_linearizable() => line.because(reasons::anybody_reads()),
             (Some(Role::Leader), Operation::Write(_)) => line.because(reasons::leader_takes_writes()),
             (Some(Role::Leader), Operation::Read { .. }) => line

@@ -2,9 +2,10 @@
 
 use playground_text::{Text, controls, logs, messages, server as words};
 use raft_core::{NodeId, Term};
-use raft_sim::{EventKind, Timeline, World};
+use raft_sim::{Command, EventKind, Timeline, World};
 
 use super::fields::{FieldList, servers};
+use crate::view::queries::past_commands;
 
 /// At most this many pending writes are listed; the rest are only counted.
 const WRITES_MAX: usize = 4;
@@ -100,8 +101,16 @@ pub(super) fn crashes(section: &mut FieldList, timeline: &Timeline, server: &raf
         .crash()
         .map(|crash| (crash.at, crash.kept, crash.had, crash.lost_term, crash.lost_vote));
     if let Some((at, kept, had, term, voted_for)) = crash.or(last) {
-        let mut values = vec![controls::seconds(at.0)];
-        values.extend(lost(server.id(), kept.0, had.0, term, voted_for));
+        section.value(words::last_crash(), controls::seconds(at.0));
+        let erasure = Command::EraseDisk { server: server.id() };
+        let was_erased = past_commands(timeline)
+            .iter()
+            .any(|(moment, command)| moment.at >= at && *command == erasure);
+        let mut values = if was_erased {
+            vec![words::whole_disk()]
+        } else {
+            lost(server.id(), kept.0, had.0, term, voted_for)
+        };
         values.push(words::memory());
         section.values(words::crash_lost(), values);
     }

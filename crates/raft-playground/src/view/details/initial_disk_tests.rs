@@ -94,7 +94,7 @@ fn every_event_has_details() {
     session.update(Action::SeekTo { us: 200_000 });
     let scene = session.scene();
     let story: Vec<String> = scene.story.iter().map(|line| line.what.text(Lang::En)).collect();
-    assert!(story.contains(&"S1 is the leader of term 8".to_owned()));
+    assert!(story.contains(&"S1 became the leader of term 8".to_owned()));
     assert!(
         !story
             .iter()

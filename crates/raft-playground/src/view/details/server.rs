@@ -14,7 +14,7 @@ use super::fields::{FieldList, servers};
 use crate::explain::flight::role;
 use crate::model::VoteMark;
 use crate::model::details::{FieldSection, Peer, RoleDiagram, ServerDetails};
-use crate::view::majorities::electorate;
+use crate::view::majorities::candidate_electorate;
 use crate::view::votes;
 
 const PPM_PER_PERCENT: u64 = 10_000;
@@ -112,7 +112,7 @@ fn role_state(server: &raft_sim::Server, now: Instant) -> FieldList {
     let Some(node) = server.node() else { return section };
     let clock = server.clock();
     let tally = |votes: &ByNode<bool>| {
-        let voters = electorate(node.configuration(), node.settings().rules);
+        let voters = candidate_electorate(node);
         let tally = voters.count(|voter| votes.get(NodeId(voter)) == Some(&true));
         let groups = tally
             .groups

@@ -5,10 +5,10 @@ use std::collections::BTreeMap;
 use raft_core::{Index, Node, NodeId, Payload, Term};
 use raft_sim::{Client, Command, Operation, Packet, Serial, Server, Timeline};
 
-use super::{election, past_commands};
+use super::election;
 use crate::model::label;
 use crate::model::situation::{Fate, Leader, Standing, Write};
-use crate::view::queries::workload_clients;
+use crate::view::queries::{past_commands, workload_clients};
 
 /// A write is looked for in the uncommitted end of each log, and in this many entries before it.
 const COMMITTED_ENTRIES_SEARCHED: u64 = 32;

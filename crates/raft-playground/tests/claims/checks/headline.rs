@@ -118,6 +118,17 @@ pub(super) const HEADLINE: Table = &[
             claim.number("reached") < claim.number("voters"),
         ]
     }),
+    ("disks_stalled", |oracle, claim| {
+        let cluster = &oracle.now;
+        let can_store = |id| cluster.are_connected(claim.leader(), id) && !cluster.is_stalled(id);
+        vec![
+            cluster.can_commit(claim.leader()),
+            !cluster.is_quorum(claim.leader(), can_store),
+        ]
+    }),
+    ("cannot_save_votes", |oracle, claim| {
+        vec![claim.ids("servers").into_iter().all(|id| oracle.now.is_stalled(id))]
+    }),
     ("all_down", |oracle, _| {
         vec![oracle.now.all(|id| oracle.now.is_down(id))]
     }),
@@ -142,7 +153,11 @@ pub(super) const HEADLINE: Table = &[
         ]
     }),
     ("cannot_commit", |oracle, claim| {
-        vec![oracle.now.is_stranded(claim.leader()), oracle.now.runs(claim.leader())]
+        vec![
+            oracle.now.is_stranded(claim.leader()),
+            oracle.now.runs(claim.leader()),
+            oracle.now.successor(claim.leader()).is_none(),
+        ]
     }),
     ("deaf", |oracle, claim| {
         vec![

@@ -45,18 +45,15 @@ pub(super) const PICTURE: Table = &[
     ("won_both", |oracle, claim| {
         vec![oracle.election(claim.server()).was_joint]
     }),
-    ("joint", |oracle, claim| {
+    ("joint_in_full", |oracle, claim| {
         let tally = if oracle.now.leads(claim.server()) {
             oracle.now.copy_tally(claim.server())
         } else {
             oracle.now.vote_tally(claim.server())
         };
-        vec![
-            tally
-                .iter()
-                .map(|(count, needed)| format!("{count}/{needed}"))
-                .eq([claim.word("old"), claim.word("new")]),
-        ]
+        let old = (claim.number("old"), claim.number("old_needed"));
+        let new = (claim.number("new"), claim.number("new_needed"));
+        vec![tally == [old, new]]
     }),
     ("copies_of", |oracle, claim| {
         vec![oracle.now.copy_tally(claim.server()) == [(claim.number("copies"), claim.number("needed"))]]
@@ -125,6 +122,10 @@ pub(super) const PICTURE: Table = &[
             claim,
             &[(claim.number("voters"), claim.number("needed"))],
         )]
+    }),
+    ("members_and_quorum", |oracle, claim| {
+        let group = (claim.number("members"), claim.number("needed"));
+        vec![has_groups(oracle, claim, &[group])]
     }),
     ("joint_voters", |oracle, claim| {
         vec![has_groups(

@@ -20,6 +20,7 @@ use super::request_history::{
 use crate::explain::rule_off::rule_is_off;
 use crate::model::details::{WriteDetails, WriteOutcome, WriteStage};
 use crate::model::label;
+use crate::view::majorities::current_members;
 
 // Positions in the list of stages.
 pub(super) const APPENDED: usize = 1;
@@ -234,7 +235,7 @@ struct MemberCount {
 
 /// How many of the current members other than `except` have completed a stage.
 fn count_members(world: &World, completions: &[Completion], except: NodeId) -> MemberCount {
-    let members: Vec<NodeId> = world.members().into_iter().filter(|&id| id != except).collect();
+    let members: Vec<NodeId> = current_members(world).members().filter(|&id| id != except).collect();
     let done = completions.iter().filter(|done| members.contains(&done.server));
     MemberCount {
         done: done.count() as u64,
