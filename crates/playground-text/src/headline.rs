@@ -59,7 +59,7 @@ crate::texts! {
     cannot_save_votes(servers: Vec<crate::Text>) = "{servers} cannot save a vote: {servers|its disk is|their disks are} stalled.",
         "{servers} 的磁盘卡住了，选票无法落盘。";
     all_down = "Every server is down.", "所有节点都宕机了。";
-    disks_remain = "Only their disks are left. Restart a majority.", "只剩下磁盘上的数据，请重启过半的节点。";
+    disks_remain = "Only their disks are left. Restart a majority of the voters.", "只剩下磁盘上的数据，请重启过半的投票成员。";
     too_few = "Too few voters are running to form a majority.", "运行的投票成员不过半，凑不齐多数派。";
     bring_one_back = "No new write can be committed until more are back.", "更多节点恢复之前，新的写入都无法提交。";
     no_side = "No server can gather a majority.", "没有哪个节点能凑齐多数派。";

@@ -75,9 +75,9 @@ crate::texts! {
         "已提交：{voters} 个投票成员中，已有 {servers} 个落盘。";
     /// Adds a sentence about a duplicate entry to its verdict.
     copy_of(verdict: Text, first) =
-        "{verdict} It duplicates entry {first} because the same request arrived again; only the first takes effect \
+        "{verdict} It duplicates entry {first} because the same request arrived again; the write takes effect at most once \
          (§8).",
-        "{verdict}它与条目 {first} 重复，因为同一个请求再次送达：只有第一个生效（§8）。";
+        "{verdict}它与条目 {first} 重复，因为同一个请求再次送达：这条写入至多生效一次（§8）。";
     committed_on_too_few(servers, voters) =
         "Treated as committed, but stored on only {servers} of {voters} current {voters|voter|voters}.",
         "被当作已提交，但当前 {voters} 个投票成员中只有 {servers} 个落盘。";

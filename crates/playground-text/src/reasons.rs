@@ -122,11 +122,11 @@ crate::texts! {
     client_wrote(index) = "The leader appends the client’s write to its own log as entry {index} and then replicates it.",
         "Leader 先把客户端的写入追加到自己的日志（条目 {index}），再复制给其他节点。";
     /// Explains a leader's new entry that repeats an earlier one.
-    client_repeated(first) = "The client retried its request, so this duplicates entry {first}; only the first takes effect.",
-        "客户端重发了请求，所以它与条目 {first} 重复：只有第一个生效。";
+    client_repeated(first) = "The client retried its request, so this duplicates entry {first}; the write takes effect at most once.",
+        "客户端重发了请求，所以它与条目 {first} 重复：这条写入至多生效一次。";
     request_repeated(first) =
-        "The same request arrived again, so this duplicates entry {first}; only the first takes effect.",
-        "同一个请求再次送达，所以它与条目 {first} 重复：只有第一个生效。";
+        "The same request arrived again, so this duplicates entry {first}; the write takes effect at most once.",
+        "同一个请求再次送达，所以它与条目 {first} 重复：这条写入至多生效一次。";
     /// Explains a leader's first entry.
     new_leader = "A new leader starts its term with a no-op. Committing the no-op also commits all earlier entries.",
         "新 Leader 先追加一个本任期的空条目（no-op）：它提交时，之前任期的条目随之提交。";
@@ -180,7 +180,7 @@ crate::texts! {
         "这个条目与条目 {first} 重复，应用时不再生效。";
 
     // These explain an ignored message.
-    second_leader = "This term already has a different leader, and a term must never have two.", "这个任期已有 Leader：同一任期不该有第二个。";
+    second_leader = "It already recognizes a different leader, and a term must never have two.", "它已认定另一个 Leader：同一任期不该有第二个。";
     deletes_committed(commit_index) = "That would delete committed entries: everything up to entry {commit_index} is committed.",
         "这会删除已提交的条目：条目 {commit_index} 及之前的都已提交。";
     not_a_voter = "It is not a voter, so it cannot become leader.", "它不是投票成员，不能竞选。";
@@ -234,8 +234,8 @@ crate::texts! {
     joint_consensus(index) = "While the joint configuration in entry {index} is in force, every decision needs a majority of the old voters and a majority of the new ones.",
         "条目 {index} 的联合配置生效期间，每个决定都要旧配置和新配置分别过半同意。";
     /// Explains a configuration that is not joint.
-    change_needs_majority(index) = "Like a write, entry {index} needs a majority, and too few voters can reply to this leader. Restart or reconnect them.",
-        "和写入一样，条目 {index} 也需要多数派，而能响应这个 Leader 的投票成员不够。请先重启节点或恢复网络。";
+    change_needs_majority(index) = "Like a write, entry {index} needs a majority, and too few voters can reply to the leader. Restart or reconnect them.",
+        "和写入一样，条目 {index} 也需要多数派，而能响应 Leader 的投票成员不够。请先重启节点或恢复网络。";
     latest_configuration(index) = "A server uses the latest configuration in its log (here, as of entry {index}), whether or not it is committed.",
         "节点使用日志中最新的配置（截至条目 {index}），不必等到提交。";
     /// Explains a configuration that is not joint.
@@ -246,7 +246,7 @@ crate::texts! {
     successor_catches_up(to) =
         "First, {to:name} receives any entries it is missing. Meanwhile, the leader rejects writes.",
         "先让 {to:name} 补齐日志；在此期间 Leader 拒绝写入。";
-    successor_has_all(to) = "{to:name} has the whole log, so it can win an election right away.", "{to:name} 的日志已经补齐，可以立即当选。";
+    successor_has_all(to) = "{to:name} has acknowledged the whole log, so there is nothing left to send it first.", "{to:name} 已确认全部日志，无需再补齐。";
     successor_silent(to) = "{to:name} did not take over within an election timeout, so the current leader stays in charge.", "{to:name} 没有在一个选举超时内接任：原来的 Leader 继续工作。";
 
     /// Explains a snapshot.

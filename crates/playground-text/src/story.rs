@@ -35,8 +35,8 @@ crate::texts! {
     ended_pre_vote(server, leader) = "{server:name} stopped asking for pre-votes and now follows {leader:name}",
         "{server:name} 停止预投票，跟随 {leader:name}";
     /// The first stage of a two-stage election.
-    waits_to_campaign(server, term, delay_ms) = "{server:name} moved to term {term} and will wait {delay_ms} ms before becoming a candidate",
-        "{server:name} 进入任期 {term}，随机等待 {delay_ms} ms 后再竞选";
+    waits_to_campaign(server, term, delay_ms) = "{server:name} moved to term {term} and will wait {delay_ms} ms by its clock before becoming a candidate",
+        "{server:name} 进入任期 {term}，按本机时钟随机等待 {delay_ms} ms 后再竞选";
     /// The leader has seen no higher term, but has lost its quorum or is no longer a voter.
     resigned(server) = "{server:name} stepped down as leader", "{server:name} 主动退位";
 
@@ -67,7 +67,7 @@ crate::texts! {
         "{server:name} 启用新配置：{members}";
     kept_configuration(server) = "{server:name} kept its configuration, which matches the snapshot’s",
         "{server:name} 的配置与快照中的相同，保持不变";
-    change_is_stuck(server) = "{server:name} logged the membership change but cannot commit it for now", "{server:name} 记下了成员变更，但眼下无法提交";
+    change_is_stuck(server) = "{server:name} logged the membership change, which is stuck for now", "{server:name} 记下了成员变更，但眼下无法提交";
     entered_joint_consensus(server, members: Vec<Text>) = "{server:name} entered joint consensus, moving to {members}",
         "{server:name} 进入联合共识，新配置为{members}";
     voters(count) = "{count} {count|voter|voters}", "{count} 个投票成员";

@@ -214,11 +214,11 @@ impl Narrator {
         }
     }
 
-    /// The first line about a step. If `who` is given, only lines about that actor count.
-    pub(crate) fn line_of_step(&self, step: u64, who: Option<Actor>) -> Option<&StoryLine> {
+    pub(crate) fn lines_of_step(&self, step: u64) -> impl Iterator<Item = &StoryLine> {
         let first = self.lines.partition_point(|line| line.event.step < step);
-        let mut lines = self.lines[first..].iter().take_while(|line| line.event.step == step);
-        lines.find(|line| who.is_none_or(|who| line.story.who == who))
+        self.lines[first..]
+            .iter()
+            .take_while(move |line| line.event.step == step)
     }
 
     fn count_up_to(&self, event: u64) -> usize {

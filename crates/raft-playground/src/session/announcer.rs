@@ -126,7 +126,7 @@ impl LastAction {
         last_change: Option<Text>,
         layers: Layers,
     ) -> Option<Text> {
-        let story_of = |step| narrator.line_of_step(step, None).map(|line| &line.story);
+        let story_of = |step| narrator.lines_of_step(step).next().map(|line| &line.story);
         match self {
             LastAction::Stepped => {
                 let step = timeline.world().steps();

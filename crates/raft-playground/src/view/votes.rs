@@ -10,13 +10,17 @@ pub(super) fn votes(world: &World, node: &Node<kv::Command>, known: &ByNode<bool
     let voters = world.servers().iter().map(raft_sim::Server::id);
     let voters = voters.filter(|&id| node.configuration().is_voter(id));
     let gave_own_away = node.candidate_state().is_some_and(|candidacy| !candidacy.own_vote);
+    let is_saving = world
+        .server(node.id())
+        .is_some_and(|server| server.disk().pending() > 0);
     let mark = |voter: NodeId| VoteMark {
         from: voter.0,
         state: match known.get(voter) {
             Some(true) => VoteState::Granted,
             Some(false) => VoteState::Denied,
             None if voter == node.id() && gave_own_away => VoteState::Denied,
-            None if voter == node.id() || is_pending(world, node, voter) => VoteState::Pending,
+            None if voter == node.id() && is_saving => VoteState::Pending,
+            None if is_pending(world, node, voter) => VoteState::Pending,
             None => VoteState::Missing,
         },
     };

@@ -228,7 +228,7 @@ fn chain_of_lines(timeline: &Timeline, narrator: &Narrator, event: &Event, befor
         rest = before;
         contributing.extend(why_leader_was_silent(timeline, narrator, effect, cause));
 
-        let story_line = narrator.line_of_step(cause.step, actor_of(cause));
+        let story_line = line_for(narrator, cause);
         if cause.step == last_step || is_uninformative(cause, effect, story_line) {
             continue;
         }
@@ -262,6 +262,20 @@ fn chain_of_lines(timeline: &Timeline, narrator: &Narrator, event: &Event, befor
         });
     }
     ChainLines { causes, contributing }
+}
+
+/// The story's line that stands for a cause: the first one in its step about the same actor. Lines about the step's side
+/// effects, such as another message being lost, do not count.
+fn line_for<'a>(narrator: &'a Narrator, cause: &Event) -> Option<&'a StoryLine> {
+    let actor = actor_of(cause);
+    narrator.lines_of_step(cause.step).find(|line| {
+        let is_side_effect = line.event.id != cause.id
+            && matches!(
+                line.event.kind,
+                EventKind::Lost { .. } | EventKind::Duplicated { .. } | EventKind::Started { .. }
+            );
+        !is_side_effect && actor.is_none_or(|actor| line.story.who == actor)
+    })
 }
 
 /// Whether a link of the chain would tell the user nothing. `story_line` is the story's line for the step of `cause`.

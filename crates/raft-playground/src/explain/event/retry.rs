@@ -19,7 +19,14 @@ pub(super) fn why_unanswered<'a>(
     event: &Event,
     causes: &[Event],
 ) -> Option<&'a StoryLine> {
-    if !matches!(event.kind, EventKind::ClientTimedOut { .. }) {
+    // A client that was turned away did get an answer.
+    if !matches!(
+        event.kind,
+        EventKind::ClientTimedOut {
+            turned_away_by: None,
+            ..
+        }
+    ) {
         return None;
     }
     let asked = causes

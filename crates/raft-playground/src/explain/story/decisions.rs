@@ -83,6 +83,12 @@ impl StepContext<'_> {
             Reason::VoteGranted { to, .. } => line
                 .because(reasons::vote_restarts_timer(reasons::vote_free(to.0)))
                 .of_kind(Consequence),
+            // A removed server's membership query only looks like a pre-vote request; see the core's `removal.rs`.
+            Reason::PreVoteGranted { to, .. } | Reason::PreVoteDenied { to, .. }
+                if self.world().node_of(to).is_some_and(|asker| !asker.may_campaign()) =>
+            {
+                return None;
+            }
             Reason::VoteDenied { .. } | Reason::PreVoteGranted { .. } | Reason::PreVoteDenied { .. } => {
                 line.of_kind(Consequence)
             }

@@ -170,12 +170,15 @@ fn entry_stages(
         EventKind::Because(Reason::ConfigurationInForce { index: change, .. }) => change > index,
         _ => false,
     });
-    let qualified = |count| {
-        if may_have_other_members {
-            words::among_current_members(count)
-        } else {
-            count
-        }
+    let (stored_note, learned_note) = if may_have_other_members {
+        // One of those followers may be the leader by now.
+        let note = |count: &MemberCount| words::among_current_members(words::others(count.done, count.total));
+        (note(&followers), note(&others))
+    } else {
+        (
+            words::followers(followers.done, followers.total),
+            words::others(others.done, others.total),
+        )
     };
 
     let mut notes = vec![words::entry(leader.0, index.0, term.0)];
@@ -190,14 +193,14 @@ fn entry_stages(
         },
         stored: StageProgress {
             done: stored.first().map(|first| first.at),
-            notes: vec![qualified(words::followers(followers.done, followers.total))],
+            notes: vec![stored_note],
         },
         committed,
         lacked_rule: missing_rule.is_some(),
         applied: completed_by(applied),
         learned: StageProgress {
             done: learned.first().map(|first| first.at),
-            notes: vec![qualified(words::others(others.done, others.total))],
+            notes: vec![learned_note],
         },
         is_known_everywhere: others.done == others.total,
     }
