@@ -83,16 +83,6 @@ impl Clock {
         }
     }
 
-    /// The latest world time up to `now` at which the clock showed `reading`. Unlike [`Clock::time_of`], the result is
-    /// never in the future, even if the clock has since been set back.
-    #[must_use]
-    pub fn past_time_of(&self, reading: Instant, now: Instant) -> Instant {
-        match self.jump {
-            Some(jump) if reading > self.shows_at(now) => before(jump.at, jump.from.since_us(reading), jump.drift_ppm),
-            _ => self.time_of(reading).min(now),
-        }
-    }
-
     /// Whether the clock was set back and has not yet caught up with its earlier reading.
     pub(crate) fn is_behind(&self, now: Instant) -> bool {
         self.jump
@@ -214,8 +204,6 @@ mod tests {
             Instant(140),
             "a timer that was set before the jump fires late"
         );
-        assert_eq!(clock.past_time_of(shown_at_90, Instant(110)), Instant(90));
-        assert_eq!(clock.past_time_of(shown_at_90, Instant(145)), Instant(140));
         assert_eq!(clock.time_of(start.after_us(20)), Instant(20));
         assert!(clock.is_behind(Instant(149)) && !clock.is_behind(Instant(150)));
         clock.set(Instant(200), 30);
