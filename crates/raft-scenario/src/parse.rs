@@ -26,6 +26,7 @@ use crate::line::{Line, SourceLine};
 use crate::lists::one_of_or_end;
 use crate::nearest::{Grammar, with_nearest};
 use crate::presentation::declared_names;
+use crate::quantities::time;
 use crate::repair::with_tried_hint;
 use crate::setting::Setting;
 use crate::size::SizeLimit;
@@ -518,19 +519,7 @@ fn add_to_caption(
 fn action(line: &mut Line<'_>) -> Result<ScriptAction, ParseError> {
     let start = *line;
     if line.accept_any(&["expect", "assert", "check", "verify"]) {
-        let _is_optional = line.accept_sign(":") || line.accept("that");
-        let conditions = Condition::parse_all(line, false)?;
-        let mut within = line.aside();
-        return Ok(match within_us(line)? {
-            Some(_) if conditions.iter().all(Condition::denies_event) => {
-                let expectation = within.written_since(&start);
-                within.accept("within");
-                let step = format!("+{}: {expectation}", line.written_since(&within));
-                return Err(start.error(ParseErrorKind::Invalid(mistakes::never_within(&step))));
-            }
-            Some(us) => ScriptAction::ExpectWithin(conditions, us),
-            None => ScriptAction::Expect(conditions),
-        });
+        return expectation(&start, line);
     }
     if line.accept("begin the diagram") {
         return Ok(ScriptAction::BeginDiagram);
@@ -538,6 +527,22 @@ fn action(line: &mut Line<'_>) -> Result<ScriptAction, ParseError> {
     Instruction::parse(line)
         .map(ScriptAction::Do)
         .map_err(|error| late_header_error(start).unwrap_or(error))
+}
+
+/// Parses what follows the "expect" at `start`.
+fn expectation(start: &Line<'_>, line: &mut Line<'_>) -> Result<ScriptAction, ParseError> {
+    let _is_optional = line.accept_sign(":") || line.accept("that");
+    let conditions = Condition::parse_all(line, false)?;
+    let without_deadline = line.written_since(start);
+    let Some(us) = within_us(line)? else {
+        return Ok(ScriptAction::Expect(conditions));
+    };
+
+    // "nothing violated within 2 s" passes at once, but its author may want to watch the whole 2 s.
+    if conditions.iter().all(Condition::denies_event) {
+        line.warn(mistakes::never_within(&format!("+{}: {without_deadline}", time(us))));
+    }
+    Ok(ScriptAction::ExpectWithin(conditions, us))
 }
 
 fn within_us(line: &mut Line<'_>) -> Result<Option<u64>, ParseError> {

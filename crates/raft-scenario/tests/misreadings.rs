@@ -51,10 +51,6 @@ fn these_mean_what_they_say() {
 #[test]
 fn these_are_reported() {
     for (script, expected) in [
-        (
-            "then: expect S2 was never elected within 2 s",
-            "+2 s: expect S2 was never elected",
-        ),
         ("then: say: Look.\n  note on S1: a; crash S1", "part of the text"),
         ("then\n  say: Goodbye\n    crash S1", "part of the text"),
         ("then: expect S2 no longer crashed", "needs a state"),
@@ -73,9 +69,6 @@ fn these_are_reported() {
             "S1 has compacted the log up to entry 2",
         ),
         ("when another server leads", "may not have stepped down yet (an example"),
-        ("then: expect nothing violated within 2 s", "+2 s: expect nothing"),
-        ("then: expect held log-matching within 2 s", "+2 s: expect held"),
-        ("then: expect S1 crashed at most once within 2 s", "+2 s: expect S1"),
         ("then: time out S2\nwhen S1 steps down", "met a higher term"),
         ("latency: 200 ms", "votes in time"),
         ("then: set timeouts of S1: manual", "timeouts: manual"),
@@ -178,4 +171,25 @@ fn waiting_for_a_link_to_a_missing_server_gets_a_warning() {
     let mut attempts = Attempts::new(Scenario::parse("title: t\nwhen S1 can reach S9").unwrap());
     assert_eq!(attempts.play().failures, []);
     assert!(attempts.note().unwrap().text(Lang::En).contains("no S9"));
+}
+
+/// Released scripts can have such lines, so they must still pass, and take no time.
+#[test]
+fn a_deadline_for_something_not_to_happen_gets_a_warning() {
+    for condition in [
+        "nothing violated",
+        "held log-matching",
+        "S2 was never elected",
+        "S1 crashed at most once",
+    ] {
+        let text = format!("title: t\nat 0 ms: expect {condition} within 2 s");
+        let mut attempts = Attempts::new(Scenario::parse(&text).expect(condition));
+
+        let play = attempts.play();
+
+        assert_eq!(play.failures, [], "{condition}");
+        assert_eq!(play.end.at.0, 0, "{condition}");
+        let warning = attempts.note().expect(condition).text(Lang::En);
+        assert!(warning.contains(&format!("+2 s: expect {condition}")), "{warning}");
+    }
 }

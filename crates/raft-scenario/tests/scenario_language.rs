@@ -289,8 +289,7 @@ fn the_examples_of_the_manual_are_understood() {
         ("Settings", "", "\nat 0 ms: crash S1", 20),
         ("Instructions", "at 0 ms: ", "", 40),
         ("Conditions", "at 0 ms: expect ", "", 80),
-        // "within" needs something that waiting can make true.
-        ("Conditions", "at 0 ms: expect S1 leads and ", " within 1 s", 80),
+        ("Conditions", "at 0 ms: expect ", " within 1 s", 80),
         ("Conditions", "when ", " within 1 s: crash S1", 80),
         ("Conditions", "then: say: Go.\n  goal: ", " for 1 s", 80),
     ] {
