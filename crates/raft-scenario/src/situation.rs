@@ -186,14 +186,7 @@ impl ServerAspect {
                     situations::not_on_disk(entry)
                 }
             }
-            Self::Log => {
-                let terms = log.iter_from(Index(1)).map(|(_, entry)| entry.term.to_string());
-                match &*join_truncated(terms, " ") {
-                    "" if log.base().index > Index(0) => situations::compacted(who, log.base().index.0),
-                    "" => situations::no_entries(who),
-                    terms => situations::log(who, terms),
-                }
-            }
+            Self::Log => describe_log(server, who),
             Self::Logged(key) => {
                 let entries = log.iter_from(Index(1));
                 let writes = entries.filter_map(|(_, entry)| key_and_value(&entry.payload));
@@ -246,6 +239,22 @@ impl ServerAspect {
                 None => situations::no_value(who, key),
             },
         })
+    }
+}
+
+/// Lists the terms of a server's entries. If the list does not begin with entry 1, the description says so.
+fn describe_log(server: &Server, who: Vec<Text>) -> Text {
+    let log = server.log();
+    let terms = log.iter_from(Index(1)).map(|(_, entry)| entry.term.to_string());
+    let Index(last_compacted) = log.base().index;
+    match (last_compacted, &*join_truncated(terms, " ")) {
+        (0, "") => situations::no_entries(who),
+        (0, terms) => situations::log(who, terms),
+        (_, "") => situations::compacted(who, last_compacted),
+        (_, terms) => situations::semicolon(
+            situations::compacted(who.clone(), last_compacted),
+            situations::log(who, &format!("… {terms}")),
+        ),
     }
 }
 

@@ -68,7 +68,11 @@ fn these_are_reported() {
              +100 ms: take a snapshot on S1\n+100 ms: expect S1 has log 1 1",
             "S1 has compacted the log up to entry 2",
         ),
-        ("when another server leads", "may not have stepped down yet (an example"),
+        (
+            "compaction keeps: 0 entries\nmanual snapshot reserve: none\nthen: write x=1\n\
+             +100 ms: take a snapshot on S1; write x=2\n+100 ms: expect S1 has log 1 1 2",
+            "S1 has compacted the log up to entry 2; S1 has log … 1",
+        ),
         ("then: time out S2\nwhen S1 steps down", "met a higher term"),
         ("latency: 200 ms", "votes in time"),
         ("then: set timeouts of S1: manual", "timeouts: manual"),

@@ -64,17 +64,22 @@ fn condition(server: &Server, locale: Locale) -> String {
         node.voted_for()
             .map(|id| format!("voted for {}", locale.names.of(id.0))),
     );
-    let terms: Vec<String> = node
-        .log()
-        .iter_from(Index(1))
-        .map(|(_, entry)| entry.term.to_string())
-        .collect();
-    if !terms.is_empty() {
-        parts.push(format!("log {} ({} committed)", terms.join(" "), node.commit_index()));
-    }
+    parts.extend(describe_log(server, node.commit_index()));
     let state = server.state().into_iter().flat_map(raft_sim::kv::Store::iter);
     parts.extend(state.map(|(key, value)| shortened(&format!("{key}={value}"))));
     parts.join(", ")
+}
+
+/// Lists the terms of a server's entries, as in "log [compacted up to entry 4] 2 3 (5 committed)". Returns `None` if
+/// the log is empty and has never been compacted.
+fn describe_log(server: &Server, commit_index: Index) -> Option<String> {
+    let log = server.log();
+    let mut parts = Vec::new();
+    if log.base().index > Index(0) {
+        parts.push(format!("[compacted up to entry {}]", log.base().index));
+    }
+    parts.extend(log.iter_from(Index(1)).map(|(_, entry)| entry.term.to_string()));
+    (!parts.is_empty()).then(|| format!("log {} ({commit_index} committed)", parts.join(" ")))
 }
 
 pub(crate) fn failures(file: &str, play: &Play, locale: Locale, out: &mut String) {
