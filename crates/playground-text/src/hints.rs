@@ -9,6 +9,8 @@ crate::texts! {
     did_you_mean(keyword: &str) = "did you mean \"{keyword}\"?", "你可能想写“{keyword}”";
     write(wordings: Text) = "write {wordings}", "请写成{wordings}";
     try_like(examples: Text) = "try something like {examples}", "请仿照{examples}来写";
+    with_omission(message: Text, words: &str, lines: Text) = "{message} (valid without \"{words}\", if that keeps your meaning: {lines})",
+        "{message}（如果去掉“{words}”不影响原意，可以写成{lines}）";
 
     // Missing lines.
     add_title = "begin with a line like \"title: My first scenario\"", "第一行可以写“标题: 第一个场景”";
@@ -108,8 +110,9 @@ crate::texts! {
     name_answer = "try something like \"c1 was told x=1\" or \"c1 was told a value\"", "请仿照“c1 was told x=1”或“c1 was told a value”来写";
     commit_index = "try something like \"S1 has commit index 2\" or \"S1 has not committed 3\"",
         "请仿照“S1 has commit index 2”或“S1 has not committed 3”来写";
-    wait_for_new_leader = "write \"somebody leads\", or \"S2 or S3 leads\" if the old leader may not have stepped down yet",
-        "请写成“somebody leads”；如果旧 Leader 可能还在任，请写成“S2 or S3 leads”";
+    wait_for_new_leader = "name the servers that can take over, because \"somebody leads\" also counts the old leader",
+        "请写出可能接任的节点，因为“somebody leads”也包括旧 Leader";
+    no_exceptions = "list the servers that you mean, like \"S2, S3\"", "请逐个写出所指的节点，如“S2, S3”";
     stepping_down = "\"stepped down\" means only that a leader lost its quorum or was removed; for other causes, write \"met a higher term\" or \"no longer leads\"",
         "“stepped down”仅指 Leader 因联系不上过半节点或被移除而退位；其他情况请写“met a higher term”或“no longer leads”";
     no_parentheses = "there are no parentheses, but \"and\" takes precedence over \"or\"",

@@ -69,6 +69,7 @@ const ADVICE: &[Row] = &[
         &["timers", "the timers", "timeout never", "timeout off"],
         hints::manual_timeouts,
     ),
+    (&["but S#", "but the leader"], hints::no_exceptions),
     (&["the next #"], hints::drop_each),
     (
         &[

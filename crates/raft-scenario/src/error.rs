@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use playground_text::{Lang, Text, grammar, mistakes};
+use playground_text::{Lang, Text, grammar, hints, mistakes};
 use raft_sim::ConfigError;
 
 use crate::invalid::describe_config_error;
@@ -113,6 +113,7 @@ impl ParseError {
         let message = match self.nearest.as_deref() {
             Some(NearestLines::Rewordings(_)) => mistakes::with_nearest(message, one_of(&lines)),
             Some(NearestLines::Example(line)) => mistakes::with_example(message, grammar::quoted(line)),
+            Some(NearestLines::Omissions { words, .. }) => hints::with_omission(message, words, one_of(&lines)),
             None => message,
         };
         message.shortened()
@@ -121,7 +122,7 @@ impl ParseError {
     /// The valid lines that are most like the refused one, best first.
     pub fn nearest(&self) -> &[String] {
         match self.nearest.as_deref() {
-            Some(NearestLines::Rewordings(lines)) => lines,
+            Some(NearestLines::Rewordings(lines) | NearestLines::Omissions { lines, .. }) => lines,
             Some(NearestLines::Example(line)) => std::slice::from_ref(line),
             None => &[],
         }
@@ -237,6 +238,8 @@ pub(crate) struct Repair {
 pub(crate) enum NearestLines {
     /// At least one line that may say what the author meant.
     Rewordings(Vec<String>),
+    /// At least one line that lacks these words of the author's. Only the author knows whether they matter.
+    Omissions { words: String, lines: Vec<String> },
     /// A line that resembles the author's, but may well mean something else.
     Example(String),
 }

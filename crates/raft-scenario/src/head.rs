@@ -7,7 +7,7 @@ mod puzzle_lines;
 mod questions;
 
 use playground_text::{Text, failures, grammar, hints};
-use raft_core::Instant;
+use raft_core::{Instant, NodeId};
 
 use crate::attempts::OpenSettings;
 use crate::disks::DiskLines;
@@ -313,6 +313,13 @@ impl Head {
             Setting::Zones(zones) => Some(zones),
             _ => None,
         })
+    }
+
+    /// All servers but the first leader, which is taken to be S1 unless `leader:` names another.
+    pub(crate) fn first_followers(&self) -> Vec<NodeId> {
+        let (config, _) = self.config().unwrap_or_default();
+        let leader = self.opening.as_ref().map_or(NodeId(1), |opening| opening.leader);
+        (1..=config.servers).map(NodeId).filter(|&id| id != leader).collect()
     }
 
     /// The error for a line that is no header line, with a guess at what it was meant to be.

@@ -13,6 +13,8 @@ mod timing;
 use std::cmp::Reverse;
 use std::collections::HashSet;
 
+use playground_text::hints;
+use raft_core::NodeId;
 use raft_sim::Zones;
 
 use crate::completion::PROBE;
@@ -50,6 +52,8 @@ pub(crate) struct Grammar<'a> {
     /// In the header, a colon does not end a clause.
     pub(crate) is_header: bool,
     pub(crate) zones: Option<&'a Zones>,
+    /// The servers that an example offers as the next leader.
+    pub(crate) successors: &'a [NodeId],
 }
 
 pub(crate) fn with_nearest(mut error: ParseError, written: &str, grammar: &Grammar<'_>) -> ParseError {
@@ -62,6 +66,9 @@ pub(crate) fn with_nearest(mut error: ParseError, written: &str, grammar: &Gramm
     let nearest = if let Some((step, hint)) = steps.find(|(step, _)| grammar.accepts(step)) {
         error = error.with_hint(hint);
         Some(NearestLines::Rewordings(vec![step]))
+    } else if let Some(line) = grammar.with_named_successors(&clause) {
+        error = error.with_hint(hints::wait_for_new_leader());
+        Some(NearestLines::Example(line))
     } else if let Some(line) = respelled.find(|line| grammar.accepts(line)) {
         Some(NearestLines::Rewordings(vec![line]))
     } else {
@@ -73,11 +80,18 @@ pub(crate) fn with_nearest(mut error: ParseError, written: &str, grammar: &Gramm
 }
 
 impl Grammar<'_> {
+    /// Turns "a new leader is elected" into "S2 or S3 leads". Without "new", the old leader would count too.
+    fn with_named_successors(&self, clause: &Clause) -> Option<String> {
+        let rest = idioms::after_new_leader(&clause.text)?;
+        let successors: Vec<String> = self.successors.iter().map(|id| format!("S{id}")).collect();
+        self.line_with(clause, &format!("{} leads{rest}", successors.join(" or ")))
+    }
+
     /// The lines that may say what the author meant, best first.
     fn rewordings(&self, clause: &Clause) -> Option<NearestLines> {
         if !self.is_header {
-            if timing::has_delay(clause) {
-                // The search would turn the delay into a duration.
+            if timing::has_delay(clause) || idioms::has_exception(&clause.text) {
+                // The search would turn a delay into a duration, and "everybody but S1" into "S1".
                 return None;
             }
             if let Some(wording) = idioms::reworded(&clause.text) {
@@ -93,19 +107,35 @@ impl Grammar<'_> {
         }
         drafts.sort_by_key(|draft| Reverse(draft.score));
 
+        self.best_lines(clause, &drafts, &words)
+    }
+
+    /// Chooses among drafts that are sorted best first, and says how far the author can trust the result.
+    fn best_lines(&self, clause: &Clause, drafts: &[Draft], words: &Words) -> Option<NearestLines> {
         let best = drafts.first()?;
+        let is_plausible = |draft: &&Draft| draft.rivals(best) && !draft.is_guess(words);
+        let Some(first) = drafts.iter().find(is_plausible) else {
+            let guess = self.line_with(clause, &best.text)?;
+            return (self.fits_cluster)(&guess).then_some(NearestLines::Example(guess));
+        };
+
+        // The message names the omitted words once, so all of its lines must omit the same ones.
+        let omitted = first.omitted_words(words);
         let mut shown = HashSet::new();
         let lines: Vec<String> = drafts
             .iter()
-            .filter(|draft| draft.rivals(best) && !draft.is_guess(&words) && shown.insert(draft.sorted_words()))
+            .filter(is_plausible)
+            .filter(|draft| draft.omitted_words(words) == omitted && shown.insert(draft.sorted_words()))
             .filter_map(|draft| self.line_with(clause, &draft.text))
             .take(SUGGESTIONS_MAX)
             .collect();
         if lines.is_empty() {
-            let guess = self.line_with(clause, &best.text)?;
-            return (self.fits_cluster)(&guess).then_some(NearestLines::Example(guess));
+            None
+        } else if omitted.is_empty() {
+            Some(NearestLines::Rewordings(lines))
+        } else {
+            Some(NearestLines::Omissions { words: omitted, lines })
         }
-        Some(NearestLines::Rewordings(lines))
     }
 
     /// Puts a wording in the clause's place. The rest of the line is left out if it has a mistake of its own.

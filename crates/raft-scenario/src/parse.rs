@@ -166,6 +166,7 @@ impl Parser {
             },
             is_header: after.script.is_empty(),
             zones: self.head.zones(),
+            successors: &self.head.first_followers(),
         };
         with_nearest(error, written, &grammar)
     }

@@ -121,6 +121,7 @@ impl Phrase<'_> {
             fits_cluster: &|_| true,
             is_header: false,
             zones: None,
+            successors: &[2, 3].map(raft_core::NodeId),
         };
         let parse_whole = |text: &str| {
             if text.len() > SizeLimit::Line.bytes_max() {

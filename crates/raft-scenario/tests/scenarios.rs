@@ -347,13 +347,6 @@ fn synonyms_parse_like_the_documented_phrases() {
         error("when any leads: crash S1"),
         format!("line 5, column 6: {expected}, found \"any\"; did you mean \"somebody\"?")
     );
-    assert_eq!(
-        error("when a new leader is elected: crash S1"),
-        format!(
-            "line 5, column 6: {expected}, found \"a\"; write \"somebody leads\", or \"S2 or S3 leads\" if the old \
-             leader may not have stepped down yet"
-        )
-    );
 }
 
 /// The order of the settings does not matter.

@@ -45,7 +45,7 @@ fn the_first_suggestion_is_what_was_meant() {
             "+1 s: take a snapshot on S1; heal",
         ),
         (step, "expect log-matching is violated", "expect violated log-matching"),
-        (step, "expect S3 never leads", "expect not S3 leads"),
+        (step, "expect S3 never leads", "expect S3 was never elected"),
     ] {
         assert_eq!(nearest(above, line).first().map(String::as_str), Some(meant), "{line}");
     }
@@ -87,6 +87,10 @@ fn suggestions_keep_the_meaning() {
         ("expect S1 has no quorum", "expect S1 cannot reach a majority"),
         ("expect S1 has a quorum", "expect S1 can reach a majority"),
         ("expect S2 was never down", "expect S2 never crashed"),
+        ("when S1 stops leading", "when S1 no longer leads"),
+        ("expect x=1 is uncommitted", "expect x=1 is not committed"),
+        ("expect most servers have x=1", "expect a majority have x=1"),
+        ("expect S1 eventually leads", "expect S1 leads within 5 s"),
         ("when c1 retries", "when c1 asked again"),
         ("expect c1 retried twice", "expect c1 asked again twice"),
         ("write y=1,z=2", "write y=1; write z=2"),
@@ -124,4 +128,41 @@ fn a_line_with_any_word_replaced_gets_a_suggestion() {
             assert!(!nearest(above, &damaged).is_empty(), "{damaged}");
         }
     }
+}
+
+#[test]
+fn a_new_leader_is_not_the_first_one() {
+    for condition in [
+        "a new leader is elected",
+        "there is a new leader",
+        "somebody else leads",
+        "the leader changes",
+    ] {
+        let found = nearest("servers: 3\nleader: S2", &format!("when {condition} within 1 s: heal"));
+        assert_eq!(found, ["when S1 or S3 leads within 1 s: heal"], "{condition}");
+    }
+}
+
+/// The error for these lines, which begin at line 2.
+fn message(lines: &str) -> String {
+    Scenario::parse(&format!("title: t\n{lines}\nthen"))
+        .expect_err(lines)
+        .to_string()
+}
+
+#[test]
+fn a_suggestion_names_the_words_that_it_leaves_out() {
+    for (line, word) in [
+        ("then: expect S1 always leads", "always"),
+        ("then: crash two followers", "two"),
+        ("then: drop the second vote", "second"),
+    ] {
+        let message = message(line);
+        assert!(message.contains(&format!("valid without \"{word}\"")), "{message}");
+    }
+}
+
+#[test]
+fn an_excluded_server_is_not_suggested() {
+    assert!(!nearest("then", "crash everybody but S1").concat().contains("S1"));
 }

@@ -161,7 +161,7 @@ impl Condition {
             return Ok(condition);
         }
         let who = who.map_err(|error| match error.kind {
-            ParseErrorKind::Expected { .. } => no_subject(line),
+            ParseErrorKind::Expected { .. } => line.expected(grammar::subject()),
             _ => error,
         })?;
         let mut subjects = vec![who];
@@ -303,25 +303,6 @@ fn about_cluster(line: &mut Line<'_>) -> Option<Condition> {
         }
     }
     None
-}
-
-/// The error for a condition that does not begin with a known subject.
-fn no_subject(line: &Line<'_>) -> ParseError {
-    const NEW_LEADER: &[&str] = &[
-        "a new leader",
-        "new leader",
-        "another leader",
-        "another server leads",
-        "another server is elected",
-        "another server becomes leader",
-    ];
-    let error = line.expected(grammar::subject());
-    let written = line.rest_as_written().to_ascii_lowercase();
-    if NEW_LEADER.iter().any(|words| written.starts_with(words)) {
-        error.with_hint(hints::wait_for_new_leader())
-    } else {
-        error
-    }
 }
 
 /// What follows the subject, as a function that builds the condition for any servers.

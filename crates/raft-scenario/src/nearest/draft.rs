@@ -214,6 +214,12 @@ impl Draft {
             .any(|(_, word)| word.worth == KEPT && is_missed(word))
     }
 
+    /// The author's words that the draft leaves out, apart from fillers.
+    pub(super) fn omitted_words(&self, words: &Words) -> String {
+        let omitted = words.unused(self).filter(|(_, word)| word.worth == KEPT);
+        omitted.map(|(_, word)| &*word.text).collect::<Vec<_>>().join(" ")
+    }
+
     pub(super) fn adds_separator(&self) -> bool {
         self.ends_with_addition && self.ends_with_separator()
     }

@@ -32,6 +32,16 @@ pub(super) fn reworded(clause: &str) -> Option<String> {
         [who @ .., "was" | "were", "never", "down"]
         | [who @ .., "has" | "have", "never", "been", "down"]
         | [who @ .., "never", "was" | "went", "down"] => format!("{} never crashed", who.join(" ")),
+        [who @ .., "never", "leads" | "lead" | "led"] => format!("{} was never elected", who.join(" ")),
+        [who @ .., "stops" | "stopped", "leading"] | [who @ .., "loses" | "lost", "leadership"] => {
+            format!("{} no longer leads", who.join(" "))
+        }
+        [entry @ .., "is", "uncommitted"] => format!("{} is not committed", entry.join(" ")),
+        ["most", "servers" | "nodes", predicate @ ..] => format!("a majority {}", predicate.join(" ")),
+        _ if words.contains(&"eventually") => format!(
+            "{} within 5 s",
+            clause.replace("eventually", "").replace("  ", " ").trim()
+        ),
         [client, "retries" | "retried", times @ ..] => [&[*client, "asked again"], times].concat().join(" "),
         // No wording excludes the current server, so the clause stays invalid and nothing is suggested.
         ["another", ..] => clause.clone(),
@@ -46,6 +56,40 @@ pub(super) fn reworded(clause: &str) -> Option<String> {
             .replace("the followers", "all followers"),
         _ => return None,
     })
+}
+
+/// If the clause says that the leader has changed, returns the rest of it, such as " within 1 s".
+pub(super) fn after_new_leader(clause: &str) -> Option<&str> {
+    const SUBJECTS: &[&str] = &[
+        "there is a new leader",
+        "the leader changes",
+        "a new leader",
+        "new leader",
+        "another leader",
+        "a different leader",
+        "another server",
+        "a different server",
+        "somebody else",
+        "someone else",
+    ];
+    const VERBS: &[&str] = &[
+        " is elected",
+        " was elected",
+        " has been elected",
+        " leads",
+        " becomes leader",
+        " becomes the leader",
+        " takes over",
+    ];
+    let rest = SUBJECTS.iter().find_map(|subject| clause.strip_prefix(subject))?;
+    Some(VERBS.iter().find_map(|verb| rest.strip_prefix(verb)).unwrap_or(rest))
+}
+
+/// Whether the clause excludes something, as in "crash everybody but S1".
+pub(super) fn has_exception(clause: &str) -> bool {
+    [" but ", " unless ", " without "]
+        .iter()
+        .any(|word| clause.contains(word))
 }
 
 /// Turns the words after "write" in "write x=1,y=2 by c2" into one write for each key.
