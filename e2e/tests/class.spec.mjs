@@ -156,6 +156,18 @@ const LISTS = {
     "Matrikelnummer: 17\nName: Ann\nLink: @\n\nMatrikelnummer: 23\nName: Ann\nLink: @",
     "Ann (17), Ann (23)",
   ],
+  "a row of units": ["Name,Duration,Link\n(text),(min),(url)\nAnn,3,@", "Ann"],
+  "units and dashes": ["Name,Student ID,Duration,Link\n,-,min,\nAnn,17,3,@", "Ann 17"],
+  "a row of types": ["Name,Student ID,Link\nResponse,Response,Response\nAnn,17,@", "Ann 17"],
+  "an excuse in the first row": ["Name,Student ID,Link\nBo,23,too hard\nAnn,17,@", "Bo 23-, Ann 17"],
+  "a teacher in a chat without times": ["Dr. Wu: Homework: ¶\nAnn: @", "Ann"],
+  "a direct message in Zoom": [
+    "20:15:03 From Minh To to Everyone:\n\t@\n20:16:03 From Minh To to Dr. Wu(Direct Message):\n\t@",
+    "Minh To, Minh To",
+  ],
+  "a message like Zoom’s header": ["Ann [8:15 PM]\nsent to you 7:30\n@", "Ann"],
+  "a table like Zoom’s chat": ["Duration\tName\tTime\tLink\n00:15:03\tAnn\t20:15\t@", "Ann"],
+  "a quotation above names": ["> Send your links here:\nAnn @\nBo @", "Ann, Bo"],
   "names like headings": ["Ann\tLee\t\nCurly\tLinker\t\nBo\tWu\t@", "Ann Lee-, Curly Linker-, Bo Wu"],
 };
 
@@ -180,6 +192,15 @@ const STUDENTS = {
   "points for the ID": ["Student ID,Points - Student ID,Link\n17,1,@\n23,1,@", [1, 1]],
   "a mistyped ID": ["SID,Email,Name,Link\n17,a§x.edu,Ann,@\n71,a§x.edu,Ann,@", [2]],
   "a friend’s account": ["SID,Email,Name,Link\n17,a§x.edu,Ann,@\n23,a§x.edu,Bo,@\n23,b§x.edu,Bo,@", [1, 2]],
+  "a shared account, first without an ID": [
+    "SID,Email,Name,Link\n,a§x.edu,Ann,@\n17,a§x.edu,Ann,@\n23,a§x.edu,Bo,@",
+    [2, 1],
+  ],
+  "a collaborator’s address": ["Email,Collaborator email,Link\na§x.edu,b§x.edu,@\nb§x.edu,a§x.edu,@", [1, 1]],
+  "a second address under an unknown heading": ["Email,Seen by,Link\na§x.edu,wu§x.edu,@\nb§x.edu,wu§x.edu,@", [1, 1]],
+  "a question about the ID": ["Name,Did you add your student ID?,Link\nAnn,Yes,@\nBo,Yes,@", [1, 1]],
+  "a question for the ID": ["Name,What is your ID?,Link\nAnn,17,@\nAnn,23,@", [1, 1]],
+  "namesakes in a Zoom poll": ["User Name,User Email,Link\nAnn Lee,a§x.edu,@\nAnn Lee,b§x.edu,@", [1, 1]],
   "namesakes with addresses": ["School email,Name,Link\na§x.edu,Ann,@\nb§x.edu,Ann,@", [1, 1]],
   "cells that run together": ["1,12,@\n11,2,@\nXi An,1,@\nXian,1,@", [1, 1, 1, 1]],
   "an assignment’s name": ["Assignment name,Submitted by,Link\nHW3,Ann,@\nHW3,Bo,@\nHW3,Cy,@\nHW3,bo ,@", [1, 2, 1]],
@@ -311,6 +332,13 @@ test("an export counts a second attempt once, and namesakes separately", async (
 /** How each program writes a message. */
 const CHATS = {
   Telegram: "NAME, [24.12.2026 20:15]\nTEXT\n",
+  "Telegram on macOS": "> NAME:\nTEXT\n",
+  Zoom: "2026-12-24 20:15:03 From NAME to Everyone:\n\tTEXT",
+  "Zoom’s recording": "00:15:03\tNAME:\tTEXT",
+  "Zoom’s window": "NAME to Everyone 8:15 PM\nTEXT",
+  "a Moodle forum": "by NAME - Thursday, 24 December 2026, 8:15 PM\nTEXT",
+  IRC: "[20:15] <NAME> TEXT",
+  "WhatsApp with a dot in the time": "24/12/26 20.15 - NAME: TEXT",
   "WhatsApp on Android": "12/24/26, 8:15\u202fPM - NAME: TEXT",
   "WhatsApp on iOS": "[24.12.26, 20:15:03] ~\u202fNAME: TEXT",
   "WhatsApp in a browser": "[20:15, 24/12/2026] NAME: TEXT",

@@ -28,6 +28,8 @@ const NOTICE = /end-to-end encrypted|^系统消息/;
 /** A label with a value of one word. A line can have several. */
 const FIELD = /([\p{L} -]{2,20})[:：] ?([\w.@+-]*\w)/gu;
 const LEADING_ID = /(?<=^|我是)[a-z]{0,3}\d{7,}\b/i;
+/** A number that does not begin a date or a time. */
+const BARE_ID = /\b\d{3,}\b(?![:/.-]\d)/g;
 const LIST_NUMBER = /^(?:\d{1,3}[.、)）]|[-*•] )\s*/;
 
 /**
@@ -61,15 +63,25 @@ export function readChat(lines) {
   // Above a chat, a line without a link is a date or the group's name.
   const isChat = messages.some(({ sender }) => sender);
   const rows = readNames(top.lines).filter((row) => !isChat || hasLink(row));
-  const sent = messages.flatMap(rowsOfMessage);
+  return withoutRepeats([...rows, ...withTeacherMarked(messages.flatMap(rowsOfMessage))]);
+}
 
-  // Whoever posts the assignment first, and never a solution, is the teacher.
+/**
+ * Marks the teacher's rows as remarks. The teacher is whoever posts the first link, and never a solution.
+ * @param {Row[]} sent
+ */
+function withTeacherMarked(sent) {
   const firstSender = sent.find(hasLink)?.cells[0] ?? "";
   const solvers = sent.filter(({ cells }) => isWork(cells[1])).map(({ cells }) => cells[0]);
   const teacher = solvers.length > 0 && !solvers.includes(firstSender) ? firstSender : undefined;
-  rows.push(...sent.map((row) => ({ ...row, isRemark: row.isRemark || row.cells[0] === teacher })));
+  return sent.map((row) => ({ ...row, isRemark: row.isRemark || row.cells[0] === teacher }));
+}
 
-  // Messages without a link, and quotations of a link that is listed anyway, add nothing.
+/**
+ * Drops a message without a link if its sender is listed anyway, and a quotation if its author and link are.
+ * @param {Row[]} rows
+ */
+function withoutRepeats(rows) {
   const listed = new Set(rows.filter((row) => hasLink(row) && !row.isQuoted).flatMap(({ cells }) => cells));
   return rows.filter((row) => {
     if (hasLink(row) && !row.isQuoted) return true;
@@ -125,13 +137,13 @@ function idsIn(text) {
  */
 function readNames(lines) {
   const filled = lines.filter(({ text }) => text);
-  // Read from the top, such a list would give each link to the previous student.
+  // If each name is below its link, read the list from the bottom.
   const alternates = filled.every(({ text }, nth) => (nth % 2 ? !text.includes(LINK_MARK) : text === LINK_MARK));
   if (alternates && filled.at(-1)?.addresses.length === 0) return readNames(filled.toReversed()).toReversed();
 
   /** @type {Row[]} */
   const rows = [];
-  /** @type {string[]} */
+  /** @type {string[]} The names since the last link. */
   let above = [];
   // After "Ann: …", the lines that name nobody are Ann's too.
   let speaker = "";
@@ -141,17 +153,20 @@ function readNames(lines) {
       if (mayBeName(label) && !isTitle(label) && !isHeaderRow(label)) above.push(label);
       continue;
     }
-    const isAssignment = !addresses.some(isWork) && (isTitle(label) || (rows.length === 0 && / \d\d?$/.test(label)));
+    // The first line can also be "Übung 3: …" or "Dr. Wu: Here is the homework: …".
+    const isOpening = rows.length === 0 && (isTitle(text) || / \d\d?$/.test(label));
+    const isAssignment = !addresses.some(isWork) && (isTitle(label) || isOpening);
+    // Below several names, a link could be anybody's.
     let name = above.length > 1 ? "" : (above[0] ?? speaker);
     if (isAssignment || (mayBeName(label) && kindOfHeading(label) !== "link")) {
       rows.push(...above.map((student) => rowOf(student, "")));
-      const numbers = (text.match(/\b\d{3,}\b(?![:/.-]\d)/g) ?? []).filter((number) => !label.includes(number));
+      const numbers = (text.match(BARE_ID) ?? []).filter((number) => !label.includes(number));
       name = [label, ...numbers].join(" ");
     }
     for (const address of new Set(addresses)) {
       rows.push({ ...rowOf(name, address), isGuess: true, isRemark: isAssignment });
     }
-    if (name !== speaker) speaker = !isAssignment && text.startsWith(`${name}:`) ? name : "";
+    if (name !== speaker) speaker = !isAssignment && text.replace("：", ":").startsWith(`${name}:`) ? name : "";
     above = [];
   }
   return [...rows, ...above.map((student) => rowOf(student, ""))];

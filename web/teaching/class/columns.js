@@ -16,7 +16,11 @@ import { mayBeName } from "./names.js";
 const HEADINGS = [
   // A quiz repeats each question's heading above its points.
   ["other", /^(points|punkte|feedback|积分|分数|反馈) [-–] |\[(score|feedback)\]$/],
-  ["other", /teacher|instructor|grader|marker|tutor|partner|\bta\b|教师|老师|助教|批[阅改]/],
+  // Somebody else's name, ID or address.
+  ["other", /teacher|instructor|professor|lecturer|supervisor|advis[eo]r|grader|reviewer|marker|tutor|\bta\b/],
+  ["other", /partner|collaborator|teammate|\bparent\b|guardian|教师|老师|导师|助教|队友|批[阅改]/],
+  // A yes-or-no question can mention an ID.
+  ["other", /^(did|do|have|are) you\b|是否/],
   ["email", /\be-?mail|邮箱|邮件/],
   ["id", /(student|user|login|net|campus|university|sis|defined|reg\.?|registration) ?(id|no|nr|number)\b|学号|學號/],
   ["name", /(submitted|handed in) by|submitter|(your|full) name|姓名|提交[者人]|填写[者人]/],
@@ -27,7 +31,8 @@ const HEADINGS = [
     /assignment|homework|exercise|task|course|module|\blab\b|quiz|project|puzzle|file|作业|课程|任务|题目|文件/,
   ],
   ["other", /submission|respon[sd]|attempt|question|序号|编号/],
-  ["id", /^(your )?id( number)?$|^identifier$|\b([su]id|roll)\b|user ?name|login|matri[ck]|工号|考号|账号/],
+  ["id", /^id( number)?$|\b(your|andrew) id\b|student ?#|^identifier$/],
+  ["id", /\b([su]id|roll)\b|user ?name|login|matri[ck]|工号|考号|账号/],
   [
     "name",
     /\b((first|last|full|nick|student)?name|surname|vorname|nachname)\d?\b|名字|昵称|用户名|氏名|^(学生|姓|名)$/,
@@ -58,10 +63,10 @@ export function kindsOf(rows, headings) {
     kinds[0] = "other";
   }
 
-  // Under an unknown heading, the values decide.
+  // Under an unknown heading, the values decide, unless another heading has already named the addresses or the IDs.
   return columns.map((texts, column) => {
     if (kinds[column]) return kinds[column];
-    if (texts.every((text) => EMAIL.exec(text)?.[0] === text)) return "email";
+    if (!kinds.includes("email") && texts.every((text) => EMAIL.exec(text)?.[0] === text)) return "email";
     const isVaried = new Set(texts).size > texts.length / 2;
     if (!kinds.includes("id") && isVaried && texts.every((text) => ID.test(text))) return "id";
     const names = texts.filter((text) => mayBeName(text) && /^\p{L}/u.test(text));
@@ -117,5 +122,8 @@ function kindOf(texts, heading) {
   if (texts.filter((text) => linksIn(text).length > 0).length > strayLinksMax) return "link";
   if (texts.every(isTimestamp)) return "time";
   if (kind === "link" || (kind === "email" && !texts.some((text) => EMAIL.test(text)))) return "other";
+  // Zoom's "User Name" is a full name, which two students can share. A login has no spaces.
+  const fullNames = texts.filter((text) => /\p{L} \p{L}/u.test(text));
+  if (kind === "id" && /name/i.test(heading) && fullNames.length > texts.length / 2) return "name";
   return kind;
 }

@@ -1,8 +1,8 @@
 // Parses the text that a teacher pastes into rows, one for each student or link.
 
 import { linesOf, readChat } from "./chat.js";
+import { isHeaderWithSeparator } from "./headers.js";
 import { withLinksJoined } from "./links.js";
-import { isHeaderWithComma } from "./senders.js";
 import { readTable } from "./table.js";
 
 /**
@@ -35,6 +35,6 @@ export async function readList(pasted, isWhole, checkpoint = async () => {}) {
   await checkpoint();
 
   const lines = linesOf(text);
-  const table = lines.some(isHeaderWithComma) ? undefined : readTable(text);
+  const table = lines.some(isHeaderWithSeparator) ? undefined : readTable(text);
   return table ?? { headings: undefined, isChat: true, kinds: ["name", "link"], rows: readChat(lines), titleRows: 0 };
 }

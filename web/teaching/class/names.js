@@ -10,7 +10,7 @@ const TITLES = [
   /^(points possible|manual posting|muted|max(imum)? (points|grade)|student, test|test student)\b/i,
   /^((grand )?total|count|(overall )?average|mean|median|maximum)\s*([:：(\d].*|students.*)?$/i,
   /^(\d+ (students|rows|responses)|page \d|sep=|#|link$)/i,
-  /^(作业|满分|可能的分数|合计|总计|平均|共\s*\d|导出|截止|链接$)|课程|名单|第.{1,3}[周次章]|作业(\s*\d|提交|收集)|统计表|汇总/,
+  /^(作业|满分|可能的分数|合计|总计|总?平均|共\s*\d|导出|截止|链接$)|课程|名单|第.{1,3}[周次章]|作业(\s*\d|提交|收集)|统计表|汇总/,
 ];
 
 /**

@@ -87,6 +87,7 @@ function resultOf(row, { kinds, isChat }, grades) {
   const texts = columns.map((column) => row.cells[column].trim()).filter((text) => !isBlank(text));
   const name = texts.join(" ") || signed;
 
+  // A student's row is a repeat until `countBest` picks it.
   /** @type {Result["status"]} */
   let status = "repeat";
   if (row.isRemark) status = "remark";

@@ -45,22 +45,40 @@ export function identityOf(cells, kinds, checked) {
  * @param {Identity[]} identities
  */
 export function studentsOf(identities) {
+  // At first, each row is a student of its own.
   const rows = identities.map((identity, student) => ({ ...identity, student, keys: keysOf(identity) }));
-  const rowsByStudent = rows.map((row) => [row]);
-  const merge = (/** @type {number} */ student, /** @type {number} */ into) => {
-    for (const row of rowsByStudent[student].splice(0)) {
-      row.student = into;
-      rowsByStudent[into].push(row);
-    }
-  };
+  mergeByKeys(rows);
+  mergeByName(rows);
+  return rows.map(({ student }) => student);
+}
 
+/** @typedef {Identity & { student: number, keys: string[] }} NumberedRow */
+
+/**
+ * Merges the students who share an ID or an address, unless any two of their rows are clearly different people's.
+ * @param {NumberedRow[]} rows
+ */
+function mergeByKeys(rows) {
+  const rowsByStudent = rows.map((row) => [row]);
   const keyed = rows.flatMap((row) => row.keys.map((key) => ({ key, row })));
   for (const [first, ...others] of groupsOf(keyed, ({ key }) => key)) {
+    const target = rowsByStudent[first.row.student];
     for (const { row } of others) {
-      if (!areTwoPeople(row, first.row)) merge(row.student, first.row.student);
+      const source = rowsByStudent[row.student];
+      if (source === target || source.some((one) => target.some((other) => areTwoPeople(one, other)))) continue;
+      for (const moved of source.splice(0)) {
+        moved.student = first.row.student;
+        target.push(moved);
+      }
     }
   }
+}
 
+/**
+ * Gives each row that has neither an ID nor an address to the student with the same name.
+ * @param {NumberedRow[]} rows
+ */
+function mergeByName(rows) {
   // If no ID, address or name is checked, the other checked columns decide alone.
   const isAnonymous = rows.every(({ name, keys }) => !name && keys.length === 0);
   const named = rows.filter((row) => row.isLegible && (isAnonymous ? row.rest : row.name));
@@ -72,7 +90,6 @@ export function studentsOf(identities) {
     const [owner] = isUnique ? identified : unidentified;
     for (const row of unidentified) row.student = owner.student;
   }
-  return rows.map(({ student }) => student);
 }
 
 /**
