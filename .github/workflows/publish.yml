@@ -1,4 +1,4 @@
-# Tests each commit. Those of `main` it also publishes: the page on GitHub Pages, and the npm package on the branch `npm`.
+# Tests each commit. On `main`, it also publishes the page on GitHub Pages and the npm package on the `npm` branch.
 # docs/contributing/publishing.md has the checklist.
 
 name: publish
