@@ -38,6 +38,11 @@ crate::texts! {
     unindent = "remove the leading spaces", "请删去行首的空格";
     indent = "indent continuation lines", "文字的续行要缩进";
     remove_one = "remove one of the two lines", "请删去其中一行";
+    keep_one(line, earlier: &str, later: &str) = "keep either \"{earlier}\" (line {line}) or \"{later}\"",
+        "第 {line} 行的“{earlier}”和这里的“{later}”只能保留一个";
+    merge_lines(line, merged: &str) = "remove this line, and change line {line} to \"{merged}\"",
+        "请删去这一行，并把第 {line} 行改成“{merged}”";
+    shorten_note = "shorten the note, or move its words into a caption with \"say: …\"", "请缩短注释，或用“say: …”把它写进解说";
     move_up = "move it up", "请把它移到前面";
     move_up_or_change(instruction: &str) = "move it up, or write \"{instruction}\" to change it from here on",
         "请把它移到前面；如果想从这里起改变它，请写“{instruction}”";
@@ -59,6 +64,9 @@ crate::texts! {
     set_separately = "change links and disks in an instruction of their own, like \"set latency: 20 ms\"",
         "链路和磁盘要用单独的指令修改，如“set latency: 20 ms”";
     more_servers(count) = "write \"servers: {count}\"", "请写成“servers: {count}”";
+    set_heartbeat(time: &str) = "write \"heartbeat: {time}\"", "请写“heartbeat: {time}”";
+    add_check_quorum = "add it to the options, as in \"options: check-quorum\"", "请把它加入选项，如“options: check-quorum”";
+    use_two_stages = "remove the timeout, or write \"election: two-stage\"", "请删去心跳超时，或改成“election: two-stage”";
     fixed_setting = "this setting cannot change during a run; put it before the first step",
         "这项设置不能在运行过程中修改；请把它写在第一个步骤之前";
     give_log = "to give a server a log, write \"log of S1: 1 1 2\"", "要给节点指定日志，请写“log of S1: 1 1 2”";

@@ -11,7 +11,7 @@
 //! The parser assembles a [`Caption`] from [`CaptionLine`]s. When the script is played, the caption becomes a [`Stop`]:
 //! it gets its moment, and roles like "the leader" are replaced by the servers that have them then.
 
-use playground_text::{grammar, mistakes};
+use playground_text::{grammar, hints, mistakes};
 use raft_core::session::ClientId;
 use raft_core::{Index, NodeId};
 
@@ -19,7 +19,7 @@ use crate::LocalizedText;
 use crate::error::{ParseError, ParseErrorKind};
 use crate::failure::FailureKind;
 use crate::line::Line;
-use crate::presentation::{Presentation, check_width};
+use crate::presentation::{Presentation, check_width, cut_to_width};
 use crate::server_selector::ServerSelector;
 use crate::task::{Choice, Task};
 use raft_sim::{Moment, World};
@@ -231,22 +231,33 @@ impl CaptionLine {
             NoteOwner::Servers(ServerSelector::parse_joined(line)?)
         };
         line.expect_colon(start)?;
-        let words = line.rest_as_written();
-        let (en, zh) = words.split_once(['|', '｜']).unwrap_or((words, words));
         let columns_max = if is_sequence {
             SEQUENCE_NOTE_COLUMNS_MAX
         } else {
             NOTE_COLUMNS_MAX
         };
-        for text in [en, zh] {
-            check_width(text.trim(), columns_max).map_err(|why| line.error(ParseErrorKind::Invalid(why)))?;
-        }
-        let text = LocalizedText::of(en, zh);
+        let text = note_text(line, columns_max)?;
         Ok(match owner {
             NoteOwner::Servers(who) => CaptionLine::Annotation(Annotation::Note(who, text)),
             NoteOwner::Lifelines(lifelines) => CaptionLine::Note(lifelines, text),
         })
     }
+}
+
+/// Reads the rest of the line as a note. A bar separates the English text from the Chinese one.
+fn note_text(line: &Line<'_>, columns_max: u64) -> Result<LocalizedText, ParseError> {
+    let words = line.rest_as_written();
+    let (en, zh) = words.split_once(['|', '｜']).unwrap_or((words, words));
+    let Err(why) = check_width(en.trim(), columns_max).and(check_width(zh.trim(), columns_max)) else {
+        return Ok(LocalizedText::of(en, zh));
+    };
+
+    let mut shortened = vec![cut_to_width(en, columns_max), cut_to_width(zh, columns_max)];
+    shortened.dedup();
+    let error = line
+        .error(ParseErrorKind::Invalid(why))
+        .with_hint(hints::shorten_note());
+    Err(line.with_example(error, &shortened.join(" | ")))
 }
 
 fn asks_server(mut line: Line<'_>) -> bool {

@@ -14,6 +14,7 @@ use crate::disks::DiskLines;
 use crate::error::{ParseError, ParseErrorKind};
 use crate::indentation::Indentation;
 use crate::instruction::Instruction;
+use crate::invalid::hint_for_config_error;
 use crate::line::Line;
 use crate::newcomers::{self, Placement};
 use crate::opening::Opening;
@@ -302,7 +303,9 @@ impl Head {
             return Err(repeated(start, grammar::this_setting()));
         }
         if others.any(|other| other.contradicts(&setting)) {
-            return Err(start.error(ParseErrorKind::Contradiction));
+            return Err(start
+                .error(ParseErrorKind::Contradiction)
+                .with_hint(hints::use_two_stages()));
         }
         self.settings.push((start.number(), setting));
         Ok(())
@@ -451,16 +454,10 @@ impl Head {
         }
         match errors.into_iter().find(|(_, error)| final_check == Err(*error)) {
             None => Ok((config, has_chosen_terms == Ok(true))),
-            Some((line, error)) => {
-                let mut mistake = ParseError::in_line(line, ParseErrorKind::Config(error));
-                if let ConfigError::InitialDisk(of_disk) = error
-                    && of_disk.server.0 > config.servers
-                {
-                    let last = config.initial_disks.iter().map(|disk| disk.server).max();
-                    mistake = mistake.with_hint(hints::more_servers(last.unwrap_or(of_disk.server).0));
-                }
-                Err(mistake)
-            }
+            Some((line, error)) => Err(ParseError {
+                hint: hint_for_config_error(error, &config),
+                ..ParseError::in_line(line, ParseErrorKind::Config(error))
+            }),
         }
     }
 }

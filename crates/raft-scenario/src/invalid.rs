@@ -1,8 +1,10 @@
 //! Words the configuration errors of the simulator and the core, which know nothing about the user's language.
 
-use playground_text::{Text, invalid, zones};
-use raft_core::SettingsError;
+use playground_text::{Text, hints, invalid, zones};
+use raft_core::{ElectionStyle, SettingsError};
 use raft_sim::{Config, ConfigError, InitialDisk, InitialDiskError, InitialDiskProblem as Problem, Zones, ZonesError};
+
+use crate::quantities::time;
 
 pub(crate) fn describe_config_error(error: ConfigError) -> Text {
     match error {
@@ -20,6 +22,34 @@ pub(crate) fn describe_config_error(error: ConfigError) -> Text {
         ConfigError::InitialDisk(error) => describe_disk_error(error),
         ConfigError::Zones(error) => describe_zones_error(error),
     }
+}
+
+/// Names a header line that resolves a configuration's error. The other errors state the valid values themselves.
+pub(crate) fn hint_for_config_error(error: ConfigError, config: &Config) -> Option<Text> {
+    Some(match error {
+        ConfigError::Servers(given) => hints::more_servers(given.clamp(1, Config::SERVERS_MAX)),
+        ConfigError::Zones(ZonesError::OtherServers) => hints::more_servers(config.zones.servers()),
+        ConfigError::InitialDisk(error) if error.server.0 > config.servers => {
+            hints::more_servers(config.initial_disks.iter().map(|disk| disk.server.0).max()?)
+        }
+        ConfigError::NoLeases => hints::enable_leases(),
+        ConfigError::Raft(SettingsError::LeaseWithoutCheckQuorum) => hints::add_check_quorum(),
+        ConfigError::Raft(
+            SettingsError::NoHeartbeatInterval
+            | SettingsError::HeartbeatTooSlow
+            | SettingsError::HeartbeatTimeoutTooShort,
+        ) => hints::set_heartbeat(&time(fitting_heartbeat_us(config)?)),
+        _ => return None,
+    })
+}
+
+/// Half of the shortest timeout, as in the default settings. Returns `None` if that is zero.
+fn fitting_heartbeat_us(config: &Config) -> Option<u64> {
+    let mut timeout_us = config.raft.election_timeout_us_min;
+    if let ElectionStyle::TwoStage { heartbeat_timeout_us } = config.raft.election_style {
+        timeout_us = timeout_us.min(heartbeat_timeout_us);
+    }
+    Some(timeout_us / 2).filter(|&us| us > 0)
 }
 
 pub(crate) fn describe_settings_error(error: SettingsError) -> Text {

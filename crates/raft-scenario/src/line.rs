@@ -18,7 +18,7 @@ use std::rc::Rc;
 use playground_text::{ServerNames, Text, grammar, hints};
 
 use crate::advice::advice;
-use crate::error::{NameKind, ParseError, ParseErrorKind, Repair};
+use crate::error::{NameKind, NearestLines, ParseError, ParseErrorKind, Repair};
 use crate::keys::Keys;
 use crate::repair;
 use crate::size::SizeLimit;
@@ -328,6 +328,15 @@ impl<'a> Line<'a> {
             ..*self
         };
         self.suggest(error, &end, wording, repair::write(wording))
+    }
+
+    /// Adds an example of a valid line: this line up to the cursor, followed by `rest`.
+    pub(crate) fn with_example(&self, error: ParseError, rest: &str) -> ParseError {
+        let example = format!("{} {rest}", self.written_since(&self.beginning()));
+        ParseError {
+            nearest: Some(Box::new(NearestLines::Example(example))),
+            ..error
+        }
     }
 
     /// The error for a line that does not continue with `what`.

@@ -8,6 +8,7 @@
 //! again, followed by the proposed replacement.
 
 mod prose;
+mod repeated;
 
 use std::rc::Rc;
 
@@ -50,20 +51,8 @@ impl Scenario {
     ///
     /// The first error, with its position.
     pub fn parse_with_names(text: &str, names: ServerNames) -> Result<Scenario, ParseError> {
-        Scenario::parse_without_suggestions(text, names).map_err(|error| {
-            if !error.is_about_wording() {
-                return error;
-            }
-            let text = without_byte_order_mark(text);
-            let above = error.line - 1;
-            match (
-                Parser::after(text, names, lines(text).take(above)),
-                lines(text).nth(above),
-            ) {
-                (Ok(parser), Some(written)) => parser.with_nearest(error, written),
-                _ => error,
-            }
-        })
+        Scenario::parse_without_suggestions(text, names)
+            .map_err(|error| with_suggestions(error, without_byte_order_mark(text), names))
     }
 
     /// Like [`Scenario::parse_with_names`], but without the search for the [nearest](ParseError::nearest) valid lines,
@@ -98,6 +87,23 @@ impl Scenario {
             is_title || is_step && step.optional(action).is_some()
         })
     }
+}
+
+/// Adds to an error what the author could write instead.
+fn with_suggestions(mut error: ParseError, text: &str, names: ServerNames) -> ParseError {
+    let above = lines(text).take(error.line - 1);
+    let Some(written) = lines(text).nth(error.line - 1) else {
+        return error;
+    };
+    if matches!(error.kind, ParseErrorKind::Repeated(_)) {
+        let names = Parser::new(text).names.or(names);
+        error.hint = repeated::hint(&above.collect::<Vec<_>>(), written, names).or(error.hint);
+    } else if error.is_about_wording()
+        && let Ok(parser) = Parser::after(text, names, above)
+    {
+        error = parser.with_nearest(error, written);
+    }
+    error
 }
 
 /// What has been read so far. Lines must be passed to [`Parser::parse_line`] in order.

@@ -18,6 +18,7 @@ use crate::spelling::{in_ascii, len_of_name};
 
 /// The longest name that fits on a server's card.
 const NAME_COLUMNS_MAX: u64 = 16;
+const COMMAS: [char; 3] = [',', '，', '、'];
 /// These separate or quote things in a script.
 const SIGNS: [&str; 9] = ["|", ";", "=", "\"", "`", "#", "<", ">", "//"];
 /// Apart from roles, the words that can come where a server does.
@@ -117,8 +118,10 @@ impl Presentation {
         let is_repeated = if heading == "image" {
             self.image.replace(ImageSetting::parse(line)?).is_some()
         } else if heading == "names" {
-            let names =
-                parse_names(line.rest_before_comment()).map_err(|why| value.error(ParseErrorKind::Invalid(why)))?;
+            let written = line.rest_before_comment();
+            let names = parse_names(written).map_err(|why| {
+                value.with_example(value.error(ParseErrorKind::Invalid(why)), &corrected_names(written))
+            })?;
             !std::mem::replace(&mut self.names, names).given().is_empty()
         } else {
             let written = line.rest_before_comment();
@@ -147,7 +150,6 @@ impl Presentation {
 
 /// Spells the names in a list as they were declared.
 fn respelled(list: &str, names: ServerNames) -> String {
-    const COMMAS: [char; 3] = [',', '，', '、'];
     let respell = |item: &str| {
         let written = item.trim_end_matches(COMMAS).trim();
         let is_meant = |name: &&String| len_of_name(written, name) == Some(written.len());
@@ -204,7 +206,7 @@ pub(crate) fn declared_names(written: &str) -> Option<ServerNames> {
 ///
 /// If a name is too long, or is that of a client or of another server.
 pub fn parse_names(text: &str) -> Result<ServerNames, Text> {
-    let names = text.trim().split_terminator([',', '，', '、']);
+    let names = text.trim().split_terminator(COMMAS);
     let names: Vec<String> = names
         .map(|name| name.split_whitespace().collect::<Vec<_>>().join(" "))
         .collect();
@@ -233,6 +235,20 @@ pub fn parse_names(text: &str) -> Result<ServerNames, Text> {
     Ok(ServerNames::new(&names))
 }
 
+/// A valid list that is like an invalid one. Each name is shortened, numbered or replaced, as far as necessary.
+fn corrected_names(list: &str) -> String {
+    let given = list.split(COMMAS).filter(|name| !name.trim().is_empty());
+    let mut names: Vec<String> = Vec::new();
+    for (number, name) in (1..=Config::SERVERS_MAX).zip(given) {
+        let name = SIGNS.iter().fold(name.to_owned(), |name, sign| name.replace(sign, "-"));
+        let name = cut_to_width(&name, NAME_COLUMNS_MAX);
+        let fits = |name: &String| parse_names(&[&names[..], std::slice::from_ref(name)].concat().join(",")).is_ok();
+        let corrected = [name.to_owned(), format!("{name}-{number}")].into_iter().find(fits);
+        names.push(corrected.unwrap_or_else(|| format!("S{number}")));
+    }
+    names.join(", ")
+}
+
 /// Whether a name in lower case is like `s2` or `c1`.
 fn is_server_or_client(name: &str) -> bool {
     name.strip_prefix(['s', 'c'])
@@ -257,12 +273,35 @@ pub(crate) fn has_a_meaning(name: &str) -> bool {
         })
 }
 
-/// Checks that a text fits into the picture. A Chinese character is as wide as two letters.
+/// Checks that a text fits into the picture.
 pub(crate) fn check_width(text: &str, columns_max: u64) -> Result<(), Text> {
-    let columns: u64 = text.chars().map(|letter| 1 + u64::from(letter >= '\u{2e80}')).sum();
+    let columns: u64 = text.chars().map(columns_of).sum();
     if columns > columns_max {
         Err(mistakes::too_wide(&text[..text.floor_char_boundary(120)], columns_max))
     } else {
         Ok(())
     }
+}
+
+/// The beginning of a text that fits into the picture. It ends with a whole word, if one fits.
+pub(crate) fn cut_to_width(text: &str, columns_max: u64) -> &str {
+    let text = text.trim();
+    let mut columns = 0;
+    let mut last_space = None;
+    for (offset, letter) in text.char_indices() {
+        if letter == ' ' {
+            last_space = Some(offset);
+        }
+        columns += columns_of(letter);
+        if columns > columns_max {
+            return &text[..last_space.unwrap_or(offset)];
+        }
+    }
+    text
+}
+
+/// A Chinese character is as wide as two letters.
+fn columns_of(letter: char) -> u64 {
+    const FIRST_CJK: char = '\u{2e80}';
+    if letter >= FIRST_CJK { 2 } else { 1 }
 }

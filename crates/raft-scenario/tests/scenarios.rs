@@ -372,7 +372,9 @@ fn a_heartbeat_timeout_means_two_stages() {
     for settings in [format!("{timeout}\n{standard}"), format!("{standard}\n{timeout}")] {
         let error = style(&settings).unwrap_err().to_string();
         assert_eq!(
-            error, "line 6, column 1: the standard election has no heartbeat timeout",
+            error,
+            "line 6, column 1: the standard election has no heartbeat timeout; \
+             remove the timeout, or write \"election: two-stage\"",
             "{settings}"
         );
     }

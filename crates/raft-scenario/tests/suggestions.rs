@@ -166,3 +166,56 @@ fn a_suggestion_names_the_words_that_it_leaves_out() {
 fn an_excluded_server_is_not_suggested() {
     assert!(!nearest("then", "crash everybody but S1").concat().contains("S1"));
 }
+
+#[test]
+fn a_repeated_setting_is_shown_with_its_first_line() {
+    for (lines, fix) in [
+        (
+            "servers: 3\nseed: 1\nservers: 5",
+            r#"keep either "servers: 3" (line 2) or "servers: 5""#,
+        ),
+        ("log of S1: 1\nlog of S2: 1\nlog of S1: 2", r#""log of S1: 1" (line 2)"#),
+        (
+            "options: pre-vote # why\noptions: check-quorum",
+            r#"change line 2 to "options: pre-vote, check-quorum""#,
+        ),
+        ("options: pre-vote\noptions: none", "keep either"),
+        ("hide: S1\nhide: S1, S2", r#"change line 2 to "hide: S1, S2""#),
+        ("log of S1, S1: 1", "appears twice; remove"),
+    ] {
+        let message = message(lines);
+        assert!(message.contains(fix), "{message}");
+    }
+}
+
+#[test]
+fn an_overlong_note_is_shortened() {
+    let found = nearest(
+        "then: say: Look.",
+        "note on S1: has not heard from the leader for a while | 收不到心跳",
+    );
+    assert_eq!(found, ["note on S1: has not heard from the leader | 收不到心跳"]);
+}
+
+#[test]
+fn invalid_names_are_corrected() {
+    for (line, corrected) in [
+        ("names: db, db", "names: db, db-2"),
+        ("names: a|b,, c", "names: a-b, c"),
+        ("names: the first of all servers, b", "names: the first of all, b"),
+    ] {
+        assert_eq!(nearest("", line), [corrected]);
+    }
+}
+
+#[test]
+fn a_setting_that_needs_another_names_it() {
+    for (setting, needed) in [
+        ("election timeout: 50 ms", "heartbeat: 25 ms"),
+        ("heartbeat timeout: 40 ms", "heartbeat: 20 ms"),
+        ("lease drift: 5%", "options: check-quorum"),
+    ] {
+        assert!(message(setting).contains(needed), "{setting}");
+        Scenario::parse(&format!("title: t\n{setting}\n{needed}\nthen")).expect(setting);
+    }
+}

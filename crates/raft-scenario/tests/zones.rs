@@ -36,6 +36,6 @@ fn mistakes_about_zones_are_reported() {
     let error = Scenario::parse("title: t\nservers: 3\nzones: 3 + 2\nthen").unwrap_err();
     assert_eq!(
         error.to_string(),
-        "line 2, column 1: the zones add up to a different number of servers"
+        "line 2, column 1: the zones add up to a different number of servers; write \"servers: 5\""
     );
 }

@@ -1,0 +1,74 @@
+//! Says how to resolve a heading or a setting that appears twice. The fix involves both lines, so no replacement for
+//! the second line alone would be valid.
+
+use playground_text::{ServerNames, Text, hints};
+
+use crate::error::{ParseError, ParseErrorKind};
+use crate::head::{Continuation, Head};
+use crate::line::{QUOTED_CHARS_MAX, SourceLine};
+
+/// The headings whose values are lists. An author who repeats one probably wants the items of both lines.
+const LIST_HEADINGS: &[&str] = &[
+    "options",
+    "without",
+    "may",
+    "names",
+    "show",
+    "layers",
+    "hide",
+    "lifelines",
+    "labels",
+    "keywords",
+];
+
+/// The hint for the line `later`, which repeats one of the lines `above` it. Returns `None` if `later` is too long to
+/// quote, or if it is not a header line.
+pub(super) fn hint(above: &[&str], later: &str, names: ServerNames) -> Option<Text> {
+    if later.chars().count() > QUOTED_CHARS_MAX {
+        return None;
+    }
+    let position = above.iter().rposition(|earlier| {
+        parse_header(&[earlier, later], names).is_err_and(|error| matches!(error.kind, ParseErrorKind::Repeated(_)))
+    })?;
+    let earlier = above[position];
+    let line_number = position as u64 + 1;
+
+    // A line like "log of S1, S1: 1" repeats itself, whatever is above it.
+    parse_header(&[later], names).ok()?;
+
+    match merged(earlier, later) {
+        Some(merged) if parse_header(&[&merged], names).is_ok() => Some(hints::merge_lines(line_number, &merged)),
+        _ => Some(hints::keep_one(line_number, earlier.trim(), later.trim())),
+    }
+}
+
+/// Parses these lines as if the header had no others.
+fn parse_header(lines: &[&str], names: ServerNames) -> Result<(), ParseError> {
+    let mut head = Head::default();
+    for written in lines {
+        let source = SourceLine::new(1, written).with_names(names).without_hints();
+        head.parse(&mut source.line(), Continuation::Nothing)?;
+    }
+    Ok(())
+}
+
+/// One line with the items of both, if they are lists. It may be invalid.
+fn merged(earlier: &str, later: &str) -> Option<String> {
+    let (heading, mut items) = heading_and_items(earlier)?;
+    let (_, later_items) = heading_and_items(later)?;
+    for item in later_items {
+        if !items.contains(&item) {
+            items.push(item);
+        }
+    }
+    Some(format!("{heading}: {}", items.join(", ")))
+}
+
+fn heading_and_items(written: &str) -> Option<(&'static str, Vec<String>)> {
+    let source = SourceLine::new(1, written);
+    let mut line = source.line();
+    let heading = LIST_HEADINGS.iter().copied().find(|heading| line.accept(heading))?;
+    line.expect_sign(":").ok()?;
+    let items = line.rest_before_comment().split(',').map(|item| item.trim().to_owned());
+    Some((heading, items.collect()))
+}
