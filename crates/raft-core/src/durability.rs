@@ -1,4 +1,8 @@
 //! Tracks which writes have been issued, which are durable, and how much of the log is therefore durable.
+//!
+//! The durable index can fall as well as rise. Suppose that write 1 holds entries 3 to 5, and write 2 then replaces
+//! everything from entry 4 on. When write 1 becomes durable, only entry 3 counts, because the entries 4 and 5 on the
+//! disk are no longer those in the log.
 
 use alloc::collections::VecDeque;
 
@@ -15,9 +19,15 @@ pub(crate) struct Durability {
     hard_state: Seq,
     /// The highest index whose latest write, and every write before it, is durable.
     durable_index: Index,
-    /// The pending writes of entries, oldest first. Each is paired with the highest index for which it is the latest
-    /// write. A later write that starts at a lower index supersedes the rest, so these indexes never decrease.
-    pending_entries: VecDeque<(Seq, Index)>,
+    /// The pending writes that hold entries, oldest first. Their `last` indexes never decrease.
+    pending_entries: VecDeque<PendingEntries>,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+struct PendingEntries {
+    seq: Seq,
+    /// The log is durable up to this index once the write is. A later write that replaces entries lowers it.
+    last: Index,
 }
 
 impl Durability {
@@ -37,11 +47,15 @@ impl Durability {
     pub(crate) fn issue(&mut self, entries: Option<(Index, Index)>) -> Seq {
         self.issued = self.issued.next();
         if let Some((first, last)) = entries {
-            let end = self.pending_entries.back().map_or(self.durable_index, |&(_, end)| end);
+            let end = self
+                .pending_entries
+                .back()
+                .map_or(self.durable_index, |pending| pending.last);
             if first <= end {
                 self.truncate_after(first.previous());
             }
-            self.pending_entries.push_back((self.issued, last));
+            self.pending_entries
+                .push_back(PendingEntries { seq: self.issued, last });
         }
         self.issued
     }
@@ -49,8 +63,8 @@ impl Durability {
     #[cold]
     fn truncate_after(&mut self, kept: Index) {
         self.durable_index = self.durable_index.min(kept);
-        for (_, index) in &mut self.pending_entries {
-            *index = kept.min(*index);
+        for pending in &mut self.pending_entries {
+            pending.last = pending.last.min(kept);
         }
     }
 
@@ -59,7 +73,10 @@ impl Durability {
     pub(crate) fn log_replaced(&mut self, last_index: Index) {
         self.durable_index = Index(0);
         self.pending_entries.clear();
-        self.pending_entries.push_back((self.issued.next(), last_index));
+        self.pending_entries.push_back(PendingEntries {
+            seq: self.issued.next(),
+            last: last_index,
+        });
     }
 
     /// Records that `seq` and every write before it are durable.
@@ -68,12 +85,12 @@ impl Durability {
         self.durable = self.durable.max(seq);
         // One sync usually covers all writes.
         if self.durable == self.issued
-            && let Some(&(_, last)) = self.pending_entries.back()
+            && let Some(&PendingEntries { last, .. }) = self.pending_entries.back()
         {
             self.durable_index = self.durable_index.max(last);
             return self.pending_entries.clear();
         }
-        while let Some(&(oldest, last)) = self.pending_entries.front()
+        while let Some(&PendingEntries { seq: oldest, last }) = self.pending_entries.front()
             && oldest <= self.durable
         {
             self.durable_index = self.durable_index.max(last);
@@ -85,8 +102,8 @@ impl Durability {
     pub(crate) fn renumber(&mut self) -> Seq {
         let subtracted = core::mem::take(&mut self.durable);
         self.issued.0 -= subtracted.0;
-        for (seq, _) in &mut self.pending_entries {
-            seq.0 -= subtracted.0;
+        for pending in &mut self.pending_entries {
+            pending.seq.0 -= subtracted.0;
         }
         self.hard_state.0 = self.hard_state.0.saturating_sub(subtracted.0);
         subtracted
@@ -169,16 +186,18 @@ mod tests {
             let mut written_by: Vec<u64> = Vec::new();
             let mut issued = 0u64;
             let mut durable = 0u64;
-            for (writes, a, b) in steps {
-                if writes {
-                    let first = a.min(written_by.len() as u64) + 1;
-                    let last = first + b - 1;
+            for (is_write, offset, count) in steps {
+                if is_write {
+                    // Write `count` entries after the first `offset` ones.
+                    let first = offset.min(written_by.len() as u64) + 1;
+                    let last = first + count - 1;
                     issued += 1;
                     written_by.truncate(usize::try_from(first - 1).unwrap());
                     written_by.resize(usize::try_from(last).unwrap(), issued);
                     prop_assert_eq!(durability.issue(Some((Index(first), Index(last)))), Seq(issued));
                 } else {
-                    durable = durable.max(issued.saturating_sub(a));
+                    // Make all but the last `offset` writes durable.
+                    durable = durable.max(issued.saturating_sub(offset));
                     durability.persisted(Seq(durable));
                 }
                 let expected = written_by.iter().take_while(|&&by| by <= durable).count() as u64;

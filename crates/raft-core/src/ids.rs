@@ -131,6 +131,9 @@ impl Round {
 }
 
 impl Seq {
+    /// No write. A message that waits for it is sent immediately.
+    pub(crate) const NONE: Seq = Seq(0);
+
     /// The next write's sequence number.
     #[must_use]
     pub fn next(self) -> Seq {

@@ -200,12 +200,14 @@
 //!
 //! | file | contents |
 //! | --- | --- |
-//! | `node.rs` | the state from the paper's figure 2, and the dispatch of inputs, messages and timeouts |
+//! | `node.rs` | the state from the paper's figure 2, and the dispatch of inputs and messages |
+//! | `node/tick.rs`, `node/invariants.rs` | the dispatch of timeouts, and the assertions that follow each call |
 //! | `node/election.rs`, `node/voting.rs` | elections: the candidate's side and the voter's side |
 //! | `node/timers.rs`, `node/check_quorum.rs` | the election timer, and stepping down without a majority |
 //! | `node/replication.rs`, `node/replicator.rs` | log replication: the leader's side, and the messages it sends |
 //! | `node/follower.rs`, `node/persistence.rs` | the follower's side of log replication; disk writes and commits |
-//! | `node/reads.rs`, `node/snapshots.rs`, `node/transfer.rs` | reads, snapshots and leadership transfer |
+//! | `node/compaction.rs`, `node/snapshot_sender.rs` | taking a snapshot, and sending it to a follower |
+//! | `node/reads.rs`, `node/snapshots.rs`, `node/transfer.rs` | reads, receiving snapshots, leadership transfer |
 //! | `node/membership.rs`, `node/initial_members.rs` | membership changes; servers that lack the initial members |
 //! | `node/removal.rs`, `node/removed_learners.rs` | how a removed server learns of its removal |
 //! | `node/backpressure.rs`, `node/window.rs` | flow control: limits on uncommitted bytes and on messages in flight |

@@ -1,4 +1,15 @@
 //! The in-memory log, which is cheap to clone, truncate and append to.
+//!
+//! The simulator clones every node for each checkpoint, so the entries are stored in blocks that clones share. Block
+//! boundaries are fixed: entries 1 to 32 form a block, then 33 to 64, and so on. This log has been compacted up to
+//! entry 40 and ends with entry 100:
+//!
+//! ```text
+//! base    blocks[0]    blocks[1]    tail
+//!  40     41 ..= 64    65 ..= 96    97 ..= 100
+//! ```
+//!
+//! Compaction shortens the first block at its start, so an entry is located by its distance from its block's end.
 
 use alloc::sync::Arc;
 use alloc::vec::Vec;
@@ -77,21 +88,25 @@ impl<C> Log<C> {
     /// The entries from `index` to the end of its block. The slice is empty if `index` is not in the log.
     #[cfg_attr(target_pointer_width = "64", inline(always))]
     fn rest_of_block(&self, index: Index) -> &[Entry<C>] {
-        let (block, after) = match self.last.index.0.checked_sub(index.0) {
-            Some(after) if after < self.tail.len() as u64 => (Some(&self.tail), after),
-            _ => (
-                self.block_of(index).map(Arc::as_ref),
-                index.0.wrapping_neg() % BLOCK_LEN,
-            ),
+        let (block, entries_after) = match self.last.index.0.checked_sub(index.0) {
+            Some(to_last) if to_last < self.tail.len() as u64 => (&self.tail, to_last),
+            _ => match self.block_of(index) {
+                Some(block) => (block.as_ref(), distance_to_block_end(index)),
+                None => return &[],
+            },
         };
-        let rest = block.and_then(|block| block.get(block.len().checked_sub(in_memory(after) + 1)?..));
-        rest.unwrap_or_default()
+        match block.len().checked_sub(to_usize(entries_after) + 1) {
+            Some(start) => &block[start..],
+            None => &[], // The entry has been compacted.
+        }
     }
 
     /// The shared block that holds `index`.
     fn block_of(&self, index: Index) -> Option<&Arc<Vec<Entry<C>>>> {
-        let block = (index.0.checked_sub(1)? / BLOCK_LEN).checked_sub(self.base.index.0 / BLOCK_LEN)?;
-        self.blocks.get(usize::try_from(block).ok()?)
+        let block_number = index.0.checked_sub(1)? / BLOCK_LEN;
+        let compacted_blocks = self.base.index.0 / BLOCK_LEN;
+        let slot = block_number.checked_sub(compacted_blocks)?;
+        self.blocks.get(usize::try_from(slot).ok()?)
     }
 
     /// The term of the entry at `index`, or of the base; `None` before the base and after the last entry.
@@ -130,15 +145,16 @@ impl<C> Log<C> {
     /// The log's entries from `first` to `last`, one slice per block.
     #[inline]
     pub(crate) fn slices(&self, first: Index, last: Index) -> impl Iterator<Item = &[Entry<C>]> {
-        let mut done = first.previous().max(self.base.index).0;
+        let mut yielded_until = first.previous().max(self.base.index).0;
         let last = last.min(self.last.index).0;
         core::iter::from_fn(move || {
-            (done < last).then(|| {
-                let rest = self.rest_of_block(Index(done + 1));
-                let count = (last - done).min(rest.len() as u64);
-                done += count;
-                &rest[..in_memory(count)]
-            })
+            if yielded_until >= last {
+                return None;
+            }
+            let rest = self.rest_of_block(Index(yielded_until + 1));
+            let count = (last - yielded_until).min(rest.len() as u64);
+            yielded_until += count;
+            Some(&rest[..to_usize(count)])
         })
     }
 
@@ -171,6 +187,7 @@ impl<C: PartialEq> Log<C> {
                 _ => false,
             };
             if shared {
+                // Skip to the last entry of the block.
                 index = Index((index.0 / BLOCK_LEN + 1) * BLOCK_LEN);
             } else if self.get(next) == other.get(next) {
                 index = next;
@@ -205,7 +222,7 @@ impl<C: Clone> Log<C> {
             if used == 0 {
                 self.begin_block();
             }
-            let count = entries.len().min(in_memory(BLOCK_LEN - used));
+            let count = entries.len().min(to_usize(BLOCK_LEN - used));
             self.tail
                 .extend((0..count).map(|_| entries.next().expect("the length is exact")));
             self.last = Position {
@@ -215,22 +232,25 @@ impl<C: Clone> Log<C> {
         }
     }
 
+    /// Moves the tail, which must end at a block boundary, to the shared blocks.
     #[cold]
     fn begin_block(&mut self) {
         if !self.tail.is_empty() {
-            let full = core::mem::replace(&mut self.tail, Vec::with_capacity(in_memory(BLOCK_LEN)));
+            let full = core::mem::replace(&mut self.tail, Vec::with_capacity(to_usize(BLOCK_LEN)));
             self.blocks.push(Arc::new(full));
         }
     }
 
     /// Removes all entries after `last`.
     pub fn truncate_after(&mut self, last: Index) {
-        let Some(last) = self
-            .position_at(last.max(self.base.index))
-            .filter(|position| position.index < self.last.index)
-        else {
+        let Some(last) = self.position_at(last.max(self.base.index)) else {
             return;
         };
+        if last.index >= self.last.index {
+            return;
+        }
+
+        // The block that holds the new last entry becomes the tail.
         let mut before_tail = self.before_tail();
         while before_tail >= last.index.0
             && let Some(block) = self.blocks.pop()
@@ -238,25 +258,27 @@ impl<C: Clone> Log<C> {
             before_tail -= block.len() as u64;
             self.tail = Arc::unwrap_or_clone(block);
         }
-        self.tail.truncate(in_memory(last.index.0 - before_tail));
+        self.tail.truncate(to_usize(last.index.0 - before_tail));
         self.last = last;
     }
 
     /// Removes all entries up to and including `index`, which becomes the base (§7). Does nothing if the log does not
     /// contain `index`.
     pub fn compact(&mut self, index: Index) {
-        let Some(base) = self
-            .position_at(index)
-            .filter(|position| position.index > self.base.index)
-        else {
+        let Some(base) = self.position_at(index) else {
             return;
         };
-        let kept = self.rest_of_block(base.index.next()).len();
-        let gone = base.index.0 / BLOCK_LEN - self.base.index.0 / BLOCK_LEN;
-        self.blocks.drain(..in_memory(gone).min(self.blocks.len()));
+        if base.index <= self.base.index {
+            return;
+        }
+
+        // Drop whole blocks, and then the start of the first block that remains.
+        let kept_in_first_block = self.rest_of_block(base.index.next()).len();
+        let dropped_blocks = base.index.0 / BLOCK_LEN - self.base.index.0 / BLOCK_LEN;
+        self.blocks.drain(..to_usize(dropped_blocks).min(self.blocks.len()));
         self.base = base;
         let first = self.blocks.first_mut().map_or(&mut self.tail, Arc::make_mut);
-        first.drain(..first.len() - kept);
+        first.drain(..first.len() - kept_in_first_block);
     }
 
     /// Removes all entries. The log continues after `base`, the last entry in a snapshot (§7).
@@ -277,7 +299,13 @@ impl<C: Clone> Extend<Entry<C>> for Log<C> {
     }
 }
 
-fn in_memory(count: u64) -> usize {
+/// The distance from `index` up to a multiple of [`BLOCK_LEN`]. Negating works because `BLOCK_LEN` divides 2^64.
+#[inline]
+fn distance_to_block_end(index: Index) -> u64 {
+    index.0.wrapping_neg() % BLOCK_LEN
+}
+
+fn to_usize(count: u64) -> usize {
     usize::try_from(count).expect("a log in memory has fewer entries than there are addresses")
 }
 
@@ -296,167 +324,31 @@ impl<C: Command> Log<C> {
     #[inline(never)]
     fn long_batch(&self, first: Index, bytes_max: u64) -> Vec<Entry<C>> {
         // Count the entries first, because a growing vector would copy a long batch repeatedly.
-        let mut count = 0;
-        let mut room = Some(bytes_max);
-        for entries in self.slices(first, self.last.index) {
-            let fits = |entry: &&Entry<C>| {
-                room = room.and_then(|room| room.checked_sub(entry.size_bytes()));
-                room.is_some()
-            };
-            count += entries.iter().take_while(fits).count();
-            if room.is_none() {
-                count = count.max(1);
-                break;
-            }
-        }
+        let count = self.batch_len(first, bytes_max);
         let mut batch = Vec::with_capacity(count);
         for entries in self.slices(first, Index(first.previous().0 + count as u64)) {
             batch.extend_from_slice(entries);
         }
         batch
     }
+
+    /// How many entries starting at `first` fit in `bytes_max`, but at least one if there are any.
+    fn batch_len(&self, first: Index, bytes_max: u64) -> usize {
+        let mut count: usize = 0;
+        let mut bytes_left = bytes_max;
+        for entries in self.slices(first, self.last.index) {
+            for entry in entries {
+                let bytes = entry.size_bytes();
+                if bytes > bytes_left {
+                    return count.max(1);
+                }
+                bytes_left -= bytes;
+                count += 1;
+            }
+        }
+        count
+    }
 }
 
 #[cfg(test)]
-mod tests {
-    use super::*;
-    use crate::Payload;
-
-    fn entry(term: u64) -> Entry<u64> {
-        Entry {
-            term: Term(term),
-            payload: Payload::Command(term),
-        }
-    }
-
-    fn log(terms: &[u64]) -> Log<u64> {
-        let mut log = Log::new();
-        for &term in terms {
-            log.append(entry(term));
-        }
-        log
-    }
-
-    /// A plain vector, the naive reference model, must agree with the blocks after every operation.
-    #[test]
-    fn agrees_with_a_vector() {
-        let mut random = crate::Random::new(42);
-        let mut log = Log::new();
-        let mut model: Vec<Entry<u64>> = Vec::new();
-        let mut clones = Vec::new();
-        let mut base = 0;
-        for step in 0..5_000 {
-            match random.between(0, 19) {
-                0 => {
-                    let last = random.between(base, base + model.len() as u64 + 3);
-                    log.truncate_after(Index(last));
-                    model.truncate(usize::try_from(last - base).unwrap());
-                }
-                1 => {
-                    let index = random.between(base, base + model.len() as u64);
-                    log.compact(Index(index));
-                    model.drain(..usize::try_from(index - base).unwrap());
-                    base = index;
-                }
-                2 => {
-                    let many = alloc::vec![entry(step); in_memory(random.between(0, 70))];
-                    log.append_all(many.iter().cloned());
-                    model.extend(many);
-                }
-                _ => {
-                    assert_eq!(log.append(entry(step)), Index(base + model.len() as u64 + 1));
-                    model.push(entry(step));
-                }
-            }
-            assert_eq!(log.base().index, Index(base));
-            assert_eq!(log.last_index(), Index(base + model.len() as u64));
-            let at = random.between(0, base + model.len() as u64 + 2);
-            let slot = at.checked_sub(base + 1).map(|slot| usize::try_from(slot).unwrap());
-            assert_eq!(log.get(Index(at)), slot.and_then(|slot| model.get(slot)));
-            let skipped = random.between(0, 80);
-            let count = random.between(0, 80);
-            let expected = model.iter().skip(in_memory(skipped));
-            let first = Index(base + skipped + 1);
-            let last = Index(base + skipped + count);
-            assert!(
-                log.slices(first, last)
-                    .flatten()
-                    .eq(expected.clone().take(in_memory(count)))
-            );
-            assert!(
-                log.batch(first, 16 * count)
-                    .iter()
-                    .eq(expected.take(in_memory(count.max(1))))
-            );
-            assert_eq!(log.get(first), model.get(in_memory(skipped)));
-            if step % 100 == 0 {
-                clones.push((log.clone(), model.clone()));
-            }
-        }
-        for (clone, model) in clones {
-            let entries: Vec<_> = clone.iter_from(Index(0)).map(|(_, e)| e.clone()).collect();
-            assert_eq!(entries, model, "a clone changed with its original");
-            let mut rebuilt = Log::new();
-            rebuilt.reset(clone.base());
-            for entry in model {
-                rebuilt.append(entry);
-            }
-            assert_eq!(clone, rebuilt, "two logs with equal entries are unequal");
-        }
-    }
-
-    /// The naive reference model compares every entry.
-    #[test]
-    fn agrees_until_finds_the_first_difference() {
-        let mut random = crate::Random::new(7);
-        let mut ends = [0; 2];
-        for _ in 0..500 {
-            let mut log = log(&[1; 100][..usize::try_from(random.between(0, 100)).unwrap()]);
-            let mut other = log.clone();
-            for log in [&mut log, &mut other] {
-                log.compact(Index(random.between(0, 20)));
-                log.truncate_after(Index(random.between(0, 120)));
-                for _ in 0..random.between(0, 40) {
-                    log.append(entry(random.between(1, 2)));
-                }
-            }
-            let last = log.last_index().min(other.last_index());
-            let from = log.base().index.max(other.base().index);
-            let mut model = from.min(last);
-            while model < last && log.get(model.next()) == other.get(model.next()) {
-                model = model.next();
-            }
-            assert_eq!(log.agrees_until(&other), model, "{log:?} {other:?}");
-            assert_eq!(other.agrees_until(&log), model);
-            ends[usize::from(model < last)] += 1;
-        }
-        assert!(ends.iter().all(|&count| count > 20), "{ends:?}");
-    }
-
-    #[test]
-    fn terms_before_and_after_the_log() {
-        let log = log(&[1, 1, 3]);
-        assert_eq!(log.term_at(Index(0)), Some(Term(0)));
-        assert_eq!(log.term_at(Index(3)), Some(Term(3)));
-        assert_eq!(log.term_at(Index(4)), None);
-        assert_eq!(log.term_at(Index(u64::MAX)), None);
-    }
-
-    #[test]
-    fn last_with_term_at_most_skips_a_term() {
-        let log = log(&[1, 1, 4, 4, 4, 6]);
-        assert_eq!(log.last_with_term_at_most(Term(5), Index(6)), Index(5));
-        assert_eq!(log.last_with_term_at_most(Term(3), Index(6)), Index(2));
-        assert_eq!(log.last_with_term_at_most(Term(6), Index(99)), Index(6));
-        assert_eq!(log.last_with_term_at_most(Term(0), Index(6)), Index(0));
-    }
-
-    #[test]
-    fn batch_has_a_limit_but_at_least_one_entry() {
-        let log = log(&[1, 1, 1, 1]);
-        assert_eq!(log.batch(Index(2), 32).len(), 2);
-        assert_eq!(log.batch(Index(2), 1).len(), 1);
-        assert_eq!(log.batch(Index(5), 32).len(), 0);
-        assert_eq!(log.batch(Index(0), u64::MAX).len(), 4);
-    }
-}
+mod tests;

@@ -1,5 +1,8 @@
 //! The messages between servers: the RPCs from the paper and the dissertation. Requests and replies are separate
 //! messages, because the network may lose, delay, duplicate or reorder either one.
+//!
+//! The `round` field is not in the paper. The leader numbers its heartbeats in *rounds*; its requests carry the latest
+//! round, and replies echo it. A reply thus proves that the follower still accepted this leader after that round began.
 
 use alloc::vec::Vec;
 
@@ -200,23 +203,28 @@ impl<C> Message<C> {
     #[cfg_attr(target_pointer_width = "64", inline(always))]
     pub fn is_valid(&self) -> bool {
         let is_term = |term: Term| Term(1) <= term && term <= Term::VALID_MAX;
-        let fits = |position: &Position| position.is_valid() && position.term <= self.term;
-        self.is_in_range()
-            && match &self.body {
-                Body::RequestPreVote { next_term, last } => *next_term > self.term && is_term(*next_term) && fits(last),
-                Body::RequestPreVoteReply { next_term, .. } => is_term(*next_term),
-                // A candidate's last entry is from an earlier term than the one it wants to lead.
-                Body::RequestVote { last, .. } => fits(last) && last.term < self.term,
-                Body::AppendEntries(request) => request.is_valid(self.term),
-                Body::AppendEntriesRejected {
-                    previous_index, hint, ..
-                } => hint.index <= *previous_index && fits(hint),
-                Body::InstallSnapshot(request) => request.last.index > Index(0) && fits(&request.last),
-                Body::AppendEntriesReply { .. }
-                | Body::InstallSnapshotReply { .. }
-                | Body::RequestVoteReply { .. }
-                | Body::TimeoutNow => true,
+        let is_possible_entry = |position: &Position| position.is_valid() && position.term <= self.term;
+        if !self.is_in_range() {
+            return false;
+        }
+
+        match &self.body {
+            Body::RequestPreVote { next_term, last } => {
+                *next_term > self.term && is_term(*next_term) && is_possible_entry(last)
             }
+            Body::RequestPreVoteReply { next_term, .. } => is_term(*next_term),
+            // A candidate's last entry is from an earlier term than the one it wants to lead.
+            Body::RequestVote { last, .. } => is_possible_entry(last) && last.term < self.term,
+            Body::AppendEntries(request) => request.is_valid(self.term),
+            Body::AppendEntriesRejected {
+                previous_index, hint, ..
+            } => hint.index <= *previous_index && is_possible_entry(hint),
+            Body::InstallSnapshot(request) => request.last.index > Index(0) && is_possible_entry(&request.last),
+            Body::AppendEntriesReply { .. }
+            | Body::InstallSnapshotReply { .. }
+            | Body::RequestVoteReply { .. }
+            | Body::TimeoutNow => true,
+        }
     }
 
     /// The same as [`is_valid`](Message::is_valid).
@@ -244,20 +252,23 @@ impl<C> Message<C> {
             Body::RequestPreVote { .. } | Body::RequestPreVoteReply { .. } => Term(0),
             _ => Term(1),
         };
-        (first_term..=Term::VALID_MAX).contains(&self.term)
-            && match &self.body {
-                Body::RequestPreVote { last, .. } | Body::RequestVote { last, .. } => is_position(last),
-                Body::AppendEntries(request) => is_position(&request.previous) && is_index(request.commit),
-                Body::AppendEntriesReply { match_index, .. } => is_index(*match_index),
-                Body::AppendEntriesRejected {
-                    previous_index, hint, ..
-                } => is_index(*previous_index) && is_position(hint),
-                Body::InstallSnapshot(request) => is_position(&request.last),
-                Body::RequestPreVoteReply { .. }
-                | Body::RequestVoteReply { .. }
-                | Body::InstallSnapshotReply { .. }
-                | Body::TimeoutNow => true,
-            }
+        if !(first_term..=Term::VALID_MAX).contains(&self.term) {
+            return false;
+        }
+
+        match &self.body {
+            Body::RequestPreVote { last, .. } | Body::RequestVote { last, .. } => is_position(last),
+            Body::AppendEntries(request) => is_position(&request.previous) && is_index(request.commit),
+            Body::AppendEntriesReply { match_index, .. } => is_index(*match_index),
+            Body::AppendEntriesRejected {
+                previous_index, hint, ..
+            } => is_index(*previous_index) && is_position(hint),
+            Body::InstallSnapshot(request) => is_position(&request.last),
+            Body::RequestPreVoteReply { .. }
+            | Body::RequestVoteReply { .. }
+            | Body::InstallSnapshotReply { .. }
+            | Body::TimeoutNow => true,
+        }
     }
 }
 

@@ -1,21 +1,32 @@
 //! One server of a Raft cluster as a deterministic state machine.
 //!
-//! This file holds the state of the paper's figure 2 and dispatches each input, message and timeout to its handler.
+//! This file holds the state of the paper's figure 2 and dispatches each input and message to its handler.
+//!
+//! A handler changes the state in memory and notes changes to the persistent state in `pending_write`. Before it
+//! returns, it calls `persist_changes`, which hands those changes to the host as a numbered write. The node never waits
+//! for the disk. Instead, each outgoing message names the write that must be durable before the host may send it.
+//!
+//! `self.rule(…)` is always true in correct Raft. A [`Rule`] is switched off only to show what breaks without it.
+//!
+//! The handlers are in the submodules:
 //!
 //! - Elections: `election` is the candidate's side, `voting` is the voter's side, and `timers` has the election timer.
 //! - The log: `replication` is the leader's side, `replicator` builds its messages, and `follower` is the follower's
 //!   side. `persistence` issues writes.
-//! - Further features: `check_quorum`, `reads`, `membership`, `snapshots`, `transfer` and `new_settings`.
+//! - Snapshots: `compaction` takes them, `snapshot_sender` is the leader's side, and `snapshots` is the follower's.
+//! - Further features: `check_quorum`, `reads`, `membership`, `transfer` and `new_settings`.
 //! - Beyond the paper: `absent_followers`, `backpressure`, `window` and `lost_entries`, with their state in `tracking`,
 //!   and `initial_members`, `removal`, `removed_learners` and `reserve`.
-//! - `status` has the public getters.
+//! - `tick` dispatches expired timers, `invariants` has the assertions, and `status` has the public getters.
 
 mod absent_followers;
 mod backpressure;
 mod check_quorum;
+mod compaction;
 mod election;
 mod follower;
 mod initial_members;
+mod invariants;
 mod lost_entries;
 mod membership;
 pub(crate) mod missing_rules;
@@ -27,8 +38,10 @@ mod removed_learners;
 mod replication;
 mod replicator;
 mod reserve;
+mod snapshot_sender;
 mod snapshots;
 mod status;
+mod tick;
 mod timers;
 mod tracking;
 mod transfer;
@@ -39,14 +52,14 @@ use alloc::sync::Arc;
 use alloc::vec;
 use alloc::vec::Vec;
 
+use self::check_quorum::Response;
 use self::initial_members::INITIAL_SNAPSHOT;
 use crate::aliases::{InvalidMessage, StaleMessage};
 use crate::durability::Durability;
-use crate::role::{Candidate, Follower, Leader, PreCandidate, Role};
+use crate::role::{Follower, Role};
 use crate::{
     Body, Command, Configuration, Effects, HardState, IgnoreReason, Index, Input, InstallSnapshot, Instant, Log,
-    Message, NodeId, Payload, Random, Reason, Retention, Rule, Seq, Settings, Sink, Snapshot, Stable, Term, Timer,
-    Write,
+    Message, NodeId, Payload, Random, Reason, Retention, Rule, Seq, Settings, Sink, Snapshot, Stable, Term, Write,
 };
 
 /// A single server in a Raft cluster.
@@ -71,7 +84,7 @@ pub struct Node<C> {
     has_just_started: bool,
 
     /// The configurations in the snapshot and in the log, each with the index of its entry, oldest first. Never empty.
-    configurations: Vec<(Index, Configuration)>,
+    configurations: Vec<ConfigurationEntry>,
     /// Whether the current term and vote were still not durable when the election timer last expired.
     had_unwritten_vote: bool,
     /// This server's removal, if it has only learned of it from another server's report.
@@ -90,6 +103,14 @@ pub struct Node<C> {
     pending_write: Write<C>,
 }
 
+/// A configuration, and the index from which it is in effect.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+struct ConfigurationEntry {
+    /// The index of the log entry that holds the configuration, or the last index of the snapshot that does.
+    index: Index,
+    configuration: Configuration,
+}
+
 impl<C: Command> Node<C> {
     /// Starts a server. Use this both for the first start and for every restart.
     ///
@@ -105,6 +126,7 @@ impl<C: Command> Node<C> {
         if let Err(error) = settings.check() {
             panic!("invalid settings: {error}");
         }
+
         let Stable {
             hard_state,
             snapshot,
@@ -165,102 +187,20 @@ impl<C: Command> Node<C> {
         self.check_invariants();
     }
 
-    /// Handles every expired timer, which may start an election, retry vote requests, send heartbeats, step down or
-    /// abandon a leadership transfer.
-    pub fn tick(&mut self, now: Instant, effects: &mut Effects<C>) {
-        self.tick_into(now, effects);
-    }
-
-    /// Like [`tick`](Node::tick), for a host with its own [`Sink`].
-    #[inline]
-    pub fn tick_into(&mut self, now: Instant, effects: &mut impl Sink<C>) {
-        if self.next_deadline().is_some_and(|deadline| deadline <= now) {
-            self.handle_timers(now, effects);
-        }
-    }
-
-    #[inline(never)]
-    fn handle_timers(&mut self, now: Instant, effects: &mut impl Sink<C>) {
-        self.ensure_election_timer(now);
-        match &self.role {
-            Role::Follower(follower) => {
-                if follower.election_timer.is_some_and(|timer| timer.is_due(now)) {
-                    self.handle_election_timeout(now, effects);
-                }
-            }
-            Role::PreCandidate(PreCandidate {
-                election_timer,
-                retry_timer,
-                ..
-            })
-            | Role::Candidate(Candidate {
-                election_timer,
-                retry_timer,
-                ..
-            }) => {
-                if election_timer.is_due(now) {
-                    self.handle_election_timeout(now, effects);
-                } else if retry_timer.is_due(now) {
-                    self.retry_vote_requests(now, effects);
-                }
-            }
-            Role::Leader(leader) => {
-                let is_due = |timer: Option<Timer>| timer.is_some_and(|timer| timer.is_due(now));
-                let heartbeat_is_due = leader.heartbeat_timer.is_due(now);
-                if is_due(leader.transfer.map(|transfer| transfer.timer)) {
-                    self.abandon_transfer(now, effects);
-                }
-                let quorum_is_due = self.leader_state().is_some_and(|leader| is_due(leader.quorum_timer));
-                let still_leads = self.leader_state().is_some() && (!quorum_is_due || self.check_quorum(now, effects));
-                if still_leads && heartbeat_is_due {
-                    self.send_heartbeats(now, effects);
-                }
-            }
-        }
-        self.check_invariants();
-    }
-
-    /// When the next timer expires, which is when the host must call [`tick`](Node::tick). An input may change the
-    /// deadline. [`step`](Node::step) does not handle expired timers, so call `tick` at the deadline even if inputs are
-    /// waiting.
-    #[must_use]
-    #[inline]
-    pub fn next_deadline(&self) -> Option<Instant> {
-        Some(match &self.role {
-            Role::Follower(follower) => follower.election_timer.map_or(Instant(0), |timer| timer.deadline),
-            Role::PreCandidate(PreCandidate {
-                election_timer,
-                retry_timer,
-                ..
-            })
-            | Role::Candidate(Candidate {
-                election_timer,
-                retry_timer,
-                ..
-            }) => election_timer.deadline.min(retry_timer.deadline),
-            Role::Leader(leader) => {
-                let others = [leader.quorum_timer, leader.transfer.map(|transfer| transfer.timer)];
-                let first = others.into_iter().flatten().map(|timer| timer.deadline).min();
-                first.map_or(leader.heartbeat_timer.deadline, |first| {
-                    first.min(leader.heartbeat_timer.deadline)
-                })
-            }
-        })
-    }
-
     /// Handles one message, as [`step_into`](Node::step_into) does with [`Input::Message`].
     #[inline]
     pub fn receive(&mut self, now: Instant, mut message: Message<C>, effects: &mut impl Sink<C>) {
         let Message { from, term, .. } = message;
-        let follower = self.progress_slot(from);
-        if !self.is_routine(&message, follower.is_some()) && !self.admit(now, &message, effects) {
+        let slot = self.progress_slot(from);
+        if !self.is_routine(&message, slot.is_some()) && !self.admit(now, &message, effects) {
             return;
         }
+
         match message.body {
             Body::AppendEntries(ref mut request) => self.handle_append_entries(now, from, term, request, effects),
             Body::AppendEntriesReply { match_index, round } => {
-                if self.record_response(now, from, follower, round, effects).is_some() {
-                    self.handle_append_accepted(now, from, follower, match_index, round, effects);
+                if self.record_response(now, from, slot, round, effects) != Response::Stale {
+                    self.handle_append_accepted(now, from, slot, match_index, round, effects);
                 }
             }
             ref body => self.handle_rare_message(now, from, term, body, effects),
@@ -272,18 +212,20 @@ impl<C: Command> Node<C> {
     /// skip [`admit`](Node::admit).
     #[inline(always)]
     fn is_routine(&self, message: &Message<C>, is_from_follower: bool) -> bool {
-        (message.to == self.id && message.term == self.current_term())
-            && match (&message.body, &self.role) {
-                (Body::AppendEntries(_), Role::Follower(follower)) => {
-                    follower.leader == Some(message.from) && message.is_valid()
-                }
-                (Body::AppendEntriesReply { .. }, _) => is_from_follower && message.is_valid(),
-                _ => false,
+        if message.to != self.id || message.term != self.current_term() {
+            return false;
+        }
+        match (&message.body, &self.role) {
+            (Body::AppendEntries(_), Role::Follower(follower)) => {
+                follower.leader == Some(message.from) && message.is_valid()
             }
+            (Body::AppendEntriesReply { .. }, _) => is_from_follower && message.is_valid(),
+            _ => false,
+        }
     }
 
-    /// Adopts a higher term (figure 2, "Rules for Servers"). Returns whether the message should be passed to its
-    /// handler.
+    /// Decides whether a message reaches its handler. It drops the messages that must be ignored, and adopts a higher
+    /// term from the others (figure 2, "Rules for Servers").
     #[cold]
     fn admit(&mut self, now: Instant, message: &Message<C>, effects: &mut impl Sink<C>) -> bool {
         self.ensure_election_timer(now);
@@ -294,6 +236,7 @@ impl<C: Command> Node<C> {
             }
             return false;
         }
+
         let Message {
             from, term, ref body, ..
         } = *message;
@@ -324,7 +267,7 @@ impl<C: Command> Node<C> {
         body: &Body<C>,
         effects: &mut impl Sink<C>,
     ) {
-        let follower = self.progress_slot(from);
+        let slot = self.progress_slot(from);
         match *body {
             Body::RequestPreVote { next_term, last } => {
                 self.handle_request_pre_vote(now, from, next_term, last, effects);
@@ -340,7 +283,7 @@ impl<C: Command> Node<C> {
                 hint,
                 round,
             } => {
-                if self.record_response(now, from, follower, round, effects).is_some() {
+                if self.record_response(now, from, slot, round, effects) != Response::Stale {
                     self.handle_append_rejected(now, from, previous_index, hint, round, effects);
                 }
             }
@@ -353,12 +296,15 @@ impl<C: Command> Node<C> {
                 next_offset,
                 round,
             } => {
-                let Some(is_first_of_round) = self.record_response(now, from, follower, round, effects) else {
+                let response = self.record_response(now, from, slot, round, effects);
+                if response == Response::Stale {
                     return;
-                };
+                }
+                // No snapshot ends at this index. The follower is asking for the cluster's initial members.
                 if last_index == INITIAL_SNAPSHOT {
                     self.report_members(from, effects);
                 } else {
+                    let is_first_of_round = response == Response::FirstOfRound;
                     self.handle_install_snapshot_reply(from, last_index, next_offset, is_first_of_round, effects);
                 }
             }
@@ -391,16 +337,19 @@ impl<C: Command> Node<C> {
         if *to != self.id {
             return Some(IgnoreReason::NotForMe);
         }
+
         // Accept requests from unknown servers: the configuration that adds them may not have arrived yet
         // (dissertation, §4.1).
-        if *from == self.id || !body.is_request() && !self.expects_reply_from(*from, *term) {
+        if *from == self.id || (!body.is_request() && !self.expects_reply_from(*from, *term)) {
             return Some(IgnoreReason::UnknownServer);
         }
+
         // This reply answers a request from an earlier term, and only shows that a later term has begun (§5.1). It
         // tells the current leader nothing about reads, leases or the log.
         if *term == self.current_term() && body.carries_only_term() {
             return Some(StaleMessage);
         }
+
         // With a rule switched off, servers may send messages that no correct server sends.
         let is_valid = if self.settings.rules.keep_messages_sound() {
             message.is_valid()
@@ -410,6 +359,8 @@ impl<C: Command> Node<C> {
         if !is_valid || !term.is_plausible_in(self.current_term()) {
             return Some(InvalidMessage);
         }
+
+        // A removed server cannot win an election, so its requests must not change the term.
         if let Body::RequestPreVote { last, .. } | Body::RequestVote { last, .. } = body
             && self.is_removed(*from, *last)
         {
@@ -418,6 +369,7 @@ impl<C: Command> Node<C> {
         if *term < self.current_term() && !self.accepts_old_term(body) {
             return Some(IgnoreReason::OldTerm { theirs: *term });
         }
+
         // "If a server receives a RequestVote request within the minimum election timeout of hearing from
         // a current leader, it does not update its term or grant its vote" (dissertation, §4.2.3).
         let would_disturb = match body {
@@ -467,6 +419,7 @@ impl<C: Command> Node<C> {
             follower.leader = leader;
             return;
         }
+
         let election_timer = match &self.role {
             Role::PreCandidate(candidate) => candidate.election_timer,
             Role::Candidate(candidate) => candidate.election_timer,
@@ -482,6 +435,8 @@ impl<C: Command> Node<C> {
         }
     }
 
+    /// Has the host send a message once the write `after` is durable. `body` is a function so that the sink can build
+    /// the message in place.
     fn send(&self, to: NodeId, body: impl FnOnce() -> Body<C>, after: Seq, effects: &mut impl Sink<C>) {
         self.send_in_term(self.current_term(), to, body, after, effects);
     }
@@ -501,45 +456,9 @@ impl<C: Command> Node<C> {
         });
     }
 
+    /// Whether a rule is switched on.
     fn rule(&self, rule: Rule) -> bool {
         self.settings.rules.has(rule)
-    }
-
-    /// Checks the invariants after every call. The last two hold only while the rules keep all messages valid. If such
-    /// a rule is off, it is left to the simulator to find out what breaks.
-    fn check_invariants(&self) {
-        debug_assert!(self.pending_write.is_empty(), "a change was not written");
-        debug_assert!(!self.configurations.is_empty(), "there is no configuration");
-        debug_assert!(
-            self.log.base().index <= self.snapshot.last.index,
-            "a compacted entry is not in the snapshot"
-        );
-        debug_assert!(
-            self.durability.durable_index() <= self.log.last_index(),
-            "the durable index is beyond the end of the log"
-        );
-        if let Role::Leader(Leader { progress, .. }) = &self.role {
-            for peer in progress.values() {
-                debug_assert!(
-                    peer.match_index < peer.next_index,
-                    "next_index must be above match_index"
-                );
-                debug_assert!(
-                    peer.next_index <= self.log.last_index().next(),
-                    "next_index is beyond the end of the log"
-                );
-            }
-        }
-        if self.settings.rules.keep_messages_sound() {
-            debug_assert!(
-                self.commit_index <= self.log.last_index(),
-                "the commit index is beyond the end of the log"
-            );
-            debug_assert!(
-                self.log.last_position().term <= self.current_term(),
-                "the last entry is from a later term than the current one"
-            );
-        }
     }
 }
 
@@ -567,12 +486,16 @@ impl<C> Node<C> {
 }
 
 /// The configurations in the snapshot and in the log after it, oldest first.
-fn configurations<C>(snapshot: &Snapshot, log: &Log<C>) -> Vec<(Index, Configuration)> {
-    let mut configurations = vec![(snapshot.last.index, snapshot.configuration.clone())];
-    let in_log = log.iter_from(snapshot.last.index.next());
-    configurations.extend(in_log.filter_map(|(index, entry)| match &entry.payload {
-        Payload::Configuration(configuration) => Some((index, configuration.clone())),
-        Payload::NoOp | Payload::Command(_) => None,
-    }));
+fn configurations<C>(snapshot: &Snapshot, log: &Log<C>) -> Vec<ConfigurationEntry> {
+    let mut configurations = vec![ConfigurationEntry {
+        index: snapshot.last.index,
+        configuration: snapshot.configuration.clone(),
+    }];
+    for (index, entry) in log.iter_from(snapshot.last.index.next()) {
+        if let Payload::Configuration(configuration) = &entry.payload {
+            let configuration = configuration.clone();
+            configurations.push(ConfigurationEntry { index, configuration });
+        }
+    }
     configurations
 }

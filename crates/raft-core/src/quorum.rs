@@ -1,4 +1,10 @@
 //! A cluster's members and its majorities. This is pure arithmetic, independent of roles and logs.
+//!
+//! *Voters* elect the leader and commit entries. *Learners* only receive the log. A joint configuration has two
+//! *sides*, the new voters and the old (`outgoing`) ones, and a quorum needs a majority of each side.
+//!
+//! The functions that count take the [`Rules`], because some of the counting can be broken on purpose for teaching. In
+//! correct Raft, `rules.has(…)` is always true.
 
 use alloc::sync::Arc;
 use alloc::vec::Vec;
@@ -69,7 +75,7 @@ impl Configuration {
     /// Creates a configuration with these voters. Order and duplicates do not matter.
     #[must_use]
     pub fn new(voters: impl IntoIterator<Item = NodeId>) -> Configuration {
-        Configuration::of(Sides {
+        Configuration::from_sides(Sides {
             voters: Members::new(voters),
             ..Sides::default()
         })
@@ -87,7 +93,7 @@ impl Configuration {
     #[must_use]
     pub fn with_learners(self, learners: impl IntoIterator<Item = NodeId>) -> Configuration {
         let learners = learners.into_iter().filter(|&id| !self.is_voter(id));
-        Configuration::of(Sides {
+        Configuration::from_sides(Sides {
             learners: Members::new(learners),
             ..Sides::clone(&self.sides)
         })
@@ -96,7 +102,7 @@ impl Configuration {
     /// The joint configuration between this one and `next`: decisions need a majority of both (§6).
     #[must_use]
     pub fn joint_with(&self, next: &Configuration) -> Configuration {
-        Configuration::of(Sides {
+        Configuration::from_sides(Sides {
             voters: next.sides.voters.clone(),
             outgoing: self.sides.voters.clone(),
             // A voter that is being demoted is already a learner here, but still votes among the old voters.
@@ -107,7 +113,7 @@ impl Configuration {
     /// The configuration that follows a joint one: only the new voters remain.
     #[must_use]
     pub fn leave_joint(&self) -> Configuration {
-        Configuration::of(Sides {
+        Configuration::from_sides(Sides {
             outgoing: Members::default(),
             ..Sides::clone(&self.sides)
         })
@@ -116,7 +122,7 @@ impl Configuration {
     /// Returns this configuration with `id` added as a voter. A learner is promoted.
     #[must_use]
     pub fn with_voter(&self, id: NodeId) -> Configuration {
-        Configuration::of(Sides {
+        Configuration::from_sides(Sides {
             voters: self.sides.voters.with(id),
             outgoing: self.sides.outgoing.clone(),
             learners: self.sides.learners.without(id),
@@ -126,7 +132,7 @@ impl Configuration {
     /// Returns this configuration with `id` added as a learner. A voter is demoted.
     #[must_use]
     pub fn with_learner(&self, id: NodeId) -> Configuration {
-        Configuration::of(Sides {
+        Configuration::from_sides(Sides {
             voters: self.sides.voters.without(id),
             outgoing: self.sides.outgoing.clone(),
             learners: self.sides.learners.with(id),
@@ -136,7 +142,7 @@ impl Configuration {
     /// Returns this configuration without `id`.
     #[must_use]
     pub fn without(&self, id: NodeId) -> Configuration {
-        Configuration::of(Sides {
+        Configuration::from_sides(Sides {
             voters: self.sides.voters.without(id),
             outgoing: self.sides.outgoing.clone(),
             learners: self.sides.learners.without(id),
@@ -234,20 +240,11 @@ impl Configuration {
     /// further from a majority.
     #[must_use]
     pub fn tally(&self, rules: Rules, agrees: impl Fn(NodeId) -> bool) -> (u64, u64) {
-        let side = |members: &[NodeId]| {
-            let agreeing = members.iter().filter(|&&id| agrees(id)).count();
-            (agreeing as u64, majority(members.len(), Rules::ALL) as u64)
-        };
-        let new = side(self.voters());
-        let old = side(self.outgoing());
-        let lacks_less = |(has, needed): (u64, u64), (other_has, other_needed): (u64, u64)| {
-            has.saturating_add(other_needed) > other_has.saturating_add(needed)
-        };
-        if self.needs_both_sides(rules) && lacks_less(new, old) {
-            old
-        } else {
-            new
-        }
+        let new = Tally::count(self.voters(), &agrees);
+        let old = Tally::count(self.outgoing(), &agrees);
+        let reports_old = self.needs_both_sides(rules) && old.shortfall() > new.shortfall();
+        let side = if reports_old { old } else { new };
+        (side.agreeing, side.needed)
     }
 
     /// The highest value that a majority has reached (§5.3, §5.4): the highest N such that a majority of the values are
@@ -267,7 +264,7 @@ impl Configuration {
         }
     }
 
-    fn of(sides: Sides) -> Configuration {
+    fn from_sides(sides: Sides) -> Configuration {
         Configuration { sides: Arc::new(sides) }
     }
 }
@@ -295,30 +292,52 @@ impl fmt::Display for Configuration {
     }
 }
 
+/// The votes on one side of a configuration.
+struct Tally {
+    agreeing: u64,
+    needed: u64,
+}
+
+impl Tally {
+    fn count(voters: &[NodeId], agrees: &impl Fn(NodeId) -> bool) -> Tally {
+        Tally {
+            agreeing: voters.iter().filter(|&&id| agrees(id)).count() as u64,
+            needed: majority(voters.len(), Rules::ALL) as u64,
+        }
+    }
+
+    /// How many more voters must agree; negative if more than a majority do.
+    fn shortfall(&self) -> i64 {
+        self.needed.cast_signed() - self.agreeing.cast_signed()
+    }
+}
+
 /// The highest value that a majority of the members has reached, which is the median of their values.
 fn reached_by_majority<T: Ord + Copy + Default>(members: &[NodeId], rules: Rules, value: &impl Fn(NodeId) -> T) -> T {
-    // Larger clusters need an allocation.
-    let mut few = [T::default(); 9];
-    let mut many = Vec::new();
-    let sorted = if let Some(few) = few.get_mut(..members.len()) {
-        few
+    // This runs for every commit, so clusters of the usual sizes avoid an allocation.
+    const ON_STACK_MAX: usize = 9;
+    let mut on_stack = [T::default(); ON_STACK_MAX];
+    let mut on_heap = Vec::new();
+    let sorted = if members.len() <= ON_STACK_MAX {
+        &mut on_stack[..members.len()]
     } else {
-        many.resize(members.len(), T::default());
-        &mut many[..]
+        on_heap.resize(members.len(), T::default());
+        &mut on_heap[..]
     };
-    for (known, &id) in members.iter().enumerate() {
+
+    // Insertion sort, highest value first.
+    for (sorted_len, &id) in members.iter().enumerate() {
         let value = value(id);
-        let mut slot = known;
+        let mut slot = sorted_len;
         while slot > 0 && sorted[slot - 1] < value {
             sorted[slot] = sorted[slot - 1];
             slot -= 1;
         }
         sorted[slot] = value;
     }
-    sorted
-        .get(majority(members.len(), rules) - 1)
-        .copied()
-        .unwrap_or_default()
+
+    let last_of_majority = majority(members.len(), rules) - 1;
+    sorted.get(last_of_majority).copied().unwrap_or_default()
 }
 
 fn majority(voters: usize, rules: Rules) -> usize {
@@ -421,6 +440,7 @@ mod tests {
             prop_assert_eq!(joint.quorum_value(Rules::ALL, value), expected);
         }
 
+        /// `one` and `other` are sets of servers, with one bit for each ID.
         #[test]
         fn any_two_majorities_share_a_server(n in 1u64..8, one in 0u32..256, other in 0u32..256) {
             let configuration = cluster(n);

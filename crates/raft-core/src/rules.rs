@@ -130,7 +130,7 @@ pub struct Rules {
 const BROKEN: u64 = 1 << 63;
 
 /// The rules that concern reads, retries and liveness. Without them, servers still send only messages that Raft allows.
-const QUIET: u64 = {
+const SOUND_WHEN_OFF: u64 = {
     use Rule::{
         AnswerStaleLeaders, ConfirmLeadershipForReads, DeduplicateRetries, EqualLogsMayWin, KeepTimerOnDeniedVote,
         LeaseMargin, NoOpPerTerm, OwnTermBeforeReads, RandomizedTimeouts,
@@ -185,7 +185,7 @@ impl Rules {
     /// stay hidden.
     #[must_use]
     pub const fn keep_messages_sound(self) -> bool {
-        self.off & !QUIET == 0
+        self.off & !SOUND_WHEN_OFF == 0
     }
 
     /// Whether all rules are on, and always have been.

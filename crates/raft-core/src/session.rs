@@ -110,8 +110,9 @@ impl<A> Sessions<A> {
     /// let mut sessions = Sessions::default();
     /// let _ = sessions.once(Rules::ALL, ClientId(7), Serial(1), || "done");
     ///
-    /// let saved: Vec<(ClientId, Serial, &str)> = sessions.iter().map(|(client, serial, answer)| (client, serial,
-    /// *answer)).collect(); let restored: Sessions<&str> = saved.into_iter().collect(); assert_eq!(restored, sessions);
+    /// let saved: Vec<_> = sessions.iter().map(|(client, serial, answer)| (client, serial, *answer)).collect();
+    /// let restored: Sessions<&str> = saved.into_iter().collect();
+    /// assert_eq!(restored, sessions);
     /// ```
     pub fn iter(&self) -> impl Iterator<Item = (ClientId, Serial, &A)> {
         self.latest

@@ -1,4 +1,7 @@
 //! Edge cases that no short script reaches.
+//!
+//! The tests drive nodes directly. They either connect a few servers with `deliver`, or play a single server's peers
+//! with `receive`. A follower's next deadline is its election timeout, so `wait_for_deadline` makes it a candidate.
 
 use std::collections::VecDeque;
 
@@ -44,7 +47,7 @@ impl Server {
     }
 
     /// Moves the server's clock to its next deadline.
-    fn next(&mut self) -> Vec<Message<SizedCommand>> {
+    fn wait_for_deadline(&mut self) -> Vec<Message<SizedCommand>> {
         let deadline = self.node.next_deadline().unwrap();
         self.wait(deadline.since_us(self.now))
     }
@@ -54,13 +57,12 @@ impl Server {
         self.carry_out()
     }
 
-    fn receive(&mut self, from: u64, term: u64, body: Body<SizedCommand>) -> Vec<Message<SizedCommand>> {
-        let from = NodeId(from);
+    fn receive(&mut self, from: NodeId, term: Term, body: Body<SizedCommand>) -> Vec<Message<SizedCommand>> {
         let to = self.node.id();
-        let term = Term(term);
         self.step(Input::Message(Message { from, to, term, body }))
     }
 
+    /// Confirms writes until the node issues no more, and returns the messages that it has sent.
     fn carry_out(&mut self) -> Vec<Message<SizedCommand>> {
         let mut sent = Vec::new();
         let mut limit = Limit::default();
@@ -105,20 +107,18 @@ fn deliver(servers: &mut [Server], sent: Vec<Message<SizedCommand>>) {
     }
 }
 
-fn append(entries: Vec<Entry<SizedCommand>>, commit: u64) -> Body<SizedCommand> {
+/// A request with entries from index 1 on, and the leader's commit index.
+fn append(entries: Vec<Entry<SizedCommand>>, commit: Index) -> Body<SizedCommand> {
     Body::AppendEntries(AppendEntries {
         previous: Position::default(),
         entries: entries.into(),
-        commit: Index(commit),
+        commit,
         round: Round(1),
     })
 }
 
-fn entry(term: u64, payload: Payload<SizedCommand>) -> Entry<SizedCommand> {
-    Entry {
-        term: Term(term),
-        payload,
-    }
+fn entry(term: Term, payload: Payload<SizedCommand>) -> Entry<SizedCommand> {
+    Entry { term, payload }
 }
 
 /// The leader of five servers, elected by two others.
@@ -128,9 +128,9 @@ fn leader_with_check_quorum() -> Server {
         ..Settings::default()
     };
     let mut leader = Server::new(1, settings, voters(5));
-    leader.next();
-    leader.receive(2, 1, Body::RequestVoteReply { granted: true });
-    leader.receive(3, 1, Body::RequestVoteReply { granted: true });
+    leader.wait_for_deadline();
+    leader.receive(NodeId(2), Term(1), Body::RequestVoteReply { granted: true });
+    leader.receive(NodeId(3), Term(1), Body::RequestVoteReply { granted: true });
     assert!(leader.is_leader());
     leader
 }
@@ -143,19 +143,25 @@ fn a_leader_steps_down_after_one_election_timeout() {
         let mut limit = Limit::default();
         while leader.is_leader() {
             limit.count();
-            leader.next();
+            leader.wait_for_deadline();
         }
         leader.now.since_us(since)
     };
+
     let mut never_answered = leader_with_check_quorum();
     assert_eq!(time_as_leader_us(&mut never_answered), timeout_us);
+
     // The timeout starts when the last majority of replies arrives.
     let mut answered = leader_with_check_quorum();
     answered.wait(timeout_us - 1);
     for follower in [2, 4] {
         let match_index = Index(1);
         let round = Round(1);
-        answered.receive(follower, 1, Body::AppendEntriesReply { match_index, round });
+        answered.receive(
+            NodeId(follower),
+            Term(1),
+            Body::AppendEntriesReply { match_index, round },
+        );
     }
     assert_eq!(time_as_leader_us(&mut answered), timeout_us);
 }
@@ -164,11 +170,13 @@ fn a_leader_steps_down_after_one_election_timeout() {
 fn every_valid_term_has_a_successor() {
     for term in [Term::JUMP_MAX, Term::JUMP_MAX + 1, Term::VALID_MAX.0] {
         let mut servers = cluster(3);
-        servers[1].receive(3, term, Body::RequestVoteReply { granted: false });
+        servers[1].receive(NodeId(3), Term(term), Body::RequestVoteReply { granted: false });
+
         for _ in 0..2_000 {
             let sent = servers.iter_mut().flat_map(|server| server.wait(10_000)).collect();
             deliver(&mut servers, sent);
         }
+
         let committed = servers.iter().all(|server| server.node.commit_index() > Index(0));
         assert!(
             committed,
@@ -178,27 +186,33 @@ fn every_valid_term_has_a_successor() {
 }
 
 #[test]
-fn commands_may_have_any_size() {
-    // A leader's commands, committed together.
+fn a_leader_commits_a_command_of_the_maximum_size() {
     let mut servers = cluster(3);
-    let sent = servers[0].next();
+    let sent = servers[0].wait_for_deadline();
     deliver(&mut servers, sent);
     assert!(servers[0].is_leader());
+
+    // Entries 2 and 3 follow the no-op. Only S2's last reply arrives, so they are committed together.
     let mut sent = servers[0].step(Input::Propose(SizedCommand(u64::MAX)));
     sent.extend(servers[0].step(Input::ChangeMembers(Change::AddLearner(NodeId(4)))));
-    let to_one = sent.into_iter().filter(|message| message.to == NodeId(2));
-    let answers: Vec<_> = to_one
+    let to_s2 = sent.into_iter().filter(|message| message.to == NodeId(2));
+    let answers: Vec<_> = to_s2
         .flat_map(|message| servers[1].step(Input::Message(message)))
         .collect();
     servers[0].step(Input::Message(answers.last().unwrap().clone()));
+
     assert_eq!(servers[0].node.commit_index(), Index(3));
     assert_eq!(servers[0].node.leader_state().unwrap().uncommitted_bytes, 0);
-    // A follower's commands, when it becomes the leader.
+}
+
+#[test]
+fn a_new_leader_inherits_commands_of_the_maximum_size() {
     let mut successor = Server::new(1, Settings::default(), voters(3));
-    let large = || entry(1, Payload::Command(SizedCommand(u64::MAX)));
-    successor.receive(2, 1, append(vec![large(), large()], 0));
-    successor.next();
-    successor.receive(3, 2, Body::RequestVoteReply { granted: true });
+    let large = || entry(Term(1), Payload::Command(SizedCommand(u64::MAX)));
+    successor.receive(NodeId(2), Term(1), append(vec![large(), large()], Index(0)));
+
+    successor.wait_for_deadline();
+    successor.receive(NodeId(3), Term(2), Body::RequestVoteReply { granted: true });
     assert_eq!(successor.node.leader_state().unwrap().uncommitted_bytes, u64::MAX);
 }
 
@@ -208,7 +222,7 @@ fn a_leader_leaves_an_initial_joint_configuration() {
     let mut servers: Vec<Server> = (1..=3)
         .map(|id| Server::new(id, Settings::default(), joint.clone()))
         .collect();
-    let sent = servers[0].next();
+    let sent = servers[0].wait_for_deadline();
     deliver(&mut servers, sent);
     assert!(servers[0].is_leader());
     assert_eq!(*servers[0].node.configuration(), voters(2));
@@ -229,15 +243,17 @@ fn an_incoming_snapshot_is_dropped_when_useless() {
             round: Round(1),
         })
     };
-    let entries = || vec![entry(1, Payload::NoOp), entry(1, Payload::NoOp)];
+    let entries = || vec![entry(Term(1), Payload::NoOp), entry(Term(1), Payload::NoOp)];
     let mut follower = Server::new(1, Settings::default(), voters(3));
-    follower.receive(2, 1, chunk());
+    follower.receive(NodeId(2), Term(1), chunk());
     assert_eq!(follower.node.snapshot_bytes_received(), 100);
+
     let mut caught_up = Server::new(1, Settings::default(), voters(3));
-    caught_up.receive(2, 1, chunk());
-    caught_up.receive(2, 1, append(entries(), 2));
+    caught_up.receive(NodeId(2), Term(1), chunk());
+    caught_up.receive(NodeId(2), Term(1), append(entries(), Index(2)));
     assert_eq!(caught_up.node.snapshot_bytes_received(), 0, "the snapshot is obsolete");
-    follower.receive(3, 2, append(entries(), 0));
+
+    follower.receive(NodeId(3), Term(2), append(entries(), Index(0)));
     assert_eq!(
         follower.node.snapshot_bytes_received(),
         0,
@@ -252,9 +268,17 @@ fn removes_committed_entry(rules: Rules) -> bool {
         ..Settings::default()
     };
     let mut follower = Server::new(1, settings, voters(3));
-    follower.receive(2, 1, append(vec![entry(1, Payload::NoOp)], 1));
+    follower.receive(
+        NodeId(2),
+        Term(1),
+        append(vec![entry(Term(1), Payload::NoOp)], Index(1)),
+    );
     assert_eq!(follower.node.commit_index(), Index(1));
-    follower.receive(3, 2, append(vec![entry(2, Payload::NoOp)], 1));
+    follower.receive(
+        NodeId(3),
+        Term(2),
+        append(vec![entry(Term(2), Payload::NoOp)], Index(1)),
+    );
     follower.node.log().term_at(Index(1)) == Some(Term(2))
 }
 
@@ -274,26 +298,32 @@ fn only_unsound_rules_let_a_follower_remove_committed_entries() {
 
 #[test]
 fn a_sink_may_drop_a_message_without_building_it() {
-    struct FullQueue(u32);
+    struct FullQueue {
+        dropped: u32,
+    }
     impl Sink<SizedCommand> for FullQueue {
         fn push(&mut self, _: Effect<SizedCommand>) {}
 
         fn send(&mut self, _: Seq, _: impl FnOnce() -> Message<SizedCommand>) {
-            self.0 += 1;
-            assert_eq!(self.0, 1, "the leader sends the entry again at once");
+            self.dropped += 1;
+            assert_eq!(self.dropped, 1, "the leader sends the entry again at once");
         }
     }
+
     let mut leader = Server::new(1, Settings::default(), Configuration::new([1, 2].map(NodeId)));
-    leader.next();
-    leader.receive(2, 1, Body::RequestVoteReply { granted: true });
+    leader.wait_for_deadline();
+    leader.receive(NodeId(2), Term(1), Body::RequestVoteReply { granted: true });
     let match_index = Index(1);
     let round = Round(1);
-    leader.receive(2, 1, Body::AppendEntriesReply { match_index, round });
-    let mut listed = leader.node.clone();
-    listed.step(leader.now, Input::Propose(SizedCommand(1)), &mut Effects::new());
-    let mut queue = FullQueue(0);
+    leader.receive(NodeId(2), Term(1), Body::AppendEntriesReply { match_index, round });
+
+    let mut with_ordinary_sink = leader.node.clone();
+    with_ordinary_sink.step(leader.now, Input::Propose(SizedCommand(1)), &mut Effects::new());
+    let mut queue = FullQueue { dropped: 0 };
     leader
         .node
         .step_into(leader.now, Input::Propose(SizedCommand(1)), &mut queue);
-    assert_eq!((queue.0, leader.node), (1, listed));
+
+    assert_eq!(queue.dropped, 1);
+    assert_eq!(leader.node, with_ordinary_sink);
 }

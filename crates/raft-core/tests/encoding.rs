@@ -14,7 +14,7 @@ use raft_core::{
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 
-fn check<T: Serialize + DeserializeOwned + PartialEq + Debug>(value: &T) {
+fn assert_round_trips<T: Serialize + DeserializeOwned + PartialEq + Debug>(value: &T) {
     let json = serde_json::to_string(value).unwrap();
     assert_eq!(&serde_json::from_str::<T>(&json).unwrap(), value, "{json}");
     let bytes = postcard::to_allocvec(value).unwrap();
@@ -22,7 +22,7 @@ fn check<T: Serialize + DeserializeOwned + PartialEq + Debug>(value: &T) {
 }
 
 /// The error for an invalid JSON text.
-fn refusal<T: DeserializeOwned + Debug>(json: &str) -> String {
+fn decoding_error<T: DeserializeOwned + Debug>(json: &str) -> String {
     serde_json::from_str::<T>(json).unwrap_err().to_string()
 }
 
@@ -110,59 +110,63 @@ fn hard_state() -> impl Strategy<Value = HardState> {
 }
 
 /// A disk with some entries, perhaps compacted, and the writes that led to it.
-fn history() -> impl Strategy<Value = (Stable<String>, Vec<Write<String>>)> {
+fn disk_and_writes() -> impl Strategy<Value = (Stable<String>, Vec<Write<String>>)> {
     let parts = (
         configuration(),
         hard_state(),
         vec(entry(), 0..80),
         any::<(u64, u64, Vec<u8>)>(),
     );
-    parts.prop_map(|(configuration, hard_state, entries, (at, tail, data))| {
-        let mut stable = Stable::new(configuration.clone());
-        let append = Write {
-            hard_state: Some(hard_state),
-            snapshot: None,
-            suffix: Some(Suffix {
-                first_index: Index(1),
-                entries: entries.into_iter().collect(),
-            }),
-        };
-        stable.write(append.clone());
-        let index = Index(at % (stable.log.last_index().0 + 1));
-        let last = stable.log.position_at(index).unwrap();
-        let snapshot = raft_core::Snapshot {
-            last,
-            configuration,
-            data,
-        };
-        let compact = Write {
-            snapshot: Some(SnapshotWrite {
-                snapshot: snapshot.into(),
-                keep_after: Some(Index(tail % (index.0 + 1))),
-            }),
-            ..Write::default()
-        };
-        stable.write(compact.clone());
-        (stable, vec![append, compact])
-    })
+    parts.prop_map(
+        |(configuration, hard_state, entries, (snapshot_choice, base_choice, data))| {
+            let mut stable = Stable::new(configuration.clone());
+            let append = Write {
+                hard_state: Some(hard_state),
+                snapshot: None,
+                suffix: Some(Suffix {
+                    first_index: Index(1),
+                    entries: entries.into_iter().collect(),
+                }),
+            };
+            stable.write(append.clone());
+
+            // Take a snapshot anywhere in the log, and compact up to any index that it covers.
+            let index = Index(snapshot_choice % (stable.log.last_index().0 + 1));
+            let last = stable.log.position_at(index).unwrap();
+            let snapshot = raft_core::Snapshot {
+                last,
+                configuration,
+                data,
+            };
+            let compact = Write {
+                snapshot: Some(SnapshotWrite {
+                    snapshot: snapshot.into(),
+                    keep_after: Some(Index(base_choice % (index.0 + 1))),
+                }),
+                ..Write::default()
+            };
+            stable.write(compact.clone());
+            (stable, vec![append, compact])
+        },
+    )
 }
 
 proptest! {
     #[test]
     fn messages_round_trip(numbers in any::<(u64, u64, u64)>(), body in body()) {
         let (from, to, term) = numbers;
-        check(&Message { from: NodeId(from), to: NodeId(to), term: Term(term), body });
+        assert_round_trips(&Message { from: NodeId(from), to: NodeId(to), term: Term(term), body });
     }
 
     #[test]
-    fn disks_and_writes_round_trip((stable, writes) in history()) {
-        check(&stable);
-        check(&writes);
+    fn disks_and_writes_round_trip((stable, writes) in disk_and_writes()) {
+        assert_round_trips(&stable);
+        assert_round_trips(&writes);
     }
 
     #[test]
     fn configurations_round_trip_through_serde_and_constructors(configuration in configuration()) {
-        check(&configuration);
+        assert_round_trips(&configuration);
         let ids = |ids: &[NodeId]| ids.to_vec();
         let next = Configuration::new(ids(configuration.voters())).with_learners(ids(configuration.learners()));
         prop_assert_eq!(Configuration::new(ids(configuration.outgoing())).joint_with(&next), configuration);
@@ -171,7 +175,7 @@ proptest! {
     #[test]
     fn sessions_round_trip(sessions in vec(any::<(u64, u64, String)>(), 0..9)) {
         let sessions = sessions.into_iter().map(|(client, serial, answer)| (ClientId(client), Serial(serial), answer));
-        check(&sessions.collect::<Sessions<String>>());
+        assert_round_trips(&sessions.collect::<Sessions<String>>());
     }
 
     /// Deserializing any bytes returns a value or an error.
@@ -186,9 +190,9 @@ proptest! {
 #[test]
 fn client_types_round_trip() {
     let leader = Some(NodeId(2));
-    check(&Refusal::NotLeader { leader });
-    check(&[ReadMode::ReadIndex, ReadMode::Lease, ReadMode::Local]);
-    check(&Change::Replace(Configuration::new([NodeId(1)])));
+    assert_round_trips(&Refusal::NotLeader { leader });
+    assert_round_trips(&[ReadMode::ReadIndex, ReadMode::Lease, ReadMode::Local]);
+    assert_round_trips(&Change::Replace(Configuration::new([NodeId(1)])));
 }
 
 /// Programs must read files that earlier versions wrote, so these texts and bytes must never change.
@@ -213,6 +217,7 @@ fn the_encoding_does_not_change() {
             .collect(),
         }),
     };
+
     let json = concat!(
         r#"{"hard_state":{"current_term":2,"voted_for":1},"snapshot":null,"suffix":{"first_index":5,"entries":["#,
         r#"{"term":2,"payload":"NoOp"},{"term":2,"payload":{"Command":7}},"#,
@@ -221,7 +226,10 @@ fn the_encoding_does_not_change() {
     assert_eq!(serde_json::to_string(&write).unwrap(), json);
     let bytes = [1, 2, 1, 1, 0, 1, 5, 3, 2, 0, 2, 1, 7, 2, 2, 3, 1, 2, 3, 0, 1, 4];
     assert_eq!(postcard::to_allocvec(&write).unwrap(), bytes);
+}
 
+#[test]
+fn the_order_of_message_kinds_does_not_change() {
     let message = |body| Message::<u64> {
         from: NodeId(1),
         to: NodeId(2),
@@ -271,7 +279,8 @@ fn the_encoding_does_not_change() {
         },
         Body::TimeoutNow,
     ];
-    // A compact format identifies message kinds by their order.
+
+    // A compact format identifies message kinds by their order. The kind follows the sender, receiver and term.
     for (body, kind) in bodies.into_iter().zip(0..) {
         let bytes = postcard::to_allocvec(&message(body)).unwrap();
         assert_eq!(bytes[..4], [1, 2, 3, kind]);
@@ -284,19 +293,19 @@ fn members_may_have_any_order_but_only_one_role() {
     let configuration = read(r#"{"voters":[3,1,2,1],"outgoing":[],"learners":[]}"#);
     assert_eq!(configuration, Configuration::new([1, 2, 3].map(NodeId)));
 
-    let why = refusal::<Configuration>(r#"{"voters":[1,2],"outgoing":[],"learners":[2]}"#);
+    let why = decoding_error::<Configuration>(r#"{"voters":[1,2],"outgoing":[],"learners":[2]}"#);
     assert!(why.contains("server 2 is both a voter and a learner"), "{why}");
 }
 
 #[test]
 fn a_client_has_one_session() {
-    let why = refusal::<Sessions<u64>>("[[1,5,0],[2,1,0],[1,4,0]]");
+    let why = decoding_error::<Sessions<u64>>("[[1,5,0],[2,1,0],[1,4,0]]");
     assert!(why.contains("client 1 has two sessions"), "{why}");
 }
 
 #[test]
 fn a_log_beyond_the_maximum_index_is_refused() {
-    let why = refusal::<Log<u64>>(
+    let why = decoding_error::<Log<u64>>(
         r#"{"base":{"term":1,"index":18446744073709551615},"entries":[{"term":1,"payload":"NoOp"}]}"#,
     );
     assert!(why.contains("above the highest valid index"), "{why}");
@@ -318,5 +327,5 @@ fn snapshot_beyond_the_log_is_refused() {
         index: Index(7),
     });
     let json = serde_json::to_string(&stable).unwrap();
-    assert!(refusal::<Stable<u64>>(&json).contains("the snapshot ends with entry 0"));
+    assert!(decoding_error::<Stable<u64>>(&json).contains("the snapshot ends with entry 0"));
 }

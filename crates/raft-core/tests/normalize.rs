@@ -1,4 +1,7 @@
 //! A node that is normalized after each call behaves like one that never is.
+//!
+//! Normalizing resets a node's random number generator and renumbers its writes. The test hides the first difference by
+//! running at the highest possible time, and translates the numbers of writes between the two nodes.
 
 use raft_core::{
     Configuration, Effect, Effects, ElectionStyle, Input, Instant, Message, Node, NodeId, Random, Seq, Settings, Stable,
@@ -26,28 +29,36 @@ impl Pair {
         }
     }
 
-    /// Calls both nodes, compares their effects, and returns the messages. `input` receives the number to subtract from
-    /// writes.
-    fn call(&mut self, input: Option<impl Fn(u64) -> Input<u64>>) -> Vec<Message<u64>> {
+    /// Passes an input to both nodes, or ticks them if there is none. Compares their effects and returns the messages.
+    fn call(&mut self, input: Option<Input<u64>>) -> Vec<Message<u64>> {
         let mut expected = Effects::new();
         let mut effects = Effects::new();
         match input {
             Some(input) => {
-                self.original.step(TIME_MAX, input(0), &mut expected);
-                self.normalized.step(TIME_MAX, input(self.subtracted), &mut effects);
+                let renumbered = match &input {
+                    Input::Persisted { seq } => Input::Persisted {
+                        seq: self.renumber(*seq),
+                    },
+                    other => other.clone(),
+                };
+                self.original.step(TIME_MAX, input, &mut expected);
+                self.normalized.step(TIME_MAX, renumbered, &mut effects);
             }
             None => {
                 self.original.tick(TIME_MAX, &mut expected);
                 self.normalized.tick(TIME_MAX, &mut effects);
             }
         }
+
         let expected: Vec<Effect<u64>> = expected.drain().map(|effect| self.renumbered(effect)).collect();
         let effects: Vec<Effect<u64>> = effects.drain().collect();
         assert_eq!(effects, expected);
+
         self.subtracted += self.normalized.normalize().0;
         let mut original = self.original.clone();
         original.normalize();
         assert_eq!(self.normalized, original, "normalizing only once gives the same node");
+
         let messages = effects.into_iter().filter_map(|effect| match effect {
             Effect::Send { message, .. } => Some(message),
             _ => None,
@@ -55,17 +66,21 @@ impl Pair {
         messages.collect()
     }
 
+    /// The normalized node's number for one of the original node's writes.
+    fn renumber(&self, seq: Seq) -> Seq {
+        Seq(seq.0.saturating_sub(self.subtracted))
+    }
+
     /// An effect of the original node, with the numbers of the normalized one.
     fn renumbered(&self, effect: Effect<u64>) -> Effect<u64> {
-        let renumber = |seq: Seq| Seq(seq.0.saturating_sub(self.subtracted));
         match effect {
             Effect::Persist { seq, write } => {
-                let seq = renumber(seq);
+                let seq = self.renumber(seq);
                 Effect::Persist { seq, write }
             }
             Effect::Send { message, after } => {
                 // A message that waits for a durable write waits for nothing.
-                let after = renumber(after);
+                let after = self.renumber(after);
                 Effect::Send { message, after }
             }
             effect => effect,
@@ -89,22 +104,17 @@ fn normalizing_changes_no_later_behaviour() {
         let mut draw = |below: usize| random.between(0, below as u64 - 1) as usize;
         let mut servers: Vec<Pair> = (1..=3).map(|id| Pair::new(id, &settings)).collect();
         let mut messages: Vec<Message<u64>> = Vec::new();
+
         for number in 0..400 {
             let server = draw(3);
-            let input: Option<Box<dyn Fn(u64) -> Input<u64>>> = match draw(20) {
+            let input = match draw(20) {
                 0 => None,
-                1 => Some(Box::new(move |_| Input::Propose(number))),
-                2..8 => {
-                    let issued = servers[server].original.last_issued_write().0;
-                    Some(Box::new(move |subtracted| Input::Persisted {
-                        seq: Seq(issued.saturating_sub(subtracted)),
-                    }))
-                }
+                1 => Some(Input::Propose(number)),
+                2..8 => Some(Input::Persisted {
+                    seq: servers[server].original.last_issued_write(),
+                }),
                 _ if messages.is_empty() => None,
-                _ => {
-                    let message = messages[draw(messages.len())].clone();
-                    Some(Box::new(move |_| Input::Message(message.clone())))
-                }
+                _ => Some(Input::Message(messages[draw(messages.len())].clone())),
             };
             messages.extend(servers[server].call(input));
             leaders += usize::from(servers[server].normalized.leader_state().is_some());

@@ -10,6 +10,13 @@ use raft_core::{
 
 use crate::counters::Add;
 
+const WORD_BYTES: usize = 8;
+
+// The word that says what kind of payload an entry has.
+const NO_OP: u64 = 0;
+const COMMAND: u64 = 1;
+const CONFIGURATION: u64 = 2;
+
 /// A record: the number of words, their checksum, and the words.
 pub(crate) fn record(words: &[u64]) -> Vec<u8> {
     let head = [words.len() as u64, checksum(words)];
@@ -18,11 +25,14 @@ pub(crate) fn record(words: &[u64]) -> Vec<u8> {
 
 /// The first record, if it is complete, and the bytes after it.
 pub(crate) fn first_record(bytes: &[u8]) -> Option<(Words, &[u8])> {
-    let (head, rest) = bytes.split_at_checked(16)?;
-    let head: Vec<u64> = from_bytes(head).collect();
-    let (words, after) = rest.split_at_checked(usize::try_from(head[0]).ok()?.checked_mul(8)?)?;
+    let (head, rest) = bytes.split_at_checked(2 * WORD_BYTES)?;
+    let mut head = from_bytes(head);
+    let word_count = usize::try_from(head.next()?).ok()?;
+    let expected_checksum = head.next()?;
+
+    let (words, after) = rest.split_at_checked(word_count.checked_mul(WORD_BYTES)?)?;
     let words: Vec<u64> = from_bytes(words).collect();
-    (checksum(&words) == head[1]).then_some((words.into_iter(), after))
+    (checksum(&words) == expected_checksum).then_some((words.into_iter(), after))
 }
 
 /// FNV-1a over words.
@@ -138,10 +148,10 @@ fn take_position(words: &mut Words) -> Option<Position> {
 fn put_entry(words: &mut Vec<u64>, entry: &Entry<Add>) {
     words.push(entry.term.0);
     match &entry.payload {
-        Payload::NoOp => words.push(0),
-        Payload::Command(Add { client, serial }) => words.extend([1, client.0, serial.0]),
+        Payload::NoOp => words.push(NO_OP),
+        Payload::Command(Add { client, serial }) => words.extend([COMMAND, client.0, serial.0]),
         Payload::Configuration(configuration) => {
-            words.push(2);
+            words.push(CONFIGURATION);
             put_configuration(words, configuration);
         }
     }
@@ -150,12 +160,12 @@ fn put_entry(words: &mut Vec<u64>, entry: &Entry<Add>) {
 fn take_entry(words: &mut Words) -> Option<Entry<Add>> {
     let term = Term(words.next()?);
     let payload = match words.next()? {
-        0 => Payload::NoOp,
-        1 => Payload::Command(Add {
+        NO_OP => Payload::NoOp,
+        COMMAND => Payload::Command(Add {
             client: ClientId(words.next()?),
             serial: Serial(words.next()?),
         }),
-        2 => Payload::Configuration(take_configuration(words)?),
+        CONFIGURATION => Payload::Configuration(take_configuration(words)?),
         _ => return None,
     };
     Some(Entry { term, payload })

@@ -36,7 +36,9 @@ const ADMINISTRATOR: ClientId = ClientId(0);
 type Result<T> = std::result::Result<T, Box<dyn Error + Send + Sync>>;
 
 fn main() -> ExitCode {
-    match run(3, 6) {
+    let clients = 3;
+    let power_cuts = 6;
+    match run(clients, power_cuts) {
         Ok(writes) => {
             println!("{writes} writes were acknowledged: none was lost, and none was applied twice");
             ExitCode::SUCCESS
@@ -50,7 +52,9 @@ fn main() -> ExitCode {
 
 #[test]
 fn no_acknowledged_write_is_lost_or_applied_twice() {
-    let writes = run(2, 3).expect("a counter is wrong");
+    let clients = 2;
+    let power_cuts = 3;
+    let writes = run(clients, power_cuts).expect("a counter is wrong");
     assert!(writes > 0, "no write was acknowledged");
 }
 

@@ -2,6 +2,8 @@
 //!
 //! The server's thread never waits for the disk. It sends writes to the disk's thread, and holds back the messages that
 //! depend on them until that thread reports them durable.
+//!
+//! The numbered duties are the steps under "What the host does" in the crate's documentation.
 
 use std::collections::BTreeMap;
 use std::io;
@@ -87,9 +89,11 @@ impl Server {
         loop {
             let deadline = self.node.next_deadline().unwrap_or(Instant(u64::MAX));
             let event = inbox.recv_timeout(Duration::from_micros(deadline.since_us(self.now())));
+
             // Duty 2: keep time.
             self.node.tick(self.now(), &mut self.effects);
             self.carry_out();
+
             // Duty 3: pass in inputs.
             match event {
                 Ok(Event::Message(message)) => self.step(Input::Message(message)),
@@ -143,8 +147,8 @@ impl Server {
                     }
                 }
                 Effect::ReadReady { id, .. } => {
-                    if let Some((of, client)) = self.readers.remove(&id) {
-                        answer(&client, Answer::Counter(self.counters.of(of)));
+                    if let Some((owner, client)) = self.readers.remove(&id) {
+                        answer(&client, Answer::Counter(self.counters.of(owner)));
                     }
                 }
                 Effect::ReadRefused { id, why } => {
@@ -155,6 +159,7 @@ impl Server {
                 Effect::Because(reason) => log(self.node.id(), reason),
             }
         }
+
         // The next leader may commit these writes or replace them. Their clients need not wait to find out.
         if self.node.leader_state().is_none() {
             for (_, client) in std::mem::take(&mut self.writers).into_values() {
@@ -179,11 +184,11 @@ impl Server {
                 self.proposing = Some(client);
                 self.step(Input::Propose(add));
             }
-            Request::Read(of) => {
+            Request::Read(owner) => {
                 self.latest_read.0 += 1;
                 let id = self.latest_read;
                 let mode = ReadMode::ReadIndex;
-                self.readers.insert(id, (of, client));
+                self.readers.insert(id, (owner, client));
                 self.step(Input::Read { id, mode });
             }
             // A voter that lacks the log would only make majorities harder to reach.
@@ -200,8 +205,8 @@ impl Server {
         let Role::Leader(leader) = self.node.role() else {
             return false;
         };
-        let has = leader.progress.get(id).map_or(Index(0), |peer| peer.match_index);
-        has.0 + ENTRIES_BEHIND_MAX < self.node.commit_index().0
+        let match_index = leader.progress.get(id).map_or(Index(0), |peer| peer.match_index);
+        match_index.0 + ENTRIES_BEHIND_MAX < self.node.commit_index().0
     }
 
     /// Duty 7: compact the log from time to time. Write a large state machine on another thread.

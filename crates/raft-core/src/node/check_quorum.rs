@@ -5,6 +5,17 @@ use crate::aliases::StaleMessage;
 use crate::role::Role;
 use crate::{Command, Instant, NodeId, Reason, Round, Sink, Timer};
 
+/// How a follower's reply relates to the leader's heartbeat rounds.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Response {
+    /// The reply is from before the follower joined or lost its disk, and must be dropped.
+    Stale,
+    /// The reply is from a later round than any that this follower has answered before.
+    FirstOfRound,
+    /// Any other reply, including one that no leader is waiting for.
+    Other,
+}
+
 impl<C: Command> Node<C> {
     /// Starts the timer that makes the leader step down one election timeout after it last heard from a majority.
     pub(super) fn start_quorum_timer(&self, heard: Instant) -> Option<Timer> {
@@ -35,8 +46,7 @@ impl<C: Command> Node<C> {
     }
 
     /// Records that a follower has answered a message from `round`, which shows that it still followed this leader when
-    /// the round began. Returns whether this is its first answer to that round, or `None` if the answer is from before
-    /// the follower joined.
+    /// the round began. `slot` is the follower's [`progress_slot`](Node::progress_slot).
     #[cfg_attr(target_pointer_width = "64", inline(always))]
     pub(super) fn record_response(
         &mut self,
@@ -45,17 +55,17 @@ impl<C: Command> Node<C> {
         slot: Option<usize>,
         round: Round,
         effects: &mut impl Sink<C>,
-    ) -> Option<bool> {
+    ) -> Response {
         if self.tracking.joined.get(from).is_some_and(|&joined| round < joined) && self.is_member(from) {
             effects.because(Reason::Ignored { from, by: StaleMessage });
-            return None;
+            return Response::Stale;
         }
         let Role::Leader(leader) = &mut self.role else {
-            return Some(false);
+            return Response::Other;
         };
         let peer = match slot {
             Some(slot) if round <= leader.round => leader.progress.at_mut(slot),
-            _ => return Some(false),
+            _ => return Response::Other,
         };
 
         let is_first = round > peer.acked_round;
@@ -64,6 +74,10 @@ impl<C: Command> Node<C> {
         if leader.awaits_answers() {
             self.maybe_confirm_round(now, effects);
         }
-        Some(is_first)
+        if is_first {
+            Response::FirstOfRound
+        } else {
+            Response::Other
+        }
     }
 }

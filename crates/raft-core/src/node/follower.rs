@@ -1,5 +1,12 @@
 //! The follower's side of log replication (§5.3): following the leader, checking that the logs are consistent, storing
 //! entries and acknowledging them.
+//!
+//! `handle_append_entries` follows the five steps of figure 2. Two additions to the paper run through this file. Disk
+//! writes are asynchronous, so an acknowledgement names the write that it must wait for. And a request carries the
+//! number of the leader's latest heartbeat *round*, which the reply echoes so that the leader can tell how recent the
+//! reply is.
+//!
+//! `self.rule(…)` is always true in correct Raft. The other branches are the bugs that switching a rule off introduces.
 
 use core::mem::take;
 
@@ -26,6 +33,9 @@ impl<C: Command> Node<C> {
         if self.is_stale_leader(term) {
             return self.handle_stale_entries(now, from, term, request, effects);
         }
+
+        // A leader that has not yet found where the logs match *probes*: it repeats its request with every heartbeat.
+        // This check must precede `follow_leader`, which resets the time since the leader was last heard.
         let is_repeated_probe = request.previous.index < self.log.last_index() && self.comes_after_a_pause(now);
         if !self.follow_leader(now, from, effects) {
             return;
@@ -49,6 +59,7 @@ impl<C: Command> Node<C> {
             self.persist_changes(effects);
             return;
         };
+
         let acknowledged = if self.rule(Rule::AcknowledgeOnlyTheRequest) {
             matched
         } else {
@@ -65,6 +76,12 @@ impl<C: Command> Node<C> {
         }
 
         // 5. "If leaderCommit > commitIndex, set commitIndex = min(leaderCommit, index of last new entry)" (§5.3).
+        self.learn_commit_index(from, commit, matched, effects);
+    }
+
+    /// Commits up to the leader's `commit` index, but not beyond `matched`: later entries may differ from the leader's.
+    #[cfg_attr(target_pointer_width = "64", inline(always))]
+    fn learn_commit_index(&mut self, from: NodeId, commit: Index, matched: Index, effects: &mut impl Sink<C>) {
         let bound = if self.rule(Rule::BoundCommitByMatch) {
             matched
         } else {
@@ -114,7 +131,7 @@ impl<C: Command> Node<C> {
         let has_new_entries = self.pending_write.suffix.is_some() || self.pending_write.snapshot.is_some();
         let written = self.persist_changes(effects);
         let (match_index, after) = if self.acknowledges_early() {
-            (matched, Seq(0))
+            (matched, Seq::NONE)
         } else if has_new_entries {
             (matched, written)
         } else {
@@ -171,6 +188,7 @@ impl<C: Command> Node<C> {
         if self.leader() != Some(leader) && !self.accept_leader(now, leader, effects) {
             return false;
         }
+
         self.has_just_started = false;
         self.maybe_trim_reserve(now);
         let election_timer = Some(self.new_follower_timer(now));
@@ -289,11 +307,16 @@ impl<C: Command> Node<C> {
 
         // 4. "Append any new entries not already in the log."
         if truncated > 0 || appended > 0 {
-            let before = (truncated > 0).then(|| self.configuration_entry().clone());
-            let index_before = self.configuration_entry().0;
+            // After a truncation, a different configuration can have the same index, so the index alone is not enough.
+            let configuration_before = (truncated > 0).then(|| self.configuration_entry().clone());
+            let index_before = self.configuration_entry().index;
             self.replace_log_after(keep, take(entries));
-            let after = self.configuration_entry();
-            if effects.wants_reasons() && before.map_or(index_before != after.0, |before| before != *after) {
+
+            let has_new_configuration = || match &configuration_before {
+                Some(before) => before != self.configuration_entry(),
+                None => index_before != self.configuration_entry().index,
+            };
+            if effects.wants_reasons() && has_new_configuration() {
                 self.report_configuration(effects);
             }
         }
@@ -317,6 +340,7 @@ impl<C: Command> Node<C> {
             let compacted = base.0.saturating_sub(previous.0);
             return entries.len().min(usize::try_from(compacted).unwrap_or(usize::MAX));
         }
+
         let indexes = (previous.next().0..).map(Index);
         let known = entries.iter().zip(indexes);
         let is_known = |index: Index, term| index < base || self.log.term_at(index) == Some(term);
@@ -346,6 +370,6 @@ impl<C: Command> Node<C> {
             hint,
             round,
         };
-        self.send(from, reply, Seq(0), effects);
+        self.send(from, reply, Seq::NONE, effects);
     }
 }

@@ -31,7 +31,7 @@ impl<C: Command> Node<C> {
         if !self.snapshot.configuration.is_unknown() || configuration.is_unknown() {
             return;
         }
-        self.configurations[0].1 = configuration.clone();
+        self.configurations[0].configuration = configuration.clone();
         self.snapshot = Arc::new(Snapshot {
             configuration,
             ..Snapshot::clone(&self.snapshot)
@@ -71,7 +71,7 @@ impl<C: Command> Node<C> {
             next_offset: 0,
             round,
         };
-        self.send(leader, question, Seq(0), effects);
+        self.send(leader, question, Seq::NONE, effects);
     }
 
     /// Answers a follower's request for the members with the leader's committed configuration.
@@ -80,7 +80,7 @@ impl<C: Command> Node<C> {
             return;
         }
         if let Some(report) = self.configuration_report() {
-            self.send(to, || Body::InstallSnapshot(report), Seq(0), effects);
+            self.send(to, || Body::InstallSnapshot(report), Seq::NONE, effects);
         }
     }
 

@@ -1,4 +1,8 @@
 //! Finds the decisions that a node makes only because a rule is off, by retrying the same input with the rule on.
+//!
+//! This serves explanations such as "S2 votes twice because a rule is off", and never changes the node. A *trial* runs
+//! the next call on a clone. The rules that are off are switched on one by one, and each trial is compared with the one
+//! before it. `influence` lists which decisions each rule can affect, so that a difference is attributed only to those.
 
 use alloc::vec::Vec;
 
@@ -57,7 +61,7 @@ impl<C: Command> Node<C> {
         }
 
         let actual = self.trial(rules, now, input);
-        let mut last = None;
+        let mut previous_trial = None;
         for &rule in Rule::ALL.iter().filter(|&&rule| !self.rule(rule)) {
             let may_matter = |effect| self.influence(rule, effect).is_some();
             if !actual.effects.iter().any(may_matter) {
@@ -66,12 +70,12 @@ impl<C: Command> Node<C> {
 
             // Each rule stays on for the next trial, because two disabled rules can mask each other.
             rules = rules.with(rule).in_a_broken_cluster();
-            let without = last.as_ref().unwrap_or(&actual);
+            let without = previous_trial.as_ref().unwrap_or(&actual);
             let with = self.trial(rules, now, input);
             for effect in actual.effects.iter() {
                 match self.influence(rule, effect) {
-                    // This case comes first, because it explains the most.
-                    Some(Influence::Decides) if without.has(effect) && !with.has(effect) => {
+                    // `MissingRules::of` returns the first match, and this kind explains the most.
+                    Some(Influence::Decides) if without.makes_decision(effect) && !with.makes_decision(effect) => {
                         found.insert(0, (effect.clone(), rule));
                     }
                     Some(Influence::Accompanies) if *without != with => found.push((effect.clone(), rule)),
@@ -79,7 +83,7 @@ impl<C: Command> Node<C> {
                     _ => (),
                 }
             }
-            last = Some(with);
+            previous_trial = Some(with);
         }
         MissingRules(found)
     }
@@ -97,6 +101,7 @@ impl<C: Command> Node<C> {
         Trial { effects, role }
     }
 
+    /// How the absence of `rule` can affect `effect`, or `None` if it cannot.
     fn influence(&self, rule: Rule, effect: &Effect<C>) -> Option<Influence> {
         use Reason::*;
         use Rule::*;
@@ -148,7 +153,7 @@ impl<C: Command> Node<C> {
 
 impl<C: Command> Trial<C> {
     /// Whether the trial makes the same decision, ignoring how servers are counted.
-    fn has(&self, effect: &Effect<C>) -> bool {
+    fn makes_decision(&self, effect: &Effect<C>) -> bool {
         use Effect::Because;
         use Reason::{Elected, MajorityMatched};
         self.effects.iter().any(|own| match (own, effect) {

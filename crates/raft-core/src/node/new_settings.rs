@@ -18,10 +18,10 @@ impl<C: Command> Node<C> {
         settings.check()?;
         self.settings = settings;
         self.adjust_timers(now);
-        let has_news = self.leader_state().is_some() && self.has_news();
+        let has_more_to_send = self.leader_state().is_some() && self.has_more_to_send();
         if let Role::Leader(leader) = &mut self.role {
             // This call has no effects, so the next tick sends what the old settings held back.
-            if has_news {
+            if has_more_to_send {
                 leader.heartbeat_timer.deadline = leader.heartbeat_timer.deadline.min(now);
             }
             // Followers answered these rounds under the old settings, so they may grant votes before a lease of the new
@@ -34,7 +34,7 @@ impl<C: Command> Node<C> {
     }
 
     /// Whether this leader could send any follower more than it has.
-    fn has_news(&mut self) -> bool {
+    fn has_more_to_send(&mut self) -> bool {
         let (replicator, followers) = self.replicator();
         followers.iter().any(|(id, peer)| replicator.has_news_for(id, peer))
     }
@@ -44,14 +44,6 @@ impl<C: Command> Node<C> {
         let interval_us = self.settings.heartbeat_interval_us;
         let timeout_us_max = self.settings.election_timeout_us_max;
         let stickiness_us = self.settings.leader_stickiness_us();
-        let shorten = |timer: &mut Timer, us_max: u64, replacement: Timer| {
-            if timer.deadline > now.max(timer.started).after_us(us_max) {
-                *timer = replacement;
-            }
-        };
-        let repeat_sooner = |timer: &mut Timer| {
-            timer.deadline = timer.deadline.min(now.max(timer.started.after_us(interval_us)));
-        };
 
         let new_quorum_timer = self.start_quorum_timer(now);
         let new_election_timer = self.preview(|node| node.new_election_timer(now));
@@ -62,13 +54,13 @@ impl<C: Command> Node<C> {
                 let Some(timer) = &mut follower.election_timer else {
                     return;
                 };
-                let is_impatient = timer.deadline < timer.started.after_us(stickiness_us) && !timer.is_due(now);
-                if follower.leader.is_some() && is_impatient {
+                let expires_too_soon = timer.deadline < timer.started.after_us(stickiness_us) && !timer.is_due(now);
+                if follower.leader.is_some() && expires_too_soon {
                     *timer = new_follower_timer;
                 } else if follower.waits_to_stand {
-                    shorten(timer, timeout_us_max, new_election_timer);
+                    replace_if_longer(timer, now, timeout_us_max, new_election_timer);
                 } else {
-                    shorten(timer, timeout_us_max.max(stickiness_us), new_follower_timer);
+                    replace_if_longer(timer, now, timeout_us_max.max(stickiness_us), new_follower_timer);
                 }
             }
             Role::PreCandidate(PreCandidate {
@@ -81,12 +73,12 @@ impl<C: Command> Node<C> {
                 retry_timer,
                 ..
             }) => {
-                shorten(election_timer, timeout_us_max, new_election_timer);
-                repeat_sooner(retry_timer);
+                replace_if_longer(election_timer, now, timeout_us_max, new_election_timer);
+                limit_to_interval(retry_timer, now, interval_us);
             }
             Role::Leader(leader) => {
                 leader.quorum_timer = new_quorum_timer;
-                repeat_sooner(&mut leader.heartbeat_timer);
+                limit_to_interval(&mut leader.heartbeat_timer, now, interval_us);
                 if let Some(transfer) = &mut leader.transfer
                     && transfer.timer != Timer::start(transfer.timer.started, timeout_us_max)
                 {
@@ -103,4 +95,17 @@ impl<C: Command> Node<C> {
         self.random = random;
         timer
     }
+}
+
+/// Replaces a timer that has more than `us_max` left to run.
+fn replace_if_longer(timer: &mut Timer, now: Instant, us_max: u64, replacement: Timer) {
+    if timer.deadline > now.max(timer.started).after_us(us_max) {
+        *timer = replacement;
+    }
+}
+
+/// Makes a repeating timer expire at most `interval_us` after its start, or now if that time has passed.
+fn limit_to_interval(timer: &mut Timer, now: Instant, interval_us: u64) {
+    let latest = now.max(timer.started.after_us(interval_us));
+    timer.deadline = timer.deadline.min(latest);
 }

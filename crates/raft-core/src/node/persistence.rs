@@ -1,6 +1,10 @@
 //! Changes to the persistent state, the writes that store them, and what happens once a write is durable.
+//!
+//! A change takes three steps. `set_hard_state` and `replace_log_after` make it in memory and note it in
+//! `pending_write`. Their caller must then call `persist_changes`, which issues the noted changes to the host as a
+//! numbered write. Later, the host reports that the write is durable, which leads to `handle_persisted`.
 
-use super::Node;
+use super::{ConfigurationEntry, Node};
 use crate::role::Role;
 use crate::{Command, Entries, HardState, Index, Instant, NodeId, Payload, Rule, Seq, Sink, Suffix, Write};
 
@@ -12,6 +16,8 @@ impl<C: Command> Node<C> {
             self.incoming_snapshot = None;
         }
         self.hard_state = hard_state;
+
+        // With the rule off, a vote for another server is left out of the write.
         let is_own = |&id: &NodeId| id == self.id;
         let persists_vote = self.rule(Rule::PersistVote);
         self.pending_write.hard_state = Some(HardState {
@@ -28,6 +34,7 @@ impl<C: Command> Node<C> {
             self.pending_write.suffix.is_none(),
             "a write can replace the end of the log only once"
         );
+
         let first_index = last.next();
         if last < self.log.last_index() {
             self.truncate_log_after(last);
@@ -37,9 +44,13 @@ impl<C: Command> Node<C> {
         } else {
             self.log.append_all(entries.iter().cloned());
         }
+
         for (entry, index) in entries.iter().zip(first_index.0..) {
             if let Payload::Configuration(configuration) = &entry.payload {
-                self.configurations.push((Index(index), configuration.clone()));
+                self.configurations.push(ConfigurationEntry {
+                    index: Index(index),
+                    configuration: configuration.clone(),
+                });
             }
         }
         self.pending_write.suffix = Some(Suffix { first_index, entries });
@@ -48,7 +59,8 @@ impl<C: Command> Node<C> {
     #[cold]
     fn truncate_log_after(&mut self, last: Index) {
         self.log.truncate_after(last);
-        let kept = self.configurations.partition_point(|&(index, _)| index <= last);
+        let kept = self.configurations.partition_point(|entry| entry.index <= last);
+        // The first configuration is the snapshot's, which always remains.
         self.configurations.truncate(kept.max(1));
     }
 
@@ -59,6 +71,7 @@ impl<C: Command> Node<C> {
         if self.pending_write.hard_state.is_some() || self.pending_write.snapshot.is_some() {
             return self.issue_changes(effects);
         }
+
         // Most writes hold only entries.
         let Some(Suffix { first_index, .. }) = self.pending_write.suffix else {
             return self.durability.issued();
@@ -130,6 +143,7 @@ impl<C: Command> Node<C> {
             index <= self.log.last_index(),
             "the new commit index is beyond the end of the log"
         );
+
         let mut next = self.commit_index.next().max(self.log.first_index());
         for entries in self.log.slices(next, index) {
             for entry in entries {

@@ -68,13 +68,13 @@ impl<C: Command> Node<C> {
     /// A removed server with a higher term refuses whatever the leader sends until it campaigns and gets a report, so
     /// the leader stops sending to it. Returns whether `id` is a removed server that the leader was sending to.
     pub(super) fn maybe_give_up_on_removed_server(&mut self, id: NodeId, effects: &mut impl Sink<C>) -> bool {
-        let gives_up = self.progress_slot(id).is_some() && !self.is_member(id);
-        if gives_up {
-            let by = IgnoreReason::UnknownServer;
-            effects.because(Reason::Ignored { from: id, by });
-            self.expect_leader_mut().progress.retain(|other| other != id);
+        if self.progress_slot(id).is_none() || self.is_member(id) {
+            return false;
         }
-        gives_up
+        let by = IgnoreReason::UnknownServer;
+        effects.because(Reason::Ignored { from: id, by });
+        self.expect_leader_mut().progress.retain(|other| other != id);
+        true
     }
 
     /// Stops sending to removed servers that have not answered for an election timeout. They learn of their removal
@@ -82,9 +82,11 @@ impl<C: Command> Node<C> {
     pub(super) fn drop_silent_removed_servers(&mut self, now: Instant) {
         let timeout_us = self.settings.election_timeout_us_max;
         let is_silent = |peer: &Progress| now.since_us(peer.heard) > timeout_us;
-        if self.tracking.chunks.first().is_none() && !self.expect_leader().progress.values().any(is_silent) {
+        let has_sent_chunks = self.tracking.chunks.first().is_some();
+        if !has_sent_chunks && !self.expect_leader().progress.values().any(is_silent) {
             return;
         }
+
         self.for_each_follower(|node, id| {
             if node.is_member(id) {
                 return;
@@ -148,8 +150,9 @@ impl<C: Command> Node<C> {
             && !report.configuration.contains(id)
         {
             self.tracking.leaving.insert(id, report.last.index);
-            self.send(id, || Body::InstallSnapshot(report), Seq(0), effects);
+            self.send(id, || Body::InstallSnapshot(report), Seq::NONE, effects);
         }
+
         let last_index = self.log.last_index();
         if let Role::Leader(leader) = &mut self.role {
             leader.progress.insert(id, Progress::new(last_index, now));
@@ -225,7 +228,7 @@ impl<C: Command> Node<C> {
         let term = removal.term.max(last.term);
         let servers = Configuration::new(self.configuration().members().chain(removal.configuration.members()));
         for to in servers.members().filter(|&id| id != self.id && should_ask(id)) {
-            self.send_in_term(term, to, || Body::membership_query(term, last), Seq(0), effects);
+            self.send_in_term(term, to, || Body::membership_query(term, last), Seq::NONE, effects);
         }
     }
 
@@ -239,7 +242,7 @@ impl<C: Command> Node<C> {
 
     /// The position of the entry or snapshot that holds the current configuration.
     fn configuration_position(&self) -> Position {
-        let index = self.configuration_entry().0;
+        let index = self.configuration_entry().index;
         self.log.position_at(index).unwrap_or(self.snapshot.last)
     }
 
@@ -261,9 +264,11 @@ impl<C: Command> Node<C> {
         if !self.accepts_removal() || self.check_consistency(*previous).is_some() {
             return None;
         }
-        let committed = usize::try_from(commit.0.saturating_sub(previous.index.0)).unwrap_or(usize::MAX);
-        let mut entries = entries.iter().take(committed).cloned().collect();
+
+        let committed_count = usize::try_from(commit.0.saturating_sub(previous.index.0)).unwrap_or(usize::MAX);
+        let mut entries = entries.iter().take(committed_count).cloned().collect();
         let matched = self.store_entries(from, previous.index, &mut entries, effects)?;
+
         let known = matched.min(*commit);
         if known > self.commit_index {
             effects.because(Reason::CommitLearned { from, index: known });

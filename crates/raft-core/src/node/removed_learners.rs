@@ -32,8 +32,8 @@ impl<C: Command> Node<C> {
     /// The index of the configuration since which a server has not been a member.
     fn removal_index(&self, id: NodeId) -> Option<Index> {
         let newest_first = self.configurations.iter().rev();
-        let (index, _) = newest_first.take_while(|(_, members)| !members.contains(id)).last()?;
-        Some(*index)
+        let without_server = newest_first.take_while(|entry| !entry.configuration.contains(id));
+        Some(without_server.last()?.index)
     }
 
     /// Remembers the learners that will no longer be in any configuration once the log is compacted up to `index`.
@@ -65,7 +65,7 @@ impl<C: Command> Node<C> {
 
     /// The other servers that are learners, or were when they were removed. A server can appear more than once.
     fn learners(&self, now: Instant) -> Vec<NodeId> {
-        let configurations = self.configurations.iter().map(|(_, configuration)| configuration);
+        let configurations = self.configurations.iter().map(|entry| &entry.configuration);
         let named = configurations.flat_map(Configuration::learners).copied();
         let remembered = self.former_learners.iter().map(|(id, _)| id);
         named
@@ -77,7 +77,7 @@ impl<C: Command> Node<C> {
     /// Whether a server is a voter in the last configuration that contains it; `None` if there is no such
     /// configuration.
     fn last_role_is_voter(&self, id: NodeId) -> Option<bool> {
-        let mut configurations = self.configurations.iter().map(|(_, configuration)| configuration);
+        let mut configurations = self.configurations.iter().map(|entry| &entry.configuration);
         let last_with_it = configurations.rfind(|configuration| configuration.contains(id));
         last_with_it.map(|configuration| configuration.is_voter(id))
     }

@@ -1,4 +1,9 @@
 //! What a leader sends to one follower: entries, heartbeats and the commit index.
+//!
+//! Throughout this file, `to` is the follower and `peer` is the leader's [`Progress`] for it. Entries come from the log
+//! or from the *reserve*, which holds recently compacted entries. A follower that needs older entries gets a snapshot.
+//! The *window* limits how many batches of entries may be in flight to a follower. Messages carry the number of the
+//! leader's latest heartbeat *round*, which the reply echoes.
 
 use alloc::sync::Arc;
 
@@ -178,6 +183,8 @@ impl<'a, C: Command> Replicator<'a, C> {
         let Some(previous) = self.log_for(peer, next_index).position_at(next_index.previous()) else {
             return self.send_snapshot_chunk(to, peer, effects);
         };
+
+        // The sink decides when to build the message, so the number of entries is only known afterward.
         let mut count = None;
         let request = || {
             let entries = entries();
@@ -190,9 +197,10 @@ impl<'a, C: Command> Replicator<'a, C> {
             })
         };
         self.send(to, request, effects);
+
         // If the sink drops a message without building it, the message counts as sent and lost.
         let count = count.unwrap_or_else(|| entries().len());
-        peer.sent(Index(previous.index.0 + count as u64));
+        peer.record_sent(Index(previous.index.0 + count as u64));
         peer.told_commit = self.commit_index;
     }
 
@@ -200,7 +208,7 @@ impl<'a, C: Command> Replicator<'a, C> {
     pub(super) fn send(&self, to: NodeId, body: impl FnOnce() -> Body<C>, effects: &mut impl Sink<C>) {
         let from = self.id;
         let term = self.term;
-        effects.send(Seq(0), || {
+        effects.send(Seq::NONE, || {
             let body = body();
             Message { from, to, term, body }
         });

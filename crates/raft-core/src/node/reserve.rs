@@ -19,6 +19,7 @@ pub(super) struct Reserve<C> {
     parts: VecDeque<ReservePart>,
 }
 
+/// The entries that one compaction moved into the reserve. They are freed together.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 struct ReservePart {
     last: Index,
@@ -102,19 +103,21 @@ impl<C: Command> Node<C> {
     /// follower that will continue from it after its snapshot. It is also true of one that is not absent, and has
     /// either acknowledged nothing since the election or is still catching up from the reserve.
     fn is_reserve_needed(&self, now: Instant, base: Index) -> bool {
-        let oldest = self.reserve.as_ref().map_or(&self.log, |reserve| &reserve.log).base();
-        let needs = |(id, peer): (NodeId, &Progress)| {
-            if let ProgressState::Snapshot { snapshot, .. } = &peer.state {
-                return (oldest.index..base).contains(&snapshot.last.index) && self.is_member(id);
-            }
-            let is_behind = match peer.match_index {
-                Index(0) => !self.tracking.joined.contains(id),
-                matched => self.reserve.is_some() && matched < self.log.base().index,
-            };
-            let is_away = self.start_reserve_timer(peer.heard).is_due(now);
-            is_behind && !is_away && self.is_member(id)
+        let mut followers = self.expect_leader().progress.iter();
+        followers.any(|(id, peer)| self.may_need_reserve(now, base, id, peer))
+    }
+
+    fn may_need_reserve(&self, now: Instant, base: Index, id: NodeId, peer: &Progress) -> bool {
+        if let ProgressState::Snapshot { snapshot, .. } = &peer.state {
+            let oldest = self.reserve.as_ref().map_or(&self.log, |reserve| &reserve.log).base();
+            return (oldest.index..base).contains(&snapshot.last.index) && self.is_member(id);
+        }
+        let is_behind = match peer.match_index {
+            Index(0) => !self.tracking.joined.contains(id),
+            matched => self.reserve.is_some() && matched < self.log.base().index,
         };
-        self.expect_leader().progress.iter().any(needs)
+        let is_away = self.start_reserve_timer(peer.heard).is_due(now);
+        is_behind && !is_away && self.is_member(id)
     }
 
     /// The timer runs for two election timeouts, because a distant follower can need more than one for a round trip and

@@ -1,6 +1,6 @@
 //! The getters through which a host, a test or a user interface inspects a node.
 
-use super::Node;
+use super::{ConfigurationEntry, Node};
 use crate::role::{Candidate, Leader, Role};
 use crate::{Configuration, Index, Log, NodeId, Position, Rule, Seq, Settings, Snapshot, Term};
 
@@ -20,11 +20,11 @@ impl<C> Node<C> {
     /// The current configuration, which is the latest one in the log, whether or not it is committed (§6).
     #[must_use]
     pub fn configuration(&self) -> &Configuration {
-        &self.configuration_entry().1
+        &self.configuration_entry().configuration
     }
 
     /// The current configuration and the index of its entry, or the snapshot's index if the log holds no configuration.
-    pub(super) fn configuration_entry(&self) -> &(Index, Configuration) {
+    pub(super) fn configuration_entry(&self) -> &ConfigurationEntry {
         match self.configurations.last() {
             Some(latest) if self.settings.rules.has(Rule::ConfigurationWhenAppended) => latest,
             _ => self.committed_configuration_entry(),
@@ -32,18 +32,18 @@ impl<C> Node<C> {
     }
 
     #[cold]
-    fn committed_configuration_entry(&self) -> &(Index, Configuration) {
+    fn committed_configuration_entry(&self) -> &ConfigurationEntry {
         let committed = self
             .configurations
             .iter()
-            .rfind(|(index, _)| *index <= self.commit_index);
+            .rfind(|entry| entry.index <= self.commit_index);
         committed.unwrap_or(&self.configurations[0])
     }
 
     /// The configuration in effect at `index`. For an index before the snapshot, this is the snapshot's configuration.
     pub(super) fn configuration_at(&self, index: Index) -> &Configuration {
-        let in_force = self.configurations.partition_point(|&(at, _)| at <= index);
-        &self.configurations[in_force.saturating_sub(1)].1
+        let in_force = self.configurations.partition_point(|entry| entry.index <= index);
+        &self.configurations[in_force.saturating_sub(1)].configuration
     }
 
     /// The latest term this server has seen (figure 2).

@@ -2,6 +2,7 @@
 //! election.
 
 use super::Node;
+use super::election::Campaign;
 use crate::aliases::{StaleMessage, TimeoutNowReceived, TimeoutNowSent};
 use crate::role::{Role, Transfer};
 use crate::{Body, Command, Effect, IgnoreReason, Instant, NodeId, Progress, Reason, Refusal, Seq, Sink, Timer};
@@ -9,11 +10,14 @@ use crate::{Body, Command, Effect, IgnoreReason, Instant, NodeId, Progress, Reas
 impl<C: Command> Node<C> {
     /// Starts a transfer to another voter. The leader refuses proposals until the transfer succeeds or is abandoned.
     pub(super) fn transfer_leadership(&mut self, now: Instant, to: NodeId, effects: &mut impl Sink<C>) {
-        let refusal = self.refusal();
-        let is_other_voter = to != self.id && self.configuration().voters().contains(&to);
-        if let Some(why) = refusal.or((!is_other_voter).then_some(Refusal::NotAVoter)) {
+        if let Some(why) = self.refusal() {
             return effects.push(Effect::Refused { why });
         }
+        if to == self.id || !self.configuration().voters().contains(&to) {
+            let why = Refusal::NotAVoter;
+            return effects.push(Effect::Refused { why });
+        }
+
         // The leader abandons a transfer that takes longer than an election timeout.
         let timer = Timer::start(now, self.settings.election_timeout_us_max);
         self.expect_leader_mut().transfer = Some(Transfer { to, timer, told: false });
@@ -33,6 +37,7 @@ impl<C: Command> Node<C> {
         if self.settings.lease_us().is_some() && peer.is_some_and(|peer| peer.is_silent(now, &self.settings)) {
             return;
         }
+
         let leader = self.expect_leader_mut();
         let is_up_to_date = |peer: &Progress| peer.match_index == last_index;
         if let Some(transfer) = &mut leader.transfer
@@ -45,7 +50,7 @@ impl<C: Command> Node<C> {
             transfer.timer = Timer::start(now, election_timeout_us);
             leader.end_lease();
             effects.because(TimeoutNowSent { to: from });
-            self.send(from, || Body::TimeoutNow, Seq(0), effects);
+            self.send(from, || Body::TimeoutNow, Seq::NONE, effects);
         }
     }
 
@@ -53,7 +58,7 @@ impl<C: Command> Node<C> {
     /// silent.
     pub(super) fn resend_timeout_now(&mut self, now: Instant, effects: &mut impl Sink<C>) {
         match self.expect_leader().transfer {
-            Some(Transfer { to, told: true, .. }) => self.send(to, || Body::TimeoutNow, Seq(0), effects),
+            Some(Transfer { to, told: true, .. }) => self.send(to, || Body::TimeoutNow, Seq::NONE, effects),
             Some(Transfer { to, .. }) => self.maybe_send_timeout_now(now, to, effects),
             None => {}
         }
@@ -72,14 +77,14 @@ impl<C: Command> Node<C> {
     /// a pre-vote or an election delay.
     pub(super) fn handle_timeout_now(&mut self, now: Instant, from: NodeId, effects: &mut impl Sink<C>) {
         let has_campaigned = matches!(self.role, Role::Candidate(_) | Role::Leader(_));
-        let has_vote = self.configuration().voters().contains(&self.id);
+        let is_voter = self.configuration().voters().contains(&self.id);
         // Only the leader of this term may send TimeoutNow. A server that has just restarted may not know who that is.
-        let is_not_leader = self.leader().is_some_and(|leader| leader != from);
+        let follows_another = self.leader().is_some_and(|leader| leader != from);
         let refusal = if has_campaigned {
             Some(StaleMessage)
-        } else if !has_vote {
+        } else if !is_voter {
             Some(IgnoreReason::NotAVoter)
-        } else if is_not_leader && self.settings.rules.keep_messages_sound() {
+        } else if follows_another && self.settings.rules.keep_messages_sound() {
             Some(IgnoreReason::SecondLeader)
         } else {
             None
@@ -88,9 +93,10 @@ impl<C: Command> Node<C> {
             self.persist_changes(effects);
             return effects.because(Reason::Ignored { from, by });
         }
+
         // Increment the term even during the election delay of a two-stage election: the current term is the leader's.
         let term = self.increment_term();
         effects.because(TimeoutNowReceived { from, term });
-        self.become_candidate(now, true, effects);
+        self.become_candidate(now, Campaign::Transfer, effects);
     }
 }

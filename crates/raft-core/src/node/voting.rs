@@ -29,17 +29,17 @@ impl<C: Command> Node<C> {
                 self.grant_vote(now, candidate, effects);
             }
         }
+
         // A granted vote must be durable before the candidate may count it (figure 2: "updated on stable storage before
         // responding to RPCs"). A denial promises nothing and is sent immediately.
         let written = self.persist_changes(effects);
         let granted = denial.is_none();
-        let (after, in_term) = if granted {
-            (written, term)
-        } else {
-            (Seq(0), self.current_term())
-        };
         let reply = || Body::RequestVoteReply { granted };
-        self.send_in_term(in_term, candidate, reply, after, effects);
+        if granted {
+            self.send_in_term(term, candidate, reply, written, effects);
+        } else {
+            self.send(candidate, reply, Seq::NONE, effects);
+        }
     }
 
     /// Returns the reason to deny the vote, if there is one.
@@ -55,6 +55,7 @@ impl<C: Command> Node<C> {
                 theirs: term,
             });
         }
+
         // 2. "If votedFor is null or candidateId, and candidate's log is at least as up-to-date as
         //    receiver's log, grant vote" (§5.2, §5.4). A vote belongs to its term.
         let given = voted_for.filter(|&for_| for_ != candidate && term == current_term);
@@ -119,11 +120,12 @@ impl<C: Command> Node<C> {
                 next_term,
             },
         });
+
         // The request may have carried a higher term, which must be written.
         self.persist_changes(effects);
         let granted = denial.is_none();
         let reply = || Body::RequestPreVoteReply { next_term, granted };
-        self.send(candidate, reply, Seq(0), effects);
+        self.send(candidate, reply, Seq::NONE, effects);
     }
 
     fn pre_vote_denial(&self, now: Instant, next_term: Term, last: Position) -> Option<VoteDenial> {

@@ -1,16 +1,18 @@
 //! The cluster of a script: its servers, and a network that delivers messages only when the script says so.
 //!
-//! Everything that happens goes into the [`transcript`](Cluster::transcript), in the words of `words`.
+//! Clocks and disks do not move by themselves either. Everything that happens adds a line to the *transcript*, which is
+//! the output that the script expects. `S(id)` prints a server's name, such as `S1`.
 
 use std::collections::BTreeMap;
 use std::fmt::Display;
 
 use raft_core::{
-    Configuration, Effect, Entry, Index, Input, Instant, Message, NodeId, Payload, Position, Reason, Role, Rule,
-    Settings, Stable, Term,
+    Configuration, Effect, Input, Instant, Message, NodeId, Position, Reason, Role, Rule, Settings, Stable,
 };
 
+use super::kinds::{reason_kind, refusal_kind};
 use super::words::{self, S};
+use crate::limit::Limit;
 use crate::server::{Persisted, Server};
 
 /// The error of a command that cannot be carried out.
@@ -31,7 +33,7 @@ pub(crate) struct Cluster {
     servers: BTreeMap<NodeId, Server>,
     /// Messages in flight, in the order in which they were sent.
     network: Vec<Message<String>>,
-    /// The transcript since the last call of [`take`](Cluster::take).
+    /// The transcript since the last call of [`Cluster::take_transcript`].
     transcript: String,
     /// The kinds of the reasons in the transcript.
     kinds: Vec<&'static str>,
@@ -69,7 +71,7 @@ impl Cluster {
     }
 
     /// Takes the transcript so far, and the kinds of the reasons in it.
-    pub(crate) fn take(&mut self) -> (String, Vec<&'static str>) {
+    pub(crate) fn take_transcript(&mut self) -> (String, Vec<&'static str>) {
         (std::mem::take(&mut self.transcript), std::mem::take(&mut self.kinds))
     }
 
@@ -81,6 +83,7 @@ impl Cluster {
         if self.server(id)? != &untouched {
             return Err(format!("{} has already run", S(id)).into());
         }
+
         change(&mut disk);
         if disk.hard_state.current_term < disk.log.last_position().term {
             return Err("the log has an entry of a later term than the current one".into());
@@ -135,7 +138,7 @@ impl Cluster {
         if writes == 0 || writes > pending {
             return Err(format!("{} has {pending} pending writes", S(id)).into());
         }
-        self.watch(id, |cluster| {
+        self.showing_role_change(id, |cluster| {
             let persisted = cluster.server_mut(id)?.persist(writes);
             let Persisted { seq, released, effects } = persisted.expect("the server has pending writes");
             cluster.show(format_args!("write #{seq} of {} is durable", S(id)));
@@ -148,27 +151,27 @@ impl Cluster {
     }
 
     /// Delivers messages, in the order in which they were sent.
-    pub(crate) fn deliver(&mut self, which: &MessageSelector) -> Result<()> {
-        for message in self.pick(which)? {
+    pub(crate) fn deliver(&mut self, selector: &MessageSelector) -> Result<()> {
+        for message in self.remove_selected(selector)? {
             self.arrive(message)?;
         }
         Ok(())
     }
 
-    pub(crate) fn lose(&mut self, which: &MessageSelector) -> Result<()> {
-        for message in self.pick(which)? {
-            self.show(format_args!("lost: {}", self.message(&message)));
+    pub(crate) fn lose(&mut self, selector: &MessageSelector) -> Result<()> {
+        for message in self.remove_selected(selector)? {
+            self.show(format_args!("lost: {}", self.message_text(&message)));
         }
         Ok(())
     }
 
     /// Duplicates messages. The copies arrive after all others.
-    pub(crate) fn duplicate(&mut self, which: &MessageSelector) -> Result<()> {
+    pub(crate) fn duplicate(&mut self, selector: &MessageSelector) -> Result<()> {
         let before = self.network.clone();
-        let picked = self.pick(which)?;
+        let picked = self.remove_selected(selector)?;
         self.network = before;
         for message in picked {
-            self.show(format_args!("duplicated: {}", self.message(&message)));
+            self.show(format_args!("duplicated: {}", self.message_text(&message)));
             self.network.push(message);
         }
         Ok(())
@@ -176,7 +179,7 @@ impl Cluster {
 
     /// Delivers a message to a server, whatever its sender and receiver are.
     pub(crate) fn arrive_at(&mut self, id: NodeId, message: Message<String>) -> Result<()> {
-        let content = self.message(&message);
+        let content = self.message_text(&message);
         if self.server(id)?.node().is_none() {
             self.show(format_args!("lost, {} is down: {content}", S(id)));
             return Ok(());
@@ -189,10 +192,6 @@ impl Cluster {
         self.arrive_at(message.to, message)
     }
 
-    pub(crate) fn ask(&mut self, id: NodeId, input: Input<String>) -> Result<()> {
-        self.step(id, input)
-    }
-
     /// Crashes a server. The oldest `written` of its pending writes have reached the disk.
     pub(crate) fn crash(&mut self, id: NodeId, written: usize) -> Result<()> {
         let server = self.server_mut(id)?;
@@ -201,6 +200,7 @@ impl Cluster {
             .checked_sub(written)
             .ok_or("the server has fewer pending writes")?;
         server.crash(written);
+
         let lost = match lost {
             0 => "no write".into(),
             1 => "1 write".into(),
@@ -221,9 +221,9 @@ impl Cluster {
 
     /// Makes writes of these servers durable and delivers messages between them, until there are none.
     pub(crate) fn stabilize(&mut self, ids: &[NodeId]) -> Result<()> {
-        let mut rounds = 0..20_000;
+        let mut limit = Limit::default();
         loop {
-            rounds.next().expect("too many iterations");
+            limit.count();
             let mut is_stable = true;
             for &id in ids {
                 if self.server(id)?.writes() > 0 {
@@ -266,6 +266,7 @@ impl Cluster {
             self.show(status);
             return Ok(());
         };
+
         let mut lines = vec![format!(
             "{} is {} in term {}, {}; {}log {}; durable {}, committed {}",
             S(id),
@@ -277,8 +278,8 @@ impl Cluster {
             node.durable_index(),
             node.commit_index()
         )];
-        let first = Configuration::new(self.servers.keys().copied());
-        if *node.configuration() != first {
+        let all_as_voters = Configuration::new(self.servers.keys().copied());
+        if *node.configuration() != all_as_voters {
             lines.push(format!("  members {}", words::members(node.configuration())));
         }
         if let Role::Leader(leader) = node.role() {
@@ -291,29 +292,30 @@ impl Cluster {
 
     pub(crate) fn show_network(&mut self) {
         for message in self.network.clone() {
-            self.show(format_args!("in flight: {}", self.message(&message)));
+            self.show(format_args!("in flight: {}", self.message_text(&message)));
         }
     }
 
     fn tick_at(&mut self, id: NodeId, now: Instant) -> Result<()> {
-        self.watch(id, |cluster| {
+        self.showing_role_change(id, |cluster| {
             let effects = cluster.server_mut(id)?.tick_at(now);
             cluster.carry_out(id, effects);
             Ok(())
         })
     }
 
-    fn step(&mut self, id: NodeId, input: Input<String>) -> Result<()> {
+    /// Passes an input to a server. Fails if the server is down.
+    pub(crate) fn step(&mut self, id: NodeId, input: Input<String>) -> Result<()> {
         self.role(id)?;
-        self.watch(id, |cluster| {
+        self.showing_role_change(id, |cluster| {
             let effects = cluster.server_mut(id)?.step(input);
             cluster.carry_out(id, effects);
             Ok(())
         })
     }
 
-    /// Shows whether the role of a server has changed.
-    fn watch(&mut self, id: NodeId, act: impl FnOnce(&mut Cluster) -> Result<()>) -> Result<()> {
+    /// Runs `act`, and then adds a line to the transcript if the server's role has changed.
+    fn showing_role_change(&mut self, id: NodeId, act: impl FnOnce(&mut Cluster) -> Result<()>) -> Result<()> {
         let before = words::role(self.role(id)?);
         act(self)?;
         let after = words::role(self.role(id)?);
@@ -332,7 +334,7 @@ impl Cluster {
                     if self.servers[&id].is_durable(after) {
                         self.send(message);
                     } else {
-                        let message = self.message(&message);
+                        let message = self.message_text(&message);
                         self.show(format_args!("held until #{after} is durable: {message}"));
                     }
                 }
@@ -342,7 +344,7 @@ impl Cluster {
                     self.show(format_args!("{} accepts the proposal as {position}", S(id)));
                 }
                 Effect::Refused { why } => {
-                    self.kinds.push(words::refusal_kind(&why));
+                    self.kinds.push(refusal_kind(&why));
                     self.show(format_args!("{} refuses: {}", S(id), why));
                 }
                 Effect::Restore { snapshot } => {
@@ -356,11 +358,11 @@ impl Cluster {
                     ));
                 }
                 Effect::ReadRefused { id: read, why } => {
-                    self.kinds.push(words::refusal_kind(&why));
+                    self.kinds.push(refusal_kind(&why));
                     self.show(format_args!("{} refuses read {read}: {}", S(id), why));
                 }
                 Effect::Because(reason) => {
-                    self.kinds.push(words::reason_kind(&reason));
+                    self.kinds.push(reason_kind(&reason));
                     let missing = self.servers[&id].missing_rules.of(&effect);
                     let node = self.servers[&id].node().expect("only a running server decides");
                     let words = self.describe.map(|describe| describe(node, &reason, missing));
@@ -370,22 +372,23 @@ impl Cluster {
         }
     }
 
-    fn message(&self, message: &Message<String>) -> String {
+    fn message_text(&self, message: &Message<String>) -> String {
         words::message(message, self.shows_rounds)
     }
 
     fn send(&mut self, message: Message<String>) {
-        self.show(self.message(&message));
+        self.show(self.message_text(&message));
         self.network.push(message);
     }
 
     /// Removes the selected messages from the network.
-    fn pick(&mut self, which: &MessageSelector) -> Result<Vec<Message<String>>> {
+    fn remove_selected(&mut self, selector: &MessageSelector) -> Result<Vec<Message<String>>> {
         let mut nth = 0;
         let picked = self.network.extract_if(.., |message| {
-            let fits = which.from.is_none_or(|from| from == message.from) && which.to.is_none_or(|to| to == message.to);
+            let fits =
+                selector.from.is_none_or(|from| from == message.from) && selector.to.is_none_or(|to| to == message.to);
             nth += usize::from(fits);
-            fits && which.only.is_none_or(|only| only == nth)
+            fits && selector.only.is_none_or(|only| only == nth)
         });
         let picked: Vec<Message<String>> = picked.collect();
         if picked.is_empty() {
@@ -410,49 +413,4 @@ impl Cluster {
     fn show(&mut self, line: impl Display) {
         self.transcript += &format!("{line}\n");
     }
-}
-
-/// Parses entries as scripts write them: `1 2:x=3 2:{1,2,3}`.
-pub(crate) fn parse_entries(text: &str) -> Result<Vec<Entry<String>>> {
-    let entry = |word: &str| {
-        let (term, payload) = match word.split_once(':') {
-            Some((term, members)) if members.starts_with('{') => {
-                (term, Payload::Configuration(parse_members(members)?))
-            }
-            Some((term, command)) => (term, Payload::Command(command.to_string())),
-            None => (word, Payload::NoOp),
-        };
-        let term = Term(term.parse()?);
-        Ok(Entry { term, payload })
-    };
-    text.split_whitespace().map(entry).collect()
-}
-
-/// Parses members as scripts write them: `{1,2,3}`, `{1,2,3+4}`, `{1,2,3=>1,2,4}`.
-pub(crate) fn parse_members(text: &str) -> Result<Configuration> {
-    let text = text.strip_prefix('{').and_then(|text| text.strip_suffix('}'));
-    let text = text.ok_or("write members in braces")?;
-    let list = |text: &str| -> Result<Vec<NodeId>> {
-        let words = text.split(',').filter(|word| !word.is_empty());
-        words.map(|word| Ok(NodeId(word.parse()?))).collect()
-    };
-    let (voters, learners) = text.split_once('+').unwrap_or((text, ""));
-    let (outgoing, voters) = match voters.split_once("=>") {
-        Some((outgoing, voters)) => (Some(outgoing), voters),
-        None => (None, voters),
-    };
-    let next = Configuration::new(list(voters)?).with_learners(list(learners)?);
-    Ok(match outgoing {
-        Some(outgoing) => Configuration::new(list(outgoing)?).joint_with(&next),
-        None => next,
-    })
-}
-
-/// Parses a position in a log as scripts write it: `3@2` is entry 3 of term 2.
-pub(crate) fn parse_position(text: &str) -> Result<Position> {
-    let (index, term) = text.split_once('@').ok_or("write a position as index@term")?;
-    Ok(Position {
-        index: Index(index.parse()?),
-        term: Term(term.parse()?),
-    })
 }

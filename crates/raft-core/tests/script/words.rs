@@ -7,13 +7,9 @@
 
 use std::fmt;
 
-use raft_core::aliases::{
-    ChunkOutOfOrder, InvalidMessage, NextIndexDecreased, ReadIndexStarted, SnapshotChunkReceived, StaleMessage,
-    TimeoutNowReceived, TimeoutNowSent, TruncatesCommitted,
-};
 use raft_core::{
-    AppendEntries, Body, Configuration, EntriesRejection, Entry, IgnoreReason, Index, InstallSnapshot, Log, Message,
-    NodeId, Payload, Position, Progress, ProgressState, Reason, Refusal, Role, Round, Seq, Snapshot, VoteDenial, Write,
+    AppendEntries, Body, Configuration, Entry, Index, InstallSnapshot, Log, Message, NodeId, Payload, Position,
+    Progress, ProgressState, Role, Round, Seq, Snapshot, Write,
 };
 
 /// The name of a server, as the paper writes it.
@@ -124,6 +120,7 @@ fn round(body: &Body<String>) -> Option<Round> {
     }
 }
 
+/// The words before the message's term, and the details after it, if any.
 fn body(body: &Body<String>) -> (&'static str, Option<String>) {
     match body {
         Body::RequestPreVote { next_term, last } => {
@@ -149,9 +146,10 @@ fn body(body: &Body<String>) -> (&'static str, Option<String>) {
         Body::RequestVoteReply { granted: false } => ("vote denied,", None),
         Body::AppendEntries(request) => {
             let AppendEntries { previous, commit, .. } = request;
-            let entries = match entries(&request.entries) {
-                _ if request.entries.is_empty() => "no entries".into(),
-                entries => format!("entries {entries}"),
+            let entries = if request.entries.is_empty() {
+                "no entries".into()
+            } else {
+                format!("entries {}", entries(&request.entries))
             };
             let reply = if request.expects_reply() {
                 ""
@@ -198,7 +196,7 @@ fn body(body: &Body<String>) -> (&'static str, Option<String>) {
 }
 
 /// `S1 writes #2: ...`
-pub(crate) fn write(me: NodeId, seq: Seq, write: &Write<String>) -> String {
+pub(crate) fn write(server: NodeId, seq: Seq, write: &Write<String>) -> String {
     let mut parts = Vec::new();
     if let Some(hard_state) = &write.hard_state {
         parts.push(format!(
@@ -218,11 +216,16 @@ pub(crate) fn write(me: NodeId, seq: Seq, write: &Write<String>) -> String {
         let entries = entries(&suffix.entries);
         parts.push(format!("log from {}: {entries}", suffix.first_index));
     }
-    format!("{} writes #{seq}: {}", S(me), parts.join("; "))
+    format!("{} writes #{seq}: {}", S(server), parts.join("; "))
 }
 
-pub(crate) fn apply(me: NodeId, index: Index, entry: &Entry<String>) -> String {
-    format!("{} applies {index}@{} {}", S(me), entry.term, command(&entry.payload))
+pub(crate) fn apply(server: NodeId, index: Index, entry: &Entry<String>) -> String {
+    format!(
+        "{} applies {index}@{} {}",
+        S(server),
+        entry.term,
+        command(&entry.payload)
+    )
 }
 
 pub(crate) fn progress(id: NodeId, progress: &Progress) -> String {
@@ -241,103 +244,4 @@ pub(crate) fn progress(id: NodeId, progress: &Progress) -> String {
         }
     };
     format!("{}: next {next_index}, match {match_index}, {state}", S(id))
-}
-
-/// Lists all kinds of reasons or refusals, and defines a function that returns the kind of one. The compiler makes sure
-/// that none is missing.
-macro_rules! kinds {
-    ($all:ident, $kind_of:ident($what:ty), $($pattern:pat => $kind:literal,)*) => {
-        pub(crate) const $all: &[&str] = &[$($kind),*];
-
-        pub(crate) fn $kind_of(what: &$what) -> &'static str {
-            match what {
-                $($pattern => $kind,)*
-            }
-        }
-    };
-}
-
-kinds! {
-    REFUSALS, refusal_kind(Refusal),
-    Refusal::NotLeader { leader: Some(_) } => "Refused, NotLeader but another",
-    Refusal::NotLeader { leader: None } => "Refused, NotLeader and none is known",
-    Refusal::Transferring { .. } => "Refused, Transferring",
-    Refusal::TooMuchUncommitted { .. } => "Refused, TooMuchUncommitted",
-    Refusal::NoLeases => "Refused, NoLeases",
-    Refusal::ChangeUnderWay { .. } => "Refused, ChangeUnderWay",
-    Refusal::NothingCommittedInTerm => "Refused, NothingCommittedInTerm",
-    Refusal::NoChange => "Refused, NoChange",
-    Refusal::NoVoters => "Refused, NoVoters",
-    Refusal::NotAVoter => "Refused, NotAVoter",
-}
-
-kinds! {
-    REASONS, reason_kind(Reason),
-    Reason::ElectionTimedOut { .. } => "ElectionTimedOut",
-    Reason::PreVoteBegan { .. } => "PreVoteBegan",
-    Reason::PreVoteGranted { .. } => "PreVoteGranted",
-    Reason::PreVoteDenied { by: VoteDenial::LowerTerm { .. }, .. } => "PreVoteDenied, LowerTerm",
-    Reason::PreVoteDenied { by: VoteDenial::LogBehind { .. }, .. } => "PreVoteDenied, LogBehind",
-    // A pre-vote for a later term is never denied because of a vote in this one.
-    Reason::PreVoteDenied { by: VoteDenial::LeaderAlive { .. } | VoteDenial::AlreadyVoted { .. }, .. } =>
-        "PreVoteDenied, LeaderAlive",
-    Reason::PreVoteCounted { granted: true, .. } => "PreVoteCounted, granted",
-    Reason::PreVoteCounted { granted: false, .. } => "PreVoteCounted, denied",
-    Reason::HeartbeatTimedOut { .. } => "HeartbeatTimedOut",
-    Reason::ElectionDelayEnded { own_vote: true, .. } => "ElectionDelayEnded with the own vote",
-    Reason::ElectionDelayEnded { own_vote: false, .. } => "ElectionDelayEnded without the own vote",
-    TimeoutNowReceived { .. } => "TimeoutNowReceived",
-    Reason::VotesAskedAgain { .. } => "VotesAskedAgain",
-    Reason::HigherTerm { .. } => "HigherTerm",
-    Reason::VoteGranted { .. } => "VoteGranted",
-    Reason::VoteDenied { by: VoteDenial::LowerTerm { .. }, .. } => "VoteDenied, LowerTerm",
-    Reason::VoteDenied { by: VoteDenial::AlreadyVoted { .. }, .. } => "VoteDenied, AlreadyVoted",
-    // While a leader is alive, servers ignore vote requests instead of denying them.
-    Reason::VoteDenied { by: VoteDenial::LogBehind { .. } | VoteDenial::LeaderAlive { .. }, .. } =>
-        "VoteDenied, LogBehind",
-    Reason::VoteCounted { granted: true, .. } => "VoteCounted, granted",
-    Reason::VoteCounted { granted: false, .. } => "VoteCounted, denied",
-    Reason::Elected { .. } => "Elected",
-    Reason::LeaderHeard { was_candidate: false, .. } => "LeaderHeard by a follower",
-    Reason::LeaderHeard { was_candidate: true, .. } => "LeaderHeard by a candidate",
-    Reason::HeartbeatDue => "HeartbeatDue",
-    Reason::QuorumLost { .. } => "QuorumLost",
-    Reason::Removed { .. } => "Removed",
-    Reason::ConfigurationInForce { joint: false, .. } => "ConfigurationInForce",
-    Reason::ConfigurationInForce { joint: true, .. } => "ConfigurationInForce, joint",
-    Reason::RemovalReported { .. } => "RemovalReported",
-    Reason::FollowerLostEntries { .. } => "FollowerLostEntries",
-    Reason::ElectionPostponed => "ElectionPostponed",
-    Reason::TransferBegan { .. } => "TransferBegan",
-    TimeoutNowSent { .. } => "TimeoutNowSent",
-    Reason::TransferAbandoned { .. } => "TransferAbandoned",
-    Reason::SnapshotNeeded { .. } => "SnapshotNeeded",
-    SnapshotChunkReceived { done: false, .. } => "SnapshotChunkReceived",
-    SnapshotChunkReceived { done: true, .. } => "SnapshotChunkReceived, done",
-    Reason::SnapshotInstalled { .. } => "SnapshotInstalled",
-    Reason::Compacted { .. } => "Compacted",
-    Reason::ReadWaitsForCommit { .. } => "ReadWaitsForCommit",
-    ReadIndexStarted { .. } => "ReadIndexStarted",
-    Reason::ReadConfirmed { .. } => "ReadConfirmed",
-    Reason::LeaseHolds { .. } => "LeaseHolds",
-    Reason::EntriesAccepted { .. } => "EntriesAccepted",
-    Reason::EntriesRejected { by: EntriesRejection::LowerTerm { .. }, .. } => "EntriesRejected, LowerTerm",
-    Reason::EntriesRejected { by: EntriesRejection::PreviousMissing { .. }, .. } => "EntriesRejected, PreviousMissing",
-    Reason::EntriesRejected { by: EntriesRejection::PreviousDiffers { .. }, .. } => "EntriesRejected, PreviousDiffers",
-    NextIndexDecreased { .. } => "NextIndexDecreased",
-    Reason::FollowerMatched { .. } => "FollowerMatched",
-    Reason::CommitHeld { .. } => "CommitHeld",
-    Reason::MajorityMatched { .. } => "MajorityMatched",
-    Reason::CommitLearned { .. } => "CommitLearned",
-    Reason::Appended { .. } => "Appended",
-    Reason::Ignored { by: IgnoreReason::NotForMe, .. } => "Ignored, NotForMe",
-    Reason::Ignored { by: IgnoreReason::UnknownServer, .. } => "Ignored, UnknownServer",
-    Reason::Ignored { by: InvalidMessage, .. } => "Ignored, InvalidMessage",
-    Reason::Ignored { by: IgnoreReason::OldTerm { .. }, .. } => "Ignored, OldTerm",
-    Reason::Ignored { by: IgnoreReason::LeaderAlive { .. }, .. } => "Ignored, LeaderAlive",
-    Reason::Ignored { by: IgnoreReason::NotAVoter, .. } => "Ignored, NotAVoter",
-    Reason::Ignored { by: ChunkOutOfOrder { .. }, .. } => "Ignored, ChunkOutOfOrder",
-    Reason::Ignored { by: StaleMessage, .. } => "Ignored, StaleMessage",
-    Reason::Ignored { by: IgnoreReason::SecondLeader, .. } => "Ignored, SecondLeader",
-    Reason::Ignored { by: TruncatesCommitted { .. }, .. } => "Ignored, TruncatesCommitted",
 }

@@ -1,0 +1,109 @@
+//! The leader's side of a snapshot transfer (§7), for a follower that needs compacted entries.
+//!
+//! The leader sends one chunk at a time, and the follower replies with the offset that it needs next. A transfer goes
+//! on until the follower has stored the snapshot, however long that takes. Meanwhile, heartbeats name an entry that the
+//! snapshot covers, so the follower accepts them exactly if it needs no more chunks.
+
+use super::Node;
+use super::replicator::Replicator;
+use super::tracking::ChunkStatus;
+use crate::aliases::StaleMessage;
+use crate::{Body, Command, Index, InstallSnapshot, NodeId, Progress, ProgressState, Reason, Round, Sink, Snapshot};
+
+impl<C: Command> Node<C> {
+    /// Sends the next chunk to a follower that has received the bytes before `next_offset`.
+    pub(super) fn handle_install_snapshot_reply(
+        &mut self,
+        from: NodeId,
+        last_index: Index,
+        next_offset: u64,
+        is_first_of_round: bool,
+        effects: &mut impl Sink<C>,
+    ) {
+        let Some(peer) = self.peer_or_ignore(from, effects) else {
+            return;
+        };
+        // A follower that still asks for the first byte has not accepted the first chunk.
+        let is_refusal = next_offset == 0 && unstarted_snapshot(peer).is_some_and(|sent| sent.last.index == last_index);
+        if is_refusal && self.maybe_give_up_on_removed_server(from, effects) {
+            return;
+        }
+
+        let (mut replicator, followers) = self.replicator();
+        if let Some(peer) = followers.get_mut(from)
+            && peer.record_snapshot_offset(last_index, next_offset, is_first_of_round)
+        {
+            // A follower that has restarted starts over anyway, so it may as well get the latest snapshot.
+            if unstarted_snapshot(peer).is_some_and(|snapshot| replicator.is_outdated(snapshot)) {
+                peer.state = ProgressState::Probe { waiting: false };
+            }
+            replicator.send_snapshot_chunk(from, peer, effects);
+        } else {
+            effects.because(Reason::Ignored { from, by: StaleMessage });
+        }
+    }
+
+    /// Records that a follower has accepted a heartbeat of this round during its transfer. It has all that it needs,
+    /// and will say so once that is durable.
+    #[cold]
+    pub(super) fn record_snapshot_arrival(&mut self, from: NodeId, round: Round) {
+        if let Some(status) = self.tracking.chunks.get_mut(from) {
+            status.round = status.round.max(round);
+        }
+    }
+}
+
+impl<C: Command> Replicator<'_, C> {
+    /// Sends the next chunk of a snapshot to a follower that needs compacted entries.
+    ///
+    /// The leader finishes sending a snapshot even if it has since taken a newer one. Otherwise, a leader that compacts
+    /// faster than it can send a snapshot would start over forever.
+    #[cold]
+    pub(super) fn send_snapshot_chunk(&mut self, to: NodeId, peer: &mut Progress, effects: &mut impl Sink<C>) {
+        if peer.start_snapshot(self.snapshot.clone()) {
+            let last = self.snapshot.last;
+            effects.because(Reason::SnapshotNeeded { to, last });
+        }
+        let ProgressState::Snapshot { snapshot, offset, .. } = &peer.state else {
+            return;
+        };
+        let snapshot = snapshot.clone();
+        let offset = *offset;
+        peer.record_sent(snapshot.last.index);
+
+        let len = snapshot.data.len();
+        let start = usize::try_from(offset).unwrap_or(len).min(len);
+        let end = start.saturating_add(self.settings.snapshot_chunk_bytes).min(len);
+        let chunk = InstallSnapshot {
+            last: snapshot.last,
+            configuration: snapshot.configuration.clone(),
+            offset: start as u64,
+            data: snapshot.data[start..end].to_vec(),
+            done: end == len,
+            round: self.round,
+        };
+        self.send(to, || Body::InstallSnapshot(chunk), effects);
+
+        let status = ChunkStatus {
+            round: self.round,
+            is_postponed: false,
+        };
+        self.chunks.insert(to, status);
+    }
+
+    /// Whether the chunk in flight to a follower must be sent again: the follower has rejected a later heartbeat
+    /// without answering this chunk. On a slow network a chunk may need several heartbeat intervals.
+    pub(super) fn may_have_lost_chunk(&self, to: NodeId, peer: &Progress) -> bool {
+        self.chunks.get(to).is_none_or(|status| peer.acked_round > status.round)
+    }
+}
+
+/// The snapshot being sent to a follower, if the follower has acknowledged none of its bytes.
+fn unstarted_snapshot(peer: &Progress) -> Option<&Snapshot> {
+    match &peer.state {
+        ProgressState::Snapshot {
+            snapshot, offset: 0, ..
+        } => Some(snapshot),
+        _ => None,
+    }
+}

@@ -1,0 +1,80 @@
+//! Strategies for what a server starts with: its disk, its settings and a rule to switch off.
+
+use std::sync::Arc;
+
+use proptest::collection::vec;
+use proptest::prelude::*;
+use raft_core::{
+    Configuration, ElectionStyle, Entry, HardState, Index, NodeId, Payload, Rule, Settings, Snapshot, Stable, Term,
+};
+
+/// A valid disk with a short log, and perhaps a snapshot and a vote.
+pub(super) fn disk(voters: u64) -> impl Strategy<Value = Stable<String>> {
+    let terms = vec(1..4u64, 0..6).prop_map(|mut terms| {
+        terms.sort_unstable();
+        terms
+    });
+    (terms, 0..3u64, prop::option::of(1..=voters), 0..4u64).prop_map(move |(terms, slack, vote, compacted)| {
+        let configuration = Configuration::new((1..=voters).map(NodeId));
+        let mut disk = Stable::new(configuration.clone());
+        for &term in &terms {
+            disk.log.append(Entry {
+                term: Term(term),
+                payload: Payload::NoOp,
+            });
+        }
+
+        // The log keeps `slack` entries before the snapshot, and the current term is as far above the last entry's.
+        if let Some(last) = disk.log.position_at(Index(compacted))
+            && compacted > 0
+        {
+            disk.log.compact(Index(compacted - slack.min(compacted)));
+            disk.snapshot = Arc::new(Snapshot {
+                last,
+                configuration,
+                data: b"before".to_vec(),
+            });
+        }
+        let current_term = Term(terms.last().copied().unwrap_or_default() + slack);
+        disk.hard_state = HardState {
+            current_term,
+            voted_for: if current_term > Term(0) { vote.map(NodeId) } else { None },
+        };
+        disk
+    })
+}
+
+/// Valid settings, with limits that are often small enough for a short test to reach.
+pub(super) fn settings() -> impl Strategy<Value = Settings> {
+    let sizes = (prop_oneof![Just(1), Just(20), Just(1_000)], 1..3usize, 0..3u64);
+    let commits = (any::<bool>(), prop_oneof![Just(30), Just(1_000_000)]);
+    let elections = prop_oneof![
+        2 => Just((ElectionStyle::Standard, false)),
+        1 => Just((ElectionStyle::Standard, true)),
+        1 => Just((ElectionStyle::TWO_STAGE, false)),
+    ];
+    let leases = prop_oneof![2 => Just((false, None)), 1 => Just((true, None)), 1 => Just((true, Some(100_000)))];
+    (sizes, commits, elections, leases).prop_map(|(sizes, commits, elections, leases)| {
+        let (batch_bytes_max, in_flight_max, compaction_keeps) = sizes;
+        let (announce_commit, uncommitted_bytes_max) = commits;
+        let (election_style, pre_vote) = elections;
+        let (check_quorum, lease_drift_ppm_max) = leases;
+        Settings {
+            election_style,
+            pre_vote,
+            check_quorum,
+            lease_drift_ppm_max,
+            batch_bytes_max,
+            in_flight_max,
+            uncommitted_bytes_max,
+            compaction_keeps,
+            snapshot_chunk_bytes: 3,
+            announce_commit,
+            ..Settings::default()
+        }
+    })
+}
+
+pub(super) fn rule() -> impl Strategy<Value = Option<Rule>> {
+    prop_oneof![1 => Just(None), 9 => (0..Rule::ALL.len()).prop_map(|nth| Some(Rule::ALL[nth]))]
+}
