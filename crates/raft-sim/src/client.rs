@@ -142,9 +142,24 @@ pub struct Call {
     pub asked: NodeId,
     /// The server that told the client to retry after its latest attempt, if one has.
     pub(crate) turned_away_by: Option<NodeId>,
-    /// For a local read: the highest index that any server had applied when the call started, and the key's value at
-    /// that index.
-    pub(crate) latest: Option<(Index, Option<Arc<str>>)>,
+    /// For a local read, the freshest possible answer when the call started.
+    pub(crate) latest: Option<LatestValue>,
+}
+
+/// A key's value at the highest index that any server has applied.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub(crate) struct LatestValue {
+    pub(crate) index: Index,
+    pub(crate) value: Option<Arc<str>>,
+}
+
+impl Call {
+    /// Whether this is a local read whose answer was already outdated when the call started. `applied` is the last
+    /// index that the answering server had applied.
+    pub(crate) fn is_stale(&self, answer: &kv::Answer, applied: Index) -> bool {
+        let Some(latest) = &self.latest else { return false };
+        applied < latest.index && *answer != kv::Answer::Value(latest.value.clone())
+    }
 }
 
 impl Client {
@@ -229,7 +244,7 @@ impl Client {
     }
 
     /// Records the key's latest value at the start of a local read, so that a stale answer can be detected later.
-    pub(crate) fn remember_latest(&mut self, latest: (Index, Option<Arc<str>>)) {
+    pub(crate) fn remember_latest(&mut self, latest: LatestValue) {
         if let Some(call) = &mut self.call {
             call.latest = Some(latest);
         }
@@ -237,16 +252,14 @@ impl Client {
 
     /// The request for the next attempt.
     pub(crate) fn next_request(&mut self) -> Option<Request> {
-        let client = self.id;
-        self.call.as_mut().map(|call| {
-            call.tries += 1;
-            call.turned_away_by = None;
-            Request {
-                client,
-                serial: call.serial,
-                to: call.asked,
-                operation: call.operation.clone(),
-            }
+        let call = self.call.as_mut()?;
+        call.tries += 1;
+        call.turned_away_by = None;
+        Some(Request {
+            client: self.id,
+            serial: call.serial,
+            to: call.asked,
+            operation: call.operation.clone(),
         })
     }
 
@@ -262,26 +275,29 @@ impl Client {
                 self.returned = Some((call.serial, call.operation.clone()));
                 ReplyAction::Return(answer, call)
             }
-            Err(why) => {
-                let has_asked_another = call.asked != reply.from;
-                let call = self.call.insert(call);
-                if has_asked_another {
-                    return ReplyAction::Ignore;
-                }
-                call.turned_away_by = Some(reply.from);
-                let named = why.leader().filter(|leader| *leader != reply.from);
-                self.known_leader = match why {
-                    RetryReason::Refused(Refusal::NotLeader { .. }) | RetryReason::OutcomeUnknown { .. } => named,
-                    RetryReason::Refused(Refusal::Transferring { to }) => Some(to),
-                    RetryReason::Refused(_) => self.known_leader,
-                };
-                let Some(leader) = named else {
-                    return ReplyAction::Wait(why);
-                };
-                call.asked = leader;
-                ReplyAction::AskLeader(why)
-            }
+            Err(why) => self.handle_retry(call, reply.from, why),
         }
+    }
+
+    /// Keeps a call open after the server `from` has told the client to retry, and decides where to send it next.
+    fn handle_retry(&mut self, call: Call, from: NodeId, why: RetryReason) -> ReplyAction {
+        let call = self.call.insert(call);
+        if call.asked != from {
+            return ReplyAction::Ignore;
+        }
+        call.turned_away_by = Some(from);
+
+        let redirect = why.leader().filter(|leader| *leader != from);
+        self.known_leader = match why {
+            RetryReason::Refused(Refusal::NotLeader { .. }) | RetryReason::OutcomeUnknown { .. } => redirect,
+            RetryReason::Refused(Refusal::Transferring { to }) => Some(to),
+            RetryReason::Refused(_) => self.known_leader,
+        };
+        let Some(leader) = redirect else {
+            return ReplyAction::Wait(why);
+        };
+        call.asked = leader;
+        ReplyAction::AskLeader(why)
     }
 
     /// Handles a timeout of the current attempt. The client retries with the server that it believes to be the leader,

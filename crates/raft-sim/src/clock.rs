@@ -1,4 +1,13 @@
 //! A server's clock, which can run fast or slow and can be set forward or back.
+//!
+//! There are two kinds of time here, both of type `Instant`. *World time* is the simulation's true time, and a
+//! *reading* is what the clock shows. Since its last change, the clock has followed a straight line:
+//!
+//! ```text
+//! reading = set_to + (world time - set_at) * (1 + drift)
+//! ```
+//!
+//! The clock also remembers its latest jump, so that readings from before the jump can be converted to world time.
 
 use raft_core::Instant;
 
@@ -27,6 +36,13 @@ struct Jump {
     to: Instant,
     /// The drift before the jump; see [`Clock`].
     drift_ppm: i64,
+}
+
+impl Jump {
+    /// The world time at which the clock showed `reading` before this jump.
+    fn time_of_earlier(self, reading: Instant) -> Instant {
+        world_time_before(self.at, self.from.since_us(reading), self.drift_ppm)
+    }
 }
 
 impl Clock {
@@ -64,23 +80,25 @@ impl Clock {
     /// the time of the jump.
     #[must_use]
     pub fn time_of(&self, reading: Instant) -> Instant {
-        match reading.0.checked_sub(self.set_to.0) {
-            // Most clocks do not drift, and 128-bit divisions are slow.
-            Some(ahead) if self.drift_ppm == 0 => self.set_at.after_us(ahead),
-            Some(ahead) => {
-                let speed = self.speed();
-                let rounded_up = u128::from(ahead) * ONE as u128 + u128::from(speed - 1);
-                let us = u64::try_from(rounded_up / u128::from(speed)).unwrap_or(u64::MAX);
-                self.set_at.after_us(us)
-            }
-            None => match self.jump {
-                Some(jump) if reading < jump.from.min(jump.to) => {
-                    before(jump.at, jump.from.since_us(reading), jump.drift_ppm)
-                }
-                Some(jump) if reading <= jump.to => jump.at,
-                _ => before(self.set_at, self.set_to.since_us(reading), self.drift_ppm),
-            },
+        if reading >= self.set_to {
+            let world_us = self.world_us_to_advance(reading.since_us(self.set_to));
+            return self.set_at.after_us(world_us);
         }
+        match self.jump {
+            Some(jump) if reading < jump.from.min(jump.to) => jump.time_of_earlier(reading),
+            Some(jump) if reading <= jump.to => jump.at,
+            _ => world_time_before(self.set_at, self.set_to.since_us(reading), self.drift_ppm),
+        }
+    }
+
+    /// How much world time the clock needs to advance by `clock_us`, rounded up.
+    fn world_us_to_advance(&self, clock_us: u64) -> u64 {
+        // Most clocks do not drift, and 128-bit divisions are slow.
+        if self.drift_ppm == 0 {
+            return clock_us;
+        }
+        let world_us = (u128::from(clock_us) * ONE as u128).div_ceil(u128::from(self.speed()));
+        u64::try_from(world_us).unwrap_or(u64::MAX)
     }
 
     /// Whether the clock was set back and has not yet caught up with its earlier reading.
@@ -100,13 +118,13 @@ impl Clock {
     }
 
     /// Sets the clock forward or back at world time `at`.
-    pub(crate) fn set(&mut self, at: Instant, by_us: i64) {
+    pub(crate) fn shift(&mut self, at: Instant, by_us: i64) {
         let reading = self.shows_at(at).0.saturating_add_signed(by_us);
         self.jump_to(at, Instant(reading));
     }
 
     /// Advances the clock to `reading` at world time `at`, unless it already shows a later time.
-    pub(crate) fn jump(&mut self, at: Instant, reading: Instant) {
+    pub(crate) fn skip_to(&mut self, at: Instant, reading: Instant) {
         if reading > self.shows_at(at) {
             self.jump_to(at, reading);
         }
@@ -141,16 +159,16 @@ fn speed(drift_ppm: i64) -> u64 {
 }
 
 /// The world time `us` microseconds before `at`, as measured by a clock with this drift.
-fn before(at: Instant, us: u64, drift_ppm: i64) -> Instant {
+fn world_time_before(at: Instant, us: u64, drift_ppm: i64) -> Instant {
     let ago = scale(us, ONE as u64, speed(drift_ppm));
     Instant(at.0.saturating_sub(ago))
 }
 
-fn scale(us: u64, by: u64, of: u64) -> u64 {
-    if by == of {
+fn scale(us: u64, numerator: u64, denominator: u64) -> u64 {
+    if numerator == denominator {
         return us;
     }
-    u64::try_from(u128::from(us) * u128::from(by) / u128::from(of)).unwrap_or(u64::MAX)
+    u64::try_from(u128::from(us) * u128::from(numerator) / u128::from(denominator)).unwrap_or(u64::MAX)
 }
 
 #[cfg(test)]
@@ -181,9 +199,9 @@ mod tests {
     #[test]
     fn does_not_jump_back() {
         let mut clock = Clock::default();
-        clock.jump(Instant(10), Instant(50));
+        clock.skip_to(Instant(10), Instant(50));
         assert_eq!(clock.shows_at(Instant(11)), Instant(51));
-        clock.jump(Instant(20), Instant(5));
+        clock.skip_to(Instant(20), Instant(5));
         assert_eq!(clock.shows_at(Instant(20)), Instant(60));
         assert_eq!(
             clock.time_of(Instant(55)),
@@ -197,7 +215,7 @@ mod tests {
         let mut clock = Clock::new();
         let start = clock.shows_at(Instant(0));
         let shown_at_90 = clock.shows_at(Instant(90));
-        clock.set(Instant(100), -50);
+        clock.shift(Instant(100), -50);
         assert_eq!(clock.shows_at(Instant(100)), start.after_us(50));
         assert_eq!(
             clock.time_of(shown_at_90),
@@ -206,14 +224,14 @@ mod tests {
         );
         assert_eq!(clock.time_of(start.after_us(20)), Instant(20));
         assert!(clock.is_behind(Instant(149)) && !clock.is_behind(Instant(150)));
-        clock.set(Instant(200), 30);
+        clock.shift(Instant(200), 30);
         assert_eq!(clock.shows_at(Instant(200)), start.after_us(180));
     }
 
     #[test]
     fn skipped_readings_map_to_the_time_of_the_jump() {
         let mut clock = Clock::default();
-        clock.jump(Instant(100), Instant(300));
+        clock.skip_to(Instant(100), Instant(300));
         assert_eq!(
             clock.time_of(Instant(80)),
             Instant(80),
@@ -224,7 +242,7 @@ mod tests {
         }
         assert_eq!(clock.time_of(Instant(310)), Instant(110));
         // Neither a second jump at the same time nor a new drift changes the past.
-        clock.jump(Instant(100), Instant(500));
+        clock.skip_to(Instant(100), Instant(500));
         clock.set_drift(Instant(120), 1_000_000);
         for (reading, at) in [(80, 80), (101, 100), (400, 100), (500, 100), (540, 130)] {
             assert_eq!(clock.time_of(Instant(reading)).0, at, "{reading}");

@@ -24,6 +24,7 @@ mod deflate;
 mod engine;
 mod error;
 mod moments;
+mod tag_macros;
 mod tags;
 mod text_context;
 mod texts;
@@ -34,6 +35,18 @@ use moments::MomentFormat;
 
 pub use engine::{Conversion, ENGINE};
 pub use error::{CodeError, CodeProblem, CodeSection};
+
+/// The first byte of a code whose content is deflated.
+const DEFLATED: u8 = 1;
+
+// The sizes of the fixed-width fields.
+const TRACE_BITS: u32 = 16;
+const SEED_LEN_BITS: u32 = 3;
+
+// The minimum sizes of the variable-length numbers.
+const ENGINE_MIN_BITS: u32 = 2;
+const COMMAND_COUNT_MIN_BITS: u32 = 4;
+const LATER_COMMANDS_MIN_BITS: u32 = 0;
 
 /// A recording and a moment to show, along with the data needed to detect that a replay differs.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -86,7 +99,7 @@ impl Code {
     #[must_use]
     pub fn encode(&self) -> String {
         let plain = self.to_bytes();
-        let deflated = [&[1], deflate::deflate(&plain).as_slice()].concat();
+        let deflated = [&[DEFLATED], deflate::deflate(&plain).as_slice()].concat();
         let shorter = if deflated.len() < plain.len() { deflated } else { plain };
         format!("v{}.{}", Code::VERSION, base64url::encode(&shorter))
     }
@@ -109,9 +122,11 @@ impl Code {
             Code::VERSION => {}
             version => return Err(CodeError::UnknownVersion { version }),
         }
-        let bytes = base64url::decode(letters, text.len() - letters.len() + 1)?;
+
+        let first_letter_position = text.len() - letters.len() + 1;
+        let bytes = base64url::decode(letters, first_letter_position)?;
         match bytes.split_first() {
-            Some((1, deflated)) => Code::from_bytes(&deflate::inflate(deflated, Code::BYTES_MAX)?),
+            Some((&DEFLATED, deflated)) => Code::from_bytes(&deflate::inflate(deflated, Code::BYTES_MAX)?),
             _ => Code::from_bytes(&bytes),
         }
     }
@@ -119,46 +134,36 @@ impl Code {
     fn to_bytes(&self) -> Vec<u8> {
         let Recording { config, seed, commands } = &self.recording;
         let mut w = Writer::default();
-        w.bits.bit(false);
-        w.bits.number(self.engine.into(), 2);
-        w.bits.bits(self.trace.into(), 16);
-        let seed_bytes = (u64::BITS - seed.leading_zeros()).div_ceil(8).max(1);
-        w.bits.bits(u64::from(seed_bytes) - 1, 3);
-        w.bits.bits(*seed, 8 * seed_bytes);
+        let head = Head {
+            engine: self.engine,
+            trace: self.trace,
+            seed: *seed,
+        };
+        put_head(&head, &mut w);
         config.put(&mut w);
         w.server_bits = codec::server_bits(config.servers);
-        w.bits.number(commands.len() as u64, 4);
-        if !commands.is_empty() {
-            let format = MomentFormat::shortest(commands);
-            format.put(&mut w);
-            let mut last = Moment::default();
-            for (moment, command) in commands {
-                format.put_moment(last, *moment, &mut w);
-                texts::put_command(command, &mut w);
-                last = *moment;
-            }
-        }
-        let before = commands_before(commands, self.moment);
-        w.bits.number((commands.len() - before) as u64, 0);
-        MomentFormat::VIEW.put_moment(moment_before(commands, before), self.moment, &mut w);
+        put_commands(commands, &mut w);
+        put_view_moment(commands, self.moment, &mut w);
         w.bits.into_bytes()
     }
 
     fn from_bytes(bytes: &[u8]) -> Result<Code, CodeError> {
         let mut r = Reader::new(bytes);
-        let (engine, trace, seed) = take_head(&mut r);
-        r.bits.check().map_err(at(CodeSection::Head))?;
+        let Head { engine, trace, seed } = take_head(&mut r);
+        r.bits.check().map_err(in_section(CodeSection::Head))?;
+
         let config = Config::take(&mut r);
-        r.bits.check().map_err(at(CodeSection::Config))?;
+        r.bits.check().map_err(in_section(CodeSection::Config))?;
         config
             .check()
             .map_err(CodeProblem::Config)
-            .map_err(at(CodeSection::Config))?;
+            .map_err(in_section(CodeSection::Config))?;
+
         r.server_bits = codec::server_bits(config.servers);
         let commands = take_commands(&mut r)?;
         let moment = take_view_moment(&commands, &mut r);
-        r.bits.check().map_err(at(CodeSection::Moment))?;
-        r.bits.end().map_err(at(CodeSection::End))?;
+        r.bits.check().map_err(in_section(CodeSection::Moment))?;
+        r.bits.end().map_err(in_section(CodeSection::End))?;
         Ok(Code {
             recording: Recording { config, seed, commands },
             moment,
@@ -198,17 +203,34 @@ pub fn unpack(letters: &str, bytes_max: usize) -> Option<String> {
 
 /// The part of the trace hash that a code contains.
 fn first_bits(hash: TraceHash) -> u16 {
-    (hash.0 >> 48) as u16
+    (hash.0 >> (u64::BITS - TRACE_BITS)) as u16
 }
 
-fn at(section: CodeSection) -> impl Fn(CodeProblem) -> CodeError {
+fn in_section(section: CodeSection) -> impl Fn(CodeProblem) -> CodeError {
     move |problem| CodeError::Wrong {
         place: section,
         problem,
     }
 }
 
-fn take_head(r: &mut Reader<'_>) -> (u32, u16, u64) {
+/// The fields before the configuration.
+struct Head {
+    engine: u32,
+    trace: u16,
+    seed: u64,
+}
+
+fn put_head(head: &Head, w: &mut Writer) {
+    w.bits.bit(false); // Not deflated.
+    w.bits.number(head.engine.into(), ENGINE_MIN_BITS);
+    w.bits.bits(head.trace.into(), TRACE_BITS);
+
+    let seed_bytes = (u64::BITS - head.seed.leading_zeros()).div_ceil(8).max(1);
+    w.bits.bits(u64::from(seed_bytes) - 1, SEED_LEN_BITS);
+    w.bits.bits(head.seed, 8 * seed_bytes);
+}
+
+fn take_head(r: &mut Reader<'_>) -> Head {
     if r.bits.bit() {
         // The rest of the byte is not zero, or the content has been deflated twice.
         r.bits.fail(CodeProblem::Unknown {
@@ -216,19 +238,39 @@ fn take_head(r: &mut Reader<'_>) -> (u32, u16, u64) {
             tag: 1,
         });
     }
-    let engine = r.bits.number(2);
+    let engine = r.bits.number(ENGINE_MIN_BITS);
     if engine > u32::MAX.into() {
         r.bits.fail(CodeProblem::NumberTooLarge);
     }
-    let trace = r.bits.bits(16);
-    let seed_bytes = r.bits.bits(3) as u32 + 1;
-    (engine as u32, trace as u16, r.bits.bits(8 * seed_bytes))
+    let trace = r.bits.bits(TRACE_BITS);
+    let seed_bytes = r.bits.bits(SEED_LEN_BITS) as u32 + 1;
+    Head {
+        engine: engine as u32,
+        trace: trace as u16,
+        seed: r.bits.bits(8 * seed_bytes),
+    }
+}
+
+fn put_commands(commands: &[(Moment, Command)], w: &mut Writer) {
+    w.bits.number(commands.len() as u64, COMMAND_COUNT_MIN_BITS);
+    if commands.is_empty() {
+        return;
+    }
+
+    let format = MomentFormat::shortest(commands);
+    format.put(w);
+    let mut last = Moment::default();
+    for (moment, command) in commands {
+        format.put_moment(last, *moment, w);
+        texts::put_command(command, w);
+        last = *moment;
+    }
 }
 
 fn take_commands(r: &mut Reader<'_>) -> Result<Vec<(Moment, Command)>, CodeError> {
     let max = Code::COMMANDS_MAX;
     let mut commands = Vec::new();
-    let count = r.bits.number(4);
+    let count = r.bits.number(COMMAND_COUNT_MIN_BITS);
     if count > max {
         r.bits.fail(CodeProblem::TooMany { count, max });
     }
@@ -237,7 +279,8 @@ fn take_commands(r: &mut Reader<'_>) -> Result<Vec<(Moment, Command)>, CodeError
     } else {
         MomentFormat::take(r)
     };
-    r.bits.check().map_err(at(CodeSection::Commands))?;
+    r.bits.check().map_err(in_section(CodeSection::Commands))?;
+
     for nth in 1..=count {
         let last = moment_before(&commands, commands.len());
         let moment = format.take_moment(last, r);
@@ -246,14 +289,21 @@ fn take_commands(r: &mut Reader<'_>) -> Result<Vec<(Moment, Command)>, CodeError
             r.bits.fail(CodeProblem::OutOfOrder);
         }
         let command = texts::take_command(r);
-        r.bits.check().map_err(at(CodeSection::Command { nth }))?;
+        r.bits.check().map_err(in_section(CodeSection::Command { nth }))?;
         commands.push((moment, command));
     }
     Ok(commands)
 }
 
+/// Writes the moment to show, relative to the last command before it.
+fn put_view_moment(commands: &[(Moment, Command)], moment: Moment, w: &mut Writer) {
+    let before = commands_before(commands, moment);
+    w.bits.number((commands.len() - before) as u64, LATER_COMMANDS_MIN_BITS);
+    MomentFormat::VIEW.put_moment(moment_before(commands, before), moment, w);
+}
+
 fn take_view_moment(commands: &[(Moment, Command)], r: &mut Reader<'_>) -> Moment {
-    let after = r.bits.number(0);
+    let after = r.bits.number(LATER_COMMANDS_MIN_BITS);
     let before = (commands.len() as u64).checked_sub(after).unwrap_or_else(|| {
         r.bits.fail(CodeProblem::OutOfOrder);
         0

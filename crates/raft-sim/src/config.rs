@@ -220,17 +220,11 @@ impl Config {
         if self.network.latency_us_min > self.network.latency_us_max {
             return Err(ConfigError::EmptyLatency);
         }
-        let NetworkConfig {
-            loss_ppm,
-            duplication_ppm,
-            reordering_ppm,
-            ..
-        } = self.network;
-        if let Some(&ppm) = [loss_ppm, duplication_ppm, reordering_ppm]
-            .iter()
-            .find(|&&ppm| ppm > Config::PPM_MAX)
-        {
-            return Err(ConfigError::Ppm(ppm));
+        let network = &self.network;
+        for ppm in [network.loss_ppm, network.duplication_ppm, network.reordering_ppm] {
+            if ppm > Config::PPM_MAX {
+                return Err(ConfigError::Ppm(ppm));
+            }
         }
         if self.disk.write_us_min > self.disk.write_us_max {
             return Err(ConfigError::EmptyWriteTime);
@@ -298,6 +292,10 @@ mod tests {
         assert_eq!(check(|c| c.disk.write_us_max = 0), Err(ConfigError::EmptyWriteTime));
         assert_eq!(check(|c| c.client_timeout_us = 0), Err(ConfigError::NoClientInterval));
         assert_eq!(check(|c| c.snapshot_every = Some(0)), Err(ConfigError::EmptySnapshots));
+    }
+
+    #[test]
+    fn invalid_workloads_are_rejected() {
         let workload = |change: fn(&mut Workload)| {
             let mut workload = Workload::puts(1);
             change(&mut workload);

@@ -16,14 +16,19 @@ use crate::packet::InFlight;
 pub(crate) struct EventQueue {
     /// How many events have ever been scheduled.
     scheduled: u64,
-    heap: BinaryHeap<Key>,
+    heap: BinaryHeap<Reverse<Key>>,
     /// Events are large, so they stay here and the heap moves only their keys.
     slots: Vec<Option<Scheduled>>,
     free_slots: Vec<usize>,
 }
 
-/// An event's time, its sequence number and its slot.
-type Key = Reverse<(Instant, u64, usize)>;
+/// An event's place in the queue. Keys compare by time first, and then by sequence number.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+struct Key {
+    at: Instant,
+    sequence: u64,
+    slot: usize,
+}
 
 /// An event that is scheduled to happen.
 #[derive(Clone, Debug)]
@@ -68,16 +73,20 @@ impl EventQueue {
             self.slots.len() - 1
         });
         self.slots[slot] = Some(event);
-        self.heap.push(Reverse((at, self.scheduled, slot)));
+        self.heap.push(Reverse(Key {
+            at,
+            sequence: self.scheduled,
+            slot,
+        }));
     }
 
     /// The time of the next event.
     pub(crate) fn next_at(&self) -> Option<Instant> {
-        self.heap.peek().map(|Reverse((at, ..))| *at)
+        self.heap.peek().map(|Reverse(key)| key.at)
     }
 
     pub(crate) fn pop(&mut self) -> Option<Scheduled> {
-        let Reverse((_, _, slot)) = self.heap.pop()?;
+        let Reverse(Key { slot, .. }) = self.heap.pop()?;
         self.free_slots.push(slot);
         self.slots[slot].take()
     }
@@ -93,7 +102,7 @@ impl EventQueue {
     /// Removes the messages in flight that match, and returns them in the order in which they were sent.
     pub(crate) fn remove_in_flight(&mut self, matches: impl Fn(&InFlight) -> bool) -> Vec<InFlight> {
         let mut removed = Vec::new();
-        self.heap.retain(|&Reverse((_, _, slot))| {
+        self.heap.retain(|&Reverse(Key { slot, .. })| {
             let event = &mut self.slots[slot];
             match event.take() {
                 Some(Scheduled::Arrival(in_flight)) if matches(&in_flight) => {

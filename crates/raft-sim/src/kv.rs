@@ -88,12 +88,14 @@ impl Write {
         }
     }
 
-    /// The write's effect on a key whose current value is `now`: the new value, if it changes, and the answer.
+    /// The write's effect on a key whose current value is `current`: the new value, if it changes, and the answer.
     #[must_use]
-    pub fn on(&self, now: Option<&Arc<str>>) -> (Option<&Arc<str>>, Answer) {
+    pub fn on(&self, current: Option<&Arc<str>>) -> (Option<&Arc<str>>, Answer) {
         match self {
             Write::Put { value, .. } => (Some(value), Answer::Written),
-            Write::CompareAndSet { expected, value, .. } if expected.as_ref() == now => (Some(value), Answer::Written),
+            Write::CompareAndSet { expected, value, .. } if expected.as_ref() == current => {
+                (Some(value), Answer::Written)
+            }
             Write::CompareAndSet { .. } => (None, Answer::NotAsExpected),
         }
     }

@@ -163,9 +163,9 @@ impl Linearizability {
     /// documentation says how the check continues.
     pub fn returned(&mut self, client: ClientId, serial: Serial, answer: &Answer) -> Result<(), NotLinearizable> {
         let id = CallId { client, serial };
-        let is_it = |call: &OpenCall| call.id == id;
+        let is_this_call = |call: &OpenCall| call.id == id;
         let mut registers = self.registers.iter_mut();
-        let found = registers.find_map(|register| Some((register.open.iter().position(is_it)?, register)));
+        let found = registers.find_map(|register| Some((register.open.iter().position(is_this_call)?, register)));
         let Some((pos, register)) = found else { return Ok(()) };
         match register.returned(pos, answer) {
             CheckResult::Explained => Ok(()),

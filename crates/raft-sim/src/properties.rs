@@ -2,6 +2,10 @@
 //!
 //! Each check runs after the events that could violate its property, and inspects the servers directly. The checker
 //! stores only what servers may forget: the leaders, the committed entries, and the answers to clients.
+//!
+//! The world calls one method for each such event, for example `leader_elected`. The method adds a [`Contradiction`] to
+//! `found` for each property that it finds violated. *Coverage* properties are never violated: they only record that
+//! something, such as an election, has been seen at least once.
 
 mod liveness;
 
@@ -22,17 +26,40 @@ pub struct Properties {
     committed: Log<kv::Command>,
     /// The last entry of the initial disks that every leader must have, even before any server has applied it.
     committed_at_start: Position,
-    /// The server that first applied each entry, and its term at the time. An item covers the indexes up to the next
-    /// item.
-    first_applied: Vec<(Index, NodeId, Term)>,
+    /// Which server first applied each entry, in log order.
+    first_applied: Vec<FirstApplied>,
     /// The last acknowledged write. A log that contains it also contains all earlier ones.
-    acknowledged: Option<(Index, ClientId, Serial)>,
+    acknowledged: Option<AcknowledgedWrite>,
     linearizability: Linearizability,
     /// Set while the cluster is healthy but has not agreed yet.
     progress: Option<LivenessWatch>,
     violations: [Option<Box<Violation>>; Property::COUNT],
     /// The first event in which each coverage property was seen.
     seen: [Option<EventId>; Property::COUNT],
+}
+
+/// A run of entries that one server applied before any other did. The run ends where the next one starts.
+#[derive(Clone, Copy, Debug)]
+struct FirstApplied {
+    start: Index,
+    server: NodeId,
+    /// The server's term at the time, which counts as the term in which the entries were committed.
+    term: Term,
+}
+
+/// A write that a server has confirmed to its client.
+#[derive(Clone, Copy, Debug)]
+struct AcknowledgedWrite {
+    index: Index,
+    client: ClientId,
+    serial: Serial,
+}
+
+impl AcknowledgedWrite {
+    fn fact(self) -> Fact {
+        let AcknowledgedWrite { index, client, serial } = self;
+        Fact::Told { client, serial, index }
+    }
 }
 
 /// A violated property, and the two facts that contradict each other.
@@ -136,14 +163,10 @@ impl Properties {
 
     /// Durability is violated if the leader of a later term lacks an acknowledged write.
     fn write_lost(&self, server: NodeId, leads_term: Term, index: Index) -> Option<Contradiction> {
-        let (last, client, serial) = self.acknowledged.filter(|&(last, ..)| last >= index)?;
-        let (_, in_term) = self.first_applied_at(last)?;
+        let write = self.acknowledged.filter(|write| write.index >= index)?;
+        let in_term = self.first_applied_at(write.index)?.term;
         let facts = [
-            Fact::Told {
-                client,
-                serial,
-                index: last,
-            },
+            write.fact(),
             Fact::Lacks {
                 server,
                 leads_term,
@@ -154,8 +177,8 @@ impl Properties {
     }
 
     pub(crate) fn write_acknowledged(&mut self, index: Index, client: ClientId, serial: Serial) {
-        if self.acknowledged.is_none_or(|(last, ..)| last < index) {
-            self.acknowledged = Some((index, client, serial));
+        if self.acknowledged.is_none_or(|write| write.index < index) {
+            self.acknowledged = Some(AcknowledgedWrite { index, client, serial });
         }
     }
 
@@ -169,7 +192,8 @@ impl Properties {
         event: EventId,
         client: ClientId,
         call: &Call,
-        (from, answer): (NodeId, &kv::Answer),
+        from: NodeId,
+        answer: &kv::Answer,
         found: &mut Vec<Contradiction>,
     ) {
         if call.tries > 1 {
@@ -212,7 +236,7 @@ impl Properties {
         index: Index,
         entry: &Entry<kv::Command>,
     ) -> Option<Contradiction> {
-        let (_, in_term) = self.first_applied_at(index)?;
+        let in_term = self.first_applied_at(index)?.term;
         let term = entry.term;
         let facts = [
             Fact::Committed { index, term, in_term },
@@ -225,10 +249,10 @@ impl Properties {
         (in_term < leads_term).then_some((Property::LeaderCompleteness, facts))
     }
 
-    fn first_applied_at(&self, index: Index) -> Option<(NodeId, Term)> {
-        let after = self.first_applied.partition_point(|&(from, ..)| from <= index);
-        let &(_, server, term) = self.first_applied.get(after.checked_sub(1)?)?;
-        Some((server, term))
+    /// The run that covers `index`.
+    fn first_applied_at(&self, index: Index) -> Option<&FirstApplied> {
+        let started = self.first_applied.partition_point(|run| run.start <= index);
+        self.first_applied[..started].last()
     }
 
     /// Checks Leader Append-Only. The leader has written entries from `first` on; before that, its log ended at
@@ -256,26 +280,12 @@ impl Properties {
     /// Entries before `first` were compared when they changed. So each new entry only needs to equal the other logs'
     /// entries with the same index and term, and to follow an entry from the same term as they do.
     pub(crate) fn log_changed(servers: &[Server], changed: usize, first: Index, found: &mut Vec<Contradiction>) {
-        let mine = servers[changed].log();
         for (position, other) in servers.iter().enumerate() {
-            if position == changed {
-                continue;
-            }
-            let theirs = other.log();
-            for (index, entry) in mine.iter_from(first.max(theirs.first_index())) {
-                let Some(their_entry) = theirs.get(index) else { break };
-                let previous = |log: &Log<_>| log.term_at(index.previous()).unwrap_or_default();
-                let same_before = previous(mine) == previous(theirs);
-                if entry.term == their_entry.term && !(same_before && entry == their_entry) {
-                    let fact = |server: &Server| Fact::Has {
-                        server: server.id(),
-                        index,
-                        term: entry.term,
-                        previous_term: previous(server.log()),
-                    };
-                    found.push((Property::LogMatching, [fact(&servers[changed]), fact(other)]));
-                    return;
-                }
+            if position != changed
+                && let Some(facts) = log_mismatch(&servers[changed], other, first)
+            {
+                found.push((Property::LogMatching, facts));
+                return;
             }
         }
     }
@@ -284,28 +294,33 @@ impl Properties {
     pub(crate) fn entry_applied(
         &mut self,
         servers: &[Server],
-        by: usize,
-        (index, entry): (Index, &Entry<kv::Command>),
+        position: usize,
+        index: Index,
+        entry: &Entry<kv::Command>,
         event: EventId,
         found: &mut Vec<Contradiction>,
     ) {
-        let Some(node) = servers[by].node() else { return };
-        let server = servers[by].id();
+        let Some(node) = servers[position].node() else { return };
+        let server = servers[position].id();
         let term = node.current_term();
+
+        // If an entry has been applied at this index before, this one must be the same.
         if let Some(first) = self.committed.get(index) {
             if first != entry {
-                let first_server = self.first_applied_at(index).map_or(server, |(server, _)| server);
+                let first_server = self.first_applied_at(index).map_or(server, |run| run.server);
                 let fact = |server, term| Fact::Applied { server, index, term };
                 let applied = fact(server, entry.term);
                 found.push((Property::StateMachineSafety, [fact(first_server, first.term), applied]));
-                if let Some((_, client, serial)) = self.acknowledged.filter(|&(last, ..)| last == index) {
-                    let acknowledged = Fact::Told { client, serial, index };
-                    found.push((Property::Durability, [acknowledged, applied]));
+                if let Some(write) = self.acknowledged
+                    && write.index == index
+                {
+                    found.push((Property::Durability, [write.fact(), applied]));
                 }
             }
             return;
         }
 
+        // Otherwise, the entry is newly committed.
         match &entry.payload {
             Payload::Command(_) => self.record_seen(Property::WriteCommitted, event),
             Payload::Configuration(_) => self.record_seen(Property::MembersChanged, event),
@@ -313,10 +328,16 @@ impl Properties {
         }
         let appended = self.committed.append(entry.clone());
         assert_eq!(appended, index, "servers apply their logs in order");
-        if self.first_applied_at(index) != Some((server, term)) {
-            self.first_applied.push((index, server, term));
+        let run = self.first_applied_at(index);
+        if run.is_none_or(|run| run.server != server || run.term != term) {
+            self.first_applied.push(FirstApplied {
+                start: index,
+                server,
+                term,
+            });
         }
 
+        // Leaders of later terms must already have it.
         for leader in servers.iter().filter_map(Server::node) {
             let leads = leader.leader() == Some(leader.id());
             if leads && leader.log().get(index) != Some(entry) {
@@ -326,147 +347,25 @@ impl Properties {
     }
 }
 
-#[cfg(test)]
-mod tests {
-    //! Mixes servers from different worlds into one cluster. They contradict each other in every way, and each check
-    //! must notice.
-
-    use raft_core::Instant;
-
-    use super::*;
-    use crate::{Command, World};
-
-    /// The three servers of a six-second history in which a client writes `value`.
-    fn servers(seed: u64, value: &str) -> Vec<Server> {
-        let config = Config {
-            servers: 3,
-            ..Config::default()
-        };
-        let mut world = World::new(config, seed);
-        for second in 1..=5 {
-            world.advance_to(Instant(second * 1_000_000), &mut ());
-            world.command(&Command::put(ClientId(1), "x", value), &mut ());
+/// Finds an entry from `first` on that has the same term in both logs, but a different payload or preceding term.
+fn log_mismatch(changed: &Server, other: &Server, first: Index) -> Option<[Fact; 2]> {
+    let mine = changed.log();
+    let theirs = other.log();
+    for (index, entry) in mine.iter_from(first.max(theirs.first_index())) {
+        let their_entry = theirs.get(index)?;
+        let previous_term = |log: &Log<_>| log.term_at(index.previous()).unwrap_or_default();
+        if entry.term == their_entry.term && (previous_term(mine) != previous_term(theirs) || entry != their_entry) {
+            let fact = |server: &Server| Fact::Has {
+                server: server.id(),
+                index,
+                term: entry.term,
+                previous_term: previous_term(server.log()),
+            };
+            return Some([fact(changed), fact(other)]);
         }
-        world.advance_to(Instant(6_000_000), &mut ());
-        assert_eq!(world.properties().unwrap().violations().count(), 0);
-        world.servers().to_vec()
     }
-
-    fn leader(servers: &[Server]) -> usize {
-        let is_leader = |server: &Server| server.node().is_some_and(|node| node.leader() == Some(node.id()));
-        servers.iter().position(is_leader).unwrap()
-    }
-
-    /// Two worlds with different logs, and with different leaders in the same term.
-    fn two_worlds() -> (Vec<Server>, Vec<Server>) {
-        let one = servers(1, "1");
-        let term = |servers: &[Server]| servers[leader(servers)].node().unwrap().current_term();
-        let other = (2..).map(|seed| servers(seed, "2"));
-        let mut other = other.filter(|other| leader(other) != leader(&one) && term(other) == term(&one));
-        let other = other.next().unwrap();
-        (one, other)
-    }
-
-    fn found(check: impl FnOnce(&mut Vec<Contradiction>)) -> Vec<Property> {
-        let mut found = Vec::new();
-        check(&mut found);
-        found.into_iter().map(|(property, _)| property).collect()
-    }
-
-    #[test]
-    fn two_leaders_of_a_term() {
-        let (one, other) = two_worlds();
-        let mut properties = Properties::default();
-        let mut elect =
-            |servers: &[Server]| found(|found| properties.leader_elected(&servers[leader(servers)], EventId(1), found));
-        assert_eq!(elect(&one), []);
-        assert_eq!(elect(&one), [], "the same leader again is fine");
-        assert_eq!(elect(&other), [Property::ElectionSafety]);
-    }
-
-    #[test]
-    fn a_leader_that_rewrites() {
-        let (one, _) = two_worlds();
-        let leader = &one[leader(&one)];
-        let last = leader.node().unwrap().log().last_index();
-        let wrote = |first| found(|found| Properties::leader_wrote(leader, first, last, found));
-        assert_eq!(wrote(last.next()), []);
-        assert_eq!(wrote(last), [Property::LeaderAppendOnly]);
-    }
-
-    #[test]
-    fn logs_that_differ_at_the_same_index_and_term() {
-        let (one, mut mixed) = two_worlds();
-        let changed = |servers: &[Server]| found(|found| Properties::log_changed(servers, 0, Index(1), found));
-        assert_eq!(changed(&one), []);
-        mixed[0] = one[0].clone();
-        assert_eq!(changed(&mixed), [Property::LogMatching]);
-    }
-
-    #[test]
-    fn different_entries_applied_at_the_same_index() {
-        let (one, other) = two_worlds();
-        let mut properties = Properties::default();
-        let mut apply = |servers: &[Server], index: u64| {
-            let entry = servers[0].node().unwrap().log().get(Index(index)).unwrap();
-            found(|found| properties.entry_applied(servers, 0, (Index(index), entry), EventId(1), found))
-        };
-        assert_eq!(apply(&one, 1), []);
-        assert_eq!(apply(&one, 2), []);
-        assert_eq!(apply(&other, 1), [], "a no-op of the same term is the same entry");
-        assert_eq!(apply(&other, 2), [Property::StateMachineSafety]);
-    }
-
-    #[test]
-    fn a_later_leader_without_a_committed_entry() {
-        let (one, _) = two_worlds();
-        let mut later = World::new(
-            Config {
-                servers: 3,
-                ..Config::default()
-            },
-            1,
-        );
-        let mut rounds = 0..20_000;
-        while later
-            .leader()
-            .and_then(|id| later.server(id)?.node())
-            .is_none_or(|node| node.current_term() < Term(3))
-        {
-            rounds.next().expect("too many iterations");
-            // Elect new leaders until the third term, without any write.
-            if let Some(server) = later.leader() {
-                later.command(&Command::Crash { server }, &mut ());
-                later.command(&Command::Restart { server }, &mut ());
-            }
-            later.advance_to(later.now().after_us(1_000_000), &mut ());
-        }
-        let mut properties = Properties::default();
-        for (index, entry) in one[0].node().unwrap().log().iter_from(Index(1)) {
-            let clean = found(|found| properties.entry_applied(&one, 0, (index, entry), EventId(1), found));
-            assert_eq!(clean, []);
-        }
-        assert_eq!(
-            found(|found| properties.leader_elected(&one[leader(&one)], EventId(1), found)),
-            []
-        );
-        let later = later.servers();
-        let expected = [Property::LeaderCompleteness];
-        assert_eq!(
-            found(|found| properties.leader_elected(&later[leader(later)], EventId(1), found)),
-            expected
-        );
-        // Now in the opposite order: the leader is elected first, and then an entry is committed in an earlier term.
-        let mut mixed = later.to_vec();
-        let follower = (0..3).find(|&position| position != leader(later)).unwrap();
-        mixed[follower] = one[follower].clone();
-        let mut properties = Properties::default();
-        let log = one[follower].node().unwrap().log();
-        let apply = |index: u64| {
-            let entry = log.get(Index(index)).unwrap();
-            found(|found| properties.entry_applied(&mixed, follower, (Index(index), entry), EventId(1), found))
-        };
-        let contradictions: Vec<_> = (1..=2).flat_map(apply).collect();
-        assert!(contradictions.contains(&Property::LeaderCompleteness));
-    }
+    None
 }
+
+#[cfg(test)]
+mod tests;

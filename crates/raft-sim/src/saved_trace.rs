@@ -2,6 +2,9 @@
 //!
 //! Each line describes what changed on one server. Messages carry their ID, so that a reader can match each arrival to
 //! its send.
+//!
+//! A line is a JSON object such as `{"t":0.250000,"server":"S1","role":"leader"}`. The helpers return its fields after
+//! the first two as text, each with a leading comma, so that they can simply be concatenated.
 
 use std::fmt::Write as _;
 
@@ -18,7 +21,7 @@ impl Recording {
         let mut player = Replayer::with_observer(self, &mut events);
         let mut traced = Vec::new();
         loop {
-            let lines = lines(&player.world, &events, &mut traced);
+            let lines = step_text(&player.world, &events, &mut traced);
             write(&player.world, &lines);
             events.clear();
             let is_over = player.world.steps() >= end.step;
@@ -29,7 +32,7 @@ impl Recording {
     }
 }
 
-/// A server's state according to the lines written so far.
+/// A server's state according to the lines written so far. `None` means that a field has yet to be written.
 #[derive(Clone, Default)]
 struct TracedState {
     role: Option<&'static str>,
@@ -43,13 +46,42 @@ struct TracedState {
     cut: Vec<NodeId>,
 }
 
-/// The trace lines for one step.
-fn lines(world: &World, events: &[Event], traced: &mut Vec<TracedState>) -> String {
+/// One line of the trace, without its time.
+struct Line {
+    server: NodeId,
+    fields: String,
+}
+
+/// The trace lines for one step. `traced` has each server's state, in ID order, and is brought up to date.
+fn step_text(world: &World, events: &[Event], traced: &mut Vec<TracedState>) -> String {
     traced.resize(world.servers().len(), TracedState::default());
 
-    // What has happened to each server.
-    let mut lines: Vec<(NodeId, String)> = Vec::new();
-    let mut sent = Vec::new();
+    let mut lines = event_lines(events, traced);
+    add_state_changes(&mut lines, world, events, traced);
+    if events.iter().any(|event| matches!(event.kind, EventKind::Commanded(_))) {
+        lines.extend(new_cuts(world, traced));
+    }
+    for event in events {
+        if let EventKind::Sent { message, .. } | EventKind::Duplicated { message, .. } = event.kind
+            && let Some(server) = event.server
+            && let Some(fields) = send_field(world, message)
+        {
+            lines.push(Line { server, fields });
+        }
+    }
+
+    let mut text = String::new();
+    let seconds = world.now().0 / 1_000_000;
+    let us = world.now().0 % 1_000_000;
+    for Line { server, fields } in lines {
+        let _ = writeln!(text, r#"{{"t":{seconds}.{us:06},"server":"S{server}"{fields}}}"#);
+    }
+    text
+}
+
+/// A line for each thing that has happened to a server: a start, a crash, a pause, or a message's arrival or loss.
+fn event_lines(events: &[Event], traced: &mut [TracedState]) -> Vec<Line> {
+    let mut lines = Vec::new();
     for event in events {
         let Some(server) = event.server else { continue };
         let fields = match &event.kind {
@@ -71,103 +103,95 @@ fn lines(world: &World, events: &[Event], traced: &mut Vec<TracedState>) -> Stri
             EventKind::Lost { message, from } | EventKind::Undeliverable { message, from } => {
                 format!(r#","lose":{{"from":"S{from}","id":{}}}"#, message.0)
             }
-            EventKind::Sent { message, .. } | EventKind::Duplicated { message, .. } => {
-                sent.push((server, *message));
-                continue;
-            }
             _ => continue,
         };
-        lines.push((server, fields));
+        lines.push(Line { server, fields });
     }
+    lines
+}
 
-    // How each server's state has changed, on the line of its first event.
+/// Adds the changes in each server's state to that server's first line, or to a new one if it has none.
+fn add_state_changes(lines: &mut Vec<Line>, world: &World, events: &[Event], traced: &mut [TracedState]) {
     for server in world.servers() {
         // Comparing long logs after each step would take most of the time.
         let is_touched = |event: &Event| event.server.is_none_or(|id| id == server.id());
         if !events.iter().any(is_touched) {
             continue;
         }
-        let writes = events.iter().any(|event| is_touched(event) && may_write(&event.kind));
-        let changes = changes(server, writes, &mut traced[server.id().0 as usize - 1]);
-        if changes.is_empty() {
+
+        let traced = &mut traced[server.id().0 as usize - 1];
+        let mut fields = node_changes(server, traced);
+        if events.iter().any(|event| is_touched(event) && may_write(&event.kind)) {
+            fields += &log_changes(server.log(), traced);
+        }
+        if fields.is_empty() {
             continue;
         }
-        match lines.iter_mut().find(|(of, _)| *of == server.id()) {
-            Some((_, line)) => *line += &changes,
-            None => lines.push((server.id(), changes)),
+
+        let server = server.id();
+        match lines.iter_mut().find(|line| line.server == server) {
+            Some(line) => line.fields += &fields,
+            None => lines.push(Line { server, fields }),
         }
     }
-
-    if events.iter().any(|event| matches!(event.kind, EventKind::Commanded(_))) {
-        lines.extend(new_cuts(world, traced));
-    }
-    lines.extend(sent.into_iter().filter_map(|(from, id)| Some((from, send(world, id)?))));
-
-    let mut text = String::new();
-    let s = world.now().0 / 1_000_000;
-    let us = world.now().0 % 1_000_000;
-    for (server, line) in lines {
-        let _ = writeln!(text, r#"{{"t":{s}.{us:06},"server":"S{server}"{line}}}"#);
-    }
-    text
 }
 
 /// A line for each server whose links have changed.
-fn new_cuts(world: &World, traced: &mut [TracedState]) -> Vec<(NodeId, String)> {
+fn new_cuts(world: &World, traced: &mut [TracedState]) -> Vec<Line> {
     let ids = || world.servers().iter().map(Server::id);
     let mut lines = Vec::new();
     for (from, traced) in ids().zip(traced) {
         let cut: Vec<NodeId> = ids().filter(|&to| world.network().is_cut(from, to)).collect();
         if cut != traced.cut {
-            lines.push((from, format!(r#","cut":{}"#, servers(&cut))));
+            lines.push(Line {
+                server: from,
+                fields: format!(r#","cut":{}"#, json_names(&cut)),
+            });
             traced.cut = cut;
         }
     }
     lines
 }
 
-/// The server's fields that have changed.
-fn changes(server: &Server, writes: bool, traced: &mut TracedState) -> String {
+/// The fields for a running server's role, term, vote, commit index and members, where they have changed.
+fn node_changes(server: &Server, traced: &mut TracedState) -> String {
     let mut line = String::new();
-    if let Some(node) = server.node() {
-        let role = match node.role() {
-            Role::Follower(_) => "follower",
-            Role::PreCandidate(_) => "pre-candidate",
-            Role::Candidate(_) => "candidate",
-            Role::Leader(_) => "leader",
-        };
-        if traced.role.replace(role) != Some(role) {
-            let _ = write!(line, r#","role":"{role}""#);
-        }
+    let Some(node) = server.node() else { return line };
 
-        let term = node.current_term();
-        let vote = node.voted_for();
-        let commit = node.commit_index();
-        let has_new_term = traced.term.replace(term) != Some(term);
-        if has_new_term {
-            let _ = write!(line, r#","term":{term}"#);
-        }
-        if traced.vote.replace(vote) != Some(vote) || has_new_term {
-            let _ = match vote {
-                Some(candidate) => write!(line, r#","vote":"S{candidate}""#),
-                None => write!(line, r#","vote":null"#),
-            };
-        }
-        if traced.commit.replace(commit) != Some(commit) {
-            let _ = write!(line, r#","commit":{commit}"#);
-        }
-
-        let members = node.configuration();
-        if traced.members.as_ref() != Some(members) {
-            traced.members = Some(members.clone());
-            let _ = write!(line, r#","members":{}"#, servers(members.voters()));
-            if members.is_joint() {
-                let _ = write!(line, r#","old_members":{}"#, servers(members.outgoing()));
-            }
-        }
+    let role = match node.role() {
+        Role::Follower(_) => "follower",
+        Role::PreCandidate(_) => "pre-candidate",
+        Role::Candidate(_) => "candidate",
+        Role::Leader(_) => "leader",
+    };
+    if traced.role.replace(role) != Some(role) {
+        let _ = write!(line, r#","role":"{role}""#);
     }
-    if writes {
-        line += &log_changes(server.log(), traced);
+
+    let term = node.current_term();
+    let vote = node.voted_for();
+    let commit = node.commit_index();
+    let has_new_term = traced.term.replace(term) != Some(term);
+    if has_new_term {
+        let _ = write!(line, r#","term":{term}"#);
+    }
+    if traced.vote.replace(vote) != Some(vote) || has_new_term {
+        let _ = match vote {
+            Some(candidate) => write!(line, r#","vote":"S{candidate}""#),
+            None => write!(line, r#","vote":null"#),
+        };
+    }
+    if traced.commit.replace(commit) != Some(commit) {
+        let _ = write!(line, r#","commit":{commit}"#);
+    }
+
+    let members = node.configuration();
+    if traced.members.as_ref() != Some(members) {
+        traced.members = Some(members.clone());
+        let _ = write!(line, r#","members":{}"#, json_names(members.voters()));
+        if members.is_joint() {
+            let _ = write!(line, r#","old_members":{}"#, json_names(members.outgoing()));
+        }
     }
     line
 }
@@ -197,7 +221,12 @@ fn log_changes(log: &Log<kv::Command>, traced: &mut TracedState) -> String {
         let _ = write!(line, r#","after":{same},"log":["#);
         for (index, entry) in log.iter_from(same.next()) {
             let comma = if index == same.next() { "" } else { "," };
-            let _ = write!(line, r#"{comma}{{"term":{},"value":{}}}"#, entry.term, value(entry));
+            let _ = write!(
+                line,
+                r#"{comma}{{"term":{},"value":{}}}"#,
+                entry.term,
+                entry_value(entry)
+            );
         }
         line.push(']');
     }
@@ -207,7 +236,7 @@ fn log_changes(log: &Log<kv::Command>, traced: &mut TracedState) -> String {
 
 /// Describes an entry as text. The text distinguishes entries from the same term, because a term can have two leaders
 /// if rules are switched off.
-fn value(entry: &Entry<kv::Command>) -> String {
+fn entry_value(entry: &Entry<kv::Command>) -> String {
     let text = match &entry.payload {
         Payload::NoOp => "no-op".to_string(),
         Payload::Configuration(members) => {
@@ -233,10 +262,10 @@ fn value(entry: &Entry<kv::Command>) -> String {
             }
         }
     };
-    quote(&text)
+    json_string(&text)
 }
 
-fn quote(text: &str) -> String {
+fn json_string(text: &str) -> String {
     let mut quoted = String::from('"');
     for letter in text.chars() {
         match letter {
@@ -251,13 +280,13 @@ fn quote(text: &str) -> String {
     quoted
 }
 
-fn servers(ids: &[NodeId]) -> String {
+fn json_names(ids: &[NodeId]) -> String {
     let names: Vec<String> = ids.iter().map(|id| format!(r#""S{id}""#)).collect();
     format!("[{}]", names.join(","))
 }
 
 /// Describes a message that has just been sent.
-fn send(world: &World, id: MessageId) -> Option<String> {
+fn send_field(world: &World, id: MessageId) -> Option<String> {
     let in_flight = world.in_flight().find(|in_flight| in_flight.id == id)?;
     let Packet::Raft(Message { to, term, body, .. }) = &in_flight.packet else {
         return None;

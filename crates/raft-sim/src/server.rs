@@ -33,11 +33,9 @@ pub(crate) struct Running {
     pub(crate) node: Node<kv::Command>,
     pub(crate) state: kv::Store,
     pub(crate) has_known_leader: bool,
-    /// Messages that cannot be sent until a write is durable, with their reasons, oldest first. A stalled disk can hold
-    /// back thousands, so they are shared with the checkpoints.
-    pub(crate) held: Vec<(Seq, Option<EventId>, Arc<Message<kv::Command>>)>,
-    /// When the node must be called next, in world time, and the event that set the timer.
-    pub(crate) timer: Option<(Instant, EventId)>,
+    /// Messages that cannot be sent until a write is durable, oldest first.
+    pub(crate) held: Vec<HeldMessage>,
+    pub(crate) timer: Option<NodeTimer>,
     /// The deadline of the last timer that a command made expire, by the server's clock.
     pub(crate) forced_deadline: Option<Instant>,
     /// Clients' writes that have been proposed and not applied yet, oldest first.
@@ -47,6 +45,33 @@ pub(crate) struct Running {
     /// While the server is paused: everything that has arrived, oldest first. There can be thousands of items, so they
     /// are shared with the checkpoints.
     pub(crate) backlog: Option<Vec<Arc<Scheduled>>>,
+}
+
+#[derive(Clone, Debug)]
+pub(crate) struct HeldMessage {
+    /// The write that must be durable first.
+    pub(crate) after: Seq,
+    /// The node's decision that led to the message.
+    pub(crate) reason: Option<EventId>,
+    /// Shared with the checkpoints, because a stalled disk can hold back thousands of messages.
+    pub(crate) message: Arc<Message<kv::Command>>,
+}
+
+/// When a node must be ticked next.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct NodeTimer {
+    /// In world time, not by the server's clock.
+    pub(crate) deadline: Instant,
+    pub(crate) set_by: EventId,
+}
+
+/// What a crash does to the disk write in progress.
+#[derive(Clone, Copy)]
+pub(crate) enum InterruptedWrite {
+    /// None of the write reaches the disk.
+    Lost,
+    /// The first part of the write reaches the disk.
+    Torn,
 }
 
 /// A client's write, and its position in the log.
@@ -129,11 +154,15 @@ impl Server {
         });
     }
 
-    /// Crashes the server, in the middle of a disk write if `tears_write` is true.
-    pub(crate) fn stop(&mut self, at: Instant, tears_write: bool) -> Crash {
+    /// Crashes the server and returns what it has lost.
+    pub(crate) fn stop(&mut self, at: Instant, write: InterruptedWrite) -> Crash {
         let running = self.running.take().expect("only a running server can crash");
-        let torn = if tears_write { self.disk.tear_write() } else { None };
+        let torn = match write {
+            InterruptedWrite::Torn => self.disk.tear_write(),
+            InterruptedWrite::Lost => None,
+        };
         self.disk.crash();
+
         let (lost_term, lost_vote) = volatile_state(&running.node, &self.disk);
         let crash = Crash {
             at,

@@ -2,6 +2,10 @@
 //!
 //! A timeline has a [`Recording`], the [`World`] at the cursor, and checkpoints: clones of earlier worlds to replay
 //! from. The history follows from the recording alone, so everything else can be recomputed.
+//!
+//! A world can only move forward. To seek backward, the timeline restores a checkpoint before the target and replays
+//! the steps from there. The *journal* collects the recent events and the milestones, such as elections, on the way. A
+//! command in the past starts a new *branch* of the history.
 
 mod branches;
 mod causes;
@@ -143,22 +147,25 @@ impl Timeline {
 
     /// Moves the cursor forward or back to a time, after everything that happens up to that time.
     pub fn seek_to(&mut self, at: Instant) {
-        self.jump(at < self.player.world.now(), at, |world| world.now() <= at);
+        let is_rewind = at < self.player.world.now();
+        self.restore_checkpoint(is_rewind, at, |world| world.now() <= at);
         self.advance_to(at);
     }
 
     /// Moves the cursor forward or back to a moment. If the history has fewer steps at that moment's time, the cursor
     /// stops at that time.
     pub fn seek(&mut self, moment: Moment) {
-        let back = moment < self.player.world.moment();
-        self.jump(back, moment.at, |world| world.moment() <= moment);
-        let is_due = |next: Option<Instant>| next.is_some_and(|next| next <= moment.at);
-        while self.player.world.steps() < moment.step && is_due(self.next_step_at()) {
+        let is_rewind = moment < self.player.world.moment();
+        self.restore_checkpoint(is_rewind, moment.at, |world| world.moment() <= moment);
+        while self.player.world.steps() < moment.step && self.next_step_at().is_some_and(|next| next <= moment.at) {
             self.execute_next_step();
         }
-        let not_before = |next: Option<Instant>| next.is_none_or(|next| next >= moment.at);
-        let command_at = self.player.next_command(&self.recording).map(|(moment, _)| moment.at);
-        if self.player.world.next_step_at().is_none_or(|next| next > moment.at) && not_before(command_at) {
+
+        // The moment may lie between two steps. Move the clock there, unless that would skip a step or a command.
+        let skips_step = self.player.world.next_step_at().is_some_and(|next| next <= moment.at);
+        let next_command = self.player.next_command(&self.recording);
+        let skips_command = next_command.is_some_and(|(next, _)| next.at < moment.at);
+        if !skips_step && !skips_command {
             self.player.world.idle_until(moment.at);
         }
         self.extend_end();
@@ -168,7 +175,7 @@ impl Timeline {
     /// can then replay the steps that lead up to the moment. If the moment has more steps than the history has at that
     /// time, it refers to everything that happens up to that time.
     pub fn seek_before(&mut self, moment: Moment) {
-        self.jump(true, moment.at, |world| {
+        self.rewind_to_checkpoint(moment.at, |world| {
             world.steps() <= moment.step && world.now() <= moment.at
         });
     }
@@ -176,9 +183,9 @@ impl Timeline {
     /// Moves the cursor forward or back to just after an event's step. If the current branch has no such event so far,
     /// the cursor moves forward until the event happens or nothing is left to do.
     pub fn seek_to_event(&mut self, event: EventId) {
-        let back = event.0 <= self.player.world.events();
+        let is_rewind = event.0 <= self.player.world.events();
         // The time of the event is not known. Zero makes the replay start one checkpoint earlier than necessary.
-        self.jump(back, Instant(0), |world| world.events() < event.0);
+        self.restore_checkpoint(is_rewind, Instant(0), |world| world.events() < event.0);
         while self.player.world.events() < event.0 && self.execute_next_step() {}
         self.extend_end();
     }
@@ -196,7 +203,7 @@ impl Timeline {
             return false;
         };
         let now = self.player.world.now();
-        self.jump(true, now, |world| world.steps() <= step);
+        self.rewind_to_checkpoint(now, |world| world.steps() <= step);
         while self.player.world.steps() < step && self.execute_next_step() {}
         true
     }
@@ -241,23 +248,30 @@ impl Timeline {
         }
     }
 
-    /// Restores a checkpoint that `is_before` the target, if the target is behind the cursor (`back`) or the checkpoint
-    /// is ahead of it.
-    ///
-    /// The last such checkpoint is used if it is at least [`REMEMBERED_US`] before the target time `at`. Otherwise the
-    /// previous one is used, so that the events just before the target are replayed on the way.
-    fn jump(&mut self, back: bool, at: Instant, is_before: impl Fn(&World) -> bool) {
-        let count = |is_counted: &dyn Fn(&World) -> bool| {
-            self.checkpoints
-                .partition_point(|checkpoint| is_counted(&checkpoint.world))
-        };
-        let before = count(&is_before);
-        let early = count(&|world| world.now().after_us(REMEMBERED_US) <= at);
-        let pos = early.clamp(before.saturating_sub(1), before).saturating_sub(1);
-        let checkpoint = &self.checkpoints[pos];
-        if back || checkpoint.world.steps() > self.player.world.steps() {
+    /// Moves to a checkpoint before a target at time `at`. Going forward, only a checkpoint after the cursor is used.
+    fn restore_checkpoint(&mut self, is_rewind: bool, at: Instant, is_before: impl Fn(&World) -> bool) {
+        let checkpoint = self.checkpoint_before(at, &is_before);
+        if is_rewind || checkpoint.world.steps() > self.player.world.steps() {
             self.player = checkpoint.clone();
             self.journal.events.clear();
+        }
+    }
+
+    fn rewind_to_checkpoint(&mut self, at: Instant, is_before: impl Fn(&World) -> bool) {
+        self.restore_checkpoint(true, at, is_before);
+    }
+
+    /// The last checkpoint that `is_before` the target, if it is at least [`REMEMBERED_US`] before the target's time
+    /// `at`. Otherwise the previous one, so that the events just before the target are replayed on the way.
+    fn checkpoint_before(&self, at: Instant, is_before: &dyn Fn(&World) -> bool) -> &Replayer {
+        let count = self
+            .checkpoints
+            .partition_point(|checkpoint| is_before(&checkpoint.world));
+        let last = count.saturating_sub(1);
+        if self.checkpoints[last].world.now().after_us(REMEMBERED_US) <= at {
+            &self.checkpoints[last]
+        } else {
+            &self.checkpoints[last.saturating_sub(1)]
         }
     }
 
@@ -274,8 +288,8 @@ impl Timeline {
         self.round_time();
         let moment = self.player.world.moment();
         // A recording that was opened at some moment can have commands after that moment.
-        let has_more = self.player.commands_done < self.recording.commands.len();
-        if moment < self.end || has_more {
+        let has_later_commands = self.player.commands_done < self.recording.commands.len();
+        if moment < self.end || has_later_commands {
             if self.is_future_worth_keeping() {
                 self.keep_branch();
                 self.branches_begun += 1;

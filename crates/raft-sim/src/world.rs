@@ -1,5 +1,9 @@
 //! The simulated cluster at one moment.
 //!
+//! The world is a discrete-event simulation. In each *step*, the clock jumps to whatever is due next: an item in the
+//! event queue, such as a message's arrival, or a node's timer. Everything that happens during the step is passed to an
+//! [`Observer`] as an [`Event`]. All randomness comes from the seed, so a history can be replayed exactly.
+//!
 //! This file owns the state, the clock and the step loop. The other parts of [`World`] are in the submodules: `nodes`
 //! calls the Raft nodes, `effects` carries out what they ask for, `messages` is the network, `disks` finishes writes,
 //! `clients`, `requests` and `workload` are the clients and how servers answer them, `commands` changes the cluster
@@ -77,6 +81,14 @@ pub struct World {
     effects: Effects<kv::Command>,
 }
 
+/// What is due next.
+enum Step {
+    /// The first item in the event queue.
+    Queued,
+    /// The Raft timer of the server at this position.
+    Timer(usize),
+}
+
 /// Why a node is called.
 #[derive(Clone, Copy)]
 struct InputCause {
@@ -126,6 +138,7 @@ impl World {
         if let Err(error) = config.check() {
             panic!("this configuration cannot be simulated: {error}");
         }
+
         let ids = (1..=config.servers).map(NodeId);
         let configuration = config.initial_members();
         let server = |id| Server::new(id, configuration.clone(), config.disk.clone());
@@ -154,6 +167,7 @@ impl World {
             settings: Arc::new(config.raft.clone()),
             config: Arc::new(config),
         };
+
         for disk in initial_disk::complete(&world.config).expect("the disks have been checked") {
             let pos = world.position(disk.server).expect("the server exists");
             world.servers[pos].disk.load(&disk, &world.config);
@@ -176,13 +190,17 @@ impl World {
         self.next_step().map(|(at, _)| at)
     }
 
-    /// The time of the next step and, if that step is a Raft timer, the position of its server.
-    fn next_step(&self) -> Option<(Instant, Option<usize>)> {
-        match (self.queue.next_at(), self.next_timer()) {
-            // On a tie the event queue goes first, so that a heartbeat which arrives exactly at the election timeout
-            // still counts. A timer that expired while its server was paused counts as expiring now.
-            (Some(at), timer) if timer.is_none_or(|(timer_at, _)| at <= timer_at.max(self.now)) => Some((at, None)),
-            (_, timer) => timer.map(|(at, pos)| (at, Some(pos))),
+    /// The next step and its time.
+    fn next_step(&self) -> Option<(Instant, Step)> {
+        let queued_at = self.queue.next_at();
+        let Some((timer_at, pos)) = self.next_timer() else {
+            return queued_at.map(|at| (at, Step::Queued));
+        };
+        // On a tie the event queue goes first, so that a heartbeat which arrives exactly at the election timeout still
+        // counts. A timer that expired while its server was paused counts as expiring now.
+        match queued_at {
+            Some(at) if at <= timer_at.max(self.now) => Some((at, Step::Queued)),
+            _ => Some((timer_at, Step::Timer(pos))),
         }
     }
 
@@ -193,14 +211,14 @@ impl World {
 
     /// Executes the next step, unless it is later than `last`.
     fn step_until(&mut self, last: Instant, observer: &mut dyn Observer) -> bool {
-        let Some((at, timer)) = self.next_step().filter(|(at, _)| *at <= last) else {
+        let Some((at, step)) = self.next_step().filter(|(at, _)| *at <= last) else {
             return false;
         };
         self.begin_step(at);
-        match timer {
-            Some(pos) if self.is_timeout_postponed(pos) => self.postpone_timeout(pos),
-            Some(pos) => self.fire_timer(pos, observer),
-            None => {
+        match step {
+            Step::Timer(pos) if self.is_timeout_postponed(pos) => self.postpone_timeout(pos),
+            Step::Timer(pos) => self.fire_timer(pos, observer),
+            Step::Queued => {
                 let event = self.queue.pop().expect("the queue has a next event");
                 self.dispatch(event, observer);
             }
@@ -282,6 +300,7 @@ impl World {
         };
         let mut found = Vec::new();
         check(properties, &self.servers, &mut found);
+
         for (property, facts) in found {
             let violation = Violation {
                 property,

@@ -1,31 +1,39 @@
 //! Clusters that start from given logs, terms and votes.
+//!
+//! Each server's disk is written as a string. `"1 1 2 @3 >5"` is a log with entries from terms 1, 1 and 2, on a server
+//! that is in term 3 and has voted for S5. Without `@`, the server is in its last entry's term.
 
-use raft_core::{ElectionStyle, Position, Random, ReadMode, Rule};
+mod random;
+
+use raft_core::{Position, ReadMode, Rule};
 use raft_sim::history::{CallHistory, HistoryVerdict};
 use raft_sim::{
-    ClientId, Command, Config, ConfigError, DiskConfig, Index, InitialDisk, Instant, NodeId, Property, Server, Term,
-    Workload, World, kv,
+    ClientId, Command, Config, ConfigError, Index, InitialDisk, Instant, NodeId, Property, Server, Term, World, kv,
 };
 
 const SECOND: u64 = 1_000_000;
 
-/// One description for each server: the terms of its entries, then perhaps `@` and its term, and `>` and its vote.
-fn cluster(disks: &[&str]) -> Config {
-    let disk = |(server, text): (u64, &&str)| {
-        let mut disk = InitialDisk::new(NodeId(server), Vec::new());
-        for word in text.split_whitespace() {
-            let number = word.trim_start_matches(['@', '>']).parse().expect("a number");
-            match &word[..1] {
-                "@" => disk.term = Term(number),
-                ">" => disk.vote = Some(NodeId(number)),
-                _ => disk = InitialDisk::new(disk.server, [disk.log, vec![Term(number)]].concat()),
-            }
+fn parse_disk(server: u64, text: &str) -> InitialDisk {
+    let mut disk = InitialDisk::new(NodeId(server), Vec::new());
+    for word in text.split_whitespace() {
+        let number = word.trim_start_matches(['@', '>']).parse().expect("a number");
+        match &word[..1] {
+            "@" => disk.term = Term(number),
+            ">" => disk.vote = Some(NodeId(number)),
+            _ => disk = InitialDisk::new(disk.server, [disk.log, vec![Term(number)]].concat()),
         }
-        disk
-    };
+    }
+    disk
+}
+
+/// A cluster with one server for each disk, starting with S1.
+fn cluster(disks: &[&str]) -> Config {
     Config {
         servers: disks.len() as u64,
-        initial_disks: (1..).zip(disks).map(disk).collect(),
+        initial_disks: (1..)
+            .zip(disks)
+            .map(|(server, text)| parse_disk(server, text))
+            .collect(),
         ..Config::default()
     }
 }
@@ -49,6 +57,7 @@ const FIGURE_7: [&str; 7] = [
     "1 1 1 2 2 2 3 3 3 3 3",
 ];
 
+/// The stages (a) to (e).
 const FIGURE_8: [[&str; 5]; 5] = [
     ["1 2", "1 2", "1 @2", "1", "1"],
     ["1 2", "1 2", "1 @3 >5", "1 @3 >5", "1 3 >5"],
@@ -99,12 +108,15 @@ fn unreachable_disks_are_refused_with_the_reason() {
         };
         assert_eq!((error.server.0, error.to_string().as_str()), (server, message));
     }
+
     let mut config = cluster(&["1", "1"]);
     config.initial_disks[1].server = NodeId(3);
     check(&config, 3, "there is no S3: the last server is S2");
     config.initial_disks[1].server = NodeId(1);
     check(&config, 1, "S1 has more than one initial disk");
+
     let long = "1 ".repeat(33);
+    // The disks, the server that is blamed, and the message.
     let cases: [(&[&str], u64, &str); 13] = [
         (&[&long], 1, "S1's log has 33 entries, but the limit is 32"),
         (&["0 1"], 1, "S1's entry 1 is from term 0, but terms start at 1"),
@@ -179,6 +191,7 @@ fn implied_votes_prevent_a_second_leader_of_a_term() {
     let world = campaign(cluster(&["1 2", "1 @2", "1"]), 3);
     assert_eq!(world.voted_for(NodeId(2)), Some(NodeId(1)));
     assert_eq!(world.leader(), None);
+
     let world = campaign(cluster(&["1", "1 @2", "1"]), 3);
     assert_eq!(world.leader(), Some(NodeId(3)), "term 2 has had no leader");
 }
@@ -191,10 +204,12 @@ fn the_leader_of_figure_7_repairs_all_logs() {
         assert_eq!(terms(server), disk.log);
         assert_eq!(server.node().unwrap().current_term(), disk.term);
     }
+
     let mut world = campaign(config, 1);
     world.advance_to(Instant(SECOND), &mut ());
     for server in world.servers() {
         assert_eq!(terms(server), [1, 1, 1, 4, 4, 5, 5, 6, 6, 6, 8].map(Term));
+        // An initial entry writes 100 * term + index to x, y and z in turn. These are entries 10, 8 and 9.
         let values: Vec<&str> = server.state().unwrap().iter().map(|(_, value)| &**value).collect();
         assert_eq!(values, ["610", "608", "609"]);
     }
@@ -205,6 +220,7 @@ fn the_leader_of_figure_7_repairs_all_logs() {
 fn a_leader_without_an_initially_committed_entry_is_a_violation() {
     let mut config = cluster(&["1 1", "1 1", "1"]);
     assert_eq!(campaign(config.clone(), 3).leader(), None);
+
     config.raft.rules = config.raft.rules.without(Rule::LogUpToDate);
     assert_eq!(violated(&campaign(config, 3)), [Property::LeaderCompleteness]);
 }
@@ -216,6 +232,8 @@ fn a_read_can_return_an_initial_value() {
     let mut world = campaign(config, 1);
     world.command(&Command::read(ClientId(1), "x", ReadMode::ReadIndex), &mut history);
     world.advance_to(Instant(SECOND), &mut history);
+
+    // Entry 10 from term 6 is the last one that writes x.
     let answer = &history.calls()[0].returned.as_ref().unwrap().answer;
     assert_eq!(*answer, kv::Answer::Value(Some("610".into())));
     assert_eq!(history.check(), HistoryVerdict::Linearizable);
@@ -237,155 +255,4 @@ fn the_hash_covers_logs_and_votes() {
     let hash = |disks: &[&str]| World::new(cluster(disks), 1).trace_hash();
     assert_ne!(hash(&["1 @2"]), hash(&["1 1 @2"]));
     assert_ne!(hash(&["1 @2"]), hash(&["1 @2 >1"]));
-}
-
-/// Any election style, often with one entry per message and slow disks, which leave the most unusual states.
-fn random_config(random: &mut Random, servers: u64) -> Config {
-    let mut config = Config {
-        servers,
-        disk: DiskConfig {
-            write_us_min: 1_000,
-            write_us_max: [4_000, 30_000][random.between(0, 1) as usize],
-        },
-        ..Config::default()
-    };
-    match random.between(0, 3) {
-        0 => config.raft.election_style = ElectionStyle::TWO_STAGE,
-        1 => config.raft.pre_vote = true,
-        _ => (),
-    }
-    config.raft.batch_bytes_max = [1, 1, 65_536][random.between(0, 2) as usize];
-    config
-}
-
-/// Runs for a short random time, and then injects a fault or makes a request.
-fn disturb(world: &mut World, random: &mut Random) {
-    world.advance_to(world.now().after_us(random.between(0, 40_000)), &mut ());
-    let mut any = || NodeId(random.between(1, world.servers().len() as u64));
-    let (server, other) = (any(), any());
-    let leader = world.leader().unwrap_or(server);
-    let client = ClientId(random.between(1, 8));
-    let key = ["x", "y", "z"][random.between(0, 2) as usize];
-    let commands = match random.between(0, 13) {
-        0 => vec![Command::Crash { server }],
-        1 => vec![Command::Crash { server: leader }, Command::Restart { server: leader }],
-        2 => vec![Command::CrashWhileWriting { server }, Command::Restart { server }],
-        3 => vec![Command::Restart { server }, Command::Restart { server: other }],
-        4..=6 => vec![Command::TimeOut { server }],
-        7 => {
-            let others = world.servers().iter().map(Server::id).filter(|&id| id != leader);
-            let groups = vec![others.collect()];
-            vec![Command::Partition { groups }]
-        }
-        8 => vec![Command::Cut {
-            from: leader,
-            to: other,
-        }],
-        9 => vec![Command::HealAll],
-        10 => vec![Command::read(client, key, ReadMode::ReadIndex).to(leader)],
-        _ => vec![Command::put(client, key, world.steps().to_string()).to(leader)],
-    };
-    for command in commands {
-        world.command(&command, &mut ());
-    }
-}
-
-#[test]
-fn the_disks_of_real_clusters_are_accepted() {
-    let (mut checked, mut diverged) = (0, 0);
-    for seed in 0..1_500 {
-        let mut random = Random::new(seed);
-        let servers = [1, 2, 3, 3, 3, 4, 5, 5, 7][random.between(0, 8) as usize];
-        let mut config = random_config(&mut random, servers);
-        let mut world = World::without_properties(config.clone(), seed);
-        for _ in 0..120 {
-            disturb(&mut world, &mut random);
-            let disk = |server: &Server| {
-                let stable = server.disk().stable();
-                InitialDisk {
-                    server: server.id(),
-                    log: stable.log.iter_from(Index(1)).map(|(_, entry)| entry.term).collect(),
-                    term: stable.hard_state.current_term,
-                    vote: stable.hard_state.voted_for,
-                    commands: Vec::new(),
-                }
-            };
-            config.initial_disks = world.servers().iter().map(disk).collect();
-            let disks = &config.initial_disks;
-            if disks.iter().any(|disk| disk.log.len() > InitialDisk::ENTRIES_MAX) {
-                break;
-            }
-            assert_eq!(config.check(), Ok(()), "seed {seed}: {disks:?}");
-            checked += 1;
-            diverged += u64::from(have_diverged(disks));
-        }
-    }
-    assert!(checked > 100_000 && diverged > 5_000, "{checked}, {diverged}");
-}
-
-/// Whether two logs have different entries at the same index.
-fn have_diverged(disks: &[InitialDisk]) -> bool {
-    let differ = |one: &InitialDisk, other: &InitialDisk| one.log.iter().zip(&other.log).any(|(a, b)| a != b);
-    disks.iter().any(|one| disks.iter().any(|other| differ(one, other)))
-}
-
-/// Logs that branch off each other, with random terms and votes. They are not taken from any history.
-fn random_disks(random: &mut Random, servers: u64) -> Vec<InitialDisk> {
-    let prefix = |random: &mut Random, logs: &[Vec<Term>]| {
-        let log = &logs[random.between(0, logs.len() as u64 - 1) as usize];
-        log[..log.len().saturating_sub(random.between(0, 2) as usize)].to_vec()
-    };
-    let last_term = random.between(1, 5);
-    let mut logs = vec![Vec::new()];
-    for term in 1..=last_term {
-        let mut log = prefix(random, &logs);
-        log.extend(vec![Term(term); random.between(1, 3) as usize]);
-        logs.push(log);
-    }
-    let disk = |server| {
-        let mut disk = InitialDisk::new(NodeId(server), prefix(random, &logs));
-        disk.term = Term(random.between(disk.term.0, last_term + 1));
-        disk.vote = (random.between(0, 3) == 0).then(|| NodeId(random.between(1, servers)));
-        disk
-    };
-    (1..=servers).map(disk).collect()
-}
-
-#[test]
-fn accepted_disks_are_safe_and_converge() {
-    let (mut accepted, mut diverged) = (0, 0);
-    for seed in 0..3_000 {
-        let mut random = Random::new(seed);
-        let servers = random.between(1, 7);
-        let mut config = random_config(&mut random, servers);
-        config.initial_disks = random_disks(&mut random, servers);
-        config.workload = (seed % 4 == 0).then(|| Workload::puts(200_000));
-        config.snapshot_every = (seed % 5 == 0).then_some(4);
-        if config.check().is_err() {
-            continue;
-        }
-        accepted += 1;
-        diverged += u64::from(have_diverged(&config.initial_disks));
-        let mut world = World::new(config.clone(), seed);
-        for _ in 0..40 {
-            disturb(&mut world, &mut random);
-        }
-        world.command(&Command::StopWorkload, &mut ());
-        world.command(&Command::HealAll, &mut ());
-        for server in (1..=servers).map(NodeId) {
-            world.command(&Command::Restart { server }, &mut ());
-        }
-        let has_converged = |world: &World| {
-            let last = world.properties().unwrap().committed().last_position();
-            let agrees =
-                |server: &Server| server.log().last_position() == last && server.state() == world.servers()[0].state();
-            world.leader().is_some() && last.index > Index(0) && world.servers().iter().all(agrees)
-        };
-        while !has_converged(&world) {
-            assert!(world.now() < Instant(100 * SECOND), "seed {seed}: {config:?}");
-            world.advance_to(world.now().after_us(SECOND / 2), &mut ());
-        }
-        assert_eq!(violated(&world), [], "seed {seed}: {config:?}");
-    }
-    assert!(accepted > 1_000 && diverged > 300, "{accepted}, {diverged}");
 }

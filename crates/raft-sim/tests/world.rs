@@ -24,14 +24,15 @@ fn with_leader(seed: u64) -> (World, Vec<Event>) {
     (world, events)
 }
 
+/// How many state machines have this value for `x`.
 fn servers_with(world: &World, value: &str) -> usize {
-    let has = |server: &&Server| {
+    let has_value = |server: &&Server| {
         server
             .state()
             .and_then(|state| state.get("x"))
             .is_some_and(|x| **x == *value)
     };
-    world.servers().iter().filter(has).count()
+    world.servers().iter().filter(has_value).count()
 }
 
 #[test]
@@ -60,14 +61,15 @@ fn a_minority_neither_elects_nor_commits() {
 fn a_crash_loses_writes_that_are_not_durable() {
     let (mut world, mut events) = with_leader(3);
     let leader = world.leader().unwrap();
-    let before = world.server(leader).unwrap().node().unwrap().log().last_index();
+    let before = world.node_of(leader).unwrap().log().last_index();
     world.command(&write_to(leader, 1, "1"), &mut events);
     let mut limit = Limit::default();
-    while world.server(leader).unwrap().node().unwrap().log().last_index() == before {
+    while world.node_of(leader).unwrap().log().last_index() == before {
         limit.count();
         assert!(world.step(&mut events));
     }
-    let had = world.server(leader).unwrap().node().unwrap().log().last_index();
+    let had = world.node_of(leader).unwrap().log().last_index();
+
     world.command(&Command::Crash { server: leader }, &mut events);
     let crashed = world.server(leader).unwrap();
     let crash = *crashed.crash().unwrap();
@@ -79,7 +81,7 @@ fn a_crash_loses_writes_that_are_not_durable() {
     assert!(crashed.node().is_none() && crashed.state().is_none());
 
     world.command(&Command::Restart { server: leader }, &mut events);
-    let node = world.server(leader).unwrap().node().unwrap();
+    let node = world.node_of(leader).unwrap();
     assert_eq!(node.log().last_index(), crash.kept);
     assert_eq!(node.commit_index().0, 0, "the commit index is volatile");
     assert!(matches!(node.role(), Role::Follower(_)));
@@ -117,10 +119,12 @@ fn a_network_that_loses_everything_delivers_nothing() {
     let mut world = World::new(config, 5);
     let mut events = Vec::new();
     world.advance_to(Instant(3 * SECOND), &mut events);
-    let count = |is: fn(&EventKind) -> bool| events.iter().filter(|event| is(&event.kind)).count();
+
+    let count = |is_wanted: fn(&EventKind) -> bool| events.iter().filter(|event| is_wanted(&event.kind)).count();
     assert_eq!(count(|kind| matches!(kind, EventKind::Delivered { .. })), 0);
     assert!(count(|kind| matches!(kind, EventKind::Lost { .. })) > 10);
     assert_eq!(world.leader(), None);
+
     world.command(&Command::SetLoss { on: Links::All, ppm: 0 }, &mut events);
     world.advance_to(Instant(6 * SECOND), &mut events);
     assert!(world.leader().is_some());
@@ -150,14 +154,16 @@ fn a_cluster_that_is_down_stays_down() {
     world.advance_to(Instant(60 * SECOND), &mut events);
     assert_eq!(world.next_step_at(), None);
     assert!(!world.step(&mut events));
-    // The client retries.
+
+    // The client retries every half second, which makes 20 requests in ten seconds.
     world.command(&write("1"), &mut events);
     world.advance_to(Instant(70 * SECOND), &mut events);
     let lost = |event: &&Event| matches!(event.kind, EventKind::RequestLost { .. });
     assert_eq!(events.iter().filter(lost).count(), 20);
-    let gone = Refusal::NotLeader { leader: None };
+
+    let no_leader = Refusal::NotLeader { leader: None };
     world.command(&Command::TransferLeadership { to: NodeId(1) }, &mut events);
-    assert_eq!(events.last().unwrap().kind, EventKind::Refused { why: gone });
+    assert_eq!(events.last().unwrap().kind, EventKind::Refused { why: no_leader });
 }
 
 #[test]
@@ -182,6 +188,7 @@ fn causes_precede_effects_and_end_outside() {
     let (mut world, mut events) = with_leader(11);
     world.command(&write("1"), &mut events);
     world.advance_to(Instant(2 * SECOND), &mut events);
+
     let first = events[0].id.0;
     let event = |id: EventId| {
         id.0.checked_sub(first)
@@ -190,16 +197,18 @@ fn causes_precede_effects_and_end_outside() {
     for event in &events {
         assert!(event.cause.is_none_or(|cause| cause < event.id), "{event:?}");
     }
+
     // The causes of the commit lead back through replies, disk writes and requests to the client.
     let commit = events
         .iter()
         .rev()
-        .find(|e| matches!(e.kind, EventKind::Because(Reason::MajorityMatched { .. })));
-    let mut way = vec![commit.unwrap()];
-    while let Some(cause) = way.last().unwrap().cause.and_then(event) {
-        way.push(cause);
+        .find(|event| matches!(event.kind, EventKind::Because(Reason::MajorityMatched { .. })));
+    let mut chain = vec![commit.unwrap()];
+    while let Some(cause) = chain.last().unwrap().cause.and_then(event) {
+        chain.push(cause);
     }
-    let kinds: Vec<&EventKind> = way.iter().map(|event| &event.kind).collect();
+
+    let kinds: Vec<&EventKind> = chain.iter().map(|event| &event.kind).collect();
     assert!(
         matches!(
             kinds[..],
@@ -225,42 +234,54 @@ fn causes_precede_effects_and_end_outside() {
 #[test]
 fn crash_undoes_a_truncation_that_is_not_durable() {
     let (mut world, mut events) = with_leader(12);
-    let old = world.leader().unwrap();
-    let others: Vec<NodeId> = world.servers().iter().map(Server::id).filter(|&id| id != old).collect();
+    let old_leader = world.leader().unwrap();
+    let others: Vec<NodeId> = world
+        .servers()
+        .iter()
+        .map(Server::id)
+        .filter(|&id| id != old_leader)
+        .collect();
+
+    // The leader appends five entries that no other server receives.
     for &server in &others {
         world.command(&Command::Crash { server }, &mut events);
     }
     for client in 1..=5 {
-        world.command(&write_to(old, client, "1"), &mut events);
+        world.command(&write_to(old_leader, client, "1"), &mut events);
     }
     world.advance_to(Instant(2 * SECOND), &mut events);
-    world.command(&Command::Crash { server: old }, &mut events);
+
+    // The others elect a new leader without it.
+    world.command(&Command::Crash { server: old_leader }, &mut events);
     for &server in &others {
         world.command(&Command::Restart { server }, &mut events);
     }
     world.advance_to(Instant(5 * SECOND), &mut events);
-    world.command(&Command::Restart { server: old }, &mut events);
+    world.command(&Command::Restart { server: old_leader }, &mut events);
+
     // The server removes its five entries when it hears from the new leader, and crashes at that moment.
-    let is_cut = |event: &Event| {
-        let cut = matches!(
+    let is_truncation = |event: &Event| {
+        let truncates = matches!(
             event.kind,
             EventKind::Because(Reason::EntriesAccepted { truncated: 5, .. })
         );
-        cut && event.server == Some(old)
+        truncates && event.server == Some(old_leader)
     };
     let mut limit = Limit::default();
-    while !events.iter().any(is_cut) {
+    while !events.iter().any(is_truncation) {
         limit.count();
         assert!(world.step(&mut events));
     }
-    world.command(&Command::Crash { server: old }, &mut events);
-    let crash = world.server(old).unwrap().crash().unwrap();
+    world.command(&Command::Crash { server: old_leader }, &mut events);
+
+    let crash = world.server(old_leader).unwrap().crash().unwrap();
     assert!(crash.kept <= crash.had, "{crash:?}");
     assert_eq!(crash.on_disk.0, crash.kept.0 + 5, "{crash:?}");
 }
 
 #[test]
 fn a_refused_client_pauses_for_an_election_timeout_except_in_old_histories() {
+    // In old histories, the pause is just over a quarter of the client's timeout.
     for (former_leaders_answer, pause_us) in [(true, 300_000), (false, 5 * SECOND + 1)] {
         let config = Config {
             client_timeout_us: 20 * SECOND,
@@ -271,7 +292,8 @@ fn a_refused_client_pauses_for_an_election_timeout_except_in_old_histories() {
         let mut events = Vec::new();
         world.command(&write_to(NodeId(2), 1, "1"), &mut events);
         world.advance_to(Instant(6 * SECOND), &mut events);
-        let first = |is: fn(&EventKind) -> bool| events.iter().find(|event| is(&event.kind)).unwrap().at;
+
+        let first = |is_wanted: fn(&EventKind) -> bool| events.iter().find(|event| is_wanted(&event.kind)).unwrap().at;
         let refused = first(|kind| matches!(kind, EventKind::TurnedAway { .. }));
         let retried = first(|kind| matches!(kind, EventKind::ClientTimedOut { .. }));
         assert_eq!(retried.since_us(refused), pause_us);

@@ -29,14 +29,20 @@ impl BitWriter {
         }
     }
 
-    /// Writes a number as an exponential-Golomb code. The smallest 2^`first` numbers take `first` bits, and each
-    /// following size adds one bit and covers twice as many numbers. The size is written first, in unary: a one for
-    /// each size skipped, then a zero.
+    /// Writes a number as an exponential-Golomb code: first its size in unary, then its offset among the numbers of
+    /// that size. The smallest size is `min_bits`, and each following size covers twice as many numbers. With a
+    /// `min_bits` of 2:
     ///
-    /// Each number has exactly one encoding. With a suitable `first`, that is barely longer than its binary form.
-    pub(super) fn number(&mut self, value: u64, first: u32) {
-        let (size, offset) = size_and_offset(value, first);
-        for _ in first..size {
+    /// | numbers | size prefix | offset |
+    /// | --- | --- | --- |
+    /// | 0 to 3 | `0` | 2 bits |
+    /// | 4 to 11 | `10` | 3 bits |
+    /// | 12 to 27 | `110` | 4 bits |
+    ///
+    /// Each number has exactly one encoding. With a suitable `min_bits`, that is barely longer than its binary form.
+    pub(super) fn number(&mut self, value: u64, min_bits: u32) {
+        let (size, offset) = size_and_offset(value, min_bits);
+        for _ in min_bits..size {
             self.bit(true);
         }
         self.bit(false);
@@ -50,8 +56,8 @@ impl BitWriter {
 }
 
 /// The size of a number in bits, and its position among the numbers of that size.
-fn size_and_offset(value: u64, first: u32) -> (u32, u64) {
-    let mut size = first;
+fn size_and_offset(value: u64, min_bits: u32) -> (u32, u64) {
+    let mut size = min_bits;
     let mut offset = value;
     while size < u64::BITS && offset >= 1 << size {
         offset -= 1 << size;
@@ -61,9 +67,10 @@ fn size_and_offset(value: u64, first: u32) -> (u32, u64) {
 }
 
 /// How many bits [`BitWriter::number`] writes.
-pub(super) fn number_len(value: u64, first: u32) -> u64 {
-    let (size, _) = size_and_offset(value, first);
-    u64::from(2 * size - first + 1)
+pub(super) fn number_len(value: u64, min_bits: u32) -> u64 {
+    let (size, _) = size_and_offset(value, min_bits);
+    let prefix_bits = size - min_bits + 1;
+    u64::from(prefix_bits + size)
 }
 
 /// Reads what a [`BitWriter`] has written, or any other bytes.
@@ -118,16 +125,16 @@ impl BitReader<'_> {
         value
     }
 
-    pub(super) fn number(&mut self, first: u32) -> u64 {
-        let mut size = first;
+    pub(super) fn number(&mut self, min_bits: u32) -> u64 {
+        let mut size = min_bits;
         while self.bit() {
             size += 1;
             if size > u64::BITS {
                 self.fail(CodeProblem::NumberTooLarge);
             }
         }
-        // How many numbers have a shorter size: 2^size - 2^first. It wraps correctly for a size of 64 bits.
-        let shorter = 1u64.checked_shl(size).unwrap_or(0).wrapping_sub(1 << first);
+        // How many numbers have a shorter size: 2^size - 2^min_bits. It wraps correctly for a size of 64 bits.
+        let shorter = 1u64.checked_shl(size).unwrap_or(0).wrapping_sub(1 << min_bits);
         let number = self.bits(size).checked_add(shorter);
         self.or_too_large(number)
     }
@@ -160,25 +167,25 @@ mod tests {
     fn numbers_round_trip_with_the_expected_length() {
         let edges = (0..64).flat_map(|bit| [(1 << bit) - 1, 1 << bit, (1 << bit) + 1]);
         for value in edges.chain([u64::MAX - 1, u64::MAX]) {
-            for first in 0..32 {
+            for min_bits in 0..32 {
                 let mut writer = BitWriter::default();
-                writer.number(value, first);
+                writer.number(value, min_bits);
                 let bytes = writer.into_bytes();
                 let mut reader = BitReader::new(&bytes);
-                assert_eq!(reader.number(first), value, "{value} from {first} bits");
+                assert_eq!(reader.number(min_bits), value, "{value} from {min_bits} bits");
                 assert_eq!(
                     reader.read as u64,
-                    number_len(value, first),
-                    "{value} from {first} bits"
+                    number_len(value, min_bits),
+                    "{value} from {min_bits} bits"
                 );
-                assert_eq!(reader.end(), Ok(()), "{value} from {first} bits");
+                assert_eq!(reader.end(), Ok(()), "{value} from {min_bits} bits");
             }
         }
     }
 
     #[test]
     fn small_numbers_are_short() {
-        let lens = |first| [0, 1, 2, 3, 7, 1_000_000].map(|value| number_len(value, first));
+        let lens = |min_bits| [0, 1, 2, 3, 7, 1_000_000].map(|value| number_len(value, min_bits));
         assert_eq!(lens(0), [1, 3, 3, 5, 7, 39]);
         assert_eq!(lens(2), [3, 3, 3, 3, 5, 37]);
         assert_eq!(lens(20), [21; 6]);
@@ -189,6 +196,8 @@ mod tests {
         let mut reader = BitReader::new(&[0xff; 99]);
         assert_eq!(reader.number(0), 0);
         assert_eq!(reader.check(), Err(CodeProblem::NumberTooLarge));
+
+        // The first number with a size of 64 bits is `u64::MAX`, so an offset of 1 overflows.
         let mut writer = BitWriter::default();
         writer.bits(u64::MAX, 64);
         writer.bit(false);

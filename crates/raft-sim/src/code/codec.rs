@@ -1,4 +1,7 @@
 //! The bit encoding of the basic parts of a recording: numbers, lists, and the IDs of servers, clients and messages.
+//!
+//! `bits.number` writes a variable-length number with a given minimum size. A higher minimum makes large values shorter
+//! and small ones longer. Existing links depend on these sizes, so they never change.
 
 use raft_core::session::ClientId;
 use raft_core::{NodeId, Term};
@@ -10,6 +13,14 @@ use crate::MessageId;
 
 /// The maximum length of any list: a partition's groups, a group's members, the initial disks or a disk's entries.
 const LIST_MAX: u64 = 64;
+
+const NODE_ID_MIN_BITS: u32 = 2;
+const CLIENT_ID_MIN_BITS: u32 = 0;
+const TERM_MIN_BITS: u32 = 2;
+const MESSAGE_ID_MIN_BITS: u32 = 10;
+const ZEROS_MIN_BITS: u32 = 1;
+const DIGITS_MIN_BITS: u32 = 4;
+const LIST_LEN_MIN_BITS: u32 = 2;
 
 #[derive(Default)]
 pub(super) struct Writer {
@@ -56,13 +67,13 @@ impl Codec for NodeId {
         let is_short = self.0 < 1 << w.server_bits;
         w.bits.bits(if is_short { self.0 } else { 0 }, w.server_bits);
         if !is_short || self.0 == 0 {
-            w.bits.number(self.0, 2);
+            w.bits.number(self.0, NODE_ID_MIN_BITS);
         }
     }
 
     fn take(r: &mut Reader<'_>) -> NodeId {
         match r.bits.bits(r.server_bits) {
-            0 => NodeId(r.bits.number(2)),
+            0 => NodeId(r.bits.number(NODE_ID_MIN_BITS)),
             id => NodeId(id),
         }
     }
@@ -71,31 +82,31 @@ impl Codec for NodeId {
 /// Clients are numbered from 1.
 impl Codec for ClientId {
     fn put(&self, w: &mut Writer) {
-        w.bits.number(self.0.wrapping_sub(1), 0);
+        w.bits.number(self.0.wrapping_sub(1), CLIENT_ID_MIN_BITS);
     }
 
     fn take(r: &mut Reader<'_>) -> ClientId {
-        ClientId(r.bits.number(0).wrapping_add(1))
+        ClientId(r.bits.number(CLIENT_ID_MIN_BITS).wrapping_add(1))
     }
 }
 
 impl Codec for Term {
     fn put(&self, w: &mut Writer) {
-        w.bits.number(self.0, 2);
+        w.bits.number(self.0, TERM_MIN_BITS);
     }
 
     fn take(r: &mut Reader<'_>) -> Term {
-        Term(r.bits.number(2))
+        Term(r.bits.number(TERM_MIN_BITS))
     }
 }
 
 impl Codec for MessageId {
     fn put(&self, w: &mut Writer) {
-        w.bits.number(self.0, 10);
+        w.bits.number(self.0, MESSAGE_ID_MIN_BITS);
     }
 
     fn take(r: &mut Reader<'_>) -> MessageId {
-        MessageId(r.bits.number(10))
+        MessageId(r.bits.number(MESSAGE_ID_MIN_BITS))
     }
 }
 
@@ -108,13 +119,13 @@ impl Codec for u64 {
             zeros += 1;
             digits /= 10;
         }
-        w.bits.number(zeros, 1);
-        w.bits.number(digits, 4);
+        w.bits.number(zeros, ZEROS_MIN_BITS);
+        w.bits.number(digits, DIGITS_MIN_BITS);
     }
 
     fn take(r: &mut Reader<'_>) -> u64 {
-        let zeros = r.bits.number(1);
-        let digits = r.bits.number(4);
+        let zeros = r.bits.number(ZEROS_MIN_BITS);
+        let digits = r.bits.number(DIGITS_MIN_BITS);
         let power = u32::try_from(zeros).ok().and_then(|zeros| 10u64.checked_pow(zeros));
         r.bits.or_too_large(power.and_then(|power| power.checked_mul(digits)))
     }
@@ -182,14 +193,14 @@ impl<P: Codec> Codec for Option<P> {
 
 impl<P: Codec> Codec for Vec<P> {
     fn put(&self, w: &mut Writer) {
-        w.bits.number(self.len() as u64, 2);
+        w.bits.number(self.len() as u64, LIST_LEN_MIN_BITS);
         for item in self {
             item.put(w);
         }
     }
 
     fn take(r: &mut Reader<'_>) -> Vec<P> {
-        let count = r.bits.number(2);
+        let count = r.bits.number(LIST_LEN_MIN_BITS);
         if count > LIST_MAX {
             r.bits.fail(CodeProblem::TooMany { count, max: LIST_MAX });
         }

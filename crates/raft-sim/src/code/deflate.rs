@@ -3,6 +3,10 @@
 //! Inflating is left to `miniz_oxide`, because browsers also write links and can use any kind of block. The encoder is
 //! our own and writes one block with the fixed Huffman codes: a recording must always get the same code, and a
 //! library's output can change between versions.
+//!
+//! The encoder writes each byte as a literal symbol, unless it starts a *match*: a repetition of earlier bytes, which
+//! is written as a length and a distance back. Each of those two numbers is a symbol that selects a range, followed by
+//! extra bits that select the value in the range.
 
 use miniz_oxide::inflate::TINFLStatus;
 use miniz_oxide::inflate::core::inflate_flags::TINFL_FLAG_USING_NON_WRAPPING_OUTPUT_BUF;
@@ -12,10 +16,10 @@ use super::CodeError;
 use super::bits::BitWriter;
 
 /// The symbol for the end of a block.
-const END: u16 = 256;
+const END_OF_BLOCK: u16 = 256;
 
 /// The first of the symbols that encode a match length.
-const LENGTHS: u16 = 257;
+const FIRST_LENGTH_SYMBOL: u16 = 257;
 
 const LENGTH_MIN: usize = 3;
 const LENGTH_MAX: usize = 258;
@@ -28,10 +32,18 @@ const HASH_BITS: u32 = 12;
 
 const DISTANCE_MAX: usize = 32 * 1024;
 
+/// The three header bits of a final block that uses the fixed codes.
+const FINAL_FIXED_BLOCK: u64 = 0b011;
+
+/// The length of every distance symbol's fixed code.
+const DISTANCE_CODE_BITS: u32 = 5;
+
+/// A prime near 2^32 divided by the golden ratio, for multiplicative hashing.
+const HASH_MULTIPLIER: u32 = 0x9e37_79b1;
+
 pub(super) fn deflate(bytes: &[u8]) -> Vec<u8> {
     let mut writer = BitWriter::default();
-    // The header of a final block with fixed codes.
-    writer.bits(0b011, 3);
+    writer.bits(FINAL_FIXED_BLOCK, 3);
 
     let mut table = MatchTable(vec![0; 1 << HASH_BITS]);
     let mut at = 0;
@@ -47,7 +59,7 @@ pub(super) fn deflate(bytes: &[u8]) -> Vec<u8> {
         (at..next).for_each(|position| table.insert(bytes, position));
         at = next;
     }
-    put_symbol(&mut writer, END);
+    put_symbol(&mut writer, END_OF_BLOCK);
     writer.into_bytes()
 }
 
@@ -57,7 +69,7 @@ struct MatchTable(Vec<usize>);
 impl MatchTable {
     fn slot(&mut self, bytes: &[u8], at: usize) -> Option<&mut usize> {
         let &[a, b, c] = bytes.get(at..at + 3)?.first_chunk()?;
-        let hash = u32::from_le_bytes([a, b, c, 0]).wrapping_mul(0x9e37_79b1) >> (u32::BITS - HASH_BITS);
+        let hash = u32::from_le_bytes([a, b, c, 0]).wrapping_mul(HASH_MULTIPLIER) >> (u32::BITS - HASH_BITS);
         self.0.get_mut(hash as usize)
     }
 
@@ -79,42 +91,53 @@ impl MatchTable {
 }
 
 fn put_match(writer: &mut BitWriter, length: usize, distance: usize) {
-    let symbol = last_below(LENGTH_SYMBOLS, length, length_from);
-    put_symbol(writer, LENGTHS + symbol);
-    let (from, extra) = length_from(symbol);
-    writer.bits((length - from) as u64, extra);
+    let symbol = symbol_for(length, LENGTH_SYMBOLS, length_range);
+    put_symbol(writer, FIRST_LENGTH_SYMBOL + symbol);
+    let range = length_range(symbol);
+    writer.bits((length - range.base) as u64, range.extra_bits);
 
-    let symbol = last_below(DISTANCE_SYMBOLS, distance, distance_from);
-    put_huffman(writer, symbol, 5);
-    let (from, extra) = distance_from(symbol);
-    writer.bits((distance - from) as u64, extra);
+    let symbol = symbol_for(distance, DISTANCE_SYMBOLS, distance_range);
+    put_huffman(writer, symbol, DISTANCE_CODE_BITS);
+    let range = distance_range(symbol);
+    writer.bits((distance - range.base) as u64, range.extra_bits);
+}
+
+/// The 2^`extra_bits` values from `base` on that share a symbol.
+struct SymbolRange {
+    base: usize,
+    extra_bits: u32,
 }
 
 /// The last symbol whose range starts at or below `value`.
-fn last_below(symbols: u16, value: usize, from: fn(u16) -> (usize, u32)) -> u16 {
-    let above = (1..symbols).find(|&symbol| from(symbol).0 > value);
+fn symbol_for(value: usize, symbols: u16, range_of: fn(u16) -> SymbolRange) -> u16 {
+    let above = (1..symbols).find(|&symbol| range_of(symbol).base > value);
     above.unwrap_or(symbols) - 1
 }
 
-/// The base length of a length symbol, and its number of extra bits (RFC 1951, section 3.2.5).
-fn length_from(symbol: u16) -> (usize, u32) {
-    let quarter = usize::from(symbol % 4);
-    let extra = (u32::from(symbol) / 4).saturating_sub(1);
-    match symbol {
-        0..8 => (usize::from(symbol) + 3, 0),
-        28.. => (LENGTH_MAX, 0),
-        _ => (((4 + quarter) << extra) + 3, extra),
-    }
+/// The table of lengths in RFC 1951, section 3.2.5. The first eight symbols and the last have one length each. In
+/// between, the ranges double in size with every four symbols.
+fn length_range(symbol: u16) -> SymbolRange {
+    let extra_bits = match symbol {
+        8..28 => u32::from(symbol) / 4 - 1,
+        _ => 0,
+    };
+    let base = match symbol {
+        0..8 => usize::from(symbol) + LENGTH_MIN,
+        8..28 => (usize::from(4 + symbol % 4) << extra_bits) + LENGTH_MIN,
+        28.. => LENGTH_MAX,
+    };
+    SymbolRange { base, extra_bits }
 }
 
-/// The base distance of a distance symbol, and its number of extra bits.
-fn distance_from(symbol: u16) -> (usize, u32) {
-    let half = usize::from(symbol % 2);
-    let extra = (u32::from(symbol) / 2).saturating_sub(1);
-    match symbol {
-        0..4 => (usize::from(symbol) + 1, 0),
-        _ => (((2 + half) << extra) + 1, extra),
-    }
+/// The table of distances. The first four symbols have one distance each. After them, the ranges double in size with
+/// every two symbols.
+fn distance_range(symbol: u16) -> SymbolRange {
+    let extra_bits = (u32::from(symbol) / 2).saturating_sub(1);
+    let base = match symbol {
+        0..4 => usize::from(symbol) + 1,
+        4.. => (usize::from(2 + symbol % 2) << extra_bits) + 1,
+    };
+    SymbolRange { base, extra_bits }
 }
 
 /// Writes a symbol with the fixed code (RFC 1951, section 3.2.6).
@@ -161,7 +184,7 @@ mod tests {
     use proptest::prelude::*;
 
     /// Level 0 writes stored blocks, and the others choose between fixed and dynamic codes, as browsers do.
-    fn check(bytes: &[u8]) {
+    fn assert_round_trips(bytes: &[u8]) {
         let by_library = [0, 1, 9].map(|level| miniz_oxide::deflate::compress_to_vec(bytes, level));
         for deflated in by_library.iter().chain([&deflate(bytes)]) {
             assert_eq!(inflate(deflated, bytes.len()).as_deref(), Ok(bytes));
@@ -170,16 +193,16 @@ mod tests {
 
     #[test]
     fn every_match_length_and_distance_round_trips() {
-        check(b"");
+        assert_round_trips(b"");
         for length in 0..600 {
-            check(&vec![7; length]);
+            assert_round_trips(&vec![7; length]);
         }
         let mut random = raft_core::Random::new(1);
         let noise: Vec<u8> = (0..40_000).map(|_| random.between(0, 255) as u8).collect();
         for distance in (0..64).chain([100, 1_000, 10_000, 24_577, 32_767, 32_768, 32_769, 39_000]) {
             let mut bytes = noise[..distance].to_vec();
             bytes.extend(&noise[..distance.min(300)]);
-            check(&bytes);
+            assert_round_trips(&bytes);
         }
     }
 
@@ -204,7 +227,7 @@ mod tests {
         assert_eq!(inflate(&longer, 99), Err(CodeError::Damaged));
         // Three invalid streams: a match before the first byte, a stored block without a length, and an empty input.
         let mut writer = BitWriter::default();
-        writer.bits(0b011, 3);
+        writer.bits(FINAL_FIXED_BLOCK, 3);
         put_match(&mut writer, 3, 1);
         assert_eq!(inflate(&writer.into_bytes(), 99), Err(CodeError::Damaged));
         assert_eq!(inflate(&[0b001], 99), Err(CodeError::Damaged));
@@ -214,8 +237,8 @@ mod tests {
     proptest! {
         #[test]
         fn arbitrary_bytes_round_trip(bytes in prop::collection::vec(0..4u8, 0..2_000), noise: Vec<u8>) {
-            check(&bytes);
-            check(&noise);
+            assert_round_trips(&bytes);
+            assert_round_trips(&noise);
         }
 
         #[test]

@@ -66,11 +66,12 @@ impl Conversion {
             return Some(code.clone());
         }
 
-        let pause = player.world.steps().saturating_add(steps);
+        let pause_at_step = player.world.steps().saturating_add(steps);
+        // The first pass records each command again at its original time.
         if !self.is_recorded {
             let rest = code.recording.commands[converted.commands.len()..].iter();
             for (moment, command) in rest.take_while(|(moment, _)| moment.at <= end.at) {
-                let reached = replay_until(player, *moment, converted, end.step, pause)?;
+                let reached = replay_until(player, *moment, converted, end.step, pause_at_step)?;
                 if reached.step >= end.step {
                     break;
                 }
@@ -82,10 +83,11 @@ impl Conversion {
             return None;
         }
 
+        // The second pass replays the new recording to find the moment to show.
         let moment = if code.moment.at > end.at {
             code.moment
         } else {
-            replay_until(player, code.moment, converted, end.step, pause)?
+            replay_until(player, code.moment, converted, end.step, pause_at_step)?
         };
         Some(Code {
             moment,
@@ -97,21 +99,21 @@ impl Conversion {
 }
 
 /// Replays up to a moment from another history: all steps before the moment's time, then steps at that time until the
-/// step counts match. Returns the moment reached, or `None` if the replay reaches step `pause` first.
+/// step counts match. Returns the moment reached, or `None` if the replay reaches step `pause_at_step` first.
 fn replay_until(
     player: &mut Replayer,
     moment: Moment,
     recording: &Recording,
     steps_max: u64,
-    pause: u64,
+    pause_at_step: u64,
 ) -> Option<Moment> {
     let is_due = |player: &Replayer| {
         let world = &player.world;
-        let comes = player.next_step_at(recording).is_some_and(|next| next <= moment.at);
-        comes && (world.steps() < moment.step || world.now() < moment.at)
+        let is_in_time = player.next_step_at(recording).is_some_and(|next| next <= moment.at);
+        is_in_time && (world.steps() < moment.step || world.now() < moment.at)
     };
     while player.world.steps() < steps_max && is_due(player) {
-        if player.world.steps() >= pause {
+        if player.world.steps() >= pause_at_step {
             return None;
         }
         player.step(recording, &mut ());

@@ -42,28 +42,35 @@ impl MomentFormat {
         let moments = commands.iter().map(|(moment, _)| *moment);
         let lasts = iter::once(Moment::default()).chain(moments.clone());
         let pairs: Vec<_> = lasts.zip(moments).collect();
-        let total = |format: &MomentFormat, len: fn(&MomentFormat, Moment, Moment) -> u64| -> u64 {
-            pairs.iter().map(|&(last, moment)| len(format, last, moment)).sum()
-        };
 
-        // Times and steps do not affect each other's length, so each gets its own search.
-        let sizes = || 0..1 << SIZE_FIELD;
-        let ticks = (0..1 << TICK_FIELD).flat_map(|tick| sizes().map(move |time_bits| (tick, time_bits)));
-        let times = ticks.map(|(tick, time_bits)| MomentFormat {
-            tick,
-            time_bits,
-            step_bits: 0,
-        });
-        let steps = sizes().map(|step_bits| MomentFormat {
-            step_bits,
-            ..MomentFormat::VIEW
-        });
-        let time = times.min_by_key(|format| total(format, MomentFormat::time_len));
-        let step = steps.min_by_key(|format| total(format, MomentFormat::steps_len));
-        MomentFormat {
-            step_bits: step.unwrap_or(MomentFormat::VIEW).step_bits,
-            ..time.unwrap_or(MomentFormat::VIEW)
+        // Times and steps do not affect each other's length, so each gets its own search. The first best format wins.
+        let mut best = MomentFormat::VIEW;
+        let mut best_time_len = u64::MAX;
+        for tick in 0..1 << TICK_FIELD {
+            for time_bits in 0..1 << SIZE_FIELD {
+                let format = MomentFormat {
+                    tick,
+                    time_bits,
+                    ..best
+                };
+                let len: u64 = pairs.iter().map(|&(last, moment)| format.time_len(last, moment)).sum();
+                if len < best_time_len {
+                    best = format;
+                    best_time_len = len;
+                }
+            }
         }
+
+        let mut best_steps_len = u64::MAX;
+        for step_bits in 0..1 << SIZE_FIELD {
+            let format = MomentFormat { step_bits, ..best };
+            let len: u64 = pairs.iter().map(|&(last, moment)| format.steps_len(last, moment)).sum();
+            if len < best_steps_len {
+                best = format;
+                best_steps_len = len;
+            }
+        }
+        best
     }
 
     pub(super) fn put(&self, w: &mut Writer) {
@@ -73,11 +80,10 @@ impl MomentFormat {
     }
 
     pub(super) fn take(r: &mut Reader<'_>) -> MomentFormat {
-        let [tick, time_bits, step_bits] = [TICK_FIELD, SIZE_FIELD, SIZE_FIELD].map(|bits| r.bits.bits(bits) as u32);
         MomentFormat {
-            tick,
-            time_bits,
-            step_bits,
+            tick: r.bits.bits(TICK_FIELD) as u32,
+            time_bits: r.bits.bits(SIZE_FIELD) as u32,
+            step_bits: r.bits.bits(SIZE_FIELD) as u32,
         }
     }
 
@@ -114,6 +120,7 @@ impl MomentFormat {
         }
     }
 
+    /// How many bits `put_moment` writes for the time.
     fn time_len(&self, last: Moment, moment: Moment) -> u64 {
         let ticks_between = number_len(self.ticks_between(last, moment), self.time_bits);
         match moment.at.0 % self.us_per_tick() {
@@ -123,6 +130,7 @@ impl MomentFormat {
         }
     }
 
+    /// How many bits `put_moment` writes for the step count.
     fn steps_len(&self, last: Moment, moment: Moment) -> u64 {
         number_len(zigzag(extra_steps(last, moment)), self.step_bits)
     }

@@ -5,6 +5,10 @@
 //!
 //! To keep codes short, a struct stores only the fields that differ from the *usual values in this file*. Unlike the
 //! defaults, the usual values never change.
+//!
+//! `by_tag!` encodes an enum as a variant's tag followed by its fields. Its first block lists the variants with named
+//! fields, and its second those with one unnamed field. `by_field!` encodes a struct. In both, the string names the
+//! item in error messages.
 
 use std::sync::Arc;
 
@@ -12,83 +16,13 @@ use raft_core::{Change, Configuration, ElectionStyle, NodeId, ReadMode, Retentio
 
 use super::CodeProblem;
 use super::codec::{Codec, Reader, Writer};
+use super::tag_macros::{by_field, by_tag};
 use crate::client::Operation;
 use crate::command::Links;
 use crate::config::{DiskConfig, NetworkConfig};
 use crate::{Command, Config, InitialDisk, InitialPut, ManualTimeout, Workload, Zone, Zones, kv};
 
-/// Implements [`Codec`] for an enum, given a tag for each variant. List the variants with named fields first, then
-/// those with a single unnamed field. Tags below 2^`$first` have the shortest encoding.
-macro_rules! by_tag {
-    ($type:ident, $what:literal, $first:literal,
-     { $($tag:literal = $variant:ident { $($field:ident),* },)* }
-     { $($tuple_tag:literal = $tuple:ident,)* }) => {
-        impl Codec for $type {
-            fn put(&self, w: &mut Writer) {
-                match self {
-                    $($type::$variant { $($field),* } => {
-                        w.bits.number($tag, $first);
-                        $($field.put(w);)*
-                    })*
-                    $($type::$tuple(inner) => {
-                        w.bits.number($tuple_tag, $first);
-                        inner.put(w);
-                    })*
-                }
-            }
-
-            fn take(r: &mut Reader<'_>) -> Self {
-                match r.bits.number($first) {
-                    $($tag => $type::$variant { $($field: Codec::take(r)),* },)*
-                    $($tuple_tag => $type::$tuple(Codec::take(r)),)*
-                    tag => {
-                        r.bits.fail(CodeProblem::Unknown { what: $what, tag });
-                        // Tag zero always exists, and a reader that has failed returns only zeros.
-                        Self::take(r)
-                    }
-                }
-            }
-        }
-    };
-}
-
-/// Implements [`Codec`] for a struct, given a tag for each field. Only the fields that differ from their usual value
-/// are written, in ascending tag order. Each tag is written as the difference from the previous one, and a zero ends
-/// the list.
-macro_rules! by_field {
-    ($type:ident, $what:literal, $usual:expr, { $($tag:literal = $field:ident,)* }) => {
-        impl Codec for $type {
-            fn put(&self, w: &mut Writer) {
-                let usual = $usual;
-                let mut last = 0;
-                let $type { $($field),* } = self;
-                $(if *$field != usual.$field {
-                    w.bits.number($tag - last, 0);
-                    $field.put(w);
-                    last = $tag;
-                })*
-                let _ = last;
-                w.bits.number(0, 0);
-            }
-
-            fn take(r: &mut Reader<'_>) -> Self {
-                let mut this = $usual;
-                let mut last = 0u64;
-                loop {
-                    let gap = r.bits.number(0);
-                    last = last.saturating_add(gap);
-                    match last {
-                        _ if gap == 0 => return this,
-                        $($tag => this.$field = Codec::take(r),)*
-                        tag => r.bits.fail(CodeProblem::Unknown { what: $what, tag }),
-                    }
-                }
-            }
-        }
-    };
-}
-
-by_tag!(Command, "command", 1, {
+by_tag!(Command, "command", min_bits = 1, {
     0 = Crash { server },
     1 = Restart { server },
     2 = Cut { from, to },
@@ -126,48 +60,48 @@ by_tag!(Command, "command", 1, {
     25 = SetSettings,
 });
 
-by_tag!(Links, "link selection", 0, {
+by_tag!(Links, "link selection", min_bits = 0, {
     0 = All {},
     1 = One { from, to },
 } {});
 
-by_tag!(Operation, "operation", 0, {
+by_tag!(Operation, "operation", min_bits = 0, {
     1 = Read { key, mode },
 } {
     0 = Write,
 });
 
 use kv::Write as KvWrite;
-by_tag!(KvWrite, "write", 0, {
+by_tag!(KvWrite, "write", min_bits = 0, {
     0 = Put { key, value },
     1 = CompareAndSet { key, expected, value },
 } {});
 
-by_tag!(ReadMode, "kind of read", 0, {
+by_tag!(ReadMode, "kind of read", min_bits = 0, {
     0 = ReadIndex {},
     1 = Lease {},
     2 = Local {},
 } {});
 
-by_tag!(Change, "membership change", 1, {} {
+by_tag!(Change, "membership change", min_bits = 1, {} {
     0 = AddVoter,
     1 = Remove,
     2 = AddLearner,
     3 = Replace,
 });
 
-by_tag!(ElectionStyle, "election style", 0, {
+by_tag!(ElectionStyle, "election style", min_bits = 0, {
     0 = Standard {},
     1 = TwoStage { heartbeat_timeout_us },
 } {});
 
-by_tag!(Retention, "retention", 0, {
+by_tag!(Retention, "retention", min_bits = 0, {
     0 = ForFollowers {},
     1 = Nothing {},
     2 = ForNextLeader {},
 } {});
 
-by_field!(Config, "configuration field", usual_config(), {
+by_field!(Config, "configuration field", usual = usual_config(), {
     1 = servers,
     2 = raft,
     3 = network,
@@ -183,24 +117,24 @@ by_field!(Config, "configuration field", usual_config(), {
     13 = manual_timeouts,
 });
 
-by_field!(ManualTimeout, "manual timeout field", ManualTimeout { server: NodeId(0), until_us: 0 }, {
+by_field!(ManualTimeout, "manual timeout field", usual = ManualTimeout { server: NodeId(0), until_us: 0 }, {
     1 = server,
     2 = until_us,
 });
 
-by_field!(Zones, "zones field", Zones::default(), {
+by_field!(Zones, "zones field", usual = Zones::default(), {
     1 = list,
     2 = round_trips_us,
 });
 
-by_field!(Zone, "zone field", Zone::default(), {
+by_field!(Zone, "zone field", usual = Zone::default(), {
     1 = name,
     2 = voters,
     3 = learners,
     4 = newcomers,
 });
 
-by_field!(InitialDisk, "initial disk field", InitialDisk::new(NodeId(0), Vec::new()), {
+by_field!(InitialDisk, "initial disk field", usual = InitialDisk::new(NodeId(0), Vec::new()), {
     1 = server,
     2 = log,
     3 = term,
@@ -208,12 +142,12 @@ by_field!(InitialDisk, "initial disk field", InitialDisk::new(NodeId(0), Vec::ne
     5 = commands,
 });
 
-by_field!(InitialPut, "initial put field", InitialPut::default(), {
+by_field!(InitialPut, "initial put field", usual = InitialPut::default(), {
     1 = key,
     2 = value,
 });
 
-by_field!(NetworkConfig, "network field", usual_config().network, {
+by_field!(NetworkConfig, "network field", usual = usual_config().network, {
     1 = latency_us_min,
     2 = latency_us_max,
     3 = loss_ppm,
@@ -221,12 +155,12 @@ by_field!(NetworkConfig, "network field", usual_config().network, {
     5 = reordering_ppm,
 });
 
-by_field!(DiskConfig, "disk field", usual_config().disk, {
+by_field!(DiskConfig, "disk field", usual = usual_config().disk, {
     1 = write_us_min,
     2 = write_us_max,
 });
 
-by_field!(Workload, "workload field", usual_workload(), {
+by_field!(Workload, "workload field", usual = usual_workload(), {
     1 = clients,
     2 = interval_us,
     3 = keys,
@@ -235,7 +169,7 @@ by_field!(Workload, "workload field", usual_workload(), {
     6 = read_mode,
 });
 
-by_field!(Settings, "setting", usual_settings(), {
+by_field!(Settings, "setting", usual = usual_settings(), {
     1 = rules,
     2 = pre_vote,
     3 = check_quorum,
@@ -352,14 +286,16 @@ fn rule_of(number: u64) -> Option<Rule> {
     Rule::ALL.iter().copied().find(|&rule| rule_number(rule) == number)
 }
 
-/// A five-bit tag, and one bit that marks its end.
+/// Enough for the tags of all 32 rules.
+const RULE_MIN_BITS: u32 = 5;
+
 impl Codec for Rule {
     fn put(&self, w: &mut Writer) {
-        w.bits.number(rule_number(*self), 5);
+        w.bits.number(rule_number(*self), RULE_MIN_BITS);
     }
 
     fn take(r: &mut Reader<'_>) -> Rule {
-        let tag = r.bits.number(5);
+        let tag = r.bits.number(RULE_MIN_BITS);
         rule_of(tag).unwrap_or_else(|| {
             r.bits.fail(CodeProblem::Unknown { what: "rule", tag });
             Rule::OneVotePerTerm
@@ -403,7 +339,9 @@ impl Codec for Configuration {
     }
 
     fn take(r: &mut Reader<'_>) -> Configuration {
-        let [voters, outgoing, learners] = [(); 3].map(|()| Vec::<NodeId>::take(r));
+        let voters = Vec::<NodeId>::take(r);
+        let outgoing = Vec::<NodeId>::take(r);
+        let learners = Vec::<NodeId>::take(r);
         let next = Configuration::new(voters).with_learners(learners);
         if outgoing.is_empty() {
             next
@@ -439,7 +377,7 @@ mod tests {
         assert_eq!(ids.join("\n"), expected);
     }
 
-    fn len<P: Codec>(part: &P) -> usize {
+    fn encoded_bits<P: Codec>(part: &P) -> usize {
         let mut writer = Writer {
             server_bits: server_bits(5),
             ..Writer::default()
@@ -453,8 +391,8 @@ mod tests {
 
     #[test]
     fn usual_values_are_short() {
-        assert_eq!(len(&usual_config()), 1);
-        assert_eq!(len(&Command::Crash { server: NodeId(5) }), 5);
-        assert_eq!(len(&200_000u64), 9);
+        assert_eq!(encoded_bits(&usual_config()), 1);
+        assert_eq!(encoded_bits(&Command::Crash { server: NodeId(5) }), 5);
+        assert_eq!(encoded_bits(&200_000u64), 9);
     }
 }

@@ -1,4 +1,7 @@
 //! Compact encodings for keys and values, which repeat or count up in a recording, and for the page's write button.
+//!
+//! The writer and the reader keep the same `context`: the last number and the *words*, or non-numeric strings, seen so
+//! far. Both must update it in the same way, because each string is encoded relative to it.
 
 use std::sync::Arc;
 
@@ -46,6 +49,7 @@ impl Codec for Arc<str> {
             w.context.number = number;
             return;
         }
+
         let known = w.context.words.iter().position(|word| word == self);
         w.bits.number(known.unwrap_or(w.context.words.len()) as u64, 0);
         if known.is_none() {

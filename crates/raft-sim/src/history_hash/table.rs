@@ -1,4 +1,17 @@
 //! The macros that define the tables, and the hashing of numbers, strings and lists.
+//!
+//! The trace hash identifies a history, and links contain it, so it must survive refactoring. Instead of deriving
+//! `Hash`, each type therefore has a *table* that fixes the numbers of its variants and the order of its fields:
+//!
+//! ```text
+//! variants!(Shape {
+//!     1 = Point,
+//!     2 = Circle { radius, color unless Color::Black; area },
+//! });
+//! ```
+//!
+//! This hashes a circle as 2 and its radius. `unless` is for a field that was added later: it is hashed only if it
+//! differs from that value, so older histories keep their hashes. Fields after the semicolon are never hashed.
 
 use std::sync::Arc;
 
@@ -18,7 +31,7 @@ macro_rules! variants {
     ($type:ident $(<$argument:ty>)? {$(
         $number:tt = $variant:ident
             $(($inner:ident))?
-            $({ $($field:ident $(unless $before:expr)?),* $(; $($omitted:ident),*)? })?,
+            $({ $($field:ident $(unless $default:expr)?),* $(; $($omitted:ident),*)? })?,
     )*}) => {
         impl $crate::history_hash::table::Hashed for $type $(<$argument>)? {
             fn add_to(&self, hash: &mut $crate::history_hash::TraceHash) {
@@ -28,7 +41,7 @@ macro_rules! variants {
                     $variant $(($inner))? $({ $($field,)* $($($omitted: _,)*)? })? => {
                         hash.word($number);
                         $($crate::history_hash::table::field!(hash, $inner);)?
-                        $($($crate::history_hash::table::field!(hash, $field $(, $before)?);)*)?
+                        $($($crate::history_hash::table::field!(hash, $field $(, $default)?);)*)?
                     }
                 )*}
             }
@@ -48,11 +61,11 @@ macro_rules! variants {
 /// Implements [`Hashed`] for a struct by hashing its fields in the given order. Fields after a semicolon are left out,
 /// because they follow from the rest of the history.
 macro_rules! fields {
-    ($type:ident { $($field:ident $(unless $before:expr)?),* $(; $($omitted:ident),*)? }) => {
+    ($type:ident { $($field:ident $(unless $default:expr)?),* $(; $($omitted:ident),*)? }) => {
         impl $crate::history_hash::table::Hashed for $type {
             fn add_to(&self, hash: &mut $crate::history_hash::TraceHash) {
                 let $type { $($field,)* $($($omitted: _,)*)? } = self;
-                $($crate::history_hash::table::field!(hash, $field $(, $before)?);)*
+                $($crate::history_hash::table::field!(hash, $field $(, $default)?);)*
             }
         }
     };
@@ -63,8 +76,8 @@ macro_rules! field {
         $crate::history_hash::table::Hashed::add_to($field, $hash)
     };
     // The field's name is hashed too, so that two such fields cannot be confused.
-    ($hash:ident, $field:ident, $before:expr) => {
-        if *$field != $before {
+    ($hash:ident, $field:ident, $default:expr) => {
+        if *$field != $default {
             $crate::history_hash::table::Hashed::add_to(stringify!($field), $hash);
             $crate::history_hash::table::Hashed::add_to($field, $hash);
         }

@@ -1,4 +1,8 @@
 //! An explanation: the current value of a key, and what its open calls have done.
+//!
+//! A call is *open* from its start until it returns, and takes effect at some unknown moment in between. The checker
+//! keeps one explanation for each possibility that the answers so far allow. One explanation *covers* another if it
+//! allows every future answer that the other does, in which case the other can be dropped.
 
 use super::answers::Value;
 use super::call::OpenCall;
@@ -22,7 +26,7 @@ pub(super) struct CallState {
     /// Whether there has been a gap since the call started. A gap means that a put took effect, and that this call may
     /// have taken effect just before it, unobserved.
     pub(super) gap: bool,
-    /// For a read: the values of the key since the call started, in order. For a compare-and-set: the expected value
+    /// For a read: the values of the key since the call started, sorted. For a compare-and-set: the expected value
     /// and one other, if the key has had them. Empty for a put.
     pub(super) seen_values: Vec<Value>,
 }
@@ -77,12 +81,12 @@ impl Explanation {
 impl CallState {
     /// Records that the key had this value while the call was open.
     pub(super) fn see(&mut self, operation: &Operation, value: &Value) {
-        let counts_as = |seen: &Value| match operation {
+        let is_equivalent = |seen: &Value| match operation {
             Operation::Read { .. } => seen == value,
             Operation::Write(Write::CompareAndSet { expected, .. }) => (seen == expected) == (value == expected),
             Operation::Write(Write::Put { .. }) => true,
         };
-        if matches!(operation, Operation::Write(Write::Put { .. })) || self.seen_values.iter().any(counts_as) {
+        if matches!(operation, Operation::Write(Write::Put { .. })) || self.seen_values.iter().any(is_equivalent) {
             return;
         }
         let pos = self.seen_values.partition_point(|seen| seen < value);
@@ -94,7 +98,7 @@ impl CallState {
     pub(super) fn covers(&self, other: &CallState) -> bool {
         let is_put = self.seen_values.is_empty();
         let done = self.done == other.done || (is_put && !self.done && self.gap);
-        done && self.gap >= other.gap
+        done && (self.gap || !other.gap)
     }
 }
 

@@ -1,4 +1,11 @@
 //! The checker's state for one key: its open calls, and the explanations of the answers so far.
+//!
+//! A call is *open* from its start until it returns. An *explanation* is one way in which the calls could have been
+//! ordered: it holds the key's current value and a state for each open call, in the same order as `Register::open`.
+//! Throughout, `pos` is a call's position in both lists.
+//!
+//! Each answer keeps the explanations that can be extended to produce it. If none is left, the history is not
+//! linearizable. The methods from `against` on do not affect that verdict: they only choose which other call to cite.
 
 use std::sync::Arc;
 
@@ -31,7 +38,7 @@ pub(super) struct Register {
     /// What the answers so far say about the value.
     pub(super) answers: AnswerConstraints,
     /// Whether no other call was open when the latest one started.
-    pub(super) alone: bool,
+    pub(super) latest_started_alone: bool,
 }
 
 impl Register {
@@ -41,7 +48,7 @@ impl Register {
             open: Vec::new(),
             explanations: vec![Explanation::of(None)],
             answers: AnswerConstraints::default(),
-            alone: false,
+            latest_started_alone: false,
         }
     }
 
@@ -54,7 +61,7 @@ impl Register {
     }
 
     pub(super) fn called(&mut self, id: CallId, operation: &Operation) {
-        self.alone = self.open.is_empty();
+        self.latest_started_alone = self.open.is_empty();
         let call = OpenCall {
             id,
             operation: operation.clone(),
@@ -70,6 +77,7 @@ impl Register {
         self.open.push(call);
     }
 
+    /// Checks the answer to an open call, and closes the call.
     pub(super) fn returned(&mut self, pos: usize, answer: &Answer) -> CheckResult {
         let was_checked = !self.explanations.is_empty();
         let explained = self.explain(pos, answer);
@@ -85,8 +93,9 @@ impl Register {
         let Some(constraint) = call.operation.constraint_after(answer) else {
             return check;
         };
-        // No other call was open during this one, so its answer reveals the current value.
-        let was_alone = self.alone && self.open.is_empty();
+
+        // Checking can resume after a call that overlapped no other, because its answer reveals the current value.
+        let was_alone = self.latest_started_alone && self.open.is_empty();
         if !was_checked
             && was_alone
             && let Constraint::Is(value) = &constraint
@@ -115,9 +124,13 @@ impl Register {
         }
         let found = remove_covered(found);
         let mut calls = found.iter().flat_map(|explanation| &explanation.calls);
-        let is_small = found.len() <= Linearizability::EXPLANATIONS_MAX
+        let is_within_limits = found.len() <= Linearizability::EXPLANATIONS_MAX
             && calls.all(|state| state.seen_values.len() <= Linearizability::VALUES_MAX);
-        if is_small { Ok(found) } else { Err(TooManyExplanations) }
+        if is_within_limits {
+            Ok(found)
+        } else {
+            Err(TooManyExplanations)
+        }
     }
 
     /// What the answer contradicts, if no explanation is left.
@@ -140,8 +153,8 @@ impl Register {
 
     /// The compare-and-set that replaced the expected value before this one could, if the key had that value.
     fn rival(&self, pos: usize, expected: &Value) -> Option<CallId> {
-        let was_there = |explanation: &&Explanation| explanation.calls[pos].seen_values.contains(expected);
-        let explanation = self.explanations.iter().find(was_there)?;
+        let had_expected_value = |explanation: &&Explanation| explanation.calls[pos].seen_values.contains(expected);
+        let explanation = self.explanations.iter().find(had_expected_value)?;
         let mut others = self.open.iter().zip(&explanation.calls);
         let is_rival = |(other, state): &(&OpenCall, &CallState)| state.done && other.operation.expects(expected);
         self.open[pos]
@@ -158,13 +171,13 @@ impl Register {
     /// Records an answer in each open compare-and-set that it could contradict.
     fn record_in_open_calls(&mut self, call: &OpenCall, answer: &Answer) {
         let constraint = call.operation.constraint_before(answer);
-        let changes = constraint != call.operation.constraint_after(answer);
+        let changes_value = constraint != call.operation.constraint_after(answer);
         let Some(Constraint::Is(before)) = constraint else {
             return;
         };
         for other in &mut self.open {
             if let Operation::Write(Write::CompareAndSet { expected, value, .. }) = &other.operation {
-                if changes && *expected == before {
+                if changes_value && *expected == before {
                     other.rival = Some(call.id);
                 }
                 if Some(value) == before.as_ref() {

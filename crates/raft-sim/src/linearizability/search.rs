@@ -1,4 +1,10 @@
 //! The search for the explanations of an answer.
+//!
+//! An *explanation* is one possible order of the calls so far: the key's value, and whether each open call has taken
+//! effect (`done`). When a call returns, the search lets open writes take effect until the call's answer is justified.
+//!
+//! An open call has a *gap* if a put has taken effect since the call started. Another put could have taken effect just
+//! before that one and been overwritten at once, so the search can insert it there in hindsight.
 
 use super::Linearizability;
 use super::answers::Value;
@@ -100,28 +106,28 @@ impl ExplanationSearch<'_> {
     /// The explanations that result from one more open write. Puts are better applied in hindsight, so a put is
     /// considered only if it reaches the goal, or if a compare-and-set that needs its value follows immediately.
     fn successors(&self, from: &Explanation, is_goal: &dyn Fn(&Explanation) -> bool) -> Vec<Explanation> {
-        let mut all = Vec::new();
+        let mut successors = Vec::new();
         let is_done = |pos: usize| from.calls[pos].done;
         for (pos, call) in self.open.iter().enumerate().filter(|&(pos, _)| !is_done(pos)) {
             match &call.operation {
                 Operation::Write(Write::CompareAndSet { expected, .. }) if *expected == from.value => {
-                    all.push(from.apply(self.open, pos));
+                    successors.push(from.apply(self.open, pos));
                 }
                 Operation::Write(Write::Put { .. }) => {
                     let put = from.apply(self.open, pos);
                     if is_goal(&put) {
-                        all.push(put);
+                        successors.push(put);
                         continue;
                     }
-                    let needs_it =
+                    let expects_put_value =
                         |&next: &usize| !put.calls[next].done && self.open[next].operation.expects(&put.value);
-                    let next = (0..self.open.len()).filter(needs_it);
-                    all.extend(next.map(|next| put.apply(self.open, next)));
+                    let next = (0..self.open.len()).filter(expects_put_value);
+                    successors.extend(next.map(|next| put.apply(self.open, next)));
                 }
                 _ => (),
             }
         }
-        all
+        successors
     }
 
     fn add(&mut self, explanation: Explanation) -> Result<(), TooManyExplanations> {

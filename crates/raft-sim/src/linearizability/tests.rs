@@ -1,6 +1,8 @@
 //! Each line of a script names a client, followed by a call or an answer. The calls are `put x 1`, `cas x 1 2`
 //! (compare-and-set), `read x` and `local x` (a local read). The answers are `done`, `failed` and `got 1`. A minus sign
 //! means no value. Random histories are tested in [`history`](crate::history).
+//!
+//! In the expected violations, `2.1` means client 2's first call.
 
 use std::sync::Arc;
 
@@ -13,8 +15,9 @@ use crate::kv::Write;
 #[derive(Default)]
 struct CallScript {
     checker: Linearizability,
+    /// The serial number of each client's latest call.
     serials: [u64; 20],
-    wrong: Vec<String>,
+    violations: Vec<String>,
 }
 
 impl CallScript {
@@ -29,36 +32,46 @@ impl CallScript {
         let client: usize = words[0].parse().unwrap();
         let value = |word: &str| (word != "-").then(|| Arc::from(word));
         let read = |key: &str, mode| Operation::Read { key: key.into(), mode };
-        let call = match words[1..] {
-            ["put", key, value] => Ok(Operation::Write(Write::Put {
-                key: key.into(),
-                value: value.into(),
-            })),
-            ["cas", key, expected, new] => Ok(Operation::Write(Write::CompareAndSet {
-                key: key.into(),
-                expected: value(expected),
-                value: new.into(),
-            })),
-            ["read", key] => Ok(read(key, ReadMode::ReadIndex)),
-            ["local", key] => Ok(read(key, ReadMode::Local)),
-            ["done"] => Err(Answer::Written),
-            ["failed"] => Err(Answer::NotAsExpected),
-            ["got", seen] => Err(Answer::Value(value(seen))),
+        match words[1..] {
+            ["put", key, value] => {
+                let write = Write::Put {
+                    key: key.into(),
+                    value: value.into(),
+                };
+                self.call(client, &Operation::Write(write));
+            }
+            ["cas", key, expected, new] => {
+                let write = Write::CompareAndSet {
+                    key: key.into(),
+                    expected: value(expected),
+                    value: new.into(),
+                };
+                self.call(client, &Operation::Write(write));
+            }
+            ["read", key] => self.call(client, &read(key, ReadMode::ReadIndex)),
+            ["local", key] => self.call(client, &read(key, ReadMode::Local)),
+            ["done"] => self.answer(client, &Answer::Written),
+            ["failed"] => self.answer(client, &Answer::NotAsExpected),
+            ["got", seen] => self.answer(client, &Answer::Value(value(seen))),
             _ => panic!("no such line: {line}"),
-        };
-        self.serials[client] += u64::from(call.is_ok());
-        let id = ClientId(client as u64);
+        }
+    }
+
+    fn call(&mut self, client: usize, operation: &Operation) {
+        self.serials[client] += 1;
         let serial = Serial(self.serials[client]);
-        match call {
-            Ok(operation) => self.checker.called(id, serial, &operation),
-            Err(answer) => self
-                .wrong
-                .extend(self.checker.returned(id, serial, &answer).err().map(text)),
+        self.checker.called(ClientId(client as u64), serial, operation);
+    }
+
+    fn answer(&mut self, client: usize, answer: &Answer) {
+        let serial = Serial(self.serials[client]);
+        if let Err(violation) = self.checker.returned(ClientId(client as u64), serial, answer) {
+            self.violations.push(describe(violation));
         }
     }
 }
 
-fn text(violation: NotLinearizable) -> String {
+fn describe(violation: NotLinearizable) -> String {
     let name = |call: CallId| format!("{}.{}", call.client.0, call.serial.0);
     let against = match violation.against {
         Against::Told(call) => name(call),
@@ -69,10 +82,16 @@ fn text(violation: NotLinearizable) -> String {
     format!("{} contradicts {against}", name(violation.call))
 }
 
+/// Asserts that the script causes exactly the expected violations.
 fn check(lines: &[&str], expected: &[&str]) {
     let mut script = CallScript::default();
     script.run(lines);
-    assert_eq!(script.wrong, expected);
+    assert_eq!(script.violations, expected);
+}
+
+/// Like [`check`], for the script `start` followed by `rest`.
+fn check_continued(start: &[&str], rest: &[&str], expected: &[&str]) {
+    check(&[start, rest].concat(), expected);
 }
 
 #[test]
@@ -85,8 +104,8 @@ fn one_after_the_other() {
 
 #[test]
 fn a_stale_read() {
-    let begin = ["1 put y 1", "1 done", "1 put y 2", "1 done", "2 read y", "2 got 1"];
-    check(&begin, &["2.1 contradicts 1.2"]);
+    let start = ["1 put y 1", "1 done", "1 put y 2", "1 done", "2 read y", "2 got 1"];
+    check(&start, &["2.1 contradicts 1.2"]);
 }
 
 #[test]
@@ -131,7 +150,7 @@ fn a_later_read_cannot_miss_a_write_that_was_already_read() {
 
 #[test]
 fn abandoned_write_can_take_effect_later() {
-    let begin = [
+    let start = [
         "1 put x 1",
         "2 put x 2",
         "2 done",
@@ -140,16 +159,16 @@ fn abandoned_write_can_take_effect_later() {
         "3 read x",
         "3 got 1",
     ];
-    check(&begin, &[]);
+    check(&start, &[]);
     // The put can take effect only once.
     let twice = ["3 put x 3", "3 done", "4 read x", "4 got 1"];
-    check(&[&begin[..], &twice].concat(), &["4.1 contradicts 3.2"]);
+    check_continued(&start, &twice, &["4.1 contradicts 3.2"]);
 }
 
 #[test]
 fn overwritten_before_it_was_read() {
     // The put of 1 returns last and was overwritten immediately; the concurrent read may have seen it.
-    let begin = [
+    let start = [
         "1 put x 1",
         "2 read x",
         "3 put x 3",
@@ -158,25 +177,22 @@ fn overwritten_before_it_was_read() {
         "4 got 3",
         "1 done",
     ];
-    check(&[&begin[..], &["4 read x", "4 got 3", "2 got 1"]].concat(), &[]);
+    check_continued(&start, &["4 read x", "4 got 3", "2 got 1"], &[]);
     // The two cannot both be true: if 1 came before 3, then 1 cannot be the value now.
     let both = ["2 got 1", "4 read x", "4 got 1", "4 read x", "4 got 3"];
-    check(&[&begin[..], &both].concat(), &["4.3 contradicts 4.2"]);
+    check_continued(&start, &both, &["4.3 contradicts 4.2"]);
 }
 
 #[test]
 fn two_writes_are_seen_in_one_order() {
-    let begin = ["1 put x 1", "2 put x 2", "1 done", "2 done", "3 read x", "3 got 1"];
-    check(&begin, &[]);
-    check(
-        &[&begin[..], &["4 read x", "4 got 2"]].concat(),
-        &["4.1 contradicts 3.1"],
-    );
+    let start = ["1 put x 1", "2 put x 2", "1 done", "2 done", "3 read x", "3 got 1"];
+    check(&start, &[]);
+    check_continued(&start, &["4 read x", "4 got 2"], &["4.1 contradicts 3.1"]);
 }
 
 #[test]
 fn compare_and_set_succeeds_or_fails() {
-    let begin = [
+    let start = [
         "1 cas x - 1",
         "1 done",
         "2 cas x 7 2",
@@ -184,12 +200,9 @@ fn compare_and_set_succeeds_or_fails() {
         "2 cas x 1 2",
         "2 done",
     ];
-    check(&begin, &[]);
-    check(&[&begin[..], &["3 read x", "3 got 2"]].concat(), &[]);
-    check(
-        &[&begin[..], &["3 read x", "3 got 1"]].concat(),
-        &["3.1 contradicts 2.2"],
-    );
+    check(&start, &[]);
+    check_continued(&start, &["3 read x", "3 got 2"], &[]);
+    check_continued(&start, &["3 read x", "3 got 1"], &["3.1 contradicts 2.2"]);
     check(
         &["1 put x 1", "1 done", "2 cas x 1 2", "2 failed"],
         &["2.1 contradicts 1.1"],
@@ -203,27 +216,24 @@ fn compare_and_set_succeeds_or_fails() {
 
 #[test]
 fn two_clients_cannot_both_take_a_lock() {
-    let begin = ["1 cas lock - 1", "2 cas lock - 2", "1 done"];
-    check(&[&begin[..], &["2 failed"]].concat(), &[]);
-    check(&[&begin[..], &["2 done"]].concat(), &["2.1 contradicts its rival 1.1"]);
+    let start = ["1 cas lock - 1", "2 cas lock - 2", "1 done"];
+    check_continued(&start, &["2 failed"], &[]);
+    check_continued(&start, &["2 done"], &["2.1 contradicts its rival 1.1"]);
     // As above, but only a third client's answer shows that the first client holds the lock.
-    let begin = ["1 cas lock - 1", "2 cas lock - 2", "3 read lock", "3 got 1"];
-    check(&[&begin[..], &["2 done"]].concat(), &["2.1 contradicts its rival 1.1"]);
+    let start = ["1 cas lock - 1", "2 cas lock - 2", "3 read lock", "3 got 1"];
+    check_continued(&start, &["2 done"], &["2.1 contradicts its rival 1.1"]);
 }
 
 #[test]
 fn a_retry_that_is_applied_twice() {
     // The first attempt succeeded, and its answer was lost; the second attempt found its own value.
-    let begin = ["1 cas x - 1", "2 read x", "2 got 1", "1 failed"];
-    check(&begin, &["1.1 contradicts 2.1, who saw its value"]);
-    let begin = ["1 cas x - 1", "1 failed"];
-    check(&begin, &["1.1 contradicts the start"]);
+    let start = ["1 cas x - 1", "2 read x", "2 got 1", "1 failed"];
+    check(&start, &["1.1 contradicts 2.1, who saw its value"]);
+    let start = ["1 cas x - 1", "1 failed"];
+    check(&start, &["1.1 contradicts the start"]);
     // The second attempt overwrote what others had written in the meantime.
-    let begin = ["1 put x 1", "2 read x", "2 got 1", "3 put x 3", "3 done", "1 done"];
-    check(
-        &[&begin[..], &["2 read x", "2 got 1"]].concat(),
-        &["2.2 contradicts 3.1"],
-    );
+    let start = ["1 put x 1", "2 read x", "2 got 1", "3 put x 3", "3 done", "1 done"];
+    check_continued(&start, &["2 read x", "2 got 1"], &["2.2 contradicts 3.1"]);
 }
 
 #[test]
@@ -251,12 +261,16 @@ fn checking_resumes_after_a_violation() {
         "2 got 6",
     ];
     script.run(&lines);
-    assert_eq!(script.wrong, ["2.1 contradicts 1.1"], "a violation is reported once");
+    assert_eq!(
+        script.violations,
+        ["2.1 contradicts 1.1"],
+        "a violation is reported once"
+    );
     assert_eq!(script.checker.unjudged(), 2, "the other answers could not be checked");
     script.run(&["2 read x", "2 got 8"]);
     assert_eq!(script.checker.unjudged(), 3);
     script.run(&["2 read x", "2 got 9"]);
-    assert_eq!(script.wrong[1..], ["2.4 contradicts 2.3"]);
+    assert_eq!(script.violations[1..], ["2.4 contradicts 2.3"]);
     assert_eq!(script.checker.unjudged(), 3);
 }
 
@@ -268,7 +282,7 @@ fn sixteen_open_writes_need_few_explanations() {
         script.run_line(&format!("{client} done"));
         assert!(script.checker.explanations() <= client);
     }
-    assert_eq!((script.wrong.len(), script.checker.unjudged()), (0, 0));
+    assert_eq!((script.violations.len(), script.checker.unjudged()), (0, 0));
 }
 
 #[test]
@@ -285,7 +299,7 @@ fn a_key_with_too_many_explanations_is_not_checked() {
     assert_eq!(script.checker.unjudged(), 16);
     // The check continues after the next call that runs alone, which is not checked itself.
     script.run(&["1 put x d", "1 done", "1 read x", "1 got c"]);
-    assert_eq!(script.wrong, ["1.4 contradicts 1.3"]);
+    assert_eq!(script.violations, ["1.4 contradicts 1.3"]);
 }
 
 #[test]
@@ -297,5 +311,5 @@ fn a_read_that_stays_open_is_not_checked() {
         script.run_line("2 done");
     }
     assert!(script.checker.unjudged() > 0);
-    assert_eq!(script.wrong.len(), 0);
+    assert_eq!(script.violations.len(), 0);
 }

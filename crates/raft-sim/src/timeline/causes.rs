@@ -1,4 +1,7 @@
 //! Why something happened: the events that led to an event, and the node's decisions.
+//!
+//! Each event names the event that caused it, so the causes form a chain that leads back in time. The timeline's
+//! journal holds only recent events. Older ones are recovered by replaying from a checkpoint.
 
 use std::borrow::Cow;
 
@@ -31,18 +34,21 @@ impl Timeline {
     ///   own cause.
     #[must_use]
     pub fn abridged_causes(&self, id: EventId, max: usize) -> Vec<Event> {
-        self.chain(id, max, |event, effect| {
-            let Some(timer) = effect.filter(|effect| effect.kind == EventKind::TimerFired) else {
-                return event.cause;
-            };
-            let since = match event.kind {
-                EventKind::Delivered { from, .. } => self.election_of(from, event.id),
-                EventKind::TimerFired if event.server == timer.server => self.role_since(timer),
-                _ => None,
-            };
-            // A later milestone is not a cause.
-            since.filter(|since| *since < event.id).or(event.cause)
-        })
+        self.chain(id, max, |event, effect| self.abridged_cause(event, effect))
+    }
+
+    /// The next event in an abridged chain. `effect` is the event that `event` led to.
+    fn abridged_cause(&self, event: &Event, effect: Option<&Event>) -> Option<EventId> {
+        let Some(timer) = effect.filter(|effect| effect.kind == EventKind::TimerFired) else {
+            return event.cause;
+        };
+        let since = match event.kind {
+            EventKind::Delivered { from, .. } => self.election_of(from, event.id),
+            EventKind::TimerFired if event.server == timer.server => self.role_since(timer),
+            _ => None,
+        };
+        // A later milestone is not a cause.
+        since.filter(|since| *since < event.id).or(event.cause)
     }
 
     /// The event in which `leader` was elected, if it is still the leader just before the event `before`.
@@ -119,15 +125,17 @@ impl Timeline {
         let Some(event) = find(&events, id) else {
             return Vec::new();
         };
-        let after = events[events.partition_point(|other| other.id < id)..].iter();
-        let own = after
-            .take_while(|other| other.step == event.step)
-            .filter(|other| other.server == event.server);
-        own.filter_map(|event| match event.kind {
-            EventKind::Because(reason) => Some(reason),
-            _ => None,
-        })
-        .collect()
+
+        let start = events.partition_point(|other| other.id < id);
+        let mut decisions = Vec::new();
+        for later in events[start..].iter().take_while(|later| later.step == event.step) {
+            if later.server == event.server
+                && let EventKind::Because(reason) = later.kind
+            {
+                decisions.push(reason);
+            }
+        }
+        decisions
     }
 
     /// Consecutive events from some step before an event to the end of its step. They are replayed if they are no

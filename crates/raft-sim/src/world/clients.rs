@@ -1,15 +1,16 @@
 //! The clients' side of a call: sends requests and passes replies and timeouts to the [`Client`].
+//!
+//! A *call* is one operation, from its start until the client has an answer. It can take several attempts, each with
+//! its own request and timeout. Timeouts are never canceled: one that belongs to an earlier attempt is ignored when it
+//! expires. Throughout, `pos` is a client's position in `World::clients`.
 
-use std::sync::Arc;
-
-use raft_core::Index;
+use raft_core::NodeId;
 use raft_core::session::ClientId;
 
 use super::World;
-use crate::client::StartedCall;
-use crate::client::{Client, QueuedCall, Reply, ReplyAction, Request};
+use crate::client::{Client, LatestValue, QueuedCall, Reply, ReplyAction, Request, StartedCall};
 use crate::event_queue::{RequestTimeout, Scheduled};
-use crate::{Config, EventId, EventKind, InFlight, Observer, Packet, Server, kv};
+use crate::{Config, EventId, EventKind, InFlight, Observer, Packet, Server};
 
 impl World {
     /// A client's position in `clients`. A client that has not made a call before is added.
@@ -51,7 +52,10 @@ impl World {
         let serial = call.serial;
         let operation = call.operation.clone();
         if !operation.is_linearizable() {
-            let latest = self.latest(operation.key());
+            let latest = LatestValue {
+                index: self.applied_max,
+                value: self.latest_values.get(&**operation.key()).cloned(),
+            };
             self.clients[pos].remember_latest(latest);
         }
         let called = EventKind::Called {
@@ -64,11 +68,6 @@ impl World {
             properties.call_started(client, serial, &operation);
         });
         self.send_request(pos, called, observer);
-    }
-
-    /// The highest index that any server has applied, and the key's value at that index.
-    fn latest(&self, key: &str) -> (Index, Option<Arc<str>>) {
-        (self.applied_max, self.latest_values.get(key).cloned())
     }
 
     fn send_request(&mut self, pos: usize, cause: EventId, observer: &mut dyn Observer) {
@@ -110,19 +109,14 @@ impl World {
             started_by,
         } = timeout;
         let pos = self.client_position(client);
-        let call = self.clients[pos].call();
-        if call.is_none_or(|call| (call.serial, call.tries) != (serial, attempt)) {
+        let Some(call) = self.clients[pos].call() else { return };
+        if call.serial != serial || call.tries != attempt {
             return;
         }
 
-        let asked = call.map(|call| call.asked);
-        let turned_away_by = call.and_then(|call| call.turned_away_by);
-        let mut fallback = self.random_server();
-        // If possible, avoid the server that has just failed to answer.
-        if Some(fallback) == asked && self.servers.len() > 1 {
-            let next = self.servers.iter().map(Server::id).find(|&id| id > fallback);
-            fallback = next.unwrap_or(self.servers[0].id());
-        }
+        let asked = call.asked;
+        let turned_away_by = call.turned_away_by;
+        let fallback = self.random_server_except(asked);
         self.clients[pos].handle_timeout(fallback);
 
         let kind = EventKind::ClientTimedOut {
@@ -132,6 +126,16 @@ impl World {
         };
         let timed_out = self.emit(Some(started_by), None, kind, observer);
         self.send_request(pos, timed_out, observer);
+    }
+
+    /// Draws a server. If the draw is `avoided`, returns the next server in ID order, wrapping around.
+    fn random_server_except(&mut self, avoided: NodeId) -> NodeId {
+        let drawn = self.random_server();
+        if drawn != avoided || self.servers.len() <= 1 {
+            return drawn;
+        }
+        let next = self.servers.iter().map(Server::id).find(|&id| id > drawn);
+        next.unwrap_or(self.servers[0].id())
     }
 
     /// Delivers a reply to its client, unless the reply is lost.
@@ -174,8 +178,7 @@ impl World {
         match self.clients[pos].handle_reply(reply) {
             ReplyAction::Ignore => (),
             ReplyAction::Return(answer, call) => {
-                let latest = call.latest.clone();
-                let stale = latest.is_some_and(|(index, value)| applied < index && answer != kv::Answer::Value(value));
+                let stale = call.is_stale(&answer, applied);
                 let returned = EventKind::Returned {
                     client,
                     serial,
@@ -185,7 +188,7 @@ impl World {
                 };
                 let returned = self.emit(Some(sent_by), None, returned, observer);
                 self.check_properties(returned, observer, |properties, _, found| {
-                    properties.call_returned(returned, client, &call, (from, &answer), found);
+                    properties.call_returned(returned, client, &call, from, &answer, found);
                 });
                 self.start_next_call(pos, observer);
             }
@@ -201,13 +204,19 @@ impl World {
                     attempt: self.clients[pos].call().map_or(0, |call| call.tries),
                     started_by: refused,
                 };
-                let mut pause_us = self.config.client_timeout_us / 4 + 1;
-                // However long the client's own timeout is, a new leader is expected within an election timeout.
-                if self.config.former_leaders_answer {
-                    pause_us = pause_us.min(self.settings.election_timeout_us_max);
-                }
-                self.start_request_timeout(timeout, pause_us);
+                self.start_request_timeout(timeout, self.retry_pause_us());
             }
+        }
+    }
+
+    /// How long a client waits after a refusal that names no leader: a quarter of its timeout, but never zero.
+    fn retry_pause_us(&self) -> u64 {
+        let pause_us = self.config.client_timeout_us / 4 + 1;
+        if self.config.former_leaders_answer {
+            // However long the client's own timeout is, a new leader is expected within an election timeout.
+            pause_us.min(self.settings.election_timeout_us_max)
+        } else {
+            pause_us
         }
     }
 }

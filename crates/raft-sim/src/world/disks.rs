@@ -6,6 +6,7 @@ use raft_core::{Input, NodeId};
 
 use super::World;
 use crate::event_queue::Scheduled;
+use crate::server::{HeldMessage, InterruptedWrite};
 use crate::{EventId, EventKind, Observer};
 
 impl World {
@@ -31,7 +32,7 @@ impl World {
         }
         if server.disk.take_failure() {
             let failed = self.emit(Some(issued_by), Some(id), EventKind::WriteFailed { seq }, observer);
-            self.crash(id, false, failed, observer);
+            self.crash(id, InterruptedWrite::Lost, failed, observer);
             return self.restart_liveness();
         }
 
@@ -75,9 +76,9 @@ impl World {
         let disk = &server.disk;
         let released: Vec<_> = running
             .held
-            .extract_if(.., |(after, ..)| disk.is_durable(*after))
+            .extract_if(.., |held| disk.is_durable(held.after))
             .collect();
-        for (_, reason, message) in released {
+        for HeldMessage { reason, message, .. } in released {
             self.reason = reason;
             self.send(Arc::unwrap_or_clone(message), cause, observer);
         }

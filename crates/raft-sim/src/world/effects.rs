@@ -1,13 +1,17 @@
 //! Carries out the effects that a node returns: the only place where they change the world.
+//!
+//! Effects are reported as events, after which the properties that they could violate are checked. Throughout, `pos` is
+//! the server's position in `World::servers`, and `cause` is the event for which its node was called.
 
 use std::sync::Arc;
 
 use raft_core::session::Outcome;
-use raft_core::{Effect, Effects, Entry, Index, Message, MissingRules, Payload, Reason, Seq, Snapshot, Term, Write};
+use raft_core::{Effect, Effects, Entry, Index, Message, MissingRules, Payload, Reason, Seq, Snapshot, Write};
 
-use super::nodes::leadership;
+use super::nodes::{Leadership, leadership};
 use super::{InputCause, World};
 use crate::event_queue::Scheduled;
+use crate::server::HeldMessage;
 use crate::{EventId, EventKind, Observer, Properties, RetryReason, kv};
 
 impl World {
@@ -17,7 +21,7 @@ impl World {
         pos: usize,
         effects: &mut Effects<kv::Command>,
         missing: &MissingRules<kv::Command>,
-        led_before: Option<(Term, Index)>,
+        led_before: Option<Leadership>,
         cause: InputCause,
         observer: &mut dyn Observer,
     ) {
@@ -60,6 +64,7 @@ impl World {
     /// Emits a node's decision, which becomes the reason for the events that follow it.
     fn record_decision(&mut self, pos: usize, reason: Reason, cause: EventId, observer: &mut dyn Observer) {
         let id = self.servers[pos].id();
+        // A decision is its own reason, so this is the ID that the event is about to get.
         self.reason = Some(EventId(self.events + 1));
         let decided = self.emit(Some(cause), Some(id), EventKind::Because(reason), observer);
 
@@ -82,7 +87,7 @@ impl World {
         pos: usize,
         seq: Seq,
         write: Write<kv::Command>,
-        led_before: Option<(Term, Index)>,
+        led_before: Option<Leadership>,
         cause: EventId,
         observer: &mut dyn Observer,
     ) {
@@ -108,10 +113,10 @@ impl World {
         if let Some((first, _)) = entries {
             self.check_properties(issued_by, observer, |_, servers, found| {
                 let leads_now = servers[pos].node().and_then(leadership);
-                if let (Some((term_before, last_index)), Some((term, _))) = (led_before, leads_now)
-                    && term_before == term
+                if let (Some(before), Some(after)) = (led_before, leads_now)
+                    && before.term == after.term
                 {
-                    Properties::leader_wrote(&servers[pos], first, last_index, found);
+                    Properties::leader_wrote(&servers[pos], first, before.last_index, found);
                 }
                 Properties::log_changed(servers, pos, first, found);
             });
@@ -132,7 +137,11 @@ impl World {
             self.send(message, cause, observer);
         } else {
             let running = server.running.as_mut().expect("only a running node sends");
-            running.held.push((after, self.reason, Arc::new(message)));
+            running.held.push(HeldMessage {
+                after,
+                reason: self.reason,
+                message: Arc::new(message),
+            });
         }
     }
 
@@ -153,6 +162,7 @@ impl World {
             Payload::NoOp | Payload::Configuration(_) => None,
         };
 
+        // The first server to apply an entry updates the world's record of the committed state.
         if index > self.applied_max {
             self.applied_max = index;
             match &entry.payload {
@@ -170,8 +180,9 @@ impl World {
         let term = entry.term;
         let applied = self.emit(Some(cause), Some(id), EventKind::Applied { index, term }, observer);
         self.check_properties(applied, observer, |properties, servers, found| {
-            properties.entry_applied(servers, pos, (index, entry), applied, found);
+            properties.entry_applied(servers, pos, index, entry, applied, found);
         });
+
         let answer = match outcome {
             Some(Outcome::Done(answer) | Outcome::Repeated(answer)) => Some(answer),
             // The client has made a later call since, so it already has the answer to this one.
@@ -193,6 +204,7 @@ impl World {
         if !self.config.former_leaders_answer {
             running.writes.retain(|write| write.index > last.index);
         }
+
         self.applied_max = self.applied_max.max(last.index);
         let restored = self.emit(Some(cause), Some(id), EventKind::Restored { last }, observer);
         self.check_properties(restored, observer, |properties, servers, found| {

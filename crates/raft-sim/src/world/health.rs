@@ -25,26 +25,24 @@ impl World {
         let works =
             |server: &Server| server.is_active() && !server.disk.is_stalled() && !server.clock.is_behind(self.now);
 
-        let drifts = || self.servers.iter().map(|server| server.clock.drift_ppm());
-        // How long a server's clock takes, in real time, to measure `us` microseconds.
-        let real_us = |us: u64, drift_ppm: Option<i64>| {
-            let speed = u64::try_from(1_000_000 + drift_ppm.unwrap_or(0)).unwrap_or(1).max(1);
-            us.saturating_mul(1_000_000) / speed
-        };
+        // There is no known bound for servers with different settings.
+        let has_uniform_settings = self.servers.iter().all(|server| server.settings.is_none());
+        has_uniform_settings && self.network.is_intact(ids) && servers.all(works) && self.meets_timing_requirement(ids)
+    }
+
+    /// Whether the timing requirement (§5.6) holds for the slowest link and disk, and the clocks that drift most.
+    fn meets_timing_requirement(&self, ids: &[NodeId]) -> bool {
         let settings = &self.settings;
         let latency_us = self.network.latency_us_max(ids);
         let slowest_write = self.servers.iter().map(|server| server.disk.config.write_us_max).max();
         let broadcast_us = latency_us.saturating_mul(2).saturating_add(slowest_write.unwrap_or(0));
-        let heartbeat_us = real_us(settings.heartbeat_interval_us, drifts().min());
-        let timeout_us = real_us(settings.leader_stickiness_us(), drifts().max());
+
+        let drifts = || self.servers.iter().map(|server| server.clock.drift_ppm());
+        let heartbeat_us = real_us(settings.heartbeat_interval_us, drifts().min().unwrap_or(0));
+        let timeout_us = real_us(settings.leader_stickiness_us(), drifts().max().unwrap_or(0));
         let timeout_range_us = settings.election_timeout_us_max - settings.election_timeout_us_min;
 
-        // There is no known bound for servers with different settings.
-        let has_uniform_settings = self.servers.iter().all(|server| server.settings.is_none());
-        has_uniform_settings
-            && self.network.is_intact(ids)
-            && servers.all(works)
-            && broadcast_us.saturating_mul(2) < timeout_us
+        broadcast_us.saturating_mul(2) < timeout_us
             && broadcast_us < timeout_range_us
             && heartbeat_us.saturating_add(latency_us) < timeout_us
     }
@@ -102,4 +100,10 @@ impl World {
             });
         }
     }
+}
+
+/// How long a clock with this drift takes, in real time, to measure `clock_us` microseconds.
+fn real_us(clock_us: u64, drift_ppm: i64) -> u64 {
+    let speed_ppm = u64::try_from(1_000_000 + drift_ppm).unwrap_or(1).max(1);
+    clock_us.saturating_mul(1_000_000) / speed_ppm
 }

@@ -140,7 +140,7 @@ impl World {
     #[must_use]
     pub fn leader(&self) -> Option<NodeId> {
         let nodes = self.running_nodes();
-        let leaders = nodes.filter_map(|node| leadership(node).map(|(term, _)| (term, node.id())));
+        let leaders = nodes.filter_map(|node| leadership(node).map(|leader| (leader.term, node.id())));
         leaders.max().map(|(_, id)| id)
     }
 
@@ -148,7 +148,7 @@ impl World {
     pub fn held(&self, id: NodeId) -> impl Iterator<Item = &Message<kv::Command>> {
         let running = self.server(id).and_then(|server| server.running.as_ref());
         let held = running.map_or(&[][..], |running| &running.held);
-        held.iter().map(|(.., message)| &**message)
+        held.iter().map(|held| &*held.message)
     }
 
     /// All clients that have made a call, sorted by ID.

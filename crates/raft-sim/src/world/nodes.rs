@@ -1,8 +1,12 @@
 //! Calls the Raft nodes: on startup, with an input, or when a timer expires.
+//!
+//! Throughout, `pos` is a server's position in `World::servers`, and `cause` is the event that led to the call. A node
+//! sees only its server's clock, so times are converted on the way in and deadlines on the way out.
 
 use raft_core::{Effects, Index, Input, Instant, MissingRules, Node, Retention, Role, Term};
 
 use super::{InputCause, World};
+use crate::server::NodeTimer;
 use crate::{EventId, EventKind, Observer, Properties, Server, kv};
 
 impl World {
@@ -99,6 +103,8 @@ impl World {
         if index <= running.node.snapshot().last.index {
             return;
         }
+
+        // A snapshot must name the members. A server that joined later may have to get them from its host.
         let tells_members = self.config.newcomers_know_initial_members && !running.node.knows_members_at(index);
         let initial_members = tells_members.then(|| self.config.initial_members());
         let data = running.state.snapshot();
@@ -119,7 +125,7 @@ impl World {
         let servers = self.servers.iter().enumerate();
         let timers = servers.filter_map(|(pos, server)| {
             let running = server.running.as_ref()?;
-            let (deadline, _) = running.timer?;
+            let deadline = running.timer?.deadline;
             let is_paused = running.backlog.is_some();
             if is_paused { None } else { Some((deadline, pos)) }
         });
@@ -129,7 +135,7 @@ impl World {
     pub(super) fn fire_timer(&mut self, pos: usize, observer: &mut dyn Observer) {
         let server = &self.servers[pos];
         let timer = server.running.as_ref().and_then(|running| running.timer);
-        let set_by = timer.map(|(_, set_by)| set_by);
+        let set_by = timer.map(|timer| timer.set_by);
         let deadline = |server: &Server| server.node().and_then(Node::next_deadline);
         let expired = deadline(server);
         let fired = self.emit(set_by, Some(server.id()), EventKind::TimerFired, observer);
@@ -147,14 +153,27 @@ impl World {
         let server = &mut self.servers[pos];
         if let Some(running) = &mut server.running {
             let deadline = running.node.next_deadline().map(|at| server.clock.time_of(at));
-            if deadline != running.timer.map(|(at, _)| at) {
-                running.timer = deadline.map(|at| (at, cause));
+            if deadline != running.timer.map(|timer| timer.deadline) {
+                running.timer = deadline.map(|deadline| NodeTimer {
+                    deadline,
+                    set_by: cause,
+                });
             }
         }
     }
 }
 
-/// A leader's term and last log index; `None` for other roles.
-pub(super) fn leadership(node: &Node<kv::Command>) -> Option<(Term, Index)> {
-    matches!(node.role(), Role::Leader(_)).then(|| (node.current_term(), node.log().last_index()))
+/// A leader's term and the end of its log.
+#[derive(Clone, Copy)]
+pub(super) struct Leadership {
+    pub(super) term: Term,
+    pub(super) last_index: Index,
+}
+
+/// Returns `None` unless the node is a leader.
+pub(super) fn leadership(node: &Node<kv::Command>) -> Option<Leadership> {
+    matches!(node.role(), Role::Leader(_)).then(|| Leadership {
+        term: node.current_term(),
+        last_index: node.log().last_index(),
+    })
 }

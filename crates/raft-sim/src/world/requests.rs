@@ -1,4 +1,7 @@
 //! The servers' side of a call: passes requests to the node and replies when it has a result.
+//!
+//! A write waits in the server's `writes` until an entry is applied at its index, and a read waits in `reads` until the
+//! node confirms or refuses it. Throughout, `pos` is the server's position in `World::servers`.
 
 use raft_core::session::{ClientId, Serial};
 use raft_core::{Index, Input, Node, ReadId, Refusal, Term};

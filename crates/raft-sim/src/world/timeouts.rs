@@ -21,7 +21,7 @@ impl World {
             && let Some(deadline) = deadline(&running.node)
         {
             running.forced_deadline = Some(deadline);
-            server.clock.jump(self.now, deadline);
+            server.clock.skip_to(self.now, deadline);
             self.update_timer(pos, cause);
         }
     }
@@ -48,7 +48,7 @@ impl World {
     pub(super) fn postpone_timeout(&mut self, pos: usize) {
         let server = &mut self.servers[pos];
         let running = server.running.as_mut().expect("only a running server has a timer");
-        let (_, set_by) = running.timer.expect("the timer has expired");
+        let set_by = running.timer.expect("the timer has expired").set_by;
         running.node.postpone_election(server.clock.shows_at(self.now));
         self.update_timer(pos, set_by);
         // A cluster that may not hold elections need not make progress.

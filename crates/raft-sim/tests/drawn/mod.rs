@@ -1,4 +1,6 @@
 //! Random histories: any cluster, any fault, any client.
+//!
+//! Other tests pin the hashes of these histories, so the number and order of the random draws must never change.
 
 use raft_core::{Change, ElectionStyle, Random, ReadMode, Retention, Rule, Settings};
 use raft_sim::{
@@ -29,6 +31,7 @@ fn config(random: &mut Random) -> Config {
         manual_retention: Retention::ForNextLeader,
         ..Config::default()
     };
+
     let raft = &mut config.raft;
     match random.between(0, 3) {
         0 => raft.election_style = ElectionStyle::TWO_STAGE,
@@ -39,13 +42,14 @@ fn config(random: &mut Random) -> Config {
         }
         _ => {}
     }
-    raft.batch_bytes_max = [64, 65_536][usize::from(chance(random, 50))];
+    raft.batch_bytes_max = if chance(random, 50) { 65_536 } else { 64 };
     raft.announce_commit = chance(random, 50);
-    raft.snapshot_chunk_bytes = [16, 65_536][usize::from(chance(random, 50))];
+    raft.snapshot_chunk_bytes = if chance(random, 50) { 65_536 } else { 16 };
+
     config.snapshot_every = chance(random, 30).then(|| random.between(3, 20));
-    config.network.loss_ppm = [0, random.between(0, 100_000)][usize::from(chance(random, 30))];
-    config.network.duplication_ppm = [0, random.between(0, 100_000)][usize::from(chance(random, 30))];
-    config.network.reordering_ppm = [0, random.between(0, 100_000)][usize::from(chance(random, 30))];
+    config.network.loss_ppm = fault_rate_ppm(random);
+    config.network.duplication_ppm = fault_rate_ppm(random);
+    config.network.reordering_ppm = fault_rate_ppm(random);
     config.workload = chance(random, 70).then(|| Workload {
         clients: random.between(1, 5),
         keys: random.between(1, 3),
@@ -56,11 +60,18 @@ fn config(random: &mut Random) -> Config {
     config
 }
 
+/// A rate of up to 10% in three of ten histories, and otherwise zero.
+fn fault_rate_ppm(random: &mut Random) -> u64 {
+    let ppm = random.between(0, 100_000);
+    if chance(random, 30) { ppm } else { 0 }
+}
+
 fn chance(random: &mut Random, percent: u64) -> bool {
     random.between(1, 100) <= percent
 }
 
 fn command(random: &mut Random, timeline: &Timeline) -> Command {
+    // The common arguments are drawn first, whether or not the command needs them.
     let world = timeline.world();
     let mut servers = || NodeId(random.between(1, world.servers().len() as u64));
     let server = servers();
@@ -73,13 +84,15 @@ fn command(random: &mut Random, timeline: &Timeline) -> Command {
         .max()
         .unwrap_or(MessageId(1));
     let ppm = random.between(0, 200_000);
-    let on = [
-        Links::All,
+    let on = if chance(random, 50) {
         Links::One {
             from: server,
             to: other,
-        },
-    ][usize::from(chance(random, 50))];
+        }
+    } else {
+        Links::All
+    };
+
     match random.between(0, 29) {
         0 | 1 => Command::Crash { server },
         2 => Command::Crash { server: leader },

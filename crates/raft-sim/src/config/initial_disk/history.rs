@@ -1,5 +1,8 @@
 //! Checks that some history of Raft could have led to the initial disks.
 //!
+//! There are three stages: each disk must be valid by itself, each pair of logs must satisfy Log Matching, and every
+//! term that has entries must have had an [`Election`] that some server could win.
+//!
 //! The check never refuses a reachable state, and Raft is safe from every state that it accepts: the logs match, and no
 //! term that has entries can get another leader. It examines each term's election separately, so it accepts some states
 //! in which the elections are possible one by one but not together.
@@ -22,6 +25,7 @@ pub(crate) fn complete(config: &Config) -> Result<Vec<InitialDisk>, InitialDiskE
             check_commands(disk, other).map_err(blame(disk))?;
         }
     }
+
     let last_term = disks.iter().map(|disk| disk.last().term).max().unwrap_or_default();
     for term in (1..=last_term.0).map(Term) {
         let Some(election) = Election::of(config, term) else {
@@ -41,11 +45,17 @@ pub(crate) fn complete(config: &Config) -> Result<Vec<InitialDisk>, InitialDiskE
 /// that we choose, because released links contain disks that fail it.
 pub(super) fn check_strictly(config: &Config) -> Result<(), InitialDiskError> {
     complete(config)?;
-    let terms = config.initial_disks.iter().filter_map(|disk| disk.log.last()).max();
-    let mut elections = (1..=terms.map_or(0, |term| term.0)).filter_map(|term| Election::of(config, Term(term)));
-    elections.try_for_each(|election| election.check_survivors())
+    let last_terms = config.initial_disks.iter().map(|disk| disk.last().term);
+    let last_term = last_terms.max().unwrap_or_default();
+    for term in (1..=last_term.0).map(Term) {
+        if let Some(election) = Election::of(config, term) {
+            election.check_survivors()?;
+        }
+    }
+    Ok(())
 }
 
+/// Attributes a problem to this disk's server.
 fn blame(disk: &InitialDisk) -> impl Fn(Problem) -> InitialDiskError {
     let server = disk.server;
     move |problem| InitialDiskError { server, problem }
@@ -61,6 +71,7 @@ fn check_disk(disk: &InitialDisk, servers: u64) -> Result<(), Problem> {
             entries: disk.log.len(),
         });
     }
+
     let mut previous = Term(0);
     for entry in disk.positions() {
         if entry.term == Term(0) {
@@ -71,6 +82,7 @@ fn check_disk(disk: &InitialDisk, servers: u64) -> Result<(), Problem> {
         }
         previous = entry.term;
     }
+
     let term = disk.term;
     let last = disk.last();
     if last.term > term {
@@ -93,11 +105,14 @@ fn check_pair(disk: &InitialDisk, other: &InitialDisk) -> Result<(), Problem> {
         return Err(Problem::RepeatedServer);
     }
     for &term in disk.log.iter().filter(|term| other.log.contains(term)) {
-        let (base, other_base) = (disk.last_before(term), other.last_before(term));
+        let base = disk.last_before(term);
+        let other_base = other.last_before(term);
         if base == other_base {
             continue;
         }
-        let (index, other_index) = (base.index.next(), other_base.index.next());
+
+        let index = base.index.next();
+        let other_index = other_base.index.next();
         let entry = Position {
             term,
             index: index.max(other_index),
@@ -158,30 +173,63 @@ impl Election<'_> {
 
     /// Finds a server that could have won the election.
     fn winner(&self) -> Result<NodeId, InitialDiskError> {
-        let (term, needed) = (self.term, self.config.majority());
-        let present = || in_term(self.config, term);
-        let reached = present().count();
+        let term = self.term;
+        let needed = self.config.majority();
+
+        // A majority must have reached the term.
+        let reached = self.participants().count();
         if reached < needed {
             return Err(blame(self.witness)(Problem::TermNotReached { term, reached, needed }));
         }
-        let voters = || present().filter(|disk| self.log_allows_vote(disk));
-        if let Some(voter) = present().find(|disk| !self.log_allows_vote(disk))
-            && voters().count() < needed
+
+        // A majority must have had logs that allowed them to vote for the winner.
+        if let Some(voter) = self.participants().find(|disk| !self.log_allows_vote(disk))
+            && self.possible_voters().count() < needed
         {
-            let (voter, entry) = (voter.server, voter.last_before(term));
-            return Err(blame(self.witness)(Problem::LeaderBehind { term, voter, entry }));
+            return Err(self.leader_behind(voter));
         }
-        // A vote is forgotten when the server moves to a later term.
-        let other_vote =
-            |voter: &InitialDisk, candidate: NodeId| voter.vote.filter(|&vote| voter.term == term && vote != candidate);
-        let has_majority =
-            |&candidate: &NodeId| voters().filter(|voter| other_vote(voter, candidate).is_none()).count() >= needed;
-        let candidates = present().filter(|disk| self.could_have_led(disk));
-        let mut candidates = std::iter::once(self.witness).chain(candidates).map(|disk| disk.server);
-        candidates.find(has_majority).ok_or_else(|| {
-            let mut dissenters = voters().filter_map(|voter| Some((voter, other_vote(voter, self.witness.server)?)));
-            let (voter, candidate) = dissenters.next().expect("the witness lacks a vote");
-            blame(voter)(Problem::VotesContradict { term, candidate })
+
+        // A majority of the servers must also be free of a vote for someone else.
+        let candidates = self.participants().filter(|disk| self.could_have_led(disk));
+        for candidate in std::iter::once(self.witness).chain(candidates) {
+            let supporters = self
+                .possible_voters()
+                .filter(|voter| self.vote_against(voter, candidate.server).is_none());
+            if supporters.count() >= needed {
+                return Ok(candidate.server);
+            }
+        }
+
+        // No server could have won. Report a vote that stands in the witness's way.
+        for voter in self.possible_voters() {
+            if let Some(candidate) = self.vote_against(voter, self.witness.server) {
+                return Err(blame(voter)(Problem::VotesContradict { term, candidate }));
+            }
+        }
+        panic!("the witness lacks a vote");
+    }
+
+    /// The disks that have reached the election's term.
+    fn participants(&self) -> impl Iterator<Item = &InitialDisk> {
+        in_term(self.config, self.term)
+    }
+
+    fn possible_voters(&self) -> impl Iterator<Item = &InitialDisk> {
+        self.participants().filter(|disk| self.log_allows_vote(disk))
+    }
+
+    /// The server other than `candidate` that `voter` is known to have voted for in this election. A vote is forgotten
+    /// when the voter moves to a later term.
+    fn vote_against(&self, voter: &InitialDisk, candidate: NodeId) -> Option<NodeId> {
+        voter.vote.filter(|&vote| voter.term == self.term && vote != candidate)
+    }
+
+    /// The error that `voter` would have denied its vote because its log was more up-to-date.
+    fn leader_behind(&self, voter: &InitialDisk) -> InitialDiskError {
+        blame(self.witness)(Problem::LeaderBehind {
+            term: self.term,
+            voter: voter.server,
+            entry: voter.last_before(self.term),
         })
     }
 
@@ -191,6 +239,8 @@ impl Election<'_> {
         let term = self.term;
         let (later, same): (Vec<_>, Vec<_>) = in_term(self.config, term).partition(|disk| disk.term > term);
         let is_ahead = |disk: &InitialDisk| disk.last_before(term) > self.base;
+
+        // Count the branches that beat the winner's log. Each needs a server in a later term that did not vote.
         let mut ahead: Vec<_> = later.iter().filter(|disk| is_ahead(disk)).collect();
         ahead.sort_by_key(|disk| disk.last_before(term));
         let ends_branch = |&nth: &usize| {
@@ -198,13 +248,12 @@ impl Election<'_> {
             !ahead[nth + 1..].iter().any(|other| other.has(entry))
         };
         let branches = (0..ahead.len()).filter(ends_branch).count();
-        let other_voters = same.iter().filter(|disk| !is_ahead(disk)).count();
-        let later_voters = self.config.majority().saturating_sub(other_voters);
+
+        // The servers in later terms must also supply the votes that those still in this term cannot.
+        let same_term_voters = same.iter().filter(|disk| !is_ahead(disk)).count();
+        let later_voters = self.config.majority().saturating_sub(same_term_voters);
         match ahead.first() {
-            Some(voter) if branches + later_voters > later.len() => {
-                let (voter, entry) = (voter.server, voter.last_before(term));
-                Err(blame(self.witness)(Problem::LeaderBehind { term, voter, entry }))
-            }
+            Some(voter) if branches + later_voters > later.len() => Err(self.leader_behind(voter)),
             _ => Ok(()),
         }
     }

@@ -1,4 +1,10 @@
 //! The text form of zones, which is the same in scenarios, attributes, addresses and the page's menu.
+//!
+//! The standard syntax is `east: 2 + west: 2/1L + cloud: 1 @ 2, 30, 30 ms`. Each zone has an optional name and a size,
+//! where `2/1L` means two voters and one learner. The optional round-trip times after `@` are in milliseconds: either
+//! one for all pairs of zones, or one for each pair.
+//!
+//! People also type informal layouts such as `2-2-1`. Those are rewritten in the standard syntax and then read again.
 
 use std::fmt;
 use std::str::FromStr;
@@ -7,7 +13,7 @@ use super::{Zone, Zones};
 use crate::Config;
 
 /// The default names for unnamed zones.
-const LETTERS: [&str; Zones::ZONES_MAX] = ["A", "B", "C", "D", "E"];
+const DEFAULT_NAMES: [&str; Zones::ZONES_MAX] = ["A", "B", "C", "D", "E"];
 /// The default round-trip time between zones. URLs depend on it, so it never changes.
 const ROUND_TRIP_US_DEFAULT: u64 = 10_000;
 
@@ -73,7 +79,7 @@ impl FromStr for Zones {
 fn read_any_list(text: &str) -> Result<Vec<Zone>, ZonesError> {
     let standard = read_list(text);
     if standard.is_err()
-        && let Some(rewritten) = with_signs(text)
+        && let Some(rewritten) = rewrite_informal(text)
     {
         return read_list(&rewritten);
     }
@@ -83,9 +89,9 @@ fn read_any_list(text: &str) -> Result<Vec<Zone>, ZonesError> {
 fn read_list(mut text: &str) -> Result<Vec<Zone>, ZonesError> {
     let mut list = Vec::new();
     while let Some(start) = text.find(|letter| !is_separator(letter)) {
-        let letter = LETTERS.get(list.len()).ok_or(ZonesError::Count)?;
+        let default_name = DEFAULT_NAMES.get(list.len()).ok_or(ZonesError::Count)?;
         let nth = list.len() as u64 + 1;
-        let (zone, after) = read_zone(&text[start..], letter).ok_or(ZonesError::Size { nth })?;
+        let (zone, after) = read_zone(&text[start..], default_name).ok_or(ZonesError::Size { nth })?;
         list.push(zone);
         text = after;
     }
@@ -94,11 +100,16 @@ fn read_list(mut text: &str) -> Result<Vec<Zone>, ZonesError> {
 
 /// Rewrites informal layouts such as `2-2-1`, `2/2/1`, `5 nodes`, `dc1 3 + dc2 2` or `北京2 上海2` in the standard syntax.
 /// Returns `None` for any other form.
-fn with_signs(text: &str) -> Option<String> {
+fn rewrite_informal(text: &str) -> Option<String> {
     let sizes: Option<Vec<String>> = text.split(['-', '/', '+']).map(size_without_unit).collect();
-    if let Some(sizes) = sizes {
-        return Some(sizes.join("+"));
+    match sizes {
+        Some(sizes) => Some(sizes.join("+")),
+        None => rewrite_named_zones(text),
     }
+}
+
+/// Rewrites `dc1 3 dc2 2` as `dc1:3+dc2:2`. The words before each size are that zone's name.
+fn rewrite_named_zones(text: &str) -> Option<String> {
     let mut zones = Vec::new();
     let mut name = Vec::new();
     for word in text.split(is_separator).filter(|word| !word.is_empty()) {
@@ -230,22 +241,28 @@ impl Zones {
     /// The text form without the round trips, such as `2+2+1`.
     #[must_use]
     pub fn layout(&self) -> String {
-        let write = |(zone, letter): (&Zone, &str)| {
-            let Zone {
-                name, voters, learners, ..
-            } = zone;
-            let size = match (voters, learners) {
-                (_, 0) => voters.to_string(),
-                (0, _) => format!("{learners}L"),
-                _ => format!("{voters}/{learners}L"),
-            };
-            if **name == *letter {
-                size
-            } else {
-                format!("{name}:{size}")
-            }
-        };
-        self.list.iter().zip(LETTERS).map(write).collect::<Vec<_>>().join("+")
+        let zones = self.list.iter().zip(DEFAULT_NAMES);
+        let texts: Vec<String> = zones
+            .map(|(zone, default_name)| write_zone(zone, default_name))
+            .collect();
+        texts.join("+")
+    }
+}
+
+/// The inverse of [`read_zone`].
+fn write_zone(zone: &Zone, default_name: &str) -> String {
+    let Zone {
+        name, voters, learners, ..
+    } = zone;
+    let size = match (voters, learners) {
+        (_, 0) => voters.to_string(),
+        (0, _) => format!("{learners}L"),
+        _ => format!("{voters}/{learners}L"),
+    };
+    if **name == *default_name {
+        size
+    } else {
+        format!("{name}:{size}")
     }
 }
 
