@@ -1,4 +1,7 @@
 // Builds the link to an element's current state, and the HTML that embeds that state in another page.
+//
+// Throughout this file, `example` is the open example with its step (`split-vote&step=2`) or the open puzzle. If it is
+// empty, the link carries the cluster's whole recording instead.
 
 import { figureNumber, kindOf, namedFolder, originOf, query } from "./address.js";
 import { folder } from "./loader.js";
@@ -10,10 +13,6 @@ const GIVEN_PAGE = "<page>";
 
 /** In the single-file build, the page doubles as the frame, and there is no script to link to. */
 const isOneFile = GIVEN_PAGE.startsWith("/");
-
-// A copied iframe has a fixed height, which suits each layout in an article's column. `embed.js` fits the playground
-// in.
-const FRAME_HEIGHTS = { example: 500, puzzle: 590, failureTable: 700 };
 
 /** The page that links point to. A bundle may have none. */
 export function pageAddress() {
@@ -40,11 +39,11 @@ export function currentLink({ element, opener, detachedState }, example) {
  */
 export function link(element, example) {
   const page = pageAddress();
-  if (!page) return `${thisPage()}${moment(element, example)}&figure=${figureNumber(element)}`;
+  if (!page) return `${thisPage()}${fragmentOf(element, example)}&figure=${figureNumber(element)}`;
 
   const names = namesOption("?", namesOf(element, example));
   const table = !example && showsTable(element) ? "&failure-table" : "";
-  return page + names + moment(element, example) + table;
+  return page + names + fragmentOf(element, example) + table;
 }
 
 /**
@@ -71,7 +70,7 @@ export const embeddedTraceLink = ({ traceCode }) => (traceCode ? fragmentLink(`t
  * @param {Element} element
  * @param {string} example
  */
-function moment(element, example) {
+function fragmentOf(element, example) {
   const target = example ? `${kindOf(example)}=${example}` : element.getState();
   return `#${target}${task(element)}`;
 }
@@ -114,16 +113,27 @@ const showsTable = (element) => Boolean(element.shadowRoot?.querySelector(".fail
 const escaped = (text) => text.replaceAll("&", "&amp;");
 
 /**
+ * The height of a copied iframe in pixels. `crates/page-assets/src/sizes.rs` derives it from the layout's own sizes,
+ * and declares it in the element's style sheet.
+ * @param {Element} element
+ * @param {"example" | "puzzle" | "failure-table"} layout
+ */
+function frameHeight(element, layout) {
+  return parseFloat(getComputedStyle(element).getPropertyValue(`--${layout}-iframe-height`));
+}
+
+/**
+ * The HTML of an iframe that shows the element's content.
  * @param {Element} element
  * @param {string} example
  */
 function frame(element, example) {
   const table = showsTable(element) ? "&failure-table" : "";
-  const height = FRAME_HEIGHTS[table ? "failureTable" : kindOf(example)];
+  const height = frameHeight(element, table ? "failure-table" : kindOf(example));
   const names = namesOption("&", namesOf(element, example));
   const options = `?lang=${element.snapshot().lang}${names}${table}`;
   const page = isOneFile ? pageAddress() : new URL("embed.html", pageAddress());
-  const address = escaped(`${page}${options}${moment(element, example)}`);
+  const address = escaped(`${page}${options}${fragmentOf(element, example)}`);
   const size = `width="100%" height="${height}"`;
   return `<iframe src="${address}" title="Raft Playground" ${size} frameborder="0" loading="lazy"></iframe>`;
 }

@@ -1,10 +1,24 @@
-//! Exports the sizes of a figure's image as CSS properties, so that the live figure is laid out from the same numbers.
-//! `web/element/height.css` adds them up.
+//! Exports the sizes that the element shares with a figure's image or a copied iframe, as CSS properties.
+//!
+//! `web/element/height.css` adds up the parts' heights, so that a live figure is laid out from the same numbers as its
+//! image. `web/element/links.js` reads the iframes' heights. All lengths are in pixels.
 
 use raft_playground::layout::SERVERS_MAX;
 use raft_playground::picture::poster::{CAPTION_HEIGHT, INSET, ROW_HEIGHT, RingHeights};
 use raft_playground::picture::table_height;
 use raft_playground::session::Config;
+
+// The parts of the layout with a panel, which puzzles use.
+/// The ring and the guide beside it, in a wide column.
+const STAGE_HEIGHT_MAX: f64 = 490.0;
+const HEADLINE_HEIGHT: f64 = 50.0;
+/// One row of the controls: either the actions or the playback buttons.
+const BAR_HEIGHT: f64 = 50.0;
+
+const FAILURE_TABLE_HEIGHT: f64 = 700.0;
+
+/// An example's iframe is this much taller than a figure of the default cluster.
+const IFRAME_SLACK: f64 = 10.0;
 
 pub(crate) fn style_sheet() -> String {
     let fixed = in_pixels(&[
@@ -14,8 +28,19 @@ pub(crate) fn style_sheet() -> String {
         ("empty-table-height", table_height(0)),
         ("table-row-height", table_height(1) - table_height(0)),
     ]);
-    let default = for_servers(Config::default().servers as usize);
-    let mut rules = vec![format!(":host{{{fixed}{default}}}")];
+    let layouts = in_pixels(&[
+        ("stage-height-max", STAGE_HEIGHT_MAX),
+        ("headline-height", HEADLINE_HEIGHT),
+        ("bar-height", BAR_HEIGHT),
+        ("failure-table-height", FAILURE_TABLE_HEIGHT),
+    ]);
+    let default_servers = Config::default().servers as usize;
+    let default = for_servers(default_servers);
+    let iframes = iframe_heights(default_servers);
+    let mut rules = vec![
+        format!(":host{{{fixed}{default}{iframes}}}"),
+        format!(".sized-box{{{layouts}}}"),
+    ];
 
     // The attribute gives the number of servers until the program has set `data-seats`.
     for servers in 1..=SERVERS_MAX {
@@ -23,6 +48,16 @@ pub(crate) fn style_sheet() -> String {
         rules.push(format!("{selector}{{{}}}", for_servers(servers)));
     }
     rules.concat()
+}
+
+/// A copied iframe has a fixed height, which suits its layout in an article's column.
+fn iframe_heights(servers: usize) -> String {
+    let figure = RingHeights::of(servers).wide + 2.0 * INSET + CAPTION_HEIGHT + ROW_HEIGHT;
+    in_pixels(&[
+        ("example-iframe-height", figure + IFRAME_SLACK),
+        ("puzzle-iframe-height", STAGE_HEIGHT_MAX + HEADLINE_HEIGHT + BAR_HEIGHT),
+        ("failure-table-iframe-height", FAILURE_TABLE_HEIGHT),
+    ])
 }
 
 fn for_servers(servers: usize) -> String {
