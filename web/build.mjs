@@ -5,6 +5,9 @@
 //
 // Files loaded by a script have a hash in their names. Files referenced from HTML keep their names, and our own pages
 // add the hash as a query string. This way a cache cannot mix files from two builds.
+//
+// The order of the steps matters: a file must be added before any script or page that refers to it, because the
+// reference contains the file's hash.
 
 import { createHash } from "node:crypto";
 import { readFileSync, readdirSync, rmSync, writeFileSync } from "node:fs";
@@ -23,6 +26,8 @@ const web = fileURLToPath(new URL(".", import.meta.url));
 const STYLE_FOLDERS = ["ui", "menus", "ring", "logs", "time", "guide", "page"];
 // Several parts build on these, so they come first.
 const BASE_SHEETS = ["ui/base.css", "guide/panel.css", "ui/popover.css"];
+// The tutorial's sheets in `learn/`, in cascade order.
+const TUTORIAL_SHEETS = ["learn.css", "figures.css", "exercises.css", "wide-screen.css", "fallbacks.css", "marks.css"];
 // Loaded when they are first opened, each from its folder.
 const TOOLS = { "editor.js": "teaching", "class.js": "teaching", "clip.js": "clips" };
 // Our own articles and what only they need. `raft-playground copy` takes all other files.
@@ -44,42 +49,45 @@ await addPages();
 await addExperiments();
 await addFrame();
 await addTutorial();
+addServiceWorker();
 // Browsers fetch neither the command nor the previews, so they come after the service worker has listed its files.
-add("cli.mjs", await bundle("cli/main.js", { named: Object.keys(names).filter((name) => !ARTICLES.test(name)) }));
-// Tells Node that the scripts that the command imports are modules.
-add("package.json", '{ "type": "module" }\n');
+await addCommand();
 for (const name of readdirSync(join(web, "previews"))) add(name, readFileSync(join(web, "previews", name)));
 
 async function addPlayground() {
-  const data = readdirSync(assets)
-    .filter((name) => /\.(json|txt|bin)$/.test(name))
-    .map((file) => {
-      const name = file.replace(/\w+$/, "js");
-      addHashed(name, `export default ${asExpression(file)};\n`);
-      return name;
-    });
+  const data = addDataScripts();
+
   // wasm-bindgen's script, minified. We never use its default WebAssembly URL, but a bundler would look for that file.
-  const bindings = { stdin: { contents: take("web.js") }, format: /** @type {const} */ ("esm") };
-  addHashed("bindings.js", await run({ ...bindings, define: { "import.meta.url": "location.href" } }));
-  addHashed("web_bg.wasm", take("web_bg.wasm"));
+  const bindings = { stdin: { contents: takeInput("web.js") }, format: /** @type {const} */ ("esm") };
+  addHashed("bindings.js", await compile({ ...bindings, define: { "import.meta.url": "location.href" } }));
+  addHashed("web_bg.wasm", takeInput("web_bg.wasm"));
+
   addHashed("styles.js", `export default ${JSON.stringify(await styleSheet())};\n`);
   addHashed("canvas-worker.js", await bundle("element/canvas-worker.js"));
   for (const [tool, folder] of Object.entries(TOOLS)) addHashed(tool, await bundleTool(join(folder, tool)));
-  addHashed("encoding.wasm", take("guess_encoding.wasm"));
+  addHashed("encoding.wasm", takeInput("guess_encoding.wasm"));
   add("folder.js", await bundle("element/folder.js"));
-  const files = {
+
+  const script = await bundle("element/raft-playground.js", {
+    format: "iife",
+    entry: "raft-playground.js",
     imported: ["bindings.js", "web_bg.wasm", "encoding.wasm", "styles.js", ...data, ...Object.keys(TOOLS)],
     named: ["canvas-worker.js"],
-  };
-  add(
-    "raft-playground.js",
-    await bundle("element/raft-playground.js", {
-      format: "iife",
-      entry: "raft-playground.js",
-      ...files,
-      ...OLD_SYNTAX,
-    }),
-  );
+    ...OLD_SYNTAX,
+  });
+  add("raft-playground.js", script);
+}
+
+/** Wraps each of the assets' data files in a module, and returns the modules' unhashed names. */
+function addDataScripts() {
+  const scripts = [];
+  for (const file of readdirSync(assets)) {
+    if (!/\.(json|txt|bin)$/.test(file)) continue;
+    const name = file.replace(/\w+$/, "js");
+    addHashed(name, `export default ${asExpression(file)};\n`);
+    scripts.push(name);
+  }
+  return scripts;
 }
 
 async function addPages() {
@@ -88,12 +96,9 @@ async function addPages() {
   }
   add("article.js", await bundle("page/article.js"));
   addHashed("page.css", await joinedSheets([join(web, "page/page.css")]));
-  addHtml(
-    "index.html",
-    take("index.html")
-      .toString()
-      .replace(/\s*<link data-trunk[^>]*>/, ""),
-  );
+
+  const index = takeInput("index.html").toString();
+  addHtml("index.html", index.replace(/\s*<link data-trunk[^>]*>/, ""));
 }
 
 /**
@@ -114,7 +119,7 @@ function asExpression(file) {
  */
 function bundleTool(source) {
   const entryPoints = [join(web, source)];
-  return run({
+  return compile({
     entryPoints,
     format: "esm",
     loader: { ".raft": "text" },
@@ -122,41 +127,37 @@ function bundleTool(source) {
   });
 }
 
+/** The palette and the sheets of all parts in `src/`, joined in cascade order. */
 async function styleSheet() {
-  const inFolder = (/** @type {string} */ folder) =>
-    readdirSync(join(web, "src", folder))
-      .sort()
-      .map((name) => `${folder}/${name}`);
-  const sheets = new Set([...BASE_SHEETS, ...STYLE_FOLDERS.flatMap(inFolder).filter((path) => path.endsWith(".css"))]);
+  const sheets = new Set(BASE_SHEETS);
+  for (const folder of STYLE_FOLDERS) {
+    for (const name of readdirSync(join(web, "src", folder)).sort()) {
+      if (name.endsWith(".css")) sheets.add(`${folder}/${name}`);
+    }
+  }
   return joinedSheets([join(assets, "palette.css"), ...[...sheets].map((path) => join(web, "src", path))]);
 }
 
 /** @param {string[]} paths */
 function joinedSheets(paths) {
-  return run({ stdin: { contents: paths.map((path) => readFileSync(path, "utf8")).join("\n"), loader: "css" } });
+  return compile({ stdin: { contents: paths.map((path) => readFileSync(path, "utf8")).join("\n"), loader: "css" } });
 }
 
 async function addExperiments() {
-  const [program, published] = [take("raft_experiments.wasm"), readPublished()];
+  const program = takeInput("raft_experiments.wasm");
+  const published = readPublished();
   const credit = "// Figure 16, by Diego Ongaro, CC BY 4.0: https://creativecommons.org/licenses/by/4.0/";
-  const entry = "experiments.js";
   addHashed("experiments.wasm", program);
   addHashed("experiments-published.js", `${credit}\nexport default ${JSON.stringify(published)};\n`);
   addHashed("experiments-worker.js", await bundle("experiments/experiments-worker.js"));
+
+  const entry = "experiments.js";
   const named = ["experiments.wasm", "experiments-worker.js"];
-  addHashed(
-    "experiments-figure.js",
-    await bundle("experiments/experiments-figure.js", { entry, imported: ["experiments.wasm"], named }),
-  );
-  add(
-    entry,
-    await bundle("experiments/experiments.js", {
-      entry,
-      imported: ["experiments-figure.js", "experiments-published.js"],
-      named,
-      ...OLD_SYNTAX,
-    }),
-  );
+  const figure = await bundle("experiments/experiments-figure.js", { entry, imported: ["experiments.wasm"], named });
+  addHashed("experiments-figure.js", figure);
+  const imported = ["experiments-figure.js", "experiments-published.js"];
+  add(entry, await bundle("experiments/experiments.js", { entry, imported, named, ...OLD_SYNTAX }));
+
   for await (const [name, picture] of pictures(await WebAssembly.compile(program), published, readTopic)) {
     add(name, picture);
   }
@@ -173,29 +174,35 @@ async function addTutorial() {
   // A classic script, because browsers don't load modules from `file:` URLs.
   add("learn.js", await bundle("learn/learn.js", { format: "iife" }));
   add("preferences.js", await bundle("learn/preferences.js", { format: "iife" }));
-  add(
-    "learn.css",
-    await joinedSheets([
-      join(assets, "learn-palette.css"),
-      ...["learn.css", "marks.css"].map((name) => join(web, "learn", name)),
-    ]),
-  );
+
+  const sheets = TUTORIAL_SHEETS.map((name) => join(web, "learn", name));
+  add("learn.css", await joinedSheets([join(assets, "learn-palette.css"), ...sheets]));
   add("compare.css", await joinedSheets([join(web, "learn/compare.css")]));
+
   for (const name of ["learn.html", "learn.zh.html", "compare.html", "compare.zh.html"]) {
     addHtml(name, withSigns(readFileSync(join(web, "learn", name), "utf8")));
   }
   for (const name of readdirSync(assets).filter((name) => name.endsWith(".svg"))) {
     add(name, readFileSync(join(assets, name)));
   }
-  // The service worker comes last, because it lists the other files.
+}
+
+/** Adds the service worker, which saves the files added so far for offline use. Their hash names its cache. */
+function addServiceWorker() {
   const saved = Object.values(names)
     .filter((name) => !["article.html", "example.html"].includes(name))
     .sort();
   const cache = hash(Buffer.concat(saved.map((name) => readFileSync(join(page, name)))));
-  add(
-    "learn-worker.js",
-    readFileSync(join(web, "learn/worker/learn-worker.js"), "utf8").replace("<files>", [cache, ...saved].join(" ")),
-  );
+
+  const template = readFileSync(join(web, "learn/worker/learn-worker.js"), "utf8");
+  add("learn-worker.js", template.replace("<files>", [cache, ...saved].join(" ")));
+}
+
+/** Adds the command `raft-playground`. */
+async function addCommand() {
+  add("cli.mjs", await bundle("cli/main.js", { named: Object.keys(names).filter((name) => !ARTICLES.test(name)) }));
+  // Tells Node that the scripts that the command imports are modules.
+  add("package.json", '{ "type": "module" }\n');
 }
 
 /**
@@ -214,14 +221,32 @@ function withSigns(html) {
 /**
  * Bundles a source file. The generated module `built.js` lists the files it loads later; see `element/built.d.ts`.
  * @param {string} source
- * @param {{ entry?: string, imported?: string[], named?: string[] } & import("esbuild").BuildOptions} options
- *   `named` lists files that the script refers to by name but does not import
+ * @param {Partial<References> & import("esbuild").BuildOptions} options
  */
 function bundle(source, { entry = "", imported = [], named = [], ...options } = {}) {
+  return compile({
+    entryPoints: [join(web, source)],
+    format: "esm",
+    external: ["node:*"],
+    plugins: [builtPlugin(builtModule({ entry, imported, named })), stylesPlugin(), textsPlugin()],
+    ...options,
+  });
+}
+
+/**
+ * The other files that a bundle knows about, by their unhashed names.
+ * @typedef {object} References
+ * @property {string} entry The script that a page includes.
+ * @property {string[]} imported The files that the bundle imports on demand.
+ * @property {string[]} named The files that the bundle refers to but does not import.
+ */
+
+/**
+ * The source of a bundle's `built.js`.
+ * @param {References} references
+ */
+function builtModule({ entry, imported, named }) {
   const files = ["folder.js", ...imported];
-  // Bundlers only follow imports with literal names. For them, the package wraps each WebAssembly file in a script.
-  const script = (/** @type {string} */ name) =>
-    JSON.stringify(name.endsWith(".wasm") ? `./packed.${names[name]}.js` : `./${names[name]}`);
   const constants = {
     ...JSON.parse(readFileSync(join(assets, "constants"), "utf8")),
     VERSION: version,
@@ -230,22 +255,34 @@ function bundle(source, { entry = "", imported = [], named = [], ...options } = 
     NAMES: Object.fromEntries([...files, ...named].map((name) => [name, names[name]])),
   };
   const exports = Object.entries(constants).map(([name, value]) => `export const ${name} = ${JSON.stringify(value)};`);
-  const contents = `
+  const imports = files.map((name) => `${JSON.stringify(name)}: () => import(${JSON.stringify(importPath(name))})`);
+  return `
     ${exports.join("\n")}
-    export const IMPORTS = { ${files.map((name) => `${JSON.stringify(name)}: () => import(${script(name)})`)} };`;
-  /** @param {import("esbuild").PluginBuild} esbuild */
-  const setup = ({ onResolve, onLoad }) => {
-    onResolve({ filter: /./, namespace: "built" }, () => ({ external: true }));
-    onResolve({ filter: /\/built\.js$/ }, () => ({ path: "built.js", namespace: "built" }));
-    onLoad({ filter: /./, namespace: "built" }, () => ({ contents }));
+    export const IMPORTS = { ${imports.join(",")} };`;
+}
+
+/**
+ * Bundlers only follow imports with literal names. For them, the package wraps each WebAssembly file in a script.
+ * @param {string} name
+ */
+function importPath(name) {
+  return name.endsWith(".wasm") ? `./packed.${names[name]}.js` : `./${names[name]}`;
+}
+
+/**
+ * Resolves `built.js` to the given source. The files that it imports stay out of the bundle.
+ * @param {string} contents
+ * @returns {import("esbuild").Plugin}
+ */
+function builtPlugin(contents) {
+  return {
+    name: "built",
+    setup({ onResolve, onLoad }) {
+      onResolve({ filter: /./, namespace: "built" }, () => ({ external: true }));
+      onResolve({ filter: /\/built\.js$/ }, () => ({ path: "built.js", namespace: "built" }));
+      onLoad({ filter: /./, namespace: "built" }, () => ({ contents }));
+    },
   };
-  return run({
-    entryPoints: [join(web, source)],
-    format: "esm",
-    external: ["node:*"],
-    plugins: [{ name: "built", setup }, stylesPlugin(), textsPlugin()],
-    ...options,
-  });
 }
 
 /**
@@ -287,7 +324,7 @@ function readTopic(name) {
 }
 
 /** @param {import("esbuild").BuildOptions} options */
-async function run(options) {
+async function compile(options) {
   const { outputFiles } = await build({
     target: TARGET,
     ...options,
@@ -321,7 +358,7 @@ function pinned(name) {
  * Removes an input from the page's folder and returns its contents.
  * @param {string} name
  */
-function take(name) {
+function takeInput(name) {
   const content = readFileSync(join(page, name));
   rmSync(join(page, name));
   return content;

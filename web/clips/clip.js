@@ -1,4 +1,8 @@
 // The dialog that previews and saves a clip, a strip or a figure. This file is loaded on first use.
+//
+// A clip is a stretch of a history as an animated GIF, and a strip is the same as one image of numbered stills. A
+// figure is an image or a piece of HTML that embeds the playground in another page; `figure.js` has its content. The
+// program's `Clip` object draws the pictures as SVG. It lives in WebAssembly memory, so it must be freed.
 
 import clipTexts from "texts:clip";
 
@@ -18,6 +22,7 @@ import { Preview } from "./preview.js";
 export { toGIF, toStrip };
 
 /**
+ * What the dialog is opened for.
  * @typedef {object} Subject
  * @property {"clip" | "strip" | "figure"} kind
  * @property {import("./embed-code.js").Figure} [figure]
@@ -55,13 +60,13 @@ export class ClipDialog {
     );
     const content = subject.figure
       ? new FigureContent(this.#dialog, subject, subject.figure, words)
-      : new Content(this.#dialog, subject);
+      : new ClipContent(this.#dialog, subject);
     this.#dialog.addEventListener("close", () => content.close(), { once: true });
   }
 }
 
 /** The dialog's content for a clip or a strip, which lives from opening to closing. */
-class Content {
+class ClipContent {
   #subject;
   #words;
   #choices;
@@ -70,9 +75,10 @@ class Content {
   #inputs = html("fieldset", { class: "inputs" });
   #buttons = html("fieldset", { class: "saving" });
   #status = html("div", { role: "status" });
-  #pause;
-  /** The file's extension, and the name under which it was last saved. */
+  #pauseButton;
+  /** The file's extension. */
   #format;
+  /** The name under which the file was last saved. */
   #savedName = "";
   /** @type {AbortController | undefined} */
   #saving;
@@ -92,26 +98,26 @@ class Content {
     this.#choices.element.addEventListener("change", () => this.#update());
     this.#inputs.append(this.#choices.element);
 
-    this.#pause = button("plain", "", () => {
+    this.#pauseButton = button("plain", "", () => {
       this.#isPaused = !this.#isPaused;
       this.#update();
     });
-    const save = formats.map((format, nth) =>
-      button(nth ? "" : "primary", words("save_as", format.toUpperCase()), () => this.#save(format)),
+    const saveButtons = formats.map((format, nth) =>
+      button(nth === 0 ? "primary" : "", words("save_as", format.toUpperCase()), () => this.#save(format)),
     );
     this.#buttons.append(
-      ...save,
-      button("", words("markdown"), () => this.#copy()),
+      ...saveButtons,
+      button("", words("markdown"), () => this.#copyMarkdown()),
     );
 
     this.#preview.canvas.ariaLabel = words("preview");
     const preview = isClip
-      ? html("div", { class: "preview" }, html("div", {}, this.#preview.canvas), this.#pause)
+      ? html("div", { class: "preview" }, html("div", {}, this.#preview.canvas), this.#pauseButton)
       : html("div", { class: "preview as-in-article" }, html("div", { tabindex: "0" }, this.#preview.canvas));
     dialog.append(preview, this.#inputs, html("div", { class: "outcome" }, this.#buttons, this.#status));
     dialog.showModal();
     this.#update();
-    save[0].focus({ preventScroll: true });
+    saveButtons[0].focus({ preventScroll: true });
   }
 
   close() {
@@ -124,23 +130,30 @@ class Content {
   #update() {
     const { clip, kind } = this.#subject;
     this.#preview.stop();
-    this.#pause.textContent = this.#words(this.#isPaused ? "play" : "pause");
+    this.#pauseButton.textContent = this.#words(this.#isPaused ? "play" : "pause");
     try {
       if (kind === "strip") {
         this.#preview.show(clip.strip(this.#choices.options()));
-        this.#say();
+        this.#showStatus();
       } else {
-        const [width, height, delays] = clip.plan(this.#choices.options());
-        if (this.#isPaused) this.#preview.show(clip.frame(delays.length - 1));
-        else this.#preview.play(clip, delays);
-        const seconds = Math.round(delays.reduce((sum, ms) => sum + ms) / 1_000);
-        this.#say(this.#words("clip_facts", seconds, width, height));
+        this.#previewClip();
       }
       this.#buttons.disabled = this.#preview.canvas.hidden = false;
     } catch (reason) {
       this.#buttons.disabled = this.#preview.canvas.hidden = true;
       this.#fail(reason);
     }
+  }
+
+  /** Plays the clip, or shows its last frame while the preview is paused. */
+  #previewClip() {
+    const { clip } = this.#subject;
+    const [width, height, delays] = clip.plan(this.#choices.options());
+    if (this.#isPaused) this.#preview.show(clip.frame(delays.length - 1));
+    else this.#preview.play(clip, delays);
+
+    const seconds = Math.round(delays.reduce((sum, ms) => sum + ms) / 1_000);
+    this.#showStatus(this.#words("clip_facts", seconds, width, height));
   }
 
   /** @param {string} format */
@@ -153,46 +166,47 @@ class Content {
     const progress = html("progress", { "aria-label": this.#words("saving") });
     const cancel = button("", this.#words("cancel"), () => this.#saving?.abort());
     this.#format = format;
-    const { name } = this.#file();
+    const { name } = this.#describeFile();
 
     this.#preview.stop();
-    this.#say(this.#words("saving"), progress, cancel);
+    this.#showStatus(this.#words("saving"), progress, cancel);
     cancel.focus();
-    this.#inputs.disabled = this.#buttons.disabled = this.#pause.disabled = true;
+    this.#inputs.disabled = this.#buttons.disabled = this.#pauseButton.disabled = true;
 
-    let outcome;
+    // `#update` overwrites the status, so the outcome can only be shown after it.
+    let showOutcome;
     try {
       const job = { signal, onProgress: (/** @type {number} */ share) => (progress.value = share) };
       const file = await (format === "gif" ? toGIF(clip, options, job) : toStrip(clip, { ...options, format }));
       signal.throwIfAborted();
       this.#savedName = name;
       download(file, file.type, name);
-      outcome = () => this.#say(this.#words("saved", name, Math.ceil(file.size / 1_000)));
+      showOutcome = () => this.#showStatus(this.#words("saved", name, Math.ceil(file.size / 1_000)));
     } catch (reason) {
-      outcome = () => (signal.aborted ? this.#say(this.#words("cancelled")) : this.#fail(reason));
+      showOutcome = () => (signal.aborted ? this.#showStatus(this.#words("cancelled")) : this.#fail(reason));
     }
 
     // Closing the dialog has freed the clip.
     if (!this.#buttons.closest("dialog")?.open) return;
-    this.#inputs.disabled = this.#pause.disabled = false;
+    this.#inputs.disabled = this.#pauseButton.disabled = false;
     this.#update();
-    outcome();
+    showOutcome();
     if (focused instanceof HTMLElement) focused.focus();
   }
 
   /** Don't await anything first: Safari only allows copying during the click. */
-  async #copy() {
-    const { name, alternative, link } = this.#file();
+  async #copyMarkdown() {
+    const { name, alternative, link } = this.#describeFile();
     const text = markdown(alternative, name, link);
     const warning = link ? isLocal(link) && "local_link" : "no_link";
     try {
       await navigator.clipboard.writeText(text);
-      this.#say(
+      this.#showStatus(
         this.#words(name === this.#savedName ? "copied" : "copied_unsaved", name),
         warning ? ` ${this.#words(warning)}` : "",
       );
     } catch {
-      this.#say(
+      this.#showStatus(
         this.#words("cannot_copy"),
         html("textarea", { readonly: "", "aria-label": this.#words("markdown") }, text),
       );
@@ -200,7 +214,7 @@ class Content {
   }
 
   /** The file name, alt text and link for the current choices. */
-  #file() {
+  #describeFile() {
     const { clip, lang, linkTo } = this.#subject;
     const options = this.#choices.options();
     const [alternative, fragment] = clip.describe(options);
@@ -212,14 +226,14 @@ class Content {
   }
 
   /** @param {(string | Node)[]} content */
-  #say(...content) {
+  #showStatus(...content) {
     this.#status.classList.remove("failed");
     this.#status.replaceChildren(...content);
   }
 
   /** @param {unknown} reason */
   #fail(reason) {
-    this.#say(
+    this.#showStatus(
       reason instanceof ImagesBlocked
         ? this.#words("cannot_draw", ImagesBlocked.NEEDED)
         : /** @type {Error} */ (reason).message,

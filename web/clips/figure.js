@@ -1,4 +1,7 @@
 // The dialog's content for a figure: its image at an article's width, and the Markdown or the HTML that embeds it.
+//
+// The author chooses between two formats. An image is an SVG file that carries its scenario; the author saves the file
+// and copies a line of Markdown. HTML is only copied. Each change of the form redraws the preview and the code.
 
 import renderTexts from "texts:render";
 
@@ -25,10 +28,10 @@ export class FigureContent {
   /** The first caption or the headline, and the moment that it describes. */
   #opening;
   #status = html("div", { role: "status" });
-  #preview = new Preview((reason) => this.#say(/** @type {Error} */ (reason).message));
+  #preview = new Preview((reason) => this.#showStatus(/** @type {Error} */ (reason).message));
   #form = html("form", { class: "choices-of-clip" });
-  #steps;
-  #code = html("textarea", { class: "embed-code", readonly: "" });
+  #stepChoices;
+  #codeField = html("textarea", { class: "embed-code", readonly: "" });
   #about = html("div", { class: "about-image" });
   #saveButton;
   #copyButton;
@@ -47,7 +50,8 @@ export class FigureContent {
     this.#subject = subject;
     this.#figure = figure;
     this.#words = words;
-    this.#opening = clip.opening();
+    const [caption, atUs] = clip.opening();
+    this.#opening = { caption, atUs };
 
     // The single-file build has no script that a page could load.
     if (!figure.frame) {
@@ -58,24 +62,23 @@ export class FigureContent {
     const formats = Object.entries({ image: words("as_image"), html: words("as_html") });
     const steps = Object.entries({ one: words("one_step", image?.step ?? 1), all: words("all_steps") });
     const views = group(words("show"), "radio", "show", viewsOf("figure", words), [clip.defaults().show]);
-    this.#steps = group(words("steps"), "radio", "steps", steps, ["one"]);
+    this.#stepChoices = group(words("steps"), "radio", "steps", steps, ["one"]);
     if (image) this.#form.append(group(words("format"), "radio", "format", formats, ["image"]));
-    this.#form.append(views, this.#steps, this.#code, this.#about);
+    this.#form.append(views, this.#stepChoices, this.#codeField, this.#about);
     this.#form.addEventListener("change", () => this.#update());
     this.#form.addEventListener("submit", (event) => event.preventDefault());
 
     this.#saveButton = button("primary", words("save_image"), () => this.#save());
     this.#copyButton = button("", "", () => this.#copy());
-    dialog.append(
-      html("div", { class: "preview as-in-article" }, html("div", { tabindex: "0" }, this.#preview.canvas)),
-      html("fieldset", { class: "inputs" }, this.#form),
-      html(
-        "div",
-        { class: "outcome" },
-        html("fieldset", { class: "saving" }, this.#saveButton, this.#copyButton),
-        this.#status,
-      ),
+    const preview = html(
+      "div",
+      { class: "preview as-in-article" },
+      html("div", { tabindex: "0" }, this.#preview.canvas),
     );
+    const inputs = html("fieldset", { class: "inputs" }, this.#form);
+    const buttons = html("fieldset", { class: "saving" }, this.#saveButton, this.#copyButton);
+    dialog.append(preview, inputs, html("div", { class: "outcome" }, buttons, this.#status));
+
     dialog.showModal();
     this.#update();
     (image ? this.#saveButton : this.#copyButton).focus({ preventScroll: true });
@@ -89,30 +92,32 @@ export class FigureContent {
   #update() {
     const { format, show, steps } = /** @type {Choices} */ (Object.fromEntries(new FormData(this.#form)));
     const isImage = format === "image";
-    this.#say();
+    this.#showStatus();
     this.#file = undefined;
 
     this.#saveButton.hidden = this.#about.hidden = !isImage;
     // A sequence diagram shows all steps anyway.
-    this.#steps.hidden = !isImage || show === "sequence";
+    this.#stepChoices.hidden = !isImage || show === "sequence";
     this.#copyButton.textContent = this.#words(isImage ? "markdown" : "copy_code");
     this.#copyButton.classList.toggle("primary", !isImage);
-    this.#code.ariaLabel = this.#words(isImage ? "image_code" : "code");
-    this.#code.wrap = isImage ? "soft" : "off";
+    this.#codeField.ariaLabel = this.#words(isImage ? "image_code" : "code");
+    this.#codeField.wrap = isImage ? "soft" : "off";
 
-    this.#code.value = "";
+    this.#codeField.value = "";
     try {
       if (isImage) this.#showImage(show, steps === "all" || show === "sequence");
       else this.#showHtml(show);
     } catch (reason) {
-      this.#say(/** @type {Error} */ (reason).message);
+      this.#showStatus(/** @type {Error} */ (reason).message);
     }
-    this.#saveButton.disabled = this.#copyButton.disabled = this.#preview.canvas.hidden = !this.#code.value;
+
+    const hasFailed = !this.#codeField.value;
+    this.#saveButton.disabled = this.#copyButton.disabled = this.#preview.canvas.hidden = hasFailed;
   }
 
   /** The moment of the figure, if it is not the cursor's. A cluster in which nothing has happened yet skips ahead. */
   get #laterUs() {
-    const [, atUs] = this.#opening;
+    const { atUs } = this.#opening;
     return this.#figure.attributes.state && atUs !== this.#figure.nowUs ? atUs : undefined;
   }
 
@@ -128,18 +133,14 @@ export class FigureContent {
     if (show !== clip.defaults().show) script = web.withHeading(script, "show", show);
     script = web.withHeading(script, "image", isStrip ? "strip" : `step ${step}`);
 
-    const played = new ScriptImage(
-      web,
-      script,
-      { theme: "auto", lang: lang.replace("zh-CN", "zh") },
-      wordsOf(lang, renderTexts),
-    );
+    const options = { theme: "auto", lang: lang.replace("zh-CN", "zh") };
+    const played = new ScriptImage(web, script, options, wordsOf(lang, renderTexts));
     try {
       played.play();
       const { svg, alternative } = played.draw();
       const name = fileName(new URL(this.#figure.link).hash.slice(1), svg, "raft.svg", "figure");
       this.#file = { name, svg };
-      this.#code.value = markdown(alternative, name, "");
+      this.#codeField.value = markdown(alternative, name, "");
       this.#display(svg, alternative);
     } finally {
       played.free();
@@ -150,14 +151,15 @@ export class FigureContent {
   #showHtml(show) {
     const { clip, lang } = this.#subject;
     const { link, frame } = this.#figure;
-    const [caption] = this.#opening;
-    const look = {
+    const { caption } = this.#opening;
+    const attributes = {
       ...(this.#laterUs !== undefined && { at: `${this.#laterUs / 1_000} ms` }),
       ...(show !== clip.defaults().show && { show: `${show} headline controls` }),
       lang,
     };
-    this.#code.value =
-      frame ?? embedCode(this.#figure, look, sentenceTag(caption, inLanguage(link, lang), this.#words("open_live")));
+    this.#codeField.value =
+      frame ??
+      embedCode(this.#figure, attributes, sentenceTag(caption, inLanguage(link, lang), this.#words("open_live")));
     this.#display(clip.poster({ show }), caption);
   }
 
@@ -172,24 +174,26 @@ export class FigureContent {
     const { name, svg } = this.#file;
     this.#savedName = name;
     download(svg, "image/svg+xml", name);
-    this.#say(this.#words("saved", name, Math.ceil(new Blob([svg]).size / 1_000)));
+    this.#showStatus(this.#words("saved", name, Math.ceil(new Blob([svg]).size / 1_000)));
   }
 
   /** Don't await anything first: Safari only allows copying during the click. */
   async #copy() {
     const name = this.#file?.name;
     try {
-      await navigator.clipboard.writeText(this.#code.value);
-      if (name) this.#say(this.#words(name === this.#savedName ? "copied" : "copied_unsaved", name));
-      else this.#say(this.#words("code_copied"), isLocal(this.#figure.link) ? ` ${this.#words("local_link")}` : "");
+      await navigator.clipboard.writeText(this.#codeField.value);
+      if (name) this.#showStatus(this.#words(name === this.#savedName ? "copied" : "copied_unsaved", name));
+      else {
+        this.#showStatus(this.#words("code_copied"), isLocal(this.#figure.link) ? ` ${this.#words("local_link")}` : "");
+      }
     } catch {
-      this.#say(this.#words("cannot_copy"));
-      this.#code.select();
+      this.#showStatus(this.#words("cannot_copy"));
+      this.#codeField.select();
     }
   }
 
   /** @param {string[]} sentences */
-  #say(...sentences) {
+  #showStatus(...sentences) {
     this.#status.replaceChildren(...sentences);
   }
 }

@@ -12,9 +12,10 @@ const LAYERS = ["heartbeats", "replies", "timers", "logs", "clients", "links", "
 
 export class Choices {
   element = html("form", { class: "choices-of-clip" });
-  #ends;
-  #times;
-  #optional;
+  /** The sliders for the range's start and end. Their values are indexes into `#timesUs`. */
+  #sliders;
+  #timesUs;
+  #optionalLayers;
 
   /**
    * @param {import("../element/web.js").Clip} clip
@@ -25,29 +26,16 @@ export class Choices {
     const { fromUs, toUs, theme, show, optional: shown } = clip.defaults();
     const optional = LAYERS.filter((layer) => shown.includes(layer));
     const choices = clip.choices();
-    this.#times = choices.map(([us]) => us);
-    this.#optional = optional;
+    this.#timesUs = choices.map(([us]) => us);
+    this.#optionalLayers = optional;
 
     const labels = choices.map(([us, caption]) => [words("seconds", (us / 1e6).toFixed(3)), caption]);
     const max = String(choices.length - 1);
-    this.#ends = [fromUs, toUs].map((us) =>
-      html("input", { type: "range", min: "0", max, value: String(this.#times.indexOf(us)) }),
+    this.#sliders = [fromUs, toUs].map((us) =>
+      html("input", { type: "range", min: "0", max, value: String(this.#timesUs.indexOf(us)) }),
     );
-    const [start, end] = this.#ends;
-    const rows = [slider(words("start"), start), slider(words("end"), end)];
-    const label = () => {
-      for (const [nth, input] of this.#ends.entries()) {
-        const [time, caption] = labels[input.valueAsNumber];
-        input.ariaValueText = `${time} ${caption}`;
-        rows[nth].querySelector("small")?.replaceChildren(html("b", {}, time), " ", caption);
-      }
-    };
-    // Moving one end past the other pushes that one along.
-    start.addEventListener("input", () => (end.valueAsNumber = Math.max(start.valueAsNumber, end.valueAsNumber)));
-    end.addEventListener("input", () => (start.valueAsNumber = Math.min(start.valueAsNumber, end.valueAsNumber)));
-    this.element.addEventListener("input", label);
+    const rows = this.#sliderRows(labels, words);
     this.element.addEventListener("submit", (event) => event.preventDefault());
-    label();
 
     const view = kind === "clip" && show === "sequence" ? "ring" : show;
     const widths = (kind === "clip" ? WIDTHS : STRIP_WIDTHS).map((width) => [width, width]);
@@ -63,14 +51,44 @@ export class Choices {
     );
   }
 
+  /**
+   * Puts each slider in a row that describes its moment, and keeps the start at or before the end.
+   * @param {string[][]} labels The time and the caption of each moment.
+   * @param {Words} words
+   */
+  #sliderRows(labels, words) {
+    const [start, end] = this.#sliders;
+    const rows = [slider(words("start"), start), slider(words("end"), end)];
+    const describeEnds = () => {
+      for (const [nth, input] of this.#sliders.entries()) {
+        const [time, caption] = labels[input.valueAsNumber];
+        input.ariaValueText = `${time} ${caption}`;
+        rows[nth].querySelector("small")?.replaceChildren(html("b", {}, time), " ", caption);
+      }
+    };
+
+    // Moving one end past the other pushes that one along.
+    start.addEventListener("input", () => (end.valueAsNumber = Math.max(start.valueAsNumber, end.valueAsNumber)));
+    end.addEventListener("input", () => (start.valueAsNumber = Math.min(start.valueAsNumber, end.valueAsNumber)));
+    this.element.addEventListener("input", describeEnds);
+    describeEnds();
+    return rows;
+  }
+
+  /** @param {string} name The name of a group of radio buttons or checkboxes. */
+  #checkedValues(name) {
+    return [...this.element.querySelectorAll("input")]
+      .filter((input) => input.name === name && input.checked)
+      .map((input) => input.value);
+  }
+
   /** @returns {import("../element/web.js").ClipOptions} */
   options() {
-    const chosen = (/** @type {string} */ name) =>
-      [...this.element.querySelectorAll("input")]
-        .filter((input) => input.name === name && input.checked)
-        .map((input) => input.value);
-    const [fromUs, toUs] = this.#ends.map((input) => this.#times[input.valueAsNumber]);
-    const [[show], [theme], [width], included] = ["show", "theme", "width", "include"].map(chosen);
+    const [fromUs, toUs] = this.#sliders.map((input) => this.#timesUs[input.valueAsNumber]);
+    const [show] = this.#checkedValues("show");
+    const [theme] = this.#checkedValues("theme");
+    const [width] = this.#checkedValues("width");
+    const included = this.#checkedValues("include");
     return {
       fromUs,
       toUs,
@@ -78,7 +96,7 @@ export class Choices {
       theme: /** @type {"light"} */ (theme),
       width: Number(width),
       captions: included.includes("captions"),
-      hide: this.#optional.filter((layer) => !included.includes(layer)).join(" "),
+      hide: this.#optionalLayers.filter((layer) => !included.includes(layer)).join(" "),
     };
   }
 }

@@ -23,7 +23,7 @@ const TOLERANCE = 8;
 export async function encode(clip, [width, height, delays], { signal, onProgress } = {}) {
   const canvas = Object.assign(document.createElement("canvas"), { width, height });
   const context = /** @type {CanvasRenderingContext2D} */ (canvas.getContext("2d", { willReadFrequently: true }));
-  const samples = sampled(delays);
+  const samples = sampleFrames(delays);
   let drawn = 0;
   const pixelsOf = async (/** @type {number} */ frame) => {
     // Yield explicitly, because an image can load without giving the browser a chance to handle input.
@@ -36,32 +36,52 @@ export async function encode(clip, [width, height, delays], { signal, onProgress
 
   /** @type {Map<number, number>} */
   const counts = new Map();
-  for (const frame of samples) count(await pixelsOf(frame), counts);
+  for (const frame of samples) countColors(await pixelsOf(frame), counts);
   const palette = paletteOf(counts);
-  const indexOf = indexer(palette);
 
   const gif = GIFEncoder();
-  const shown = new Uint8Array(width * height).fill(UNCHANGED);
-  const changes = new Uint8Array(width * height);
-  let before = new Uint32Array(width * height);
+  const changesTo = differ(palette, width * height);
   for (const [frame, delay] of delays.entries()) {
-    const pixels = await pixelsOf(frame);
-    changes.fill(UNCHANGED);
-    for (let at = 0; at < pixels.length; at++) {
-      if (pixels[at] === before[at]) continue;
-      const index = indexOf(pixels[at]);
-      if (index >= EXACT_COLORS && frame > 0 && distance(palette[index], palette[shown[at]]) <= TOLERANCE) continue;
-      if (index !== shown[at]) changes[at] = shown[at] = index;
-    }
-    before = pixels;
+    const changes = changesTo(await pixelsOf(frame));
     const options = { delay, transparent: frame > 0, transparentIndex: UNCHANGED, dispose: KEEP_FRAME };
     // Only the first frame's palette is global; a later one would be local to its frame. The global palette must be
     // long enough to include the transparent entry.
     gif.writeFrame(changes, width, height, frame > 0 ? options : { ...options, palette: padded(palette) });
   }
+
   signal?.throwIfAborted();
   gif.finish();
   return new Blob([gif.bytes()], { type: "image/gif" });
+}
+
+/**
+ * Returns a function that must be given each frame's pixels in order. For each pixel, it returns the new palette index
+ * or `UNCHANGED`. Its next call overwrites that result.
+ * @param {number[][]} palette
+ * @param {number} pixelCount
+ * @returns {(pixels: Uint32Array<ArrayBuffer>) => Uint8Array<ArrayBuffer>}
+ */
+function differ(palette, pixelCount) {
+  const indexOf = indexer(palette);
+  // The palette index that a viewer of the GIF sees at each pixel.
+  const shown = new Uint8Array(pixelCount).fill(UNCHANGED);
+  const changes = new Uint8Array(pixelCount);
+  let before = new Uint32Array(pixelCount);
+  let isFirstFrame = true;
+
+  return (pixels) => {
+    changes.fill(UNCHANGED);
+    for (let at = 0; at < pixels.length; at++) {
+      if (pixels[at] === before[at]) continue;
+      const index = indexOf(pixels[at]);
+      const isBlend = index >= EXACT_COLORS;
+      if (isBlend && !isFirstFrame && distance(palette[index], palette[shown[at]]) <= TOLERANCE) continue;
+      if (index !== shown[at]) changes[at] = shown[at] = index;
+    }
+    before = pixels;
+    isFirstFrame = false;
+    return changes;
+  };
 }
 
 /** Unlike a timer, a message is not delayed in a hidden tab. */
@@ -76,17 +96,18 @@ const nextTask = () =>
  * The indexes of the frames that the palette is made from, in order.
  * @param {number[]} delays
  */
-function sampled(delays) {
+function sampleFrames(delays) {
   const spaced = Array.from({ length: SAMPLES }, (_, nth) => Math.floor(((nth + 0.5) * delays.length) / SAMPLES));
   const longest = [...delays.keys()].sort((one, other) => delays[other] - delays[one]).slice(0, SAMPLES);
   return [...new Set([...spaced, ...longest])].sort((one, other) => one - other);
 }
 
 /**
+ * Adds a frame's pixels to `counts`, one run of equal pixels at a time.
  * @param {Uint32Array} pixels
  * @param {Map<number, number>} counts How often each color occurs.
  */
-function count(pixels, counts) {
+function countColors(pixels, counts) {
   for (let start = 0, end = 0; start < pixels.length; start = end) {
     while (pixels[end] === pixels[start]) end++;
     counts.set(pixels[start], (counts.get(pixels[start]) ?? 0) + end - start);

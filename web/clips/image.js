@@ -57,6 +57,7 @@ export class ScriptImage {
     if (step !== "strip" && !(Number.isInteger(step) && step >= 1 && step <= steps)) {
       throw refusal("no_such_step", steps);
     }
+
     this.#figure.open(step === "strip" ? "1" : String(step));
     let drawn;
     try {
@@ -65,6 +66,7 @@ export class ScriptImage {
       // The program's own advice is about a clip's range.
       throw reason instanceof WebAssembly.RuntimeError ? reason : refusal("long_strip", stillsMax);
     }
+
     const [svg, alternative] = drawn;
     return { svg: withSource(svg, { script: this.#script, step, lang: this.#lang }), alternative, step };
   }

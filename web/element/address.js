@@ -1,4 +1,12 @@
 // Parses links and saves the full page's state for the next visit in the URL or in local storage.
+//
+// A link's query string has the options, such as `?nodes=3&lang=zh`. Its fragment says what to open:
+//
+//     #v1.…                       a recording, as a "code"
+//     #example=split-vote&step=2  a step of an example
+//     #puzzle=a-tie&v1.…          a puzzle, here with a solution
+//
+// Links travel through mail and chat programs, so the parsers accept the usual damage.
 
 // The reader's preferences that are saved in local storage.
 export const REMEMBERED = ["theme", "lang"];
@@ -10,7 +18,7 @@ export const TOUR = "tour";
  * @param {string} text
  */
 export function restored(text) {
-  // Some programs encode a link twice.
+  // Some programs encode a link twice, so decode ASCII characters once more.
   const decoded = percentDecoded(text).replace(/%[2-7][\da-f]/gi, decodeURIComponent);
   return decoded
     .replace(/&(amp;)+/gi, "&")
@@ -30,7 +38,8 @@ function fragment() {
   return restored(location.hash).replace(/^#|[^\p{L}\d_-]+$/gu, "");
 }
 
-// The options in the query string.
+// The options in the query string, with their names in lowercase. A query without any `=` may have been percent-encoded
+// as a whole. Other queries must not be decoded here, because their values may contain an encoded `&`.
 export function query() {
   const search = location.search.includes("=")
     ? location.search.replace(/&(amp(;|%3B))+/gi, "&")
@@ -94,6 +103,7 @@ export function namedFolder() {
 }
 
 /**
+ * The example or puzzle `id`, at the place that the link's other fields name.
  * @param {string} id
  * @param {string} link
  */
@@ -114,7 +124,10 @@ function targetIn(id, link) {
  */
 export const kindOf = (target) => (target.includes("&step=") ? "example" : "puzzle");
 
-/** @param {import("./web.js").Choice} choice */
+/**
+ * Saves one of the reader's choices: a preference or the tour's step in local storage, and anything else in the URL.
+ * @param {import("./web.js").Choice} choice
+ */
 export function keep([name, value]) {
   try {
     if ([...REMEMBERED, TOUR].includes(name)) {
@@ -130,12 +143,14 @@ export function keep([name, value]) {
 }
 
 /**
- * @param {string} name
+ * @param {string} name `recording` and `example` replace the fragment. So does `state`, but only if the fragment has a
+ *   recording already. Any other name is a query parameter.
  * @param {string} value An empty value removes the parameter.
  */
 function keepInAddress(name, value) {
   if (name === "state" && !linked()) return;
   if (name === "example" && !value && !linkedExample()) return;
+
   const address = new URL(location.href);
   if (name !== "state" && name !== "example") address.search = String(query());
   const isRecording = name === "state" || name === "recording";
@@ -150,6 +165,7 @@ function keepInAddress(name, value) {
   else if (name === "example") address.hash = value && `${kindOf(value)}=${value}`;
   else if (value) address.searchParams.set(name, value);
   else address.searchParams.delete(name);
+
   // Safari limits how often the address can be replaced.
   if (address.href !== location.href) history.replaceState(history.state, "", address);
 }

@@ -1,4 +1,15 @@
 // Draws the ring's moving parts, either on the main thread or in `canvas-worker.js`.
+//
+// The program sends four kinds of messages. It first hands over the canvas, and then sends the canvas's size and a list
+// of colors, to which later messages refer by index. It describes each "sprite", a small picture that is drawn once and
+// then copied; sprites are numbered in the order of their arrival. Finally, each frame is a flat array of "marks":
+//
+//     sprite's index, opacity, x, y
+//     TRIANGLE,       opacity, color, three corners (x, y)
+//     ARC,            opacity, pen, center (x, y), radius, share of a full turn
+//     CURVE,          opacity, pen, the four points of a Bézier curve (x, y)
+//
+// A pen is four numbers; see `Pen`.
 
 // The kinds of marks other than sprites; see `web/src/ring/canvas_renderer.rs`.
 const ARC = -1;
@@ -38,7 +49,7 @@ export class CanvasRenderer {
    * The sprites, each drawn on first use, so that a skipped frame costs nothing.
    * @type {ImageBitmap[]}
    */
-  #pictures = [];
+  #sprites = [];
   /** @type {Float32Array} */
   #marks = new Float32Array();
   // All sprites are drawn here, because creating a canvas takes longer than drawing on it.
@@ -61,7 +72,7 @@ export class CanvasRenderer {
       const { canvas } = this.#context;
       [canvas.width, canvas.height, ...this.#colors] = message;
       this.#drawings = [];
-      this.#discardPictures();
+      this.#discardSprites();
     }
   }
 
@@ -71,25 +82,26 @@ export class CanvasRenderer {
    */
   #recover() {
     this.#scratch = new OffscreenCanvas(1, 1);
-    this.#discardPictures();
+    this.#discardSprites();
     this.#draw(this.#marks);
   }
 
-  #discardPictures() {
-    this.#pictures.splice(0).forEach((picture) => picture.close());
+  #discardSprites() {
+    this.#sprites.splice(0).forEach((sprite) => sprite.close());
   }
 
   /** @param {Drawing} drawing */
-  #sprite({ half: [x, y], scale, steps }) {
+  #renderSprite({ half: [x, y], scale, steps }) {
     const canvas = Object.assign(this.#scratch, { width: 2 * x, height: 2 * y });
     const context = /** @type {OffscreenCanvasRenderingContext2D} */ (canvas.getContext("2d"));
     context.setTransform(scale, 0, 0, scale, x, y);
     // A canvas would otherwise take its direction from the page.
     Object.assign(context, { lineCap: "round", lineJoin: "round", textAlign: "center", direction: "ltr" });
+
     for (const { content, font, place, fill, pen, opacity } of steps) {
       context.globalAlpha = opacity;
       if (fill !== undefined) context.fillStyle = this.#colors[fill];
-      if (pen) this.#takePen(context, pen);
+      if (pen) this.#setPen(context, pen);
       if (font) {
         context.font = font;
         if (pen) context.strokeText(content, ...place);
@@ -107,7 +119,7 @@ export class CanvasRenderer {
    * @param {OffscreenCanvasRenderingContext2D} context
    * @param {Pen} pen
    */
-  #takePen(context, [color, width, dash, gap]) {
+  #setPen(context, [color, width, dash, gap]) {
     context.strokeStyle = this.#colors[color];
     context.lineWidth = width;
     context.setLineDash(gap ? [dash, gap] : []);
@@ -118,21 +130,22 @@ export class CanvasRenderer {
     const context = this.#context;
     // Safari lacks `isContextLost`.
     if (!context || context.isContextLost?.()) return;
-    const pictures = this.#pictures;
+    const sprites = this.#sprites;
     context.clearRect(0, 0, context.canvas.width, context.canvas.height);
     context.lineCap = "round";
 
-    // Each mark is its kind or its sprite's index, then its opacity, then the numbers that its kind needs.
+    // The calls of `next` follow the table at the top of this file.
     let at = 0;
     const next = () => marks[at++];
     while (at < marks.length) {
       const kind = next();
       context.globalAlpha = next();
       if (kind >= 0) {
-        pictures[kind] ??= this.#sprite(this.#drawings[kind]);
-        context.drawImage(pictures[kind], next(), next());
+        sprites[kind] ??= this.#renderSprite(this.#drawings[kind]);
+        context.drawImage(sprites[kind], next(), next());
         continue;
       }
+
       context.beginPath();
       if (kind === TRIANGLE) {
         context.fillStyle = this.#colors[next()];
@@ -140,7 +153,8 @@ export class CanvasRenderer {
         context.fill();
         continue;
       }
-      this.#takePen(context, [next(), next(), next(), next()]);
+
+      this.#setPen(context, [next(), next(), next(), next()]);
       if (kind === ARC) context.arc(next(), next(), next(), TOP, TOP + next() * 2 * Math.PI);
       if (kind === CURVE) {
         context.moveTo(next(), next());

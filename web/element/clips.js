@@ -43,6 +43,7 @@ export async function embeddingOf({ element, opener }) {
   const isPuzzle = kindOf(opener.example) === "puzzle";
   const firstStep = isPuzzle ? id : `${id}&step=1`;
   const embedded = { ...embedding(element, id ? firstStep : ""), nowUs: element.snapshot().nowUs };
+
   // Only a link can carry a task.
   if (!id || embedded.hasTask) return { ...embedded, script: undefined };
   const script = exampleOrigin(id) === "custom" ? await unpack(id) : undefined;

@@ -1,4 +1,10 @@
 // The commands that buttons and links can issue, such as `--crash-leader` or `--partition=1,2/3,4,5 --write=x=1`.
+//
+// A button's commands form a chain, which `run` executes in order. A command can take a while: `--until=S1 leads` plays
+// until its goal is reached. Each playground runs one chain at a time, so a new chain aborts the previous one.
+//
+// The two tables below map each command's name to its function. `parse` counts the function's parameters: a command
+// needs a value exactly if its function has a second parameter.
 
 import { BadPhrase, ask, playUntil } from "./phrases.js";
 import { RULES } from "./rules.js";
@@ -8,21 +14,24 @@ import { RULES } from "./rules.js";
 
 // How long a command waits for a leader, and how often it checks, in simulated microseconds.
 const ELECTION_US_MAX = 3_000_000;
-const LOOK_US = 20_000;
+const LEADER_CHECK_US = 20_000;
+
+// The next command follows these without a pause, because an animation frame in between would advance time.
+const IMMEDIATE_COMMANDS = ["do", "speed", "highlight"];
 
 /**
- * Commands that need more than the element. Those with a second parameter need a value. They return false after a
- * failure that the playground has already reported.
+ * Commands that control playback or choose what is shown. They return false after a failure that the playground has
+ * already reported.
  * @type {Record<string, (instance: Lifecycle, value: string) => unknown>}
  */
-const MOVES = {
+const CONTROL_COMMANDS = {
   play: ({ element }) => element.play(),
   pause: ({ element }) => element.pause(),
   step: ({ element }) => element.step(),
   seek: ({ playground }, time) => playground?.change("at", time),
   speed: ({ playground }, slowdown) => playground?.change("speed", slowdown),
   highlight: ({ playground }, targets) => playground?.change("highlight", targets),
-  until: (instance, goal) => wait(instance, goal),
+  until: (instance, goal) => waitForGoal(instance, goal),
   "skip-to"(instance, goal) {
     ask(instance, "skip-to", goal);
     instance.element.pause();
@@ -47,23 +56,23 @@ const MOVES = {
  * Commands that change the cluster. Playback resumes afterwards, so that the reader sees the effect.
  * @type {Record<string, (element: Element, value: string) => unknown>}
  */
-const CHANGES = {
-  crash: (element, servers) => numbers(element, servers).forEach((server) => element.crash(server)),
-  restart: (element, servers) => numbers(element, servers).forEach((server) => element.restart(server)),
-  "crash-leader": async (element) => element.crash(await leader(element)),
-  "restart-all": (element) => servers(element).forEach((server) => element.restart(server)),
-  partition: (element, groups) => element.partition(groups.split("/").map((group) => numbers(element, group))),
+const CLUSTER_COMMANDS = {
+  crash: (element, servers) => parseServers(element, servers).forEach((server) => element.crash(server)),
+  restart: (element, servers) => parseServers(element, servers).forEach((server) => element.restart(server)),
+  "crash-leader": async (element) => element.crash(await seekToLeader(element)),
+  "restart-all": (element) => allServers(element).forEach((server) => element.restart(server)),
+  partition: (element, groups) => element.partition(groups.split("/").map((group) => parseServers(element, group))),
   async "isolate-leader"(element) {
-    const alone = await leader(element);
-    element.partition([servers(element).filter((server) => server !== alone)]);
+    const alone = await seekToLeader(element);
+    element.partition([allServers(element).filter((server) => server !== alone)]);
   },
   heal: (element) => element.heal(),
   write(element, pair) {
     const [, key, value] = /^([^=]*)=(.*)/.exec(pair) ?? [];
     element.write(key, value);
   },
-  "switch-off": (element, ids) => rules(ids).forEach((id) => element.setRule(id, false)),
-  "switch-on": (element, ids) => rules(ids).forEach((id) => element.setRule(id, true)),
+  "switch-off": (element, ids) => parseRules(ids).forEach((id) => element.setRule(id, false)),
+  "switch-on": (element, ids) => parseRules(ids).forEach((id) => element.setRule(id, true)),
 };
 
 /**
@@ -82,17 +91,24 @@ class NoRule extends RangeError {
   }
 }
 
-// Waits for a jump's events, which would hide anything else that happens at the same time.
+// Yields until the events of a jump in time are out. They would hide anything else that happens at the same time.
 const afterEvents = () => new Promise((done) => setTimeout(done));
 
 /**
  * @param {Element} element
  * @param {string} list For example, `1,2`, `S1,S2` or `infra1`.
  */
-function numbers(element, list) {
-  const named = (/** @type {string} */ word) =>
-    element.snapshot().servers.find(({ name }) => name.toLowerCase() === word.toLowerCase());
-  return list.split(",").map((server) => named(server.trim())?.id ?? Number(server.trim().replace(/^s/i, "")));
+function parseServers(element, list) {
+  return list.split(",").map((word) => parseServer(element, word.trim()));
+}
+
+/**
+ * @param {Element} element
+ * @param {string} word A server's name, or its number with or without an `S`.
+ */
+function parseServer(element, word) {
+  const named = element.snapshot().servers.find(({ name }) => name.toLowerCase() === word.toLowerCase());
+  return named?.id ?? Number(word.replace(/^s/i, ""));
 }
 
 /** @param {Lifecycle["opener"]} opener */
@@ -103,13 +119,13 @@ async function hasOpened(opener) {
 }
 
 /** @param {Element} element */
-const servers = (element) => element.snapshot().servers.map(({ id }) => id);
+const allServers = (element) => element.snapshot().servers.map(({ id }) => id);
 
 /**
  * Throws if any rule is unknown, so that either all of them change or none does.
  * @param {string} list For example, `majority,persist-vote`.
  */
-function rules(list) {
+function parseRules(list) {
   const ids = list.split(",").map((id) => id.trim());
   const unknown = ids.find((id) => !RULES.includes(id));
   if (unknown !== undefined) throw new NoRule(unknown);
@@ -120,9 +136,9 @@ function rules(list) {
  * Advances time until there is a leader.
  * @param {Element} element
  */
-async function leader(element) {
+async function seekToLeader(element) {
   const { nowUs } = element.snapshot();
-  for (let passedUs = LOOK_US; passedUs <= ELECTION_US_MAX; passedUs += LOOK_US) {
+  for (let passedUs = LEADER_CHECK_US; passedUs <= ELECTION_US_MAX; passedUs += LEADER_CHECK_US) {
     const { leader } = element.snapshot();
     if (leader) return afterEvents().then(() => leader);
     element.seek(nowUs + passedUs);
@@ -135,7 +151,7 @@ async function leader(element) {
  * @param {Lifecycle} instance
  * @param {string} goal
  */
-async function wait(instance, goal) {
+async function waitForGoal(instance, goal) {
   const chain = chains.get(instance);
   if (!chain) return;
   chain.isWaiting = true;
@@ -165,6 +181,7 @@ function takeOver(instance) {
 export async function run(instance, words) {
   const commands = words.trim().split(/\s*(?=--[a-z])/);
   const signal = takeOver(instance);
+  // Clear the previous chain's failure.
   instance.playground?.report("", "");
   // Everything up to the last skip happens at once, so that the reader sees none of it.
   const lastSkip = commands.findLastIndex((command) => command.startsWith("--skip-to="));
@@ -177,13 +194,12 @@ export async function run(instance, words) {
     let result;
     try {
       const { name, value } = parse(command);
-      if (name in MOVES) {
-        result = MOVES[name](instance, value);
+      if (name in CONTROL_COMMANDS) {
+        result = CONTROL_COMMANDS[name](instance, value);
         if (!isUnseen || result instanceof Promise) result = await result;
-        // Don't yield after these: an animation frame would advance time between two of them.
-        if (!isUnseen && !["do", "speed", "highlight"].includes(name)) await afterEvents();
+        if (!isUnseen && !IMMEDIATE_COMMANDS.includes(name)) await afterEvents();
       } else {
-        await CHANGES[name](instance.element, value);
+        await CLUSTER_COMMANDS[name](instance.element, value);
         instance.element.play();
       }
     } catch (reason) {
@@ -197,7 +213,7 @@ export async function run(instance, words) {
 /** @param {string} command For example, `--heal` or `--crash=2`. */
 function parse(command) {
   const [, name = "", value] = /^--([a-z-]+)(?:=(.+))?$/.exec(command) ?? [];
-  const table = [MOVES, CHANGES].find((table) => Object.hasOwn(table, name));
+  const table = [CONTROL_COMMANDS, CLUSTER_COMMANDS].find((table) => Object.hasOwn(table, name));
   const needsValue = table?.[name].length === 2;
   if (!table || needsValue !== Boolean(value)) throw new TypeError(`"${command}" is not a command.`);
   return { name, value };

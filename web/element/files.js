@@ -1,4 +1,7 @@
 // Opens files that the reader picks, drops or pastes, and the trace named in the URL.
+//
+// A file can be a figure's image, a scenario, a link, a class list or a trace; `openFile` decides which. A trace is
+// another implementation's event log. It can be huge, so the program reads it in chunks. All others are read whole.
 
 import { originOf } from "./address.js";
 import { sourceIn } from "./image-file.js";
@@ -15,18 +18,19 @@ const BEGINNING_BYTES = 4_096;
 const TITLE = /^[ \t]*(title|[标標][题題])[ \t]*[:：]/im;
 // A trace in a link is gzipped and base64url-encoded. `crates/raft-trace-check/src/link.rs` uses the same format and
 // limit.
-const LINK = /(?:#|%23)trace(?:=|%3D)([\w-]*)/i;
+const TRACE_LINK = /(?:#|%23)trace(?:=|%3D)([\w-]*)/i;
 export const CODE_LEN_MAX = 16_000;
 
 /**
- * Wraps a stream so that the program can read it in chunks.
+ * Wraps a stream so that the program can read it in chunks. A short trace's chunks are also kept, so that it can be
+ * packed into a link once the program has accepted it.
  * @param {string} name
  * @param {Opener} opener
  * @param {() => Promise<{ stream: ReadableStream<Uint8Array<ArrayBuffer>>, size?: number }>} open
  * @param {string} url Where the stream comes from, if it has a URL.
  * @returns {import("./web.js").TraceSource}
  */
-function source(name, opener, open, url = "") {
+function traceSource(name, opener, open, url = "") {
   /** @type {ReadableStreamDefaultReader<Uint8Array<ArrayBuffer>> | undefined} */
   let reader;
   /** @type {Uint8Array<ArrayBuffer>[]} */
@@ -48,18 +52,22 @@ function source(name, opener, open, url = "") {
     stop: async () => reader?.cancel(),
     // Compress in advance: Safari only allows copying during a click, which leaves no time to await anything.
     async accept() {
-      opener.traceCode = bytes <= SHORT_BYTES ? await pack(new Blob(pieces)).catch(() => "") : "";
+      opener.traceCode = bytes <= SHORT_BYTES ? await packTrace(new Blob(pieces)).catch(() => "") : "";
       opener.traceUrl = url;
     },
   };
 }
 
-/** @param {Blob} trace */
-async function pack(trace) {
+/**
+ * Encodes a trace for a link. Returns an empty string if it is too long.
+ * @param {Blob} trace
+ */
+async function packTrace(trace) {
   const [first, second] = new Uint8Array(await trace.slice(0, 2).arrayBuffer());
   const isGzipped = first === 0x1f && second === 0x8b;
   const packed = isGzipped ? trace.stream() : trace.stream().pipeThrough(new CompressionStream("gzip"));
   const bytes = new Uint8Array(await new Response(packed).arrayBuffer());
+
   // Base64 needs four characters for three bytes.
   if (bytes.length * 4 > CODE_LEN_MAX * 3) return "";
   return btoa(String.fromCharCode(...bytes))
@@ -73,38 +81,44 @@ async function pack(trace) {
  * @param {string} text
  * @param {Opener} opener
  */
-function openLink(text, opener) {
-  const code = LINK.exec(text)?.[1];
+function openTraceLink(text, opener) {
+  const code = TRACE_LINK.exec(text)?.[1];
   if (code === undefined) return false;
+
   // A truncated link can end in a character that doesn't complete a byte. The trace reader reports the truncation.
   const whole = code.length % 4 === 1 ? code.slice(0, -1) : code;
   const letters = atob(whole.replaceAll("-", "+").replaceAll("_", "/"));
   const trace = new Blob([Uint8Array.from(letters, (letter) => letter.charCodeAt(0))]);
-  opener.trace(source("trace.jsonl", opener, async () => ({ stream: trace.stream(), size: trace.size })));
+  opener.trace(traceSource("trace.jsonl", opener, async () => ({ stream: trace.stream(), size: trace.size })));
   return true;
 }
 
 /**
+ * Opens a file of any type. Whatever is not recognized goes to the trace reader.
  * @param {File} file
  * @param {Opener} opener
  */
 export async function openFile(file, opener) {
-  const trace = () => opener.trace(source(file.name, opener, async () => ({ stream: file.stream(), size: file.size })));
+  const openAsTrace = () =>
+    opener.trace(traceSource(file.name, opener, async () => ({ stream: file.stream(), size: file.size })));
   if (await isImage(file)) return opener.image(file.name, sourceIn(await file.slice(0, IMAGE_BYTES_MAX).text()));
   if (file.size > SHORT_BYTES && (await isScenario(file))) return opener.refuseScenario(file.name);
+
   // An unreadable file also goes to the trace reader, which reports the error.
   const buffer = file.size <= SHORT_BYTES && (await file.arrayBuffer().catch(() => undefined));
-  if (!buffer) return trace();
+  if (!buffer) return openAsTrace();
+
   const bytes = new Uint8Array(buffer);
+  // The program decodes the bytes, and calls either `scenario` or `other` with the text.
   return opener.file({
     bytes,
     decode: (label) => new TextDecoder(label, { fatal: true }).decode(buffer),
     scenario: (text) => opener.scenario(text),
     other: (text, encoding) =>
-      openLink(text, opener) ||
+      openTraceLink(text, opener) ||
       opener.classList({ text, guessed: encoding ? { bytes, encoding } : undefined }) ||
       opener.link(text) ||
-      trace(),
+      openAsTrace(),
   });
 }
 
@@ -133,9 +147,9 @@ async function isScenario(file) {
  * Opens dropped and pasted files, the trace in the URL, and the class page.
  * Returns whether the URL has a trace.
  * @param {Opener} opener
- * @param {string | null} asked
+ * @param {string | null} traceUrl The trace to open unless the fragment embeds one.
  */
-export function attachFileListeners(opener, asked) {
+export function attachFileListeners(opener, traceUrl) {
   /**
    * @template {keyof WindowEventMap} Name
    * @param {Name} name
@@ -150,27 +164,35 @@ export function attachFileListeners(opener, asked) {
   on("dragover", (event) => {
     if (event.dataTransfer?.types.includes("Files")) event.preventDefault();
   });
-  on("drop", (event) => {
-    const [file] = event.dataTransfer?.files ?? [];
-    if (!file) return;
-    event.preventDefault();
-    openFile(file, opener);
-  });
-  on("paste", (event) => {
-    // Leave pasting into a text field alone.
-    const [target] = event.composedPath();
-    if (target instanceof Element && target.closest("input, textarea, .editor")) return;
-    const [file] = event.clipboardData?.files ?? [];
-    const text = event.clipboardData?.getData("text/plain") ?? "";
-    if (file) openFile(file, opener);
-    else if (text.trim()) openFile(new File([text], "clipboard"), opener);
-  });
+  on("drop", (event) => openDropped(event, opener));
+  on("paste", (event) => openPasted(event, opener));
 
-  on("hashchange", () => openLink(location.hash, opener));
+  on("hashchange", () => openTraceLink(location.hash, opener));
   on("click", () => setTimeout(() => forgetClosedTrace(opener)), { capture: true });
-  if (openLink(location.hash, opener)) return true;
-  if (asked) openAddress(asked, opener);
-  return Boolean(asked);
+
+  if (openTraceLink(location.hash, opener)) return true;
+  if (traceUrl) openAddress(traceUrl, opener);
+  return Boolean(traceUrl);
+}
+
+/** @type {(event: DragEvent, opener: Opener) => void} */
+function openDropped(event, opener) {
+  const [file] = event.dataTransfer?.files ?? [];
+  if (!file) return;
+  event.preventDefault();
+  openFile(file, opener);
+}
+
+/** @type {(event: ClipboardEvent, opener: Opener) => void} */
+function openPasted(event, opener) {
+  // Leave pasting into a text field alone.
+  const [target] = event.composedPath();
+  if (target instanceof Element && target.closest("input, textarea, .editor")) return;
+
+  const [file] = event.clipboardData?.files ?? [];
+  const text = event.clipboardData?.getData("text/plain") ?? "";
+  if (file) openFile(file, opener);
+  else if (text.trim()) openFile(new File([text], "clipboard"), opener);
 }
 
 /**
@@ -179,22 +201,22 @@ export function attachFileListeners(opener, asked) {
  */
 function forgetClosedTrace(opener) {
   const isClosed = opener.traceCode !== undefined && !opener.hasTrace;
-  if (isClosed && LINK.test(location.hash)) history.replaceState(history.state, "", location.href.split("#")[0]);
+  if (isClosed && TRACE_LINK.test(location.hash)) history.replaceState(history.state, "", location.href.split("#")[0]);
 }
 
 /**
  * Opens a trace from a same-origin URL, or one embedded in a link.
- * @param {string} asked
+ * @param {string} traceUrl
  * @param {Opener} opener
  */
-export function openAddress(asked, opener) {
-  if (openLink(asked, opener)) return;
-  const name = asked.split(/[?#]/)[0].split("/").pop() || asked;
-  const isElsewhere = (originOf(asked, document.baseURI) ?? location.origin) !== location.origin;
-  opener.trace({ ...source(name, opener, open, asked), isElsewhere });
+export function openAddress(traceUrl, opener) {
+  if (openTraceLink(traceUrl, opener)) return;
+  const name = traceUrl.split(/[?#]/)[0].split("/").pop() || traceUrl;
+  const isElsewhere = (originOf(traceUrl, document.baseURI) ?? location.origin) !== location.origin;
+  opener.trace({ ...traceSource(name, opener, open, traceUrl), isElsewhere });
 
   async function open() {
-    const answer = await fetch(asked);
+    const answer = await fetch(traceUrl);
     if (!answer.ok || !answer.body) throw new Error(`${answer.status} ${answer.statusText}`);
     const size = answer.headers.get("content-encoding") ? null : answer.headers.get("content-length");
     return { stream: answer.body, size: size ? Number(size) : undefined };

@@ -66,6 +66,7 @@ export function followHistory(instance) {
   for (const name of ["click", "keydown", "paste", "drop", "change"]) {
     addEventListener(name, () => (hasActed = true), true);
   }
+
   // Until the element is ready, the entry's stored visit has not been restored.
   const leave = () => opener.isInPage() && instance.isReady && store(visitOf(instance));
   addEventListener("pagehide", leave);
@@ -73,9 +74,11 @@ export function followHistory(instance) {
     if (!opener.isInPage()) return;
     leave();
     hasActed = false;
+
     // An entry without a name is new: the reader has followed a link or edited the address.
     if (state?.raftPlayground) current = state.raftPlayground;
     else nameEntry("replaceState");
+
     const visit = storedVisit();
     isRestored = Boolean(visit);
     if (!visit) return;

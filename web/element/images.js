@@ -21,34 +21,42 @@ const figures = new Set();
 
 export function watchImages() {
   if (!globalThis.document) return;
-  const near = new IntersectionObserver(
-    (entries) => {
-      for (const { isIntersecting, target } of entries) {
-        if (isIntersecting) bringToLife(/** @type {HTMLImageElement} */ (target));
-      }
-    },
-    { rootMargin: "100% 0px" },
-  );
+  const near = new IntersectionObserver(bringNearbyToLife, { rootMargin: "100% 0px" });
+  const changes = new MutationObserver((records) => followChanges(records, near));
+  changes.observe(document, { childList: true, subtree: true, attributeFilter: ["src"] });
+  for (const image of [...document.images]) watch(image, near);
+}
 
-  new MutationObserver((records) => {
-    for (const figure of [...figures].filter(({ isOutdated }) => isOutdated)) {
-      remove(figure);
-      watch(figure.image);
-    }
-    for (const { type, target, addedNodes, removedNodes } of records) {
-      for (const image of [...removedNodes].flatMap(imagesIn)) if (!image.isConnected) near.unobserve(image);
-      const changed = type === "attributes" ? [target] : [...addedNodes];
-      changed.flatMap(imagesIn).forEach(watch);
-    }
-  }).observe(document, { childList: true, subtree: true, attributeFilter: ["src"] });
-  [...document.images].forEach(watch);
-
-  /** @param {HTMLImageElement} image */
-  function watch(image) {
-    // Observing an image anew reports whether it is near now.
-    near.unobserve(image);
-    if (image.isConnected && FIGURE_ADDRESS.test(image.src)) near.observe(image);
+/** @param {IntersectionObserverEntry[]} entries */
+function bringNearbyToLife(entries) {
+  for (const { isIntersecting, target } of entries) {
+    if (isIntersecting) bringToLife(/** @type {HTMLImageElement} */ (target));
   }
+}
+
+/**
+ * Removes the figures whose images the page has changed, and watches the page's new images.
+ * @param {MutationRecord[]} records
+ * @param {IntersectionObserver} near
+ */
+function followChanges(records, near) {
+  for (const figure of [...figures].filter(({ isOutdated }) => isOutdated)) {
+    remove(figure);
+    watch(figure.image, near);
+  }
+
+  for (const { type, target, addedNodes, removedNodes } of records) {
+    for (const image of [...removedNodes].flatMap(imagesIn)) if (!image.isConnected) near.unobserve(image);
+    const changed = type === "attributes" ? [target] : [...addedNodes];
+    for (const image of changed.flatMap(imagesIn)) watch(image, near);
+  }
+}
+
+/** @type {(image: HTMLImageElement, near: IntersectionObserver) => void} */
+function watch(image, near) {
+  // Observing an image anew reports whether it is near now.
+  near.unobserve(image);
+  if (image.isConnected && FIGURE_ADDRESS.test(image.src)) near.observe(image);
 }
 
 /**

@@ -1,4 +1,7 @@
 // Tells the program about lessons in links, and about page exits and reloads. `visits.rs` is the other end.
+//
+// A lesson is a teacher's list of moments, which travels in a link. A "visit" is what the full page shows. It is stored
+// when the reader leaves, and restored after a reload, Back or Forward.
 
 import { linkedFigure } from "./address.js";
 import { entryName, storedVisit } from "./history.js";
@@ -43,10 +46,12 @@ export function attachLessonListeners(instance) {
   const { element } = instance;
   const inAttributes = () => LINK_ATTRIBUTES.map((name) => element.getAttribute(name) ?? "").join(" ");
   const link = instance.isPage ? (arrival ?? "") : inAttributes();
+
   const hasReturned = instance.isPage && Boolean(arrival) && isReturn();
   if (hasReturned && wasLeftLast()) instance.playground?.restoreVisit();
   else if (hasReturned && storedVisit()) instance.playground?.restoreVisit(storedVisit());
   else if (/lesson=|by=/.test(link)) instance.opener.lesson(link);
+
   if (instance.isPage) arrival = "";
   if (!instance.detachedState && linkedFigure(element)) openFigure(element, instance.opener);
 

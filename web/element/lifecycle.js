@@ -1,5 +1,16 @@
-// The life cycle of one <raft-playground>: it loads the program, starts it, becomes ready or fails, and is finally
-// freed.
+// The life cycle of one <raft-playground>.
+//
+// The "program" is the WebAssembly module, which all elements of a page share. Each element runs one `Playground` of
+// that program, which renders into the element's "mount", a box in its shadow root. An element passes through these
+// stages:
+//
+//     idle ─start()─> loading ─> starting ─drawn()─> opening ─opened()─> placing ─becomeReady()─> ready
+//
+// `element.js` forwards the browser's callbacks to this class. From `starting` on, the program's notices drive the
+// transitions; see `notices.js`. A transition is ignored unless the element is in the stage before it.
+//
+// A ready element that is removed from the document saves its state, frees its playground and is `idle` again. After a
+// failed download, the element can try again. A crash of the program is final for all elements.
 
 import loadingTexts from "texts:loading";
 
@@ -28,10 +39,11 @@ import { closestLanguage, fileTag, wordsOf } from "./words.js";
 /** @typedef {import("./element.js").RaftPlayground} Element */
 
 /**
+ * What a removed element needs in order to resume.
  * @typedef {object} DetachedState
- * @property {string} code
- * @property {string} example
- * @property {string} trace
+ * @property {string} code The recording, as in a link.
+ * @property {string} example The open example and its step, or an empty string.
+ * @property {string} trace The open trace's URL or fragment, or an empty string.
  * @property {import("./web.js").Snapshot} snapshot
  * @property {(() => void)[]} then The calls to make once the element is ready again.
  */
@@ -40,7 +52,8 @@ import { closestLanguage, fileTag, wordsOf } from "./words.js";
 const RETRY_MS = 1_000;
 
 // An off-screen element starts when the reader scrolls near it.
-const near = globalThis.IntersectionObserver && new IntersectionObserver(startNearby, { rootMargin: "100% 0px" });
+const nearbyObserver =
+  globalThis.IntersectionObserver && new IntersectionObserver(startNearby, { rootMargin: "100% 0px" });
 
 /** @param {IntersectionObserverEntry[]} entries */
 function startNearby(entries) {
@@ -54,7 +67,7 @@ function startNearby(entries) {
  * The mount points of removed elements. Yew never fully frees a mount point, so the next element reuses it.
  * @type {{ mount: HTMLElement, playground: Playground }[]}
  */
-const free = [];
+const freeMounts = [];
 
 export class Lifecycle {
   /**
@@ -91,22 +104,23 @@ export class Lifecycle {
   #resolve = () => {};
   /** @type {(error: Error) => void} */
   #reject = () => {};
-  ready = this.#promise();
+  /** Settles when the element is ready or has failed. It is replaced when the element is freed or tries again. */
+  ready = this.#newReadyPromise();
 
   shadow;
   /** Whether a script wants the playground to start as soon as it is in a document. */
   #isWanted = false;
   /** Whether `ready` has to wait for an example, a trace or a recording. */
-  #waits = false;
+  #awaitsContent = false;
   #failedAt = 0;
   /**
    * The controller that removes the listeners from the host page.
    * @type {AbortController | undefined}
    */
-  #listening;
+  #pageListeners;
   #stopWatchingScale = () => {};
   // Used if the author gives no seed.
-  #seed = String(crypto.getRandomValues(new Uint32Array(1))[0]);
+  #defaultSeed = String(crypto.getRandomValues(new Uint32Array(1))[0]);
 
   /** @param {Element} element */
   constructor(element) {
@@ -129,9 +143,10 @@ export class Lifecycle {
   connected() {
     instances.add(this);
     this.#stopWatchingScale = watchScale(this.element, () => this.playground?.rescale());
-    // A move gives the element other surroundings.
-    if (this.#listening) this.#listenToPage();
+    // An element that has been moved has new ancestors, whose theme it must follow.
+    if (this.#pageListeners) this.#listenToPage();
     this.#clearFailure();
+
     if (stopped) {
       this.stopped(stopped);
     } else if (this.playground) {
@@ -139,7 +154,7 @@ export class Lifecycle {
     } else if (this.#isWanted || this.isEager || linkedFigure(this.element)) {
       this.start();
     } else {
-      near.observe(this.element);
+      nearbyObserver.observe(this.element);
       prepareToPrint(this);
     }
   }
@@ -152,7 +167,7 @@ export class Lifecycle {
   disconnected() {
     instances.delete(this);
     this.#stopWatchingScale();
-    near.unobserve(this.element);
+    nearbyObserver.unobserve(this.element);
     this.playground?.connected(false);
     // An element that is only being moved will be reattached before this fires.
     setTimeout(() => this.#release());
@@ -186,35 +201,31 @@ export class Lifecycle {
   async start() {
     if (this.#stage !== "idle") return;
     this.#stage = "loading";
-    near.unobserve(this.element);
+    nearbyObserver.unobserve(this.element);
     try {
       const web = await this.load();
       if (stopped) return;
-      if (this.element.isConnected) this.#run(web);
+      if (this.element.isConnected) this.#startPlayground(web);
       else this.#stage = "idle";
     } catch (reason) {
       // The browser reports Content Security Policy violations a little later.
       await new Promise((resolve) => setTimeout(resolve));
-      this.#notLoaded(reason);
+      this.#showLoadFailure(reason);
     }
   }
 
   /** Loads the program and its texts, without starting a playground. */
   async load() {
     const { lang, languages } = this.options();
-    const likely = fileTag(closestLanguage(lang ?? languages[0], loadingTexts));
-    this.locale.lang = likely;
-
-    // Prefetch these in parallel with the program. A failure is reported when they are needed.
-    const early = [`texts.${likely}.js`];
-    if (this.isPage && linkedExample()) early.push(`examples.${likely}.js`);
-    for (const name of early) loadScript(name).catch(() => {});
+    this.locale.lang = fileTag(closestLanguage(lang ?? languages[0], loadingTexts));
+    this.#prefetch(this.locale.lang);
     const web = await loadProgram();
 
     // An inline scenario may not be fully parsed yet.
     if (document.readyState === "loading") {
       await new Promise((parsed) => document.addEventListener("readystatechange", parsed));
     }
+
     // The author can change the language while the texts load.
     do {
       this.locale.lang = web.languageOf(this.options());
@@ -223,15 +234,25 @@ export class Lifecycle {
     return web;
   }
 
+  /**
+   * Fetches the likely language's files in parallel with the program. A failure is reported when they are needed.
+   * @param {string} lang
+   */
+  #prefetch(lang) {
+    const names = [`texts.${lang}.js`];
+    if (this.isPage && linkedExample()) names.push(`examples.${lang}.js`);
+    for (const name of names) loadScript(name).catch(() => {});
+  }
+
   /** @param {typeof import("./web.js")} web */
-  #run(web) {
+  #startPlayground(web) {
     const options = this.options();
     if (this.detachedState) {
       options.state = this.detachedState.code;
       options.speed = String(this.detachedState.snapshot.slowdown);
     }
 
-    const reused = free.pop();
+    const reused = freeMounts.pop();
     this.mount = reused?.mount ?? box("mount");
     this.#prepareMount(this.mount);
 
@@ -241,8 +262,9 @@ export class Lifecycle {
     // Notices are deferred so that listeners can call methods: the program is not re-entrant.
     this.playground.start(options, this.renderer, (...notice) => queueMicrotask(() => onNotice(this, notice)));
     this.playground.connected(true);
+
     if (this.isPage) noteArrival();
-    this.#waits = this.opener.begin();
+    this.#awaitsContent = this.opener.begin();
   }
 
   /** @param {HTMLElement} mount */
@@ -266,62 +288,69 @@ export class Lifecycle {
   drawn() {
     if (this.#stage !== "starting") return;
     this.#stage = "opening";
-    if (this.isPage && attachPageListeners(this)) this.#waits = true;
-    if (!this.#waits) this.opened();
+    if (this.isPage && attachPageListeners(this)) this.#awaitsContent = true;
+    if (!this.#awaitsContent) this.opened();
   }
 
   /** Called when a slow operation starts. Until the element is ready, only the operation's progress is shown. */
   busy() {
-    this.#waits ||= this.#stage === "starting";
-    this.mount?.classList.toggle("opening", this.#waits);
+    this.#awaitsContent ||= this.#stage === "starting";
+    this.mount?.classList.toggle("opening", this.#awaitsContent);
     if (this.#stage === "opening" && !this.shadow.poster) this.#reveal();
   }
 
   /** Called when the requested content has opened, or has failed to open. */
   opened() {
-    this.#waits = false;
+    this.#awaitsContent = false;
     this.mount?.classList.remove("opening");
     if (this.#stage !== "opening") return;
+
     this.#stage = "placing";
     if (!this.detachedState) this.opener.goToStart();
+    // A poster is the author's image of the figure. It stays until the program has confirmed its next render.
     if (this.shadow.poster) this.playground?.confirmRender();
     else this.becomeReady();
   }
 
+  /** Called when the playground shows the requested step. */
   becomeReady() {
     if (this.#stage !== "placing") return;
     this.#reveal();
     this.#stage = "ready";
     attachLessonListeners(this);
+
     for (const act of this.detachedState?.then ?? []) act();
     this.detachedState = undefined;
+
     this.#resolve(this.element);
     this.dispatch("ready", this.locale);
+
+    // The element may have been removed while it was starting.
     this.#release();
   }
 
   #reveal() {
     this.shadow.reveal();
-    if (!this.#listening && !this.isPage) this.#listenToPage();
+    if (!this.#pageListeners && !this.isPage) this.#listenToPage();
   }
 
   #listenToPage() {
-    this.#listening?.abort();
-    this.#listening = new AbortController();
-    if (this.mount) beOneTabStop(this.element, this.mount, this.#listening.signal);
-    followTheme(this, this.#listening.signal);
+    this.#pageListeners?.abort();
+    this.#pageListeners = new AbortController();
+    if (this.mount) beOneTabStop(this.element, this.mount, this.#pageListeners.signal);
+    followTheme(this, this.#pageListeners.signal);
   }
 
-  /** Frees a removed element's resources and saves its state as a code. */
+  /** Saves the element's state and frees its playground, if it is a ready embed that has left the document. */
   #release() {
     const { element, playground, mount, opener } = this;
     if (element.isConnected || !this.isReady || !playground || !mount || this.isPage) return;
     this.detachedState = this.#saveState(playground);
 
     playground.stop();
-    free.push({ mount, playground });
-    this.#listening?.abort();
-    this.playground = this.mount = this.renderer = this.#listening = undefined;
+    freeMounts.push({ mount, playground });
+    this.#pageListeners?.abort();
+    this.playground = this.mount = this.renderer = this.#pageListeners = undefined;
     this.#isWanted = false;
     opener.hasTrace = false;
     this.#becomeIdle();
@@ -345,7 +374,7 @@ export class Lifecycle {
 
   #becomeIdle() {
     this.#stage = "idle";
-    this.ready = this.#promise();
+    this.ready = this.#newReadyPromise();
     this.shadow.showFallback();
   }
 
@@ -354,18 +383,23 @@ export class Lifecycle {
   }
 
   /** @param {unknown} reason */
-  #notLoaded(reason) {
+  #showLoadFailure(reason) {
     const words = wordsOf(this.locale.lang, loadingTexts);
     const needed = [...blocked].map((directive) => `Content-Security-Policy: ${directive}`);
     if (needed.length) console.error(`<raft-playground> is blocked by this page. It needs ${needed.join("; ")}`);
+
     if (reason instanceof LoadError && reason.isOutdated) {
-      this.#fail([words("outdated")], String(reason), words("reload"), () => location.reload());
+      const button = { label: words("reload"), onClick: () => location.reload() };
+      this.#fail([words("outdated")], String(reason), button);
     } else {
-      this.#fail([words("not_loaded"), ...needed], String(reason), words("try_again"), () => {
-        this.#clearFailure();
-        this.start();
-      });
+      const button = { label: words("try_again"), onClick: () => this.#retry() };
+      this.#fail([words("not_loaded"), ...needed], String(reason), button);
     }
+  }
+
+  #retry() {
+    this.#clearFailure();
+    this.start();
   }
 
   /**
@@ -375,15 +409,20 @@ export class Lifecycle {
   stopped(reason) {
     const [headline, help, reload] = stoppedWords[fileTag(this.locale.lang)] ?? Object.values(stoppedWords)[0];
     this.playground = undefined;
-    this.#fail([headline, help], reason, reload, () => location.reload());
+    this.#fail([headline, help], reason, { label: reload, onClick: () => location.reload() });
   }
 
-  /** @type {(lines: string[], reason: string, button: string, act: () => void) => void} */
-  #fail(lines, reason, button, act) {
+  /**
+   * Reports a failure to the reader in a panel, and to scripts through `ready` and `raft-error`.
+   * @param {string[]} lines The explanation for the reader.
+   * @param {string} reason The technical cause.
+   * @param {{ label: string, onClick: () => void }} button
+   */
+  #fail(lines, reason, button) {
     this.#stage = "failed";
     this.#failedAt = performance.now();
     this.mount?.remove();
-    this.shadow.showFailure([...lines, reason], button, act);
+    this.shadow.showFailure([...lines, reason], button.label, button.onClick);
     this.#reject(new Error(reason));
     this.dispatch("error", { message: [...lines, reason].join(" ") });
   }
@@ -398,7 +437,7 @@ export class Lifecycle {
   }
 
   /**
-   * Calls on a removed element are queued until it is reattached.
+   * Runs `act` on the playground. Calls on a removed element are queued until it is reattached.
    * @param {(playground: Playground) => void} act
    */
   do(act) {
@@ -406,6 +445,7 @@ export class Lifecycle {
     else act(this.running());
   }
 
+  /** Returns the playground. If the element is not ready, this starts it and throws. */
   running() {
     if (this.playground && this.isReady) return this.playground;
     if (this.element.isConnected) this.want();
@@ -418,10 +458,10 @@ export class Lifecycle {
   }
 
   options() {
-    return readOptions(this.element, this.#seed);
+    return readOptions(this.element, this.#defaultSeed);
   }
 
-  #promise() {
+  #newReadyPromise() {
     /** @type {Promise<Element>} */
     const promise = new Promise((resolve, reject) => {
       this.#resolve = resolve;

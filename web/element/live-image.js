@@ -1,8 +1,14 @@
 // Replaces one image by a live figure, which keeps the image's box until the reader uses it. Changing a height any
 // earlier, even out of view, would make anchors miss and reloads lose their place.
 //
-// The figure is laid out at the image's own width, and scaled as the page has scaled the image. Where that is too small
-// to use, or where the image is a strip, a button invites the reader.
+// The image is an SVG file that carries its scenario. It shows either one step, or all steps as a "strip" of stills.
+// The live figure is a <raft-playground> in a box, whose `data-fit` tells `live-image.css` how to show it:
+//
+// - none: the figure is still starting, out of sight.
+// - `scaled`: the figure is laid out at the image's own width, and scaled as the page has scaled the image. Where that
+//   is too small to use, a button offers to enlarge it.
+// - `narrow`: the reader has used a figure that was too small, so it has its layout for phones.
+// - `strip`: the box shows a copy of the strip, with a button that offers to step through it.
 
 import loadingTexts from "texts:loading";
 
@@ -29,9 +35,9 @@ export class LiveImage {
    */
   #strip;
   #isUsed = false;
-  #frame = 0;
+  #fitRequest = 0;
   // Resizing a box inside its own observer is reported as an error.
-  #sizes = new ResizeObserver(() => (this.#frame ||= requestAnimationFrame(() => this.#fit())));
+  #resizeObserver = new ResizeObserver(() => (this.#fitRequest ||= requestAnimationFrame(() => this.#fit())));
 
   /**
    * @param {HTMLImageElement} image
@@ -61,22 +67,30 @@ export class LiveImage {
     // A sibling would already change the image's look under a rule such as `img:only-child`.
     document.body.append(box);
 
+    await this.#waitUntilOpen();
+
+    const words = wordsOf(element.snapshot().lang, loadingTexts);
+    this.#button.textContent = words(this.#strip ? "step_through" : "enlarge");
+    // The reader may have closed the tab or the section that has the image.
+    await waitUntilShown(this.image);
+    if (box.isConnected) this.#show();
+  }
+
+  /** Waits until the element is ready. Throws its first error if it could not open the scenario. */
+  async #waitUntilOpen() {
+    const box = this.#box;
+    const element = this.#element;
     let problem = "";
     // Nobody sees this element yet, so its errors are not the page's.
     const onError = (/** @type {Event} */ event) => {
       event.stopPropagation();
       problem ||= /** @type {CustomEvent} */ (event).detail.message;
     };
+
     box.addEventListener("raft-error", onError);
     await element.ready;
     box.removeEventListener("raft-error", onError);
     if (!element.snapshot().example) throw new Error(problem);
-
-    const words = wordsOf(element.snapshot().lang, loadingTexts);
-    this.#button.textContent = words(this.#strip ? "step_through" : "enlarge");
-    // The reader may have closed the tab or the section that has the image.
-    await shown(this.image);
-    if (box.isConnected) this.#show();
   }
 
   /** @param {import("./image-file.js").Source} source */
@@ -105,9 +119,10 @@ export class LiveImage {
 
   remove() {
     this.#box.remove();
-    this.#sizes.disconnect();
+    this.#resizeObserver.disconnect();
   }
 
+  /** Moves the box into the image's place. */
   #show() {
     const { image } = this;
     const box = this.#box;
@@ -128,31 +143,35 @@ export class LiveImage {
     }
     this.#fit();
 
-    for (const target of [box, element, image]) this.#sizes.observe(target);
-    // The click comes first, while its target is still under the pointer.
-    box.addEventListener("click", () => setTimeout(() => this.#use()), { capture: true, once: true });
-    element.addEventListener("keyup", () => this.#use(), { capture: true, once: true });
+    for (const target of [box, element, image]) this.#resizeObserver.observe(target);
+    // Using the figure can change its layout, so let it handle the click first, while the target is under the pointer.
+    box.addEventListener("click", () => setTimeout(() => this.#onUse()), { capture: true, once: true });
+    element.addEventListener("keyup", () => this.#onUse(), { capture: true, once: true });
   }
 
-  #use() {
+  #onUse() {
     const hadFocus = document.activeElement === this.#button;
     const wasStrip = Boolean(this.#strip);
+
     this.#isUsed = true;
     this.#strip?.remove();
     this.#strip = undefined;
     this.#fit();
+
     // The click may have been far down the strip.
     if (wasStrip) this.#box.scrollIntoView({ block: "nearest", behavior: "instant" });
     const playground = this.#element.shadowRoot?.querySelector(".playground");
     if (hadFocus && playground instanceof HTMLElement) playground.focus({ preventScroll: true });
   }
 
+  /** Chooses the box's `data-fit` and the figure's scale for the box's current size. */
   #fit() {
     const box = this.#box;
-    this.#frame = 0;
+    this.#fitRequest = 0;
     // A site may hide one of two images, for example in one theme.
     box.hidden = !this.image.offsetWidth;
     if (!box.offsetWidth) return;
+
     const width = parseFloat(getComputedStyle(box).width);
     const liveFit = this.#isUsed && width < SCALED_WIDTH_MIN ? "narrow" : "scaled";
     box.dataset.fit = this.#strip ? "strip" : liveFit;
@@ -180,7 +199,7 @@ function adoptRules() {
  * Resolves once an element has a size.
  * @param {HTMLElement} element
  */
-async function shown(element) {
+async function waitUntilShown(element) {
   if (element.offsetWidth) return;
   await new Promise((done) => {
     const observer = new ResizeObserver(() => {

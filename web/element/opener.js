@@ -1,4 +1,12 @@
 // Opens an element's content: an example, a scenario, a recording or a trace.
+//
+// An example is built in or packed into a link, a scenario is the text of a `.raft` script, a recording is a history's
+// code (`v1.…`), and a trace is another implementation's event log. The request comes from the element's attributes
+// (`begin` and `reset`), or from a link or a file of the reader's.
+//
+// Opening takes two steps. This class fetches or unpacks the content and hands it to the playground. The playground
+// later reports the outcome in a notice, for which `notices.js` calls `opened` or `abandon`. Requests can overlap, so
+// they are numbered, and content that arrives after a later request is dropped.
 
 import loadingTexts from "texts:loading";
 
@@ -13,6 +21,9 @@ import { openClass, openEditor } from "./teaching.js";
 import { wordsOf } from "./words.js";
 
 /** @typedef {"opened" | "failed" | "abandoned"} Outcome */
+
+// The fragment of a link to a puzzle, an example or a recording.
+const LINK_FRAGMENT = /#(?:puzzle=|example=|v\d+\.)[\w.&=-]*\w/g;
 
 export class Opener {
   // The open example and its step, as in `split-vote&step=2`.
@@ -30,14 +41,17 @@ export class Opener {
    * @type {Promise<Outcome>}
    */
   done = Promise.resolve("opened");
-  /** @type {((outcome: Outcome) => void) | undefined} */
-  #onDone;
+  /**
+   * Set only while a `reset` is pending.
+   * @type {((outcome: Outcome) => void) | undefined}
+   */
+  #resolveDone;
   // Whether the link to the latest recording asks for the failure table.
   #opensTable = false;
   /** @type {{ src: string, text: Promise<string> } | undefined} */
-  #script;
-  // Counts the requests to open something.
-  #requests = 0;
+  #scriptDownload;
+  // The number of the latest request to open something.
+  #latestRequest = 0;
   #instance;
 
   /** @param {import("./lifecycle.js").Lifecycle} instance */
@@ -58,6 +72,7 @@ export class Opener {
     if (detachedState) {
       return this.#open({ trace: detachedState.trace, ...parseLink(`#example=${detachedState.example}`) });
     }
+
     const example = isPage && linkedExample();
     return this.#open({ ...asked(element), ...(example && { example }) });
   }
@@ -72,9 +87,12 @@ export class Opener {
     if (!element.hasAttribute("autoplay")) playground.pause();
     playground.change("highlight", element.getAttribute("highlight") ?? "");
     this.#opensTable = false;
-    this.done = new Promise((done) => (this.#onDone = done));
+
+    this.done = new Promise((done) => (this.#resolveDone = done));
     const wanted = asked(element);
     if (this.#open(wanted)) return;
+
+    // Nothing has to be loaded: the cluster starts from a recording or a seed.
     const code = wanted.code ?? element.getAttribute("state");
     const seed = element.getAttribute("seed") ?? "";
     const isValid = code ? playground.change("state", code) : playground.change("seed", seed);
@@ -89,9 +107,9 @@ export class Opener {
 
   /** Stops waiting for whatever is still loading. */
   abandon() {
-    this.#requests++;
-    this.#onDone?.("abandoned");
-    this.#onDone = undefined;
+    this.#latestRequest++;
+    this.#resolveDone?.("abandoned");
+    this.#resolveDone = undefined;
     this.#instance.opened();
   }
 
@@ -99,14 +117,20 @@ export class Opener {
   rewind() {
     const { element, playground, mount } = this.#instance;
     const { src, scenario, example } = asked(element);
-    const isOwn = (src || scenario) && !example && !this.#onDone && mount?.querySelector(".article");
-    if (!isOwn || !playground?.change("step", "1")) return false;
+    const asksForScenario = (src || scenario) && !example;
+    const isResetPending = Boolean(this.#resolveDone);
+    if (!asksForScenario || isResetPending || !mount?.querySelector(".article")) return false;
+    if (!playground?.change("step", "1")) return false;
+
     playground.change("highlight", element.getAttribute("highlight") ?? "");
     this.goToStart();
     return true;
   }
 
-  /** @param {Partial<ReturnType<typeof asked>>} wanted */
+  /**
+   * Starts to open the content that takes precedence. Returns whether there is any.
+   * @param {Partial<ReturnType<typeof asked>>} wanted
+   */
   #open({ trace, example, src, scenario }) {
     if (trace) openAddress(trace, this);
     else if (example) this.goTo(example);
@@ -128,8 +152,8 @@ export class Opener {
    * Returns a function that tells whether this is still the latest request. A slow one must not replace a later one.
    */
   #newRequest() {
-    const request = ++this.#requests;
-    return () => request === this.#requests;
+    const request = ++this.#latestRequest;
+    return () => request === this.#latestRequest;
   }
 
   /**
@@ -137,11 +161,11 @@ export class Opener {
    * @param {string} src
    */
   fetchScript(src) {
-    if (this.#script?.src !== src) {
-      this.#script = { src, text: this.#download(src) };
-      this.#script.text.catch(() => (this.#script = undefined));
+    if (this.#scriptDownload?.src !== src) {
+      this.#scriptDownload = { src, text: this.#download(src) };
+      this.#scriptDownload.text.catch(() => (this.#scriptDownload = undefined));
     }
-    return this.#script.text;
+    return this.#scriptDownload.text;
   }
 
   /** @param {string} src */
@@ -164,29 +188,33 @@ export class Opener {
    * @param {"example" | "trace" | "recording"} [kind]
    */
   opened(kind) {
-    const { element, playground, detachedState } = this.#instance;
     if (kind) this.#instance.shadow.setUnopened(false);
-    if (kind === "trace") {
-      this.hasTrace = true;
-      const speed = element.getAttribute("speed");
-      if (speed) playground?.change("speed", speed);
-      if (element.hasAttribute("autoplay") && element.getAttribute("trace") && !detachedState) {
-        playground?.seek(0);
-        playground?.play();
-      }
-    }
+    if (kind === "trace") this.#startTrace();
     if (kind === "recording") this.#openLinkedTable();
-    const onDone = this.#onDone;
-    this.#onDone = undefined;
-    if (onDone && kind) this.goToStart();
-    onDone?.(kind ? "opened" : "failed");
+
+    const resolveDone = this.#resolveDone;
+    this.#resolveDone = undefined;
+    if (resolveDone && kind) this.goToStart();
+    resolveDone?.(kind ? "opened" : "failed");
+  }
+
+  /** Applies the attributes `speed` and `autoplay` to a trace that has just opened. */
+  #startTrace() {
+    const { element, playground, detachedState } = this.#instance;
+    this.hasTrace = true;
+    const speed = element.getAttribute("speed");
+    if (speed) playground?.change("speed", speed);
+    if (element.hasAttribute("autoplay") && element.getAttribute("trace") && !detachedState) {
+      playground?.seek(0);
+      playground?.play();
+    }
   }
 
   /** Goes to the `step` and the time `at` in the attributes, and opens the failure table if requested. */
   goToStart() {
     const { element, playground, isPage } = this.#instance;
-    const isLinked = isPage && (location.hash ? linksToTable() : query().has("zones"));
-    if (isLinked || element.hasAttribute("failure-table")) playground?.change("failure-table", "true");
+    const urlAsksForTable = isPage && (location.hash ? linksToTable() : query().has("zones"));
+    if (urlAsksForTable || element.hasAttribute("failure-table")) playground?.change("failure-table", "true");
 
     // A figure that is a file or has a poster holds still at its first caption, instead of playing up to it.
     const isStill = (element.hasAttribute("src") || this.#instance.shadow.poster) && !element.hasAttribute("autoplay");
@@ -236,7 +264,10 @@ export class Opener {
     return Boolean(example ?? code);
   }
 
-  /** @param {string} link the link being opened */
+  /**
+   * Opens the lesson that a link belongs to, if any.
+   * @param {string} link
+   */
   lesson(link) {
     this.#instance.whenReady(() => this.#instance.playground?.openLesson(`#${restored(link)}`));
   }
@@ -252,16 +283,21 @@ export class Opener {
    */
   classList(file) {
     const lines = restored(file.text).split(/[\r\n]/);
-    const links = lines.flatMap((line) => [...new Set(line.match(/#(?:puzzle=|example=|v\d+\.)[\w.&=-]*\w/g))]);
+    const links = lines.flatMap((line) => [...new Set(line.match(LINK_FRAGMENT))]);
+
     const isListOpen = this.#instance.mount?.querySelector("dialog.class[open]");
     const hasSeveralLines = lines.filter((line) => line.trim()).length > 1;
     const linksMin = isListOpen && hasSeveralLines ? 1 : 2;
     if (links.length < linksMin) return false;
+
     this.#instance.whenReady(() => openClass(this.#instance, file));
     return true;
   }
 
-  /** @param {string} code */
+  /**
+   * Opens a recording.
+   * @param {string} code
+   */
   code(code, opensTable = false) {
     this.#opensTable = opensTable;
     this.#instance.whenReady(() => {
@@ -276,7 +312,10 @@ export class Opener {
     if (this.#opensTable) this.#instance.playground?.change("failure-table", "true");
   }
 
-  /** @param {string} file */
+  /**
+   * Opens a scenario. Its ID is its packed text, so that a link can carry it.
+   * @param {string} file The script, perhaps with a first line that names the step to open at.
+   */
   scenario(file) {
     const { text, step } = opened(file);
     const isLatest = this.#newRequest();
@@ -298,6 +337,7 @@ export class Opener {
       instance.playground?.notOpened(words("script_not_read", name, words("image_without_script")));
       return;
     }
+
     const { text } = opened(source.script);
     this.scenario(saved(text, source.step === "strip" ? "1" : String(source.step)));
     if (instance.isPage) await openEditor(instance, { script: text });
@@ -321,7 +361,7 @@ export class Opener {
 
   /** @param {import("./web.js").TraceSource} source */
   trace(source) {
-    this.#requests++;
+    this.#latestRequest++;
     addEntry(this.#instance);
     this.#instance.playground?.readTrace(source);
   }

@@ -52,7 +52,10 @@ export async function prepareToPrint(instance) {
   }
 }
 
-/** @param {Lifecycle} instance */
+/**
+ * Downloads what the element's picture needs, and returns a function that draws it synchronously.
+ * @param {Lifecycle} instance
+ */
 async function painterOf(instance) {
   const { element, locale } = instance;
   const { example } = asked(element);
@@ -60,6 +63,7 @@ async function painterOf(instance) {
   const [web, script] = await Promise.all([instance.load(), isBuiltIn ? "" : scriptOf(instance)]);
   const library = isBuiltIn && (await loadScript(`examples.${locale.lang}.js`)).default;
   const file = opened(script || "");
+
   return () => {
     const step = element.getAttribute("step") || String(example?.step ?? file.step);
     const at = element.getAttribute("at") || example?.at;

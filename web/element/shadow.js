@@ -1,4 +1,7 @@
 // An element's shadow root, which shows the author's fallback, the playground, or an error.
+//
+// The fallback is the element's own content. If it has an image of the figure, that image is the "poster", and decides
+// the element's height. `shadow.css` has a map of the boxes.
 
 import { COLUMN_WIDTH } from "./built.js";
 import { holdChangeUntilRelease } from "./held-change.js";

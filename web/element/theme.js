@@ -6,7 +6,7 @@ import { watchSurroundings } from "./surroundings.js";
 
 const PREFERS_DARK = "(prefers-color-scheme: dark)";
 // A page's script may add its rules some time after it has marked the theme, and in a way that nothing can observe.
-const LOOK_AGAIN_MS = 600;
+const SYNC_AGAIN_MS = 600;
 
 /** @param {HTMLElement} element */
 export function followsPage(element) {
@@ -42,7 +42,7 @@ export function updateBackground({ element, playground, mount }) {
  */
 export function followTheme(instance, signal) {
   const { element } = instance;
-  const look = () => {
+  const sync = () => {
     if (signal.aborted || !element.isConnected) return;
     const theme = themeAround(element);
     updateBackground(instance);
@@ -50,28 +50,30 @@ export function followTheme(instance, signal) {
     if (theme !== instance.pageTheme && followsPage(element)) updateTheme(instance);
     instance.pageTheme = theme;
   };
+
   let timer = 0;
   const onChange = () => {
-    look();
+    sync();
     clearTimeout(timer);
-    timer = window.setTimeout(look, LOOK_AGAIN_MS);
+    timer = window.setTimeout(sync, SYNC_AGAIN_MS);
   };
+
   watchSurroundings(element, onChange, signal);
   instance.shadow.watchTextColor(onChange, signal);
   matchMedia(PREFERS_DARK).addEventListener("change", onChange, { signal });
-  look();
+  sync();
 }
 
 /**
  * Caches each color's lightness, from 0 to 1; undefined for a transparent color.
  * @type {Map<string, number | undefined>}
  */
-const lights = new Map();
+const lightnessCache = new Map();
 
 /** @param {string} color */
 function lightness(color) {
-  if (!lights.has(color)) lights.set(color, measuredLightness(color));
-  return lights.get(color);
+  if (!lightnessCache.has(color)) lightnessCache.set(color, measuredLightness(color));
+  return lightnessCache.get(color);
 }
 
 /**
@@ -106,6 +108,7 @@ const isElement = (node) => node.nodeType === Node.ELEMENT_NODE;
 export function themeAround(element) {
   const light = lightness(colorBehind(element) ?? "transparent");
   if (light !== undefined) return light < 0.5 ? "dark" : "light";
+
   // A page without a background color gets the browser's default for its color scheme.
   const { ownerDocument } = element;
   const { colorScheme } = getComputedStyle(ownerDocument.documentElement);

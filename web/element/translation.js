@@ -4,23 +4,26 @@
 // update a node that nobody sees, or panic when it inserts something before that node. So before each render, the
 // missing nodes return as empty placeholders. If the render touches an element's content, the translation of that
 // content is dropped, and the translator sees new text. All other translations stay.
+//
+// One `MutationObserver` sees the changes of both sides, and tells them apart by their time: those between
+// `beforeRender` and the next microtask are Yew's, and all others are the translator's.
 
 /**
  * The elements into which Yew has rendered text. Scripts such as the editor look after their own.
  * @type {WeakSet<Node>}
  */
-const parents = new WeakSet();
+const renderedParents = new WeakSet();
 /** @type {WeakMap<Node, Original>} */
 const originals = new WeakMap();
 /**
  * The content that has been translated since the last render.
  * @type {Set<Original>}
  */
-const translated = new Set();
+const newlyTranslated = new Set();
 let isRendering = false;
 
 // Server-side rendering runs this module without `MutationObserver`.
-const observer = globalThis.MutationObserver && new MutationObserver(review);
+const observer = globalThis.MutationObserver && new MutationObserver(handleMutations);
 
 /** @param {HTMLElement} mount */
 export function allowTranslation(mount) {
@@ -39,16 +42,19 @@ export function leaveToScript(box) {
 /** The program calls this before it renders any component. All changes until the next microtask are then Yew's. */
 export function beforeRender() {
   if (isRendering) return;
-  review(observer.takeRecords());
-  for (const original of translated) original.addPlaceholders();
-  translated.clear();
+  handleMutations(observer.takeRecords());
+
+  for (const original of newlyTranslated) original.addPlaceholders();
+  newlyTranslated.clear();
+  // Discard the records of the placeholders.
   observer.takeRecords();
+
   isRendering = true;
-  queueMicrotask(() => review(observer.takeRecords()));
+  queueMicrotask(() => handleMutations(observer.takeRecords()));
 }
 
 /** @param {MutationRecord[]} records */
-function review(records) {
+function handleMutations(records) {
   if (isRendering) noteRender(records);
   else noteTranslation(records);
   isRendering = false;
@@ -56,7 +62,10 @@ function review(records) {
   observer.takeRecords();
 }
 
-/** @param {MutationRecord[]} records */
+/**
+ * Remembers where Yew has added text, and drops the translation of each element that Yew has changed.
+ * @param {MutationRecord[]} records
+ */
 function noteRender(records) {
   for (const { target, addedNodes } of records) {
     if (addedNodes.length === 0 || !target.isConnected) continue;
@@ -71,11 +80,11 @@ function noteRender(records) {
 
 /** @param {MutationRecord[]} records */
 function noteTranslation(records) {
-  for (const [parent, changes] of byParent(records, parents)) {
+  for (const [parent, changes] of byParent(records, renderedParents)) {
     const original = originals.get(parent) ?? new Original(parent, changes);
     originals.set(parent, original);
     original.noteTranslation(changes);
-    translated.add(original);
+    newlyTranslated.add(original);
   }
 }
 
@@ -97,6 +106,7 @@ class Original {
   constructor(parent, changes) {
     this.#parent = parent;
     this.#children = [...parent.childNodes];
+    // Undo the changes in our copy of the list, from the latest to the first.
     for (const { addedNodes, removedNodes, previousSibling } of [...changes].reverse()) {
       this.#remove(addedNodes);
       const index = previousSibling ? this.#children.indexOf(previousSibling) + 1 : 0;
@@ -114,8 +124,8 @@ class Original {
   }
 
   /**
-   * Gives Yew back every child that it may refer to. Only text can be hidden, so a missing element costs the
-   * translation.
+   * Gives Yew back every child that it may refer to. A missing text node returns empty, and so stays invisible. An
+   * element cannot return invisibly, so if one is missing, the whole translation is dropped.
    */
   addPlaceholders() {
     const missing = this.#children.filter(({ parentNode }) => parentNode !== this.#parent);
@@ -137,14 +147,22 @@ class Original {
    * @param {MutationRecord[]} changes What Yew has done to the element.
    */
   restore(changes) {
+    // Apply Yew's changes to our list of children.
     for (const { target, addedNodes, removedNodes, nextSibling } of changes) {
       this.#texts.delete(target);
       this.#remove(removedNodes);
       const before = nextSibling ? this.#children.indexOf(nextSibling) : this.#children.length;
       this.#children.splice(before, 0, ...addedNodes);
     }
+
     for (const [node, text] of this.#texts) node.nodeValue = text;
     this.#texts.clear();
+
+    this.#restoreChildren();
+  }
+
+  /** Makes the element's children match our list. */
+  #restoreChildren() {
     // Elements stay in place if they can, because moving one takes away its focus.
     for (const child of [...this.#parent.childNodes]) {
       if (child.nodeType === Node.TEXT_NODE || !this.#children.includes(child)) child.remove();
@@ -175,7 +193,7 @@ class Original {
  * @param {Node} root
  */
 function addParents(root) {
-  if (root.nodeType === Node.TEXT_NODE && root.parentNode) parents.add(root.parentNode);
+  if (root.nodeType === Node.TEXT_NODE && root.parentNode) renderedParents.add(root.parentNode);
   for (let child = root.firstChild; child; child = child.nextSibling) addParents(child);
 }
 

@@ -1,4 +1,7 @@
 // Draws a plot as SVG shapes, in pixels. It uses no browser APIs, so the build can draw the same charts.
+//
+// A `Plot` has two axes and some series, in the units of the experiment. A `Shape` is an SVG element as plain data:
+// `[tag, attributes, ...children]`. The "area" is the rectangle between the axes.
 
 import { FONT_PX, LINE_PX, layOutLabels } from "./labels.js";
 
@@ -13,7 +16,10 @@ export const NARROW_PX = 480;
 const MARGIN = { left: 46, right: 18, top: 34, bottom: 42 };
 const OPACITY = { grid: 0.12, minorTick: 0.35, baseline: 0.55 };
 // How far the axes' ticks and the baselines of their texts are from the plot's area, in pixels.
-const OFFSET = { tick: 5, xLabel: 18, xTitle: 37, yLabel: 6, yTitle: 15 };
+const OFFSET = { tick: 5, minorTick: 4, xLabel: 18, xTitle: 37, yLabel: 6, yTitle: 15 };
+// A text looks centered on a line if its baseline is this far below the line.
+const CENTERED_BASELINE_PX = 4;
+// Hides a shape where it would cross a label; see `#clipPath`.
 const BESIDE_LABELS = { "clip-path": "url(#beside-labels)" };
 
 export class Chart {
@@ -51,21 +57,28 @@ export class Chart {
     const { series } = this.#plot;
     const curves = series.map((one) => ({
       ...one,
-      line: this.#visible(one.line),
+      line: this.#visiblePixels(one.line),
       dots: one.dots?.map((dot) => this.pixel(dot)),
       marked: one.marked && this.pixel(one.marked),
     }));
     const labels = layOutLabels(curves, this.#area, labelChoices);
-    // A chart has no background to hide the grid behind a label, so clip the grid instead.
-    const holes = labels.flatMap((box) =>
-      box ? [`M${round(box.left)} ${round(box.top)}H${round(box.right)}V${round(box.bottom)}H${round(box.left)}Z`] : [],
-    );
-    const d = `M0 0H${this.#area.right + MARGIN.right}V${this.#area.bottom + MARGIN.bottom}H0Z${holes.join("")}`;
-    return [
-      ["clipPath", { id: "beside-labels" }, ["path", { d, "clip-rule": "evenodd" }]],
-      this.#axes(),
-      ...curves.map((curve, nth) => drawSeries(curve, labels[nth])),
-    ];
+    return [this.#clipPath(labels), this.#axes(), ...curves.map((curve, nth) => drawSeries(curve, labels[nth]))];
+  }
+
+  /**
+   * The whole chart, with a hole for each label. A chart has no background color that could hide the grid behind a
+   * label, so the grid is clipped instead.
+   * @param {(import("./labels.js").LabelBox | undefined)[]} labels
+   * @returns {Shape}
+   */
+  #clipPath(labels) {
+    let d = `M0 0H${this.#area.right + MARGIN.right}V${this.#area.bottom + MARGIN.bottom}H0Z`;
+    for (const box of labels) {
+      if (box) {
+        d += `M${round(box.left)} ${round(box.top)}H${round(box.right)}V${round(box.bottom)}H${round(box.left)}Z`;
+      }
+    }
+    return ["clipPath", { id: "beside-labels" }, ["path", { d, "clip-rule": "evenodd" }]];
   }
 
   /**
@@ -92,42 +105,49 @@ export class Chart {
   #axes() {
     const { x, y } = this.#plot;
     const { left, right, top, bottom } = this.#area;
-    /** @type {(d: string, opacity: number) => Shape} */
-    const line = (d, opacity) => ["path", { d, stroke: "currentColor", opacity, "shape-rendering": "crispEdges" }];
-    /** @type {(x: number, y: number, anchor: string, words: string) => Shape} */
-    const tick = (x, y, anchor, words) => [
-      "text",
-      { x, y, "text-anchor": anchor, "font-size": FONT_PX - 1, opacity: 0.75 },
-      words,
-    ];
-
-    const columns = x.ticks.flatMap(([value, label]) => {
-      const [at] = this.pixel([value, y.min]);
-      if (!label) return [line(`M${at} ${bottom}v4`, OPACITY.minorTick)];
-      return [
-        line(`M${at} ${top}V${bottom + OFFSET.tick}`, OPACITY.grid),
-        tick(at, bottom + OFFSET.xLabel, "middle", label),
-      ];
-    });
-    const rows = y.ticks.flatMap(([value, label]) => {
-      const [, at] = this.pixel([x.min, value]);
-      const opacity = value === y.min ? OPACITY.baseline : OPACITY.grid;
-      return [line(`M${left} ${at}H${right}`, opacity), tick(left - OFFSET.yLabel, at + 4, "end", label)];
-    });
     return [
       "g",
       { fill: "currentColor", "font-size": FONT_PX },
-      ["g", BESIDE_LABELS, ...columns, ...rows],
+      ["g", BESIDE_LABELS, ...this.#xTicks(), ...this.#yTicks()],
       ["text", { x: 0, y: top - OFFSET.yTitle }, y.title],
       ["text", { x: (left + right) / 2, y: bottom + OFFSET.xTitle, "text-anchor": "middle" }, x.title],
     ];
+  }
+
+  /** A vertical grid line for each tick with a label, and a short stroke for each of the others. */
+  #xTicks() {
+    const { top, bottom } = this.#area;
+    const shapes = [];
+    for (const [value, label] of this.#plot.x.ticks) {
+      const [x] = this.pixel([value, this.#plot.y.min]);
+      if (label) {
+        shapes.push(gridLine(`M${x} ${top}V${bottom + OFFSET.tick}`, OPACITY.grid));
+        shapes.push(tickLabel(label, { x, y: bottom + OFFSET.xLabel, anchor: "middle" }));
+      } else {
+        shapes.push(gridLine(`M${x} ${bottom}v${OFFSET.minorTick}`, OPACITY.minorTick));
+      }
+    }
+    return shapes;
+  }
+
+  /** A horizontal grid line and a label for each tick. */
+  #yTicks() {
+    const { left, right } = this.#area;
+    const shapes = [];
+    for (const [value, label] of this.#plot.y.ticks) {
+      const [, y] = this.pixel([this.#plot.x.min, value]);
+      const opacity = value === this.#plot.y.min ? OPACITY.baseline : OPACITY.grid;
+      shapes.push(gridLine(`M${left} ${y}H${right}`, opacity));
+      shapes.push(tickLabel(label, { x: left - OFFSET.yLabel, y: y + CENTERED_BASELINE_PX, anchor: "end" }));
+    }
+    return shapes;
   }
 
   /**
    * A line's points in pixels, cut off at the end of the axis. Points less than a pixel apart are dropped.
    * @param {Pair[]} line
    */
-  #visible(line) {
+  #visiblePixels(line) {
     const { right } = this.#area;
     /** @type {Pair[]} */
     const kept = [];
@@ -135,6 +155,7 @@ export class Chart {
       const [x, y] = this.pixel(values);
       const last = kept.at(-1);
       if (last && x > right) {
+        // End where the segment crosses the area's right edge.
         const [lastX, lastY] = last;
         kept.push([right, round(lastY + ((y - lastY) * (right - lastX)) / (x - lastX))]);
         break;
@@ -143,6 +164,16 @@ export class Chart {
     }
     return kept;
   }
+}
+
+/** @type {(d: string, opacity: number) => Shape} */
+function gridLine(d, opacity) {
+  return ["path", { d, stroke: "currentColor", opacity, "shape-rendering": "crispEdges" }];
+}
+
+/** @type {(label: string, position: { x: number, y: number, anchor: string }) => Shape} */
+function tickLabel(label, { x, y, anchor }) {
+  return ["text", { x, y, "text-anchor": anchor, "font-size": FONT_PX - 1, opacity: 0.75 }, label];
 }
 
 /**

@@ -1,5 +1,9 @@
 // The first experiment: the time without a leader after a crash, as a cumulative distribution beside the published
 // ones.
+//
+// Each trial crashes a leader and measures the time until the next one is elected (`trial.us`). That time is null if
+// the trial gave up after `run.trialUsMax`. A run is many trials with the same settings. Its curve shows which share of
+// them had a leader after a given time, as in figure 16 of the Raft paper. `types.d.ts` describes the methods.
 
 import { count, time } from "./numbers.js";
 import { differs } from "./runs.js";
@@ -8,15 +12,27 @@ import { differs } from "./runs.js";
 
 // The settings behind the published curves.
 const PAPER = { latency: 3, servers: 5 };
-// The other two curves nearly overlap 150–300 ms, so they are only drawn if the reader picks their timeouts.
+// The maximum timeouts of the published curves that are always drawn. The other two curves nearly overlap 150–300 ms,
+// so they are only drawn if the reader picks their timeouts.
 const ALWAYS_PUBLISHED = [150, 151, 155, 300];
 // The longest that a trial waits for a leader.
 const AXIS_MS_MAX = 60_000;
+// The choices for the difference between the minimum and the maximum timeout.
 const RANDOMNESS_MS = [0, 1, 2, 5, 10, 25, 50, 100, 150, 300, 500, 1_000];
 // In real time, a replay takes about this long, unless a timeout would then pass too quickly to follow.
 const REPLAY_MS = 10_000;
 const REPLAYED_TIMEOUT_MS_MIN = 1_500;
 const SLOWDOWN_MAX = 200;
+// The entries of `run.figures` that the summary and the table show.
+const STATISTICS = ["medianUs", "p99Us", "longestUs"];
+const COLUMNS = [
+  "cluster_column",
+  "crashes_column",
+  "median_column",
+  "p99_column",
+  "longest_column",
+  "published_column",
+];
 
 /** @type {Experiment} */
 export const downtime = {
@@ -62,32 +78,15 @@ export const downtime = {
     const shown = published.filter(
       (curve) => ALWAYS_PUBLISHED.includes(curve.timeoutMax) || chosen.some((one) => hasTimeouts(one, curve)),
     );
-    const name = (/** @type {Settings | Published} */ range) =>
-      isNarrow ? `${range.timeoutMin}–${range.timeoutMax}` : timeouts(range);
-
-    /** @type {Series[]} */
-    const theirs = shown.map((curve) => {
-      // If a run has the same settings, the curve takes that run's color and needs no label of its own.
-      const run = runs.find((run) => publishedFor(run, [curve]) && run.figures.medianUs);
-      const label = run ? [] : [name(curve)];
-      return { id: timeouts(curve), line: curve.line, isDashed: true, color: run?.color, label };
-    });
-    /** @type {Series[]} */
-    const ours = runs.map((run) => ({
-      id: `run ${run.color}`,
-      line: steps(run),
-      color: run.color,
-      marked: downtime.typical(points(run)).at,
-      label: [name(run.settings), ...particulars(run, runs, words)],
-      note: run.figures.medianUs && !isNarrow ? words("median", figure(run, "medianUs", words)) : undefined,
-    }));
+    const paperSeries = shown.map((curve) => publishedSeries(curve, runs, isNarrow));
+    const runSeries = runs.map((run) => measuredSeries(run, runs, words, isNarrow));
 
     /** @type {Axis["ticks"]} */
     const ticks = [0, 25, 50, 75, 100].map((percent) => [percent / 100, words("percent", count(percent))]);
     return {
       x: timeAxis(runs, words, isNarrow),
       y: { title: words("y_axis"), min: 0, max: 1, ticks },
-      series: [...theirs, ...ours],
+      series: [...paperSeries, ...runSeries],
     };
   },
 
@@ -107,12 +106,12 @@ export const downtime = {
       return timeoutMin < 2 * roundTrip ? words("sentences", result, words("too_short")) : result;
     }
 
-    const [median, p99, longest] = ["medianUs", "p99Us", "longestUs"].map((name) => figure(run, name, words));
-    const theirs = publishedFor(run, published);
+    const [median, p99, longest] = STATISTICS.map((name) => formatStatistic(run, name, words));
+    const paperCurve = publishedFor(run, published);
     const result = failed
       ? words("some_failed", crashes, count(failed), wait, median)
       : words("result", crashes, median, p99, longest);
-    return theirs ? words("sentences", result, words("comparison", time(theirs.medianMs))) : result;
+    return paperCurve ? words("sentences", result, words("comparison", time(paperCurve.medianMs))) : result;
   },
 
   describe({ trial: { seed, us, terms } }, run, words) {
@@ -129,20 +128,19 @@ export const downtime = {
     return Math.round(Math.min(wanted, SLOWDOWN_MAX));
   },
 
-  table: (runs, words, published) => [
-    ["cluster_column", "crashes_column", "median_column", "p99_column", "longest_column", "published_column"].map(
-      (name) => words(name),
-    ),
-    ...runs.map((run) => {
-      const theirs = publishedFor(run, published);
-      return [
-        [timeouts(run.settings), ...particulars(run, runs, words)].join(words("comma")),
+  table(runs, words, published) {
+    const rows = [COLUMNS.map((name) => words(name))];
+    for (const run of runs) {
+      const paperCurve = publishedFor(run, published);
+      rows.push([
+        [formatTimeouts(run.settings), ...distinguishingSettings(run, runs, words)].join(words("comma")),
         count(run.trials.length),
-        ...["medianUs", "p99Us", "longestUs"].map((name) => figure(run, name, words)),
-        theirs ? time(theirs.medianMs) : "–",
-      ];
-    }),
-  ],
+        ...STATISTICS.map((name) => formatStatistic(run, name, words)),
+        paperCurve ? time(paperCurve.medianMs) : "–",
+      ]);
+    }
+    return rows;
+  },
 
   figures(run) {
     const [medianMs, p90Ms, p99Ms, longestMs] = ["medianUs", "p90Us", "p99Us", "longestUs"].map(
@@ -152,11 +150,45 @@ export const downtime = {
   },
 };
 
+/**
+ * @param {Published} curve
+ * @param {Run[]} runs
+ * @param {boolean} isNarrow
+ * @returns {Series}
+ */
+function publishedSeries(curve, runs, isNarrow) {
+  // If a run has the same settings, the curve takes that run's color and needs no label of its own.
+  const run = runs.find((run) => publishedFor(run, [curve]) && run.figures.medianUs);
+  const label = run ? [] : [curveName(curve, isNarrow)];
+  return { id: formatTimeouts(curve), line: curve.line, isDashed: true, color: run?.color, label };
+}
+
+/**
+ * @param {Run} run
+ * @param {Run[]} runs All runs in the chart.
+ * @param {Words} words
+ * @param {boolean} isNarrow
+ * @returns {Series}
+ */
+function measuredSeries(run, runs, words, isNarrow) {
+  return {
+    id: `run ${run.color}`,
+    line: stepCurve(run),
+    color: run.color,
+    marked: downtime.typical(points(run)).at,
+    label: [curveName(run.settings, isNarrow), ...distinguishingSettings(run, runs, words)],
+    note: run.figures.medianUs && !isNarrow ? words("median", formatStatistic(run, "medianUs", words)) : undefined,
+  };
+}
+
+/** @type {(range: Settings | Published, isNarrow: boolean) => string} */
+const curveName = (range, isNarrow) => (isNarrow ? `${range.timeoutMin}–${range.timeoutMax}` : formatTimeouts(range));
+
 /** @param {Settings | Published} range */
-const timeouts = ({ timeoutMin, timeoutMax }) => `${timeoutMin}–${timeoutMax}\u00a0ms`;
+const formatTimeouts = ({ timeoutMin, timeoutMax }) => `${timeoutMin}–${timeoutMax}\u00a0ms`;
 
 /** @type {(settings: Settings, curve: Published) => boolean} */
-const hasTimeouts = (settings, curve) => timeouts(settings) === timeouts(curve);
+const hasTimeouts = (settings, curve) => formatTimeouts(settings) === formatTimeouts(curve);
 
 /** @param {Run} run */
 const withoutLeader = (run) => run.trials.filter((trial) => trial.us === null).length;
@@ -167,11 +199,11 @@ const withoutLeader = (run) => run.trials.filter((trial) => trial.us === null).l
  * @param {Run[]} runs
  * @param {Words} words
  */
-function particulars({ settings: { servers, latency } }, runs, words) {
-  return [
-    ...(differs(runs, "servers") || servers !== PAPER.servers ? [words("servers", count(servers))] : []),
-    ...(differs(runs, "latency") || latency !== PAPER.latency ? [words("latency", time(latency))] : []),
-  ];
+function distinguishingSettings({ settings: { servers, latency } }, runs, words) {
+  const phrases = [];
+  if (differs(runs, "servers") || servers !== PAPER.servers) phrases.push(words("servers", count(servers)));
+  if (differs(runs, "latency") || latency !== PAPER.latency) phrases.push(words("latency", time(latency)));
+  return phrases;
 }
 
 /**
@@ -189,7 +221,7 @@ function publishedFor({ settings }, published) {
  * @param {string} name
  * @param {Words} words
  */
-function figure(run, name, words) {
+function formatStatistic(run, name, words) {
   const us = run.figures[name];
   return us === null ? words("over", time(run.trialUsMax / 1_000)) : time(us / 1_000);
 }
@@ -212,11 +244,18 @@ function points({ trials, trialUsMax }) {
  * A run's step curve, which rises at each trial.
  * @param {Run} run
  */
-function steps(run) {
+function stepCurve(run) {
   const all = points(run);
+  const neverElected = all[0].trial.us === null;
   /** @type {Pair[]} */
-  const line = all[0].trial.us === null ? [[run.settings.timeoutMin, 0]] : [];
-  for (const { at } of all) line.push([at[0], line.at(-1)?.[1] ?? 0], at);
+  const line = neverElected ? [[run.settings.timeoutMin, 0]] : [];
+
+  let previousShare = 0;
+  for (const { at } of all) {
+    const [ms, share] = at;
+    line.push([ms, previousShare], at);
+    previousShare = share;
+  }
   return line;
 }
 
@@ -228,9 +267,11 @@ function steps(run) {
  * @returns {Axis}
  */
 function timeAxis(runs, words, isNarrow) {
-  // The leader crashes at most half a timeout after its heartbeat.
+  // The leader crashes at most half a timeout after its heartbeat, so no election starts sooner than half a timeout
+  // after the crash. For the published curves, that is 75 ms. The axis begins at a round number below the earliest.
   const earliestMs = Math.min(75, ...runs.map((run) => run.settings.timeoutMin / 2));
   const min = [20, 10].find((ms) => ms < earliestMs) ?? 5;
+
   /** @type {Axis["ticks"]} */
   const ticks = [];
   for (let decade = 1; decade < AXIS_MS_MAX; decade *= 10) {

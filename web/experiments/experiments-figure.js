@@ -1,4 +1,10 @@
 // A started <raft-experiment>: owns the runs, and connects the controls, the chart and the text.
+//
+// The reader chooses settings and starts a run, which is a series of simulated trials. A worker reports the trials in
+// batches, so the run's curve grows in the chart, beside the curves of earlier runs. Only the last run can be in
+// progress. The reader can choose a trial in the chart (`Picker`) and replay it in a playground (`Viewer`).
+//
+// Everything that differs between the two experiments is behind the interface `Experiment`.
 
 import downtimeTexts from "texts:downtime";
 import experimentsTexts from "texts:experiments";
@@ -22,6 +28,8 @@ import { Viewer } from "./viewer.js";
 // How often a growing curve is redrawn.
 const REDRAW_MS = 80;
 
+const TEXTS = { downtime: downtimeTexts, throughput: throughputTexts };
+
 export class Figure {
   #host;
   #experiment;
@@ -29,10 +37,13 @@ export class Figure {
   #published;
   /** @type {Run[]} */
   #runs = [];
-  /** @type {AbortController | undefined} */
+  /**
+   * Aborts the run in progress, if there is one.
+   * @type {AbortController | undefined}
+   */
   #running;
   /** @type {ReturnType<typeof setTimeout> | undefined} */
-  #redraw;
+  #redrawTimer;
   #failure = "";
   /** Whether another build has replaced this one, so that only a reload helps. */
   #isOutdated = false;
@@ -44,7 +55,7 @@ export class Figure {
   #buttons;
   #progress;
   #result = html("p", { class: "result" });
-  #chosen = html("p");
+  #choiceText = html("p");
   #table = html("div", { class: "table", id: "table", tabindex: "0", role: "group" });
   #announcement = html("p", { class: "unseen", role: "status" });
 
@@ -58,58 +69,26 @@ export class Figure {
     const name = host.getAttribute("name");
     const experiment = [downtime, throughput].find((one) => one.name === name);
     if (!experiment) throw new RangeError(`name="${name ?? ""}": expected "downtime" or "throughput".`);
-    const words = wordsOf(
-      lang,
-      experimentsTexts,
-      { downtime: downtimeTexts, throughput: throughputTexts }[experiment.name],
-    );
+    const words = wordsOf(lang, experimentsTexts, TEXTS[experiment.name]);
     this.#host = host;
     this.#experiment = experiment;
     this.#words = words;
     this.#published = published;
-    const title = words("title");
 
     this.#controls = new Controls(experiment.controls, words, () => this.#showSoon());
     this.#viewer = new Viewer(host, lang, words);
     this.#picker = new Picker({
       plot: (isNarrow) =>
-        experiment.plot(this.#measured(), { words, isNarrow, settings: this.#controls.settings, published }),
+        experiment.plot(this.#measuredRuns(), { words, isNarrow, settings: this.#controls.settings, published }),
       onChoice: () => this.#showChoice(),
-      onOpen: () => this.#watch(this.#picker.element),
+      onOpen: () => this.#replayChoice(this.#picker.element),
     });
     this.#picker.element.setAttribute("aria-label", `${words("y_axis")}${words("comma")}${words("x_axis")}`);
     this.#table.setAttribute("aria-label", words("table"));
     this.#progress = html("progress", { "aria-label": words("progress") });
 
-    this.#buttons = {
-      run: button("run", words("run"), () => {
-        if (this.#isOutdated) location.reload();
-        else if (this.#running) this.stop();
-        else this.run();
-      }),
-      clear: button("", words("clear"), () => this.#clear()),
-      watch: button("", words("watch"), () => this.#watch(this.#buttons.watch)),
-      table: button("quiet", words("table"), () => this.#showTable(!this.#table.classList.contains("open"))),
-    };
-    const { run, clear, watch, table } = this.#buttons;
-    table.setAttribute("aria-controls", "table");
-
-    this.#figure = html(
-      "div",
-      { class: `figure ${experiment.name}`, lang, role: "group", "aria-label": title },
-      html(
-        "div",
-        { class: "controls" },
-        ...this.#controls.elements,
-        html("div", { class: "actions" }, run, clear, this.#progress),
-      ),
-      this.#result,
-      this.#picker.element,
-      html("div", { class: "row key" }, legend(experiment.name, words), table),
-      html("div", { class: "row chosen" }, this.#chosen, watch),
-      html("p", { id: "keys", hidden: "" }, words("keys")),
-      this.#announcement,
-    );
+    this.#buttons = this.#createButtons();
+    this.#figure = this.#layOut(lang);
     /** @type {ShadowRoot} */ (host.shadowRoot).adoptedStyleSheets.push(sheet);
     container.append(this.#figure);
     container.after(html("div", { class: "below", lang }, this.#table, this.#viewer.element));
@@ -119,6 +98,49 @@ export class Figure {
     }
     this.#showTable(false);
     this.#show();
+  }
+
+  /** @returns {Record<"run" | "clear" | "watch" | "table", HTMLButtonElement>} */
+  #createButtons() {
+    const words = this.#words;
+    const buttons = {
+      run: button("run", words("run"), () => this.#onRunButton()),
+      clear: button("", words("clear"), () => this.#clear()),
+      watch: button("", words("watch"), () => this.#replayChoice(this.#buttons.watch)),
+      table: button("quiet", words("table"), () => this.#showTable(!this.#table.classList.contains("open"))),
+    };
+    buttons.table.setAttribute("aria-controls", "table");
+    return buttons;
+  }
+
+  /**
+   * Puts the parts into the figure's box, from top to bottom.
+   * @param {string} lang
+   * @returns {HTMLElement}
+   */
+  #layOut(lang) {
+    const words = this.#words;
+    const { name } = this.#experiment;
+    const { run, clear, watch, table } = this.#buttons;
+    const actions = html("div", { class: "actions" }, run, clear, this.#progress);
+    return html(
+      "div",
+      { class: `figure ${name}`, lang, role: "group", "aria-label": words("title") },
+      html("div", { class: "controls" }, ...this.#controls.elements, actions),
+      this.#result,
+      this.#picker.element,
+      html("div", { class: "row key" }, legend(name, words), table),
+      html("div", { class: "row chosen" }, this.#choiceText, watch),
+      html("p", { id: "keys", hidden: "" }, words("keys")),
+      this.#announcement,
+    );
+  }
+
+  /** One button serves as Run, Stop and Reload. */
+  #onRunButton() {
+    if (this.#isOutdated) location.reload();
+    else if (this.#running) this.stop();
+    else this.run();
   }
 
   /** @param {string} attribute */
@@ -134,10 +156,11 @@ export class Figure {
   async run() {
     this.stop();
     const { settings } = this.#controls;
-    this.#runs = withNewRun(this.#measured(), settings);
+    this.#runs = withNewRun(this.#measuredRuns(), settings);
     const run = this.#runs[this.#runs.length - 1];
     const running = new AbortController();
     this.#running = running;
+
     this.#failure = "";
     this.#announcement.textContent = this.#words("starting");
     this.#picker.choose(undefined);
@@ -152,6 +175,7 @@ export class Figure {
     } catch (reason) {
       if (!running.signal.aborted) this.#fail(reason);
     }
+
     if (running.signal.aborted) return null;
     this.stop();
     if (run.state !== "complete") return null;
@@ -170,10 +194,12 @@ export class Figure {
   stop() {
     const run = this.#runs.at(-1);
     if (!this.#running || !run) return;
+
     this.#running.abort();
     this.#running = undefined;
     if (run.state === "running") run.state = "stopped";
-    this.#runs = this.#measured();
+    this.#runs = this.#measuredRuns();
+
     const curve = this.#show().find((one) => one.run === run);
     if (curve && !this.#picker.choice) this.#picker.choose({ run, point: this.#experiment.typical(curve.points) });
     this.#announcement.textContent = this.#result.textContent;
@@ -189,8 +215,8 @@ export class Figure {
     this.#show();
   }
 
-  /** @param {HTMLElement} opener */
-  #watch(opener) {
+  /** @param {HTMLElement} opener The control with which the reader asked for the replay. */
+  #replayChoice(opener) {
     if (!this.#picker.choice) return;
     const { point, run } = this.#picker.choice;
     const caption = this.#words(
@@ -199,33 +225,36 @@ export class Figure {
       this.#words("watching"),
     );
     const trial = { code: point.trial.code, slowdown: this.#experiment.slowdown(point, run), caption };
+
     if (this.#failure) this.#showSoon();
     this.#failure = "";
     this.#viewer.open(trial, opener).catch((reason) => this.#fail(reason));
   }
 
   /** The runs that have something to show. */
-  #measured() {
+  #measuredRuns() {
     return this.#runs.filter((run) => run.trials.length);
   }
 
   #showSoon() {
-    this.#redraw ??= setTimeout(() => this.#show(), REDRAW_MS);
+    this.#redrawTimer ??= setTimeout(() => this.#show(), REDRAW_MS);
   }
 
   /** Updates the whole figure and returns the curves. */
   #show() {
-    clearTimeout(this.#redraw);
-    this.#redraw = undefined;
+    clearTimeout(this.#redrawTimer);
+    this.#redrawTimer = undefined;
 
-    const runs = this.#measured();
+    const runs = this.#measuredRuns();
     const last = this.#runs.at(-1);
     this.#figure.classList.toggle("has-runs", runs.length > 0);
     this.#figure.classList.toggle("running", Boolean(this.#running));
+
     const action = this.#running ? "stop" : "run";
     this.#buttons.run.textContent = this.#words(this.#isOutdated ? "reload" : action);
     this.#buttons.clear.disabled = this.#buttons.table.disabled = !runs.length;
     this.#progress.value = last ? last.trials.length / last.planned : 0;
+
     this.#result.replaceChildren(...marked(this.#failure || this.#sentence(last)));
     this.#result.className = last ? `result run-${last.color}` : "result";
 
@@ -250,11 +279,12 @@ export class Figure {
 
   #showChoice() {
     const { choice, element } = this.#picker;
-    const words = choice ? this.#experiment.describe(choice.point, choice.run, this.#words) : this.#words("hint");
-    this.#chosen.replaceChildren(...marked(words));
-    this.#chosen.className = choice ? `run-${choice.run.color}` : "";
+    const description = choice ? this.#experiment.describe(choice.point, choice.run, this.#words) : this.#words("hint");
+    this.#choiceText.replaceChildren(...marked(description));
+    this.#choiceText.className = choice ? `run-${choice.run.color}` : "";
     this.#buttons.watch.disabled = !choice;
-    for (const [name, value] of Object.entries({ "aria-valuetext": plain(words), "aria-describedby": "keys" })) {
+
+    for (const [name, value] of Object.entries({ "aria-valuetext": plain(description), "aria-describedby": "keys" })) {
       if (choice) element.setAttribute(name, value);
       else element.removeAttribute(name);
     }

@@ -45,12 +45,7 @@ class RaftExperiment extends HTMLElement {
   #root = this.attachShadow({ mode: "open" });
   #sizedBox = box("sized-box");
   #failure = Object.assign(document.createElement("p"), { className: "failure", role: "alert" });
-  #near = new IntersectionObserver(
-    (entries) => entries.some((entry) => entry.isIntersecting) && this.#start().catch(() => {}),
-    {
-      rootMargin: "100% 0px",
-    },
-  );
+  #near = new IntersectionObserver((entries) => this.#startIfNear(entries), { rootMargin: "100% 0px" });
   /** @type {Promise<Figure> | undefined} */
   #starting;
   /** @type {Figure | undefined} */
@@ -88,6 +83,11 @@ class RaftExperiment extends HTMLElement {
     this.#figure?.stop();
   }
 
+  /** @param {IntersectionObserverEntry[]} entries */
+  #startIfNear(entries) {
+    if (entries.some((entry) => entry.isIntersecting)) this.#start().catch(() => {});
+  }
+
   #start() {
     this.#near.disconnect();
     return (this.#starting ??= this.#load());
@@ -106,18 +106,28 @@ class RaftExperiment extends HTMLElement {
       return this.#figure;
     } catch (reason) {
       this.#starting = undefined;
-      const words = wordsOf(lang, loadingTexts);
-      const isOutdated = reason instanceof LoadError && reason.isOutdated;
-      const button = Object.assign(document.createElement("button"), {
-        textContent: words(isOutdated ? "reload" : "try_again"),
-      });
-      button.addEventListener("click", () => (isOutdated ? location.reload() : this.#start().catch(() => {})));
-      this.#failure.replaceChildren(`${words("experiment_not_loaded")} ${reason} `, button);
-      this.#root.prepend(this.#failure);
-      const detail = { message: String(reason) };
-      this.dispatchEvent(new CustomEvent("raft-error", { detail, bubbles: true, composed: true }));
+      this.#reportFailure(reason, lang);
       throw reason;
     }
+  }
+
+  /**
+   * Shows why the figure could not be loaded, with a button that tries again, and dispatches `raft-error`.
+   * @param {unknown} reason
+   * @param {string} lang
+   */
+  #reportFailure(reason, lang) {
+    const words = wordsOf(lang, loadingTexts);
+    const isOutdated = reason instanceof LoadError && reason.isOutdated;
+    const button = Object.assign(document.createElement("button"), {
+      textContent: words(isOutdated ? "reload" : "try_again"),
+    });
+    button.addEventListener("click", () => (isOutdated ? location.reload() : this.#start().catch(() => {})));
+    this.#failure.replaceChildren(`${words("experiment_not_loaded")} ${reason} `, button);
+    this.#root.prepend(this.#failure);
+
+    const detail = { message: String(reason) };
+    this.dispatchEvent(new CustomEvent("raft-error", { detail, bubbles: true, composed: true }));
   }
 }
 

@@ -1,8 +1,23 @@
 // Positions each curve's label close to the curve, and clear of all curves and other labels.
+//
+// The labels are placed greedily, one after another. For each label, we try a fixed list of candidate positions around
+// its curve and take the one with the lowest cost. A candidate costs its distance from the curve, plus a penalty for
+// everything that it covers or crowds. A label that is not next to its curve gets a "pointer", a thin line to it.
+//
+// To find collisions quickly, the chart is divided into a grid, in which each cell knows the curves that cross it.
 
 /** @import { Pair, Series } from "./types.js" */
 /** @typedef {{ left: number, right: number, top: number, bottom: number }} Box */
 /** @typedef {Box & { lines: string[], x: number, anchor: string, pointer?: [Pair, Pair] }} LabelBox */
+/** @typedef {{ labelBox: LabelBox, start: Pair, cost: number }} Candidate `start` is its point on the curve. */
+/** @typedef {Map<number, number>} Grid A bit set for each `cellKey`, in which bit n stands for the nth curve. */
+/**
+ * @typedef {object} Obstacles
+ * @property {Box} area The label should stay inside it.
+ * @property {Grid} cells
+ * @property {Box[]} placed The labels that have their positions already.
+ * @property {number} others A bit set of the curves that the label does not describe.
+ */
 
 export const FONT_PX = 13;
 export const LINE_PX = 15;
@@ -22,6 +37,8 @@ const BEST_ALONG = 0.45;
 const VERTICAL_GAP_PX_MAX = 16;
 // How much free space a label wants around it, and around the point that it refers to.
 const CLEARANCE_PX = { label: 4, curve: 1, otherCurve: 14, start: 6 };
+// From a label's anchor to the end of its pointer.
+const POINTER_OFFSET_PX = { x: 3, y: 4 };
 const MARKER_RADIUS_PX = 8;
 const LETTER_EMS = { chinese: 1, wide: 0.68, other: 0.52 };
 
@@ -49,26 +66,17 @@ const MOVE_COST = 20;
 /**
  * @param {Series[]} curves The curves, in pixels.
  * @param {Box} area
- * @param {Map<string, number>} chosen The last choice for each curve, which is kept while it is nearly as good as the
- *   best.
+ * @param {Map<string, number>} lastChoices The index of the candidate that each curve's label had last time, by the
+ *   curve's ID. It is updated in place.
  * @returns {(LabelBox | undefined)[]}
  */
-export function layOutLabels(curves, area, chosen) {
+export function layOutLabels(curves, area, lastChoices) {
   const samples = curves.map((curve) => sample(curve.line));
-  /**
-   * A bit set of the curves in each cell.
-   * @type {Map<number, number>}
-   */
+  /** @type {Grid} */
   const cells = new Map();
-  /** @type {(points: Pair[], nth: number) => void} */
-  const occupy = (points, nth) =>
-    points.forEach(([x, y]) => cells.set(cell(x, y), (cells.get(cell(x, y)) ?? 0) | (1 << nth)));
   for (const [nth, { dots = [], marked }] of curves.entries()) {
-    /** @type {Pair[]} */
-    const ring = marked
-      ? DIRECTIONS.map(([dx, dy]) => [marked[0] + MARKER_RADIUS_PX * dx, marked[1] + MARKER_RADIUS_PX * dy])
-      : [];
-    occupy([...samples[nth], ...dots, ...ring], nth);
+    const marker = marked ? markerOutline(marked) : [];
+    occupy(cells, [...samples[nth], ...dots, ...marker], nth);
   }
 
   /** @type {(LabelBox | undefined)[]} */
@@ -82,20 +90,32 @@ export function layOutLabels(curves, area, chosen) {
     const withNote = note ? candidates(samples[nth], [...label, note], 0) : [];
     const withoutNote = candidates(samples[nth], label, note ? COSTS.noNote : 0);
 
-    /** @type {{ labelBox?: LabelBox, choice: number, cost: number }} */
-    let best = { choice: 0, cost: Infinity };
-    for (const [choice, candidate] of [...withNote, ...withoutNote].entries()) {
-      if (chosen.get(id) === choice) candidate.cost -= MOVE_COST;
-      const cost = costOf(candidate, obstacles, best.cost);
-      if (cost < best.cost) best = { labelBox: candidate.labelBox, choice, cost };
-    }
-
-    chosen.set(id, best.choice);
+    const best = cheapest([...withNote, ...withoutNote], obstacles, lastChoices.get(id));
+    lastChoices.set(id, best.choice);
     labelBoxes[nth] = best.labelBox;
-    if (best.labelBox?.pointer) occupy(sample(best.labelBox.pointer), nth);
+    if (best.labelBox?.pointer) occupy(cells, sample(best.labelBox.pointer), nth);
   }
   return labelBoxes;
 }
+
+/**
+ * @param {Candidate[]} candidates
+ * @param {Obstacles} obstacles
+ * @param {number | undefined} lastChoice The index of the candidate that spares the label a move.
+ */
+function cheapest(candidates, obstacles, lastChoice) {
+  /** @type {{ labelBox?: LabelBox, choice: number, cost: number }} */
+  let best = { choice: 0, cost: Infinity };
+  for (const [choice, candidate] of candidates.entries()) {
+    if (choice === lastChoice) candidate.cost -= MOVE_COST;
+    const cost = costOf(candidate, obstacles, best.cost);
+    if (cost < best.cost) best = { labelBox: candidate.labelBox, choice, cost };
+  }
+  return best;
+}
+
+/** @type {(center: Pair) => Pair[]} */
+const markerOutline = ([x, y]) => DIRECTIONS.map(([dx, dy]) => [x + MARKER_RADIUS_PX * dx, y + MARKER_RADIUS_PX * dy]);
 
 /**
  * A bit set of the curves that a curve's label does not describe. Curves of the same color share a label.
@@ -112,8 +132,9 @@ function otherCurves(curves, own) {
 }
 
 /**
- * @param {{ labelBox: LabelBox, start: Pair, cost: number }} candidate
- * @param {{ area: Box, cells: Map<number, number>, placed: Box[], others: number }} obstacles
+ * A candidate's own cost plus its penalties.
+ * @param {Candidate} candidate
+ * @param {Obstacles} obstacles
  * @param {number} limit Once the cost reaches this, the slower checks are skipped.
  */
 function costOf({ labelBox, start, cost }, { area, cells, placed, others }, limit) {
@@ -121,21 +142,22 @@ function costOf({ labelBox, start, cost }, { area, cells, placed, others }, limi
   cost += COSTS.outside * (overlap(labelBox, labelBox) - overlap(labelBox, area));
   cost += COSTS.labelBelow * placed.reduce((sum, other) => sum + overlap(padded, other), 0);
   if (cost >= limit) return cost;
-  cost += COSTS.curveBelow * occupied(cells, grown(labelBox, CLEARANCE_PX.curve), ALL_CURVES);
+  cost += COSTS.curveBelow * countOccupied(cells, grown(labelBox, CLEARANCE_PX.curve), ALL_CURVES);
   if (cost >= limit) return cost;
 
   // A label beside two curves could belong to either.
   const startBox = { left: start[0], right: start[0], top: start[1], bottom: start[1] };
-  cost += COSTS.curveAtStart * occupied(cells, grown(startBox, CLEARANCE_PX.start), others);
-  cost += COSTS.curveNearby * occupied(cells, grown(labelBox, CLEARANCE_PX.otherCurve), others);
+  cost += COSTS.curveAtStart * countOccupied(cells, grown(startBox, CLEARANCE_PX.start), others);
+  cost += COSTS.curveNearby * countOccupied(cells, grown(labelBox, CLEARANCE_PX.otherCurve), others);
 
   const pointer = labelBox.pointer ? sample(labelBox.pointer) : [];
-  const onCurves = pointer.filter(([x, y]) => (cells.get(cell(x, y)) ?? 0) & others);
+  const onCurves = pointer.filter(([x, y]) => (cells.get(cellKey(x, y)) ?? 0) & others);
   const onLabels = pointer.filter((point) => placed.some((box) => contains(box, point)));
   return cost + COSTS.pointerCrosses * onCurves.length + COSTS.curveBelow * onLabels.length;
 }
 
 /**
+ * All positions for a label. Their order is always the same, so an index identifies a position across redraws.
  * @param {Pair[]} points
  * @param {string[]} label
  * @param {number} cost The label's base cost, regardless of position.
@@ -143,29 +165,38 @@ function costOf({ labelBox, start, cost }, { area, cells, placed, others }, limi
 function candidates(points, label, cost) {
   const width = Math.max(...label.map(textWidth));
   const height = label.length * LINE_PX;
-  return ALONG.flatMap((along) => {
+
+  /** @type {Candidate[]} */
+  const all = [];
+  for (const along of ALONG) {
     const start = points[Math.floor(along * points.length)];
-    return DIRECTIONS.flatMap(([dx, dy]) =>
-      GAPS_PX.map((gap) => {
-        const x = start[0] + dx * gap;
-        const y = start[1] + dy * Math.min(gap, VERTICAL_GAP_PX_MAX);
-        const left = dx > 0 ? x : x - width;
-        const top = y + ((dy - 1) * height) / 2;
-        /** @type {LabelBox} */
-        const labelBox = {
-          lines: label,
-          x,
-          anchor: dx > 0 ? "start" : "end",
-          left,
-          right: left + width,
-          top,
-          bottom: top + height,
-        };
-        if (gap > GAPS_PX[0]) labelBox.pointer = [start, [x - 3 * dx, y + 4 * dy]];
-        return { labelBox, start, cost: cost + gap + COSTS.offCentre * Math.abs(along - BEST_ALONG) };
-      }),
-    );
-  });
+    for (const [dx, dy] of DIRECTIONS) {
+      for (const gap of GAPS_PX) {
+        const labelBox = boxBeside(start, { dx, dy, gap }, { lines: label, width, height });
+        all.push({ labelBox, start, cost: cost + gap + COSTS.offCentre * Math.abs(along - BEST_ALONG) });
+      }
+    }
+  }
+  return all;
+}
+
+/**
+ * @param {Pair} start A point on the curve.
+ * @param {{ dx: number, dy: number, gap: number }} offset The label's direction and distance from that point.
+ * @param {{ lines: string[], width: number, height: number }} text
+ */
+function boxBeside(start, { dx, dy, gap }, { lines, width, height }) {
+  const x = start[0] + dx * gap;
+  const y = start[1] + dy * Math.min(gap, VERTICAL_GAP_PX_MAX);
+  const left = dx > 0 ? x : x - width;
+  // The box is above `y`, centered on it or below it, for a `dy` of -1, 0 or 1.
+  const top = y + ((dy - 1) * height) / 2;
+  const anchor = dx > 0 ? "start" : "end";
+
+  /** @type {LabelBox} */
+  const labelBox = { lines, x, anchor, left, right: left + width, top, bottom: top + height };
+  if (gap > GAPS_PX[0]) labelBox.pointer = [start, [x - POINTER_OFFSET_PX.x * dx, y + POINTER_OFFSET_PX.y * dy]];
+  return labelBox;
 }
 
 /** A generous estimate, because the build has no fonts to measure with. */
@@ -194,19 +225,32 @@ function sample(line) {
 }
 
 /** @type {(x: number, y: number) => number} */
-const cell = (x, y) => Math.floor(x / CELL_PX) * CELL_ROWS_MAX + Math.floor(y / CELL_PX);
+const cellKey = (x, y) => Math.floor(x / CELL_PX) * CELL_ROWS_MAX + Math.floor(y / CELL_PX);
+
+/**
+ * Records that the nth curve passes through these points.
+ * @param {Grid} cells
+ * @param {Pair[]} points
+ * @param {number} nth
+ */
+function occupy(cells, points, nth) {
+  for (const [x, y] of points) {
+    const key = cellKey(x, y);
+    cells.set(key, (cells.get(key) ?? 0) | (1 << nth));
+  }
+}
 
 /**
  * Counts the cells in a box that contain any of these curves.
- * @param {Map<number, number>} cells
+ * @param {Grid} cells
  * @param {Box} box
  * @param {number} curves
  */
-function occupied(cells, { left, right, top, bottom }, curves) {
+function countOccupied(cells, { left, right, top, bottom }, curves) {
   let found = 0;
   for (let x = left; x < right + CELL_PX; x += CELL_PX) {
     for (let y = top; y < bottom + CELL_PX; y += CELL_PX) {
-      const inCell = cells.get(cell(Math.min(x, right), Math.min(y, bottom))) ?? 0;
+      const inCell = cells.get(cellKey(Math.min(x, right), Math.min(y, bottom))) ?? 0;
       if (inCell & curves) found += 1;
     }
   }

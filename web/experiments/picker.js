@@ -1,4 +1,7 @@
 // The interactive chart: fills its container and lets the reader pick a trial with the pointer or the keyboard.
+//
+// Each curve is one run of an experiment, and each of its points is a trial. For the keyboard and for screen readers,
+// the chart is a slider over one curve's points. The up and down arrows switch to another curve.
 
 import { Chart, NARROW_PX } from "./chart.js";
 import { html, svg } from "./dom.js";
@@ -39,12 +42,14 @@ export class Picker {
       const isNear = this.#chooseNear(event, event.buttons ? REACH_PX : REACH_PX / 3);
       this.element.classList.toggle("near", isNear);
     });
+
     let isMouse = false;
     this.element.addEventListener("pointerdown", ({ pointerType }) => (isMouse = pointerType === "mouse"));
     // A finger hides the point it taps, so a tap only selects; the button opens the trial.
     this.element.addEventListener("click", (event) => {
       if (this.#chooseNear(event, REACH_PX) && isMouse) owner.onOpen();
     });
+
     new ResizeObserver(() => this.#draw()).observe(this.element);
   }
 
@@ -61,7 +66,7 @@ export class Picker {
   /** @param {Choice | undefined} choice */
   choose(choice) {
     this.choice = choice;
-    this.#mark();
+    this.#showChoice();
   }
 
   #draw() {
@@ -71,10 +76,10 @@ export class Picker {
       this.#drawing.setAttribute("viewBox", `0 0 ${width} ${height}`);
       this.#drawing.replaceChildren(...this.#chart.shapes(this.#labelChoices).map(svg), this.#marker);
     }
-    this.#mark();
+    this.#showChoice();
   }
 
-  #mark() {
+  #showChoice() {
     const { element, choice } = this;
     this.#marker.replaceChildren();
     if (choice && this.#chart) this.#marker.append(svg(this.#chart.marker(choice.point.at, choice.run.color)));
@@ -111,6 +116,7 @@ export class Picker {
     const { left, top, width } = this.element.getBoundingClientRect();
     // The host page may scale the chart, as slides do.
     const scale = width / this.element.offsetWidth;
+
     /** @type {Choice | undefined} */
     let nearest;
     let distancePx = reachPx;
@@ -124,6 +130,7 @@ export class Picker {
         }
       }
     }
+
     if (nearest && nearest.point !== this.choice?.point) this.choose(nearest);
     return Boolean(nearest);
   }
@@ -132,33 +139,58 @@ export class Picker {
   #onKey(event) {
     const curve = this.#chosenCurve();
     if (!curve || event.altKey || event.ctrlKey || event.metaKey) return;
-    const index = this.#chosenIndex();
-    const last = curve.points.length - 1;
-    const step = event.shiftKey ? 1 : Math.ceil(last / 100);
-    const page = Math.ceil(last / 10);
-    /** @type {Record<string, number | undefined>} */
-    const indexByKey = {
-      ArrowLeft: index - step,
-      ArrowRight: index + step,
-      PageDown: index - page,
-      PageUp: index + page,
-      Home: 0,
-      End: last,
-    };
-    /** @type {(curve: Curve, index: number) => void} */
-    const go = ({ run, points }, to) =>
-      this.choose({ run, point: points[Math.min(Math.max(Math.round(to), 0), points.length - 1)] });
 
-    const to = indexByKey[event.key];
-    if (to !== undefined) go(curve, to);
-    else if (event.key === "ArrowUp" || event.key === "ArrowDown") {
-      const direction = event.key === "ArrowUp" ? -1 : 1;
-      const next = this.#curves.at((this.#curves.indexOf(curve) + direction) % this.#curves.length) ?? curve;
-      go(next, (index / Math.max(last, 1)) * (next.points.length - 1));
-    } else if (event.key === "Enter" || event.key === " ") this.#owner.onOpen();
+    const index = indexAfterKey(event, this.#chosenIndex(), curve.points.length - 1);
+    if (index !== undefined) this.#choosePoint(curve, index);
+    else if (event.key === "ArrowUp") this.#switchCurve(curve, -1);
+    else if (event.key === "ArrowDown") this.#switchCurve(curve, 1);
+    else if (event.key === "Enter" || event.key === " ") this.#owner.onOpen();
     else return;
+
     event.preventDefault();
     // Documentation sites use the arrow keys to change pages.
     event.stopPropagation();
   }
+
+  /**
+   * Chooses the point that is equally far along the previous or the next curve.
+   * @param {Curve} curve The current curve.
+   * @param {-1 | 1} direction
+   */
+  #switchCurve(curve, direction) {
+    const next = this.#curves.at((this.#curves.indexOf(curve) + direction) % this.#curves.length) ?? curve;
+    const share = this.#chosenIndex() / Math.max(curve.points.length - 1, 1);
+    this.#choosePoint(next, share * (next.points.length - 1));
+  }
+
+  /**
+   * @param {Curve} curve
+   * @param {number} index It is rounded to the nearest point that exists.
+   */
+  #choosePoint({ run, points }, index) {
+    const nearest = Math.min(Math.max(Math.round(index), 0), points.length - 1);
+    this.choose({ run, point: points[nearest] });
+  }
+}
+
+/**
+ * Where a key moves along a curve, if it does. An arrow moves by 1% of the points, or by one point with Shift, and a
+ * page key by 10%.
+ * @param {KeyboardEvent} event
+ * @param {number} index The chosen point's index.
+ * @param {number} last The last point's index.
+ */
+function indexAfterKey(event, index, last) {
+  const step = event.shiftKey ? 1 : Math.ceil(last / 100);
+  const page = Math.ceil(last / 10);
+  /** @type {Record<string, number | undefined>} */
+  const indexByKey = {
+    ArrowLeft: index - step,
+    ArrowRight: index + step,
+    PageDown: index - page,
+    PageUp: index + page,
+    Home: 0,
+    End: last,
+  };
+  return indexByKey[event.key];
 }

@@ -45,6 +45,7 @@ export async function* pictures(program, published, readTopic) {
       const run = runs[runs.length - 1];
       for await (const report of reports(program, experiment.job(run.settings), Infinity)) addReport(run, report);
     }
+
     const topics = ["experiments", experiment.name].map(readTopic);
     for (const lang of Object.keys(topics[0])) {
       const words = wordsOf(lang, ...topics);
@@ -66,11 +67,14 @@ function picture(name, plot, lang, words) {
     sign,
     ["text", { x: 24, y: 9, fill: "currentColor", "font-size": 12 }, label + licence],
   ]);
+
   const width = WIDTH + 2 * PADDING;
   const height = CHART_HEIGHT + legend.length * LEGEND_LINE + 2 * PADDING;
+
   // The light colors are attributes, because a strict policy may block the style sheet.
   /** @type {Shape[]} */
   const curves = new Chart(plot, WIDTH, CHART_HEIGHT).shapes().map(([tag, attributes, ...children]) => {
+    // A run's group has the class `run-N`, where N is the index of its hue.
     const hue = HUES[Number(String(attributes.class).at(-1))];
     return [tag, { ...attributes, ...(hue && { color: tinted(hue, LIGHT) }) }, ...children];
   });

@@ -1,4 +1,7 @@
 // The second experiment: writes per second against message loss, with a dot per trial and a line through the means.
+//
+// Each trial counts the writes that a cluster completes in `run.trialUsMax` at one loss rate. A run has several trials
+// for each loss rate, all with the same settings. `types.d.ts` describes the methods.
 
 import { count, rate, time } from "./numbers.js";
 import { differs } from "./runs.js";
@@ -8,6 +11,13 @@ import { differs } from "./runs.js";
 const LOSS_PERCENT_MAX = 70;
 // The loss rate quoted in the summary sentence.
 const NAMED_LOSS_PERCENT = 20;
+// A write travels from the client to the leader, on to the followers, and back the same way.
+const DELAYS_PER_WRITE = 4;
+// In a replay, a message is in flight for about this long in real time.
+const REPLAYED_FLIGHT_MS = 500;
+const SLOWDOWN_MAX = 200;
+const AXIS_STEPS_MAX = 6;
+const SECOND_US = 1_000_000;
 
 /** @type {Experiment} */
 export const throughput = {
@@ -28,31 +38,14 @@ export const throughput = {
   ],
 
   plot(runs, { words, isNarrow, settings }) {
-    const series = runs.map((run) => {
-      const names = describeSettings(run, words);
-      const different = Object.keys(names).filter((name) => differs(runs, name));
-      const label = (different.length ? different : ["clients", "servers"]).map((name) => names[name]);
-      const all = points(run);
-      const dots = all.map(({ at }) => at);
-      const marked = throughput.typical(all).at;
-      return { id: `run ${run.color}`, color: run.color, line: means(run), dots, marked, label };
-    });
+    const series = runs.map((run) => seriesOf(run, runs, words));
 
-    // Before the first run, scale the axis to the ideal rate, at four message delays per write.
-    const expected = (settings.clients * 1_000) / (4 * settings.latency);
+    // Before the first run, scale the axis to the ideal rate.
+    const expected = (settings.clients * 1_000) / (DELAYS_PER_WRITE * settings.latency);
     const highest = runs.length
       ? Math.max(1, ...series.flatMap(({ dots }) => dots.map(([, writes]) => writes)))
       : expected;
-    /** @type {Axis["ticks"]} */
-    const ticks = [];
-    for (let loss = 0; loss <= LOSS_PERCENT_MAX; loss += 10) {
-      ticks.push([loss, isNarrow && loss % 20 ? "" : words("percent", count(loss))]);
-    }
-    return {
-      x: { title: words("x_axis"), min: 0, max: LOSS_PERCENT_MAX, ticks },
-      y: writesAxis(highest, words),
-      series,
-    };
+    return { x: lossAxis(words, isNarrow), y: writesAxis(highest, words), series };
   },
 
   points,
@@ -80,8 +73,7 @@ export const throughput = {
       count(trial.terms),
     ),
 
-  // Each message is then in flight for about half a second.
-  slowdown: (_, { settings }) => Math.round(Math.min(500 / settings.latency, 200)),
+  slowdown: (_, { settings }) => Math.round(Math.min(REPLAYED_FLIGHT_MS / settings.latency, SLOWDOWN_MAX)),
 
   table(runs, words) {
     const lines = runs.map((run) => new Map(means(run)));
@@ -99,6 +91,23 @@ export const throughput = {
     return { writesPerSecond: Object.fromEntries(line), halvedAtPercent: halvedAt(line) };
   },
 };
+
+/**
+ * A run's dots and line. Its label names the settings in which the runs differ.
+ * @param {Run} run
+ * @param {Run[]} runs All runs in the chart.
+ * @param {Words} words
+ */
+function seriesOf(run, runs, words) {
+  const names = describeSettings(run, words);
+  const different = Object.keys(names).filter((name) => differs(runs, name));
+  const label = (different.length ? different : ["clients", "servers"]).map((name) => names[name]);
+
+  const all = points(run);
+  const dots = all.map(({ at }) => at);
+  const marked = throughput.typical(all).at;
+  return { id: `run ${run.color}`, color: run.color, line: means(run), dots, marked, label };
+}
 
 /**
  * @param {Run} run
@@ -120,7 +129,7 @@ function describeSettings({ settings }, words) {
  */
 function points({ trials, trialUsMax }) {
   const sorted = [...trials].sort((one, other) => one.loss - other.loss || other.writes - one.writes);
-  return sorted.map((trial) => ({ trial, at: [trial.loss, (trial.writes * 1e6) / trialUsMax] }));
+  return sorted.map((trial) => ({ trial, at: [trial.loss, (trial.writes * SECOND_US) / trialUsMax] }));
 }
 
 /**
@@ -131,7 +140,7 @@ function points({ trials, trialUsMax }) {
 function means({ trials, trialUsMax }) {
   return [...new Set(trials.map((trial) => trial.loss))].map((loss) => {
     const same = trials.filter((trial) => trial.loss === loss);
-    return [loss, (same.reduce((sum, trial) => sum + trial.writes, 0) * 1e6) / (trialUsMax * same.length)];
+    return [loss, (same.reduce((sum, trial) => sum + trial.writes, 0) * SECOND_US) / (trialUsMax * same.length)];
   });
 }
 
@@ -139,17 +148,38 @@ function means({ trials, trialUsMax }) {
  * The lowest loss rate at which throughput drops below half.
  * @param {Pair[]} line
  */
-const halvedAt = (line) => line.find(([, writes]) => writes < line[0][1] / 2)?.[0] ?? null;
+function halvedAt(line) {
+  for (const [loss, writes] of line) {
+    const [, losslessWrites] = line[0];
+    if (writes < losslessWrites / 2) return loss;
+  }
+  return null;
+}
 
 /**
- * An axis from zero to a round number, in at most six steps.
+ * An axis with a tick every 10%. A narrow chart labels only every other tick.
+ * @param {Words} words
+ * @param {boolean} isNarrow
+ * @returns {Axis}
+ */
+function lossAxis(words, isNarrow) {
+  /** @type {Axis["ticks"]} */
+  const ticks = [];
+  for (let loss = 0; loss <= LOSS_PERCENT_MAX; loss += 10) {
+    ticks.push([loss, isNarrow && loss % 20 ? "" : words("percent", count(loss))]);
+  }
+  return { title: words("x_axis"), min: 0, max: LOSS_PERCENT_MAX, ticks };
+}
+
+/**
+ * An axis from zero to a round number. Its step is 1, 2 or 5 times a power of ten.
  * @param {number} highest
  * @param {Words} words
  * @returns {Axis}
  */
 function writesAxis(highest, words) {
-  const decade = 10 ** Math.floor(Math.log10(highest / 6));
-  const step = decade * ([1, 2, 5].find((digit) => 6 * digit * decade >= highest) ?? 10);
+  const decade = 10 ** Math.floor(Math.log10(highest / AXIS_STEPS_MAX));
+  const step = decade * ([1, 2, 5].find((digit) => AXIS_STEPS_MAX * digit * decade >= highest) ?? 10);
   const steps = Math.ceil(highest / step);
   /** @type {Axis["ticks"]} */
   const ticks = Array.from({ length: steps + 1 }, (_, nth) => [nth * step, count(nth * step)]);

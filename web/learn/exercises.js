@@ -1,4 +1,13 @@
 // The exercises. None has an answer key: a guess is right if its condition is true after the cluster has run.
+//
+// An `.exercise` says in its attributes how it is judged:
+//
+// - `data-run`: it is a guess with a button for each choice. Choosing runs these commands in the exercise's figure.
+// - `data-needs`: the first guess can only be made while this condition holds.
+// - `data-goal`: it is solved once this condition holds.
+// - `data-event`: it is solved by this event. `data-figure` and `data-at-most` can limit one of the event's numbers.
+//
+// This script counts the guesses in `data-turn`, and puts the outcome in `data-verdict`.
 
 import { all, filled, playgroundOf, sceneOf, sentencesOf, truths } from "./parts.js";
 import { noteDone, showProgress } from "./progress.js";
@@ -14,30 +23,41 @@ export function attachExerciseListeners() {
   }
 
   for (const exercise of all(document, ".exercise[data-needs]")) offer(exercise, false);
-  document.addEventListener("raft-change", async ({ target }) => {
-    for (const exercise of all(sceneOf(target), ".exercise[data-needs]:not([data-turn])")) {
-      const isReady = await playgroundOf(exercise)
-        ?.holds(exercise.dataset.needs ?? "")
-        .catch(() => true);
-      if (!exercise.dataset.turn) offer(exercise, Boolean(isReady));
-    }
-  });
+  document.addEventListener("raft-change", updateOffers);
 
+  // A section without an exercise is done once the reader has run one of its commands.
   for (const word of all(document, "section:not(:has(.exercise)) .text [commandfor]")) {
     word.addEventListener("click", () => noteDone(word.closest("section")?.id ?? ""));
   }
+
   for (const name of ["raft-solved", "raft-result"]) {
     document.addEventListener(name, (event) => {
       const [exercise] = all(sceneOf(event.target), `.exercise[data-event="${name}"]`);
       if (exercise) judgeEvent(exercise, /** @type {CustomEvent} */ (event).detail);
     });
   }
-  document.addEventListener("raft-change", async ({ target }) => {
-    const [exercise] = all(sceneOf(target), ".exercise[data-goal]");
-    if (!exercise) return;
-    const isMet = playgroundOf(exercise)?.holds(exercise.dataset.goal ?? "");
-    if (await isMet?.catch(() => false)) say(exercise, "solved");
-  });
+  document.addEventListener("raft-change", judgeGoal);
+}
+
+/**
+ * Opens or closes the unanswered guesses of a figure that has changed.
+ * @param {Event} event
+ */
+async function updateOffers({ target }) {
+  for (const exercise of all(sceneOf(target), ".exercise[data-needs]:not([data-turn])")) {
+    const isReady = await playgroundOf(exercise)
+      ?.holds(exercise.dataset.needs ?? "")
+      .catch(() => true);
+    if (!exercise.dataset.turn) offer(exercise, Boolean(isReady));
+  }
+}
+
+/** @param {Event} event A figure's change. */
+async function judgeGoal({ target }) {
+  const [exercise] = all(sceneOf(target), ".exercise[data-goal]");
+  if (!exercise) return;
+  const isMet = playgroundOf(exercise)?.holds(exercise.dataset.goal ?? "");
+  if (await isMet?.catch(() => false)) showVerdict(exercise, "solved");
 }
 
 /**
@@ -48,7 +68,7 @@ export function attachExerciseListeners() {
  */
 function offer(exercise, isReady) {
   for (const choice of all(exercise, ":scope > button")) choice.toggleAttribute("disabled", !isReady);
-  say(exercise, isReady ? "open" : "early");
+  showVerdict(exercise, isReady ? "open" : "early");
 }
 
 /**
@@ -67,7 +87,7 @@ async function guess(exercise, choices, chosen) {
     choice.ariaPressed = String(choice === chosen);
     choice.classList.remove("true");
   }
-  say(exercise, "running");
+  showVerdict(exercise, "running");
   playground.closest("figure")?.scrollIntoView({ block: "nearest" });
 
   try {
@@ -75,18 +95,18 @@ async function guess(exercise, choices, chosen) {
     const isTrue = await truths(playground, choices);
     const [answer, ...others] = choices.filter((_, index) => isTrue[index]);
     if (!answer || others.length) {
-      say(exercise, "unclear");
+      showVerdict(exercise, "unclear");
       return;
     }
     answer.classList.add("true");
-    say(exercise, answer === chosen ? "right" : "wrong", { answer: answer.textContent });
+    showVerdict(exercise, answer === chosen ? "right" : "wrong", { answer: answer.textContent });
     // On a phone, showing the figure has pushed the verdict off the screen.
     exercise.querySelector("output")?.scrollIntoView({ block: "nearest" });
   } catch (reason) {
     // The run was interrupted by another guess, by a command button in the text, or by a change to the cluster.
     if (exercise.dataset.turn !== turn) return;
     const wasStopped = reason instanceof DOMException && reason.name === "AbortError";
-    say(exercise, wasStopped ? "unclear" : "failed");
+    showVerdict(exercise, wasStopped ? "unclear" : "failed");
     if (wasStopped) return;
   }
   exercise.querySelector("details")?.setAttribute("open", "");
@@ -100,9 +120,9 @@ async function guess(exercise, choices, chosen) {
 function judgeEvent(exercise, detail) {
   const { figure, atMost } = exercise.dataset;
   const value = figure ? Math.round(Number(detail[figure] ?? Infinity)) : 0;
-  if (!figure || value <= Number(atMost)) say(exercise, "solved");
+  if (!figure || value <= Number(atMost)) showVerdict(exercise, "solved");
   else if (exercise.dataset.verdict !== "solved") {
-    say(exercise, "not-yet", { value: Number.isFinite(value) ? value : "∞" });
+    showVerdict(exercise, "not-yet", { value: Number.isFinite(value) ? value : "∞" });
   }
 }
 
@@ -111,7 +131,7 @@ function judgeEvent(exercise, detail) {
  * @param {"early" | "open" | "running" | "right" | "wrong" | "unclear" | "failed" | "solved" | "not-yet"} verdict
  * @param {Record<string, unknown>} [values]
  */
-function say(exercise, verdict, values = {}) {
+function showVerdict(exercise, verdict, values = {}) {
   const [output] = all(exercise, "output");
   const sentence = sentencesOf(document.querySelector("#verdicts")).find(({ className }) => className === verdict);
   const text = filled(sentence, values);

@@ -7,13 +7,13 @@ import { METHODS } from "../element/methods.js";
 const element = /** @type {import("../element/element.js").RaftPlayground} */ (
   document.createElement("raft-playground")
 );
-const asked = new URLSearchParams(location.search.replace(/&amp;/g, "&"));
-const known = /** @type {{ observedAttributes: string[] }} */ (
+const query = new URLSearchParams(location.search.replace(/&amp;/g, "&"));
+const elementClass = /** @type {{ observedAttributes: string[] }} */ (
   /** @type {unknown} */ (customElements.get("raft-playground"))
 );
-const attributes = [...known.observedAttributes, "autoplay"];
+const attributes = [...elementClass.observedAttributes, "autoplay"];
 for (const name of attributes) {
-  const value = asked.get(name);
+  const value = query.get(name);
   if (value !== null) element.setAttribute(name, value);
 }
 // A link to a moment, an example or a trace works here, too.
@@ -46,8 +46,8 @@ addEventListener("resize", reportHeight);
  * Whether a page can control the playground: it must be same-origin, or its origin must be listed in the URL.
  * @param {string} origin
  */
-function maySteer(origin) {
-  const named = asked.getAll("origin").some((address) => originOf(address) === origin);
+function mayControl(origin) {
+  const named = query.getAll("origin").some((address) => originOf(address) === origin);
   return origin === "null" ? location.protocol === "file:" : named || origin === location.origin;
 }
 
@@ -66,29 +66,39 @@ let port;
 addEventListener("message", ({ source, origin, data }) => {
   if (source !== parent || !data?.raftPlayground?.connect || port) return;
   const to = origin === "null" ? "*" : origin;
-  if (!maySteer(origin)) {
+  if (!mayControl(origin)) {
     const refused = `${origin} is not allowed to control this playground: add origin=${origin} to the frame's URL.`;
     console.error(refused);
     parent.postMessage({ raftPlayground: { refused, height: fit() } }, to);
     return;
   }
+
   const { port1, port2 } = new MessageChannel();
   port = port1;
-  port1.onmessage = ({ data: { id, ...call } }) =>
-    carryOut(call).then(
-      (result) => port1.postMessage({ id, result }),
-      (error) => port1.postMessage({ id, error }),
-    );
-  for (const event of ["raft-change", "raft-solved", "raft-error"]) {
-    element.addEventListener(event, (happened) =>
-      port1.postMessage({ event, detail: /** @type {CustomEvent} */ (happened).detail }),
-    );
-  }
-  // The element may have become ready before the page connected.
-  whenReady.then(({ detail }) =>
-    port1.postMessage({ event: "raft-ready", detail: { ...detail, lang: element.snapshot().lang } }),
-  );
+  serveParent(port1);
   parent.postMessage({ raftPlayground: { height: fit() } }, to, [port2]);
 });
 // Parent pages read the height from every message, so include it here too.
 parent.postMessage({ raftPlayground: { loaded: true, height: fit() } }, "*");
+
+/**
+ * Answers the parent page's calls, and forwards the element's events to it.
+ * @param {MessagePort} port
+ */
+function serveParent(port) {
+  port.onmessage = ({ data: { id, ...call } }) =>
+    carryOut(call).then(
+      (result) => port.postMessage({ id, result }),
+      (error) => port.postMessage({ id, error }),
+    );
+
+  for (const event of ["raft-change", "raft-solved", "raft-error"]) {
+    element.addEventListener(event, (happened) =>
+      port.postMessage({ event, detail: /** @type {CustomEvent} */ (happened).detail }),
+    );
+  }
+  // The element may have become ready before the page connected.
+  whenReady.then(({ detail }) =>
+    port.postMessage({ event: "raft-ready", detail: { ...detail, lang: element.snapshot().lang } }),
+  );
+}

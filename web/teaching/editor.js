@@ -1,5 +1,8 @@
-// The scenario editor. The program plays each draft (`web/src/app/editor.rs`) and reports its problems and the line
-// that is being played.
+// The scenario editor: a CodeMirror view with a toolbar above it and a status line below.
+//
+// The script being edited is a "draft". Every change is stored in the browser. When the user stops typing, the program
+// plays the draft (`web/src/app/editor.rs`) and answers through `showOutcome` and `markLine`. A draft has both its
+// current `text` and its last `playable` text; they differ while the script has a mistake or has not been played yet.
 
 import { acceptCompletion } from "@codemirror/autocomplete";
 import { defaultKeymap, history, historyKeymap } from "@codemirror/commands";
@@ -36,11 +39,11 @@ import { adoptSheet } from "./sheet.js";
  */
 
 /** A draft is played once the user has stopped typing for this long. */
-const PAUSE_MS = 300;
+const TYPING_PAUSE_MS = 300;
 /** The English and Chinese templates, keyed by the name of their label. */
 const TEMPLATES = new Map([
-  ["new_example", [exampleEn, exampleZh]],
-  ["new_puzzle", [puzzleEn, puzzleZh]],
+  ["new_example", { en: exampleEn, zh: exampleZh }],
+  ["new_puzzle", { en: puzzleEn, zh: puzzleZh }],
 ]);
 
 export class Editor {
@@ -51,7 +54,7 @@ export class Editor {
   /** The panel below the script, which shows the cheat sheet or the templates and drafts. */
   #panel = html("div", { class: "syntax scroller", hidden: "" });
   /** Shown if the script has no version, and its result depends on that. */
-  #note = html("p", { class: "version-note", "aria-live": "polite", hidden: "" });
+  #versionNote = html("p", { class: "version-note", "aria-live": "polite", hidden: "" });
   #status = html("div", { class: "status scroller", role: "status" });
   #lang = "en";
   #words = wordsOf("en", editorTexts);
@@ -60,10 +63,11 @@ export class Editor {
    * @type {Draft | undefined}
    */
   #draft;
+  /** Whether the browser has stored the latest change. */
   #isStored = true;
   /** The text that the program is playing, or has played last. */
   #playedText = "";
-  #pause = 0;
+  #typingTimer = 0;
 
   /**
    * @param {HTMLElement} box An empty element inside the playground.
@@ -74,7 +78,7 @@ export class Editor {
     this.#page = page;
     adoptSheet(box, css);
     this.#view = new EditorView({ root: /** @type {ShadowRoot} */ (box.getRootNode()) });
-    box.append(this.#tools, this.#view.dom, this.#panel, this.#note, this.#status);
+    box.append(this.#tools, this.#view.dom, this.#panel, this.#versionNote, this.#status);
     if (page.isInFolder) keepOffline();
   }
 
@@ -89,6 +93,7 @@ export class Editor {
       ? (storedDrafts().find(({ playable }) => playable === text) ?? newDraft(text))
       : openDraft(this.#page.storageKey);
     if (!draft) return;
+
     this.#lang = lang;
     this.#page.playground.showEditor(true);
     this.#load(draft);
@@ -113,22 +118,35 @@ export class Editor {
   /** @param {import("../element/web.js").DraftOutcome} outcome */
   showOutcome(outcome) {
     const draft = this.#draft;
-    const words = this.#words;
     // The user has kept typing, so another outcome will follow.
     if (!draft || draft.text !== this.#playedText) return;
+
     if (outcome.isPlayable && draft.playable !== draft.text) this.#store({ playable: draft.text });
     markRemarks(this.#view, outcome);
-    this.#note.hidden = !outcome.note;
-    this.#note.textContent = outcome.note;
+    this.#versionNote.hidden = !outcome.note;
+    this.#versionNote.textContent = outcome.note;
+    this.#showVerdict(outcome);
+  }
 
+  /**
+   * Shows the draft's first problem in the status line, or else that the draft works.
+   * @param {import("../element/web.js").DraftOutcome} outcome
+   */
+  #showVerdict(outcome) {
+    const words = this.#words;
     const [remark] = outcome.remarks;
     if (remark?.line) {
       const goThere = () => this.#select(rangeOf(this.#view, remark).from);
-      this.#say("bad", button("plain", words("in_line", remark.line, remark.message), goThere));
-    } else if (remark) this.#say("bad", remark.message);
-    else if (!this.#isStored) this.#say("bad", words("not_stored"));
-    else if (outcome.isPuzzle) this.#offerHomework(words(outcome.hasSolution ? "puzzle_works" : "puzzle_unchecked"));
-    else this.#say("", words("works"));
+      this.#showStatus("bad", button("plain", words("in_line", remark.line, remark.message), goThere));
+    } else if (remark) {
+      this.#showStatus("bad", remark.message);
+    } else if (!this.#isStored) {
+      this.#showStatus("bad", words("not_stored"));
+    } else if (outcome.isPuzzle) {
+      this.#offerHomework(words(outcome.hasSolution ? "puzzle_works" : "puzzle_unchecked"));
+    } else {
+      this.#showStatus("", words("works"));
+    }
   }
 
   /** @param {string} sentence */
@@ -138,14 +156,14 @@ export class Editor {
       const isCopied = await this.#page.copyHomework(this.#playedText);
       label.textContent = this.#words(isCopied ? "homework_copied" : "not_copied");
     };
-    this.#say("", label, button("", this.#words("homework"), copy));
+    this.#showStatus("", label, button("", this.#words("homework"), copy));
   }
 
   /**
    * @param {"bad" | ""} kind
    * @param {(Node | string)[]} content
    */
-  #say(kind, ...content) {
+  #showStatus(kind, ...content) {
     this.#status.classList.toggle("bad", kind === "bad");
     this.#status.replaceChildren(...content);
   }
@@ -154,11 +172,26 @@ export class Editor {
   #load(draft) {
     const words = wordsOf(this.#lang, editorTexts);
     this.#words = words;
-    clearTimeout(this.#pause);
+    clearTimeout(this.#typingTimer);
     this.#draft = draft;
     setOpenDraft(this.#page.storageKey, draft);
 
-    const extensions = [
+    const extensions = this.#extensions();
+    // If the text is unchanged, keep the cursor and the undo history.
+    if (draft.text === this.#view.state.doc.toString()) {
+      this.#view.dispatch({ effects: StateEffect.reconfigure.of(extensions) });
+    } else {
+      this.#view.setState(EditorState.create({ doc: draft.text, extensions }));
+    }
+
+    this.#box.ariaLabel = words("script");
+    this.#showTools();
+  }
+
+  /** CodeMirror's configuration, in the current language. */
+  #extensions() {
+    const words = this.#words;
+    return [
       lineNumbers({ domEventHandlers: { click: (_, { from }) => this.#select(from) } }),
       lintGutter(),
       history(),
@@ -176,28 +209,14 @@ export class Editor {
       EditorState.phrases.of({ Completions: words("completions") }),
       EditorView.updateListener.of((update) => this.#onUpdate(update)),
     ];
-    // If the text is unchanged, keep the cursor and the undo history.
-    if (draft.text === this.#view.state.doc.toString()) {
-      this.#view.dispatch({ effects: StateEffect.reconfigure.of(extensions) });
-    } else this.#view.setState(EditorState.create({ doc: draft.text, extensions }));
-    this.#box.ariaLabel = words("script");
-    this.#showTools();
   }
 
   #showTools() {
     const words = this.#words;
-    const toggle = (/** @type {string} */ name, /** @type {() => Node[]} */ content) => {
-      const opener = button("", words(name), () => {
-        const opens = opener.ariaExpanded !== "true";
-        for (const other of openers) other.ariaExpanded = String(opens && other === opener);
-        this.#panel.hidden = !opens;
-        this.#panel.replaceChildren(...content());
-        this.#panel.scrollTop = 0;
-      });
-      return Object.assign(opener, { ariaExpanded: "false" });
-    };
-    const syntax = () => [html("p", { class: "hint" }, words("syntax_intro")), ...cheatSheet(this.#view, this.#lang)];
-    const openers = [toggle("open", () => this.#choices()), toggle("syntax", syntax)];
+    const openers = [
+      this.#panelButton("open", () => this.#draftMenu()),
+      this.#panelButton("syntax", () => this.#syntaxHelp()),
+    ];
 
     const save = button("", words("save"), () => {
       if (this.#draft) download(this.#draft.text, "text/plain", `${this.#titleOf(this.#draft)}.raft`);
@@ -208,22 +227,55 @@ export class Editor {
     this.#panel.hidden = true;
   }
 
+  /**
+   * A button that shows or hides its content in the panel. At most one such button is expanded.
+   * @param {string} name The name of its label.
+   * @param {() => Node[]} content
+   */
+  #panelButton(name, content) {
+    const opener = button("", this.#words(name), () => {
+      const opens = opener.ariaExpanded !== "true";
+      for (const other of this.#tools.querySelectorAll("[aria-expanded]")) {
+        other.ariaExpanded = String(opens && other === opener);
+      }
+      this.#panel.hidden = !opens;
+      this.#panel.replaceChildren(...content());
+      this.#panel.scrollTop = 0;
+    });
+    opener.ariaExpanded = "false";
+    return opener;
+  }
+
+  #syntaxHelp() {
+    return [html("p", { class: "hint" }, this.#words("syntax_intro")), ...cheatSheet(this.#view, this.#lang)];
+  }
+
   /** The templates and the stored drafts. */
-  #choices() {
-    const choice = (/** @type {string} */ label, /** @type {Draft} */ draft) => {
-      const choose = () => {
-        this.#load(draft);
-        this.#play(1);
-        this.#view.focus();
-      };
-      return html("p", {}, button("choice", label, choose));
+  #draftMenu() {
+    /** @type {Node[]} */
+    const items = [html("h3", {}, this.#words("templates"))];
+    for (const [name, { en, zh }] of TEMPLATES) {
+      const text = this.#isChinese ? zh : en;
+      items.push(this.#menuItem(this.#words(name), newDraft(text.replaceAll("\r", ""))));
+    }
+
+    const drafts = storedDrafts();
+    if (drafts.length > 0) items.push(html("h3", {}, this.#words("drafts")));
+    for (const draft of drafts) items.push(this.#menuItem(this.#titleOf(draft), draft));
+    return items;
+  }
+
+  /**
+   * @param {string} label
+   * @param {Draft} draft The draft that the item opens, at its first line.
+   */
+  #menuItem(label, draft) {
+    const choose = () => {
+      this.#load(draft);
+      this.#play(1);
+      this.#view.focus();
     };
-    const templates = [...TEMPLATES].map(([name, texts]) =>
-      choice(this.#words(name), newDraft(texts[Number(this.#isChinese)].replaceAll("\r", ""))),
-    );
-    const drafts = storedDrafts().map((draft) => choice(this.#titleOf(draft), draft));
-    const heading = (/** @type {string} */ name) => html("h3", {}, this.#words(name));
-    return [heading("templates"), ...templates, ...(drafts.length > 0 ? [heading("drafts"), ...drafts] : [])];
+    return html("p", {}, button("choice", label, choose));
   }
 
   get #isChinese() {
@@ -236,20 +288,23 @@ export class Editor {
   }
 
   #close() {
-    clearTimeout(this.#pause);
+    clearTimeout(this.#typingTimer);
     this.#draft = undefined;
     setOpenDraft(this.#page.storageKey, undefined);
     /** @type {HTMLElement | null} */ (this.#box.closest(".playground"))?.focus();
     this.#page.playground.showEditor(false);
   }
 
-  /** @param {import("@codemirror/view").ViewUpdate} update */
+  /**
+   * Stores an edit and plays it after a pause. If only the cursor has moved, shows the cluster at the cursor's line.
+   * @param {import("@codemirror/view").ViewUpdate} update
+   */
   #onUpdate({ docChanged, selectionSet, state, startState, transactions }) {
     const lineOf = (/** @type {EditorState} */ { doc, selection }) => doc.lineAt(selection.main.head).number;
     if (docChanged && this.#draft) {
       this.#store({ text: state.doc.toString() });
-      clearTimeout(this.#pause);
-      this.#pause = window.setTimeout(() => this.#play(lineOf(this.#view.state)), PAUSE_MS);
+      clearTimeout(this.#typingTimer);
+      this.#typingTimer = window.setTimeout(() => this.#play(lineOf(this.#view.state)), TYPING_PAUSE_MS);
     } else if (selectionSet && state.selection.main.empty && this.#draft?.text === this.#draft?.playable) {
       // If the script has a mistake, its lines no longer correspond to the cluster that is shown.
       const isClick = transactions.some((transaction) => transaction.isUserEvent("select.pointer"));
@@ -268,13 +323,22 @@ export class Editor {
   async #play(line) {
     const text = this.#view.state.doc.toString();
     const id = await pack(text).catch(() => undefined);
+    // The user may have typed on, or closed the editor.
     if (text !== this.#draft?.text) return;
+
     this.#playedText = text;
-    this.#say(id ? "" : "bad", this.#words(id ? "running" : "too_long"));
-    if (id) this.#page.playground.playDraft(text, id, line);
+    if (id) {
+      this.#showStatus("", this.#words("running"));
+      this.#page.playground.playDraft(text, id, line);
+    } else {
+      this.#showStatus("bad", this.#words("too_long"));
+    }
   }
 
-  /** @param {number} position */
+  /**
+   * Moves the cursor as a click would. Returns true, which tells CodeMirror that an event has been handled.
+   * @param {number} position
+   */
   #select(position) {
     this.#view.dispatch({ selection: { anchor: position }, scrollIntoView: true, userEvent: "select.pointer" });
     this.#view.focus();
