@@ -1,5 +1,5 @@
-// Makes the pictures that people see before they open the page: the README's clip, and the previews of links pasted into
-// chats. It uses only the element's public methods. The results are committed.
+// Makes the pictures that people see before they open the page: the README's clip, and the previews of links pasted
+// into chats. It uses only the element's public methods. The results are committed.
 
 import { readFileSync, writeFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";

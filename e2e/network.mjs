@@ -1,8 +1,8 @@
 // Network faults for the page's own downloads.
 
 /**
- * Makes the first matching request fail. Playwright's `times: 1` would also turn interception off at that moment, and Chromium
- * then sometimes leaves the page's next request pending forever.
+ * Makes the first matching request fail. Playwright's `times: 1` would also turn interception off at that moment, and
+ * Chromium then sometimes leaves the page's next request pending forever.
  */
 export function failOnce(page, pattern) {
   let requests = 0;

@@ -2,8 +2,9 @@
 // served from ../dist or from PLAYGROUND_DIST. Playwright's own browsers are
 // never downloaded.
 //
-// Every test runs in Chromium. A test with `@firefox` in its title also runs in Firefox, which takes twice as long. The tag is
-// for what browsers do differently: input events, focus, fonts, the canvas, workers, loading and security policies.
+// Every test runs in Chromium. A test with `@firefox` in its title also runs in Firefox, which takes twice as long. The
+// tag is for what browsers do differently: input events, focus, fonts, the canvas, workers, loading and security
+// policies.
 
 import { existsSync } from "node:fs";
 import { availableParallelism } from "node:os";
@@ -46,8 +47,8 @@ export default defineConfig({
   // A test that only passes on a retry has failed.
   retries: 0,
   forbidOnly: true,
-  // The page animates in real time: a browser needs a core to itself, and a larger machine keeps some for the rest. A throttled
-  // one leaves its core idle for much of the time.
+  // The page animates in real time: a browser needs a core to itself, and a larger machine keeps some for the rest. A
+  // throttled one leaves its core idle for much of the time.
   workers: Math.min(8, Math.ceil((availableParallelism() * 0.75 * (1 + throttle)) / 2)),
   timeout: 60_000,
   expect: { timeout: 15_000 },

@@ -1,4 +1,5 @@
-// Runs other programs for the tests of the npm package. No shell is involved, because on Windows it would split arguments at spaces.
+// Runs other programs for the tests of the npm package. No shell is involved, because on Windows it would split
+// arguments at spaces.
 
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
@@ -21,7 +22,10 @@ export function npm(cwd, ...args) {
   run(cwd, process.execPath, process.env.npm_execpath, ...args);
 }
 
-/** Packs the package into an empty folder and returns the tarball's path. What `npm pack` prints depends on npm's version. */
+/**
+ * Packs the package into an empty folder and returns the tarball's path. What `npm pack` prints depends on npm's
+ * version.
+ */
 export function pack(folder) {
   npm(packageFolder, "pack", "--pack-destination", folder);
   return join(folder, readdirSync(folder)[0]);

@@ -58,8 +58,9 @@ async function answer(root, request, response, compressed) {
     response.writeHead(404, { "content-type": "text/plain" }).end("not found");
     return;
   }
-  if (compressed && !compressed.has(found.file))
+  if (compressed && !compressed.has(found.file)) {
     compressed.set(found.file, brotliCompressSync(readFileSync(found.file)));
+  }
   const body = compressed?.get(found.file);
   response.writeHead(200, {
     "access-control-allow-origin": "*",

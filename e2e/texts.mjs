@@ -79,8 +79,9 @@ function fill(placeholder, args) {
 
 /** In Chinese, the page puts a space where a Chinese character meets a Latin letter or a digit of another piece. */
 function join(pieces, lang) {
-  if (pieces.some((piece) => piece instanceof RegExp))
+  if (pieces.some((piece) => piece instanceof RegExp)) {
     return new RegExp(pieces.map(sourceOf).join(lang === "zh" ? " ?" : ""));
+  }
   const needsSpace = (pair) => lang === "zh" && /\p{sc=Han}[A-Za-z\d]|[A-Za-z\d]\p{sc=Han}/u.test(pair);
   return pieces.reduce((text, piece) => text + (needsSpace(text.slice(-1) + piece.slice(0, 1)) ? " " : "") + piece);
 }

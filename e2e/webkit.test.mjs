@@ -28,7 +28,7 @@ function start(program, args, options) {
 }
 
 /** Sends a request to the driver, and throws if it returns an error. */
-async function ask(method, path, body) {
+async function callDriver(method, path, body) {
   const answer = await fetch(`http://127.0.0.1:${driverPort}${path}`, {
     method,
     body: body && JSON.stringify(body),
@@ -40,9 +40,9 @@ async function ask(method, path, body) {
 }
 
 /** Runs a function in the page, with the playground as its first argument. */
-function run(code, ...args) {
+function runInPage(code, ...args) {
   const script = `return (${code})(document.querySelector('raft-playground'), ...arguments)`;
-  return ask("POST", `/session/${session}/execute/sync`, { script, args });
+  return callDriver("POST", `/session/${session}/execute/sync`, { script, args });
 }
 
 /** Calls a function until it returns something truthy, and returns that. */
@@ -56,13 +56,13 @@ async function until(attempt, what = attempt) {
 }
 
 /** Like `until`, for a function that runs in the page. */
-function wait(code, ...args) {
-  return until(() => run(code, ...args), code);
+function waitInPage(code, ...args) {
+  return until(() => runInPage(code, ...args), code);
 }
 
 /** Clicks an element of the playground as a mouse does. */
 async function click(selector) {
-  const [x, y] = await wait(({ shadowRoot }, selector) => {
+  const [x, y] = await waitInPage(({ shadowRoot }, selector) => {
     const target = shadowRoot.querySelector(selector);
     if (!target) return undefined;
     const { left, top, width, height } = target.getBoundingClientRect();
@@ -74,42 +74,63 @@ async function click(selector) {
     { type: "pointerDown", button: 0 },
     { type: "pointerUp", button: 0 },
   ];
-  await ask("POST", `/session/${session}/actions`, {
+
+  await callDriver("POST", `/session/${session}/actions`, {
     actions: [{ type: "pointer", id: "mouse", parameters: { pointerType: "mouse" }, actions }],
   });
 }
 
 /** Clicks while Yew has put off its work, which it does for a moment after every long render. */
 async function clickDuringLongRender(...selectors) {
-  await run(() => {
-    const [now, later] = [Date.now, setTimeout];
-    let ms = now();
+  // Make every render look long, and capture the timer with which Yew would continue as `resume`.
+  await runInPage(() => {
+    const realNow = Date.now;
+    const realSetTimeout = setTimeout;
+    let ms = realNow();
     Date.now = () => (ms += 100);
     globalThis.resume = undefined;
     globalThis.setTimeout = (then, delay) => {
-      if (delay !== 0) return later(then, delay);
-      [Date.now, globalThis.setTimeout, globalThis.resume] = [now, later, then];
+      if (delay !== 0) return realSetTimeout(then, delay);
+      Date.now = realNow;
+      globalThis.setTimeout = realSetTimeout;
+      globalThis.resume = then;
       return 0;
     };
   });
+
   // While Yew is still waiting for an earlier timer, the playground does the work itself and nothing is put off.
-  await wait((playground) => Boolean(globalThis.resume) || void playground.pause());
+  await waitInPage((playground) => {
+    if (globalThis.resume) return true;
+    playground.pause();
+    return false;
+  });
+
   for (const selector of selectors) await click(selector);
-  await run(() => void globalThis.resume());
+  await runInPage(() => void globalThis.resume());
 }
 
 before(async () => {
   server = await serve(pageFolder, 0);
+  startDriver(await startDisplay());
+  session = await startSession();
+});
+
+/** Starts an X server without a screen, and returns its display's name. */
+async function startDisplay() {
   // The X server prints its display number once it is ready.
   const screen = start("Xvfb", ["-displayfd", "3", "-screen", "0", "1280x800x24"], {
     stdio: ["ignore", "ignore", "ignore", "pipe"],
   });
   const [number] = await once(screen.stdio[3], "data");
+  return `:${String(number).trim()}`;
+}
+
+function startDriver(display) {
   start("WebKitWebDriver", [`--port=${driverPort}`, "--host=127.0.0.1"], {
     stdio: "ignore",
     env: {
       ...process.env,
-      DISPLAY: `:${String(number).trim()}`,
+      DISPLAY: display,
       // On x86-64 Linux, moving a WebAssembly function up to a faster tier crashes at random (WebKit bug 289009).
       // See "WebKit crashes" in docs/contributing/verification.md.
       JSC_useWasmOSR: "0",
@@ -119,28 +140,34 @@ before(async () => {
       ...(process.getuid() === 0 && { WEBKIT_DISABLE_SANDBOX_THIS_IS_DANGEROUS: "1" }),
     },
   });
+}
+
+/** Lets the driver start the browser, and returns the session's ID. */
+async function startSession() {
   const folders = readdirSync(LIBRARIES).map((folder) => `${LIBRARIES}/${folder}/${BROWSER}`);
   const binary = folders.find((file) => existsSync(file));
   assert.ok(binary, `${BROWSER} is not below ${LIBRARIES}`);
   const capabilities = { alwaysMatch: { "webkitgtk:browserOptions": { binary, args: ["--automation"] } } };
-  await until(() => ask("GET", "/status").catch(() => undefined), "the driver listens");
-  ({ sessionId: session } = await ask("POST", "/session", { capabilities }));
-});
+  await until(() => callDriver("GET", "/status").catch(() => undefined), "the driver listens");
+  const { sessionId } = await callDriver("POST", "/session", { capabilities });
+  return sessionId;
+}
 
 after(async () => {
-  if (session) await ask("DELETE", `/session/${session}`).catch(() => undefined);
+  if (session) await callDriver("DELETE", `/session/${session}`).catch(() => undefined);
   for (const program of programs) program.kill();
   server?.close();
 });
 
 /** Shows a page, and waits until its first playground is ready. */
 async function open(address) {
-  await ask("POST", `/session/${session}/url`, { url: `http://127.0.0.1:${server.address().port}/${address}` });
-  await wait((playground) => playground?.matches(":defined"));
-  await run((playground) => void playground.ready.then(() => (globalThis.isReady = true)));
-  await wait(() => globalThis.isReady);
-  // `window.event` is not set for listeners in a shadow tree.
-  await run(() =>
+  await callDriver("POST", `/session/${session}/url`, { url: `http://127.0.0.1:${server.address().port}/${address}` });
+  await waitInPage((playground) => playground?.matches(":defined"));
+  await runInPage((playground) => void playground.ready.then(() => (globalThis.isReady = true)));
+  await waitInPage(() => globalThis.isReady);
+
+  // `globalThis.task` tells whether a click is being handled. `window.event` is not set for listeners in a shadow tree.
+  await runInPage(() =>
     addEventListener(
       "click",
       () => {
@@ -154,43 +181,53 @@ async function open(address) {
 
 test("in WebKit the page starts, plays, writes, and a click crashes the leader", async () => {
   await open("index.html?seed=7");
-  await run((playground) => playground.setAttribute("speed", "1"));
-  const leader = await wait((playground) => playground.snapshot().leader);
+  await runInPage((playground) => playground.setAttribute("speed", "1"));
+  const leader = await waitInPage((playground) => playground.snapshot().leader);
+
   await click(".write");
-  await wait((playground) => playground.snapshot().servers.every(({ log }) => log.length > 1));
+  await waitInPage((playground) => playground.snapshot().servers.every(({ log }) => log.length > 1));
+
   await click(".play");
-  await wait((playground) => !playground.snapshot().playing);
+  await waitInPage((playground) => !playground.snapshot().playing);
   await click(`[data-server="${leader}"]`);
-  await wait((playground, leader) => playground.snapshot().servers[leader - 1].role === "crashed", leader);
+  await waitInPage((playground, leader) => playground.snapshot().servers[leader - 1].role === "crashed", leader);
+
   // Timers and messages are drawn.
-  await wait(({ shadowRoot }) => {
+  await waitInPage(({ shadowRoot }) => {
     const canvas = shadowRoot.querySelector("canvas");
     const copy = new OffscreenCanvas(canvas.width, canvas.height).getContext("2d");
     copy.drawImage(canvas, 0, 0);
     const { data } = copy.getImageData(0, 0, canvas.width, canvas.height);
     return data.filter((value) => value > 0).length > 1_000;
   });
-  assert.equal(await run(() => document.documentElement.scrollHeight > document.documentElement.clientHeight), false);
+  assert.equal(
+    await runInPage(() => document.documentElement.scrollHeight > document.documentElement.clientHeight),
+    false,
+  );
 });
 
 test("in WebKit a paused ring and its SVG export show the timers", async () => {
   await open("example.html");
-  await run((playground) => playground.scrollIntoView());
-  await wait(({ shadowRoot }) => Boolean(shadowRoot.querySelector("canvas")));
+  await runInPage((playground) => playground.scrollIntoView());
+  await waitInPage(({ shadowRoot }) => Boolean(shadowRoot.querySelector("canvas")));
   const screenshot = async (visibility) => {
-    await run(
+    await runInPage(
       ({ shadowRoot }, visibility) => void (shadowRoot.querySelector("canvas").style.visibility = visibility),
       visibility,
     );
-    return ask("GET", `/session/${session}/screenshot`);
+    return callDriver("GET", `/session/${session}/screenshot`);
   };
+
   // The first and the last picture are equal, so only the canvas can make the second one differ.
   await until(async () => {
-    const [before, without, after] = [await screenshot(""), await screenshot("hidden"), await screenshot("")];
+    const before = await screenshot("");
+    const without = await screenshot("hidden");
+    const after = await screenshot("");
     return before === after && before !== without;
   }, "the timers are on the screen");
-  await run((playground) => void playground.toSVG().then((svg) => (globalThis.svg = svg)));
-  const svg = await wait(() => globalThis.svg);
+
+  await runInPage((playground) => void playground.toSVG().then((svg) => (globalThis.svg = svg)));
+  const svg = await waitInPage(() => globalThis.svg);
   assert.equal(timersIn(svg).length, 5);
   assert.match(svg, />S5</);
 });
@@ -198,57 +235,67 @@ test("in WebKit a paused ring and its SVG export show the timers", async () => {
 test("in WebKit copying, choosing a file and opening a tab happen during the click", async () => {
   await open("index.html?seed=7");
   // Safari's user activation ends with the click's task; this engine is more lenient, so record the task of each call.
-  await run(() => {
+  await runInPage(() => {
     globalThis.calls = [];
     const note = (name) => globalThis.calls.push(`${name} during ${globalThis.task}`);
     const { writeText } = navigator.clipboard;
-    navigator.clipboard.writeText = (text) => (note("copy"), writeText.call(navigator.clipboard, text));
+    navigator.clipboard.writeText = (text) => {
+      note("copy");
+      return writeText.call(navigator.clipboard, text);
+    };
     HTMLInputElement.prototype.click = () => note("choose");
   });
+
   await click("header [popovertarget=share]");
-  await wait(({ shadowRoot }) => Boolean(shadowRoot.querySelector("#share li button")));
+  await waitInPage(({ shadowRoot }) => Boolean(shadowRoot.querySelector("#share li button")));
   await clickDuringLongRender("#share li button", "#share li button");
-  assert.equal(await wait(({ shadowRoot }) => shadowRoot.querySelector("#share .shared").textContent), "Copied.");
+  assert.equal(await waitInPage(({ shadowRoot }) => shadowRoot.querySelector("#share .shared").textContent), "Copied.");
+
   await clickDuringLongRender("#share .files button:nth-of-type(3)");
-  assert.deepEqual(await wait(() => globalThis.calls[2] && globalThis.calls), [
+  assert.deepEqual(await waitInPage(() => globalThis.calls[2] && globalThis.calls), [
     "copy during click",
     "copy during click",
     "choose during click",
   ]);
 
   await open("example.html");
-  await run(() => {
+  await runInPage(() => {
     const { open } = globalThis;
-    globalThis.open = (...args) => ((globalThis.opened = globalThis.task), open(...args));
+    globalThis.open = (...args) => {
+      globalThis.opened = globalThis.task;
+      return open(...args);
+    };
   });
-  await run((playground) => playground.scrollIntoView());
+  await runInPage((playground) => playground.scrollIntoView());
   await clickDuringLongRender(".full");
-  assert.equal(await wait(() => globalThis.opened), "click");
-  await until(async () => (await ask("GET", `/session/${session}/window/handles`)).length === 2, "a tab has opened");
+  assert.equal(await waitInPage(() => globalThis.opened), "click");
+  await until(
+    async () => (await callDriver("GET", `/session/${session}/window/handles`)).length === 2,
+    "a tab has opened",
+  );
 });
 
 test("in WebKit an element opens an example at a step", async () => {
   await open("embed.html?example=split-vote%26step=2");
-  await wait(({ shadowRoot }) =>
+  await waitInPage(({ shadowRoot }) =>
     shadowRoot.querySelector(".example, .caption > .now")?.textContent.includes("Two votes each"),
   );
 });
 
 test("in WebKit a clip is a GIF that loads as an image", async () => {
   await open("embed.html?seed=19");
-  await run(
-    (playground) =>
-      void playground
-        .toGIF({ width: 320, fromUs: 150_000, toUs: 200_000 })
-        .then(async (file) => {
-          const image = await createImageBitmap(file);
-          const context = new OffscreenCanvas(image.width, image.height).getContext("2d");
-          context.drawImage(image, 0, 0);
-          const colors = new Set(new Uint32Array(context.getImageData(0, 0, image.width, image.height).data.buffer));
-          return { type: file.type, width: image.width, isDrawn: colors.size > 20 };
-        })
-        .catch(String)
-        .then((clip) => (globalThis.clip = clip)),
-  );
-  assert.deepEqual(await wait(() => globalThis.clip), { type: "image/gif", width: 320, isDrawn: true });
+  await runInPage((playground) => {
+    async function describeClip() {
+      const file = await playground.toGIF({ width: 320, fromUs: 150_000, toUs: 200_000 });
+      const image = await createImageBitmap(file);
+      const context = new OffscreenCanvas(image.width, image.height).getContext("2d");
+      context.drawImage(image, 0, 0);
+      const colors = new Set(new Uint32Array(context.getImageData(0, 0, image.width, image.height).data.buffer));
+      return { type: file.type, width: image.width, isDrawn: colors.size > 20 };
+    }
+    describeClip()
+      .catch(String)
+      .then((clip) => (globalThis.clip = clip));
+  });
+  assert.deepEqual(await waitInPage(() => globalThis.clip), { type: "image/gif", width: 320, isDrawn: true });
 });

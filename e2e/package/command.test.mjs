@@ -1,4 +1,6 @@
 // The npm package's command. `cargo xtask systems` also runs it through npx, in real sites.
+//
+// Each test works in an empty folder of its own. `script` is the scenario from the manual, which has two steps.
 
 import assert from "node:assert/strict";
 import { spawn, spawnSync } from "node:child_process";
@@ -46,18 +48,21 @@ test("a folder gets an image beside each script, and --check finds those that ar
   write("docs/guide/b c.raft", script.replace("image: step 2", "image: strip"));
   write("docs/zh.raft", script.replace("title: Add a learner", "标题: 添加 Learner"));
   for (const ignored of ["docs/node_modules/x.raft", "docs/.cache/x.raft"]) write(ignored, "nonsense");
-  assert.deepEqual([command("render", "docs", "--check").status, exists("docs/a.raft.svg")], [1, false]);
+  // `--check` writes nothing.
+  assert.equal(command("render", "docs", "--check").status, 1);
+  assert.equal(exists("docs/a.raft.svg"), false);
+
   assert.equal(command("render", "docs").status, 0);
   assert.match(read("docs/a.raft.svg"), /<title>After member add.*prefers-color-scheme/);
   assert.deepEqual(sourceIn(read("docs/a.raft.svg")), { script, step: 2, lang: "en" });
   assert.match(read("docs/guide/b c.raft.svg"), /<title>Add a learner\. infra1 leads.*After member add/);
-
   assert.equal(sourceIn(read("docs/zh.raft.svg")).lang, "zh");
 
   // As Git checks them out on Windows.
   for (const name of ["docs/a.raft", "docs/a.raft.svg"]) write(name, read(name).replaceAll("\n", "\r\n"));
   assert.equal(command("render", "docs", "--check").status, 0);
 
+  // One script now fails, and the other has changed. The failing one keeps its old image.
   write("docs/a.raft", script.replace("is a learner", "is a voter"));
   write("docs/guide/b c.raft", script);
   const checked = command("render", "docs", "--check");
@@ -85,11 +90,14 @@ test("--watch draws what is saved, and outlasts a mistake", async (context) => {
     createInterface({ input })[Symbol.asyncIterator](),
   );
   const next = async (lines) => (await lines.next()).value;
+
+  // Renaming keeps the watcher from seeing a half-written file.
   const save = (name, content) => {
     write("draft", content);
     renameSync(join(cwd, "draft"), join(cwd, name));
   };
   assert.match(`${await next(out)} ${await next(out)}`, /a\.raft\.svg Watching/);
+
   save("a.raft", "nonsense");
   assert.match(await next(errors), /^a\.raft: line 1/);
   for (const name of ["a.raft", "new.raft"]) {
@@ -101,8 +109,9 @@ test("--watch draws what is saved, and outlasts a mistake", async (context) => {
   await once(watcher, "exit");
 });
 
+const render = (...flags) => command("render", "learner.raft", ...flags);
+
 test("one script becomes a light poster, and a wrong one leaves the old picture alone", () => {
-  const render = (...flags) => command("render", "learner.raft", ...flags);
   write("learner.raft", script);
   assert.match(render("-o", "a #1.svg").stdout, /^<img src="a%20%231\.svg" style=.* alt="After member add/);
   const svg = read("a #1.svg");
@@ -111,6 +120,7 @@ test("one script becomes a light poster, and a wrong one leaves the old picture 
   assert.match(render("--step", "1").stdout, /<title>infra1 leads/);
   assert.match(render("--lang", "zh", "--theme", "dark").stdout, /lang="zh-CN".*>member add --learner</);
   assert.match(render("--strip").stdout, /<title>Add a learner\. infra1 leads.*After member add/);
+
   for (const [right, wrong, line] of [
     ["time out", "tmie out", 8],
     ["is a learner", "is a voter", 13],
@@ -122,12 +132,19 @@ test("one script becomes a light poster, and a wrong one leaves the old picture 
     assert.match(stderr, new RegExp(`learner.raft: .*line ${line}\\b`, "i"));
     assert.equal(read("a #1.svg"), svg);
   }
+});
+
+test("a value that is too large is refused with a short message", () => {
   for (const bytes of [200_000, 1_500_000, 20_000_000]) {
     write("learner.raft", script.replace("x=1", `x=${"v".repeat(bytes)}`));
     const { status, stderr } = render();
-    assert.deepEqual([status, stderr.length < 1_000], [2, true]);
+    assert.equal(status, 2);
+    assert.ok(stderr.length < 1_000);
     assert.match(stderr, /at most/);
   }
+});
+
+test("a script that needs an older behavior gets a note, and fails if it names the current version", () => {
   const older =
     "title: t\noptions: check-quorum\nat 0 ms: time out S1\nwhen S1 has all matched: isolate S1; write x=1 to S1\n" +
     "when S1 lost its quorum\n+20 ms: expect c1 was never refused by S1";
@@ -162,30 +179,35 @@ test("copy replaces the files of another version, and no others", () => {
   cpSync(packageFolder, join(cwd, "older"), { recursive: true });
   const program = readdirSync(packageFolder).find((name) => name.endsWith("_bg.wasm"));
   renameSync(join(cwd, "older", program), join(cwd, "older/web-old_bg.wasm"));
-  for (const name of ["older/cli.mjs", "older/raft-playground.js"])
+  for (const name of ["older/cli.mjs", "older/raft-playground.js"]) {
     write(name, read(name).replaceAll(program, "web-old_bg.wasm"));
+  }
   write("site/notes.txt", "Mine.");
   assert.equal(spawnSync(process.execPath, ["older/cli.mjs", "copy", "site"], { cwd }).status, 0);
   assert.ok(exists("site/web-old_bg.wasm"));
 
   assert.equal(command("copy", "site").status, 0);
-  assert.deepEqual(
-    [exists("site/web-old_bg.wasm"), exists(`site/${program}`), read("site/notes.txt")],
-    [false, true, "Mine."],
-  );
+  assert.equal(exists("site/web-old_bg.wasm"), false);
+  assert.ok(exists(`site/${program}`));
+  assert.equal(read("site/notes.txt"), "Mine.");
   assert.ok(read("site/raft-playground.js").includes(program));
   assert.deepEqual(
     readdirSync(join(cwd, "site")).filter((name) => /^(packed|learn)|\.(md|ts|mjs)$/.test(name)),
     [],
   );
 
+  // A file that is up to date is not written again.
   const { mtimeMs } = statSync(join(cwd, "site", program));
-  assert.deepEqual([command("copy", "site").status, statSync(join(cwd, "site", program)).mtimeMs], [0, mtimeMs]);
+  assert.equal(command("copy", "site").status, 0);
+  assert.equal(statSync(join(cwd, "site", program)).mtimeMs, mtimeMs);
 
+  // The user's own `index.html` is never overwritten.
   for (const folder of ["site", "home"]) {
     write(`${folder}/index.html`, "Mine.");
     const { status, stderr } = command("copy", folder);
-    assert.deepEqual([status, stderr.includes("index.html"), read(`${folder}/index.html`)], [1, true, "Mine."]);
+    assert.equal(status, 1);
+    assert.ok(stderr.includes("index.html"));
+    assert.equal(read(`${folder}/index.html`), "Mine.");
   }
   assert.deepEqual(readdirSync(join(cwd, "home")), ["index.html"]);
 });

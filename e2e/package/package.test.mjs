@@ -97,9 +97,11 @@ async function open(address) {
   await page.goto(address);
   await page.waitForFunction(() => document.title === "3 servers, term 0");
   assert.deepEqual(failures, []);
+
   // The help is loaded on demand.
-  for (const name of [t("controls.menu"), t("controls.help")])
+  for (const name of [t("controls.menu"), t("controls.help")]) {
     await page.locator("raft-playground").getByRole("button", { name, exact: true }).click();
+  }
   await page.getByRole("dialog").waitFor();
   await page.close();
 }
@@ -120,6 +122,7 @@ test("Vite bundles the package", needs("Chromium"), async () => {
     logLevel: "warn",
     build: { outDir: join(work, "built"), emptyOutDir: true },
   };
+
   await build(settings);
   const server = await preview({ ...settings, preview: { host: "127.0.0.1", port: 0 } });
   await open(server.resolvedUrls.local[0]);

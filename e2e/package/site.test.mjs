@@ -78,8 +78,9 @@ for (const [name, launch] of Object.entries({
     page.on("request", (request) => asked.push(request.url()));
 
     await page.goto(`${pathToFileURL(folder)}/raft-playground.html?seed=7`);
-    for (const name of [t("controls.menu"), t("controls.help")])
+    for (const name of [t("controls.menu"), t("controls.help")]) {
       await page.getByRole("button", { name, exact: true }).click();
+    }
     await page.getByRole("dialog").waitFor();
     const link = await page.locator("raft-playground").evaluate((element) => element.shareUrl());
     assert.match(link, /^file:.*\/raft-playground\.html#v1\./);

@@ -1,4 +1,5 @@
-// The npm package in the production builds of bundlers and frameworks: each folder of apps/ is a site as the manual describes it.
+// The npm package in the production builds of bundlers and frameworks: each folder of apps/ is a site as the manual
+// describes it.
 
 import assert from "node:assert/strict";
 import { readdirSync } from "node:fs";

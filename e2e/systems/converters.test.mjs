@@ -16,7 +16,8 @@ const SCRIPTS = {
   table: script.replace("image: step 2", "image: step 2\nshow: logs"),
 };
 const CONVERTERS = { resvg: (from, to) => `resvg ${from} ${to}`, rsvg: (from, to) => `rsvg-convert ${from} -o ${to}` };
-// Letters are hinted differently, so the images are compared in blocks. Missing, misplaced or dark content still changes one.
+// Letters are hinted differently, so the images are compared in blocks. Missing, misplaced or dark content still
+// changes one.
 const BLOCK = 17;
 const DIFFERENCE_MAX = 0.15;
 

@@ -1,5 +1,5 @@
-// How to build each site of generators/. `page` gets the figure, the last of `settings` the manual's line, and the first the
-// site's origin, if it needs that.
+// How to build each site of generators/. `page` gets the figure, the last of `settings` the manual's line, and the
+// first the site's origin, if it needs that.
 
 const python = (command) =>
   `python3 -m venv .venv && .venv/bin/pip install --quiet -r requirements.txt && .venv/bin/${command}`;

@@ -1,5 +1,5 @@
-// The manual's leading recipe in real site generators. Each folder of generators/ is a dark site without the recipe, with
-// placeholders such as THE_SNIPPET where the manual says that a line goes.
+// The manual's leading recipe in real site generators. Each folder of generators/ is a dark site without the recipe,
+// with placeholders such as THE_SNIPPET where the manual says that a line goes.
 
 import assert from "node:assert/strict";
 import { cpSync, mkdirSync, readFileSync } from "node:fs";
@@ -30,14 +30,15 @@ function fill(project, name, placeholder, text) {
 async function visit(project, home, device, storage = {}) {
   const page = await project.newPage(device);
   await page.addInitScript((items) => Object.assign(localStorage, items), storage);
+  // A page without figures loads only the entry script.
   const ours = [];
-  page.on(
-    "request",
-    (request) => request.url().includes("/raft-playground/") && ours.push(basename(new URL(request.url()).pathname)),
-  );
+  page.on("request", (request) => {
+    if (request.url().includes("/raft-playground/")) ours.push(basename(new URL(request.url()).pathname));
+  });
   await page.goto(home, { waitUntil: "networkidle" });
   assert.deepEqual(ours, ["raft-playground.js"]);
 
+  // The image is shown while the program loads.
   const release = await hold(page, "**/*.wasm");
   const link = page.getByRole("link", { name: "Go to the figure" }).last();
   await Promise.all([page.waitForRequest("**/*.wasm"), link.click()]);
@@ -48,6 +49,8 @@ async function visit(project, home, device, storage = {}) {
   const before = await places();
   const { y, height } = await image.boundingBox();
   assert.ok(height > 100 && y + height < before[1].y, "the image is shown");
+
+  // The live figure replaces it without moving the text, and follows the site's theme.
   release();
   const figure = page.locator("raft-playground");
   const caption = figure.locator(".caption > .now", { hasText: "infra4 has the log" });
@@ -67,6 +70,7 @@ async function visit(project, home, device, storage = {}) {
   await figure.waitFor({ state: "detached" });
   await link.click();
   await caption.waitFor();
+
   // A direct visit is the one that a framework hydrates.
   await page.reload();
   await caption.waitFor();
@@ -75,9 +79,8 @@ async function visit(project, home, device, storage = {}) {
   await page.close();
 }
 
-for (const { name, heading, page, settings, build, output, storage } of GENERATORS.filter(({ name }) =>
-  isChosen(name),
-)) {
+const chosenGenerators = GENERATORS.filter(({ name }) => isChosen(name));
+for (const { name, heading, page, settings, build, output, storage } of chosenGenerators) {
   test(`the recipe works in ${heading}`, async (context) => {
     const project = new Project(context, skeleton(name));
     const origin = await project.serve("served");
@@ -97,6 +100,7 @@ if (isChosen("rustdoc")) {
     const project = new Project(context, skeleton("rustdoc"));
     const storage = { "rustdoc-use-system-theme": "false", "rustdoc-theme": "dark" };
     const [image, head, commands] = snippetsOf("rustdoc", 3);
+
     // Under its real name, Cargo would take the skeleton for a part of this repository.
     project.shell("mv Cargo.toml.in Cargo.toml");
     project.write("figures/learner.raft", script);
@@ -111,9 +115,8 @@ if (isChosen("rustdoc")) {
     const [metadata] = snippetsOf("docs.rs", 1);
     project.write("Cargo.toml", `${readFileSync(project.path("Cargo.toml"), "utf8")}\n${metadata}`);
     project.shell("cargo metadata --format-version 1 --no-deps > metadata.json");
-    const words = JSON.parse(readFileSync(project.path("metadata.json"), "utf8")).packages[0].metadata.docs.rs[
-      "rustdoc-args"
-    ];
+    const [crate] = JSON.parse(readFileSync(project.path("metadata.json"), "utf8")).packages;
+    const words = crate.metadata.docs.rs["rustdoc-args"];
     mkdirSync(project.path("docs-rs"));
     project.shell(`cargo rustdoc --target-dir docs-rs -- ${words.join(" ")}`);
     await visit(project, `${await project.serve("docs-rs/doc")}/manual/index.html`, LAPTOP, storage);

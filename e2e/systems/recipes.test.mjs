@@ -22,92 +22,80 @@ async function comesTrue(page, condition) {
   }, condition);
 }
 
-/** For each heading: how many snippets it has, and how to run them. `open` shows a page with this body. */
+/**
+ * For each heading of the manual, a function that runs its snippets. `open` shows a page with the given body, and
+ * `project` is the folder that is served.
+ */
 const RECIPES = {
-  "Add the playground to a page": [
-    1,
-    async ([html], { open }) => {
-      await (await open(html)).locator(".caption > .now p").first().waitFor();
-    },
-  ],
-  "Prevent layout shift": [
-    1,
-    async ([rule], { open }) => {
-      let release;
-      const body = `${TAG}<style>${rule}</style><raft-playground></raft-playground><p id="below">Below</p>`;
-      const page = await open(body, async (page) => (release = await hold(page, "**/raft-playground.js")));
-      const before = await page.locator("#below").boundingBox();
-      release();
-      await page.locator(".figure-row").waitFor();
-      assert.deepEqual(await page.locator("#below").boundingBox(), before);
-    },
-  ],
-  "Add command buttons and links": [
-    1,
-    async ([html], { open }) => {
-      const page = await open(TAG + html);
-      await page.getByRole("button", { name: "Crash the leader" }).click();
-      await comesTrue(page, "somebody is down");
-      await page.locator("raft-playground").evaluate((element) =>
-        element.partition([
-          [1, 2],
-          [3, 4, 5],
-        ]),
-      );
-      await page.getByRole("link", { name: "Heal the network" }).click();
-      await comesTrue(page, "S1 can reach S5");
-    },
-  ],
-  "Introduce one idea at a time": [
-    1,
-    async ([html], { open }) => {
-      const page = await open(TAG + html);
-      await page.getByRole("button", { name: "Write x=8" }).click();
-      await comesTrue(page, "everybody has x=8");
-    },
-  ],
-  "Control the playground from a script": [
-    1,
-    async ([code], { open }) => {
-      const page = await open(`${TAG}<raft-playground seed="7"></raft-playground>${asModule(code)}`);
-      await Promise.all([
-        page.waitForEvent("console", (line) => /^\d$/.test(line.text())),
-        comesTrue(page, "S2 is down and S1 has x=8"),
-      ]);
-    },
-  ],
-  "Use an iframe": [
-    2,
-    async ([html, code], { open }) => {
-      const page = await open(`<script>${code}</script>${html}`);
-      await page.frameLocator("iframe").locator(".figure-row").waitFor();
-      await page.locator('iframe:not([height="500"])').waitFor();
-    },
-  ],
-  "Control an iframe": [
-    1,
-    async ([code], { open }) => {
-      const page = await open(FRAME + asModule(code));
-      await comesTrue(page.frameLocator("iframe"), "S2 is down");
-    },
-  ],
-  "Serve the package folder": [
-    1,
-    async ([meta], { open, project }) => {
-      project.shell("npx --no raft-playground copy raft && cp raft/raft-playground.js moved.js");
-      const page = await open(
-        `${meta}<script type="module" src="moved.js"></script><raft-playground></raft-playground>`,
-      );
-      await page.locator(".figure-row").waitFor();
-      await page.goto(
-        await page.locator("raft-playground").evaluate(async (element) => (await element.ready).shareUrl()),
-      );
-      await page.locator(".playground.full-page").waitFor();
-      // The copy has no tutorial to link to.
-      assert.equal(await page.locator(".to-tutorial:visible").count(), 0);
-    },
-  ],
+  "Add the playground to a page": async ([html], { open }) => {
+    const page = await open(html);
+    await page.locator(".caption > .now p").first().waitFor();
+  },
+
+  "Prevent layout shift": async ([rule], { open }) => {
+    let release;
+    const body = `${TAG}<style>${rule}</style><raft-playground></raft-playground><p id="below">Below</p>`;
+    const page = await open(body, async (page) => (release = await hold(page, "**/raft-playground.js")));
+    const before = await page.locator("#below").boundingBox();
+    release();
+    await page.locator(".figure-row").waitFor();
+    assert.deepEqual(await page.locator("#below").boundingBox(), before);
+  },
+
+  "Add command buttons and links": async ([html], { open }) => {
+    const page = await open(TAG + html);
+    await page.getByRole("button", { name: "Crash the leader" }).click();
+    await comesTrue(page, "somebody is down");
+    await page.locator("raft-playground").evaluate((element) =>
+      element.partition([
+        [1, 2],
+        [3, 4, 5],
+      ]),
+    );
+    await page.getByRole("link", { name: "Heal the network" }).click();
+    await comesTrue(page, "S1 can reach S5");
+  },
+
+  "Introduce one idea at a time": async ([html], { open }) => {
+    const page = await open(TAG + html);
+    await page.getByRole("button", { name: "Write x=8" }).click();
+    await comesTrue(page, "everybody has x=8");
+  },
+
+  "Control the playground from a script": async ([code], { open }) => {
+    const page = await open(`${TAG}<raft-playground seed="7"></raft-playground>${asModule(code)}`);
+    await Promise.all([
+      page.waitForEvent("console", (line) => /^\d$/.test(line.text())),
+      comesTrue(page, "S2 is down and S1 has x=8"),
+    ]);
+  },
+
+  "Use an iframe": async ([html, code], { open }) => {
+    const page = await open(`<script>${code}</script>${html}`);
+    await page.frameLocator("iframe").locator(".figure-row").waitFor();
+    await page.locator('iframe:not([height="500"])').waitFor();
+  },
+
+  "Control an iframe": async ([code], { open }) => {
+    const page = await open(FRAME + asModule(code));
+    await comesTrue(page.frameLocator("iframe"), "S2 is down");
+  },
+
+  "Serve the package folder": async ([meta], { open, project }) => {
+    project.shell("npx --no raft-playground copy raft && cp raft/raft-playground.js moved.js");
+    const page = await open(`${meta}<script type="module" src="moved.js"></script><raft-playground></raft-playground>`);
+    await page.locator(".figure-row").waitFor();
+    await page.goto(
+      await page.locator("raft-playground").evaluate(async (element) => (await element.ready).shareUrl()),
+    );
+    await page.locator(".playground.full-page").waitFor();
+    // The copy has no tutorial to link to.
+    assert.equal(await page.locator(".to-tutorial:visible").count(), 0);
+  },
 };
+
+/** Every other heading has one snippet. */
+const SNIPPET_COUNTS = { "Use an iframe": 2 };
 
 if (isChosen("recipes")) {
   test("a test runs every snippet", () => {
@@ -115,7 +103,7 @@ if (isChosen("recipes")) {
     assert.deepEqual(Object.keys(snippets).sort(), [...elsewhere, ...Object.keys(RECIPES)].sort());
   });
 
-  for (const [heading, [count, run]] of Object.entries(RECIPES)) {
+  for (const [heading, run] of Object.entries(RECIPES)) {
     test(`the recipe works: ${heading}`, { timeout: 120_000 }, async (context) => {
       const project = new Project(context);
       project.shell("npx --no raft-playground copy raft-playground");
@@ -132,7 +120,8 @@ if (isChosen("recipes")) {
         await page.goto(origin, { waitUntil: "commit" });
         return page;
       };
-      await run(snippetsOf(heading, count), { open, project });
+
+      await run(snippetsOf(heading, SNIPPET_COUNTS[heading] ?? 1), { open, project });
       assert.deepEqual(
         pages.flatMap(({ problems }) => problems),
         [],

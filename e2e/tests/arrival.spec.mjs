@@ -1,4 +1,7 @@
 // A figure ends up the same in whatever order its files, its theme and its attributes arrive, and says so if it cannot.
+//
+// Most tests take a screenshot of a figure that has loaded undisturbed, and then expect the same pixels from a visit on
+// which something is late. A "poster" is the image inside the element, which is shown until the figure is live.
 
 import { hold } from "../network.mjs";
 import { ANY, t } from "../texts.mjs";
@@ -19,6 +22,7 @@ when east leads: write k=5 by c1 to east
 +10 ms: add learner south
 +200 ms: say: south has the log too.
 `;
+/** The script, followed by comment lines of 1,000 bytes each. */
 const padded = (kilobytes) => SCRIPT + `# ${"-".repeat(997)}\n`.repeat(kilobytes);
 
 const LAYOUT = "<style>body { width: 680px; margin: 8px; float: left }</style>";
@@ -27,6 +31,7 @@ const CREAM = "background: #fdf6e3";
 const figure = (content = "", attributes = "") =>
   `<raft-playground src="figure.raft" ${attributes}>${content}</raft-playground>`;
 
+/** Serves a script and the poster of `SCRIPT`. Returns the poster's tag. */
 async function serveFigure(page, script = SCRIPT) {
   const poster = render(SCRIPT)
     .match(/<img[^>]*>/)[0]
@@ -51,7 +56,7 @@ const errors = (page) => page.evaluate(() => globalThis.errors);
 
 async function pixelsOf(playground) {
   await playground.ready();
-  await playground.drawnAtLast();
+  await playground.settledCanvasImage();
   return playground.host.screenshot({ path: test.info().outputPath("expected.png") });
 }
 
@@ -76,9 +81,8 @@ async function largestDifference(images) {
     return context.getImageData(0, 0, image.width, image.height).data;
   };
   const [one, other] = await Promise.all(images.map(decode));
-  return one.length === other.length
-    ? one.reduce((largest, value, at) => Math.max(largest, Math.abs(value - other[at])), 0)
-    : 255;
+  if (one.length !== other.length) return 255;
+  return one.reduce((largest, value, at) => Math.max(largest, Math.abs(value - other[at])), 0);
 }
 
 test("a poster and the direction of the page change no pixel @firefox", async ({ page }) => {
@@ -103,6 +107,7 @@ for (const [file, pattern] of Object.entries({
     const expected = await pixelsOf(await visit(page, figure()));
     const release = await hold(page, pattern);
     const playground = await visit(page, figure(poster));
+
     // Everything that can happen without the file happens first.
     if (file === "poster") await playground.ready();
     else if (file === "script") await expect(playground.host.locator(".playground")).toBeAttached();
@@ -158,6 +163,7 @@ for (const kilobytes of [270, 1_990]) {
     await expectPixels(await visit(page, figure()), expected, "without a poster");
     const playground = await visit(page, figure(poster));
     await expectPixels(playground, expected, "with a poster");
+
     await playground.button(t("examples.next")).click();
     await expect(playground.host.locator(".caption > .now")).toHaveText("south has the log too.");
     expect(await errors(page)).toEqual([]);
@@ -185,6 +191,7 @@ test("a slow example does not replace what was asked for later", async ({ page }
   const caption = playground.host.locator(".caption > .now");
   await expect(caption).toHaveText("All three members have k=5.");
   release();
+
   // The element's import of the same module resolves first.
   await page.evaluate((address) => import(address).then(() => {}), (await library).url());
   await expect(caption).toHaveText("All three members have k=5.");
@@ -215,10 +222,12 @@ test("attributes that were set while a script failed to load apply to the plain 
   const release = await hold(page, "**/figure.raft");
   const playground = await visit(page, figure());
   await expect(playground.host.locator(".playground")).toBeAttached();
+
   await playground.set("nodes", "3");
   release();
   await playground.ready();
   expect((await playground.snapshot()).servers).toHaveLength(3);
+
   await playground.set("layers", "none");
   await expect(playground.host.getByRole("alert")).toBeVisible();
 });
@@ -239,75 +248,91 @@ for (const kilobytes of [0, 270]) {
   });
 }
 
-const answering = (pattern, answer) => (page) =>
-  page.route(pattern, (route) => (answer ? route.fulfill(answer) : route.abort()));
-const SCRIPT_FILE = "**/figure.raft";
+/** Gives the matching requests this response. Without one, their connection breaks. */
+function intercept(page, pattern, response) {
+  return page.route(pattern, (route) => (response ? route.fulfill(response) : route.abort()));
+}
 
-/** The attributes, what goes wrong, and the message. */
+const SCRIPT_FILE = "**/figure.raft";
+const EXAMPLES_FILE = "**/examples.en-*";
+
+/**
+ * The ways in which a figure can fail. `file` and `response` are the arguments for `intercept`, and `message` is the
+ * expected error. Unless it has other `attributes`, the element loads `figure.raft`.
+ */
 const FAILURES = {
-  "a missing script": [
-    'src="figure.raft"',
-    answering(SCRIPT_FILE, { status: 404 }),
-    t("loading.script_not_read", "figure.raft", ANY),
-  ],
-  "a missing script with a time": [
-    'src="figure.raft" at="1 s"',
-    answering(SCRIPT_FILE, { status: 404 }),
-    /figure\.raft/,
-  ],
-  "a broken connection": [
-    'src="figure.raft"',
-    answering(SCRIPT_FILE),
-    t("loading.script_not_read", "figure.raft", ANY),
-  ],
-  "a script beyond the limit": [
-    'src="figure.raft"',
-    answering(SCRIPT_FILE, { body: padded(2_001) }),
-    t("loading.too_large", 2),
-  ],
-  "a script in another encoding": [
-    'src="figure.raft"',
-    answering(SCRIPT_FILE, { body: Buffer.from("title: é", "latin1") }),
-    t("loading.not_unicode"),
-  ],
-  "an empty script": ['src="figure.raft"', answering(SCRIPT_FILE, { body: "" }), /\w/],
-  "a web page instead of a script": [
-    'src="figure.raft"',
-    answering(SCRIPT_FILE, { body: "<!doctype html><p>Not found" }),
-    /\w/,
-  ],
-  "a mistake in a long script": [
-    'src="figure.raft"',
-    answering(SCRIPT_FILE, { body: `${padded(300)}+1 ms: frobnicate` }),
-    /frobnicate/,
-  ],
-  "an unknown example": ['example="no-such-thing"', () => {}, /no-such-thing/],
-  "a damaged example in a link": ['example="s1.AAAA"', () => {}, t("problems.link_damaged")],
-  "missing examples": ['example="split-vote"', answering("**/examples.en-*"), t("problems.examples_not_loaded")],
-  "damaged examples": [
-    'example="split-vote"',
-    answering("**/examples.en-*", { contentType: "text/javascript", body: "export default { chapters: 7 };" }),
-    t("problems.examples_not_loaded"),
-  ],
-  "a missing trace": ['trace="run.jsonl"', answering("**/run.jsonl", { status: 404 }), /run\.jsonl/],
-  "missing texts": ['src="figure.raft"', answering("**/texts.en-*"), t("loading.not_loaded")],
-  "a damaged program": [
-    'src="figure.raft"',
-    answering("**/*.wasm", { contentType: "application/wasm", body: "x" }),
-    t("loading.not_loaded"),
-  ],
+  "a missing script": {
+    file: SCRIPT_FILE,
+    response: { status: 404 },
+    message: t("loading.script_not_read", "figure.raft", ANY),
+  },
+  "a missing script with a time": {
+    attributes: 'src="figure.raft" at="1 s"',
+    file: SCRIPT_FILE,
+    response: { status: 404 },
+    message: /figure\.raft/,
+  },
+  "a broken connection": { file: SCRIPT_FILE, message: t("loading.script_not_read", "figure.raft", ANY) },
+  "a script beyond the limit": {
+    file: SCRIPT_FILE,
+    response: { body: padded(2_001) },
+    message: t("loading.too_large", 2),
+  },
+  "a script in another encoding": {
+    file: SCRIPT_FILE,
+    response: { body: Buffer.from("title: é", "latin1") },
+    message: t("loading.not_unicode"),
+  },
+  "an empty script": { file: SCRIPT_FILE, response: { body: "" }, message: /\w/ },
+  "a web page instead of a script": {
+    file: SCRIPT_FILE,
+    response: { body: "<!doctype html><p>Not found" },
+    message: /\w/,
+  },
+  "a mistake in a long script": {
+    file: SCRIPT_FILE,
+    response: { body: `${padded(300)}+1 ms: frobnicate` },
+    message: /frobnicate/,
+  },
+  "an unknown example": { attributes: 'example="no-such-thing"', message: /no-such-thing/ },
+  "a damaged example in a link": { attributes: 'example="s1.AAAA"', message: t("problems.link_damaged") },
+  "missing examples": {
+    attributes: 'example="split-vote"',
+    file: EXAMPLES_FILE,
+    message: t("problems.examples_not_loaded"),
+  },
+  "damaged examples": {
+    attributes: 'example="split-vote"',
+    file: EXAMPLES_FILE,
+    response: { contentType: "text/javascript", body: "export default { chapters: 7 };" },
+    message: t("problems.examples_not_loaded"),
+  },
+  "a missing trace": {
+    attributes: 'trace="run.jsonl"',
+    file: "**/run.jsonl",
+    response: { status: 404 },
+    message: /run\.jsonl/,
+  },
+  "missing texts": { file: "**/texts.en-*", message: t("loading.not_loaded") },
+  "a damaged program": {
+    file: "**/*.wasm",
+    response: { contentType: "application/wasm", body: "x" },
+    message: t("loading.not_loaded"),
+  },
 };
 
-for (const [failure, [attributes, cause, message]] of Object.entries(FAILURES)) {
+for (const [failure, { attributes = 'src="figure.raft"', file, response, message }] of Object.entries(FAILURES)) {
   test(`${failure} ends in an event and a message, and the poster stays`, async ({ page, watch }) => {
     watch.expects(/404|ERR_FAILED|ERR_ABORTED|instantiateStreaming/);
     const poster = await serveFigure(page);
-    await cause(page);
+    if (file) await intercept(page, file, response);
+
     const playground = await visit(page, `<raft-playground ${attributes}>${poster}</raft-playground>`);
     await expect(playground.host.getByRole("alert")).toContainText(message);
     await expect(playground.host.getByRole("alert")).toBeVisible();
     await expect.poll(async () => (await errors(page)).join()).toMatch(message);
     await expect(playground.host.locator("img")).toBeVisible();
+
     // `ready` must not leave a script waiting.
     await playground.host.evaluate((element) =>
       element.ready.then(
@@ -320,7 +345,7 @@ for (const [failure, [attributes, cause, message]] of Object.entries(FAILURES)) 
 
 test("missing examples are also reported to a script that asks for one later", async ({ page, watch }) => {
   watch.expects(/ERR_FAILED/);
-  await answering("**/examples.en-*")(page);
+  await intercept(page, EXAMPLES_FILE);
   const playground = await visit(page, '<raft-playground seed="7"></raft-playground>');
   await playground.ready();
   await expect(playground.call("command", "--example=split-vote")).rejects.toThrow();

@@ -14,17 +14,17 @@ async function openFirst(page) {
   return first;
 }
 
-/** Adds an element with these attributes to the article. */
-async function add(page, attributes, above = 0) {
+/** Adds an element with these attributes to the end of the article, below an empty gap. */
+async function addElement(page, attributes, gapAbovePx = 0) {
   await page.evaluate(
-    ([attributes, above]) => {
+    ([attributes, gapAbovePx]) => {
       const space = document.createElement("div");
-      space.style.height = `${above}px`;
+      space.style.height = `${gapAbovePx}px`;
       const element = document.createElement("raft-playground");
       for (const [name, value] of Object.entries({ id: "added", ...attributes })) element.setAttribute(name, value);
       document.querySelector("main").append(space, element);
     },
-    [attributes, above],
+    [attributes, gapAbovePx],
   );
   return new Playground(page.locator("#added"));
 }
@@ -39,6 +39,7 @@ test("the element is at most 600 px high and shows Play, the ring and the headli
   const area = await element.boundingBox();
   expect(area).toEqual(reserved);
   expect(area.height).toBeLessThanOrEqual(600);
+
   for (const part of [
     first.button(t("controls.play")),
     first.shape(1),
@@ -54,7 +55,7 @@ test("the element is at most 600 px high and shows Play, the ring and the headli
 
 test("`show` selects the visible parts, even at run time", async ({ page }) => {
   const first = await openFirst(page);
-  const shown = async () => {
+  const visibleParts = async () => {
     const parts = [
       ".picture",
       ".logs",
@@ -69,7 +70,8 @@ test("`show` selects the visible parts, even at run time", async ({ page }) => {
     const seen = await Promise.all(parts.map((part) => first.host.locator(part).isVisible()));
     return parts.filter((_, index) => seen[index]);
   };
-  expect(await shown()).toEqual([".picture", ".headline", ".buttons"]);
+  expect(await visibleParts()).toEqual([".picture", ".headline", ".buttons"]);
+
   for (const [show, parts] of [
     ["ring guide controls", [".picture", ".story", ".play"]],
     ["ring logs", [".picture", ".logs"]],
@@ -78,15 +80,15 @@ test("`show` selects the visible parts, even at run time", async ({ page }) => {
     ["all", [".picture", ".story", ".verdict", ".play", "header"]],
   ]) {
     await first.set("show", show);
-    await expect.poll(shown).toEqual(parts);
+    await expect.poll(visibleParts).toEqual(parts);
   }
   await first.host.evaluate((element) => element.removeAttribute("show"));
-  await expect.poll(shown).toEqual([".picture", ".headline", ".buttons"]);
+  await expect.poll(visibleParts).toEqual([".picture", ".headline", ".buttons"]);
 });
 
 test("the example is already open when `ready` resolves", async ({ page }) => {
   await page.goto("example.html");
-  const added = await add(page, { example: "split-vote&step=2" });
+  const added = await addElement(page, { example: "split-vote&step=2" });
   await added.ready();
   await expect(added.host.locator(".caption > .now")).toContainText(/two votes/i);
   await expect(added.host.locator(".buttons")).toContainText(t("examples.step_in_short", 2, 3));
@@ -96,12 +98,13 @@ test("an off-screen element loads only when the reader scrolls near it or a scri
   page,
 }) => {
   await openFirst(page);
-  const far = await add(page, { seed: "7" }, 9_000);
+  const far = await addElement(page, { seed: "7" }, 9_000);
   await frames(page, 30);
   await expect(far.host.locator(".playground")).toHaveCount(0);
+
   await far.host.scrollIntoViewIfNeeded();
   await expect(far.host.locator(".playground")).toBeVisible();
-  const asked = await page.evaluate(async () => {
+  const serverCount = await page.evaluate(async () => {
     const element = document.createElement("raft-playground");
     document
       .querySelector("main")
@@ -109,50 +112,59 @@ test("an off-screen element loads only when the reader scrolls near it or a scri
     await element.ready;
     return element.snapshot().servers.length;
   });
-  expect(asked).toBe(5);
+  expect(serverCount).toBe(5);
 });
+
+/** The DOM counters once garbage collection has settled; timers and idle callbacks delay some of it. */
+async function settledCounters(page, client) {
+  let last = { nodes: Infinity };
+  let quietRounds = 0;
+  while (quietRounds < 5) {
+    await frames(page, 12);
+    await client.send("HeapProfiler.collectGarbage");
+    const current = await client.send("Memory.getDOMCounters");
+    quietRounds = current.nodes < last.nodes ? 0 : quietRounds + 1;
+    last = current;
+  }
+  return last;
+}
+
+/** Starts and removes 25 elements. Returns the counts of DOM nodes and listeners, and the program's memory in bytes. */
+async function churnElements(page, client) {
+  await page.evaluate(async () => {
+    for (let nth = 0; nth < 25; nth++) {
+      const element = document.createElement("raft-playground");
+      element.seed = String(nth);
+      document.querySelector("main").prepend(element);
+      await element.ready;
+      // The last change to its text then comes from the painter, and not from a render.
+      await element.command("--pause");
+      element.remove();
+      await new Promise((resolve) => setTimeout(resolve));
+    }
+  });
+
+  const { nodes, jsEventListeners } = await settledCounters(page, client);
+  const bindings = readdirSync(pageFolder).find((name) => name.startsWith("bindings-"));
+  const memory = await page.evaluate(
+    async (name) => (await (await import(`./${name}`)).default()).memory.buffer.byteLength,
+    bindings,
+  );
+  return { nodes, jsEventListeners, memory };
+}
 
 test("removed elements do not leak", async ({ page }) => {
   test.slow();
   await openFirst(page);
   const client = await page.context().newCDPSession(page);
-  /** The DOM counters once garbage collection has settled; timers and idle callbacks delay some of it. */
-  const remaining = async () => {
-    let [last, quiet] = [{ nodes: Infinity }, 0];
-    while (quiet < 5) {
-      await frames(page, 12);
-      await client.send("HeapProfiler.collectGarbage");
-      const now = await client.send("Memory.getDOMCounters");
-      quiet = now.nodes < last.nodes ? 0 : quiet + 1;
-      last = now;
-    }
-    return last;
-  };
-  const bindings = readdirSync(pageFolder).find((name) => name.startsWith("bindings-"));
-  const round = async () => {
-    await page.evaluate(async () => {
-      for (let nth = 0; nth < 25; nth++) {
-        const element = document.createElement("raft-playground");
-        element.seed = String(nth);
-        document.querySelector("main").prepend(element);
-        await element.ready;
-        // The last change to its text then comes from the painter, and not from a render.
-        await element.command("--pause");
-        element.remove();
-        await new Promise((resolve) => setTimeout(resolve));
-      }
-    });
-    const { nodes, jsEventListeners } = await remaining();
-    const memory = await page.evaluate(
-      async (name) => (await (await import(`./${name}`)).default()).memory.buffer.byteLength,
-      bindings,
-    );
-    return { nodes, jsEventListeners, memory };
-  };
   await new Playground(page.locator("#second")).ready();
-  const start = await remaining();
-  await round();
-  const [before, after] = [await round(), await round()];
+  const start = await settledCounters(page, client);
+
+  // The first round is a warm-up, in which memory may still grow.
+  await churnElements(page, client);
+  const before = await churnElements(page, client);
+  const after = await churnElements(page, client);
+
   expect(after.nodes - start.nodes, "only an empty mount point is kept").toBeLessThan(20);
   expect(after.nodes).toBeLessThanOrEqual(before.nodes);
   expect(after.jsEventListeners).toBeLessThanOrEqual(before.jsEventListeners);
@@ -202,6 +214,7 @@ test("properties set before the script loads apply, and clearing one restores it
   expect((await added.snapshot()).servers).toHaveLength(3);
   expect((await added.snapshot()).seed).toBe("7");
   expect(warnings.join()).toContain('Did you mean "nodes"?');
+
   await added.host.evaluate((element) => {
     element.speed = 50;
     element.nodes = undefined;
@@ -217,20 +230,21 @@ test("a failed download is reported once, and tried again in a new place @firefo
   await page.route(scripts, (route) => route.abort());
   await page.goto("example.html");
   const host = page.locator("#added");
-  const told = await page.evaluate(async () => {
+  const errorCount = await page.evaluate(async () => {
     const element = Object.assign(document.createElement("raft-playground"), { id: "added" });
-    let told = 0;
+    let errorCount = 0;
     element.addEventListener("raft-error", () => {
-      told++;
+      errorCount++;
       element.ready.catch(() => {});
     });
     document.querySelector("main").append(element);
     await element.ready.catch(() => {});
     for (let frame = 0; frame < 30; frame++) await new Promise(requestAnimationFrame);
-    return told;
+    return errorCount;
   });
-  expect(told).toBe(1);
+  expect(errorCount).toBe(1);
   await expect(host.getByRole("alert")).toContainText(t("loading.not_loaded"));
+
   await page.unroute(scripts);
   await host.evaluate((element) => document.querySelector("main").prepend(element));
   await new Playground(host).ready();
@@ -247,6 +261,7 @@ test("it follows the theme of the page", async ({ page }) => {
     document.documentElement.dataset.theme = "dark";
   });
   await expect(scheme).toHaveCSS("color-scheme", "dark");
+
   await first.set("theme", "light");
   await expect(scheme).toHaveCSS("color-scheme", "light");
 });
@@ -263,11 +278,13 @@ test("Tab skips over the element, and Enter moves the focus into it", async ({ p
   await page.locator("#beforebegin").focus();
   await page.keyboard.press("Tab");
   expect(await focused()).toBe("first");
+
   await page.keyboard.press("Tab");
   expect(await focused()).toBe("afterend");
   await page.keyboard.press("Shift+Tab");
   await page.keyboard.press("Enter");
   await expect(first.host.locator(":focus")).toHaveRole("button");
+
   await page.keyboard.press("Tab");
   expect(await focused()).toBe("first");
 });
@@ -281,6 +298,7 @@ test("methods partition, heal, step, reset, and export a link and an SVG", async
     [3, 4, 5],
   ]);
   await expect(first.button(t("cluster.heal"))).toBeVisible();
+
   await first.call("heal");
   await expect(first.button(t("cluster.heal"))).toBeHidden();
   const { nowUs } = await first.snapshot();
@@ -288,6 +306,7 @@ test("methods partition, heal, step, reset, and export a link and an SVG", async
   await expect.poll(async () => (await first.snapshot()).nowUs).toBeGreaterThan(nowUs);
   const [link, picture] = await first.host.evaluate(async (element) => [element.shareUrl(), await element.toSVG()]);
   expect(picture).toMatch(/^<svg .*S1.*<\/svg>$/s);
+
   await first.call("reset");
   expect((await first.snapshot()).servers).toEqual(beginning.servers);
   await first.set("state", link);
@@ -306,7 +325,7 @@ test("a `readonly` element does not let the reader change the cluster", async ({
 
 test("a `readonly` element with all parts shown does not let the reader start a new cluster", async ({ page }) => {
   await openFirst(page);
-  const whole = await add(page, { seed: "7", show: "all", readonly: "" });
+  const whole = await addElement(page, { seed: "7", show: "all", readonly: "" });
   await whole.ready();
   await whole.chooseServers(7);
   await whole.button(t("cluster.settings")).click();
@@ -325,11 +344,11 @@ test("an iframe takes its options from the URL and reports its height, even when
     frame.sandbox = "allow-scripts";
     frame.src = "embed.html?nodes=3&show=ring&onclick=alert(1)";
     frame.width = "720";
-    const told = new Promise((resolve) =>
+    const reportedHeight = new Promise((resolve) =>
       addEventListener("message", ({ data }) => data.raftPlayground && resolve(data.raftPlayground.height)),
     );
     document.querySelector("main").prepend(frame);
-    return told;
+    return reportedHeight;
   });
   expect(height).toBeGreaterThan(300);
   const framed = new Playground(page.frameLocator("iframe").locator("raft-playground"));

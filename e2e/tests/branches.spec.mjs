@@ -4,7 +4,7 @@ import { t } from "../texts.mjs";
 import { expect, Playground, test } from "./playground.mjs";
 
 /** The leader crashed in one branch, and there is a write in the other; time is paused at 1.6 s. */
-async function forked(page) {
+async function openWithTwoBranches(page) {
   const playground = await Playground.openPaused(page);
   await playground.host.evaluate((element) => {
     element.seek(1_000_000);
@@ -18,20 +18,33 @@ async function forked(page) {
 }
 
 test("two branches are compared side by side, with the differences highlighted", async ({ page }) => {
-  const playground = await forked(page);
+  const playground = await openWithTwoBranches(page);
   const panel = playground.host.locator(".branches");
   await playground.button(t("controls.branches", 2)).click();
   await expect(panel).toContainText(t("time.begins_at"));
+
   await panel.getByRole("button", { name: t("time.compare") }).click();
   await expect(panel.getByRole("columnheader", { name: t("time.shown_now") })).toBeVisible();
   await expect(panel.locator("tr.differs", { hasText: t("time.role") }).first()).toContainText(t("ring.crashed"));
   // Keys show both values: x is written in one branch but not in the other.
   await expect(panel.locator("tr.differs", { hasText: /^x/ }).first()).toHaveText(`x1${t("time.nothing")}`);
+
   await panel.getByRole("button", { name: t("time.stop_comparing") }).click();
   await expect(panel.getByRole("table")).toHaveCount(0);
   await playground.button(t("controls.close")).click();
   await expect(panel).toHaveCount(0);
 });
+
+/** How many pixels an election's mark reaches beyond the lanes or the window. Runs in the page. */
+function markOverhang({ shadowRoot }) {
+  const [lanes, mark] = [".lanes", ".marks .elected"].map((part) =>
+    shadowRoot.querySelector(part).getBoundingClientRect(),
+  );
+  return Math.max(lanes.top - mark.top, mark.bottom - lanes.bottom, mark.bottom - innerHeight);
+}
+
+/** Runs in the page. */
+const countBelow = (shapes, edge) => shapes.filter((shape) => shape.getBoundingClientRect().bottom > edge).length;
 
 test("the lanes fit below the ring and respond to the pointer, even in a low window", async ({ page }) => {
   const playground = await Playground.openPaused(page);
@@ -48,38 +61,24 @@ test("the lanes fit below the ring and respond to the pointer, even in a low win
     await expect(playground.shapes()).toHaveCount(servers);
     // Event marks fit inside the lanes, even when the lanes are thin.
     await expect(playground.host.locator(".marks .elected").first()).toBeAttached();
-    const beyond = () =>
-      playground.host.evaluate(({ shadowRoot }) => {
-        const [lanes, mark] = [".lanes", ".marks .elected"].map((part) =>
-          shadowRoot.querySelector(part).getBoundingClientRect(),
-        );
-        return Math.max(lanes.top - mark.top, mark.bottom - lanes.bottom, mark.bottom - innerHeight);
-      });
+    const beyond = () => playground.host.evaluate(markOverhang);
     await expect.poll(beyond, `pixels of a mark outside of the lanes of ${where}`).toBeLessThan(1);
 
+    // No server reaches into the row of actions.
     const edge = (await box(".actions")).y + 1;
-    await expect
-      .poll(
-        () =>
-          playground.host
-            .locator(".ring .outline")
-            .evaluateAll(
-              (shapes, edge) => shapes.filter((shape) => shape.getBoundingClientRect().bottom > edge).length,
-              edge,
-            ),
-        where,
-      )
-      .toBe(0);
+    const outlines = playground.host.locator(".ring .outline");
+    await expect.poll(() => outlines.evaluateAll(countBelow, edge), where).toBe(0);
 
-    const below = await box(".lanes");
-    await page.mouse.click(below.x + below.width / 4, below.y + below.height / 2);
-    await expect.poll(async () => Math.abs((await box(".cursor")).x - below.x - below.width / 4)).toBeLessThan(12);
+    // A click at a quarter of the lanes' width moves the cursor there.
+    const lanes = await box(".lanes");
+    await page.mouse.click(lanes.x + lanes.width / 4, lanes.y + lanes.height / 2);
+    await expect.poll(async () => Math.abs((await box(".cursor")).x - lanes.x - lanes.width / 4)).toBeLessThan(12);
   }
 });
 
 test("on a phone a comparison scrolls into view", async ({ page }) => {
   await page.setViewportSize({ width: 375, height: 812 });
-  const playground = await forked(page);
+  const playground = await openWithTwoBranches(page);
   await playground.button(t("controls.branches", 2)).click();
   const panel = playground.host.locator(".branches");
   await panel.getByRole("button", { name: t("time.compare") }).click();

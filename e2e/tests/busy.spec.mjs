@@ -1,4 +1,5 @@
-// What must be done before a call returns or the page goes away, on a processor that never catches up.
+// On a slow device, Yew puts rendering off with a timer. What the reader has done must take effect without that timer:
+// before a method returns, a link is copied or the page goes away.
 
 import { hold } from "../network.mjs";
 import { inOrder, startingWith, t } from "../texts.mjs";
@@ -6,8 +7,8 @@ import { element, openHost } from "./hosts.mjs";
 import { expect, isolated as test, Playground } from "./playground.mjs";
 
 /**
- * Makes every piece of work look as if it took too long, and keeps timers from firing, as they do not on a page that is being
- * left. Whatever Yew puts off from now on is never done.
+ * Makes every piece of work look as if it took too long, and keeps timers from firing, as they do not on a page that is
+ * being left. Whatever Yew puts off from now on is never done.
  */
 function overload(page) {
   return page.evaluate(() => {
@@ -60,6 +61,7 @@ test("a preference and a lesson are stored during the click", async ({ page }) =
   await overload(page);
   await playground.fromMenu(t("controls.dark_theme"));
   expect(await stored("theme")).toBe("dark");
+
   await playground.fromMenu(t("lesson.lesson"));
   await playground.host
     .locator("#lesson")
@@ -84,6 +86,7 @@ test("a second reload keeps a long history that the first is still replaying", a
   await playground.call("seek", 20_000_000);
   await playground.call("crash", 2);
   const { traceHash } = await playground.snapshot();
+
   // The replay continues in messages to itself, which this page never delivers.
   await page.addInitScript(() => {
     if (sessionStorage.getItem("has-stalled")) return;
@@ -94,6 +97,7 @@ test("a second reload keeps a long history that the first is still replaying", a
   });
   await reload(page, playground);
   expect((await playground.snapshot()).traceHash, "the replay has not finished").not.toBe(traceHash);
+
   await reload(page, playground);
   await expect.poll(async () => (await playground.snapshot()).traceHash).toBe(traceHash);
 });
@@ -109,7 +113,7 @@ test("Back from another page of the playground keeps the last click", async ({ p
 });
 
 /** Opens an example in a new history entry, and crashes S2 in it. */
-async function experiment(page) {
+async function crashInExample(page) {
   const playground = await Playground.openPaused(page);
   await page.goto("index.html?seed=7#example=split-vote&step=2");
   await expect(playground.host.locator(".example")).toBeVisible();
@@ -118,10 +122,11 @@ async function experiment(page) {
 }
 
 test("Back and Forward lose nothing while a reload waits for the examples", async ({ page }) => {
-  const playground = await experiment(page);
+  const playground = await crashInExample(page);
   const release = await hold(page, "**/examples.en-*");
   await page.reload({ waitUntil: "commit" });
   await expect(playground.host.locator(".ring")).toBeAttached();
+
   await page.goBack({ waitUntil: "commit" });
   await playground.ready();
   await page.goForward({ waitUntil: "commit" });
@@ -131,13 +136,14 @@ test("Back and Forward lose nothing while a reload waits for the examples", asyn
 
 test("a reload without the examples loses neither the visit nor later clicks", async ({ page, watch }) => {
   watch.expects(/ERR_FAILED/);
-  const playground = await experiment(page);
+  const playground = await crashInExample(page);
   const reloadOffline = async () => {
     await page.route("**/examples.en-*", (route) => route.abort());
     await reload(page, playground);
     await expect(playground.host.getByRole("alert")).toContainText(t("problems.examples_not_loaded"));
     await page.unroute("**/examples.en-*");
   };
+
   await reloadOffline();
   await reload(page, playground);
   await expect.poll(() => crashed(playground)).toContain(2);

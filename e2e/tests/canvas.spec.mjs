@@ -8,11 +8,13 @@ const mismatch = ({ host }) =>
   host.evaluate(({ shadowRoot }) => {
     const canvas = shadowRoot.querySelector("canvas");
     const [own, ring] = [canvas, shadowRoot.querySelector(".ring")].map((part) => part.getBoundingClientRect());
-    return Math.max(
-      ...["width", "height"]
-        .flatMap((side) => [canvas[side] - ring[side] * devicePixelRatio, own[side] - ring[side]])
-        .map(Math.abs),
-    );
+    const errors = [
+      canvas.width - ring.width * devicePixelRatio,
+      canvas.height - ring.height * devicePixelRatio,
+      own.width - ring.width,
+      own.height - ring.height,
+    ];
+    return Math.max(...errors.map(Math.abs));
   });
 
 isolated("the canvas is sharp after an animation or a new transform @firefox", async ({ page }) => {
@@ -25,6 +27,7 @@ isolated("the canvas is sharp after an animation or a new transform @firefox", a
     await dialog.evaluate((dialog) => dialog.getAnimations().forEach((animation) => animation.finish()));
     await expect.poll(() => mismatch(playground)).toBeLessThan(2);
   };
+
   await dialog.evaluate((dialog) => dialog.showModal());
   await finish();
   await dialog.evaluate((dialog) => {
@@ -58,11 +61,9 @@ isolated("the canvas in an iframe follows the pixel density", async ({ page }) =
 isolated("the canvas is redrawn after its context was lost", async ({ page }) => {
   // A test cannot make the browser lose a context, so it has the same effects: all pixels go, and an event follows.
   await page.addInitScript(() => {
-    const [bitmaps, { transferToImageBitmap }, { transferControlToOffscreen }] = [
-      [],
-      OffscreenCanvas.prototype,
-      HTMLCanvasElement.prototype,
-    ];
+    const bitmaps = [];
+    const { transferToImageBitmap } = OffscreenCanvas.prototype;
+    const { transferControlToOffscreen } = HTMLCanvasElement.prototype;
     OffscreenCanvas.prototype.transferToImageBitmap = function keep() {
       bitmaps.push(transferToImageBitmap.call(this));
       return bitmaps.at(-1);
@@ -75,12 +76,14 @@ isolated("the canvas is redrawn after its context was lost", async ({ page }) =>
       globalThis.offscreen.getContext("2d").reset();
     };
   });
+
   const [playground] = await openHost(page, element());
-  const drawn = await playground.drawnAtLast();
+  const drawn = await playground.settledCanvasImage();
   await page.evaluate(() => globalThis.loseContext());
-  await expect.poll(() => playground.drawn()).not.toBe(drawn);
+  await expect.poll(() => playground.canvasImage()).not.toBe(drawn);
+
   await page.evaluate(() => globalThis.offscreen.dispatchEvent(new Event("contextrestored")));
-  await expect.poll(() => playground.drawn()).toBe(drawn);
+  await expect.poll(() => playground.canvasImage()).toBe(drawn);
 });
 
 isolated("a slow worker never leaves an old frame on screen, and draws only the latest", async ({ page }) => {
@@ -92,22 +95,24 @@ isolated("a slow worker never leaves an old frame on screen, and draws only the 
     self.drawnFrames = 0;
     OffscreenCanvasRenderingContext2D.prototype.clearRect = function (...area) { self.drawnFrames++; clearRect.apply(this, area); };
   }`;
+
   await page.route("**/canvas-worker-*.js", async (route) => {
     const response = await route.fetch();
     await route.fulfill({ response, body: held + (await response.text()) });
   });
+
   const playground = await Playground.openPaused(page);
   const canvases = playground.host.locator("canvas");
   await expect(canvases).toHaveCount(2);
-  let drawn = await playground.drawnAtLast();
+  let drawn = await playground.settledCanvasImage();
   for (const us of [200_000, 400_000, 600_000]) {
     await playground.call("seek", us);
-    await expect.poll(() => playground.drawn(), "the page's canvas follows").not.toBe(drawn);
-    drawn = await playground.drawnAtLast();
+    await expect.poll(() => playground.canvasImage(), "the page's canvas follows").not.toBe(drawn);
+    drawn = await playground.settledCanvasImage();
   }
   const [worker] = page.workers();
   await worker.evaluate(() => self.release());
   await expect(canvases).toHaveCount(1);
-  await expect.poll(() => playground.drawn()).toBe(drawn);
+  await expect.poll(() => playground.canvasImage()).toBe(drawn);
   expect(await worker.evaluate(() => self.drawnFrames)).toBe(1);
 });

@@ -43,8 +43,7 @@ test("in lecture mode, a note and the menus fit and can be read from the back ro
 });
 
 test("homework keeps its task in an iframe and in the submission, and the PNG is 16:9", async ({ page, context }) => {
-  const playground = await Playground.openPaused(page);
-  await playground.call("seek", 1_000_000);
+  const playground = await Playground.openWithLeader(page);
   await playground.fromMenu(t("lesson.lesson"));
   await playground.button(t("lesson.keep")).click();
   await playground.host.getByLabel(t("lesson.note_of", 1)).fill("让 S3 当选。");

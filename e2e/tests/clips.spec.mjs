@@ -23,17 +23,21 @@ async function decodedGIF(element) {
   const decoder = new ImageDecoder({ type: file.type, data: await file.arrayBuffer() });
   await Promise.all([decoder.tracks.ready, decoder.completed]);
   const { frameCount, repetitionCount } = decoder.tracks.selectedTrack;
-  const [delays, grounds, looks] = [[], new Set(), new Set()];
+
+  const delays = [];
+  const backgrounds = new Set();
+  const distinctFrames = new Set();
   let width;
   for (let frameIndex = 0; frameIndex < frameCount; frameIndex++) {
     const { image } = await decoder.decode({ frameIndex });
     width = image.displayWidth;
     const context = new OffscreenCanvas(width, image.displayHeight).getContext("2d", { willReadFrequently: true });
     context.drawImage(image, 0, 0);
-    grounds.add(context.getImageData(3, 3, 1, 1).data.join());
+    backgrounds.add(context.getImageData(3, 3, 1, 1).data.join());
+
     // Hashing in JavaScript would take longer than making the clip.
     const digest = await crypto.subtle.digest("SHA-1", context.getImageData(0, 0, width, image.displayHeight).data);
-    looks.add(new Uint32Array(digest).join());
+    distinctFrames.add(new Uint32Array(digest).join());
     delays.push(image.duration / 1_000);
     image.close();
   }
@@ -42,8 +46,8 @@ async function decodedGIF(element) {
     width,
     loops: repetitionCount === Infinity,
     delays,
-    grounds: grounds.size,
-    looks: looks.size,
+    backgrounds: backgrounds.size,
+    distinctFrames: distinctFrames.size,
   };
 }
 
@@ -52,12 +56,13 @@ isolated("a clip moves, keeps its colors, rests at its end and is small @firefox
   await playground.call("seek", 500_000);
   await playground.call("write", "x", "1");
   const before = await playground.snapshot();
-  const { size, width, loops, delays, grounds, looks } = await playground.host.evaluate(decodedGIF);
-  expect({ width, loops, grounds }).toEqual({ width: 640, loops: true, grounds: 1 });
-  expect(looks).toBeGreaterThan(delays.length * 0.9);
+  const { size, width, loops, delays, backgrounds, distinctFrames } = await playground.host.evaluate(decodedGIF);
+  expect({ width, loops, backgrounds }).toEqual({ width: 640, loops: true, backgrounds: 1 });
+  expect(distinctFrames).toBeGreaterThan(delays.length * 0.9);
   expect(delays.at(-1)).toBeGreaterThanOrEqual(2_500);
   const seconds = delays.reduce((sum, ms) => sum + ms) / 1_000;
-  expect((size / seconds) * 10).toBeLessThan(800_000);
+  const bytesPerTenSeconds = (size / seconds) * 10;
+  expect(bytesPerTenSeconds).toBeLessThan(800_000);
   expect(await playground.snapshot()).toEqual(before);
 });
 
@@ -69,11 +74,13 @@ isolated("the Markdown names the saved clip, and its link opens the cluster", as
   const dialog = await openDialog(playground.host);
   await dialog.getByRole("radio", { name: "480" }).check();
   const { name, bytes } = await save(page, dialog.getByRole("button", { name: t("clip.save_as", "GIF") }));
+  // A GIF begins with its signature and its width.
   expect([bytes.toString("latin1", 0, 6), bytes.readUInt16LE(6)]).toEqual(["GIF89a", 480]);
 
   await dialog.getByRole("button", { name: t("clip.markdown") }).click();
   await expect(dialog.getByRole("status")).toContainText(name);
   const markdown = await page.evaluate(() => navigator.clipboard.readText());
+  // The Markdown is `[![alternative](file)](link)`.
   const [, alternative, file, link] = /^\[!\[((?:\\.|[^\]\\])*)\]\((.*?)\)\]\((.*)\)$/.exec(markdown);
   expect(file).toBe(name);
   expect(alternative).toContain(String.raw`x=\](\<b\>`);
@@ -95,6 +102,7 @@ isolated("closing the dialog resumes playback, and a Chinese link opens in Chine
   await expect(dialog.getByRole("status")).toContainText(zh("clip.local_link"));
   expect(await page.evaluate(() => navigator.clipboard.readText())).toMatch(/\?lang=zh[^#]*#v1\./);
   expect((await playground.snapshot()).playing).toBe(false);
+
   await dialog.getByRole("button", { name: zh("clip.close") }).click();
   await expect.poll(async () => (await playground.snapshot()).playing).toBe(true);
 });
@@ -106,6 +114,7 @@ isolated("saving can be canceled, and a range that is too long names the limit",
   const dialog = await openDialog(playground.host);
   await dialog.getByRole("button", { name: t("clip.save_as", "GIF") }).click();
   await expect.poll(() => dialog.getByRole("progressbar").evaluate((bar) => bar.value)).toBeGreaterThan(0);
+
   await dialog.getByRole("button", { name: t("clip.cancel") }).click();
   await expect(dialog.getByRole("status")).toContainText(t("clip.cancelled"));
   await expect(dialog.getByRole("button", { name: t("clip.save_as", "GIF") })).toBeEnabled();
@@ -119,10 +128,8 @@ isolated("saving can be canceled, and a range that is too long names the limit",
 isolated("figure 8 as a strip keeps its text, and loads as an image @firefox", async ({ page }) => {
   const playground = await Playground.openPaused(page, "index.html#example=commit-own-term-only");
   const strip = await playground.host.evaluate(async (element) => {
-    const [svg, png] = [
-      await element.toStrip({ show: "logs" }),
-      await element.toStrip({ show: "logs", format: "png" }),
-    ];
+    const svg = await element.toStrip({ show: "logs" });
+    const png = await element.toStrip({ show: "logs", format: "png" });
     const image = Object.assign(new Image(), { src: URL.createObjectURL(svg) });
     await image.decode();
     const texts = new DOMParser().parseFromString(await svg.text(), svg.type).querySelectorAll("text");

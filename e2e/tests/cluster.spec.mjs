@@ -31,6 +31,7 @@ test("a write reaches every log and every key-value map", async ({ page }) => {
   await playground.hurry();
   await playground.leader();
   await expect(playground.writeButton()).toHaveText(t("controls.write", "x", 1));
+
   await playground.writeButton().click();
   await expect(playground.writeButton()).toHaveText(t("controls.write", "y", 2));
   await playground.writeButton().click();
@@ -47,6 +48,7 @@ test("a client retries until there is a leader", async ({ page }) => {
   await playground.call("seek", 0);
   const title = t("controls.no_leader");
   await expect(playground.writeButton()).toHaveAttribute("title", title);
+
   await playground.writeButton().click();
   await expect(playground.writeButton()).toHaveText(t("controls.write", "y", 2));
   const asking = await playground.snapshot();
@@ -54,6 +56,7 @@ test("a client retries until there is a leader", async ({ page }) => {
   await expect(playground.story().first()).toContainText(
     t("story.client_asked_to_write", 1, asking.clients[0].asked, "x=1"),
   );
+
   await playground.call("seek", 2_000_000);
   for (const server of others()) await expect(playground.state(server)).toHaveText("x=1");
   await expect(
@@ -75,6 +78,7 @@ test("the host page gets events for elections, commits, crashes and restarts", a
   await expect
     .poll(() => heard("committed"))
     .toMatchObject({ text: t("story.committed", leader, "key=value"), server: leader });
+
   await playground.call("crash", leader);
   await expect.poll(() => heard("crashed")).toMatchObject({ text: t("story.crashed", leader), server: leader });
   await playground.call("restart", leader);

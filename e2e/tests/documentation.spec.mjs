@@ -1,5 +1,9 @@
 // Figures in other people's documentation: their layout, a reader's click, posters, printing and the code from Share.
+//
+// A figure is an embedded playground that steps through a script's captions. Its "poster" is an image inside the
+// element, which is shown until the figure is live. `render` draws a script's poster and returns its tag.
 
+import { hold } from "../network.mjs";
 import { t } from "../texts.mjs";
 import { expect, isolated as test, Playground } from "./playground.mjs";
 import { render } from "./posters.mjs";
@@ -42,14 +46,15 @@ when S1 leads
 const POSTER = '<img src="figure.svg" alt="infra1 leads.">';
 
 /** Serves an article with a 680-pixel column, the script and its poster. Returns the first figure. */
-async function article(page, body, script = SCRIPT) {
+async function openArticle(page, body, script = SCRIPT) {
   await page.route("**/figure.raft", (route) => route.fulfill({ body: script }));
   await page.route("**/figure.svg", (route) => {
     render(script);
     return route.fulfill({ path: test.info().outputPath("figure.svg") });
   });
   const head =
-    '<!doctype html><html lang="en"><meta charset="utf-8"><link rel="icon" href="icon.svg"><script type="module" src="raft-playground.js"></script>';
+    '<!doctype html><html lang="en"><meta charset="utf-8"><link rel="icon" href="icon.svg">' +
+    '<script type="module" src="raft-playground.js"></script>';
   await page.route("**/docs.html", (route) =>
     route.fulfill({ contentType: "text/html", body: `${head}<body style="max-width: 680px">${body}` }),
   );
@@ -57,8 +62,9 @@ async function article(page, body, script = SCRIPT) {
   return new Playground(page.locator("raft-playground").first());
 }
 
-async function started(page, body) {
-  const figure = await article(page, body);
+/** Like `openArticle`, but waits until the figure runs. */
+async function openLiveFigure(page, body) {
+  const figure = await openArticle(page, body);
   await expect(figure.host.locator(".figure-row")).toBeVisible();
   await figure.ready();
   return figure;
@@ -68,11 +74,12 @@ const heightOf = async ({ host }) => (await host.boundingBox()).height;
 const caption = ({ host }) => host.locator(".caption > .now");
 
 test("a file gives a figure with its names, notes and code, at one height", async ({ page }) => {
-  const figure = await started(page, '<raft-playground src="figure.raft"></raft-playground>');
+  const figure = await openLiveFigure(page, '<raft-playground src="figure.raft"></raft-playground>');
   await expect(caption(figure)).toHaveText("infra1 leads.");
   await expect(figure.host.locator(".buttons button")).toHaveText([t("examples.back"), t("examples.next")]);
   const height = await heightOf(figure);
   expect(height).toBeLessThan(400);
+
   await figure.button(t("examples.next")).click();
   await expect(caption(figure).locator("code")).toHaveText("member add");
   await expect(figure.host.getByText("never started")).toBeVisible();
@@ -83,6 +90,7 @@ test("a file gives a figure with its names, notes and code, at one height", asyn
   await expect(caption(figure)).toHaveText("east leads.");
   await figure.call("command", "--do=crash east --crash=west --pause");
   await expect.poll(async () => (await figure.snapshot()).story.join()).toMatch(/west crashed.*east crashed/);
+
   await figure.call("step");
   await figure.set("names", "east, East");
   await expect(figure.host.getByRole("alert")).toContainText(t("mistakes.repeated_name", "East"));
@@ -90,9 +98,11 @@ test("a file gives a figure with its names, notes and code, at one height", asyn
 
 for (const attributes of ['src="figure.raft"', 'src="figure.raft" show="ring"', 'nodes="3" at="1 s"']) {
   test(`a click plays on, and one button starts over: ${attributes}`, async ({ page }) => {
-    const figure = await started(page, `<raft-playground ${attributes} speed="5"></raft-playground>`);
-    const [before, height] = [await figure.snapshot(), await heightOf(figure)];
+    const figure = await openLiveFigure(page, `<raft-playground ${attributes} speed="5"></raft-playground>`);
+    const before = await figure.snapshot();
+    const height = await heightOf(figure);
     await expect(figure.host.getByText(t("examples.click_to_crash"))).toBeVisible();
+
     await figure.shape(before.leader).click();
     await expect(figure.host.locator(".headline, .news")).toContainText("won a majority");
     expect(await heightOf(figure)).toBe(height);
@@ -103,21 +113,23 @@ for (const attributes of ['src="figure.raft"', 'src="figure.raft" show="ring"', 
 }
 
 test("a method, reduced motion and the reader’s own Pause keep time still", async ({ page }) => {
-  const figure = await started(page, '<raft-playground seed="7" at="1 s"></raft-playground>');
-  const staysPaused = async (server) => {
+  const figure = await openLiveFigure(page, '<raft-playground seed="7" at="1 s"></raft-playground>');
+  const expectCrashedAndPaused = async (server) => {
     await expect.poll(async () => (await figure.snapshot()).servers[server - 1].role).toBe("crashed");
     expect((await figure.snapshot()).playing).toBe(false);
   };
+
   await figure.call("crash", 1);
-  await staysPaused(1);
+  await expectCrashedAndPaused(1);
   await page.emulateMedia({ reducedMotion: "reduce" });
   await figure.shape(2).click();
-  await staysPaused(2);
+  await expectCrashedAndPaused(2);
+
   await page.emulateMedia({ reducedMotion: "no-preference" });
   await figure.button(t("controls.play")).click();
   await figure.button(t("controls.pause")).click();
   await figure.shape(3).click();
-  await staysPaused(3);
+  await expectCrashedAndPaused(3);
 });
 
 for (const [width, script] of [
@@ -129,16 +141,15 @@ for (const [width, script] of [
   [390, LOGS],
   [320, QUESTION],
 ]) {
-  test(`nothing moves when the live figure replaces its poster: ${/title: (.*)/.exec(script)[1]}, ${width} pixels`, async ({
-    page,
-  }) => {
+  const [, title] = /title: (.*)/.exec(script);
+
+  test(`nothing moves when the live figure replaces its poster: ${title}, ${width} pixels`, async ({ page }) => {
     await page.setViewportSize({ width, height: 800 });
-    let release;
-    const released = new Promise((resolve) => (release = resolve));
-    await page.route("**/raft-playground.js", (route) => released.then(() => route.continue()));
-    const figure = await article(
+    const release = await hold(page, "**/raft-playground.js");
+    const figure = await openArticle(
       page,
-      `<div>Above</div><raft-playground src="figure.raft">${render(script)}</raft-playground><div id="below">Below</div>`,
+      `<div>Above</div><raft-playground src="figure.raft">${render(script)}</raft-playground>` +
+        `<div id="below">Below</div>`,
       script,
     );
     const places = (box) => Promise.all([box, page.locator("#below")].map((locator) => locator.boundingBox()));
@@ -147,6 +158,7 @@ for (const [width, script] of [
     await expect(caption(figure)).toBeVisible();
     await expect(page.locator("img")).toBeHidden();
     expect(await places(figure.host)).toEqual(before);
+
     await figure.set("step", "2");
     await expect(figure.button(t("examples.replay"))).toBeVisible();
     expect(await places(figure.host)).toEqual(before);
@@ -154,7 +166,7 @@ for (const [width, script] of [
 }
 
 test("a poster has a layout of its own for a phone @firefox", async ({ page }) => {
-  await article(
+  await openArticle(
     page,
     `<iframe src="figure.svg" style="width: 680px; height: ${/height: (\d+px)/.exec(render(SCRIPT))[1]}"></iframe>`,
   );
@@ -164,18 +176,19 @@ test("a poster has a layout of its own for a phone @firefox", async ({ page }) =
       .locator("svg > g")
       .evaluateAll((all) => all.map((one) => getComputedStyle(one).display !== "none"));
   await expect.poll(shownLayouts).toEqual([true, false]);
+
   await page.locator("iframe").evaluate((frame) => (frame.style.width = "358px"));
   await expect.poll(shownLayouts).toEqual([false, true]);
 });
 
 test("in an article, a figure is as tall without a poster as with one", async ({ page }) => {
-  const figure = await started(page, '<raft-playground src="figure.raft"></raft-playground>');
+  const figure = await openLiveFigure(page, '<raft-playground src="figure.raft"></raft-playground>');
   expect(render(SCRIPT)).toContain(`height: ${await heightOf(figure)}px`);
 });
 
 test("on a phone, a log table has a key, whole values, and notes beside roles", async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 800 });
-  const { host } = await article(page, '<raft-playground src="figure.raft" step="2"></raft-playground>', LOGS);
+  const { host } = await openArticle(page, '<raft-playground src="figure.raft" step="2"></raft-playground>', LOGS);
   await expect(host.locator(".table-key")).toContainText(t("picture.key_committed"));
   await expect(host.locator(".who").first().locator("span")).toHaveText([
     "rabbit@host-1",
@@ -184,15 +197,17 @@ test("on a phone, a log table has a key, whole values, and notes beside roles", 
   ]);
   const value = host.getByText("queue=orders").first();
   await expect(value).toBeInViewport({ ratio: 1 });
+  // The value is not clipped, and is one line high.
   expect(await value.evaluate((label) => [label.scrollWidth - label.clientWidth, label.clientHeight])).toEqual([0, 13]);
   const [heading, label] = await Promise.all([host.locator(".who").first().boundingBox(), value.boundingBox()]);
   expect(label.x).toBeGreaterThan(heading.x + heading.width);
 });
 
 test("the poster stays if the script cannot be opened", async ({ page }) => {
-  await article(
+  await openArticle(
     page,
-    `<raft-playground src="https://example.invalid/a.raft">${POSTER}</raft-playground><raft-playground scenario="nonsense">${POSTER}</raft-playground>`,
+    `<raft-playground src="https://example.invalid/a.raft">${POSTER}</raft-playground>` +
+      `<raft-playground scenario="nonsense">${POSTER}</raft-playground>`,
   );
   await expect(page.getByRole("alert")).toContainText([/another site/, /line 1/]);
   for (const poster of await page.locator("img").all()) await expect(poster).toBeVisible();
@@ -206,7 +221,7 @@ test("figures that were never scrolled to are printed with their captions, even 
   const figures = ['src="figure.raft" step="2"', 'example="split-vote"', 'nodes="3"'].map(
     (attributes) => `<raft-playground ${attributes}></raft-playground>`,
   );
-  await article(page, `<img src="endless.png" alt=""><div style="height: 9000px"></div>${figures.join("")}`);
+  await openArticle(page, `<img src="endless.png" alt=""><div style="height: 9000px"></div>${figures.join("")}`);
   await expect
     .poll(async () => {
       await page.evaluate(() => dispatchEvent(new Event("beforeprint")));
@@ -217,7 +232,7 @@ test("figures that were never scrolled to are printed with their captions, even 
 });
 
 test("an iframe opens a file at a step", async ({ page }) => {
-  await article(page, '<iframe src="embed.html?src=figure.raft&step=2" width="680" height="400"></iframe>');
+  await openArticle(page, '<iframe src="embed.html?src=figure.raft&step=2" width="680" height="400"></iframe>');
   await expect(page.frameLocator("iframe").locator(".caption > .now")).toContainText("member add");
 });
 
@@ -231,7 +246,7 @@ test("Share gives readable code that opens at the first caption", async ({ page 
   const field = figure.host.getByLabel(t("clip.code"));
   await expect(field).toHaveValue(/names: infra1[^]*<p>infra1 leads\. <a href=/);
   const code = await field.inputValue();
-  const pasted = await started(page, code);
+  const pasted = await openLiveFigure(page, code);
   await expect(caption(pasted)).toHaveText("infra1 leads.");
   expect((await pasted.snapshot()).playing).toBe(false);
 });
@@ -244,11 +259,12 @@ test("Share’s code for a cluster that has not started opens with a leader, as 
   await figure.host.getByRole("radio", { name: t("clip.as_html") }).check();
   const field = figure.host.getByLabel(t("clip.code"));
   await expect(field).toHaveValue(/state=/);
-  const pasted = await started(page, await field.inputValue());
+  const pasted = await openLiveFigure(page, await field.inputValue());
   expect((await pasted.snapshot()).leader).not.toBeNull();
 });
 
 test("the poster stays until the requested step is in the document", async ({ page }) => {
+  // Record the caption at the moment when the figure goes live.
   await page.addInitScript(() => {
     const attach = Element.prototype.attachShadow;
     Element.prototype.attachShadow = function (options) {
@@ -259,30 +275,33 @@ test("the poster stays until the requested step is in the document", async ({ pa
       return root;
     };
   });
-  const figure = await article(page, `<raft-playground src="figure.raft" step="2">${POSTER}</raft-playground>`);
+  const figure = await openArticle(page, `<raft-playground src="figure.raft" step="2">${POSTER}</raft-playground>`);
   await figure.ready();
   expect(await page.evaluate(() => window.firstCaption)).toContain("raises the majority");
 });
 
 test("an icon in the fallback is no poster", async ({ page }) => {
-  const figure = await article(
+  const figure = await openArticle(
     page,
     '<raft-playground seed="7"><p><img src="icon.svg" width="24" alt=""> Needs JavaScript</p></raft-playground>',
   );
   await figure.ready();
+  // The height of a figure of five servers without a poster.
   expect((await figure.host.boundingBox()).height).toBe(490);
 });
 
 test("a wrong attribute is reported, and the figure still opens at its step", async ({ page }) => {
-  const figure = await article(page, '<raft-playground src="figure.raft" step="2" names="a, a"></raft-playground>');
+  const figure = await openArticle(page, '<raft-playground src="figure.raft" step="2" names="a, a"></raft-playground>');
   await figure.ready();
   await expect(figure.host.getByRole("alert")).toBeVisible();
   expect(await figure.call("snapshot")).toMatchObject({ playing: false, example: { step: 2 } });
 });
 
 test("a long table scrolls to the entry that its caption points at", async ({ page }) => {
-  const script = `title: Long logs\nservers: 3\nshow: logs\nlog of S1: ${"1 ".repeat(30)}\nat 0 ms:\n    say: Early.\n    look at entry 3\n+1 ms: say: Late.`;
-  const figure = await article(page, '<raft-playground src="figure.raft"></raft-playground>', script);
+  const script =
+    `title: Long logs\nservers: 3\nshow: logs\nlog of S1: ${"1 ".repeat(30)}\n` +
+    `at 0 ms:\n    say: Early.\n    look at entry 3\n+1 ms: say: Late.`;
+  const figure = await openArticle(page, '<raft-playground src="figure.raft"></raft-playground>', script);
   const column = (index) => figure.host.locator(`th[data-column="${index}"]`);
   await expect(column(3)).toBeInViewport({ ratio: 1 });
   await figure.host.getByRole("button", { name: t("examples.next") }).click();
@@ -290,7 +309,7 @@ test("a long table scrolls to the entry that its caption points at", async ({ pa
 });
 
 test("a figure can be paused between two captions", async ({ page }) => {
-  const figure = await article(
+  const figure = await openArticle(
     page,
     '<raft-playground src="figure.raft" speed="1000"></raft-playground>',
     SCRIPT.replace("+200 ms:\n", "+20 s:\n"),
@@ -301,7 +320,7 @@ test("a figure can be paused between two captions", async ({ page }) => {
 });
 
 test("a layout with a panel invites a click and can start over", async ({ page }) => {
-  const figure = await article(
+  const figure = await openArticle(
     page,
     '<raft-playground seed="7" at="600 ms" show="ring rules controls"></raft-playground>',
   );

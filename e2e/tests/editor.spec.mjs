@@ -29,25 +29,30 @@ test("the cluster follows the script under a strict policy, and the editor loads
   const playground = await Playground.open(page, "strict/index.html#example=partition&step=2");
   const { editor, line, text, status, played } = partsOf(playground);
   expect(watch.requests.join()).not.toContain("editor");
+
   await playground.button(t("examples.edit")).click();
   await expect(played, "the open caption").toContainText("ask: Two leaders");
   await expect(played).toBeInViewport();
 
+  // The cluster follows the cursor, and the played line follows the cluster.
   await editor.getByRole("button", { name: t("editor.open") }).click();
   await editor.getByRole("button", { name: t("editor.new_example") }).click();
   await line("crash S1").click();
   await expect(played).toContainText("crash S1");
   expect(await roleOf(playground, 1)).toBe("crashed");
+
   await page.keyboard.press("ArrowUp");
   await expect.poll(() => roleOf(playground, 1)).toBe("leader");
   await playground.button(t("examples.next")).click();
   await expect(played).toContainText("The new leader has x=1 too.");
 
+  // An unfinished 13th line is a mistake. Once completed it plays, but its expectation fails.
   await text.press("ControlOrMeta+End");
   await page.keyboard.type("+5 ms: rest");
   await expect(editor.getByRole("option", { name: "restart" })).toBeVisible();
   await expect(status).toContainText(t("editor.in_line", 13, ANY));
   expect(await roleOf(playground, 1), "the last good cluster stays").toBe("crashed");
+
   await page.keyboard.press("Enter");
   await page.keyboard.type(" S1; expect S1 leads");
   await expect(status).toContainText(t("editor.in_line", 13, t("failures.not_true", ANY)));
@@ -72,14 +77,17 @@ test("a cluster becomes a script with the same history, and no draft is lost", a
   await playground.shape(2).click();
   await playground.call("seek", 900_000);
   const { traceHash } = await playground.snapshot();
+
   await playground.button(t("share.share")).click();
   await playground.host.getByRole("button", { name: t("share.edit") }).click();
   await expect(status).toContainText(t("editor.works"));
   await line("crash S2").click();
   await expect.poll(async () => (await playground.snapshot()).traceHash).not.toBe(traceHash);
+
   await line("at 900 ms").click();
   await expect.poll(async () => (await playground.snapshot()).traceHash).toBe(traceHash);
 
+  // Leave an unfinished draft for a template.
   await text.press("ControlOrMeta+End");
   await page.keyboard.type("half a thought");
   await editor.getByRole("button", { name: t("editor.open") }).click();
@@ -94,6 +102,7 @@ test("a cluster becomes a script with the same history, and no draft is lost", a
     .analyze();
   expect(violations.filter(({ impact }) => ["serious", "critical"].includes(impact))).toEqual([]);
 
+  // The unfinished draft is still there after a reload.
   await editor.getByRole("button", { name: t("editor.close") }).click();
   await page.reload();
   await playground.button(t("examples.edit")).click();
@@ -109,6 +118,7 @@ test("the editor says when a script without a version owes its success to an old
   const note = editor.locator(".version-note");
   await playground.button(t("examples.edit")).click();
   await expect(status).toContainText(t("editor.works"));
+
   await text.fill(`title: Unanswered
 options: check-quorum
 at 0 ms: time out S1
@@ -116,6 +126,7 @@ when S1 has all matched: isolate S1; write x=1 to S1
 when S1 lost its quorum
 +20 ms: expect c1 was never refused by S1`);
   await expect(note).toContainText(t("problems.passes_with_older_behavior", ANY));
+
   await text.press("ControlOrMeta+Home");
   await page.keyboard.insertText("version: 2\n");
   await expect(status).toContainText(t("editor.in_line", 7, t("failures.not_true", ANY)));
@@ -152,6 +163,7 @@ test("after one visit the editor works offline, and two tabs keep both versions 
     await expect.poll(() => tab.evaluate(() => localStorage.getItem("raft-playground-drafts"))).toContain(words);
     await expect(status).toContainText(t("editor.works"));
   };
+
   await page.setViewportSize({ width: 1280, height: 800 });
   const playground = await Playground.open(page, "index.html#example=split-vote&step=1");
   await playground.button(t("examples.edit")).click();

@@ -1,5 +1,6 @@
 // Two playgrounds in one page: each has its own cluster, and neither interferes with the other or with the page.
 
+import { hold } from "../network.mjs";
 import { containing, t, zh } from "../texts.mjs";
 import { expect, frames, isolated, others, Playground, test } from "./playground.mjs";
 import { VOTES_TWICE } from "./traces.mjs";
@@ -19,15 +20,10 @@ async function openBoth(page, address = "example.html") {
 const showLogs = (playground) => playground.host.getByRole("tab", { name: t("controls.logs") }).click();
 
 /** What a reader sees of a playground. */
-const visible = (playground) => playground.host.locator(".playground").innerText();
+const visibleText = (playground) => playground.host.locator(".playground").innerText();
 
 test("fallback content stays until the elements have loaded", async ({ page }) => {
-  let letGo;
-  const held = new Promise((resolve) => (letGo = resolve));
-  await page.route("**/*.wasm", async (route) => {
-    await held;
-    await route.continue();
-  });
+  const release = await hold(page, "**/*.wasm");
   await page.goto("example.html", { waitUntil: "domcontentloaded" });
   const fallbacks = page.locator(".fallback");
   await expect(fallbacks).toHaveCount(2);
@@ -40,7 +36,8 @@ test("fallback content stays until the elements have loaded", async ({ page }) =
     }
   });
   expect(early).toContain("wait for its `ready` promise");
-  letGo();
+
+  release();
   await expect(page.locator(".playground")).toHaveCount(2);
   for (const fallback of await fallbacks.all()) await expect(fallback).toBeHidden();
 });
@@ -59,6 +56,7 @@ test("every method throws until the first frame is drawn", async ({ page }) => {
         }
       }).observe(element.shadowRoot, { childList: true, subtree: true });
     });
+
     element.loading = "eager";
     document.querySelector("main").append(element);
     return answer;
@@ -71,6 +69,7 @@ test("without JavaScript the page shows its fallback content", async ({ browser,
   const page = await context.newPage();
   await page.goto("example.html");
   for (const fallback of await page.locator(".fallback").all()) await expect(fallback).toBeVisible();
+
   await page.goto("index.html");
   await expect(page.locator("img.first-picture")).toBeVisible();
   await expect(page.locator("noscript p:lang(en)")).toBeVisible();
@@ -93,33 +92,39 @@ test("a crash in one element does not affect the other", async ({ page }) => {
   // The panels beside the ring are updated one at a time.
   await expect(second.host.locator(".story .when").first()).toBeVisible();
   await expect(async () => {
-    const before = await visible(second);
+    const before = await visibleText(second);
     await frames(page, 20);
-    expect(await visible(second)).toBe(before);
+    expect(await visibleText(second)).toBe(before);
   }).toPass();
-  const [shown, seen] = [await second.snapshot(), await visible(second)];
+  const shown = await second.snapshot();
+  const seen = await visibleText(second);
+
+  // In the first element, write a value, crash the leader and wait for the next one.
   await first.hurry();
   await first.button(t("controls.play")).click();
   const leader = await first.leader();
   await first.writeButton().click();
   await showLogs(first);
   await expect(first.state(leader)).toHaveText("x=1");
+
   await first.shape(leader).click();
   await expect(first.label(leader)).toContainText(t("ring.crashed"));
   await first.leader(leader);
   expect(await second.snapshot()).toEqual(shown);
-  expect(await visible(second)).toBe(seen);
+  expect(await visibleText(second)).toBe(seen);
 });
 
 test("both run at once, each at its own speed", async ({ page }) => {
   const [first, second] = await openBoth(page);
   await first.set("speed", "10");
   await second.set("speed", "2");
+
   // Keep both visible: an off-screen element does not run.
   await page.setViewportSize({ width: 1000, height: 4000 });
   const start = await Promise.all([first, second].map(async (playground) => (await playground.snapshot()).nowUs));
   for (const playground of [first, second]) await playground.call("play");
   await expect.poll(async () => (await second.snapshot()).nowUs - start[1]).toBeGreaterThan(200_000);
+
   for (const playground of [first, second]) await playground.call("pause");
   const [slow, fast] = await Promise.all(
     [first, second].map(async (playground, which) => (await playground.snapshot()).nowUs - start[which]),
@@ -137,14 +142,14 @@ test("keys pressed in one element do not affect the other, reach the page or scr
     document.addEventListener("keydown", ({ key }) => globalThis.reached.push(key));
   });
   await first.shape(3).focus();
-  const scrolled = await page.evaluate(() => scrollY);
+  const scrollAtServer = await page.evaluate(() => scrollY);
   const keys = [" ", " ", "Enter", "x", "ArrowDown", "ArrowUp", "4", "w", ".", ",", "[", "]", "l", "l"];
   for (const key of keys) await page.keyboard.press(key);
   await first.slider().focus();
-  const slider = await page.evaluate(() => scrollY);
+  const scrollAtSlider = await page.evaluate(() => scrollY);
   for (const key of ["ArrowLeft", "PageDown", "Home", "End", "ArrowUp"]) await page.keyboard.press(key);
-  expect(await page.evaluate(() => scrollY)).toBe(slider);
-  expect(slider).toBeGreaterThanOrEqual(scrolled);
+  expect(await page.evaluate(() => scrollY)).toBe(scrollAtSlider);
+  expect(scrollAtSlider).toBeGreaterThanOrEqual(scrollAtServer);
   expect(await page.evaluate(() => globalThis.reached)).toEqual([]);
   expect(await second.snapshot()).toEqual(shown);
 });
@@ -178,17 +183,20 @@ test("attribute changes take effect at run time", async ({ page }) => {
   await expect(first.button(zh("controls.play"))).toBeVisible();
   await first.set("lang", "en");
   await expect(first.button(t("controls.play"))).toBeVisible();
+
   await first.set("speed", "0.5");
   await expect(first.host.locator(".speed output")).toContainText(t("controls.faster", 2_000));
   expect([(await first.snapshot()).seed, (await second.snapshot()).seed]).toEqual(["1", "20140619"]);
   await first.set("seed", "20140619");
   for (const playground of [first, second]) await playground.call("seek", 2_000_000);
   expect((await first.snapshot()).traceHash).toBe((await second.snapshot()).traceHash);
+
   await first.set("nodes", "9");
   await expect(first.shapes()).toHaveCount(9);
   await first.set("writes-per-second", "500");
   await first.call("seek", 2_000_000);
   expect((await first.snapshot()).messages.length).toBeGreaterThan(20);
+
   await first.set("theme", "dark");
   await expect(first.host.locator(".playground")).toHaveCSS("color-scheme", "dark");
   await first.set("theme", "light");
@@ -197,7 +205,7 @@ test("attribute changes take effect at run time", async ({ page }) => {
 
 test("invalid attributes show an error, and the element still runs", async ({ page }) => {
   await openBoth(page);
-  const told = await page.evaluate(async () => {
+  const errorMessage = await page.evaluate(async () => {
     const element = document.createElement("raft-playground");
     for (const [name, value] of Object.entries({
       id: "third",
@@ -211,12 +219,12 @@ test("invalid attributes show an error, and the element still runs", async ({ pa
     })) {
       element.setAttribute(name, value);
     }
-    const told = new Promise((resolve) =>
+    const errorMessage = new Promise((resolve) =>
       element.addEventListener("raft-error", ({ detail }) => resolve(detail.message)),
     );
     document.querySelector("main").append(element);
     await element.ready;
-    return told;
+    return errorMessage;
   });
   const third = new Playground(page.locator("#third"));
   const message = third.host.getByRole("alert");
@@ -229,7 +237,7 @@ test("invalid attributes show an error, and the element still runs", async ({ pa
     t("problems.bad_part", "rings"),
   ]) {
     await expect(message).toContainText(words);
-    expect(told).toContain(words);
+    expect(errorMessage).toContain(words);
   }
   await third.call("seek", 2_000_000);
   await third.leader();
@@ -247,17 +255,17 @@ test("setting an invalid attribute at run time shows an error and changes nothin
     ["theme", "pink", t("problems.bad_theme", "pink")],
     ["show", "rings", t("problems.bad_part", "rings")],
   ]) {
-    const told = await first.host.evaluate(
+    const errorMessage = await first.host.evaluate(
       async (element, [name, value]) => {
-        const told = new Promise((resolve) =>
+        const errorMessage = new Promise((resolve) =>
           element.addEventListener("raft-error", ({ detail }) => resolve(detail.message)),
         );
         element.setAttribute(name, value);
-        return told;
+        return errorMessage;
       },
       [name, value],
     );
-    expect(told).toContain(words);
+    expect(errorMessage).toContain(words);
     await expect(first.host.getByRole("alert")).toContainText(words);
     expect(await first.snapshot(), name).toEqual(shown);
     await expect(second.host.getByRole("alert")).toBeHidden();
@@ -272,6 +280,7 @@ test("an element keeps its history when it is moved in the page", async ({ page 
   const shown = await first.snapshot();
   await first.host.evaluate((element) => document.querySelector("main").append(element));
   expect(await first.snapshot()).toEqual(shown);
+
   await showLogs(first);
   for (const server of others()) await expect(first.state(server)).toHaveText("x=kept");
   await first.button(t("controls.play")).click();
@@ -283,18 +292,22 @@ test("methods have the same effect as the controls", async ({ page }) => {
   await first.call("seek", 1_000_000);
   const leader = await first.leader();
   await first.call("write", "color", "blue");
+
   // The request takes a while to reach the leader.
   await first.call("seek", 1_020_000);
   await showLogs(first);
   await expect(first.entry(leader, 2)).toContainText("color=blue");
+
   await first.call("crash", leader);
   await expect(first.label(leader)).toContainText(t("ring.crashed"));
   await first.call("restart", leader);
   await expect(first.shape(leader)).toHaveAccessibleName(containing(t("ring.follower")));
+
   await first.call("play");
   await expect(first.button(t("controls.pause"))).toBeVisible();
   await first.call("pause");
   await expect(first.button(t("controls.play"))).toBeVisible();
+
   // Restarting a running server does nothing.
   const shown = await first.snapshot();
   await first.call("restart", leader);
@@ -310,50 +323,40 @@ test("write() returns whether there is a leader", async ({ page }) => {
   expect(await first.call("write", "x", "1")).toBe(false);
 });
 
+/** Calls a method, and returns the name of the error that it throws. Runs in the page. */
+function errorNameOf(element, { method, args }) {
+  try {
+    element[method](...args);
+    return "nothing";
+  } catch (error) {
+    return error.name;
+  }
+}
+
 test("methods throw on invalid arguments and change nothing", async ({ page }) => {
   const [first] = await openBoth(page);
   await first.call("seek", 1_000_000);
   const shown = await first.snapshot();
-  const thrown = await first.host.evaluate((element) => {
-    const calls = {
-      "crash(1.5)": () => element.crash(1.5),
-      'crash("2")': () => element.crash("2"),
-      "restart()": () => element.restart(),
-      "crash(0)": () => element.crash(0),
-      "restart(6)": () => element.restart(6),
-      "seek(NaN)": () => element.seek(NaN),
-      "seek(-1)": () => element.seek(-1),
-      'seek("1")': () => element.seek("1"),
-      "write()": () => element.write(),
-      'write("x", 1)': () => element.write("x", 1),
-      'write("", "1")': () => element.write("", "1"),
-      "a long key": () => element.write("x".repeat(65), "1"),
-      "a long value": () => element.write("x", "1".repeat(257)),
-    };
-    return Object.entries(calls).map(([name, call]) => {
-      try {
-        call();
-        return [name, "nothing"];
-      } catch (error) {
-        return [name, error.name];
-      }
-    });
-  });
-  expect(thrown).toEqual([
-    ["crash(1.5)", "TypeError"],
-    ['crash("2")', "TypeError"],
-    ["restart()", "TypeError"],
-    ["crash(0)", "RangeError"],
-    ["restart(6)", "RangeError"],
-    ["seek(NaN)", "RangeError"],
-    ["seek(-1)", "RangeError"],
-    ['seek("1")', "TypeError"],
-    ["write()", "TypeError"],
-    ['write("x", 1)', "TypeError"],
-    ['write("", "1")', "RangeError"],
-    ["a long key", "RangeError"],
-    ["a long value", "RangeError"],
-  ]);
+  const calls = [
+    { method: "crash", args: [1.5], throws: "TypeError" },
+    { method: "crash", args: ["2"], throws: "TypeError" },
+    { method: "restart", args: [], throws: "TypeError" },
+    { method: "crash", args: [0], throws: "RangeError" },
+    { method: "restart", args: [6], throws: "RangeError" },
+    { method: "seek", args: [NaN], throws: "RangeError" },
+    { method: "seek", args: [-1], throws: "RangeError" },
+    { method: "seek", args: ["1"], throws: "TypeError" },
+    { method: "write", args: [], throws: "TypeError" },
+    { method: "write", args: ["x", 1], throws: "TypeError" },
+    { method: "write", args: ["", "1"], throws: "RangeError" },
+    // A key and a value that are one character too long.
+    { method: "write", args: ["x".repeat(65), "1"], throws: "RangeError" },
+    { method: "write", args: ["x", "1".repeat(257)], throws: "RangeError" },
+  ];
+
+  for (const { method, args, throws } of calls) {
+    expect(await first.host.evaluate(errorNameOf, { method, args }), `${method}(${args})`).toBe(throws);
+  }
   expect(await first.snapshot()).toEqual(shown);
 });
 
@@ -367,6 +370,7 @@ isolated("focus and traces work in a browser without checkVisibility and URL.can
   const { host } = playground;
   await playground.set("trace", "7.jsonl");
   await expect(host.locator(".broken")).toContainText(t("trace.voted_twice", "S3", 1));
+
   await host.locator(".playground").press("Enter");
   await expect(host.locator(".playground :focus")).toHaveCount(1);
 });

@@ -3,22 +3,17 @@
 import { ANY, t } from "../texts.mjs";
 import { expect, isolated, Playground, test } from "./playground.mjs";
 
-async function openWithLeader(page) {
-  const playground = await Playground.openPaused(page);
-  await playground.call("seek", 1_000_000);
-  return playground;
-}
-
 async function press(page, ...keys) {
   for (const key of keys) await page.keyboard.press(key);
 }
 
 test("a write and its answer are announced, and slider and search announcements are brief", async ({ page }) => {
-  const playground = await openWithLeader(page);
+  const playground = await Playground.openWithLeader(page);
   const status = playground.host.locator(".unseen[role=status]");
   await playground.writeButton().press("Enter");
   await expect(status).toContainText(t("story.client_asked_to_write", 1, ANY, "x=1"));
   await expect(playground.slider()).toHaveAttribute("aria-valuetext", t("story.client_asked_to_write", 1, ANY, "x=1"));
+
   await press(page, "k");
   await expect(status).toContainText(t("story.client_received", 1, ANY, t("story.written", "x=1")));
   await expect(playground.row(1).getByRole("rowheader")).toHaveAccessibleName(/^S1 \S+$/);
@@ -30,10 +25,11 @@ test("a write and its answer are announced, and slider and search announcements 
 test("the keyboard can drop a message, reach the loss slider of a link, and choose partition sides", async ({
   page,
 }) => {
-  const playground = await openWithLeader(page);
+  const playground = await Playground.openWithLeader(page);
   const card = playground.host.locator(".details");
   await playground.writeButton().press("n");
   await expect(card).toBeFocused();
+
   await press(page, "Tab", "Tab");
   await expect(playground.button(t("details.drop"))).toBeFocused();
   await press(page, "Enter");
@@ -43,20 +39,23 @@ test("the keyboard can drop a message, reach the loss slider of a link, and choo
   await link.press("m");
   await expect(card).toBeFocused();
   await expect(card.getByRole("slider", { name: t("cluster.loss") })).toBeVisible();
+
   await press(page, "Escape");
   await expect(link).toBeFocused();
 
+  // In the partition menu, pick S5 and S3 for one side, and confirm.
   await press(page, "p", "End", "ArrowUp", "Enter", "ArrowUp", "ArrowUp", "Enter", "End", "Enter");
   await expect(playground.story().first()).toContainText("S1 S2 S4 | S3 S5");
   await expect(playground.button(t("cluster.partition"))).toBeFocused();
 });
 
 test("the focus stays nearby when the focused button disappears", async ({ page }) => {
-  const playground = await openWithLeader(page);
+  const playground = await Playground.openWithLeader(page);
   await playground.writeButton().click();
   await playground.call("seek", 500_000);
   await playground.button(t("controls.back_to_present")).press("Enter");
   await expect(playground.host.locator(".transport")).toBeFocused();
+
   await playground.host.getByRole("tab", { name: t("controls.first_steps") }).click();
   await playground.host.locator("button.tour").press("Enter");
   await expect(playground.host.locator(".example")).toBeFocused();
@@ -65,7 +64,7 @@ test("the focus stays nearby when the focused button disappears", async ({ page 
 });
 
 test("toggling a rule or opening the sequence diagram does not move any button", async ({ page }) => {
-  const playground = await openWithLeader(page);
+  const playground = await Playground.openWithLeader(page);
   const buttons = playground.host.locator("header .opens:not([popovertarget=rules]), .actions > button, .play");
   const positions = () =>
     buttons.evaluateAll((all) => all.map((button) => JSON.stringify(button.getBoundingClientRect())));
@@ -79,7 +78,7 @@ test("toggling a rule or opening the sequence diagram does not move any button",
 
 test("on the smallest phone the tour keeps the ring in place and its instruction visible", async ({ page }) => {
   await page.setViewportSize({ width: 320, height: 568 });
-  const ring = await (await openWithLeader(page)).host.locator(".picture").boundingBox();
+  const ring = await (await Playground.openWithLeader(page)).host.locator(".picture").boundingBox();
   const { host } = await Playground.open(page, "index.html#example=tour&step=6");
   await expect(host.locator(".task")).toBeInViewport({ ratio: 1 });
   expect(await host.locator(".picture").boundingBox()).toEqual(ring);
@@ -88,7 +87,7 @@ test("on the smallest phone the tour keeps the ring in place and its instruction
 isolated("a larger browser font size enlarges the page, which still fits the window", async ({ page }) => {
   const browser = await page.context().newCDPSession(page);
   await browser.send("Page.setFontSizes", { fontSizes: { standard: 24 } });
-  const playground = await openWithLeader(page);
+  const playground = await Playground.openWithLeader(page);
   await expect.poll(async () => (await playground.writeButton().boundingBox()).height).toBe(48);
   await expect(playground.slider()).toBeInViewport({ ratio: 1 });
   await playground.shape(3).click({ button: "right" });
@@ -101,17 +100,19 @@ isolated.describe(() => {
   isolated("pinching on the ring zooms in and out", async ({ page }) => {
     await Playground.openPaused(page);
     const browser = await page.context().newCDPSession(page);
-    const pinch = async (from, by) => {
+    // Two fingers start `from` pixels on either side of the screen's middle, and move apart in ten steps.
+    const pinch = async ({ from, perStep }) => {
       for (let step = 0; step <= 10; step++) {
-        const touchPoints = [-1, 1].map((side, id) => ({ id, x: 195 + side * (from + step * by), y: 240 }));
+        const touchPoints = [-1, 1].map((side, id) => ({ id, x: 195 + side * (from + step * perStep), y: 240 }));
         await browser.send("Input.dispatchTouchEvent", { type: step ? "touchMove" : "touchStart", touchPoints });
       }
       await browser.send("Input.dispatchTouchEvent", { type: "touchEnd", touchPoints: [] });
     };
     const scale = () => page.evaluate(() => visualViewport.scale);
-    await pinch(40, 6);
+    await pinch({ from: 40, perStep: 6 });
     await expect.poll(scale).toBeGreaterThan(1.3);
-    await pinch(150, -13);
+
+    await pinch({ from: 150, perStep: -13 });
     await expect.poll(scale).toBe(1);
   });
 });

@@ -5,8 +5,16 @@ import { readFile } from "node:fs/promises";
 import { ANY, inOrder, t, zh } from "../texts.mjs";
 import { expect, isolated, measurable, Playground, test } from "./playground.mjs";
 
+/** The panel with the open example's caption and buttons. */
 const guide = (playground) => playground.host.locator(".example");
 const search = (playground) => playground.host.getByRole("searchbox");
+const guideButton = (playground, name) => guide(playground).getByRole("button", { name });
+
+/** Chooses an item of the Share menu, which may be open already. */
+async function share(playground, name) {
+  if (!(await playground.host.locator("#share").isVisible())) await playground.button(t("share.share")).click();
+  await playground.host.locator("#share").getByRole("button", { name }).click();
+}
 
 test("a question leads to an example, which plays in steps", async ({ page }) => {
   const playground = await Playground.openPaused(page);
@@ -15,6 +23,7 @@ test("a question leads to an example, which plays in steps", async ({ page }) =>
   await search(playground).fill("can there be two leaders");
   const first = playground.host.locator(".examples [role=group] button").first();
   await expect(first).toBeVisible();
+
   await page.keyboard.press("ArrowDown");
   await expect(first).toBeFocused();
   await page.keyboard.press("Shift+Tab");
@@ -22,31 +31,23 @@ test("a question leads to an example, which plays in steps", async ({ page }) =>
   await expect(guide(playground)).toContainText("The network splits");
   await expect(playground.button(t("controls.play"))).toBeVisible();
   await expect(playground.host.locator(".highlights > [stroke]")).toHaveCount(1);
-  await guide(playground)
-    .getByRole("button", { name: t("examples.next") })
-    .click();
+
+  await guideButton(playground, t("examples.next")).click();
   await expect(guide(playground)).toContainText("which entry will stay");
   const { nowUs, servers } = await playground.snapshot();
   expect(servers.filter(({ role }) => role === "leader").map(({ id }) => id)).toEqual([1, 3]);
   await expect(page).toHaveURL(/index\.html#example=partition&step=2$|\/#example=partition&step=2$/);
-  await guide(playground)
-    .getByRole("button", { name: t("examples.back") })
-    .click();
+
+  await guideButton(playground, t("examples.back")).click();
   await expect(guide(playground)).toContainText("The network splits");
-  await guide(playground)
-    .getByRole("button", { name: t("examples.step_of", 4, 4) })
-    .click();
+  await guideButton(playground, t("examples.step_of", 4, 4)).click();
   await expect(guide(playground)).toContainText(/Can there be two leaders.*? Yes, but never in the same term/);
 
   // Any action leaves the example, and the reader can return to it.
-  await guide(playground)
-    .getByRole("button", { name: t("examples.step_of", 2, 4) })
-    .click();
+  await guideButton(playground, t("examples.step_of", 2, 4)).click();
   await playground.shape(3).click();
   await expect(page).not.toHaveURL(/#/);
-  await guide(playground)
-    .getByRole("button", { name: t("examples.back_to_example") })
-    .click();
+  await guideButton(playground, t("examples.back_to_example")).click();
   await expect(guide(playground)).toContainText("which entry will stay");
   expect((await playground.snapshot()).nowUs).toBe(nowUs);
 });
@@ -74,14 +75,14 @@ isolated("a link to a moment between captions keeps the step and the time", asyn
   await expect(playground.host.locator("#share .shared")).toHaveText(t("share.copied"));
   const link = await page.evaluate(() => navigator.clipboard.readText());
   expect(link).toMatch(/#example=partition&step=2&at=500000$/);
+
   await page.goto("about:blank");
   const other = await Playground.open(page, link);
   await expect(guide(other)).toContainText("which entry will stay");
   await expect.poll(async () => (await other.snapshot()).traceHash).toBe(traceHash);
+
   await other.hurry();
-  await guide(other)
-    .getByRole("button", { name: t("examples.show_answer") })
-    .click();
+  await guideButton(other, t("examples.show_answer")).click();
   await expect(guide(other)).toContainText("Its client has to retry.");
 });
 
@@ -112,17 +113,16 @@ test("a rule example shows a violation with the rule off and none with it on", a
     .first()
     .click();
   await expect(guide(playground)).toBeVisible();
-  await guide(playground)
-    .getByRole("button", { name: t("examples.step_of", /\d+/, /\d+/) })
+
+  await guideButton(playground, t("examples.step_of", /\d+/, /\d+/))
     .last()
     .click();
   await expect(playground.host.locator(".verdict")).toHaveClass(/violated/);
   const verdicts = guide(playground).getByRole("row", { name: t("examples.guarantees") });
   await expect(verdicts).toContainText(inOrder(t("examples.violated", ANY), t("properties.all_hold", 9)));
+
   const violation = await playground.call("getState");
-  await guide(playground)
-    .getByRole("button", { name: t("examples.same_with_rule") })
-    .click();
+  await guideButton(playground, t("examples.same_with_rule")).click();
   await expect(guide(playground)).toContainText(t("examples.with_rule", ANY));
   await expect(playground.host.locator(".verdict")).not.toHaveClass(/violated/);
 
@@ -150,42 +150,44 @@ isolated("a moment can be shared as a link, a picture and a file", async ({ page
   const playground = await Playground.openPaused(page);
   await playground.call("seek", 2_000_000);
   const { traceHash } = await playground.snapshot();
-  const share = async (name) => {
-    if (!(await playground.host.locator("#share").isVisible())) await playground.button(t("share.share")).click();
-    await playground.host.locator("#share").getByRole("button", { name }).click();
-  };
   const copied = () => page.evaluate(() => navigator.clipboard.readText());
-  await share(t("share.link"));
+
+  // Copy the link, the element and the iframe.
+  await share(playground, t("share.link"));
   await expect(playground.host.locator("#share .shared")).toHaveText(t("share.copied"));
   const link = await copied();
-  await share(t("share.element"));
+  await share(playground, t("share.element"));
   await playground.host.getByRole("radio", { name: t("clip.as_html") }).check();
   await playground.button(t("clip.copy_code")).click();
   await page.keyboard.press("Escape");
   await expect
     .poll(copied)
     .toMatch(/^<script type="module" src="http.*raft-playground\.js"><\/script>\n<raft-playground state="v1\./);
-  await share(t("share.frame"));
+
+  await share(playground, t("share.frame"));
   await expect.poll(copied).toMatch(/^<iframe src="http.*#v1\./);
 
+  // Save both pictures and the recording.
   const saved = async (name) => {
-    const [download] = await Promise.all([page.waitForEvent("download"), share(name)]);
+    const [download] = await Promise.all([page.waitForEvent("download"), share(playground, name)]);
     return readFile(await download.path());
   };
   expect((await saved(t("share.svg"))).toString()).toMatch(/^<svg .*<path .*S5.*<\/svg>$/s);
   expect((await saved(t("share.png"))).subarray(1, 4).toString()).toBe("PNG");
   const file = await saved(t("share.save"));
 
+  // Both the file and the link restore the moment.
   await playground.call("seek", 500_000);
-  const [chooser] = await Promise.all([page.waitForEvent("filechooser"), share(t("share.open"))]);
+  const [chooser] = await Promise.all([page.waitForEvent("filechooser"), share(playground, t("share.open"))]);
   await chooser.setFiles({ name: "raft.txt", mimeType: "text/plain", buffer: file });
   await expect.poll(async () => (await playground.snapshot()).traceHash).toBe(traceHash);
+
   await page.goto("about:blank");
   const other = await Playground.openPaused(page, link);
   expect((await other.snapshot()).traceHash).toBe(traceHash);
 });
 
-const OWN = `title: One slow disk
+const CUSTOM_SCRIPT = `title: One slow disk
 标题: 一块慢磁盘
 servers: 3
 
@@ -205,44 +207,40 @@ when S3 has entry 2 on disk
 isolated("a custom example is shared and saved with its captions", async ({ page, context }) => {
   await context.grantPermissions(["clipboard-read", "clipboard-write"]);
   const playground = await Playground.openPaused(page);
-  const share = async (name) => {
-    if (!(await playground.host.locator("#share").isVisible())) await playground.button(t("share.share")).click();
-    await playground.host.locator("#share").getByRole("button", { name }).click();
-  };
   const open = async (buffer) => {
-    const [chooser] = await Promise.all([page.waitForEvent("filechooser"), share(t("share.open"))]);
+    const [chooser] = await Promise.all([page.waitForEvent("filechooser"), share(playground, t("share.open"))]);
     await chooser.setFiles({ name: "slow.raft", mimeType: "text/plain", buffer });
   };
+
   await playground.hurry();
-  await open(Buffer.from(OWN));
+  await open(Buffer.from(CUSTOM_SCRIPT));
   await expect(guide(playground)).toContainText("What about S3?");
-  await guide(playground)
-    .getByRole("button", { name: t("examples.show_answer") })
-    .click();
+  await guideButton(playground, t("examples.show_answer")).click();
   await expect(guide(playground)).toContainText("It is only late.");
   await expect(page).toHaveURL(/#example=s1\.[\w-]+&step=2$/);
-  await share(t("share.link"));
+
+  await share(playground, t("share.link"));
   await expect(playground.host.locator("#share .shared")).toHaveText(t("share.copied"));
   const link = await page.evaluate(() => navigator.clipboard.readText());
-  const [download] = await Promise.all([page.waitForEvent("download"), share(t("share.save"))]);
+  const [download] = await Promise.all([page.waitForEvent("download"), share(playground, t("share.save"))]);
   const file = await readFile(await download.path());
-  expect(file.toString()).toBe(`# Opens at step 2.\n${OWN}`);
+  expect(file.toString()).toBe(`# Opens at step 2.\n${CUSTOM_SCRIPT}`);
 
+  // Both the link and the file open at the second step.
   await page.goto("about:blank");
   const other = await Playground.openPaused(page, link);
   await expect(guide(other)).toContainText("It is only late.");
   await other.button(t("controls.other_language")).click();
   await expect(guide(other)).toContainText("它只是晚一点。");
+
   await other.button(zh("controls.other_language")).click();
-  await guide(other)
-    .getByRole("button", { name: t("examples.close") })
-    .click();
+  await guideButton(other, t("examples.close")).click();
   await open(file);
   await expect(guide(other)).toContainText("It is only late.");
 
   // A failed expectation is reported, and the example still opens.
   await other.hurry();
-  await open(Buffer.from(OWN.replace("say: It is only late.", "expect S3 leads")));
+  await open(Buffer.from(CUSTOM_SCRIPT.replace("say: It is only late.", "expect S3 leads")));
   await expect(page.getByRole("alert")).toContainText(t("problems.not_as_it_says", /.*\b14\b.*/));
   await expect(guide(other)).toContainText("What about S3?");
 });

@@ -39,6 +39,28 @@ async function run(experiment, name) {
   return experiment.page().evaluate(() => window.results.pop());
 }
 
+/**
+ * Replays a trial, and measures the time from the crash until all running servers know the new leader. Runs in the
+ * page.
+ */
+async function replayDowntime(playground, expectedUs) {
+  await playground.ready;
+  playground.reset();
+  playground.pause();
+  const stepUntil = (isSo) => {
+    while (!isSo(playground.snapshot())) playground.step();
+    return playground.snapshot().nowUs;
+  };
+
+  const crashedUs = stepUntil(({ leader }) => leader === null);
+  // Skip to shortly before the expected end.
+  playground.seek(crashedUs + expectedUs - 20_000);
+  const electedUs = stepUntil(
+    ({ leader, servers }) => leader && servers.every((one) => one.role === "crashed" || one.leader === leader),
+  );
+  return electedUs - crashedUs;
+}
+
 isolated(
   "a worker reproduces the native downtimes, and the longest trial replays @firefox",
   async ({ page, watch }) => {
@@ -67,22 +89,7 @@ isolated(
 
     await chart.press("End");
     await chart.press("Enter");
-    const replayedUs = await experiment.locator("raft-playground").evaluate(async (playground, longestUs) => {
-      await playground.ready;
-      playground.reset();
-      playground.pause();
-      const stepUntil = (isSo) => {
-        while (!isSo(playground.snapshot())) playground.step();
-        return playground.snapshot().nowUs;
-      };
-      const crashedUs = stepUntil(({ leader }) => leader === null);
-      playground.seek(crashedUs + longestUs - 20_000);
-      return (
-        stepUntil(
-          ({ leader, servers }) => leader && servers.every((one) => one.role === "crashed" || one.leader === leader),
-        ) - crashedUs
-      );
-    }, longestUs);
+    const replayedUs = await experiment.locator("raft-playground").evaluate(replayDowntime, longestUs);
     expect(replayedUs).toBe(longestUs);
   },
 );
@@ -102,6 +109,7 @@ isolated(
     const { writesPerSecond } = await run(experiment, zh("experiments.run"));
     // Five trials of ten seconds.
     expect(Object.values(writesPerSecond)).toEqual(native.writes.map((writes) => writes / 50));
+
     await experiment.getByRole("button", { name: zh("experiments.watch") }).click();
     await expect(page.locator("#first [data-server]")).toHaveCount(3);
 
@@ -109,6 +117,7 @@ isolated(
     await experiment.getByRole("slider", { name: zh("experiments.latency_label") }).press("Home");
     await experiment.getByRole("button", { name: zh("experiments.run") }).click();
     await expect(experiment.locator(".chart")).toContainText(zh("throughput.clients", 16));
+
     await experiment.getByRole("button", { name: zh("experiments.stop") }).click();
     await expect(experiment.getByRole("status")).toContainText(zh("experiments.stopped", /.*\d/));
     await experiment.getByRole("button", { name: zh("experiments.table") }).click();

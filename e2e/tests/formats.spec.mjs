@@ -1,5 +1,5 @@
-// The JavaScript side of the links that one language writes and the other reads. `crates/raft-playground/tests/formats.rs` runs
-// the same table on the Rust side.
+// The JavaScript side of the links that one language writes and the other reads.
+// `crates/raft-playground/tests/formats.rs` runs the same table on the Rust side.
 
 import { readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
@@ -44,11 +44,12 @@ withoutBrowser("link targets and solutions are parsed as in the Rust code", () =
   }
   const { id, proof, links } = table.solutions;
   for (const link of links) expect(parseLink(link), link).toEqual({ example: { id, proof, step: 1 } });
-  for (const link of links)
+  for (const link of links) {
     expect(
       linksIn(link).map((found) => found.split("&lesson=")[0]),
       link,
     ).toEqual([`puzzle=${id}&${proof}`]);
+  }
 });
 
 test("URL options give the same cluster as the native build", async ({ page }) => {

@@ -12,8 +12,7 @@ async function shown(playground) {
 const expectShown = (playground, expected, what) => expect.poll(() => shown(playground), what).toEqual(expected);
 
 test("Back, Forward and Close move between the reader’s cluster and a puzzle", async ({ page }) => {
-  const playground = await Playground.openPaused(page);
-  await playground.call("seek", 1_000_000);
+  const playground = await Playground.openWithLeader(page);
   await playground.shape(2).click();
   const own = await shown(playground);
   await playground.fromMenu(t("practice.solve_a_puzzle"));
@@ -26,6 +25,7 @@ test("Back, Forward and Close move between the reader’s cluster and a puzzle",
   await expect(page).not.toHaveURL(/#/);
   await page.goForward();
   await expectShown(playground, puzzle, "Forward keeps the move");
+
   await playground.host.locator(".puzzle .close").click();
   await expectShown(playground, own, "Close");
   await expect(page).not.toHaveURL(/#/);
@@ -41,6 +41,7 @@ test("Back from an example returns to a new cluster, not to the one before it", 
   const own = await shown(playground);
   await playground.fromMenu(t("practice.solve_a_puzzle"));
   await expect(page).toHaveURL(/#puzzle=/);
+
   await page.goBack();
   await expectShown(playground, own);
 });
@@ -48,27 +49,24 @@ test("Back from an example returns to a new cluster, not to the one before it", 
 test("Back and the table’s button return from a row to the failure table", async ({ page }) => {
   const playground = await Playground.openPaused(page, "index.html?seed=7&zones=3+2");
   const table = playground.host.locator(".failures");
+  const outageRow = table.locator("tbody tr", { hasText: t("zones.is_down", "A") }).first();
   await playground.button(t("zones.table")).click();
   const own = await shown(playground);
   for (const goBack of [() => page.goBack(), () => playground.button(t("zones.back_to_table")).click()]) {
-    await table
-      .locator("tbody tr", { hasText: t("zones.is_down", "A") })
-      .first()
-      .click();
+    await outageRow.click();
     await expect(playground.label(1)).toContainText(t("ring.crashed"));
     await goBack();
     await expect(table).toContainText(t("zones.stopped_by", "A"));
     await expectShown(playground, own);
   }
-  await table
-    .locator("tbody tr", { hasText: t("zones.is_down", "A") })
-    .first()
-    .click();
+  await outageRow.click();
   await expect(playground.label(1)).toContainText(t("ring.crashed"));
+
   await page.goBack();
   await expect(table).toBeVisible();
   await page.goForward();
   await expect(playground.label(1), "Forward returns to the row").toContainText(t("ring.crashed"));
+
   await playground.button(t("zones.back_to_table")).click();
   await expectShown(playground, own);
 });
@@ -78,8 +76,7 @@ test("a pasted recording survives a reload, and Back returns to the example that
   context,
 }) => {
   await context.grantPermissions(["clipboard-read", "clipboard-write"]);
-  const playground = await Playground.openPaused(page);
-  await playground.call("seek", 1_000_000);
+  const playground = await Playground.openWithLeader(page);
   await playground.call("crash", 2);
   const recording = await shown(playground);
   await playground.host.evaluate((element) => navigator.clipboard.writeText(element.shareUrl()));
@@ -92,6 +89,7 @@ test("a pasted recording survives a reload, and Back returns to the example that
   await page.reload();
   await playground.ready();
   await expectShown(playground, recording, "the reload");
+
   await page.goBack();
   await expectShown(playground, puzzle, "Back");
 });
@@ -107,6 +105,7 @@ test("the theme and the language carry over to the tutorial and the comparison, 
     await expect(page).toHaveURL(address);
     await expect(root).toHaveCSS("color-scheme", "dark");
   };
+
   await follow(playground.host.locator("#main-menu a"), /learn\.zh\.html$/);
   await follow(page.locator('a[href="compare.zh.html"]'), /compare\.zh\.html$/);
   await follow(page.getByRole("link", { name: "English" }), /compare\.html$/);

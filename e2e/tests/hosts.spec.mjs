@@ -23,18 +23,17 @@ const CONTAINERS = {
 };
 
 isolated("the element has a natural width, which yields to a phone and to the author @firefox", async ({ page }) => {
-  const playgrounds = await openHost(
-    page,
-    Object.values(CONTAINERS)
-      .map((around) => around(element()))
-      .join(""),
-  );
+  const containers = Object.values(CONTAINERS).map((wrap) => wrap(element()));
+  const playgrounds = await openHost(page, containers.join(""));
   const widthOf = async ({ host }) => (await host.boundingBox()).width;
   const names = Object.keys(CONTAINERS);
+  // The natural width is that of an article's column.
   for (const [index, name] of names.entries()) expect(await widthOf(playgrounds[index]), name).toBe(680);
+
   await page.setViewportSize(PHONE);
   for (const [index, name] of names.entries()) expect(await widthOf(playgrounds[index]), name).toBeGreaterThan(300);
   expect(await page.evaluate(() => document.documentElement.scrollWidth - innerWidth)).toBeLessThanOrEqual(0);
+
   await page.addStyleTag({ content: "raft-playground { width: 250px }" });
   for (const [index, name] of names.entries()) expect(await widthOf(playgrounds[index]), name).toBe(250);
 });
@@ -67,6 +66,7 @@ isolated("the page's text styles stay outside, but the page can still hide the e
         Object.keys(styles),
       );
   expect(await stylesOf(styled)).toEqual(await stylesOf(plain));
+
   await page.addStyleTag({ content: "body { visibility: hidden }" });
   await expect(plain.host.locator(".playground")).toBeHidden();
 });
@@ -74,25 +74,26 @@ isolated("the page's text styles stay outside, but the page can still hide the e
 isolated("keys that our controls need don't reach the page's shortcuts @firefox", async ({ page }) => {
   const [playground] = await openHost(page, element('show="all"'));
   await page.evaluate(() => {
-    globalThis.taken = [];
+    globalThis.pageKeys = [];
     for (const type of ["keydown", "keypress", "keyup"]) {
       document.addEventListener(type, (event) => {
         if (event.key === "Tab") return;
-        globalThis.taken.push(event.key);
+        globalThis.pageKeys.push(event.key);
         event.preventDefault();
       });
     }
   });
-  const taken = () => page.evaluate(() => [...new Set(globalThis.taken.splice(0))]);
+  const takePageKeys = () => page.evaluate(() => [...new Set(globalThis.pageKeys.splice(0))]);
+
   await playground.host.locator("header [popovertarget=examples]").press("Enter");
   const search = playground.host.getByRole("searchbox");
   await search.pressSequentially("split /?");
   await search.press("ArrowLeft");
   await expect(search).toHaveValue("split /?");
-  expect(await taken()).toEqual([]);
+  expect(await takePageKeys()).toEqual([]);
 
   await playground.shape(1).press("s");
-  expect(await taken(), "a key that means nothing here").toEqual(["s"]);
+  expect(await takePageKeys(), "a key that means nothing here").toEqual(["s"]);
 });
 
 isolated.describe("on a phone", () => {
@@ -107,6 +108,7 @@ isolated.describe("on a phone", () => {
       const tapped = await playground.onSlider(0.05);
       await page.touchscreen.tap(tapped.x, tapped.y);
       await expect.poll(nowUs).toBeLessThan(600_000);
+
       const tappedUs = await nowUs();
       await swipe(tapped, await playground.onSlider(0.4));
       await expect.poll(nowUs).toBeGreaterThan(tappedUs);
@@ -124,6 +126,7 @@ isolated.describe("on a phone", () => {
     const help = playground.host.getByRole("dialog");
     const close = help.getByRole("button", { name: t("controls.close") });
     await expect(close).toBeInViewport({ ratio: 1 });
+
     await help.locator("small").scrollIntoViewIfNeeded();
     await expect(close).toBeInViewport({ ratio: 1 });
     await close.tap();
@@ -140,6 +143,7 @@ for (const scaling of ["transform: scale(0.5)", "transform: scale(1.3)", "zoom: 
     await expect(scaled.host.locator(".playground")).toHaveClass(
       await plain.host.locator(".playground").getAttribute("class"),
     );
+
     const { x, y, width, height } = await scaled.shape(1).boundingBox();
     const pointer = { x: Math.round(x + width / 2), y: Math.round(y + height / 2) };
     await page.mouse.click(pointer.x, pointer.y, { button: "right" });

@@ -11,12 +11,14 @@ test.beforeEach(async ({ page }) => {
       count.asked++;
       return own(callback);
     };
+
     /** How many animation frames the page requests during the given number of frames. */
     globalThis.askedDuring = async (frames) => {
       const before = count.asked;
       for (let frame = 0; frame < frames; frame++) await new Promise(own);
       return count.asked - before;
     };
+
     // Browser drivers cannot hide a window, so the test fakes the visibility state.
     let state = "visible";
     Object.defineProperty(document, "visibilityState", { get: () => state });
@@ -31,21 +33,21 @@ test.beforeEach(async ({ page }) => {
 const FRAMES = 20;
 // Between messages, the page requests every third frame.
 const RUNNING = FRAMES / 5;
-const asked = (page) => page.evaluate((frames) => globalThis.askedDuring(frames), FRAMES);
+const requestedFrames = (page) => page.evaluate((frames) => globalThis.askedDuring(frames), FRAMES);
 
 test("every frame is requested once while messages are in flight @firefox", async ({ page }) => {
   // At the default speed, with messages in flight all the time.
   const playground = await Playground.open(page, "index.html?seed=7&writes-per-second=200");
   await playground.call("seek", 1_000_000);
   // The frame in which the count begins or ends may be missed.
-  await expect.poll(() => asked(page)).toBeGreaterThanOrEqual(FRAMES - 1);
-  expect(await asked(page)).toBeLessThanOrEqual(FRAMES + 1);
+  await expect.poll(() => requestedFrames(page)).toBeGreaterThanOrEqual(FRAMES - 1);
+  expect(await requestedFrames(page)).toBeLessThanOrEqual(FRAMES + 1);
 });
 
 test("few frames are requested while only timers move, and time still advances", async ({ page }) => {
   const playground = await Playground.open(page, "index.html?seed=7&nodes=1");
   const { nowUs } = await playground.snapshot();
-  await expect.poll(() => asked(page)).toBeLessThan(FRAMES / 2);
+  await expect.poll(() => requestedFrames(page)).toBeLessThan(FRAMES / 2);
   await expect.poll(async () => (await playground.snapshot()).nowUs).toBeGreaterThan(nowUs + 20_000);
 });
 
@@ -59,21 +61,22 @@ test("no frames are requested while paused", async ({ page }) => {
   const playground = await Playground.open(page);
   await playground.button(t("controls.pause")).click();
   await expect(playground.button(t("controls.play"))).toBeVisible();
-  expect(await asked(page)).toBe(0);
+  expect(await requestedFrames(page)).toBe(0);
   await playground.button(t("controls.play")).click();
-  await expect.poll(() => asked(page)).toBeGreaterThan(RUNNING);
+  await expect.poll(() => requestedFrames(page)).toBeGreaterThan(RUNNING);
 });
 
 test("no frames are requested and time stops while the document is hidden", async ({ page }) => {
   const playground = await Playground.open(page);
-  await expect.poll(() => asked(page)).toBeGreaterThan(RUNNING);
+  await expect.poll(() => requestedFrames(page)).toBeGreaterThan(RUNNING);
   await page.evaluate(() => globalThis.setVisibility("hidden"));
-  expect(await asked(page)).toBe(0);
+  expect(await requestedFrames(page)).toBe(0);
   const { nowUs } = await playground.snapshot();
-  expect(await asked(page)).toBe(0);
+  expect(await requestedFrames(page)).toBe(0);
   expect((await playground.snapshot()).nowUs).toBe(nowUs);
+
   await page.evaluate(() => globalThis.setVisibility("visible"));
-  await expect.poll(() => asked(page)).toBeGreaterThan(RUNNING);
+  await expect.poll(() => requestedFrames(page)).toBeGreaterThan(RUNNING);
   await expect.poll(async () => (await playground.snapshot()).nowUs).toBeGreaterThan(nowUs);
 });
 
@@ -82,26 +85,29 @@ test("no frames are requested while off screen", async ({ page }) => {
   const playground = await Playground.open(page, "example.html");
   await playground.host.scrollIntoViewIfNeeded();
   await playground.call("play");
-  await expect.poll(() => asked(page)).toBeGreaterThan(RUNNING);
+  await expect.poll(() => requestedFrames(page)).toBeGreaterThan(RUNNING);
+
   await page.evaluate(() => scrollTo(0, document.documentElement.scrollHeight));
-  await expect.poll(() => asked(page)).toBe(0);
+  await expect.poll(() => requestedFrames(page)).toBe(0);
   const { nowUs } = await playground.snapshot();
-  expect(await asked(page)).toBe(0);
+  expect(await requestedFrames(page)).toBe(0);
   expect((await playground.snapshot()).nowUs).toBe(nowUs);
+
   await playground.host.scrollIntoViewIfNeeded();
-  await expect.poll(() => asked(page)).toBeGreaterThan(RUNNING);
+  await expect.poll(() => requestedFrames(page)).toBeGreaterThan(RUNNING);
 });
 
 test("no frames are requested after removal from the page", async ({ page }) => {
   const playground = await Playground.open(page, "example.html");
   await playground.call("play");
-  await expect.poll(() => asked(page)).toBeGreaterThan(RUNNING);
+  await expect.poll(() => requestedFrames(page)).toBeGreaterThan(RUNNING);
   await playground.host.evaluate((element) => {
     globalThis.kept = element;
     element.remove();
   });
-  await expect.poll(() => asked(page)).toBe(0);
-  expect(await asked(page)).toBe(0);
+  await expect.poll(() => requestedFrames(page)).toBe(0);
+  expect(await requestedFrames(page)).toBe(0);
+
   await page.evaluate(() => document.querySelector("main").prepend(globalThis.kept));
-  await expect.poll(() => asked(page)).toBeGreaterThan(RUNNING);
+  await expect.poll(() => requestedFrames(page)).toBeGreaterThan(RUNNING);
 });

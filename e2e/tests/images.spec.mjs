@@ -1,4 +1,8 @@
-// A figure's image on somebody's page: how it comes alive, what a reader can do with it, and the way from Share and back.
+// A figure's image on somebody's page: how it comes alive, what a reader can do with it, and the way from Share and
+// back.
+//
+// The image is an SVG file that carries its script. It "comes alive" when the playground's script finds it and puts a
+// running element in its place. A "strip" is an image of all steps, as numbered stills.
 
 import { readFileSync } from "node:fs";
 
@@ -21,13 +25,18 @@ when S1 has all matched: partition S1, S2 | S3, S4; write x=1 by c1 to S1
 `;
 const IMAGE = '<img src="a.raft.svg" alt="A learner">';
 const GAP = '<div style="height: 3000px"></div>';
+// As a precision for `toBeCloseTo`, this allows a difference of 10^0.3 / 2, or about one pixel.
+const WITHIN_A_PIXEL = -0.3;
 
 /** Serves an article whose `a.raft.svg` is the script's image. */
-async function article(page, body, { script = LEARNER, html = "" } = {}) {
+async function openArticle(page, body, { script = LEARNER, html = "" } = {}) {
   const svg = imageOf(script);
   await page.route("**/*.raft*.svg", (route) => route.fulfill({ contentType: "image/svg+xml", body: svg }));
-  const head = `<!doctype html><html lang="en" ${html}><meta charset="utf-8"><link rel="icon" href="icon.svg"><style>img { max-width: 100% }</style>`;
-  const content = `${head}<script src="raft-playground.js"></script><body style="max-width: 760px">${typeof body === "string" ? body : body(svg)}`;
+  const head =
+    `<!doctype html><html lang="en" ${html}><meta charset="utf-8">` +
+    `<link rel="icon" href="icon.svg"><style>img { max-width: 100% }</style>`;
+  const article = typeof body === "string" ? body : body(svg);
+  const content = `${head}<script src="raft-playground.js"></script><body style="max-width: 760px">${article}`;
   await page.route("**/docs.html", (route) => route.fulfill({ contentType: "text/html", body: content }));
   await page.goto("docs.html");
   return new Playground(page.locator("raft-playground").first());
@@ -36,40 +45,39 @@ async function article(page, body, { script = LEARNER, html = "" } = {}) {
 const caption = ({ host }) => host.locator(".caption > .now");
 const topOf = (locator) => locator.evaluate((element) => element.getBoundingClientRect().top);
 
-for (const [name, width] of [
-  ["a laptop", 1280],
-  ["a narrower column", 640],
-  ["a phone", 390],
+// The figure is 680 x 394 pixels. It is scaled down to a column of 624, and has its own layout on a phone.
+for (const { name, width, usedHeight } of [
+  { name: "a laptop", width: 1280, usedHeight: 394 },
+  { name: "a narrower column @firefox", width: 640, usedHeight: (394 * 624) / 680 },
+  { name: "a phone", width: 390, usedHeight: 484 },
 ]) {
-  test(`text in view stays where it is when an image comes alive: ${name}${width === 640 ? " @firefox" : ""}`, async ({
-    page,
-  }) => {
+  test(`text in view stays where it is when an image comes alive: ${name}`, async ({ page }) => {
     await page.setViewportSize({ width, height: 900 });
     const release = await hold(page, "**/*.wasm");
-    const figure = await article(page, `<p>${IMAGE}</p><p id="below">Below</p>`);
+    const figure = await openArticle(page, `<p>${IMAGE}</p><p id="below">Below</p>`);
     const before = await topOf(page.locator("#below"));
     release();
     await expect(caption(figure)).toBeVisible();
     await expect(caption(figure)).toContainText("infra4 has the log");
     await expect(page.getByRole("button", { name: t("loading.enlarge") })).toHaveCount(width === 390 ? 1 : 0);
     await expect(page.getByAltText("A learner")).toBeHidden();
-    expect(await topOf(page.locator("#below"))).toBeCloseTo(before, -0.3);
+    expect(await topOf(page.locator("#below"))).toBeCloseTo(before, WITHIN_A_PIXEL);
 
     await figure.shape(2).click();
     await expect.poll(async () => (await figure.snapshot()).servers[1].role).toBe("crashed");
     // Once used, the figure has full-size text and no room to spare.
     await expect
       .poll(() => page.locator(".raft-figure").boundingBox())
-      .toMatchObject({ height: expect.closeTo({ 390: 484, 640: (394 * 624) / 680 }[width] ?? 394, -0.5) });
+      .toMatchObject({ height: expect.closeTo(usedHeight, -0.5) });
   });
 }
 
 test("a strip stays until the reader asks for its steps", async ({ page }) => {
-  const figure = await article(page, `<p>${IMAGE}</p><p id="below">Below</p>`, { script: STRIP });
+  const figure = await openArticle(page, `<p>${IMAGE}</p><p id="below">Below</p>`, { script: STRIP });
   const before = await topOf(page.locator("#below"));
   const invitation = page.getByRole("button", { name: t("loading.step_through") });
   await expect(invitation).toBeVisible();
-  expect(await topOf(page.locator("#below"))).toBeCloseTo(before, -0.3);
+  expect(await topOf(page.locator("#below"))).toBeCloseTo(before, WITHIN_A_PIXEL);
   await invitation.press("Enter");
   await expect(caption(figure)).toContainText("infra1 leads");
   await expect(figure.host).toBeFocused();
@@ -77,11 +85,13 @@ test("a strip stays until the reader asks for its steps", async ({ page }) => {
 
 test("a figure takes its image’s place under a site’s own rules, and hides with it", async ({ page }) => {
   const rules =
-    "p > img:only-child { display: block; margin: 24px auto } img + em { display: block; margin: 20px } .row { display: flex }";
+    "p > img:only-child { display: block; margin: 24px auto } " +
+    "img + em { display: block; margin: 20px } .row { display: flex }";
   const release = await hold(page, "**/*.wasm");
-  await article(
+  await openArticle(
     page,
-    `<style>${rules}</style><p>${IMAGE}</p><p>${IMAGE}<em>A caption</em></p><div class="row">${IMAGE}${IMAGE}</div><p id="below">Below</p>`,
+    `<style>${rules}</style><p>${IMAGE}</p><p>${IMAGE}<em>A caption</em></p>` +
+      `<div class="row">${IMAGE}${IMAGE}</div><p id="below">Below</p>`,
   );
   const places = (selector) =>
     page
@@ -93,33 +103,32 @@ test("a figure takes its image’s place under a site’s own rules, and hides w
   release();
   await expect(page.locator(".raft-figure[data-fit]")).toHaveCount(4);
   expect(await places(".raft-figure, #below")).toEqual(before);
+
   await page
     .getByAltText("A learner")
     .last()
     .evaluate((image) => (image.hidden = true));
   await expect(page.locator(".raft-figure:visible")).toHaveCount(3);
-  // As a site does that keeps copies of its pages.
-  await page
-    .locator("p")
-    .first()
-    .evaluate(
-      (paragraph) => (
-        (paragraph.querySelector(".raft-figure").id = "old"),
-        paragraph.setHTMLUnsafe(paragraph.innerHTML)
-      ),
-    );
-  await expect(page.locator("p").first().locator(".raft-figure:not(#old) .caption")).toBeVisible();
+
+  // A site that restores a saved copy of its page also copies the figure. A new figure must replace that dead copy.
+  const paragraph = page.locator("p").first();
+  await paragraph.evaluate((paragraph) => {
+    paragraph.querySelector(".raft-figure").id = "old";
+    paragraph.setHTMLUnsafe(paragraph.innerHTML);
+  });
+  await expect(paragraph.locator(".raft-figure:not(#old) .caption")).toBeVisible();
   await expect(page.locator("#old")).toHaveCount(0);
 });
 
 test("only images that carry a script come alive, once they are near", async ({ page, watch }) => {
   const others = `<img src="icon.svg" width="300"><a href="#">${IMAGE}</a><img src="a.raft.svg" width="100">`;
   const inlined = (svg) => `<img src="data:image/svg+xml;base64,${Buffer.from(svg).toString("base64")}">`;
-  await article(page, (svg) => `${others}${GAP}<p id="far"><img src="a.raft-61d0.svg">${inlined(svg)}</p>`);
+  await openArticle(page, (svg) => `${others}${GAP}<p id="far"><img src="a.raft-61d0.svg">${inlined(svg)}</p>`);
   await page.evaluate(() => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done))));
   expect(watch.requests.filter((address) => /\.(js|wasm)$/.test(address))).toEqual([
     expect.stringMatching(/raft-playground\.js$/),
   ]);
+
   await page.locator("#far").scrollIntoViewIfNeeded();
   await expect(page.locator("#far .caption:visible")).toHaveCount(2);
   await expect(page.locator("raft-playground")).toHaveCount(2);
@@ -129,14 +138,15 @@ test("a figure waits for hydration, follows its image when the site changes it, 
   page,
 }) => {
   const fetched = page.waitForRequest((request) => request.resourceType() === "fetch");
-  const figure = await article(page, `<p>${IMAGE}</p>`, { html: 'data-has-hydrated="false"' });
-  await (await (await fetched).response()).finished();
-  const isAlone = await page.evaluate(async () => {
+  const figure = await openArticle(page, `<p>${IMAGE}</p>`, { html: 'data-has-hydrated="false"' });
+  const response = await (await fetched).response();
+  await response.finished();
+  const hasWaited = await page.evaluate(async () => {
     await new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done)));
     document.documentElement.dataset.hasHydrated = "true";
     return !document.querySelector("raft-playground");
   });
-  expect(isAlone).toBe(true);
+  expect(hasWaited).toBe(true);
   await expect(caption(figure)).toBeVisible();
 
   const image = page.getByAltText("A learner");
@@ -150,6 +160,7 @@ test("a figure waits for hydration, follows its image when the site changes it, 
   await expect(image).toBeVisible();
   await image.evaluate((element) => (element.src = "b.raft.svg"));
   await expect(caption(figure)).toBeVisible();
+
   await image.evaluate((element) => element.remove());
   await expect(figure.host).toHaveCount(0);
 });
@@ -158,7 +169,7 @@ test("an image stays if the program cannot be loaded", async ({ page, watch }) =
   watch.expects(/\.wasm|ERR_FAILED/);
   await page.route("**/*.wasm", (route) => route.abort());
   const warned = page.waitForEvent("console", (line) => line.text().includes("cannot bring"));
-  const figure = await article(page, IMAGE);
+  const figure = await openArticle(page, IMAGE);
   await warned;
   await expect(figure.host).toHaveCount(0);
   await expect(page.getByAltText("A learner")).toBeVisible();
@@ -168,22 +179,24 @@ test("a reader can heal a figure by its button or its wall, and Full page keeps 
   page,
   context,
 }) => {
-  const figure = await article(page, IMAGE, { script: SPLIT });
-  const cut = async () => (await figure.snapshot()).cut.length;
+  const figure = await openArticle(page, IMAGE, { script: SPLIT });
+  const cutCount = async () => (await figure.snapshot()).cut.length;
   await figure.shape(4).click();
   await expect(figure.host.locator(".headline")).toContainText("x=1");
   await expect(figure.host.locator(".headline")).not.toContainText("client");
+
   await figure.button(t("cluster.heal")).click();
-  await expect.poll(cut).toBe(0);
+  await expect.poll(cutCount).toBe(0);
 
   await figure.button(t("examples.start_over")).click();
-  await expect.poll(cut).toBe(8);
+  await expect.poll(cutCount).toBe(8);
   const wall = await figure.host.locator(".barrier path").evaluate((path) => {
     const { x, y } = path.getPointAtLength(4).matrixTransform(path.getScreenCTM());
     return { x, y };
   });
+
   await page.mouse.click(wall.x, wall.y);
-  await expect.poll(cut).toBe(0);
+  await expect.poll(cutCount).toBe(0);
 
   const [tab] = await Promise.all([context.waitForEvent("page"), figure.button(t("controls.open_in_full")).click()]);
   const full = new Playground(tab.locator("raft-playground"));
@@ -217,6 +230,7 @@ for (const address of ["index.html?seed=7&names=a,b,c,d,e", "index.html#example=
         dataTransfer.items.add(new File([content], "a.raft.svg", { type: "image/svg+xml" }));
         dispatchEvent(new DragEvent("drop", { dataTransfer }));
       }, content);
+
     await drop('<svg xmlns="http://www.w3.org/2000/svg"/>');
     await expect(playground.host.getByRole("alert")).toContainText(t("loading.image_without_script"));
     await drop(svg);

@@ -3,6 +3,9 @@
 import { ANY, containing, t, zh } from "../texts.mjs";
 import { expect, isolated, Playground, smallestLetter, test } from "./playground.mjs";
 
+// In lecture mode, the smallest letters must be at least this share of the window's height.
+const LECTURE_LETTER_MIN = 0.0179;
+
 /** Presses Tab, starting after the header, until the given part has the focus. */
 async function tabTo(page, playground, part) {
   await playground.button(t("controls.menu")).focus();
@@ -17,7 +20,8 @@ async function press(page, ...keys) {
   for (const key of keys) await page.keyboard.press(key);
 }
 
-const hash = async (playground) => (await playground.snapshot()).traceHash;
+/** Identifies the history up to the moment shown, so it changes with every event. */
+const historyHash = async (playground) => (await playground.snapshot()).traceHash;
 
 test("the ring is one tab stop with a visible focus, and arrow keys cycle through the servers @firefox", async ({
   page,
@@ -27,6 +31,7 @@ test("the ring is one tab stop with a visible focus, and arrow keys cycle throug
   await tabTo(page, playground, playground.shape(1));
   await expect(halo(1)).toHaveCSS("stroke-width", "3px");
   await expect(halo(2)).not.toHaveCSS("stroke-width", "3px");
+
   for (const [key, server] of [
     ["ArrowLeft", 5],
     ["ArrowUp", 4],
@@ -40,13 +45,13 @@ test("the ring is one tab stop with a visible focus, and arrow keys cycle throug
   await page.keyboard.press("Tab");
   await expect(playground.writeButton()).toBeFocused();
   await expect(playground.writeButton()).toHaveCSS("outline-style", "solid");
+
   await page.keyboard.press("Shift+Tab");
   await expect(playground.shape(2)).toBeFocused();
 });
 
 test("Tab follows the reading order @firefox", async ({ page }) => {
-  const playground = await Playground.openPaused(page);
-  await playground.call("seek", 1_000_000);
+  const playground = await Playground.openWithLeader(page);
   await playground.button(t("controls.menu")).focus();
   const visited = [];
   for (let presses = 0; presses < 30 && !visited.includes("transport"); presses++) {
@@ -61,12 +66,12 @@ test("Tab follows the reading order @firefox", async ({ page }) => {
 });
 
 test("the keyboard alone crashes and restarts a server", async ({ page }) => {
-  const playground = await Playground.openPaused(page);
-  await playground.call("seek", 1_000_000);
+  const playground = await Playground.openWithLeader(page);
   const leader = await playground.leader();
   await tabTo(page, playground, playground.shape(1));
   for (let server = 1; server < leader; server++) await page.keyboard.press("ArrowRight");
   await expect(playground.shape(leader)).toBeFocused();
+
   for (const [key, state] of [
     ["Enter", "crashed"],
     ["Enter", "follower"],
@@ -81,8 +86,7 @@ test("the keyboard alone crashes and restarts a server", async ({ page }) => {
 });
 
 test("controls covered by the details take no keys, and regain the focus when the details close", async ({ page }) => {
-  const playground = await Playground.openPaused(page, "index.html");
-  await playground.call("seek", 1_000_000);
+  const playground = await Playground.openWithLeader(page, "index.html");
   await playground.host.getByRole("tab", { name: t("controls.what_happened") }).click();
   const leader = await playground.leader();
   const step = playground.host.locator(".story .ask").first();
@@ -91,11 +95,13 @@ test("controls covered by the details take no keys, and regain the focus when th
   const details = playground.host.locator(".event-details");
   await expect(details).toBeFocused();
   await expect(step).toBeHidden();
+
   await press(page, "Tab");
   await expect(details.getByRole("button").first()).toBeFocused();
   await page.keyboard.press("Escape");
   await expect(details).toHaveCount(0);
   await expect(step).toBeFocused();
+
   // Logs beside the details are not covered, and keep the focus.
   const entry = playground.entry(leader, 1);
   await entry.focus();
@@ -113,45 +119,55 @@ test("digits select a server, and letter keys act on it wherever the focus is", 
   }
   // Selecting a server does not open its details, so the explanation stays visible.
   await expect(playground.host.locator(".details")).toHaveCount(0);
+
   await playground.slider().focus();
   await page.keyboard.press("x");
   await expect(playground.label(5)).toContainText(t("ring.crashed"));
 });
 
 test("Space toggles playback, and only presses a button that was focused with Tab @firefox", async ({ page }) => {
-  const playground = await Playground.openPaused(page);
-  await playground.call("seek", 1_000_000);
+  const playground = await Playground.openWithLeader(page);
   const leader = await playground.leader();
-  const toggles = async () => {
+  const expectSpaceToggles = async () => {
     for (const name of [t("controls.pause"), t("controls.play")]) {
       await page.keyboard.press(" ");
       await expect(playground.button(name)).toBeVisible();
     }
   };
-  await toggles();
+  await expectSpaceToggles();
+
+  // A click focuses a server. Space still toggles playback, and only Enter presses the server.
   await playground.shape(leader).click();
   await expect(playground.label(leader)).toContainText(t("ring.crashed"));
-  await toggles();
+  await expectSpaceToggles();
   await expect(playground.label(leader)).toContainText(t("ring.crashed"));
+
   await page.keyboard.press("Enter");
   await expect(playground.label(leader)).toContainText(t("ring.follower"));
+
+  // The same holds after a click on a button.
   await playground.writeButton().click();
   const write = await playground.writeButton().innerText();
-  await toggles();
+  await expectSpaceToggles();
   await expect(playground.writeButton()).toHaveText(write);
+
+  // Sliders and scroll areas leave Space alone too.
   await playground.slider().click();
-  await toggles();
+  await expectSpaceToggles();
   await playground.host.getByRole("slider", { name: t("controls.speed") }).click();
-  await toggles();
+  await expectSpaceToggles();
+
   await playground.slider().focus();
   await page.keyboard.press("ArrowLeft");
-  await toggles();
+  await expectSpaceToggles();
   await playground.host.locator(".logs .scroller").focus();
-  await toggles();
+  await expectSpaceToggles();
+
+  // After Tab, Space presses the button instead.
   await tabTo(page, playground, playground.button(t("controls.next_event")));
-  const before = await hash(playground);
+  const before = await historyHash(playground);
   await page.keyboard.press(" ");
-  await expect.poll(() => hash(playground)).not.toBe(before);
+  await expect.poll(() => historyHash(playground)).not.toBe(before);
   await expect(playground.button(t("controls.play"))).toBeVisible();
 });
 
@@ -166,18 +182,18 @@ test("after 1 T 3 T, K plays and Space crashes the focused server", async ({ pag
 
 test("period and comma step through events, as do Page Down and Page Up", async ({ page }) => {
   const playground = await Playground.openPaused(page);
-  for (const [on, back] of [
+  for (const [forward, back] of [
     [".", ","],
     ["PageDown", "PageUp"],
   ]) {
-    const hashes = [await hash(playground)];
+    const hashes = [await historyHash(playground)];
     for (const _ of [1, 2]) {
-      await page.keyboard.press(on);
-      await expect.poll(() => hash(playground)).not.toBe(hashes.at(-1));
-      hashes.push(await hash(playground));
+      await page.keyboard.press(forward);
+      await expect.poll(() => historyHash(playground)).not.toBe(hashes.at(-1));
+      hashes.push(await historyHash(playground));
     }
     await page.keyboard.press(back);
-    await expect.poll(() => hash(playground)).toBe(hashes[1]);
+    await expect.poll(() => historyHash(playground)).toBe(hashes[1]);
   }
 });
 
@@ -186,18 +202,25 @@ test("on the full page, shortcuts work before any click and fire only once @fire
   await page.evaluate(() => document.activeElement.blur());
   await page.keyboard.press(" ");
   await expect(playground.button(t("controls.pause"))).toBeVisible();
+
   await page.keyboard.press(" ");
   await expect(playground.button(t("controls.play"))).toBeVisible();
+
+  // With a modifier, a shortcut does nothing.
   const shown = await playground.snapshot();
   for (const modifier of ["Control", "Alt"]) await page.keyboard.press(`${modifier}+.`);
   expect(await playground.snapshot()).toEqual(shown);
+
   // The focused element handles the key, and the page does not handle it again.
   await playground.button(t("controls.play")).focus();
   await page.keyboard.press(" ");
   await expect(playground.button(t("controls.pause"))).toBeVisible();
+
+  // While the help is open, shortcuts do nothing, even if it has lost the focus.
   await page.evaluate(() => document.activeElement.blur());
   await page.keyboard.press("?");
   await expect(playground.host.getByRole("dialog")).toBeVisible();
+
   await page.evaluate(() => document.activeElement.blur());
   const { lang } = await playground.snapshot();
   await page.keyboard.press("l");
@@ -210,29 +233,42 @@ test("W writes, R reads, H heals, Ctrl+Z undoes, brackets change the speed, and 
   const playground = await Playground.openPaused(page);
   await playground.call("seek", 1_000_000);
   const leader = await playground.leader();
+
+  // W and R. Entry 1 is the leader's own, so the write becomes entry 2.
   await page.keyboard.press("w");
   await playground.call("seek", 1_020_000);
   await expect(playground.entry(leader, 2)).toContainText("x=1");
+
   await page.keyboard.press("r");
   await expect(playground.story().filter({ hasText: t("story.client_asked_to_read", ANY, ANY, "x") })).toHaveCount(1);
+
+  // Ctrl+Z undoes a crash.
   await press(page, String(leader), "x");
   await expect(playground.label(leader)).toContainText(t("ring.crashed"));
   await page.keyboard.press("Control+z");
   await expect(playground.label(leader)).toContainText(t("ring.leader"));
+
+  // H heals a cut link.
   await playground
     .button(t("cluster.link", ANY, ANY))
     .first()
     .press("Enter");
   const heal = playground.button(t("cluster.heal"));
   await expect(heal).not.toHaveAttribute("aria-disabled");
+
   await page.keyboard.press("h");
   await expect(heal).toBeHidden();
   expect((await playground.snapshot()).cut).toEqual([]);
+
+  // The brackets. The text takes the slowdown in thousandths.
   const speed = playground.host.locator(".speed output");
   await page.keyboard.press("[");
   await expect(speed).toContainText(t("controls.slower", 50_000));
+
   await press(page, "]", "]");
   await expect(speed).toContainText(t("controls.slower", 10_000));
+
+  // L, in either case.
   await page.keyboard.press("l");
   await expect(playground.button(zh("controls.play"))).toBeVisible();
   await page.keyboard.press("L");
@@ -240,27 +276,34 @@ test("W writes, R reads, H heals, Ctrl+Z undoes, brackets change the speed, and 
 });
 
 test("F toggles lecture mode, with fewer controls and text large enough for the back row", async ({ page }) => {
-  const playground = await Playground.openPaused(page);
-  await playground.call("seek", 1_000_000);
+  const playground = await Playground.openWithLeader(page);
   const root = playground.host.locator(".playground");
   const parts = [".stage", ".story", ".logs", ".play", ".timeline"].map((part) => playground.host.locator(part));
-  const aside = ["header [popovertarget=main-menu]", ".lane-names"].map((part) => playground.host.locator(part));
+  const hiddenParts = ["header [popovertarget=main-menu]", ".lane-names"].map((part) => playground.host.locator(part));
+
+  // F enters the mode.
   await page.keyboard.press("f");
   await expect(root).toHaveClass(/\blecture\b/);
   await expect(playground.host.getByRole("heading", { level: 1 })).toHaveCount(1);
   await expect.poll(() => page.evaluate(() => Boolean(document.fullscreenElement))).toBe(true);
   for (const part of parts) await expect(part).toBeInViewport({ ratio: 0.99 });
-  for (const part of aside) await expect(part).toBeHidden();
+  for (const part of hiddenParts) await expect(part).toBeHidden();
   await expect
     .poll(() => playground.host.evaluate(smallestLetter), "share of the height")
-    .toBeGreaterThanOrEqual(0.0179);
-  const before = await hash(playground);
+    .toBeGreaterThanOrEqual(LECTURE_LETTER_MIN);
+
+  // A presenter's remote sends Page Down.
+  const before = await historyHash(playground);
   await page.keyboard.press("PageDown");
-  await expect.poll(() => hash(playground)).not.toBe(before);
+  await expect.poll(() => historyHash(playground)).not.toBe(before);
+
+  // F leaves the mode.
   await page.keyboard.press("f");
   await expect(root).not.toHaveClass(/\blecture\b/);
   await expect.poll(() => page.evaluate(() => Boolean(document.fullscreenElement))).toBe(false);
-  for (const part of aside) await expect(part).toBeVisible();
+  for (const part of hiddenParts) await expect(part).toBeVisible();
+
+  // The menu enters it too. Both its button and the end of fullscreen leave it.
   for (const isOn of [true, false, true]) {
     await (isOn ? playground.fromMenu(t("controls.lecture")) : playground.button(t("controls.lecture")).click());
     await expect(playground.host.locator(".lecture")).toHaveCount(Number(isOn));
@@ -270,7 +313,10 @@ test("F toggles lecture mode, with fewer controls and text large enough for the 
   await expect(root).not.toHaveClass(/\blecture\b/);
 });
 
-/** The ring's texts whose letters reach beyond it. A text's box would not do: some fonts leave much empty space above and below. */
+/**
+ * The ring's texts whose letters reach beyond it. A text's box would not do: some fonts leave much empty space above
+ * and below.
+ */
 function clippedLabels(ring) {
   const frame = ring.getBoundingClientRect();
   const canvas = new OffscreenCanvas(1, 1).getContext("2d");
@@ -296,26 +342,34 @@ isolated(
   async ({ page }) => {
     // As on an iPhone. A fullscreen window cannot be resized.
     await page.addInitScript(() => delete Element.prototype.requestFullscreen);
-    const playground = await Playground.openPaused(page);
-    await playground.call("seek", 1_000_000);
+    const playground = await Playground.openWithLeader(page);
     const height = async (part) => (await playground.host.locator(part).boundingBox()).height;
+
+    // A tablet.
     await page.setViewportSize({ width: 1024, height: 1366 });
     await playground.fromMenu(t("controls.lecture"));
     await expect.poll(() => height(".picture")).toBeGreaterThan(0.4 * 1366);
     await expect.poll(() => height(".story")).toBeGreaterThan(0.27 * 1366);
     await expect
       .poll(() => playground.host.evaluate(smallestLetter), "share of the height")
-      .toBeGreaterThanOrEqual(0.0179);
+      .toBeGreaterThanOrEqual(LECTURE_LETTER_MIN);
+
     await page.keyboard.press("?");
     await expect(playground.host.getByRole("dialog", { name: t("controls.help") })).toBeInViewport({ ratio: 0.99 });
-    await expect.poll(() => playground.host.evaluate(smallestLetter), "with the help").toBeGreaterThanOrEqual(0.0179);
+    await expect
+      .poll(() => playground.host.evaluate(smallestLetter), "with the help")
+      .toBeGreaterThanOrEqual(LECTURE_LETTER_MIN);
     await page.keyboard.press("Escape");
+
+    // A phone.
     await page.setViewportSize({ width: 390, height: 844 });
     for (const part of [".verdict", ".ring", ".speed output"]) {
-      for (const shown of await playground.host.locator(part).all())
+      for (const shown of await playground.host.locator(part).all()) {
         await expect(shown).toBeInViewport({ ratio: 0.99 });
+      }
     }
     await expect.poll(() => playground.host.locator("svg.words").evaluate(clippedLabels)).toEqual([]);
+
     // Readers without a keyboard leave with this button.
     await playground.button(t("controls.lecture")).click();
     await expect(playground.host.locator(".playground")).not.toHaveClass(/\blecture\b/);
@@ -328,47 +382,34 @@ test("? opens the help, which lists the keys and restores the focus on closing @
   await page.keyboard.press("?");
   const help = playground.host.getByRole("dialog", { name: t("controls.help") });
   await expect(help).toBeVisible();
-  const keys = [
-    `${t("help.space")}, K`,
-    ".",
-    ",",
-    "[",
-    "]",
-    "1 – 9",
-    "← → ↑ ↓",
-    "X, Enter",
-    "M",
-    "T",
-    "W",
-    "R",
-    "N",
-    "B",
-    "P",
-    "H",
-  ];
-  for (const key of [...keys, "Ctrl+Z, ⌘Z", "Esc", "F", "Page ↓", "Page ↑", "L", "?"]) {
+  const timeKeys = [`${t("help.space")}, K`, ".", ",", "[", "]"];
+  const clusterKeys = ["1 – 9", "← → ↑ ↓", "X, Enter", "M", "T", "W", "R", "N", "B", "P", "H"];
+  const pageKeys = ["Ctrl+Z, ⌘Z", "Esc", "F", "Page ↓", "Page ↑", "L", "?"];
+  for (const key of [...timeKeys, ...clusterKeys, ...pageKeys]) {
     await expect(help.locator("kbd").getByText(key, { exact: true }).first()).toBeAttached();
   }
+
   // No key reaches the cluster behind the dialog.
   await press(page, "w", "l");
   await expect(help).toHaveAccessibleName(t("controls.help"));
   await expect(playground.writeButton()).toHaveText(t("controls.write", "x", 1));
+
   await page.keyboard.press("Escape");
   await expect(help).toBeHidden();
   await expect(playground.writeButton()).toBeFocused();
   await playground.fromMenu(t("controls.help"));
   await expect(help).toBeVisible();
+
   await help.getByRole("button", { name: t("controls.close") }).click();
   await expect(help).toBeHidden();
 });
 
 test("shortcuts are ignored with Ctrl, Alt or Cmd, except brackets typed with AltGr or Option", async ({ page }) => {
-  const playground = await Playground.openPaused(page);
-  await playground.call("seek", 1_000_000);
+  const playground = await Playground.openWithLeader(page);
   await playground.shape(1).focus();
   const shown = await playground.snapshot();
   /** The keys that the page handles. Dispatched directly, because real presses would trigger browser shortcuts. */
-  const taken = (...modifiers) =>
+  const handledKeys = (...modifiers) =>
     playground.shape(1).evaluate((shape, modifiers) => {
       const keys = [" ", "Enter", "x", ".", ",", "w", "r", "p", "h", "l", "f", "t", "?", "2", "ArrowRight", "[", "]"];
       const held = Object.fromEntries(modifiers.map((modifier) => [`${modifier}Key`, true]));
@@ -377,14 +418,15 @@ test("shortcuts are ignored with Ctrl, Alt or Cmd, except brackets typed with Al
         return !shape.dispatchEvent(event);
       });
     }, modifiers);
-  expect(await taken("ctrl")).toEqual([]);
-  expect(await taken("meta")).toEqual([]);
+  expect(await handledKeys("ctrl")).toEqual([]);
+  expect(await handledKeys("meta")).toEqual([]);
   // Some keyboards have brackets only with AltGr, which counts as both, or with Option.
-  expect(await taken("alt")).toEqual(["[", "]"]);
-  expect(await taken("ctrl", "alt")).toEqual(["[", "]"]);
+  expect(await handledKeys("alt")).toEqual(["[", "]"]);
+  expect(await handledKeys("ctrl", "alt")).toEqual(["[", "]"]);
   expect(await playground.snapshot()).toEqual(shown);
   await expect(playground.shape(1)).toBeFocused();
   await expect(playground.host.getByRole("dialog")).toBeHidden();
+
   // Without a modifier, the same keys work.
   await page.keyboard.press("x");
   await expect(playground.label(1)).toContainText(t("ring.crashed"));
@@ -395,11 +437,15 @@ test("Escape closes the details, and goes to the page if none are open", async (
   const details = playground.host.locator(".details");
   await playground.label(2).click();
   await expect(details).toBeVisible();
-  await page.evaluate(() => (document.onkeydown = ({ defaultPrevented }) => (globalThis.kept = defaultPrevented)));
+
+  await page.evaluate(
+    () => (document.onkeydown = ({ defaultPrevented }) => (globalThis.wasPrevented = defaultPrevented)),
+  );
   await page.keyboard.press("Escape");
   await expect(details).toHaveCount(0);
+
   await playground.host.locator(".playground").press("Escape");
-  expect(await page.evaluate(() => globalThis.kept)).toBe(false);
+  expect(await page.evaluate(() => globalThis.wasPrevented)).toBe(false);
   await page.evaluate(() => (document.onkeydown = null));
 });
 
@@ -409,11 +455,13 @@ test("the story is one tab stop, and arrow keys move between its lines", async (
   const lines = playground.story();
   await expect(lines.nth(5)).toBeAttached();
   await expect(playground.host.locator('.story li button:not([tabindex="-1"])')).toHaveCount(1);
+
   await lines.first().locator(".when").focus();
   for (let nth = 0; nth < 30; nth++) await page.keyboard.press("ArrowDown");
   await expect(lines.nth(30).locator(".when")).toBeFocused();
   await page.keyboard.press("ArrowRight");
   await expect(lines.nth(30).locator(".ask")).toBeFocused();
+
   await page.keyboard.press("ArrowUp");
   await expect(lines.nth(29).locator(".ask")).toBeFocused();
   await page.keyboard.press("Tab");
@@ -427,16 +475,19 @@ test("arrow keys move through tabs and through menus opened by a shortcut", asyn
   const bounds = await tab(t("controls.what_happened")).boundingBox();
   await page.keyboard.press("ArrowLeft");
   await expect(tab(t("controls.first_steps"))).toBeFocused();
+
   await page.keyboard.press(" ");
   await expect(tab(t("controls.first_steps"))).toHaveAttribute("aria-selected", "true");
   expect(await tab(t("controls.what_happened")).boundingBox(), "stays in place").toEqual(bounds);
   await page.keyboard.press("p");
   const presets = playground.host.locator("#partition button");
   await expect(presets.first()).toBeFocused();
+
   await page.keyboard.press("ArrowDown");
   await expect(presets.nth(1)).toBeFocused();
   await press(page, "ArrowUp", "ArrowUp");
   await expect(presets.last()).toBeFocused();
+
   await page.keyboard.press("Escape");
   await expect(playground.host.locator("#partition")).toBeHidden();
 });

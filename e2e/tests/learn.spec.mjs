@@ -1,5 +1,5 @@
-// The tutorial “Raft, understood in 30 minutes”: loading, sentences, interruptions, and reading it offline or without JavaScript.
-// journeys/tutorial.spec.mjs has its words, guesses and exercises.
+// The tutorial “Raft, understood in 30 minutes”: loading, sentences, interruptions, and reading it offline or without
+// JavaScript. journeys/tutorial.spec.mjs has its words, guesses and exercises.
 
 import AxeBuilder from "@axe-core/playwright";
 
@@ -12,16 +12,18 @@ async function openTutorial(page, file) {
   await page.setViewportSize({ width: 1280, height: 800 });
   await page.goto(file);
   await page.evaluate(() => document.addEventListener("raft-error", ({ detail }) => console.error(detail.message)));
+
   // The test sets the speed.
   await page.locator("[command], [data-run]").evaluateAll((all) => {
-    for (const attribute of all.flatMap((part) => [...part.attributes]))
+    for (const attribute of all.flatMap((part) => [...part.attributes])) {
       attribute.value = attribute.value.replace(/ ?--speed=\d+/g, "");
+    }
   });
   await page.addStyleTag({ content: ":root { scroll-behavior: auto !important }" });
 }
 
 /** Scrolls to a figure and speeds it up. */
-async function figure(page, id) {
+async function reachFigure(page, id) {
   const playground = new Playground(page.locator(`#${id}`));
   await playground.host.scrollIntoViewIfNeeded();
   await playground.ready();
@@ -33,6 +35,7 @@ async function figure(page, id) {
 function pressAndWatch(button) {
   return button.evaluate(async (button) => {
     const element = button.closest(".scene").querySelector("raft-playground");
+    // Intercept the button's one call of `command`, to learn when its commands end.
     const finished = new Promise((resolve) => {
       element.command = (words) => {
         delete element.command;
@@ -41,11 +44,13 @@ function pressAndWatch(button) {
         return running;
       };
     });
+
     const framesUs = [];
     let request = requestAnimationFrame(function record() {
       framesUs.push(element.snapshot().nowUs);
       request = requestAnimationFrame(record);
     });
+
     button.click();
     await finished;
     await new Promise(requestAnimationFrame);
@@ -53,6 +58,32 @@ function pressAndWatch(button) {
     const { nowUs, traceHash } = element.snapshot();
     return { framesUs, end: { nowUs, traceHash } };
   });
+}
+
+/** The index of the step that a step continues: the one before it, unless `data-rewinds-to` names another, from 1. */
+async function predecessorOf(step, index) {
+  return Number((await step.getAttribute("data-rewinds-to")) ?? index) - 1;
+}
+
+/** Presses a figure's steps in order, and expects time never to run backwards. Returns the state after each step. */
+async function pressInOrder(id, steps) {
+  const ends = [];
+  for (const [index, step] of steps.entries()) {
+    const name = `${id}: ${await step.textContent()}`;
+    const previous = ends[await predecessorOf(step, index)];
+    await expect(step, name).toBeEnabled();
+    const { framesUs, end } = await pressAndWatch(step);
+    ends.push(end);
+    const timesUs = [previous?.nowUs ?? 0, ...framesUs];
+    expect(timesUs, name).toEqual(timesUs.toSorted((one, other) => one - other));
+  }
+  return ends;
+}
+
+/** Runs a step's commands up to its last `--skip-to`. They set the step up, and the reader does not see them. */
+async function runUnseenCommands(playground, step) {
+  const commands = await step.evaluate((button) => button.getAttribute("command") ?? button.parentElement.dataset.run);
+  await playground.call("command", /.*--skip-to=.*?(?= --)/.exec(commands)[0]);
 }
 
 isolated("each step continues where the previous one ends, and no frame shows an earlier time", async ({ page }) => {
@@ -66,25 +97,15 @@ isolated("each step continues where the previous one ends, and no frame shows an
       .locator(`.scene:has(#${id})`)
       .locator(":is(.text, .exercise) [commandfor], legend + button")
       .all();
+
     if (steps.length < 2) continue;
-    const playground = await figure(page, id);
-    const ends = [];
-    for (const step of steps) {
-      const name = `${id}: ${await step.textContent()}`;
-      const previous = ends[Number((await step.getAttribute("data-rewinds-to")) ?? ends.length) - 1];
-      await expect(step, name).toBeEnabled();
-      const { framesUs, end } = await pressAndWatch(step);
-      ends.push(end);
-      const timesUs = [previous?.nowUs ?? 0, ...framesUs];
-      expect(timesUs, name).toEqual(timesUs.toSorted((one, other) => one - other));
-    }
+    const playground = await reachFigure(page, id);
+    const ends = await pressInOrder(id, steps);
+
     // The unseen commands lead to exactly the previous step's end, also when the steps are taken backwards.
     for (const [index, step] of [...steps.entries()].slice(1).reverse()) {
-      const commands = await step.evaluate(
-        (button) => button.getAttribute("command") ?? button.parentElement.dataset.run,
-      );
-      await playground.call("command", /.*--skip-to=.*?(?= --)/.exec(commands)[0]);
-      const previous = ends[Number((await step.getAttribute("data-rewinds-to")) ?? index) - 1];
+      await runUnseenCommands(playground, step);
+      const previous = ends[await predecessorOf(step, index)];
       const { nowUs, traceHash } = await playground.snapshot();
       expect({ nowUs, traceHash }, `${id}: the start of step ${index + 1}`).toEqual(previous);
       continued += 1;
@@ -95,7 +116,7 @@ isolated("each step continues where the previous one ends, and no frame shows an
 
 isolated("a sentence names each server with its own term, at every moment of a split vote", async ({ page }) => {
   await openTutorial(page, "learn.html");
-  const { host, scene } = await figure(page, "tie");
+  const { host, scene } = await reachFigure(page, "tie");
   const moments = await host.evaluate(
     async (element, output) => {
       const { nowUs: startUs } = element.snapshot();
@@ -110,6 +131,7 @@ isolated("a sentence names each server with its own term, at every moment of a s
     },
     await scene.locator("figcaption output").elementHandle(),
   );
+
   const elections = moments.filter(({ sentence }) => sentence.includes("Running:"));
   for (const { sentence, servers } of elections) {
     const [, term, names] = /election for term (\d+) is open\. Running: (.*)\./.exec(sentence);
@@ -130,19 +152,19 @@ isolated("a sentence names each server with its own term, at every moment of a s
 
 isolated("figures load when the reader scrolls near them, and pause off screen @firefox", async ({ page, watch }) => {
   await openTutorial(page, "learn.html");
-  const { scene } = await figure(page, "timers");
+  const { scene } = await reachFigure(page, "timers");
   await expect(scene.locator("figcaption")).toContainText("S1 is the leader.");
   await scene.getByRole("button", { name: t("controls.play"), exact: true }).click();
   await expect(page.locator("#deaf .playground")).toHaveCount(0);
   expect(watch.requests.join()).not.toMatch(/experiments?[\w-]*\.wasm/);
-  await figure(page, "deaf");
+  await reachFigure(page, "deaf");
   await expect.poll(() => page.locator("#timers").evaluate((element) => element.snapshot().waiting)).toBe(true);
 });
 
 isolated("a figure draws only its layers, and a restarted server gets its value back", async ({ page, watch }) => {
   watch.expects(/vots/);
   await openTutorial(page, "learn.html");
-  const playground = await figure(page, "three");
+  const playground = await reachFigure(page, "three");
   const { host } = playground;
   const values = host.locator(".face").getByText("x=7");
   await expect(values).toHaveCount(3);
@@ -150,6 +172,7 @@ isolated("a figure draws only its layers, and a restarted server gets its value 
   expect(await playground.texts()).toEqual(["S1", "x=7", "S2", "x=7", "S3", "x=7"]);
   expect(await playground.timers()).toEqual([]);
   await expect(playground.shape(2)).toHaveAccessibleName("S2, x=7");
+
   await playground.shape(1).click();
   await expect(values).toHaveCount(2);
   await playground.shape(1).click();
@@ -162,6 +185,8 @@ isolated("a figure draws only its layers, and a restarted server gets its value 
   await expect(host.locator(".link")).toHaveCount(3);
   await expect(values).toHaveCount(0);
   expect(await playground.timers()).toEqual([]);
+
+  // A misspelled layer is reported, and removing the attribute restores the default.
   await playground.set("layers", "vots");
   await expect(host.getByRole("alert")).toContainText(t("problems.bad_layer", "vots", ANY));
   await host.evaluate((element) => (element.layers = null));
@@ -179,12 +204,13 @@ isolated(
         `<raft-playground id="${id}" layers="${layers}" show="ring logs" seed="7" at="600 ms"></raft-playground>`;
       document.body.insertAdjacentHTML("afterbegin", element("bare", "none") + element("typo", "vots"));
     });
-    const bare = await figure(page, "bare");
+    const bare = await reachFigure(page, "bare");
     await expect(bare.host.locator(".logs .entry")).toHaveCount(5);
     await expect(bare.host.locator(".logs .role")).toHaveText(["", "", "", "", ""]);
     expect(await bare.call("toSVG")).not.toMatch(
       anyOf(`>${t("picture.term_in_short", 1)}<`, t("ring.term", 1), t("ring.follower")),
     );
+
     const typo = new Playground(page.locator("#typo"));
     await typo.ready();
     await expect(typo.host.locator(".logs .entry")).toHaveCount(5);
@@ -195,7 +221,8 @@ isolated(
 isolated("a later command or a click cancels a waiting command, and mistakes are reported", async ({ page, watch }) => {
   watch.expects(/crsh/);
   await openTutorial(page, "learn.html");
-  const playground = await figure(page, "break");
+  const playground = await reachFigure(page, "break");
+  // A later command aborts the waiting one, whose write then never happens.
   const ended = await playground.host.evaluate(async (element) => {
     const waiting = element.command("--until=S2 is down --write=y=1").catch(({ name }) => name);
     await new Promise((played) => element.addEventListener("raft-change", played));
@@ -203,11 +230,15 @@ isolated("a later command or a click cancels a waiting command, and mistakes are
     return [await waiting, await element.holds("somebody logged y=1")];
   });
   expect(ended).toEqual(["AbortError", false]);
+
+  // A click on a server interrupts a guess.
   await playground.set("speed", "1000");
   await playground.scene.locator("[data-run] > button").first().click();
   await expect(playground.scene.locator("figcaption")).toContainText("x=9 has to wait");
+
   await playground.shape(4).click();
   await expect(playground.scene.locator("[data-run]")).toHaveAttribute("data-verdict", "unclear");
+  // Mistakes in a command and in a condition.
   await expect(playground.call("command", "--do=crsh S1")).rejects.toThrow(/crash/);
   await expect(playground.host.getByRole("alert")).toContainText(t("problems.bad_phrase", "crsh S1", ANY));
   await expect(playground.call("holds", "S1 dances")).rejects.toThrow(/column 4/);
@@ -218,7 +249,8 @@ isolated("the page links to the tutorial, which works offline after one visit", 
   const { host } = await Playground.open(page, "index.html");
   await expect(host.locator("dialog .to-tutorial")).toHaveAttribute("href", "learn.html");
   await host.getByRole("link", { name: t("first_steps.read_the_tutorial") }).click();
-  await figure(page, "one");
+  await reachFigure(page, "one");
+
   // The page saves its files in the meantime.
   const { violations } = await new AxeBuilder({ page })
     .setLegacyMode()
@@ -226,10 +258,11 @@ isolated("the page links to the tutorial, which works offline after one visit", 
     .analyze();
   expect(violations.map(({ id, nodes }) => `${id}: ${nodes[0].target}`)).toEqual([]);
   await expect(page.locator("#offline")).toBeVisible();
+
   await context.route("**", (route) => route.abort("internetdisconnected"));
   await context.setOffline(true);
   await page.getByRole("link", { name: "中文" }).click();
-  const { scene } = await figure(page, "deaf");
+  const { scene } = await reachFigure(page, "deaf");
   await scene.locator("[data-run] > button").last().click();
   await expect(scene.locator("[data-run]")).toHaveAttribute("data-verdict", "right");
 });
@@ -250,7 +283,7 @@ isolated("the tutorial and the comparison follow the playground’s theme from t
     await page.goto(file);
     expect([await page.evaluate(() => window.firstTheme), await scheme()], file).toEqual(["dark", "dark"]);
   }
-  const { host } = await figure(page, "one");
+  const { host } = await reachFigure(page, "one");
   await expect(host.locator(".playground")).toHaveAttribute("data-theme", "dark");
 });
 
@@ -263,6 +296,7 @@ isolated(
     await page.goto("learn.html");
     await page.getByRole("link", { name: "中文" }).click();
     await expect(page).toHaveURL(/learn\.zh\.html$/);
+
     await page.goto("compare.html");
     await expect(page.locator("html")).toHaveAttribute("lang", "en");
     expect(await language()).toBe("zh-CN");
@@ -272,7 +306,7 @@ isolated(
 isolated("words that look like their marks keep the lines evenly spaced", async ({ page }) => {
   for (const file of TUTORIALS) {
     await page.goto(file);
-    await figure(page, "one");
+    await reachFigure(page, "one");
     const lines = await page
       .locator(".text p:has([data-sign], .entry, .term, .message, .spot)")
       .evaluateAll((all) =>

@@ -11,6 +11,7 @@ import { ANY, inOrder, t } from "../texts.mjs";
 import { expect, isolated, Playground } from "./playground.mjs";
 import { throttled } from "./throttle.mjs";
 
+// A build's hash in a file's name, or in a query string that ends at a quotation mark.
 const HASH = /(?<=[-?])[\da-f]{12,16}(?=\.\w|_bg\.wasm|")/g;
 
 isolated("a first visit requests each required file once, and nothing else @firefox", async ({ page, watch }) => {
@@ -33,8 +34,9 @@ isolated("a first visit requests each required file once, and nothing else @fire
 
 isolated("a script that only listens receives `raft-ready` and `raft-change`", async ({ page }) => {
   await page.addInitScript(() => {
-    for (const name of ["raft-ready", "raft-change"])
+    for (const name of ["raft-ready", "raft-change"]) {
       addEventListener(name, ({ target }) => (globalThis[name] = target.snapshot().servers.length));
+    }
   });
   await page.goto("example.html");
   await new Playground(page.locator("#first")).shape(3).click();
@@ -62,6 +64,7 @@ isolated("the button and `ready` both retry a failed load", async ({ page, watch
       ),
     );
   expect(await isReady()).toBe(false);
+
   await page.unroute("**/*.wasm");
   await expect.poll(isReady).toBe(true);
   await first.button(t("loading.try_again")).click();
@@ -70,11 +73,11 @@ isolated("the button and `ready` both retry a failed load", async ({ page, watch
 });
 
 isolated("an example link hides the cluster until the example has loaded", async ({ page }) => {
-  const letGo = await hold(page, "**/examples.en-*.js");
+  const release = await hold(page, "**/examples.en-*.js");
   await page.goto("index.html#example=split-vote&step=2");
   await expect(page.locator(".ring")).toBeAttached();
   await expect(page.locator(".ring")).toBeHidden();
-  letGo();
+  release();
   await expect(page.locator(".example")).toBeVisible();
 });
 
@@ -82,10 +85,10 @@ isolated("a lesson opens from a link that is pasted while the program loads", as
   const formats = JSON.parse(
     readFileSync(new URL("../../crates/raft-playground/tests/formats.json", import.meta.url), "utf8"),
   );
-  const letGo = await hold(page, "**/*.wasm");
+  const release = await hold(page, "**/*.wasm");
   await page.goto("index.html", { waitUntil: "domcontentloaded" });
   await page.evaluate((hash) => (location.hash = hash), formats.lesson.link);
-  letGo();
+  release();
   await expect(page.locator(".lesson h2")).toBeVisible();
 });
 
@@ -109,32 +112,70 @@ isolated("a language that failed to load can be tried again, and its error goes 
   await expect(page.getByRole("alert")).toHaveCount(0);
 });
 
-const test = throttled.extend({
-  /** A host that lets browsers cache everything except pages for an hour. `publish` deploys a build with new hashes. */
-  site: async ({ page }, use) => {
-    let files = new Map(readdirSync(pageFolder).map((name) => [name, readFileSync(join(pageFolder, name))]));
-    const server = createServer(({ url }, response) => {
-      const [name, type] = [url.slice(1).split("?")[0], extname(url.split("?")[0])];
-      if (!files.has(name)) response.writeHead(404).end();
-      else
-        response
-          .writeHead(200, { "content-type": TYPES[type], "cache-control": `max-age=${type === ".html" ? 0 : 3600}` })
-          .end(files.get(name));
-    });
-    await new Promise((listening) => server.listen(0, "127.0.0.1", listening));
+/** A host that lets browsers cache everything except pages for an hour. It serves a copy of the build from memory. */
+class CachingSite {
+  #page;
+  #files = new Map(readdirSync(pageFolder).map((name) => [name, readFileSync(join(pageFolder, name))]));
+  #server = createServer((request, response) => this.#answer(request, response));
+
+  constructor(page) {
+    this.#page = page;
+  }
+
+  start() {
+    return new Promise((listening) => this.#server.listen(0, "127.0.0.1", listening));
+  }
+
+  stop() {
+    this.#server.closeAllConnections();
+    this.#server.close();
+  }
+
+  open(name) {
+    return this.#page.goto(`http://127.0.0.1:${this.#server.address().port}/${name}`);
+  }
+
+  read(name) {
+    return this.#files.get(name);
+  }
+
+  add(name, text) {
+    this.#files.set(name, text);
+  }
+
+  remove(pattern) {
+    this.#files = new Map([...this.#files].filter(([name]) => !pattern.test(name)));
+  }
+
+  /** Simulates the deployment of a new build, by reversing every hash in the files' names and contents. */
+  publish() {
     const renamed = (text) => text.replace(HASH, (hash) => [...hash].reverse().join(""));
-    await use({
-      open: (name) => page.goto(`http://127.0.0.1:${server.address().port}/${name}`),
-      remove: (pattern) => (files = new Map([...files].filter(([name]) => !pattern.test(name)))),
-      read: (name) => files.get(name),
-      add: (name, text) => files.set(name, text),
-      publish: () =>
-        (files = new Map(
-          [...files].map(([name, file]) => [renamed(name), name.endsWith(".wasm") ? file : renamed(String(file))]),
-        )),
-    });
-    server.closeAllConnections();
-    server.close();
+    const files = new Map();
+    for (const [name, file] of this.#files) {
+      files.set(renamed(name), name.endsWith(".wasm") ? file : renamed(String(file)));
+    }
+    this.#files = files;
+  }
+
+  #answer({ url }, response) {
+    const [name] = url.slice(1).split("?");
+    if (!this.#files.has(name)) {
+      response.writeHead(404).end();
+      return;
+    }
+    const type = extname(name);
+    const maxAge = type === ".html" ? 0 : 3600;
+    response.writeHead(200, { "content-type": TYPES[type], "cache-control": `max-age=${maxAge}` });
+    response.end(this.#files.get(name));
+  }
+}
+
+const test = throttled.extend({
+  site: async ({ page }, use) => {
+    const site = new CachingSite(page);
+    await site.start();
+    await use(site);
+    site.stop();
   },
 });
 
@@ -145,14 +186,18 @@ test("a cached script whose files are gone offers a reload, which loads the new 
   site.add("plain.html", '<!doctype html><script type="module" src="raft-playground.js?v=1"></script>');
   site.add(
     "figure.html",
-    '<!doctype html><script type="module" src="raft-playground.js?v=1"></script><raft-playground id="first"></raft-playground>',
+    '<!doctype html><script type="module" src="raft-playground.js?v=1"></script>' +
+      '<raft-playground id="first"></raft-playground>',
   );
+
+  // A page without an element caches the script, but none of the files that it loads later.
   await site.open("plain.html");
   await page.evaluate(() => customElements.whenDefined("raft-playground"));
   site.publish();
   await site.open("figure.html");
   const first = new Playground(page.locator("#first"));
   await expect(first.host.getByRole("alert")).toContainText(t("loading.outdated"));
+
   await first.button(t("loading.reload")).click();
   await first.button(t("controls.play")).click();
   await expect(first.host.locator(".headline")).toContainText(t("headline.has_won", ANY));
@@ -166,6 +211,7 @@ test("an open page survives a new build, and offers a reload when a file is miss
   await playground.shape(3).click();
   await playground.button(t("examples.examples")).click();
   await expect(playground.host.locator(".playground > .problem")).toContainText(t("problems.outdated"));
+
   await page.keyboard.press("Escape");
   await Promise.all([page.waitForEvent("load"), playground.button(t("problems.reload")).click()]);
   await expect(playground.label(3), "the reload keeps the cluster").toContainText(t("ring.crashed"));
@@ -176,11 +222,13 @@ test("an open page survives a new build, and offers a reload when a file is miss
 test("an open experiment offers a reload when its program is gone", async ({ page, site }) => {
   site.add(
     "experiment.html",
-    '<!doctype html><script type="module" src="experiments.js?v=1"></script><raft-experiment name="downtime"></raft-experiment>',
+    '<!doctype html><script type="module" src="experiments.js?v=1"></script>' +
+      '<raft-experiment name="downtime"></raft-experiment>',
   );
   await site.open("experiment.html");
   const button = (name) => page.getByRole("button", { name, exact: true });
   await expect(button(t("experiments.run"))).toBeVisible();
+
   site.publish();
   await button(t("experiments.run")).click();
   await Promise.all([page.waitForEvent("load"), button(t("experiments.reload")).click()]);
@@ -193,14 +241,8 @@ for (const name of ["index.html", "embed.html", "learn.html"]) {
     const hashesOfAVisit = async () => {
       await site.open(name);
       await new Playground(page.locator("raft-playground").first()).ready();
-      return (
-        await page.evaluate(() =>
-          performance
-            .getEntriesByType("resource")
-            .map(({ name }) => `${name}"`)
-            .join(),
-        )
-      ).match(HASH);
+      const urls = await page.evaluate(() => performance.getEntriesByType("resource").map(({ name }) => name));
+      return JSON.stringify(urls).match(HASH);
     };
     const old = await hashesOfAVisit();
     site.publish();
@@ -214,7 +256,8 @@ test("a configured folder from another build does not prompt a reload", async ({
   site.add("app/raft-playground.js", entry);
   site.add(
     "app.html",
-    '<meta name="raft-playground" content="/"><script src="app/raft-playground.js"></script><raft-playground></raft-playground>',
+    '<meta name="raft-playground" content="/">' +
+      '<script src="app/raft-playground.js"></script><raft-playground></raft-playground>',
   );
   await site.open("app.html");
   await expect(page.getByRole("alert")).toContainText(

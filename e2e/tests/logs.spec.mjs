@@ -4,7 +4,7 @@ import { ANY, containing, t } from "../texts.mjs";
 import { expect, Playground, test } from "./playground.mjs";
 
 /** Paused, with five entries in every log. */
-async function open(page) {
+async function openWithFiveEntries(page) {
   const playground = await Playground.openPaused(page);
   await playground.host.evaluate((element) => {
     element.seek(1_000_000);
@@ -18,21 +18,21 @@ async function open(page) {
 }
 
 /** Paused, with logs that are wider than the table. */
-async function openLong(page, us) {
+async function openWithLongLogs(page, us) {
   const playground = await Playground.openPaused(page, "index.html?seed=7&writes-per-second=20");
   await playground.call("seek", us);
   await expect(playground.clock()).toHaveText(t("controls.seconds", us));
   // After a seek the logs are drawn later than the clock.
   const { servers } = await playground.snapshot();
-  await expect(lastHead(playground)).toHaveText(String(Math.max(...servers.map(({ log }) => log.length)) + 1));
-  await expect(lastHead(playground)).toBeInViewport();
+  await expect(lastHeader(playground)).toHaveText(String(Math.max(...servers.map(({ log }) => log.length)) + 1));
+  await expect(lastHeader(playground)).toBeInViewport();
   return playground;
 }
 
 const details = (playground) => playground.host.locator(".entry-details");
 const scrollerOf = (playground) => playground.host.locator(".logs .scroller");
-const heads = (playground) => playground.host.locator(".logs th.index");
-const lastHead = (playground) => heads(playground).last();
+const indexHeaders = (playground) => playground.host.locator(".logs th.index");
+const lastHeader = (playground) => indexHeaders(playground).last();
 
 /** Waits for the page to handle the scroll event and redraw the table. */
 const settle = (page) =>
@@ -42,10 +42,11 @@ const settle = (page) =>
   });
 
 test("a log that ends off screen shows its last index", async ({ page }) => {
-  const playground = await openLong(page, 1_000_000);
+  const playground = await openWithLongLogs(page, 1_000_000);
   const crashed = (await playground.leader()) === 1 ? 2 : 1;
   await playground.call("crash", crashed);
   await expect(playground.host.locator(".ends")).toHaveCount(0);
+
   await playground.call("seek", 4_000_000);
   const { servers } = await playground.snapshot();
   await expect(playground.row(crashed).locator(".ends")).toContainText(
@@ -54,8 +55,11 @@ test("a log that ends off screen shows its last index", async ({ page }) => {
   await expect(playground.host.locator(".ends")).toHaveCount(1);
 });
 
-const slowly = test.extend({
-  /** Makes every render slow, so deferrable work is deferred and the browser paints half-drawn states. */
+const testWithSlowRenders = test.extend({
+  /**
+   * Makes every render look slow: the clock jumps whenever it is read, so Yew defers its remaining work with a timer.
+   * That timer then waits for a frame, so the browser paints the half-drawn state.
+   */
   drawSlowly: async ({ page }, use) => {
     await use(() =>
       page.evaluate(() => {
@@ -65,17 +69,20 @@ const slowly = test.extend({
         Date.now = () => (now += 20);
         window.setTimeout = (then, delay, ...more) =>
           delay ? setTimeout(then, delay, ...more) : requestAnimationFrame(() => setTimeout(then, 0, ...more));
-        window.drawAsUsual = () => Object.assign(window, { setTimeout }) && (Date.now = dateNow);
+        window.drawAsUsual = () => {
+          window.setTimeout = setTimeout;
+          Date.now = dateNow;
+        };
       }),
     );
     await page.evaluate(() => void window.drawAsUsual());
   },
 });
 
-slowly(
+testWithSlowRenders(
   "the table keeps following the end when a scroll event fires mid-render @firefox",
   async ({ page, drawSlowly }) => {
-    const playground = await openLong(page, 1_000_000);
+    const playground = await openWithLongLogs(page, 1_000_000);
     await drawSlowly();
     // Fire a scroll event on each change, as the browser does soon after the table scrolls to its end.
     await playground.host.evaluate(({ shadowRoot }) => {
@@ -85,13 +92,13 @@ slowly(
     });
     await playground.call("seek", 4_000_000);
     await expect(playground.clock()).toHaveText(t("controls.seconds", 4_000_000));
-    await expect(lastHead(playground)).toBeInViewport();
+    await expect(lastHeader(playground)).toBeInViewport();
     await expect(playground.button(t("logs.to_the_end"))).toHaveCount(0);
   },
 );
 
-slowly("scrolling back mid-render does not jump to the end @firefox", async ({ page, drawSlowly }) => {
-  const playground = await openLong(page, 4_000_000);
+testWithSlowRenders("scrolling back mid-render does not jump to the end @firefox", async ({ page, drawSlowly }) => {
+  const playground = await openWithLongLogs(page, 4_000_000);
   await drawSlowly();
   await playground.host.evaluate(({ shadowRoot }) => {
     const scroller = shadowRoot.querySelector(".logs .scroller");
@@ -104,36 +111,41 @@ slowly("scrolling back mid-render does not jump to the end @firefox", async ({ p
   await playground.call("seek", 4_600_000);
   await expect(playground.clock()).toHaveText(t("controls.seconds", 4_600_000));
   await expect(playground.button(t("logs.to_the_end"))).toBeVisible();
-  await expect(heads(playground).first()).toBeInViewport();
+  await expect(indexHeaders(playground).first()).toBeInViewport();
 });
 
 test("scrolling back a little keeps the position and the state column, and a button returns to the end", async ({
   page,
 }) => {
-  const playground = await openLong(page, 4_000_000);
+  const playground = await openWithLongLogs(page, 4_000_000);
   const scroller = scrollerOf(playground);
   const button = playground.button(t("logs.to_the_end"));
   const left = () => scroller.evaluate((scroller) => scroller.scrollLeft);
   await expect(button).toBeHidden();
+
   const end = await left();
   for (let nth = 1; nth <= 6; nth++) {
     await scroller.evaluate((scroller) => scroller.scrollBy({ left: -50, behavior: "instant" }));
     await settle(page);
     expect(end - (await left())).toBeCloseTo(50 * nth, -1);
   }
+
   // The state column covers the entries, fully visible at the right edge.
   const state = playground.state(3);
   await expect(state).toBeInViewport({ ratio: 1 });
-  const [cell, table] = [await state.boundingBox(), await scroller.boundingBox()];
+  const cell = await state.boundingBox();
+  const table = await scroller.boundingBox();
   expect(Math.abs(cell.x + cell.width - table.x - table.width)).toBeLessThan(2);
 
   await button.click();
   await expect(button).toBeHidden();
   await expect(scroller).toBeFocused();
   await expect.poll(left).toBe(end);
+
   // The table follows the end again.
   await playground.call("seek", 5_000_000);
   await expect.poll(left).toBeGreaterThan(end + 100);
+
   // If the button disappears while it has the focus, the focus moves to the table.
   await scroller.evaluate((scroller) => scroller.scrollTo(300, 0));
   await button.focus();
@@ -143,13 +155,14 @@ test("scrolling back a little keeps the position and the state column, and a but
 });
 
 test("clicking an entry shows where it is stored and why it is committed", async ({ page }) => {
-  const playground = await open(page);
+  const playground = await openWithFiveEntries(page);
   await playground.entry(2, 3).click();
   await expect(details(playground)).toContainText(t("logs.heading", 3, ANY));
   await expect(details(playground)).toContainText(t("logs.stored_on_majority", 5, 5));
   await expect(playground.entry(2, 3)).toHaveClass(/\basked\b/);
   // The same index is lit in every log.
   await expect(playground.host.locator(".entry-cell.lit")).toHaveCount(5);
+
   await playground.button(t("controls.close")).click();
   await expect(details(playground)).toBeHidden();
 });
@@ -160,13 +173,16 @@ test("on a phone the Logs tab is restored after the details of an entry close", 
   // Returning to the logs restores their scroll position.
   await playground.host.getByRole("tab", { name: t("controls.what_happened") }).click();
   await expect(scrollerOf(playground)).toHaveCount(0);
+
   await playground.host.getByRole("tab", { name: t("controls.logs") }).click();
-  await expect(lastHead(playground)).toBeInViewport();
+  await expect(lastHeader(playground)).toBeInViewport();
   await scrollerOf(playground).evaluate((scroller) => scroller.scrollTo(300, 0));
   await expect(playground.button(t("logs.to_the_end"))).toBeVisible();
   await settle(page);
   const entry = playground.row(2).locator('[data-index="9"] .entry');
-  const [before, name] = [await entry.boundingBox(), await entry.getAttribute("aria-label")];
+  const before = await entry.boundingBox();
+  const name = await entry.getAttribute("aria-label");
+
   await entry.click();
   await expect(details(playground)).toBeInViewport({ ratio: 0.9 });
   await playground.button(t("controls.close")).click();
@@ -176,26 +192,28 @@ test("on a phone the Logs tab is restored after the details of an entry close", 
   expect(Math.abs((await same.boundingBox()).x - before.x)).toBeLessThan(10);
 });
 
-/** Like `openLong`, with the Logs tab open. */
+/** Like `openWithLongLogs`, with the Logs tab open. */
 async function openLongOnPhone(page) {
   const playground = await Playground.openPaused(page, "index.html?seed=7&writes-per-second=20");
   await playground.host.getByRole("tab", { name: t("controls.logs") }).click();
   await playground.call("seek", 4_000_000);
-  await expect(lastHead(playground)).toBeInViewport();
+  await expect(lastHeader(playground)).toBeInViewport();
   return playground;
 }
 
 test("arrow keys move between entries, and Enter opens the details", async ({ page }) => {
-  const playground = await open(page);
+  const playground = await openWithFiveEntries(page);
   await playground.entry(1, 5).focus();
   for (const key of ["ArrowLeft", "ArrowLeft", "ArrowDown"]) await page.keyboard.press(key);
   await expect(playground.entry(2, 3)).toBeFocused();
   await expect(playground.host.locator(".entry-cell.lit")).toHaveCount(5);
+
   // There is no row above the first.
   for (const key of ["ArrowUp", "ArrowUp"]) await page.keyboard.press(key);
   await expect(playground.entry(1, 3)).toBeFocused();
   await page.keyboard.press("Enter");
   await expect(details(playground)).toContainText(t("logs.heading", 3, ANY));
+
   // Each log is one tab stop, so Tab moves to the next row.
   await page.keyboard.press("Tab");
   await expect(playground.entry(2, 5)).toBeFocused();
@@ -204,23 +222,25 @@ test("arrow keys move between entries, and Enter opens the details", async ({ pa
 test("both sides of a partition accept writes, and divergent entries are highlighted until overwritten", async ({
   page,
 }) => {
-  const playground = await open(page);
-  const old = await playground.leader();
+  const playground = await openWithFiveEntries(page);
+  const oldLeader = await playground.leader();
   await playground.button(t("cluster.partition")).click();
-  await playground.host.getByRole("button", { name: t("cluster.leader_in_minority", old) }).click();
+  await playground.host.getByRole("button", { name: t("cluster.leader_in_minority", oldLeader) }).click();
   await playground.call("seek", 4_000_000);
-  const leader = await playground.leader(old);
-  const toOld = playground.button(t("controls.write_to", old));
-  await toOld.click();
+  const leader = await playground.leader(oldLeader);
+
+  const writeToOldLeader = playground.button(t("controls.write_to", oldLeader));
+  await writeToOldLeader.click();
   await playground.call("write", "x", "new");
   await playground.call("seek", 4_300_000);
   // The new leader begins its term with an entry of its own.
   await expect(playground.entry(leader, 7)).toHaveClass(/\bcommitted\b/);
-  const entry = playground.entry(old, 6);
+  const entry = playground.entry(oldLeader, 6);
   await expect(entry).toHaveClass(/\buncommitted\b/);
   await expect(entry).toHaveClass(/\bdiffers\b/);
   await expect(entry).toHaveAttribute("aria-label", containing(t("logs.differs")));
-  await expect(playground.row(old).locator(".pair.differs")).toContainText(t("logs.value_differs"));
+  await expect(playground.row(oldLeader).locator(".pair.differs")).toContainText(t("logs.value_differs"));
+
   const label = await entry.locator("b").innerText();
   await entry.click();
   await expect(details(playground).locator("h2")).toContainText(label);
@@ -229,22 +249,25 @@ test("both sides of a partition accept writes, and divergent entries are highlig
   await playground.button(t("cluster.heal")).click();
   await playground.call("seek", 6_000_000);
   await expect(playground.host.locator(".entry.differs, .pair.differs")).toHaveCount(0);
-  await expect(toOld).toHaveCount(0);
+  await expect(writeToOldLeader).toHaveCount(0);
   await expect(details(playground).locator("h2")).toContainText(label);
 });
 
-slowly(
+/** The focused entry's index as text, followed by ", covered" if the state column hides it. Runs in the page. */
+function describeFocusedEntry({ shadowRoot }) {
+  const entry = shadowRoot.activeElement;
+  const state = shadowRoot.querySelector(".logs th.state");
+  const covered = entry.getBoundingClientRect().right > state.getBoundingClientRect().left + 1;
+  return `${entry.closest("td")?.dataset.index}${covered ? ", covered" : ""}`;
+}
+
+testWithSlowRenders(
   "the focused entry keeps the focus and stays uncovered when arrow keys scroll the table",
   async ({ page, drawSlowly }) => {
-    const playground = await openLong(page, 4_000_000);
+    const playground = await openWithLongLogs(page, 4_000_000);
     await drawSlowly();
     await playground.row(2).locator('.entry[tabindex="0"]').focus();
-    const focused = () =>
-      playground.host.evaluate(({ shadowRoot }) => {
-        const [entry, state] = [shadowRoot.activeElement, shadowRoot.querySelector(".logs th.state")];
-        const covered = entry.getBoundingClientRect().right > state.getBoundingClientRect().left + 1;
-        return `${entry.closest("td")?.dataset.index}${covered ? ", covered" : ""}`;
-      });
+    const focused = () => playground.host.evaluate(describeFocusedEntry);
     const last = Number(await focused());
     const goTo = async (key, index) => {
       await expect(playground.row(2).locator(`[data-index="${index}"] .entry`)).toBeAttached();
@@ -253,25 +276,30 @@ slowly(
       // The table may draw other entries on the next frame.
       await settle(page);
     };
+
     for (let left = 1; left <= 20; left++) await goTo("ArrowLeft", last - left);
     for (let right = 19; right >= 8; right--) await goTo("ArrowRight", last - right);
     expect(await focused()).toBe(String(last - 8));
   },
 );
 
+/** How many pixels of placeholders for undrawn columns are visible between the fixed columns. Runs in the page. */
+function blankWidth({ shadowRoot }) {
+  const boxOf = (selector) => shadowRoot.querySelector(`.logs ${selector}`).getBoundingClientRect();
+  let width = 0;
+  for (const placeholder of shadowRoot.querySelectorAll(".logs thead .left-out")) {
+    const { left, right } = placeholder.getBoundingClientRect();
+    width += Math.max(0, Math.min(right, boxOf("th.state").left) - Math.max(left, boxOf(".corner").right));
+  }
+  return width;
+}
+
 test("a widened table draws every column that fits", async ({ page }) => {
   await page.setViewportSize({ width: 730, height: 728 });
   const playground = await Playground.openPaused(page, "index.html?seed=7&writes-per-second=10");
   for (const us of [6_000_000, 500_000]) await playground.call("seek", us);
   await page.setViewportSize({ width: 1920, height: 1000 });
-  const blank = () =>
-    playground.host.evaluate(({ shadowRoot }) => {
-      const edge = (selector, side) => shadowRoot.querySelector(`.logs ${selector}`).getBoundingClientRect()[side];
-      return [...shadowRoot.querySelectorAll(".logs thead .left-out")].reduce((sum, part) => {
-        const { left, right } = part.getBoundingClientRect();
-        return sum + Math.max(0, Math.min(right, edge("th.state", "left")) - Math.max(left, edge(".corner", "right")));
-      }, 0);
-    });
+  const blank = () => playground.host.evaluate(blankWidth);
   for (const us of [900_000, 1_200_000, 1_500_000, 2_000_000]) {
     await playground.call("seek", us);
     await expect.poll(blank, `after ${us} µs`).toBeLessThan(3);
@@ -279,7 +307,7 @@ test("a widened table draws every column that fits", async ({ page }) => {
 });
 
 test("retained entries that a snapshot covers are marked", async ({ page }) => {
-  const playground = await open(page);
+  const playground = await openWithFiveEntries(page);
   const leader = await playground.leader();
   await playground.shape(leader).focus();
   await page.keyboard.press("m");

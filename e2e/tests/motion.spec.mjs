@@ -1,10 +1,13 @@
 // Messages and clients: interacting with them by mouse, touch and keyboard.
+//
+// Messages and timers are drawn on a canvas, so these tests look at its "ink": how opaque the canvas is around a
+// position, from 0 to 1.
 
 import { ANY, startingWith, t } from "../texts.mjs";
 import { expect, finger, isolated, Playground, test } from "./playground.mjs";
 
 /** Paused while the leader's messages with a client's write are in flight. */
-async function open(page) {
+async function openMidWrite(page) {
   const playground = await Playground.openPaused(page);
   await playground.call("seek", 1_000_000);
   await playground.host.locator("button.write").click();
@@ -18,12 +21,14 @@ async function open(page) {
 const details = (playground) => playground.host.locator(".message-details");
 const inFlight = async (playground) => (await playground.snapshot()).messages.length;
 
+const distance = (one, other) => Math.hypot(one.x - other.x, one.y - other.y);
+
 /** Routine messages are translucent, and a heartbeat's reply is only an outline. */
 const FAINT = 0.12;
 
 /** Expects the canvas to show a message. The canvas may lag a few frames behind the rest of the page. */
-async function expectInk(playground, message, least = 0.9) {
-  await expect.poll(() => playground.inkAt(message), message.text).toBeGreaterThan(least);
+async function expectInk(playground, message, inkMin = 0.9) {
+  await expect.poll(() => playground.inkAt(message), message.text).toBeGreaterThan(inkMin);
 }
 
 /** Checks that clicking a message had no side effects. */
@@ -34,16 +39,18 @@ async function expectUntouched(playground) {
 }
 
 test("the canvas draws every message in flight and none that has arrived", async ({ page }) => {
-  const playground = await open(page);
+  const playground = await openMidWrite(page);
   const before = await playground.messages();
   expect(before.length).toBeGreaterThan(3);
   for (const message of before) await expectInk(playground, message, FAINT);
+
   await playground.call("seek", 1_060_000);
   const after = await playground.messages();
   for (const message of after) await expectInk(playground, message, FAINT);
-  const left = before.filter((one) => after.every((other) => Math.hypot(one.x - other.x, one.y - other.y) > 24));
-  expect(left.length).toBeGreaterThan(0);
-  for (const message of left) {
+  // The old positions that no message is near now must be blank.
+  const vacated = before.filter((one) => after.every((other) => distance(one, other) > 24));
+  expect(vacated.length).toBeGreaterThan(0);
+  for (const message of vacated) {
     await expect.poll(() => playground.inkAt(message), `${message.text}, which has arrived`).toBeLessThan(0.1);
   }
 });
@@ -51,15 +58,16 @@ test("the canvas draws every message in flight and none that has arrived", async
 test("the canvas matches the device pixel ratio at every size @firefox", async ({ browser, baseURL }) => {
   const context = await browser.newContext({ baseURL, deviceScaleFactor: 1.5, viewport: { width: 1280, height: 800 } });
   const page = await context.newPage();
-  const playground = await open(page);
-  const pixels = () =>
+  const playground = await openMidWrite(page);
+  const pixelRatio = () =>
     playground.host.evaluate(({ shadowRoot }) => {
       const canvas = shadowRoot.querySelector("canvas");
       return canvas.width / canvas.getBoundingClientRect().width;
     });
+
   for (const width of [1280, 1011, 390]) {
     await page.setViewportSize({ width, height: 800 });
-    await expect.poll(pixels).toBeCloseTo(1.5, 2);
+    await expect.poll(pixelRatio).toBeCloseTo(1.5, 2);
     const [message] = await playground.messages();
     await expect.poll(() => playground.inkAt(message), `${width} px`).toBeGreaterThan(0.9);
   }
@@ -67,85 +75,90 @@ test("the canvas matches the device pixel ratio at every size @firefox", async (
 });
 
 test("the picture follows the theme while paused", async ({ page }) => {
-  const playground = await open(page);
+  const playground = await openMidWrite(page);
   await playground.set("theme", "light");
-  const light = await playground.drawnAtLast();
+  const light = await playground.settledCanvasImage();
   await playground.set("theme", "dark");
-  await expect.poll(() => playground.drawn()).not.toBe(light);
+  await expect.poll(() => playground.canvasImage()).not.toBe(light);
   await playground.set("theme", "light");
-  await expect.poll(() => playground.drawn()).toBe(light);
+  await expect.poll(() => playground.canvasImage()).toBe(light);
 });
 
 test("the picture follows the theme of the system while paused", async ({ page }) => {
   await page.emulateMedia({ colorScheme: "light" });
-  const playground = await open(page);
-  const light = await playground.drawnAtLast();
+  const playground = await openMidWrite(page);
+  const light = await playground.settledCanvasImage();
   await page.emulateMedia({ colorScheme: "dark" });
-  await expect.poll(() => playground.drawn()).not.toBe(light);
+  await expect.poll(() => playground.canvasImage()).not.toBe(light);
 });
 
 test("entries stay visible even in heavy traffic", async ({ page }) => {
   const playground = await Playground.openPaused(page, "index.html?seed=7");
   await playground.set("nodes", "9");
   await playground.set("writes-per-second", "500");
-  // At many moments all arrows are close to others.
+
+  // Find a moment at which three messages with entries are clear of all others, so that the ink is their own.
   let arrows = [];
   for (let us = 1_200_000; arrows.length <= 2 && us < 1_300_000; us += 3_000) {
     await playground.call("seek", us);
     const messages = await playground.messages();
-    const isAlone = (one) =>
-      messages.every((other) => one === other || Math.hypot(one.x - other.x, one.y - other.y) > 30);
+    const isAlone = (one) => messages.every((other) => one === other || distance(one, other) > 30);
     arrows = messages.filter((message) => message.kind === "entries" && isAlone(message));
   }
-  await playground.drawnAtLast();
+  await playground.settledCanvasImage();
   expect(arrows.length).toBeGreaterThan(2);
   for (const arrow of arrows) await expectInk(playground, arrow);
 });
 
+/** The point at a share of a full turn around a timer, clockwise from its top. */
+function pointOnTimer({ x, y, radius }, share) {
+  const angle = 2 * Math.PI * share;
+  return { x: x + radius * Math.sin(angle), y: y - radius * Math.cos(angle) };
+}
+
 test("the arc around a server shows the time left on its timer, on one scale for all servers", async ({ page }) => {
   const playground = await Playground.openPaused(page);
-  const left = () =>
+  const remainingMs = () =>
     playground.host.evaluate(({ shadowRoot }) =>
       [...shadowRoot.querySelectorAll(".remaining")].map(({ textContent }) => Number(/\d+/.exec(textContent))),
     );
   const LONGEST_TIMEOUT_MS = 300;
   for (const us of [12_000, 111_000]) {
     await playground.call("seek", us);
-    const shares = (await left()).map((ms) => ms / LONGEST_TIMEOUT_MS);
+    const shares = (await remainingMs()).map((ms) => ms / LONGEST_TIMEOUT_MS);
     expect(shares).toHaveLength(5);
     const timers = await playground.timers();
     for (const [server, share] of shares.entries()) {
-      const { x, y, radius } = timers[server];
-      const ink = (share) => {
-        const turn = 2 * Math.PI * share;
-        const at = { x: x + radius * Math.sin(turn), y: y - radius * Math.cos(turn) };
-        return () => playground.inkAt(at, 2);
-      };
-      // The arc is translucent.
-      await expect.poll(ink(share - 0.03), `S${server + 1} after ${us} µs`).toBeGreaterThan(0.3);
-      await expect.poll(ink(share + 0.03), `S${server + 1} after ${us} µs`).toBeLessThan(0.1);
+      // The arc, which is translucent, must end between these two points.
+      const beforeEnd = pointOnTimer(timers[server], share - 0.03);
+      const afterEnd = pointOnTimer(timers[server], share + 0.03);
+      await expect.poll(() => playground.inkAt(beforeEnd, 2), `S${server + 1} after ${us} µs`).toBeGreaterThan(0.3);
+      await expect.poll(() => playground.inkAt(afterEnd, 2), `S${server + 1} after ${us} µs`).toBeLessThan(0.1);
     }
   }
 });
 
-/** The number of cells that are drawn in only one of two sketches. */
+/** The number of cells that are drawn in only one of two thumbnails. */
 const differences = (one, other) => one.filter((ink, part) => Math.abs(ink - other[part]) > 60).length;
 
 test("messages follow the new layout after the cluster size changes", async ({ page, context }) => {
-  const [used, fresh] = [await Playground.openPaused(page), await Playground.openPaused(await context.newPage())];
+  const used = await Playground.openPaused(page);
+  const fresh = await Playground.openPaused(await context.newPage());
   // An election and its aftermath, in rings where the same servers have different positions.
   const moments = Array.from({ length: 6 }, (_, moment) => 150_000 + moment * 32_000);
   for (const servers of [5, 7, 9]) {
     await used.set("nodes", String(servers));
     for (const us of moments) await used.call("seek", us);
   }
+
+  // With three servers, the used playground must draw the same as the fresh one.
   for (const playground of [used, fresh]) await playground.set("nodes", "3");
   let seen = 0;
   for (const us of moments) {
     for (const playground of [used, fresh]) await playground.call("seek", us);
-    await fresh.drawnAtLast();
-    const expected = await fresh.sketch();
-    await expect.poll(async () => differences(await used.sketch(), expected)).toBe(0);
+    await fresh.settledCanvasImage();
+    const expected = await fresh.canvasThumbnail();
+    await expect.poll(async () => differences(await used.canvasThumbnail(), expected)).toBe(0);
     for (const message of await used.messages()) {
       await expectInk(used, message, 0.5);
       seen++;
@@ -155,8 +168,8 @@ test("messages follow the new layout after the cluster size changes", async ({ p
 });
 
 test("a message moves steadily along its path", async ({ page }) => {
-  const playground = await open(page);
-  const { id, sentUs, arrivesUs, x, y } = await playground.entries();
+  const playground = await openMidWrite(page);
+  const { id, sentUs, arrivesUs, x, y } = await playground.messageWithEntries();
   const points = [{ x, y }];
   for (const step of [2, 4, 6]) {
     await playground.call("seek", sentUs + Math.round(((arrivesUs - sentUs) / 8) * step));
@@ -164,20 +177,22 @@ test("a message moves steadily along its path", async ({ page }) => {
     await expectInk(playground, message);
     points.push(message);
   }
-  expect(Math.hypot(points[3].x - points[1].x, points[3].y - points[1].y)).toBeGreaterThan(20);
+  expect(distance(points[3], points[1])).toBeGreaterThan(20);
 });
 
 test("clicking a message opens it and pauses, with no other effect", async ({ page }) => {
-  const playground = await open(page);
+  const playground = await openMidWrite(page);
   await playground.set("speed", "1000");
   await playground.call("play");
-  const { x, y } = await playground.entries();
+  const { x, y } = await playground.messageWithEntries();
+
   // Beside the message, but within its hit area.
   await page.mouse.click(x + 5, y - 5);
   await expect(details(playground)).toContainText(t("details.request", "AppendEntries"));
   await expect(details(playground)).toContainText("prevLogIndex");
   await expect(playground.button(t("controls.play"))).toBeVisible();
   await expectUntouched(playground);
+
   // Keyboard shortcuts still work.
   const words = await details(playground).innerText();
   await page.keyboard.press("n");
@@ -185,7 +200,7 @@ test("clicking a message opens it and pauses, with no other effect", async ({ pa
 });
 
 test("every message can be clicked without cutting a link", async ({ page }) => {
-  const playground = await open(page);
+  const playground = await openMidWrite(page);
   for (const { id } of (await playground.snapshot()).messages) {
     const { x, y } = (await playground.messages()).find((message) => message.id === id);
     await page.mouse.click(x, y);
@@ -194,31 +209,45 @@ test("every message can be clicked without cutting a link", async ({ page }) => 
   }
 });
 
+/** The distance from a point to the edge of a message's box, whose `x` and `y` are its center. */
+function gapTo(box, [x, y]) {
+  const across = Math.max(0, Math.abs(x - box.x) - box.width / 2);
+  const down = Math.max(0, Math.abs(y - box.y) - box.height / 2);
+  return Math.hypot(across, down);
+}
+
+/** Points that are `gapPx` away from the nearest message. */
+function pointsBeside(messages, gapPx) {
+  const points = [];
+  for (const { x, y, width, height } of messages) {
+    // Steps of one radian never repeat a direction.
+    for (let angle = 0; angle < 120; angle++) {
+      const across = Math.cos(angle);
+      const down = Math.sin(angle);
+      // Follow the direction to the edge of the message's box, enlarged by the gap.
+      const reach = Math.min((width / 2 + gapPx) / Math.abs(across), (height / 2 + gapPx) / Math.abs(down));
+      const point = [x + across * reach, y + down * reach];
+      const nearest = Math.min(...messages.map((box) => gapTo(box, point)));
+      if (Math.abs(nearest - gapPx) < 1) points.push(point);
+    }
+  }
+  return points;
+}
+
 test("a click that just misses a moving message does nothing", async ({ page }) => {
-  const playground = await open(page);
+  const playground = await openMidWrite(page);
   await playground.set("speed", "1000");
   // A message can be hit up to 10 px from its edge. The next 10 px are a near miss.
   const MISS_PX = 15;
-  const messages = await playground.messages();
-  const gap = ([x, y]) =>
-    Math.min(
-      ...messages.map((box) =>
-        Math.hypot(Math.max(0, Math.abs(x - box.x) - box.width / 2), Math.max(0, Math.abs(y - box.y) - box.height / 2)),
-      ),
-    );
-  const points = messages.flatMap(({ x, y, width, height }) =>
-    Array.from({ length: 120 }, (_, step) => {
-      const [across, down] = [Math.cos(step), Math.sin(step)];
-      const reach = Math.min((width / 2 + MISS_PX) / Math.abs(across), (height / 2 + MISS_PX) / Math.abs(down));
-      return [x + across * reach, y + down * reach];
-    }),
-  );
+  const nearMisses = pointsBeside(await playground.messages(), MISS_PX);
+
   // Without the message, this click would cut a link.
   const beside = await playground.host.evaluate(
     ({ shadowRoot }, points) => points.find(([x, y]) => shadowRoot.elementFromPoint(x, y).matches(".link-hit")),
-    points.filter((point) => Math.abs(gap(point) - MISS_PX) < 1),
+    nearMisses,
   );
   expect(beside, "a point on a link, just beside a message").toBeDefined();
+
   await playground.call("play");
   await page.mouse.click(...beside);
   await expect(playground.button(t("controls.pause"))).toBeVisible();
@@ -227,24 +256,26 @@ test("a click that just misses a moving message does nothing", async ({ page }) 
 });
 
 test("hovering over a message shows a grab cursor and a tooltip", async ({ page }) => {
-  const playground = await open(page);
-  const { x, y, text } = await playground.entries();
+  const playground = await openMidWrite(page);
+  const { x, y, text } = await playground.messageWithEntries();
   const picture = playground.host.locator(".picture");
   const cursor = () =>
     playground.host.evaluate(
       ({ shadowRoot }, [x, y]) => getComputedStyle(shadowRoot.elementFromPoint(x, y)).cursor,
       [x, y],
     );
+
   await page.mouse.move(x, y);
   await expect(picture).toHaveAttribute("title", text);
   expect(await cursor()).toBe("grab");
+
   // The message moves on while the pointer stays.
   await playground.call("seek", 1_060_000);
   await expect(picture).not.toHaveAttribute("title", text);
 });
 
 test("Duplicate adds a message and Drop removes one", async ({ page }) => {
-  const playground = await open(page);
+  const playground = await openMidWrite(page);
   const [{ x, y }, ...others] = await playground.messages();
   const count = others.length + 1;
   await page.mouse.click(x, y);
@@ -252,10 +283,12 @@ test("Duplicate adds a message and Drop removes one", async ({ page }) => {
     .getByRole("button", { name: t("details.duplicate") })
     .click();
   await expect.poll(() => inFlight(playground)).toBe(count + 1);
+
   // The details link to the duplicate, and from there back to the original.
   const copy = details(playground).getByRole("button", { name: startingWith(t("details.copy_arrives")) });
   await copy.click();
   await expect(details(playground)).toBeVisible();
+
   await copy.click();
   await details(playground)
     .getByRole("button", { name: t("details.drop") })
@@ -265,13 +298,15 @@ test("Duplicate adds a message and Drop removes one", async ({ page }) => {
 });
 
 test("a message is delayed by dragging it back along its way @firefox", async ({ page }) => {
-  const playground = await open(page);
-  const { id, arrivesUs, sentUs } = await playground.entries();
+  const playground = await openMidWrite(page);
+  const { id, arrivesUs, sentUs } = await playground.messageWithEntries();
   const placeAt = async (share) => {
     await playground.call("seek", sentUs + Math.round((arrivesUs - sentUs) * share));
     return (await playground.messages()).find((message) => message.id === id);
   };
-  const [back, { x, y }] = [await placeAt(0.1), await placeAt(0.5)];
+  const back = await placeAt(0.1);
+  const { x, y } = await placeAt(0.5);
+
   await page.mouse.move(x, y);
   await page.mouse.down();
   await page.mouse.move(back.x, back.y, { steps: 4 });
@@ -279,6 +314,7 @@ test("a message is delayed by dragging it back along its way @firefox", async ({
   await expect.poll(() => playground.inkAt(back)).toBeGreaterThan(0.9);
   // Its arrow still reaches toward where it was.
   await expect.poll(() => playground.inkAt({ x, y })).toBeLessThan(0.65);
+
   await page.mouse.up();
   const delayed = (await playground.snapshot()).messages.find((message) => message.id === id);
   expect(delayed.arrivesUs).toBeGreaterThan(arrivesUs + (arrivesUs - sentUs));
@@ -286,15 +322,17 @@ test("a message is delayed by dragging it back along its way @firefox", async ({
 });
 
 test("N and B step through the messages in flight", async ({ page }) => {
-  const playground = await open(page);
+  const playground = await openMidWrite(page);
   const count = await inFlight(playground);
   await playground.host.locator(".playground").focus();
   await page.keyboard.press("n");
   await expect(details(playground)).toContainText(t("details.nth", 1, count));
+
   await page.keyboard.press("n");
   await expect(details(playground)).toContainText(t("details.nth", 2, count));
   await page.keyboard.press("b");
   await expect(details(playground)).toContainText(t("details.nth", 1, count));
+
   await playground.button(t("details.next_message")).click();
   await expect(details(playground)).toContainText(t("details.nth", 2, count));
   await playground.button(t("controls.close")).first().click();
@@ -302,10 +340,11 @@ test("N and B step through the messages in flight", async ({ page }) => {
 });
 
 test("a client shows its pending request and its answer, and opens by keyboard", async ({ page }) => {
-  const playground = await open(page);
+  const playground = await openMidWrite(page);
   const client = playground.host.getByRole("button", { name: startingWith(`${t("story.client", 1)}, `) });
   await expect(client).toHaveAccessibleName(/x=1 …/);
   expect(await playground.texts()).toContain(t("picture.waiting_for", "x=1"));
+
   await playground.call("seek", 1_150_000);
   await expect(client).toHaveAccessibleName(/✓ x=1/);
   expect(await playground.texts()).toContain(t("picture.written", "x=1"));
@@ -314,6 +353,7 @@ test("a client shows its pending request and its answer, and opens by keyboard",
   const panel = playground.host.locator(".client-details");
   await expect(panel).toContainText(t("story.client_asked_to_write", 1, ANY, "x=1"));
   await expect(panel.getByRole("listitem")).toHaveCount(2);
+
   // Each line leads back to its moment.
   await panel.getByRole("button").last().click();
   await expect.poll(async () => (await playground.snapshot()).nowUs).toBe(1_000_000);
@@ -323,17 +363,19 @@ isolated.describe("touch", () => {
   isolated.use({ viewport: { width: 375, height: 812 }, hasTouch: true });
 
   isolated("dragging a message delays it, and in an article a swipe beside it scrolls the page", async ({ page }) => {
-    const playground = await open(page);
+    const playground = await openMidWrite(page);
     const touch = await finger(page);
-    const { id, to, ...at } = await playground.entries();
-    const delayed = async () => (await playground.snapshot()).messages.find((message) => message.id === id).arrivesUs;
+    const { id, to, ...at } = await playground.messageWithEntries();
+    const arrivalUs = async () => (await playground.snapshot()).messages.find((message) => message.id === id).arrivesUs;
     const leader = await playground.shape(await playground.leader()).boundingBox();
-    const before = await delayed();
+    const before = await arrivalUs();
+
+    // Drag the message halfway back to the leader.
     await touch(
       { x: at.x, y: at.y },
       { x: (at.x + leader.x + leader.width / 2) / 2, y: (at.y + leader.y + leader.height / 2) / 2 },
     );
-    expect(await delayed(), `to S${to}`).toBeGreaterThan(before);
+    expect(await arrivalUs(), `to S${to}`).toBeGreaterThan(before);
 
     const article = await Playground.openPaused(page, "example.html");
     await article.host.scrollIntoViewIfNeeded();
@@ -345,9 +387,9 @@ isolated.describe("touch", () => {
   });
 
   isolated("a message and a link are big enough on a phone", async ({ page }) => {
-    const playground = await open(page);
+    const playground = await openMidWrite(page);
     await expect(playground.host.locator(".link-hit").first()).toHaveCSS("stroke-width", "24px");
-    const { x, y } = await playground.entries();
+    const { x, y } = await playground.messageWithEntries();
     await page.touchscreen.tap(x + 8, y - 8);
     await expect(details(playground)).toBeVisible();
     await expectUntouched(playground);

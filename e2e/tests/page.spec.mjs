@@ -1,23 +1,28 @@
 // The full page: the first minute, the URL, and startup failures.
+//
+// The "first steps" are four buttons that suggest what a newcomer can try. In their order, they crash the leader, write
+// a value, cut the leader off and go back in time.
 
+import { hold } from "../network.mjs";
 import { ANY, t, zh } from "../texts.mjs";
 import { expect, isolated, measurable, Playground, test } from "./playground.mjs";
 
 test("a first step describes its action, and shows a shortcut only if it has the same effect", async ({ page }) => {
-  const playground = await Playground.openPaused(page);
-  await playground.call("seek", 1_000_000);
+  const playground = await Playground.openWithLeader(page);
   await playground.host.getByRole("tab", { name: t("controls.first_steps") }).click();
   const steps = playground.host.locator(".first-steps li button");
   const leader = await playground.leader();
   const follower = (leader % 5) + 1;
   await playground.writeButton().click();
   await expect(steps.nth(0).locator("small")).toHaveText("X");
+
   await playground.shape(follower).click();
   await expect(steps.nth(0).locator("small"), "X would restart the follower").toHaveCount(0);
   await expect(steps.nth(2)).toContainText(t("first_steps.restart_and_cut_off"));
   await steps.nth(2).click();
   const guide = playground.host.locator(".first-steps");
   await expect(guide).toContainText(t("headline.cut_off", leader, 2, 5));
+
   await page.setViewportSize({ width: 390, height: 844 });
   await playground.button(t("cluster.heal")).click();
   await expect(guide.locator(".now")).toContainText(t("headline.copying", leader, ANY));
@@ -33,6 +38,7 @@ test("a first step clicked too early waits for a leader", async ({ page }) => {
   const step = playground.host.locator(".first-steps li button").nth(2);
   await step.click();
   await expect(step).toContainText(t("first_steps.await_leader"));
+
   await playground.hurry();
   await expect(playground.host.locator(".link.cut")).toHaveCount(6);
 });
@@ -54,8 +60,9 @@ test("all four first steps are visible on a small phone", async ({ page }) => {
         await playground.call("seek", us);
         const steps = playground.host.locator(".first-steps li");
         await expect(steps).toHaveCount(4);
-        for (const step of await steps.all())
+        for (const step of await steps.all()) {
           await expect(step, `${width} x ${height}, ${lang}`).toBeInViewport({ ratio: 0.99 });
+        }
       }
     }
   }
@@ -70,17 +77,13 @@ isolated("a still picture holds the place of the ring until the program runs", a
     [320, 568],
   ]) {
     await page.setViewportSize({ width, height });
-    let letGo;
-    const held = new Promise((resolve) => (letGo = resolve));
-    await page.route("**/*.wasm", async (route) => {
-      await held;
-      await route.continue();
-    });
+    const release = await hold(page, "**/*.wasm");
     await page.goto("index.html?seed=7", { waitUntil: "domcontentloaded" });
     const picture = page.locator("img.first-picture");
     const first = await picture.boundingBox();
     await expect(page.locator(".playground")).toHaveCount(0);
-    letGo();
+
+    release();
     const ring = await page.locator(".ring").boundingBox();
     for (const side of ["x", "y", "width", "height"]) {
       expect(Math.abs(first[side] - ring[side]), `${side} at ${width} x ${height}`).toBeLessThan(3);
@@ -107,6 +110,7 @@ isolated("a failed load shows an error, keeps the still picture and fires an eve
   const refusal = page.locator("raft-playground").evaluate((element) => element.ready.catch((error) => error.name));
   expect(await refusal).toBe("Error");
   await expect(page.locator(".loading")).toBeHidden();
+
   await page.unroute("**/*.wasm");
   await page.getByRole("button", { name: t("loading.try_again") }).click();
   await expect(page.locator(".ring")).toBeVisible();
@@ -117,15 +121,18 @@ isolated("everything works under a strict policy @firefox", async ({ page, watch
   watch.expects(/trusted-types/);
   const answer = await page.goto("strict/index.html?seed=7");
   expect(answer.headers()["content-security-policy"]).toContain("default-src 'none'");
+
   const playground = new Playground(page.locator("raft-playground"));
   await playground.ready();
   await playground.hurry();
   const leader = await playground.leader();
   await playground.writeButton().click();
   await expect(playground.state(leader)).toHaveText("x=1");
+
   await playground.shape(leader).click();
   await expect(playground.label(leader)).toContainText(t("ring.crashed"));
-  await expect.poll(async () => Math.max(...(await playground.sketch()))).toBeGreaterThan(200);
+  await expect.poll(async () => Math.max(...(await playground.canvasThumbnail()))).toBeGreaterThan(200);
+
   // The stylesheet has loaded too: without it, the details would not cover the guide.
   await playground.label(leader).click();
   await expect(playground.host.locator(".details")).toHaveCSS("z-index", "1");
@@ -143,6 +150,7 @@ isolated("with options but no seed in the URL, each visit gets a new seed", asyn
 });
 
 test("the same seed gives the same history", async ({ page }) => {
+  // The seed is 2^64 - 1, the largest there is.
   const hashes = new Set();
   for (const _ of [1, 2]) {
     const playground = await Playground.openPaused(page, "index.html?seed=18446744073709551615");
@@ -164,6 +172,7 @@ test("starting a new cluster takes two clicks and can be undone", async ({ page 
   const { seed } = await playground.snapshot();
   expect(seed).not.toBe("7");
   await expect.poll(() => new URL(page.url()).searchParams.get("seed")).toBe(seed);
+
   await playground.host.locator(".undo").click();
   await expect.poll(async () => (await playground.snapshot()).traceHash).toBe(before.traceHash);
   await expect.poll(() => new URL(page.url()).searchParams.get("seed")).toBe("7");
@@ -176,13 +185,15 @@ test("an invalid seed shows a clear error, and a cluster still runs", async ({ p
     playground = await Playground.open(page, `index.html?seed=${encodeURIComponent(seed)}`);
     await expect(message).toContainText(t("problems.bad_seed", seed));
   }
-  const { seed: instead } = await playground.snapshot();
-  await expect(message).toContainText(t("problems.other_seed", instead));
+  const { seed: fallbackSeed } = await playground.snapshot();
+  await expect(message).toContainText(t("problems.other_seed", fallbackSeed));
+
   await playground.button(t("controls.other_language")).click();
   await expect(message).toContainText(zh("problems.bad_seed", "abc"));
-  await expect(message).toContainText(zh("problems.other_seed", instead));
+  await expect(message).toContainText(zh("problems.other_seed", fallbackSeed));
   await playground.call("seek", 2_000_000);
   expect((await playground.snapshot()).leader).toBeTruthy();
+
   await playground.button(zh("controls.more")).click();
   await playground.host.getByRole("button", { name: zh("controls.new_cluster") }).click();
   await expect(message).toBeHidden();
@@ -199,14 +210,16 @@ test("cluster options are stored in the URL and survive a reload", async ({ page
   await expect(playground.shapes()).toHaveCount(3);
   await playground.call("seek", 2_000_000);
   expect((await playground.snapshot()).servers[0].log.length).toBeGreaterThan(100);
+
   await playground.chooseServers(7);
   await expect(playground.shapes()).toHaveCount(7);
   await playground.host.locator("#settings").getByRole("switch").first().click();
-  const kept = (address) => Object.fromEntries(new URL(address).searchParams);
-  await expect.poll(() => kept(page.url())).toMatchObject({ nodes: "7" });
+  const optionsIn = (address) => Object.fromEntries(new URL(address).searchParams);
+  await expect.poll(() => optionsIn(page.url())).toMatchObject({ nodes: "7" });
   const address = page.url();
   const again = await Playground.openPaused(page, `index.html${new URL(address).search}`);
   await expect(again.shapes()).toHaveCount(7);
+
   await again.button(t("cluster.settings")).click();
   await expect(again.host.locator("#settings").getByRole("switch").first()).toHaveAttribute("aria-checked", "true");
 });

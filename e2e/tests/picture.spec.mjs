@@ -30,11 +30,13 @@ test("the default embed shows the logs and a headline, and `guide` shows the lis
       `S${server}'s log`,
     ).toContain("x=7");
   }
+
   const leader = await playground.leader();
   await playground.shape(leader).click();
   const headline = playground.host.locator(".headline");
   await expect(headline).toContainText(`S${leader} is down`);
   await expect(playground.story()).toHaveCount(0);
+
   await playground.set("show", "ring guide controls");
   await expect(playground.story().filter({ hasText: t("story.crashed", leader) })).toHaveCount(1);
   await expect(headline).toHaveCount(0);
@@ -48,10 +50,12 @@ test("countdowns appear only on request", async ({ page }) => {
     await playground.host.locator("#more").getByRole("button", { name }).click();
   };
   expect(await countdowns()).toEqual([]);
-  const without = await playground.drawnAtLast();
+
+  const without = await playground.settledCanvasImage();
   await choose(t("controls.show_countdowns"));
   await expect.poll(countdowns).toHaveLength(5);
-  await expect.poll(() => playground.drawn()).not.toBe(without);
+  await expect.poll(() => playground.canvasImage()).not.toBe(without);
+
   await choose(t("controls.hide_countdowns"));
   await expect.poll(countdowns).toEqual([]);
   await playground.set("layers", "all");
@@ -65,18 +69,18 @@ test("the canvas paints a committed entry where the exported picture has it, in 
   // The leader's shape is solid in the same color.
   const leader = playground.shape(await playground.leader()).locator(".outline path");
   const color = (await leader.evaluate((shape) => getComputedStyle(shape).fill)).match(/\d+/g).map(Number);
+  const isTermColor = (pixel) => [...color, 255].every((value, channel) => Math.abs(pixel[channel] - value) < 8);
   const shareAt = async (point) => {
     const pixels = await playground.pixelsAt(point, 16);
-    return (
-      pixels.filter((pixel) => [...color, 255].every((value, channel) => Math.abs(pixel[channel] - value) < 8)).length /
-      pixels.length
-    );
+    return pixels.filter(isTermColor).length / pixels.length;
   };
   const entries = [];
-  for (const server of [1, 2, 3, 4, 5])
+  for (const server of [1, 2, 3, 4, 5]) {
     entries.push((await logOf(playground, server)).find(({ text }) => text === "x=7"));
+  }
   // The letters cover the rest.
   for (const entry of entries) await expect.poll(() => shareAt(entry)).toBeGreaterThan(0.4);
+
   await playground.call("seek", 900_000);
   for (const entry of entries) await expect.poll(() => shareAt(entry), "before the write").toBeLessThan(0.1);
 });

@@ -1,121 +1,20 @@
-// Shared by every test: a watcher for background errors, and a
-// `Playground`, which locates the parts of one <raft-playground> the way a reader would.
+// What every test imports: `Playground`, which locates the parts of one <raft-playground> the way a reader would, and
+// the fixtures of `fixtures.mjs`.
+//
+// The "ring" is the picture of the servers. Its shapes are in the document, but its moving parts, such as messages and
+// timers, are on a canvas. The "story" is the list of events. Servers and log entries are numbered from 1, and the
+// element's methods take simulated microseconds.
 
 import { expect } from "@playwright/test";
 
-import { needs } from "../machine.mjs";
-import { port } from "../playwright.config.mjs";
 import { startingWith, t } from "../texts.mjs";
-import { throttled } from "./throttle.mjs";
+import { readCanvasImage, readCanvasPixels, readCanvasThumbnail, readPicture } from "./drawing.mjs";
+import { isFullPage } from "./fixtures.mjs";
 import { timersIn } from "./timers.mjs";
 
 export { expect };
-
-/** Gives each test its own page, for testing page loads and other browser settings. */
-export const isolated = throttled.extend({
-  /** Preferences of Firefox: it has no other way to ask for a language or a color scheme. */
-  prefs: [{}, { option: true, scope: "worker" }],
-
-  launchOptions: [
-    async ({ launchOptions, browserName, prefs }, use) =>
-      use(browserName === "firefox" ? { ...launchOptions, firefoxUserPrefs: prefs } : launchOptions),
-    { scope: "worker" },
-  ],
-
-  /** Every test fails if the console complains, a request fails, or one leaves the origin. */
-  watch: [
-    async ({ page, baseURL }, use) => {
-      const watch = new Watch(page, new URL(baseURL).origin);
-      await page.addInitScript(() => {
-        addEventListener("securitypolicyviolation", ({ violatedDirective, blockedURI }) =>
-          console.error(`forbidden by ${violatedDirective}: ${blockedURI}`),
-        );
-      });
-      await use(watch);
-      expect(watch.problems(), "background errors").toEqual([]);
-    },
-    { auto: true },
-  ],
-});
-
-/**
- * All tests of a worker share one page: loading the program takes longer than most tests. `Playground.open` gives each a new
- * element in it, and nothing that a test has stored, pressed or resized carries over to the next.
- */
-export const test = isolated.extend({
-  sharedPage: [
-    async ({ browser }, use) => {
-      const context = await browser.newContext({ baseURL: `http://127.0.0.1:${port}/` });
-      await use(await context.newPage());
-      await context.close();
-    },
-    { scope: "worker" },
-  ],
-
-  page: async ({ sharedPage, viewport }, use) => {
-    await sharedPage.setViewportSize(viewport);
-    await use(sharedPage);
-    await sharedPage.unrouteAll();
-    await sharedPage.emulateMedia({ colorScheme: null, forcedColors: null, reducedMotion: null });
-    await sharedPage.mouse.move(0, 0);
-    if (sharedPage.url().startsWith("http")) await sharedPage.evaluate(() => localStorage.clear());
-    // Only the full page is reused. Any other could go on loading files, which the next test's watch would see.
-    if (!isFullPage(sharedPage)) await sharedPage.goto("about:blank");
-  },
-});
-
-/** Skips the rest of a test that measures Chinese text, if this machine has no font for it. */
-export function needsChineseFont() {
-  const { skip } = needs("a Chinese font");
-  if (skip) throttled.info().skip(true, skip);
-}
-
-/** Leaves Chinese out of a list of languages if this machine has no font for it. */
-export const measurable = (languages) =>
-  languages.filter((lang) => !lang.startsWith("zh") || !needs("a Chinese font").skip);
-
-class Watch {
-  #all = [];
-  #expected = [];
-  /** The URL of every request. */
-  requests = [];
-  #origin;
-
-  constructor(page, origin) {
-    this.#origin = origin;
-    this.add(page);
-  }
-
-  /** Watches another page as well. */
-  add(page) {
-    page.on("pageerror", (error) => this.#all.push(`error: ${error.message}`));
-    page.on("console", (line) => {
-      if (["error", "warning"].includes(line.type())) this.#all.push(`console: ${line.text()}`);
-    });
-    page.on("request", (request) => {
-      this.requests.push(request.url());
-      const { protocol, origin: asked } = new URL(request.url());
-      if (asked !== this.#origin && !["data:", "blob:"].includes(protocol)) {
-        this.#all.push(`left the origin: ${request.url()}`);
-      }
-    });
-    page.on("response", (response) => {
-      if (response.status() >= 400) this.#all.push(`${response.status()}: ${response.url()}`);
-    });
-    page.on("requestfailed", (request) => {
-      this.#all.push(`failed: ${request.url()} ${request.failure()?.errorText}`);
-    });
-  }
-
-  /** For tests that break something on purpose. */
-  expects(pattern) {
-    this.#expected.push(pattern);
-  }
-
-  problems() {
-    return this.#all.filter((problem) => !this.#expected.some((pattern) => pattern.test(problem)));
-  }
-}
+export { smallestLetter } from "./drawing.mjs";
+export { isolated, measurable, needsChineseFont, test } from "./fixtures.mjs";
 
 export class Playground {
   /** The element itself. */
@@ -127,7 +26,7 @@ export class Playground {
 
   /** Shows a page and waits until its only, or first, playground runs. */
   static async open(page, address = "index.html?seed=7") {
-    if (!(await renew(page, address))) await page.goto(address);
+    if (!(await reusePage(page, address))) await page.goto(address);
     const playground = new Playground(page.locator("raft-playground").first());
     await playground.ready();
     return playground;
@@ -137,6 +36,13 @@ export class Playground {
   static async openPaused(page, address) {
     const playground = await Playground.open(page, address);
     await playground.call("pause");
+    return playground;
+  }
+
+  /** Like `openPaused`, at one second, when the first election is over. */
+  static async openWithLeader(page, address) {
+    const playground = await Playground.openPaused(page, address);
+    await playground.call("seek", 1_000_000);
     return playground;
   }
 
@@ -213,17 +119,13 @@ export class Playground {
 
   /** The timers around the servers, each with its center and its radius on the screen. */
   async timers() {
-    const {
-      a: scale,
-      e,
-      f,
-    } = await this.host.locator(".ring").evaluate((ring) => {
-      const { a, e, f } = ring.getScreenCTM();
-      return { a, e, f };
+    const { scale, left, top } = await this.host.locator(".ring").evaluate((ring) => {
+      const toScreen = ring.getScreenCTM();
+      return { scale: toScreen.a, left: toScreen.e, top: toScreen.f };
     });
     return timersIn(await this.call("toSVG")).map(({ x, y, radius }) => ({
-      x: e + x * scale,
-      y: f + y * scale,
+      x: left + x * scale,
+      y: top + y * scale,
       radius: radius * scale,
     }));
   }
@@ -236,58 +138,37 @@ export class Playground {
   }
 
   /** The first message that carries entries, with its screen position. */
-  async entries() {
+  async messageWithEntries() {
     return (await this.messages()).find(({ kind }) => kind === "entries");
   }
 
   /** The ring's canvas as a string, for comparisons only. */
-  drawn() {
-    return this.host.evaluate(({ shadowRoot }) => {
-      const canvas = shadowRoot.querySelector("canvas");
-      const copy = Object.assign(document.createElement("canvas"), { width: canvas.width, height: canvas.height });
-      copy.getContext("2d").drawImage(canvas, 0, 0);
-      return copy.toDataURL();
-    });
+  canvasImage() {
+    return this.host.evaluate(readCanvasImage);
   }
 
-  /** Like `drawn`, for a paused ring: waits until the canvas has been stable for many frames, because it can lag. */
-  async drawnAtLast() {
-    let drawn;
-    for (let next = await this.drawn(); next !== drawn; next = await this.drawn()) {
-      drawn = next;
+  /** Like `canvasImage`, for a paused ring. The canvas can lag, so this waits until it is stable for many frames. */
+  async settledCanvasImage() {
+    let previous;
+    let image = await this.canvasImage();
+    while (image !== previous) {
       await this.host.evaluate(async () => {
         for (let frame = 0; frame < 15; frame++) await new Promise(requestAnimationFrame);
       });
+      previous = image;
+      image = await this.canvasImage();
     }
-    return drawn;
+    return image;
   }
 
   /** A thumbnail of the canvas: how much of each cell is painted, from 0 to 255. */
-  sketch() {
-    return this.host.evaluate(({ shadowRoot }) => {
-      const [columns, rows] = [54, 56];
-      const copy = new OffscreenCanvas(columns, rows).getContext("2d", { willReadFrequently: true });
-      copy.drawImage(shadowRoot.querySelector("canvas"), 0, 0, columns, rows);
-      return [...copy.getImageData(0, 0, columns, rows).data].filter((_, index) => index % 4 === 3);
-    });
+  canvasThumbnail() {
+    return this.host.evaluate(readCanvasThumbnail);
   }
 
   /** The pixels of the canvas in a square around a place on the screen: red, green, blue and opacity of each. */
   async pixelsAt({ x, y }, side) {
-    const pixels = await this.host.evaluate(
-      ({ shadowRoot }, [x, y, side]) => {
-        const canvas = shadowRoot.querySelector("canvas");
-        const { left, top, width } = canvas.getBoundingClientRect();
-        const density = canvas.width / width;
-        const [from, down] = [x - left - side / 2, y - top - side / 2].map((at) => Math.round(at * density));
-        const size = Math.round(side * density);
-        // Browsers warn of canvases that are read and drawn in turn.
-        const copy = new OffscreenCanvas(size, size).getContext("2d", { willReadFrequently: true });
-        copy.drawImage(canvas, -from, -down);
-        return [...copy.getImageData(0, 0, size, size).data];
-      },
-      [x, y, side],
-    );
+    const pixels = await this.host.evaluate(readCanvasPixels, { x, y, side });
     return Array.from({ length: pixels.length / 4 }, (_, pixel) => pixels.slice(4 * pixel, 4 * pixel + 4));
   }
 
@@ -381,8 +262,6 @@ export class Playground {
         face: face.textContent,
       }));
     });
-    const termIn = (face) =>
-      Number((t("ring.term", /(\d+)/).exec(face) ?? t("picture.term_in_short", /(\d+)/).exec(face))?.[1]);
     return servers
       .filter(({ title }) => title.includes(t("ring.leader")))
       .map(({ server, face }) => ({ server, term: termIn(face) }));
@@ -408,58 +287,24 @@ export class Playground {
   }
 }
 
-/**
- * Reads the ring from `toSVG()`, which has the same layout as the screen. Returns the `texts`, and the `messages` by
- * their ids, each with its center and its size on the screen. Runs in the page.
- */
-async function readPicture(element) {
-  const image = new DOMParser().parseFromString(await element.toSVG(), "image/svg+xml").documentElement;
-  const toScreen = element.shadowRoot.querySelector(".ring").getScreenCTM();
-  // Only an image in the document can be measured.
-  image.style.cssText = "position: fixed; top: 0; left: 0; visibility: hidden";
-  document.body.append(image);
-  const place = (part, center) => {
-    const matrix = [image.getScreenCTM().inverse(), part.getScreenCTM()].reduce(
-      (all, next) => all.multiply(next),
-      toScreen,
-    );
-    const box = part.getBBox();
-    const { x, y } = new DOMPoint(...(center ?? [box.x + box.width / 2, box.y + box.height / 2])).matrixTransform(
-      matrix,
-    );
-    return { x, y, width: box.width * matrix.a, height: box.height * matrix.d };
-  };
-  // The second group is the table of logs.
-  const all = (parts) => [...image.querySelector("g").querySelectorAll(parts)];
-  const texts = all("text").map((text) => ({
-    text: text.textContent,
-    isInMessage: Boolean(text.closest("[data-message]")),
-    ...place(text),
-  }));
-  const messages = Object.fromEntries(
-    all("[data-message]").map((message) => [message.dataset.message, place(message, [0, 0])]),
-  );
-  image.remove();
-  return { texts, messages };
+/** The term in the text inside a server, in its long or its short form. */
+function termIn(face) {
+  const match = t("ring.term", /(\d+)/).exec(face) ?? t("picture.term_in_short", /(\d+)/).exec(face);
+  return Number(match?.[1]);
 }
 
-const isFullPage = (page) => /\/index\.html([?#]|$)/.test(page.url());
-
 /** Puts a new element and URL into an already loaded page. Returns whether that was possible. */
-async function renew(page, address) {
-  const isThere = isFullPage(page) && address.startsWith("index.html");
-  return (
-    isThere &&
-    page.evaluate((address) => {
-      const old = document.querySelector("raft-playground");
-      if (!old) return false;
-      history.replaceState(null, "", address);
-      const next = document.createElement("raft-playground");
-      for (const name of ["full-page", "autoplay"]) next.setAttribute(name, "");
-      old.replaceWith(next);
-      return true;
-    }, address)
-  );
+async function reusePage(page, address) {
+  if (!isFullPage(page) || !address.startsWith("index.html")) return false;
+  return page.evaluate((address) => {
+    const old = document.querySelector("raft-playground");
+    if (!old) return false;
+    history.replaceState(null, "", address);
+    const next = document.createElement("raft-playground");
+    for (const name of ["full-page", "autoplay"]) next.setAttribute(name, "");
+    old.replaceWith(next);
+    return true;
+  }, address);
 }
 
 /** Waits for `count` frames, to show that something does not happen. To wait for something, use `expect`. */
@@ -474,41 +319,17 @@ export function others(...except) {
   return [1, 2, 3, 4, 5].filter((server) => !except.includes(server));
 }
 
-/** Simulates a touch drag between two positions. Only Chromium supports this. */
+/** Returns a function that drags a finger between two positions. Only Chromium supports this. */
 export async function finger(page) {
   const session = await page.context().newCDPSession(page);
-  const tell = (type, touchPoints) => session.send("Input.dispatchTouchEvent", { type, touchPoints });
+  const dispatchTouch = (type, touchPoints) => session.send("Input.dispatchTouchEvent", { type, touchPoints });
   return async (from, to, steps = 8) => {
-    await tell("touchStart", [from]);
+    await dispatchTouch("touchStart", [from]);
     for (let step = 1; step <= steps; step++) {
       const at = (axis) => from[axis] + ((to[axis] - from[axis]) * step) / steps;
-      await tell("touchMove", [{ x: at("x"), y: at("y") }]);
+      await dispatchTouch("touchMove", [{ x: at("x"), y: at("y") }]);
       await frames(page, 1);
     }
-    await tell("touchEnd", []);
+    await dispatchTouch("touchEnd", []);
   };
-}
-
-/** The size of the smallest letters that are shown, as a share of the height of the window. Runs in the page. */
-export async function smallestLetter(element) {
-  const { shadowRoot } = element;
-  const texts = document.createTreeWalker(shadowRoot.querySelector(".playground"), NodeFilter.SHOW_TEXT);
-  const sizes = [];
-  while (texts.nextNode()) {
-    const { parentElement, textContent } = texts.currentNode;
-    if (!textContent.trim() || !parentElement.checkVisibility({ visibilityProperty: true })) continue;
-    const { width } = parentElement.getBoundingClientRect();
-    const scale = parentElement.ownerSVGElement ? parentElement.getScreenCTM().a : (parentElement.currentCSSZoom ?? 1);
-    const size = Number.parseFloat(getComputedStyle(parentElement).fontSize) * scale;
-    if (width > 1 && size > 0) sizes.push(size);
-  }
-  // The exported picture also has the texts of the canvas.
-  const ring = shadowRoot.querySelector(".ring");
-  if (ring?.checkVisibility({ visibilityProperty: true })) {
-    const image = new DOMParser().parseFromString(await element.toSVG(), "image/svg+xml");
-    const scale = ring.getScreenCTM().a;
-    for (const text of image.querySelector("g").querySelectorAll("text"))
-      sizes.push(Number(text.getAttribute("font-size")) * scale);
-  }
-  return Math.min(...sizes) / innerHeight;
 }

@@ -1,4 +1,5 @@
-// Puzzles and predictions on the page. What counts as solved is tested without a browser, in `raft-sim` and `raft-playground`.
+// Puzzles and predictions on the page. What counts as solved is tested without a browser, in `raft-sim` and
+// `raft-playground`.
 
 import { ANY, inOrder, t } from "../texts.mjs";
 import { expect, Playground, test } from "./playground.mjs";
@@ -28,6 +29,7 @@ test("a guess resumes playback and gets its answer, in an example and in a live 
   const choices = playground.host.getByRole("group", { name: t("practice.your_guess") });
   await choices.getByRole("button", { name: "S1" }).click();
   await expect(panel(playground)).toContainText(inOrder(t("practice.wrong", "S1", "Nobody"), "Two votes each"));
+
   await playground.button(t("examples.step_of", 3, 3)).click();
   await playground.button(t("examples.close")).click();
   await playground.call("seek", 1_000_000);
@@ -36,6 +38,7 @@ test("a guess resumes playback and gets its answer, in an example and in a live 
   await playground.shape(await playground.leader()).click();
   const question = playground.host.locator(".prediction");
   await expect(question).toBeFocused();
+
   await choices.getByRole("button").first().click();
   await expect(question).toContainText(t("practice.asked_first", ANY));
   const { servers } = await playground.snapshot();
@@ -52,6 +55,7 @@ test("predictions show that they are on, and a question waits for the last heart
   }, leader);
   const heartbeats = async () => (await playground.snapshot()).messages.filter(({ from }) => from === leader);
   expect(await heartbeats()).not.toEqual([]);
+
   await playground.fromMore(t("practice.ask_me"));
   const question = playground.host.locator(".prediction");
   await expect(question).toContainText(t("practice.questions_are_on"));
@@ -59,6 +63,7 @@ test("predictions show that they are on, and a question waits for the last heart
   await expect(question).toContainText(t("practice.who_asks_first", leader));
   expect(await heartbeats()).toEqual([]);
   expect((await playground.snapshot()).playing).toBe(false);
+
   await playground.button(t("practice.asking")).click();
   await expect(playground.host.locator(".asking, .prediction")).toHaveCount(0);
 });

@@ -1,10 +1,14 @@
-// A reader who clicks, drags and types at random. The seed decides the input, the page's own random numbers and its clock, so
-// a run repeats exactly.
+// A reader who clicks, drags and types at random. The seed decides the input, the page's own random numbers and its
+// clock, so a run repeats exactly.
+//
+// Each step draws an action, performs it, advances the page's clock and checks that nothing has broken. All draws come
+// from one generator, so a change in their order changes every seed's run.
 
 import { expect } from "./playground.mjs";
 import { VOTES_TWICE } from "./traces.mjs";
 import { keepTranslating, TRANSLATORS } from "./translators.mjs";
 
+// The addresses to start at, in groups. Successive seeds cycle through the groups and choose within theirs.
 const STARTS = [
   ["index.html"],
   ["split-vote", "figure-7", "learner-first", "third-site", "snapshot-for-a-late-follower"].map(
@@ -51,52 +55,60 @@ const CONTROLS = ':is(button:enabled, a[href^="#"], input, select, summary, [rol
 const SHAPES = "[data-server], [data-link], .client, .words .label, .entry, .sequence [role=button]";
 const FIELDS = "textarea, .cm-line, input:not([type=range], [type=checkbox], [type=radio])";
 
-/** Each action's weight, and how to perform it. */
+/** An action is drawn in proportion to its weight. */
 const ACTIONS = {
-  control: [40, async (reader) => reader.press(await reader.find(CONTROLS))],
-  shape: [12, async (reader) => reader.press(await reader.find(SHAPES))],
-  anywhere: [4, (reader) => reader.press(reader.anywhere())],
-  hover: [5, async (reader) => reader.page.mouse.move(...(await reader.find(`${CONTROLS}, ${SHAPES}`)))],
-  menu: [5, async (reader) => reader.page.mouse.click(...(await reader.find(SHAPES)), { button: "right" })],
-  key: [16, (reader) => reader.page.keyboard.press(reader.choose(KEYS))],
-  drag: [
-    7,
-    async (reader) => {
-      const { mouse } = reader.page;
-      await mouse.move(...(await reader.find(`${SHAPES}, .ring, [role=slider], [type=range]`)));
-      await mouse.down();
-      await mouse.move(...reader.anywhere(), { steps: 2 });
-      await mouse.up();
-    },
-  ],
-  scroll: [
-    3,
-    (reader) =>
-      reader.host.evaluate(
-        ({ shadowRoot }, share) => {
-          for (const part of shadowRoot.querySelectorAll(".scroller, .sequence, .panel, :popover-open, dialog"))
-            part.scrollTo(share * part.scrollWidth, share * part.scrollHeight);
-        },
-        reader.choose([0, 0.4, 1]),
-      ),
-  ],
-  type: [
-    6,
-    async (reader) => {
-      await reader.press(await reader.find(FIELDS));
-      await reader.settle();
-      await reader.page.keyboard.insertText(reader.choose(TEXTS));
-      await reader.page.keyboard.press(reader.choose(["Enter", "Tab", "Backspace"]));
-    },
-  ],
-  resize: [2, (reader) => reader.resize(reader.choose(reader.windows))],
-  language: [
-    1,
-    (reader) => reader.host.evaluate((host, lang) => host.setAttribute("lang", lang), reader.choose(["en", "zh"])),
-  ],
-  reload: [1, (reader) => reader.open(reader.page.url())],
+  control: { weight: 40, perform: async (reader) => reader.press(await reader.find(CONTROLS)) },
+  shape: { weight: 12, perform: async (reader) => reader.press(await reader.find(SHAPES)) },
+  anywhere: { weight: 4, perform: (reader) => reader.press(reader.anywhere()) },
+  hover: { weight: 5, perform: hover },
+  menu: { weight: 5, perform: rightClick },
+  key: { weight: 16, perform: (reader) => reader.page.keyboard.press(reader.choose(KEYS)) },
+  drag: { weight: 7, perform: drag },
+  scroll: { weight: 3, perform: scrollPanels },
+  type: { weight: 6, perform: typeText },
+  resize: { weight: 2, perform: (reader) => reader.resize(reader.choose(reader.windows)) },
+  language: { weight: 1, perform: setLanguage },
+  reload: { weight: 1, perform: (reader) => reader.open(reader.page.url()) },
 };
-const DECK = Object.entries(ACTIONS).flatMap(([name, [weight]]) => Array(weight).fill(name));
+const DECK = Object.entries(ACTIONS).flatMap(([name, { weight }]) => Array(weight).fill(name));
+
+async function hover(reader) {
+  const [x, y] = await reader.find(`${CONTROLS}, ${SHAPES}`);
+  await reader.page.mouse.move(x, y);
+}
+
+async function rightClick(reader) {
+  const [x, y] = await reader.find(SHAPES);
+  await reader.page.mouse.click(x, y, { button: "right" });
+}
+
+async function drag(reader) {
+  const { mouse } = reader.page;
+  await mouse.move(...(await reader.find(`${SHAPES}, .ring, [role=slider], [type=range]`)));
+  await mouse.down();
+  await mouse.move(...reader.anywhere(), { steps: 2 });
+  await mouse.up();
+}
+
+function scrollPanels(reader) {
+  const share = reader.choose([0, 0.4, 1]);
+  return reader.host.evaluate(({ shadowRoot }, share) => {
+    for (const part of shadowRoot.querySelectorAll(".scroller, .sequence, .panel, :popover-open, dialog")) {
+      part.scrollTo(share * part.scrollWidth, share * part.scrollHeight);
+    }
+  }, share);
+}
+
+async function typeText(reader) {
+  await reader.press(await reader.find(FIELDS));
+  await reader.settle();
+  await reader.page.keyboard.insertText(reader.choose(TEXTS));
+  await reader.page.keyboard.press(reader.choose(["Enter", "Tab", "Backspace"]));
+}
+
+function setLanguage(reader) {
+  return reader.host.evaluate((host, lang) => host.setAttribute("lang", lang), reader.choose(["en", "zh"]));
+}
 
 /** Even seeds use a laptop, and odd ones a phone. */
 export const isPhone = (seed) => seed % 2 === 1;
@@ -104,9 +116,10 @@ export const isPhone = (seed) => seed % 2 === 1;
 export class RandomReader {
   /** One line for each step: the action, its choices and the resulting state. */
   log = [];
-  #state;
+  #randomState;
   #seed;
   #translator;
+  /** The current step's random choices, for the log. */
   #choices = [];
   #downloads = new Set();
 
@@ -115,20 +128,24 @@ export class RandomReader {
     this.host = page.locator("raft-playground");
     this.windows = WINDOWS[isPhone(seed) ? "phone" : "laptop"];
     this.#seed = seed;
-    this.#state = Math.imul(seed + 1, 0x9e3779b1);
+    // Multiplying by 2^32 divided by the golden ratio spreads neighboring seeds apart.
+    this.#randomState = Math.imul(seed + 1, 0x9e3779b1);
     this.#translator = isTranslated && TRANSLATORS[seed % TRANSLATORS.length];
   }
 
   async run(steps) {
     const { page } = this;
     await page.addInitScript(tameBrowser, this.#seed);
+    await page.addInitScript(trackBackgroundWork);
     await page.clock.install({ time: 0 });
     await page.clock.pauseAt(60_000);
     await page.addInitScript(timeFramesFromRequest);
+
     await page.route("**/random.jsonl", (route) => route.fulfill({ body: VOTES_TWICE }));
     page.on("request", (request) => this.#downloads.add(request));
     for (const end of ["requestfinished", "requestfailed"]) page.on(end, (request) => this.#downloads.delete(request));
     page.on("dialog", (dialog) => dialog.accept());
+
     await this.resize(this.windows[0]);
     await this.open(this.choose(STARTS[this.#seed % STARTS.length]));
     while (this.log.length < steps) await this.#step();
@@ -137,10 +154,11 @@ export class RandomReader {
   async #step() {
     const name = this.choose(DECK);
     this.log.push(name);
-    await ACTIONS[name][1](this);
+    await ACTIONS[name].perform(this);
     await this.settle();
     await this.page.clock.runFor(this.choose(WAITS_MS));
     await this.settle();
+
     const { problems, state } = await this.host.evaluate(inspect);
     this.log[this.log.length - 1] = `${this.#choices.splice(0).join(" ")} => ${state}`;
     expect(problems, `after step ${this.log.length}:\n${this.log.slice(-5).join("\n")}\n`).toEqual([]);
@@ -157,7 +175,10 @@ export class RandomReader {
 
   /** Waits for everything that the page's clock does not control. */
   async settle() {
-    while ((await this.page.evaluate(() => globalThis.waitForBrowser())) || this.#downloads.size > 0);
+    let isBusy = true;
+    while (isBusy) {
+      isBusy = (await this.page.evaluate(() => globalThis.waitForBrowser())) || this.#downloads.size > 0;
+    }
   }
 
   resize([width, height]) {
@@ -176,25 +197,25 @@ export class RandomReader {
 
   anywhere() {
     const { width, height } = this.page.viewportSize();
-    const at = [this.#below(width), this.#below(height)];
+    const at = [this.#randomBelow(width), this.#randomBelow(height)];
     this.#choices.push(JSON.stringify(at));
     return at;
   }
 
   choose(options) {
-    const chosen = options[this.#below(options.length)];
+    const chosen = options[this.#randomBelow(options.length)];
     this.#choices.push(JSON.stringify(chosen).slice(0, 80));
     return chosen;
   }
 
   /** The high bits of a linear congruential generator. */
-  #below(limit) {
-    this.#state = (Math.imul(this.#state, 1_664_525) + 1_013_904_223) >>> 0;
-    return Math.floor((this.#state / 2 ** 32) * limit);
+  #randomBelow(limit) {
+    this.#randomState = (Math.imul(this.#randomState, 1_664_525) + 1_013_904_223) >>> 0;
+    return Math.floor((this.#randomState / 2 ** 32) * limit);
   }
 }
 
-/** Removes the page's other sources of chance, and keeps the reader in the page. Runs there, before the clock is replaced. */
+/** Removes the page's other sources of chance, and keeps the reader in the page. Runs in the page. */
 function tameBrowser(seed) {
   let count = seed;
   crypto.getRandomValues = (numbers) => numbers.fill(++count);
@@ -209,8 +230,16 @@ function tameBrowser(seed) {
     },
     true,
   );
+}
 
-  let [running, finished] = [0, 0];
+/**
+ * Counts the browser's asynchronous work, and defines `waitForBrowser`. It must run in the page before the clock is
+ * replaced, because it needs the real `requestAnimationFrame`.
+ */
+function trackBackgroundWork() {
+  let running = 0;
+  let finished = 0;
+  // Each row has an object, and the names of its methods that return a promise.
   const WORK = [
     [globalThis, "fetch", "createImageBitmap"],
     [Response.prototype, "arrayBuffer", "text", "blob"],
@@ -225,7 +254,10 @@ function tameBrowser(seed) {
       const start = owner[name];
       owner[name] = function counted(...args) {
         running++;
-        return start.apply(this, args).finally(() => (running--, finished++));
+        return start.apply(this, args).finally(() => {
+          running--;
+          finished++;
+        });
       };
     }
   }
@@ -251,13 +283,15 @@ function timeFramesFromRequest() {
 
 /** The centers of the uncovered matches, in an open menu if there is one. Runs in the page. */
 function visiblePlaces({ shadowRoot }, selector) {
-  return [...(shadowRoot.querySelector(":popover-open") ?? shadowRoot).querySelectorAll(selector)].flatMap((part) => {
+  const root = shadowRoot.querySelector(":popover-open") ?? shadowRoot;
+  const places = [];
+  for (const part of root.querySelectorAll(selector)) {
     const { x, y, width, height } = part.getBoundingClientRect();
     const at = [Math.round(x + width / 2), Math.round(y + height / 2)];
-    return width > 0 && part.contains(shadowRoot.elementFromPoint(...at))
-      ? [{ at, name: part.ariaLabel ?? part.textContent }]
-      : [];
-  });
+    const isUncovered = width > 0 && part.contains(shadowRoot.elementFromPoint(...at));
+    if (isUncovered) places.push({ at, name: part.ariaLabel ?? part.textContent });
+  }
+  return places;
 }
 
 /** What is wrong with the page, and a summary of its state. Runs in the page. */
@@ -267,11 +301,13 @@ function inspect(host) {
   const problems = [];
   const { scrollWidth, clientWidth } = document.documentElement;
   if (scrollWidth > clientWidth + 1) problems.push("the page scrolls sideways");
+
   const markup = host.shadowRoot.querySelector(".playground").outerHTML;
-  const leaked = /.{0,60}(\b(undefined|NaN|Infinity)\b|\[object ).{0,20}/.exec(
-    /undefined|NaN|Infinity|\[object /.test(markup) ? markup : "",
-  );
+  // The pattern that captures the context is slow, so a simple one goes first.
+  const mayHaveLeaked = /undefined|NaN|Infinity|\[object /.test(markup);
+  const leaked = mayHaveLeaked && /.{0,60}(\b(undefined|NaN|Infinity)\b|\[object ).{0,20}/.exec(markup);
   if (leaked) problems.push(`a value has leaked: ${leaked[0]}`);
+
   const { nowUs, traceHash, playing } = host.snapshot();
   return { problems, state: `${playing ? "playing" : "paused"} at ${nowUs}, ${traceHash}` };
 }

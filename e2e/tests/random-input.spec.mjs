@@ -1,4 +1,5 @@
-// Random input stops nothing. Each commit tries a few seeds, and the nightly run many more; see docs/contributing/development.md.
+// Random input stops nothing. Each commit tries a few seeds, and the nightly run many more; see
+// docs/contributing/development.md.
 
 import { writeFile } from "node:fs/promises";
 

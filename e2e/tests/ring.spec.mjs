@@ -4,29 +4,24 @@ import { containing, inOrder, t } from "../texts.mjs";
 import { expect, finger, measurable, Playground, test } from "./playground.mjs";
 
 const link = (playground, a, b) => playground.host.locator(`[data-link="${a} ${b}"]`);
-const cut = (playground) => playground.host.locator(".link.cut");
+const cutLinks = (playground) => playground.host.locator(".link.cut");
 
 /** The screen position of a link's midpoint. */
-async function middle(playground, a, b) {
+async function midpointOf(playground, a, b) {
   const { x, y, width, height } = await link(playground, a, b).locator(".link-line path").boundingBox();
   return { x: x + width / 2, y: y + height / 2 };
 }
 
-async function openWithLeader(page) {
-  const playground = await Playground.openPaused(page);
-  await playground.call("seek", 1_000_000);
-  return playground;
-}
-
 test("clicking a link cuts or heals it, and its details control each direction @firefox", async ({ page }) => {
-  const playground = await openWithLeader(page);
-  const { x, y } = await middle(playground, 1, 2);
+  const playground = await Playground.openWithLeader(page);
+  const { x, y } = await midpointOf(playground, 1, 2);
   await page.mouse.click(x, y);
   await expect(link(playground, 1, 2)).toHaveAccessibleName(`${t("cluster.link", 1, 2)}, ${t("cluster.link_cut")}`);
-  await expect(cut(playground)).toHaveCount(1);
+  await expect(cutLinks(playground)).toHaveCount(1);
   // The story stays visible.
   await expect(playground.host.locator(".details")).toHaveCount(0);
   await expect(playground.story().first()).toContainText("S1");
+
   await page.mouse.click(x, y, { button: "right" });
   const details = playground.host.locator(".link-details");
   await expect(details.getByRole("heading", { name: t("cluster.link", 1, 2) })).toBeVisible();
@@ -35,6 +30,7 @@ test("clicking a link cuts or heals it, and its details control each direction @
     `${t("cluster.link", 1, 2)}, ${t("cluster.link_cut_one_way", 2, 1)}`,
   );
   await expect(playground.host.locator(".barriers path"), "a bar, and the shaft and head of an arrow").toHaveCount(3);
+
   await page.mouse.click(x, y);
   await expect(link(playground, 1, 2)).toHaveAccessibleName(`${t("cluster.link", 1, 2)}, ${t("cluster.link_works")}`);
   await details.getByRole("button", { name: t("controls.close") }).click();
@@ -42,25 +38,27 @@ test("clicking a link cuts or heals it, and its details control each direction @
 });
 
 test("links are one tab stop before the servers", async ({ page }) => {
-  const playground = await openWithLeader(page);
+  const playground = await Playground.openWithLeader(page);
   await playground.shape(1).focus();
   await page.keyboard.press("Shift+Tab");
   await expect(link(playground, 1, 2)).toBeFocused();
+
   await page.keyboard.press("ArrowRight");
   await expect(link(playground, 1, 3)).toBeFocused();
   await page.keyboard.press("ArrowLeft");
   await page.keyboard.press("ArrowLeft");
   await expect(link(playground, 4, 5)).toBeFocused();
+
   await page.keyboard.press("Enter");
   await expect(link(playground, 4, 5)).toHaveAccessibleName(containing(t("cluster.link_cut")));
   await expect(link(playground, 4, 5)).toBeFocused();
   await page.keyboard.press("h");
-  await expect(cut(playground)).toHaveCount(0);
+  await expect(cutLinks(playground)).toHaveCount(0);
   await expect(playground.story().first()).toContainText(t("story.healed_all"));
 });
 
 test("a line across the ring splits the servers @firefox", async ({ page }) => {
-  const playground = await openWithLeader(page);
+  const playground = await Playground.openWithLeader(page);
   const { x, y, width, height } = await playground.host.locator(".ring").boundingBox();
   await page.mouse.move(x + 30, y + height * 0.6);
   await page.mouse.down();
@@ -68,26 +66,30 @@ test("a line across the ring splits the servers @firefox", async ({ page }) => {
   const line = playground.host.locator(".partition-line");
   await expect(line.locator("circle.one-side")).toHaveCount(2);
   await expect(line.locator("circle.other-side")).toHaveCount(3);
+
   await page.mouse.up();
   await expect(line).toHaveCount(0);
-  await expect(cut(playground)).toHaveCount(6);
+  await expect(cutLinks(playground)).toHaveCount(2 * 3);
   await expect(playground.story().first()).toContainText("S1 S2 S5 | S3 S4");
+
   await playground.button(t("cluster.heal")).click();
-  await expect(cut(playground)).toHaveCount(0);
+  await expect(cutLinks(playground)).toHaveCount(0);
 });
 
 test("P opens the partition menu, choosing closes it, and Escape restores the focus @firefox", async ({ page }) => {
-  const playground = await openWithLeader(page);
+  const playground = await Playground.openWithLeader(page);
   const leader = await playground.leader();
   await playground.host.locator(".playground").focus();
   await page.keyboard.press("p");
   const menu = playground.host.locator("#partition");
   await expect(menu).toBeVisible();
   await expect(menu.getByRole("button", { name: t("cluster.leader_alone", leader) })).toBeFocused();
+
   await page.keyboard.press("Enter");
   await expect(menu).toBeHidden();
-  await expect(cut(playground)).toHaveCount(4);
+  await expect(cutLinks(playground)).toHaveCount(4);
   await expect(playground.shape(leader)).toHaveAccessibleName(containing(t("ring.isolated")));
+
   await playground.button(t("cluster.partition")).focus();
   await page.keyboard.press("Enter");
   await expect(menu).toBeVisible();
@@ -97,13 +99,14 @@ test("P opens the partition menu, choosing closes it, and Escape restores the fo
 });
 
 test("a network slider applies its value once, on release", async ({ page }) => {
-  const playground = await openWithLeader(page);
+  const playground = await Playground.openWithLeader(page);
   await playground.button(t("cluster.settings")).click();
   const lost = playground.host.locator("#settings").getByLabel(t("cluster.loss"));
   await lost.focus();
   await page.keyboard.press("End");
   await expect(lost).toHaveAttribute("aria-valuetext", t("cluster.percent", 1_000_000));
   await expect(playground.story().first()).toContainText(t("story.all_links_set", t("story.loss", 1_000_000)));
+
   await page.keyboard.press("Home");
   await expect(playground.story().first()).toContainText(t("story.all_links_set", t("story.loss", 0)));
   await page.keyboard.press("Escape");
@@ -121,6 +124,7 @@ for (const [width, height] of [
       await expect(playground.shapes()).toHaveCount(servers);
       await playground.call("seek", 1_000_000);
       await expect.poll(() => overlaps(playground), `${servers} servers`).toEqual([]);
+
       // Crashed servers with entries have the longest labels.
       for (const key of ["x", "y"]) await playground.call("write", key, "1");
       await playground.call("seek", 1_500_000);
@@ -135,7 +139,7 @@ test("the mouse hits nothing beside a link or a server, and on a phone an open m
   page,
 }) => {
   await page.setViewportSize({ width: 390, height: 844 });
-  const playground = await openWithLeader(page);
+  const playground = await Playground.openWithLeader(page);
   const hit = ({ x, y }) =>
     playground.host.evaluate(
       ({ shadowRoot }, [x, y]) => {
@@ -144,7 +148,7 @@ test("the mouse hits nothing beside a link or a server, and on a phone an open m
       },
       [x, y],
     );
-  const { x, y } = await middle(playground, 3, 4);
+  const { x, y } = await midpointOf(playground, 3, 4);
   for (const [down, expected] of [
     [4, "3 4"],
     [-4, "3 4"],
@@ -157,28 +161,31 @@ test("the mouse hits nothing beside a link or a server, and on a phone an open m
   const edge = server.y + server.height;
   expect(await hit({ x: server.x + server.width / 2, y: edge - 2 })).toBe("3");
   expect(await hit({ x: server.x + server.width / 2, y: edge + 4 })).toBeUndefined();
+
   await playground.button(t("cluster.partition")).click();
   const menu = await playground.host.locator("#partition").boundingBox();
   expect(menu.y + menu.height).toBeLessThanOrEqual((await playground.host.locator(".transport").boundingBox()).y);
   await page.keyboard.press("Escape");
 });
 
+/** The left edge of each visible button in the row of actions, and whether all of them fit. Runs in the page. */
+function measureActions(row) {
+  const buttons = [...row.querySelectorAll(":scope > button, .rest > button")].filter((button) =>
+    button.checkVisibility(),
+  );
+  const left = {};
+  for (const button of buttons) {
+    const name = button.getAttribute("popovertarget") ?? button.classList.item(button.classList.length - 1);
+    // The last class of the Undo button is `off` until there is something to undo.
+    left[name.replace("off", "undo")] = Math.round(button.getBoundingClientRect().left);
+  }
+  const labelsFit = buttons.every((button) => button.scrollWidth <= button.clientWidth + 1);
+  return { left, fits: row.scrollWidth <= row.clientWidth && labelsFit };
+}
+
 test("no button below the ring moves when a second leader appears", async ({ page }) => {
   const playground = await Playground.openPaused(page);
-  const buttons = () =>
-    playground.host.locator(".actions").evaluate((row) => {
-      const all = [...row.querySelectorAll(":scope > button, .rest > button")].filter((button) =>
-        button.checkVisibility(),
-      );
-      const name = (button) =>
-        button.getAttribute("popovertarget") ?? button.classList.item(button.classList.length - 1);
-      return {
-        left: Object.fromEntries(
-          all.map((button) => [name(button).replace("off", "undo"), Math.round(button.getBoundingClientRect().left)]),
-        ),
-        fits: row.scrollWidth <= row.clientWidth && all.every((button) => button.scrollWidth <= button.clientWidth + 1),
-      };
-    });
+  const buttons = () => playground.host.locator(".actions").evaluate(measureActions);
   for (const lang of measurable(["en", "zh"])) {
     await playground.set("lang", lang);
     await expect(playground.host.locator(".playground")).toHaveAttribute("lang", lang === "zh" ? "zh-CN" : lang);
@@ -191,12 +198,15 @@ test("no button below the ring moves when a second leader appears", async ({ pag
       [320, 568],
     ]) {
       await page.setViewportSize({ width, height });
+      // Only a change of the seed starts a new cluster.
       await playground.set("seed", "8");
       await playground.set("seed", "7");
       await playground.call("seek", 1_000_000);
       const { leader } = await playground.snapshot();
       const before = await buttons();
       expect(before.fits, `${width} px, ${lang}`).toBe(true);
+
+      // Leave the leader in a minority, so that the others elect a second one.
       const others = [1, 2, 3, 4, 5].filter((server) => server !== leader);
       await playground.call("partition", [[leader, others[0]], others.slice(1)]);
       await playground.call("seek", 2_000_000);
@@ -210,20 +220,21 @@ test("no button below the ring moves when a second leader appears", async ({ pag
 
 test("on a phone a menu opens next to its button, and a submenu replaces it", async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
-  const playground = await openWithLeader(page);
+  const playground = await Playground.openWithLeader(page);
   const row = await playground.host.locator(".actions").boundingBox();
-  const isNextToRow = async (menu) => {
+  const expectNextToRow = async (menu) => {
     await expect(menu).toBeVisible();
     const { y, height } = await menu.boundingBox();
     expect(Math.abs(y + height - row.y)).toBeLessThan(12);
   };
   const more = playground.host.locator("#more");
   await playground.button(t("cluster.partition")).click();
-  await isNextToRow(playground.host.locator("#partition"));
+  await expectNextToRow(playground.host.locator("#partition"));
+
   await playground.button(t("controls.more")).click();
-  await isNextToRow(more);
+  await expectNextToRow(more);
   await more.getByRole("button", { name: t("controls.signs") }).click();
-  await isNextToRow(playground.host.locator("#signs"));
+  await expectNextToRow(playground.host.locator("#signs"));
   await expect(more).toBeHidden();
 
   const opener = await playground.button(t("controls.menu")).boundingBox();
@@ -244,7 +255,7 @@ test("on a phone a menu opens next to its button, and a submenu replaces it", as
 });
 
 test("the legend names the last messages, and adds new signs without moving the others", async ({ page }) => {
-  const playground = await openWithLeader(page);
+  const playground = await Playground.openWithLeader(page);
   const signs = playground.host.locator("#signs");
   await playground.call("play");
   await playground.button(t("controls.more")).click();
@@ -255,6 +266,7 @@ test("the legend names the last messages, and adds new signs without moving the 
   const heartbeat = signs.getByText(t("ring.legend_heartbeat"), { exact: true });
   await expect(heartbeat).toBeVisible();
   await expect(signs.getByText(t("ring.legend_request"))).toHaveCount(0);
+
   // Finds and measures in one step: when a sign is added, each element takes the content of its neighbour.
   const bounds = () =>
     signs.evaluate(
@@ -287,11 +299,12 @@ test("clicking a server twice crashes and restarts it without shifting the layou
       const { servers } = await playground.snapshot();
       return servers.filter(({ role }) => role === "crashed").map(({ id }) => id);
     };
+
     await press();
     await expect.poll(crashed).toEqual([3]);
     await press();
     await expect.poll(crashed).toEqual([]);
-    await expect(cut(playground)).toHaveCount(0);
+    await expect(cutLinks(playground)).toHaveCount(0);
   }
 });
 
@@ -299,15 +312,16 @@ test.describe("touch", () => {
   test.use({ viewport: { width: 390, height: 844 } });
 
   test("a partition line can be drawn in any direction after choosing “Draw a line”", async ({ page }) => {
-    const playground = await openWithLeader(page);
+    const playground = await Playground.openWithLeader(page);
     const touch = await finger(page);
     const hint = playground.host.locator(".draw-hint");
-    const ask = async () => {
+    const chooseDrawLine = async () => {
       await playground.button(t("cluster.partition")).click();
       await playground.host.getByRole("button", { name: t("cluster.draw_line") }).click();
       await expect(hint).toContainText(t("cluster.draw_line_now"));
     };
-    await ask();
+    await chooseDrawLine();
+
     // Escape cancels drawing.
     await page.keyboard.press("Escape");
     await expect(hint).toHaveCount(0);
@@ -315,62 +329,76 @@ test.describe("touch", () => {
     const across = x + width / 2 + 2;
     const swipe = () => touch({ x: across, y: y + height * 0.36 }, { x: across, y: y + height * 0.8 }, 12);
     await swipe();
-    await expect(cut(playground), "a plain swipe cuts nothing").toHaveCount(0);
-    await ask();
+    await expect(cutLinks(playground), "a plain swipe cuts nothing").toHaveCount(0);
+    await chooseDrawLine();
     await swipe();
     // Below the first server, between the two sides.
-    await expect.poll(() => cut(playground).count()).toBeGreaterThanOrEqual(4);
+    await expect.poll(() => cutLinks(playground).count()).toBeGreaterThanOrEqual(4);
     await expect(hint).toHaveCount(0);
 
     const crashed = async () => (await playground.snapshot()).servers.filter(({ role }) => role === "crashed").length;
     const shape = await playground.shape(3).locator(".hit").boundingBox();
     const below = (distance) => ({ x: shape.x + shape.width / 2, y: shape.y + shape.height + distance });
+
+    // A drag of no steps is a tap: first just below the server, then on its center.
     await touch(below(5), below(5), 0);
     await touch(below(-shape.height / 2), below(-shape.height / 2), 0);
     await expect.poll(crashed, "only the tap on the server counts").toBe(1);
   });
 });
 
+/**
+ * A screen position that is on the link between `ends`, although another link's hit area is on top there. Returns null
+ * if there is none. Runs in the page.
+ */
+function pointUnderOtherLink({ shadowRoot }, ends) {
+  const DISTANCE_MIN = 3;
+  const coordinatesOf = (line) => ["x1", "y1", "x2", "y2"].map((name) => line[name].baseVal.value);
+
+  /** Projects the point onto the line, and measures to the nearest point between the line's ends. */
+  function distanceTo(line, { x, y }) {
+    const [ax, ay, bx, by] = coordinatesOf(line);
+    const along = ((x - ax) * (bx - ax) + (y - ay) * (by - ay)) / ((bx - ax) ** 2 + (by - ay) ** 2);
+    const share = Math.min(1, Math.max(0, along));
+    return Math.hypot(ax + (bx - ax) * share - x, ay + (by - ay) * share - y);
+  }
+
+  const line = shadowRoot.querySelector(`[data-link="${ends}"] .link-hit`);
+  const otherLines = [...shadowRoot.querySelectorAll(".link-hit")].filter((other) => other !== line);
+  const [x1, y1, x2, y2] = coordinatesOf(line);
+
+  // Try the points from 10% to 90% of the link's length.
+  for (let step = 0; step <= 40; step++) {
+    const share = 0.1 + step * 0.02;
+    const point = new DOMPoint(x1 + (x2 - x1) * share, y1 + (y2 - y1) * share);
+    if (!otherLines.every((other) => distanceTo(other, point) > DISTANCE_MIN)) continue;
+
+    // The page ignores a click whose position, cut to whole pixels, is on another element.
+    const { x, y } = point.matrixTransform(line.getScreenCTM());
+    const pixel = { x: Math.round(x), y: Math.round(y) };
+    const topLink = shadowRoot.elementFromPoint(pixel.x, pixel.y)?.closest("[data-link]");
+    if (topLink && topLink.dataset.link !== ends) return pixel;
+  }
+  return null;
+}
+
 test("clicking a link cuts that link, even where other links cross above it", async ({ page }) => {
   const playground = await Playground.openPaused(page);
   await playground.set("nodes", "9");
   await playground.host.locator(".ring").scrollIntoViewIfNeeded();
-  const cut = () =>
+  const cutEnds = () =>
     playground.host.evaluate(({ shadowRoot }) =>
       [...shadowRoot.querySelectorAll(".link.cut")].map(({ dataset }) => dataset.link),
     );
+
   for (const ends of ["1 5", "1 6", "2 4", "3 8"]) {
-    // A point where another link is on top, but this link is nearer.
-    const at = await playground.host.evaluate(({ shadowRoot }, ends) => {
-      const line = shadowRoot.querySelector(`[data-link="${ends}"] .link-hit`);
-      const [x1, y1, x2, y2] = ["x1", "y1", "x2", "y2"].map((name) => line[name].baseVal.value);
-      const all = [...shadowRoot.querySelectorAll(".link-hit")].filter((other) => other !== line);
-      const gap = (x, y) =>
-        Math.min(
-          ...all.map((other) => {
-            const [ax, ay, bx, by] = ["x1", "y1", "x2", "y2"].map((name) => other[name].baseVal.value);
-            const along = ((x - ax) * (bx - ax) + (y - ay) * (by - ay)) / ((bx - ax) ** 2 + (by - ay) ** 2);
-            const share = Math.min(1, Math.max(0, along));
-            return Math.hypot(ax + (bx - ax) * share - x, ay + (by - ay) * share - y);
-          }),
-        );
-      const points = Array.from({ length: 41 }, (_, step) => 0.1 + step * 0.02)
-        .map((share) => [x1 + (x2 - x1) * share, y1 + (y2 - y1) * share])
-        .map(([x, y]) => ({ at: new DOMPoint(x, y).matrixTransform(line.getScreenCTM()), gap: gap(x, y) }))
-        // The page ignores a click whose position, cut to whole pixels, is on another element.
-        .map(({ at, gap }) => ({ at: { x: Math.round(at.x), y: Math.round(at.y) }, gap }))
-        .filter(({ at, gap }) => {
-          const reached = shadowRoot.elementFromPoint(at.x, at.y)?.closest("[data-link]");
-          return gap > 3 && reached && reached.dataset.link !== ends;
-        });
-      return points.length > 0 ? { x: points[0].at.x, y: points[0].at.y } : null;
-    }, ends);
+    const at = await playground.host.evaluate(pointUnderOtherLink, ends);
     expect(at, `${ends} has a point under another link`).not.toBeNull();
     await page.mouse.move(at.x, at.y);
     await page.mouse.click(at.x, at.y);
-    await expect.poll(cut).toEqual([ends]);
+    await expect.poll(cutEnds).toEqual([ends]);
     await playground.host.locator("button.heal").click();
-    await expect.poll(cut).toEqual([]);
+    await expect.poll(cutEnds).toEqual([]);
   }
 });
 
@@ -378,6 +406,7 @@ test("a term and a vote that a stalled disk has not saved are outlined", async (
   const playground = await Playground.openPaused(page, "index.html?seed=7");
   // By default, a vote is no longer shown once the leader is known.
   await playground.set("layers", "all");
+
   // Rewind to before the server's first write, however long the page has played.
   await playground.call("seek", 10_000);
   const server = playground.host.locator('[data-server="2"]');
@@ -386,48 +415,55 @@ test("a term and a vote that a stalled disk has not saved are outlined", async (
   await page.keyboard.press("Escape");
   await playground.call("seek", 1_000_000);
   await expect(server).toHaveAttribute("aria-label", inOrder(t("ring.term_not_on_disk"), t("ring.vote_not_on_disk")));
-  const frames = (part) => part.locator("path[stroke-dasharray]");
-  await expect(frames(playground.face(2))).toHaveCount(1);
-  await expect(frames(playground.label(2))).toHaveCount(1);
-  await expect(frames(playground.host.locator(".words")), "the others have written theirs").toHaveCount(2);
+  const dashedOutlines = (part) => part.locator("path[stroke-dasharray]");
+  await expect(dashedOutlines(playground.face(2))).toHaveCount(1);
+  await expect(dashedOutlines(playground.label(2))).toHaveCount(1);
+  await expect(dashedOutlines(playground.host.locator(".words")), "the others have written theirs").toHaveCount(2);
 });
 
 /** The ring's overlapping labels and shapes, and those that overflow it. Includes the labels on the canvas. */
 async function overlaps(playground) {
   const ring = await playground.host.locator(".ring").boundingBox();
-  const around = ({ x, y }, width, height) => ({
-    left: x - width / 2,
-    right: x + width / 2,
-    top: y - height / 2,
-    bottom: y + height / 2,
-  });
   const shapes = await playground.host
     .locator(".ring .outline")
     .evaluateAll((all) => all.map((shape) => shape.getBoundingClientRect().toJSON()));
   const faces = await playground.host.locator(".words .face text").allTextContents();
+
   // A text's box is taller than its letters, and a shape has round corners.
   const texts = (await playground.picture()).texts
     .filter(({ isInMessage }) => !isInMessage)
     .map((text) => ({
       name: text.text,
       isInFace: faces.includes(text.text),
-      ...around(text, text.width - 1, text.height * 0.6),
+      ...boxAround(text, text.width - 1, text.height * 0.6),
     }));
   const bodies = shapes.map(({ x, y, width, height }, index) => ({
     name: `shape of S${index + 1}`,
     isShape: true,
-    ...around({ x: x + width / 2, y: y + height / 2 }, width * 0.76, height * 0.76),
+    ...boxAround({ x: x + width / 2, y: y + height / 2 }, width * 0.76, height * 0.76),
   }));
   const parts = [...texts, ...bodies];
-  const meet = (a, b) =>
-    Math.min(a.right, b.right) > Math.max(a.left, b.left) && Math.min(a.bottom, b.bottom) > Math.max(a.top, b.top);
-  const found = parts.flatMap((one, index) =>
-    parts
-      .slice(index + 1)
-      .filter((other) => !(one.isInFace && other.isShape) && meet(one, other))
-      .map((other) => `${one.name} on ${other.name}`),
-  );
-  const isOut = ({ left, right, top, bottom }) =>
-    left < ring.x - 1 || right > ring.x + ring.width + 1 || top < ring.y - 1 || bottom > ring.y + ring.height + 1;
-  return [...found, ...parts.filter(isOut).map(({ name }) => `${name} out of the ring`)];
+
+  const problems = [];
+  for (const [index, one] of parts.entries()) {
+    for (const other of parts.slice(index + 1)) {
+      // A server's name and term are meant to be on its shape.
+      if (one.isInFace && other.isShape) continue;
+      if (intersect(one, other)) problems.push(`${one.name} on ${other.name}`);
+    }
+  }
+  for (const { name, left, right, top, bottom } of parts) {
+    const isOutside =
+      left < ring.x - 1 || right > ring.x + ring.width + 1 || top < ring.y - 1 || bottom > ring.y + ring.height + 1;
+    if (isOutside) problems.push(`${name} out of the ring`);
+  }
+  return problems;
+}
+
+function boxAround({ x, y }, width, height) {
+  return { left: x - width / 2, right: x + width / 2, top: y - height / 2, bottom: y + height / 2 };
+}
+
+function intersect(a, b) {
+  return Math.min(a.right, b.right) > Math.max(a.left, b.left) && Math.min(a.bottom, b.bottom) > Math.max(a.top, b.top);
 }

@@ -1,4 +1,5 @@
-// A long-running script: the page stays responsive, shows the progress, and can cancel the script. A huge one is refused.
+// A long-running script: the page stays responsive, shows the progress, and can cancel the script. A huge one is
+// refused.
 
 import { deflateRawSync } from "node:zlib";
 

@@ -1,4 +1,5 @@
-// The picture beside the ring: the log table with its values and pointers, or the sequence diagram that an example chooses.
+// The picture beside the ring: the log table with its values and pointers, or the sequence diagram that an example
+// chooses.
 
 import { t } from "../texts.mjs";
 import { openHost } from "./hosts.mjs";
@@ -31,8 +32,9 @@ test.describe("on a laptop", () => {
   ]) {
     test(`${example} has its own picture beside the ring, and instead of it in an embed`, async ({ page }) => {
       const playground = await Playground.open(page, `index.html#example=${example}&step=2`);
-      for (const part of [".ring", ".example .ways", picture])
+      for (const part of [".ring", ".example .ways", picture]) {
         await expect(playground.host.locator(part).first()).toBeInViewport({ ratio: 0.99 });
+      }
       await expect(playground.host.locator(other)).toHaveCount(0);
       const embed = await Playground.open(page, `embed.html?example=${example}`);
       await expect(embed.host.locator(picture)).toBeVisible();

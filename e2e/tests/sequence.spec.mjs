@@ -24,6 +24,8 @@ when S1 has x=1
 +20 ms: say: ${CAPTIONS[2]}
 `;
 const APPEND = "AppendEntries [x=1]";
+// As a precision for `toBeCloseTo`, this allows a difference of 10^0.3 / 2, or about one pixel.
+const WITHIN_A_PIXEL = -0.3;
 
 const diagram = ({ host }) => host.locator(".sequence");
 const rows = ({ host }) => host.locator(".sequence .row");
@@ -33,7 +35,7 @@ const openTab = ({ host }) => host.getByRole("tab", { name: t("sequence.tab") })
 const nowUs = async (playground) => (await playground.snapshot()).nowUs;
 
 /** Writes x=1 at 1 s, and opens the tab after four more seconds of heartbeats. */
-async function afterWrite(page, address) {
+async function openAfterWrite(page, address) {
   const playground = await Playground.openPaused(page, address);
   await playground.host.evaluate((element) => {
     element.seek(1_000_000);
@@ -69,7 +71,7 @@ function cutOffTabs({ shadowRoot }) {
 }
 
 test("the tab opens on the latest write rather than on heartbeats, and grows with the cursor", async ({ page }) => {
-  const playground = await afterWrite(page);
+  const playground = await openAfterWrite(page);
   for (const text of [t("sequence.write", "x=1"), APPEND, t("sequence.written", "x=1"), t("sequence.left_out", ANY)]) {
     await expectInView(playground, row(playground, text));
   }
@@ -80,6 +82,7 @@ test("the tab opens on the latest write rather than on heartbeats, and grows wit
   await playground.call("play");
   const answer = row(playground, t("sequence.written", "y=2"));
   await expect(answer).toBeAttached();
+
   await playground.call("pause");
   await expectInView(playground, answer);
 
@@ -90,13 +93,16 @@ test("the tab opens on the latest write rather than on heartbeats, and grows wit
 
 test("a click on an arrow shows its fields and its flight, and closing returns the cursor", async ({ page }) => {
   await page.setViewportSize({ width: 1366, height: 650 });
-  const playground = await afterWrite(page);
-  const [arrow, details] = [row(playground, APPEND), playground.host.locator(".details")];
+  const playground = await openAfterWrite(page);
+  const arrow = row(playground, APPEND);
+  const details = playground.host.locator(".details");
+
   // The part of a broadcast before a receiver stands for the message to it.
   await arrow.locator("[data-sent]").last().click();
   await expect(arrow).toHaveClass(/\bselected\b/);
   await expect(arrow).toContainText(/prevLogIndex\s1/);
   await expect(details).toContainText("prevLogIndex");
+
   // The ring shows the message in flight, and the details are that message's.
   const inFlight = (await playground.snapshot()).messages.filter(({ kind }) => kind === "entries");
   await expect(details).toContainText(inFlight.at(-1).text);
@@ -110,11 +116,12 @@ test("a click on an arrow shows its fields and its flight, and closing returns t
 });
 
 test("the keyboard moves between rows and selects one, and axe finds nothing @firefox", async ({ page }) => {
-  const playground = await afterWrite(page);
+  const playground = await openAfterWrite(page);
   await diagram(playground)
     .getByRole("button", { name: t("sequence.crash", "S5") })
     .press("Tab");
   await expect(rows(playground).last()).toBeFocused();
+
   await page.keyboard.press("Home");
   await expect(rows(playground).first()).toBeFocused();
   await expectInView(playground, rows(playground).first());
@@ -138,7 +145,7 @@ test("on a phone the diagram replaces the ring, and only the diagram scrolls sid
   page,
 }) => {
   await page.setViewportSize({ width: 375, height: 667 });
-  const playground = await afterWrite(page, "index.html?seed=7&nodes=9");
+  const playground = await openAfterWrite(page, "index.html?seed=7&nodes=9");
   await expect(playground.host.locator(".ring")).toBeHidden();
   await diagram(playground).hover();
   for (const [by, server] of [
@@ -156,13 +163,14 @@ test("on a phone the diagram replaces the ring, and only the diagram scrolls sid
   );
   expect(overflowing).toEqual([]);
   expect(await playground.host.evaluate(cutOffTabs)).toEqual([]);
+
   await playground.host.getByRole("tab", { name: t("controls.what_happened") }).click();
   await expect(playground.host.locator(".ring")).toBeVisible();
 });
 
 test("the tabs and the verdict fit in a low laptop window", async ({ page }) => {
   await page.setViewportSize({ width: 1366, height: 650 });
-  const playground = await afterWrite(page);
+  const playground = await openAfterWrite(page);
   for (const lang of measurable(["en", "zh-CN"])) {
     await playground.set("lang", lang);
     await expect(playground.host.locator(".playground")).toHaveAttribute("lang", lang);
@@ -171,7 +179,7 @@ test("the tabs and the verdict fit in a low laptop window", async ({ page }) => 
 });
 
 test("printing, toSVG() and toStrip() give the diagram", async ({ page }) => {
-  const playground = await afterWrite(page);
+  const playground = await openAfterWrite(page);
   await expect(row(playground, APPEND)).toBeVisible();
   expect(await playground.call("toSVG")).toContain(APPEND);
   await page.evaluate(() => dispatchEvent(new Event("beforeprint")));
@@ -217,6 +225,7 @@ isolated(
     await expect(row(figure, t("sequence.write", "x=1"))).toBeVisible();
     await expect(figure.host.locator(".ring")).toHaveCount(0);
     await expect(row(figure, APPEND)).toHaveCount(0);
+
     await figure.button(t("examples.next")).click();
     await expect(figure.host.locator(".caption > .now")).toHaveText(CAPTIONS[1]);
     await expectInView(figure, row(figure, APPEND));
@@ -238,15 +247,18 @@ isolated("an image tells the whole story, and keeps its size when it comes alive
   await page.route("**/write.raft.svg", (route) => route.fulfill({ contentType: "image/svg+xml", body: svg }));
   await serveHost(page, '<p><img src="write.raft.svg" alt="One write"></p><p id="below">Below</p>');
   await page.goto("host.html");
-  const [image, below] = [page.getByAltText("One write"), page.locator("#below")];
-  const [before, belowBefore] = [await image.boundingBox(), await below.boundingBox()];
+  const image = page.getByAltText("One write");
+  const below = page.locator("#below");
+  const before = await image.boundingBox();
+  const belowBefore = await below.boundingBox();
   release();
   const figure = new Playground(page.locator("raft-playground"));
   await expect(image).toBeHidden();
-  for (const text of [t("sequence.write", "x=1"), t("sequence.written", "x=1")])
+  for (const text of [t("sequence.write", "x=1"), t("sequence.written", "x=1")]) {
     await expectInView(figure, row(figure, text));
+  }
   for (const caption of CAPTIONS) await expect(figure.host.locator(".caption").getByText(caption)).toBeVisible();
   const after = await figure.host.boundingBox();
-  for (const side of ["width", "height"]) expect(after[side], side).toBeCloseTo(before[side], -0.3);
-  expect((await below.boundingBox()).y).toBeCloseTo(belowBefore.y, -0.3);
+  for (const side of ["width", "height"]) expect(after[side], side).toBeCloseTo(before[side], WITHIN_A_PIXEL);
+  expect((await below.boundingBox()).y).toBeCloseTo(belowBefore.y, WITHIN_A_PIXEL);
 });

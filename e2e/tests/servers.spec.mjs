@@ -5,8 +5,7 @@ import { expect, Playground, test } from "./playground.mjs";
 
 /** Paused at one second, with a leader. */
 async function openWithLeader(page) {
-  const playground = await Playground.openPaused(page);
-  await playground.call("seek", 1_000_000);
+  const playground = await Playground.openWithLeader(page);
   return { playground, leader: await playground.leader() };
 }
 
@@ -21,6 +20,7 @@ test("right-clicking a server opens a working menu @firefox", async ({ page }) =
     "title",
     t("server.leads_already"),
   );
+
   await menu(playground)
     .getByRole("menuitem", { name: t("server.pause") })
     .click();
@@ -35,6 +35,7 @@ test("the keyboard opens, navigates and closes the menu", async ({ page }) => {
   await playground.shape(leader).focus();
   await page.keyboard.press("m");
   await expect(menu(playground).getByRole("menuitem").first()).toBeFocused();
+
   await page.keyboard.press("ArrowDown");
   await expect(menu(playground).getByRole("menuitem").nth(1)).toBeFocused();
   await page.keyboard.press("Escape");
@@ -60,6 +61,7 @@ test("server details show the state from figure 2 and the last role change", asy
   await expect(details(playground).locator(".stage-box.now")).toContainText(t("ring.leader"));
   await expect(details(playground).locator(".way.lit")).toHaveCount(1);
   await expect(details(playground).locator(".role-diagram p")).toContainText(t("server.won", ANY, 3));
+
   // Expand the collapsed sections.
   await details(playground)
     .locator("details:not([open]) > summary")
@@ -67,6 +69,7 @@ test("server details show the state from figure 2 and the last role change", asy
   for (const field of ["currentTerm", "votedFor", "commitIndex", "lastApplied", "nextIndex", "matchIndex"]) {
     await expect(details(playground).getByText(field, { exact: true })).toBeVisible();
   }
+
   await playground.button(t("controls.close")).click();
   await expect(details(playground)).toHaveCount(0);
 });
@@ -90,6 +93,7 @@ test("a warning is shown while any rule is off", async ({ page }) => {
   const rules = playground.host.locator(".rules");
   await rules.getByRole("switch").first().click();
   await expect(warning).toHaveText(t("rules.not_raft", 1), { useInnerText: true });
+
   await rules.getByRole("button", { name: t("rules.all_on") }).click();
   await expect(warning).toHaveCount(0);
 });
@@ -108,11 +112,13 @@ for (const [width, height] of [
     await expect(playground.story().first()).toContainText(t("story.crashed", leader));
     await expect(story).toBeInViewport({ ratio: 1 });
     await expect(details(playground)).toHaveCount(0);
+
     await playground.call("seek", 2_000_000);
     const next = await playground.leadership(leader);
     const line = playground.story().filter({ hasText: t("story.elected", next.server, next.term) });
     await line.getByRole("button", { name: startingWith(t("controls.why")) }).click();
     await expect(details(playground)).toContainText(t("reasons.majority_voted", /\d/, 5));
+
     await playground.button(t("controls.close")).click();
     await expect(line).toBeInViewport();
   });
@@ -127,6 +133,18 @@ const positions = (playground) =>
     }),
   );
 
+/** Expects the open panel to be above the time controls, clear of the ring, and tall enough to read. */
+async function expectPanelInPlace({ host }, message) {
+  const [panel, ring, time] = await Promise.all(
+    [".panel", ".stage", ".transport"].map((part) => host.locator(part).boundingBox()),
+  );
+  const isBesideRing = panel.x >= ring.x + ring.width - 1;
+  const isBelowRing = panel.y >= ring.y + ring.height - 1;
+  expect(panel.y + panel.height, message).toBeLessThanOrEqual(time.y + 1);
+  expect(isBesideRing || isBelowRing, message).toBe(true);
+  expect(panel.height, message).toBeGreaterThan(180);
+}
+
 test("panels over the guide do not move or cover Play or the ring", async ({ page }) => {
   const { playground, leader } = await openWithLeader(page);
   // Fork the history, so that there are branches to open.
@@ -138,6 +156,7 @@ test("panels over the guide do not move or cover Play or the ring", async ({ pag
   const panel = playground.host.locator(".panel");
   const branches = playground.host.locator(".opens-branches");
   await expect(branches).toBeVisible();
+
   for (const [width, height] of [
     [1024, 640],
     [1280, 900],
@@ -149,28 +168,25 @@ test("panels over the guide do not move or cover Play or the ring", async ({ pag
     const before = await positions(playground);
     const expectUnmoved = async (what) => {
       expect(await positions(playground), `${what} at ${width} x ${height}`).toEqual(before);
-      const [sheet, ring, time] = await Promise.all(
-        [panel, playground.host.locator(".stage"), playground.host.locator(".transport")].map((part) =>
-          part.boundingBox(),
-        ),
-      );
-      expect(sheet.y + sheet.height, what).toBeLessThanOrEqual(time.y + 1);
-      expect(sheet.x >= ring.x + ring.width - 1 || sheet.y >= ring.y + ring.height - 1, what).toBe(true);
-      expect(sheet.height, what).toBeGreaterThan(180);
+      await expectPanelInPlace(playground, what);
     };
+
     await playground.label(leader).click();
     await expect(panel).toContainText(`S${leader}`);
     await expectUnmoved("details");
     await playground.button(t("controls.close")).click();
+
     await playground.host.locator(".verdict").click();
     await expect(panel).toContainText(t("properties.election_safety"));
     await expectUnmoved("guarantees");
     await playground.button(t("controls.close")).click();
+
     await branches.click();
     await expect(panel).toContainText(t("time.begins_at"));
     await expectUnmoved("branches");
     await branches.click();
     await expect(panel).toHaveCount(0);
+
     await playground.shape(leader).focus();
     await page.keyboard.press("m");
     await expect(menu(playground)).toBeVisible();
@@ -184,6 +200,7 @@ test("Back returns to the previous details, and Close returns to the guide", asy
   const heading = details(playground).locator("h2");
   await playground.label(leader).click();
   await expect(playground.button(t("controls.back"))).toHaveCount(0);
+
   await playground.entry(2, 1).click();
   await expect(heading).toContainText(t("logs.heading", 1, ANY));
   await details(playground)
@@ -191,11 +208,13 @@ test("Back returns to the previous details, and Close returns to the guide", asy
     .first()
     .click();
   await expect(playground.host.locator(".event-details")).toBeVisible();
+
   await playground.button(t("controls.back")).click();
   await expect(heading).toContainText(t("logs.heading", 1, ANY));
   await playground.button(t("controls.back")).click();
   await expect(heading).toContainText(`S${leader} ${t("ring.leader")}`);
   await expect(playground.button(t("controls.back"))).toHaveCount(0);
+
   await playground.entry(2, 1).click();
   await playground.button(t("controls.close")).click();
   await expect(details(playground)).toHaveCount(0);

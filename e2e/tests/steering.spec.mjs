@@ -5,7 +5,7 @@ import { expect, Playground, test } from "./playground.mjs";
 import { timersIn } from "./timers.mjs";
 
 /** The model article, with one of its playgrounds running. */
-async function open(page, id = "one", folder = "") {
+async function openArticle(page, id = "one", folder = "") {
   await page.goto(`${folder}article.html`);
   const playground = new Playground(page.locator(`#${id}`));
   await playground.ready();
@@ -13,7 +13,7 @@ async function open(page, id = "one", folder = "") {
 }
 
 /** Serves a custom page next to the playground's files. */
-async function write(page, html, headers = {}) {
+async function openCustomPage(page, html, headers = {}) {
   const body = `<!doctype html><html lang="en"><meta charset="utf-8"><link rel="icon" href="icon.svg">${html}`;
   await page.route("**/own.html", (route) => route.fulfill({ contentType: "text/html", body, headers }));
   await page.goto("own.html");
@@ -21,42 +21,49 @@ async function write(page, html, headers = {}) {
 }
 
 const SCRIPT = '<script type="module" src="raft-playground.js"></script>';
+// An isolated server's four links are cut in both directions.
+const CUTS_OF_ONE_SERVER = 4 * 2;
 const roles = async (playground) => (await playground.snapshot()).servers.map(({ role }) => role);
 
 test("command buttons and links need no script, and a live sentence stays up to date @firefox", async ({ page }) => {
-  const one = await open(page, "one", "strict/");
-  const { leader, nowUs } = await one.snapshot();
+  const playground = await openArticle(page, "one", "strict/");
+  const { leader, nowUs } = await playground.snapshot();
   expect(nowUs).toBe(400_000);
   const sentence = page.locator("#now");
   await expect(sentence).toHaveText(`Right now S${leader} is the leader, and 5 of 5 servers are up.`);
+
   await page.getByRole("button", { name: "Crash the leader" }).click();
   await expect(sentence).toContainText("4 of 5");
-  expect((await roles(one))[leader - 1]).toBe("crashed");
+  expect((await roles(playground))[leader - 1]).toBe("crashed");
   await page.getByRole("link", { name: "Restart it" }).click();
   await expect(sentence).toContainText("5 of 5");
   expect(new URL(page.url()).hash).toBe("");
-  await one.call("command", "--seek=2s --pause");
+
+  await playground.call("command", "--seek=2s --pause");
   await expect(sentence).toContainText(/S\d is the leader/);
-  await one.set("layers", "all");
-  await one.slider().scrollIntoViewIfNeeded();
-  const start = await one.onSlider(0.01);
+  await playground.set("layers", "all");
+  await playground.slider().scrollIntoViewIfNeeded();
+  const start = await playground.onSlider(0.01);
   await page.mouse.click(start.x, start.y);
   await expect(sentence).toContainText("there is no leader");
 });
 
 test("the text inside an element is its scenario", async ({ page }) => {
-  const three = await open(page, "three");
-  await three.hurry();
+  const playground = await openArticle(page, "three");
+  await playground.hurry();
   await page.getByRole("link", { name: "Start again" }).click();
-  await expect(three.host.locator(".caption > .now")).toContainText("S1 is cut off and is the only server with x=1");
-  expect((await three.snapshot()).cut).toHaveLength(8);
-  await three.hurry();
+  await expect(playground.host.locator(".caption > .now")).toContainText(
+    "S1 is cut off and is the only server with x=1",
+  );
+  expect((await playground.snapshot()).cut).toHaveLength(CUTS_OF_ONE_SERVER);
+
+  await playground.hurry();
   await page.getByRole("link", { name: "Heal the network" }).click();
-  await expect.poll(async () => (await roles(three))[0]).toBe("follower");
+  await expect.poll(async () => (await roles(playground))[0]).toBe("follower");
 });
 
 test("a mistake in a scenario is shown", async ({ page }) => {
-  const playground = await write(
+  const playground = await openCustomPage(
     page,
     `${SCRIPT}<raft-playground scenario="title: T\nwhen somebody leads: crash them"></raft-playground>`,
   );
@@ -67,7 +74,11 @@ test("a mistake in a scenario is shown", async ({ page }) => {
 test("an example that fails to load shows an error and can be retried", async ({ page, watch }) => {
   watch.expects(/examples\.en-|ERR_FAILED/);
   await page.route("**/examples.en-*.js*", (route) => route.abort());
-  const playground = await write(page, `${SCRIPT}<raft-playground example="split-vote&step=2"></raft-playground>`);
+  const playground = await openCustomPage(
+    page,
+    `${SCRIPT}<raft-playground example="split-vote&step=2"></raft-playground>`,
+  );
+
   await playground.button(t("problems.try_again")).waitFor();
   await page.unroute("**/examples.en-*.js*");
   await playground.button(t("problems.try_again")).click();
@@ -75,7 +86,7 @@ test("an example that fails to load shows an error and can be retried", async ({
 });
 
 test("a failed command explains why", async ({ page }) => {
-  const one = await open(page);
+  const playground = await openArticle(page);
   for (const [words, problem] of [
     ["--explode", t("problems.bad_command", "--explode", ANY)],
     ["--crash=9", t("problems.bad_command", "--crash=9", ANY)],
@@ -83,51 +94,56 @@ test("a failed command explains why", async ({ page }) => {
     ["--seek=soon --isolate-leader", t("problems.bad_at", ANY)],
     ["--crash=1,2,3,4,5 --crash-leader", t("problems.no_leader")],
   ]) {
-    await expect(one.call("command", words)).rejects.toThrow();
-    await expect(one.host.getByRole("alert")).toContainText(problem);
+    await expect(playground.call("command", words)).rejects.toThrow();
+    await expect(playground.host.getByRole("alert")).toContainText(problem);
   }
-  expect((await one.snapshot()).cut).toEqual([]);
-  await one.call("command", "--restart-all --isolate-leader --pause");
-  await expect(one.host.getByRole("alert")).toHaveCount(0);
-  expect((await one.snapshot()).cut).toHaveLength(8);
+  expect((await playground.snapshot()).cut).toEqual([]);
+
+  await playground.call("command", "--restart-all --isolate-leader --pause");
+  await expect(playground.host.getByRole("alert")).toHaveCount(0);
+  expect((await playground.snapshot()).cut).toHaveLength(CUTS_OF_ONE_SERVER);
 });
 
 test("every kind of change fires an event", async ({ page }) => {
-  const one = await open(page);
-  await one.host.evaluate((element) =>
+  const playground = await openArticle(page);
+  await playground.host.evaluate((element) =>
     element.addEventListener("raft-change", ({ detail }) => (globalThis.kinds ??= []).push(detail.kind)),
   );
-  const hears = async (kind, ...call) => {
+  const expectEvent = async (kind, ...call) => {
     await page.evaluate(() => (globalThis.kinds = []));
-    await one.call(...call);
+    await playground.call(...call);
     await expect.poll(() => page.evaluate(() => globalThis.kinds)).toContain(kind);
   };
-  await one.hurry();
-  await hears("partitioned", "command", "--isolate-leader --pause");
-  await hears("campaigned", "play");
-  await hears("healed", "heal");
-  await hears("paused", "pause");
-  await hears("moved", "seek", 0);
-  await hears("crashed", "command", "--reset --seek=1s --crash=1");
+
+  await playground.hurry();
+  await expectEvent("partitioned", "command", "--isolate-leader --pause");
+  await expectEvent("campaigned", "play");
+  await expectEvent("healed", "heal");
+  await expectEvent("paused", "pause");
+  await expectEvent("moved", "seek", 0);
+  await expectEvent("crashed", "command", "--reset --seek=1s --crash=1");
 });
 
 test("setting the same example again reopens it, and play() works off screen", async ({ page }) => {
-  const two = await write(
+  const playground = await openCustomPage(
     page,
-    `${SCRIPT}<div style="height: 5000px"></div><raft-playground example="split-vote&step=2" speed="1"></raft-playground>`,
+    `${SCRIPT}<div style="height: 5000px"></div>` +
+      `<raft-playground example="split-vote&step=2" speed="1"></raft-playground>`,
   );
-  await two.ready();
-  const step = async () => (await two.snapshot()).example.step;
-  await two.call("play");
+
+  await playground.ready();
+  const step = async () => (await playground.snapshot()).example.step;
+  await playground.call("play");
   await expect.poll(step).toBe(3);
-  await two.set("example", "split-vote&step=2");
+
+  await playground.set("example", "split-vote&step=2");
   await expect.poll(step).toBe(2);
 });
 
 test("the page keeps scrolling at the end of a list", async ({ page }) => {
-  const one = await open(page);
-  await one.set("show", "ring guide controls");
-  await one.host.locator(".story").hover();
+  const playground = await openArticle(page);
+  await playground.set("show", "ring guide controls");
+  await playground.host.locator(".story").hover();
   await expect
     .poll(async () => {
       await page.mouse.wheel(0, 400);
@@ -150,11 +166,15 @@ test("a page can control an iframe that allows its origin", async ({ page, watch
     <iframe id="allowed" src="http://localhost:${port}/embed.html?seed=7&origin=${origin}"></iframe>
     <iframe id="other" src="http://localhost:${port}/embed.html?seed=7"></iframe>`,
   );
+
+  // A frame from the same origin obeys command buttons.
   await page.getByRole("button", { name: "Crash" }).click();
   await page
     .frameLocator("#near")
     .getByRole("button", { name: `S2, ${t("ring.crashed")}` })
     .waitFor();
+
+  // A frame from another origin obeys only if its URL names the page's origin.
   const results = await page.evaluate(async () => {
     const { connect } = await import("./frame.js");
     const [allowed, other] = ["#allowed", "#other"].map((id) => connect(document.querySelector(id)));
@@ -165,55 +185,62 @@ test("a page can control an iframe that allows its origin", async ({ page, watch
     const failures = [allowed.crash(12), allowed.setAttribute("onclick", ""), other.ready].map((call) =>
       call.catch(String),
     );
-    return [await heard, (await allowed.snapshot()).servers[2].role, ...(await Promise.all(failures))];
+    const event = await heard;
+    const { role } = (await allowed.snapshot()).servers[2];
+    const [badServer, badAttribute, badOrigin] = await Promise.all(failures);
+    return { event, role, badServer, badAttribute, badOrigin };
   });
-  expect(results).toEqual([
-    "crashed",
-    "crashed",
-    expect.stringContaining("RangeError"),
-    expect.stringContaining("not available in a frame"),
-    expect.stringContaining(`add origin=${origin}`),
-  ]);
+  expect(results).toEqual({
+    event: "crashed",
+    role: "crashed",
+    badServer: expect.stringContaining("RangeError"),
+    badAttribute: expect.stringContaining("not available in a frame"),
+    badOrigin: expect.stringContaining(`add origin=${origin}`),
+  });
 });
 
 test("a meta tag sets where the files are, and a missing file is named in the error", async ({ page, watch }) => {
   watch.expects(/404|net::ERR_ABORTED/);
-  const lost = await write(
+  const lost = await openCustomPage(
     page,
     `<meta name="raft-playground" content="/nowhere">${SCRIPT}<raft-playground></raft-playground>`,
   );
   await expect(lost.host.getByRole("alert")).toContainText(
     /nowhere.*\.(js|wasm) could not be loaded.*copy all of the playground files/,
   );
+
   await page.unrouteAll();
-  const found = await write(
+  const found = await openCustomPage(
     page,
     `<meta name="raft-playground" content="/strict">${SCRIPT}<raft-playground></raft-playground>`,
   );
+
   await found.ready();
   expect(await found.call("shareUrl")).toMatch(/\/strict\/#v1\./);
   expect(watch.requests.filter((address) => /(?<!strict|nowhere)\/[\w-]+\.wasm$/.test(address))).toEqual([]);
 });
 
 test('`show="all"` in an article offers examples and includes the language when sharing', async ({ page }) => {
-  const all = await write(
+  const playground = await openCustomPage(
     page,
     `${SCRIPT}<div dir="rtl" lang="zh"><raft-playground show="all"></raft-playground></div>`,
   );
-  await all.ready();
-  await expect(all.clock()).toHaveCSS("direction", "ltr");
+
+  await playground.ready();
+  await expect(playground.clock()).toHaveCSS("direction", "ltr");
   await page.evaluate(() => (navigator.clipboard.writeText = async (text) => void (globalThis.copied = text)));
-  await all.button(zh("share.share")).click();
-  await all.host.getByRole("button", { name: zh("share.frame") }).click();
+  await playground.button(zh("share.share")).click();
+  await playground.host.getByRole("button", { name: zh("share.frame") }).click();
   await expect.poll(() => page.evaluate(() => globalThis.copied)).toContain("embed.html?lang=zh-CN#v1.");
-  await all.host.getByRole("button", { name: zh("share.element") }).click();
-  await all.host.getByRole("radio", { name: zh("clip.as_html") }).check();
-  await expect(all.host.getByLabel(zh("clip.code"))).toHaveValue(/lang="zh-CN"/);
+
+  await playground.host.getByRole("button", { name: zh("share.element") }).click();
+  await playground.host.getByRole("radio", { name: zh("clip.as_html") }).check();
+  await expect(playground.host.getByLabel(zh("clip.code"))).toHaveValue(/lang="zh-CN"/);
   await page.keyboard.press("Escape");
-  await all.button(zh("examples.examples")).click();
-  await all.host.locator("#examples summary").last().click();
-  await all.host.locator("#examples [popovertargetaction=hide]:visible").first().click();
-  await expect(all.host.locator(".example")).toBeVisible();
+  await playground.button(zh("examples.examples")).click();
+  await playground.host.locator("#examples summary").last().click();
+  await playground.host.locator("#examples [popovertargetaction=hide]:visible").first().click();
+  await expect(playground.host.locator(".example")).toBeVisible();
 });
 
 test("the SVG export is vector-only with no clipped text, and a policy that blocks PNG is reported", async ({
@@ -222,24 +249,26 @@ test("the SVG export is vector-only with no clipped text, and a policy that bloc
 }) => {
   watch.expects(/img-src|failed: (blob|data):/);
   const headers = { "content-security-policy": "img-src 'self'" };
-  const all = await write(
+  const playground = await openCustomPage(
     page,
     `${SCRIPT}<raft-playground show="all" seed="7" at="520 ms" style="width: 800px"></raft-playground>`,
     headers,
   );
-  await all.ready();
-  const outside = await all.host.evaluate(async (element) => {
+
+  await playground.ready();
+  const counts = await playground.host.evaluate(async (element) => {
     const holder = document.body.appendChild(document.createElement("div"));
     holder.innerHTML = await element.toSVG();
     const area = holder.firstChild.getBoundingClientRect();
     const isOutside = ({ left, right, top, width }) =>
       width && (left < area.left || right > area.right || top < area.top);
     const words = [...holder.querySelectorAll("text")].filter((text) => isOutside(text.getBoundingClientRect()));
-    return [words.length, holder.querySelectorAll("image").length];
+    return { clippedTexts: words.length, bitmaps: holder.querySelectorAll("image").length };
   });
-  expect(outside).toEqual([0, 0]);
-  expect(timersIn(await all.call("toSVG"))).toHaveLength(5);
-  await all.button(t("share.share")).click();
-  await all.host.getByRole("button", { name: t("share.png") }).click();
-  await expect(all.host.getByRole("alert")).toContainText(t("problems.no_png", "img-src data:"));
+  expect(counts).toEqual({ clippedTexts: 0, bitmaps: 0 });
+  expect(timersIn(await playground.call("toSVG"))).toHaveLength(5);
+
+  await playground.button(t("share.share")).click();
+  await playground.host.getByRole("button", { name: t("share.png") }).click();
+  await expect(playground.host.getByRole("alert")).toContainText(t("problems.no_png", "img-src data:"));
 });

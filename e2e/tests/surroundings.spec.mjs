@@ -1,5 +1,6 @@
 // The element in unusual pages: printed, in other documents, under strict policies, and with two versions loaded.
 
+import { hold } from "../network.mjs";
 import { t, zh } from "../texts.mjs";
 import { expect, isolated, Playground } from "./playground.mjs";
 import { timersIn } from "./timers.mjs";
@@ -27,14 +28,15 @@ isolated("printing shows the current moment, dark on white", async ({ page }) =>
   await first.call("seek", 1_000_000);
   await page.emulateMedia({ media: "print" });
   const sheet = first.host.locator(".sheet");
-  const say = (event) => page.evaluate((event) => dispatchEvent(new Event(event)), event);
-  await say("beforeprint");
+  const dispatch = (event) => page.evaluate((event) => dispatchEvent(new Event(event)), event);
+  await dispatch("beforeprint");
   await expect(sheet).toBeVisible();
   await expect(first.host.locator(".playground")).toBeHidden();
   await expect(sheet).toContainText(t("ring.leader"));
   expect(timersIn(await sheet.innerHTML()), "the timers from the canvas").toHaveLength(5);
   await expect(sheet.getByText("S1", { exact: true }).first()).toHaveCSS("fill", "rgb(26, 29, 36)");
-  await say("afterprint");
+
+  await dispatch("afterprint");
   await expect(first.host.locator(".playground")).toBeVisible();
   await expect(first.host.locator(".playground")).toHaveCSS("color-scheme", "dark");
 });
@@ -64,6 +66,7 @@ isolated(
     const framed = new Playground(page.frameLocator("iframe").locator("raft-playground"));
     await expect(framed.host.locator(".playground")).toHaveCSS("color-scheme", "dark");
     await expect(framed.host.locator(".playground")).toHaveCSS("border-radius", "12px");
+
     await framed.button(t("controls.play")).click();
     await expect.poll(() => page.evaluate(() => globalThis.moved.snapshot().nowUs)).toBeGreaterThan(1_000_000);
     const isConnected = await page.evaluate(() => {
@@ -71,6 +74,7 @@ isolated(
       return globalThis.moved.isConnected;
     });
     expect(isConnected).toBe(false);
+
     await page.evaluate(() => document.querySelector("main").prepend(globalThis.moved));
     await first.ready();
     expect((await first.snapshot()).nowUs).toBeGreaterThan(1_000_000);
@@ -78,19 +82,16 @@ isolated(
 );
 
 isolated("loading the script causes no layout shift or horizontal scrolling", async ({ page }) => {
-  let letGo;
-  const held = new Promise((resolve) => (letGo = resolve));
-  await page.route("**/raft-playground.js", async (route) => {
-    await held;
-    await route.continue();
-  });
+  const release = await hold(page, "**/raft-playground.js");
   await page.goto("example.html", { waitUntil: "commit" });
   const tops = () => page.locator("main > *").evaluateAll((all) => all.map((one) => one.getBoundingClientRect().top));
   await expect(page.locator("raft-playground")).toHaveCount(2);
+
   const before = await tops();
-  letGo();
+  release();
   for (const element of await page.locator("raft-playground").all()) await new Playground(element).ready();
   expect(await tops()).toEqual(before);
+
   await page.addStyleTag({ content: "body, main { max-width: none; margin: 0; padding: 0 }" });
   expect(await page.evaluate(() => document.documentElement.scrollWidth - innerWidth)).toBe(0);
 });
@@ -110,6 +111,7 @@ isolated("properties set during loading apply, including on an element added lat
       },
       [lang, state],
     );
+
   // Three servers, of which S2 has crashed.
   const state = "v1.0gsPDoIhVgfhmoYAAAAB";
   const roles = ["follower", "crashed", "follower"];

@@ -1,5 +1,5 @@
-// Stops and continues processes in turn, so that they run for only a share of the time. It is a thread of its own to keep that
-// rhythm while a test is busy. A message is the current list of process IDs, or null to end.
+// Stops and continues processes in turn, so that they run for only a share of the time. It is a thread of its own to
+// keep that rhythm while a test is busy. A message is the current list of process IDs, or null to end.
 
 import { parentPort, receiveMessageOnPort, workerData as slowdown } from "node:worker_threads";
 

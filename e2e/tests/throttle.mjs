@@ -1,7 +1,8 @@
 // Slows the pages' processor, as `cargo xtask test --throttle N` asks.
 //
-// A busy machine won't do, because it still runs most of a page's tasks at full speed. Chromium's own throttling spins on a whole
-// core for each open page, even an idle one, so a small machine can run few tests at once, and slows them unevenly.
+// A busy machine won't do, because it still runs most of a page's tasks at full speed. Chromium's own throttling spins
+// on a whole core for each open page, even an idle one, so a small machine can run few tests at once, and slows them
+// unevenly.
 
 import { once } from "node:events";
 import { Worker } from "node:worker_threads";

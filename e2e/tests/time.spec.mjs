@@ -4,7 +4,7 @@ import { ANY, t } from "../texts.mjs";
 import { expect, measurable, Playground, test } from "./playground.mjs";
 
 /** Two seconds with a write in each, paused at the end. */
-async function twoWrites(page) {
+async function openWithTwoWrites(page) {
   const playground = await Playground.openPaused(page);
   await playground.host.evaluate((element) => {
     element.seek(1_000_000);
@@ -21,39 +21,44 @@ async function twoWrites(page) {
 const expectStates = (playground, text) => expect(playground.host.locator("td.state")).toHaveText(Array(5).fill(text));
 
 test("dragging the slider rewinds and restores the state @firefox", async ({ page }) => {
-  const playground = await twoWrites(page);
+  const playground = await openWithTwoWrites(page);
   const { traceHash } = await playground.snapshot();
-  const span = 1000 * Number(await playground.slider().getAttribute("aria-valuemax"));
-  const at = (us) => playground.onSlider(us / span);
+  const spanUs = 1000 * Number(await playground.slider().getAttribute("aria-valuemax"));
+  const at = (us) => playground.onSlider(us / spanUs);
 
-  const [now, between, before] = [await at(2_000_000), await at(1_400_000), await at(900_000)];
-  await page.mouse.move(now.x, now.y);
+  const present = await at(2_000_000);
+  const between = await at(1_400_000);
+  const before = await at(900_000);
+  await page.mouse.move(present.x, present.y);
   await page.mouse.down();
   await page.mouse.move(between.x, between.y, { steps: 4 });
   await expectStates(playground, "x=old");
   expect(await playground.seconds()).toBeCloseTo(1.4, 1);
+
   await page.mouse.move(before.x, before.y, { steps: 4 });
   await expectStates(playground, t("logs.state_empty"));
   await page.mouse.up();
 
   // After the button is released the pointer moves nothing.
-  await page.mouse.move(now.x, now.y, { steps: 2 });
+  await page.mouse.move(present.x, present.y, { steps: 2 });
   await expectStates(playground, t("logs.state_empty"));
   expect(await playground.seconds()).toBeCloseTo(0.9, 1);
 
   await page.mouse.move(before.x, before.y);
   await page.mouse.down();
-  await page.mouse.move(now.x, now.y, { steps: 4 });
+  await page.mouse.move(present.x, present.y, { steps: 4 });
   await page.mouse.up();
   await expectStates(playground, "x=new");
+
   await playground.call("seek", 2_000_000);
   expect((await playground.snapshot()).traceHash).toBe(traceHash);
 });
 
 test("time stays paused where the slider is released, even if it was playing", async ({ page }) => {
-  const playground = await twoWrites(page);
+  const playground = await openWithTwoWrites(page);
   const drag = async () => {
-    const [from, to] = [await playground.onSlider(0.8), await playground.onSlider(0.4)];
+    const from = await playground.onSlider(0.8);
+    const to = await playground.onSlider(0.4);
     await page.mouse.move(from.x, from.y);
     await page.mouse.down();
     await page.mouse.move(to.x, to.y, { steps: 4 });
@@ -63,6 +68,7 @@ test("time stays paused where the slider is released, even if it was playing", a
     await playground.slider().focus();
     await page.keyboard.press("ArrowLeft");
   };
+
   for (const goBack of [drag, key]) {
     await playground.call("play");
     await expect(playground.button(t("controls.pause"))).toBeVisible();
@@ -70,6 +76,7 @@ test("time stays paused where the slider is released, even if it was playing", a
     await expect(playground.button(t("controls.play"))).toBeVisible();
     expect((await playground.snapshot()).playing).toBe(false);
   }
+
   // A script can seek without pausing.
   await playground.call("play");
   await playground.call("seek", 500_000);
@@ -77,31 +84,33 @@ test("time stays paused where the slider is released, even if it was playing", a
 });
 
 test("the slider responds to the keyboard", async ({ page }) => {
-  const playground = await twoWrites(page);
+  const playground = await openWithTwoWrites(page);
   const slider = playground.slider();
   await slider.focus();
   await page.keyboard.press("Home");
   await expect(playground.clock()).toHaveText(t("controls.seconds", 0));
   await expect(slider).toHaveAttribute("aria-valuenow", "0");
   expect((await playground.snapshot()).servers.every(({ log }) => log.length === 0)).toBe(true);
+
   const seconds = [0];
   for (const key of ["PageUp", "ArrowRight", "ArrowUp", "ArrowLeft", "PageDown"]) {
     await page.keyboard.press(key);
     await expect.poll(() => playground.seconds()).not.toBe(seconds.at(-1));
     seconds.push(await playground.seconds());
   }
-  const [home, page1, right, up, left, page2] = seconds;
-  expect(page1).toBeGreaterThan(home);
-  expect(right).toBeGreaterThan(page1);
+  const [home, pageUp, right, up, left, pageDown] = seconds;
+  expect(pageUp).toBeGreaterThan(home);
+  expect(right).toBeGreaterThan(pageUp);
   expect(up).toBeGreaterThan(right);
   expect(left).toBe(right);
-  expect(page2).toBeCloseTo(right - page1, 3);
+  expect(pageDown).toBeCloseTo(right - pageUp, 3);
+
   await page.keyboard.press("End");
   await expectStates(playground, "x=new");
 });
 
 test("the step buttons move one event forward and back", async ({ page }) => {
-  const playground = await twoWrites(page);
+  const playground = await openWithTwoWrites(page);
   const hash = async () => (await playground.snapshot()).traceHash;
   const hashes = [await hash()];
   for (const _ of [1, 2, 3]) {
@@ -110,6 +119,7 @@ test("the step buttons move one event forward and back", async ({ page }) => {
     hashes.push(await hash());
   }
   expect(new Set(hashes).size).toBe(4);
+
   for (const before of hashes.slice(1, -1).reverse()) {
     await playground.button(t("controls.previous_event")).click();
     await expect.poll(hash).toBe(before);
@@ -117,7 +127,7 @@ test("the step buttons move one event forward and back", async ({ page }) => {
 });
 
 test("clicking a story line jumps to its moment", async ({ page }) => {
-  const playground = await twoWrites(page);
+  const playground = await openWithTwoWrites(page);
   // As far back as the story has room for; scrolling draws the rest.
   await playground.host.locator(".story .scroller").focus();
   const line = playground
@@ -132,26 +142,26 @@ test("clicking a story line jumps to its moment", async ({ page }) => {
 });
 
 test("playing moves the clock and the end of every lane, pausing stops them", async ({ page }) => {
-  const playground = await Playground.openPaused(page);
-  await playground.call("seek", 1_000_000);
+  const playground = await Playground.openWithLeader(page);
   const speed = playground.host.locator(".speed");
   const before = await speed.boundingBox();
   await playground.button(t("controls.play")).click();
   await expect(playground.button(t("controls.pause"))).toBeVisible();
   await expect(playground.button(t("controls.next_event"))).toBeHidden();
   expect(await speed.boundingBox(), "stays in place").toEqual(before);
-  const apart = await playground.host.evaluate(async ({ shadowRoot }) => {
+  const gapPx = await playground.host.evaluate(async ({ shadowRoot }) => {
     const left = (selector) => shadowRoot.querySelector(selector).getBoundingClientRect().left;
     const start = left(".cursor");
-    let most = 0;
+    let largestGap = 0;
     while (left(".cursor") < start + 5) {
       await new Promise(requestAnimationFrame);
-      most = Math.max(most, Math.abs(left(".to-come") - left(".cursor")));
+      largestGap = Math.max(largestGap, Math.abs(left(".to-come") - left(".cursor")));
     }
-    return most;
+    return largestGap;
   });
-  expect(apart, "pixels between a lane and the cursor").toBeLessThan(1.5);
+  expect(gapPx, "pixels between a lane and the cursor").toBeLessThan(1.5);
   expect(await playground.seconds()).toBeGreaterThan(1);
+
   await playground.button(t("controls.pause")).click();
   await expect(playground.button(t("controls.play"))).toBeVisible();
   const { nowUs } = await playground.snapshot();
@@ -165,10 +175,13 @@ test("existing marks keep their DOM elements when new ones appear", async ({ pag
   const marks = playground.host.locator(".marks .committed");
   await playground.call("seek", 2_000_000);
   await expect.poll(() => marks.count()).toBeGreaterThan(3);
+
+  // Number the elements. One that is replaced loses its number.
   const before = await marks.evaluateAll((all) => {
     for (const [nth, mark] of all.entries()) mark.nth = nth;
     return all.length;
   });
+
   await playground.call("seek", 4_000_000);
   await expect.poll(() => marks.count()).toBeGreaterThan(before);
   const kept = await marks.evaluateAll((all, before) => all.slice(0, before).map(({ nth }) => nth), before);
@@ -179,13 +192,16 @@ test("the speed slider says how much slower or faster than real time it is", asy
   const playground = await Playground.openPaused(page);
   const speed = playground.host.getByRole("slider", { name: t("controls.speed") });
   const output = playground.host.locator(".speed output");
+  // These texts take their factor in thousandths.
   await expect(output).toContainText(t("controls.slower", 25_000));
+
   await speed.focus();
   await page.keyboard.press("End");
   await expect(output).toContainText(t("controls.faster", 10_000));
   await page.keyboard.press("Home");
   await expect(output).toContainText(t("controls.slower", 1_000_000));
   await expect(speed).toHaveAttribute("aria-valuetext", t("controls.slower", 1_000_000));
+
   for (const [width, height] of [
     [390, 844],
     [320, 568],
@@ -203,10 +219,11 @@ test("the speed slider says how much slower or faster than real time it is", asy
 });
 
 test("acting in the past starts a new branch, and the old branch can be restored", async ({ page }) => {
-  const playground = await twoWrites(page);
+  const playground = await openWithTwoWrites(page);
   const hash = async () => (await playground.snapshot()).traceHash;
-  const old = await hash();
+  const oldBranch = await hash();
   await playground.call("seek", 1_400_000);
+
   // An announcement is replaced after a second, and a click can take that long, so record them all.
   await playground.host.evaluate((element) => {
     const status = element.shadowRoot.querySelector("[role=status].unseen");
@@ -218,20 +235,25 @@ test("acting in the past starts a new branch, and the old branch can be restored
   await playground.shape(leader).click();
   await expect(playground.label(leader)).toContainText(t("ring.crashed"));
   await expect.poll(() => playground.host.evaluate(({ said }) => said)).toContain(t("controls.new_branch"));
+
   // Here the second write never comes.
   await playground.call("seek", 2_000_000);
-  await expect(playground.state((leader % 5) + 1)).toHaveText("x=old");
-  const now = await hash();
+  const follower = (leader % 5) + 1;
+  await expect(playground.state(follower)).toHaveText("x=old");
+
+  const newBranch = await hash();
   await playground.button(t("controls.branches", 2)).click();
-  const other = playground.button(t("time.switch"));
-  for (const expected of [old, now, old]) {
-    await other.click();
+  const switchButton = playground.button(t("time.switch"));
+  for (const expected of [oldBranch, newBranch, oldBranch]) {
+    await switchButton.click();
     await expect.poll(hash).toBe(expected);
   }
+
+  // Another action in the past starts a third branch.
   await playground.call("seek", 1_300_000);
   await playground.writeButton().click();
   await expect(playground.button(t("controls.branches", 3))).toBeVisible();
-  await expect(other).toHaveCount(2);
+  await expect(switchButton).toHaveCount(2);
 });
 
 test("the story renders only visible lines until it is scrolled, and the focus stays on its line", async ({ page }) => {
@@ -240,23 +262,27 @@ test("the story renders only visible lines until it is scrolled, and the focus s
   const lines = playground.host.locator(".story li:not(.left-out)");
   const scroller = playground.host.locator(".story .scroller");
   await expect(lines.nth(5)).toBeAttached();
-  const few = await lines.count();
-  expect(few).toBeLessThan(40);
+  const initialCount = await lines.count();
+  expect(initialCount).toBeLessThan(40);
+
+  // The rendered lines fill the scroller: the placeholder for the others begins below its edge.
   const [room, drawn] = await scroller.evaluate((scroller) => {
     const { top, height } = scroller.getBoundingClientRect();
     return [height, scroller.querySelector(".left-out").getBoundingClientRect().top - top];
   });
   expect(drawn).toBeGreaterThan(room);
+
   // Focusing a line scrolls to it.
-  const line = lines.nth(few - 1);
-  const told = await line.innerText();
+  const line = lines.nth(initialCount - 1);
+  const lineText = await line.innerText();
   await line.locator(".when").focus();
   await expect.poll(() => lines.count()).toBeGreaterThan(40);
-  await expect(line).toHaveText(told, { useInnerText: true });
+  await expect(line).toHaveText(lineText, { useInnerText: true });
   await expect(line.locator(".when")).toBeFocused();
+
   await line.locator(".when").blur();
   await scroller.evaluate((scroller) => scroller.scrollTo(0, 0));
-  await expect(lines).toHaveCount(few);
+  await expect(lines).toHaveCount(initialCount);
 
   await scroller.focus();
   await expect.poll(() => lines.count()).toBeGreaterThan(40);
@@ -265,12 +291,25 @@ test("the story renders only visible lines until it is scrolled, and the focus s
     .poll(() => scroller.evaluate((scroller) => scroller.scrollHeight - scroller.clientHeight - scroller.scrollTop))
     .toBeLessThan(2);
   await scroller.evaluate((scroller) => scroller.scrollTo(0, 0));
+
   // The focus survives the new lines, of which there are fewer than fifty.
   await lines.nth(3).locator(".when").focus();
   await playground.call("seek", 4_100_000);
   await expect(playground.clock()).toHaveText(t("controls.seconds", 4_100_000));
   await expect(playground.host.locator(".story .when:focus")).toHaveCount(1);
 });
+
+/** The parts of the time controls that overflow or are too narrow to use. Runs in the page. */
+function crampedParts({ shadowRoot }) {
+  const find = (selector) => shadowRoot.querySelector(selector);
+  // In larger windows, the speed label is the first thing to shrink.
+  const words = innerWidth < 520 ? [".speed output"] : [];
+  const tooLong = [".controls", ".speed", ".time-panels", ...words].filter(
+    (part) => find(part).scrollWidth > find(part).clientWidth,
+  );
+  const widthsMin = { ".lanes": 100, ".speed input": 48 };
+  return [...tooLong, ...Object.keys(widthsMin).filter((part) => find(part).clientWidth < widthsMin[part])];
+}
 
 test("the speed control, buttons and lanes fit at every width", async ({ page }) => {
   const playground = await Playground.openPaused(page);
@@ -282,18 +321,8 @@ test("the speed control, buttons and lanes fit at every width", async ({ page })
     element.crash(2);
   });
   await expect(playground.host.locator(".opens-branches")).toBeAttached();
-  /** The parts that do not fit. */
-  const cramped = () =>
-    playground.host.evaluate(({ shadowRoot }) => {
-      const find = (selector) => shadowRoot.querySelector(selector);
-      // In larger windows, the speed label is the first thing to shrink.
-      const words = innerWidth < 520 ? [".speed output"] : [];
-      const tooLong = [".controls", ".speed", ".time-panels", ...words].filter(
-        (part) => find(part).scrollWidth > find(part).clientWidth,
-      );
-      const least = { ".lanes": 100, ".speed input": 48 };
-      return [...tooLong, ...Object.keys(least).filter((part) => find(part).clientWidth < least[part])];
-    });
+
+  const cramped = () => playground.host.evaluate(crampedParts);
   for (const lang of measurable(["en", "zh"])) {
     await playground.set("lang", lang);
     await expect(playground.host.locator(".playground")).toHaveAttribute("lang", new RegExp(`^${lang}`));

@@ -10,7 +10,7 @@ import { VOTES_TWICE } from "./traces.mjs";
 
 const panel = (playground) => playground.host.locator(".broken");
 
-async function choose(page, playground, file) {
+async function chooseFile(page, playground, file) {
   await playground.button(t("share.share")).click();
   const [chooser] = await Promise.all([
     page.waitForEvent("filechooser"),
@@ -19,33 +19,29 @@ async function choose(page, playground, file) {
   await chooser.setFiles({ mimeType: "application/octet-stream", ...file });
 }
 
+/** Dispatches a drop or a paste of a file, or of plain text if there is no file name. Runs in the page. */
+function dispatchTransfer({ type, name, text }) {
+  const data = new DataTransfer();
+  if (name) data.items.add(new File([text], name));
+  else data.setData("text/plain", text);
+  const event =
+    type === "drop" ? new DragEvent(type, { dataTransfer: data }) : new ClipboardEvent(type, { clipboardData: data });
+  document.body.dispatchEvent(event);
+  dispatchEvent(event);
+}
+
 isolated("a trace can be gzipped, dropped, pasted, or given in the URL", async ({ page }) => {
   await page.route("**/runs/7.jsonl.gz", (route) => route.fulfill({ body: gzipSync(VOTES_TWICE) }));
   let playground = await Playground.open(page, "index.html?trace=runs/7.jsonl.gz");
   await expect(panel(playground)).toContainText(t("trace.voted_twice", "S3", 1));
   await expect(playground.host.getByText("7.jsonl.gz")).toBeVisible();
 
-  const give = (type, name) =>
-    page.evaluate(
-      ([type, name, text]) => {
-        const data = new DataTransfer();
-        if (name) data.items.add(new File([text], name));
-        else data.setData("text/plain", text);
-        const event =
-          type === "drop"
-            ? new DragEvent(type, { dataTransfer: data })
-            : new ClipboardEvent(type, { clipboardData: data });
-        document.body.dispatchEvent(Object.assign(event, {}));
-        dispatchEvent(event);
-      },
-      [type, name, VOTES_TWICE],
-    );
   for (const [type, name] of [
     ["drop", "dropped.jsonl"],
     ["paste", ""],
   ]) {
     playground = await Playground.openPaused(page, "index.html?seed=7");
-    await give(type, name);
+    await page.evaluate(dispatchTransfer, { type, name, text: VOTES_TWICE });
     await expect(panel(playground)).toContainText(t("trace.voted_twice", "S3", 1));
   }
 });
@@ -73,12 +69,14 @@ isolated(
       document.querySelector("main").append(element);
       await element.ready;
     });
-    expect([await names(), (await playground.snapshot()).nowUs]).toEqual([["S1", "S2", "S3"], 20_000]);
+    expect(await names()).toEqual(["S1", "S2", "S3"]);
+    expect((await playground.snapshot()).nowUs).toBe(20_000);
 
     await playground.host.evaluate((element) => element.removeAttribute("trace"));
     await expect.poll(names).toHaveLength(5);
     await playground.set("trace", "runs/8.jsonl");
     await expect.poll(names).toHaveLength(3);
+
     watch.expects(/404/);
     await playground.set("trace", "missing.jsonl");
     await expect(playground.host.getByRole("alert")).toContainText(t("trace.not_read", "missing.jsonl", /404.*/));
@@ -87,7 +85,7 @@ isolated(
 
 isolated("an invalid trace is reported and leaves the page unchanged", async ({ page, watch }) => {
   const playground = await Playground.openPaused(page);
-  await choose(page, playground, { name: "notes.txt", buffer: Buffer.from('{"a":1}\n') });
+  await chooseFile(page, playground, { name: "notes.txt", buffer: Buffer.from('{"a":1}\n') });
   await expect(page.getByRole("alert")).toContainText(t("trace.no_events", "notes.txt", ANY));
   await expect(playground.button(startingWith(t("controls.write", ANY, ANY)))).toBeVisible();
 
@@ -105,7 +103,7 @@ isolated(
     const packed = Buffer.concat(Array(1200).fill(gzipSync("x".repeat(1_000_000))));
     const refusal = (name) => t("trace.not_read_because", name, t("trace.line_too_long", 1, "128"));
     const playground = await Playground.openPaused(page);
-    await choose(page, playground, { name: "endless.gz", buffer: packed });
+    await chooseFile(page, playground, { name: "endless.gz", buffer: packed });
     await expect(page.getByRole("alert")).toContainText(refusal("endless.gz"));
 
     await page.evaluate((code) => (location.hash = `trace=${code}`), gzipSync(packed).toString("base64url"));
@@ -137,10 +135,12 @@ isolated("the page stays responsive while it reads a trace, and reading can be c
       return stream.call(this).pipeThrough(new TransformStream({ transform }));
     };
   });
+
   const playground = await Playground.openPaused(page);
   const line = (at) => `{"ms":${at},"server":"S${at % 5}","role":"follower","term":${1 + Math.floor(at / 1000)}}\n`;
   const lines = Array.from({ length: 100_000 }, (_, at) => line(at)).join("");
-  await choose(page, playground, { name: "large.jsonl", buffer: Buffer.from(lines) });
+
+  await chooseFile(page, playground, { name: "large.jsonl", buffer: Buffer.from(lines) });
   const progress = playground.host.getByRole("status").filter({ hasText: "large.jsonl" });
   await expect(progress).toContainText(t("trace.reading", "large.jsonl", /\d+/));
   await playground.button(startingWith(t("controls.write", ANY, ANY))).click();
@@ -160,8 +160,9 @@ isolated("a trace saved from the simulation can be opened", async ({ page }) => 
     playground.host.getByRole("button", { name: t("share.trace") }).click(),
   ]);
   const buffer = await readFile(await download.path());
-  await choose(page, playground, { name: "saved.jsonl", buffer });
+  await chooseFile(page, playground, { name: "saved.jsonl", buffer });
   await expect(panel(playground)).toContainText(t("trace.all_hold"));
+
   await playground.call("seek", 60_000_000);
   const opened = (await playground.snapshot()).servers;
   const facts = ({ name, role, term, commitIndex, log }) => [
@@ -177,7 +178,7 @@ isolated("a trace saved from the simulation can be opened", async ({ page }) => 
 isolated("a trace that is too long for a link needs its file", async ({ page }) => {
   const playground = await Playground.openPaused(page);
   const note = JSON.stringify({ t: 1, server: "S1", event: randomBytes(20_000).toString("base64") });
-  await choose(page, playground, { name: "long.jsonl", buffer: Buffer.from(`${note}\n`) });
+  await chooseFile(page, playground, { name: "long.jsonl", buffer: Buffer.from(`${note}\n`) });
   await expect(playground.host.getByText("long.jsonl")).toBeVisible();
   await playground.button(t("share.share")).click();
   await playground.host.getByRole("button", { name: t("share.trace_link") }).click();

@@ -1,4 +1,5 @@
-// Stand-ins for the browsers' translators. They "translate" into capital letters, so a test can compare with the original.
+// Stand-ins for the browsers' translators. They "translate" into capital letters, so a test can compare with the
+// original.
 
 export const TRANSLATORS = ["replacing", "merging", "wrapping"];
 

@@ -1,4 +1,5 @@
-// The check that the journeys call at each stop finds each kind of unusable control, and accepts those that can be scrolled to.
+// The check that the journeys call at each stop finds each kind of unusable control, and accepts those that can be
+// scrolled to.
 
 import { expect, isolated as test } from "./playground.mjs";
 import { unusableControls } from "./usable.mjs";

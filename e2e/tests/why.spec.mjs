@@ -12,8 +12,9 @@ async function openMidElection(page) {
     for (let us = 200_000; us < 400_000; us += 1_000) {
       element.seek(us);
       const { messages, servers } = element.snapshot();
-      if (messages.some(({ kind }) => kind === "vote-granted"))
+      if (messages.some(({ kind }) => kind === "vote-granted")) {
         return servers.find(({ role }) => role === "candidate").id;
+      }
     }
     throw new Error("no server became a candidate");
   });
@@ -38,6 +39,7 @@ test("candidate details list each vote with its reason", async ({ page }) => {
   await playground.label(candidate).click();
   const votes = details(playground).locator(".votes li");
   await expect(votes).toHaveCount(5);
+
   await votes
     .nth(candidate - 1)
     .getByRole("button", { name: t("controls.why") })
@@ -62,11 +64,11 @@ async function writeAndFollow(playground) {
 }
 
 test("a followed write shows each stage in turn, and the button stays in place", async ({ page }) => {
-  const playground = await Playground.openPaused(page);
-  await playground.call("seek", 1_000_000);
+  const playground = await Playground.openWithLeader(page);
   await writeAndFollow(playground);
   const next = playground.button(t("write.next_stage"));
   await expect(next).toBeVisible();
+
   const { x, y } = await next.boundingBox();
   const done = details(playground).locator("li.done");
   let stages = 0;
@@ -82,26 +84,27 @@ test("a followed write shows each stage in turn, and the button stays in place",
   await expect(done).toHaveCount(8);
 });
 
+/** How many stages are partly hidden behind the panel's heading and outcome. Runs in the page. */
+function countClippedStages(panel) {
+  const tops = [...panel.querySelectorAll(".heading, .fate")].map((part) => part.getBoundingClientRect());
+  const bottom = Math.max(...tops.map((part) => part.bottom));
+  const boxes = [...panel.querySelectorAll("li")].map((stage) => stage.getBoundingClientRect());
+  return boxes.filter((box) => box.top < bottom && box.bottom > bottom + 8).length;
+}
+
 test("on a phone no stage of a followed write is clipped at the top", async ({ page }) => {
   for (const [width, height] of [
     [390, 844],
     [320, 568],
   ]) {
-    const playground = await Playground.openPaused(page);
-    await playground.call("seek", 1_000_000);
+    const playground = await Playground.openWithLeader(page);
     await page.setViewportSize({ width, height });
     await expect(playground.host.locator(".playground")).toHaveClass(/\btall\b/);
     await writeAndFollow(playground);
     const next = playground.button(t("write.next_stage"));
     for (let stage = 0; stage < 4; stage++) {
-      const cut = () =>
-        details(playground).evaluate((panel) => {
-          const tops = [...panel.querySelectorAll(".heading, .fate")].map((part) => part.getBoundingClientRect());
-          const bottom = Math.max(...tops.map((part) => part.bottom));
-          const boxes = [...panel.querySelectorAll("li")].map((stage) => stage.getBoundingClientRect());
-          return boxes.filter((box) => box.top < bottom && box.bottom > bottom + 8).length;
-        });
-      await expect.poll(cut, `stage ${stage} at ${width} px`).toBe(0);
+      const clippedStages = () => details(playground).evaluate(countClippedStages);
+      await expect.poll(clippedStages, `stage ${stage} at ${width} px`).toBe(0);
       await next.click();
     }
     await playground.button(t("controls.close")).click();
@@ -119,6 +122,7 @@ test("a followed write ends with its outcome and its entry in every log", async 
     await page.setViewportSize({ width, height });
     await playground.host.evaluate((host, nodes) => host.setAttribute("nodes", nodes), nodes);
     await expect(playground.host.locator(".ring .server")).toHaveCount(nodes);
+
     await playground.call("seek", 1_000_000);
     await writeAndFollow(playground);
     const next = playground.button(t("write.next_stage"));
@@ -142,10 +146,12 @@ test("shortcuts act on the server selected by number, whichever details are open
   await playground.call("seek", 1_052_000);
   await playground.label(1).click();
   await expect(details(playground)).toContainText("S1");
+
   await page.keyboard.press("3");
   await expect(playground.row(3)).toHaveClass(/\bselected\b/);
   await page.keyboard.press("n");
   await expect(playground.host.locator(".message-details")).toBeVisible();
+
   await page.keyboard.press("m");
   await expect(playground.host.getByRole("menu")).toHaveAccessibleName(/S3/);
 });
@@ -155,17 +161,19 @@ test("each branch shows its own messages", async ({ page }) => {
   const picture = playground.host.locator(".picture");
   // Messages are on the canvas. The shapes below it are antialiased differently after a partial repaint.
   await picture.locator(".ring").evaluate((ring) => (ring.style.opacity = 0));
+
   /** A screenshot of the ring 8 ms after an action. */
-  const after = async (deed, ...args) => {
+  const screenshotAfter = async (method, ...args) => {
     await playground.call("seek", 999_999);
-    await playground.call(deed, ...args);
+    await playground.call(method, ...args);
     await playground.call("seek", 1_008_000);
     await expect(playground.clock()).toHaveText(t("controls.seconds", 1_008_000));
     return picture.screenshot();
   };
-  const one = await after("write", "x", "1");
-  const other = await after("write", "a longer key", "and value");
+  const one = await screenshotAfter("write", "x", "1");
+  const other = await screenshotAfter("write", "a longer key", "and value");
   expect(other.equals(one)).toBe(false);
+
   await playground.button(t("controls.branches", 2)).click();
   for (const expected of [one, other]) {
     await playground.button(t("time.switch")).click();
@@ -190,6 +198,7 @@ test("a violation pauses playback, opens the guarantees, and names the disabled 
   await expect(violated.locator(".without")).toHaveText(t("rules.one_vote_per_term"));
   await expect(playground.button(t("controls.play"))).toBeVisible();
   await expect(playground.host.locator(".verdict")).toContainText(t("properties.election_safety"));
+
   await violated.getByRole("button", { name: t("controls.why") }).click();
   await expect(playground.host.locator(".event-details")).toBeVisible();
   await playground.button(t("controls.back")).click();

@@ -1,4 +1,7 @@
 // Zones in embeds, and the page that compares Raft with other protocols.
+//
+// A zone is a group of servers that are close together: `zones=3+2` makes zone A with three and zone B with two. The
+// failure table has a row for each outage, and a click on a row plays that outage.
 
 import { ANY, t, zh } from "../texts.mjs";
 import { expect, isolated as test, Playground } from "./playground.mjs";
@@ -13,15 +16,16 @@ test("a frame shows the failure table, and a reader who can only watch opens its
   await expect(table.locator("tbody tr")).toHaveCount(14);
   await expect(table.locator("input")).toHaveCount(0);
   expect(await table.evaluate((panel) => panel.scrollWidth - panel.clientWidth)).toBe(0);
+
   // A name is not broken into several lines to fit its column.
   const name = table.locator("thead").getByText("Amsterdam");
-  expect(
-    await name.evaluate((name) => {
-      const letters = new Range();
-      letters.selectNodeContents(name);
-      return letters.getClientRects().length;
-    }),
-  ).toBe(1);
+  const lineCount = await name.evaluate((name) => {
+    const letters = new Range();
+    letters.selectNodeContents(name);
+    return letters.getClientRects().length;
+  });
+  expect(lineCount).toBe(1);
+
   await table.getByRole("button", { name: t("zones.is_down", "Dublin"), exact: true }).click();
   await expect(playground.label(5)).toContainText(t("ring.crashed"));
   await expect(playground.button(t("zones.crash"))).toHaveCount(0);
@@ -36,6 +40,7 @@ test("the attribute places the servers, and removing it restores their number", 
   await playground.set("zones", "1 + west: 1/1L @ 30 ms");
   await expect(names).toHaveText([t("zones.zone", "A"), "west"]);
   await expect(playground.label(3)).toContainText(t("ring.learner"));
+
   await playground.set("zones", "3 + x");
   await expect(playground.host.getByRole("alert")).toContainText(t("zones.bad_size", 2));
   await expect(playground.shapes()).toHaveCount(3);
@@ -59,11 +64,14 @@ test("both comparisons fit a phone, cite the same sources and open real examples
     await expect(page.locator("tbody td:not(:has(small a))")).toHaveCount(0);
     await expect(page.locator("td[data-name=Raft]:not(:has(.example))")).toHaveCount(0);
   }
-  expect(links[1]).toEqual(links[0].map((link) => link.replace("?lang=en#", "?lang=zh#")));
+  const [englishLinks, chineseLinks] = links;
+  expect(chineseLinks).toEqual(englishLinks.map((link) => link.replace("?lang=en#", "?lang=zh#")));
+
   await page.locator(".example").first().click();
   const playground = new Playground(page.locator("raft-playground"));
   await playground.ready();
-  for (const [, id] of links[0].map((link) => link.split("#example=")).filter(([, id]) => id)) {
+  const exampleIds = englishLinks.map((link) => link.split("#example=")[1]).filter(Boolean);
+  for (const id of exampleIds) {
     await page.evaluate((id) => (location.hash = `example=${id}`), id);
     await expect.poll(async () => (await playground.snapshot()).example?.id).toBe(id);
   }
@@ -75,6 +83,7 @@ test("an example opens in the language of the comparison, until the reader choos
   const playground = new Playground(page.locator("raft-playground"));
   await playground.ready();
   await expect(page.locator("html")).toHaveAttribute("lang", "zh-CN");
+
   await playground.button(zh("controls.other_language")).click();
   await expect(page.locator("html")).toHaveAttribute("lang", "en");
   await page.reload();
@@ -117,6 +126,7 @@ test("a new layout keeps the focus in the next field, and the pressed row in its
   await table.getByLabel(t("zones.layout")).fill("east:2+west:2+1");
   await page.keyboard.press("Tab");
   await expect(table.getByLabel("east – west")).toBeFocused();
+
   await table.getByLabel(t("zones.layout")).fill("east:3+west:2");
   await table.getByRole("button", { name: t("zones.is_cut_off", "east"), exact: true }).click();
   await expect(
@@ -160,6 +170,7 @@ test("a field is marked for as long as it holds a mistake", async ({ page }) => 
   await layout.fill("5+5");
   await layout.press("Enter");
   await expect(layout).not.toHaveCSS("border-color", border);
+
   await playground.button("2+2+1").click();
   await expect(layout).toHaveValue("2+2+1");
   await expect(layout).toHaveCSS("border-color", border);
@@ -167,7 +178,8 @@ test("a field is marked for as long as it holds a mistake", async ({ page }) => 
 
 test("a link opens the table in a tab that is already open, and the table stays with that link", async ({ page }) => {
   const playground = await Playground.openPaused(page, "index.html?zones=3+2");
-  const [code, table] = [await playground.call("getState"), playground.host.locator(".failures")];
+  const code = await playground.call("getState");
+  const table = playground.host.locator(".failures");
   await table.getByRole("button", { name: t("controls.close") }).click();
   await page.evaluate((code) => (location.hash = `${code}&failure-table`), code);
   await expect(table).toContainText(t("zones.stopped_by", "A"));

@@ -22,54 +22,60 @@ journey("a first visit, through the first steps and the tour", async ({ page, st
 async function takeFirstSteps(visitor, stop) {
   const guide = visitor.host.locator(".first-steps");
   const steps = guide.locator("li button");
+  const [crashStep, writeStep, partitionStep, rewindStep] = [0, 1, 2, 3].map((index) => steps.nth(index));
+
   await visitor.speedUp();
   await expect(guide).toContainText(t("headline.in_every_log", "x=1", ANY));
-  const first = await visitor.leader();
-  await expect(guide).toContainText(t("first_steps.invitation", first));
+  const firstLeader = await visitor.leader();
+  await expect(guide).toContainText(t("first_steps.invitation", firstLeader));
   await expect(steps, "the steps wait for the first action").toHaveCount(0);
   await stop("the invitation");
 
   await visitor.button(t("controls.pause")).click();
-  await visitor.shape(first).click();
+  await visitor.shape(firstLeader).click();
   await expect(steps).toHaveCount(4);
-  await expect(steps.nth(0)).toContainText(t("first_steps.await_leader"));
+  await expect(crashStep).toContainText(t("first_steps.await_leader"));
   await expect(guide.locator(".done"), "nobody has been elected, and x=1 is not the visitor’s write").toHaveCount(0);
   await stop("a crashed leader");
-  await visitor.button(t("controls.play")).click();
-  await expect(steps.nth(0)).toHaveClass("done");
 
-  await steps.nth(1).click();
-  await expect(steps.nth(1)).toHaveClass("done");
+  await visitor.button(t("controls.play")).click();
+  await expect(crashStep).toHaveClass("done");
+
+  await writeStep.click();
+  await expect(writeStep).toHaveClass("done");
   await expect(visitor.host.locator(".panel"), "nothing covers the steps").toHaveCount(0);
   await stop("a committed write");
 
   // Clicking a step also performs it, and the page highlights the next buttons.
-  const second = await visitor.leader(first);
-  await steps.nth(2).click();
-  const third = await visitor.leader(second);
-  await expect(steps.nth(2)).toContainText(t("first_steps.write_to_both", third, second));
+  const secondLeader = await visitor.leader(firstLeader);
+  await partitionStep.click();
+  const thirdLeader = await visitor.leader(secondLeader);
+  await expect(partitionStep).toContainText(t("first_steps.write_to_both", thirdLeader, secondLeader));
   await stop("two leaders");
-  for (const button of [visitor.writeButton(), visitor.button(t("controls.write_to", second))]) {
+
+  for (const button of [visitor.writeButton(), visitor.button(t("controls.write_to", secondLeader))]) {
     await expect(button).toHaveCSS("outline-style", "dashed");
     await button.click();
   }
-  await expect(steps.nth(2)).toContainText(t("first_steps.heal"));
-  await expect(steps.nth(2)).not.toHaveClass("done");
+  await expect(partitionStep).toContainText(t("first_steps.heal"));
+  await expect(partitionStep).not.toHaveClass("done");
   await expect(visitor.button(t("cluster.heal"))).toHaveCSS("outline-style", "dashed");
-  await steps.nth(2).click();
+
+  await partitionStep.click();
   await expect(visitor.host.locator(".link.cut")).toHaveCount(0);
   await expect(guide).toContainText(t("headline.in_every_log", ANY, ANY));
-  await expect(guide).toContainText(t("headline.committed_on_retry", second, ANY));
+  await expect(guide).toContainText(t("headline.committed_on_retry", secondLeader, ANY));
   await stop("a healed network");
 
-  await steps.nth(3).click();
-  await expect(steps.nth(3)).toContainText(
+  await rewindStep.click();
+  await expect(rewindStep).toContainText(
     anyOf(t("first_steps.crash_in_past", ANY), t("first_steps.heal_in_past"), t("first_steps.restart_in_past")),
   );
   await stop("the past");
+
   await visitor.writeButton().click();
-  await expect(steps.nth(3)).toHaveClass("done");
-  await expect(steps.nth(1), "a tick stays").toHaveClass("done");
+  await expect(rewindStep).toHaveClass("done");
+  await expect(writeStep, "a tick stays").toHaveClass("done");
   await visitor.button(t("controls.play")).click();
   await expect(guide.locator(".done")).toHaveCount(4);
   await stop("all first steps done");
@@ -81,6 +87,7 @@ async function lookAround(visitor, stop) {
   await visitor.item(t("time.compare")).click();
   await expect(visitor.host.locator(".comparison")).toBeVisible();
   await stop("two branches, compared");
+
   await visitor.host
     .locator(".branches")
     .getByRole("button", { name: t("controls.close") })
@@ -101,6 +108,7 @@ async function takeTour(visitor, stop) {
     await expect(visitor.guide).toContainText(caption);
     await stop(`step ${step} of the tour`);
   };
+
   await visitor.item(t("examples.take_the_tour")).click();
   await reach(1, "Which will run out first?");
   await play();

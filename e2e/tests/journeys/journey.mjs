@@ -1,5 +1,5 @@
-// A journey is what one kind of user comes to do, from start to finish: by real clicks and keys, in a fresh browser context, on
-// a desktop and on a phone. At each stop, every control must be usable.
+// A journey is what one kind of user comes to do, from start to finish: by real clicks and keys, in a fresh browser
+// context, on a desktop and on a phone. At each stop, every control must be usable.
 
 import { ANY, anyOf, startingWith, t } from "../../texts.mjs";
 import { expect, isolated, Playground } from "../playground.mjs";
@@ -11,8 +11,8 @@ const SCREENS = {
 };
 
 /**
- * Declares a journey for each screen. Besides Playwright's `page` and `context`, `walk` gets `stop(name, where)`, `isPhone`, and
- * `stranger()`, which opens a page in another fresh context: somebody who gets a link.
+ * Declares a journey for each screen. Besides Playwright's `page` and `context`, `walk` gets `stop(name, where)`,
+ * `isPhone`, and `stranger()`, which opens a page in another fresh context: somebody who gets a link.
  */
 export function journey(title, walk) {
   for (const [screen, options] of Object.entries(SCREENS)) {
@@ -23,24 +23,27 @@ export function journey(title, walk) {
 
     test(`${title}, on a ${screen}`, async ({ page, context, browser, watch }, info) => {
       test.slow();
-      const others = [];
+      const strangerContexts = [];
       const stranger = async () => {
-        others.push(await browser.newContext());
-        const other = await others.at(-1).newPage();
+        strangerContexts.push(await browser.newContext());
+        const other = await strangerContexts.at(-1).newPage();
         watch.add(other);
         return other;
       };
+
       let stops = 0;
       const stop = async (name, where = page) => {
         await expectUsable(where, name);
         // Screenshots for reviewing a journey.
-        if (process.env.JOURNEY_PICTURES)
+        if (process.env.JOURNEY_PICTURES) {
           await where.screenshot({ path: info.outputPath(`${String(++stops).padStart(2, "0")}.png`) });
+        }
       };
+
       try {
         await walk({ page, context, watch, stop, stranger, isPhone: screen === "phone" });
       } finally {
-        await Promise.all(others.map((other) => other.close()));
+        await Promise.all(strangerContexts.map((other) => other.close()));
       }
     });
   }

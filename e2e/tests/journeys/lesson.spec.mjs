@@ -1,4 +1,5 @@
-// A lecturer prepares a lesson with a scenario of their own, presents it on another computer, and reloads in the middle.
+// A lecturer prepares a lesson with a scenario of their own, presents it on another computer, and reloads in the
+// middle.
 
 import { ANY, anyOf, inOrder, t } from "../../texts.mjs";
 import { expect } from "../playground.mjs";
@@ -26,6 +27,27 @@ when S3 has entry 2 on disk
 
 journey("a lesson with a custom scenario is prepared, presented and reloaded", async ({ page, stop, stranger }) => {
   const lecturer = await Visitor.arrive(page);
+  const { link, leader, prepared } = await prepareLesson(lecturer, stop);
+
+  const hall = await Visitor.arrive(await stranger(), link);
+  await presentLesson(hall, prepared, stop);
+  await answerQuestion(hall, { leader, prepared }, stop);
+
+  await lecturer.button(t("lesson.remove")).first().click();
+  await page.goto("about:blank");
+  await page.goto(link);
+  await expect(lecturer.host.locator(".lesson")).toContainText(t("lesson.nth_of", 1, 2));
+
+  await lecturer.openLessonMenu();
+  await expect(lecturer.host.locator(".lesson-menu ol > li"), "a link leaves the stored lesson alone").toHaveCount(1);
+});
+
+/**
+ * Keeps two moments, a crashed leader and the scenario, and moves the scenario to the front. Returns the lesson's link,
+ * the leader, and the hash of the history with its crash.
+ */
+async function prepareLesson(lecturer, stop) {
+  const { page } = lecturer;
   const keep = async (nth, title) => {
     await lecturer.openLessonMenu();
     await lecturer.button(t("lesson.keep")).click();
@@ -42,6 +64,7 @@ journey("a lesson with a custom scenario is prepared, presented and reloaded", a
   await page.reload();
   await lecturer.ready();
   await expect.poll(() => lecturer.history(), "a reload keeps the cluster").toBe(prepared);
+
   // These letters are shortcuts outside the field.
   await keep(1, "x w f 宕机");
   await lecturer.closeMenu();
@@ -54,8 +77,11 @@ journey("a lesson with a custom scenario is prepared, presented and reloaded", a
   await lecturer.button(t("lesson.earlier")).last().click();
   const link = await lecturer.copy(t("lesson.copy_link"));
   await stop("the copied lesson");
+  return { link, leader, prepared };
+}
 
-  const hall = await Visitor.arrive(await stranger(), link);
+/** Steps through both moments in lecture mode, with the keys of a presenter's remote. */
+async function presentLesson(hall, prepared, stop) {
   const [lesson, root] = [".lesson", ".playground"].map((part) => hall.host.locator(part));
   const press = (key) => hall.page.keyboard.press(key);
   /** A long text needs an extra key press before the next step. */
@@ -67,6 +93,7 @@ journey("a lesson with a custom scenario is prepared, presented and reloaded", a
   await expect(lesson).toContainText(inOrder(t("lesson.nth_of", 1, 2), "A slow disk", "Who has to wait?"));
   await expect(hall.guide).toContainText("What about S3?");
   await stop("the lesson from its link", hall.page);
+
   await press("f");
   await expect(root).toHaveClass(/\blecture\b/);
   await stop("lecture mode", hall.page);
@@ -76,20 +103,29 @@ journey("a lesson with a custom scenario is prepared, presented and reloaded", a
   await expect(root).toHaveClass(/\blecture\b/);
   await expect(hall.guide).toContainText("It is only late.");
   await stop("the own scenario after a reload", hall.page);
+
   await pressUntil("PageDown", lesson, `${t("lesson.nth_of", 2, 2)}x w f 宕机`);
   await expect.poll(() => hall.history()).toBe(prepared);
   await press("PageDown");
   await expect.poll(() => hall.history(), "the remote plays the moment").not.toBe(prepared);
+
   await press("PageUp");
   await expect.poll(() => hall.history()).toBe(prepared);
+}
 
-  // A question from the class: what if another server had crashed?
+/** A question from the class: what if another server had crashed? */
+async function answerQuestion(hall, { leader, prepared }, stop) {
+  const lesson = hall.host.locator(".lesson");
+  const press = (key) => hall.page.keyboard.press(key);
   const other = (leader % 5) + 1;
+
+  // D turns the mouse into a pointer, and back.
   await press("d");
   const { x, y, width, height } = await hall.shape(other).boundingBox();
   await hall.page.mouse.click(x + width / 2, y + height / 2);
   await press("d");
   expect(await hall.history(), "the pointer changes nothing").toBe(prepared);
+
   await press(",");
   await hall.shape(other).click();
   const asked = await hall.history();
@@ -98,6 +134,7 @@ journey("a lesson with a custom scenario is prepared, presented and reloaded", a
   await expect(lesson.locator(".ticked")).toHaveCount(1);
   expect(await hall.history()).toBe(asked);
   await stop("an answer to a question", hall.page);
+
   // This also works on the slider, which has its own use for this key.
   await hall.slider().press("PageDown");
   await expect.poll(() => hall.history()).toBe(prepared);
@@ -107,11 +144,4 @@ journey("a lesson with a custom scenario is prepared, presented and reloaded", a
     .click();
   await expect(hall.guide).toContainText("What about S3?");
   await expect(hall.host.getByRole("alert")).toHaveCount(0);
-
-  await lecturer.button(t("lesson.remove")).first().click();
-  await page.goto("about:blank");
-  await page.goto(link);
-  await expect(lecturer.host.locator(".lesson")).toContainText(t("lesson.nth_of", 1, 2));
-  await lecturer.openLessonMenu();
-  await expect(lecturer.host.locator(".lesson-menu ol > li"), "a link leaves the stored lesson alone").toHaveCount(1);
-});
+}

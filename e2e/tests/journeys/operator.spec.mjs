@@ -11,6 +11,7 @@ journey("an operator finds a layout that survives, and shares it", async ({ page
   await operator.fromHeader(t("cluster.settings"));
   await operator.button("3+2").click();
   await stop("the menu with zones");
+
   await operator.item(t("zones.question")).click();
   const table = operator.host.locator(".failures");
   await expect(table).toContainText(t("zones.stopped_by", "A"));
@@ -32,15 +33,18 @@ journey("an operator finds a layout that survives, and shares it", async ({ page
   await expect(table.getByRole("alert")).toContainText(t("zones.bad_size", 3));
   await expect(table.locator(".summary"), "the old verdict").toBeHidden();
   await stop("a mistake");
+
   await layout.pressSequentially(":1");
   await layout.press("Enter");
   await expect(table).toContainText(t("zones.survives_any"));
   await expect(table.getByRole("alert")).toBeEmpty();
+
   // The warning appears while the next field has the focus.
   await table.getByLabel("east – cloud").fill("40");
   await page.keyboard.press("Tab");
   await expect(table).toContainText(t("zones.short_timeout", ANY, t("zones.round_trip"), 40_000));
   await expect(table.getByLabel("west – cloud")).toBeFocused();
+
   await table.getByLabel("west – cloud").fill("40");
   await page.keyboard.press("Enter");
   await stop("the warning");
@@ -65,14 +69,15 @@ journey("an operator finds a layout that survives, and shares it", async ({ page
   const east = operator.host.getByRole("group", { name: t("zones.zone", "east") });
   const state = async () => {
     const { servers, cut } = await operator.snapshot();
-    return [servers.filter(({ role }) => role === "crashed").length, cut.length];
+    return { crashed: servers.filter(({ role }) => role === "crashed").length, cuts: cut.length };
   };
-  const [crash, cutOff] = [t("zones.crash"), t("zones.cut_off")];
+
+  // Each button toggles. Cutting off two servers from three cuts six links in both directions.
   for (const [name, expected] of [
-    [crash, [2, 0]],
-    [crash, [0, 0]],
-    [cutOff, [0, 12]],
-    [cutOff, [0, 0]],
+    [t("zones.crash"), { crashed: 2, cuts: 0 }],
+    [t("zones.crash"), { crashed: 0, cuts: 0 }],
+    [t("zones.cut_off"), { crashed: 0, cuts: 12 }],
+    [t("zones.cut_off"), { crashed: 0, cuts: 0 }],
   ]) {
     await east.getByRole("button", { name }).click();
     await expect.poll(state).toEqual(expected);
@@ -85,6 +90,7 @@ journey("an operator asks how many servers one site can lose", async ({ page, st
   await operator.fromHeader(t("cluster.settings"));
   await expect(operator.host.getByLabel(t("zones.layout"))).toBeVisible();
   await stop("the menu without zones");
+
   await operator.item(t("zones.question")).click();
   const table = operator.host.locator(".failures");
   await expect(table).toContainText(t("zones.survives_servers", 2));
@@ -97,6 +103,7 @@ journey("an operator asks how many servers one site can lose", async ({ page, st
     inOrder(t("zones.servers_down", 2), t("zones.no")),
   ]);
   await stop("four servers");
+
   await row(operator, t("zones.servers_down", 2)).click();
   await expect(operator.host.locator(".quorum")).toContainText(t("zones.lacks_majority", 2, 4));
   await stop("two of them down");
@@ -115,6 +122,7 @@ journey("an operator searches for a question and replies with its answer", async
   const asker = await Visitor.arrive(await stranger(), await operator.copy(t("share.link")));
   await expect(answer(asker)).toContainText("A promotion needs a working majority");
   await expect(answer(asker)).toBeInViewport({ ratio: 1 });
+
   await asker.page.reload();
   await expect(answer(asker)).toContainText("A promotion needs a working majority");
 });

@@ -25,14 +25,38 @@ when c1 was told y=5
 
 journey("a teacher writes a puzzle, sets it as homework and grades it", async ({ page, stop, stranger, watch }) => {
   const teacher = await Visitor.arrive(page);
+  const task = await writePuzzle(teacher, stop);
+
+  const student = await Visitor.arrive(await stranger(), task);
+  const { unfinished, solution } = await solvePuzzle(student, stop);
+
+  await gradeClass(teacher, { task, unfinished, solution }, stop);
+  // The students' names are neither sent nor stored.
+  const stored = await page.evaluate(() => JSON.stringify([localStorage, sessionStorage]));
+  expect([...watch.requests, stored].join()).not.toContain("Row");
+
+  await exportGrades(teacher);
+  await reviewSolution(teacher);
+});
+
+/** The compressed script in a puzzle's link. */
+const packedScript = (link) => /#puzzle=s1\.([\w-]+)$/.exec(link)[1];
+const unpack = (packed) => String(inflateRawSync(Buffer.from(packed, "base64url")));
+const classRow = ({ host }, name) => host.getByRole("dialog").getByRole("row", { name: new RegExp(`^${name}`) });
+
+/** Writes the puzzle, corrects a typo in it, and returns the homework's link. */
+async function writePuzzle(teacher, stop) {
+  const { page } = teacher;
   const editor = teacher.host.getByRole("region", { name: t("editor.script") });
   const status = editor.getByRole("status");
   await teacher.openShare();
   await stop("the menu Share");
+
   await teacher.item(t("share.edit")).click();
   await editor.getByRole("button", { name: t("editor.open") }).click();
   await editor.getByRole("button", { name: t("editor.new_puzzle") }).click();
   await expect(status).toContainText(t("editor.puzzle_works"));
+
   await editor.getByRole("button", { name: t("editor.syntax") }).click();
   await stop("the template and the syntax");
   await editor.getByRole("button", { name: t("editor.syntax") }).click();
@@ -40,11 +64,13 @@ journey("a teacher writes a puzzle, sets it as homework and grades it", async ({
   await editor.getByRole("textbox").press("ControlOrMeta+a");
   await teacher.paste(HEAD);
   await page.keyboard.type(
-    "when S1 has all matched:\nsay: S1 leads. Make S2 the leader, and keep y=5.\nsolution:\n+10 ms: time out S2; crsh S1",
+    "when S1 has all matched:\nsay: S1 leads. Make S2 the leader, and keep y=5.\n" +
+      "solution:\n+10 ms: time out S2; crsh S1",
   );
   const mistake = inOrder(t("editor.in_line", 17, ANY), t("hints.did_you_mean", "crash"));
   await expect(status).toContainText(mistake);
   await stop("a mistake");
+
   await page.reload();
   await expect(status, "a reload keeps the draft").toContainText(mistake);
   await status.getByRole("button").click();
@@ -52,19 +78,22 @@ journey("a teacher writes a puzzle, sets it as homework and grades it", async ({
   await page.keyboard.type("crash S1");
   await expect(status).toContainText(t("editor.puzzle_works"));
   await stop("the finished puzzle");
+
+  // The homework has no solution, hint or lesson in it.
   const task = await teacher.copy(t("editor.homework"));
-  const [, packed] = /#puzzle=s1\.([\w-]+)$/.exec(task);
-  expect(String(inflateRawSync(Buffer.from(packed, "base64url")))).not.toMatch(
-    /solution|times? out (first|S2|usually)/,
-  );
+  expect(unpack(packedScript(task))).not.toMatch(/solution|times? out (first|S2|usually)/);
   await editor.getByRole("button", { name: t("editor.close") }).click();
   await teacher.openShare();
-  for (const name of [t("share.link"), t("share.element"), t("share.frame")])
+  for (const name of [t("share.link"), t("share.element"), t("share.frame")]) {
     await expect(teacher.item(name)).toContainText(t("share.link_has_solution"));
+  }
   await stop("the warnings in Share");
   expect(await teacher.copy(t("lesson.homework_link")), "the menu gives the same link").toBe(task);
+  return task;
+}
 
-  const student = await Visitor.arrive(await stranger(), task);
+/** Returns the student's links after the first move, and after solving the puzzle. */
+async function solvePuzzle(student, stop) {
   await expect(student.guide).toContainText("Make S2 the leader");
   await expect(
     student.guide.getByRole("button", { name: anyOf(t("practice.hint"), t("practice.show_solution")) }),
@@ -77,6 +106,7 @@ journey("a teacher writes a puzzle, sets it as homework and grades it", async ({
   await student.button(t("lesson.sign")).click();
   await student.page.keyboard.type("Ann 王");
   await student.page.keyboard.press("Tab");
+
   // These letters are shortcuts outside the field.
   await student.page.keyboard.type("=S2 times out first, w x f.");
   await stop("the name and the answer", student.page);
@@ -84,12 +114,16 @@ journey("a teacher writes a puzzle, sets it as homework and grades it", async ({
   await expect(student.guide, "a reload keeps the move and the name").toContainText(
     inOrder(t("practice.moves", 1, 2), "Ann 王"),
   );
+
   await student.timeOut(2);
   await student.button(t("controls.play")).click();
   await expect(student.guide).toContainText(t("practice.solved_in", 2));
   await stop("the solved puzzle", student.page);
   const solution = await student.copy(t("practice.copy_solution"));
+  return { unfinished, solution };
+}
 
+async function gradeClass(teacher, { task, unfinished, solution }, stop) {
   await teacher.closeMenu();
   await teacher.button(t("examples.examples")).click();
   await teacher.host.getByText(t("practice.solved_of", 0, 16)).click();
@@ -97,15 +131,19 @@ journey("a teacher writes a puzzle, sets it as homework and grades it", async ({
   const dialog = teacher.host.getByRole("dialog");
   await expect(dialog.getByLabel(t("class.list"))).toBeFocused();
   await stop("the empty list");
-  const easier = String(inflateRawSync(Buffer.from(packed, "base64url"))).replace(/goal: [^|]+/g, "goal: S1 is down ");
+
+  // One student has made the goals easier, and one has handed in another puzzle.
+  const packed = packedScript(task);
+  const easier = unpack(packed).replace(/goal: [^|]+/g, "goal: S1 is down ");
   const edited = unfinished.replace(packed, deflateRawSync(easier).toString("base64url"));
   const otherPuzzle = unfinished.replace(/s1\.[\w-]+/, "not-yet").replace(/&by=.*/, "");
-  await teacher.paste(
-    `Name\tLink\nRow 1\t${solution}\nRow 2\t${unfinished}\nRow 3\t${otherPuzzle}\nRow 4\t\nRow 5\t${edited}\nRow 6\t${solution}\n`,
-  );
-  const row = (name) => dialog.getByRole("row", { name: new RegExp(`^${name}`) });
+  const links = [solution, unfinished, otherPuzzle, "", edited, solution];
+  const rows = links.map((link, index) => `Row ${index + 1}\t${link}\n`);
+  await teacher.paste(`Name\tLink\n${rows.join("")}`);
+  const row = (name) => classRow(teacher, name);
   await expect(row("Row 5"), "nobody is called right or wrong yet").toContainText(t("class.unconfirmed"));
   await stop("the class without its homework");
+
   await dialog.getByLabel(t("class.pick")).selectOption("Hand over to S2");
   await expect(row("Row 5")).toContainText(inOrder(t("class.different"), t("practice.other_task")));
   await dialog.getByLabel(t("class.homework"), { exact: true }).fill(task);
@@ -119,14 +157,16 @@ journey("a teacher writes a puzzle, sets it as homework and grades it", async ({
   await expect(row("Row 4")).toContainText(t("class.no_link"));
   await expect(dialog).toContainText(t("class.total_solved", 2, 6));
   await stop("the checked class");
-  expect(
-    [...watch.requests, await page.evaluate(() => JSON.stringify([localStorage, sessionStorage]))].join(),
-  ).not.toContain("Row");
+}
 
+async function exportGrades(teacher) {
+  const { page } = teacher;
+  const dialog = teacher.host.getByRole("dialog");
   const headings = ["Name", "Link", t("class.result"), t("class.moves"), ""];
   expect(await teacher.copy(t("class.copy"))).toMatch(
     inOrder(startingWith(headings.join("\t")), /\r?\nRow 1\thttp\S+/, `\t${t("class.solved")}\t2\t`),
   );
+
   await dialog.getByLabel(t("class.separator")).selectOption(",");
   const [file] = await Promise.all([page.waitForEvent("download"), teacher.button(t("class.save")).click()]);
   const csv = await readFile(await file.path(), "utf8");
@@ -136,15 +176,24 @@ journey("a teacher writes a puzzle, sets it as homework and grades it", async ({
       /\r\nRow 1,.*,Ann 王,"'=S2 times out first, w x f\."/,
     ),
   );
+}
 
-  const [opened] = await Promise.all([page.context().waitForEvent("page"), row("Row 1").getByRole("link").click()]);
+/** Opens a student's solution from the list, and returns to the list after closing it. */
+async function reviewSolution(teacher) {
+  const { page } = teacher;
+  const dialog = teacher.host.getByRole("dialog");
+  const [opened] = await Promise.all([
+    page.context().waitForEvent("page"),
+    classRow(teacher, "Row 1").getByRole("link").click(),
+  ]);
   await expect(new Visitor(opened).guide).toContainText(
     inOrder(t("practice.solved_in", 2), t("practice.own_link_checked"), "Ann 王 · =S2 times out first"),
   );
+
   await opened.close();
   await page.keyboard.press("Escape");
   await expect(dialog).toHaveCount(0);
   await teacher.button(t("examples.examples")).click();
   await teacher.button(t("practice.class")).click();
-  await expect(row("Row 2"), "Esc keeps the list").toBeVisible();
-});
+  await expect(classRow(teacher, "Row 2"), "Esc keeps the list").toBeVisible();
+}

@@ -66,6 +66,7 @@ async function drop(page, name, text) {
   await writeFile(file, text);
   const session = await page.context().newCDPSession(page);
   const data = { items: [], files: [file], dragOperationsMask: 1 };
-  for (const type of ["dragEnter", "dragOver", "drop"])
+  for (const type of ["dragEnter", "dragOver", "drop"]) {
     await session.send("Input.dispatchDragEvent", { type, x: 200, y: 200, data });
+  }
 }

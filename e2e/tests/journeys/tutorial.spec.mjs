@@ -1,7 +1,12 @@
-// A reader goes through “Raft, understood in 30 minutes” in three sittings: in English on a desktop, and in Chinese on a phone. Each
-// marked word is pressed in reading order after the guess. To show that a word always leads to the same history, it is also pressed
-// in reverse order before the guess, and the reader crashes servers in between. Both languages have the same commands, so one of
-// them is enough for that.
+// A reader goes through “Raft, understood in 30 minutes” in three sittings: in English on a desktop, and in Chinese on
+// a phone.
+//
+// The text beside each figure has "marked words", buttons that run commands in the figure. Many figures also have a
+// "guess", a multiple-choice question that the figure answers. `stop` checks that all controls are usable.
+//
+// Each word is pressed in reading order after the guess. To show that a word always leads to the same history, it is
+// also pressed in reverse order before the guess, and the reader crashes servers in between. Both languages have the
+// same commands, so one of them is enough for that.
 
 import { readFileSync } from "node:fs";
 
@@ -10,6 +15,7 @@ import { test } from "@playwright/test";
 import { startingWith, t, zh } from "../../texts.mjs";
 import { expect, needsChineseFont, Playground } from "../playground.mjs";
 import { journey } from "./journey.mjs";
+import { FIGURES } from "./tutorial-figures.mjs";
 
 const LANGUAGES = {
   en: {
@@ -25,181 +31,6 @@ const LANGUAGES = {
     run: zh("experiments.run"),
     shared: "都包含 S2。",
     oneVote: startingWith(zh("figure.one_vote")),
-  },
-};
-
-/**
- * For each figure, the index of the right guess, and its marked words in reading order: a condition that the word makes true, and
- * the sentence above the figure then. `opens` is the word that sets the figure up for its guess.
- */
-const FIGURES = {
-  one: { words: [{ holds: "S1 is down", en: "x is gone", zh: "x 没了" }] },
-  three: { words: [{ holds: "S1 is down and S2 has x=7", en: "survives on 2 of 3", zh: "还有 2 个节点" }] },
-  copy: { words: [{ holds: "everybody has x=8", en: "All three servers hold x=8", zh: "都是 x=8" }] },
-  break: {
-    right: 1,
-    words: [
-      {
-        holds: "S4 is down and S5 is down and S3 has x=8",
-        en: "3 of 5 servers are up, and x is 8",
-        zh: "3 个在运行，x 等于 8",
-      },
-      {
-        holds: "S4 is down and S5 is down and S3 restarted and S3 has x=9",
-        en: "3 of 5 servers are up, and x is 9",
-        zh: "3 个在运行，x 等于 9",
-      },
-    ],
-  },
-  timers: {
-    right: 2,
-    opens: 1,
-    words: [
-      { holds: "everybody is up and every follower got heartbeat", en: "S1 is the leader.", zh: "S1 是 Leader" },
-      { holds: "S1 is down and not a heartbeat from S1 is in flight", en: "No more heartbeats", zh: "没有心跳" },
-    ],
-  },
-  terms: {
-    words: [
-      {
-        holds: "S1 is down and S2 is a candidate in term 2",
-        en: "term 2 is open. Running: S2",
-        zh: "S2 正在任期 2 请求投票",
-      },
-      { holds: "S2 leads term 2", en: "S2 is the leader of term 2", zh: "S2 是任期 2" },
-    ],
-  },
-  ballot: {
-    words: [
-      {
-        holds: "a RequestVote from S1 to S3 is in flight and S2 denied S1",
-        en: "Running: S1, S2",
-        zh: "S1、S2 正在任期 1 请求投票",
-      },
-      {
-        holds: "a vote from S3 to S1 is in flight and a denial from S3 to S2 is in flight",
-        en: "it refuses S2",
-        zh: "只能拒绝 S2",
-      },
-      { holds: "S1 leads term 1", en: "S1 wins", zh: "S1 得两票" },
-    ],
-  },
-  tie: {
-    right: 2,
-    opens: 0,
-    words: [
-      { holds: "nobody leads and S1 has 2 votes and S2 has 2 votes", en: "two votes each", zh: "各得两票" },
-      { holds: "the leader is in term 6", en: "leader of term 6", zh: "是任期 6 的 Leader" },
-    ],
-  },
-  // Only the Chinese article has the two-stage election.
-  stages: {
-    words: [
-      { holds: "S1 is down and every follower waits", zh: "第二阶段" },
-      { holds: "S1 is down and the leader is in term 2", zh: "是任期 2 的 Leader" },
-    ],
-  },
-  write: {
-    right: 1,
-    words: [
-      { holds: "c1 was told x=1 and everybody has x=1", en: "All three servers have applied", zh: "三个节点都应用了" },
-    ],
-  },
-  safe: {
-    right: 1,
-    opens: 0,
-    words: [
-      { holds: "a RequestVote from S5 to S2 is in flight", en: "Running: S5", zh: "S5 正在任期 2 请求投票" },
-      {
-        holds: "S2 leads and S2 has x=1 and S5 logged x=1",
-        en: "S2 is the leader and has x=1",
-        zh: "S2 是 Leader，它有 x=1",
-      },
-      { holds: "S5 leads and S2 lacks entry 2 of term 1", en: "The leader is missing x=1", zh: "缺少已提交的 x=1" },
-    ],
-  },
-  mend: {
-    words: [
-      {
-        holds: "S1 rejected the entries of S2 once and S1 has log 1 1 1 1 and S2 has log 1 1 2 2 3",
-        en: "index 4 differ",
-        zh: "索引 4",
-      },
-      {
-        holds: "S1 has log 1 1 1 1 and S1 has committed 2 and not S1 has committed 3",
-        en: "agree at index 2",
-        zh: "索引 2",
-      },
-      { holds: "S1 removed 2 entries and S1 has log 1 1 2 2 3", en: "now matches", zh: "一致了" },
-    ],
-  },
-  split: {
-    right: 1,
-    opens: 1,
-    words: [
-      { holds: "two servers lead and S1 cannot reach S3", en: "S1 hasn’t heard yet", zh: "S1 还不知情" },
-      { holds: "c1 waits and c2 was told x=2", en: "S1 can’t commit x=1", zh: "S1 提交不了 x=1" },
-      { holds: "c1 was told x=1 and the leader has x=1", en: "is now a new entry", zh: "成了新的条目" },
-    ],
-  },
-  read: {
-    right: 1,
-    words: [
-      { holds: "S3 sent answer to c2 and c2 was told x=1", en: "S3 answered on its own", zh: "S3 自己回答了" },
-      { holds: "S1 sent answer to c2 and c2 was told x=1", en: "checked with a majority", zh: "向过半节点确认后" },
-      { holds: "S1 is isolated and c2 waits", en: "C2 gets no answer", zh: "C2 得不到回答" },
-    ],
-  },
-  join: {
-    right: 1,
-    opens: 1,
-    words: [
-      { holds: "S4 is a voter and S4 has x=1", en: "four members", zh: "四个成员" },
-      { holds: "the members are S1, S2, S4", en: "S1, S2 and S4", zh: "S1、S2、S4" },
-    ],
-  },
-  // The logs of the paper's figure 8, with each term one lower. In (c), S2 also has entry 3, because its reply to that entry
-  // is how S1 learns that a majority has entry 2.
-  old: {
-    words: [
-      {
-        holds: "S1 has log 1 1 and S2 has log 1 1 and S3 has log 1 and S5 has log 1",
-        en: "Only S1 and S2",
-        zh: "只有 S1、S2",
-      },
-      {
-        holds: "S1 is down and S5 has log 1 2 and S3 has log 1 and S3 voted for S5 and S4 voted for S5",
-        en: "a different entry",
-        zh: "别的条目",
-      },
-      {
-        holds: "S5 is down and S1 has log 1 1 3 and S1 held a commit back and S3 has log 1 1 and S4 has log 1",
-        en: "does not commit it",
-        zh: "却不提交",
-      },
-      {
-        holds: "S1 is down and S5 leads and S2 lacks entry 2 of term 1 and nothing violated",
-        en: "has overwritten x=1",
-        zh: "覆盖了 x=1",
-      },
-      {
-        holds: "S2 has x=1 and S3 has x=1 and S3 denied S5 because of its log and nobody leads",
-        en: "S5 can’t get a majority",
-        zh: "拿不到过半选票",
-      },
-    ],
-  },
-  disk: {
-    words: [
-      { holds: "c1 was told x=1 and not S3 logged x=1", en: "so it is committed", zh: "它已提交" },
-      { holds: "c1 was told x=1 and nobody logged x=1", en: "S2’s disk erased", zh: "S2 的磁盘被清空" },
-    ],
-  },
-  deaf: {
-    right: 2,
-    words: [
-      { holds: "S1 lost its quorum and the leader has x=1", en: "S1 stepped down on its own", zh: "S1 主动退位" },
-    ],
   },
 };
 
@@ -220,20 +51,22 @@ journey("the tutorial on elections, with its marked words in any order", async (
   await page.locator("nav summary").click();
   await stop("the contents");
   await pickMajorities(page, LANGUAGES[lang]);
-  await read(page, lang, stop, ["one", "stages"]);
+  await readFigures(page, lang, stop, { first: "one", last: "stages" });
   await expectTicks(page, 7);
 });
 
 journey("the tutorial on logs, with its marked words in any order", async ({ page, stop, isPhone }) => {
-  await read(page, await arrive(page, isPhone), stop, ["write", "join"]);
+  const lang = await arrive(page, isPhone);
+  await readFigures(page, lang, stop, { first: "write", last: "join" });
   await expectTicks(page, 6);
 });
 
 journey("the end of the tutorial, with its rules, experiments and questions", async ({ page, stop, isPhone }) => {
   const lang = await arrive(page, isPhone);
-  await read(page, lang, stop, ["old", "deaf"]);
+  await readFigures(page, lang, stop, { first: "old", last: "deaf" });
   await breakTheRules(page, LANGUAGES[lang]);
   await stop("the rules");
+
   await measure(page, LANGUAGES[lang]);
   await stop("the experiments");
 
@@ -241,6 +74,7 @@ journey("the end of the tutorial, with its rules, experiments and questions", as
   await expect(questions).toHaveCount(12);
   for (const question of await questions.all()) await question.locator("summary").click();
   await stop("the questions");
+
   await questions.nth(9).getByRole("link").click();
   await expect(page.locator("#members > h2")).toBeInViewport();
   await expectTicks(page, 4);
@@ -255,50 +89,64 @@ async function arrive(page, isPhone) {
   return lang;
 }
 
+/** Expects the table of contents to tick off this many sections, even after a reload. */
 async function expectTicks(page, sections) {
   await page.reload();
   await expect(page.locator("nav .tick")).toHaveCount(sections);
 }
 
 /** Tries every figure from the first to the last. */
-async function read(page, lang, stop, [first, last]) {
+async function readFigures(page, lang, stop, { first, last }) {
   const ids = Object.keys(FIGURES);
   for (const id of ids.slice(ids.indexOf(first), ids.indexOf(last) + 1)) {
-    const { right, opens, words } = FIGURES[id];
-    if (!words[0][lang]) continue;
-    const figure = await Figure.reach(page, id);
-    const marked = figure.scene.locator(":is(.text, .exercise) [commandfor]");
-    await expect(marked, id).toHaveCount(words.length);
-    const press = async (index, options) => {
-      const name = `${id}: ${await marked.nth(index).textContent()}`;
-      await figure.press(marked.nth(index), options);
-      await expect(figure.sentence, name).toContainText(words[index][lang]);
-      expect(await figure.call("holds", words[index].holds), name).toBe(true);
-      return (await figure.snapshot()).traceHash;
-    };
-
-    if (right !== undefined) await figure.exercise.locator("summary").click();
-    const histories = [];
-    const triesAnyOrder = lang === "en" || !words[0].en;
-    if (triesAnyOrder) for (const index of [...words.keys()].reverse()) histories[index] = await press(index);
-
-    if (opens !== undefined) {
-      await figure.press(figure.scene.locator("figcaption button"));
-      await expect(figure.choices.first(), `${id}: the figure cannot answer the guess yet`).toBeDisabled();
-      await press(opens);
-    }
-    if (right !== undefined) {
-      await figure.guess(right ? 0 : 1, "wrong");
-      await expect(figure.choices.nth(right), id).toHaveClass("true");
-      await figure.guess(right, "right");
-    }
-    await stop(`the guess of ${id}`, figure.scene);
-    if (triesAnyOrder && id !== "mend") await figure.crashMajority();
-    for (const index of words.keys()) {
-      const history = await press(index, { byKey: index % 2 === 1 });
-      if (triesAnyOrder) expect(history, `${id}: word ${index} shows the same history`).toBe(histories[index]);
-    }
+    const isInLanguage = Boolean(FIGURES[id].words[0][lang]);
+    if (!isInLanguage) continue;
+    await tryFigure(page, lang, stop, id);
     if (id === "ballot") await solvePuzzle(page, LANGUAGES[lang], stop);
+  }
+}
+
+async function tryFigure(page, lang, stop, id) {
+  const { rightChoice, setupWord, words } = FIGURES[id];
+  const hasGuess = rightChoice !== undefined;
+  const triesAnyOrder = lang === "en" || !words[0].en;
+  const figure = await Figure.reach(page, id);
+  const marked = figure.scene.locator(":is(.text, .exercise) [commandfor]");
+  await expect(marked, id).toHaveCount(words.length);
+
+  /** Presses a word, checks its effect and returns the hash of the resulting history. */
+  const press = async (index, options) => {
+    const name = `${id}: ${await marked.nth(index).textContent()}`;
+    await figure.press(marked.nth(index), options);
+    await expect(figure.sentence, name).toContainText(words[index][lang]);
+    expect(await figure.call("holds", words[index].holds), name).toBe(true);
+    return (await figure.snapshot()).traceHash;
+  };
+
+  // Press the words in reverse order.
+  if (hasGuess) await figure.exercise.locator("summary").click();
+  const histories = [];
+  if (triesAnyOrder) for (const index of [...words.keys()].reverse()) histories[index] = await press(index);
+
+  // Guess wrong, and then right.
+  if (setupWord !== undefined) {
+    await figure.press(figure.scene.locator("figcaption button"));
+    await expect(figure.choices.first(), `${id}: the figure cannot answer the guess yet`).toBeDisabled();
+    await press(setupWord);
+  }
+  if (hasGuess) {
+    const wrongChoice = rightChoice === 0 ? 1 : 0;
+    await figure.guess(wrongChoice, "wrong");
+    await expect(figure.choices.nth(rightChoice), id).toHaveClass("true");
+    await figure.guess(rightChoice, "right");
+  }
+  await stop(`the guess of ${id}`, figure.scene);
+
+  // Disturb the cluster, and press the words in reading order.
+  if (triesAnyOrder && id !== "mend") await figure.crashMajority();
+  for (const index of words.keys()) {
+    const history = await press(index, { byKey: index % 2 === 1 });
+    if (triesAnyOrder) expect(history, `${id}: word ${index} shows the same history`).toBe(histories[index]);
   }
 }
 
@@ -347,7 +195,9 @@ async function measure(page, labels) {
   await downtime.locator("[name=crashes]").press("Home");
   await run.click();
   await expect(exercise).toHaveAttribute("data-verdict", "not-yet");
-  const [shortest, longest] = [downtime.locator("[name=timeoutMin]"), downtime.locator("[name=timeoutMax]")];
+
+  const shortest = downtime.locator("[name=timeoutMin]");
+  const longest = downtime.locator("[name=timeoutMax]");
   for (const [slider, ms] of [
     [shortest, 50],
     [longest, 100],
@@ -356,6 +206,7 @@ async function measure(page, labels) {
   }
   await run.click();
   await expect(exercise).toHaveAttribute("data-verdict", "solved");
+
   await throughput.scrollIntoViewIfNeeded();
   await expect(throughput.locator(".chart")).toBeVisible();
 }

@@ -1,0 +1,112 @@
+// The parts of `bench.mjs` that run in the page, where no round trip to the driver distorts their timing. Each function
+// is passed to `evaluate`, so it cannot use any other name from this file. All durations are in milliseconds.
+
+/** Clicks a server as soon as it can be seen. Returns the time at which the page shows its crash. */
+export async function crashAServer() {
+  const find = async (selector) => {
+    while (performance.now() < 60_000) {
+      const found = document.querySelector("raft-playground")?.shadowRoot?.querySelector(selector);
+      if (found && getComputedStyle(found).visibility === "visible") return found;
+      await new Promise(requestAnimationFrame);
+    }
+    throw new Error(`${selector} did not appear`);
+  };
+
+  (await find('[data-server="3"]')).dispatchEvent(new MouseEvent("click", { bubbles: true, composed: true }));
+  await find(".ring .crashed");
+  return performance.now();
+}
+
+/** Seeks to 200 random moments before `end`. Returns how long each took until the page showed it. */
+export async function timeSeeks(element, end) {
+  // The MINSTD generator gives every run the same moments.
+  const MULTIPLIER = 48_271;
+  const MODULUS = 2_147_483_647;
+  // The first wait is urgent: it ends after the frame, but before the page's idle work. Later waits give a long render
+  // time to continue.
+  const rendered = (isFirst) => scheduler.postTask(() => {}, { priority: isFirst ? "user-blocking" : "user-visible" });
+
+  const times = [];
+  let random = 1;
+  let shown = "";
+  // A page that is much too slow need not be waited for.
+  const deadline = performance.now() + 60_000;
+  while (times.length < 200 && performance.now() < deadline) {
+    random = (random * MULTIPLIER) % MODULUS;
+    await new Promise(requestAnimationFrame);
+
+    const start = performance.now();
+    element.seek(Math.floor((random / MODULUS) * end));
+    const clock = element.shadowRoot.querySelector(".clock");
+    for (let tasks = 0; tasks === 0 || clock.textContent === shown; tasks++) {
+      if (tasks > 1_000) throw new Error(`time is stuck at ${shown}`);
+      await rendered(tasks === 0);
+    }
+    shown = clock.textContent;
+    // Force style and layout, so that they are measured too.
+    element.shadowRoot.firstElementChild.getBoundingClientRect();
+    times.push(performance.now() - start);
+  }
+  return times;
+}
+
+/** Makes the default GIF. Returns its size, how long it took to make and how long it plays. */
+export async function saveClip(element) {
+  const start = performance.now();
+  const file = await element.toGIF();
+  const savingMs = performance.now() - start;
+
+  const decoder = new ImageDecoder({ type: file.type, data: await file.arrayBuffer() });
+  await Promise.all([decoder.tracks.ready, decoder.completed]);
+  let playingMs = 0;
+  for (let frameIndex = 0; frameIndex < decoder.tracks.selectedTrack.frameCount; frameIndex++) {
+    const { image } = await decoder.decode({ frameIndex });
+    playingMs += image.duration / 1_000;
+    image.close();
+  }
+  return { bytes: file.size, savingMs, playingMs };
+}
+
+/** Drops the trace in the page's file input onto the page. Returns how long it took to open, and 200 seeks' times. */
+export async function openAndSeek() {
+  const element = document.querySelector("raft-playground");
+  const data = new DataTransfer();
+  data.items.add(document.querySelector("body > input").files[0]);
+
+  const start = performance.now();
+  dispatchEvent(new DragEvent("drop", { dataTransfer: data }));
+  while (!element.shadowRoot.querySelector(".playground.trace")) {
+    if (performance.now() > start + 120_000) throw new Error("the trace did not open");
+    await new Promise((resolve) => setTimeout(resolve, 10));
+  }
+  const opened = performance.now() - start;
+
+  // The same generator as in `timeSeeks`.
+  const MULTIPLIER = 48_271;
+  const MODULUS = 2_147_483_647;
+  const lanes = element.shadowRoot.querySelector(".lanes");
+  const seeks = [];
+  let random = 1;
+  while (seeks.length < 200) {
+    random = (random * MULTIPLIER) % MODULUS;
+    await new Promise(requestAnimationFrame);
+    const start = performance.now();
+    element.seek(Math.floor((random / MODULUS) * Number(lanes.getAttribute("aria-valuemax")) * 1_000));
+    await scheduler.postTask(() => {}, { priority: "user-blocking" });
+    lanes.getBoundingClientRect();
+    seeks.push(performance.now() - start);
+  }
+  return { opened, seeks };
+}
+
+/** The time from a click on the tab until the diagram's rows are laid out. */
+export async function openSequence(name) {
+  const { shadowRoot } = document.querySelector("raft-playground");
+  const start = performance.now();
+  shadowRoot.querySelector(`[role=tab][data-name="${name}"]`).click();
+  while (!shadowRoot.querySelector(".sequence .row")?.getBoundingClientRect()) {
+    if (performance.now() > start + 10_000) throw new Error("the sequence diagram did not open");
+    await new Promise((resolve) => setTimeout(resolve));
+  }
+  return performance.now() - start;
+}
