@@ -16,7 +16,7 @@ use raft_playground::session::{Action, example_text};
 use yew::prelude::*;
 
 use super::{App, Msg, examples};
-use crate::guide::lesson;
+use crate::guide::lesson::{self, Direction};
 use crate::menus::share::ShareStatus;
 use crate::page::classroom::Classroom;
 use crate::page::frame;
@@ -61,8 +61,8 @@ impl App {
             }
         };
         match intent {
-            LessonIntent::Forward => return self.follow_remote(classroom, true),
-            LessonIntent::Backward => return self.follow_remote(classroom, false),
+            LessonIntent::Forward => return self.follow_remote(classroom, Direction::Forward),
+            LessonIntent::Backward => return self.follow_remote(classroom, Direction::Backward),
             LessonIntent::TogglePointer => classroom.is_pointing ^= true,
             LessonIntent::LinkOpened(link) => self.open_lesson_in(ctx, classroom, &link),
             LessonIntent::Returned(text) => {
@@ -94,7 +94,7 @@ impl App {
             LessonIntent::Teach(source) => {
                 let mut progress = self.lesson_of(classroom, source)?;
                 let target = progress.go_to(progress.nth())?;
-                self.hold(ctx, classroom, progress);
+                self.start_lesson(ctx, classroom, progress);
                 return Some(Navigation::to(target, open));
             }
             LessonIntent::AddToMine(source) => {
@@ -136,7 +136,7 @@ impl App {
     }
 
     /// Shows a lesson beside the cluster. Its examples are loaded right away, in case the network is lost during class.
-    pub(super) fn hold(&mut self, ctx: &Context<App>, classroom: &mut Classroom, progress: LessonProgress) {
+    pub(super) fn start_lesson(&mut self, ctx: &Context<App>, classroom: &mut Classroom, progress: LessonProgress) {
         let moments = &progress.lesson().moments;
         let has_examples = moments.iter().any(|moment| moment.target.example().is_some());
         classroom.progress = Some(progress);
@@ -150,7 +150,7 @@ impl App {
 
     /// Handles the remote's forward or back key. In lecture mode, the key first scrolls through a text that doesn't
     /// fit. Otherwise, [`Remote`] decides where to go.
-    fn follow_remote(&mut self, classroom: &mut Classroom, is_forward: bool) -> Option<Navigation> {
+    fn follow_remote(&mut self, classroom: &mut Classroom, direction: Direction) -> Option<Navigation> {
         let root = self.root.element()?;
         let is_lecture = self.appearance.is_lecture;
         if std::mem::take(&mut classroom.lacks_full_screen) && is_lecture {
@@ -173,7 +173,7 @@ impl App {
                 self.panels.tab = Tab::Example;
             }
             let is_reading_caption = !has_left && !open.is_some_and(|open| open.is_running);
-            if is_lecture && is_reading_caption && lesson::scroll_page(&root, is_forward) {
+            if is_lecture && is_reading_caption && lesson::scroll_page(&root, direction) {
                 return None;
             }
             lesson::scroll_back(&root);
@@ -185,26 +185,28 @@ impl App {
             library: self.examples.library(self.ui.locale.lang).map(|library| &**library),
             has_audience,
         };
-        if is_forward {
-            remote.forward(classroom.progress.as_mut())
-        } else {
-            remote.backward(classroom.progress.as_mut())
+        match direction {
+            Direction::Forward => remote.forward(classroom.progress.as_mut()),
+            Direction::Backward => remote.backward(classroom.progress.as_mut()),
         }
     }
 
     /// Opens a moment's recording, example or puzzle.
     fn open_target(&mut self, ctx: &Context<App>, target: LinkTarget) {
-        let (id, step, us, proof) = match target {
+        let (id, position) = match target {
             LinkTarget::Recording(code) => {
                 self.announce_leaving(&ctx.props().host);
                 ctx.props().host.setting_changed("state", "");
                 return self.open_recording(ctx, &code);
             }
-            LinkTarget::Example { id, step, us } => (id, step, us, None),
-            LinkTarget::Puzzle { id, proof } => (id, 1, None, proof),
+            LinkTarget::Example { id, step, us } => (id, examples::Position::new(step, us.map(|us| us as f64), None)),
+            LinkTarget::Puzzle { id, proof } => {
+                let mut position = examples::Position::at_step(1);
+                position.proof = proof.as_deref().map(str::to_owned);
+                (id, position)
+            }
         };
         self.problems = Rc::new([]);
-        let position = examples::Position::new(step, us.map(|us| us as f64), proof.as_deref().map(str::to_owned));
         let msg = match ExampleOrigin::of(&id) {
             ExampleOrigin::BuiltIn => examples::Msg::Open(id.to_string(), position),
             ExampleOrigin::Custom => {
@@ -215,6 +217,8 @@ impl App {
         self.update_examples(ctx, msg);
     }
 
+    /// Opens the recording with this code. If it is the user's own cluster, which was set aside, the session returns to
+    /// it. Otherwise the recording is replayed, and the previous cluster is kept for Undo.
     pub(super) fn open_recording(&mut self, ctx: &Context<App>, code: &str) {
         self.abandon_opening(&ctx.props().host);
         self.reset_playback();

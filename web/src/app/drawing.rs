@@ -10,8 +10,9 @@
 use std::cell::Cell;
 use std::rc::Rc;
 
+use playground_text::Locale;
 use raft_playground::model::{Scene, ServerView};
-use raft_playground::picture::Picture;
+use raft_playground::picture::{Clock, Picture};
 use raft_playground::view::{DrawReason, DrawScheduler};
 use web_sys::Element;
 use yew::prelude::*;
@@ -19,6 +20,8 @@ use yew::prelude::*;
 use super::frames::{self, Elapsed, Frames};
 use super::{App, Msg};
 use crate::page::painter::Painter;
+use crate::page::state::Appearance;
+use crate::ring::ring_canvas::{CanvasMoment, RingCanvas};
 
 /// The furthest that time can move forward outside a frame without counting as a seek.
 const ROUNDING_US_MAX: u64 = 100;
@@ -62,6 +65,37 @@ pub(super) enum Pace {
 }
 
 impl Drawing {
+    /// Prepares the first render, which shows `scene` at `now_us`.
+    pub(super) fn new(
+        ctx: &Context<App>,
+        scene: Rc<Scene>,
+        now_us: u64,
+        appearance: &Appearance,
+        locale: Locale,
+        reduced_motion: bool,
+    ) -> Drawing {
+        let ring = appearance.layers.ring_of(&scene);
+        let mut picture = Picture::new(&scene, appearance.ring_size, appearance.layers, locale);
+        picture.highlight = ctx.props().options.highlight.clone();
+        let first_moment = CanvasMoment {
+            scene: Rc::clone(&ring),
+            picture: picture.clone(),
+            clock: Clock::at(now_us),
+        };
+        let canvas = RingCanvas::new(first_moment, ctx.props().renderer.clone());
+
+        Drawing {
+            servers: Rc::clone(&ring.servers),
+            phase: Phase::Rendering(Pace::Whole),
+            ran_to_us: Cell::new(Some(now_us)),
+            scheduler: (!reduced_motion).then(DrawScheduler::default),
+            painter: Painter::new(ring, picture.clone(), canvas, reduced_motion),
+            frames: Frames::new(ctx.link().callback(Msg::Frame)),
+            picture,
+            scene,
+        }
+    }
+
     pub(super) fn is_rendering(&self) -> bool {
         matches!(self.phase, Phase::Rendering(_))
     }
@@ -123,29 +157,8 @@ impl App {
             scene = self.next_scene(Pace::Whole);
         }
 
-        // Motion alone goes straight to the painter. Any other change needs a render.
-        let mut needs_render = has_new_look || !Rc::ptr_eq(&scene, &self.drawing.scene);
-        if needs_render {
-            let ring = self.appearance.layers.ring_of(&scene);
-            if !has_new_look && scene.differs_in_motion_only(&self.drawing.scene) {
-                self.drawing.painter.update_motion(&ring);
-                needs_render = false;
-            } else if !have_same_structure(&ring.servers, &self.drawing.servers) {
-                if ring.servers.len() != self.drawing.servers.len() {
-                    ctx.link().send_message(Msg::Resized);
-                }
-                self.drawing.servers = Rc::clone(&ring.servers);
-            }
-        }
-
-        // Ask for new measurements if the layout may be different.
-        if scene.seats() != self.drawing.scene.seats() {
-            ctx.link().send_message(Msg::Resized);
-        }
-        let example_of = |scene: &Scene| scene.example.as_ref().map(|open| Rc::as_ptr(&open.example));
-        if has_new_look || example_of(&scene) != example_of(&self.drawing.scene) {
-            ctx.link().send_message(Msg::LookChanged);
-        }
+        let mut needs_render = self.update_ring(ctx, &scene, has_new_look);
+        self.request_measurements(ctx, &scene, has_new_look);
 
         // Adopt the scene, report it, and start or stop the frame loop to match.
         let before = std::mem::replace(&mut self.drawing.scene, scene);
@@ -162,6 +175,38 @@ impl App {
             self.drawing.settle(pace, ctx);
         }
         needs_render
+    }
+
+    /// Compares a new scene with the one on screen, and returns whether a render is needed. Motion alone goes straight
+    /// to the painter. `has_new_look` is whether the visible parts or layers have changed.
+    fn update_ring(&mut self, ctx: &Context<App>, scene: &Rc<Scene>, has_new_look: bool) -> bool {
+        if !has_new_look && Rc::ptr_eq(scene, &self.drawing.scene) {
+            return false;
+        }
+        let ring = self.appearance.layers.ring_of(scene);
+        if !has_new_look && scene.differs_in_motion_only(&self.drawing.scene) {
+            self.drawing.painter.update_motion(&ring);
+            return false;
+        }
+
+        if !have_same_structure(&ring.servers, &self.drawing.servers) {
+            if ring.servers.len() != self.drawing.servers.len() {
+                ctx.link().send_message(Msg::Resized);
+            }
+            self.drawing.servers = Rc::clone(&ring.servers);
+        }
+        true
+    }
+
+    /// Asks for new measurements if a new scene may have another layout than the one on screen.
+    fn request_measurements(&self, ctx: &Context<App>, scene: &Scene, has_new_look: bool) {
+        if scene.seats() != self.drawing.scene.seats() {
+            ctx.link().send_message(Msg::Resized);
+        }
+        let example_of = |scene: &Scene| scene.example.as_ref().map(|open| Rc::as_ptr(&open.example));
+        if has_new_look || example_of(scene) != example_of(&self.drawing.scene) {
+            ctx.link().send_message(Msg::LookChanged);
+        }
     }
 
     /// The scene to show at this pace. The scheduler may keep some of its parts as they are on screen.

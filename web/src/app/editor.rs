@@ -1,4 +1,9 @@
 //! The program's side of the editor (`web/teaching/editor.js`): plays each draft and links its lines to the cursor.
+//!
+//! A *draft* is the scenario text in the editor. The editor sends it with [`Msg::Play`], it is played in the
+//! background, and the editor gets the [`Outcome`]. The last draft that could be played is kept, with a map between its
+//! lines and their moments. That map works both ways: [`Msg::GoToLine`] seeks to a line, and [`App::mark_played_line`]
+//! tells the editor which line playback has reached.
 
 use std::rc::Rc;
 
@@ -79,19 +84,9 @@ impl App {
                 }
                 ctx.link().send_message(super::Msg::Resized);
             }
-            Msg::Play(scenario, line) => {
-                let mut runner = self.editor.job.begin(ctx.link());
-                match ScenarioRun::of_draft(&scenario.text, lang) {
-                    Ok(script) => spawn_local(async move {
-                        let played = script::run(script, scenario.id.clone(), lang, &mut runner).await;
-                        if let Some(played) = played.transpose() {
-                            runner.finish(super::Msg::Editor(Msg::Played(scenario, line, played)));
-                        }
-                    }),
-                    Err(mistake) => report_unplayable(host, mistake),
-                }
-            }
+            Msg::Play(scenario, line) => self.play_draft(ctx, scenario, line),
             Msg::Played(.., Err(why)) => {
+                // Line 0 stands for the whole draft.
                 let remark = Remark {
                     line: 0,
                     column: 0,
@@ -99,40 +94,70 @@ impl App {
                 };
                 report_unplayable(host, remark);
             }
-            Msg::Played(scenario, line, Ok(played)) => {
-                let outcome = Outcome {
-                    is_playable: true,
-                    is_puzzle: played.example.puzzle().is_some(),
-                    has_solution: played.example.puzzle().is_some_and(|puzzle| puzzle.has_solution),
-                    remarks: &played.remarks,
-                    note: played.note.as_ref().map(|note| note.text(lang)).unwrap_or_default(),
-                };
-                host.notify("played", &outcome);
-                self.editor.draft = Some(Draft {
-                    scenario,
-                    example: Rc::new(played.example),
-                    lines: played.lines,
-                });
-                self.editor.marked_line = None;
-                if let Some(line) = line {
-                    self.session.get_mut().take_history(played.timeline);
-                    self.show_draft(ctx, line, true);
-                }
-            }
+            Msg::Played(scenario, line, Ok(played)) => self.on_draft_played(ctx, scenario, line, *played),
             Msg::GoToLine(line) => {
                 let open = self.drawing.scene.example.as_ref();
-                let codes = open.zip(self.editor.draft.as_ref());
-                let is_open = codes.is_some_and(|(open, draft)| open.example.code == draft.example.code);
+                let draft = self.editor.draft.as_ref();
+                let is_open = open
+                    .zip(draft)
+                    .is_some_and(|(open, draft)| open.example.code == draft.example.code);
                 self.show_draft(ctx, line, !is_open);
             }
         }
     }
 
-    fn show_draft(&mut self, ctx: &Context<App>, line: usize, opens: bool) {
+    /// Parses a draft and starts the job that plays it, which ends with [`Msg::Played`].
+    fn play_draft(&self, ctx: &Context<App>, scenario: UserScenario, line: Option<usize>) {
+        let lang = self.ui.locale.lang;
+        let mut runner = self.editor.job.begin(ctx.link());
+        match ScenarioRun::of_draft(&scenario.text, lang) {
+            Ok(script) => spawn_local(async move {
+                let played = script::run(script, scenario.id.clone(), lang, &mut runner).await;
+                if let Some(played) = played.transpose() {
+                    runner.finish(super::Msg::Editor(Msg::Played(scenario, line, played)));
+                }
+            }),
+            Err(mistake) => report_unplayable(&ctx.props().host, mistake),
+        }
+    }
+
+    /// Reports the outcome and keeps the draft. If a line is given, opens the draft there.
+    fn on_draft_played(
+        &mut self,
+        ctx: &Context<App>,
+        scenario: UserScenario,
+        line: Option<usize>,
+        played: PlayedExample,
+    ) {
+        let lang = self.ui.locale.lang;
+        let outcome = Outcome {
+            is_playable: true,
+            is_puzzle: played.example.puzzle().is_some(),
+            has_solution: played.example.puzzle().is_some_and(|puzzle| puzzle.has_solution),
+            remarks: &played.remarks,
+            note: played.note.as_ref().map(|note| note.text(lang)).unwrap_or_default(),
+        };
+        ctx.props().host.notify("played", &outcome);
+
+        self.editor.draft = Some(Draft {
+            scenario,
+            example: Rc::new(played.example),
+            lines: played.lines,
+        });
+        self.editor.marked_line = None;
+        if let Some(line) = line {
+            self.session.get_mut().take_history(played.timeline);
+            let replaces_cluster = true;
+            self.show_draft(ctx, line, replaces_cluster);
+        }
+    }
+
+    /// Seeks to a line's moment. If the draft `replaces_cluster`, it is first opened as an example.
+    fn show_draft(&mut self, ctx: &Context<App>, line: usize, replaces_cluster: bool) {
         let Some(draft) = &self.editor.draft else { return };
         let example = draft.example.clone();
         let to_line = draft.lines.action_for(line);
-        if opens {
+        if replaces_cluster {
             self.examples
                 .remember_scenario(draft.scenario.clone(), self.ui.locale.lang);
             self.problems = Rc::new([]);

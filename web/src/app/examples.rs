@@ -1,4 +1,10 @@
 //! The example files, which are loaded on first use.
+//!
+//! Each language has one file, which holds a [`Library`] of all built-in examples. The element's script fetches it, so
+//! a request to open an example is *pending* until the file arrives, and a later request replaces it. A user's own
+//! scenario needs no file, but has to be played again when the language changes.
+//!
+//! This module only holds that state. `library.rs` handles the messages.
 
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -73,6 +79,11 @@ impl Position {
             proof,
             question: None,
         }
+    }
+
+    /// The start of a step, counted from 1.
+    pub(crate) fn at_step(step: usize) -> Position {
+        Position::new(step, None, None)
     }
 
     pub(crate) fn answering(self, question: Option<usize>) -> Position {

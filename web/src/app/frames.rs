@@ -14,31 +14,6 @@ use wasm_bindgen::prelude::*;
 use yew::Callback;
 use yew::platform::spawn_local;
 
-/// Calls back once, as soon as the browser has nothing more urgent to do.
-fn when_idle(then: Callback<()>) {
-    /// The longest wait, however busy the browser is.
-    const TIMEOUT_MS: u32 = 100;
-    let window = web_sys::window().expect("a page has a window");
-    let request = js_sys::Reflect::get(&window, &"requestIdleCallback".into()).unwrap_or_default();
-    let Ok(request) = request.dyn_into::<js_sys::Function>() else {
-        // Safari lacks `requestIdleCallback`.
-        Timeout::new(TIMEOUT_MS / 4, move || then.emit(())).forget();
-        return;
-    };
-    let options = js_sys::Object::new();
-    let _ = js_sys::Reflect::set(&options, &"timeout".into(), &TIMEOUT_MS.into());
-    let callback = Closure::once_into_js(move || then.emit(()));
-    let _ = request.call2(&window, &callback, &options);
-}
-
-/// Calls back as soon as Yew has finished its current work.
-///
-/// After 16 ms, Yew 0.23 defers its remaining work, which would delay a seek by a frame. Long work is therefore split
-/// into pieces.
-pub(crate) fn after_yew(then: Callback<()>) {
-    spawn_local(async move { then.emit(()) });
-}
-
 /// At 60 frames per second, a resting loop skips three out of four frames: this is just over 3 × 16.7 ms.
 const REST_MS: u32 = 53;
 const FRAMES_PER_REST: u64 = 4;
@@ -157,4 +132,29 @@ impl FrameLoop {
         let id = window.request_animation_frame(self.on_frame.as_ref().unchecked_ref());
         self.state.set(LoopState::Requested(id.expect("a window gives frames")));
     }
+}
+
+/// Calls back once, as soon as the browser has nothing more urgent to do.
+fn when_idle(then: Callback<()>) {
+    /// The longest wait, however busy the browser is.
+    const TIMEOUT_MS: u32 = 100;
+    let window = web_sys::window().expect("a page has a window");
+    let request = js_sys::Reflect::get(&window, &"requestIdleCallback".into()).unwrap_or_default();
+    let Ok(request) = request.dyn_into::<js_sys::Function>() else {
+        // Safari lacks `requestIdleCallback`.
+        Timeout::new(TIMEOUT_MS / 4, move || then.emit(())).forget();
+        return;
+    };
+    let options = js_sys::Object::new();
+    let _ = js_sys::Reflect::set(&options, &"timeout".into(), &TIMEOUT_MS.into());
+    let callback = Closure::once_into_js(move || then.emit(()));
+    let _ = request.call2(&window, &callback, &options);
+}
+
+/// Calls back as soon as Yew has finished its current work.
+///
+/// After 16 ms, Yew 0.23 defers its remaining work, which would delay a seek by a frame. Long work is therefore split
+/// into pieces.
+pub(crate) fn after_yew(then: Callback<()>) {
+    spawn_local(async move { then.emit(()) });
 }

@@ -21,6 +21,7 @@ use crate::menus::share::ShareStatus;
 use crate::menus::{help, menu};
 use crate::page::frame;
 use crate::page::options::{Theme, random_seed};
+use crate::page::state::LanguageRequest;
 use crate::ring::legend;
 use crate::ui::solved::Solved;
 use crate::ui::{Intent, Tab};
@@ -37,8 +38,10 @@ impl App {
                 self.on_action(ctx, Action::Reset { seed: random_seed() });
             }
             Intent::ToggleLanguage => {
-                let is_users_choice = true;
-                self.appearance.next_lang = Some((self.ui.locale.lang.other(), is_users_choice));
+                self.appearance.next_lang = Some(LanguageRequest {
+                    lang: self.ui.locale.lang.other(),
+                    is_users_choice: true,
+                });
                 self.change_language(ctx);
             }
             Intent::ToggleTheme => self.toggle_theme(host),
@@ -94,10 +97,10 @@ impl App {
             Intent::LoadExamples => self.update_examples(ctx, examples::Msg::Load),
             Intent::Search(query) => self.panels.query = query,
             Intent::OpenExample(id, step) => {
-                self.update_examples(ctx, examples::Msg::Open(id.to_owned(), Position::new(step, None, None)));
+                self.update_examples(ctx, examples::Msg::Open(id.to_owned(), Position::at_step(step)));
             }
             Intent::OpenAnswer(id, question) => {
-                let position = Position::new(1, None, None).answering(Some(question));
+                let position = Position::at_step(1).answering(Some(question));
                 self.update_examples(ctx, examples::Msg::Open(id.to_string(), position));
             }
             Intent::OpenClass => {
@@ -262,7 +265,7 @@ impl App {
     /// Switches to the requested language. If its texts are missing, requests them and keeps the current language until
     /// they arrive.
     pub(super) fn change_language(&mut self, ctx: &Context<App>) {
-        let Some((lang, is_users_choice)) = self.appearance.next_lang else {
+        let Some(LanguageRequest { lang, is_users_choice }) = self.appearance.next_lang else {
             return;
         };
         let host = &ctx.props().host;

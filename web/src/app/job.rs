@@ -1,5 +1,9 @@
 //! Long-running work, such as playing a script or reading a trace. It runs in slices so that the page stays responsive,
 //! shows progress and can cancel it.
+//!
+//! The app keeps a [`Job`], and the asynchronous task holds a [`JobRunner`]. They share one slot for the progress text:
+//! the job owns it, and the runner has the only weak reference. A job is therefore running while that reference exists.
+//! Cancelling drops the slot, which the task notices at its next [`JobRunner::checkpoint`].
 
 use std::cell::RefCell;
 use std::rc::{Rc, Weak};

@@ -4,7 +4,7 @@
 //! the key and that focus, and runs the command. A key without a command is left to the browser and the host page.
 
 use raft_playground::layout::SERVERS_MAX;
-use raft_playground::model::{Selection, TimePanel};
+use raft_playground::model::{Scene, Selection, TimePanel};
 use raft_playground::session::Action;
 use wasm_bindgen::JsCast;
 use web_sys::Element;
@@ -90,17 +90,7 @@ pub(crate) fn on_key(event: &KeyboardEvent, by_tab: bool, scope: &Scope<App>) {
     if event.repeat() && !command.repeats() {
         return;
     }
-    match command {
-        KeyCommand::Press(action) => queue::send(scope, Intent::Act(action)),
-        KeyCommand::FocusServer(server) => focus_server(&target, |_, _| server),
-        KeyCommand::FocusNextServer(step) => focus_server(&target, |current, servers| {
-            // IDs start at 1. Adding `servers` keeps a step back from the first server from going below zero.
-            (current + servers - 1).wrapping_add_signed(step) % servers + 1
-        }),
-        KeyCommand::FocusNextLink(step) => links::focus_next(&target, step),
-        KeyCommand::FocusNextEntry { columns, rows } => logs::focus_next(&target, columns, rows),
-        KeyCommand::Control(control) => run_control(control, &target, scope),
-    }
+    run(command, &target, scope);
 }
 
 /// What a key does. The focused element's own keys come first, then the shortcuts, then the servers' numbers.
@@ -168,6 +158,20 @@ impl KeyCommand {
     }
 }
 
+fn run(command: KeyCommand, target: &Element, scope: &Scope<App>) {
+    match command {
+        KeyCommand::Press(action) => queue::send(scope, Intent::Act(action)),
+        KeyCommand::FocusServer(server) => focus_server(target, |_, _| server),
+        KeyCommand::FocusNextServer(step) => focus_server(target, |current, servers| {
+            // IDs start at 1. Adding `servers` keeps a step back from the first server from going below zero.
+            (current + servers - 1).wrapping_add_signed(step) % servers + 1
+        }),
+        KeyCommand::FocusNextLink(step) => links::focus_next(target, step),
+        KeyCommand::FocusNextEntry { columns, rows } => logs::focus::focus_next(target, columns, rows),
+        KeyCommand::Control(control) => run_control(control, target, scope),
+    }
+}
+
 fn run_control(control: &Control, target: &Element, scope: &Scope<App>) {
     let server = || target_server(target, scope);
     let intent = match control.effect {
@@ -181,17 +185,23 @@ fn run_control(control: &Control, target: &Element, scope: &Scope<App>) {
         Effect::Close if is_drawing_line(scope) => Some(Intent::DrawLine),
         // In full screen, the browser handles Escape itself.
         Effect::Close if escape_ends_lecture(target, scope) => Some(Intent::ToggleLecture),
-        Effect::Close => scope.get_component().map(|app| {
-            let scene = app.scene();
-            Intent::Act(match scene.branch_list {
-                Some(_) => Action::TogglePanel(TimePanel::Branches),
-                None if scene.can_go_back => Action::Back,
-                None => Action::Select(Selection::Nothing),
-            })
-        }),
+        Effect::Close => scope
+            .get_component()
+            .map(|app| Intent::Act(closing_action(app.scene()))),
     };
     if let Some(intent) = intent {
         queue::send(scope, intent);
+    }
+}
+
+/// Escape closes the list of branches, or else returns to the previous selection, or else clears the selection.
+fn closing_action(scene: &Scene) -> Action {
+    if scene.branch_list.is_some() {
+        Action::TogglePanel(TimePanel::Branches)
+    } else if scene.can_go_back {
+        Action::Back
+    } else {
+        Action::Select(Selection::Nothing)
     }
 }
 

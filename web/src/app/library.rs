@@ -1,4 +1,9 @@
 //! Examples: loads, plays and translates them.
+//!
+//! A built-in example comes ready-made from the current language's library, which the element's script fetches on
+//! request. A user's scenario is played as a job, which ends with a `Played` message. Either way, [`open_example`] then
+//! opens it through ordinary actions. Almost every message ends with the same steps: request the library if it is
+//! wanted, and open the example that was waiting for it.
 
 use std::rc::Rc;
 
@@ -6,6 +11,7 @@ use playground_text::{Locale, problems};
 use raft_playground::model::PartSet;
 use raft_playground::model::example::Example;
 use raft_playground::session::Action;
+use raft_playground::view::PlayedExample;
 use yew::platform::spawn_local;
 use yew::prelude::*;
 
@@ -17,12 +23,15 @@ use crate::ui::Intent;
 impl App {
     pub(super) fn update_examples(&mut self, ctx: &Context<App>, msg: examples::Msg) {
         let host = &ctx.props().host;
-        let tries_again = matches!(msg, examples::Msg::Load | examples::Msg::Open(..));
-        // The language may have changed in the meantime.
+        let needs_library = matches!(msg, examples::Msg::Load | examples::Msg::Open(..));
+        // If the language has changed while a library was loading, another library is needed.
         let has_arrived = matches!(msg, examples::Msg::Arrived(_, Some(_)));
         match msg {
             examples::Msg::Load => {}
-            examples::Msg::FileNote(note) => return self.examples.file_note = note,
+            examples::Msg::FileNote(note) => {
+                self.examples.file_note = note;
+                return;
+            }
             examples::Msg::Arrived(lang, library) => {
                 self.examples.arrived(lang, library);
                 if self.examples.has_failed_to_open() {
@@ -39,23 +48,7 @@ impl App {
                 let problem = problems::bad_link(problems::link_damaged());
                 ctx.link().send_message(Msg::Failed(problem));
             }
-            examples::Msg::Played(played, position) => {
-                let example = Rc::new(played.example);
-                let note = self.examples.file_note.take();
-                let problems: Rc<[_]> = played.failure.into_iter().chain(note).collect();
-                // A message about a wrong attribute stays while an embed's own scenario opens.
-                let keeps_message = !self.appearance.is_full_page && self.problems == ctx.props().options.problems;
-                if !problems.is_empty() || !keeps_message {
-                    self.report_problems(ctx, problems);
-                }
-                match position {
-                    Some(position) => {
-                        self.session.get_mut().take_history(played.timeline);
-                        open_example(ctx, example, position);
-                    }
-                    None => ctx.link().send_message(Intent::Act(Action::TranslateExample(example))),
-                }
-            }
+            examples::Msg::Played(played, position) => self.on_scenario_played(ctx, *played, position),
             examples::Msg::Open(id, position) => {
                 // Pause the old cluster while the examples load.
                 self.session.get_mut().update(Action::Pause);
@@ -66,7 +59,7 @@ impl App {
 
         // The whole page suggests other examples, but a figure with its own script needs none.
         let suggests_others = self.appearance.show == PartSet::ALL && self.examples.state != Loading::Failed;
-        if (tries_again || has_arrived || suggests_others) && self.examples.needs_file(self.ui.locale.lang) {
+        if (needs_library || has_arrived || suggests_others) && self.examples.needs_file(self.ui.locale.lang) {
             host.ask_for_examples(self.ui.locale.lang);
         }
         match self.examples.take_pending(self.ui.locale.lang) {
@@ -75,6 +68,26 @@ impl App {
             None => self.translate_example(ctx),
         }
         self.refresh(ctx, Pace::Whole);
+    }
+
+    /// Reports a played scenario's problems and opens it. Without a position, it only translates the open example.
+    fn on_scenario_played(&mut self, ctx: &Context<App>, played: PlayedExample, position: Option<Position>) {
+        let example = Rc::new(played.example);
+        let note = self.examples.file_note.take();
+        let problems: Rc<[_]> = played.failure.into_iter().chain(note).collect();
+        // A message about a wrong attribute stays while an embed's own scenario opens.
+        let keeps_message = !self.appearance.is_full_page && self.problems == ctx.props().options.problems;
+        if !problems.is_empty() || !keeps_message {
+            self.report_problems(ctx, problems);
+        }
+
+        match position {
+            Some(position) => {
+                self.session.get_mut().take_history(played.timeline);
+                open_example(ctx, example, position);
+            }
+            None => ctx.link().send_message(Intent::Act(Action::TranslateExample(example))),
+        }
     }
 
     fn play_scenario(&self, ctx: &Context<App>, scenario: UserScenario, position: Option<Position>) {
@@ -99,6 +112,7 @@ impl App {
         let Some(library) = self.examples.library(lang) else {
             return;
         };
+        // An example can have a variant with its rule switched on. The recording's code tells which one is open.
         let found = practice::find(library, &open.example.id);
         let variant = found.as_ref().and_then(|example| example.with_rule.as_ref());
         let mut versions = found.iter().chain(variant);

@@ -27,6 +27,7 @@ mod job;
 mod keyboard;
 mod library;
 pub(crate) mod links;
+mod messages;
 pub(crate) mod mount_point;
 mod phrases;
 mod practice;
@@ -44,38 +45,34 @@ mod visits;
 use std::cell::{Cell, RefCell, RefMut};
 use std::rc::Rc;
 
-use playground_text::{Lang, Locale, ServerNames, Text, problems};
+use playground_text::{Locale, ServerNames, Text};
 use raft_playground::layout::Frame;
-use raft_playground::model::{Highlight, PartSet, Scene};
-use raft_playground::picture::{Clock, Picture};
+use raft_playground::model::Scene;
 use raft_playground::session::{Action, Player, Session};
-use raft_playground::view::{DrawScheduler, Layers};
-use wasm_bindgen::JsValue;
 use web_sys::Element;
 use yew::html::Scope;
-use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use crate::app::address::Address;
 use crate::app::announcer::Announcer;
-use crate::app::drawing::{Drawing, Pace, Phase};
+use crate::app::drawing::Drawing;
 use crate::app::examples::{Examples, Loading};
-use crate::app::frames::Frames;
 use crate::app::host::{ElementScript, PageLanguage};
 use crate::app::job::Job;
 use crate::app::reader::Reader;
 use crate::app::root::Root;
 use crate::app::viewport_observer::{ViewportChange, ViewportObserver};
-use crate::menus::share::ShareStatus;
-use crate::page::options::{Options, Theme};
-use crate::page::painter::{PaintTime, Painter};
-use crate::page::state::{Appearance, Panels};
+use crate::page::moving_element::PaintTime;
+use crate::page::options::Options;
+use crate::page::panels::Panels;
+use crate::page::state::Appearance;
 use crate::page::{Page, frame};
 use crate::ring::canvas_renderer::CanvasRenderer;
 use crate::ring::message_drag::MessageDrag;
 use crate::ring::partition_line::Partitioning;
-use crate::ring::ring_canvas::{CanvasMoment, RingCanvas};
-use crate::ui::{Intent, Tab, Ui, dom, translation};
+use crate::ui::{Ui, dom, translation};
+
+pub(crate) use messages::{AttributeChange, Msg};
 
 #[derive(Properties, Clone)]
 pub(crate) struct AppProps {
@@ -94,99 +91,6 @@ impl PartialEq for AppProps {
     }
 }
 
-pub(crate) enum Msg {
-    Frame(frames::Elapsed),
-    User(Intent),
-    /// The script has changed the session, or the document was hidden or shown.
-    Refresh,
-    /// The script has started playback.
-    Play,
-    /// The script has moved the timeline.
-    TimeMoved,
-    /// After a seek, there is time to render the next part.
-    CatchUp,
-    /// The scene has been built, and its next part should be rendered.
-    NextPart,
-    /// The script has changed an attribute.
-    AttributeChanged(AttributeChange),
-    /// Whether the requested language's texts have loaded.
-    TextsArrived(bool),
-    OnScreen(bool),
-    /// A web worker is ready to draw the ring's canvas.
-    RenderInWorker(CanvasRenderer),
-    Connected(bool),
-    /// The live region is ready for the next announcement.
-    PauseOver,
-    /// The playground or its ring has been resized.
-    Resized,
-    /// Another example is open, or other parts are shown.
-    LookChanged,
-    /// The host page's scale or the screen's resolution may have changed.
-    Rescaled,
-    /// The color behind the playground has changed.
-    Recolored,
-    /// The log table shows this scene, and the browser has laid it out while it was idle.
-    LogsRendered(Rc<Scene>),
-    Examples(examples::Msg),
-    ExampleOpened,
-    /// The script wants to know when the effects of its earlier calls are in the document.
-    ConfirmRender,
-    Editor(editor::Msg),
-    /// Detects the type of a file from `files.js` and opens the file.
-    OpenFile(JsValue),
-    /// Reads a trace from a `TraceSource` created by `files.js`.
-    ReadTrace(JsValue),
-    TraceOpened(Box<dyn Player>),
-    /// A link's replayed history, and any problem with it.
-    Replayed(Box<Session>, Option<Text>),
-    Progress(job::Progress),
-    /// The job has failed, or a file could not be loaded.
-    Failed(Text),
-    Shared(ShareStatus),
-    /// A file is missing because a newer build has been published.
-    Outdated,
-}
-
-impl From<Intent> for Msg {
-    fn from(intent: Intent) -> Msg {
-        Msg::User(intent)
-    }
-}
-
-impl From<job::Progress> for Msg {
-    fn from(progress: job::Progress) -> Msg {
-        Msg::Progress(progress)
-    }
-}
-
-impl From<ViewportChange> for Msg {
-    fn from(change: ViewportChange) -> Msg {
-        match change {
-            ViewportChange::OnScreen(is_on_screen) => Msg::OnScreen(is_on_screen),
-            ViewportChange::Visibility => Msg::Refresh,
-            ViewportChange::FrameSize => Msg::Resized,
-            ViewportChange::LogsSize => Msg::User(Intent::LogsScrolled),
-            ViewportChange::StorySize(list) => Msg::User(Intent::StoryScrolled(list)),
-        }
-    }
-}
-
-/// A change that the script has made to a running playground.
-pub(crate) enum AttributeChange {
-    /// The session has already applied the change.
-    Applied,
-    /// The session has moved to the time in the `at` attribute, or has opened the failure table.
-    Moved,
-    Lang(Lang),
-    Theme(Theme),
-    Show(Option<PartSet>),
-    Layers(Option<Layers>),
-    Highlight(Highlight),
-    Readonly(bool),
-    /// The value is invalid.
-    Problem(Text),
-}
-
 pub(crate) struct App {
     /// The only owner of the cluster. The script also borrows it between messages.
     session: RefCell<Session>,
@@ -197,12 +101,14 @@ pub(crate) struct App {
     awaits_play: bool,
     reader: Cell<Reader>,
     examples: Examples,
+    /// Long work that opens something, such as replaying a link or reading a trace.
     job: Job,
     editor: editor::Editor,
     /// Error messages about anything that could not be read or loaded.
     problems: Rc<[Text]>,
     /// The latest of those messages that said why the requested content did not open.
     opening_problems: Rc<[Text]>,
+    /// Whether a newer build has been published, so that the page offers to reload.
     is_outdated: bool,
     /// Whether the script is waiting for the next render.
     confirms_render: bool,
@@ -253,23 +159,15 @@ impl Component for App {
         session.update(if plays { Action::Play } else { Action::Pause });
 
         let scene = session.scene();
-        let ran_to_us = Some(session.now_us()).into();
         let appearance = Appearance::new(options, Frame::of(size.0, size.1, scene.servers.len()));
-        let ring = appearance.layers.ring_of(&scene);
         let locale = Locale {
             lang: options.lang,
             names: options.presentation.names,
         };
 
         // The painter draws on the canvas and `MessageDrag` hit-tests it, so they share it.
-        let mut picture = Picture::new(&scene, appearance.ring_size, appearance.layers, locale);
-        picture.highlight = options.highlight.clone();
-        let first_moment = CanvasMoment {
-            scene: Rc::clone(&ring),
-            picture: picture.clone(),
-            clock: Clock::at(session.now_us()),
-        };
-        let canvas = RingCanvas::new(first_moment, ctx.props().renderer.clone());
+        let drawing = Drawing::new(ctx, scene, session.now_us(), &appearance, locale, reduced_motion);
+        let canvas = drawing.painter.canvas();
 
         let app = link.clone();
         let ui = Ui::new(locale, Callback::from(move |intent| queue::send(&app, intent)));
@@ -297,16 +195,7 @@ impl Component for App {
             appearance,
             panels: Panels::new(options),
             partitioning: Partitioning::default(),
-            drawing: Drawing {
-                servers: Rc::clone(&ring.servers),
-                phase: Phase::Rendering(Pace::Whole),
-                ran_to_us,
-                scheduler: (!reduced_motion).then(DrawScheduler::default),
-                painter: Painter::new(ring, picture.clone(), Rc::clone(&canvas), reduced_motion),
-                frames: Frames::new(link.callback(Msg::Frame)),
-                picture,
-                scene,
-            },
+            drawing,
             root: Root::new(MessageDrag::new(canvas, ui.clone())),
             viewport: ViewportObserver::new(&link.callback(|change: ViewportChange| Msg::from(change))),
             announcer: Announcer::new(link.callback(|()| Msg::PauseOver)),
@@ -389,111 +278,6 @@ impl Component for App {
 }
 
 impl App {
-    /// Handles one message. Returns whether a render is needed.
-    ///
-    /// An arm that returns makes that decision itself. All other arms go on to fetch the whole scene and render.
-    fn handle(&mut self, ctx: &Context<App>, msg: Msg) -> bool {
-        let host = &ctx.props().host;
-        match msg {
-            Msg::User(intent) => return self.on_intent(ctx, intent),
-            Msg::Frame(elapsed) => return self.on_frame(ctx, elapsed),
-            Msg::Refresh => return self.show(ctx, Pace::Whole),
-            Msg::TimeMoved => return self.show(ctx, Pace::Seeking),
-            Msg::CatchUp => {
-                self.catch_up(ctx);
-                return false;
-            }
-            Msg::NextPart => return self.drawing.phase == Phase::Behind && self.refresh(ctx, Pace::CatchingUp),
-            Msg::LogsRendered(scene) => {
-                self.logs_rendered(&scene);
-                return false;
-            }
-            Msg::Play => {
-                self.viewport.is_asked_to_play = !self.viewport.is_on_screen;
-                return self.show(ctx, Pace::Whole);
-            }
-            Msg::ExampleOpened => {
-                self.has_new_example = true;
-                // The language may have changed while the example was being played.
-                self.translate_example(ctx);
-            }
-            Msg::PauseOver => return self.announcer.resume(),
-            Msg::Resized => {
-                let root = self.root.element();
-                return root.is_some_and(|root| self.appearance.measure(&root, &self.drawing.scene));
-            }
-            Msg::LookChanged => {
-                if let Some(root) = self.root.element() {
-                    self.fit_sequence(&root);
-                }
-                return false;
-            }
-            Msg::Rescaled => {
-                self.drawing.painter.rescale();
-                return false;
-            }
-            Msg::Recolored => {
-                self.drawing.painter.recolor();
-                return false;
-            }
-            Msg::OnScreen(is_on_screen) => {
-                self.viewport.is_on_screen = is_on_screen;
-                self.viewport.is_asked_to_play &= !is_on_screen;
-                return self.show(ctx, Pace::Whole);
-            }
-            Msg::Connected(is_connected) => {
-                self.viewport.is_connected = is_connected;
-                if is_connected && let Some(root) = self.root.element() {
-                    self.viewport.start(&root);
-                }
-                return self.show(ctx, Pace::Whole);
-            }
-            Msg::RenderInWorker(worker) => self.drawing.painter.render_in_worker(worker),
-            Msg::AttributeChanged(change) => self.on_attribute(ctx, change),
-            Msg::TextsArrived(true) => {
-                if *self.problems == [problems::language_not_loaded()] {
-                    self.problems = Rc::new([]);
-                }
-                self.change_language(ctx);
-            }
-            Msg::TextsArrived(false) => {
-                self.appearance.next_lang = None;
-                self.report_problems(ctx, Rc::new([problems::language_not_loaded()]));
-            }
-            Msg::Examples(msg) => self.update_examples(ctx, msg),
-            Msg::Editor(msg) => self.update_editor(ctx, msg),
-            Msg::OpenFile(file) => spawn_local(script::identify(file, self.job.begin(ctx.link()))),
-            Msg::ReadTrace(source) => {
-                self.cancel_opening();
-                spawn_local(traces::read(source, self.job.begin(ctx.link())));
-            }
-            Msg::TraceOpened(player) => self.on_trace_opened(host, player),
-            Msg::Progress(job::Progress { is_first }) => {
-                if is_first {
-                    // Pause the cluster that the job's result will replace.
-                    self.session.get_mut().update(Action::Pause);
-                }
-                host.notify("busy", &());
-            }
-            Msg::Replayed(session, problem) => {
-                self.session.get_mut().replace_with(*session);
-                self.report_problems(ctx, problem.into_iter().collect());
-                host.notify("opened", &"recording");
-            }
-            Msg::Failed(problem) => {
-                host.notify("unopened", &());
-                let note = self.examples.file_note.take();
-                self.opening_problems = [problem].into_iter().chain(note).collect();
-                self.report_problems(ctx, Rc::clone(&self.opening_problems));
-            }
-            Msg::Shared(status) => self.panels.share_status = status,
-            Msg::ConfirmRender => self.confirms_render = true,
-            Msg::Outdated => self.is_outdated = true,
-        }
-        self.refresh(ctx, Pace::Whole);
-        true
-    }
-
     /// Measures the playground, starts the listeners that need its element and tells the script that it is shown.
     fn after_first_render(&mut self, ctx: &Context<App>, root: &Element) {
         frame::measure(root, &self.drawing.scene, self.appearance.is_lecture);
@@ -504,50 +288,6 @@ impl App {
         if !self.problems.is_empty() {
             // The content still opens, with defaults for these attributes.
             ctx.props().host.notify("ignored", &self.in_one_line(&self.problems));
-        }
-    }
-
-    /// Shows a trace in place of the session, which is paused and kept.
-    fn on_trace_opened(&mut self, host: &ElementScript, player: Box<dyn Player>) {
-        self.trace.replace(Some(player));
-        self.session.get_mut().update(Action::Pause);
-        self.problems = Rc::new([]);
-        self.panels.tab = Tab::Example;
-        self.awaits_play = false;
-        host.notify("opened", &"trace");
-    }
-
-    /// Applies a changed attribute, after clearing the error messages that the change makes obsolete.
-    fn on_attribute(&mut self, ctx: &Context<App>, change: AttributeChange) {
-        // The script sets the theme and the time as soon as the playground appears; that must not clear the problems.
-        let shows_opening_problems = self.problems == self.opening_problems;
-        let keeps_problems = match change {
-            AttributeChange::Theme(_) => true,
-            AttributeChange::Moved => shows_opening_problems || self.problems == ctx.props().options.problems,
-            // These come with every new start.
-            AttributeChange::Applied | AttributeChange::Highlight(_) => false,
-            _ => shows_opening_problems,
-        };
-        if !keeps_problems {
-            self.problems = Rc::new([]);
-        }
-
-        match change {
-            AttributeChange::Applied | AttributeChange::Moved => {}
-            AttributeChange::Lang(lang) => {
-                let is_users_choice = false;
-                self.appearance.next_lang = Some((lang, is_users_choice));
-                self.change_language(ctx);
-            }
-            AttributeChange::Theme(theme) => self.appearance.theme = theme,
-            AttributeChange::Show(show) => self.appearance.asked.show = show,
-            AttributeChange::Layers(layers) => {
-                self.appearance.asked.layers = layers;
-                self.appearance.has_countdowns = None;
-            }
-            AttributeChange::Highlight(highlight) => self.drawing.picture.highlight = highlight,
-            AttributeChange::Readonly(readonly) => self.appearance.is_readonly = readonly,
-            AttributeChange::Problem(problem) => self.report_problems(ctx, Rc::new([problem])),
         }
     }
 

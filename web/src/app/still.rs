@@ -1,4 +1,7 @@
 //! The current moment as an SVG image, and the history as a clip or as a figure's script.
+//!
+//! The drawing is done in `raft_playground`. This module translates the page's appearance into its inputs: a [`Look`]
+//! for a [`Clip`], which is a copy of the history that can draw any moment, or a [`Still`] for the current scene alone.
 
 use playground_text::{Lang, share};
 use raft_playground::clip::{Clip, Look};
@@ -13,6 +16,7 @@ use raft_playground::view::script_of;
 use super::App;
 use crate::page::frame;
 
+/// What an image is for, which decides its size, arrangement and theme.
 #[derive(Clone, Copy, PartialEq)]
 pub(crate) enum Purpose {
     /// The ring as it is on screen, with the logs below.
@@ -33,6 +37,7 @@ impl App {
         (clip, self.look(), locale.lang)
     }
 
+    /// The look of a clip that resembles what is on screen.
     fn look(&self) -> Look {
         let appearance = &self.appearance;
         let scene = &self.drawing.scene;
@@ -42,6 +47,7 @@ impl App {
             _ if Arrangement::of(appearance.show) == Arrangement::LogsOnly => (appearance.show, Arrangement::LogsOnly),
             _ => (appearance.show, Arrangement::RingOnly),
         };
+        // `appearance.layers` may be one caption's own, but a clip spans several captions.
         let layers = if appearance.stop_picture != StopPicture::Sequence {
             scene.presentation().layers.unwrap_or(Layers::DEFAULT)
         } else {
@@ -77,15 +83,19 @@ impl App {
         frame::set_sequence_height(root, height);
     }
 
+    /// Writes a scenario that reproduces the cluster up to a time, or else up to the cursor.
     pub(crate) fn script(&self, until_us: Option<u64>) -> String {
         let (recording, cursor) = self.session.borrow().recorded();
         let end = until_us.map_or(cursor, |us| Moment {
+            // Only the time limits the script.
             step: u64::MAX,
             at: Instant(us),
         });
         script_of(&recording, end, &share::a_cluster().text(self.ui.locale))
     }
 
+    /// Draws the current moment: as a figure for a printed embed, as a sequence diagram if one is shown, and otherwise
+    /// as the ring and the logs.
     pub(crate) fn still(&self, purpose: Purpose) -> Element {
         let show = self.appearance.show;
         let is_dark = self.appearance.is_dark() && purpose != Purpose::Print;

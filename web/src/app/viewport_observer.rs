@@ -1,4 +1,11 @@
 //! Observes whether the playground is visible, and the sizes of its parts.
+//!
+//! Time normally runs only while the playground is visible; see [`ViewportObserver::lets_time_run`]. The browser's
+//! callbacks change nothing here. They emit a [`ViewportChange`], and the app then updates the `is_…` fields or
+//! measures the layout.
+//!
+//! The app calls `start` after the first render, `observe_parts` after every render, and `stop` when it is destroyed.
+//! The closures are fields because JavaScript can call them only for as long as they are alive.
 
 use js_sys::{Array, Function, Reflect};
 use wasm_bindgen::prelude::*;
@@ -8,7 +15,7 @@ use web_sys::{
 };
 use yew::Callback;
 
-use crate::logs::log_scroll as logs;
+use crate::logs;
 use crate::ui::dom;
 
 /// What the observers report.
@@ -48,8 +55,7 @@ impl ViewportObserver {
         let on_screen = on_change.reform(ViewportChange::OnScreen);
         let on_visibility = on_change.reform(|()| ViewportChange::Visibility);
         let on_frame = on_change.reform(|()| ViewportChange::FrameSize);
-        let on_logs = on_change.reform(|()| ViewportChange::LogsSize);
-        let on_story = on_change.reform(ViewportChange::StorySize);
+        let on_resize = on_change.reform(size_change_of);
         ViewportObserver {
             is_on_screen: false,
             is_asked_to_play: false,
@@ -62,21 +68,11 @@ impl ViewportObserver {
             }),
             document: None,
             on_visibility: Closure::new(move || on_visibility.emit(())),
-            on_full_screen: Closure::new({
-                let on_frame = on_frame.clone();
-                move || on_frame.emit(())
-            }),
+            on_full_screen: Closure::new(move || on_frame.emit(())),
             sizes: None,
             on_size: Closure::new(move |entries: Vec<ResizeObserverEntry>| {
                 for changed in entries.iter().map(ResizeObserverEntry::target) {
-                    let is = |selector| changed.matches(selector).unwrap_or(false);
-                    if is(".playground, .picture, .sequence") {
-                        on_frame.emit(());
-                    } else if is(logs::SCROLLER) {
-                        on_logs.emit(());
-                    } else {
-                        on_story.emit(changed);
-                    }
+                    on_resize.emit(changed);
                 }
             }),
             observed: Vec::new(),
@@ -153,5 +149,17 @@ impl ViewportObserver {
             ("visibilitychange", self.on_visibility.as_ref().unchecked_ref()),
             ("fullscreenchange", self.on_full_screen.as_ref().unchecked_ref()),
         ]
+    }
+}
+
+/// Classifies a resized element, which is one of those in [`ViewportObserver::observe_parts`].
+fn size_change_of(element: Element) -> ViewportChange {
+    let matches = |selector| element.matches(selector).unwrap_or(false);
+    if matches(".playground, .picture, .sequence") {
+        ViewportChange::FrameSize
+    } else if matches(logs::SCROLLER) {
+        ViewportChange::LogsSize
+    } else {
+        ViewportChange::StorySize(element)
     }
 }

@@ -1,5 +1,12 @@
 //! Handles the page events that `lessons.js` and `history.js` report: opening a link, leaving the page, reloading it,
 //! and going back and forward.
+//!
+//! A [`Visit`] is what the page shows, serialized as text. It is kept in session storage for a reload, and in the
+//! browser's history for Back and Forward. Its `target` is the open recording, example or puzzle. Its `home` is the
+//! user's own cluster, if that was set aside, and its `experiment` holds the user's changes to the example.
+//!
+//! An example may have to load first, so restoring can finish later. The methods here leave what must wait in the
+//! [`Classroom`], and return a [`Navigation`] for the caller to carry out.
 
 use std::rc::Rc;
 
@@ -19,16 +26,20 @@ use crate::ui::storage::StorageItem;
 const VISIT: StorageItem = StorageItem::session("raft-playground-visit");
 
 impl App {
-    /// The script opens the link's moment itself.
+    /// Reads the lesson and the student's name and answer from a link. The script opens the link's moment itself.
     pub(super) fn open_lesson_in(&mut self, ctx: &Context<App>, classroom: &mut Classroom, link: &str) {
         let hand_in = HandIn::in_link(link);
         if let Some(Err(_)) = hand_in {
             self.report_problems(ctx, Rc::new([practice::hand_in_damaged()]));
         }
         classroom.hand_in = hand_in.and_then(Result::ok).unwrap_or_default();
-        match Lesson::in_link(link).map(|lesson| lesson.map(LessonProgress::new)) {
-            Some(Ok(Some(progress))) => self.hold(ctx, classroom, progress),
-            Some(Ok(None)) => {}
+
+        match Lesson::in_link(link) {
+            Some(Ok(lesson)) => {
+                if let Some(progress) = LessonProgress::new(lesson) {
+                    self.start_lesson(ctx, classroom, progress);
+                }
+            }
             Some(Err(error)) => {
                 classroom.progress = None;
                 self.report_problems(ctx, Rc::new([error.problem()]));
@@ -40,7 +51,7 @@ impl App {
 
     /// Serializes what the page shows, for [`App::restore_visit`] to read.
     pub(crate) fn visit(&self) -> String {
-        // The page only shows a stand-in so far.
+        // While a visit is still loading, it must not be replaced by the temporary cluster on screen.
         if let Some(visit) = &self.restoring {
             return visit.to_string();
         }
@@ -101,7 +112,7 @@ impl App {
         classroom.lacks_full_screen = visit.is_lecture;
         ctx.link().send_message(Msg::Resized);
         if let Some(progress) = visit.progress.clone() {
-            self.hold(ctx, classroom, progress);
+            self.start_lesson(ctx, classroom, progress);
         }
         self.return_to(ctx, classroom, visit)
     }
@@ -133,7 +144,7 @@ impl App {
             None => None,
         };
 
-        let step = match visit.target {
+        let navigation = match visit.target {
             Some(LinkTarget::Recording(code)) => {
                 self.open_recording(ctx, &code);
                 self.address.is_overridden.set(true);
@@ -154,6 +165,6 @@ impl App {
         if visit.shows_first_steps {
             self.panels.tab = Tab::Start;
         }
-        step
+        navigation
     }
 }

@@ -3,6 +3,9 @@
 //! The script uses a [`Figure`] in four steps. It creates the figure from an element's attributes. It may then load an
 //! example, with [`Figure::play`] or [`Figure::choose_example`]. It chooses a moment with [`Figure::open`], which puts
 //! the loaded example into the session, or with [`Figure::seek`]. Finally it draws a poster, a sheet or a strip.
+//!
+//! A *poster* is one step as an SVG file, a *sheet* is one step as an element for printing, and a *strip* is one image
+//! of all steps.
 
 use std::rc::Rc;
 
@@ -84,11 +87,14 @@ impl Figure {
 
     /// Plays a scenario. Returns its first failure, if any.
     pub fn play(&mut self, text: &str) -> Result<Option<String>, JsError> {
-        let run = ScenarioRun::parse(text, self.options.presentation.names).map_err(|error| {
-            self.exceeds_limit = error.exceeds_limit();
-            error.describe()
-        });
-        let played = run.map_err(|why| self.error(&why))?.finish(self.options.lang);
+        let run = match ScenarioRun::parse(text, self.options.presentation.names) {
+            Ok(run) => run,
+            Err(error) => {
+                self.exceeds_limit = error.exceeds_limit();
+                return Err(self.error(&error.describe()));
+            }
+        };
+        let played = run.finish(self.options.lang);
         self.exceeds_limit = played.is_err();
         let played = played.map_err(|why| self.error(&why))?;
 

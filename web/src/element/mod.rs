@@ -99,6 +99,8 @@ pub struct Playground {
 
 #[wasm_bindgen]
 impl Playground {
+    // The life cycle.
+
     /// Creates an empty mount point.
     #[wasm_bindgen(constructor)]
     pub fn new(root: Element) -> Playground {
@@ -137,6 +139,18 @@ impl Playground {
         });
     }
 
+    /// Sets whether the element is in the document. A detached playground does not run.
+    pub fn connected(&self, connected: bool) {
+        self.send(Msg::Connected(connected));
+    }
+
+    /// Offers to reload the page, because another build has been published.
+    pub fn outdated(&self) {
+        self.send(Msg::Outdated);
+    }
+
+    // Playback and commands for the cluster.
+
     /// Starts playback.
     pub fn play(&self) {
         self.with_app(|app| app.act(Action::Play));
@@ -151,30 +165,6 @@ impl Playground {
     /// Pauses at the next event.
     pub fn step(&self) {
         self.act(Action::StepForward);
-    }
-
-    /// Partitions the network. `groups` holds each server's group, or a negative number for an isolated server.
-    pub fn partition(&self, groups: &[i32]) {
-        let servers = || (1..).map(NodeId).zip(groups);
-        let members = |wanted: i32| servers().filter(move |(_, group)| **group == wanted);
-        let last_group = groups.iter().copied().max().unwrap_or_default();
-        let groups: Vec<_> = (0..=last_group)
-            .map(|group| members(group).map(|(id, _)| id).collect())
-            .collect();
-        self.act(Action::Do(Command::Partition { groups }));
-    }
-
-    /// Heals all links.
-    pub fn heal(&self) {
-        self.act(Action::Do(Command::HealAll));
-    }
-
-    /// Switches a rule on or off. The script has checked its ID.
-    #[wasm_bindgen(js_name = setRule)]
-    pub fn set_rule(&self, id: &str, on: bool) {
-        if let Some(rule) = Rule::from_id(id) {
-            self.act(Action::Do(Command::SetRule { rule, on }));
-        }
     }
 
     /// Seeks to a simulated time in microseconds.
@@ -203,6 +193,30 @@ impl Playground {
         has_leader.unwrap_or_default()
     }
 
+    /// Partitions the network. `groups` holds each server's group, or a negative number for an isolated server.
+    pub fn partition(&self, groups: &[i32]) {
+        let servers = || (1..).map(NodeId).zip(groups);
+        let members = |wanted: i32| servers().filter(move |(_, group)| **group == wanted);
+        let last_group = groups.iter().copied().max().unwrap_or_default();
+        let groups: Vec<_> = (0..=last_group)
+            .map(|group| members(group).map(|(id, _)| id).collect())
+            .collect();
+        self.act(Action::Do(Command::Partition { groups }));
+    }
+
+    /// Heals all links.
+    pub fn heal(&self) {
+        self.act(Action::Do(Command::HealAll));
+    }
+
+    /// Switches a rule on or off. The script has checked its ID.
+    #[wasm_bindgen(js_name = setRule)]
+    pub fn set_rule(&self, id: &str, on: bool) {
+        if let Some(rule) = Rule::from_id(id) {
+            self.act(Action::Do(Command::SetRule { rule, on }));
+        }
+    }
+
     /// Answers a request in the scenario language; see `phrases.js`.
     ///
     /// # Errors
@@ -221,9 +235,17 @@ impl Playground {
         })
     }
 
+    // Reading the current moment.
+
     /// The current state as a plain object.
     pub fn snapshot(&self) -> JsValue {
         self.with_app(snapshot).unwrap_or(JsValue::NULL)
+    }
+
+    /// Encodes the current state. A playground that opens the code shows exactly the same moment.
+    #[wasm_bindgen(js_name = getState)]
+    pub fn state(&self) -> Option<String> {
+        self.with_app(|app| app.read(|session, _, _| session.code()))
     }
 
     /// The current moment as the text of an SVG file.
@@ -239,35 +261,7 @@ impl Playground {
         node_of(&self.with_app(|app| app.still(Purpose::Print))?)
     }
 
-    /// Shows an error from the script. An empty `kind` clears it.
-    pub fn report(&self, kind: &str, detail: &str) {
-        self.send(Msg::AttributeChanged(match kind {
-            "command" => AttributeChange::Problem(problems::bad_command(detail, SAMPLE_COMMANDS)),
-            "rule" => AttributeChange::Problem(problems::bad_rule(detail)),
-            "no-leader" => AttributeChange::Problem(problems::no_leader()),
-            "not-loaded" => AttributeChange::Problem(problems::tool_not_loaded()),
-            "png" => AttributeChange::Problem(problems::no_png(detail)),
-            _ => AttributeChange::Applied,
-        }));
-    }
-
-    /// Asks for a `rendered` notice once the effects of all earlier calls are in the document.
-    #[wasm_bindgen(js_name = confirmRender)]
-    pub fn confirm_render(&self) {
-        self.send(Msg::ConfirmRender);
-    }
-
-    /// Shows why the script could not load the requested file.
-    #[wasm_bindgen(js_name = notOpened)]
-    pub fn not_opened(&self, why: &str) {
-        self.send(Msg::Failed(playground_text::trace::name(why)));
-    }
-
-    /// Encodes the current state. A playground that opens the code shows exactly the same moment.
-    #[wasm_bindgen(js_name = getState)]
-    pub fn state(&self) -> Option<String> {
-        self.with_app(|app| app.read(|session, _, _| session.code()))
-    }
+    // Opening a recording, an example, a lesson or a file.
 
     /// Opens a code. Returns whether the result exactly matches the playground that produced the code.
     ///
@@ -296,6 +290,81 @@ impl Playground {
         Ok(opened.is_exact)
     }
 
+    /// Opens a built-in example.
+    #[wasm_bindgen(js_name = openExample)]
+    pub fn open_example(&self, target: &Target) {
+        self.send(Msg::Examples(examples::Msg::Open(target.id(), target.position())));
+    }
+
+    /// Plays a scenario and opens it as an example. A missing `text` means that the link is damaged.
+    #[wasm_bindgen(js_name = playScenario)]
+    pub fn play_scenario(&self, text: Option<String>, target: &Target) {
+        let scenario = text.map(|text| examples::UserScenario {
+            text: text.into(),
+            id: target.id().into(),
+        });
+        self.send(Msg::Examples(examples::Msg::Play(scenario, target.position())));
+    }
+
+    /// Opens the lesson in a link, if it has one. The script opens the link's moment itself.
+    #[wasm_bindgen(js_name = openLesson)]
+    pub fn open_lesson(&self, link: &str) {
+        self.send(Msg::User(LessonIntent::LinkOpened(link.into()).into()));
+    }
+
+    /// Detects the type of a file from `files.js`, and calls the file's method for that type.
+    #[wasm_bindgen(js_name = openFile)]
+    pub fn open_file(&self, file: JsValue) {
+        self.send(Msg::OpenFile(file));
+    }
+
+    /// Reads and shows a trace from a `TraceSource` created by `files.js`.
+    #[wasm_bindgen(js_name = readTrace)]
+    pub fn read_trace(&self, source: JsValue) {
+        self.send(Msg::ReadTrace(source));
+    }
+
+    /// Gives up the example, trace or recording that is still loading.
+    #[wasm_bindgen(js_name = cancelOpening)]
+    pub fn cancel_opening(&self) {
+        self.with_app(App::cancel_opening);
+    }
+
+    /// Shows why the script could not load the requested file.
+    #[wasm_bindgen(js_name = notOpened)]
+    pub fn not_opened(&self, why: &str) {
+        self.send(Msg::Failed(playground_text::trace::name(why)));
+    }
+
+    // Visits: what the page shows, as text for a reload or the browser's history.
+
+    /// Serializes what the page shows, for an entry in the browser's history.
+    pub fn visit(&self) -> String {
+        queue::run_now();
+        self.with_app(App::visit).unwrap_or_default()
+    }
+
+    /// Restores a state that `visit` returned earlier.
+    #[wasm_bindgen(js_name = returnTo)]
+    pub fn return_to(&self, visit: &str) {
+        self.send(Msg::User(LessonIntent::Returned(visit.into()).into()));
+    }
+
+    /// Stores what the page shows, for a reload.
+    #[wasm_bindgen(js_name = storeVisit)]
+    pub fn store_visit(&self) {
+        queue::run_now();
+        self.with_app(App::store_visit);
+    }
+
+    /// Restores what the page showed before it was loaded again: this visit, or else the one that `storeVisit` stored.
+    #[wasm_bindgen(js_name = restoreVisit)]
+    pub fn restore_visit(&self, visit: Option<String>) {
+        self.send(Msg::User(LessonIntent::PageReloaded(visit.map(Into::into)).into()));
+    }
+
+    // Answers and errors from the script.
+
     /// Answers a request for the texts of a language: the script has installed them, or could not load them.
     #[wasm_bindgen(js_name = textsArrived)]
     pub fn texts_arrived(&self, arrived: bool) {
@@ -311,16 +380,33 @@ impl Playground {
         }
     }
 
-    /// Detects the type of a file from `files.js`, and calls the file's method for that type.
-    #[wasm_bindgen(js_name = openFile)]
-    pub fn open_file(&self, file: JsValue) {
-        self.send(Msg::OpenFile(file));
+    /// Reports the outcome of a `share` notice: the copied length, or the text that could not be copied.
+    pub fn shared(&self, not_copied: Option<String>, length: usize) {
+        let shared = match not_copied {
+            Some(text) => ShareStatus::NotCopied(text.into()),
+            None => ShareStatus::Copied { length },
+        };
+        self.send(Msg::Shared(shared));
     }
 
-    /// Reads and shows a trace from a `TraceSource` created by `files.js`.
-    #[wasm_bindgen(js_name = readTrace)]
-    pub fn read_trace(&self, source: JsValue) {
-        self.send(Msg::ReadTrace(source));
+    /// Shows an error from the script. An empty `kind` clears it.
+    pub fn report(&self, kind: &str, detail: &str) {
+        self.send(Msg::AttributeChanged(match kind {
+            "command" => AttributeChange::Problem(problems::bad_command(detail, SAMPLE_COMMANDS)),
+            "rule" => AttributeChange::Problem(problems::bad_rule(detail)),
+            "no-leader" => AttributeChange::Problem(problems::no_leader()),
+            "not-loaded" => AttributeChange::Problem(problems::tool_not_loaded()),
+            "png" => AttributeChange::Problem(problems::no_png(detail)),
+            _ => AttributeChange::Applied,
+        }));
+    }
+
+    // Rendering.
+
+    /// Asks for a `rendered` notice once the effects of all earlier calls are in the document.
+    #[wasm_bindgen(js_name = confirmRender)]
+    pub fn confirm_render(&self) {
+        self.send(Msg::ConfirmRender);
     }
 
     /// Hands drawing of the ring's moving parts to a worker; see `canvas-worker.js`.
@@ -339,88 +425,13 @@ impl Playground {
         self.send(Msg::Recolored);
     }
 
-    /// Plays a scenario and opens it as an example. A missing `text` means that the link is damaged.
-    #[wasm_bindgen(js_name = playScenario)]
-    pub fn play_scenario(&self, text: Option<String>, target: &Target) {
-        let scenario = text.map(|text| examples::UserScenario {
-            text: text.into(),
-            id: target.id().into(),
-        });
-        self.send(Msg::Examples(examples::Msg::Play(scenario, target.position())));
-    }
-
-    /// Reports the outcome of a `share` notice: the copied length, or the text that could not be copied.
-    pub fn shared(&self, not_copied: Option<String>, length: usize) {
-        let shared = match not_copied {
-            Some(text) => ShareStatus::NotCopied(text.into()),
-            None => ShareStatus::Copied { length },
-        };
-        self.send(Msg::Shared(shared));
-    }
-
-    /// Gives up the example, trace or recording that is still loading.
-    #[wasm_bindgen(js_name = cancelOpening)]
-    pub fn cancel_opening(&self) {
-        self.with_app(App::cancel_opening);
-    }
-
-    /// Opens a built-in example.
-    #[wasm_bindgen(js_name = openExample)]
-    pub fn open_example(&self, target: &Target) {
-        self.send(Msg::Examples(examples::Msg::Open(target.id(), target.position())));
-    }
-
-    /// Opens the lesson in a link, if it has one. The script opens the link's moment itself.
-    #[wasm_bindgen(js_name = openLesson)]
-    pub fn open_lesson(&self, link: &str) {
-        self.send(Msg::User(LessonIntent::LinkOpened(link.into()).into()));
-    }
-
-    /// Stores what the page shows, for a reload.
-    #[wasm_bindgen(js_name = storeVisit)]
-    pub fn store_visit(&self) {
-        queue::run_now();
-        self.with_app(App::store_visit);
-    }
-
-    /// Restores what the page showed before it was loaded again: this visit, or else the one that `storeVisit` stored.
-    #[wasm_bindgen(js_name = restoreVisit)]
-    pub fn restore_visit(&self, visit: Option<String>) {
-        self.send(Msg::User(LessonIntent::PageReloaded(visit.map(Into::into)).into()));
-    }
-
-    /// Serializes what the page shows, for an entry in the browser's history.
-    pub fn visit(&self) -> String {
-        queue::run_now();
-        self.with_app(App::visit).unwrap_or_default()
-    }
-
-    /// Restores a state that `visit` returned earlier.
-    #[wasm_bindgen(js_name = returnTo)]
-    pub fn return_to(&self, visit: &str) {
-        self.send(Msg::User(LessonIntent::Returned(visit.into()).into()));
-    }
-
-    /// Offers to reload the page, because another build has been published.
-    pub fn outdated(&self) {
-        self.send(Msg::Outdated);
-    }
-
-    /// Sets whether the element is in the document. A detached playground does not run.
-    pub fn connected(&self, connected: bool) {
-        self.send(Msg::Connected(connected));
-    }
+    // Reaching the app.
 
     /// Returns `None` if no playground is running.
     fn with_app<T>(&self, read: impl FnOnce(&App) -> T) -> Option<T> {
         let app = self.app.get()?;
         let app = app.get_component()?;
         Some(read(&app))
-    }
-
-    fn localize(&self, text: &Text) -> String {
-        self.with_app(|app| app.read(|_, _, locale| text.text(locale)))
-            .unwrap_or_default()
     }
 
     fn send(&self, msg: Msg) {
@@ -432,5 +443,10 @@ impl Playground {
         let is_seek = matches!(action, Action::SeekTo { .. });
         self.with_app(|app| app.act(action));
         self.send(if is_seek { Msg::TimeMoved } else { Msg::Refresh });
+    }
+
+    fn localize(&self, text: &Text) -> String {
+        self.with_app(|app| app.read(|_, _, locale| text.text(locale)))
+            .unwrap_or_default()
     }
 }

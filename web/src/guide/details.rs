@@ -53,9 +53,10 @@ pub(crate) fn view(props: &Props) -> Html {
     }
 }
 
-/// Scrolls to a write's next stage, or to its last.
+/// Scrolls a write's details so that its next stage is in view, or its last stage once all are done. The panel's
+/// heading and the write's outcome (`.fate`) stick to the top, and the list of stages scrolls below them.
 pub(crate) fn show_stage(root: &Element) {
-    const LEAST_ROOM_PX: f64 = 40.0;
+    const ROOM_PX_MIN: f64 = 40.0;
     const MARGIN_PX: f64 = 8.0;
     let Some(panel) = dom::find(root, ".write-details") else {
         return;
@@ -69,7 +70,7 @@ pub(crate) fn show_stage(root: &Element) {
         // If space is tight, the write's outcome takes priority over its stages.
         panel.set_scroll_top(0);
         let room = panel.get_bounding_client_rect().bottom() - bottom_of(".fate");
-        if room < LEAST_ROOM_PX * dom::scale(&panel) {
+        if room < ROOM_PX_MIN * dom::scale(&panel) {
             return;
         }
     }
@@ -78,23 +79,23 @@ pub(crate) fn show_stage(root: &Element) {
     // The sticky parts at the top would cover the stage.
     let top = f64::max(bottom_of(".heading"), bottom_of(".fate"));
     let above = top - stage.get_bounding_client_rect().top();
-    let by = if below > 0.0 {
-        whole_stages(&panel, top, below + MARGIN_PX)
+    let distance = if below > 0.0 {
+        round_to_stage(&panel, top, below + MARGIN_PX)
     } else {
         -f64::max(above, 0.0)
     };
-    dom::scroll_down(&panel, by);
+    dom::scroll_down(&panel, distance);
 }
 
-/// Rounds the scroll distance `by` up so that no stage is cut off at the top.
-fn whole_stages(panel: &Element, top: f64, by: f64) -> f64 {
+/// Rounds the scroll distance up so that no stage is cut off at the top.
+fn round_to_stage(panel: &Element, top: f64, distance: f64) -> f64 {
     const GAP_PX: f64 = 4.0;
     let Ok(stages) = panel.query_selector_all("li") else {
-        return by;
+        return distance;
     };
     let stages = (0..stages.length()).filter_map(|index| stages.item(index)?.dyn_into::<Element>().ok());
     let mut above = stages.map(|stage| stage.get_bounding_client_rect().top() - top - GAP_PX);
-    above.find(|&above| above >= by).unwrap_or(by)
+    above.find(|&above| above >= distance).unwrap_or(distance)
 }
 
 fn heading(props: &Props, title: Html, buttons: Html) -> Html {

@@ -255,21 +255,20 @@ fn outcomes(example: &Example, locale: Locale) -> Html {
 fn look_at(stop: &Stop, entries: &[u64], has_logs: bool) -> Option<Text> {
     let servers = stop.servers.iter().map(|&server| story::server(server));
     let clients = stop.clients.iter().map(|&client| words::client(client));
-    let entries = match *entries {
+    let entries = name_entries(entries, has_logs);
+    let targets: Vec<Text> = servers.chain(clients).chain(entries).collect();
+    (!targets.is_empty()).then(|| words::look_at(targets))
+}
+
+fn name_entries(indexes: &[u64], has_logs: bool) -> Option<Text> {
+    let list = || -> Vec<Text> { indexes.iter().map(|&index| words::index(index)).collect() };
+    match *indexes {
         [] => None,
         [index] if has_logs => Some(words::entry(index)),
         [index] => Some(words::entry_below(index)),
-        _ => {
-            let indices: Vec<_> = entries.iter().map(|&index| words::index(index)).collect();
-            Some(if has_logs {
-                words::entries(indices)
-            } else {
-                words::entries_below(indices)
-            })
-        }
-    };
-    let targets: Vec<Text> = servers.chain(clients).chain(entries).collect();
-    (!targets.is_empty()).then(|| words::look_at(targets))
+        _ if has_logs => Some(words::entries(list())),
+        _ => Some(words::entries_below(list())),
+    }
 }
 
 /// The forward and back buttons. At the last stop, the way forward leads to the lesson's next moment or another

@@ -1,4 +1,8 @@
 //! The failure table: which outages of its zones the cluster survives, and how long its writes then take.
+//!
+//! A zone is a group of servers that are close together, such as a data center. Each row is one outage: how many voters
+//! remain, whether writes succeed, and a write time for each zone. A click on a row opens that outage in the ring. The
+//! scene supplies the finished [`FailureTable`]; this module only lays it out.
 
 use std::rc::Rc;
 
@@ -30,7 +34,7 @@ pub(crate) fn view(props: &Props) -> Html {
     let config = &table.config;
     let title = words::table().text(locale);
     let [verdict, quorum] = table.summary().map(|text| text.text(locale));
-    let copy = html! {
+    let copy_button = html! {
         <button class="ask" onclick={ui.click(Intent::Share("table"))}>{ words::copy_link().text(locale) }</button>
     };
     let method = words::method(
@@ -38,16 +42,10 @@ pub(crate) fn view(props: &Props) -> Html {
         config.disk.write_us_max,
         Zones::INNER_ROUND_TRIP_US,
     );
-    let headings = [words::failure(), words::voters(), words::writes()];
-    let rows = table
-        .rows
-        .iter()
-        .enumerate()
-        .map(|(nth, failure)| row(nth, failure, &config.zones, ui));
 
     html! {
         <section class="panel failures" aria-label={title.clone()}>
-            { panel_heading(false, html! { title }, copy, ui) }
+            { panel_heading(false, html! { title }, copy_button, ui) }
             <div role="status">{ share::result(&props.share_status, ui) }</div>
             <p class="summary" aria-live="polite"><b>{ verdict }</b>{ quorum }</p>
             if table.has_other_members {
@@ -60,24 +58,9 @@ pub(crate) fn view(props: &Props) -> Html {
             }
             // Yew matches children by position, so their number must not change, or the field being edited is replaced.
             if let Some(short) = table.short_timeout {
-                { warning(table, short, props) }
+                { timeout_warning(table, short, props) }
             }
-            <table class={names_class(&config.zones)}>
-                <thead>
-                    <tr>
-                        { for headings.map(|heading| html! {
-                            <th scope="col" rowspan="2">{ heading.text(locale) }</th>
-                        }) }
-                        <th colspan={config.zones.list.len().to_string()}>{ words::write_time().text(locale) }</th>
-                    </tr>
-                    <tr>
-                        { for config.zones.list.iter().map(|zone| html! {
-                            <th scope="col"><span>{ zone.name.to_string() }</span></th>
-                        }) }
-                    </tr>
-                </thead>
-                <tbody>{ for rows }</tbody>
-            </table>
+            { outages(table, ui) }
             <p class="remark">{ words::no_prediction().text(locale) }</p>
             <>{ for table.notes().iter().map(|note| html! { <p class="remark">{ note.text(locale) }</p> }) }</>
             <p class="hint">{ method.text(locale) }</p>
@@ -85,27 +68,58 @@ pub(crate) fn view(props: &Props) -> Html {
     }
 }
 
+fn outages(table: &FailureTable, ui: &Ui) -> Html {
+    let config = &table.config;
+    let locale = ui.locale;
+    let headings = [words::failure(), words::voters(), words::writes()];
+    let rows = table
+        .rows
+        .iter()
+        .enumerate()
+        .map(|(nth, failure)| row(nth, failure, &config.zones, ui));
+    html! {
+        <table class={names_class(&config.zones)}>
+            <thead>
+                <tr>
+                    { for headings.map(|heading| html! {
+                        <th scope="col" rowspan="2">{ heading.text(locale) }</th>
+                    }) }
+                    <th colspan={config.zones.list.len().to_string()}>{ words::write_time().text(locale) }</th>
+                </tr>
+                <tr>
+                    { for config.zones.list.iter().map(|zone| html! {
+                        <th scope="col"><span>{ zone.name.to_string() }</span></th>
+                    }) }
+                </tr>
+            </thead>
+            <tbody>{ for rows }</tbody>
+        </table>
+    }
+}
+
 /// Whether the zones' names fit side by side above their columns: always, only in a wide window, or never.
 fn names_class(zones: &Zones) -> &'static str {
-    match zones.list.iter().map(|zone| zone.name.chars().count()).sum() {
-        0..=10_usize => "short-names",
+    let total_characters: usize = zones.list.iter().map(|zone| zone.name.chars().count()).sum();
+    match total_characters {
+        0..=10 => "short-names",
         11..=24 => "medium-names",
         _ => "long-names",
     }
 }
 
-fn warning(table: &FailureTable, ShortTimeout { slowest_us, better_us }: ShortTimeout, props: &Props) -> Html {
+/// Warns that the election timeout is too short for the slowest disk write or round trip, and offers a better one.
+fn timeout_warning(table: &FailureTable, ShortTimeout { slowest_us, better_us }: ShortTimeout, props: &Props) -> Html {
     let Props { ui, is_readonly, .. } = props;
     let on_click = ui.click(Action::SetElectionTimeout { ms: better_us / 1_000 });
     let is_disk = slowest_us == table.config.disk.write_us_max;
-    let what = if is_disk {
+    let operation = if is_disk {
         words::disk_write()
     } else {
         words::round_trip()
     };
     html! {
         <p class="caution">
-            { words::short_timeout(table.config.raft.election_timeout_us_min, what, slowest_us).text(ui.locale) }
+            { words::short_timeout(table.config.raft.election_timeout_us_min, operation, slowest_us).text(ui.locale) }
             if !is_readonly {
                 <button class="ask" onclick={on_click}>{ words::use_timeout(better_us).text(ui.locale) }</button>
             }
@@ -116,6 +130,7 @@ fn warning(table: &FailureTable, ShortTimeout { slowest_us, better_us }: ShortTi
 /// The whole row is clickable. The button inside is for keyboard users, and its click bubbles up to the row. The key
 /// keeps a pressed row in place when zones are added or removed.
 fn row(nth: usize, row: &FailureRow, zones: &Zones, ui: &Ui) -> Html {
+    // `server` is set if one more server fails in addition to the zone.
     let (name, server) = match row.outage {
         None => (words::no_failure(), None),
         Some(Outage::Servers(count)) => (words::servers_down(count), None),

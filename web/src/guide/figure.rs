@@ -2,6 +2,11 @@
 //! `raft-core` that ran.
 //!
 //! Nothing here is a live region, and the switches' names never change: the announcer reports what happens.
+//!
+//! A *clause* is one sentence of the figure. Some clauses belong to a *rule* that can be switched off; the others are
+//! always on. A clause has a [`Light`] when servers have just followed it ("lit"), or would have but for a rule that is
+//! off ("lacked"). The box below *quotes* one clause's source: the hovered or focused one, or else the one that
+//! [`Lights`] names.
 
 use std::rc::Rc;
 
@@ -78,14 +83,17 @@ fn row(row: &FigureRow) -> Html {
     let ui = &row.ui;
     let rule = clause.rule();
     let is_locked = row.refusal.is_some() || row.is_readonly;
-    let switched = if is_locked { None } else { rule };
-    let about = match rule {
-        Some(rule) => row.refusal.clone().unwrap_or_else(|| rule_texts(rule)[1].clone()),
+    let switchable_rule = if is_locked { None } else { rule };
+    let tooltip = match rule {
+        Some(rule) => row.refusal.clone().unwrap_or_else(|| {
+            let [_name, risk] = rule_texts(rule);
+            risk
+        }),
         None => words::always_on(),
     };
 
     let point = move || Intent::PointAtClause(Some(clause));
-    let on_click = match switched {
+    let on_click = match switchable_rule {
         Some(rule) => ui.click(Action::Do(Command::SetRule { rule, on: !is_on })),
         None => ui.click(point()),
     };
@@ -102,8 +110,8 @@ fn row(row: &FigureRow) -> Html {
             {class}
             role="switch"
             aria-checked={is_on.to_string()}
-            aria-disabled={switched.is_none().then_some("true")}
-            title={about.text(ui.locale)}
+            aria-disabled={switchable_rule.is_none().then_some("true")}
+            title={tooltip.text(ui.locale)}
             onclick={on_click}
             onpointerover={ui.on(move |_| point())}
             onpointerout={ui.on(|_| Intent::PointAtClause(None))}
@@ -148,29 +156,38 @@ fn quote(props: &Props) -> Html {
     let Some(clause) = props.pointed.or(light.map(|light| light.act.clause)) else {
         return html! { <p class="hint">{ words::hint().text(locale) }</p> };
     };
-    let missing = light.and_then(|light| light.act.missing);
-    let text = match missing {
-        Some(detail) if missing != clause.rule() => rule_texts(detail)[0].clone(),
+    let missing_rule = light.and_then(|light| light.act.missing);
+    // If the rule that is off is not the clause's own, name that rule instead.
+    let text = match missing_rule {
+        Some(rule) if missing_rule != clause.rule() => {
+            let [name, _risk] = rule_texts(rule);
+            name
+        }
         _ => clause.text(),
     };
-    let who = light.map(|light| {
-        let servers: Vec<_> = light.servers.iter().copied().map(story::server).collect();
-        let who = if missing.is_some() {
-            words::lacked(servers)
-        } else {
-            words::followed(servers)
-        };
-        html! { <b class={lights.of(clause).map(light_class)}>{ who.text(locale) }</b> }
+    let servers = light.map(|light| {
+        let class = lights.of(clause).map(light_class);
+        html! { <b {class}>{ servers_text(light).text(locale) }</b> }
     });
     html! {
         <>
-            <p>{ who }{ text.text(locale) }</p>
-            { lines(light.map_or(clause.source(), |light| light.act.source)) }
+            <p>{ servers }{ text.text(locale) }</p>
+            { source_lines(light.map_or(clause.source(), |light| light.act.source)) }
         </>
     }
 }
 
-fn lines(source: &Source) -> Html {
+/// Names the servers that followed a clause, or that lacked its rule.
+fn servers_text(light: &Light) -> Text {
+    let servers: Vec<_> = light.servers.iter().copied().map(story::server).collect();
+    if light.act.missing.is_some() {
+        words::lacked(servers)
+    } else {
+        words::followed(servers)
+    }
+}
+
+fn source_lines(source: &Source) -> Html {
     html! {
         <div class="lines" lang="en" translate="no">
             <small>{ format!("raft-core/src/{}:{}", source.file, source.line) }</small>

@@ -1,4 +1,7 @@
 //! The one row below a figure: an invitation to click, and either the example's steps or the cluster's controls.
+//!
+//! A figure is the usual layout of an embedded playground. `page/figure.rs` chooses the row's [`Prompt`], on the left,
+//! and its [`Controls`], on the right.
 
 use playground_text::{Text, cluster, controls, examples as words};
 use raft_playground::model::Scene;
@@ -9,6 +12,10 @@ use yew::prelude::*;
 use super::example;
 use crate::menus::controls::{HEAL, PLAY_OR_PAUSE};
 use crate::ui::{Intent, Part, Ui};
+
+// SVG paths in a 16×16 box.
+const PAUSE_ICON: &str = "M5.5 3.5V12.5M10.5 3.5V12.5";
+const FULL_PAGE_ICON: &str = "M9.5 2.5H13.5V6.5M13 3L8 8M12 10V13.5H2.5V4H6";
 
 #[derive(PartialEq)]
 pub(crate) struct Props {
@@ -56,8 +63,6 @@ pub(crate) enum Controls {
 pub(crate) fn view(props: &Props) -> Html {
     let ui = &props.ui;
     let has_controls = props.controls != Controls::None;
-    let full_page = controls::open_in_full().text(ui.locale);
-    let pause = controls::pause().text(ui.locale);
     html! {
         <div class="figure-row" part={(!has_controls).then_some("invitation")}>
             <div class="lead">
@@ -73,28 +78,10 @@ pub(crate) fn view(props: &Props) -> Html {
                     </button>
                 }
                 if matches!(props.controls, Controls::Steps { playing: true, .. }) {
-                    <button
-                        class="icon plain pause"
-                        title={pause.clone()}
-                        aria-label={pause}
-                        onclick={PLAY_OR_PAUSE.on_click(ui)}
-                    >
-                        <svg viewBox="0 0 16 16" aria-hidden="true">
-                            <path class="rays" d="M5.5 3.5V12.5M10.5 3.5V12.5" />
-                        </svg>
-                    </button>
+                    { icon_button("icon plain pause", &controls::pause(), PAUSE_ICON, PLAY_OR_PAUSE.on_click(ui), ui) }
                 }
                 if has_controls {
-                    <button
-                        class="icon plain full"
-                        title={full_page.clone()}
-                        aria-label={full_page}
-                        onclick={ui.click(Intent::Share("full"))}
-                    >
-                        <svg viewBox="0 0 16 16" aria-hidden="true">
-                            <path class="rays" d="M9.5 2.5H13.5V6.5M13 3L8 8M12 10V13.5H2.5V4H6" />
-                        </svg>
-                    </button>
+                    { full_page_button(ui) }
                 }
             </div>
             { buttons(props) }
@@ -102,6 +89,34 @@ pub(crate) fn view(props: &Props) -> Html {
     }
 }
 
+fn full_page_button(ui: &Ui) -> Html {
+    let on_click = Some(ui.click(Intent::Share("full")));
+    icon_button(
+        "icon plain full",
+        &controls::open_in_full(),
+        FULL_PAGE_ICON,
+        on_click,
+        ui,
+    )
+}
+
+fn icon_button(
+    class: &'static str,
+    name: &Text,
+    path: &'static str,
+    on_click: Option<Callback<MouseEvent>>,
+    ui: &Ui,
+) -> Html {
+    let name = name.text(ui.locale);
+    html! {
+        <button {class} title={name.clone()} aria-label={name} onclick={on_click}>
+            <svg viewBox="0 0 16 16" aria-hidden="true"><path class="rays" d={path} /></svg>
+        </button>
+    }
+}
+
+/// The verdict on the reader's guess, or else the prompt. An invitation is rendered for both mouse and touch, and the
+/// style sheet shows one of the two.
 fn prompt(props: &Props) -> Html {
     let Props {
         prompt, controls, ui, ..
@@ -143,6 +158,8 @@ fn buttons(Props { controls, ui, .. }: &Props) -> Html {
     }
 }
 
+/// Back, the step counter and the forward button. At the last step, that button starts again, or lets the cluster run
+/// if there is only one step.
 fn steps(open: &OpenExample, ui: &Ui) -> Html {
     let (forward, action) = match open.steps() {
         steps if open.reached < steps => (words::next(), Action::NextStop),
@@ -151,6 +168,7 @@ fn steps(open: &OpenExample, ui: &Ui) -> Html {
     };
     // On the way to a caption, Back returns to the one that was just left.
     let step = open.reached + usize::from(open.is_running);
+    // Steps count from 1 and stops from 0, so the previous step's stop is `step - 2`.
     let back = step.checked_sub(2).map(|stop| ui.click(Action::GoToStop(stop)));
     html! {
         <div class="buttons">

@@ -21,8 +21,8 @@ pub(crate) struct Props {
     headline: Headline,
     is_any_down: bool,
     /// For each step that the user has started: what to do next.
-    progress: [Option<Text>; 4],
-    done: [bool; 4],
+    instructions: [Option<Text>; STEPS],
+    done: [bool; STEPS],
     /// Shown instead of the steps, until the user has done something.
     invitation: Option<Text>,
     /// Whether the crash key would crash the leader.
@@ -32,19 +32,21 @@ pub(crate) struct Props {
     ui: Ui,
 }
 
+const STEPS: usize = 4;
+
 // The steps' indexes in the scene.
 const WRITE_STEP: usize = 0;
 const CRASH_STEP: usize = 1;
 const PARTITION_STEP: usize = 2;
 const REWIND_STEP: usize = 3;
 /// The display order of the steps. The invitation refers to the first one.
-const ORDER: [usize; 4] = [CRASH_STEP, WRITE_STEP, PARTITION_STEP, REWIND_STEP];
+const ORDER: [usize; STEPS] = [CRASH_STEP, WRITE_STEP, PARTITION_STEP, REWIND_STEP];
 
 impl Props {
     pub(crate) fn new(scene: &Scene, tour_step: usize, ui: Ui) -> Props {
         Props {
             headline: headline(scene, Layers::DEFAULT),
-            progress: scene.first_steps.map(progress),
+            instructions: scene.first_steps.map(next_instruction),
             is_any_down: !scene.situation.down.is_empty(),
             done: scene.first_steps.map(|step| step.is_done),
             invitation: is_inviting(scene).then(|| invitation(scene)),
@@ -60,7 +62,7 @@ pub(crate) fn view(props: &Props) -> Html {
     let Headline { main, detail } = &props.headline;
     let detail = detail
         .clone()
-        .or_else(|| (props.done == [true; 4]).then(words::all_done));
+        .or_else(|| (props.done == [true; STEPS]).then(words::all_done));
     let tour_step = props.tour_step;
     let tour = main_menu::tour_name(tour_step);
     html! {
@@ -108,6 +110,7 @@ fn invitation(scene: &Scene) -> Text {
 
 /// The leader that the invitation points at, once there is nothing else to watch.
 pub(crate) fn invited_leader(scene: &Scene) -> Option<u64> {
+    // Index 1 is the first leader's no-op, so this waits until every server has committed an entry after it.
     let is_settled = scene.logs.iter().all(|log| log.commit_index > 1);
     if is_settled && is_inviting(scene) {
         scene.leader
@@ -119,10 +122,9 @@ pub(crate) fn invited_leader(scene: &Scene) -> Option<u64> {
 fn step(props: &Props, index: usize) -> Html {
     let locale = props.ui.locale;
     // A finished step can still have an instruction, such as to heal the network, and that must not look done.
-    let is_done = props.done[index] && props.progress[index].is_none();
-    // `how` names another way to perform the step.
-    let (what, how) = match (&props.progress[index], index) {
-        (Some(progress), _) => (progress.clone(), None),
+    let is_done = props.done[index] && props.instructions[index].is_none();
+    let (label, other_way) = match (&props.instructions[index], index) {
+        (Some(instruction), _) => (instruction.clone(), None),
         (None, WRITE_STEP) => (words::write(), WRITE.shortcut()),
         (None, CRASH_STEP) if props.is_leader_marked => (words::crash_leader(), TOGGLE_SERVER.shortcut()),
         (None, CRASH_STEP) => (words::crash_leader(), None),
@@ -131,12 +133,12 @@ fn step(props: &Props, index: usize) -> Html {
         (None, _) => (words::go_back(), Some(words::go_back_where().text(locale))),
     };
     html! {
-        <li class={props.progress[index].is_some().then_some("under-way")}>
+        <li class={props.instructions[index].is_some().then_some("under-way")}>
             <button class={is_done.then_some("done")} onclick={props.ui.click(Action::TakeFirstStep(index))}>
                 { goals::tick(is_done, locale) }
-                <span>{ what.text(locale) }</span>
-                if let Some(how) = how {
-                    <small>{ how }</small>
+                <span>{ label.text(locale) }</span>
+                if let Some(other_way) = other_way {
+                    <small>{ other_way }</small>
                 }
             </button>
         </li>
@@ -144,7 +146,7 @@ fn step(props: &Props, index: usize) -> Html {
 }
 
 /// The next instruction for a step in progress.
-fn progress(FirstStep { is_done, stage }: FirstStep) -> Option<Text> {
+fn next_instruction(FirstStep { is_done, stage }: FirstStep) -> Option<Text> {
     Some(match stage {
         Stage::Heal => words::heal(),
         _ if is_done => return None,

@@ -12,6 +12,9 @@ use yew::prelude::*;
 use crate::guide::details::{event_item, link_button, panel_heading, why_button};
 use crate::ui::Ui;
 
+const TICK_ICON: &str = "M-5 0.5L-1.6 3.8L5 -3.8";
+const CROSS_ICON: &str = "M-4.5 -4.5L4.5 4.5M4.5 -4.5L-4.5 4.5";
+
 #[derive(PartialEq)]
 pub(crate) struct Props {
     pub(crate) properties: Rc<[Property]>,
@@ -47,7 +50,7 @@ fn item(property: &Property, props: &Props) -> Html {
         None => html! {
             <li>
                 <svg viewBox="-8 -8 16 16" role="img" aria-label={words::holds().text(locale)}>
-                    <path class="yes" d="M-5 0.5L-1.6 3.8L5 -3.8" />
+                    <path class="yes" d={TICK_ICON} />
                 </svg>
                 <span>{ name }<small>{ meaning }</small></span>
             </li>
@@ -55,7 +58,7 @@ fn item(property: &Property, props: &Props) -> Html {
         Some(violation) => html! {
             <li class="violated">
                 <svg viewBox="-8 -8 16 16" aria-hidden="true">
-                    <path class="no" d="M-4.5 -4.5L4.5 4.5M4.5 -4.5L-4.5 4.5" />
+                    <path class="no" d={CROSS_ICON} />
                 </svg>
                 <div>
                     <b>{ name }</b><small>{ meaning }</small>
@@ -84,8 +87,9 @@ fn cause(violation: &ViolationView, props: &Props) -> Html {
             } else {
                 <p>{ words::rules_off().text(locale) }</p>
                 <ul class="without">
-                    { for violation.without.iter().map(|rule| html! {
-                        <li>{ rule_texts(*rule)[0].text(locale) }</li>
+                    { for violation.without.iter().map(|&rule| {
+                        let [name, _risk] = rule_texts(rule);
+                        html! { <li>{ name.text(locale) }</li> }
                     }) }
                 </ul>
             }
@@ -97,6 +101,7 @@ fn cause(violation: &ViolationView, props: &Props) -> Html {
     }
 }
 
+/// A situation that can occur in a history. Once it has, its name is a button that seeks to it.
 fn seen_item(seen: &SometimesProperty, props: &Props) -> Html {
     let locale = props.ui.locale;
     let name = seen.name.text(locale);
@@ -106,7 +111,7 @@ fn seen_item(seen: &SometimesProperty, props: &Props) -> Html {
             html! {
                 <li title={meaning}>
                     <svg viewBox="-8 -8 16 16" role="img" aria-label={words::seen().text(locale)}>
-                        <path class="yes" d="M-5 0.5L-1.6 3.8L5 -3.8" />
+                        <path class="yes" d={TICK_ICON} />
                     </svg>
                     <button class="ask" onclick={props.ui.click(Action::GoToEvent { event })}>{ name }</button>
                 </li>

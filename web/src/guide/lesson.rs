@@ -1,4 +1,8 @@
 //! The current lesson or homework task, shown above the guide on every tab.
+//!
+//! A lesson is a teacher's list of moments. The panel shows the current moment's title and note, and a progress bar.
+//! For homework, it shows the student's answer and the button that hands it in instead of the bar. The functions at the
+//! end let a presenter's remote, which has only two keys, page through long texts.
 
 use std::rc::Rc;
 
@@ -78,13 +82,18 @@ pub(crate) fn view(props: &Props) -> Html {
 fn progress_bar(props: &Props) -> Html {
     let Props { progress, ui, .. } = props;
     let moments = progress.lesson().moments.iter().zip(progress.ticked()).enumerate();
-    let lines = moments.map(|(nth, (moment, &is_ticked))| {
+    let buttons = moments.map(|(nth, (moment, &is_ticked))| {
         let title = match &*moment.title {
             "" => moment.default_title(nth, props.library.as_deref(), ui.locale.lang),
             title => title.to_owned(),
         };
-        let name = if is_ticked { words::go_to_ticked } else { words::go_to };
-        let name = name(nth as u64 + 1, &title).text(ui.locale);
+        let number = nth as u64 + 1;
+        let name = if is_ticked {
+            words::go_to_ticked(number, &title)
+        } else {
+            words::go_to(number, &title)
+        };
+        let name = name.text(ui.locale);
         html! {
             <button
                 class={is_ticked.then_some("ticked")}
@@ -97,7 +106,7 @@ fn progress_bar(props: &Props) -> Html {
     });
     html! {
         <div class="foot">
-            <div class="moments">{ for lines }</div>
+            <div class="moments">{ for buttons }</div>
             if progress.has_left() {
                 <button class="primary" onclick={ui.click(LessonIntent::GoBack)}>
                     { words::back_to_lesson().text(ui.locale) }
@@ -125,23 +134,34 @@ fn homework_buttons(props: &Props) -> Html {
     }
 }
 
+/// The two keys of a presenter's remote.
+#[derive(Clone, Copy, PartialEq)]
+pub(crate) enum Direction {
+    Forward,
+    Backward,
+}
+
 fn texts(root: &Element) -> impl Iterator<Item = Element> {
     TEXTS.into_iter().filter_map(|text| root.query_selector(text).ok()?)
 }
 
 /// Scrolls an overflowing text by most of a page, since a remote cannot scroll. Returns whether anything moved.
-pub(crate) fn scroll_page(root: &Element, is_forward: bool) -> bool {
-    texts(root).any(|text| {
+pub(crate) fn scroll_page(root: &Element, direction: Direction) -> bool {
+    for text in texts(root) {
         let before = text.scroll_top();
         let height = text.client_height();
+        // A fifth of the page stays in sight, so that readers keep their place.
         let distance = height * 4 / 5;
-        if !is_forward {
+        if direction == Direction::Backward {
             text.set_scroll_top(before - distance);
         } else if text.scroll_height() - height - before >= UNREAD_PX_MIN {
             text.set_scroll_top(before + distance);
         }
-        text.scroll_top() != before
-    })
+        if text.scroll_top() != before {
+            return true;
+        }
+    }
+    false
 }
 
 pub(crate) fn scroll_back(root: &Element) {

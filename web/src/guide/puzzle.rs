@@ -13,7 +13,7 @@ use std::rc::Rc;
 
 use playground_text::{Locale, Text, examples, practice as words, situations};
 use raft_playground::lesson::HandIn;
-use raft_playground::model::example::{Example, OpenExample};
+use raft_playground::model::example::{Example, OpenExample, Stop};
 use raft_playground::model::exercise::{ExerciseInput, Hint, Puzzle};
 use raft_playground::model::library::Library;
 use raft_playground::model::practice::{Attempt, AttemptResult};
@@ -52,48 +52,18 @@ pub(crate) fn view(props: &Props) -> Html {
     };
     let is_solved = matches!(attempt.outcome, AttemptResult::Solved { .. });
     let class = classes!("example", "puzzle", is_solved.then_some("solved"));
-    let checked = if example.is_custom() {
-        words::own_link_checked()
-    } else {
-        words::link_checked()
-    };
     let can_hand_in = is_solved || !puzzle.has_solution;
     let work = props.hand_in.as_ref().filter(|work| can_hand_in || !work.is_empty());
 
     html! {
         <section {class} role="tabpanel" aria-label={words::puzzle().text(locale)}>
-            <div class="progress">
-                <span class="number">{ numbered_name(props).text(locale) }</span>
-                if let AttemptResult::Open { moves } = attempt.outcome {
-                    <span class="moves">{ moves_so_far(moves, puzzle).text(locale) }</span>
-                }
-                if props.can_edit {
-                    <button class="plain edit" onclick={ui.click(Intent::EditExample)}>
-                        { examples::edit().text(locale) }
-                    </button>
-                }
-                { ui.icon_button(&words::close(), "icon close", "✕", Action::CloseExample.into()) }
-            </div>
+            { top_bar(props, puzzle) }
             <div class="said told" tabindex="0" role="group" aria-label={example.title.to_string()}>
                 <h2>{ prose(&example.title, ui.locale) }</h2>
                 if !is_solved {
                     <p>{ prose(&task.text, ui.locale) }</p>
                 }
-                <div class="latest" aria-live="polite">
-                    if let AttemptResult::Solved { moves } = attempt.outcome {
-                        <p class="result">
-                            <b><span aria-hidden="true">{ "✓ " }</span>{ words::solved_in(moves).text(locale) }</b>
-                            { " " }
-                            <span>{ puzzle.moves.map(|fewest| compare_with_best(moves, fewest).text(locale)) }</span>
-                        </p>
-                        <p>{ prose(&explanation.text, ui.locale) }</p>
-                        if attempt.is_from_link {
-                            <p class="may">{ checked.text(locale) }</p>
-                        }
-                    } else if attempt.shows_hint && !puzzle.hint.is_empty() {
-                        <p class="look">{ prose(&puzzle.hint, ui.locale) }</p>
-                    }
-                </div>
+                { result_or_hint(props, puzzle, explanation) }
                 { goals::list(task.goals(), &props.percents, locale) }
                 if !is_solved {
                     <p class="may">{ allowed_moves(&attempt.allowed, locale) }</p>
@@ -106,6 +76,54 @@ pub(crate) fn view(props: &Props) -> Html {
             <div class="news" role="status">{ feedback(props) }</div>
             <div class="ways">{ for buttons(props, puzzle) }</div>
         </section>
+    }
+}
+
+/// The puzzle's number, the count of moves, and the buttons that edit and close the puzzle.
+fn top_bar(props: &Props, puzzle: &Puzzle) -> Html {
+    let Props { attempt, ui, .. } = props;
+    let locale = ui.locale;
+    html! {
+        <div class="progress">
+            <span class="number">{ numbered_name(props).text(locale) }</span>
+            if let AttemptResult::Open { moves } = attempt.outcome {
+                <span class="moves">{ moves_so_far(moves, puzzle).text(locale) }</span>
+            }
+            if props.can_edit {
+                <button class="plain edit" onclick={ui.click(Intent::EditExample)}>
+                    { examples::edit().text(locale) }
+                </button>
+            }
+            { ui.icon_button(&words::close(), "icon close", "✕", Action::CloseExample.into()) }
+        </div>
+    }
+}
+
+/// The score and the explanation once the puzzle is solved. Until then, the hint, if the user has asked for it.
+fn result_or_hint(props: &Props, puzzle: &Puzzle, explanation: &Stop) -> Html {
+    let Props { attempt, ui, .. } = props;
+    let locale = ui.locale;
+    let checked = if props.open.example.is_custom() {
+        words::own_link_checked()
+    } else {
+        words::link_checked()
+    };
+    html! {
+        <div class="latest" aria-live="polite">
+            if let AttemptResult::Solved { moves } = attempt.outcome {
+                <p class="result">
+                    <b><span aria-hidden="true">{ "✓ " }</span>{ words::solved_in(moves).text(locale) }</b>
+                    { " " }
+                    <span>{ puzzle.moves.map(|fewest| compare_with_best(moves, fewest).text(locale)) }</span>
+                </p>
+                <p>{ prose(&explanation.text, ui.locale) }</p>
+                if attempt.is_from_link {
+                    <p class="may">{ checked.text(locale) }</p>
+                }
+            } else if attempt.shows_hint && !puzzle.hint.is_empty() {
+                <p class="look">{ prose(&puzzle.hint, ui.locale) }</p>
+            }
+        </div>
     }
 }
 
@@ -219,8 +237,12 @@ fn buttons(props: &Props, puzzle: &Puzzle) -> Vec<Html> {
 fn next_puzzle(props: &Props) -> Option<Rc<Example>> {
     let all: Vec<&Rc<Example>> = props.library.as_ref()?.puzzles().collect();
     let index = all.iter().position(|puzzle| puzzle.id == props.open.example.id)?;
-    let (before, after) = (&all[..index], &all[index + 1..]);
-    let is_unsolved = |puzzle: &&&Rc<Example>| props.solved.moves(&puzzle.id).is_none();
-    let unsolved = after.iter().chain(before).find(is_unsolved);
-    unsolved.or(after.first()).map(|&puzzle| puzzle.clone())
+    let earlier = &all[..index];
+    let later = &all[index + 1..];
+    for &puzzle in later.iter().chain(earlier) {
+        if props.solved.moves(&puzzle.id).is_none() {
+            return Some(Rc::clone(puzzle));
+        }
+    }
+    later.first().copied().cloned()
 }

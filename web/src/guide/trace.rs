@@ -1,4 +1,6 @@
 //! A trace's summary below the ring, and the panel with the guarantees that it violates.
+//!
+//! A trace is an event log written by any Raft implementation. It can hold several runs, of which one is shown.
 
 use playground_text::{controls, trace as words};
 use raft_playground::model::trace::{TraceCause, TraceHandle, TraceViolation};
@@ -47,7 +49,7 @@ pub(crate) fn violations((trace, ui): &(TraceHandle, Ui)) -> Html {
     html! {
         <section class="broken" role="tabpanel" aria-label={words::guarantees().text(locale)}>
             if let Some((first, others)) = trace.broken.split_first() {
-                { broken(first, ui) }
+                { explanation(first, ui) }
                 { other_violations(others, true, ui) }
                 { other_violations(others, false, ui) }
             } else {
@@ -85,26 +87,27 @@ fn other_violations(others: &[TraceViolation], are_consequences: bool, ui: &Ui) 
         if !others.is_empty() {
             <h3>{ heading.text(ui.locale) }</h3>
             { for others.iter().map(|other| html! {
-                <details><summary>{ other.headline.text(ui.locale) }</summary>{ broken(other, ui) }</details>
+                <details><summary>{ other.headline.text(ui.locale) }</summary>{ explanation(other, ui) }</details>
             }) }
         }
     }
 }
 
-fn broken(broken: &TraceViolation, ui: &Ui) -> Html {
+/// What was violated, the events that led to it, and the mistake that usually causes it.
+fn explanation(violation: &TraceViolation, ui: &Ui) -> Html {
     let locale = ui.locale;
     html! {
         <>
-            <h2>{ broken.headline.text(locale) }</h2>
-            <p><b>{ broken.name.text(locale) }</b>{ " " }{ broken.meaning.text(locale) }</p>
-            if !broken.steps.is_empty() {
+            <h2>{ violation.headline.text(locale) }</h2>
+            <p><b>{ violation.name.text(locale) }</b>{ " " }{ violation.meaning.text(locale) }</p>
+            if !violation.steps.is_empty() {
                 <h3>{ words::what_led_to_it().text(locale) }</h3>
-                <ol role="list">{ for broken.steps.iter().map(|step| self::step(step, ui)) }</ol>
+                <ol role="list">{ for violation.steps.iter().map(|step| self::step(step, ui)) }</ol>
             }
-            if let Some(usually) = &broken.usually {
+            if let Some(usually) = &violation.usually {
                 <p class="look">
                     { usually.text(locale) }
-                    if let Some((rule, example)) = &broken.rule {
+                    if let Some((rule, example)) = &violation.rule {
                         <br />{ words::see_rule().text(locale) }
                         // Opens in a new tab, so that the trace stays open.
                         <a href={format!("./#example={example}")} target="_blank">{ rule.text(locale) }</a>

@@ -55,7 +55,7 @@ fn entry(row: &LogRow, index: u64, has_term: bool, locale: Locale) -> Option<Htm
     let title = words::entry_facts(index, row.entries.name(index), entry.term, state).text(locale);
     Some(html! {
         <span class={classes!("entry", term_class(entry.term), class)} role="img" aria-label={title.clone()} {title}>
-            { super::label(&entry, locale) }if has_term { <small class="of-term">{ entry.term }</small> }
+            { super::label::view(&entry, locale) }if has_term { <small class="of-term">{ entry.term }</small> }
         </span>
     })
 }

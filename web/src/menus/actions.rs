@@ -18,8 +18,16 @@ use crate::ui::{Intent, Part, dom, popover};
 
 const UNDO_ICON: &str = "M6.2 3L2.8 6.4L6.2 9.8V7.4H10A2.6 2.6 0 0 1 10 12.6H6V14H10A4 4 0 0 0 10 6H6.2Z";
 
-/// The row and the contents of its two menus.
-pub(crate) fn view((state, [presets, more]): &(RowState, [Part; 2])) -> Html {
+#[derive(PartialEq)]
+pub(crate) struct Props {
+    pub(crate) state: RowState,
+    /// The contents of the partition menu.
+    pub(crate) presets: Part,
+    /// The contents of the "More" menu.
+    pub(crate) more: Part,
+}
+
+pub(crate) fn view(Props { state, presets, more }: &Props) -> Html {
     let ui = &state.ui;
     let buttons = ALL
         .iter()
@@ -63,7 +71,8 @@ fn old_leader_button(server: u64, state: &RowState) -> Html {
 fn button(control: &Control, button: Button, state: &RowState, presets: &Part) -> Html {
     let why_not = state.why_not(button.kind);
     let hint = why_not.cloned().unwrap_or_else(|| (button.hint)(state));
-    let [name, hint] = [(button.name)(state), hint].map(|words| words.text(state.ui.locale));
+    let name = (button.name)(state).text(state.ui.locale);
+    let hint = hint.text(state.ui.locale);
     // This is the only control in the row that opens a menu.
     if let Effect::Open(id) = control.effect {
         let class = why_not.map(|_| "off");

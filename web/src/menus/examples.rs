@@ -1,11 +1,13 @@
 //! The list of examples in the header, and its search.
+//!
+//! The examples are in a [`Library`], which loads on first use. Without a query, the menu lists the library's chapters.
+//! With one, it lists the matches, or the chapters again if nothing matches.
 
 use std::rc::Rc;
 
 use playground_text::{controls, examples as words, first_steps, practice, problems};
 use raft_playground::model::example::{Chapter, Example};
-use raft_playground::model::library::Library;
-use raft_playground::model::library::SearchHit;
+use raft_playground::model::library::{Library, SearchHit};
 use raft_playground::session::Action;
 use wasm_bindgen::JsCast;
 use web_sys::{HtmlElement, HtmlInputElement};
@@ -64,10 +66,16 @@ fn on_search_key(event: &KeyboardEvent) {
     let list = field.and_then(|field| field.parent_element());
     let first = |selector| dom::find(list.as_ref()?, selector)?.dyn_into::<HtmlElement>().ok();
     match event.key().as_str() {
-        "Enter" => first("[role=group] button").iter().for_each(HtmlElement::click),
-        "ArrowDown" => first("[role=group] button, summary")
-            .iter()
-            .for_each(|item| dom::focus(item)),
+        "Enter" => {
+            if let Some(result) = first("[role=group] button") {
+                result.click();
+            }
+        }
+        "ArrowDown" => {
+            if let Some(item) = first("[role=group] button, summary") {
+                dom::focus(&item);
+            }
+        }
         _ => return,
     }
     dom::consume(event);

@@ -34,17 +34,27 @@ pub(crate) struct Props {
     pub(crate) full_page: bool,
     /// The step at which the user left the tour.
     pub(crate) tour_step: usize,
-    /// The whole lesson menu, then the contents of the examples, share, settings and rules menus.
-    pub(crate) menus: [Part; 5],
+    pub(crate) menus: Menus,
+}
+
+/// The contents of the menus.
+#[derive(PartialEq)]
+pub(crate) struct Menus {
+    /// Unlike the others, this part includes its button.
+    pub(crate) lesson: Part,
+    pub(crate) examples: Part,
+    pub(crate) share: Part,
+    pub(crate) settings: Part,
+    pub(crate) rules: Part,
 }
 
 pub(crate) fn view(props: &Props) -> Html {
     let ui = &props.ui;
     let name = controls::title().text(ui.locale);
-    let [lesson, examples, share, settings, rules] = props.menus.each_ref().map(Part::html);
+    let menus = &props.menus;
 
     let warning = props.warning.as_ref().map(|warning| warning.text(ui.locale));
-    let rules_menu = rules_menu(warning.as_deref(), rules, ui);
+    let rules_menu = rules_menu(warning.as_deref(), menus.rules.html(), ui);
     let settings_hint = cluster::settings_hint().text(ui.locale);
     let main_menu = main_menu::view(props.tour_step, props.dark, props.full_page, ui);
     html! {
@@ -57,13 +67,13 @@ pub(crate) fn view(props: &Props) -> Html {
             }
             // The warning comes before the menus, so that they don't shift when it appears.
             <span class="warning" aria-hidden="true">{ warning }</span>
-            { lesson }
+            { menus.lesson.html() }
             { rules_menu }
             <span class="to-examples" onclick={ui.click(Intent::LoadExamples)}>
-                { menu("examples", examples::examples().text(ui.locale), examples) }
+                { menu("examples", examples::examples().text(ui.locale), menus.examples.html()) }
             </span>
-            { menu("share", words::share().text(ui.locale), share) }
-            { menu_with_hint("settings", cluster::settings().text(ui.locale), settings_hint, settings) }
+            { menu("share", words::share().text(ui.locale), menus.share.html()) }
+            { menu_with_hint("settings", cluster::settings().text(ui.locale), settings_hint, menus.settings.html()) }
             { leave_lecture_button(ui) }
             { language_button(ui) }
             { menu("main-menu", controls::menu().text(ui.locale), main_menu) }

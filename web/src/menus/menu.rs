@@ -147,11 +147,10 @@ fn move_to(menu: &HtmlElement, x: f64, y: f64) {
     let (width, height) = (size(window.inner_width()), size(window.inner_height()));
     let menu_rect = menu.get_bounding_client_rect();
     // Not `clamp`, because the bounds cross if the menu does not fit.
-    let within = |at: f64, length: f64, room: f64| at.min(room - MARGIN - length).max(MARGIN);
-    let (left, top) = (
-        within(x, menu_rect.width(), width),
-        within(y, menu_rect.height(), height),
-    );
+    let keep_in_window = |at: f64, length: f64, room: f64| at.min(room - MARGIN - length).max(MARGIN);
+    let left = keep_in_window(x, menu_rect.width(), width);
+    let top = keep_in_window(y, menu_rect.height(), height);
+
     // CSS zoom scales the position too. The host page's transforms don't, because a popover is in the top layer.
     let zoom = dom::scale(menu);
     let style = menu.style();

@@ -1,7 +1,7 @@
-//! The contents of two of the header's menus: [`settings`] and [`rule_switches`].
+//! The contents of the header's settings menu.
 //!
 //! The settings menu has three sections: choices that start a new cluster, options that change the running cluster, and
-//! sliders for its links and disks. The rules menu has a switch for each rule of Raft that can be turned off.
+//! sliders for its links and disks.
 //!
 //! The controls keep no state. Each shows a value from [`Props`] and sends an action; the new value arrives with the
 //! next scene. A control can be disabled in two ways, and both show the reason: the open puzzle can forbid a whole
@@ -9,20 +9,20 @@
 
 use std::rc::Rc;
 
-use playground_text::{Locale, Text, cluster as words, examples as example_words, figure, rules, zones};
+use playground_text::{Locale, Text, cluster as words, zones};
 use raft_playground::layout::SERVERS_MAX;
 use raft_playground::model::Selection;
 use raft_playground::model::cluster::{ClusterSettings, ELECTION_TIMEOUTS_MS, SNAPSHOTS, Switch, WRITES};
 use raft_playground::model::network::{Dial, Setting};
 use raft_playground::model::practice::Practice;
-use raft_playground::model::rules::{RULES, rule_texts};
 use raft_playground::model::zones::{LAYOUTS, ZoneEdit};
-use raft_playground::session::{Action, Command, Rule};
+use raft_playground::session::Action;
 use yew::prelude::*;
 
+use crate::menus::switch::SwitchButton;
 use crate::menus::{network_sliders, zone_editor};
+use crate::ui::Ui;
 use crate::ui::limited::limited;
-use crate::ui::{Intent, Tab, Ui};
 
 /// The zone layout of a cluster without zones.
 const NO_ZONES: &str = "";
@@ -261,116 +261,5 @@ impl ElectionButton<'_> {
                 }
             </button>
         }
-    }
-}
-
-/// A labeled on/off switch.
-struct SwitchButton {
-    name: String,
-    /// What can go wrong while the switch is off.
-    risk: Option<String>,
-    is_on: bool,
-    /// Why the switch is disabled, if it is.
-    refusal: Option<String>,
-}
-
-impl SwitchButton {
-    fn view(self, on_click: Callback<MouseEvent>) -> Html {
-        let SwitchButton {
-            name,
-            risk,
-            is_on,
-            refusal,
-        } = self;
-        let is_disabled = refusal.is_some();
-        let on_click = (!is_disabled).then_some(on_click);
-        let knob_x = if is_on { "22" } else { "10" };
-        html! {
-            <button
-                class="switch"
-                role="switch"
-                aria-checked={is_on.to_string()}
-                aria-disabled={is_disabled.then_some("true")}
-                title={refusal.clone()}
-                onclick={on_click}
-            >
-                <span>
-                    { name }
-                    if let Some(risk) = risk {
-                        <small>{ risk }</small>
-                    }
-                    if let Some(why) = refusal {
-                        <small>{ why }</small>
-                    }
-                </span>
-                <svg viewBox="0 0 32 20" aria-hidden="true">
-                    <rect x="1" y="1" width="30" height="18" rx="9" />
-                    <circle cx={knob_x} cy="10" r="6" />
-                </svg>
-            </button>
-        }
-    }
-}
-
-/// The rules menu: a button that opens the figure of the rules, then the switches, grouped by topic.
-pub(crate) fn rule_switches(props: &Props) -> Html {
-    let Props { cluster, ui, .. } = props;
-    let all_on = ui.click(Action::SwitchAllRulesOn);
-    let rules = html! {
-        <div class="rules">
-            <div class="head">
-                <p>{ rules::intro().text(ui.locale) }</p>
-                <button class="all-on" aria-disabled={cluster.off.is_empty().then_some("true")} onclick={all_on}>
-                    { rules::all_on().text(ui.locale) }
-                </button>
-            </div>
-            { for RULES.iter().map(|&(heading, rules)| html! {
-                <div role="group" aria-label={heading().text(ui.locale)}>
-                    <h2>{ heading().text(ui.locale) }</h2>
-                    { for rules.iter().map(|&rule| rule_row(rule, cluster, ui)) }
-                </div>
-            }) }
-        </div>
-    };
-
-    let why_not = props
-        .practice
-        .as_ref()
-        .and_then(|practice| practice.no_switches.as_ref());
-    html! {
-        <>
-            <button
-                class="to-figure"
-                popovertarget="rules"
-                popovertargetaction="hide"
-                onclick={ui.click(Intent::Tab(Tab::Rules))}
-            >
-                { figure::open().text(ui.locale) }
-            </button>
-            { limited(why_not, ui.locale, rules) }
-        </>
-    }
-}
-
-/// A rule's switch, and a button that opens the example of what breaks without the rule.
-fn rule_row(rule: Rule, cluster: &ClusterSettings, ui: &Ui) -> Html {
-    let is_on = !cluster.off.contains(&rule);
-    let [name, risk] = rule_texts(rule).map(|text| text.text(ui.locale));
-    let toggle = ui.click(Action::Do(Command::SetRule { rule, on: !is_on }));
-    let first_step = 1;
-    let open_example = ui.click(Intent::OpenExample(rule.id(), first_step));
-    let switch = SwitchButton {
-        name,
-        risk: Some(risk),
-        is_on,
-        refusal: None,
-    };
-    html! {
-        <>
-            { switch.view(toggle) }
-            <button class="what-breaks" popovertarget="rules" popovertargetaction="hide" onclick={open_example}>
-                { example_words::what_breaks().text(ui.locale) }
-            </button>
-        </>
     }
 }

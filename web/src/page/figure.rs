@@ -1,4 +1,9 @@
 //! The usual layout of an embed: the picture at full width, its caption, and one row of controls.
+//!
+//! The picture is the ring, the log table, the sequence diagram or several of them, as `show` says. In a figure with a
+//! sequence diagram, a caption can put the ring or the table in the diagram's place (`stop_picture`). A figure *has
+//! steps* if it shows an example's captions. Its row then has Back and Next, until the reader *leaves* the example by
+//! taking over the cluster.
 
 use raft_playground::model::example::{ExampleKind, OpenExample};
 use raft_playground::model::sequence_options::StopPicture;
@@ -13,7 +18,8 @@ use crate::guide::figure_row::{self, Controls, Prompt};
 use crate::logs::table_key;
 use crate::ui::Part;
 
-/// Whether the embed needs no panel beside its ring, as tasks, traces, the rules and the list of events do.
+/// Whether this layout is enough for the embed. Tasks, lessons, traces, the rules and the list of events all need a
+/// panel beside the ring, which only the article layout has.
 pub(super) fn suffices(page: &Page) -> bool {
     let show = page.appearance.show;
     let has_panel = match &page.scene.example {
@@ -81,6 +87,7 @@ pub(super) fn has_steps(page: &Page) -> bool {
     page.appearance.show.has_captions() && open.is_some_and(|open| open.example.has_captions())
 }
 
+/// Whether the log table gets a key that explains its marks.
 fn has_table_key(page: &Page) -> bool {
     let show = page.appearance.show;
     show.has(PartSet::LOGS) && !show.has(PartSet::RING) && page.appearance.layers.has(Layers::KEY)
@@ -108,6 +115,7 @@ fn caption(page: &Page) -> Part {
     Part::new(caption::view, props)
 }
 
+/// The row below the figure, unless it would be empty.
 fn row(page: &Page) -> Option<Part> {
     let Page { scene, appearance, .. } = page;
     let show = appearance.show;
@@ -125,15 +133,7 @@ fn row(page: &Page) -> Option<Part> {
         _ => Controls::None,
     };
 
-    let has_servers =
-        show.has(PartSet::RING) || show.has(PartSet::SEQUENCE) && page.appearance.stop_picture != StopPicture::Logs;
-    let prompt = if appearance.is_readonly || !has_servers {
-        Prompt::Nothing
-    } else if page.has_acted && !show.has_captions() {
-        Prompt::News(headline(scene, appearance.layers).main)
-    } else {
-        Prompt::invitation(scene)
-    };
+    let prompt = prompt(page);
     if prompt == Prompt::Nothing && controls == Controls::None {
         return None;
     }
@@ -148,4 +148,19 @@ fn row(page: &Page) -> Option<Part> {
         ui: page.ui.clone(),
     };
     Some(Part::new(figure_row::view, props))
+}
+
+/// Invites the reader to click a server, if that is possible. Without captions, it then says what came of the click.
+fn prompt(page: &Page) -> Prompt {
+    let Page { scene, appearance, .. } = page;
+    let show = appearance.show;
+    let has_servers =
+        show.has(PartSet::RING) || show.has(PartSet::SEQUENCE) && page.appearance.stop_picture != StopPicture::Logs;
+    if appearance.is_readonly || !has_servers {
+        Prompt::Nothing
+    } else if page.has_acted && !show.has_captions() {
+        Prompt::News(headline(scene, appearance.layers).main)
+    } else {
+        Prompt::invitation(scene)
+    }
 }

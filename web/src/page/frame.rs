@@ -1,4 +1,8 @@
-//! Measures the playground (see `layout::Frame`) and its ring.
+//! Measures the playground and its pictures, and switches full screen on and off.
+//!
+//! [`measure`] returns a [`Frame`], the layout that fits the playground's size. It also sets the custom properties that
+//! the style sheets need. Two of them are zoom factors: `--text` follows the reader's browser font size, and `--zoom`
+//! enlarges everything in lecture mode.
 
 use js_sys::{Function, Promise, Reflect};
 use raft_playground::layout::Frame;
@@ -11,12 +15,12 @@ use yew::platform::spawn_local;
 use crate::ui::dom;
 
 /// In lecture mode, no text may be smaller than this fraction of the height.
-const LECTURE_LETTER: f64 = 0.018;
+const LECTURE_FONT_SHARE_MIN: f64 = 0.018;
 /// The smallest font size in the guide and the buttons, in pixels.
-const SMALLEST_LETTER_PX: f64 = 13.0;
+const SMALLEST_FONT_PX: f64 = 13.0;
 /// The ring's smallest text is 11 pixels high, so in lecture mode the ring is laid out for a smaller area and then
 /// enlarged.
-const LECTURE_RING_ZOOM: f64 = SMALLEST_LETTER_PX / 11.0;
+const LECTURE_RING_ZOOM: f64 = SMALLEST_FONT_PX / 11.0;
 /// Zoomed parts keep at least a phone's width; any less would clip words.
 const LECTURE_WIDTH_PX: f64 = 390.0;
 
@@ -31,14 +35,14 @@ pub(crate) fn measure(root: &Element, scene: &Scene, is_lecture: bool) -> Frame 
     follow_text_size(root);
     let (width, height) = dom::layout_size(root);
     let servers = scene.servers.len();
-    let zoom = (height * LECTURE_LETTER / SMALLEST_LETTER_PX)
+    let zoom = (height * LECTURE_FONT_SHARE_MIN / SMALLEST_FONT_PX)
         .min(width / LECTURE_WIDTH_PX)
         .max(1.0);
-    set(root, "--zoom", zoom);
-    set(root, "--lanes", servers as f64);
+    set_css_number(root, "--zoom", zoom);
+    set_css_number(root, "--lanes", servers as f64);
     // The element makes room for the ring and the logs; see `height.css`.
     if let Some(container) = sized_box(root) {
-        set(&container, "--rows", scene.table_rows() as f64);
+        set_css_number(&container, "--rows", scene.table_rows() as f64);
         let _ = container.set_attribute("data-seats", &scene.seats().to_string());
     }
     if is_lecture {
@@ -51,12 +55,12 @@ pub(crate) fn measure(root: &Element, scene: &Scene, is_lecture: bool) -> Frame 
 /// Tells `height.css` how tall the sequence diagram is, if that is known.
 pub(crate) fn set_sequence_height(root: &Element, height: Option<f64>) {
     /// The diagram's margins.
-    const SPARE: f64 = 12.0;
+    const MARGINS_PX: f64 = 12.0;
     let Some(container) = sized_box(root) else {
         return;
     };
     match height {
-        Some(height) => set(&container, "--sequence-pixels", (height + SPARE).ceil()),
+        Some(height) => set_css_number(&container, "--sequence-pixels", (height + MARGINS_PX).ceil()),
         None => drop(container.style().remove_property("--sequence-pixels")),
     }
 }
@@ -76,11 +80,12 @@ fn follow_text_size(root: &Element) -> Option<()> {
     let wanted = number("font-size").ok()? / DEFAULT_FONT_PX;
     let current = number("--text").ok()?;
     let (width, height) = dom::layout_size(root);
+    // The measured size is in zoomed pixels, so multiplying it by the current zoom gives the real size.
     let zoom_max =
         |(width_min, height_min): (f64, f64)| f64::min(width * current / width_min, height * current / height_min);
     let room = zoom_max(UPRIGHT_MIN_PX).max(zoom_max(SIDEWAYS_MIN_PX));
     // Not `clamp`, because `room` can be less than 1.
-    set(&mount, "--text", wanted.min(room).max(1.0));
+    set_css_number(&mount, "--text", wanted.min(room).max(1.0));
     Some(())
 }
 
@@ -100,7 +105,7 @@ pub(crate) fn sequence_size(root: &Element) -> Option<(f64, f64)> {
     (width > 0).then(|| (f64::from(width - 1), f64::from(height - 1)))
 }
 
-fn set(element: &Element, name: &str, value: f64) {
+fn set_css_number(element: &Element, name: &str, value: f64) {
     if let Some(element) = element.dyn_ref::<HtmlElement>() {
         let rounded = (value * 100.0).round() / 100.0;
         let _ = element.style().set_property(name, &rounded.to_string());
@@ -108,8 +113,8 @@ fn set(element: &Element, name: &str, value: f64) {
 }
 
 /// Enters or exits full screen, if the browser allows it.
-pub(crate) fn set_full_screen(root: &Element, fills: bool) {
-    if fills {
+pub(crate) fn set_full_screen(root: &Element, is_wanted: bool) {
+    if is_wanted {
         if let Some(answer) = request_full_screen(root) {
             // Lecture mode is useful even if full screen is refused.
             spawn_local(async {

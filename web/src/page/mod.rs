@@ -11,8 +11,10 @@ mod article;
 pub(crate) mod classroom;
 mod figure;
 pub(crate) mod frame;
+pub(crate) mod moving_element;
 pub(crate) mod options;
 pub(crate) mod painter;
+pub(crate) mod panels;
 mod parts;
 mod scrubbed_animation;
 pub(crate) mod state;
@@ -32,7 +34,8 @@ use yew::prelude::*;
 use crate::guide::{first_steps, goals, tabs, trace};
 use crate::menus::controls::RowState;
 use crate::menus::{actions, header};
-use crate::page::state::{Appearance, Panels, SecondPicture};
+use crate::page::panels::Panels;
+use crate::page::state::{Appearance, SecondPicture};
 use crate::ring;
 use crate::ring::partition_line::Partitioning;
 use crate::time::{lanes, transport};
@@ -106,6 +109,7 @@ impl Page<'_> {
         self.appearance.shown_tab(self.panels, self.scene)
     }
 
+    /// What the whole layout shows in addition to the ring: the logs or a sequence diagram.
     fn second_picture(&self) -> Option<SecondPicture> {
         self.appearance.below_guide(self.tab(), self.scene)
     }
@@ -177,14 +181,13 @@ impl Page<'_> {
             dark: self.appearance.is_dark(),
             full_page: self.appearance.is_full_page,
             tour_step: self.panels.tour_step,
-            // `header::view` relies on this order.
-            menus: [
-                parts::lesson_menu(self),
-                self.lazy_menu(parts::examples_menu),
-                self.lazy_menu(parts::share_menu),
-                self.lazy_menu(parts::settings_menu),
-                self.lazy_menu(parts::rules_menu),
-            ],
+            menus: header::Menus {
+                lesson: parts::lesson_menu(self),
+                examples: self.lazy_menu(parts::examples_menu),
+                share: self.lazy_menu(parts::share_menu),
+                settings: self.lazy_menu(parts::settings_menu),
+                rules: self.lazy_menu(parts::rules_menu),
+            },
             ui: self.ui.clone(),
         };
         Part::new(header::view, props)
@@ -268,7 +271,12 @@ impl Page<'_> {
             is_puzzle: open.is_some_and(|open| open.kind == ExampleKind::Puzzle),
             ui: ui.clone(),
         };
-        let upper_layers = (self.picture.clone(), servers.clone(), scene.zones.clone(), ui.clone());
+        let upper_layers = ring::UpperLayers {
+            picture: self.picture.clone(),
+            servers: servers.clone(),
+            zones: scene.zones.clone(),
+            ui: ui.clone(),
+        };
 
         html! {
             <section class="stage" tabindex="-1" role="group" aria-label={controls::cluster().text(ui.locale)}>
@@ -289,11 +297,15 @@ impl Page<'_> {
 
     /// The row below the ring. A trace always has one, for choosing a run.
     fn actions(&self, has_buttons: bool) -> Part {
-        let menus = || [self.lazy_menu(parts::presets), self.lazy_menu(parts::more_actions)];
         match &self.scene.trace {
             Some(open) => Part::new(trace::summary, (open.clone(), self.ui.clone())),
             None if has_buttons && self.appearance.layers.has(Layers::ACTIONS) => {
-                Part::new(actions::view, (self.row_state(), menus()))
+                let props = actions::Props {
+                    state: self.row_state(),
+                    presets: self.lazy_menu(parts::presets),
+                    more: self.lazy_menu(parts::more_actions),
+                };
+                Part::new(actions::view, props)
             }
             None => Part::default(),
         }
@@ -319,7 +331,7 @@ impl Page<'_> {
                 Part::new(trace::violations, (open.clone(), self.ui.clone()))
             }
             Tab::Example => parts::example_or_puzzle(self).unwrap_or_default(),
-            Tab::Rules => parts::figure(self).unwrap_or_default(),
+            Tab::Rules => parts::rules_figure(self).unwrap_or_default(),
             Tab::Logs | Tab::Sequence | Tab::Script => Part::default(),
         }
     }
@@ -350,7 +362,10 @@ impl Page<'_> {
                 None => SPEED_STEPS,
             },
             lanes: self.lanes(),
-            history: [parts::past_lanes(self), parts::marks(self)],
+            history: lanes::History {
+                stretches: parts::past_lanes(self),
+                marks: parts::marks(self),
+            },
             future_us: scene.future_us,
             branches: scene.branches,
             shows_branches: scene.branch_list.is_some(),

@@ -11,21 +11,17 @@
 //! have an [`Interval`], and the clock and the slider are updated only in frames in which the timers move.
 
 use std::cell::RefCell;
-use std::fmt::Write as _;
 use std::rc::Rc;
 
-use playground_text::{Locale, controls};
-use raft_playground::layout::share;
 use raft_playground::model::Scene;
 use raft_playground::picture::{Clock, Picture};
 use wasm_bindgen::JsCast;
 use web_sys::Element;
 
-use crate::page::scrubbed_animation::{AnimationProgress, Keyframe, ScrubbedAnimation};
+use crate::page::moving_element::{MovingElement, MovingKind, PaintTime};
 use crate::ring::canvas_renderer::CanvasRenderer;
 use crate::ring::ring_canvas::{CanvasMoment, RingCanvas};
 use crate::ring::server::has_countdown;
-use crate::ui::dom;
 
 /// Timers and the cursor move slowly enough to look smooth at this interval. They all update in the same frames.
 const TIMERS_EVERY_US: u64 = 60_000;
@@ -60,43 +56,6 @@ pub(crate) struct Painter {
     elapsed_us: u64,
     /// Reused to format attributes.
     buffer: String,
-}
-
-/// The time to show, in simulated microseconds.
-#[derive(Clone, Copy)]
-pub(crate) struct PaintTime {
-    /// The position of the cursor.
-    pub(crate) us: u64,
-    /// The latest time that has been simulated.
-    pub(crate) end_us: u64,
-}
-
-struct MovingElement {
-    element: Element,
-    kind: MovingKind,
-    /// The last value written, to skip redundant writes. `None` forces a write in the next frame.
-    value: Option<WrittenValue>,
-    /// Set only for the kinds that have [`keyframes`].
-    animation: Option<ScrubbedAnimation>,
-}
-
-/// The kind of a moving element. A variant that belongs to a server holds the server's index in the scene.
-#[derive(Clone, Copy)]
-enum MovingKind {
-    Countdown(usize),
-    Clock,
-    LanesCursor,
-    /// Covers the time in the lanes that has not been simulated yet.
-    LanesFuture,
-    Slider,
-}
-
-/// A value, rounded to the precision at which it is written to the DOM.
-#[derive(Clone, Copy, PartialEq)]
-enum WrittenValue {
-    Milliseconds(u64),
-    /// The time of an animation.
-    AnimationProgress(AnimationProgress),
 }
 
 /// Fires periodically in real time.
@@ -149,7 +108,7 @@ impl Painter {
         let mut before = std::mem::take(&mut self.elements);
         let has_same_scale = scene.span_us == self.scene.span_us;
         if !is_running || !has_same_scale {
-            before.iter_mut().for_each(|moving| moving.value = None);
+            before.iter_mut().for_each(MovingElement::invalidate);
         }
         self.scene = Rc::clone(scene);
         self.picture = picture.clone();
@@ -170,6 +129,10 @@ impl Painter {
             Some(_) if is_running => self.paint(now),
             _ => self.paint_all(now),
         }
+    }
+
+    pub(crate) fn canvas(&self) -> Rc<RefCell<RingCanvas>> {
+        Rc::clone(&self.canvas)
     }
 
     /// Hands drawing of the canvas to a worker.
@@ -275,19 +238,7 @@ impl Painter {
         };
         for (index, kind) in (0..found.length()).zip(kinds) {
             if let Some(element) = found.item(index).and_then(|node| node.dyn_into::<Element>().ok()) {
-                let old = before.iter_mut().find(|moving| moving.element == element);
-                let value = old.as_ref().and_then(|moving| moving.value);
-                let old_animation = old.and_then(|moving| moving.animation.take());
-                let animation = match keyframes(kind) {
-                    Some(keyframes) => old_animation.or_else(|| ScrubbedAnimation::new(&element, &keyframes)),
-                    None => None,
-                };
-                self.elements.push(MovingElement {
-                    animation,
-                    element,
-                    kind,
-                    value,
-                });
+                self.elements.push(MovingElement::new(element, kind, before));
             }
         }
     }
@@ -295,85 +246,11 @@ impl Painter {
     /// Updates the elements whose kind is due, and those that have no value yet.
     fn write_due(&mut self, now: PaintTime, is_due: impl Fn(MovingKind) -> bool) {
         for moving in &mut self.elements {
-            if moving.value.is_none() || is_due(moving.kind) {
+            if moving.needs_write() || is_due(moving.kind) {
                 moving.write(&self.scene, self.picture.locale, now, &mut self.buffer);
             }
         }
     }
-}
-
-/// The keyframes of an element that is positioned by an animation.
-fn keyframes(kind: MovingKind) -> Option<[Keyframe; 2]> {
-    let from_to = |from: &str, to: &str| {
-        [(0.0, from), (1.0, to)].map(|(offset, transform)| Keyframe {
-            offset,
-            transform: transform.to_owned(),
-        })
-    };
-    match kind {
-        MovingKind::LanesCursor => Some(from_to("translateX(0%)", "translateX(100%)")),
-        MovingKind::LanesFuture => Some(from_to("scaleX(1)", "scaleX(0)")),
-        _ => None,
-    }
-}
-
-impl MovingElement {
-    fn write(&mut self, scene: &Scene, locale: Locale, now: PaintTime, buffer: &mut String) {
-        match self.kind {
-            MovingKind::Countdown(index) => {
-                if let Some(text) = Picture::countdown(&scene.servers[index], now.us, 1) {
-                    self.value = Some(WrittenValue::Milliseconds(now.us / 1_000));
-                    dom::write_text(&self.element, &text.text(locale));
-                }
-            }
-            MovingKind::Clock => {
-                if self.replace_value(WrittenValue::Milliseconds(now.us / 1_000)) {
-                    dom::write_text(&self.element, &controls::seconds(now.us).text(locale));
-                }
-            }
-            MovingKind::LanesCursor => self.seek(share(now.us, 0, scene.span_us)),
-            MovingKind::LanesFuture => self.seek(share(now.end_us, 0, scene.span_us)),
-            MovingKind::Slider => {
-                if self.replace_value(WrittenValue::Milliseconds(now.us / 1_000)) {
-                    self.set_attribute("aria-valuenow", buffer, format_args!("{}", now.us / 1_000));
-                    let spoken = spoken_time(scene, now.us, locale);
-                    self.set_attribute("aria-valuetext", buffer, format_args!("{spoken}"));
-                }
-            }
-        }
-    }
-
-    fn seek(&mut self, progress: f64) {
-        let step = AnimationProgress::at(progress);
-        if self.replace_value(WrittenValue::AnimationProgress(step))
-            && let Some(animation) = &self.animation
-        {
-            animation.seek(step);
-        }
-    }
-
-    /// Remembers the value to write. Returns whether it differs from the last one.
-    fn replace_value(&mut self, value: WrittenValue) -> bool {
-        self.value.replace(value) != Some(value)
-    }
-
-    fn set_attribute(&self, name: &str, buffer: &mut String, value: std::fmt::Arguments<'_>) {
-        buffer.clear();
-        let _ = buffer.write_fmt(value);
-        let _ = self.element.set_attribute(name, buffer);
-    }
-}
-
-/// The slider's value for screen readers: the time and, while paused, the latest event.
-fn spoken_time(scene: &Scene, now_us: u64, locale: Locale) -> String {
-    let mut spoken = controls::seconds_of(now_us, scene.span_us / 1_000).text(locale);
-    let latest = scene.story.iter().find(|line| line.at_us <= now_us);
-    if !scene.playing
-        && let Some(line) = latest
-    {
-        spoken = spoken + locale.lang.comma() + &line.what.text(locale);
-    }
-    spoken
 }
 
 impl Interval {

@@ -9,7 +9,7 @@ use std::rc::Rc;
 use raft_playground::lesson::{HandIn, LessonProgress};
 use raft_playground::model::details::Details;
 use raft_playground::model::example::{ExampleKind, OpenExample};
-use raft_playground::model::practice::AttemptResult;
+use raft_playground::model::practice::{Attempt, AttemptResult, Practice};
 use raft_playground::model::table::{PointerKind, TableStyle};
 use raft_playground::model::{LogRow, PartSet, Role, Scene, Selection, ServerView};
 use raft_playground::view::{self, Layers};
@@ -21,23 +21,14 @@ use crate::guide::{
     puzzle, story, tabs,
 };
 use crate::logs;
-use crate::menus::{actions, examples, help, lesson_menu, menu, settings_panel, share, zone_bar};
+use crate::menus::{actions, examples, help, lesson_menu, menu, rules, settings_panel, share, zone_bar};
 use crate::ring::{clients, legend, partition_line, pointer};
 use crate::time::{branches, lanes, sequence};
 use crate::ui::recycled_keys::RecycledKeys;
 use crate::ui::solved::Solved;
 use crate::ui::{Part, Tab};
 
-pub(super) fn branches(page: &Page) -> Option<Part> {
-    let branches = page.scene.branch_list.clone()?;
-    Some(Part::new(branches::view, (branches, page.ui.clone())))
-}
-
-pub(super) fn hand_in_form(page: &Page) -> Option<Part> {
-    let hand_in = page.panels.hand_in(page.scene)?;
-    let props = (hand_in, page.panels.share_status.clone(), page.ui.clone());
-    Some(Part::new(hand_in::form, props))
-}
+// In and around the ring.
 
 pub(super) fn clients(page: &Page) -> Option<Part> {
     if !page.appearance.layers.has(Layers::CLIENTS) {
@@ -52,73 +43,27 @@ pub(super) fn clients(page: &Page) -> Option<Part> {
     Some(Part::new(clients::view, props))
 }
 
-pub(super) fn details(page: &Page) -> Part {
-    let is_write = matches!(page.scene.details.as_deref(), Some(Details::Write(_)));
-    // In a short window, the details cover the logs.
-    let hides_logs = !page.shows_logs() || page.appearance.show == PartSet::ALL && !page.appearance.frame.has_logs;
-    let props = details::Props {
-        details: page.scene.details.clone(),
-        logs: (is_write && hides_logs).then(|| page.scene.logs.clone()),
-        can_go_back: page.scene.can_go_back,
-        practice: page.scene.practice.clone(),
-        ui: page.ui.clone(),
+pub(super) fn partition_line(page: &Page) -> Part {
+    let props = partition_line::Props {
+        ring: Rc::clone(&page.picture.ring),
+        line: page.partitioning.line,
+        locale: page.ui.locale,
     };
-    Part::new(details::view, props)
+    Part::new(partition_line::view, props)
 }
 
-pub(super) fn sequence(page: &Page) -> Part {
-    let Page { scene, appearance, .. } = page;
-    let open = scene.example.as_ref();
-    let can_act = !appearance.is_readonly && scene.trace.is_none();
-    let props = sequence::Props {
-        sequence: scene.sequence.clone(),
-        example: open.map(|open| (open.example.clone(), numbered_captions(open))),
-        look: appearance.stop_look(scene).cloned(),
-        // Without an example, one lifeline is reserved for the client that sends the reader's requests.
-        clients_min: open.map_or(u64::from(can_act), |open| open.example.cast.clients as u64),
-        layers: appearance.layers,
-        size: appearance.sequence_size,
-        down: can_act.then(|| scene.situation.down.clone()),
-        has_details: appearance.show == PartSet::ALL,
-        ui: page.ui.clone(),
-    };
-    Part::new(sequence::view, props)
+pub(super) fn pointer(page: &Page) -> Option<Part> {
+    let is_pointing = page.panels.classroom.as_ref()?.is_pointing;
+    is_pointing.then(|| Part::new(pointer::view, ()))
 }
 
-/// How many captions the sequence diagram can number. The tour's and a puzzle's texts are in another tab, so their
-/// numbers would refer to nothing.
-fn numbered_captions(open: &OpenExample) -> usize {
-    if open.kind == ExampleKind::Plain {
-        open.reached
-    } else {
-        0
-    }
-}
-
-pub(super) fn examples_menu(page: &Page) -> Part {
-    let props = examples::Props {
-        library: page.library.cloned(),
-        has_failed: page.has_library_failed,
-        query: page.panels.query.clone(),
-        open: page.scene.example.as_ref().map(|open| open.example.id.clone()),
-        solved: solved(page),
-        ui: page.ui.clone(),
+pub(super) fn legend(page: &Page) -> Part {
+    let props = legend::Props {
+        signs: page.panels.signs.clone(),
+        playing: page.scene.playing,
+        locale: page.ui.locale,
     };
-    Part::new(examples::list, props)
-}
-
-pub(super) fn failures(page: &Page) -> Option<Part> {
-    let details = page.scene.details.clone()?;
-    if !matches!(*details, Details::Failures(_)) {
-        return None;
-    }
-    let props = failures::Props {
-        details,
-        is_readonly: page.appearance.is_readonly,
-        share_status: page.panels.share_status.clone(),
-        ui: page.ui.clone(),
-    };
-    Some(Part::new(failures::view, props))
+    Part::new(legend::view, props)
 }
 
 pub(super) fn zone_bar(page: &Page) -> Option<Part> {
@@ -131,67 +76,12 @@ pub(super) fn zone_bar(page: &Page) -> Option<Part> {
     Some(Part::new(zone_bar::view, props))
 }
 
-/// The figure of Raft's rules. It is unrelated to the layout in [`super::figure`].
-pub(super) fn figure(page: &Page) -> Option<Part> {
-    let practice = page.scene.practice.as_ref();
-    let props = figure::Props {
-        lights: page.panels.lights.clone()?,
-        cluster: page.scene.cluster.clone(),
-        pointed: page.panels.clause,
-        refusal: practice.and_then(|practice| practice.no_switches.clone()),
-        is_readonly: page.appearance.is_readonly,
-        is_in_tab: page.appearance.show == PartSet::ALL,
-        ui: page.ui.clone(),
-    };
-    Some(Part::new(figure::view, props))
+pub(super) fn headline(page: &Page) -> Part {
+    let text = view::headline(page.scene, page.appearance.layers);
+    Part::new(headline::view, (text, page.ui.locale))
 }
 
-pub(super) fn first_steps(page: &Page) -> Part {
-    let props = first_steps::Props::new(page.scene, page.panels.tour_step, page.ui.clone());
-    Part::new(first_steps::view, props)
-}
-
-pub(super) fn guarantees(page: &Page) -> Option<Part> {
-    if page.scene.selection != Selection::Guarantees {
-        return None;
-    }
-    let props = guarantees::Props {
-        properties: page.scene.properties.clone(),
-        seen: page.scene.seen.clone(),
-        seed: page.seed,
-        can_go_back: page.scene.can_go_back,
-        ui: page.ui.clone(),
-    };
-    Some(Part::new(guarantees::view, props))
-}
-
-pub(super) fn help(page: &Page) -> Part {
-    Part::new(help::dialog, (page.ui.locale, Rc::clone(page.version)))
-}
-
-pub(super) fn past_lanes(page: &Page) -> Part {
-    Part::new(lanes::past, page.lanes())
-}
-
-pub(super) fn legend(page: &Page) -> Part {
-    let props = legend::Props {
-        signs: page.panels.signs.clone(),
-        playing: page.scene.playing,
-        locale: page.ui.locale,
-    };
-    Part::new(legend::view, props)
-}
-
-pub(super) fn lesson(page: &Page) -> Option<Part> {
-    let props = lesson::Props {
-        progress: page.panels.current_lesson()?.clone(),
-        hand_in: page.panels.hand_in(page.scene).unwrap_or_default(),
-        library: page.library.cloned(),
-        share_status: page.panels.share_status.clone(),
-        ui: page.ui.clone(),
-    };
-    Some(Part::new(lesson::view, props))
-}
+// The log table.
 
 pub(super) fn logs(page: &Page) -> Part {
     let layers = page.table_layers();
@@ -239,30 +129,216 @@ fn table_style(page: &Page) -> TableStyle {
     TableStyle::of_lone_table(page.table_layers(), page.appearance.omissions, page.scene.logs.len())
 }
 
+// The timeline and the sequence diagram.
+
+pub(super) fn past_lanes(page: &Page) -> Part {
+    Part::new(lanes::past, page.lanes())
+}
+
 pub(super) fn marks(page: &Page) -> Part {
     Part::new(lanes::marks, page.lanes())
 }
 
-pub(super) fn server_menu(page: &Page) -> Part {
-    Part::new(menu::view, (page.scene.menu.clone(), page.ui.clone()))
-}
-
-pub(super) fn more_actions(page: &Page) -> Part {
-    Part::new(actions::more, page.row_state())
-}
-
-pub(super) fn partition_line(page: &Page) -> Part {
-    let props = partition_line::Props {
-        ring: Rc::clone(&page.picture.ring),
-        line: page.partitioning.line,
-        locale: page.ui.locale,
+pub(super) fn sequence(page: &Page) -> Part {
+    let Page { scene, appearance, .. } = page;
+    let open = scene.example.as_ref();
+    let can_act = !appearance.is_readonly && scene.trace.is_none();
+    let props = sequence::Props {
+        sequence: scene.sequence.clone(),
+        example: open.map(|open| (open.example.clone(), numbered_captions(open))),
+        look: appearance.stop_look(scene).cloned(),
+        // Without an example, one lifeline is reserved for the client that sends the reader's requests.
+        clients_min: open.map_or(u64::from(can_act), |open| open.example.cast.clients as u64),
+        layers: appearance.layers,
+        size: appearance.sequence_size,
+        down: can_act.then(|| scene.situation.down.clone()),
+        has_details: appearance.show == PartSet::ALL,
+        ui: page.ui.clone(),
     };
-    Part::new(partition_line::view, props)
+    Part::new(sequence::view, props)
 }
 
-pub(super) fn pointer(page: &Page) -> Option<Part> {
-    let is_pointing = page.panels.classroom.as_ref()?.is_pointing;
-    is_pointing.then(|| Part::new(pointer::view, ()))
+/// How many captions the sequence diagram can number. The tour's and a puzzle's texts are in another tab, so their
+/// numbers would refer to nothing.
+fn numbered_captions(open: &OpenExample) -> usize {
+    if open.kind == ExampleKind::Plain {
+        open.reached
+    } else {
+        0
+    }
+}
+
+// The guide's tabs.
+
+pub(super) fn first_steps(page: &Page) -> Part {
+    let props = first_steps::Props::new(page.scene, page.panels.tour_step, page.ui.clone());
+    Part::new(first_steps::view, props)
+}
+
+pub(super) fn story(page: &Page) -> Part {
+    let before = page.scene.story_before;
+    let len = page.scene.story.len();
+    let props = story::Props {
+        story: page.scene.story.clone(),
+        quorum: page.scene.situation.quorum,
+        before,
+        is_new: is_unstarted(page.scene),
+        lines: page.panels.lines.lines(len),
+        keys: RecycledKeys::update(&page.panels.line_keys, before, len as u64),
+        ui: page.ui.clone(),
+    };
+    Part::new(story::view, props)
+}
+
+/// Returns true until the cluster has started.
+fn is_unstarted(scene: &Scene) -> bool {
+    let waits = |server: &ServerView| server.term == 0 && server.role == Role::Follower;
+    !scene.playing && scene.servers.iter().all(waits)
+}
+
+/// The guide to the open example: the puzzle's panel during an attempt, or else the captions.
+pub(super) fn example_or_puzzle(page: &Page) -> Option<Part> {
+    let open = page.scene.example.clone()?;
+    let practice = page.scene.practice.as_deref().cloned().unwrap_or_default();
+    Some(match practice.attempt {
+        Some(attempt) => puzzle(page, open, attempt, practice.goals),
+        None => example(page, open, practice),
+    })
+}
+
+fn example(page: &Page, open: OpenExample, practice: Practice) -> Part {
+    let props = example::Props {
+        open,
+        percents: practice.goals,
+        guess: practice.guess,
+        library: page.library.cloned(),
+        logs: if page.second_picture().is_some() {
+            None
+        } else {
+            hidden_logs(page)
+        },
+        lesson_has_next: page.panels.current_lesson().is_some_and(LessonProgress::has_next),
+        can_edit: page.appearance.can_edit(),
+        is_in_article: page.appearance.show != PartSet::ALL,
+        ui: page.ui.clone(),
+    };
+    Part::new(example::view, props)
+}
+
+fn puzzle(page: &Page, open: OpenExample, attempt: Attempt, percents: Vec<u8>) -> Part {
+    let lesson = page.panels.current_lesson();
+    // Homework has its own display of the student's name and answer.
+    let is_homework = lesson.is_some_and(|progress| progress.lesson().is_homework());
+    // Nobody collects solutions to a built-in puzzle in an article.
+    let is_collected = page.appearance.is_full_page || open.example.is_custom();
+    let asks_for_name = |hand_in: &HandIn| !is_homework && (is_collected || !hand_in.is_empty());
+
+    let props = puzzle::Props {
+        open,
+        attempt,
+        latest: page.scene.latest_news().map(|line| line.what.clone()),
+        percents,
+        library: page.library.cloned(),
+        solved: solved(page),
+        can_undo: page.scene.undo.is_some(),
+        can_edit: page.appearance.can_edit(),
+        hand_in: page.panels.hand_in(page.scene).filter(asks_for_name),
+        share_status: page.panels.share_status.clone(),
+        ui: page.ui.clone(),
+    };
+    Part::new(puzzle::view, props)
+}
+
+/// The logs, if they are not visible beside the guide.
+fn hidden_logs(page: &Page) -> Option<Rc<[LogRow]>> {
+    (!page.shows_logs()).then(|| page.scene.logs.clone())
+}
+
+/// Storage is not read until there is a list of puzzles to show.
+fn solved(page: &Page) -> Solved {
+    match page.library {
+        Some(_) => Solved::read(),
+        None => Solved::default(),
+    }
+}
+
+/// The figure of Raft's rules.
+pub(super) fn rules_figure(page: &Page) -> Option<Part> {
+    let practice = page.scene.practice.as_ref();
+    let props = figure::Props {
+        lights: page.panels.lights.clone()?,
+        cluster: page.scene.cluster.clone(),
+        pointed: page.panels.clause,
+        refusal: practice.and_then(|practice| practice.no_switches.clone()),
+        is_readonly: page.appearance.is_readonly,
+        is_in_tab: page.appearance.show == PartSet::ALL,
+        ui: page.ui.clone(),
+    };
+    Some(Part::new(figure::view, props))
+}
+
+pub(super) fn verdict(page: &Page) -> Part {
+    Part::new(tabs::verdict, (page.scene.properties.clone(), page.ui.clone()))
+}
+
+// The panels above and over the guide.
+
+pub(super) fn lesson(page: &Page) -> Option<Part> {
+    let props = lesson::Props {
+        progress: page.panels.current_lesson()?.clone(),
+        hand_in: page.panels.hand_in(page.scene).unwrap_or_default(),
+        library: page.library.cloned(),
+        share_status: page.panels.share_status.clone(),
+        ui: page.ui.clone(),
+    };
+    Some(Part::new(lesson::view, props))
+}
+
+pub(super) fn details(page: &Page) -> Part {
+    let is_write = matches!(page.scene.details.as_deref(), Some(Details::Write(_)));
+    // In a short window, the details cover the logs.
+    let hides_logs = !page.shows_logs() || page.appearance.show == PartSet::ALL && !page.appearance.frame.has_logs;
+    let props = details::Props {
+        details: page.scene.details.clone(),
+        logs: (is_write && hides_logs).then(|| page.scene.logs.clone()),
+        can_go_back: page.scene.can_go_back,
+        practice: page.scene.practice.clone(),
+        ui: page.ui.clone(),
+    };
+    Part::new(details::view, props)
+}
+
+pub(super) fn guarantees(page: &Page) -> Option<Part> {
+    if page.scene.selection != Selection::Guarantees {
+        return None;
+    }
+    let props = guarantees::Props {
+        properties: page.scene.properties.clone(),
+        seen: page.scene.seen.clone(),
+        seed: page.seed,
+        can_go_back: page.scene.can_go_back,
+        ui: page.ui.clone(),
+    };
+    Some(Part::new(guarantees::view, props))
+}
+
+pub(super) fn failures(page: &Page) -> Option<Part> {
+    let details = page.scene.details.clone()?;
+    if !matches!(*details, Details::Failures(_)) {
+        return None;
+    }
+    let props = failures::Props {
+        details,
+        is_readonly: page.appearance.is_readonly,
+        share_status: page.panels.share_status.clone(),
+        ui: page.ui.clone(),
+    };
+    Some(Part::new(failures::view, props))
+}
+
+pub(super) fn branches(page: &Page) -> Option<Part> {
+    let branches = page.scene.branch_list.clone()?;
+    Some(Part::new(branches::view, (branches, page.ui.clone())))
 }
 
 pub(super) fn prediction(page: &Page) -> Option<Part> {
@@ -273,20 +349,37 @@ pub(super) fn prediction(page: &Page) -> Option<Part> {
     Some(Part::new(prediction::view, (prediction.clone(), page.ui.clone())))
 }
 
-pub(super) fn presets(page: &Page) -> Part {
-    Part::new(actions::presets, (page.row_state(), page.partitioning.side))
-}
-
 pub(super) fn progress(page: &Page) -> Option<Part> {
     Some(Part::new(progress::view, (page.progress.clone()?, page.ui.clone())))
 }
 
-pub(super) fn rules_menu(page: &Page) -> Part {
-    Part::new(settings_panel::rule_switches, settings_props(page))
+// Menus and dialogs.
+
+pub(super) fn examples_menu(page: &Page) -> Part {
+    let props = examples::Props {
+        library: page.library.cloned(),
+        has_failed: page.has_library_failed,
+        query: page.panels.query.clone(),
+        open: page.scene.example.as_ref().map(|open| open.example.id.clone()),
+        solved: solved(page),
+        ui: page.ui.clone(),
+    };
+    Part::new(examples::list, props)
 }
 
-pub(super) fn settings_menu(page: &Page) -> Part {
-    Part::new(settings_panel::settings, settings_props(page))
+pub(super) fn lesson_menu(page: &Page) -> Part {
+    let classroom = page.panels.classroom.as_deref().cloned().unwrap_or_default();
+    let props = lesson_menu::Props {
+        mine: page.appearance.is_full_page.then_some(classroom.mine),
+        last: classroom.last,
+        can_undo: classroom.before_removal.is_some(),
+        problem: classroom.problem,
+        share_status: page.panels.share_status.clone(),
+        library: page.library.cloned(),
+        is_pointing: classroom.is_pointing,
+        ui: page.ui.clone(),
+    };
+    Part::new(lesson_menu::view, props)
 }
 
 pub(super) fn share_menu(page: &Page) -> Part {
@@ -307,109 +400,12 @@ pub(super) fn share_menu(page: &Page) -> Part {
     Part::new(share::menu, props)
 }
 
-pub(super) fn headline(page: &Page) -> Part {
-    let text = view::headline(page.scene, page.appearance.layers);
-    Part::new(headline::view, (text, page.ui.locale))
+pub(super) fn rules_menu(page: &Page) -> Part {
+    Part::new(rules::view, settings_props(page))
 }
 
-pub(super) fn story(page: &Page) -> Part {
-    let before = page.scene.story_before;
-    let len = page.scene.story.len();
-    let props = story::Props {
-        story: page.scene.story.clone(),
-        quorum: page.scene.situation.quorum,
-        before,
-        is_new: is_unstarted(page.scene),
-        lines: page.panels.lines.lines(len),
-        keys: RecycledKeys::update(&page.panels.line_keys, before, len as u64),
-        ui: page.ui.clone(),
-    };
-    Part::new(story::view, props)
-}
-
-pub(super) fn verdict(page: &Page) -> Part {
-    Part::new(tabs::verdict, (page.scene.properties.clone(), page.ui.clone()))
-}
-
-/// The guide to the open example: the puzzle's panel during an attempt, or else the captions.
-pub(super) fn example_or_puzzle(page: &Page) -> Option<Part> {
-    let open = page.scene.example.clone()?;
-    let library = page.library.cloned();
-    let ui = page.ui.clone();
-    let practice = page.scene.practice.as_deref().cloned().unwrap_or_default();
-    let can_edit = page.appearance.can_edit();
-    let lesson = page.panels.current_lesson();
-    let is_homework = lesson.is_some_and(|progress| progress.lesson().is_homework());
-    // Homework has its own display of the name and answer. Nobody collects solutions to a built-in puzzle in an
-    // article.
-    let is_collected = page.appearance.is_full_page || open.example.is_custom();
-    let asks_for_name = |hand_in: &HandIn| !is_homework && (is_collected || !hand_in.is_empty());
-
-    Some(match practice.attempt {
-        None => {
-            let props = example::Props {
-                open,
-                percents: practice.goals,
-                guess: practice.guess,
-                library,
-                logs: if page.second_picture().is_some() {
-                    None
-                } else {
-                    hidden_logs(page)
-                },
-                lesson_has_next: lesson.is_some_and(LessonProgress::has_next),
-                can_edit,
-                is_in_article: page.appearance.show != PartSet::ALL,
-                ui,
-            };
-            Part::new(example::view, props)
-        }
-        Some(attempt) => {
-            let props = puzzle::Props {
-                open,
-                attempt,
-                latest: page.scene.latest_news().map(|line| line.what.clone()),
-                percents: practice.goals,
-                library,
-                solved: solved(page),
-                can_undo: page.scene.undo.is_some(),
-                can_edit,
-                hand_in: page.panels.hand_in(page.scene).filter(asks_for_name),
-                share_status: page.panels.share_status.clone(),
-                ui,
-            };
-            Part::new(puzzle::view, props)
-        }
-    })
-}
-
-pub(super) fn lesson_menu(page: &Page) -> Part {
-    let classroom = page.panels.classroom.as_deref().cloned().unwrap_or_default();
-    let props = lesson_menu::Props {
-        mine: page.appearance.is_full_page.then_some(classroom.mine),
-        last: classroom.last,
-        can_undo: classroom.before_removal.is_some(),
-        problem: classroom.problem,
-        share_status: page.panels.share_status.clone(),
-        library: page.library.cloned(),
-        is_pointing: classroom.is_pointing,
-        ui: page.ui.clone(),
-    };
-    Part::new(lesson_menu::view, props)
-}
-
-/// Storage is not read until there is a list of puzzles to show.
-fn solved(page: &Page) -> Solved {
-    match page.library {
-        Some(_) => Solved::read(),
-        None => Solved::default(),
-    }
-}
-
-/// Returns true until the cluster has started.
-fn is_unstarted(scene: &Scene) -> bool {
-    let waits = |server: &ServerView| server.term == 0 && server.role == Role::Follower;
-    !scene.playing && scene.servers.iter().all(waits)
+pub(super) fn settings_menu(page: &Page) -> Part {
+    Part::new(settings_panel::settings, settings_props(page))
 }
 
 fn settings_props(page: &Page) -> settings_panel::Props {
@@ -421,7 +417,24 @@ fn settings_props(page: &Page) -> settings_panel::Props {
     }
 }
 
-/// The logs, if they are not visible beside the guide.
-fn hidden_logs(page: &Page) -> Option<Rc<[LogRow]>> {
-    (!page.shows_logs()).then(|| page.scene.logs.clone())
+pub(super) fn server_menu(page: &Page) -> Part {
+    Part::new(menu::view, (page.scene.menu.clone(), page.ui.clone()))
+}
+
+pub(super) fn presets(page: &Page) -> Part {
+    Part::new(actions::presets, (page.row_state(), page.partitioning.side))
+}
+
+pub(super) fn more_actions(page: &Page) -> Part {
+    Part::new(actions::more, page.row_state())
+}
+
+pub(super) fn help(page: &Page) -> Part {
+    Part::new(help::dialog, (page.ui.locale, Rc::clone(page.version)))
+}
+
+pub(super) fn hand_in_form(page: &Page) -> Option<Part> {
+    let hand_in = page.panels.hand_in(page.scene)?;
+    let props = (hand_in, page.panels.share_status.clone(), page.ui.clone());
+    Some(Part::new(hand_in::form, props))
 }

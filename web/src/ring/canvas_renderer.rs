@@ -1,4 +1,7 @@
 //! Encodes the ring's canvas as numbers, which `element/canvas-renderer.js` draws on the main thread or in a worker.
+//!
+//! The renderer gets its canvas first and its style next. After that, it gets each *sprite* (a small picture that it
+//! draws once and then copies) before the first [`DisplayList`] that uses it.
 
 use js_sys::{Array, Float32Array};
 use raft_playground::layout::Point;
@@ -68,6 +71,7 @@ impl SendBuffer {
 #[derive(Default, PartialEq)]
 pub(crate) struct DisplayList(Vec<f32>);
 
+// The kinds of marks are negative, so that they differ from every sprite's number.
 const ARC: f64 = -1.0;
 const CURVE: f64 = -2.0;
 const TRIANGLE: f64 = -3.0;

@@ -28,7 +28,6 @@ pub(crate) struct CanvasStyle {
 impl CanvasStyle {
     /// Reads the style of a canvas that covers `picture`. Returns `None` while `picture` has no size.
     pub(crate) fn read(canvas: &HtmlElement, picture: &Element, ring: &Ring) -> Option<CanvasStyle> {
-        let window = web_sys::window()?;
         let density = density();
         let zoom = dom::scale(picture);
         let (width, height) = dom::layout_size(picture);
@@ -38,18 +37,6 @@ impl CanvasStyle {
             return None;
         }
 
-        let style = window.get_computed_style(picture).ok()??;
-        let value = |name: &str| style.get_property_value(name).unwrap_or_default();
-        // With forced colors, the palette names system colors, which a worker cannot look up.
-        let resolved = |color: String| {
-            if color.starts_with('#') {
-                return Some(color);
-            }
-            canvas.style().set_property("fill", &color).ok()?;
-            window.get_computed_style(canvas).ok()??.get_property_value("fill").ok()
-        };
-        let colors = shades().map(|shade| resolved(value(&format!("--{}", shade.name)).trim().to_owned()));
-
         let unit = ring.scale_in(area) * density;
         Some(CanvasStyle {
             width,
@@ -58,7 +45,7 @@ impl CanvasStyle {
             unit,
             zoom,
             origin: Point::new(width, height) * 0.5 - ring.frame.center() * unit,
-            colors: colors.collect::<Option<_>>()?,
+            colors: read_colors(canvas, picture)?,
             positions: shades().map(|shade| shade.name).zip(0..).collect(),
         })
     }
@@ -88,6 +75,29 @@ impl CanvasStyle {
             gap * scale,
         ]
     }
+}
+
+/// The palette's colors, from the custom properties of `picture`.
+fn read_colors(canvas: &HtmlElement, picture: &Element) -> Option<Vec<String>> {
+    let window = web_sys::window()?;
+    let style = window.get_computed_style(picture).ok()??;
+    let mut colors = Vec::new();
+    for shade in shades() {
+        let value = style
+            .get_property_value(&format!("--{}", shade.name))
+            .unwrap_or_default();
+        let color = value.trim();
+        if color.starts_with('#') {
+            colors.push(color.to_owned());
+            continue;
+        }
+        // With forced colors, the palette names system colors, which a worker cannot look up. Setting a property and
+        // reading it back makes the browser resolve the name.
+        canvas.style().set_property("fill", color).ok()?;
+        let computed = window.get_computed_style(canvas).ok()??;
+        colors.push(computed.get_property_value("fill").ok()?);
+    }
+    Some(colors)
 }
 
 /// Screen pixels per window pixel.

@@ -11,6 +11,9 @@ use yew::prelude::*;
 use crate::ring::shapes;
 use crate::ui::{Ui, dom};
 
+/// How far the hit area extends beyond a client, in ring units.
+const HIT_MARGIN: f64 = 2.0;
+
 #[derive(PartialEq)]
 pub(crate) struct Props {
     pub(crate) ring: Rc<Ring>,
@@ -55,7 +58,7 @@ fn item(client: &ClientView, place: Rect, props: &Props) -> Html {
             ui.send(Action::Select(selection));
         }
     });
-    let name = name(client, locale);
+    let name = accessible_name(client, locale);
     html! {
         <g
             key={id}
@@ -67,13 +70,13 @@ fn item(client: &ClientView, place: Rect, props: &Props) -> Html {
             onclick={on_click}
             onkeydown={on_key}
         >
-            { shapes::hit_area(place.grown(2.0)) }
+            { shapes::hit_area(place.grown(HIT_MARGIN)) }
         </g>
     }
 }
 
 /// A client's request or answer: `x=3 …` while it waits, then `✓ x=3` after a write or `x → 3` after a read.
-fn line(client: &ClientView) -> String {
+fn status_line(client: &ClientView) -> String {
     match (&client.call, &client.answer) {
         (Some(call), _) => format!("{} …", call.label),
         (None, Some(AnswerView::Written(label))) => format!("✓ {label}"),
@@ -84,19 +87,19 @@ fn line(client: &ClientView) -> String {
 }
 
 /// A client's full description, for screen readers.
-fn name(client: &ClientView, locale: Locale) -> String {
-    let line = line(client);
-    let whose = if client.is_own {
+fn accessible_name(client: &ClientView, locale: Locale) -> String {
+    let status_line = status_line(client);
+    let owner = if client.is_own {
         ring::own_client()
     } else {
         ring::automatic_client()
     };
-    let what = match (&client.call, &client.answer) {
-        (Some(_), _) => Some(ring::waits_for(&line)),
-        (None, Some(_)) => Some(ring::last_answer(&line)),
+    let status = match (&client.call, &client.answer) {
+        (Some(_), _) => Some(ring::waits_for(&status_line)),
+        (None, Some(_)) => Some(ring::last_answer(&status_line)),
         (None, None) => None,
     };
-    let facts = [story::client(client.id), whose].into_iter().chain(what);
+    let facts = [story::client(client.id), owner].into_iter().chain(status);
     facts
         .map(|fact| fact.text(locale))
         .collect::<Vec<_>>()

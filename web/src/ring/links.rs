@@ -20,20 +20,23 @@ use yew::prelude::*;
 use crate::ring::{area_of, point_in, shapes};
 use crate::ui::{Ui, dom};
 
+/// The IDs of a link's two servers.
+type Ends = (u64, u64);
+
 /// How far from a link's line a pointer event on it can be, in pixels: just over half the hit area's width.
 const REACH_PX: f64 = 14.0;
 /// How far a link's hint is from its middle, in ring units. A hint is wider than it is high.
 const HINT_OFFSET_X: f64 = 56.0;
 const HINT_OFFSET_Y: f64 = 24.0;
 /// The tab stop while no link is selected.
-const FIRST_LINK: (u64, u64) = (1, 2);
+const FIRST_LINK: Ends = (1, 2);
 
 #[derive(PartialEq)]
 pub(crate) struct Props {
     pub(crate) links: Rc<[LinkView]>,
     pub(crate) picture: Picture,
     /// The ends of the selected link, if any.
-    pub(crate) selected: Option<(u64, u64)>,
+    pub(crate) selected: Option<Ends>,
     /// A puzzle's moves are single links, so there a click goes through a wall to the link below.
     pub(crate) is_puzzle: bool,
     pub(crate) ui: Ui,
@@ -85,7 +88,7 @@ fn barrier(BarrierTarget { path, middle, link }: BarrierTarget, ui: &Ui) -> Html
 }
 
 /// The ends of the link nearest to the pointer. `hit` holds the ends of the link whose element received the event.
-fn nearest(event: &MouseEvent, hit: (u64, u64), ring: &Ring) -> (u64, u64) {
+fn nearest(event: &MouseEvent, hit: Ends, ring: &Ring) -> Ends {
     let Some(layer) = dom::closest(event, ".ring") else {
         return hit;
     };
@@ -144,17 +147,6 @@ fn link(link: &LinkView, selected: bool, tab_stop: bool, props: &Props) -> Html 
         link.has_own_settings.then_some("set-alone"),
         selected.then_some("selected")
     );
-    let hint = if link.is_cut() {
-        cluster::click_to_heal()
-    } else {
-        cluster::click_to_cut()
-    }
-    .text(ui.locale);
-    // Use the link's inner side, because the cards are on its outer side.
-    let middle = from.toward(to, 0.5);
-    let inward = middle.direction(props.picture.ring.hub());
-    let at = middle + Point::new(HINT_OFFSET_X * inward.x, HINT_OFFSET_Y * inward.y);
-    let (x, y) = (tenths(at.x).to_string(), tenths(at.y).to_string());
 
     html! {
         <g
@@ -170,13 +162,31 @@ fn link(link: &LinkView, selected: bool, tab_stop: bool, props: &Props) -> Html 
         >
             <line class="link-hit" {x1} {y1} {x2} {y2} />
             { shapes::group("link-line", [&props.picture.link(link)]) }
-            <text class="link-hint" x={x.clone()} {y} dy="0.35em">
-                { hint }
-                if link.has_own_settings {
-                    <tspan {x} dy="1.3em">{ cluster::link_set_alone().text(ui.locale) }</tspan>
-                }
-            </text>
+            { hint(link, from.toward(to, 0.5), props) }
         </g>
+    }
+}
+
+/// The text beside a link's middle that says what a click does.
+fn hint(link: &LinkView, middle: Point, props: &Props) -> Html {
+    let ui = &props.ui;
+    let hint = if link.is_cut() {
+        cluster::click_to_heal()
+    } else {
+        cluster::click_to_cut()
+    }
+    .text(ui.locale);
+    // Use the link's inner side, because the cards are on its outer side.
+    let inward = middle.direction(props.picture.ring.hub());
+    let at = middle + Point::new(HINT_OFFSET_X * inward.x, HINT_OFFSET_Y * inward.y);
+    let (x, y) = (tenths(at.x).to_string(), tenths(at.y).to_string());
+    html! {
+        <text class="link-hint" x={x.clone()} {y} dy="0.35em">
+            { hint }
+            if link.has_own_settings {
+                <tspan {x} dy="1.3em">{ cluster::link_set_alone().text(ui.locale) }</tspan>
+            }
+        </text>
     }
 }
 
@@ -198,7 +208,7 @@ fn accessible_name(link: &LinkView, locale: Locale) -> String {
 }
 
 /// The ends of the link that this element shows, if it shows one.
-pub(crate) fn ends(element: &Element) -> Option<(u64, u64)> {
+pub(crate) fn ends(element: &Element) -> Option<Ends> {
     let ends = element.get_attribute("data-link")?;
     let (a, b) = ends.split_once(' ')?;
     Some((a.parse().ok()?, b.parse().ok()?))

@@ -73,9 +73,10 @@ pub(crate) fn view(props: &Props) -> Html {
         ui: ui.clone(),
     };
 
-    let drawing = |draw: fn(&PointerEvent, &Ring) -> Option<PartitionGesture>| {
+    // Dragging across the ring draws a partition line.
+    let on_gesture = |gesture_of: fn(&PointerEvent, &Ring) -> Option<PartitionGesture>| {
         let ring = Rc::clone(&picture.ring);
-        ui.on_some(move |event| draw(&event, &ring).map(Intent::Draw))
+        ui.on_some(move |event| gesture_of(&event, &ring).map(Intent::Draw))
     };
     let bands: Vec<_> = props.zones.iter().map(|zone| picture.zone_band(zone)).collect();
     html! {
@@ -84,10 +85,10 @@ pub(crate) fn view(props: &Props) -> Html {
             viewBox={shapes::view_box(picture.ring.frame)}
             role="group"
             aria-label={picture.summary(servers).text(ui.locale)}
-            onpointerdown={drawing(partition_line::on_pointer_down)}
-            onpointermove={drawing(partition_line::on_pointer_move)}
-            onpointerup={drawing(|_, _| Some(PartitionGesture::End))}
-            onpointercancel={drawing(|_, _| Some(PartitionGesture::Cancel))}
+            onpointerdown={on_gesture(partition_line::on_pointer_down)}
+            onpointermove={on_gesture(partition_line::on_pointer_move)}
+            onpointerup={on_gesture(|_, _| Some(PartitionGesture::End))}
+            onpointercancel={on_gesture(|_, _| Some(PartitionGesture::Cancel))}
         >
             { shapes::group("zone-bands", &bands) }
             { shapes::group("highlights", &picture.highlights(&props.pointed)) }
@@ -98,8 +99,22 @@ pub(crate) fn view(props: &Props) -> Html {
     }
 }
 
+#[derive(PartialEq)]
+pub(crate) struct UpperLayers {
+    pub(crate) picture: Picture,
+    pub(crate) servers: Rc<[ServerView]>,
+    pub(crate) zones: Rc<[ZoneView]>,
+    pub(crate) ui: Ui,
+}
+
 /// The canvas (see [`crate::ring::ring_canvas`]), and the labels above it.
-pub(crate) fn upper_layers((picture, servers, zones, ui): &(Picture, Rc<[ServerView]>, Rc<[ZoneView]>, Ui)) -> Html {
+pub(crate) fn upper_layers(props: &UpperLayers) -> Html {
+    let UpperLayers {
+        picture,
+        servers,
+        zones,
+        ui,
+    } = props;
     // Clicking a zone's name crashes or restarts the zone, as with a server. Keyboard users have the buttons below the
     // ring.
     let zone_name = |(zone, view): (usize, &ZoneView)| {

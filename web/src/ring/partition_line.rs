@@ -19,6 +19,8 @@ use crate::ui::dom::{self, closest};
 const LENGTH_MIN: f64 = 24.0;
 /// Longer than any picture's diagonal, in ring units.
 const BEYOND_EDGE: f64 = 1_000.0;
+/// How far the circle that marks a server's side extends beyond the server's reach, in ring units.
+const HALO_MARGIN: f64 = 2.0;
 
 /// The line drawn so far, in ring units.
 #[derive(Clone, Copy, PartialEq)]
@@ -26,7 +28,7 @@ pub(crate) struct PartitionLine {
     from: Point,
     to: Point,
     /// Whether the line has ever been longer than [`LENGTH_MIN`], which rules out a click.
-    is_line: bool,
+    is_drag: bool,
 }
 
 /// The state of a partition that the user is setting up.
@@ -44,7 +46,7 @@ impl Partitioning {
     pub(crate) fn update(&mut self, gesture: PartitionGesture, ring: &Ring) -> Option<Action> {
         let current = &mut self.line;
         let is_over = matches!(gesture, PartitionGesture::End | PartitionGesture::Cancel);
-        if is_over && current.is_some_and(|line| line.is_line) {
+        if is_over && current.is_some_and(|line| line.is_drag) {
             self.is_drawing_mode = false;
         }
         match gesture {
@@ -52,17 +54,16 @@ impl Partitioning {
                 *current = Some(PartitionLine {
                     from: at,
                     to: at,
-                    is_line: false,
+                    is_drag: false,
                 });
             }
             PartitionGesture::To(at, layer, pointer_id) => {
                 let line = current.as_mut()?;
-                let is_line = (at.x - line.from.x).hypot(at.y - line.from.y) > LENGTH_MIN;
-                if is_line && !line.is_line {
-                    line.is_line = true;
+                line.to = at;
+                if line.length() > LENGTH_MIN && !line.is_drag {
+                    line.is_drag = true;
                     let _ = layer.set_pointer_capture(pointer_id);
                 }
-                line.to = at;
             }
             PartitionGesture::Cancel => *current = None,
             PartitionGesture::End => {
@@ -75,9 +76,21 @@ impl Partitioning {
 }
 
 impl PartitionLine {
-    /// Which side of the line each server is on.
+    fn length(&self) -> f64 {
+        (self.to.x - self.from.x).hypot(self.to.y - self.from.y)
+    }
+
+    /// The SVG path between two positions along the line, where 0 is `from` and 1 is `to`.
+    fn path(&self, start: f64, end: f64) -> String {
+        let x = |position: f64| tenths(self.from.x + (self.to.x - self.from.x) * position);
+        let y = |position: f64| tenths(self.from.y + (self.to.y - self.from.y) * position);
+        format!("M{} {}L{} {}", x(start), y(start), x(end), y(end))
+    }
+
+    /// Which side of the line each server is on, in the order of their IDs. `None` while the gesture may still be a
+    /// click.
     fn sides(&self, ring: &Ring) -> Option<Vec<bool>> {
-        self.is_line.then(|| ring.sides(self.from, self.to))
+        self.is_drag.then(|| ring.sides(self.from, self.to))
     }
 }
 
@@ -119,20 +132,8 @@ pub(crate) fn view(props: &Props) -> Html {
     };
     let ring = &props.ring;
     let is_partition = network::partition_of_sides(&sides).is_some();
-    let side = |side: bool| {
-        let ids = (1..).zip(&sides).filter(move |&(_, &other)| other == side);
-        let names = ids.map(|(id, _)| story::server(id).text(props.locale));
-        names.collect::<Vec<_>>().join(" ")
-    };
-
     // The line extends past both edges of the picture, because the partition follows the whole straight line.
-    let (dx, dy) = (line.to.x - line.from.x, line.to.y - line.from.y);
-    let far = BEYOND_EDGE / dx.hypot(dy).max(1.0);
-    let stroke = |from: f64, to: f64| {
-        let at = |share: f64| (tenths(line.from.x + dx * share), tenths(line.from.y + dy * share));
-        let ((x1, y1), (x2, y2)) = (at(from), at(to));
-        format!("M{x1} {y1}L{x2} {y2}")
-    };
+    let far = BEYOND_EDGE / line.length().max(1.0);
     html! {
         <svg class="partition-line" viewBox={shapes::view_box(ring.frame)} aria-hidden="true">
             if is_partition {
@@ -141,14 +142,24 @@ pub(crate) fn view(props: &Props) -> Html {
                         class={if *side { "one-side" } else { "other-side" }}
                         cx={tenths(x).to_string()}
                         cy={tenths(y).to_string()}
-                        r={tenths(ring.reach + 2.0).to_string()}
+                        r={tenths(ring.reach + HALO_MARGIN).to_string()}
                     />
                 }) }
-                <text class="one-side" x="10" y="1.1em">{ side(true) }</text>
-                <text class="other-side" x="10" y="2.5em">{ side(false) }</text>
+                <text class="one-side" x="10" y="1.1em">{ names_on_side(&sides, true, props.locale) }</text>
+                <text class="other-side" x="10" y="2.5em">{ names_on_side(&sides, false, props.locale) }</text>
             }
-            <path class="beyond" d={stroke(-far, far)} />
-            <path class="drawn" d={stroke(0.0, 1.0)} />
+            <path class="beyond" d={line.path(-far, far)} />
+            <path class="drawn" d={line.path(0.0, 1.0)} />
         </svg>
     }
+}
+
+fn names_on_side(sides: &[bool], wanted: bool, locale: Locale) -> String {
+    let mut names = Vec::new();
+    for (server, &side) in (1..).zip(sides) {
+        if side == wanted {
+            names.push(story::server(server).text(locale));
+        }
+    }
+    names.join(" ")
 }

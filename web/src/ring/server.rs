@@ -47,15 +47,10 @@ pub(crate) fn view(props: &Props) -> Html {
         }
         Action::Mark { server: id }
     });
-    let on_menu = ui.on_some(|event: MouseEvent| {
-        event.prevent_default();
-        // If a key opens the menu, the event has no position.
-        let position = (f64::from(event.client_x()), f64::from(event.client_y()));
-        let at = (position != (0.0, 0.0)).then_some(position);
-        Some(Intent::OpenMenu(dom::closest(&event, "[data-server]")?, at))
-    });
+    let on_menu = ui.on_some(|event: MouseEvent| menu_intent(&event));
 
     let class = server_classes(server, props.selected);
+    // The tray is the small log beside the server. The canvas draws it, so only its hit area is here.
     let tray = ring.seat(id).card.map(|card| card.log).filter(|log| log.height > 0.0);
     html! {
         <g {class}>
@@ -81,6 +76,15 @@ pub(crate) fn view(props: &Props) -> Html {
             { votes(picture, server, ui) }
         </g>
     }
+}
+
+/// Replaces the browser's context menu with the server's.
+fn menu_intent(event: &MouseEvent) -> Option<Intent> {
+    event.prevent_default();
+    // If a key opens the menu, the event has no position.
+    let position = dom::client_position(event);
+    let at = (position != (0.0, 0.0)).then_some(position);
+    Some(Intent::OpenMenu(dom::closest(event, "[data-server]")?, at))
 }
 
 fn server_classes(server: &ServerView, is_selected: bool) -> Classes {

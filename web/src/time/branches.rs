@@ -1,4 +1,8 @@
 //! The branches of the history: a list, and a comparison of two of them.
+//!
+//! When the user rewinds and acts, the old future is kept as a branch. The list starts with the branch on screen. Each
+//! other branch says where it diverges and what was done there, and can be switched to or compared. Every pair of
+//! values in a [`Comparison`] has the branch on screen first.
 
 use std::rc::Rc;
 
@@ -31,9 +35,9 @@ pub(crate) fn view((branches, ui): &(Rc<Branches>, Ui)) -> Html {
                 <li class="present">
                     <b>{ time::branch(branches.number).text(locale) }</b>
                     <span>{ time::shown_now().text(locale) }</span>
-                    <span class="reach">{ end_of(branches.end_us, branches.leader, locale) }</span>
+                    <span class="reach">{ describe_end(branches.end_us, branches.leader, locale) }</span>
                 </li>
-                { for branches.others.iter().map(|branch| item(branch, branches, ui)) }
+                { for branches.others.iter().map(|branch| other_branch(branch, branches, ui)) }
             </ul>
             { for branches.comparison.iter().map(|comparison| comparison_table(comparison, locale)) }
         </section>
@@ -52,12 +56,13 @@ pub(crate) fn show_comparison(root: &Element) {
     }
 }
 
-fn end_of(end_us: u64, leader: Option<(u64, u64)>, locale: Locale) -> String {
+/// Says how far a branch reaches and who leads there. `leader` is a server's ID and its term.
+fn describe_end(end_us: u64, leader: Option<(u64, u64)>, locale: Locale) -> String {
     let leader = leader.map_or_else(time::no_leader, |(server, term)| time::led_by(server, term));
     time::reaches(end_us, leader).text(locale)
 }
 
-fn item(branch: &Branch, branches: &Branches, ui: &Ui) -> Html {
+fn other_branch(branch: &Branch, branches: &Branches, ui: &Ui) -> Html {
     let locale = ui.locale;
     let index = branch.index;
     let is_compared = branches
@@ -87,7 +92,7 @@ fn item(branch: &Branch, branches: &Branches, ui: &Ui) -> Html {
                     { " · " }{ time::here(action_text(instead)).text(locale) }
                 }
             </span>
-            <span class="reach">{ end_of(branch.end_us, branch.leader, locale) }</span>
+            <span class="reach">{ describe_end(branch.end_us, branch.leader, locale) }</span>
             <span class="buttons">
                 if is_compared {
                     { button(Action::Compare(None), time::stop_comparing(), Some("true")) }
@@ -101,15 +106,15 @@ fn item(branch: &Branch, branches: &Branches, ui: &Ui) -> Html {
 }
 
 fn comparison_table(comparison: &Comparison, locale: Locale) -> Html {
-    let first = |index: usize| match &comparison.first[index] {
+    let [present_event, other_event] = comparison.first.each_ref().map(|first| match first {
         Some((us, what)) => time::turn(*us, what.clone()).text(locale),
         None => time::nothing_until_now().text(locale),
-    };
+    });
     let [present, other] = comparison.numbers;
     let clients = comparison
         .clients
         .iter()
-        .map(|(client, values)| row(&time::client_waits_for(*client).text(locale), values));
+        .map(|(client, values)| differing_row(&time::client_waits_for(*client).text(locale), values));
     html! {
         <div class="scroller comparison" tabindex="0" role="group" aria-label={time::compare().text(locale)}>
             <table>
@@ -131,11 +136,11 @@ fn comparison_table(comparison: &Comparison, locale: Locale) -> Html {
                 <tbody>
                     <tr>
                         <th scope="row">{ time::first_difference().text(locale) }</th>
-                        <td>{ first(0) }</td>
-                        <td>{ first(1) }</td>
+                        <td>{ present_event }</td>
+                        <td>{ other_event }</td>
                     </tr>
                 </tbody>
-                { for comparison.servers.iter().map(|server| rows(server, locale)) }
+                { for comparison.servers.iter().map(|server| server_rows(server, locale)) }
                 <tbody>{ for clients }</tbody>
             </table>
             if comparison.servers.is_empty() && comparison.clients.is_empty() {
@@ -146,7 +151,7 @@ fn comparison_table(comparison: &Comparison, locale: Locale) -> Html {
 }
 
 /// A server's rows, with the differences highlighted.
-fn rows(server: &ServerRows, locale: Locale) -> Html {
+fn server_rows(server: &ServerRows, locale: Locale) -> Html {
     html! {
         <tbody key={server.server}>
             <tr><th scope="rowgroup" colspan="3">{ story::server(server.server).text(locale) }</th></tr>
@@ -160,13 +165,13 @@ fn rows(server: &ServerRows, locale: Locale) -> Html {
             if let Some(index) = server.log_from {
                 <tr class="differs"><td colspan="3">{ time::logs_differ_from(index).text(locale) }</td></tr>
             }
-            { for server.keys.iter().map(|(key, values)| row(key, values)) }
+            { for server.keys.iter().map(|(key, values)| differing_row(key, values)) }
         </tbody>
     }
 }
 
 /// Two values that differ.
-fn row(name: &str, values: &Values) -> Html {
+fn differing_row(name: &str, values: &Values) -> Html {
     html! {
         <tr class="differs">
             <th scope="row">{ name.to_string() }</th>

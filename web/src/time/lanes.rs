@@ -11,27 +11,20 @@
 use std::rc::Rc;
 
 use playground_text::{Locale, Text, controls, events, story, time};
-use raft_playground::layout::{self, is_dense, mark_at, share, tenths, time_at};
+use raft_playground::layout::{is_dense, tenths};
 use raft_playground::model::{Lane, Mark, MarkKind, Role, Stretch};
 use raft_playground::palette::term_class;
-use raft_playground::session::Action;
-use web_sys::Element;
 use yew::prelude::*;
 
 use crate::ring::server::role_class;
-use crate::time::seek_gesture::{self, Gesture};
-use crate::ui::{Part, Ui, dom};
+use crate::time::slider::{percent, seek_by_key, seek_to_pointer};
+use crate::ui::{Part, Ui};
 
 const LANE_HEIGHT_PX: u64 = 16;
 const EMPTY_LANE_HEIGHT_PX: u64 = 4;
 const COMMIT_HALF_HEIGHT_PX: f64 = 5.5;
 /// There can be hundreds of marks. They are rendered in groups, so that only the last group changes.
 const MARKS_PER_GROUP: usize = 32;
-/// A click within this distance of a mark seeks to that mark.
-const REACH_PX: f64 = 12.0;
-/// How many presses of an arrow key, and of Page Up, cross the whole slider.
-const ARROW_STEPS: u64 = 200;
-const PAGE_STEPS: u64 = 20;
 /// How many marks with the same time can have distinct keys.
 const KEYS_PER_US: u64 = 64;
 
@@ -43,13 +36,20 @@ pub(crate) struct Props {
     pub(crate) ui: Ui,
 }
 
+/// The results of [`past`] and [`marks`]. They rarely change, so they are separate parts.
+#[derive(PartialEq)]
+pub(crate) struct History {
+    pub(crate) stretches: Part,
+    pub(crate) marks: Part,
+}
+
 /// The lanes, which together are the time slider. The last stretch of each lane extends to the right end; the painter
 /// uncovers it as time passes and moves the cursor. The cover and the cursor are HTML elements, because browsers move
 /// those without repainting.
-pub(crate) fn view(props: &Props, [past, all_marks]: &[Part; 2]) -> Html {
+pub(crate) fn view(props: &Props, history: &History) -> Html {
     let Props { lanes, ui, .. } = props;
     let span_us = props.span_us;
-    let seek_to_pointer = seek_to_pointer(props);
+    let seek_to_pointer = seek_to_pointer(lanes, &props.marks, span_us, ui);
     let on_key = seek_by_key(span_us, ui);
     let height = LANE_HEIGHT_PX * lanes.len() as u64;
     html! {
@@ -75,7 +75,7 @@ pub(crate) fn view(props: &Props, [past, all_marks]: &[Part; 2]) -> Html {
                             <path class="down" d="M0.5 6.5H4.5M0.5 9.5H4.5" />
                         </pattern>
                     </defs>
-                    { past.html() }
+                    { history.stretches.html() }
                 </svg>
                 <div class="layer" aria-hidden="true">
                     <div class="to-come">
@@ -84,7 +84,7 @@ pub(crate) fn view(props: &Props, [past, all_marks]: &[Part; 2]) -> Html {
                 </div>
                 <svg class="now" aria-hidden="true">
                     <g>
-                        <g class="marks">{ all_marks.html() }</g>
+                        <g class="marks">{ history.marks.html() }</g>
                         <svg class="pointed" overflow="visible">
                             <line y1="0" y2={height.to_string()} />
                             <text y="11"></text>
@@ -94,87 +94,6 @@ pub(crate) fn view(props: &Props, [past, all_marks]: &[Part; 2]) -> Html {
                 <div class="layer" aria-hidden="true"><div class="cursor" /></div>
             </div>
         </div>
-    }
-}
-
-/// The slider's key listener. A key that seeks also pauses playback.
-fn seek_by_key(span_us: u64, ui: &Ui) -> Callback<KeyboardEvent> {
-    let sender = ui.clone();
-    ui.on_some(move |event: KeyboardEvent| {
-        let us = time_for_key(&slider(&event)?, &event, span_us)?;
-        sender.send(Action::Pause);
-        dom::consume(&event);
-        Some(Action::SeekTo { us })
-    })
-}
-
-/// The listener for all pointer events on the slider. A press near a mark snaps to it.
-fn seek_to_pointer(props: &Props) -> Callback<PointerEvent> {
-    let span_us = props.span_us;
-    let servers: Vec<u64> = props.lanes.iter().map(|lane| lane.server).collect();
-    let marks = Rc::clone(&props.marks);
-    let ui = props.ui.clone();
-    props.ui.on_some(move |event: PointerEvent| {
-        let slider = slider(&event)?;
-        let area = slider.get_bounding_client_rect();
-        let x_fraction = (f64::from(event.client_x()) - area.left()) / area.width().max(1.0);
-        show_time_under_pointer(&slider, x_fraction, span_us, ui.locale);
-
-        let gesture = seek_gesture::follow(&slider, &event)?;
-        // Seeking pauses playback, or the chosen moment would pass immediately.
-        if gesture != Gesture::Drag {
-            ui.send(Action::Pause);
-        }
-
-        let mut us = time_at(x_fraction, span_us);
-        if gesture == Gesture::Press {
-            let lanes = dom::find(&slider, ".past")?.get_bounding_client_rect();
-            // In a short window, the lanes are shorter than `LANE_HEIGHT_PX`.
-            let y_fraction = (f64::from(event.client_y()) - lanes.top()) / lanes.height().max(1.0);
-            let row = y_fraction * servers.len() as f64;
-            let server = servers.get(row.max(0.0) as usize).copied().unwrap_or_default();
-            let reach_us = (REACH_PX / area.width().max(1.0) * span_us as f64) as u64;
-            us = mark_at(&marks, server, us, reach_us).map_or(us, |mark| mark.at_us);
-        }
-        Some(Action::SeekTo { us })
-    })
-}
-
-/// The slider that received the event.
-fn slider(event: &Event) -> Option<Element> {
-    dom::closest(event, ".lanes")
-}
-
-fn show_time_under_pointer(slider: &Element, x_fraction: f64, span_us: u64, locale: Locale) {
-    let Ok(Some(pointed)) = slider.query_selector(".pointed") else {
-        return;
-    };
-    let us = time_at(x_fraction, span_us);
-    let _ = pointed.set_attribute("x", &percent(us, span_us));
-    let _ = pointed.set_attribute("class", if x_fraction > 0.5 { "pointed late" } else { "pointed" });
-    if let Some(text) = pointed.last_element_child() {
-        dom::write_text(&text, &controls::seconds(us).text(locale));
-    }
-}
-
-/// The simulated time that a key seeks to.
-fn time_for_key(slider: &Element, event: &KeyboardEvent, span_us: u64) -> Option<u64> {
-    if dom::has_modifier(event) {
-        return None;
-    }
-    let now_us = slider.get_attribute("aria-valuenow")?.parse::<u64>().ok()? * 1_000;
-    let step = span_us / ARROW_STEPS;
-    let page = span_us / PAGE_STEPS;
-    match event.key().as_str() {
-        "ArrowLeft" | "ArrowDown" => Some(now_us.saturating_sub(step)),
-        "ArrowRight" | "ArrowUp" => Some(now_us + step),
-        // In lecture mode, these keys come from the presenter's remote.
-        "PageDown" | "PageUp" if dom::is_inside(slider, ".lecture") => None,
-        "PageDown" => Some(now_us.saturating_sub(page)),
-        "PageUp" => Some(now_us + page),
-        "Home" => Some(0),
-        "End" => Some(span_us),
-        _ => None,
     }
 }
 
@@ -326,9 +245,4 @@ fn mark_tooltip(Mark { at_us, server, kind }: Mark, names: &[Text]) -> Text {
     };
     let name = names.get(server.saturating_sub(1) as usize).cloned();
     time::mark_of_server(at_us, name.unwrap_or_else(|| story::server(server)), what)
-}
-
-/// The position of a time on the slider.
-pub(crate) fn percent(us: u64, span_us: u64) -> String {
-    layout::percent(share(us, 0, span_us), 1.0)
 }

@@ -5,4 +5,5 @@ pub(crate) mod lanes;
 mod seek_gesture;
 pub(crate) mod sequence;
 pub(crate) mod sequence_scroll;
+mod slider;
 pub(crate) mod transport;

@@ -29,7 +29,9 @@ pub(crate) struct Props {
     pub(crate) sequence: Option<Rc<Sequence>>,
     /// The open example, and how many of its captions have been reached.
     pub(crate) example: Option<(Rc<Example>, usize)>,
+    /// The current caption's own layers and lifelines.
     pub(crate) look: Option<StopLook>,
+    /// How many lifelines to reserve for clients.
     pub(crate) clients_min: u64,
     pub(crate) layers: Layers,
     pub(crate) size: (f64, f64),
@@ -139,10 +141,10 @@ fn row(nth: usize, part: &Part, is_tab_stop: bool, is_selected: bool, props: &Pr
     );
     let on_click = on_row_click(part, is_selected, props);
     // The focus stays with a row while those above it come and go.
-    let key = part
-        .points
-        .first()
-        .map_or_else(|| format!("row {nth}"), |(_, at)| format!("{} {}", at.step, at.nth));
+    let key = match part.points.first() {
+        Some((_, at)) => format!("{} {}", at.step, at.nth),
+        None => format!("row {nth}"),
+    };
     html! {
         <g
             {key}
@@ -162,22 +164,25 @@ fn row(nth: usize, part: &Part, is_tab_stop: bool, is_selected: bool, props: &Pr
 /// A row's click listener, or `None` if a click does nothing.
 fn on_row_click(part: &Part, is_selected: bool, props: &Props) -> Option<Callback<MouseEvent>> {
     let has_details = props.has_details;
-    let action = part.target.and_then(|target| match target {
-        Target::Message(_) if is_selected && !has_details => Some(Action::Select(Selection::Nothing)),
-        Target::Message(event) => Some(Action::SelectArrow { event, has_details }),
-        Target::Event(event) => has_details.then_some(Action::Select(Selection::Event(event))),
-        Target::Earlier(event) => Some(Action::GoToEvent { event }),
-    });
-    // A click near one receiver of a broadcast selects the message to it.
-    action.map(|action| {
-        props.ui.on(move |click: MouseEvent| {
-            let branch = dom::closest(&click, "[data-sent]").and_then(|branch| branch.get_attribute("data-sent"));
-            match branch.and_then(|event| event.parse().ok()) {
-                Some(event) if has_details => Action::SelectArrow { event, has_details },
-                _ => action.clone(),
-            }
-        })
-    })
+    let action = match part.target? {
+        Target::Message(_) if is_selected && !has_details => Action::Select(Selection::Nothing),
+        Target::Message(event) => Action::SelectArrow { event, has_details },
+        Target::Event(event) if has_details => Action::Select(Selection::Event(event)),
+        Target::Event(_) => return None,
+        Target::Earlier(event) => Action::GoToEvent { event },
+    };
+    Some(props.ui.on(move |click: MouseEvent| match clicked_message(&click) {
+        Some(event) if has_details => Action::SelectArrow { event, has_details },
+        _ => action.clone(),
+    }))
+}
+
+/// If a click is near one receiver of a broadcast, returns the event that sent the message to that receiver.
+fn clicked_message(click: &MouseEvent) -> Option<u64> {
+    dom::closest(click, "[data-sent]")?
+        .get_attribute("data-sent")?
+        .parse()
+        .ok()
 }
 
 fn receiver_hit_area(area: Rect, event: u64) -> Html {
@@ -185,14 +190,15 @@ fn receiver_hit_area(area: Rect, event: u64) -> Html {
     html! { <rect data-sent={event.to_string()} {x} {y} {width} {height} /> }
 }
 
-/// Takes the pointer, and shows the focus.
+/// The rectangle that receives pointer events and shows the focus ring.
 fn outline(area: Rect, rounding: f64) -> Html {
     let [x, y, width, height, rx] =
         [area.left, area.top, area.width, area.height, rounding].map(|length| tenths(length).to_string());
     html! { <rect class="outline" {x} {y} {width} {height} {rx} /> }
 }
 
-/// SVG has no buttons, so this does what they would.
+/// The arrow keys, Home and End move among the rows or the heads. Enter and Space click, because SVG has no real
+/// buttons.
 fn on_key(event: &KeyboardEvent) {
     if dom::has_modifier(event) {
         return;

@@ -1,4 +1,6 @@
 //! The transport panel: play and pause, single steps, the clock, the speed and the timeline.
+//!
+//! The clock is rendered empty. The painter writes the time into it, so that playback needs no renders here.
 
 use playground_text::controls as words;
 use raft_playground::model::TimePanel;
@@ -8,7 +10,7 @@ use yew::prelude::*;
 
 use crate::menus::controls::{NEXT_EVENT, PLAY_OR_PAUSE, PREVIOUS_EVENT};
 use crate::time::lanes;
-use crate::ui::{Intent, Part, Ui, dom};
+use crate::ui::{Intent, Ui, dom};
 
 const PLAY_ICON: &str = "M2 0.5L11.5 6L2 11.5Z";
 const PAUSE_ICON: &str = "M1.5 0.5H4.5V11.5H1.5ZM7.5 0.5H10.5V11.5H7.5Z";
@@ -18,6 +20,7 @@ const NEXT_ICON: &str = "M3.5 2.5V13.5L10.5 8ZM11.2 2.5H13V13.5H11.2Z";
 #[derive(PartialEq)]
 pub(crate) struct Props {
     pub(crate) playing: bool,
+    /// Real time divided by simulated time, in thousandths.
     pub(crate) slowdown_milli: u64,
     /// Whether playback slows down automatically.
     pub(crate) is_paced: bool,
@@ -34,24 +37,50 @@ pub(crate) struct Props {
     /// Whether the playground is embedded. If so, a button that opens the full page replaces the other controls.
     pub(crate) is_in_article: bool,
     /// The parts of the lanes that rarely change: the finished stretches, and the marks for events.
-    pub(crate) history: [Part; 2],
+    pub(crate) history: lanes::History,
 }
 
 pub(crate) fn view(props: &Props) -> Html {
     let Props { playing, ui, .. } = props;
-    let on_speed = ui.on_some(|event: InputEvent| {
-        let slider = dom::target_as::<HtmlInputElement>(&event)?;
-        let milli = slowdown_milli(slider.value().parse().ok()?);
-        Some(Action::SetSlowdown { milli })
-    });
-    let (play, outline) = if *playing {
+    let (play, icon) = if *playing {
         (words::pause(), PAUSE_ICON)
     } else {
         (words::play(), PLAY_ICON)
     };
     let play = play.text(ui.locale);
 
-    let panels = html! {
+    html! {
+        <section class="transport" role="group" aria-label={words::timeline().text(ui.locale)}>
+            <div class="controls">
+                <button
+                    class="primary play"
+                    aria-label={play.clone()}
+                    aria-keyshortcuts="Space"
+                    onclick={PLAY_OR_PAUSE.on_click(ui)}
+                >
+                    <svg viewBox="0 0 12 12" aria-hidden="true"><path d={icon} /></svg>{ play }
+                </button>
+                <span class="watch"><span class="clock" translate="no"></span></span>
+                { PREVIOUS_EVENT.icon("step back", words::previous_event().text(ui.locale), PREVIOUS_ICON, ui) }
+                { NEXT_EVENT.icon("step", words::next_event().text(ui.locale), NEXT_ICON, ui) }
+                if props.is_in_article {
+                    <button class="plain full" onclick={ui.click(Intent::Share("full"))}>
+                        { words::open_in_full().text(ui.locale) }
+                    </button>
+                } else {
+                    { speed(props) }
+                    { history_buttons(props) }
+                }
+            </div>
+            { lanes::view(&props.lanes, &props.history) }
+        </section>
+    }
+}
+
+/// The buttons that return to the present and open the list of branches. Each appears only when it is of use.
+fn history_buttons(props: &Props) -> Html {
+    let ui = &props.ui;
+    html! {
         <div class="time-panels">
             if let Some(us) = props.future_us {
                 <button class="to-present" onclick={ui.click(Action::SeekTo { us })}>
@@ -74,38 +103,17 @@ pub(crate) fn view(props: &Props) -> Html {
                 </button>
             }
         </div>
-    };
-
-    html! {
-        <section class="transport" role="group" aria-label={words::timeline().text(ui.locale)}>
-            <div class="controls">
-                <button
-                    class="primary play"
-                    aria-label={play.clone()}
-                    aria-keyshortcuts="Space"
-                    onclick={PLAY_OR_PAUSE.on_click(ui)}
-                >
-                    <svg viewBox="0 0 12 12" aria-hidden="true"><path d={outline} /></svg>{ play }
-                </button>
-                <span class="watch"><span class="clock" translate="no"></span></span>
-                { PREVIOUS_EVENT.icon("step back", words::previous_event().text(ui.locale), PREVIOUS_ICON, ui) }
-                { NEXT_EVENT.icon("step", words::next_event().text(ui.locale), NEXT_ICON, ui) }
-                if props.is_in_article {
-                    <button class="plain full" onclick={ui.click(Intent::Share("full"))}>
-                        { words::open_in_full().text(ui.locale) }
-                    </button>
-                } else {
-                    { speed(props, on_speed) }
-                    { panels }
-                }
-            </div>
-            { lanes::view(&props.lanes, &props.history) }
-        </section>
     }
 }
 
 /// A logarithmic slider, faster to the right, and the speed in words.
-fn speed(props: &Props, on_input: Callback<InputEvent>) -> Html {
+fn speed(props: &Props) -> Html {
+    let on_input = props.ui.on_some(|event: InputEvent| {
+        let slider = dom::target_as::<HtmlInputElement>(&event)?;
+        let milli = slowdown_milli(slider.value().parse().ok()?);
+        Some(Action::SetSlowdown { milli })
+    });
+
     let milli = props.slowdown_milli;
     let steps = props.speed_steps;
     let locale = props.ui.locale;

@@ -38,6 +38,7 @@ pub(super) fn view(details: &ServerDetails, props: &Props) -> Html {
         </button>
     };
 
+    // Each insertion goes before the previous one, so the order is votes, state machine, followers.
     let mut sections: Vec<Html> = details.sections.iter().map(|fields| section(fields, locale)).collect();
     if !details.peers.is_empty() {
         sections.insert(COMMON_SECTIONS, peers(details, locale));
@@ -123,6 +124,7 @@ fn state(details: &ServerDetails, locale: Locale) -> Html {
     }
 }
 
+/// What a leader knows about each follower's log.
 fn peers(details: &ServerDetails, locale: Locale) -> Html {
     html! {
         <details open=true>

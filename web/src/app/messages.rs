@@ -1,0 +1,272 @@
+//! The messages that the app receives, and their dispatch.
+//!
+//! Messages come from the user, the frame loop, the browser's observers, a *job* (long work, such as replaying a link)
+//! and *the script*, which is the custom element's JavaScript. The app reports back to the script through `host`.
+//! *Problems* are the error messages that the page shows.
+
+use std::rc::Rc;
+
+use playground_text::{Lang, Text, problems};
+use raft_playground::model::{Highlight, PartSet, Scene};
+use raft_playground::session::{Action, Player, Session};
+use raft_playground::view::Layers;
+use wasm_bindgen::JsValue;
+use yew::platform::spawn_local;
+use yew::prelude::*;
+
+use super::drawing::{Pace, Phase};
+use super::host::ElementScript;
+use super::viewport_observer::ViewportChange;
+use super::{App, editor, examples, frames, job, script, traces};
+use crate::menus::share::ShareStatus;
+use crate::page::options::Theme;
+use crate::page::state::LanguageRequest;
+use crate::ring::canvas_renderer::CanvasRenderer;
+use crate::ui::{Intent, Tab};
+
+pub(crate) enum Msg {
+    Frame(frames::Elapsed),
+    User(Intent),
+    /// The script has changed the session, or the document was hidden or shown.
+    Refresh,
+    /// The script has started playback.
+    Play,
+    /// The script has moved the timeline.
+    TimeMoved,
+    /// After a seek, there is time to render the next part.
+    CatchUp,
+    /// The scene has been built, and its next part should be rendered.
+    NextPart,
+    /// The script has changed an attribute.
+    AttributeChanged(AttributeChange),
+    /// Whether the requested language's texts have loaded.
+    TextsArrived(bool),
+    OnScreen(bool),
+    /// A web worker is ready to draw the ring's canvas.
+    RenderInWorker(CanvasRenderer),
+    /// Whether the element is in a document.
+    Connected(bool),
+    /// The live region is ready for the next announcement.
+    PauseOver,
+    /// The playground or its ring has been resized.
+    Resized,
+    /// Another example is open, or other parts are shown.
+    LookChanged,
+    /// The host page's scale or the screen's resolution may have changed.
+    Rescaled,
+    /// The color behind the playground has changed.
+    Recolored,
+    /// The log table shows this scene, and the browser has laid it out while it was idle.
+    LogsRendered(Rc<Scene>),
+    Examples(examples::Msg),
+    ExampleOpened,
+    /// The script wants to know when the effects of its earlier calls are in the document.
+    ConfirmRender,
+    Editor(editor::Msg),
+    /// Detects the type of a file from `files.js` and opens the file.
+    OpenFile(JsValue),
+    /// Reads a trace from a `TraceSource` created by `files.js`.
+    ReadTrace(JsValue),
+    TraceOpened(Box<dyn Player>),
+    /// A link's replayed history, and any problem with it.
+    Replayed(Box<Session>, Option<Text>),
+    Progress(job::Progress),
+    /// The job has failed, or a file could not be loaded.
+    Failed(Text),
+    Shared(ShareStatus),
+    /// A file is missing because a newer build has been published.
+    Outdated,
+}
+
+impl From<Intent> for Msg {
+    fn from(intent: Intent) -> Msg {
+        Msg::User(intent)
+    }
+}
+
+impl From<job::Progress> for Msg {
+    fn from(progress: job::Progress) -> Msg {
+        Msg::Progress(progress)
+    }
+}
+
+impl From<ViewportChange> for Msg {
+    fn from(change: ViewportChange) -> Msg {
+        match change {
+            ViewportChange::OnScreen(is_on_screen) => Msg::OnScreen(is_on_screen),
+            ViewportChange::Visibility => Msg::Refresh,
+            ViewportChange::FrameSize => Msg::Resized,
+            ViewportChange::LogsSize => Msg::User(Intent::LogsScrolled),
+            ViewportChange::StorySize(list) => Msg::User(Intent::StoryScrolled(list)),
+        }
+    }
+}
+
+/// A change that the script has made to a running playground.
+pub(crate) enum AttributeChange {
+    /// The session has already applied the change.
+    Applied,
+    /// The session has moved to the time in the `at` attribute, or has opened the failure table.
+    Moved,
+    Lang(Lang),
+    Theme(Theme),
+    Show(Option<PartSet>),
+    Layers(Option<Layers>),
+    Highlight(Highlight),
+    Readonly(bool),
+    /// The value is invalid.
+    Problem(Text),
+}
+
+impl App {
+    /// Handles one message. Returns whether a render is needed.
+    ///
+    /// An arm that returns makes that decision itself. All other arms go on to fetch the whole scene and render.
+    pub(super) fn handle(&mut self, ctx: &Context<App>, msg: Msg) -> bool {
+        let host = &ctx.props().host;
+        match msg {
+            Msg::User(intent) => return self.on_intent(ctx, intent),
+            Msg::Frame(elapsed) => return self.on_frame(ctx, elapsed),
+            Msg::Refresh => return self.show(ctx, Pace::Whole),
+            Msg::TimeMoved => return self.show(ctx, Pace::Seeking),
+            Msg::CatchUp => {
+                self.catch_up(ctx);
+                return false;
+            }
+            Msg::NextPart => return self.drawing.phase == Phase::Behind && self.refresh(ctx, Pace::CatchingUp),
+            Msg::LogsRendered(scene) => {
+                self.logs_rendered(&scene);
+                return false;
+            }
+            Msg::Play => {
+                self.viewport.is_asked_to_play = !self.viewport.is_on_screen;
+                return self.show(ctx, Pace::Whole);
+            }
+            Msg::ExampleOpened => {
+                self.has_new_example = true;
+                // The language may have changed while the example was being played.
+                self.translate_example(ctx);
+            }
+            Msg::PauseOver => return self.announcer.resume(),
+            Msg::Resized => {
+                let root = self.root.element();
+                return root.is_some_and(|root| self.appearance.measure(&root, &self.drawing.scene));
+            }
+            Msg::LookChanged => {
+                if let Some(root) = self.root.element() {
+                    self.fit_sequence(&root);
+                }
+                return false;
+            }
+            Msg::Rescaled => {
+                self.drawing.painter.rescale();
+                return false;
+            }
+            Msg::Recolored => {
+                self.drawing.painter.recolor();
+                return false;
+            }
+            Msg::OnScreen(is_on_screen) => {
+                self.viewport.is_on_screen = is_on_screen;
+                self.viewport.is_asked_to_play &= !is_on_screen;
+                return self.show(ctx, Pace::Whole);
+            }
+            Msg::Connected(is_connected) => {
+                self.viewport.is_connected = is_connected;
+                if is_connected && let Some(root) = self.root.element() {
+                    self.viewport.start(&root);
+                }
+                return self.show(ctx, Pace::Whole);
+            }
+            Msg::RenderInWorker(worker) => self.drawing.painter.render_in_worker(worker),
+            Msg::AttributeChanged(change) => self.on_attribute(ctx, change),
+            Msg::TextsArrived(true) => {
+                if *self.problems == [problems::language_not_loaded()] {
+                    self.problems = Rc::new([]);
+                }
+                self.change_language(ctx);
+            }
+            Msg::TextsArrived(false) => {
+                self.appearance.next_lang = None;
+                self.report_problems(ctx, Rc::new([problems::language_not_loaded()]));
+            }
+            Msg::Examples(msg) => self.update_examples(ctx, msg),
+            Msg::Editor(msg) => self.update_editor(ctx, msg),
+            Msg::OpenFile(file) => spawn_local(script::identify(file, self.job.begin(ctx.link()))),
+            Msg::ReadTrace(source) => {
+                self.cancel_opening();
+                spawn_local(traces::read(source, self.job.begin(ctx.link())));
+            }
+            Msg::TraceOpened(player) => self.on_trace_opened(host, player),
+            Msg::Progress(job::Progress { is_first }) => {
+                if is_first {
+                    // Pause the cluster that the job's result will replace.
+                    self.session.get_mut().update(Action::Pause);
+                }
+                host.notify("busy", &());
+            }
+            Msg::Replayed(session, problem) => {
+                self.session.get_mut().replace_with(*session);
+                self.report_problems(ctx, problem.into_iter().collect());
+                host.notify("opened", &"recording");
+            }
+            Msg::Failed(problem) => {
+                host.notify("unopened", &());
+                let note = self.examples.file_note.take();
+                self.opening_problems = [problem].into_iter().chain(note).collect();
+                self.report_problems(ctx, Rc::clone(&self.opening_problems));
+            }
+            Msg::Shared(status) => self.panels.share_status = status,
+            Msg::ConfirmRender => self.confirms_render = true,
+            Msg::Outdated => self.is_outdated = true,
+        }
+        self.refresh(ctx, Pace::Whole);
+        true
+    }
+
+    /// Shows a trace in place of the session, which is paused and kept.
+    fn on_trace_opened(&mut self, host: &ElementScript, player: Box<dyn Player>) {
+        self.trace.replace(Some(player));
+        self.session.get_mut().update(Action::Pause);
+        self.problems = Rc::new([]);
+        self.panels.tab = Tab::Example;
+        self.awaits_play = false;
+        host.notify("opened", &"trace");
+    }
+
+    /// Applies a changed attribute, after clearing the error messages that the change makes obsolete.
+    fn on_attribute(&mut self, ctx: &Context<App>, change: AttributeChange) {
+        // The script sets the theme and the time as soon as the playground appears; that must not clear the problems.
+        let shows_opening_problems = self.problems == self.opening_problems;
+        let keeps_problems = match change {
+            AttributeChange::Theme(_) => true,
+            AttributeChange::Moved => shows_opening_problems || self.problems == ctx.props().options.problems,
+            // These come with every new start.
+            AttributeChange::Applied | AttributeChange::Highlight(_) => false,
+            _ => shows_opening_problems,
+        };
+        if !keeps_problems {
+            self.problems = Rc::new([]);
+        }
+
+        match change {
+            AttributeChange::Applied | AttributeChange::Moved => {}
+            AttributeChange::Lang(lang) => {
+                self.appearance.next_lang = Some(LanguageRequest {
+                    lang,
+                    is_users_choice: false,
+                });
+                self.change_language(ctx);
+            }
+            AttributeChange::Theme(theme) => self.appearance.theme = theme,
+            AttributeChange::Show(show) => self.appearance.asked.show = show,
+            AttributeChange::Layers(layers) => {
+                self.appearance.asked.layers = layers;
+                self.appearance.has_countdowns = None;
+            }
+            AttributeChange::Highlight(highlight) => self.drawing.picture.highlight = highlight,
+            AttributeChange::Readonly(readonly) => self.appearance.is_readonly = readonly,
+            AttributeChange::Problem(problem) => self.report_problems(ctx, Rc::new([problem])),
+        }
+    }
+}

@@ -1,0 +1,286 @@
+//! One server's row in the log table.
+//!
+//! From left to right, a row has a heading, one block for the compacted entries, a cell for each rendered index, and
+//! the state machine. A *pointer* is a named triangle below a cell, such as the leader's nextIndex for this server.
+//!
+//! Each row is a [`Part`], so it is rendered again only when its own [`RowProps`] change.
+
+use playground_text::{Text, logs};
+use raft_playground::model::table::{Omissions, Pointer, TableStyle};
+use raft_playground::model::{Highlight, LogEntry, LogRow, Role, Selection, ServerView, Target, prose};
+use raft_playground::palette::term_class;
+use raft_playground::session::Action;
+use yew::prelude::*;
+
+use super::columns::Columns;
+use super::{Props, label, pointers, state};
+use crate::ring::server::role_class;
+use crate::ui::{Part, Ui};
+
+#[derive(PartialEq)]
+struct RowProps {
+    row: LogRow,
+    pointers: Vec<Pointer>,
+    omissions: Omissions,
+    hidden_columns: Vec<u64>,
+    has_buttons: bool,
+    role: Role,
+    name: Text,
+    title: Option<Text>,
+    note: Option<String>,
+    term: u64,
+    columns: Columns,
+    /// The log's last index, if it has scrolled out of sight.
+    ends_before: Option<u64>,
+    is_selected: bool,
+    /// The index whose entry is selected in this row.
+    selected_index: Option<u64>,
+    /// The hovered or focused index, which is highlighted in every row.
+    pointed_index: Option<u64>,
+    highlight: Highlight,
+    ui: Ui,
+}
+
+/// Builds a server's row from the whole table's `props`.
+pub(super) fn part(props: &Props, row: &LogRow, server: &ServerView, hidden_columns: &[u64]) -> Part {
+    let (selected_server, selected_index) = match props.selection {
+        Selection::Entry { server, index, .. } => (Some(server), Some(index)),
+        _ => (props.marked, None),
+    };
+    let is_selected = selected_server == Some(row.server);
+    let row_props = RowProps {
+        row: row.clone(),
+        pointers: pointers_in_view(row, server, props),
+        omissions: props.omissions,
+        hidden_columns: hidden_columns.to_vec(),
+        has_buttons: props.has_buttons,
+        role: server.role,
+        name: server.name.clone(),
+        title: props.layers.shows_title(server.role).then(|| server.title()),
+        note: server
+            .note
+            .as_ref()
+            .map(|note| prose::plain(note, props.ui.locale.names)),
+        term: server.term,
+        // A row only needs `ends_before`. Zeroing `visible_from` saves re-renders.
+        columns: Columns {
+            visible_from: 0,
+            ..props.columns
+        },
+        ends_before: props.columns.ends_before(row),
+        is_selected,
+        selected_index: if is_selected { selected_index } else { None },
+        pointed_index: props.pointed.or(selected_index),
+        highlight: props.highlight.clone(),
+        ui: props.ui.clone(),
+    };
+    Part::new(view, row_props)
+}
+
+/// The row's pointers, except those that have scrolled away: their names would appear below the row's heading.
+fn pointers_in_view(row: &LogRow, server: &ServerView, props: &Props) -> Vec<Pointer> {
+    if props.style != TableStyle::Pointers {
+        return Vec::new();
+    }
+    let first_visible = props.columns.visible_from;
+    let mut pointers = row.pointers(
+        server.role == Role::Leader,
+        &props.steps_back,
+        props.layers,
+        props.omissions,
+    );
+    pointers.retain(|pointer| first_visible <= 1 || pointer.from.unwrap_or(pointer.index) > first_visible);
+    pointers
+}
+
+fn view(props: &RowProps) -> Html {
+    let RowProps { row, columns, ui, .. } = props;
+    let server = row.server;
+    let on_select = ui.click(Action::Select(Selection::Server(server)));
+    let class = classes!(role_class(props.role), props.is_selected.then_some("selected"));
+
+    let cells = (columns.from.max(row.first_index)..=columns.to)
+        .filter(|index| !props.hidden_columns.contains(index))
+        .map(|index| cell(props, index));
+    html! {
+        <tr {class}>
+            { heading(props, on_select.clone()) }
+            <td class="left-out"></td>
+            { snapshot(props) }
+            // The cells get their own fragment, because Yew ignores a list's keys if any element lacks one. With keys,
+            // the cells keep their elements when columns are added or removed.
+            <>{ for cells }</>
+            <td class="left-out"></td>
+            <td class="filler"></td>
+            // A click opens the server's details, which show the whole state machine.
+            <td class="state" onclick={on_select}>{ state::view(row, ui.locale) }</td>
+        </tr>
+    }
+}
+
+/// The server's name, role and note. Screen readers also get a summary of the log.
+fn heading(props: &RowProps, on_select: Callback<MouseEvent>) -> Html {
+    let RowProps { row, ui, .. } = props;
+    let facts = logs::log_facts(row.last_index(), row.commit_index);
+    let name = props.name.text(ui.locale);
+    let title = props
+        .title
+        .as_ref()
+        .map(|title| title.text(ui.locale))
+        .unwrap_or_default();
+    let mut description = facts.text(ui.locale);
+    if let Some(progress) = progress(row) {
+        description = format!("{description}. {}", progress.text(ui.locale));
+    }
+    let accessible_name = match &props.note {
+        Some(note) => format!("{name} {title} {note}"),
+        None => format!("{name} {title}"),
+    };
+    let name_class = classes!(
+        "name",
+        props.highlight.has(Target::Server(row.server)).then_some("spot")
+    );
+
+    html! {
+        <th
+            class={classes!("who", term_class(props.term))}
+            scope="row"
+            aria-label={accessible_name}
+            aria-description={description}
+            onclick={on_select}
+        >
+            <span class={name_class}>{ name }</span>
+            <span class="role">{ title }</span>
+            if let Some(note) = &props.note { <span class="remark">{ note }</span> }
+            // Otherwise the row would look empty.
+            if let Some(last) = props.ends_before {
+                <span class="ends">{ "← " }{ logs::ends_at(last).text(ui.locale) }</span>
+            }
+        </th>
+    }
+}
+
+/// What the leader knows about this server's log.
+fn progress(row: &LogRow) -> Option<Text> {
+    row.progress.map(|progress| match progress.match_index {
+        0 => logs::progress_without_match(row.server, progress.next_index),
+        match_index => logs::progress(row.server, match_index, progress.next_index),
+    })
+}
+
+/// The cell for one index, with its entry and marks.
+fn cell(props: &RowProps, index: u64) -> Html {
+    let row = &props.row;
+    let entry = if props.omissions.hides_entry(row, index) {
+        None
+    } else {
+        row.entry(index)
+    };
+    let marks = pointers::view(&props.pointers, index, props.ui.locale);
+    let class = classes!(
+        "entry-cell",
+        (props.pointed_index == Some(index)).then_some("lit"),
+        highlight_class(&props.highlight, row.server, index),
+        is_in_snapshot(row, index).then_some("in-snapshot"),
+        marks.as_ref().map(|_| "marked")
+    );
+    html! {
+        <td key={props.columns.keys.key(index)} {class} data-index={index.to_string()}>
+            if let Some(entry) = entry { { entry_view(&entry, index, props) } }
+            { marks }
+        </td>
+    }
+}
+
+/// A highlighted column has one outline, and a single entry has its own.
+fn highlight_class(highlight: &Highlight, server: u64, index: u64) -> Option<&'static str> {
+    if highlight.has(Target::Entry { server, index }) {
+        return Some("spot");
+    }
+    highlight.has(Target::Index(index)).then_some("spot-column")
+}
+
+/// One block for all compacted entries, as wide as their rendered columns.
+fn snapshot(props: &RowProps) -> Html {
+    let row = &props.row;
+    let locale = props.ui.locale;
+    let Columns { from, to, .. } = props.columns;
+    let last = row.first_index - 1;
+    let Some(term) = row.snapshot_term else {
+        return Html::default();
+    };
+    if last < from {
+        return Html::default();
+    }
+
+    let rendered_to = to.min(last);
+    let title = logs::snapshot_of(last, term).text(locale);
+    let class = classes!("entry", "snapshot", "committed", term_class(term));
+    html! {
+        <td key={0} class="entry-cell compacted marked" colspan={(rendered_to + 1 - from).to_string()}>
+            <span {class} role="img" aria-label={title.clone()} {title}>
+                <b>{ "1–" }{ last }</b>
+                <small>{ logs::snapshot().text(locale) }</small>
+            </span>
+            if rendered_to == last { { pointers::view(&props.pointers, last, locale) } }
+        </td>
+    }
+}
+
+/// Whether the snapshot includes an entry that is still in the log.
+fn is_in_snapshot(row: &LogRow, index: u64) -> bool {
+    (row.first_index..=row.snapshot_index).contains(&index)
+}
+
+fn entry_view(entry: &LogEntry, index: u64, props: &RowProps) -> Html {
+    let row = &props.row;
+    let locale = props.ui.locale;
+    let server = row.server;
+    let term = entry.term;
+    let differs = row.differs(index);
+    let class = classes!(
+        "entry",
+        term_class(term),
+        if entry.committed { "committed" } else { "uncommitted" },
+        (!entry.durable).then_some("not-durable"),
+        entry.is_copy.then_some("copy"),
+        differs.then_some("differs"),
+        (props.selected_index == Some(index)).then_some("asked")
+    );
+    // One tab stop per log: the selected entry, or else the last one. The arrow keys reach the others.
+    let is_tab_stop = index == props.selected_index.unwrap_or_else(|| row.last_index());
+    let on_click = props.ui.click(Action::Select(Selection::Entry { server, index, term }));
+
+    let title = entry_tooltip(entry, index, differs, props);
+    let content = html! { <>{ label::view(entry, locale) }if term > 0 { <small class="of-term">{ term }</small> }</> };
+    if !props.has_buttons {
+        return html! { <span {class} role="img" aria-label={title.clone()} {title}>{ content }</span> };
+    }
+    let tabindex = if is_tab_stop { "0" } else { "-1" };
+    html! {
+        <button {class} {tabindex} aria-label={title.clone()} {title} onclick={on_click}>{ content }</button>
+    }
+}
+
+/// Says in words what the entry's style shows, including whether it `differs` from the leader's entry at this index.
+fn entry_tooltip(entry: &LogEntry, index: u64, differs: bool, props: &RowProps) -> String {
+    let row = &props.row;
+    let locale = props.ui.locale;
+    let state = if row.crashed {
+        logs::kept_on_disk()
+    } else if entry.committed {
+        logs::committed()
+    } else {
+        logs::uncommitted()
+    };
+    let state = if entry.durable { state } else { logs::not_durable(state) };
+
+    let mut title = logs::entry_facts(index, row.entries.name(index), entry.term, state).text(locale);
+    if differs {
+        title = title + " " + &logs::differs().text(locale);
+    }
+    if is_in_snapshot(row, index) {
+        title = title + " " + &logs::in_snapshot_too().text(locale);
+    }
+    title
+}
