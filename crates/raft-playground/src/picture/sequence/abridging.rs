@@ -28,7 +28,8 @@ fn abridged_part(items: &[Item]) -> Vec<Item> {
     let first = KEPT.max_by_key(pause_before).unwrap_or(KEPT.start);
     let ends = KEPT.map(|kept| shown.len() - kept);
     let last = ends.max_by_key(pause_before).unwrap_or(first);
-    let (start, end) = (shown[first], shown[last]);
+    let start = shown[first];
+    let end = shown[last];
     let fold = Fold {
         text: words::skipped((last - first) as u64),
         has_retries: false,

@@ -1,19 +1,25 @@
-//! Badges and bands. A badge is a box on one lifeline that says what has happened there, such as a new role or a
-//! commit. A band goes across all lifelines, and stands for a change of the network or for time that passes.
+//! Draws a sequence diagram's badges. A badge is a box on one lifeline that says what has happened there, such as a new
+//! role or a commit.
+//!
+//! A change of a server's *standing*, which is its role and term, also begins a new phase of its lifeline. That happens
+//! even if the change's badge is hidden.
 
-use playground_text::{Text, sequence as words, trace};
+use std::borrow::Cow;
 
-use super::canvas::{Canvas, Phase, SMALL_FONT, block_width, line_height, text_block, wrapped};
-use super::labels::{band_label, wait_label};
+use playground_text::{Text, sequence as words};
+
+use super::canvas::{Canvas, Phase, block_width, line_height, text_block, wrapped};
 use super::{Part, Target};
-use crate::layout::{Font, Point, Rect};
-use crate::model::sequence::{Badge, Band, BandKind, Change, Stamp, Standing};
+use crate::layout::{Font, Rect};
+use crate::model::sequence::{Badge, Change, Stamp, Standing};
 use crate::model::{Actor, Layers, Role};
-use crate::palette::{BAD, FAINT, INK, MUTED, PANEL, STAGE, Shade, WIRE};
-use crate::picture::shape::{self, Dash, Pen, Shape};
+use crate::palette::{BAD, INK, PANEL, STAGE, Shade, WIRE};
+use crate::picture::shape::{self, Pen, Shape};
 
 pub(super) const FONT: Font = Font::regular(12.0);
 pub(super) const PADDING: f64 = 6.0;
+const LINES_MAX: usize = 4;
+const CORNER_RADIUS: f64 = 6.0;
 const NAME_WIDTH_MAX: f64 = 200.0;
 /// Things that are farther apart in time do not share a row.
 pub(super) const SAME_ROW_US: u64 = 20_000;
@@ -47,63 +53,67 @@ impl Style {
 }
 
 impl Canvas<'_> {
-    pub(super) fn change(&mut self, change: &Change) {
-        let Change {
-            at,
-            actor,
-            standing,
-            ref badge,
-        } = *change;
-        let current = standing.or(self.standing(actor)).unwrap_or(Standing {
+    pub(super) fn draw_change(&mut self, change: &Change) {
+        const UNKNOWN: Standing = Standing {
             role: Role::Follower,
             term: 0,
-        });
-        if badge.is_some() {
-            self.keep_apart_from_earlier(change);
-        }
-        let y = match badge {
-            Some(Badge::Role(why)) => {
-                let label = self.subject.standing_label(current);
-                let label = match why {
-                    Some(_) if current.role == Role::Leader && !self.subject.layers.has(Layers::PAST_VOTES) => label,
-                    Some(why) => words::in_parentheses(label, why.clone()),
-                    None => label,
-                };
-                self.draw_badge(actor, &label, self.role_style(current), Some(at))
-            }
-            Some(Badge::Term) => self.draw_badge(
-                actor,
-                &self.term_label(current.term),
-                self.role_style(current),
-                Some(at),
-            ),
-            Some(Badge::Routine(text, _)) => self.draw_badge(actor, text, Style::of_fact(WIRE, INK), Some(at)),
-            Some(Badge::Fact(text, _) | Badge::NoOpCommit(text) | Badge::Log(text)) => self.draw_badge(
-                actor,
-                text,
-                Style::of_fact(self.color(current.term).line, INK),
-                Some(at),
-            ),
-            Some(Badge::Fault(text)) => self.draw_badge(actor, text, Style::of_fact(BAD, BAD), Some(at)),
-            Some(Badge::Pauses) => self.draw_badge(actor, &words::paused(), Style::of_fact(BAD, BAD), Some(at)),
-            Some(Badge::Resumes) => self.draw_badge(actor, &words::resumes(), Style::of_fact(WIRE, INK), Some(at)),
-            Some(Badge::Violation(text)) => self.draw_badge(actor, text, Style::new(BAD, BAD, PANEL), Some(at)),
-            Some(Badge::Note(_) | Badge::Conditional(_)) => return self.note(&[change]),
-            // The color changes where the last thing happened to this server.
-            None => {
-                let mut parts = self.parts.iter().rev();
-                let is_own = |(other, _): &(Actor, Stamp)| [actor, Actor::Cluster].contains(other);
-                let part = parts.find(|part| part.points.iter().any(is_own));
-                part.map_or(0.0, |part| part.y)
-            }
         };
-        if standing.is_some() || matches!(badge, Some(Badge::Pauses | Badge::Resumes)) {
+        let actor = change.actor;
+        let standing = change.standing.or(self.standing(actor)).unwrap_or(UNKNOWN);
+        let y = match &change.badge {
+            Some(badge) => {
+                self.keep_apart_from_earlier(change);
+                let Some((text, style)) = self.badge_look(badge, standing) else {
+                    return self.draw_note(&[change]);
+                };
+                self.draw_badge(actor, &text, style, Some(change.at))
+            }
+            None => self.y_of_last_part_on(actor),
+        };
+
+        if change.standing.is_some() || matches!(change.badge, Some(Badge::Pauses | Badge::Resumes)) {
             self.phases.push(Phase {
                 actor,
                 top: y,
-                is_paused: *badge == Some(Badge::Pauses),
-                standing: current,
+                is_paused: change.badge == Some(Badge::Pauses),
+                standing,
             });
+        }
+    }
+
+    /// A badge's text and colors. `None` for a note, which has a layout of its own.
+    fn badge_look<'b>(&self, badge: &'b Badge, standing: Standing) -> Option<(Cow<'b, Text>, Style)> {
+        let role = self.role_style(standing);
+        let fact = Style::of_fact(self.color(standing.term).line, INK);
+        let routine = Style::of_fact(WIRE, INK);
+        let fault = Style::of_fact(BAD, BAD);
+        Some(match badge {
+            Badge::Role(why) => (Cow::Owned(self.role_label(standing, why.as_ref())), role),
+            Badge::Term => (Cow::Owned(self.term_label(standing.term)), role),
+            Badge::Fact(text, _) | Badge::NoOpCommit(text) | Badge::Log(text) => (Cow::Borrowed(text), fact),
+            Badge::Routine(text, _) => (Cow::Borrowed(text), routine),
+            Badge::Resumes => (Cow::Owned(words::resumes()), routine),
+            Badge::Pauses => (Cow::Owned(words::paused()), fault),
+            Badge::Fault(text) => (Cow::Borrowed(text), fault),
+            Badge::Violation(text) => (Cow::Borrowed(text), Style::new(BAD, BAD, PANEL)),
+            Badge::Note(_) | Badge::Conditional(_) => return None,
+        })
+    }
+
+    /// Where the last thing happened on a lifeline, or else the top of the diagram.
+    fn y_of_last_part_on(&self, actor: Actor) -> f64 {
+        let is_on_lifeline = |(other, _): &(Actor, Stamp)| [actor, Actor::Cluster].contains(other);
+        let part = self.parts.iter().rfind(|part| part.points.iter().any(is_on_lifeline));
+        part.map_or(0.0, |part| part.y)
+    }
+
+    /// A new role and the reason for it. A leader's reason is its votes, which have a layer of their own.
+    fn role_label(&self, standing: Standing, why: Option<&Text>) -> Text {
+        let label = self.subject.standing_label(standing);
+        let shows_reason = standing.role != Role::Leader || self.subject.layers.has(Layers::PAST_VOTES);
+        match why {
+            Some(why) if shows_reason => words::in_parentheses(label, why.clone()),
+            _ => label,
         }
     }
 
@@ -123,7 +133,7 @@ impl Canvas<'_> {
         }
     }
 
-    /// Returns the height of its middle.
+    /// Adds a badge and returns the y of its middle. `at` is `None` for a state from before the diagram began.
     pub(super) fn draw_badge(&mut self, actor: Actor, text: &Text, style: Style, at: Option<Stamp>) -> f64 {
         let lines = self.badge_lines(actor, text, style.is_fact);
         let part = self.badge_part(&[actor], text, &lines, style);
@@ -136,14 +146,15 @@ impl Canvas<'_> {
         y
     }
 
-    /// `is_fact` tells whether the neighbors are likely to have the same badge.
+    /// Breaks a badge's text into lines. `is_fact` tells whether the neighbors are likely to have the same badge.
     pub(super) fn badge_lines(&self, actor: Actor, text: &Text, is_fact: bool) -> Vec<String> {
         let words = self.subject.words(text);
         let width_max = self.badge_text_width_max(actor, &words);
+
         // Within its own column, a follower's badge can share a row with its neighbors' badges.
         let column = self.pitch - 3.0 * PADDING;
-        let is_whole = |word: &str| !word.is_ascii() || FONT.width(word) <= column;
-        let fits_column = FONT.wrapped(&words, column).len() <= 2 && words.split(' ').all(is_whole);
+        let is_unbroken = |word: &str| !word.is_ascii() || FONT.width(word) <= column;
+        let fits_column = FONT.wrapped(&words, column).len() <= 2 && words.split(' ').all(is_unbroken);
         let is_follower = self
             .standing(actor)
             .is_some_and(|standing| standing.role == Role::Follower);
@@ -152,6 +163,7 @@ impl Canvas<'_> {
         } else {
             width_max
         };
+
         // Two lines break before a remark in parentheses, rather than inside it.
         if FONT.width(&words) > width
             && let Some(remark) = words.find(['(', '（'])
@@ -161,7 +173,7 @@ impl Canvas<'_> {
                 return lines.into();
             }
         }
-        wrapped(&words, FONT, width, 4)
+        wrapped(&words, FONT, width, LINES_MAX)
     }
 
     /// A badge stays inside the diagram and clear of the neighboring lifelines.
@@ -189,27 +201,26 @@ impl Canvas<'_> {
         };
         let x = self.inside(center, width);
         let area = self.place(x - width / 2.0 - 1.0, x + width / 2.0 + 1.0, height + 6.0);
+
         let plate = Rect::around(area.center(), width, height);
         let mut shapes = vec![Shape::path(
-            shape::rounded(plate, 6.0),
+            shape::rounded(plate, CORNER_RADIUS),
             Some(style.fill),
             Some(style.outline),
         )];
         shapes.extend(text_block(lines, plate.center(), FONT, style.ink));
-        let names = actors
-            .iter()
-            .map(|&actor| trace::name(&self.subject.name_of(actor, &self.lifelines)));
-        let said = names
-            .reduce(words::with_comma)
-            .into_iter()
-            .chain([text.clone()])
-            .reduce(words::with_colon);
+
+        let names = actors.iter().map(|&actor| self.lifeline_name(actor));
+        let spoken = match names.reduce(words::with_comma) {
+            Some(names) => words::with_colon(names, text.clone()),
+            None => text.clone(),
+        };
         Part {
             target: None,
             area,
             branches: Vec::new(),
             shapes,
-            text: said.map(|said| self.subject.words(&said)).unwrap_or_default(),
+            text: self.subject.words(&spoken),
             points: Vec::new(),
             y: plate.center().y,
         }
@@ -218,7 +229,7 @@ impl Canvas<'_> {
     /// The center for a badge on this lifeline. It moves aside for a late message, which would otherwise seem to come
     /// out of it, unless it would then leave the diagram or reach the next lifeline.
     fn clear_of_lanes(&self, lifeline: f64, width: f64) -> f64 {
-        let mut lanes = self.lanes.iter().map(|(_, corner)| corner.x);
+        let mut lanes = self.lanes.iter().map(|lane| lane.corner.x);
         let Some(lane) = lanes.find(|lane| (lane - lifeline).abs() < width / 2.0) else {
             return lifeline;
         };
@@ -233,9 +244,9 @@ impl Canvas<'_> {
     /// What shares a row seems to happen at once, so a badge goes below whatever was clearly earlier.
     fn keep_apart_from_earlier(&mut self, change: &Change) {
         // In a story, the order of faults and campaigns is often the point.
-        let is_turn =
+        let needs_exact_order =
             matches!(change.badge, Some(Badge::Fault(_) | Badge::Role(_))) && self.subject.layers.has(Layers::STATES);
-        let tolerance_us = if is_turn { 0 } else { SAME_ROW_US };
+        let tolerance_us = if needs_exact_order { 0 } else { SAME_ROW_US };
         let is_earlier = |part: &&Part| {
             part.points
                 .iter()
@@ -244,80 +255,5 @@ impl Canvas<'_> {
         if let Some(earlier) = self.parts.iter().rfind(is_earlier) {
             self.continue_below(earlier.area.bottom() + self.spacing);
         }
-    }
-
-    /// A dashed line across the lifelines, with its words in the middle.
-    pub(super) fn band(&mut self, band: &Band) {
-        if matches!(band.kind, BandKind::Folded(_)) {
-            return self.stripe(&band_label(&band.kind), vec![(Actor::Cluster, band.at)]);
-        }
-        let color = if band.kind.is_fault() || matches!(band.kind, BandKind::Violation(_)) {
-            BAD
-        } else {
-            MUTED
-        };
-        let (fill, ink) = match band.kind {
-            BandKind::Violation(_) => (BAD, PANEL),
-            _ => (STAGE, color),
-        };
-        let text = self.subject.words(&band_label(&band.kind));
-        let font = FONT.with_weight(true);
-        let lines = wrapped(&text, font, self.right - self.left - 40.0, 4);
-        let area = self.place_across(lines.len() as f64 * line_height(font) + 12.0);
-        let center = Point::new(f64::midpoint(self.left, self.right), area.center().y);
-        let plate = Rect::around(center, block_width(&lines, font) + 2.0 * PADDING, area.height - 8.0);
-        let line = shape::polyline([self.left, self.right].map(|x| Point::new(x, center.y)));
-        let mut shapes = match band.kind {
-            // With a dashed line, it would look like a cut.
-            BandKind::Violation(_) => {
-                let banner = Rect::around(center, self.right - self.left, plate.height);
-                vec![Shape::filled(shape::rounded(banner, 4.0), fill)]
-            }
-            _ => vec![
-                Shape::stroked(line, Pen::new(color, 1.5).with(Dash::Dashed)),
-                Shape::filled(shape::rounded(plate, 4.0), fill),
-            ],
-        };
-        shapes.extend(text_block(&lines, center, font, ink));
-        if self.subject.layers.has(Layers::LINKS) {
-            self.move_walls(&band.kind, center.y);
-        }
-        self.add(Part {
-            target: (band.at.event > 0).then_some(Target::Event(band.at.event)),
-            area,
-            branches: Vec::new(),
-            shapes,
-            text,
-            points: vec![(Actor::Cluster, band.at)],
-            y: center.y,
-        });
-    }
-
-    pub(super) fn wait(&mut self, from: Stamp, to: Stamp) {
-        self.stripe(&wait_label(from, to), Vec::new());
-    }
-
-    /// A gray bar in the place of what is left out.
-    fn stripe(&mut self, text: &Text, points: Vec<(Actor, Stamp)>) {
-        let text = self.subject.words(text);
-        let width = self.right - self.left;
-        let lines = wrapped(&text, SMALL_FONT, width - 2.0 * PADDING, 2);
-        let height = lines.len() as f64 * line_height(SMALL_FONT) + 3.0;
-        let area = self.place_across(height + 6.0);
-        let stripe = Rect::new(self.left, area.top + 3.0, width, height);
-        let mut shapes = vec![
-            Shape::filled(shape::rounded(stripe, 3.0), STAGE),
-            Shape::filled(shape::rounded(stripe, 3.0), FAINT).faded(0.4),
-        ];
-        shapes.extend(text_block(&lines, stripe.center(), SMALL_FONT, MUTED));
-        self.add(Part {
-            target: None,
-            area,
-            branches: Vec::new(),
-            shapes,
-            text,
-            points,
-            y: stripe.center().y,
-        });
     }
 }

@@ -1,26 +1,31 @@
-//! The place of everything in a sequence diagram: the lifelines' columns, and each part as high as those before it
-//! allow.
+//! The state of a sequence diagram while it is drawn, and the rule by which its parts are placed.
+//!
+//! Each server or client has a vertical *lifeline*, and the lifelines are evenly spaced. A *part* is an arrow, a badge,
+//! a band or a table. Parts are added in order, and each goes as high as it can: below every part that shares some of
+//! its width, and no higher than the previous part. Parts on different lifelines can thus share a row.
 
-use playground_text::{Text, sequence as words};
+use playground_text::{Text, sequence as words, trace};
 
 use super::numbers::{Numbers, number_in_margin};
 use super::state_rows::{StateRow, state_rows};
 use super::states::HEADINGS_WIDTH;
 use super::walls::Walls;
-use super::{Drawing, HEADS_HEIGHT, Head, Part, Subject, Target};
+use super::{Drawing, Part, Subject, Target};
 use crate::layout::{Font, Point, Rect};
 use crate::model::sequence::{Stamp, Standing};
 use crate::model::states::States;
-use crate::model::{Actor, Layers, Role};
-use crate::palette::{BAD, INK, MUTED, NO_TERM, SPOT, STAGE, Shade, TermColor, WIRE, term_color};
-use crate::picture::shape::{self, Dash, Pen, Shape};
+use crate::model::{Actor, Layers};
+use crate::palette::{MUTED, SPOT, STAGE, Shade, TermColor, term_color};
+use crate::picture::shape::{self, Shape};
 
 pub(super) const FONT: Font = Font::regular(13.0);
 pub(super) const SMALL_FONT: Font = Font::regular(11.0);
-const HEAD_FONT: Font = Font::bold(13.0);
+
 /// The distance between lifelines.
-const PITCH_MIN: f64 = 62.0;
+pub(super) const PITCH_MIN: f64 = 62.0;
 const PITCH_MAX: f64 = 300.0;
+/// The room that the two outer lifelines need beside them together: half a badge each.
+const OUTER_ROOM: f64 = 130.0;
 /// The margin for the captions' numbers.
 const GUTTER: f64 = 24.0;
 /// Whatever can be clicked is at least this high.
@@ -38,11 +43,20 @@ pub(super) struct Phase {
     pub(super) standing: Standing,
 }
 
+/// The vertical track beside a lifeline on which a message runs if it ends in a later row than it has left in.
+pub(super) struct Lane {
+    /// Identifies the message.
+    pub(super) sent: Stamp,
+    /// Where the message turns downward.
+    pub(super) corner: Point,
+}
+
 /// A diagram that is being drawn from top to bottom. Each part is first given a place ([`Canvas::place`]) and then
 /// added. The lifelines and walls are drawn last, behind the parts, because only then are their ends known.
 pub(super) struct Canvas<'a> {
     pub(super) subject: Subject<'a>,
     pub(super) lifelines: Vec<Actor>,
+    /// The distance between lifelines.
     pub(super) pitch: f64,
     /// The extra space between two rows.
     pub(super) spacing: f64,
@@ -51,17 +65,17 @@ pub(super) struct Canvas<'a> {
     /// Whether there are tables of states.
     has_states: bool,
     /// The first lifeline's position.
-    first_x: f64,
+    pub(super) first_x: f64,
     /// The edges of what the parts can use.
     pub(super) left: f64,
     pub(super) right: f64,
     pub(super) parts: Vec<Part>,
     /// No later part is higher than this, so that time never seems to run up.
     floor: f64,
-    /// Of all servers, from top to bottom.
+    /// The phases of all servers, from top to bottom.
     pub(super) phases: Vec<Phase>,
-    /// The late messages that are under way: each one's sending, and the corner at which it turns down.
-    pub(super) lanes: Vec<(Stamp, Point)>,
+    /// The lanes in use, and the lines along those that have been freed.
+    pub(super) lanes: Vec<Lane>,
     pub(super) lane_shapes: Vec<Shape>,
     pub(super) walls: Walls,
 }
@@ -76,6 +90,8 @@ impl<'a> Canvas<'a> {
     ) -> Canvas<'a> {
         let left = MARGIN + if subject.numbers_captions() { GUTTER } else { 0.0 };
         let count = lifelines.len().max(1) as f64;
+
+        // The headings of a table of states need room to the left of the first server.
         let begins_with_server = lifelines.first().is_some_and(|actor| actor.server().is_some());
         let spare = (width - MARGIN - left - count * PITCH_MIN).max(0.0);
         let indent = if has_states && begins_with_server {
@@ -83,10 +99,11 @@ impl<'a> Canvas<'a> {
         } else {
             0.0
         };
+
         let room = width - MARGIN - left - indent;
-        // The outer lifelines need only half a badge beside them.
+        // Give each lifeline an equal column, or spread them farther if that still leaves the outer room.
         let pitch = (room / count)
-            .max((room - 130.0) / (count - 1.0).max(1.0))
+            .max((room - OUTER_ROOM) / (count - 1.0).max(1.0))
             .clamp(PITCH_MIN, PITCH_MAX);
         let right = (width - MARGIN).max(left + count * PITCH_MIN);
         Canvas {
@@ -108,9 +125,14 @@ impl<'a> Canvas<'a> {
         }
     }
 
+    /// The horizontal position of a lifeline.
     pub(super) fn x(&self, actor: Actor) -> f64 {
         let column = self.lifelines.iter().position(|&other| other == actor).unwrap_or(0);
         (self.first_x + column as f64 * self.pitch).round()
+    }
+
+    pub(super) fn lifeline_name(&self, actor: Actor) -> Text {
+        trace::name(&self.subject.name_of(actor, &self.lifelines))
     }
 
     /// A server's role and term at the bottom of what has been drawn.
@@ -136,6 +158,11 @@ impl<'a> Canvas<'a> {
         self.place(0.0, self.right + MARGIN, height)
     }
 
+    /// The top of a new row below everything that has been drawn.
+    pub(super) fn next_row_top(&self) -> f64 {
+        self.place_across(0.0).top
+    }
+
     /// Nothing that is added from now on is above this height.
     pub(super) fn continue_below(&mut self, y: f64) {
         self.floor = self.floor.max(y);
@@ -143,7 +170,7 @@ impl<'a> Canvas<'a> {
 
     /// Whatever is added from now on is below all that is there.
     pub(super) fn begin_row(&mut self) {
-        self.floor = self.place_across(0.0).top;
+        self.floor = self.next_row_top();
     }
 
     /// Moves something of this width sideways until it is inside the diagram.
@@ -167,7 +194,7 @@ impl<'a> Canvas<'a> {
     }
 
     /// Muted sentences across the diagram, each on its own line.
-    pub(super) fn remark(&mut self, sentences: &[Text], target: Option<Target>) {
+    pub(super) fn draw_remark(&mut self, sentences: &[Text], target: Option<Target>) {
         let (lines, height) = self.remark_lines(sentences);
         let text = sentences
             .iter()
@@ -197,6 +224,7 @@ impl<'a> Canvas<'a> {
         (lines, height)
     }
 
+    /// A term's color. If terms are hidden, all have the color of term 1.
     pub(super) fn color(&self, term: u64) -> TermColor {
         term_color(if self.subject.layers.has(Layers::TERMS) {
             term
@@ -213,14 +241,24 @@ impl<'a> Canvas<'a> {
         }
     }
 
+    /// Draws the end of the diagram: the table of current states, the footer, and the lifelines behind everything.
     pub(super) fn finish(mut self, mut numbers: Numbers, footer: &[Text], window_height: f64) -> Drawing {
+        /// The space below the last row.
+        const GAP_WITHOUT_TABLE: f64 = 10.0;
+        const GAP_BEFORE_TABLE: f64 = 1.0;
+        /// The distance from the table's top to the middle of its title.
+        const TITLE_OFFSET: f64 = 16.0;
+
+        // The current caption's number goes beside the table, if there is one.
         let rows = self.state_rows(self.subject.sequence.after.as_ref());
-        let current = if rows.is_empty() {
+        let table_number = if rows.is_empty() {
             None
         } else {
             numbers.take_current(self.subject.sequence.step)
         };
         let mut numbers = numbers.finish(&mut self);
+
+        // Measure what comes below the rows.
         let table = |canvas: &Canvas| (!rows.is_empty()).then(|| canvas.states(&words::state_now(), &rows));
         let table_height = table(&self).map_or(0.0, |table| table.area.height);
         let footer_height = if footer.is_empty() {
@@ -228,9 +266,17 @@ impl<'a> Canvas<'a> {
         } else {
             self.remark_lines(footer).1
         };
-        let bottom = self.place_across(0.0).top + if rows.is_empty() { 10.0 } else { 1.0 };
-        let window_top = bottom + table_height + footer_height - window_height;
-        let bottom = (bottom + self.next_gap(window_top) - window_top).floor();
+        let gap = if rows.is_empty() {
+            GAP_WITHOUT_TABLE
+        } else {
+            GAP_BEFORE_TABLE
+        };
+        let rows_bottom = self.next_row_top() + gap;
+
+        // Lengthen the diagram until it fills the window, and the window, scrolled to the end, cuts through no part.
+        let window_top = rows_bottom + table_height + footer_height - window_height;
+        let bottom = (rows_bottom + self.next_gap(window_top) - window_top).floor();
+
         // The lifelines lead into the table.
         let end = bottom + table_height / 2.0;
         let mut behind: Vec<Shape> = self
@@ -240,16 +286,19 @@ impl<'a> Canvas<'a> {
             .collect();
         behind.extend(self.walls.finish(end));
         behind.append(&mut self.lane_shapes);
+
         self.floor = bottom;
         self.spacing = 0.0;
         self.parts.extend(table(&self));
-        numbers.extend(current.into_iter().flat_map(|nth| number_in_margin(nth, bottom + 16.0)));
+        if let Some(number) = table_number {
+            numbers.extend(number_in_margin(number, bottom + TITLE_OFFSET));
+        }
         if !footer.is_empty() {
-            self.remark(footer, None);
+            self.draw_remark(footer, None);
         }
         Drawing {
             width: self.right + MARGIN,
-            height: self.place_across(0.0).top.ceil(),
+            height: self.next_row_top().ceil(),
             heads: self.lifelines.iter().map(|&actor| self.head(actor)).collect(),
             behind,
             parts: self.parts,
@@ -273,58 +322,6 @@ impl<'a> Canvas<'a> {
             .filter(|y| (from..from + DISTANCE_MAX).contains(y));
         let gaps = [from].into_iter().chain(bottoms).filter(is_gap);
         gaps.reduce(f64::min).unwrap_or(from).max(0.0)
-    }
-
-    fn head(&self, actor: Actor) -> Head {
-        let name = self.subject.name_of(actor, &self.lifelines);
-        let room = (self.pitch - 6.0)
-            .min(2.0 * (self.first_x - self.left))
-            .max(PITCH_MIN - 6.0)
-            - 10.0;
-        let short = self.subject.short_name_of(actor, &self.lifelines);
-        let shown = if HEAD_FONT.width(&name) <= room { &name } else { &short };
-        let font = HEAD_FONT.shrunk_for(shown, room, 11.0);
-        let shown = font.abridged(shown, room);
-        let center = Point::new(self.x(actor), HEADS_HEIGHT / 2.0 + 1.0);
-        let area = Rect::around(center, (font.width(&shown) + 28.0).clamp(52.0, room + 10.0), 28.0);
-        let rounding = if actor.server().is_some() { 14.0 } else { 3.0 };
-        let stub = shape::polyline([center, Point::new(center.x, HEADS_HEIGHT)]);
-        Head {
-            actor,
-            name,
-            area,
-            shapes: vec![
-                Shape::stroked(stub, Pen::new(WIRE, 1.2)),
-                Shape::path(shape::rounded(area, rounding), Some(STAGE), Some(Pen::new(INK, 1.2))),
-                Shape::text(shown, center, font, INK),
-            ],
-        }
-    }
-
-    /// A leader's line is thick and has its term's color, a paused server's is dashed and a crashed server's is dotted.
-    /// A server has none before it is added.
-    fn lifeline(&self, actor: Actor, bottom: f64) -> Vec<Shape> {
-        let line = |from: f64, to: f64| shape::polyline([from, to].map(|y| Point::new(self.x(actor), y)));
-        let plain = Pen::new(WIRE, 1.2);
-        if actor.server().is_none() {
-            return vec![Shape::stroked(line(0.0, bottom), plain)];
-        }
-        let own: Vec<&Phase> = self.phases.iter().filter(|phase| phase.actor == actor).collect();
-        let ends = own.iter().skip(1).map(|phase| phase.top).chain([bottom]);
-        let stretch = |phase: &Phase, to| {
-            let from = phase.top;
-            let Standing { role, term } = phase.standing;
-            let color = if term == 0 { NO_TERM.line } else { self.color(term).line };
-            match role {
-                _ if phase.is_paused => Shape::stroked(line(from, to), Pen::new(MUTED, 2.5).with(Dash::Dashed)),
-                Role::Crashed => Shape::stroked(line(from, to), Pen::new(BAD, 1.5).with(Dash::Dotted)),
-                Role::Leader if self.subject.layers.has(Layers::LEADER) => {
-                    Shape::stroked(line(from, to), Pen::new(color, 4.0))
-                }
-                _ => Shape::stroked(line(from, to), plain),
-            }
-        };
-        own.iter().zip(ends).map(|(phase, to)| stretch(phase, to)).collect()
     }
 }
 

@@ -1,5 +1,8 @@
 //! Which messages and badges an author's `layers:` and `hide:` remove, and which of them stay because a change needs
 //! its cause.
+//!
+//! A message is hidden if its layer is off, or if the author hides its link, no-ops or retries. It stays nevertheless
+//! if it visibly changes its receiver. Unless its link is hidden, it also stays if it is part of a log's repair.
 
 use std::collections::BTreeSet;
 
@@ -16,29 +19,33 @@ pub(super) struct Hidden {
     pub(super) layers: Vec<Layers>,
     has_no_ops: bool,
     has_retries: bool,
-    /// Each with the lower server first.
+    /// The hidden links that had messages, each with the lower server first.
     links: BTreeSet<(u64, u64)>,
 }
 
 impl Hidden {
     /// Returns whether a message is hidden, and if so, remembers that. `key` is the [`Stamp::nth`] of its item.
-    pub(super) fn takes(&mut self, message: &Message, key: u64, subject: &Subject) -> bool {
-        let (content, omissions) = (&message.content, subject.omissions());
+    pub(super) fn try_hide(&mut self, message: &Message, key: u64, subject: &Subject) -> bool {
+        let content = &message.content;
+        let omissions = subject.omissions();
         let layer = if answers_hidden_heartbeat(message, subject) {
             Layers::HEARTBEATS
         } else {
             layer_of(content.kind)
         };
         let link = message.from.server().zip(message.to.server());
-        let link = link.filter(|&(from, to)| omissions.hides_link(from, to));
+        let hidden_link = link.filter(|&(from, to)| omissions.hides_link(from, to));
         let is_no_op = omissions.no_ops && content.is_no_op;
         let is_retry = omissions.retries && (content.is_retry || content.asks_to_retry);
-        let is_wanted = subject.layers.has(layer) && link.is_none() && !is_no_op && !is_retry;
-        if is_wanted || changes_receiver(message, subject) || link.is_none() && is_part_of_repair(message, key, subject)
+        let is_wanted = subject.layers.has(layer) && hidden_link.is_none() && !is_no_op && !is_retry;
+        if is_wanted
+            || changes_receiver(message, subject)
+            || hidden_link.is_none() && is_part_of_repair(message, key, subject)
         {
             return false;
         }
-        if let Some((from, to)) = link {
+
+        if let Some((from, to)) = hidden_link {
             self.links.insert((from.min(to), from.max(to)));
         } else if !subject.layers.has(layer) {
             self.layers.push(layer);
@@ -51,8 +58,8 @@ impl Hidden {
 
     /// Names what has been removed. If some of a kind are among the `shown` items, the rest are the "other" ones.
     pub(super) fn names(&self, shown: &[Item]) -> Vec<Text> {
-        let name = |text: Text, is_one: &dyn Fn(&Message) -> bool| {
-            if shown.iter().flat_map(Item::messages).any(is_one) {
+        let name = |text: Text, is_of_kind: &dyn Fn(&Message) -> bool| {
+            if shown.iter().flat_map(Item::messages).any(is_of_kind) {
                 words::other(text)
             } else {
                 text
@@ -66,6 +73,7 @@ impl Hidden {
             (Layers::HEARTBEATS, words::heartbeats()),
             (Layers::LINKS, words::cut_links()),
         ];
+
         let mut names = Vec::new();
         for (layer, text) in kinds.into_iter().filter(|(layer, _)| self.layers.contains(layer)) {
             names.push(name(text, &|message| layer_of(message.content.kind) == layer));
@@ -77,17 +85,18 @@ impl Hidden {
             names.push(name(words::retries(), &|message| message.content.is_retry));
         }
         for &(one, other) in &self.links {
-            let is_on_it = |message: &Message| {
+            let is_on_link = |message: &Message| {
                 let link = message.from.server().zip(message.to.server());
                 link == Some((one, other)) || link == Some((other, one))
             };
-            names.push(name(words::messages_between(one, other), &is_on_it));
+            names.push(name(words::messages_between(one, other), &is_on_link));
         }
         names
     }
 }
 
-/// Such a reply would come out of nowhere, unless it leads to a commit.
+/// Whether a message acknowledges a hidden heartbeat and has no effect, such as a commit. It would seem to come out of
+/// nowhere, so it is hidden with the heartbeats.
 fn answers_hidden_heartbeat(message: &Message, subject: &Subject) -> bool {
     let is_reply = message.content.kind == MessageKind::Accepted && !subject.layers.has(Layers::HEARTBEATS);
     let is_heartbeat = |request: &Message| request.content.kind == MessageKind::Heartbeat;

@@ -1,17 +1,29 @@
 //! The sequence diagram, as shapes that both the page and the SVG writer emit.
 //!
-//! `selection` chooses the lifelines and items, less what `hiding` removes, and `abridging` shortens a long story.
-//! `rows` orders the items, and `canvas` finds each row's place. `opening`, `arrows`, `badges` and `notes` draw the
-//! rows with the words from `labels`, and `numbers` refers to the captions. `states` draws what each lifeline holds,
-//! from `state_rows`. `image` adds the captions to a saved picture.
+//! Time runs downward. Each server or client has a vertical *lifeline*, and messages are arrows between the lifelines.
+//! A *badge* is a box on one lifeline, and a *band* goes across all of them. An example's diagram, its *story*, also
+//! refers to the example's captions (its *stops*), and can begin anew at a *break*.
+//!
+//! [`draw`] works in three stages:
+//!
+//! 1. `selection` chooses the lifelines and the items.
+//! 2. `rows` puts the items into an order that is true on every lifeline.
+//! 3. Each row is drawn on a `canvas`, which finds its place. `arrows`, `badges`, `bands`, `notes` and `states` each
+//!    draw one kind of part.
+//!
+//! `image` adds the captions to a saved picture.
 
 mod abridging;
 mod arrows;
 mod badges;
+mod band_labels;
+mod bands;
 mod canvas;
 mod hiding;
 pub mod image;
 mod labels;
+mod lifelines;
+mod note_items;
 mod notes;
 mod numbers;
 mod opening;
@@ -172,8 +184,10 @@ pub(crate) fn comfortable_height(subject: &Subject, width: f64) -> f64 {
     HEADS_HEIGHT + tight.height + AIR_PER_PART * tight.parts.len() as f64
 }
 
-/// The lifelines are drawn on until the diagram, with its heads, fills a window of this height. If it is taller, they
-/// are drawn on until the window, scrolled to the end, cuts through no row.
+/// Draws a diagram for a window of this size, including the heads. A `window_height` of 0 gives the tightest diagram.
+///
+/// A short diagram is lengthened to fill the window. A tall one is lengthened just enough that the window, scrolled to
+/// the end, cuts through no row.
 pub fn draw(subject: &Subject, width: f64, window_height: f64) -> Drawing {
     let look = subject.look.filter(|look| look.picture == StopPicture::Sequence);
     let layers = look.and_then(|look| look.layers).unwrap_or(subject.layers);
@@ -182,6 +196,7 @@ pub fn draw(subject: &Subject, width: f64, window_height: f64) -> Drawing {
         layers,
         ..*subject
     };
+
     let selection = Selection::of(subject);
     let draw = |spacing, has_states, window_height| {
         let canvas = Canvas::new(*subject, selection.lifelines.clone(), width, spacing, has_states);
@@ -191,28 +206,35 @@ pub fn draw(subject: &Subject, width: f64, window_height: f64) -> Drawing {
     if subject.example.is_none() || window_height <= 0.0 {
         return draw(0.0, wants_states, window_height);
     }
+
     // A figure has one height for all its steps, so a short step spreads out.
     let height = |spacing, has_states| HEADS_HEIGHT + draw(spacing, has_states, 0.0).height;
     let has_states = wants_states && (window_height >= HEIGHT_FOR_STATES || height(0.0, true) <= window_height);
-    let tight = height(0.0, has_states);
-    let spacing = if tight < window_height {
-        let growth = (height(SPACING_MAX, has_states) - tight).max(1.0);
-        (SPACING_MAX * (window_height - tight) / growth)
-            .min(SPACING_MAX)
-            .floor()
+    let spacing = spacing_to_fill(window_height, |spacing| height(spacing, has_states));
+    draw(spacing, has_states, window_height)
+}
+
+/// The space between rows at which a diagram fills its window. Interpolates between its heights at the least and the
+/// greatest spacing.
+fn spacing_to_fill(window_height: f64, height_at: impl Fn(f64) -> f64) -> f64 {
+    let tight = height_at(0.0);
+    if tight < window_height {
+        let growth_max = (height_at(SPACING_MAX) - tight).max(1.0);
+        let spacing = SPACING_MAX * (window_height - tight) / growth_max;
+        spacing.min(SPACING_MAX).floor()
     } else {
         0.0
-    };
-    draw(spacing, has_states, window_height)
+    }
 }
 
 fn draw_rows(subject: &Subject, mut canvas: Canvas, selection: &Selection, window_height: f64) -> Drawing {
     if subject.sequence.has_earlier
         && let Some(first) = subject.sequence.items.first()
     {
-        canvas.remark(&[words::earlier()], Some(Target::Earlier(first.at().event)));
+        canvas.draw_remark(&[words::earlier()], Some(Target::Earlier(first.at().event)));
     }
     canvas.draw_opening(selection.items.first());
+
     let mut numbers = Numbers::new(subject);
     let shows_waits = subject.layers.has(Layers::WAITS);
     let mut rows = rows::rows(&selection.items, subject.sequence.last_round(), shows_waits)
@@ -226,18 +248,19 @@ fn draw_rows(subject: &Subject, mut canvas: Canvas, selection: &Selection, windo
                 while let Some(Row::Change(next)) = rows.next_if(|next| canvas.extends_note(&copies, next)) {
                     copies.push(next);
                 }
-                canvas.note(&copies);
+                canvas.draw_note(&copies);
                 if matches!(rows.peek(), Some(Row::Sent { .. } | Row::Ended { .. })) {
                     canvas.begin_row();
                 }
             }
-            Row::Change(change) => canvas.change(change),
-            Row::Band(band) => canvas.band(band),
-            Row::Wait(from, to) => canvas.wait(from, to),
-            Row::Sent { level, late } => canvas.sent(&level, &late),
-            Row::Ended { messages, is_slow } => canvas.ended(&messages, is_slow),
+            Row::Change(change) => canvas.draw_change(change),
+            Row::Band(band) => canvas.draw_band(band),
+            Row::Wait(from, to) => canvas.draw_wait(from, to),
+            Row::Sent { level, late } => canvas.draw_sent(&level, &late),
+            Row::Ended { messages, is_slow } => canvas.draw_ended(&messages, is_slow),
         }
     }
+
     let footer = footer(subject, selection, !canvas.walls.is_empty());
     canvas.finish(numbers, &footer, window_height - HEADS_HEIGHT)
 }
@@ -247,19 +270,7 @@ fn footer(subject: &Subject, selection: &Selection, has_walls: bool) -> Vec<Text
     if !subject.layers.has(Layers::KEY) {
         return Vec::new();
     }
-    let rules = match &subject.sequence.rules_off[..] {
-        [] => None,
-        // The rule would answer the question.
-        _ if subject.current_stop().is_some_and(|stop| stop.is_question) => None,
-        [only] => {
-            let [says, _] = rule_texts(*only);
-            Some(words::without_rule(says))
-        }
-        several => {
-            let ids: Vec<&str> = several.iter().map(|rule| rule.id()).collect();
-            Some(words::rules_off(ids.len() as u64, &ids.join(", ")))
-        }
-    };
+
     let mut ends = selection
         .items
         .iter()
@@ -271,6 +282,25 @@ fn footer(subject: &Subject, selection: &Selection, has_walls: bool) -> Vec<Text
         .into_iter()
         .flatten()
         .reduce(words::with_space);
+
     let variant = subject.sequence.has_two_stage_elections.then(words::two_stages);
+    let rules = rules_remark(subject);
     [variant, rules, last_line].into_iter().flatten().collect()
+}
+
+/// Names the rules of Raft that are switched off.
+fn rules_remark(subject: &Subject) -> Option<Text> {
+    match &subject.sequence.rules_off[..] {
+        [] => None,
+        // The rule would answer the question.
+        _ if subject.current_stop().is_some_and(|stop| stop.is_question) => None,
+        [only] => {
+            let [says, _] = rule_texts(*only);
+            Some(words::without_rule(says))
+        }
+        several => {
+            let ids: Vec<&str> = several.iter().map(|rule| rule.id()).collect();
+            Some(words::rules_off(ids.len() as u64, &ids.join(", ")))
+        }
+    }
 }

@@ -20,7 +20,7 @@ impl Canvas<'_> {
     }
 
     /// Draws one note, which `copies` has for each of its lifelines.
-    pub(super) fn note(&mut self, copies: &[&Change]) {
+    pub(super) fn draw_note(&mut self, copies: &[&Change]) {
         let first = copies[0];
         let (text, style) = match &first.badge {
             Some(Badge::Note(text)) => (text, Style::new(SPOT, SPOT, INK)),

@@ -65,13 +65,15 @@ impl<'a> Numbers<'a> {
             .iter()
             .filter(|part| part.points.iter().all(|(_, at)| Some(at.step) > self.previous_step));
         let beside = new.next_back().or(own.last()).map(|part| part.y);
-        let y = beside.unwrap_or_else(|| canvas.place_across(0.0).top + NUMBER_RADIUS + 2.0);
+        let y = beside.unwrap_or_else(|| canvas.next_row_top() + NUMBER_RADIUS + 2.0);
         self.shapes.extend(number_in_margin(nth + 1, y));
         canvas.continue_below(y + NUMBER_RADIUS + 2.0);
-        (self.previous_step, self.parts_before) = (Some(stop.step), canvas.parts.len());
+        self.previous_step = Some(stop.step);
+        self.parts_before = canvas.parts.len();
     }
 }
 
+/// Whether a caption's number belongs above this row.
 fn comes_before(stop: &Stop, row: &Row) -> bool {
     match row {
         Row::Change(change) => stop.step < change.at.step,

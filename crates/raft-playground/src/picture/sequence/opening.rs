@@ -4,8 +4,8 @@ use playground_text::sequence as words;
 
 use super::Subject;
 use super::badges::{FONT, PADDING, Style};
+use super::band_labels::cuts_label;
 use super::canvas::{Canvas, Phase};
-use super::labels::cuts_label;
 use super::selection::links_between;
 use crate::model::sequence::{Band, BandKind, Item, Stamp};
 use crate::model::{Actor, Layers, Role, zones};
@@ -54,7 +54,7 @@ impl Canvas<'_> {
             _ => false,
         };
         if !are_replaced_at_once {
-            self.band(&Band {
+            self.draw_band(&Band {
                 at: Stamp::default(),
                 kind: BandKind::Network(cuts_label(&cuts), cuts),
             });

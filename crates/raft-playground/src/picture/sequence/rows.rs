@@ -34,7 +34,7 @@ pub(super) enum Row<'a> {
     },
 }
 
-/// One thing at one time.
+/// Something that happens at one instant. A message has two points: its sending and its end.
 #[derive(Clone, Copy)]
 enum Point<'a> {
     Change(&'a Change),
@@ -43,13 +43,25 @@ enum Point<'a> {
     End(&'a Message),
 }
 
+impl Point<'_> {
+    /// If this is a band that stands for many items, when those end.
+    fn fold_end(self) -> Option<Stamp> {
+        let Point::Band(band) = self else { return None };
+        let BandKind::Folded(fold) = &band.kind else {
+            return None;
+        };
+        Some(fold.until)
+    }
+}
+
 /// `items` must be in order. A wait at the end lasts until `last_routine`.
 pub(super) fn rows(items: &[Item], last_routine: Stamp, shows_waits: bool) -> Vec<Row<'_>> {
     let mut points: Vec<(Stamp, Point)> = items.iter().flat_map(points_of).collect();
     points.sort_by_key(|(at, _)| *at);
-    let slow_us = slow_us(items);
+    let slow_us = slow_threshold_us(items);
     let faults = faults(items);
     points.retain(|(_, point)| !matches!(point, Point::End(message) if is_lost_at_once(message, &faults, slow_us)));
+
     let mut orderer = Orderer {
         slow_us,
         faults,
@@ -58,53 +70,42 @@ pub(super) fn rows(items: &[Item], last_routine: Stamp, shows_waits: bool) -> Ve
     // Until then, some message is on its way at the usual speed.
     let mut busy_until = Stamp::default();
     let mut previous: Option<Stamp> = None;
-    let mut stretch = Vec::new();
+    let is_wait = |from: Stamp, to: Stamp| shows_waits && from.us + WAIT_US_MIN <= to.us;
     for (at, point) in points {
-        let fold = match point {
-            Point::Band(Band {
-                kind: BandKind::Folded(fold),
-                ..
-            }) => Some(fold),
-            _ => None,
-        };
-        // A fold already says that time passes.
+        // A fold needs no wait before it, because it already says that time passes.
+        let fold_end = point.fold_end();
         if let Some(previous) = previous
-            && previous.us + WAIT_US_MIN <= at.us
+            && is_wait(previous, at)
             && busy_until < at
-            && fold.is_none()
-            && shows_waits
+            && fold_end.is_none()
         {
-            orderer.order(&std::mem::take(&mut stretch));
-            orderer.rows.push(Row::Wait(previous, at));
+            orderer.add_across(Row::Wait(previous, at));
         }
-        previous = previous.max(Some(fold.map_or(at, |fold| fold.until)));
+        previous = previous.max(Some(fold_end.unwrap_or(at)));
+
         match point {
-            Point::Band(band) => {
-                orderer.order(&std::mem::take(&mut stretch));
-                orderer.rows.push(Row::Band(band));
-            }
+            Point::Band(band) => orderer.add_across(Row::Band(band)),
             // Like a band, a note on several lifelines is at one height on all of them.
-            Point::Change(note) if is_on_several(note, items) => {
-                orderer.order(&std::mem::take(&mut stretch));
-                orderer.rows.push(Row::Change(note));
-            }
-            point => stretch.push((at, point)),
+            Point::Change(note) if is_note_on_several_lifelines(note, items) => orderer.add_across(Row::Change(note)),
+            point => orderer.stretch.push((at, point)),
         }
         if let Point::Sent(messages) = point {
             let usual = messages.iter().filter(|message| !is_slow(message, slow_us));
-            busy_until = usual
-                .filter_map(|message| Some(message.end?.0))
-                .fold(busy_until, Stamp::max);
+            let ends = usual.filter_map(|message| Some(message.end?.0));
+            busy_until = ends.fold(busy_until, Stamp::max);
         }
     }
-    orderer.order(&stretch);
-    if let Some(previous) = previous.filter(|previous| shows_waits && previous.us + WAIT_US_MIN <= last_routine.us) {
+
+    orderer.finish_stretch();
+    if let Some(previous) = previous
+        && is_wait(previous, last_routine)
+    {
         orderer.rows.push(Row::Wait(previous, last_routine));
     }
     orderer.rows
 }
 
-fn is_on_several(note: &Change, items: &[Item]) -> bool {
+fn is_note_on_several_lifelines(note: &Change, items: &[Item]) -> bool {
     let is_copy = |item: &Item| match item {
         Item::Change(other) => other.actor != note.actor && other.badge == note.badge && other.at.step == note.at.step,
         _ => false,
@@ -131,7 +132,8 @@ fn flight_us(message: &Message) -> Option<u64> {
     Some(message.end?.0.us.saturating_sub(message.sent.us))
 }
 
-fn slow_us(items: &[Item]) -> u64 {
+/// The flight time above which a message counts as slow, based on the median of those that have arrived.
+fn slow_threshold_us(items: &[Item]) -> u64 {
     let messages = items.iter().flat_map(Item::messages);
     let arrived = messages.filter(|message| matches!(message.end, Some((_, Fate::Arrived))) && !message.is_delayed);
     let mut flights: Vec<u64> = arrived.filter_map(flight_us).collect();
@@ -164,10 +166,14 @@ fn is_lost_at_once(message: &Message, faults: &[Stamp], slow_us: u64) -> bool {
     !is_slow(message, slow_us) && !faults.iter().any(|fault| (message.sent..end).contains(fault))
 }
 
+/// Turns points into rows, one *stretch* at a time. A stretch is what lies between two rows that cross all lifelines.
 #[derive(Default)]
 struct Orderer<'a> {
     rows: Vec<Row<'a>>,
     slow_us: u64,
+    /// The points of the current stretch, in order of time.
+    stretch: Vec<(Stamp, Point<'a>)>,
+    /// While a stretch is being finished, each lifeline's points that have no row yet.
     queues: BTreeMap<Actor, VecDeque<(Stamp, Point<'a>)>>,
     faults: Vec<Stamp>,
     /// The late messages by their sending. Those that have left know the index of that row.
@@ -175,23 +181,22 @@ struct Orderer<'a> {
 }
 
 impl<'a> Orderer<'a> {
-    /// Adds the rows of a stretch between two bands or waits.
-    fn order(&mut self, stretch: &[(Stamp, Point<'a>)]) {
-        let Some(&(last, _)) = stretch.last() else { return };
-        for &(at, point) in stretch {
+    /// Adds a row that crosses all lifelines, below everything so far.
+    fn add_across(&mut self, row: Row<'a>) {
+        self.finish_stretch();
+        self.rows.push(row);
+    }
+
+    /// Distributes the stretch's points to their lifelines' queues, and then empties the queues into rows.
+    fn finish_stretch(&mut self) {
+        let Some(&(stretch_end, _)) = self.stretch.last() else {
+            return;
+        };
+        for (at, point) in std::mem::take(&mut self.stretch) {
             let lifeline = match point {
                 Point::Change(change) => change.actor,
                 Point::Sent(messages) => {
-                    let is_late = |message: &&Message| {
-                        let ends_later = |(end, _): (Stamp, Fate)| end > last || is_slow(message, self.slow_us);
-                        message.end.is_some_and(ends_later) && !is_lost_at_once(message, &self.faults, self.slow_us)
-                    };
-                    let late: Vec<_> = messages
-                        .iter()
-                        .filter(is_late)
-                        .map(|message| (message.sent, None))
-                        .collect();
-                    self.late.extend(late);
+                    self.mark_late(messages, stretch_end);
                     messages[0].from
                 }
                 Point::End(message) if self.is_late(message) || reaches_receiver(message) => message.to,
@@ -204,6 +209,19 @@ impl<'a> Orderer<'a> {
         }
     }
 
+    /// Marks the messages that are late from the start, because they are slow or end after their stretch.
+    fn mark_late(&mut self, messages: &[Message], stretch_end: Stamp) {
+        for message in messages {
+            if let Some((end, _)) = message.end
+                && (end > stretch_end || is_slow(message, self.slow_us))
+                && !is_lost_at_once(message, &self.faults, self.slow_us)
+            {
+                self.late.insert(message.sent, None);
+            }
+        }
+    }
+
+    /// The lifeline whose first point is the oldest.
     fn oldest(&self) -> Option<Actor> {
         let fronts = self
             .queues
@@ -212,7 +230,8 @@ impl<'a> Orderer<'a> {
         fronts.min().map(|(_, lifeline)| lifeline)
     }
 
-    /// Adds the row of a lifeline's first point, or else of what that is waiting for.
+    /// Follows the chain of lifelines that wait for each other, and adds the row of the one at its end. If the chain is
+    /// a cycle, makes one of its messages late instead.
     fn advance(&mut self, mut lifeline: Actor) {
         let mut path: Vec<(Actor, &Message)> = Vec::new();
         while let Some((message, next)) = self.obstacle(lifeline) {
@@ -222,7 +241,7 @@ impl<'a> Orderer<'a> {
             }
             lifeline = next;
         }
-        self.take(lifeline);
+        self.add_row(lifeline);
     }
 
     fn is_late(&self, message: &Message) -> bool {
@@ -258,11 +277,12 @@ impl<'a> Orderer<'a> {
         }
     }
 
-    fn take(&mut self, lifeline: Actor) {
+    /// Turns a lifeline's first point into a row. It must have no obstacle.
+    fn add_row(&mut self, lifeline: Actor) {
         let row = match self.pop(lifeline) {
             Some(Point::Change(change)) => Row::Change(change),
             Some(Point::End(message)) => Row::Ended {
-                messages: self.with_companions(message),
+                messages: self.pop_rest_of_broadcast(message),
                 is_slow: is_slow(message, self.slow_us),
             },
             Some(Point::Sent(messages)) => {
@@ -276,27 +296,28 @@ impl<'a> Orderer<'a> {
             }
             Some(Point::Band(_)) | None => return,
         };
+
         let arrived = match &row {
             Row::Sent { level: messages, .. } | Row::Ended { messages, .. } => messages.clone(),
             _ => Vec::new(),
         };
         self.rows.push(row);
         for message in arrived {
-            self.take_effects(message);
+            self.add_effects(message);
         }
     }
 
     /// What a message has changed comes right below it, so that a broadcast's effects can share a row.
-    fn take_effects(&mut self, message: &Message) {
+    fn add_effects(&mut self, message: &Message) {
         while let Some(Point::Change(change)) = self.front(message.to)
             && message.end.is_some_and(|(end, _)| end.step == change.at.step)
         {
-            self.take(message.to);
+            self.add_row(message.to);
         }
     }
 
     /// Takes the other late messages of the same broadcast that are next on their lifelines.
-    fn with_companions(&mut self, first: &'a Message) -> Vec<&'a Message> {
+    fn pop_rest_of_broadcast(&mut self, first: &'a Message) -> Vec<&'a Message> {
         let mut messages = vec![first];
         let lifelines: Vec<Actor> = self.queues.keys().copied().collect();
         for lifeline in lifelines {

@@ -1,16 +1,16 @@
-//! Chooses a diagram's lifelines and items by the author's options and layers, and remembers what that leaves out.
+//! Chooses what a sequence diagram draws of all that has been recorded.
+//!
+//! The author's options and the layers decide who gets a lifeline. An item is drawn if it is on those lifelines and is
+//! not hidden. The diagram's footer names the lifelines and the kinds of messages that are left out.
 
-use playground_text::{Text, sequence as words, trace};
+use playground_text::{Text, sequence as words};
 
 use super::Subject;
 use super::abridging::abridged;
 use super::hiding::{Hidden, shows_badge};
-use crate::model::sequence::{Badge, Band, BandKind, Change, Item, Message, Sequence, Stamp};
-use crate::model::sequence_options::Note;
+use super::note_items::note_items;
+use crate::model::sequence::{Badge, Band, BandKind, Change, Item, Message, Sequence};
 use crate::model::{Actor, Layers, MessageKind};
-
-/// Beyond the [`Stamp::nth`] of anything that has happened.
-const AFTER_ALL: u64 = u64::MAX / 2;
 
 /// Nobody would read a longer list of the kinds of messages that are left out.
 const NAMED_KINDS_MAX: usize = 3;
@@ -20,73 +20,24 @@ pub(super) struct Selection {
     pub(super) lifelines: Vec<Actor>,
     /// In order, with the author's notes.
     pub(super) items: Vec<Item>,
+    /// The names of what is not drawn, for the footer.
     pub(super) left_out: Vec<Text>,
 }
 
 impl Selection {
     pub(super) fn of(subject: &Subject) -> Selection {
-        let Subject { sequence, layers, .. } = *subject;
+        let sequence = subject.sequence;
         let everybody = everybody(subject);
-        let usual = subject.example.map(|example| &example.sequence.lifelines);
-        let chosen = subject.look.and_then(|look| look.lifelines.as_ref()).or(usual);
-        let chosen = chosen.filter(|chosen| !chosen.is_empty());
-        let mut lifelines = chosen.unwrap_or(&everybody).clone();
-        if chosen.is_none() {
-            lifelines.retain(|actor| {
-                !actor
-                    .server()
-                    .is_some_and(|server| subject.omissions().hides_row(server))
-            });
-        }
-        // Without its requests, a client's lifeline would be empty.
-        lifelines
-            .retain(|&actor| layers.shows_actor(actor) && (actor.server().is_some() || layers.has(Layers::REQUESTS)));
+        let lifelines = choose_lifelines(subject, &everybody);
 
-        let has_ends = |message: &Message| lifelines.contains(&message.from) && lifelines.contains(&message.to);
-        let mut items = Vec::new();
         let mut hidden = Hidden::default();
-        for item in sequence.items.iter().cloned().chain(notes(subject)) {
-            match item {
-                Item::Sent(messages) if messages[0].from == Actor::Operator && !has_ends(&messages[0]) => {
-                    items.extend(as_band(&messages[0]));
-                }
-                Item::Sent(messages) if messages[0].to == Actor::Operator && !has_ends(&messages[0]) => {
-                    items.extend(lifelines.contains(&messages[0].from).then(|| as_badge(&messages[0])));
-                }
-                Item::Sent(mut messages) => {
-                    let key = messages[0].sent.nth;
-                    messages.retain(has_ends);
-                    if messages
-                        .iter()
-                        .all(|message| message.is_routine && message.matters_since.is_none())
-                    {
-                        continue;
-                    }
-                    messages.retain(|message| !hidden.takes(message, key, subject));
-                    items.extend((!messages.is_empty()).then_some(Item::Sent(messages)));
-                }
-                Item::Change(change) if !lifelines.contains(&change.actor) => {}
-                Item::Change(mut change) => {
-                    if !shows_badge(subject, &change) {
-                        change.badge = None;
-                    }
-                    items.extend((change.badge.is_some() || change.standing.is_some()).then_some(Item::Change(change)));
-                }
-                Item::Band(ref band)
-                    if matches!(band.kind, BandKind::Cut(_) | BandKind::Healed(_)) && !layers.has(Layers::LINKS) =>
-                {
-                    hidden.layers.push(Layers::LINKS);
-                }
-                Item::Band(mut band) => {
-                    if let BandKind::Cut(links) | BandKind::Healed(links) = &mut band.kind {
-                        *links = links_between(links, &lifelines);
-                        if links.is_empty() {
-                            continue;
-                        }
-                    }
-                    items.push(Item::Band(band));
-                }
-            }
+        let mut items = Vec::new();
+        for item in sequence.items.iter().cloned().chain(note_items(subject)) {
+            items.extend(match item {
+                Item::Sent(messages) => shown_messages(messages, subject, &lifelines, &mut hidden),
+                Item::Change(change) => shown_change(change, subject, &lifelines),
+                Item::Band(band) => shown_band(band, subject, &lifelines, &mut hidden),
+            });
         }
         items.sort_by_key(Item::at);
         if subject.example.is_some() {
@@ -95,39 +46,113 @@ impl Selection {
             items = abridged(&items, &steps);
         }
 
-        let mut messages = hidden.names(&items);
-        let first = sequence.items.first().map(Item::at).unwrap_or_default();
-        let is_heartbeat = |item: &&Item| {
-            item.messages()
-                .iter()
-                .any(|message| message.content.kind == MessageKind::Heartbeat)
-        };
-        let shown_heartbeats = items.iter().filter(is_heartbeat).count() as u64;
-        if sequence.last_round().heartbeats > first.heartbeats + shown_heartbeats
-            && !hidden.layers.contains(&Layers::HEARTBEATS)
-        {
-            messages.push(if shown_heartbeats > 0 {
-                words::other(words::heartbeats())
-            } else {
-                words::routine_heartbeats()
-            });
-        }
-        let hides_retries = items.iter().filter_map(Item::fold).any(|fold| fold.has_retries);
-        if sequence.last_round().repeats > first.repeats || hides_retries {
-            messages.push(words::repeats());
-        }
-        if messages.len() > NAMED_KINDS_MAX {
-            messages = vec![words::other_messages()];
-        }
-        let mut left_out = absent(subject, &everybody, &lifelines);
+        let mut left_out = left_out_actors(subject, &everybody, &lifelines);
         left_out.extend(sequence.has_workload.then(words::automatic_clients));
-        left_out.extend(messages);
+        left_out.extend(left_out_messages(sequence, &items, &hidden));
         Selection {
             lifelines,
             items,
             left_out,
         }
     }
+}
+
+/// The lifelines that the caption or the example lists, or else everybody who is not hidden.
+fn choose_lifelines(subject: &Subject, everybody: &[Actor]) -> Vec<Actor> {
+    let of_caption = subject.look.and_then(|look| look.lifelines.as_ref());
+    let of_example = subject.example.map(|example| &example.sequence.lifelines);
+    let omissions = subject.omissions();
+    let is_hidden = |actor: &Actor| actor.server().is_some_and(|server| omissions.hides_row(server));
+    let mut lifelines = match of_caption.or(of_example) {
+        Some(listed) if !listed.is_empty() => listed.clone(),
+        _ => everybody.iter().copied().filter(|actor| !is_hidden(actor)).collect(),
+    };
+
+    // Without its requests, a client's lifeline would be empty.
+    let layers = subject.layers;
+    lifelines.retain(|&actor| layers.shows_actor(actor) && (actor.server().is_some() || layers.has(Layers::REQUESTS)));
+    lifelines
+}
+
+/// What is drawn of a message or a broadcast. An arrow needs a lifeline at both ends.
+fn shown_messages(
+    mut messages: Vec<Message>,
+    subject: &Subject,
+    lifelines: &[Actor],
+    hidden: &mut Hidden,
+) -> Option<Item> {
+    let has_ends = |message: &Message| lifelines.contains(&message.from) && lifelines.contains(&message.to);
+    let first = &messages[0];
+    if first.from == Actor::Operator && !has_ends(first) {
+        return as_band(first);
+    }
+    if first.to == Actor::Operator && !has_ends(first) {
+        return lifelines.contains(&first.from).then(|| as_badge(first));
+    }
+
+    let key = first.sent.nth;
+    messages.retain(has_ends);
+    // A routine broadcast may have mattered only to a server that has no lifeline.
+    let matters = |message: &Message| !message.is_routine || message.matters_since.is_some();
+    if !messages.iter().any(matters) {
+        return None;
+    }
+    messages.retain(|message| !hidden.try_hide(message, key, subject));
+    (!messages.is_empty()).then_some(Item::Sent(messages))
+}
+
+/// A new role or term stays even if its badge is hidden, because it changes the look of the lifeline.
+fn shown_change(mut change: Change, subject: &Subject, lifelines: &[Actor]) -> Option<Item> {
+    if !lifelines.contains(&change.actor) {
+        return None;
+    }
+    if !shows_badge(subject, &change) {
+        change.badge = None;
+    }
+    (change.badge.is_some() || change.standing.is_some()).then_some(Item::Change(change))
+}
+
+/// A band about links keeps only those between the lifelines.
+fn shown_band(mut band: Band, subject: &Subject, lifelines: &[Actor], hidden: &mut Hidden) -> Option<Item> {
+    if let BandKind::Cut(links) | BandKind::Healed(links) = &mut band.kind {
+        if !subject.layers.has(Layers::LINKS) {
+            hidden.layers.push(Layers::LINKS);
+            return None;
+        }
+        *links = links_between(links, lifelines);
+        if links.is_empty() {
+            return None;
+        }
+    }
+    Some(Item::Band(band))
+}
+
+/// Names the kinds of messages that are not drawn, because they are hidden or routine.
+fn left_out_messages(sequence: &Sequence, shown: &[Item], hidden: &Hidden) -> Vec<Text> {
+    let mut names = hidden.names(shown);
+
+    // Each stamp counts the rounds of routine messages before it.
+    let start = sequence.items.first().map(Item::at).unwrap_or_default();
+    let end = sequence.last_round();
+    let is_heartbeat = |message: &Message| message.content.kind == MessageKind::Heartbeat;
+    let heartbeats = shown.iter().filter(|item| item.messages().iter().any(is_heartbeat));
+    let shown_heartbeats = heartbeats.count() as u64;
+    if end.heartbeats > start.heartbeats + shown_heartbeats && !hidden.layers.contains(&Layers::HEARTBEATS) {
+        names.push(if shown_heartbeats > 0 {
+            words::other(words::heartbeats())
+        } else {
+            words::routine_heartbeats()
+        });
+    }
+    let hides_retries = shown.iter().filter_map(Item::fold).any(|fold| fold.has_retries);
+    if end.repeats > start.repeats || hides_retries {
+        names.push(words::repeats());
+    }
+
+    if names.len() > NAMED_KINDS_MAX {
+        return vec![words::other_messages()];
+    }
+    names
 }
 
 /// The links whose two ends have lifelines.
@@ -147,7 +172,7 @@ fn keep_first_violation(items: &mut Vec<Item>) {
 }
 
 /// Names the servers that exist and the clients that act, but have no lifelines.
-fn absent(subject: &Subject, everybody: &[Actor], lifelines: &[Actor]) -> Vec<Text> {
+fn left_out_actors(subject: &Subject, everybody: &[Actor], lifelines: &[Actor]) -> Vec<Text> {
     let is_absent = |actor: &Actor| !lifelines.contains(actor);
     let is_client = |actor: &Actor| matches!(actor, Actor::Client(_));
     let sequence = subject.sequence;
@@ -160,6 +185,7 @@ fn absent(subject: &Subject, everybody: &[Actor], lifelines: &[Actor]) -> Vec<Te
         .copied()
         .filter(|actor| actor.server().is_some_and(|server| server <= count));
     let mut names: Vec<Text> = servers.filter(is_absent).filter_map(Actor::name).collect();
+
     let mut ends = sequence.messages().flat_map(|message| [message.from, message.to]);
     if ends.any(|actor| is_client(&actor) && is_absent(&actor)) {
         names.push(if lifelines.iter().any(is_client) {
@@ -204,6 +230,7 @@ fn everybody(subject: &Subject) -> Vec<Actor> {
         actors.extend(options.has_operator.then_some(Actor::Operator));
         actors.extend(options.notes.iter().map(|note| note.actor));
     }
+
     for item in &subject.sequence.items {
         match item {
             Item::Sent(messages) => actors.extend(messages.iter().flat_map(|message| [message.from, message.to])),
@@ -211,63 +238,9 @@ fn everybody(subject: &Subject) -> Vec<Actor> {
             Item::Band(_) => {}
         }
     }
+
+    // The servers go to the right of everybody else.
     actors.sort_by_key(|&actor| (actor.server().is_some(), actor));
     actors.dedup();
     actors
-}
-
-/// The notes that have been reached, in order. A caption's note is not repeated if the previous caption also has it.
-fn notes(subject: &Subject) -> Vec<Item> {
-    let (sequence, stops) = (subject.sequence, subject.stops());
-    let steps = subject.first_step()..=sequence.step.min(sequence.left_after.unwrap_or(u64::MAX));
-    let own = subject.example.iter().flat_map(|example| &example.sequence.notes);
-    let mut notes: Vec<Note> = own.filter(|note| steps.contains(&note.step)).cloned().collect();
-    for &(nth, stop) in &stops {
-        let previous = stops.iter().find(|(other, _)| other + 1 == nth);
-        let previous = previous.map_or(&[][..], |(_, stop)| &stop.notes);
-        let new = stop.notes.iter().filter(|note| !previous.contains(note));
-        notes.extend(new.map(|(server, text)| Note {
-            step: stop.step,
-            us: stop.us,
-            actor: Actor::Server(*server),
-            text: text.clone(),
-        }));
-    }
-    notes.sort_by_key(|note| (note.step, note.us));
-    (0..)
-        .zip(&notes)
-        .map(|(nth, note)| note_item(note, nth, sequence))
-        .collect()
-}
-
-/// A note comes after what its owner has learned in that step, but before what a server sends then.
-fn note_item(note: &Note, nth: u64, sequence: &Sequence) -> Item {
-    let rounds = &sequence.rounds[..sequence.rounds.partition_point(|round| round.step <= note.step)];
-    let counts = rounds.last().copied().or(sequence.items.first().map(Item::at));
-    // A command that draws nothing, such as a delay, does not separate a note from the event before it.
-    let arrivals = sequence.messages().filter_map(|message| Some(message.end?.0));
-    let stamps = sequence.items.iter().map(Item::at).chain(arrivals);
-    let steps = stamps
-        .filter(|at| at.us == note.us && at.step <= note.step)
-        .map(|at| at.step);
-    let step = steps.max().unwrap_or(note.step);
-    let mut sent_by_servers = sequence.messages().filter(|message| message.from.server().is_some());
-    let sent = sent_by_servers.find(|message| (message.sent.step, message.sent.us) == (step, note.us));
-    let text = trace::name(&note.text);
-    Item::Change(Change {
-        at: Stamp {
-            step,
-            nth: sent.map_or(AFTER_ALL + nth, |message| message.sent.nth),
-            event: 0,
-            us: note.us,
-            ..counts.unwrap_or_default()
-        },
-        actor: note.actor,
-        standing: None,
-        badge: Some(if note.text.starts_with(['[', '［', '【']) {
-            Badge::Conditional(text)
-        } else {
-            Badge::Note(text)
-        }),
-    })
 }

@@ -1,4 +1,8 @@
-//! Chooses and words the rows of a table of states. `states.rs` draws them.
+//! Chooses and words the rows of a sequence diagram's table of states. `states.rs` draws them.
+//!
+//! The table has a cell below each server's lifeline. Its first row has the roles. Depending on the layers, further
+//! rows have the votes, the timers, the voters, the log (one row per index), the state machine, and *tallies*, which
+//! show whose votes or copies count toward a majority.
 
 use playground_text::{Text, logs, picture, sequence as words, story, trace};
 
@@ -60,101 +64,125 @@ pub(super) fn state_rows(subject: &Subject, states: &States, lifelines: &[Actor]
     let layers = subject.layers;
     let all = (1..).map(Actor::Server).zip(&states.servers);
     let servers: Vec<(Actor, &ServerState)> = all.filter(|(actor, _)| lifelines.contains(actor)).collect();
-    let row = |headings: Vec<Text>, cell: &dyn Fn(&ServerState) -> Cell| StateRow {
-        title: None,
-        headings,
-        cells: servers.iter().map(|&(actor, state)| (actor, cell(state))).collect(),
-    };
     let has_any = |test: fn(&ServerState) -> bool| servers.iter().any(|(_, state)| test(state));
 
-    let mut roles = row(Vec::new(), &|state| role(state, layers));
+    let mut roles = server_row(&servers, Vec::new(), |state| role(state, layers));
     let clients = states.waiting_clients.iter().copied().map(Actor::Client);
     let clients = clients.filter(|client| lifelines.contains(client));
     roles
         .cells
         .extend(clients.map(|client| (client, Cell::plain(words::no_answer_yet()))));
     let mut rows = vec![roles];
+
     if layers.has(Layers::PAST_VOTES) && has_any(|state| state.standing.term > 0) {
-        rows.push(row(Vec::new(), &vote));
+        rows.push(server_row(&servers, Vec::new(), vote));
     }
     if has_any(|state| state.lease_us.is_some()) {
-        rows.push(row(vec![words::lease()], &|state| time_left(state.lease_us)));
+        rows.push(server_row(&servers, vec![words::lease()], |state| {
+            time_left(state.lease_us)
+        }));
     }
     if layers.has(Layers::COUNTDOWNS) {
-        rows.push(row(
+        rows.push(server_row(
+            &servers,
             vec![picture::key_timer(), picture::key_timer_in_short()],
-            &|state| time_left(state.timer_us),
+            |state| time_left(state.timer_us),
         ));
     }
     if layers.has(Layers::MEMBERS) {
-        rows.push(row(vec![words::voters()], &voters));
+        rows.push(server_row(&servers, vec![words::voters()], voters));
     }
     if layers.has(Layers::LOGS) {
-        let logs: Vec<&LogTail> = servers.iter().map(|(_, state)| &state.log).collect();
-        if logs.iter().all(|log| log.last_index == 0) && has_any(|state| state.standing.term > 0) {
-            rows.push(row(Vec::new(), &|_| Cell::plain(words::empty_log())));
-        }
-        let first = first_index(subject);
-        for index in indexes(&logs, subject.omissions().no_ops)
-            .into_iter()
-            .filter(|&index| index >= first)
-        {
-            let headings = vec![words::entry(index), trace::name(&index.to_string())];
-            rows.push(row(headings, &|state| log_cell(state, index, subject)));
-        }
+        add_log_rows(subject, &servers, &mut rows);
     }
     if layers.has(Layers::VALUES) && (rows.len() > 1 || has_any(|state| !state.values.is_empty())) {
-        rows.push(row(vec![logs::state(), words::values()], &values));
+        rows.push(server_row(&servers, vec![logs::state(), words::values()], values));
     }
-    for (layer, is_votes) in [(Layers::COPIES, false), (Layers::PAST_VOTES, true)] {
-        let is_wanted =
-            |count: &&Count| count.entry.is_none() == is_votes && lifelines.contains(&Actor::Server(count.server));
-        let counts: Vec<&Count> = states.counts.iter().filter(is_wanted).collect();
-        if layers.has(layer) && counts.len() <= TALLIES_MAX {
-            rows.extend(counts.into_iter().flat_map(|count| tally_rows(count, lifelines)));
-        }
+
+    // A tally of copies is about an entry, and a tally of votes is not.
+    if layers.has(Layers::COPIES) {
+        let copies = states.counts.iter().filter(|count| count.entry.is_some());
+        add_tally_rows(copies, lifelines, &mut rows);
+    }
+    if layers.has(Layers::PAST_VOTES) {
+        let votes = states.counts.iter().filter(|count| count.entry.is_none());
+        add_tally_rows(votes, lifelines, &mut rows);
     }
     rows
 }
 
-/// One row for each group of voters, with a cell below each voter.
-fn tally_rows(count: &Count, lifelines: &[Actor]) -> Vec<StateRow> {
-    let names = match count.tally.groups.len() {
-        1 => vec![words::voters()],
-        _ => vec![words::old_voters(), words::new_voters()],
-    };
-    let cell = |mark: &VoteMark| {
-        let is_counted = mark.state == VoteState::Granted;
-        let text = if is_counted {
-            words::counted()
-        } else {
-            words::not_counted()
-        };
-        (
-            Actor::Server(mark.from),
-            Cell {
-                wordings: vec![text],
-                kind: CellKind::Voter(is_counted),
-            },
-        )
-    };
-    let row = |(group, name): (&TallyGroup, Text)| {
-        let share = words::share_of(group.count(), group.marks.len() as u64, name, group.needed);
-        StateRow {
-            title: Some(match &count.entry {
-                Some(entry) => words::copies_known(count.server, entry.clone(), share),
-                None => words::votes_counted(count.server, share),
-            }),
-            headings: Vec::new(),
-            cells: group
-                .marks
-                .iter()
-                .map(cell)
-                .filter(|(actor, _)| lifelines.contains(actor))
-                .collect(),
+/// A row with one cell for each server.
+fn server_row(servers: &[(Actor, &ServerState)], headings: Vec<Text>, cell: impl Fn(&ServerState) -> Cell) -> StateRow {
+    StateRow {
+        title: None,
+        headings,
+        cells: servers.iter().map(|&(actor, state)| (actor, cell(state))).collect(),
+    }
+}
+
+fn add_log_rows(subject: &Subject, servers: &[(Actor, &ServerState)], rows: &mut Vec<StateRow>) {
+    let logs: Vec<&LogTail> = servers.iter().map(|(_, state)| &state.log).collect();
+    let has_term = servers.iter().any(|(_, state)| state.standing.term > 0);
+    if has_term && logs.iter().all(|log| log.last_index == 0) {
+        rows.push(server_row(servers, Vec::new(), |_| Cell::plain(words::empty_log())));
+    }
+
+    let first = first_index(subject);
+    for index in indexes(&logs, subject.omissions().no_ops) {
+        if index >= first {
+            let headings = vec![words::entry(index), trace::name(&index.to_string())];
+            rows.push(server_row(servers, headings, |state| log_cell(state, index, subject)));
         }
+    }
+}
+
+/// Adds one row for each tally, or two in joint consensus. If there are too many tallies, adds none.
+fn add_tally_rows<'a>(counts: impl Iterator<Item = &'a Count>, lifelines: &[Actor], rows: &mut Vec<StateRow>) {
+    let counts: Vec<&Count> = counts
+        .filter(|count| lifelines.contains(&Actor::Server(count.server)))
+        .collect();
+    if counts.len() > TALLIES_MAX {
+        return;
+    }
+    for count in counts {
+        let names = match count.tally.groups.len() {
+            1 => vec![words::voters()],
+            _ => vec![words::old_voters(), words::new_voters()],
+        };
+        for (group, name) in count.tally.groups.iter().zip(names) {
+            rows.push(tally_row(count, group, name, lifelines));
+        }
+    }
+}
+
+fn tally_row(count: &Count, group: &TallyGroup, group_name: Text, lifelines: &[Actor]) -> StateRow {
+    let share = words::share_of(group.count(), group.marks.len() as u64, group_name, group.needed);
+    let title = match &count.entry {
+        Some(entry) => words::copies_known(count.server, entry.clone(), share),
+        None => words::votes_counted(count.server, share),
     };
-    count.tally.groups.iter().zip(names).map(row).collect()
+    let cells = group
+        .marks
+        .iter()
+        .map(|mark| (Actor::Server(mark.from), tally_cell(mark)));
+    StateRow {
+        title: Some(title),
+        headings: Vec::new(),
+        cells: cells.filter(|(actor, _)| lifelines.contains(actor)).collect(),
+    }
+}
+
+fn tally_cell(mark: &VoteMark) -> Cell {
+    let is_counted = mark.state == VoteState::Granted;
+    let text = if is_counted {
+        words::counted()
+    } else {
+        words::not_counted()
+    };
+    Cell {
+        wordings: vec![text],
+        kind: CellKind::Voter(is_counted),
+    }
 }
 
 fn time_left(us: Option<u64>) -> Cell {
@@ -162,14 +190,14 @@ fn time_left(us: Option<u64>) -> Cell {
 }
 
 fn role(state: &ServerState, layers: Layers) -> Cell {
-    let (title, term) = (state.title.clone(), state.standing.term);
+    let term = state.standing.term;
     let terms = if term > 0 && layers.has(Layers::TERMS) {
         vec![words::term(term), picture::term_in_short(term)]
     } else {
         Vec::new()
     };
     Cell {
-        wordings: with_terms(title, terms),
+        wordings: with_terms(state.title.clone(), terms),
         kind: CellKind::Role(state.standing),
     }
 }
@@ -216,6 +244,7 @@ fn first_index(subject: &Subject) -> u64 {
     next.and_then(|stop| stop.entries.iter().copied().min()).unwrap_or(1)
 }
 
+/// The last few indexes, as far as it is known what every log has there.
 fn indexes(logs: &[&LogTail], hides_no_ops: bool) -> Vec<u64> {
     let last = logs.iter().map(|log| log.last_index).max().unwrap_or(0);
     // A longer log without a lifeline can leave these tails without their first entries.

@@ -1,6 +1,11 @@
-//! A table across the lifelines that shows what each of them holds. Arrows alone cannot show what is in whose log.
+//! Draws a table across a sequence diagram's lifelines that shows what each of them holds. Arrows alone cannot show
+//! what is in whose log.
+//!
+//! The table's first line has its title and a key to the looks of its entries. Below that are the rows from
+//! `state_rows`, with each cell centered on its lifeline. It is drawn from top to bottom, and each function moves `y`
+//! past what it draws.
 
-use playground_text::{Text, picture, sequence as words, trace};
+use playground_text::{Text, picture, sequence as words};
 
 use super::Part;
 use super::canvas::{Canvas, SMALL_FONT, line_height, text_block, wrapped};
@@ -21,17 +26,27 @@ const CELL_WIDTH_MAX: f64 = 124.0;
 const CELL_GAP: f64 = 3.0;
 /// The room for the rows' headings, left of the first server's cells.
 pub(super) const HEADINGS_WIDTH: f64 = 48.0;
+/// The size of a sample entry in the key.
 const SIGN_WIDTH: f64 = 15.0;
+const SIGN_HEIGHT: f64 = 11.0;
+/// The spaces in the first line: after the title, between samples and their meaning, and after a meaning.
+const TITLE_GAP: f64 = 16.0;
+const SIGN_GAP: f64 = 4.0;
+const MEANING_GAP: f64 = 10.0;
+/// Cells that are narrower than this use the small font.
+const NARROW_CELL_WIDTH: f64 = 100.0;
+const FRAME_RADIUS: f64 = 6.0;
 
 impl Canvas<'_> {
     /// The table, below everything that has been drawn.
     pub(super) fn states(&self, title: &Text, rows: &[StateRow]) -> Part {
-        let top = self.place_across(0.0).top;
+        let top = self.next_row_top();
         let mut y = top + PADDING + 2.0;
         let mut content = self.title_and_key(title, rows, &mut y);
         for row in rows {
             content.extend(self.state_row(row, &mut y));
         }
+
         let frame = Rect::new(
             self.left,
             top + PADDING,
@@ -39,8 +54,12 @@ impl Canvas<'_> {
             y + 3.0 - top - PADDING,
         );
         let mut shapes = vec![
-            Shape::path(shape::rounded(frame, 6.0), Some(STAGE), Some(Pen::new(EDGE, 1.0))),
-            Shape::filled(shape::rounded(frame, 6.0), MUTED).faded(0.06),
+            Shape::path(
+                shape::rounded(frame, FRAME_RADIUS),
+                Some(STAGE),
+                Some(Pen::new(EDGE, 1.0)),
+            ),
+            Shape::filled(shape::rounded(frame, FRAME_RADIUS), MUTED).faded(0.06),
         ];
         shapes.extend(content);
         Part {
@@ -57,11 +76,17 @@ impl Canvas<'_> {
     /// The key explains the looks of this table's entries. Moves `y` down past its lines.
     fn title_and_key(&self, title: &Text, rows: &[StateRow], y: &mut f64) -> Vec<Shape> {
         let start = self.left + PADDING + 1.0;
-        let mut pen = Point::new(start, *y + LINE_HEIGHT / 2.0);
+        let mut cursor = Point::new(start, *y + LINE_HEIGHT / 2.0);
         let title = self.subject.words(title);
         let width = TITLE_FONT.width(&title);
-        let mut shapes = vec![Shape::text(title, pen + Point::new(width / 2.0, 0.0), TITLE_FONT, INK)];
-        pen.x += width + 16.0;
+        let mut shapes = vec![Shape::text(
+            title,
+            cursor + Point::new(width / 2.0, 0.0),
+            TITLE_FONT,
+            INK,
+        )];
+        cursor.x += width + TITLE_GAP;
+
         let states = [
             EntryState::Committed,
             EntryState::Uncommitted,
@@ -76,23 +101,29 @@ impl Canvas<'_> {
             }
             let meaning = self.subject.words(&meaning);
             let text_width = SMALL_FONT.width(&meaning);
-            let width = terms.len() as f64 * SIGN_WIDTH + 4.0 + text_width;
-            if pen.x + width > self.right - PADDING {
-                pen = Point::new(start, pen.y + line_height(SMALL_FONT) + 2.0);
+            let width = terms.len() as f64 * SIGN_WIDTH + SIGN_GAP + text_width;
+            if cursor.x + width > self.right - PADDING {
+                cursor = Point::new(start, cursor.y + line_height(SMALL_FONT) + 2.0);
             }
+
             for (nth, term) in terms.into_iter().enumerate() {
-                let sign = Rect::new(pen.x + nth as f64 * SIGN_WIDTH, pen.y - 5.5, SIGN_WIDTH, 11.0);
+                let sign = Rect::new(
+                    cursor.x + nth as f64 * SIGN_WIDTH,
+                    cursor.y - SIGN_HEIGHT / 2.0,
+                    SIGN_WIDTH,
+                    SIGN_HEIGHT,
+                );
                 shapes.extend(entry_box(sign, state, self.entry_colors(term, state)).0);
             }
             shapes.push(Shape::text(
                 meaning,
-                pen + Point::new(width - text_width / 2.0, 0.0),
+                cursor + Point::new(width - text_width / 2.0, 0.0),
                 SMALL_FONT,
                 MUTED,
             ));
-            pen.x += width + 10.0;
+            cursor.x += width + MEANING_GAP;
         }
-        *y = pen.y + LINE_HEIGHT / 2.0;
+        *y = cursor.y + LINE_HEIGHT / 2.0;
         shapes
     }
 
@@ -117,6 +148,7 @@ impl Canvas<'_> {
             .as_ref()
             .map(|title| self.row_title(title, y))
             .unwrap_or_default();
+
         let lines: Vec<_> = row.cells.iter().map(|(_, cell)| self.cell_lines(cell, width)).collect();
         let heights = lines
             .iter()
@@ -124,37 +156,42 @@ impl Canvas<'_> {
         let height = heights.fold(LINE_HEIGHT, f64::max) + self.cell_growth;
         let middle = *y + height / 2.0;
         *y += height + CELL_GAP;
+
         shapes.extend(self.row_heading(row, middle));
         for ((actor, cell), (lines, font)) in row.cells.iter().zip(&lines) {
             let area = Rect::around(Point::new(self.x(*actor), middle), width, height);
-            let ink = match cell.kind {
-                CellKind::Plain => INK,
-                CellKind::Voter(is_counted) => {
-                    shapes.extend(voter_mark(area.center(), is_counted));
-                    continue;
-                }
-                CellKind::Role(standing) => match standing.role {
-                    Role::Crashed => BAD,
-                    Role::Follower => INK,
-                    Role::Leader | Role::Candidate | Role::PreCandidate => self.color(standing.term).line,
-                },
-                CellKind::Entry { term, state } => {
-                    let (frame, ink) = entry_box(area, state, self.entry_colors(term, state));
-                    shapes.extend(frame);
-                    ink
-                }
-                CellKind::Snapshot => {
-                    shapes.push(Shape::path(
-                        shape::rounded(area, 1.0),
-                        Some(PANEL),
-                        Some(Pen::new(MUTED, 1.0)),
-                    ));
-                    INK
-                }
-            };
-            shapes.extend(text_block(lines, area.center(), *font, ink));
+            self.draw_cell(cell.kind, area, lines, *font, &mut shapes);
         }
         shapes
+    }
+
+    fn draw_cell(&self, kind: CellKind, area: Rect, lines: &[String], font: Font, shapes: &mut Vec<Shape>) {
+        let ink = match kind {
+            CellKind::Plain => INK,
+            CellKind::Voter(is_counted) => {
+                shapes.extend(voter_mark(area.center(), is_counted));
+                return;
+            }
+            CellKind::Role(standing) => match standing.role {
+                Role::Crashed => BAD,
+                Role::Follower => INK,
+                Role::Leader | Role::Candidate | Role::PreCandidate => self.color(standing.term).line,
+            },
+            CellKind::Entry { term, state } => {
+                let (frame, ink) = entry_box(area, state, self.entry_colors(term, state));
+                shapes.extend(frame);
+                ink
+            }
+            CellKind::Snapshot => {
+                shapes.push(Shape::path(
+                    shape::rounded(area, 1.0),
+                    Some(PANEL),
+                    Some(Pen::new(MUTED, 1.0)),
+                ));
+                INK
+            }
+        };
+        shapes.extend(text_block(lines, area.center(), font, ink));
     }
 
     /// A rule across the table, and a sentence below it. Moves `y` down past them.
@@ -195,11 +232,16 @@ impl Canvas<'_> {
     fn cell_lines(&self, cell: &Cell, width: f64) -> (Vec<String>, Font) {
         let wordings: Vec<String> = cell.wordings.iter().map(|text| self.subject.words(text)).collect();
         let is_leader = matches!(cell.kind, CellKind::Role(standing) if standing.role == Role::Leader);
-        let font = if width < 100.0 { SMALL_FONT } else { FONT }.with_weight(is_leader);
+        let font = if width < NARROW_CELL_WIDTH { SMALL_FONT } else { FONT }.with_weight(is_leader);
         let lines = match cell.kind {
             CellKind::Entry { .. } | CellKind::Snapshot => {
-                let fitting = wordings.iter().find(|text| font.width(text) <= width - 5.0);
-                wrapped(fitting.unwrap_or(&wordings[wordings.len() - 1]), font, width - 5.0, 2)
+                let fitting = wordings.iter().find(|text| font.width(text) <= width - PADDING);
+                wrapped(
+                    fitting.unwrap_or(&wordings[wordings.len() - 1]),
+                    font,
+                    width - PADDING,
+                    2,
+                )
             }
             CellKind::Voter(_) => Vec::new(),
             // A role has no box, so it can use the gap between cells.
@@ -209,6 +251,7 @@ impl Canvas<'_> {
         (lines, font)
     }
 
+    /// The longest heading that fits to the left of the first server's cell, if any does.
     fn row_heading(&self, row: &StateRow, y: f64) -> Option<Shape> {
         let servers = self.lifelines.iter().filter(|actor| actor.server().is_some());
         let first = servers.map(|&actor| self.x(actor)).reduce(f64::min)?;
@@ -219,43 +262,42 @@ impl Canvas<'_> {
         Some(Shape::text(text, center, SMALL_FONT, MUTED))
     }
 
-    /// The table for screen readers, lifeline by lifeline.
+    /// The table for screen readers: lifeline by lifeline, and then the rows' titles.
     fn spoken(&self, title: &Text, rows: &[StateRow]) -> Text {
-        let cell = |row: &StateRow, actor: Actor| {
-            let (_, cell) = row.cells.iter().find(|(other, _)| *other == actor)?;
-            let first = cell.wordings[0].clone();
-            let text = match cell.kind {
-                CellKind::Entry { state, .. } => meaning(state).into_iter().fold(first, words::in_parentheses),
-                CellKind::Plain => cell.wordings.iter().cloned().reduce(words::with_comma)?,
-                _ => first,
-            };
-            row.headings
-                .first()
-                .cloned()
-                .into_iter()
-                .chain([text])
-                .reduce(words::with_space)
-        };
-        let lifeline = |&actor: &Actor| {
-            let cells = rows
-                .iter()
-                .filter_map(|row| cell(row, actor))
-                .reduce(words::with_comma)?;
-            Some(words::with_space(
-                trace::name(&self.subject.name_of(actor, &self.lifelines)),
-                cells,
-            ))
-        };
-        let all = self
+        let columns = self
             .lifelines
             .iter()
-            .filter_map(lifeline)
-            .chain(rows.iter().filter_map(|row| row.title.clone()))
-            .reduce(words::with_semicolon);
-        all.into_iter().fold(title.clone(), words::with_colon)
+            .filter_map(|&actor| self.spoken_column(actor, rows));
+        let row_titles = rows.iter().filter_map(|row| row.title.clone());
+        match columns.chain(row_titles).reduce(words::with_semicolon) {
+            Some(content) => words::with_colon(title.clone(), content),
+            None => title.clone(),
+        }
+    }
+
+    fn spoken_column(&self, actor: Actor, rows: &[StateRow]) -> Option<Text> {
+        let cells = rows.iter().filter_map(|row| spoken_cell(row, actor));
+        let cells = cells.reduce(words::with_comma)?;
+        Some(words::with_space(self.lifeline_name(actor), cells))
     }
 }
 
+/// A lifeline's cell in its longest wording, after the row's heading.
+fn spoken_cell(row: &StateRow, actor: Actor) -> Option<Text> {
+    let (_, cell) = row.cells.iter().find(|(other, _)| *other == actor)?;
+    let longest = cell.wordings[0].clone();
+    let text = match cell.kind {
+        CellKind::Entry { state, .. } if let Some(meaning) = meaning(state) => words::in_parentheses(longest, meaning),
+        CellKind::Plain => cell.wordings.iter().cloned().reduce(words::with_comma)?,
+        _ => longest,
+    };
+    Some(match row.headings.first() {
+        Some(heading) => words::with_space(heading.clone(), text),
+        None => text,
+    })
+}
+
+/// A green tick for a voter that counts, and an empty circle for one that does not.
 fn voter_mark(center: Point, is_counted: bool) -> Vec<Shape> {
     let circle = shape::circle(center, 7.5);
     if !is_counted {

@@ -1,4 +1,7 @@
 //! Folds a run of elections that nobody wins into one line. The first and the last of them stay.
+//!
+//! A *run* is a series of consecutive items that all belong to campaigns or to a client's search for a leader. Any
+//! other item ends the run, and so does a leader that steps down.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -6,6 +9,14 @@ use playground_text::{Text, sequence as words, story};
 
 use crate::model::sequence::{Badge, Change, Fold, Item, Standing};
 use crate::model::{MessageKind, Role};
+
+/// The first campaign of a term.
+#[derive(Clone, Copy)]
+struct Election {
+    /// The index in the run at which the election begins.
+    start: usize,
+    term: u64,
+}
 
 /// `servers` are as they were before the first item.
 pub(super) fn fold_elections(items: Vec<Item>, servers: &[Option<Standing>]) -> Vec<Item> {
@@ -58,31 +69,29 @@ pub(super) fn can_be_folded(item: &Item) -> bool {
 /// `won_term` is the term of the election that ends the run, which need not be the latest one.
 fn fold(mut run: Vec<Item>, won_term: Option<u64>) -> Vec<Item> {
     let mut elections = elections(&run);
-    elections.retain(|&(_, term)| won_term.is_none_or(|won| term <= won));
+    elections.retain(|election| won_term.is_none_or(|won| election.term <= won));
+
     // The fold does not begin while a message that stays is still on its way.
-    let is_busy = |&&(index, _): &&(usize, u64)| {
-        let mut ends = run[..index]
-            .iter()
-            .flat_map(Item::messages)
-            .filter_map(|message| message.end);
-        ends.any(|(end, _)| end > run[index].at())
-    };
-    let rest: Vec<_> = elections.iter().skip(1).skip_while(is_busy).copied().collect();
+    let later = elections.into_iter().skip(1);
+    let rest: Vec<Election> = later
+        .skip_while(|election| has_message_in_flight(&run, election.start))
+        .collect();
     // Folding a single election would save nothing.
-    let [(start, _), .., (_, last_term), (end, _)] = rest[..] else {
+    let [first_hidden, .., last_hidden, kept] = rest[..] else {
         return run;
     };
-    let hidden = &run[start..end];
+
+    let hidden = &run[first_hidden.start..kept.start];
     let fold = Fold {
-        text: words::failed_elections(candidates(hidden), rest.len() as u64 - 1, last_term),
+        text: words::failed_elections(candidates(hidden), rest.len() as u64 - 1, last_hidden.term),
         has_retries: hidden
             .iter()
             .flat_map(Item::messages)
             .any(|message| message.content.is_retry),
-        until: run[end].at(),
+        until: run[kept.start].at(),
     };
     let replacement = fold.in_place_of(hidden);
-    run.splice(start..end, replacement);
+    run.splice(first_hidden.start..kept.start, replacement);
     run
 }
 
@@ -96,32 +105,31 @@ fn candidates(items: &[Item]) -> Vec<Text> {
     servers.into_iter().map(story::server).collect()
 }
 
-/// The index at which each term's first campaign begins, and that term.
-fn elections(run: &[Item]) -> Vec<(usize, u64)> {
-    let mut elections: Vec<(usize, u64)> = Vec::new();
+/// Whether a message from before the item at `index` ends after that item has begun.
+fn has_message_in_flight(run: &[Item], index: usize) -> bool {
+    let earlier = run[..index].iter().flat_map(Item::messages);
+    earlier
+        .filter_map(|message| message.end)
+        .any(|(end, _)| end > run[index].at())
+}
+
+/// The elections in a run, by ascending term. Each begins with its candidate's timeout, if that has a badge.
+fn elections(run: &[Item]) -> Vec<Election> {
+    let mut elections: Vec<Election> = Vec::new();
     for (index, item) in run.iter().enumerate() {
-        if let Item::Change(Change {
-            standing: Some(Standing {
-                role: Role::Candidate,
-                term,
-            }),
-            ..
-        }) = *item
-            && elections.last().is_none_or(|&(_, last)| last < term)
+        if let Item::Change(change) = item
+            && let Some(Standing { role, term }) = change.standing
+            && role == Role::Candidate
+            && elections.last().is_none_or(|last| last.term < term)
         {
-            let is_timeout = |item: &Item| {
-                matches!(
-                    item,
-                    Item::Change(Change {
-                        badge: Some(Badge::Routine(..)),
-                        ..
-                    })
-                )
+            let has_timeout = match run[..index].last() {
+                Some(Item::Change(previous)) => {
+                    matches!(previous.badge, Some(Badge::Routine(..))) && previous.at.step == change.at.step
+                }
+                _ => false,
             };
-            let has_timeout = run[..index]
-                .last()
-                .is_some_and(|last| is_timeout(last) && last.at().step == item.at().step);
-            elections.push((index - usize::from(has_timeout), term));
+            let start = if has_timeout { index - 1 } else { index };
+            elections.push(Election { start, term });
         }
     }
     elections

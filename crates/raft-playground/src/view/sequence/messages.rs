@@ -1,4 +1,7 @@
-//! What the simulation's messages say, as far as a sequence diagram tells it.
+//! Describes the simulation's messages for a sequence diagram.
+//!
+//! Each message becomes a [`Content`]: its kind, the paper's fields, and a *subject*, which is the phrase on its arrow.
+//! Entries are named by what they hold, such as `x=1`, unless there are too many; then their indexes are given.
 
 use playground_text::{Text, messages, sequence as words, story, trace};
 use raft_core::{Body, Change, EntriesRejection, Entry, Index, Message, Payload, Position, ReadMode, VoteDenial};
@@ -13,22 +16,22 @@ use crate::view::tails::member_change;
 /// More entries than this are given by their indexes.
 const NAMED_ENTRIES_MAX: usize = 3;
 
-/// `refusal` is the reason that the sender has given, if the message is one.
+/// Describes a message between servers. If it refuses a vote or rejects entries, `refusal` is the sender's reason.
 pub(super) fn content(world: &World, message: &Message<kv::Command>, refusal: Option<Text>) -> Content {
     let plain = Content {
         term: Some(message.term.0),
         ..Content::of_kind(flight::kind(message))
     };
-    let at = |position: Position| Content {
+    let with_position = |position: Position| Content {
         index: Some(position.index.0),
         index_term: Some(position.term.0),
         ..plain.clone()
     };
     match &message.body {
-        Body::RequestVote { last, .. } => at(*last),
+        Body::RequestVote { last, .. } => with_position(*last),
         Body::RequestPreVote { next_term, last } => Content {
             term: Some(next_term.0),
-            ..at(*last)
+            ..with_position(*last)
         },
         Body::AppendEntries(request) => Content {
             is_no_op: !request.entries.is_empty() && request.entries.iter().all(is_no_op),
@@ -39,7 +42,7 @@ pub(super) fn content(world: &World, message: &Message<kv::Command>, refusal: Op
             ),
             last_index: Some(request.previous.index.0 + request.entries.len() as u64),
             commit: Some(request.commit.0),
-            ..at(request.previous)
+            ..with_position(request.previous)
         },
         Body::AppendEntriesReply { match_index, .. } => Content {
             subject: (match_index.0 > 0).then(|| words::has(entry_at(world, message.from.0, *match_index))),
@@ -61,7 +64,7 @@ pub(super) fn content(world: &World, message: &Message<kv::Command>, refusal: Op
                 (0, true) => words::up_to(piece.last.index.0),
                 (offset, _) => words::piece(piece.last.index.0, offset),
             }),
-            ..at(piece.last)
+            ..with_position(piece.last)
         },
         Body::InstallSnapshotReply { next_offset, .. } => Content {
             subject: Some(words::bytes(*next_offset)),
@@ -75,8 +78,8 @@ pub(super) fn content(world: &World, message: &Message<kv::Command>, refusal: Op
     }
 }
 
-/// What the operator asks for. A story's line has room for the learners too.
-pub(super) fn wish(command: &Command) -> Option<Text> {
+/// Words a command as a request to a server, if it is one. A new membership is given by its voters only.
+pub(super) fn operator_request(command: &Command) -> Option<Text> {
     match command {
         Command::ChangeMembers {
             change: Change::Replace(members),
@@ -149,8 +152,12 @@ pub(super) fn refusal(why: raft_core::Refusal) -> Content {
         raft_core::Refusal::ChangeUnderWay { .. } => Some(words::change_under_way()),
         _ => None,
     };
+    let subject = match reason {
+        Some(reason) => words::with_colon(words::refuses(), reason),
+        None => words::refuses(),
+    };
     Content {
-        subject: Some(reason.into_iter().fold(words::refuses(), words::with_colon)),
+        subject: Some(subject),
         ..Content::of_kind(MessageKind::RequestRejected)
     }
 }
@@ -175,12 +182,14 @@ pub(super) fn rejection(by: EntriesRejection) -> Text {
 
 /// Names entries of a server's log, from the first to the last index.
 pub(super) fn entries_of(world: &World, server: u64, first: u64, last: u64) -> Text {
-    let is_few = last.saturating_sub(first) < NAMED_ENTRIES_MAX as u64;
-    let found = (first..=last).map(|index| world.entry(raft_core::NodeId(server), Index(index)));
-    let found = is_few.then(|| found.collect::<Option<Vec<_>>>()).flatten();
-    found
-        .and_then(|found| entries(world, first, &found))
-        .unwrap_or_else(|| by_index(first, last))
+    if last.saturating_sub(first) >= NAMED_ENTRIES_MAX as u64 {
+        return by_index(first, last);
+    }
+    let found: Option<Vec<_>> = (first..=last)
+        .map(|index| world.entry(raft_core::NodeId(server), Index(index)))
+        .collect();
+    let names = found.and_then(|found| entries(world, first, &found));
+    names.unwrap_or_else(|| by_index(first, last))
 }
 
 fn entry_at(world: &World, server: u64, index: Index) -> Text {

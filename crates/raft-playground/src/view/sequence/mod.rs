@@ -1,4 +1,10 @@
-//! Collects a simulation's sequence diagram. A second cursor replays only the end of the history, and keeps its place.
+//! Collects the data for a simulation's sequence diagram.
+//!
+//! A diagram covers a [`Window`] of the history. Without a [`Plot`], that is whatever has happened last. With one, the
+//! diagram tells an example's *story*, and begins where the author says: at the story's start, or at a later *break*.
+//!
+//! A [`Replay`] plays the window on its own cursor and passes the events to a recorder. The replay is kept from one
+//! diagram to the next, so that playback only has to record the new events.
 
 mod events;
 mod folding;
@@ -23,17 +29,34 @@ pub(crate) const ITEMS_MAX: usize = 100;
 const STORY_MILESTONES_MAX: usize = 1_000;
 /// The replay starts this much earlier, to learn which messages merely repeat others.
 const WARM_UP_US: u64 = 400_000;
-/// If the diagram begins this far beyond what has been replayed, a checkpoint is nearer.
+/// If the diagram begins this far beyond what has been replayed, a new replay starts from a checkpoint.
 const SKIP_US: u64 = 2_000_000;
 const CAUSES_MAX: usize = 200;
 
 #[derive(Debug, Default)]
 pub(crate) struct SequenceView {
     replay: Option<Replay>,
-    /// The selected event and its causes.
-    causes: (u64, Vec<u64>),
+    causes: Causes,
     /// The states at the diagram's end. They stay while the cursor visits a selected message.
     after: Option<States>,
+}
+
+/// The events that have led to the selected one. They are kept until the selection or the history changes.
+#[derive(Debug, Default)]
+struct Causes {
+    /// 0 if nothing is selected.
+    of_event: u64,
+    events: Vec<u64>,
+}
+
+/// How far back a diagram goes.
+struct Window {
+    from_us: u64,
+    /// Where the author wants the diagram to begin. `from_us` is later if that is too many milestones ago.
+    story_us: Option<u64>,
+    /// The step of the break at which the diagram begins, if it begins at one.
+    break_step: Option<u64>,
+    items_max: usize,
 }
 
 #[derive(Debug)]
@@ -55,7 +78,7 @@ struct Opening {
 }
 
 impl SequenceView {
-    /// The diagram up to a moment of the timeline.
+    /// The diagram up to a moment of the timeline. `selected` is the event to highlight, together with its causes.
     pub(crate) fn sequence(
         &mut self,
         timeline: &Timeline,
@@ -63,57 +86,8 @@ impl SequenceView {
         until: Moment,
         selected: Option<u64>,
     ) -> Sequence {
-        let has_workload = timeline.recording().config.workload.is_some();
-        let (milestones_max, items_max) = if plot.is_some() && !has_workload {
-            (STORY_MILESTONES_MAX, READ_ITEMS_MAX)
-        } else {
-            (MILESTONES_MAX, ITEMS_MAX)
-        };
-        let milestones = timeline.milestones();
-        let passed = milestones.partition_point(|milestone| milestone.moment.step <= until.step);
-        let reach_us = passed
-            .checked_sub(milestones_max)
-            .map_or(0, |nth| milestones[nth].moment.at.0);
-        // A reader who rewinds to before the story sees what led to it.
-        let story_us = plot.map(|plot| if plot.from_us <= until.at.0 { plot.from_us } else { 0 });
-        let last_break = plot.and_then(|plot| plot.last_break_before(until.step));
-        let (break_step, break_us) = last_break.filter(|&(_, us)| us >= reach_us).unzip();
-        let story_us = break_us.or(story_us);
-        let told = plot.map_or(&[][..], |plot| &plot.told);
-        let from_us = reach_us.max(story_us.unwrap_or(0));
-        let is_usable = |replay: &Replay| {
-            let is_near = from_us <= replay.cursor.world().now().0 + SKIP_US;
-            let has_start = if story_us == Some(from_us) {
-                (replay.since_us, replay.break_step) == (from_us, break_step)
-            } else {
-                replay.since_us <= from_us
-            };
-            let recorder = &replay.listener.recorder;
-            has_start && is_near && recorder.remembers(until.step) && recorder.told == told
-        };
-        let kept = self.replay.take().filter(is_usable);
-        let replay = self
-            .replay
-            .insert(kept.unwrap_or_else(|| Replay::new(timeline, from_us, break_step, told)));
-        replay.advance(timeline, until.at);
-        let mut sequence = replay
-            .listener
-            .recorder
-            .sequence(from_us, break_step, until.step, items_max);
-        sequence.has_earlier |= from_us > story_us.unwrap_or(0);
-        if !sequence.has_earlier {
-            sequence.cuts.clone_from(&replay.opening.cuts);
-            sequence.before = plot.map(|_| replay.opening.states.clone());
-            for (server, log) in sequence.servers.iter_mut().zip(&replay.opening.logs) {
-                server.log.clone_from(log);
-            }
-        }
-        if self.causes.0 != selected.unwrap_or(0) {
-            let causes = selected.map(|event| timeline.abridged_causes(EventId(event), CAUSES_MAX));
-            // A badge stands for the decision that a cause carries out.
-            let events = causes.iter().flatten().flat_map(|event| [Some(event.id), event.reason]);
-            self.causes = (selected.unwrap_or(0), events.flatten().map(|id| id.0).collect());
-        }
+        let mut sequence = self.replay_window(timeline, plot, until);
+        self.update_causes(timeline, selected);
         if plot.is_some() {
             if until == timeline.moment() {
                 self.after = Some(current_states(timeline));
@@ -121,42 +95,108 @@ impl SequenceView {
             sequence.after.clone_from(&self.after);
             sequence.zones = zones(timeline.world());
         }
-        let rules = timeline.world().settings().rules;
-        let rules_off = Rule::ALL.iter().filter(|rule| !rules.has(**rule));
+
+        let settings = timeline.world().settings();
+        let rules_off = Rule::ALL.iter().filter(|rule| !settings.rules.has(**rule));
         Sequence {
-            has_workload,
-            has_two_stage_elections: matches!(
-                timeline.world().settings().election_style,
-                ElectionStyle::TwoStage { .. }
-            ),
+            has_workload: timeline.recording().config.workload.is_some(),
+            has_two_stage_elections: matches!(settings.election_style, ElectionStyle::TwoStage { .. }),
             rules_off: rules_off.copied().collect(),
             selected,
-            causes: self.causes.1.clone(),
+            causes: self.causes.events.clone(),
             ..sequence
         }
+    }
+
+    /// The diagram's items, and the state of the cluster before them.
+    fn replay_window(&mut self, timeline: &Timeline, plot: Option<&Plot>, until: Moment) -> Sequence {
+        let window = Window::new(timeline, plot, until);
+        let captioned_moments = plot.map_or(&[][..], |plot| &plot.told);
+        let reusable = self
+            .replay
+            .take()
+            .filter(|replay| replay.can_show(&window, until, captioned_moments));
+        let replay =
+            reusable.unwrap_or_else(|| Replay::new(timeline, window.from_us, window.break_step, captioned_moments));
+        let replay = self.replay.insert(replay);
+        replay.advance(timeline, until.at);
+
+        let recorder = &replay.listener.recorder;
+        let mut sequence = recorder.sequence(window.from_us, window.break_step, until.step, window.items_max);
+        sequence.has_earlier |= window.from_us > window.story_us.unwrap_or(0);
+
+        // The opening describes the top of the diagram only if nothing has been left out in between.
+        if !sequence.has_earlier {
+            sequence.cuts.clone_from(&replay.opening.cuts);
+            sequence.before = plot.map(|_| replay.opening.states.clone());
+            for (server, log) in sequence.servers.iter_mut().zip(&replay.opening.logs) {
+                server.log.clone_from(log);
+            }
+        }
+        sequence
+    }
+
+    fn update_causes(&mut self, timeline: &Timeline, selected: Option<u64>) {
+        let of_event = selected.unwrap_or(0);
+        if self.causes.of_event == of_event {
+            return;
+        }
+        let causes = selected.map(|event| timeline.abridged_causes(EventId(event), CAUSES_MAX));
+        // Include the decision behind each cause, because that is the event that has a badge.
+        let events = causes.iter().flatten().flat_map(|event| [Some(event.id), event.reason]);
+        let events = events.flatten().map(|id| id.0).collect();
+        self.causes = Causes { of_event, events };
     }
 
     /// Call this when the history changes after a step. What has been replayed up to there is still true.
     pub(crate) fn forget_after(&mut self, step: u64) {
         self.replay.take_if(|replay| replay.cursor.world().steps() > step);
-        self.causes = Default::default();
+        self.causes = Causes::default();
+    }
+}
+
+impl Window {
+    fn new(timeline: &Timeline, plot: Option<&Plot>, until: Moment) -> Window {
+        let is_long = plot.is_some() && timeline.recording().config.workload.is_none();
+        let milestones_max = if is_long { STORY_MILESTONES_MAX } else { MILESTONES_MAX };
+        let milestones = timeline.milestones();
+        let passed = milestones.partition_point(|milestone| milestone.moment.step <= until.step);
+        let earliest_us = passed
+            .checked_sub(milestones_max)
+            .map_or(0, |nth| milestones[nth].moment.at.0);
+
+        // A reader who rewinds to before the story sees what led to it.
+        let start_us = plot.map(|plot| if plot.from_us <= until.at.0 { plot.from_us } else { 0 });
+        let last_break = plot.and_then(|plot| plot.last_break_before(until.step));
+        let (break_step, break_us) = last_break.filter(|&(_, us)| us >= earliest_us).unzip();
+        let story_us = break_us.or(start_us);
+        Window {
+            from_us: earliest_us.max(story_us.unwrap_or(0)),
+            story_us,
+            break_step,
+            items_max: if is_long { READ_ITEMS_MAX } else { ITEMS_MAX },
+        }
     }
 }
 
 impl Replay {
-    fn new(timeline: &Timeline, since_us: u64, break_step: Option<u64>, told: &[(u64, u64)]) -> Replay {
+    fn new(timeline: &Timeline, since_us: u64, break_step: Option<u64>, captioned_moments: &[(u64, u64)]) -> Replay {
+        // Skip to the warm-up without recording anything.
         let warm_us = since_us.saturating_sub(WARM_UP_US);
         let mut cursor = timeline.cursor_before(Instant(warm_us));
         if let Some(before_us) = warm_us.checked_sub(1) {
             timeline.advance_cursor(&mut cursor, Instant(before_us), |_, _| {});
         }
+
+        // Record the warm-up.
         let mut listener = Listener::new(cursor.world());
-        listener.recorder.told = told.to_vec();
+        listener.recorder.captioned_moments = captioned_moments.to_vec();
         if let Some(before_us) = since_us.checked_sub(1) {
             timeline.advance_cursor(&mut cursor, Instant(before_us), |world, event| {
                 listener.observe(timeline, world, event);
             });
         }
+
         let mut opening = Opening::of(cursor.world());
         // A break can fall between two steps of the same microsecond.
         if let Some(break_step) = break_step {
@@ -174,6 +214,19 @@ impl Replay {
             break_step,
             opening,
         }
+    }
+
+    /// Whether this replay can be continued for a diagram, instead of starting a new one.
+    fn can_show(&self, window: &Window, until: Moment, captioned_moments: &[(u64, u64)]) -> bool {
+        let is_near = window.from_us <= self.cursor.world().now().0 + SKIP_US;
+        // A story shows the opening, so its replay must begin at exactly the same moment.
+        let has_start = if window.story_us == Some(window.from_us) {
+            self.since_us == window.from_us && self.break_step == window.break_step
+        } else {
+            self.since_us <= window.from_us
+        };
+        let recorder = &self.listener.recorder;
+        has_start && is_near && recorder.remembers(until.step) && recorder.captioned_moments == captioned_moments
     }
 
     fn advance(&mut self, timeline: &Timeline, until: Instant) {
@@ -216,6 +269,7 @@ pub(crate) fn story_start_us(recording: &Recording, first_stop: Moment) -> u64 {
     else {
         return 0;
     };
+
     let mut timeline = Timeline::replay(recording.clone());
     timeline.seek(*first);
     let elections = timeline

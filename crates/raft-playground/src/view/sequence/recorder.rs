@@ -1,8 +1,18 @@
-//! Keeps what happens in a simulation or a trace, and decides what is routine.
+//! Records the items of a sequence diagram, from a simulation or a trace, and decides which messages are worth showing.
 //!
-//! A message is routine if it is a heartbeat, or if it repeats the previous message of its kind on its link, or if it
-//! offers an unreachable server the entries that others have been sent. It still matters if it changes its receiver,
-//! gets a new answer, is the first to be lost or to get through again, or belongs to an exchange that the author tells.
+//! An *item* is a message or a broadcast, a change on one lifeline (drawn as a *badge*), or a change to the whole
+//! cluster (drawn as a *band*). For each event, the caller first calls [`Recorder::begin_event`] and then reports what
+//! the event did. [`Recorder::sequence`] reads the items back as they were known at any step so far.
+//!
+//! Most messages are *routine*, and diagrams leave them out. A message between servers is routine if it:
+//!
+//! - is a heartbeat,
+//! - repeats the previous message of its kind on its link, or
+//! - offers an unreachable server entries that its sender has already sent to some server.
+//!
+//! A routine message can later turn out to *matter*, and is shown from that step on. This happens if it changes its
+//! receiver, gets a new answer, is the first on its link to be lost or to get through again, or belongs to an exchange
+//! that has a caption or a note.
 
 use std::collections::{BTreeMap, HashMap, HashSet};
 use std::mem::discriminant;
@@ -24,57 +34,83 @@ const KEPT_ITEMS_MAX: usize = 4_000;
 /// The most items that are read for one diagram, including those that end up in a fold.
 pub(super) const READ_ITEMS_MAX: usize = 1_500;
 
-/// Enough to count the heartbeats before each caption of an example.
+/// The most rounds of routine messages in a diagram: enough to count the heartbeats before each caption of an example.
 const ROUNDS_MAX: usize = 1_000;
 
-/// No message of the network has this ID.
+/// The ID for [`Recorder::hand_over`], which no message in the network has.
 const HANDED_OVER: u64 = u64::MAX;
 
 /// A sender and a receiver.
 type Link = (Actor, Actor);
-/// The key of an item, and a message's place in it.
-type Place = (u64, usize);
+
+/// Where a message is stored.
+#[derive(Clone, Copy, Debug)]
+struct Place {
+    /// The key in [`Recorder::items`].
+    item: u64,
+    /// The message's position in that item, which holds several if it is a broadcast.
+    nth: usize,
+}
 
 #[derive(Debug, Default)]
 pub(crate) struct Recorder {
-    /// The servers before the first item that is kept, and now.
-    first: Vec<Option<Standing>>,
-    current: Vec<Option<Standing>>,
-    /// By [`Stamp::nth`].
+    /// Each server's role and term before the oldest item that is kept. S1 comes first.
+    initial_standings: Vec<Option<Standing>>,
+    /// Each server's role and term after the newest item.
+    standings: Vec<Option<Standing>>,
+    /// The items in order, keyed by their [`Stamp::nth`].
     items: BTreeMap<u64, Item>,
     /// The step of the newest item that has been forgotten although it mattered.
     forgotten_step: Option<u64>,
-    tidy_at: usize,
+    /// The number of items at which the old ones are next pruned.
+    prune_at_len: usize,
+    /// The current event, with the counters of the last stamp.
     now: Stamp,
     /// The stamp after each round of routine messages.
     rounds: Vec<Stamp>,
+    /// The messages in flight, by ID.
     in_flight: HashMap<u64, Place>,
     links: HashMap<Link, LinkState>,
     /// The item that each sender's next message could join as part of a broadcast.
     open_broadcasts: HashMap<Actor, u64>,
     /// The last message that each receiver has got, and when.
     arrivals: HashMap<Actor, (Stamp, Place)>,
-    /// See [`Plot::told`](crate::model::sequence::Plot::told).
-    pub(super) told: Vec<(u64, u64)>,
-    /// The items whose replies are shown because the author tells their exchange.
-    told_requests: HashSet<u64>,
+    /// The step and time of each of the author's captions and notes.
+    pub(super) captioned_moments: Vec<(u64, u64)>,
+    /// The keys of the requests whose exchanges have a caption or a note. All replies to them are shown.
+    captioned_requests: HashSet<u64>,
     /// Whether a message's effects can be logged in later steps than its arrival.
     is_trace: bool,
 }
 
+/// What has recently happened in one direction of a link.
 #[derive(Debug, Default)]
 struct LinkState {
     /// The latest message of each kind.
-    said: Vec<Content>,
+    latest_by_kind: Vec<Content>,
+    /// The last request that has arrived.
     last_request: Option<Place>,
+    /// Whether the last message to end its flight was lost.
     was_lost: bool,
+}
+
+impl LinkState {
+    /// Replaces the latest message of this kind. All replies count as one kind, so that a changed answer always shows.
+    fn remember(&mut self, content: &Content) {
+        let is_same_kind = |earlier: &Content| {
+            is_reply(earlier.kind) && is_reply(content.kind)
+                || discriminant(&earlier.kind) == discriminant(&content.kind)
+        };
+        self.latest_by_kind.retain(|earlier| !is_same_kind(earlier));
+        self.latest_by_kind.push(content.clone());
+    }
 }
 
 impl Recorder {
     pub(crate) fn new(servers: Vec<Option<Standing>>) -> Recorder {
         Recorder {
-            first: servers.clone(),
-            current: servers,
+            initial_standings: servers.clone(),
+            standings: servers,
             ..Recorder::default()
         }
     }
@@ -89,7 +125,7 @@ impl Recorder {
     /// Everything until the next call happens in this event.
     pub(crate) fn begin_event(&mut self, step: u64, event: u64, us: u64) {
         if step != self.now.step {
-            self.tidy();
+            self.prune();
         }
         self.now = Stamp {
             step,
@@ -99,15 +135,12 @@ impl Recorder {
         };
     }
 
+    /// Records that a message is sent. `id` identifies it in later calls, up to [`Recorder::end`].
     pub(crate) fn send(&mut self, id: u64, (from, to): Link, mut content: Content) {
         let is_routine = self.is_routine((from, to), &content);
-        let link = self.links.entry((from, to)).or_default();
-        // A reply is compared with the previous reply, so that a changed answer always shows.
-        let replaces = |said: &Content| {
-            is_reply(said.kind) && is_reply(content.kind) || discriminant(&said.kind) == discriminant(&content.kind)
-        };
-        link.said.retain(|said| !replaces(said));
-        link.said.push(content.clone());
+        self.links.entry((from, to)).or_default().remember(&content);
+
+        // A reply is taken to answer the last request that has arrived from its receiver.
         let request = match self.links.get(&(to, from)) {
             Some(back) if is_reply(content.kind) => back.last_request,
             _ => None,
@@ -118,6 +151,7 @@ impl Recorder {
         if !is_routine {
             self.make_matter(request);
         }
+
         let sent = self.stamp();
         let message = Message {
             from,
@@ -128,12 +162,12 @@ impl Recorder {
             is_delayed: false,
             is_duplicate: false,
             is_routine,
-            request: request.map(|(key, _)| key),
+            request: request.map(|request| request.item),
             matters_since: None,
         };
         let place = self.add_message(message);
         self.in_flight.insert(id, place);
-        self.keep_if_told(place);
+        self.keep_if_captioned(place);
     }
 
     fn is_routine(&self, (from, to): Link, content: &Content) -> bool {
@@ -145,31 +179,31 @@ impl Recorder {
             .standing(receiver)
             .is_some_and(|standing| standing.role == Role::Crashed);
         let is_unreachable = is_down || link.is_some_and(|link| link.was_lost);
-        let has_same_end = |said: &Content| {
-            matches!(said.kind, MessageKind::Entries(_))
-                && (said.term, said.last_index) == (content.term, content.last_index)
+        let has_same_end = |earlier: &Content| {
+            matches!(earlier.kind, MessageKind::Entries(_))
+                && (earlier.term, earlier.last_index) == (content.term, content.last_index)
         };
         let mut own_links = self.links.iter().filter(|((sender, _), _)| *sender == from);
         match content.kind {
             MessageKind::Heartbeat => true,
             MessageKind::Entries(_) if is_unreachable && content.last_index.is_some() => {
-                own_links.any(|(_, link)| link.said.iter().any(has_same_end))
+                own_links.any(|(_, link)| link.latest_by_kind.iter().any(has_same_end))
             }
-            _ => link.is_some_and(|link| link.said.contains(content)),
+            _ => link.is_some_and(|link| link.latest_by_kind.contains(content)),
         }
     }
 
     /// If a caption or a note is at this moment, shows this message's whole exchange: the request and all replies to
     /// it.
-    fn keep_if_told(&mut self, place: Place) {
+    fn keep_if_captioned(&mut self, place: Place) {
         let request = self
             .message(place)
             .and_then(|message| message.request)
-            .unwrap_or(place.0);
-        if self.told.contains(&(self.now.step, self.now.us)) {
-            self.told_requests.insert(request);
+            .unwrap_or(place.item);
+        if self.captioned_moments.contains(&(self.now.step, self.now.us)) {
+            self.captioned_requests.insert(request);
         }
-        if !self.told_requests.contains(&request) {
+        if !self.captioned_requests.contains(&request) {
             return;
         }
         for (&key, item) in self.items.range_mut(request..) {
@@ -191,13 +225,7 @@ impl Recorder {
 
     /// The network has copied a message.
     pub(crate) fn duplicate(&mut self, id: u64, original: u64) {
-        let Some(original) = self
-            .in_flight
-            .get(&original)
-            .copied()
-            .and_then(|place| self.message(place))
-            .cloned()
-        else {
+        let Some(original) = self.message_in_flight(original).cloned() else {
             return;
         };
         let copy = Message {
@@ -205,26 +233,38 @@ impl Recorder {
             is_duplicate: true,
             ..original
         };
-        self.in_flight.insert(id, (copy.sent.nth, 0));
+        self.in_flight.insert(
+            id,
+            Place {
+                item: copy.sent.nth,
+                nth: 0,
+            },
+        );
         self.open_broadcasts.remove(&copy.from);
         self.items.insert(copy.sent.nth, Item::Sent(vec![copy]));
     }
 
     pub(crate) fn delay(&mut self, id: u64) {
-        if let Some(message) = self.in_flight.get(&id).copied().and_then(|place| self.message(place)) {
+        if let Some(message) = self.message_in_flight(id) {
             message.is_delayed = true;
         }
     }
 
+    /// Records that a message has arrived, has been lost or has found its receiver down. An unknown ID is ignored.
     pub(crate) fn end(&mut self, id: u64, fate: Fate) {
-        let (at, place) = (self.stamp(), self.in_flight.remove(&id));
-        let Some((message, place)) = place.and_then(|place| Some((self.message(place)?, place))) else {
+        let at = self.stamp();
+        let Some(place) = self.in_flight.remove(&id) else {
             return;
         };
+        let Some(message) = self.message(place) else { return };
         message.end = Some((at, fate));
-        let (from, to, kind) = (message.from, message.to, message.content.kind);
+        let Message { from, to, .. } = *message;
+        let kind = message.content.kind;
+
         let link = self.links.entry((from, to)).or_default();
-        let has_other_fate = std::mem::replace(&mut link.was_lost, fate == Fate::Lost) != (fate == Fate::Lost);
+        let is_lost = fate == Fate::Lost;
+        let has_other_fate = is_lost != link.was_lost;
+        link.was_lost = is_lost;
         if fate == Fate::Arrived {
             self.arrivals.insert(to, (at, place));
             self.open_broadcasts.remove(&to);
@@ -232,10 +272,12 @@ impl Recorder {
                 link.last_request = Some(place);
             }
         }
+
+        // Show the first loss on a link, and the first message that gets through again.
         if has_other_fate && fate != Fate::ReceiverDown {
             self.make_matter(Some(place));
         }
-        self.keep_if_told(place);
+        self.keep_if_captioned(place);
     }
 
     /// Shows a message even if it is routine.
@@ -253,7 +295,7 @@ impl Recorder {
     }
 
     pub(crate) fn standing(&self, server: u64) -> Option<Standing> {
-        self.current.get(server as usize - 1).copied().flatten()
+        self.standings.get(server as usize - 1).copied().flatten()
     }
 
     /// Notes a server's role and term, unless they are as before. `why` is shown only for a leader that is elected or
@@ -271,9 +313,11 @@ impl Recorder {
         self.change(server, Some(standing), badge);
     }
 
+    /// Puts a badge on a server's lifeline, with its new role and term if they change. The message that has caused the
+    /// change is shown too.
     pub(crate) fn change(&mut self, server: u64, standing: Option<Standing>, badge: Badge) {
         if let Some(standing) = standing {
-            set_standing_in(&mut self.current, server, standing);
+            set_standing_in(&mut self.standings, server, standing);
         }
         self.arrival_matters(server);
         self.open_broadcasts.remove(&Actor::Server(server));
@@ -300,9 +344,10 @@ impl Recorder {
         self.items.insert(at.nth, Item::Change(change));
     }
 
-    /// Only a story can ask for the minor badges, which would use up the rows of other diagrams.
+    /// Whether the diagram has captions or notes. Only then are minor badges recorded, because they would use up the
+    /// rows of other diagrams.
     pub(super) fn is_story(&self) -> bool {
-        !self.told.is_empty()
+        !self.captioned_moments.is_empty()
     }
 
     /// Whether the current event has put a badge on a lifeline.
@@ -315,7 +360,7 @@ impl Recorder {
         new.any(|item| matches!(item, Item::Change(_)))
     }
 
-    /// Links that are cut or healed together share a band.
+    /// Adds a band across all lifelines. Links that are cut or healed at the same time share one.
     pub(crate) fn band(&mut self, kind: BandKind) {
         let last = self.items.values_mut().next_back();
         if let Some(Item::Band(last)) = last.filter(|last| last.at().us == self.now.us)
@@ -335,8 +380,12 @@ impl Recorder {
         self.forgotten_step.is_none_or(|forgotten| forgotten < step)
     }
 
-    /// The last items that began from a time on and after a break, as they were known at a step.
+    /// The diagram as it was known at `step`: the last `items_max` items that need a row, from `from_us` on.
+    ///
+    /// `break_step` is a step after which the author begins the diagram anew. Of the items up to that step, only the
+    /// messages that were still in flight are included.
     pub(crate) fn sequence(&self, from_us: u64, break_step: Option<u64>, step: u64, items_max: usize) -> Sequence {
+        // Read backward from the step. Items that may be folded into one line do not count toward the limit yet.
         let passed = self.items.values().rev().skip_while(|item| item.at().step > step);
         let mut shown = passed
             .take_while(|item| item.at().us >= from_us && Some(item.at().step) > break_step)
@@ -351,19 +400,24 @@ impl Recorder {
             items.push(item);
         }
         items.reverse();
+
+        // Find the servers' roles and terms before the first of these items.
         let first = items.first().map(Item::at);
         let before = |item: &&Item| first.map_or(item.at().step <= step, |first| item.at() < first);
-        let mut servers = self.first.clone();
+        let mut servers = self.initial_standings.clone();
         for item in self.items.values().take_while(before) {
-            apply(&mut servers, item);
+            apply_standing(&mut servers, item);
         }
+
+        // Fold the failed elections, and drop the oldest rows if there are still too many.
         let mut items = fold_elections(items, &servers);
         let rows = items.iter().enumerate().filter(|(_, item)| item.has_row());
         let excess = rows.rev().nth(items_max).map_or(0, |(index, _)| index + 1);
         for item in items.drain(..excess) {
-            apply(&mut servers, &item);
+            apply_standing(&mut servers, &item);
         }
         let has_earlier = excess > 0 || shown.next().is_some() || self.forgotten_step.is_some();
+
         if let Some(break_step) = break_step {
             items.splice(..0, self.in_flight_after(break_step, step));
         }
@@ -405,11 +459,13 @@ impl Recorder {
         })
     }
 
+    /// A new stamp in the current event, later than all earlier ones.
     fn stamp(&mut self) -> Stamp {
         self.now.nth += 1;
         self.now
     }
 
+    /// Adds a message to its sender's open broadcast if it belongs there, and otherwise begins a new item.
     fn add_message(&mut self, message: Message) -> Place {
         let open = self.open_broadcasts.get(&message.from).copied();
         if let Some(key) = open
@@ -419,8 +475,21 @@ impl Recorder {
             && others.iter().all(|other| other.to != message.to)
         {
             others.push(message);
-            return (key, others.len() - 1);
+            return Place {
+                item: key,
+                nth: others.len() - 1,
+            };
         }
+
+        self.count_round(&message);
+        let key = message.sent.nth;
+        self.open_broadcasts.insert(message.from, key);
+        self.items.insert(key, Item::Sent(vec![message]));
+        Place { item: key, nth: 0 }
+    }
+
+    /// Counts a round of heartbeats or of repeated requests, if this message begins one.
+    fn count_round(&mut self, message: &Message) {
         let is_new_round = self
             .rounds
             .last()
@@ -432,19 +501,21 @@ impl Recorder {
             }
             self.rounds.push(self.now);
         }
-        let key = message.sent.nth;
-        self.open_broadcasts.insert(message.from, key);
-        self.items.insert(key, Item::Sent(vec![message]));
-        (key, 0)
     }
 
-    fn message(&mut self, (key, nth): Place) -> Option<&mut Message> {
-        match self.items.get_mut(&key)? {
-            Item::Sent(messages) => messages.get_mut(nth),
+    fn message(&mut self, place: Place) -> Option<&mut Message> {
+        match self.items.get_mut(&place.item)? {
+            Item::Sent(messages) => messages.get_mut(place.nth),
             Item::Change(_) | Item::Band(_) => None,
         }
     }
 
+    fn message_in_flight(&mut self, id: u64) -> Option<&mut Message> {
+        let place = *self.in_flight.get(&id)?;
+        self.message(place)
+    }
+
+    /// Shows a message from the current step on, even if it is routine.
     fn make_matter(&mut self, place: Option<Place>) {
         let step = self.now.step;
         if let Some(message) = place.and_then(|place| self.message(place)) {
@@ -452,23 +523,23 @@ impl Recorder {
         }
     }
 
-    /// Bounds the memory of a long history.
-    fn tidy(&mut self) {
-        if self.items.len() < self.tidy_at {
+    /// Bounds the memory of a long history. Drops the old routine messages, and then the oldest items of any kind.
+    fn prune(&mut self) {
+        if self.items.len() < self.prune_at_len {
             return;
         }
         let recent = self.items.keys().nth_back(RECENT_ITEMS).copied().unwrap_or(0);
-        let is_open =
+        let is_in_flight =
             |item: &Item| matches!(item, Item::Sent(messages) if messages.iter().any(|message| message.end.is_none()));
         self.items
-            .retain(|&key, item| key >= recent || is_open(item) || is_shown(item, u64::MAX));
+            .retain(|&key, item| key >= recent || is_in_flight(item) || is_shown(item, u64::MAX));
         while self.items.len() > KEPT_ITEMS_MAX
             && let Some((_, item)) = self.items.pop_first()
         {
-            apply(&mut self.first, &item);
+            apply_standing(&mut self.initial_standings, &item);
             self.forgotten_step = Some(item.at().step);
         }
-        self.tidy_at = self.items.len() + 4 * RECENT_ITEMS;
+        self.prune_at_len = self.items.len() + 4 * RECENT_ITEMS;
     }
 }
 
@@ -510,7 +581,7 @@ fn as_known_at(item: &Item, step: u64) -> Option<Item> {
     Some(item)
 }
 
-fn apply(servers: &mut Vec<Option<Standing>>, item: &Item) {
+fn apply_standing(servers: &mut Vec<Option<Standing>>, item: &Item) {
     if let Item::Change(change) = item
         && let Some((server, standing)) = change.new_standing()
     {

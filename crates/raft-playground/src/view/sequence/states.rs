@@ -1,4 +1,5 @@
-//! Reads the lifelines' states from the world.
+//! Collects the data for a sequence diagram's tables of states: each server's role, vote, log and values, and the
+//! tallies of votes and copies.
 
 use playground_text::{Text, ring, sequence as words};
 use raft_core::{Index, NodeId};
@@ -8,7 +9,7 @@ use super::messages::entries_of;
 use crate::model::sequence::Standing;
 use crate::model::situation::Situation;
 use crate::model::states::{Count, ServerState, States};
-use crate::model::{LogTail, Outlook, Role, TimerKind, label};
+use crate::model::{LogTail, Outlook, Role, ServerView, TimerKind, label};
 use crate::view::majorities::copies;
 use crate::view::queries::leader_node;
 use crate::view::servers;
@@ -47,6 +48,7 @@ fn counts(timeline: &Timeline) -> Vec<Count> {
             entry: Some(counted_entry(world, copies.leader, copies.index)),
             tally: copies.tally,
         });
+
     let views = world
         .servers()
         .iter()
@@ -59,6 +61,7 @@ fn counts(timeline: &Timeline) -> Vec<Count> {
             tally: view.vote_tally()?,
         })
     });
+
     // A server's own vote or copy counts only once it is on disk.
     let has_begun = |count: &Count| count.tally.groups.iter().any(|group| group.count() > 0);
     copies.chain(votes).filter(has_begun).collect()
@@ -87,30 +90,21 @@ fn state(world: &World, server: &Server, log: LogTail) -> ServerState {
         .into_iter()
         .filter(|group| !group.is_empty());
     let pairs = server.state().into_iter().flat_map(kv::Store::iter).take(VALUES_MAX);
+
     let own_time = server.clock().shows_at(world.now());
     let lease = server.node().and_then(|node| node.leader_state()?.lease);
     let timer = view.timer.filter(|timer| timer.kind != TimerKind::Heartbeat);
-    let is_leaders_learner =
-        leader_node(world).is_some_and(|leader| leader.configuration().learners().contains(&server.id()));
+
     let indexes = || (1..=log.last_index).rev().take(log.entries.len());
     let committed = world.properties().map(Properties::committed);
     let is_committed = |index| committed.is_some_and(|committed| committed.get(index) == server.log().get(index));
+
     ServerState {
         standing: Standing {
             role: view.role,
             term: view.term,
         },
-        title: match view.role {
-            Role::Crashed => words::down(),
-            _ if view.paused => words::paused(),
-            _ if timer.is_some_and(|timer| timer.kind == TimerKind::ElectionDelay) => words::waiting(),
-            role if members.is_voter(server.id()) => role.word(),
-            Role::Follower if members.learners().contains(&server.id()) => ring::learner(),
-            Role::Follower if log.last_index == 0 && is_leaders_learner => ring::learner(),
-            Role::Follower if log.last_index == 0 => words::newcomer(),
-            Role::Follower => ring::not_a_member(),
-            role => role.word(),
-        },
+        title: title(world, server, &view, &log),
         is_paused: view.paused,
         voted_for: view.voted_for,
         voters: groups.map(|group| group.iter().map(|id| id.0).collect()).collect(),
@@ -122,5 +116,23 @@ fn state(world: &World, server: &Server, log: LogTail) -> ServerState {
         lease_us: lease
             .filter(|lease| !lease.is_due(own_time))
             .map(|lease| lease.deadline.0 - own_time.0),
+    }
+}
+
+/// The word for a server's role. A pause, an election delay or not being a voter can take the role's place.
+fn title(world: &World, server: &Server, view: &ServerView, log: &LogTail) -> Text {
+    let members = server.configuration();
+    let is_leaders_learner =
+        leader_node(world).is_some_and(|leader| leader.configuration().learners().contains(&server.id()));
+    match view.role {
+        Role::Crashed => words::down(),
+        _ if view.paused => words::paused(),
+        _ if view.timer.is_some_and(|timer| timer.kind == TimerKind::ElectionDelay) => words::waiting(),
+        role if members.is_voter(server.id()) => role.word(),
+        Role::Follower if members.learners().contains(&server.id()) => ring::learner(),
+        Role::Follower if log.last_index == 0 && is_leaders_learner => ring::learner(),
+        Role::Follower if log.last_index == 0 => words::newcomer(),
+        Role::Follower => ring::not_a_member(),
+        role => role.word(),
     }
 }

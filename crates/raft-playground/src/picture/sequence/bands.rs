@@ -1,0 +1,95 @@
+//! Draws a sequence diagram's bands. A band goes across all lifelines, and stands for a change to the whole cluster or
+//! for time that passes.
+
+use playground_text::Text;
+
+use super::badges::{FONT, PADDING};
+use super::band_labels::{band_label, wait_label};
+use super::canvas::{Canvas, SMALL_FONT, block_width, line_height, text_block, wrapped};
+use super::{Part, Target};
+use crate::layout::{Point, Rect};
+use crate::model::sequence::{Band, BandKind, Stamp};
+use crate::model::{Actor, Layers};
+use crate::palette::{BAD, FAINT, MUTED, PANEL, STAGE};
+use crate::picture::shape::{self, Dash, Pen, Shape};
+
+const LINES_MAX: usize = 4;
+/// The least distance between a band's text and the sides of the diagram.
+const TEXT_INSET: f64 = 20.0;
+/// The space above and below the plate behind a band's text.
+const PLATE_MARGIN: f64 = 4.0;
+const PLATE_RADIUS: f64 = 4.0;
+
+impl Canvas<'_> {
+    /// Draws a dashed line with the band's words in the middle. A violation is a solid banner instead, so that it does
+    /// not look like a cut.
+    pub(super) fn draw_band(&mut self, band: &Band) {
+        let label = band_label(&band.kind);
+        let points = vec![(Actor::Cluster, band.at)];
+        if matches!(band.kind, BandKind::Folded(_)) {
+            return self.draw_stripe(&label, points);
+        }
+
+        let text = self.subject.words(&label);
+        let font = FONT.with_weight(true);
+        let width = self.right - self.left;
+        let lines = wrapped(&text, font, width - 2.0 * TEXT_INSET, LINES_MAX);
+        let area = self.place_across(lines.len() as f64 * line_height(font) + 2.0 * PADDING);
+        let center = Point::new(f64::midpoint(self.left, self.right), area.center().y);
+        let plate_height = area.height - 2.0 * PLATE_MARGIN;
+        let plate = |width| shape::rounded(Rect::around(center, width, plate_height), PLATE_RADIUS);
+
+        let mut shapes = Vec::new();
+        if matches!(band.kind, BandKind::Violation(_)) {
+            shapes.push(Shape::filled(plate(width), BAD));
+            shapes.extend(text_block(&lines, center, font, PANEL));
+        } else {
+            let color = if band.kind.is_fault() { BAD } else { MUTED };
+            let line = shape::polyline([self.left, self.right].map(|x| Point::new(x, center.y)));
+            shapes.push(Shape::stroked(line, Pen::new(color, 1.5).with(Dash::Dashed)));
+            shapes.push(Shape::filled(plate(block_width(&lines, font) + 2.0 * PADDING), STAGE));
+            shapes.extend(text_block(&lines, center, font, color));
+        }
+
+        if self.subject.layers.has(Layers::LINKS) {
+            self.move_walls(&band.kind, center.y);
+        }
+        self.add(Part {
+            target: (band.at.event > 0).then_some(Target::Event(band.at.event)),
+            area,
+            branches: Vec::new(),
+            shapes,
+            text,
+            points,
+            y: center.y,
+        });
+    }
+
+    pub(super) fn draw_wait(&mut self, from: Stamp, to: Stamp) {
+        self.draw_stripe(&wait_label(from, to), Vec::new());
+    }
+
+    /// A gray bar in the place of what is left out.
+    fn draw_stripe(&mut self, text: &Text, points: Vec<(Actor, Stamp)>) {
+        let text = self.subject.words(text);
+        let width = self.right - self.left;
+        let lines = wrapped(&text, SMALL_FONT, width - 2.0 * PADDING, 2);
+        let height = lines.len() as f64 * line_height(SMALL_FONT) + 3.0;
+        let area = self.place_across(height + 6.0);
+        let stripe = Rect::new(self.left, area.top + 3.0, width, height);
+        let mut shapes = vec![
+            Shape::filled(shape::rounded(stripe, 3.0), STAGE),
+            Shape::filled(shape::rounded(stripe, 3.0), FAINT).faded(0.4),
+        ];
+        shapes.extend(text_block(&lines, stripe.center(), SMALL_FONT, MUTED));
+        self.add(Part {
+            target: None,
+            area,
+            branches: Vec::new(),
+            shapes,
+            text,
+            points,
+            y: stripe.center().y,
+        });
+    }
+}

@@ -1,0 +1,89 @@
+//! Draws the lifelines of a sequence diagram: the box with a name at the top of each, and the vertical line below it.
+
+use super::canvas::{Canvas, PITCH_MIN, Phase};
+use super::{HEADS_HEIGHT, Head};
+use crate::layout::{Font, Point, Rect};
+use crate::model::sequence::Standing;
+use crate::model::{Actor, Layers, Role};
+use crate::palette::{BAD, INK, MUTED, NO_TERM, STAGE, WIRE};
+use crate::picture::shape::{self, Dash, Pen, Shape};
+
+const LINE_WIDTH: f64 = 1.2;
+const HEAD_FONT: Font = Font::bold(13.0);
+const FONT_SIZE_MIN: f64 = 11.0;
+const BOX_HEIGHT: f64 = 28.0;
+const BOX_WIDTH_MIN: f64 = 52.0;
+/// The least space between two boxes.
+const BOX_GAP: f64 = 6.0;
+/// The usual and the least padding around a name, on both sides together.
+const PADDING: f64 = 28.0;
+const PADDING_MIN: f64 = 10.0;
+
+impl Canvas<'_> {
+    /// A name that is too wide gives way to its short form, then gets a smaller font, and then loses its middle.
+    pub(super) fn head(&self, actor: Actor) -> Head {
+        let name = self.subject.name_of(actor, &self.lifelines);
+        let room = (self.pitch - BOX_GAP)
+            .min(2.0 * (self.first_x - self.left))
+            .max(PITCH_MIN - BOX_GAP)
+            - PADDING_MIN;
+        let short = self.subject.short_name_of(actor, &self.lifelines);
+        let shown = if HEAD_FONT.width(&name) <= room { &name } else { &short };
+        let font = HEAD_FONT.shrunk_for(shown, room, FONT_SIZE_MIN);
+        let shown = font.abridged(shown, room);
+
+        let center = Point::new(self.x(actor), HEADS_HEIGHT / 2.0 + 1.0);
+        let area = Rect::around(
+            center,
+            (font.width(&shown) + PADDING).clamp(BOX_WIDTH_MIN, room + PADDING_MIN),
+            BOX_HEIGHT,
+        );
+        let rounding = if actor.server().is_some() {
+            BOX_HEIGHT / 2.0
+        } else {
+            3.0
+        };
+        let stub = shape::polyline([center, Point::new(center.x, HEADS_HEIGHT)]);
+        Head {
+            actor,
+            name,
+            area,
+            shapes: vec![
+                Shape::stroked(stub, Pen::new(WIRE, LINE_WIDTH)),
+                Shape::path(
+                    shape::rounded(area, rounding),
+                    Some(STAGE),
+                    Some(Pen::new(INK, LINE_WIDTH)),
+                ),
+                Shape::text(shown, center, font, INK),
+            ],
+        }
+    }
+
+    /// A server's line has one stretch for each of its phases, so it has none before the server is added.
+    pub(super) fn lifeline(&self, actor: Actor, bottom: f64) -> Vec<Shape> {
+        let line = |from: f64, to: f64| shape::polyline([from, to].map(|y| Point::new(self.x(actor), y)));
+        if actor.server().is_none() {
+            return vec![Shape::stroked(line(0.0, bottom), Pen::new(WIRE, LINE_WIDTH))];
+        }
+
+        let mut shapes = Vec::new();
+        let mut phases = self.phases.iter().filter(|phase| phase.actor == actor).peekable();
+        while let Some(phase) = phases.next() {
+            let end = phases.peek().map_or(bottom, |next| next.top);
+            shapes.push(Shape::stroked(line(phase.top, end), self.phase_pen(phase)));
+        }
+        shapes
+    }
+
+    fn phase_pen(&self, phase: &Phase) -> Pen {
+        let Standing { role, term } = phase.standing;
+        let color = if term == 0 { NO_TERM.line } else { self.color(term).line };
+        match role {
+            _ if phase.is_paused => Pen::new(MUTED, 2.5).with(Dash::Dashed),
+            Role::Crashed => Pen::new(BAD, 1.5).with(Dash::Dotted),
+            Role::Leader if self.subject.layers.has(Layers::LEADER) => Pen::new(color, 4.0),
+            _ => Pen::new(WIRE, LINE_WIDTH),
+        }
+    }
+}
