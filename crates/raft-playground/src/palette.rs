@@ -248,6 +248,9 @@ pub fn forced_properties() -> String {
 mod tests {
     use super::*;
 
+    /// The least contrast that WCAG 2 allows at level AA, for text and for graphics.
+    const TEXT_CONTRAST: f64 = 4.5;
+    const LINE_CONTRAST: f64 = 3.0;
     const THEMES: [Theme; 2] = [Theme::Light, Theme::Dark];
 
     /// `Element::following_theme` finds a shade by its light color.
@@ -274,7 +277,7 @@ mod tests {
         (a.max(b) + 0.05) / (a.min(b) + 0.05)
     }
 
-    fn check(text: Shade, ground: Shade, at_least: f64) {
+    fn assert_contrast(text: Shade, ground: Shade, at_least: f64) {
         for theme in THEMES {
             let found = contrast(text.of(theme), ground.of(theme));
             assert!(
@@ -294,28 +297,28 @@ mod tests {
 
     #[test]
     fn links_can_be_seen() {
-        check(WIRE, STAGE, 3.0);
+        assert_contrast(WIRE, STAGE, LINE_CONTRAST);
     }
 
     #[test]
     fn text_is_readable_on_every_background() {
         for ground in [PAPER, PANEL, STAGE] {
             for text in [INK, MUTED, LINK, GOOD, BAD] {
-                check(text, ground, 4.5);
+                assert_contrast(text, ground, TEXT_CONTRAST);
             }
             for color in TERMS.into_iter().chain(STRONG_TERMS).chain([NO_TERM]) {
-                check(color.line, ground, 4.5 - f64::from(u8::from(color == NO_TERM)));
+                assert_contrast(color.line, ground, if color == NO_TERM { 3.5 } else { TEXT_CONTRAST });
             }
         }
         for color in TERMS.into_iter().chain([NO_TERM]) {
-            check(INK, color.fill, 4.5);
-            check(MUTED, color.fill, 4.5);
-            check(color.line, color.fill, 3.0);
+            assert_contrast(INK, color.fill, TEXT_CONTRAST);
+            assert_contrast(MUTED, color.fill, TEXT_CONTRAST);
+            assert_contrast(color.line, color.fill, LINE_CONTRAST);
         }
-        check(PANEL, INK, 4.5);
+        assert_contrast(PANEL, INK, TEXT_CONTRAST);
         for color in TERMS.into_iter().chain(STRONG_TERMS).chain([NO_TERM]) {
-            check(INK, color.fill, 4.5);
-            check(PANEL, color.line, 4.5);
+            assert_contrast(INK, color.fill, TEXT_CONTRAST);
+            assert_contrast(PANEL, color.line, TEXT_CONTRAST);
         }
     }
 
@@ -324,8 +327,8 @@ mod tests {
         for theme in THEMES {
             for (i, a) in TERMS.iter().enumerate() {
                 for b in &TERMS[..i] {
-                    let (Rgb(r, g, b_), Rgb(r2, g2, b2)) = (a.line.of(theme), b.line.of(theme));
-                    let apart = r.abs_diff(r2).max(g.abs_diff(g2)).max(b_.abs_diff(b2));
+                    let (Rgb(r1, g1, b1), Rgb(r2, g2, b2)) = (a.line.of(theme), b.line.of(theme));
+                    let apart = r1.abs_diff(r2).max(g1.abs_diff(g2)).max(b1.abs_diff(b2));
                     assert!(apart >= 30, "{} and {} in {theme:?}: {apart}", a.line.name, b.line.name);
                 }
             }
@@ -354,8 +357,8 @@ mod tests {
     fn terms_of_one_color_differ_in_strength() {
         for (weak, strong) in TERMS.into_iter().zip(STRONG_TERMS) {
             // The fills of entries and servers, and the lines of lanes.
-            check(strong.fill, weak.fill, 1.25);
-            check(strong.line, weak.line, 1.25);
+            assert_contrast(strong.fill, weak.fill, 1.25);
+            assert_contrast(strong.line, weak.line, 1.25);
         }
     }
 

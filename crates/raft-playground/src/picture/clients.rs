@@ -5,53 +5,63 @@ use playground_text::picture as words;
 use super::glyph::Glyph;
 use super::shape::{Dash, Pen};
 use super::{Mark, Picture};
-use crate::layout::Point;
+use crate::layout::{Point, Rect};
 use crate::model::{AnswerView, ClientView, Flaw, Scene};
 use crate::palette::{BAD, GOOD, INK, MUTED, PANEL, Shade};
 
 const PADDING: f64 = 6.0;
+const CORNER_RADIUS: f64 = 9.0;
+/// The height that a box needs for two lines, and the distance from its middle to each of them.
+const TWO_LINES_EMS: f64 = 2.5;
+const HALF_LINE_EMS: f64 = 0.62;
 
 impl Picture {
     pub(super) fn draw_clients(&self, scene: &Scene, marks: &mut Vec<Mark>) {
-        let font = self.ring.metrics().note;
         for client in &scene.activity.clients {
-            let Some(place) = self.ring.client(client.id) else {
-                continue;
-            };
-            let dash = if client.call.is_some() && client.is_own {
-                Dash::Dashed
-            } else {
-                Dash::Solid
-            };
-            let pen = Pen::new(if client.is_own { INK } else { MUTED }, 1.3).with(dash);
-            marks.push(Mark::plate(place, 9.0, Some(PANEL), Some(pen)));
-            let (bold, width_max) = (font.with_weight(true), place.width - PADDING);
-            let has_two_lines = place.height > 2.5 * font.size();
-            let status = if has_two_lines { self.status(client) } else { None };
-            // The second line is for the last answer, so a newer request is mentioned in the first.
-            let has_heard = client.shown_answer().is_some() || client.refused_by.is_some();
-            let names = match &client.call {
-                Some(call) if has_heard && client.is_own => vec![
-                    words::client_waits_for(client.id, &call.label),
-                    words::client_waits(client.id),
-                ],
-                _ => vec![words::client(client.id)],
-            };
-            let names = names
-                .iter()
-                .map(|name| self.words(name))
-                .chain([format!("C{}", client.id)]);
-            let name = bold.fitting(names, width_max + 2.0);
-            let half_line = Point::new(0.0, status.as_ref().map_or(0.0, |_| font.size() * 0.62));
-            marks.push(Mark::stamp(
-                Glyph::plain_text(name, bold, INK),
-                place.center() - half_line,
-            ));
-            if let Some((wordings, color)) = status {
-                let status = Glyph::plain_text(font.fitting(wordings, width_max), font, color);
-                marks.push(Mark::stamp(status, place.center() + half_line));
+            if let Some(place) = self.ring.client(client.id) {
+                self.draw_client(client, place, marks);
             }
         }
+    }
+
+    /// Draws a box with the client's name and, if there is room, its status. The box of one of the user's own clients
+    /// is dashed while it waits for an answer.
+    fn draw_client(&self, client: &ClientView, place: Rect, marks: &mut Vec<Mark>) {
+        let is_waiting = client.call.is_some() && client.is_own;
+        let dash = if is_waiting { Dash::Dashed } else { Dash::Solid };
+        let pen = Pen::new(if client.is_own { INK } else { MUTED }, 1.3).with(dash);
+        marks.push(Mark::plate(place, CORNER_RADIUS, Some(PANEL), Some(pen)));
+
+        let font = self.ring.metrics().note;
+        let width_max = place.width - PADDING;
+        let name = self.client_name(client, width_max + 2.0);
+        let has_two_lines = place.height > TWO_LINES_EMS * font.size();
+        if has_two_lines && let Some((wordings, color)) = self.status(client) {
+            let status = Glyph::plain_text(font.fitting(wordings, width_max), font, color);
+            let half_line = Point::new(0.0, font.size() * HALF_LINE_EMS);
+            marks.push(Mark::stamp(name, place.center() - half_line));
+            marks.push(Mark::stamp(status, place.center() + half_line));
+        } else {
+            marks.push(Mark::stamp(name, place.center()));
+        }
+    }
+
+    fn client_name(&self, client: &ClientView, width_max: f64) -> Glyph {
+        // The second line is for the last answer, so a newer request is mentioned in the first.
+        let has_heard = client.shown_answer().is_some() || client.refused_by.is_some();
+        let names = match &client.call {
+            Some(call) if has_heard && client.is_own => vec![
+                words::client_waits_for(client.id, &call.label),
+                words::client_waits(client.id),
+            ],
+            _ => vec![words::client(client.id)],
+        };
+        let names = names
+            .iter()
+            .map(|name| self.words(name))
+            .chain([format!("C{}", client.id)]);
+        let font = self.ring.metrics().note.with_weight(true);
+        Glyph::plain_text(font.fitting(names, width_max), font, INK)
     }
 
     /// The wordings and the color of a client's status line.
@@ -63,6 +73,7 @@ impl Picture {
             let wordings = [words::waiting_for(&client.call.as_ref()?.label), words::waiting()];
             return Some((wordings.map(|text| self.words(&text)).into(), MUTED));
         };
+
         let wording = |(is_roomy, width_max)| {
             let answer = self.answer_words(answer, is_roomy, width_max);
             match client.flaw {
@@ -79,6 +90,7 @@ impl Picture {
             AnswerView::NotWritten(_) => BAD,
             AnswerView::Value { .. } => INK,
         };
+        // Shorten the keys and values more and more, and at last use the short wording.
         let forms = [
             (true, f64::INFINITY),
             (true, 60.0),

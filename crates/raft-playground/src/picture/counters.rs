@@ -135,26 +135,26 @@ impl Picture {
                 }
             }
             (_, [old, new]) => joint_note(old, new),
-            _ => {
-                let (count, needed) = (groups[0].count(), groups[0].needed);
-                match self.ring.detail {
-                    _ if self.is_trace => Note::new(
-                        INK,
-                        [
-                            words::copies_of_in_short(&entry, count, needed),
-                            words::copies(count, needed),
-                        ],
-                    ),
-                    Detail::Compact | Detail::Small => Note::new(INK, [words::known_copies(count)]),
-                    Detail::Full | Detail::Mini => Note::new(
-                        INK,
-                        [
-                            words::copies_of(&entry, count, needed),
-                            words::known_copies_and_needed(count, needed),
-                        ],
-                    ),
-                }
-            }
+            _ => Note::new(INK, self.count_wordings(&entry, &groups[0])),
+        }
+    }
+
+    /// Says how many copies of an entry there are, from the longest wording to the shortest.
+    fn count_wordings(&self, entry: &str, group: &TallyGroup) -> Vec<Text> {
+        let count = group.count();
+        let needed = group.needed;
+        if self.is_trace {
+            return vec![
+                words::copies_of_in_short(entry, count, needed),
+                words::copies(count, needed),
+            ];
+        }
+        match self.ring.detail {
+            Detail::Compact | Detail::Small => vec![words::known_copies(count)],
+            Detail::Full | Detail::Mini => vec![
+                words::copies_of(entry, count, needed),
+                words::known_copies_and_needed(count, needed),
+            ],
         }
     }
 }

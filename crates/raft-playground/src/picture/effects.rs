@@ -1,5 +1,7 @@
 //! Brief marks for important moments. Each is a function of its age in cluster time, and is already visible at age
 //! zero, where examples and single steps pause.
+//!
+//! Most of them are drawn at a server's *tray*, the box beside it that shows the end of its log.
 
 use super::logs::Columns;
 use super::messages::lost_message;
@@ -7,7 +9,7 @@ use super::shape::Pen;
 use super::{Clock, Mark, Picture, has_heavy_workload};
 use crate::layout::{Point, Rect};
 use crate::model::{Effect, EffectKind, EntryState, EntryView, MessageView, Role, Scene};
-use crate::palette::{BAD, GOOD};
+use crate::palette::{BAD, GOOD, Shade};
 use crate::view::Layers;
 
 /// With reduced motion, an effect is frozen at this progress.
@@ -31,28 +33,20 @@ impl Picture {
     pub(super) fn draw_effects(&self, scene: &Scene, columns: &Columns, clock: Clock, marks: &mut Vec<Mark>) {
         let mut taken = Vec::new();
         for (effect, progress) in self.effects(scene, clock) {
-            let frame = |index, color| {
-                let slot = columns.slot(self.tray(effect.server)?, index)?;
-                Some(Mark::plate(
-                    slot.grown(1.2),
-                    slot.height / 4.0,
-                    None,
-                    Some(Pen::new(color, 2.0)),
-                ))
-            };
             let mut drawn = Vec::new();
             match effect.kind {
                 // One emphasis at a time: the author's comes first.
                 EffectKind::Committed { index } if self.pointed_at(scene).targets().next().is_none() => {
-                    drawn.extend(frame(index, GOOD));
+                    drawn.extend(self.entry_frame(effect.server, columns, index, GOOD));
                 }
                 EffectKind::Overwritten { first, count, ref old } => {
+                    // `old` holds only the last few of the overwritten entries.
                     let shown = (first + count - old.len() as u64..).zip(old);
                     self.draw_overwritten(effect.server, shown, columns, &mut taken, &mut drawn);
                     // A trace does not say what the old entries were, so mark their places instead.
                     if old.is_empty() {
                         let places = first.max(columns.first)..=columns.last().min(first + count - 1);
-                        drawn.extend(places.filter_map(|index| frame(index, BAD)));
+                        drawn.extend(places.filter_map(|index| self.entry_frame(effect.server, columns, index, BAD)));
                     }
                 }
                 EffectKind::Lost { from } => drawn.push(Mark::stamp(lost_message(), self.halfway(from, effect.server))),
@@ -61,6 +55,13 @@ impl Picture {
             let opacity = ((1.0 - progress) / FADE).min(1.0);
             marks.extend(drawn.into_iter().map(|mark| mark.faded(opacity)));
         }
+    }
+
+    /// A frame around an entry in a server's tray, if the tray shows that index.
+    fn entry_frame(&self, server: u64, columns: &Columns, index: u64, color: Shade) -> Option<Mark> {
+        let slot = columns.slot(self.tray(server)?, index)?;
+        let pen = Pen::new(color, 2.0);
+        Some(Mark::plate(slot.grown(1.2), slot.height / 4.0, None, Some(pen)))
     }
 
     /// Draws the overwritten entries in red frames, pushed out of the tray to a place that is not `taken` yet.

@@ -11,7 +11,8 @@ use super::key::Key;
 use super::pips::Pips;
 use super::{Clock, Mark, Picture};
 use crate::layout::{Detail, FOOTER_ROW, Font, Point, Rect, Ring};
-use crate::model::{LogRow, Role, Scene, Symbol, TallyGroup};
+use crate::model::zones::Quorum;
+use crate::model::{LogRow, Role, Scene, ServerView, Symbol, TallyGroup};
 use crate::palette::{BAD, INK, PANEL};
 use crate::view::Layers;
 
@@ -31,7 +32,7 @@ pub(super) fn key_area(ring: &Ring) -> Rect {
     }
 }
 
-pub(super) fn states_voters(scene: &Scene, layers: Layers) -> bool {
+pub(super) fn shows_voters(scene: &Scene, layers: Layers) -> bool {
     let members_change = scene.activity.has_new_members || scene.cast().is_some_and(|cast| cast.members_change);
     layers.has(Layers::MEMBERS) || layers.has(Layers::CHANGING_MEMBERS) && members_change
 }
@@ -53,26 +54,31 @@ impl Picture {
         } else if warning.is_some()
             && let Some((place, quorum)) = self.ring.warning.zip(scene.situation.quorum)
         {
-            let font = self.ring.metrics().note;
-            marks.push(Mark::plate(place, 8.0, Some(BAD), None));
-            // Each line's text, font and offset from the plate's middle, in ems.
-            let lines = [
-                (words::majority_lost(), font.with_weight(true), -0.55),
-                (words::connected(quorum.connected, quorum.needed), font, 0.55),
-            ];
-            marks.extend(lines.map(|(text, font, ems)| {
-                Mark::stamp(
-                    Glyph::plain_text(self.words(&text), font, PANEL),
-                    place.center() + Point::new(0.0, ems * font.size()),
-                )
-            }));
+            self.draw_warning_plate(place, quorum, marks);
         } else if let Some(warning) = warning {
             // It has no place of its own, and matters more than the key.
             return marks.push(Mark::stamp(warning, footer.center()));
         }
-        if !self.draw_tally_in_footer(scene, clock, key_area(&self.ring), marks) {
-            marks.extend(self.key.marks.iter().cloned());
+
+        match self.footer_counter(scene, clock) {
+            Some((server, counter)) => self.draw_tally_in_footer(server, counter, marks),
+            None => marks.extend(self.key.marks.iter().cloned()),
         }
+    }
+
+    fn draw_warning_plate(&self, place: Rect, quorum: Quorum, marks: &mut Vec<Mark>) {
+        const RADIUS: f64 = 8.0;
+        const HALF_LINE_EMS: f64 = 0.55;
+        let font = self.ring.metrics().note;
+        let half_line = Point::new(0.0, HALF_LINE_EMS * font.size());
+        let line = |text: Text, font| Glyph::plain_text(self.words(&text), font, PANEL);
+        let heading = line(words::majority_lost(), font.with_weight(true));
+        let count = line(words::connected(quorum.connected, quorum.needed), font);
+        marks.extend([
+            Mark::plate(place, RADIUS, Some(BAD), None),
+            Mark::stamp(heading, place.center() - half_line),
+            Mark::stamp(count, place.center() + half_line),
+        ]);
     }
 
     fn warning(&self, scene: &Scene, width_max: f64) -> Option<Glyph> {
@@ -89,7 +95,7 @@ impl Picture {
         let groups = scene.activity.electorate.groups.iter();
         let sizes: Vec<(u64, u64)> = groups.map(|(voters, needed)| (voters.len() as u64, *needed)).collect();
         let text = match sizes[..] {
-            _ if !states_voters(scene, self.layers) => return None,
+            _ if !shows_voters(scene, self.layers) => return None,
             // The reader is asked whether the remaining servers are enough.
             _ if scene.is_asking() && scene.situation.shortage.is_some() => return None,
             [(voters, needed)] if needed == voters / 2 + 1 => words::voters(voters, needed),
@@ -113,31 +119,32 @@ impl Picture {
         ))
     }
 
-    /// When the cards have no room for tallies, draws one in the footer: that of a leader with a majority, or else the
-    /// newest. Returns whether it drew one.
-    fn draw_tally_in_footer(&self, scene: &Scene, clock: Clock, row: Rect, marks: &mut Vec<Mark>) -> bool {
+    /// The one tally that the footer shows if the cards have no room for any: that of a leader with a majority, or else
+    /// the newest.
+    fn footer_counter<'a>(&self, scene: &'a Scene, clock: Clock) -> Option<(&'a ServerView, Counter)> {
         if self.ring.detail > Detail::Mini {
-            return false;
+            return None;
         }
         let servers = scene.servers.iter();
-        let tallies = servers.filter_map(|server| Some((server, self.counter(scene, server, clock)?)));
-        let newest = tallies.max_by_key(|(server, Counter { tally, .. })| {
+        let counters = servers.filter_map(|server| Some((server, self.counter(scene, server, clock)?)));
+        counters.max_by_key(|(server, counter)| {
             let mut leaders = scene.situation.leaders.iter();
-            (
-                leaders.any(|leader| leader.server == server.id && !leader.is_stranded()),
-                server.term,
-                server.role == Role::Leader,
-                tally.groups.first().map(TallyGroup::count),
-            )
-        });
-        let Some((server, Counter { tally, note, .. })) = newest else {
-            return false;
-        };
+            let has_majority = leaders.any(|leader| leader.server == server.id && !leader.is_stranded());
+            let count = counter.tally.groups.first().map(TallyGroup::count);
+            (has_majority, server.term, server.role == Role::Leader, count)
+        })
+    }
+
+    /// Draws the server's name, one pip for each voter, and the count in words.
+    fn draw_tally_in_footer(&self, server: &ServerView, Counter { tally, note, .. }: Counter, marks: &mut Vec<Mark>) {
+        let row = key_area(&self.ring);
         let font = self.ring.metrics().title.with_weight(true);
         // The name gets at most a quarter of the row, the pips a third, and the note the rest.
         let name = Glyph::text(font.shortened(&self.words(&server.name), row.width / 4.0), font, INK);
         let pips_width = (Pips::length(&tally) * PIP_PITCH).min(row.width / 3.0);
         let note = self.note_glyph(&note, row.width - name.size().0 - pips_width - 2.0 * GAP);
+
+        // Center the three side by side.
         let widths = [name.size().0, pips_width, note.size().0];
         let mut left = row.center().x - (widths.iter().sum::<f64>() + 2.0 * GAP) / 2.0;
         let [name_at, pips_at, note_at] = widths.map(|width| {
@@ -150,7 +157,6 @@ impl Picture {
         });
         Pips::new(&tally, pips_at).draw(self.color(server.term).line, marks);
         marks.extend([Mark::stamp(name, name_at.center()), Mark::stamp(note, note_at.center())]);
-        true
     }
 
     /// The key for log tables without a ring.

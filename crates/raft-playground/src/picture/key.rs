@@ -326,10 +326,8 @@ mod tests {
         let mut problems = Vec::new();
         for lang in [Lang::En, Lang::Zh] {
             for example in library(lang).chapters.into_iter().flat_map(|chapter| chapter.examples) {
-                let (id, layers) = (
-                    example.id.clone(),
-                    example.presentation.layers.unwrap_or(Layers::DEFAULT),
-                );
+                let id = example.id.clone();
+                let layers = example.presentation.layers.unwrap_or(Layers::DEFAULT);
                 let mut session = Session::new(1);
                 session.update(Action::OpenExample { example, stop: 0 });
                 // A laptop, an article, and a phone.

@@ -3,7 +3,8 @@
 use playground_text::{Lang, Text, ring};
 
 use super::entry::Chip;
-use super::glyph::{Glyph, Icon, Pill};
+use super::glyph::{Glyph, Pill};
+use super::icon::Icon;
 use super::messages::{kind_glyph, routine_reply};
 use super::network::{barrier, wall};
 use super::servers::{body, not_on_disk};

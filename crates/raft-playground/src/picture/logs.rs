@@ -7,8 +7,9 @@
 use playground_text::{logs, picture as words};
 
 use super::entry::Chip;
-use super::glyph::{Glyph, Icon};
+use super::glyph::Glyph;
 use super::highlight::spot;
+use super::icon::Icon;
 use super::shape::Pen;
 use super::{Clock, Mark, Picture, has_heavy_workload};
 use crate::layout::{Detail, Font, Point, Rect, Seat, tenths};
@@ -182,7 +183,8 @@ impl Picture {
                 Some(PANEL),
                 Some(Pen::new(EDGE, 1.0)),
             ));
-            let (words, font) = (self.words(&words::empty_log()), self.ring.metrics().note);
+            let words = self.words(&words::empty_log());
+            let font = self.ring.metrics().note;
             if columns.spans.is_empty() && font.width(&words) + 2.0 * GAP <= tray.width {
                 marks.push(Mark::stamp(Glyph::plain_text(words, font, MUTED), tray.center()));
             }
@@ -207,23 +209,19 @@ impl Picture {
             return;
         }
         let font = Font::regular(self.ring.metrics().note.size().min(12.0));
-        let seats = self
-            .ring
-            .seats
-            .iter()
-            .zip(&scene.activity.tails)
-            .filter(|(_, tail)| columns.shows(tail));
-        for row in seats
-            .filter_map(|(seat, _)| Some(seat.card?.indexes))
-            .filter(|row| row.height > 0.0)
-        {
-            marks.extend((columns.first..=columns.last()).filter_map(|index| {
+        for (seat, tail) in self.ring.seats.iter().zip(&scene.activity.tails) {
+            let Some(card) = seat.card else { continue };
+            if !columns.shows(tail) || card.indexes.height <= 0.0 {
+                continue;
+            }
+            for index in columns.first..=columns.last() {
                 let number = index.to_string();
-                let slot = columns
-                    .slot(row, index)
-                    .filter(|slot| font.width(&number) <= slot.width)?;
-                Some(Mark::stamp(Glyph::plain_text(number, font, MUTED), slot.center()))
-            }));
+                if let Some(slot) = columns.slot(card.indexes, index)
+                    && font.width(&number) <= slot.width
+                {
+                    marks.push(Mark::stamp(Glyph::plain_text(number, font, MUTED), slot.center()));
+                }
+            }
         }
     }
 
@@ -245,31 +243,43 @@ impl Picture {
                 ));
             }
             marks.extend(self.snapshot(tray, tail, columns));
+            self.draw_tray_entries(scene, server, tray, columns, clock, marks);
+        }
+    }
 
-            // Entries that have just arrived slide and fade into their slots.
-            let received = self
-                .effects(scene, clock)
-                .find_map(|(effect, progress)| match effect.kind {
-                    EffectKind::Received { first } if effect.server == server => Some((first, progress)),
-                    _ => None,
-                });
-            for index in columns.first.max(tail.compacted_index + 1)..=columns.last() {
-                let Some(slot) = columns.slot(tray, index) else {
-                    continue;
-                };
-                let Some(entry) = tail.get(index) else {
-                    marks.push(placeholder(slot));
-                    continue;
-                };
-                let glyph = self.entry_in(slot, entry, columns);
-                marks.push(match received {
-                    Some((first, progress)) if index >= first => {
-                        let at = self.slide_start(server, slot).toward(slot.center(), progress);
-                        Mark::stamp(glyph, at).faded((ARRIVAL_OPACITY + progress).min(1.0))
-                    }
-                    _ => Mark::stamp(glyph, slot.center()),
-                });
-            }
+    fn draw_tray_entries(
+        &self,
+        scene: &Scene,
+        server: u64,
+        tray: Rect,
+        columns: &Columns,
+        clock: Clock,
+        marks: &mut Vec<Mark>,
+    ) {
+        let tail = &scene.activity.tails[server as usize - 1];
+        // Entries that have just arrived slide and fade into their slots.
+        let received = self
+            .effects(scene, clock)
+            .find_map(|(effect, progress)| match effect.kind {
+                EffectKind::Received { first } if effect.server == server => Some((first, progress)),
+                _ => None,
+            });
+        for index in columns.first.max(tail.compacted_index + 1)..=columns.last() {
+            let Some(slot) = columns.slot(tray, index) else {
+                continue;
+            };
+            let Some(entry) = tail.get(index) else {
+                marks.push(placeholder(slot));
+                continue;
+            };
+            let glyph = self.entry_in(slot, entry, columns);
+            marks.push(match received {
+                Some((first, progress)) if index >= first => {
+                    let at = self.slide_start(server, slot).toward(slot.center(), progress);
+                    Mark::stamp(glyph, at).faded((ARRIVAL_OPACITY + progress).min(1.0))
+                }
+                _ => Mark::stamp(glyph, slot.center()),
+            });
         }
     }
 

@@ -9,7 +9,8 @@ use std::mem::{Discriminant, discriminant};
 use playground_text::{Lang, Text, logs, picture as words};
 
 use super::flight::Flight;
-use super::glyph::{Glyph, Icon, Pill};
+use super::glyph::{Glyph, Pill};
+use super::icon::Icon;
 use super::shape::{Dash, Shape};
 use super::{Clock, Mark, Picture, has_heavy_workload, spacing};
 use crate::layout::{Barriers, Detail, Font, Point, Rect, Route, is_dense};

@@ -7,12 +7,14 @@
 mod cards;
 mod clients;
 mod counters;
+mod cut_labels;
 mod effects;
 mod entry;
 mod flight;
 mod footer;
 mod glyph;
 mod highlight;
+mod icon;
 mod key;
 mod legend;
 mod logs;
@@ -207,7 +209,8 @@ fn spec(scene: &Scene, (width, height): (f64, f64), layers: Layers, locale: Loca
         last: zone.last,
         name: zones::title(&zone.name).text(locale),
     };
-    let (cast, clients) = (scene.cast(), &scene.activity.clients);
+    let cast = scene.cast();
+    let clients = &scene.activity.clients;
     let automatic_clients = scene.activity.automatic_clients;
     let own_clients = clients
         .len()
@@ -221,7 +224,7 @@ fn spec(scene: &Scene, (width, height): (f64, f64), layers: Layers, locale: Loca
         newcomers: scene.seats() - scene.servers.len(),
         has_logs: layers.has(Layers::LOGS),
         has_footer: layers.has(Layers::KEY) || layers.has(Layers::QUORUM),
-        has_status: footer::states_voters(scene, layers)
+        has_status: footer::shows_voters(scene, layers)
             || layers.has(Layers::QUORUM) && cast.is_some_and(|cast| cast.loses_majority),
         key_widths,
         has_warning: layers.has(Layers::QUORUM),

@@ -6,11 +6,9 @@
 //! - A *barrier* marks one cut link that no wall accounts for. It consists of a *bar*, which is a short stroke across
 //!   the link, and an arrow if only one direction is cut.
 
-use playground_text::picture as words;
-
 use super::Picture;
 use super::shape::{self, Dash, Label, Pen, Shape};
-use crate::layout::{Barrier, Barriers, Curve, Detail, Point, Rect, is_dense};
+use crate::layout::{Barrier, Barriers, Curve, Point, Rect, is_dense};
 use crate::model::LinkView;
 use crate::model::zones::ZoneView;
 use crate::palette::{BAD, INK, MUTED, STAGE, WIRE};
@@ -18,7 +16,7 @@ use crate::palette::{BAD, INK, MUTED, STAGE, WIRE};
 // These sizes are in multiples of a server's radius.
 const WALL_THICKNESS: f64 = 0.2;
 const BAR_THICKNESS: f64 = 0.17;
-const BAR_HALF_LENGTH: f64 = 0.3;
+pub(super) const BAR_HALF_LENGTH: f64 = 0.3;
 
 /// A wall or a barrier, as something to click.
 pub struct BarrierTarget {
@@ -146,117 +144,9 @@ impl Picture {
             .collect()
     }
 
-    fn link_direction(&self, from: u64, to: u64) -> Point {
+    pub(super) fn link_direction(&self, from: u64, to: u64) -> Point {
         self.ring.center(from).direction(self.ring.center(to))
     }
-
-    /// Labels the first one-way barrier and the first two-way barrier that have room. The others look the same.
-    fn barrier_labels(&self, barriers: &[Barrier]) -> Vec<Label> {
-        if self.ring.detail == Detail::Mini {
-            return Vec::new();
-        }
-        let mut labels = Vec::new();
-        for is_one_way in [true, false] {
-            let mut of_kind = barriers.iter().filter(|barrier| barrier.is_one_way == is_one_way);
-            let label = of_kind.find_map(|barrier| self.barrier_label(barrier, barriers, &labels));
-            labels.extend(label);
-        }
-        labels
-    }
-
-    /// A label at whichever end of a barrier's bar is free, preferably off the links. It keeps clear of all `barriers`
-    /// and of the labels that are already `placed`.
-    fn barrier_label(&self, barrier: &Barrier, barriers: &[Barrier], placed: &[Label]) -> Option<Label> {
-        const GAP: f64 = 6.0;
-        let font = self.ring.metrics().note.with_weight(true);
-        let text = self.words(&if barrier.is_one_way {
-            words::cut_one_way(barrier.from, barrier.to)
-        } else {
-            words::cut()
-        });
-        let (width, height) = (font.width(&text), font.size());
-
-        // The label stays upright, so its extent along the bar is the sum of its projected width and height.
-        let along_bar = self.link_direction(barrier.from, barrier.to).right();
-        let half_label = (along_bar.x.abs() * width + along_bar.y.abs() * height) / 2.0;
-        let half_bar = BAR_HALF_LENGTH * self.ring.radius;
-        let distance = half_bar + GAP + half_label;
-        let spots = [1.0, -1.0].map(|side| Rect::around(barrier.at + along_bar * (side * distance), width, height));
-
-        let is_clear = |spot: &Rect| {
-            let covers_bar = barriers.iter().any(|other| spot.distance(other.at) < half_bar);
-            self.ring.is_free(*spot) && !covers_bar && placed.iter().all(|label| !label.bounds().overlaps(*spot))
-        };
-        let spot = spots
-            .into_iter()
-            .filter(is_clear)
-            .min_by_key(|&spot| self.ring.is_on_link(spot))?;
-        Some(Label {
-            halo: Some(STAGE),
-            ..Label::new(text, spot.center(), font, BAD)
-        })
-    }
-
-    /// The word "partition", beyond one end of a wall.
-    fn wall_label(&self, walls: &[Curve]) -> Option<Label> {
-        /// The preferred and the smallest distance between the wall's end and the label.
-        const GAP: f64 = 9.0;
-        const GAP_MIN: f64 = 4.0;
-        /// How far the label can move from its preferred position.
-        const SHIFT_MAX: f64 = 48.0;
-        if self.ring.detail == Detail::Mini {
-            return None;
-        }
-        let text = self.words(&words::partition());
-        let font = self.ring.metrics().note.with_weight(true);
-        let (width, height) = (font.width(&text), font.size());
-
-        // Each end of a wall, with the direction that leads away from the wall.
-        let ends = walls.iter().flat_map(|wall| {
-            [
-                (wall.at(1.0), wall.direction(1.0)),
-                (wall.at(0.0), wall.direction(0.0) * -1.0),
-            ]
-        });
-        let is_clear_of_walls = |spot: Rect| {
-            let mut points = walls
-                .iter()
-                .flat_map(|wall| (0..=20).map(|step| wall.at(f64::from(step) / 20.0)));
-            points.all(|point| spot.distance(point) > GAP_MIN)
-        };
-        // With three or more groups, the walls meet at the hub.
-        let outer = ends.filter(|(end, _)| *end != self.ring.hub());
-        let spots = outer.filter_map(|(end, direction)| {
-            let near = end + Point::new(direction.x * (width / 2.0 + GAP), direction.y * (height / 2.0 + GAP));
-            self.ring
-                .free_spot(near, width, height, SHIFT_MAX)
-                .filter(|&spot| is_clear_of_walls(spot))
-                .map(|spot| (spot.distance(end), spot))
-        });
-        let beyond_end = spots
-            .min_by(|one, other| one.0.total_cmp(&other.0))
-            .map(|(_, spot)| spot);
-        // Where the cards leave no room beyond an end, the label goes beside the wall.
-        let spot = beyond_end.or_else(|| {
-            let beside = walls
-                .iter()
-                .flat_map(|&wall| spots_beside(wall, width + 2.0 * GAP, height + 2.0 * GAP));
-            beside
-                .map(|spot| spot.grown(-GAP))
-                .filter(|&spot| self.ring.is_free(spot) && is_clear_of_walls(spot))
-                .min_by_key(|&spot| self.ring.is_on_link(spot))
-        })?;
-        Some(Label::new(text, spot.center(), font, BAD))
-    }
-}
-
-/// Boxes of this size that touch a wall on either side, from its ends toward its middle.
-fn spots_beside(wall: Curve, width: f64, height: f64) -> impl Iterator<Item = Rect> {
-    [0.05, 0.95, 0.25, 0.75, 0.5].into_iter().flat_map(move |t| {
-        let across = wall.direction(t).right();
-        let distance = (across.x.abs() * width + across.y.abs() * height) / 2.0;
-        [distance, -distance].map(|offset| Rect::around(wall.at(t) + across * offset, width, height))
-    })
 }
 
 /// A wall with a row of bricks: a thick line, and the joints across it in the background's color.

@@ -32,7 +32,8 @@ impl Picture {
         Glyph::text(text, font, note.color)
     }
 
-    /// The most important thing to say about a server.
+    /// The most important thing to say about a server. A card has room for only one note, so the first that applies
+    /// wins.
     pub(super) fn note(
         &self,
         scene: &Scene,
@@ -47,48 +48,28 @@ impl Picture {
         let event = effects
             .filter_map(|(effect, _)| self.event_note(&effect.kind, server, counter.as_ref()))
             .last();
-        let countdown = self
-            .shown_countdown(scene, server, clock)
-            .map(|text| Note::new(MUTED, [text]));
+        if event.is_some() {
+            return event;
+        }
+
         let is_counting = counter.as_ref().is_some_and(|counter| !counter.is_settled);
         let tally = counter.map(|counter| counter.note);
-        // With a rule switched off, learners count too.
-        let is_in_electorate = || {
-            scene
-                .activity
-                .electorate
-                .groups
-                .iter()
-                .any(|(voters, _)| voters.contains(&server.id))
-        };
-        let conditions = server.conditions();
-
-        // There is room for one note, so the arms are in order of importance.
-        match (server.log_after_crash, &server.status) {
-            _ if event.is_some() => event,
-            _ if is_counting => tally,
-            _ if server.violates_property => Some(Note::new(BAD, [ring::legend_accused(), words::accused_in_short()])),
-            (Some(log), _) if log.kept < log.had => Some(Note::new(
-                MUTED,
-                [ring::kept(log.kept, log.had), ring::kept_in_short(log.kept, log.had)],
-            )),
-            // "Crashed" has taken the title's place.
-            _ if server.role == Role::Crashed && server.membership == Membership::NotAMember => {
-                Some(Note::new(MUTED, [ring::not_a_member()]))
-            }
-            _ if !conditions.is_empty() => {
-                let first = conditions[0].clone();
-                let both = conditions
-                    .get(1)
-                    .map(|second| words::both(first.clone(), second.clone()));
-                Some(Note::new(INK, Vec::from_iter(both.into_iter().chain([first]))))
-            }
-            (_, Some(status)) if tally.is_none() => Some(Note::new(MUTED, [status.clone()])),
-            _ if server.membership == Membership::Learner && server.role == Role::Follower && !is_in_electorate() => {
-                Some(Note::new(MUTED, [words::does_not_vote()]))
-            }
-            _ => countdown.or(tally),
+        if is_counting {
+            return tally;
         }
+        if let Some(note) = trouble_note(server) {
+            return Some(note);
+        }
+        if let Some(status) = &server.status
+            && tally.is_none()
+        {
+            return Some(Note::new(MUTED, [status.clone()]));
+        }
+        if is_uncounted_learner(scene, server) {
+            return Some(Note::new(MUTED, [words::does_not_vote()]));
+        }
+        let countdown = self.shown_countdown(scene, server, clock);
+        countdown.map(|text| Note::new(MUTED, [text])).or(tally)
     }
 
     /// The words for what has just happened to a server, unless its counter has newer things to say.
@@ -135,4 +116,37 @@ impl Picture {
             if scene.playing { COUNTDOWN_STEP_MS } else { 1 },
         )
     }
+}
+
+/// Mentions a violation, the entries that a crash has lost, or an unusual condition of the server.
+fn trouble_note(server: &ServerView) -> Option<Note> {
+    if server.violates_property {
+        return Some(Note::new(BAD, [ring::legend_accused(), words::accused_in_short()]));
+    }
+    if let Some(log) = server.log_after_crash
+        && log.kept < log.had
+    {
+        let wordings = [ring::kept(log.kept, log.had), ring::kept_in_short(log.kept, log.had)];
+        return Some(Note::new(MUTED, wordings));
+    }
+    // The title would usually say this, but "crashed" has taken its place.
+    if server.role == Role::Crashed && server.membership == Membership::NotAMember {
+        return Some(Note::new(MUTED, [ring::not_a_member()]));
+    }
+    match &server.conditions()[..] {
+        [] => None,
+        [only] => Some(Note::new(INK, [only.clone()])),
+        [first, second, ..] => {
+            let both = words::both(first.clone(), second.clone());
+            Some(Note::new(INK, [both, first.clone()]))
+        }
+    }
+}
+
+/// Whether a server is a learner that does not count toward majorities. With a rule switched off, learners do count.
+fn is_uncounted_learner(scene: &Scene, server: &ServerView) -> bool {
+    let mut groups = scene.activity.electorate.groups.iter();
+    server.membership == Membership::Learner
+        && server.role == Role::Follower
+        && !groups.any(|(voters, _)| voters.contains(&server.id))
 }

@@ -22,7 +22,9 @@ impl Pips {
     /// Lays out a tally from the left of a row. In each group, a bar follows the last pip that is needed.
     pub(super) fn new(tally: &Tally, row: Rect) -> Pips {
         let pitch = (row.width / Pips::length(tally)).min(row.height * 0.72);
-        let (mut marks, mut bars, mut x) = (Vec::new(), Vec::new(), row.left);
+        let mut marks = Vec::new();
+        let mut bars = Vec::new();
+        let mut x = row.left;
         let mut next = |pips: f64| {
             x += pips * pitch;
             Point::new(x - pips * pitch / 2.0, row.center().y)

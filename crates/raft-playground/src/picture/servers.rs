@@ -5,7 +5,7 @@
 
 use playground_text::{picture, ring as words};
 
-use super::glyph::Icon;
+use super::icon::Icon;
 use super::shape::{self, Dash, Pen, Shape};
 use super::{Clock, Mark, Picture};
 use crate::layout::{Detail, Font, Point, Rect, regular_polygon, timer_left};
@@ -20,10 +20,18 @@ const ACTIVITY_BADGE: f64 = 0.15;
 const DISK_BADGE: f64 = 0.28;
 const CLOCK_BADGE: f64 = 0.85;
 
+// These sizes are in multiples of a server's radius.
+const CROSS_SIZE: f64 = 0.62;
+const CROWN_SIZE: f64 = 0.52;
+/// The distance from the top of the text to the crown's center.
+const CROWN_RISE: f64 = 0.24;
+const FOLLOWER_TIMER_RADIUS: f64 = 1.14;
+
 impl Picture {
     /// A server's shape, centered on the origin.
     pub fn server(&self, server: &ServerView) -> Vec<Shape> {
-        let (radius, reach) = (self.ring.radius, self.ring.reach);
+        let radius = self.ring.radius;
+        let reach = self.ring.reach;
         let mut shapes = vec![body(
             server.role,
             server.membership,
@@ -56,10 +64,11 @@ impl Picture {
             Role::Crashed => MUTED,
             _ => INK,
         };
+
         let name = self.name_inside(server);
         let subtitle = self.term_or_value(server);
         let has_crown = server.role == Role::Leader && self.ring.detail > Detail::Mini && server.value.is_none();
-        let cross = (server.role == Role::Crashed).then_some(radius * 0.62);
+        let cross = (server.role == Role::Crashed).then_some(radius * CROSS_SIZE);
 
         // Center the rows vertically as one block.
         let heights = [
@@ -75,9 +84,11 @@ impl Picture {
         };
         let mut top = shift - heights.into_iter().flatten().sum::<f64>() / 2.0;
 
-        let mut shapes = Vec::from_iter(
-            has_crown.then(|| Icon::Crown.shape(Point::new(0.0, top - 0.24 * radius), 0.52 * radius, ink)),
-        );
+        let mut shapes = Vec::new();
+        if has_crown {
+            let center = Point::new(0.0, top - CROWN_RISE * radius);
+            shapes.push(Icon::Crown.shape(center, CROWN_SIZE * radius, ink));
+        }
         let mut next_row = |height: f64| {
             top += height;
             Point::new(0.0, top - height / 2.0)
@@ -103,37 +114,39 @@ impl Picture {
 
     /// Draws each timer as an arc that shrinks as its time runs out.
     pub(super) fn draw_timers(&self, scene: &Scene, clock: Clock, marks: &mut Vec<Mark>) {
-        let (radius, reach) = (self.ring.radius, self.ring.reach);
+        let radius = self.ring.radius;
+        let reach = self.ring.reach;
         for server in scene.servers.iter() {
+            let Some(timer) = &server.timer else { continue };
             let center = self.ring.center(server.id);
-            if let Some(timer) = &server.timer {
-                let line = self.server_color(server).line;
-                let (width, color, opacity) = match timer.kind {
-                    TimerKind::Heartbeat => (1.5, line, 0.55),
-                    TimerKind::ElectionDelay => (radius / 9.0, LINK, 1.0),
-                    TimerKind::Election => (radius / 9.0, line, 0.55),
-                };
-                // The corners of a hexagon or a diamond stick out farther than a follower's circle.
-                let orbit = if server.role == Role::Follower {
-                    radius * 1.14
-                } else {
-                    reach - width / 2.0
-                };
-                if timer.kind == TimerKind::ElectionDelay {
-                    // The heartbeat timeout has expired and stays visible as a full circle.
-                    marks.push(Mark::arc(center, reach - 1.0, 1.0, Pen::new(MUTED, 1.0)).faded(0.5));
-                }
-                // Round the arc to whole units, so that a timer that has barely moved needs no redraw.
-                let circumference = std::f64::consts::TAU * orbit;
-                let share_left = ((timer_left(timer, clock.timers_us) * circumference).ceil() / circumference).min(1.0);
-                marks.push(Mark::arc(center, orbit, share_left, Pen::new(color, width)).faded(opacity));
+            let line = self.server_color(server).line;
+            let (width, color, opacity) = match timer.kind {
+                TimerKind::Heartbeat => (1.5, line, 0.55),
+                TimerKind::ElectionDelay => (radius / 9.0, LINK, 1.0),
+                TimerKind::Election => (radius / 9.0, line, 0.55),
+            };
+            // The corners of a hexagon or a diamond stick out farther than a follower's circle.
+            let orbit = if server.role == Role::Follower {
+                radius * FOLLOWER_TIMER_RADIUS
+            } else {
+                reach - width / 2.0
+            };
+            if timer.kind == TimerKind::ElectionDelay {
+                // The heartbeat timeout has expired and stays visible as a full circle.
+                marks.push(Mark::arc(center, reach - 1.0, 1.0, Pen::new(MUTED, 1.0)).faded(0.5));
             }
+
+            // Round the arc to whole units, so that a timer that has barely moved needs no redraw.
+            let circumference = std::f64::consts::TAU * orbit;
+            let share_left = ((timer_left(timer, clock.timers_us) * circumference).ceil() / circumference).min(1.0);
+            marks.push(Mark::arc(center, orbit, share_left, Pen::new(color, width)).faded(opacity));
         }
     }
 
     /// A server's name and its font, if the name fits inside the shape. Otherwise, the name goes on the card.
     pub(super) fn name_inside(&self, server: &ServerView) -> Option<(String, Font)> {
-        let (metrics, name) = (self.ring.metrics(), self.words(&server.name));
+        let metrics = self.ring.metrics();
+        let name = self.words(&server.name);
         let font = if server.value.is_some() {
             metrics.title
         } else {
@@ -185,7 +198,8 @@ impl Picture {
 
 /// The outline that shows a role: a solid hexagon for a leader, a diamond for a candidate, and otherwise a circle.
 pub(super) fn body(role: Role, membership: Membership, color: TermColor, radius: f64, reach: f64) -> Shape {
-    let (circle, pen) = (shape::circle(Point::ORIGIN, radius), Pen::new(color.line, 1.8));
+    let circle = shape::circle(Point::ORIGIN, radius);
+    let pen = Pen::new(color.line, 1.8);
     let diamond = || shape::rounded_polygon(&regular_polygon(4, reach), reach * 0.4);
     let (outline, fill, pen) = match (role, membership) {
         (Role::Crashed, _) => (circle, STAGE, Pen::new(BAD, 1.6).with(Dash::Dashed)),

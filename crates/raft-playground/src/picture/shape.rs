@@ -176,7 +176,8 @@ pub(super) fn rounded(rect: Rect, radius: f64) -> String {
         [(left + radius, bottom), (left, bottom - radius)],
         [(left, top + radius), (left + radius, top)],
     ];
-    let (mut d, radius) = (String::new(), tenths(radius));
+    let mut d = String::new();
+    let radius = tenths(radius);
     for corner in corners {
         let [from, to] = corner.map(|(x, y)| coordinates(Point::new(x, y)));
         let verb = if d.is_empty() { 'M' } else { 'L' };
@@ -216,6 +217,7 @@ pub(super) fn cross(center: Point, arm: f64) -> String {
 
 /// The corners of an arrowhead of a given length: its tip, and then the two ends of its base.
 pub(super) fn arrowhead(tip: Point, direction: Point, length: f64) -> [Point; 3] {
-    let (base, side) = (tip - direction * length, direction.right() * (0.55 * length));
+    let base = tip - direction * length;
+    let side = direction.right() * (0.55 * length);
     [tip, base + side, base - side]
 }

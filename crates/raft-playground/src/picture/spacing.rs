@@ -53,7 +53,9 @@ pub(super) fn spread(
             break;
         }
     }
-    let (conflicts, places) = (board.conflicts(COVERS_TEXT), board.places);
+
+    let conflicts = board.conflicts(COVERS_TEXT);
+    let places = board.places;
     for (flight, place) in flights.iter_mut().zip(places.into_iter().flatten()) {
         flight.route.curve = place.curve;
         flight.resting = Some(place.t);
@@ -97,7 +99,8 @@ struct Place {
 impl Board<'_> {
     /// The cheapest place for a message. Further bends are tried only while that place is as bad as covering text.
     fn best_place(&self, nth: usize) -> Place {
-        let (flight, due) = (&self.flights[nth], self.due[nth]);
+        let flight = &self.flights[nth];
+        let due = self.due[nth];
         // A client's message has no link to keep to.
         let freedom = if flight.message.is_between_servers() { 1.0 } else { 4.0 };
         let priced = |t: f64, bend: f64| {
@@ -111,6 +114,7 @@ impl Board<'_> {
             };
             (self.cost(nth, place) + (t - due).abs(), place)
         };
+
         let [first, last] = flight.route.clear;
         let (mut best_cost, mut best) = priced(due, 0.0);
         for bend in BENDS {
@@ -157,7 +161,6 @@ impl Board<'_> {
     /// The cost of everything that a message would cover or overtake at a place.
     fn cost(&self, nth: usize, place: Place) -> f64 {
         let flight = &self.flights[nth];
-        let Place { body, arrowhead, .. } = place;
         let mut cost = self.cost_of_obstacles(place);
         for (position, (other, taken)) in self.flights.iter().zip(&self.places).enumerate() {
             if position == nth {
@@ -166,15 +169,11 @@ impl Board<'_> {
             let Some(taken) = *taken else {
                 continue;
             };
-            let (has_text, other_has_text) = (flight.glyph.has_text(), other.glyph.has_text());
-            if !has_text && !other_has_text && self.flights.len() > SEPARATED_MAX {
+            let are_signs = !flight.glyph.has_text() && !other.glyph.has_text();
+            if are_signs && self.flights.len() > SEPARATED_MAX {
                 continue;
             }
-            let weight = |is_text| if is_text { COVERS_TEXT } else { COVERS_SIGN };
-            cost += price(body.overlap(taken.body), weight(has_text || other_has_text))
-                + price(body.overlap(taken.arrowhead), weight(has_text))
-                + price(arrowhead.overlap(taken.body), weight(other_has_text))
-                + price(body.grown(MESSAGE_GAP).overlap(taken.body), CROWDS);
+            cost += cost_of_covering(flight, place, other, taken);
 
             // Messages with the same sender and receiver should keep their order.
             let is_swapped = (place.t - taken.t) * (self.due[nth] - self.due[position]) < 0.0;
@@ -188,6 +187,18 @@ impl Board<'_> {
         }
         cost
     }
+}
+
+/// The cost of one message at `place` covering or crowding another at `taken`.
+fn cost_of_covering(flight: &Flight, place: Place, other: &Flight, taken: Place) -> f64 {
+    let Place { body, arrowhead, .. } = place;
+    let has_text = flight.glyph.has_text();
+    let other_has_text = other.glyph.has_text();
+    let weight = |is_text| if is_text { COVERS_TEXT } else { COVERS_SIGN };
+    price(body.overlap(taken.body), weight(has_text || other_has_text))
+        + price(body.overlap(taken.arrowhead), weight(has_text))
+        + price(arrowhead.overlap(taken.body), weight(other_has_text))
+        + price(body.grown(MESSAGE_GAP).overlap(taken.body), CROWDS)
 }
 
 /// The cost of an overlap. Deeper overlaps cost a little more, which pushes two messages apart over several rounds.

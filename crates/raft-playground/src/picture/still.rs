@@ -29,11 +29,11 @@ pub enum Arrangement {
 impl Arrangement {
     /// The arrangement that resembles an embed with these parts.
     pub fn of(show: PartSet) -> Arrangement {
-        match [PartSet::RING, PartSet::LOGS].map(|part| show.has(part)) {
-            [true, true] => Arrangement::LogsBelow,
-            [true, false] => Arrangement::RingOnly,
-            [false, false] if show.has(PartSet::SEQUENCE) => Arrangement::RingOnly,
-            [false, _] => Arrangement::LogsOnly,
+        match (show.has(PartSet::RING), show.has(PartSet::LOGS)) {
+            (true, true) => Arrangement::LogsBelow,
+            (true, false) => Arrangement::RingOnly,
+            (false, false) if show.has(PartSet::SEQUENCE) => Arrangement::RingOnly,
+            (false, _) => Arrangement::LogsOnly,
         }
     }
 }
@@ -160,18 +160,17 @@ impl Picture {
         } else {
             &[]
         };
+
         let mut behind: Vec<Shape> = scene.zones.iter().map(|zone| self.zone_band(zone)).collect();
         behind.extend(self.highlights(&self.pointed_at(scene)));
         behind.extend(self.empty_seats());
         behind.extend(links.iter().map(|link| self.link(link)).chain(self.barriers(links)));
+
         let mut above: Vec<Shape> = scene.servers.iter().flat_map(|server| self.title(server)).collect();
-        above.extend(
-            scene
-                .zones
-                .iter()
-                .enumerate()
-                .flat_map(|(nth, zone)| self.zone_name(nth, zone)),
-        );
+        for (nth, zone) in scene.zones.iter().enumerate() {
+            above.extend(self.zone_name(nth, zone));
+        }
+
         let each_server = |draw: fn(&Picture, &ServerView) -> Vec<Shape>| {
             scene
                 .servers
@@ -206,6 +205,7 @@ pub fn rules_still(colors: Colors, locale: Locale) -> Element {
         labels.push(Shape::text(text, Point::new(left + width / 2.0, y), font, color));
         left + width
     };
+
     for (groups, left) in [(&FIGURE[..GROUPS_ON_LEFT], MARGIN), (&FIGURE[GROUPS_ON_LEFT..], COLUMN)] {
         let mut y = 0.0;
         for (heading, clauses) in groups {
@@ -219,6 +219,7 @@ pub fn rules_still(colors: Colors, locale: Locale) -> Element {
         }
         bottom = bottom.max(y);
     }
+
     let frame = Rect::new(0.0, 0.0, 2.0 * COLUMN, bottom + LINE);
     let labels = labels.iter().map(|label| Element::of(label, colors));
     image(frame, 1.0, colors, locale)

@@ -45,18 +45,11 @@ pub fn draw(still: &Still, mut panels: Vec<Panel>, width: f64, heading: Option<&
         size: (pitch - GAP, RingHeights::of(seats).wide),
         ..still.clone()
     };
+
     let mut labels = take_labels(&mut panels).into_iter();
     let mut pictures = Vec::new();
     let mut shapes = Vec::new();
-    let mut captions = Vec::from_iter(heading.map(|heading| {
-        let runs = vec![(FONT.shortened(heading, 0.62 * width), FONT)];
-        Element::line_of_text(
-            runs,
-            Point::new(MARGIN + 4.0, HEADING_HEIGHT / 2.0),
-            FONT,
-            still.colors.of(MUTED),
-        )
-    }));
+    let mut captions = Vec::from_iter(heading.map(|heading| heading_line(heading, width, &still)));
     let mut bottom = if heading.is_some() { HEADING_HEIGHT } else { MARGIN };
     for row in panels.chunks(columns) {
         let top = bottom;
@@ -65,6 +58,8 @@ pub fn draw(still: &Still, mut panels: Vec<Panel>, width: f64, heading: Option<&
             let (picture, height) = placed(&still, &panel.scene, panel.now_us, Point::new(left, top), f64::MAX);
             pictures.push(picture);
             shapes.push(outline(Rect::new(left, top, still.size.0, height)));
+
+            // Below the still are its number and, beside that, its caption.
             let corner = Point::new(left, top + height + GAP / 2.0);
             let center = corner + Point::new(NUMBER_RADIUS, NUMBER_RADIUS);
             shapes.push(Shape::filled(shape::circle(center, NUMBER_RADIUS), INK));
@@ -74,6 +69,7 @@ pub fn draw(still: &Still, mut panels: Vec<Panel>, width: f64, heading: Option<&
             bottom = bottom.max(corner.y + caption.height().max(2.0 * NUMBER_RADIUS) + GAP);
         }
     }
+
     let key_row = Rect::new(
         MARGIN,
         bottom - MARGIN,
@@ -93,6 +89,13 @@ pub fn draw(still: &Still, mut panels: Vec<Panel>, width: f64, heading: Option<&
         .containing(captions)
 }
 
+fn heading_line(heading: &str, width: f64, still: &Still) -> Element {
+    const WIDTH_SHARE_MAX: f64 = 0.62;
+    let runs = vec![(FONT.shortened(heading, WIDTH_SHARE_MAX * width), FONT)];
+    let start = Point::new(MARGIN + 4.0, HEADING_HEIGHT / 2.0);
+    Element::line_of_text(runs, start, FONT, still.colors.of(MUTED))
+}
+
 /// Uses as few rows as possible, and fills them evenly. `panels` must not be empty.
 fn columns(still: &Still, panels: &[Panel], room: f64) -> usize {
     let table_width = |panel: &Panel| {
@@ -104,27 +107,30 @@ fn columns(still: &Still, panels: &[Panel], room: f64) -> usize {
         _ => RING_WIDTH_MIN,
     };
     let fitting = (((room + GAP) / (width_min + GAP)) as usize).max(1);
-    panels.len().div_ceil(panels.len().div_ceil(fitting))
+    let rows = panels.len().div_ceil(fitting);
+    panels.len().div_ceil(rows)
 }
 
 /// Numbers the panels. If all captions begin with labels of their own, such as "(a)" or "1.", takes those instead.
 fn take_labels(panels: &mut [Panel]) -> Vec<String> {
-    let own = |panel: &Panel| {
-        let caption = &panel.caption.first()?.text;
-        let (label, rest) = match caption.strip_prefix(['(', '（']) {
-            Some(caption) => caption.split_once([')', '）'])?,
-            None => caption
-                .split_once(". ")
-                .filter(|(label, _)| label.parse::<u8>().is_ok())?,
-        };
-        let is_label = (1..=2).contains(&label.len()) && label.chars().all(|letter| letter.is_ascii_alphanumeric());
-        is_label.then(|| (label.to_owned(), rest.to_owned()))
-    };
-    let Some((labels, rests)) = panels.iter().map(own).collect::<Option<(Vec<_>, Vec<_>)>>() else {
+    let Some((labels, rests)) = panels.iter().map(split_label).collect::<Option<(Vec<_>, Vec<_>)>>() else {
         return (1..=panels.len()).map(|nth| nth.to_string()).collect();
     };
     for (panel, rest) in panels.iter_mut().zip(rests) {
         panel.caption[0].text = rest;
     }
     labels
+}
+
+/// A caption's own label and the text after it, if it begins with a label.
+fn split_label(panel: &Panel) -> Option<(String, String)> {
+    let caption = &panel.caption.first()?.text;
+    let (label, rest) = match caption.strip_prefix(['(', '（']) {
+        Some(caption) => caption.split_once([')', '）'])?,
+        None => caption
+            .split_once(". ")
+            .filter(|(label, _)| label.parse::<u8>().is_ok())?,
+    };
+    let is_label = (1..=2).contains(&label.len()) && label.chars().all(|letter| letter.is_ascii_alphanumeric());
+    is_label.then(|| (label.to_owned(), rest.to_owned()))
 }
