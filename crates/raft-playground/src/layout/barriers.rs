@@ -76,7 +76,8 @@ fn groups(servers: usize, links: &[LinkView]) -> Vec<usize> {
 
 /// The walls between the groups. There are none unless each group's servers are neighbors.
 fn walls(ring: &Ring, group: &[usize]) -> Vec<Curve> {
-    let (servers, hub) = (group.len(), ring.hub());
+    let servers = group.len();
+    let hub = ring.hub();
     let borders = (0..servers).filter(|&nth| group[nth] != group[(nth + 1) % servers]);
     let gap = |nth: usize| {
         ring.seats[nth]
@@ -88,6 +89,7 @@ fn walls(ring: &Ring, group: &[usize]) -> Vec<Curve> {
     if gaps.len() != (0..servers).filter(|&nth| group[nth] == nth).count() {
         return Vec::new();
     }
+
     let outside = |gap: Point| extended(ring, gap, hub.direction(gap));
     match gaps[..] {
         [gap, _] if servers == 2 => {
@@ -108,12 +110,22 @@ fn walls(ring: &Ring, group: &[usize]) -> Vec<Curve> {
 
 /// Moves a point outward for a little more than a server's reach, or until a label or the frame is in the way.
 fn extended(ring: &Ring, from: Point, direction: Point) -> Point {
+    /// The side of the square around the point that must be free.
+    const CLEARANCE: f64 = 16.0;
+    const STEPS: u32 = 12;
+    /// The length of a step, as a share of a server's reach.
+    const STEP: f64 = 0.12;
+    const DISTANCE_MIN: f64 = 4.0;
+
     let is_free = |point: &Point| {
-        let spot = Rect::around(*point, 16.0, 16.0);
+        let spot = Rect::around(*point, CLEARANCE, CLEARANCE);
         ring.frame.overhang(spot) == 0.0 && ring.labels().all(|label| !label.overlaps(spot))
     };
-    let steps = (1..=12).map(|step| from + direction * (f64::from(step) * 0.12 * ring.reach));
-    steps.take_while(is_free).last().unwrap_or(from + direction * 4.0)
+    let steps = (1..=STEPS).map(|step| from + direction * (f64::from(step) * STEP * ring.reach));
+    steps
+        .take_while(is_free)
+        .last()
+        .unwrap_or(from + direction * DISTANCE_MIN)
 }
 
 fn barrier(ring: &Ring, link: &LinkView) -> Barrier {

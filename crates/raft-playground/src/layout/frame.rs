@@ -2,6 +2,23 @@
 
 /// The height of one row of the log table, on the whole page.
 const LOG_ROW: f64 = 41.0;
+/// The height that the page needs apart from those rows; see [`Frame::has_logs`] and [`Frame::fits_logs`].
+const HEIGHT_WITH_ANY_TAB: f64 = 515.0;
+const HEIGHT_WITH_SHORT_TAB: f64 = 435.0;
+/// A row's height and the remaining height when presenting, before the zoom.
+const AUDIENCE_LOG_ROW: f64 = 30.0;
+const AUDIENCE_HEIGHT: f64 = 440.0;
+
+/// The least width for a guide beside the ring: usually, and in an area that is lower than `PHONE_HEIGHT`.
+const WIDE_WIDTH: f64 = 600.0;
+const PHONE_WIDE_WIDTH: f64 = 560.0;
+const PHONE_HEIGHT: f64 = 400.0;
+const WIDTH_FOR_EDITOR: f64 = 1_200.0;
+
+/// Full-size lanes need at least `LOW_HEIGHT`, and more if there are many servers.
+const LOW_HEIGHT: f64 = 560.0;
+const HEIGHT_WITHOUT_LANES: f64 = 380.0;
+const HEIGHT_PER_LANE: f64 = 36.0;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Frame {
@@ -21,24 +38,28 @@ impl Frame {
     /// The frame for an area in pixels.
     pub fn of(width: f64, height: f64, servers: usize) -> Frame {
         // A phone in landscape has no room for the guide below the ring.
-        let least = if height < 400.0 { 560.0 } else { 600.0 };
-        let is_wide = width >= least && width > height;
+        let width_min = if height < PHONE_HEIGHT {
+            PHONE_WIDE_WIDTH
+        } else {
+            WIDE_WIDTH
+        };
+        let is_wide = width >= width_min && width > height;
         // Room for the header, the timeline, the guide and one row per server.
         let rows = LOG_ROW * servers as f64;
         Frame {
             is_wide,
-            has_logs: is_wide && height >= 515.0 + rows,
-            fits_logs: is_wide && height >= 435.0 + rows,
+            has_logs: is_wide && height >= HEIGHT_WITH_ANY_TAB + rows,
+            fits_logs: is_wide && height >= HEIGHT_WITH_SHORT_TAB + rows,
             // In a shorter area, full-size lanes would squeeze the ring until its labels were too small.
-            is_low: height < f64::max(560.0, 380.0 + 36.0 * servers as f64),
-            has_editor_column: is_wide && width >= 1_200.0,
+            is_low: height < f64::max(LOW_HEIGHT, HEIGHT_WITHOUT_LANES + HEIGHT_PER_LANE * servers as f64),
+            has_editor_column: is_wide && width >= WIDTH_FOR_EDITOR,
         }
     }
 
     /// The frame for presenting, with everything enlarged by `zoom`. There is no header, and the timeline is compact.
     pub fn for_audience(width: f64, height: f64, servers: usize, zoom: f64) -> Frame {
         let frame = Frame::of(width, height, servers);
-        let needed = 440.0 + 30.0 * servers as f64;
+        let needed = AUDIENCE_HEIGHT + AUDIENCE_LOG_ROW * servers as f64;
         let has_logs = frame.is_wide && height / zoom >= needed;
         Frame {
             has_logs,

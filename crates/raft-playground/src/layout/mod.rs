@@ -3,6 +3,8 @@
 //! Lengths in the ring are in its own units, which [`Ring::scale`] converts to pixels. Shares go from 0 to 1.
 
 mod barriers;
+mod crowded;
+mod detail;
 mod font;
 mod frame;
 mod geometry;
@@ -11,17 +13,17 @@ mod ring;
 mod route;
 mod routes;
 mod seating;
+mod surroundings;
 mod time;
 mod words;
 
 pub use barriers::{Barrier, Barriers};
+pub use detail::{Detail, Metrics};
 pub use font::{CODE_FAMILY, FONT_FAMILY, Font, break_lines};
 pub use frame::Frame;
 pub use geometry::{Curve, Point, Rect, regular_polygon};
 pub use numbers::{Tenths, percent, tenths};
-pub use ring::{
-    Card, Detail, FOOTER_ROW, Metrics, NAME_FONT_MIN, Ring, RingSpec, SERVERS_MAX, Seat, ZoneSpec, is_dense,
-};
+pub use ring::{Card, FOOTER_ROW, NAME_FONT_MIN, Ring, RingSpec, SERVERS_MAX, Seat, ZoneSpec, is_dense};
 pub use route::Route;
 pub use time::{mark_at, share, time_at, timer_left};
 pub use words::{ems, shortened};

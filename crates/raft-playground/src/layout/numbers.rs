@@ -22,7 +22,8 @@ impl fmt::Display for Tenths {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let Tenths(tenths) = *self;
         let sign = if tenths < 0 { "-" } else { "" };
-        let (whole, tenth) = (tenths.unsigned_abs() / 10, tenths.unsigned_abs() % 10);
+        let whole = tenths.unsigned_abs() / 10;
+        let tenth = tenths.unsigned_abs() % 10;
         if tenth == 0 {
             write!(f, "{sign}{whole}")
         } else {

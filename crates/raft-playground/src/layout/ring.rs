@@ -3,32 +3,22 @@
 //! It depends on the area and the number of servers, but never on what the servers are doing, so nothing jumps.
 //!
 //! A ring is built in two stages. First, `seating` chooses the level of detail and the scale, and gives each server a
-//! *seat*: its center and its card. Then [`Ring::place_surroundings`] fits everything else into the remaining space.
+//! *seat*: its center and its card. Then `surroundings` fits everything else into the remaining space.
 //! Positions and lengths are in the ring's own units, which [`Ring::scale`] converts to pixels.
 
 use super::route::RouteCache;
-use super::{Font, Point, Rect};
+use super::{Detail, Font, Metrics, Point, Rect};
 
 /// The maximum number of servers for which every server gets a card. A trace can have more.
 pub const SERVERS_MAX: usize = 9;
-/// At most this many clients get a place in the picture.
-const CLIENTS_MAX: usize = 16;
 /// The height of one line below the ring.
 pub const FOOTER_ROW: f64 = 18.0;
-/// At least this many clients have a line for their answers, if there is room.
-const CLIENTS_WITH_STATUS: usize = 2;
 /// The smallest font for a server's name.
 pub const NAME_FONT_MIN: Font = Font::bold(12.0);
 /// From this width on, even a compact ring has links that are long enough for labeled messages.
 const WIDE_ENOUGH_FOR_WORDS: f64 = 620.0;
 /// The free space along the edge of the picture.
 pub(super) const MARGIN: f64 = 4.0;
-/// The space that a free spot leaves around servers and around labels.
-const SERVER_CLEARANCE: f64 = 2.0;
-const LABEL_CLEARANCE: f64 = 3.0;
-/// The size of the warning that no majority is left, in multiples of the font size.
-const WARNING_WIDTH_EMS: f64 = 10.6;
-const WARNING_HEIGHT_EMS: f64 = 2.7;
 
 /// What a ring has to make room for.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -80,109 +70,6 @@ pub struct ZoneSpec {
     pub first: u64,
     pub last: u64,
     pub name: String,
-}
-
-/// How much detail a ring has room for.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, PartialOrd, Ord)]
-pub enum Detail {
-    /// Entries are colored blocks, and cards have no notes.
-    Mini,
-    /// Like `Compact`, in the smallest readable size.
-    Small,
-    /// Short wordings, such as "T2" on an entry.
-    Compact,
-    Full,
-}
-
-/// The sizes at one level of detail.
-#[derive(Debug, PartialEq)]
-pub struct Metrics {
-    /// The radius of a follower's circle.
-    pub radius: f64,
-    /// The radius within which a server's shape and timer stay.
-    pub reach: f64,
-    pub card_width: f64,
-    pub index_height: f64,
-    pub log_height: f64,
-    pub title_height: f64,
-    pub note_height: f64,
-    /// The minimum path length for a message between neighbors, in a ring of up to five servers.
-    pub path_min: f64,
-    /// The width and height of a client with a status line.
-    pub client: (f64, f64),
-    pub name: Font,
-    pub title: Font,
-    /// The font for terms, notes, messages and the footer.
-    pub note: Font,
-    pub entry: Font,
-}
-
-impl Detail {
-    pub fn metrics(self) -> &'static Metrics {
-        const FULL: Metrics = Metrics {
-            radius: 33.0,
-            reach: 43.0,
-            card_width: 180.0,
-            index_height: 13.0,
-            log_height: 34.0,
-            title_height: 20.0,
-            note_height: 16.0,
-            path_min: 86.0,
-            client: (112.0, 42.0),
-            name: Font::bold(18.0),
-            title: Font::regular(14.0),
-            note: Font::regular(12.5),
-            entry: Font::bold(13.0),
-        };
-        const COMPACT: Metrics = Metrics {
-            radius: 24.0,
-            reach: 31.0,
-            card_width: 116.0,
-            index_height: 12.0,
-            log_height: 30.0,
-            title_height: 17.0,
-            note_height: 14.0,
-            path_min: 62.0,
-            client: (94.0, 36.0),
-            name: Font::bold(15.0),
-            title: Font::regular(12.5),
-            note: Font::regular(12.0),
-            entry: Font::bold(12.0),
-        };
-        const SMALL: Metrics = Metrics {
-            radius: 21.0,
-            reach: 26.0,
-            card_width: 100.0,
-            index_height: 11.0,
-            log_height: 27.0,
-            title_height: 14.0,
-            note_height: 12.0,
-            path_min: 42.0,
-            client: (86.0, 30.0),
-            ..MINI
-        };
-        const MINI: Metrics = Metrics {
-            radius: 21.0,
-            reach: 27.0,
-            card_width: 62.0,
-            index_height: 0.0,
-            log_height: 14.0,
-            title_height: 15.0,
-            note_height: 0.0,
-            path_min: 30.0,
-            client: (58.0, 22.0),
-            name: Font::bold(13.0),
-            title: Font::regular(12.0),
-            note: Font::regular(11.0),
-            entry: Font::bold(11.0),
-        };
-        match self {
-            Detail::Mini => &MINI,
-            Detail::Small => &SMALL,
-            Detail::Compact => &COMPACT,
-            Detail::Full => &FULL,
-        }
-    }
 }
 
 /// The servers, clockwise from the top, and everything around them.
@@ -245,22 +132,6 @@ impl Card {
 }
 
 impl Ring {
-    /// Places the clients, the zones' names and the warning around the seats.
-    ///
-    /// Each avoids whatever was placed before it, so the order is their priority. The expected clients come first, and
-    /// spare places for further clients come last.
-    pub(super) fn place_surroundings(&mut self) {
-        self.place_clients(self.spec.clients);
-        self.place_zone_names();
-        if self.spec.has_warning && !self.spec.has_status {
-            let size = self.metrics().note.size();
-            self.warning = self.free_at_edge((WARNING_WIDTH_EMS * size, WARNING_HEIGHT_EMS * size));
-        }
-        if self.spec.clients > 0 {
-            self.place_clients(CLIENTS_MAX);
-        }
-    }
-
     pub fn metrics(&self) -> &'static Metrics {
         self.detail.metrics()
     }
@@ -348,185 +219,9 @@ impl Ring {
         self.seats[..self.spec.servers].iter().map(side).collect()
     }
 
-    /// The nearest free spot for a label, avoiding the links if possible.
-    ///
-    /// Searches growing circles around `near`. A spot costs at least its distance, so the search ends when the circle's
-    /// radius reaches the lowest cost so far.
-    pub fn free_spot(&self, near: Point, width: f64, height: f64, distance_max: f64) -> Option<Rect> {
-        const DIRECTIONS: u32 = 16;
-        const STEP: f64 = 6.0;
-        /// A spot on a link or on a zone's band is as bad as one this much farther away.
-        const ON_LINK: f64 = 45.0;
-        let mut best: Option<(f64, Rect)> = None;
-        for distance in (0..=(distance_max / STEP) as u32).map(|step| f64::from(step) * STEP) {
-            if best.is_some_and(|(cost, _)| cost <= distance) {
-                break;
-            }
-            for turn in (0..DIRECTIONS).map(|nth| f64::from(nth) / f64::from(DIRECTIONS)) {
-                let spot = Rect::around(near + Point::at_turn(turn) * distance, width, height);
-                if self.is_free(spot) {
-                    let obstacles = u8::from(self.is_on_link(spot)) + u8::from(self.is_on_zone(spot));
-                    let cost = distance + ON_LINK * f64::from(obstacles);
-                    best = best.filter(|(least, _)| *least <= cost).or(Some((cost, spot)));
-                }
-            }
-        }
-        best.map(|(_, spot)| spot)
-    }
-
-    /// Whether a spot overlaps the band behind a zone's servers.
-    fn is_on_zone(&self, spot: Rect) -> bool {
-        /// The band is approximated by this many circles from one server to the next.
-        const CIRCLES: u32 = 8;
-        self.spec.zones.iter().any(|zone| {
-            (zone.first..=zone.last).any(|server| {
-                let next = self.center(zone.last.min(server + 1));
-                let mut centers =
-                    (0..CIRCLES).map(|nth| self.center(server).toward(next, f64::from(nth) / f64::from(CIRCLES)));
-                centers.any(|center| spot.distance(center) <= self.reach)
-            })
-        })
-    }
-
-    pub fn is_on_link(&self, spot: Rect) -> bool {
-        self.pairs()
-            .any(|(a, b)| spot.grown(8.0).is_crossed_by(self.center(a), self.center(b)))
-    }
-
-    /// The cards, the zones' names, the clients, the warning and the footer.
-    pub(super) fn labels(&self) -> impl Iterator<Item = Rect> {
-        let cards = self.seats.iter().filter_map(|seat| Some(seat.card?.bounds));
-        let zones = self.zone_names.iter().map(|(place, _)| *place);
-        cards
-            .chain(zones)
-            .chain(self.clients.iter().copied())
-            .chain(self.warning)
-            .chain(self.footer)
-    }
-
-    /// Whether a spot is inside the picture's margin and clear of all servers and labels. It may be on a link.
-    pub fn is_free(&self, spot: Rect) -> bool {
-        self.frame.grown(0.01 - MARGIN).overhang(spot) == 0.0
-            && self
-                .seats
-                .iter()
-                .all(|seat| spot.distance(seat.center) >= self.reach + SERVER_CLEARANCE)
-            && self.labels().all(|label| !label.grown(LABEL_CLEARANCE).overlaps(spot))
-    }
-
-    /// A free place for a client of this size, preferably in the top left corner.
-    pub(super) fn free_at_edge(&self, size: (f64, f64)) -> Option<Rect> {
-        self.spots_along_edge(size).find(|&spot| self.is_outside(spot))
-    }
-
-    /// The best place for a client with a status line. Ideally it has a straight path into the ring; failing that, it
-    /// at least leaves room for a message between the client and every server.
-    fn large_client_spot(&self) -> Option<Rect> {
-        /// The room for a message, from the client's edge to a server's center, in multiples of a server's reach.
-        const ROOM_MIN: f64 = 2.4;
-        let size = self.metrics().client;
-        let room = |spot: &Rect| {
-            self.seats
-                .iter()
-                .map(|seat| spot.distance(seat.center))
-                .fold(f64::INFINITY, f64::min)
-        };
-        let spots: Vec<Rect> = self
-            .spots_along_edge(size)
-            .filter(|&spot| self.is_outside(spot))
-            .collect();
-        let roomy = || spots.iter().filter(|spot| room(spot) >= ROOM_MIN * self.reach);
-        let best = roomy()
-            .find(|spot| self.has_clear_path_to_hub(spot.center()))
-            .or_else(|| roomy().next());
-        best.or_else(|| spots.iter().max_by(|one, other| room(one).total_cmp(&room(other))))
-            .copied()
-    }
-
-    /// Whether the straight line from a point to the hub passes every server and label with a margin.
-    fn has_clear_path_to_hub(&self, from: Point) -> bool {
-        let hub = self.hub();
-        let margin = 0.55 * self.reach;
-        self.seats
-            .iter()
-            .all(|seat| seat.center.distance_to_segment(from, hub) >= self.radius + margin)
-            && self.labels().all(|label| !label.grown(margin).is_crossed_by(from, hub))
-    }
-
-    /// Whether a spot is free and clear of the links.
-    fn is_outside(&self, spot: Rect) -> bool {
-        self.is_free(spot) && neighbors(&self.seats).all(|(from, to)| !spot.grown(10.0).is_crossed_by(from, to))
-    }
-
     /// Every pair of seats, as server numbers with the lower one first.
-    fn pairs(&self) -> impl Iterator<Item = (u64, u64)> + use<> {
+    pub(super) fn pairs(&self) -> impl Iterator<Item = (u64, u64)> + use<> {
         (1..=self.seats.len() as u64).flat_map(|b| (1..b).map(move |a| (a, b)))
-    }
-
-    /// Places along the edge of the picture, nearest to the corners first.
-    fn spots_along_edge(&self, (width, height): (f64, f64)) -> impl Iterator<Item = Rect> + use<> {
-        const STEPS: u32 = 36;
-        const STEP: f64 = 8.0;
-        // The limits for a spot's top left corner.
-        let (left, top) = (MARGIN, MARGIN);
-        let bottom = self.footer.map_or(self.frame.height, |footer| footer.top) - MARGIN - height;
-        let right = self.frame.width - MARGIN - width;
-        (0..STEPS).flat_map(move |step| {
-            let along = f64::from(step) * STEP;
-            // From each corner, move once horizontally and once vertically.
-            [
-                (left + along, top),
-                (left, top + along),
-                (right - along, top),
-                (right, top + along),
-                (left + along, bottom),
-                (left, bottom - along),
-                (right - along, bottom),
-                (right, bottom - along),
-            ]
-            .map(|(x, y)| Rect::new(x, y, width, height))
-        })
-    }
-
-    /// Adds places until there are `count` in all or no room is left. The first ones have a status line if it fits; the
-    /// others only hold a name.
-    fn place_clients(&mut self, count: usize) {
-        let small = (
-            self.metrics().note.width("C00") + 10.0,
-            self.metrics().note.size() + 9.0,
-        );
-        while self.clients.len() < count {
-            let large =
-                (self.clients.len() < self.spec.clients.max(CLIENTS_WITH_STATUS)).then(|| self.large_client_spot());
-            let spot = large.flatten().or_else(|| self.free_at_edge(small));
-            let Some(spot) = spot else { return };
-            self.clients.push(spot);
-        }
-    }
-
-    /// Places each name as close to the middle of its zone as possible, shortening the name until it fits.
-    fn place_zone_names(&mut self) {
-        let font = self.metrics().title.with_weight(true);
-        for zone in self.spec.zones.clone() {
-            let halfway = zone.first + zone.last;
-            let middle = self.center(halfway / 2).toward(self.center(halfway.div_ceil(2)), 0.5);
-            let near = middle + self.hub().direction(middle) * 12.0;
-            let place = |(ems, distance_max): (f64, f64)| {
-                let name = font.abridged(&zone.name, ems * font.size());
-                let spot = self.free_spot(
-                    near,
-                    font.width(&name) + 8.0,
-                    font.size() + 5.0,
-                    distance_max * self.reach,
-                )?;
-                Some((spot, name))
-            };
-            let found = [(10.0, 2.0), (6.0, 2.0), (3.6, 2.5), (3.6, 8.0)]
-                .into_iter()
-                .find_map(place);
-            self.zone_names
-                .push(found.unwrap_or_else(|| (Rect::around(middle, 0.0, 0.0), String::new())));
-        }
     }
 }
 

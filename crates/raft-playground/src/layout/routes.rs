@@ -31,6 +31,8 @@ impl Ring {
         if routes.len() >= ROUTES_MAX {
             routes.clear();
         }
+
+        // A client's route depends on the walls, so their ends are part of its key in the cache.
         let is_of_client = from.server().and(to.server()).is_none();
         let obstacles = if is_of_client { walls } else { &[] };
         let wall_ends = obstacles
@@ -38,7 +40,8 @@ impl Ring {
             .flat_map(|wall| [wall.0[0], wall.0[3]])
             .map(|end| [end.x, end.y].map(|at| at as i16));
         *routes.entry((from, to, size, wall_ends.collect())).or_insert_with(|| {
-            let (ends, size) = ([self.end(from), self.end(to)], size.map(f64::from));
+            let ends = [self.end(from), self.end(to)];
+            let size = size.map(f64::from);
             match from.server().zip(to.server()) {
                 Some((from, to)) => trimmed(self.lane(from, to), ends, size, HEAD_START),
                 None => trimmed(self.client_curve(ends, size, walls), ends, size, 0.0),
@@ -78,15 +81,8 @@ impl Ring {
         Curve::straight(self.center(from), self.center(to)).bent([offset; 2])
     }
 
-    /// Tries every pair of bends for the two control points. A curve's cost is its length, plus penalties for what the
-    /// message would cover on its way and for each wall that it crosses.
-    fn client_curve(&self, [start, end]: [End; 2], [width, height]: [f64; 2], walls: &[Curve]) -> Curve {
-        /// Covering one unit of something is as bad as a detour of this length.
-        const COVERING: f64 = 4.0;
-        /// Going through a wall is as bad as a detour of this length.
-        const CROSSING: f64 = 3_000.0;
-        /// Sticking out of the frame is this many times as bad as covering something.
-        const OVERHANG: f64 = 4.0;
+    /// Tries every pair of bends for the two control points, and returns the cheapest curve.
+    fn client_curve(&self, [start, end]: [End; 2], size: [f64; 2], walls: &[Curve]) -> Curve {
         let servers = self
             .seats
             .iter()
@@ -95,27 +91,42 @@ impl Ring {
         let zones = self.zone_names.iter().map(|(place, _)| *place);
         let obstacles: Vec<Rect> = servers.chain(cards).chain(zones).chain(self.footer).collect();
 
-        let cost = |curve: &Curve| {
-            let boxes = samples().step_by(2).map(|t| Rect::around(curve.at(t), width, height));
-            let under_way = boxes.filter(|&message| !start.touches(message) && !end.touches(message));
-            let covered = |message| {
-                let overlaps = obstacles.iter().map(|obstacle| obstacle.overlap(message));
-                overlaps.sum::<f64>() + OVERHANG * self.frame.overhang(message)
-            };
-            // The path through the control points approximates the curve's length.
-            let length: f64 = curve.0.windows(2).map(|pair| pair[0].distance(pair[1])).sum();
-            let crossed = walls.iter().filter(|wall| wall.crossing(curve).is_some()).count();
-            length + COVERING * under_way.map(covered).sum::<f64>() + CROSSING * crossed as f64
-        };
-
         let wide = if walls.is_empty() { &[][..] } else { &WIDE_BENDS };
         let offsets = || BENDS.iter().chain(wide).map(|bend| bend * self.reach);
         let bends = offsets().flat_map(|first| offsets().map(move |second| [first, second]));
         let curves = bends.map(|bend| Curve::straight(start.center(), end.center()).bent(bend));
         let cheapest = curves
-            .map(|curve| (cost(&curve), curve))
+            .map(|curve| (self.curve_cost(&curve, [start, end], size, &obstacles, walls), curve))
             .min_by(|one, other| one.0.total_cmp(&other.0));
         cheapest.expect("there are bends").1
+    }
+
+    /// A curve's length, plus penalties for what the message would cover on its way and for each wall that it crosses.
+    fn curve_cost(
+        &self,
+        curve: &Curve,
+        [start, end]: [End; 2],
+        [width, height]: [f64; 2],
+        obstacles: &[Rect],
+        walls: &[Curve],
+    ) -> f64 {
+        /// Covering one unit of something is as bad as a detour of this length.
+        const COVERING: f64 = 4.0;
+        /// Going through a wall is as bad as a detour of this length.
+        const CROSSING: f64 = 3_000.0;
+        /// Sticking out of the frame is this many times as bad as covering something.
+        const OVERHANG: f64 = 4.0;
+
+        let boxes = samples().step_by(2).map(|t| Rect::around(curve.at(t), width, height));
+        let under_way = boxes.filter(|&message| !start.touches(message) && !end.touches(message));
+        let covered = |message| {
+            let overlaps = obstacles.iter().map(|obstacle| obstacle.overlap(message));
+            overlaps.sum::<f64>() + OVERHANG * self.frame.overhang(message)
+        };
+        // The path through the control points approximates the curve's length.
+        let length: f64 = curve.0.windows(2).map(|pair| pair[0].distance(pair[1])).sum();
+        let crossed = walls.iter().filter(|wall| wall.crossing(curve).is_some()).count();
+        length + COVERING * under_way.map(covered).sum::<f64>() + CROSSING * crossed as f64
     }
 }
 

@@ -7,6 +7,7 @@
 //! pixels per unit: at a smaller scale, servers and cards keep their size in units while the frame grows. The first
 //! size at which anything fits wins. If none does, or there are too many servers, [`crowded`] is the fallback.
 
+use super::crowded::crowded;
 use super::ring::{MARGIN, neighbors};
 use super::{Card, Detail, FOOTER_ROW, Point, Rect, Ring, RingSpec, SERVERS_MAX, Seat};
 
@@ -157,15 +158,21 @@ fn with_wider_cards(ring: Ring) -> Ring {
 }
 
 /// A ring without seats.
-fn empty(spec: RingSpec, detail: Detail, scale: f64) -> Ring {
+pub(super) fn empty(spec: RingSpec, detail: Detail, scale: f64) -> Ring {
     let frame = Rect::new(0.0, 0.0, spec.width.max(1.0) / scale, spec.height.max(1.0) / scale);
     let width = frame.width - 2.0 * MARGIN;
     let key_rows = match detail {
         // The smallest cards have no notes, so the footer shows the tallies instead.
         Detail::Mini => 1.0,
-        _ => (spec.key_widths[usize::from(spec.has_words(detail))] / width)
-            .ceil()
-            .min(KEY_ROWS_MAX),
+        _ => {
+            let [with_signs, without_signs] = spec.key_widths;
+            let key_width = if spec.has_words(detail) {
+                without_signs
+            } else {
+                with_signs
+            };
+            (key_width / width).ceil().min(KEY_ROWS_MAX)
+        }
     };
     let rows = (key_rows + f64::from(spec.has_status)).max(f64::from(spec.has_footer));
     let footer = Rect::new(MARGIN, frame.height - 2.0 - rows * FOOTER_ROW, width, rows * FOOTER_ROW);
@@ -187,14 +194,14 @@ fn empty(spec: RingSpec, detail: Detail, scale: f64) -> Ring {
 }
 
 /// The direction of each server from the hub. If `is_turned` is set, the first two servers straddle the top.
-fn directions(servers: usize, is_turned: bool) -> Vec<Point> {
+pub(super) fn directions(servers: usize, is_turned: bool) -> Vec<Point> {
     let first = if is_turned { -0.5 } else { 0.0 };
     let direction = |nth: usize| Point::at_turn((first + nth as f64) / servers as f64);
     (0..servers).map(direction).collect()
 }
 
 /// The part of the frame that the servers and their cards can use.
-fn room(ring: &Ring) -> Rect {
+pub(super) fn room(ring: &Ring) -> Rect {
     let bottom = ring.footer.map_or(ring.frame.height, |footer| footer.top);
     Rect::new(0.0, 0.0, ring.frame.width, bottom).grown(-MARGIN)
 }
@@ -435,56 +442,4 @@ fn are_cards_clear(ring: &Ring, room: Rect) -> bool {
             && ring.seats.iter().all(|seat| card.distance(seat.center) >= ring.reach)
             && neighbors(&ring.seats).all(|(from, to)| !card.grown(gap_to_links).is_crossed_by(from, to))
     })
-}
-
-/// A ring for any number of servers, labeled only with their names. A name that would overlap another is omitted.
-fn crowded(spec: RingSpec) -> Ring {
-    const NAME_WIDTH: f64 = 104.0;
-    const NAME_HEIGHT: f64 = 15.0;
-    /// The area that is drawn at a scale of 1.
-    const DESIGN_WIDTH: f64 = 420.0;
-    const DESIGN_HEIGHT: f64 = 300.0;
-    let scale = (spec.width / DESIGN_WIDTH)
-        .min(spec.height / DESIGN_HEIGHT)
-        .clamp(0.1, 1.3);
-    let mut ring = empty(spec, Detail::Mini, scale);
-    let room = room(&ring);
-    let directions = directions(ring.spec.seats(), false);
-
-    // Seat the servers on a circle that leaves room for the names around it.
-    let orbit = f64::min(room.width / 2.0 - NAME_WIDTH, room.height / 2.0 - NAME_HEIGHT) - ring.reach - 2.0;
-    // Each of n servers gets 2π * orbit / n of the circle and needs twice its reach. Using 2.9 for π leaves a gap.
-    let shrink = (orbit * 2.9 / directions.len() as f64 / ring.reach).clamp(0.1, 1.0);
-    (ring.radius, ring.reach) = (ring.radius * shrink, ring.reach * shrink);
-    let seat = |direction: &Point| Seat {
-        center: room.center() + *direction * orbit,
-        card: None,
-    };
-    ring.seats = directions.iter().map(seat).collect();
-
-    // Put each name just outside its server.
-    for (nth, direction) in directions.into_iter().enumerate() {
-        let aside = if direction.x.abs() < 0.01 {
-            0.0
-        } else {
-            direction.x.signum()
-        };
-        let offset =
-            direction * (ring.reach + 3.0) + Point::new(aside * NAME_WIDTH / 2.0, direction.y * NAME_HEIGHT / 2.0);
-        let title = Rect::around(ring.seats[nth].center + offset, NAME_WIDTH, NAME_HEIGHT);
-        let nothing = Rect { height: 0.0, ..title };
-        if ring.labels().all(|label| !label.overlaps(title))
-            && ring.seats.iter().all(|seat| title.distance(seat.center) >= ring.radius)
-        {
-            ring.seats[nth].card = Some(Card {
-                bounds: title,
-                name: nothing,
-                indexes: nothing,
-                log: nothing,
-                title,
-                note: nothing,
-            });
-        }
-    }
-    ring
 }

@@ -1,0 +1,224 @@
+//! Finds room for whatever surrounds a ring's servers: the clients, the zones' names, the warning and other labels.
+//!
+//! The servers and their cards must already have their places. A *spot* is a rectangle that a label could take, and it
+//! is *free* if it overlaps nothing that has been placed. Clients and the warning take spots along the picture's edge,
+//! while other labels take the free spot nearest to what they name.
+
+use super::ring::{MARGIN, neighbors};
+use super::{Point, Rect, Ring, ZoneSpec};
+
+/// At most this many clients get a place in the picture.
+const CLIENTS_MAX: usize = 16;
+/// At least this many clients have a line for their answers, if there is room.
+const CLIENTS_WITH_STATUS: usize = 2;
+/// The space that a free spot leaves around servers and around labels.
+const SERVER_CLEARANCE: f64 = 2.0;
+const LABEL_CLEARANCE: f64 = 3.0;
+/// A spot this close to a link counts as being on it. A spot at the edge must stay a little farther away.
+const LINK_CLEARANCE: f64 = 8.0;
+const EDGE_LINK_CLEARANCE: f64 = 10.0;
+/// The size of the warning that no majority is left, in multiples of the font size.
+const WARNING_WIDTH_EMS: f64 = 10.6;
+const WARNING_HEIGHT_EMS: f64 = 2.7;
+
+impl Ring {
+    /// Places the clients, the zones' names and the warning around the seats.
+    ///
+    /// Each avoids whatever was placed before it, so the order is their priority. The expected clients come first, and
+    /// spare places for further clients come last.
+    pub(super) fn place_surroundings(&mut self) {
+        self.place_clients(self.spec.clients);
+        self.place_zone_names();
+        if self.spec.has_warning && !self.spec.has_status {
+            let size = self.metrics().note.size();
+            self.warning = self.free_at_edge((WARNING_WIDTH_EMS * size, WARNING_HEIGHT_EMS * size));
+        }
+        if self.spec.clients > 0 {
+            self.place_clients(CLIENTS_MAX);
+        }
+    }
+
+    /// Adds places until there are `count` in all or no room is left. The first ones have a status line if it fits; the
+    /// others only hold a name.
+    fn place_clients(&mut self, count: usize) {
+        let small = (
+            self.metrics().note.width("C00") + 10.0,
+            self.metrics().note.size() + 9.0,
+        );
+        while self.clients.len() < count {
+            let wants_status = self.clients.len() < self.spec.clients.max(CLIENTS_WITH_STATUS);
+            let large = if wants_status { self.large_client_spot() } else { None };
+            let spot = large.or_else(|| self.free_at_edge(small));
+            let Some(spot) = spot else { return };
+            self.clients.push(spot);
+        }
+    }
+
+    /// The best place for a client with a status line. Ideally it has a straight path into the ring; failing that, it
+    /// at least leaves room for a message between the client and every server.
+    fn large_client_spot(&self) -> Option<Rect> {
+        /// The room for a message, from the client's edge to a server's center, in multiples of a server's reach.
+        const ROOM_MIN: f64 = 2.4;
+        let size = self.metrics().client;
+        let room = |spot: &Rect| {
+            self.seats
+                .iter()
+                .map(|seat| spot.distance(seat.center))
+                .fold(f64::INFINITY, f64::min)
+        };
+        let spots: Vec<Rect> = self
+            .spots_along_edge(size)
+            .filter(|&spot| self.is_outside(spot))
+            .collect();
+        let roomy = || spots.iter().filter(|spot| room(spot) >= ROOM_MIN * self.reach);
+        let best = roomy()
+            .find(|spot| self.has_clear_path_to_hub(spot.center()))
+            .or_else(|| roomy().next());
+        best.or_else(|| spots.iter().max_by(|one, other| room(one).total_cmp(&room(other))))
+            .copied()
+    }
+
+    /// Whether the straight line from a point to the hub passes every server and label with a margin.
+    fn has_clear_path_to_hub(&self, from: Point) -> bool {
+        let hub = self.hub();
+        let margin = 0.55 * self.reach;
+        self.seats
+            .iter()
+            .all(|seat| seat.center.distance_to_segment(from, hub) >= self.radius + margin)
+            && self.labels().all(|label| !label.grown(margin).is_crossed_by(from, hub))
+    }
+
+    fn place_zone_names(&mut self) {
+        for zone in &self.spec.zones {
+            let placed = self.zone_name_spot(zone);
+            self.zone_names.push(placed);
+        }
+    }
+
+    /// The spot nearest to a zone's middle, and the name, shortened until it fits. The name is empty if nothing fits.
+    fn zone_name_spot(&self, zone: &ZoneSpec) -> (Rect, String) {
+        const OUTWARD_SHIFT: f64 = 12.0;
+        const PADDING_X: f64 = 8.0;
+        const PADDING_Y: f64 = 5.0;
+        let font = self.metrics().title.with_weight(true);
+        // The middle is at the middle server, or halfway between the two middle ones.
+        let sum = zone.first + zone.last;
+        let middle = self.center(sum / 2).toward(self.center(sum.div_ceil(2)), 0.5);
+        let near = middle + self.hub().direction(middle) * OUTWARD_SHIFT;
+
+        // Each attempt accepts a shorter name or a greater distance.
+        for (width_ems, distance_reaches) in [(10.0, 2.0), (6.0, 2.0), (3.6, 2.5), (3.6, 8.0)] {
+            let name = font.abridged(&zone.name, width_ems * font.size());
+            let width = font.width(&name) + PADDING_X;
+            let height = font.size() + PADDING_Y;
+            if let Some(spot) = self.free_spot(near, width, height, distance_reaches * self.reach) {
+                return (spot, name);
+            }
+        }
+        (Rect::around(middle, 0.0, 0.0), String::new())
+    }
+
+    /// The nearest free spot for a label, avoiding the links if possible.
+    ///
+    /// Searches growing circles around `near`. A spot costs at least its distance, so the search ends when the circle's
+    /// radius reaches the lowest cost so far.
+    pub fn free_spot(&self, near: Point, width: f64, height: f64, distance_max: f64) -> Option<Rect> {
+        const DIRECTIONS: u32 = 16;
+        const STEP: f64 = 6.0;
+        /// A spot on a link or on a zone's band is as bad as one this much farther away.
+        const ON_LINK: f64 = 45.0;
+        let mut best: Option<(f64, Rect)> = None;
+        for distance in (0..=(distance_max / STEP) as u32).map(|step| f64::from(step) * STEP) {
+            if best.is_some_and(|(cost, _)| cost <= distance) {
+                break;
+            }
+            for turn in (0..DIRECTIONS).map(|nth| f64::from(nth) / f64::from(DIRECTIONS)) {
+                let spot = Rect::around(near + Point::at_turn(turn) * distance, width, height);
+                if self.is_free(spot) {
+                    let obstacles = u8::from(self.is_on_link(spot)) + u8::from(self.is_on_zone(spot));
+                    let cost = distance + ON_LINK * f64::from(obstacles);
+                    if best.is_none_or(|(best_cost, _)| cost < best_cost) {
+                        best = Some((cost, spot));
+                    }
+                }
+            }
+        }
+        best.map(|(_, spot)| spot)
+    }
+
+    /// Whether a spot overlaps the band behind a zone's servers.
+    fn is_on_zone(&self, spot: Rect) -> bool {
+        /// The band is approximated by this many circles from one server to the next.
+        const CIRCLES: u32 = 8;
+        self.spec.zones.iter().any(|zone| {
+            (zone.first..=zone.last).any(|server| {
+                let next = self.center(zone.last.min(server + 1));
+                let mut centers =
+                    (0..CIRCLES).map(|nth| self.center(server).toward(next, f64::from(nth) / f64::from(CIRCLES)));
+                centers.any(|center| spot.distance(center) <= self.reach)
+            })
+        })
+    }
+
+    pub fn is_on_link(&self, spot: Rect) -> bool {
+        self.pairs()
+            .any(|(a, b)| spot.grown(LINK_CLEARANCE).is_crossed_by(self.center(a), self.center(b)))
+    }
+
+    /// The cards, the zones' names, the clients, the warning and the footer.
+    pub(super) fn labels(&self) -> impl Iterator<Item = Rect> {
+        let cards = self.seats.iter().filter_map(|seat| Some(seat.card?.bounds));
+        let zones = self.zone_names.iter().map(|(place, _)| *place);
+        cards
+            .chain(zones)
+            .chain(self.clients.iter().copied())
+            .chain(self.warning)
+            .chain(self.footer)
+    }
+
+    /// Whether a spot is inside the picture's margin and clear of all servers and labels. It may be on a link.
+    pub fn is_free(&self, spot: Rect) -> bool {
+        self.frame.grown(0.01 - MARGIN).overhang(spot) == 0.0
+            && self
+                .seats
+                .iter()
+                .all(|seat| spot.distance(seat.center) >= self.reach + SERVER_CLEARANCE)
+            && self.labels().all(|label| !label.grown(LABEL_CLEARANCE).overlaps(spot))
+    }
+
+    /// A free place for a client of this size, preferably in the top left corner.
+    pub(super) fn free_at_edge(&self, size: (f64, f64)) -> Option<Rect> {
+        self.spots_along_edge(size).find(|&spot| self.is_outside(spot))
+    }
+
+    /// Whether a spot is free and clear of the links.
+    fn is_outside(&self, spot: Rect) -> bool {
+        self.is_free(spot)
+            && neighbors(&self.seats).all(|(from, to)| !spot.grown(EDGE_LINK_CLEARANCE).is_crossed_by(from, to))
+    }
+
+    /// Places along the edge of the picture, nearest to the corners first.
+    fn spots_along_edge(&self, (width, height): (f64, f64)) -> impl Iterator<Item = Rect> + use<> {
+        const STEPS: u32 = 36;
+        const STEP: f64 = 8.0;
+        // The limits for a spot's top left corner.
+        let (left, top) = (MARGIN, MARGIN);
+        let bottom = self.footer.map_or(self.frame.height, |footer| footer.top) - MARGIN - height;
+        let right = self.frame.width - MARGIN - width;
+        (0..STEPS).flat_map(move |step| {
+            let along = f64::from(step) * STEP;
+            // From each corner, move once horizontally and once vertically.
+            [
+                (left + along, top),
+                (left, top + along),
+                (right - along, top),
+                (right, top + along),
+                (left + along, bottom),
+                (left, bottom - along),
+                (right - along, bottom),
+                (right, bottom - along),
+            ]
+            .map(|(x, y)| Rect::new(x, y, width, height))
+        })
+    }
+}
