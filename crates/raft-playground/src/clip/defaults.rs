@@ -1,4 +1,8 @@
 //! Chooses a clip's default range.
+//!
+//! An example's clip runs through its *stops*, the moments of its captions. Without stops, a simulation's clip begins
+//! at a command and follows its consequences until the cluster has settled, that is, until no message has carried news
+//! for a while. A range that would play for too long is shortened.
 
 use super::motion::Motion;
 use super::{Clip, Look, Range};
@@ -52,6 +56,8 @@ impl Clip {
             let action = script.actions_until(before_first).next();
             action.map_or(0, |action| action.start().saturating_sub(1))..=times[last]
         };
+
+        // The first stop has no stretch before it, so it gets the one that follows.
         let step = reached.saturating_sub(1).max(1).min(last);
         let ranges = [whole, times[step.saturating_sub(1)]..=times[step]];
         let fitting = ranges.into_iter().find(|range| self.duration_ms(range).is_some());
@@ -94,9 +100,13 @@ impl Clip {
     fn consequences(&mut self, commands: Range, timeout_us: u64) -> Range {
         let (first_us, last_us) = commands.into_inner();
         let ahead = last_us..=last_us + TIMEOUTS_AHEAD * timeout_us;
-        let settled =
-            Motion::survey(&mut *self.player, &ahead).map(|motion| motion.settles_at(last_us, 5 * timeout_us / 2));
-        let settled = settled.unwrap_or(last_us + 3 * timeout_us);
+        // The cluster has settled once it has been quiet for longer than the longest election timeout.
+        let quiet_us = 5 * timeout_us / 2;
+        let settled = match Motion::survey(&mut *self.player, &ahead) {
+            Ok(motion) => motion.settles_at(last_us, quiet_us),
+            Err(_) => last_us + 3 * timeout_us,
+        };
+
         let times: Vec<u64> = self
             .steps(&(first_us..=settled))
             .iter()

@@ -3,6 +3,8 @@
 //!
 //! Each step contributes three runs of frames: moving ones up to its pose, one long frame at the pose, and moving ones
 //! up to the next step. Moving frames are equally long, so the cluster time between them sets the speed.
+//!
+//! A *step* is a caption, and its *pose* is the moment that the caption describes best.
 
 use playground_text::{Text, share as words};
 
@@ -65,6 +67,7 @@ impl Film {
                     .into_iter()
                     .map(|us| frame(Position::at(us), FRAME_MS))
             };
+
             let next = steps.get(nth + 1);
             let before: Vec<Frame> = moving(step.at_us, step.pose.us).collect();
             // The first of these would repeat the pose.
@@ -74,6 +77,7 @@ impl Film {
             if next.is_none() && end_us > step.pose.us {
                 after.push(frame(Position::at(end_us), FRAME_MS));
             }
+
             let moving_ms = (before.len() + after.len()) as u64 * FRAME_MS;
             frames.extend(before);
             frames.push(frame(step.pose, hold_ms(step, &look, moving_ms)));
@@ -139,12 +143,15 @@ fn hold_ms(step: &Step, look: &Look, moving_ms: u64) -> u64 {
 /// step's effect can be seen.
 fn times(from: u64, to: u64, step_us: u64, motion: &Motion) -> Vec<u64> {
     let slow_us = (motion.flight_us / FLIGHT_FRAMES).max(1);
-    let (mut times, mut us) = (Vec::new(), from);
+    let mut times = Vec::new();
+    let mut us = from;
     while us < to {
-        let flight_us = motion.flight_at(us).or((us < step_us + motion.flight_us).then_some(0));
-        if let Some(flight_us) = flight_us {
+        if let Some(flight_us) = motion.flight_at(us) {
             times.push(us);
             us += (flight_us / FLIGHT_FRAMES).max(slow_us);
+        } else if us < step_us + motion.flight_us {
+            times.push(us);
+            us += slow_us;
         } else {
             // Nothing is worth watching until the next flight, so cover the wait in a few evenly spaced frames.
             let wait_us = motion.next_flight_us(us).unwrap_or(to).min(to) - us;
@@ -153,6 +160,7 @@ fn times(from: u64, to: u64, step_us: u64, motion: &Motion) -> Vec<u64> {
             us += wait_us;
         }
     }
+
     let stride = times.len().div_ceil(STRETCH_FRAMES_MAX).max(1);
     times.into_iter().step_by(stride).collect()
 }

@@ -64,7 +64,8 @@ pub struct Clip {
     /// The range to draw unless the reader chooses another.
     default: Range,
     /// What was on screen, and at which time.
-    shown: (Rc<Scene>, u64),
+    shown_scene: Rc<Scene>,
+    shown_us: u64,
     locale: Locale,
 }
 
@@ -84,6 +85,7 @@ impl Clip {
             Some((open, _)) => clip.whole_example(&script, open.reached),
             None => clip.last_action(&script, now),
         };
+
         // Leave out whatever happens before the example's start.
         if let Some(open) = &scene.example
             && clip.example.is_some()
@@ -109,7 +111,8 @@ impl Clip {
                 .map(|(nth, stop)| Step::of_stop(nth, stop, locale.names))
                 .collect(),
             default: session.now_us()..=session.now_us(),
-            shown: (Rc::clone(&scene), session.now_us()),
+            shown_scene: Rc::clone(&scene),
+            shown_us: session.now_us(),
             locale,
         }
     }
@@ -124,6 +127,7 @@ impl Clip {
         let traces = scene.trace.iter().filter_map(|trace| trace.open());
         let mut violations = traces.flat_map(|trace| trace.broken.iter());
         let violation = violations.find(|violation| violation.steps.iter().any(|cause| cause.at_us == now_us));
+
         let mut clip = Clip {
             player,
             example: None,
@@ -131,9 +135,11 @@ impl Clip {
                 .map(|violation| Step::of_violation(violation, locale))
                 .unwrap_or_default(),
             default: 0..=end_us,
-            shown: (Rc::clone(&scene), now_us),
+            shown_scene: Rc::clone(&scene),
+            shown_us: now_us,
             locale,
         };
+
         let causes = (clip.stops.first().zip(clip.stops.last())).map(|(first, last)| first.at_us..=last.at_us);
         let causes = causes.filter(|range| range.start() < range.end() && clip.duration_ms(range).is_some());
         clip.default = causes.or_else(|| clip.steps_around(now_us)).unwrap_or(0..=end_us);
@@ -148,9 +154,10 @@ impl Clip {
     /// out of the way.
     pub fn range(&self, from_us: Option<u64>, to_us: Option<u64>) -> Range {
         let (start, end) = self.default_range().into_inner();
+        let [_, history_end_us] = self.player.time_us();
         match (from_us, to_us) {
             (None, Some(to)) if to <= start => 0..=to,
-            (Some(from), None) if from >= end => from..=self.player.time_us()[1].max(from),
+            (Some(from), None) if from >= end => from..=history_end_us.max(from),
             _ => from_us.unwrap_or(start)..=to_us.unwrap_or(end),
         }
     }
@@ -158,10 +165,12 @@ impl Clip {
     /// The times at which a reader may want a clip to start or end, in order, each with its caption if it has one.
     pub fn choices(&mut self) -> Vec<(u64, String)> {
         let (from, to) = self.default_range().into_inner();
-        let end_us = self.player.time_us()[1];
-        let (before, after) = (self.times_before(from, CHOICES), self.times_after(to, CHOICES));
+        let [_, end_us] = self.player.time_us();
+        let before = self.times_before(from, CHOICES);
+        let after = self.times_after(to, CHOICES);
         let reach = before.first().copied().unwrap_or(from)..=after.last().copied().unwrap_or(to);
         let steps = self.steps(&reach);
+
         let mut choices: Vec<(u64, String)> = (self.stops.iter().chain(&steps))
             .map(|step| (step.at_us, step.text()))
             .collect();

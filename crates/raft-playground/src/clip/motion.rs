@@ -29,34 +29,13 @@ impl Motion {
         if range.is_empty() {
             return Err(words::ends_before_start());
         }
-        let latest_us = player.time_us()[1] + AHEAD_US_MAX;
+        let [_, end_us] = player.time_us();
+        let latest_us = end_us + AHEAD_US_MAX;
         if *range.end() > latest_us {
             return Err(words::too_far(latest_us));
         }
-        let (mut said, mut flights, mut newest) = (HashMap::new(), Vec::new(), None);
-        let mut next = Some(*range.start());
-        for moments in 0.. {
-            let Some(us) = next.filter(|us| range.contains(us)) else {
-                break;
-            };
-            if moments == MOMENTS_MAX {
-                return Err(words::too_many_events(MOMENTS_MAX));
-            }
-            player.go_to_position(Position::at(us));
-            let scene = player.ring_scene();
-            for message in scene.in_flight().filter(|message| Some(message.id) > newest) {
-                let content = (message.kind, message.term, message.cargo.clone());
-                let is_repeated = match said.insert(message.ends(), content.clone()) {
-                    Some(before) => before == content,
-                    None => message.kind == MessageKind::Heartbeat,
-                };
-                if !is_repeated && !is_plain_reply(message) {
-                    flights.push(message.sent_us..=message.ends_us());
-                }
-            }
-            newest = newest.max(scene.in_flight().map(|message| message.id).max());
-            next = player.next_event_us();
-        }
+
+        let mut flights = flights_with_news(player, range)?;
         flights.sort_by_key(|flight| *flight.start());
         let mut lengths: Vec<u64> = flights.iter().map(length).collect();
         lengths.sort_unstable();
@@ -92,6 +71,38 @@ impl Motion {
     fn sent_by(&self, us: u64) -> usize {
         self.flights.partition_point(|flight| *flight.start() <= us)
     }
+}
+
+/// Visits every event in a range, and examines each message when it first appears.
+fn flights_with_news(player: &mut dyn Player, range: &Range) -> Result<Vec<Range>, Text> {
+    let mut last_on_link = HashMap::new();
+    let mut flights = Vec::new();
+    let mut newest_id = None;
+    let mut next = Some(*range.start());
+    for moments in 0.. {
+        let Some(us) = next.filter(|us| range.contains(us)) else {
+            break;
+        };
+        if moments == MOMENTS_MAX {
+            return Err(words::too_many_events(MOMENTS_MAX));
+        }
+
+        player.go_to_position(Position::at(us));
+        let scene = player.ring_scene();
+        for message in scene.in_flight().filter(|message| Some(message.id) > newest_id) {
+            let content = (message.kind, message.term, message.cargo.clone());
+            let is_repeated = match last_on_link.insert(message.ends(), content.clone()) {
+                Some(before) => before == content,
+                None => message.kind == MessageKind::Heartbeat,
+            };
+            if !is_repeated && !is_plain_reply(message) {
+                flights.push(message.sent_us..=message.ends_us());
+            }
+        }
+        newest_id = newest_id.max(scene.in_flight().map(|message| message.id).max());
+        next = player.next_event_us();
+    }
+    Ok(flights)
 }
 
 fn is_plain_reply(message: &MessageView) -> bool {

@@ -19,34 +19,20 @@ const SEARCH_STEP_US: u64 = 250_000;
 impl Clip {
     /// Draws the poster for an article's column only, as in print. A sequence diagram tells the whole story.
     pub fn poster(&mut self, stop: Option<usize>, look: &Look) -> Element {
-        match look.is_sequence {
-            true => self.sequence(None, look),
-            false => self.choose_poster(stop, look).draw(),
+        if look.is_sequence {
+            self.sequence(None, look)
+        } else {
+            self.choose_poster(stop, look).draw()
         }
     }
 
     /// Takes a stop of the example, or else what was on screen. An example that is on its way to a caption is shown
     /// there.
     pub fn choose_poster(&mut self, stop: Option<usize>, look: &Look) -> Poster {
-        let (mut scene, mut now_us) = self.shown.clone();
-        let open = scene.example.clone().filter(|open| !open.has_left);
-        let stop = stop.or_else(|| match open.as_ref()? {
-            open if open.is_running => Some(open.reached),
-            open if open.is_at_stop => open.reached.checked_sub(1),
-            _ => None,
-        });
-        let example = self.example.clone();
-        if let Some((nth, found)) = stop.and_then(|nth| Some((nth, example.as_ref()?.stops.get(nth)?))) {
-            now_us = found.us;
-            scene = self.scene_at_stop(Step::of_stop(nth, found, self.locale.names).pose, stop);
-        } else if !scene.situation.has_begun
-            && scene.situation.down.is_empty()
-            && scene.example.is_none()
-            && scene.trace.is_none()
-        {
-            (scene, now_us) = self.first_leader().unwrap_or((scene, now_us));
-        }
+        let stop = stop.or_else(|| self.shown_stop());
+        let (mut scene, now_us) = self.poster_scene(stop);
         Rc::make_mut(&mut scene).playing = false;
+
         let step = self
             .stops
             .iter()
@@ -56,11 +42,14 @@ impl Clip {
             Some(_) => self.stops.iter().map(|step| step.caption.clone()).collect(),
             None => Vec::from_iter(self.lone_caption(&scene, look.layers)),
         };
-        let choice_count = |step: &Step| Some(example.as_ref()?.stops.get(step.example_stop?)?.choices()?.0.len());
         Poster {
             title: self.title().unwrap_or_default(),
             captions,
-            choice_counts: self.stops.iter().map(|step| choice_count(step).unwrap_or(0)).collect(),
+            choice_counts: self
+                .stops
+                .iter()
+                .map(|step| self.choice_count(step).unwrap_or(0))
+                .collect(),
             step: step.unwrap_or(0),
             still: Still {
                 colors: Colors::Flat(look.theme),
@@ -69,6 +58,45 @@ impl Clip {
             scene,
             now_us,
         }
+    }
+
+    /// The index of the stop that was on screen, or that the example was playing toward.
+    fn shown_stop(&self) -> Option<usize> {
+        match self.shown_scene.example.as_ref()? {
+            open if open.has_left => None,
+            open if open.is_running => Some(open.reached),
+            open if open.is_at_stop => open.reached.checked_sub(1),
+            _ => None,
+        }
+    }
+
+    /// The scene to draw and its time. A cluster in which nothing has happened yet is shown after its first commit.
+    fn poster_scene(&mut self, stop: Option<usize>) -> (Rc<Scene>, u64) {
+        if let Some(nth) = stop
+            && let Some(example) = &self.example
+            && let Some(found) = example.stops.get(nth)
+        {
+            let pose = Step::of_stop(nth, found, self.locale.names).pose;
+            return (self.scene_at_stop(pose, stop), pose.us);
+        }
+
+        let scene = self.shown_scene.clone();
+        let is_untouched = !scene.situation.has_begun && scene.situation.down.is_empty();
+        if is_untouched
+            && scene.example.is_none()
+            && scene.trace.is_none()
+            && let Some(later) = self.first_leader()
+        {
+            return later;
+        }
+        (scene, self.shown_us)
+    }
+
+    /// The number of choices that a step's caption offers, if it offers any.
+    fn choice_count(&self, step: &Step) -> Option<usize> {
+        let stop = self.example.as_ref()?.stops.get(step.example_stop?)?;
+        let (choices, _) = stop.choices()?;
+        Some(choices.len())
     }
 
     /// A puzzle's task, the description of a scenario without captions, or else the headline.

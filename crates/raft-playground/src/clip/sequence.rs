@@ -4,7 +4,7 @@
 //! player then moves to that position and collects the sequence that led there.
 
 use super::{Clip, Look, Range};
-use crate::model::example::{OpenExample, Stop};
+use crate::model::example::{Example, OpenExample, Stop};
 use crate::model::sequence::Plot;
 use crate::model::sequence_options::{StopLook, StopPicture};
 use crate::model::{Layers, prose};
@@ -33,7 +33,7 @@ impl Clip {
         let example = self.example.clone();
         let stops = example.as_ref().map_or(&[][..], |example| &example.stops);
         let last = stop.and_then(|stop| stops.get(stop)).or(stops.last());
-        let until = last.map_or(Position::at(self.shown.1), position_of);
+        let until = last.map_or(Position::at(self.shown_us), position_of);
         let stop_look = stop.and_then(|stop| example.as_ref()?.sequence.looks.get(stop));
         let plot = match stop {
             Some(_) => self.plot(),
@@ -52,41 +52,41 @@ impl Clip {
     pub fn sequence_height(&mut self, look: &Look) -> Option<f64> {
         let example = self.example.clone()?;
         let plot = example.plot();
-        let looks = &example.sequence.looks;
-        let heights = (1..=example.stops.len())
-            .rev()
-            .take(MEASURED_STOPS_MAX)
-            .filter_map(|reached| {
-                let stop_look = looks.get(reached - 1);
-                match stop_look.map(|look| look.picture).unwrap_or_default() {
-                    StopPicture::Ring => return Some(RingHeights::of(example.cast.servers).wide),
-                    // The key takes less than a row.
-                    StopPicture::Logs => return Some(table_height(example.cast.servers + 1)),
-                    StopPicture::Sequence => {}
-                }
-                let last = example.stops[..reached].last()?;
-                self.player.go_to_position(position_of(last));
-                let subject = Subject {
-                    sequence: &self.player.sequence(Some(&plot)),
-                    example: Some(&example),
-                    reached,
-                    look: stop_look,
-                    clients_min: example.cast.clients as u64,
-                    is_numbered: is_numbered_live(look.layers),
-                    layers: look.layers,
-                    locale: self.locale,
-                };
-                Some(comfortable_height(&subject, LIVE_WIDTH))
-            });
+        let measured = (0..example.stops.len()).rev().take(MEASURED_STOPS_MAX);
+        let heights = measured.map(|stop| self.height_at_stop(&example, &plot, stop, look));
         heights.reduce(f64::max)
+    }
+
+    /// A caption can show the ring or the logs in the diagram's place.
+    fn height_at_stop(&mut self, example: &Example, plot: &Plot, stop: usize, look: &Look) -> f64 {
+        let stop_look = example.sequence.looks.get(stop);
+        match stop_look.map(|look| look.picture).unwrap_or_default() {
+            StopPicture::Ring => return RingHeights::of(example.cast.servers).wide,
+            // The key takes less than a row.
+            StopPicture::Logs => return table_height(example.cast.servers + 1),
+            StopPicture::Sequence => {}
+        }
+
+        self.player.go_to_position(position_of(&example.stops[stop]));
+        let subject = Subject {
+            sequence: &self.player.sequence(Some(plot)),
+            example: Some(example),
+            reached: stop + 1,
+            look: stop_look,
+            clients_min: example.cast.clients as u64,
+            is_numbered: is_numbered_live(look.layers),
+            layers: look.layers,
+            locale: self.locale,
+        };
+        comfortable_height(&subject, LIVE_WIDTH)
     }
 
     /// What led to the moment on screen.
     pub fn sequence_so_far(&mut self, look: &Look) -> Element {
-        let stop_look = self.shown.0.example.as_ref().and_then(OpenExample::look).cloned();
+        let stop_look = self.shown_scene.example.as_ref().and_then(OpenExample::look).cloned();
         self.draw_sequence(
             self.plot().as_ref(),
-            Position::at(self.shown.1),
+            Position::at(self.shown_us),
             NO_STOP_LIMIT,
             stop_look.as_ref(),
             look,
@@ -95,7 +95,7 @@ impl Clip {
 
     /// A figure that the reader has changed still begins where its story did.
     fn plot(&self) -> Option<Plot> {
-        let scene = &self.shown.0;
+        let scene = &self.shown_scene;
         let left_after = scene.sequence.as_ref().and_then(|sequence| sequence.left_after);
         Some(scene.example.as_ref()?.example.plot().until(left_after))
     }
@@ -126,23 +126,20 @@ impl Clip {
     ) -> Element {
         self.player.go_to_position(until);
         let mut sequence = self.player.sequence(plot);
-        if self
-            .example
-            .as_ref()
-            .is_some_and(|example| reached == example.stops.len())
-            // The states would not include the effects of the later arrivals.
-            && !look.layers.has(Layers::STATES)
-        {
+
+        // At the example's end, let the messages in flight arrive, unless a table of states would lack their effects.
+        let stop_count = self.example.as_ref().map(|example| example.stops.len());
+        if stop_count == Some(reached) && !look.layers.has(Layers::STATES) {
             self.player.go_to_position(Position::at(until.us + LANDING_US));
             sequence.complete_arrivals(&self.player.sequence(plot));
         }
         if self.example.is_none() {
             // Without a diagram on screen, it is not known how much of the example is left.
-            let on_screen = self.shown.0.sequence.as_ref();
+            let on_screen = self.shown_scene.sequence.as_ref();
             sequence.left_after = on_screen.map_or(Some(0), |shown| shown.left_after);
         }
 
-        let open = self.shown.0.example.as_ref();
+        let open = self.shown_scene.example.as_ref();
         let subject = Subject {
             sequence: &sequence,
             example: open.map(|open| &*open.example),
@@ -162,16 +159,16 @@ impl Clip {
 
     /// The image of a diagram, with its title, its description and its numbered captions.
     fn captioned_diagram(&self, subject: &Subject, look: &Look) -> Element {
-        let is_told = |nth: &usize| subject.stops().iter().any(|(other, _)| other == nth);
+        let is_in_diagram = |nth: &usize| subject.stops().iter().any(|(other, _)| other == nth);
         let steps: Vec<_> = self
             .stops
             .iter()
-            .filter(|step| step.example_stop.as_ref().is_some_and(is_told))
+            .filter(|step| step.example_stop.as_ref().is_some_and(is_in_diagram))
             .cloned()
             .collect();
-        let told = if look.has_captions { subject.stops() } else { Vec::new() };
+        let captioned = if look.has_captions { subject.stops() } else { Vec::new() };
         let caption = |(nth, stop): (usize, &Stop)| (nth + 1, prose::spans(&stop.text, self.locale.names));
-        let captions: Vec<_> = told.into_iter().map(caption).collect();
+        let captions: Vec<_> = captioned.into_iter().map(caption).collect();
         let words = Words {
             title: &self.title().unwrap_or_default(),
             description: &self.describe(&steps),

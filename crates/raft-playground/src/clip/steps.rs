@@ -167,7 +167,8 @@ impl Clip {
 
     /// The times of the first `count` steps after a time, as far as the history or its stops go.
     pub(super) fn times_after(&mut self, us: u64, count: usize) -> Vec<u64> {
-        let end_us = self.player.time_us()[1].max(self.stops.last().map_or(0, |stop| stop.at_us));
+        let [_, history_end_us] = self.player.time_us();
+        let end_us = history_end_us.max(self.stops.last().map_or(0, |stop| stop.at_us));
         let mut times = Vec::new();
         let mut from = us + 1;
         let mut length = FIRST_CHUNK_US;
@@ -175,7 +176,8 @@ impl Clip {
         while times.len() < count && from <= end_us {
             let to = (from + length).min(end_us);
             times.extend(self.steps(&(from..=to)).iter().map(|step| step.at_us));
-            (from, length) = (to + 1, length * 2);
+            from = to + 1;
+            length *= 2;
         }
         times.truncate(count);
         times
@@ -199,13 +201,13 @@ impl Clip {
         let last_us = group[group.len() - 1].at_us;
         let room_us = (next_us - last_us) / 2;
         // If there are too many lines, such as one for each cut link, those about roles and commits matter most.
-        let mut told: Vec<&Story> = group.iter().collect();
-        if told.len() > LINES_MAX && told.iter().any(|line| line.kind != StoryKind::Notable) {
-            told.retain(|line| line.kind != StoryKind::Notable);
+        let mut mentioned: Vec<&Story> = group.iter().collect();
+        if mentioned.len() > LINES_MAX && mentioned.iter().any(|line| line.kind != StoryKind::Notable) {
+            mentioned.retain(|line| line.kind != StoryKind::Notable);
         }
-        let texts = told.iter().take(LINES_MAX).map(|line| line.what.text(self.locale));
+        let texts = mentioned.iter().take(LINES_MAX).map(|line| line.what.text(self.locale));
         Step {
-            is_turning_point: told
+            is_turning_point: mentioned
                 .iter()
                 .any(|line| matches!(line.kind, StoryKind::Crashed | StoryKind::Elected)),
             pose: Position::at(last_us + POSE_US.min(room_us)),
@@ -236,6 +238,7 @@ impl Clip {
                     .filter(|line| line.event < oldest_event)
                     .cloned(),
             );
+
             match scene.story.last() {
                 // Other lines may have the same time as the oldest one, so read that time again unless doing so makes
                 // no progress.
