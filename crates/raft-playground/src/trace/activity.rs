@@ -1,4 +1,5 @@
-//! The logs, tallies and effects in a trace's ring.
+//! Builds the busy parts of a trace's ring: the end of each log, each leader's tally of copies, and the *effects*,
+//! which are brief marks for moments such as an election.
 
 use raft_trace_check::{EntryId, Role as TracedRole, Server, ServerId, State};
 
@@ -21,11 +22,13 @@ const NOTES_MAX: usize = 100;
 pub(super) fn activity(run: &PreparedRun, state: &State) -> Activity {
     let leaders = leaders(state);
     let leader = leaders.first().map(|&id| server(state, id));
-    let witness = leader.or_else(|| state.servers().iter().max_by_key(|server| server.log.last_index()));
+    let best_informed = leader.or_else(|| state.servers().iter().max_by_key(|server| server.log.last_index()));
     Activity {
         tails: tails(run, state, leader),
         copies: leaders.iter().filter_map(|&id| copies(run, state, id)).collect(),
-        electorate: witness.map(|server| electorate(run, state, server)).unwrap_or_default(),
+        electorate: best_informed
+            .map(|server| electorate(run, state, server))
+            .unwrap_or_default(),
         electorate_of: (leaders.len() > 1).then(|| leaders[0]),
         effects: effects(run, state),
         ..Activity::default()
@@ -36,6 +39,7 @@ pub(super) fn activity(run: &PreparedRun, state: &State) -> Activity {
 pub(super) fn quorum(run: &PreparedRun, state: &State) -> Option<Quorum> {
     let is_up = |&id: &u64| server(state, id).role != TracedRole::Down;
     let mut askers: Vec<u64> = (1..=state.servers().len() as u64).filter(is_up).collect();
+    // If every server is down, S1's voters still give the size of the missing majority.
     if askers.is_empty() && !state.servers().is_empty() {
         askers.push(1);
     }
@@ -75,21 +79,26 @@ fn server(state: &State, id: u64) -> &Server {
 fn tails(run: &PreparedRun, state: &State, leader: Option<&Server>) -> Vec<LogTail> {
     let last_indexes = state.servers().iter().map(|server| server.log.last_index());
     let longest = last_indexes.max().unwrap_or(0);
-    let tail = |server: &Server| {
-        LogTail::new(server.log.base(), server.log.last_index(), longest, |index| {
-            let entry = server.log.get(index)?;
-            let leaders_entry = leader.and_then(|leader| leader.log.get(index));
-            let state = match server.role {
-                TracedRole::Down => EntryState::Kept,
-                _ => entry_state(index, server.commit),
-            };
-            Some(EntryView {
-                differs: leaders_entry.is_some_and(|other| !run.history.are_same(entry, other)),
-                ..entry_view(run, entry, state)
-            })
+    state
+        .servers()
+        .iter()
+        .map(|server| tail(run, server, leader, longest))
+        .collect()
+}
+
+fn tail(run: &PreparedRun, server: &Server, leader: Option<&Server>, longest: u64) -> LogTail {
+    LogTail::new(server.log.base(), server.log.last_index(), longest, |index| {
+        let entry = server.log.get(index)?;
+        let leaders_entry = leader.and_then(|leader| leader.log.get(index));
+        let state = match server.role {
+            TracedRole::Down => EntryState::Kept,
+            _ => entry_state(index, server.commit),
+        };
+        Some(EntryView {
+            differs: leaders_entry.is_some_and(|other| !run.history.are_same(entry, other)),
+            ..entry_view(run, entry, state)
         })
-    };
-    state.servers().iter().map(tail).collect()
+    })
 }
 
 /// A trace does not say what a leader knows, so this counts the copies that actually exist.
@@ -136,32 +145,32 @@ fn effects(run: &PreparedRun, state: &State) -> Vec<Effect> {
     let lasts_us = (run.end_us() / EFFECTS_PER_RUN).clamp(1, EFFECT_US_MAX);
     let notes = &run.overview.notes;
     let end = notes.partition_point(|note| (note.event as usize) < state.position());
-    let effect = |note: &Note| {
-        let event = &run.history.events()[note.event as usize];
-        let kind = match note.what {
-            NoteKind::BecameCandidate(_) | NoteKind::BeganPreVote => EffectKind::TimedOut,
-            NoteKind::Elected(_) => EffectKind::Elected,
-            NoteKind::Committed(index) => EffectKind::Committed { index },
-            NoteKind::Removed(first, last) => EffectKind::Overwritten {
-                first,
-                count: last.checked_sub(first)? + 1,
-                old: Vec::new(),
-            },
-            _ => return None,
-        };
-        Some(Effect {
-            at_us: event.at_us,
-            lasts_us,
-            server: u64::from(event.server.0) + 1,
-            kind,
-        })
-    };
-
     let mut recent: Vec<Effect> = notes[end.saturating_sub(NOTES_MAX)..end]
         .iter()
-        .filter_map(effect)
+        .filter_map(|note| effect_of(run, note, lasts_us))
         .collect();
     let latest_us = recent.last().map_or(0, |effect| effect.at_us);
     recent.retain(|effect| latest_us.saturating_sub(effect.at_us) < (ROUTINE_EFFECTS + 1) * lasts_us);
     calmed(&recent)
+}
+
+fn effect_of(run: &PreparedRun, note: &Note, lasts_us: u64) -> Option<Effect> {
+    let event = &run.history.events()[note.event as usize];
+    let kind = match note.what {
+        NoteKind::BecameCandidate(_) | NoteKind::BeganPreVote => EffectKind::TimedOut,
+        NoteKind::Elected(_) => EffectKind::Elected,
+        NoteKind::Committed(index) => EffectKind::Committed { index },
+        NoteKind::Removed(first, last) => EffectKind::Overwritten {
+            first,
+            count: last.checked_sub(first)? + 1,
+            old: Vec::new(),
+        },
+        _ => return None,
+    };
+    Some(Effect {
+        at_us: event.at_us,
+        lasts_us,
+        server: u64::from(event.server.0) + 1,
+        kind,
+    })
 }

@@ -34,23 +34,7 @@ impl SharedLogs {
 
     fn row(&mut self, run: &PreparedRun, id: u64, server: &Server, leader: Option<&Log>) -> LogRow {
         let commit = server.commit.unwrap_or(0);
-        let offset = id as usize - 1;
-        let last = self
-            .0
-            .get(offset)
-            .filter(|last| last.commit == commit && last.log == server.log);
-        let entries = last.cloned().unwrap_or_else(|| {
-            Rc::new(TraceEntries {
-                history: run.history.clone(),
-                log: server.log.clone(),
-                commit,
-            })
-        });
-        match self.0.get_mut(offset) {
-            Some(last) => *last = entries.clone(),
-            None => self.0.push(entries.clone()),
-        }
-
+        let entries = self.entries_of(run, id as usize - 1, &server.log, commit);
         let base = server.log.base();
         LogRow {
             server: id,
@@ -68,6 +52,26 @@ impl SharedLogs {
             differing_keys: Rc::default(),
             crashed: server.role == raft_trace_check::Role::Down,
         }
+    }
+
+    /// A server's entries, reused from last time if they are unchanged. The servers must be visited in order.
+    fn entries_of(&mut self, run: &PreparedRun, server_index: usize, log: &Log, commit: u64) -> Rc<TraceEntries> {
+        if let Some(last) = self.0.get(server_index)
+            && last.commit == commit
+            && last.log == *log
+        {
+            return last.clone();
+        }
+        let entries = Rc::new(TraceEntries {
+            history: run.history.clone(),
+            log: log.clone(),
+            commit,
+        });
+        match self.0.get_mut(server_index) {
+            Some(last) => *last = entries.clone(),
+            None => self.0.push(entries.clone()),
+        }
+        entries
     }
 }
 

@@ -16,22 +16,22 @@ mod names;
 mod opening;
 mod overview;
 mod ring;
+mod scenes;
 mod sequence;
 
 use std::rc::Rc;
 
-use playground_text::{ServerNames, Text, trace as words};
-use raft_trace_check::{History, Skipped, State, Violation, describe};
+use playground_text::Text;
+use raft_trace_check::{History, Skipped, State, Violation};
 
 use crate::model::sequence::{Plot, Sequence};
-use crate::model::situation::Situation;
-use crate::model::trace::{OpenTrace, TraceHandle, TraceViolation};
-use crate::model::{Action, Actor, Layers, Mark, MarkKind, Property, Role, Scene, Selection, Story};
+use crate::model::trace::TraceViolation;
+use crate::model::{Action, Layers, Mark, Property, Role, Scene, Selection};
 use crate::session::playback::Playback;
 use crate::session::{Moment, Notice, Player, Position, Recording, SLOWDOWN_MILLI_MAX, speed};
-use crate::view::shared::{shared, shared_rc};
 use logs::SharedLogs;
-use overview::{Note, NoteKind, Overview};
+use overview::{NoteKind, Overview};
+use scenes::Extent;
 
 pub use opening::Opening;
 
@@ -41,10 +41,6 @@ const PLAYING_TIME_US: u64 = 100_000_000;
 const PANELS_INTERVAL_US: u64 = 250_000;
 /// Up to this many events, playing forward is faster than starting from a stored state.
 const SMALL_MOVE_EVENTS: usize = 1_000;
-/// The maximum number of leaders that a scene lists.
-const LEADERS_MAX: usize = 2;
-/// The maximum number of lines in the story.
-const STORY_LINES: usize = 100;
 
 /// A trace with a cursor.
 pub struct Viewer {
@@ -84,6 +80,7 @@ struct PreparedRun {
     violations: Vec<Violation>,
     /// The event of each element of `broken`.
     failing_events: Vec<u32>,
+    /// The failures as the page describes them: the violated guarantees, and a test that has failed.
     broken: Rc<[TraceViolation]>,
     properties: Rc<[Property]>,
     marks: Rc<[Mark]>,
@@ -103,7 +100,7 @@ impl PreparedRun {
     }
 
     /// The number of events up to and including the failure that the page leads with.
-    fn first_broken(&self) -> Option<usize> {
+    fn first_failure(&self) -> Option<usize> {
         self.failing_events.first().map(|&event| event as usize + 1)
     }
 }
@@ -126,17 +123,10 @@ impl Dirty {
     };
 }
 
-/// How much of a scene to bring up to date.
-#[derive(Clone, Copy, PartialEq, Eq)]
-enum Extent {
-    Ring,
-    RingAndPanels,
-}
-
 impl Viewer {
     /// Starts at the violation in the first run that has one.
     fn new(name: Rc<str>, runs: Rc<[PreparedRun]>, skipped: Vec<Skipped>) -> Viewer {
-        let first_run = runs.iter().position(|run| run.first_broken().is_some()).unwrap_or(0);
+        let first_run = runs.iter().position(|run| run.first_failure().is_some()).unwrap_or(0);
         let mut viewer = Viewer {
             name,
             runs,
@@ -163,8 +153,10 @@ impl Viewer {
     fn open_run(&mut self, run: usize) {
         let Some(opened) = self.runs.get(run) else { return };
         let slowdown_milli = (PLAYING_TIME_US * 1_000 / opened.end_us()).clamp(1, SLOWDOWN_MILLI_MAX);
+        // Round down to a slowdown that the keys can select. `faster` finds the next one below its argument.
         self.playback.set_slowdown(speed::faster(slowdown_milli + 1));
-        let position = opened.first_broken().unwrap_or_else(|| opened.first_activity());
+
+        let position = opened.first_failure().unwrap_or_else(|| opened.first_activity());
         self.run = run;
         self.playback.pause();
         self.marked = None;
@@ -223,103 +215,6 @@ impl Viewer {
             self.dirty = Dirty::ALL;
         }
     }
-
-    /// The scene at the cursor. Returns the same `Rc` as last time if nothing has changed.
-    fn build_scene(&mut self, extent: Extent) -> Rc<Scene> {
-        let is_dirty = match extent {
-            Extent::Ring => self.dirty.ring,
-            Extent::RingAndPanels => self.dirty.panels,
-        };
-        if !is_dirty {
-            return self.last_scene.clone();
-        }
-
-        let last = self.last_scene.clone();
-        let mut scene = self.rebuild_ring(&last);
-        self.dirty.ring = false;
-        if extent == Extent::RingAndPanels {
-            self.dirty.panels = false;
-            self.panels_age_us = 0;
-            scene = self.rebuild_panels(scene, &last);
-        }
-
-        if scene != *last {
-            self.last_scene = Rc::new(scene);
-        }
-        self.last_scene.clone()
-    }
-
-    /// A copy of `last` with the ring at the cursor.
-    fn rebuild_ring(&self, last: &Scene) -> Scene {
-        let run = &self.runs[self.run];
-        let servers = ring::servers(run, &self.state);
-        let mut leaders: Vec<u64> = ring::leaders(&self.state);
-        leaders.truncate(LEADERS_MAX);
-        Scene {
-            servers: shared(&last.servers, servers),
-            activity: shared_rc(Some(&last.activity), Some(activity::activity(run, &self.state))).unwrap_or_default(),
-            situation: Rc::new(Situation {
-                quorum: activity::quorum(run, &self.state),
-                ..Situation::default()
-            }),
-            links: shared(&last.links, ring::links(run, &self.state)),
-            messages: shared(&last.messages, messages::in_flight(run, &self.state)),
-            leader: leaders.first().copied(),
-            leaders: shared(&last.leaders, leaders),
-            playing: self.playback.is_playing(),
-            ..last.clone()
-        }
-    }
-
-    /// Replaces the panels of `scene`, and shares the unchanged ones with `last`.
-    fn rebuild_panels(&mut self, scene: Scene, last: &Scene) -> Scene {
-        let run = &self.runs[self.run];
-        let end = self.origin.unwrap_or(self.state.position());
-        let sequence = self
-            .shows_sequence
-            .then(|| sequence::sequence(run, 0, end, self.selected));
-        let (story, story_before) = story(run, self.state.position());
-        Scene {
-            logs: shared(&last.logs, self.logs.rows(run, &self.state)),
-            story: shared(&last.story, story),
-            story_before,
-            properties: run.properties.clone(),
-            lanes: run.overview.thin_lanes.clone(),
-            marks: run.marks.clone(),
-            marked: self.marked,
-            selection: self.selected.map_or(Selection::Nothing, Selection::Event),
-            sequence: shared_rc(last.sequence.as_ref(), sequence),
-            slowdown_milli: self.playback.slowdown_milli(),
-            span_us: run.end_us(),
-            trace: Some(self.trace_handle()),
-            ..scene
-        }
-    }
-
-    /// What the page says about the trace as a whole. The last scene's handle is reused if nothing has changed.
-    fn trace_handle(&self) -> TraceHandle {
-        let run = self.current_run();
-        let runs = self.runs.iter().map(|run| (run.title.clone(), !run.broken.is_empty()));
-        let count = self.skipped.iter().map(|skipped| skipped.count).sum();
-        let about = OpenTrace {
-            name: self.name.clone(),
-            names: ServerNames::new(&run.names),
-            summary: describe::summary(&run.history),
-            runs: runs.collect(),
-            run: self.run,
-            guessed: run.guessed.clone(),
-            not_read: (count > 0).then(|| words::lines_not_read(count)),
-            skipped: self.skipped.iter().map(describe::skipped).collect(),
-            doubts: run.doubts.clone(),
-            all_hold: describe::all_hold(&self.skipped),
-            checked: words::checked(run.properties.iter().map(|property| property.name.clone()).collect()),
-            broken: run.broken.clone(),
-        };
-        match &self.last_scene.trace {
-            Some(last) if last.open() == Some(&about) => last.clone(),
-            _ => TraceHandle::new(about),
-        }
-    }
 }
 
 /// An unknown role is drawn as a follower.
@@ -331,28 +226,6 @@ fn role(role: raft_trace_check::Role) -> Role {
         raft_trace_check::Role::Leader => Role::Leader,
         raft_trace_check::Role::Down => Role::Crashed,
     }
-}
-
-/// The latest lines, newest first, and the number of lines before them.
-fn story(run: &PreparedRun, position: usize) -> (Vec<Story>, u64) {
-    let notes = &run.overview.notes;
-    let end = notes.partition_point(|note| (note.event as usize) < position);
-    let from = end.saturating_sub(STORY_LINES);
-    let line = |note: &Note| {
-        let event = &run.history.events()[note.event as usize];
-        let server = u64::from(event.server.0) + 1;
-        Story {
-            missing_rule: None,
-            event: event_id(note.event),
-            at_us: event.at_us,
-            who: Actor::Server(server),
-            kind: note.what.kind(),
-            what: note.what.text(server, &run.history, &run.names),
-            why: messages::source(&run.history, note.event),
-            section: None,
-        }
-    };
-    (notes[from..end].iter().rev().map(line).collect(), from as u64)
 }
 
 impl Player for Viewer {
@@ -370,6 +243,7 @@ impl Player for Viewer {
             Action::Slower => self.playback.set_slowdown(speed::slower(slowdown_milli)),
             Action::Faster => self.playback.set_slowdown(speed::faster(slowdown_milli)),
             Action::SetSlowdown { milli } => self.playback.set_slowdown(milli),
+
             Action::StepForward | Action::Forward => {
                 self.playback.pause();
                 self.has_stepped = true;
@@ -385,6 +259,7 @@ impl Player for Viewer {
                 self.playback.pause();
                 self.go_to(usize::try_from(event).unwrap_or(usize::MAX));
             }
+
             Action::Mark { server } | Action::Toggle { server } | Action::Select(Selection::Server(server)) => {
                 self.marked = Some(server);
             }
@@ -404,6 +279,7 @@ impl Player for Viewer {
                     self.go_to(usize::try_from(event).unwrap_or(usize::MAX));
                 }
             }
+
             Action::OpenRun(run) => self.open_run(run),
             _ => return,
         }
@@ -493,14 +369,4 @@ pub fn write(recording: &Recording, end: Moment) -> String {
     let mut text = String::new();
     recording.write_trace(end, |_, lines| text += lines);
     text
-}
-
-/// A run's marks, plus one for each violation.
-fn with_violations(marks: &[Mark], history: &History, events: &[u32]) -> Rc<[Mark]> {
-    let violated = events.iter().map(|&event| Mark {
-        at_us: history.events()[event as usize].at_us,
-        server: 0,
-        kind: MarkKind::Violated,
-    });
-    marks.iter().copied().chain(violated).collect()
 }

@@ -1,4 +1,8 @@
 //! Shortens server names, because a trace can use names of any length.
+//!
+//! First, a prefix and a suffix that all names share are trimmed at a separator, so that `raft-node-0.raft.default.svc`
+//! becomes `node-0`. Names that are still too long get an ellipsis, placed so that they stay distinct. If that is
+//! impossible, they are numbered.
 
 use std::rc::Rc;
 
@@ -13,24 +17,24 @@ pub(super) fn short(names: &[String]) -> Vec<Rc<str>> {
     if names.iter().all(|name| name.bytes().all(|byte| byte.is_ascii_digit())) {
         return names.iter().map(|name| format!("S{name}").into()).collect();
     }
-    let (prefix, suffix) = common(names);
-    let own: Vec<&str> = names
+    let (prefix, suffix) = shared_affixes(names);
+    let trimmed: Vec<&str> = names
         .iter()
         .map(|name| name.get(prefix..name.len() - suffix).unwrap_or(name))
         .collect();
 
     // Shorten a long name at its end, or else at its start, or else at both.
-    let shared = same_start(&own);
+    let shared = shared_prefix_len(&trimmed);
     let middle_of = |name: &str| start_of(&format!("…{}", &name[shared..]));
     let numbered = |(number, name): (u32, &&str)| format!("{}~{number}", start_of(name)).into();
-    distinct(&own, start_of)
-        .or_else(|| distinct(&own, end_of))
-        .or_else(|| distinct(&own, middle_of))
-        .unwrap_or_else(|| (1..).zip(&own).map(numbered).collect())
+    shorten_distinctly(&trimmed, start_of)
+        .or_else(|| shorten_distinctly(&trimmed, end_of))
+        .or_else(|| shorten_distinctly(&trimmed, middle_of))
+        .unwrap_or_else(|| (1..).zip(&trimmed).map(numbered).collect())
 }
 
 /// Shortens the names that are too long. Returns `None` if two names would then be equal.
-fn distinct(names: &[&str], shorten: impl Fn(&str) -> String) -> Option<Vec<Rc<str>>> {
+fn shorten_distinctly(names: &[&str], shorten: impl Fn(&str) -> String) -> Option<Vec<Rc<str>>> {
     let mut short_names = Vec::new();
     for &name in names {
         let short = if ems(name) > EMS_MAX {
@@ -56,43 +60,43 @@ fn end_of(name: &str) -> String {
 }
 
 /// The length in bytes of the prefix shared by all names that are too long.
-fn same_start(names: &[&str]) -> usize {
+fn shared_prefix_len(names: &[&str]) -> usize {
     let long: Vec<&&str> = names.iter().filter(|name| ems(name) > EMS_MAX).collect();
     let Some(first) = long.first() else { return 0 };
     let is_same = |&(at, letter): &(usize, char)| {
-        let starts_so = |name: &&&str| name.get(at..).is_some_and(|rest| rest.starts_with(letter));
-        long.iter().all(starts_so)
+        let has_letter = |name: &&&str| name.get(at..).is_some_and(|rest| rest.starts_with(letter));
+        long.iter().all(has_letter)
     };
     let same = first.char_indices().take_while(is_same);
     same.last().map_or(0, |(at, letter)| at + letter.len_utf8())
 }
 
-/// How many bytes to trim from the start and end of each name: as few as possible, only where all names agree, and only
-/// at a separator such as `-` or `.`.
-fn common(names: &[String]) -> (usize, usize) {
+/// How many bytes to trim from the start and end of each name: only where all names agree, and only at a separator such
+/// as `-` or `.`. Nothing is trimmed if all names fit.
+fn shared_affixes(names: &[String]) -> (usize, usize) {
     let fit = |start: usize, end: usize| {
-        let mut own = names.iter().map(|name| name.get(start..name.len() - end));
-        own.all(|own| own.is_some_and(|own| !own.is_empty() && ems(own) <= EMS_MAX))
+        let mut trimmed = names.iter().map(|name| name.get(start..name.len() - end));
+        trimmed.all(|trimmed| trimmed.is_some_and(|trimmed| !trimmed.is_empty() && ems(trimmed) <= EMS_MAX))
     };
     if fit(0, 0) {
         return (0, 0);
     }
 
-    let ends = cuts(names, |name, at| name.iter().rev().nth(at).copied());
-    let starts = cuts(names, |name, at| name.get(at).copied());
+    let ends = separator_offsets(names, |name, at| name.iter().rev().nth(at).copied());
+    let starts = separator_offsets(names, |name, at| name.get(at).copied());
     let shortest = names.iter().map(String::len).min().unwrap_or(0);
     // Trim the suffix first: it is often a domain, which is the least informative part.
-    let all = ends
+    let trims = ends
         .iter()
         .rev()
         .flat_map(|&end| starts.iter().map(move |&start| (start, end)));
-    let mut all = all.filter(|(start, end)| start + end < shortest);
-    let most = all.clone().max_by_key(|(start, end)| start + end).unwrap_or_default();
-    all.find(|&(start, end)| fit(start, end)).unwrap_or(most)
+    let mut trims = trims.filter(|(start, end)| start + end < shortest);
+    let largest = trims.clone().max_by_key(|(start, end)| start + end).unwrap_or_default();
+    trims.find(|&(start, end)| fit(start, end)).unwrap_or(largest)
 }
 
 /// The offsets, counted from one end, at which all names have a separator preceded by the same bytes.
-fn cuts(names: &[String], byte: impl Fn(&[u8], usize) -> Option<u8>) -> Vec<usize> {
+fn separator_offsets(names: &[String], byte: impl Fn(&[u8], usize) -> Option<u8>) -> Vec<usize> {
     let mut cuts = vec![0];
     if names.len() < 2 {
         return cuts;

@@ -14,9 +14,10 @@ use raft_trace_check::{
 };
 
 use super::overview::OverviewBuilder;
-use super::{PreparedRun, Viewer, broken, names, with_violations};
+use super::{PreparedRun, Viewer, broken, names};
 use crate::model::property::{Property, ViolationView};
 use crate::model::trace::TraceViolation;
+use crate::model::{Mark, MarkKind};
 
 /// A step takes about a millisecond.
 const EVENTS_PER_STEP: usize = 500;
@@ -256,6 +257,16 @@ impl RunCheck {
             history,
         }
     }
+}
+
+/// A run's marks, plus one for each violation.
+fn with_violations(marks: &[Mark], history: &History, events: &[u32]) -> Rc<[Mark]> {
+    let violated = events.iter().map(|&event| Mark {
+        at_us: history.events()[event as usize].at_us,
+        server: 0,
+        kind: MarkKind::Violated,
+    });
+    marks.iter().copied().chain(violated).collect()
 }
 
 fn violated_property(history: &History, broken: &TraceViolation, event: u32) -> Property {

@@ -50,6 +50,7 @@ pub(super) struct Note {
 
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(super) enum NoteKind {
+    /// Like `BecameCandidate` and `Restarted`, this holds the server's term.
     Elected(Option<u64>),
     BecameCandidate(u64),
     BeganPreVote,
@@ -63,7 +64,9 @@ pub(super) enum NoteKind {
     /// The first and last index of the entries that were removed from the log.
     Removed(u64, u64),
     Snapshot(u64),
+    /// The new members, as an index into the history's list.
     Members(u32),
+    /// One of the trace's own notes, by its index in the history.
     Noted(u32),
 }
 
@@ -105,17 +108,11 @@ impl OverviewBuilder {
         // Note the changes that the event lists.
         let mut notes = Vec::new();
         let has_run = std::mem::replace(&mut self.has_run[server_index], true);
-        let mut has_started = false;
+        let has_started = history.changes(event).contains(&Change::Started);
         for change in history.changes(event) {
             notes.extend(match *change {
-                Change::Started => {
-                    has_started = true;
-                    Some(if has_run {
-                        NoteKind::Restarted(current.term)
-                    } else {
-                        NoteKind::Started
-                    })
-                }
+                Change::Started if has_run => Some(NoteKind::Restarted(current.term)),
+                Change::Started => Some(NoteKind::Started),
                 Change::Log(change) => {
                     let first = history.log_change(change).0.removes_from;
                     first.map(|first| NoteKind::Removed(first, old_last_index))

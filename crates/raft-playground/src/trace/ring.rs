@@ -1,4 +1,7 @@
-//! A trace's ring: its servers, links and votes.
+//! Builds the servers, links and votes of a trace's ring.
+//!
+//! A trace counts its servers from 0, as a `ServerId` or a `usize`. The page counts them from 1, as a `u64`. Whatever a
+//! trace cannot report, such as timers and disks, gets a neutral value.
 
 use std::cmp::Reverse;
 
@@ -65,12 +68,7 @@ pub(super) fn electorate(run: &PreparedRun, state: &State, server: &TracedServer
 
 pub(super) fn servers(run: &PreparedRun, state: &State) -> Vec<ServerView> {
     let leader = leaders(state).first().map(|id| &state.servers()[*id as usize - 1]);
-    let members = |server: &TracedServer| {
-        server
-            .members
-            .map(|index| &run.history.members()[index as usize].voters)
-    };
-    let voters = leader.and_then(members);
+    let leaders_voters = leader.and_then(|leader| known_voters(run, leader));
 
     // The servers involved in the violations so far.
     let broken = run
@@ -80,60 +78,79 @@ pub(super) fn servers(run: &PreparedRun, state: &State) -> Vec<ServerView> {
     let steps = broken.flat_map(|violation| &violation.contradiction);
     let violators: Vec<ServerId> = steps.map(|step| step.server).collect();
 
-    let server = |(index, server): (usize, &TracedServer)| {
-        let id = ServerId(index as u16);
-        let is_unknown = server.role == TracedRole::Unknown && server.term.is_none() && server.log.last_index() == 0;
-        let voters = voters.or_else(|| members(server));
-        let membership = match voters {
-            _ if is_unknown => Membership::Unknown,
-            Some(voters) if !voters.contains(&id) => Membership::NotAMember,
-            _ => Membership::Voter,
-        };
-        let role = role(server.role);
-        let votes = if matches!(role, Role::Candidate | Role::PreCandidate) {
-            votes(state, id, server)
-        } else {
-            Vec::new()
-        };
-        let majority = voters.map_or(state.servers().len(), Vec::len) as u64 / 2 + 1;
-        let mut others = (0..state.servers().len()).filter(|&other| other != index);
-        let is_isolated = state.servers().len() > 1
-            && others.all(|other| is_cut(run, state, index, other) && is_cut(run, state, other, index));
+    let ids = (0..state.servers().len()).map(|index| ServerId(index as u16));
+    ids.map(|id| server_view(run, state, id, leaders_voters, &violators))
+        .collect()
+}
 
-        ServerView {
-            id: u64::from(id.0) + 1,
-            name: story::server(u64::from(id.0) + 1),
-            note: None,
-            hides_tally: false,
-            role,
-            term: server.term.unwrap_or(0),
-            leader: None,
-            timer: None,
-            value: None,
-            status: Some(status(run, state, id, votes.len() as u64, majority).unwrap_or_else(|| words::name(""))),
-            electorate: if votes.is_empty() {
-                Electorate::default()
-            } else {
-                electorate(run, state, server)
-            },
-            votes: votes.into(),
-            majority,
-            voted_for: None,
-            term_is_volatile: false,
-            vote_is_volatile: false,
-            log_len: server.log.last_index(),
-            commit_index: server.commit.unwrap_or(0),
-            log_after_crash: None,
-            paused: false,
-            membership,
-            is_isolated,
-            drift_ppm: 0,
-            disk: DiskState::Normal,
-            transferring_to: None,
-            violates_property: violators.contains(&id),
-        }
+/// The server's membership is judged by `leaders_voters`, or else by the voters that the server itself reports.
+fn server_view(
+    run: &PreparedRun,
+    state: &State,
+    id: ServerId,
+    leaders_voters: Option<&[ServerId]>,
+    violators: &[ServerId],
+) -> ServerView {
+    let server = state.server(id);
+    let is_unknown = server.role == TracedRole::Unknown && server.term.is_none() && server.log.last_index() == 0;
+    let voters = leaders_voters.or_else(|| known_voters(run, server));
+    let membership = match voters {
+        _ if is_unknown => Membership::Unknown,
+        Some(voters) if !voters.contains(&id) => Membership::NotAMember,
+        _ => Membership::Voter,
     };
-    state.servers().iter().enumerate().map(server).collect()
+
+    let role = role(server.role);
+    let votes = if matches!(role, Role::Candidate | Role::PreCandidate) {
+        votes(state, id, server)
+    } else {
+        Vec::new()
+    };
+    let majority = voters.map_or(state.servers().len(), <[ServerId]>::len) as u64 / 2 + 1;
+
+    ServerView {
+        id: u64::from(id.0) + 1,
+        name: story::server(u64::from(id.0) + 1),
+        note: None,
+        hides_tally: false,
+        role,
+        term: server.term.unwrap_or(0),
+        leader: None,
+        timer: None,
+        value: None,
+        status: Some(status(run, state, id, votes.len() as u64, majority).unwrap_or_else(|| words::name(""))),
+        electorate: if votes.is_empty() {
+            Electorate::default()
+        } else {
+            electorate(run, state, server)
+        },
+        votes: votes.into(),
+        majority,
+        voted_for: None,
+        term_is_volatile: false,
+        vote_is_volatile: false,
+        log_len: server.log.last_index(),
+        commit_index: server.commit.unwrap_or(0),
+        log_after_crash: None,
+        paused: false,
+        membership,
+        is_isolated: is_isolated(run, state, usize::from(id.0)),
+        drift_ppm: 0,
+        disk: DiskState::Normal,
+        transferring_to: None,
+        violates_property: violators.contains(&id),
+    }
+}
+
+fn known_voters<'a>(run: &'a PreparedRun, server: &TracedServer) -> Option<&'a [ServerId]> {
+    Some(&run.history.members()[server.members? as usize].voters)
+}
+
+/// Whether a server has links, and all of them are cut in both directions.
+fn is_isolated(run: &PreparedRun, state: &State, index: usize) -> bool {
+    let count = state.servers().len();
+    let mut others = (0..count).filter(|&other| other != index);
+    count > 1 && others.all(|other| is_cut(run, state, index, other) && is_cut(run, state, other, index))
 }
 
 /// The votes that the trace reports, including the candidate's own.

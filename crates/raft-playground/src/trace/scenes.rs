@@ -1,0 +1,149 @@
+//! Builds the scene at a trace's cursor.
+//!
+//! The ring and the panels beside it are rebuilt separately, and only when they are dirty. A part that comes out
+//! unchanged keeps its `Rc` from the last scene, so that the page can compare by pointer.
+
+use std::rc::Rc;
+
+use playground_text::{ServerNames, trace as words};
+use raft_trace_check::describe;
+
+use super::overview::Note;
+use super::{PreparedRun, Viewer, activity, event_id, messages, ring, sequence};
+use crate::model::situation::Situation;
+use crate::model::trace::{OpenTrace, TraceHandle};
+use crate::model::{Actor, Scene, Selection, Story};
+use crate::view::shared::{shared, shared_rc};
+
+/// The maximum number of leaders that a scene lists.
+const LEADERS_MAX: usize = 2;
+/// The maximum number of lines in the story.
+const STORY_LINES: usize = 100;
+
+/// How much of a scene to bring up to date.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Extent {
+    Ring,
+    RingAndPanels,
+}
+
+impl Viewer {
+    /// The scene at the cursor. Returns the same `Rc` as last time if nothing has changed.
+    pub(super) fn build_scene(&mut self, extent: Extent) -> Rc<Scene> {
+        let is_dirty = match extent {
+            Extent::Ring => self.dirty.ring,
+            Extent::RingAndPanels => self.dirty.panels,
+        };
+        if !is_dirty {
+            return self.last_scene.clone();
+        }
+
+        let last = self.last_scene.clone();
+        let mut scene = self.rebuild_ring(&last);
+        self.dirty.ring = false;
+        if extent == Extent::RingAndPanels {
+            self.dirty.panels = false;
+            self.panels_age_us = 0;
+            scene = self.rebuild_panels(scene, &last);
+        }
+
+        if scene != *last {
+            self.last_scene = Rc::new(scene);
+        }
+        self.last_scene.clone()
+    }
+
+    /// A copy of `last` with the ring at the cursor.
+    fn rebuild_ring(&self, last: &Scene) -> Scene {
+        let run = &self.runs[self.run];
+        let servers = ring::servers(run, &self.state);
+        let mut leaders: Vec<u64> = ring::leaders(&self.state);
+        leaders.truncate(LEADERS_MAX);
+        Scene {
+            servers: shared(&last.servers, servers),
+            activity: shared_rc(Some(&last.activity), Some(activity::activity(run, &self.state))).unwrap_or_default(),
+            situation: Rc::new(Situation {
+                quorum: activity::quorum(run, &self.state),
+                ..Situation::default()
+            }),
+            links: shared(&last.links, ring::links(run, &self.state)),
+            messages: shared(&last.messages, messages::in_flight(run, &self.state)),
+            leader: leaders.first().copied(),
+            leaders: shared(&last.leaders, leaders),
+            playing: self.playback.is_playing(),
+            ..last.clone()
+        }
+    }
+
+    /// Replaces the panels of `scene`, and shares the unchanged ones with `last`.
+    fn rebuild_panels(&mut self, scene: Scene, last: &Scene) -> Scene {
+        let run = &self.runs[self.run];
+        let end = self.origin.unwrap_or(self.state.position());
+        let sequence = self
+            .shows_sequence
+            .then(|| sequence::sequence(run, 0, end, self.selected));
+        let (story, story_before) = story(run, self.state.position());
+        Scene {
+            logs: shared(&last.logs, self.logs.rows(run, &self.state)),
+            story: shared(&last.story, story),
+            story_before,
+            properties: run.properties.clone(),
+            lanes: run.overview.thin_lanes.clone(),
+            marks: run.marks.clone(),
+            marked: self.marked,
+            selection: self.selected.map_or(Selection::Nothing, Selection::Event),
+            sequence: shared_rc(last.sequence.as_ref(), sequence),
+            slowdown_milli: self.playback.slowdown_milli(),
+            span_us: run.end_us(),
+            trace: Some(self.trace_handle()),
+            ..scene
+        }
+    }
+
+    /// What the page says about the trace as a whole. The last scene's handle is reused if nothing has changed.
+    fn trace_handle(&self) -> TraceHandle {
+        let run = self.current_run();
+        let runs = self.runs.iter().map(|run| (run.title.clone(), !run.broken.is_empty()));
+        let count = self.skipped.iter().map(|skipped| skipped.count).sum();
+        let about = OpenTrace {
+            name: self.name.clone(),
+            names: ServerNames::new(&run.names),
+            summary: describe::summary(&run.history),
+            runs: runs.collect(),
+            run: self.run,
+            guessed: run.guessed.clone(),
+            not_read: (count > 0).then(|| words::lines_not_read(count)),
+            skipped: self.skipped.iter().map(describe::skipped).collect(),
+            doubts: run.doubts.clone(),
+            all_hold: describe::all_hold(&self.skipped),
+            checked: words::checked(run.properties.iter().map(|property| property.name.clone()).collect()),
+            broken: run.broken.clone(),
+        };
+        match &self.last_scene.trace {
+            Some(last) if last.open() == Some(&about) => last.clone(),
+            _ => TraceHandle::new(about),
+        }
+    }
+}
+
+/// The latest lines, newest first, and the number of lines before them.
+fn story(run: &PreparedRun, position: usize) -> (Vec<Story>, u64) {
+    let notes = &run.overview.notes;
+    let end = notes.partition_point(|note| (note.event as usize) < position);
+    let from = end.saturating_sub(STORY_LINES);
+    let line = |note: &Note| {
+        let event = &run.history.events()[note.event as usize];
+        let server = u64::from(event.server.0) + 1;
+        Story {
+            missing_rule: None,
+            event: event_id(note.event),
+            at_us: event.at_us,
+            who: Actor::Server(server),
+            kind: note.what.kind(),
+            what: note.what.text(server, &run.history, &run.names),
+            why: messages::source(&run.history, note.event),
+            section: None,
+        }
+    };
+    (notes[from..end].iter().rev().map(line).collect(), from as u64)
+}
