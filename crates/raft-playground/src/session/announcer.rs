@@ -160,7 +160,8 @@ mod tests {
         texts.iter().map(|text| text.text(Lang::En)).collect()
     }
 
-    fn check(session: &mut Session, action: Action, expected: &[&str]) {
+    /// Carries out an action and plays for a while. Each announcement must contain its part of `expected`.
+    fn assert_announces(session: &mut Session, action: Action, expected: &[&str]) {
         session.update(action);
         let mut all = announced(session);
         session.update(Action::Play);
@@ -179,15 +180,15 @@ mod tests {
     fn each_action_and_its_result_is_announced_once() {
         let session = &mut Session::new(7);
         session.update(Action::SeekTo { us: 1_000_000 });
-        check(session, Action::WriteNext, &["write x=1", "committed", "Client 1"]);
-        check(session, Action::ReadNext, &["read x", "Client 1"]);
+        assert_announces(session, Action::WriteNext, &["write x=1", "committed", "Client 1"]);
+        assert_announces(session, Action::ReadNext, &["read x", "Client 1"]);
         session.update(Action::NextMessage { back: false });
         let message = session.world().in_flight().next().unwrap().id;
-        check(session, Action::Do(Command::Drop { message }), &["drop"]);
-        check(session, Action::Partition(Preset::Halves), &["|"]);
-        check(session, Action::Do(Command::HealAll), &["links"]);
-        check(session, Action::Undo, &["Undone: heal"]);
-        check(session, Action::Isolate { server: 1 }, &["Done: change S1’s links"]);
+        assert_announces(session, Action::Do(Command::Drop { message }), &["drop"]);
+        assert_announces(session, Action::Partition(Preset::Halves), &["|"]);
+        assert_announces(session, Action::Do(Command::HealAll), &["links"]);
+        assert_announces(session, Action::Undo, &["Undone: heal"]);
+        assert_announces(session, Action::Isolate { server: 1 }, &["Done: change S1’s links"]);
     }
 
     #[test]

@@ -1,4 +1,7 @@
 //! Opens a link in small pieces, because replaying a long history takes many seconds.
+//!
+//! The caller calls [`LinkReplay::advance`] until it returns a session. The first calls convert the link's code for
+//! this version of the simulator, and the later ones replay its recording.
 
 use playground_text::{Text, controls, problems};
 use raft_core::Instant;
@@ -48,7 +51,8 @@ impl LinkReplay {
     /// Fails if the text is not a valid code.
     pub fn new(code: &str) -> Result<LinkReplay, CodeError> {
         let code = Code::decode(code)?;
-        let (step, at) = (STEPS_MAX, Instant(MOMENT_US_MAX));
+        let step = STEPS_MAX;
+        let at = Instant(MOMENT_US_MAX);
         Ok(LinkReplay {
             until_us: code.moment.at.min(at).0,
             conversion: Conversion::new(code, Moment { step, at }),
@@ -109,7 +113,7 @@ mod tests {
     use super::*;
     use crate::session::Action;
 
-    fn busy() -> Session {
+    fn busy_session() -> Session {
         let mut session = Session::new(7);
         session.update(Action::SetWritesPerSecond { writes: 10 });
         session.update(Action::SeekTo { us: 1_000_000 });
@@ -122,7 +126,7 @@ mod tests {
 
     #[test]
     fn a_link_shows_exactly_what_its_author_saw() {
-        let session = busy();
+        let session = busy_session();
         let mut other = Session::new(1);
         other.update(Action::SetSlowdown { milli: 1_000 });
         assert_eq!(other.open_code(&session.code()), Ok(Replay::Exact));
@@ -136,7 +140,7 @@ mod tests {
 
     #[test]
     fn an_invalid_code_changes_nothing() {
-        let mut session = busy();
+        let mut session = busy_session();
         let before = session.code();
         for text in ["", "v1", "v1.", "v1.!", "v9.AAAA", &before[..before.len() - 3]] {
             let error = Code::decode(text).expect_err("the code is invalid");
@@ -147,7 +151,7 @@ mod tests {
 
     #[test]
     fn a_replay_that_differs_is_shown_and_announced() {
-        let session = busy();
+        let session = busy_session();
         let mut code = Code::decode(&session.code()).unwrap();
         code.trace ^= 1;
         let mut other = Session::new(1);
@@ -155,11 +159,17 @@ mod tests {
         assert_eq!(differs, Ok(Replay::Differs));
         assert_eq!(differs.unwrap().problem(), Some(problems::other_version()));
         assert_eq!(other.trace_hash(), session.trace_hash());
+    }
+
+    #[test]
+    fn a_replay_is_cut_short_after_an_hour() {
         // Nothing happens in an hour without servers.
         let mut quiet = Session::new(1);
         (1..=5).for_each(|server| quiet.update(Action::Crash { server }));
         let mut code = Code::decode(&quiet.code()).unwrap();
         code.moment.at.0 = u64::MAX;
+
+        let mut other = Session::new(1);
         let cut_short = other.open_code(&code.encode());
         assert_eq!(cut_short, Ok(Replay::CutShort));
         assert_eq!(cut_short.unwrap().problem(), Some(problems::beyond_one_hour()));

@@ -117,15 +117,19 @@ impl SceneCache {
         self.ring_only = None;
     }
 
+    /// Measures what an update costs, which is how much longer the frames after it take than normal frames, and sets
+    /// the interval to a multiple of that.
     fn adapt_interval(&mut self, elapsed_us: u64) {
         self.age_us += elapsed_us;
         if self.draw_frames_left == 0 {
             // Limits the influence of a single slow frame.
             let baseline_us = elapsed_us.min(2 * self.baseline_us.max(FRAME_US_MIN));
+            // A moving average, in which the new frame counts for a quarter.
             self.baseline_us = (3 * self.baseline_us + baseline_us) / 4;
             self.has_baseline = true;
             return;
         }
+
         self.draw_frames_left -= 1;
         self.draw_us += elapsed_us;
         if self.draw_frames_left == 0 {

@@ -11,22 +11,22 @@
 //!
 //! The example stays open when the user changes its cluster, so that there is a way back. It does not own the cursor:
 //! the session must call `follow_cursor` after each action, and `arrive_at_stop` when playback reaches `run_target`.
+//!
+//! This file moves from stop to stop. `tasks` handles the goals of tours and puzzles, and `guide` what the page shows.
+
+mod guide;
+mod tasks;
 
 use std::rc::Rc;
 
 use raft_core::Instant;
-use raft_sim::{Config, Moment, Recording, Timeline, World};
+use raft_sim::{Config, Moment, Recording, Timeline};
 
-use super::goals::Goals;
-use super::puzzle::PuzzleAttempt;
 use super::task::Task;
-use super::tour::{self, TourStep};
-use crate::model::example::{Example, ExampleKind, OpenExample, Stop};
-use crate::model::practice::Practice;
+use super::tour;
+use crate::model::example::{Example, ExampleKind, Stop};
 use crate::model::sequence::Plot;
-use crate::model::{Action, Selection};
 use crate::session::config::{ClosedExample, current_config};
-use crate::session::playhead::Playhead;
 use crate::session::speed::SLOWDOWN_MILLI_DEFAULT;
 use crate::session::workbench::Workbench;
 
@@ -104,12 +104,13 @@ impl ActiveExample {
         // A link may name a step that the example does not have.
         let stop = stop.min(example.stops.len().saturating_sub(1));
         let first_us = example.stops.first().map_or(0, |stop| stop.us);
+        let kind = match example.puzzle() {
+            Some(_) => ExampleKind::Puzzle,
+            None if example.has_goals() => ExampleKind::Tour,
+            None => ExampleKind::Plain,
+        };
         let mut open = ActiveExample {
-            kind: match example.puzzle() {
-                Some(_) => ExampleKind::Puzzle,
-                None if example.has_goals() => ExampleKind::Tour,
-                None => ExampleKind::Plain,
-            },
+            kind,
             example,
             recording: bench.timeline().recording().clone(),
             config_before,
@@ -124,6 +125,7 @@ impl ActiveExample {
             guess: None,
             answer: None,
         };
+
         if stop == 0 && open.kind != ExampleKind::Puzzle {
             let start_us = first_us.saturating_sub(LEAD_IN_US).max(open.example.start_us);
             bench.playhead.skip_to_time(Instant(start_us));
@@ -140,6 +142,10 @@ impl ActiveExample {
             &self.recording.config,
             current_config(timeline),
         )
+    }
+
+    pub(crate) fn plot(&self) -> Plot {
+        self.example.plot()
     }
 
     /// Switches to the same example in another language.
@@ -366,210 +372,6 @@ impl ActiveExample {
         if self.speed != Speed::Chosen {
             self.speed = Speed::Suggested { slowdown_milli };
         }
-    }
-}
-
-/// Tasks.
-impl ActiveExample {
-    pub(crate) fn has_task(&self) -> bool {
-        self.task.is_some()
-    }
-
-    pub(crate) fn plot(&self) -> Plot {
-        self.example.plot()
-    }
-
-    pub(super) fn attempt(&self) -> Option<&PuzzleAttempt> {
-        let Some(Task::Puzzle(attempt)) = &self.task else {
-            return None;
-        };
-        Some(attempt)
-    }
-
-    pub(super) fn attempt_mut(&mut self) -> Option<&mut PuzzleAttempt> {
-        let Some(Task::Puzzle(attempt)) = &mut self.task else {
-            return None;
-        };
-        Some(attempt)
-    }
-
-    /// Whether a tour, built in or custom, is waiting for the user.
-    pub(crate) fn is_at_tour_step(&self) -> bool {
-        self.kind == ExampleKind::Tour && !self.is_running()
-    }
-
-    pub(crate) fn is_too_early_for(&self, action: &Action, world: &World) -> bool {
-        self.tour_step().is_some() && tour::is_too_early_for(action, world)
-    }
-
-    pub(crate) fn show_hint(&mut self) {
-        if let Some(attempt) = self.attempt_mut() {
-            attempt.shows_hint = true;
-        }
-    }
-
-    /// Shows the attempt in a link, at the moment at which it solves the puzzle.
-    pub(crate) fn open_proof(&mut self, code: Rc<str>, bench: &mut Workbench) {
-        self.begin_attempt(bench);
-        if let Some((recording, end)) = self.attempt_mut().and_then(|attempt| attempt.load_proof(code)) {
-            bench.show_without_undo(recording, end);
-        }
-    }
-
-    /// The first moment, up to time `us`, at which the goals that are still open will be met.
-    pub(crate) fn goals_met_before(&mut self, recording: &Recording, us: u64) -> Option<Moment> {
-        self.task.as_mut()?.met_before(recording, us)
-    }
-
-    /// Judges the goals at the cursor. If they have just been met, playback pauses, and a tour goes on to its next
-    /// step.
-    pub(crate) fn check_goals(&mut self, bench: &mut Workbench) {
-        if self.is_at_tour_step() {
-            self.begin_tour_step(bench.timeline());
-        }
-        let Some(task) = &mut self.task else { return };
-        if !task.update(bench.timeline()) {
-            return;
-        }
-        bench.playhead.pause();
-        match task {
-            Task::TourStep(_) => {
-                self.arrive_at_stop();
-                self.check_goals(bench);
-            }
-            // Details would cover the good news.
-            Task::Puzzle(_) => bench.select(Selection::Nothing),
-        }
-        bench.scenes.invalidate_all();
-    }
-
-    /// Goes to the start of the puzzle, without any moves.
-    fn begin_attempt(&mut self, bench: &mut Workbench) {
-        let Some(mut attempt) = PuzzleAttempt::new(&self.example, &self.recording) else {
-            return;
-        };
-        attempt.shows_hint = self.attempt().is_some_and(|attempt| attempt.shows_hint);
-        self.suggest_speed(Some(attempt.suggested_slowdown_milli()));
-        bench.show_without_undo(attempt.goals.judge.start().clone(), attempt.goals.begin);
-        self.reach(1);
-        self.task = Some(Task::Puzzle(Box::new(attempt)));
-        self.is_unguided = false;
-    }
-
-    /// A tour step's goals count from the moment at which the step began, and begin again if they no longer apply.
-    fn begin_tour_step(&mut self, timeline: &Timeline) {
-        if let Some(Task::TourStep(goals)) = &mut self.task
-            && goals.apply_to(timeline)
-        {
-            return;
-        }
-        // The last caption is a summary.
-        let is_last = self.next_stop_moment().is_none();
-        let stop = if is_last { None } else { self.shown_stop() };
-        let goals = stop.and_then(|stop| Goals::of(stop, timeline.recording(), timeline.moment()));
-        self.task = goals.map(|goals| Task::TourStep(Box::new(goals)));
-    }
-
-    /// Only the built-in tour has hints.
-    fn tour_step(&self) -> Option<&'static TourStep> {
-        if !self.is_at_tour_step() {
-            return None;
-        }
-        TourStep::of(&self.example, self.reached)
-    }
-}
-
-/// Questions, and what the guide shows.
-impl ActiveExample {
-    /// Takes the user's answer to the current caption's question, and runs to the next stop.
-    pub(crate) fn choose(&mut self, choice: usize, bench: &mut Workbench) {
-        let is_offered = self
-            .shown_stop()
-            .and_then(Stop::choices)
-            .is_some_and(|(words, _)| choice < words.len());
-        if is_offered && !self.is_running() && !self.has_left(bench.timeline()) {
-            let step = self.reached;
-            self.guess = Some(Guess { step, choice });
-            self.next_stop(bench);
-        }
-    }
-
-    /// A link may name a question that the example does not have.
-    pub(crate) fn show_answer(&mut self, question: usize) {
-        let step = self.link_step();
-        self.answer = (question < self.example.questions.len()).then_some(Answer { step, question });
-    }
-
-    pub(crate) fn view(&self, playhead: &Playhead, wrote_too_early: bool) -> OpenExample {
-        let timeline = playhead.timeline();
-        let usual_milli = self
-            .suggested_slowdown_milli()
-            .unwrap_or(playhead.playback.slowdown_milli());
-        let is_at_stop = self.shown_stop().map(Stop::moment) == Some(timeline.moment()) && !self.has_diverged(timeline);
-        OpenExample {
-            example: self.example.clone(),
-            awaits_break: self.has_break_before_next_stop(timeline),
-            address: self
-                .attempt()
-                .map_or_else(|| self.address().into(), PuzzleAttempt::address),
-            answer: self.shown_answer(),
-            reached: self.reached,
-            is_running: self.is_running(),
-            has_left: self.kind != ExampleKind::Tour && !self.owns(timeline),
-            kind: self.kind,
-            is_at_stop: is_at_stop || self.attempt().is_some(),
-            hint: match self.attempt() {
-                Some(attempt) => attempt.hint(playhead, usual_milli),
-                None => self.tour_step().map(|step| step.hint(playhead, wrote_too_early)),
-            },
-            subject: self.tour_step().and_then(|step| step.subject),
-        }
-    }
-
-    pub(crate) fn practice(&self, bench: &Workbench) -> Practice {
-        let timeline = bench.timeline();
-        let limits = self
-            .attempt()
-            .map(|attempt| attempt.limits(timeline).view(&bench.selected));
-        let percents = self.task.as_ref().map(|task| task.percents(timeline.moment()));
-        Practice {
-            goals: percents.unwrap_or_default(),
-            attempt: self.attempt().map(PuzzleAttempt::view),
-            guess: self.shown_guess(),
-            ..limits.unwrap_or_default()
-        }
-    }
-
-    /// Whether the sequence diagram begins anew between the cursor and the next stop.
-    fn has_break_before_next_stop(&self, timeline: &Timeline) -> bool {
-        let ahead = timeline.moment().step..self.example.stops.get(self.reached).map_or(0, |next| next.step);
-        let breaks = &self.example.sequence.breaks;
-        breaks.iter().any(|(step, _)| ahead.contains(step))
-    }
-
-    /// A guess is shown on the way to the caption that answers it, and at that caption.
-    fn shown_guess(&self) -> Option<usize> {
-        let Guess { step, choice } = self.guess?;
-        let is_on_the_way = step == self.reached && self.is_running();
-        (is_on_the_way || step + 1 == self.reached).then_some(choice)
-    }
-
-    /// The answer is shown above the caption that its question opened, and above the last one. The steps in between
-    /// need the room for their own questions.
-    fn shown_answer(&self) -> Option<usize> {
-        let Answer { step, question } = self.answer?;
-        let is_shown = self.link_step() == step || self.link_step() == self.example.stops.len();
-        is_shown.then_some(question)
-    }
-
-    fn address(&self) -> String {
-        let question = self.shown_answer().map(|index| format!("&question={}", index + 1));
-        format!(
-            "{}&step={}{}",
-            self.example.id,
-            self.link_step(),
-            question.unwrap_or_default()
-        )
     }
 }
 

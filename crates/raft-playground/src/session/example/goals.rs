@@ -52,7 +52,8 @@ impl Goals {
 
 /// The first moment, up to time `us`, at which the judge's goals are met.
 pub(crate) fn solved_before(judge: &mut Judge, recording: &Recording, us: u64) -> Option<Moment> {
-    let (step, at) = (u64::MAX, Instant(us));
+    let step = u64::MAX;
+    let at = Instant(us);
     match judge.verdict(recording, Moment { step, at }) {
         Verdict::Solved { at, .. } => Some(at),
         _ => None,

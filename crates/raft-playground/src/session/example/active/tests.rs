@@ -4,9 +4,10 @@ use playground_text::Lang;
 use raft_sim::Command;
 
 use super::*;
-use crate::model::Role;
+use crate::model::example::OpenExample;
 use crate::model::library::Library;
 use crate::model::network::Preset;
+use crate::model::{Action, Role};
 use crate::session::Session;
 use crate::view::{self, library};
 
@@ -17,6 +18,19 @@ fn open(library: &Library, id: &str, stop: usize) -> Session {
     let example = library.find(id).unwrap();
     session.update(Action::OpenExample { example, stop });
     session
+}
+
+/// Ticks frames until playback pauses. Returns how long that took, in real time.
+fn play_until_paused(session: &mut Session) -> u64 {
+    let frames = (0..2_000).find(|_| {
+        session.tick(FRAME_US);
+        !session.is_playing()
+    });
+    frames.unwrap_or_else(|| panic!("playback never pauses: {:?}", shown(session).reached)) * FRAME_US
+}
+
+fn shown(session: &mut Session) -> OpenExample {
+    session.scene().example.clone().unwrap()
 }
 
 #[test]
@@ -38,19 +52,6 @@ fn a_command_between_captions_keeps_time_running() {
     assert!(session.is_playing());
 }
 
-/// Ticks frames until playback pauses. Returns how long that took, in real time.
-fn run(session: &mut Session) -> u64 {
-    let frames = (0..2_000).find(|_| {
-        session.tick(FRAME_US);
-        !session.is_playing()
-    });
-    frames.unwrap_or_else(|| panic!("playback never pauses: {:?}", shown(session).reached)) * FRAME_US
-}
-
-fn shown(session: &mut Session) -> OpenExample {
-    session.scene().example.clone().unwrap()
-}
-
 #[test]
 fn time_runs_from_caption_to_caption_and_stops_there() {
     let library = library(Lang::En);
@@ -59,10 +60,10 @@ fn time_runs_from_caption_to_caption_and_stops_there() {
         let mut session = open(&library, id, 0);
         for (index, stop) in example.stops.iter().enumerate() {
             if session.is_playing() {
-                let took = run(&mut session);
+                let took = play_until_paused(&mut session);
                 let is_slow = tour::slowdown_milli(example, index).is_some();
-                let most_us = if is_slow { 15_000_000 } else { RUN_US_MAX };
-                assert!(took <= most_us + 2 * FRAME_US, "{id}: {took} us to stop {index}");
+                let us_max = if is_slow { 15_000_000 } else { RUN_US_MAX };
+                assert!(took <= us_max + 2 * FRAME_US, "{id}: {took} us to stop {index}");
             }
             assert_eq!(session.timeline().moment(), stop.moment(), "{id}, stop {index}");
             let open = shown(&mut session);
@@ -109,8 +110,10 @@ fn a_user_who_leaves_an_example_can_return() {
     session.update(Action::Play);
     (0..60).for_each(|_| session.tick(FRAME_US));
     assert!(session.is_playing(), "captions must not pause the user's own history");
+
     session.update(Action::GoToStop(1));
     assert_eq!((session.trace_hash(), shown(&mut session).has_left), (hash, false));
+
     session.update(Action::LeaveExample);
     assert!(session.is_playing() && shown(&mut session).has_left);
     session.update(Action::CloseExample);
@@ -143,17 +146,19 @@ fn a_long_history_is_not_replayed_again() {
         session.update(Action::OpenExample { example, stop });
         session
     };
-    let [mut known, mut replayed] = [played.timeline.clone(), None].map(|timeline| open(timeline, 0));
-    let ends = [&known, &replayed].map(|session| session.timeline().end().at.0);
+
+    let [mut prepared, mut replayed] = [played.timeline.clone(), None].map(|timeline| open(timeline, 0));
+    let ends = [&prepared, &replayed].map(|session| session.timeline().end().at.0);
     assert!(ends[0] >= 30_000_000 && ends[1] < 20_000_000, "{ends:?}");
-    for session in [&mut known, &mut replayed] {
+    for session in [&mut prepared, &mut replayed] {
         assert_eq!(session.now_us(), 20_000_000 - LEAD_IN_US);
-        run(session);
+        play_until_paused(session);
     }
-    assert_eq!(known.trace_hash(), replayed.trace_hash());
-    assert_eq!(known.scene().story, replayed.scene().story);
-    let [known, replayed] = [played.timeline, None].map(|timeline| open(timeline, 1).trace_hash());
-    assert_eq!(known, replayed);
+    assert_eq!(prepared.trace_hash(), replayed.trace_hash());
+    assert_eq!(prepared.scene().story, replayed.scene().story);
+
+    let [prepared, replayed] = [played.timeline, None].map(|timeline| open(timeline, 1).trace_hash());
+    assert_eq!(prepared, replayed);
 }
 
 #[test]
@@ -167,34 +172,38 @@ fn scrubbing_the_timeline_changes_the_caption() {
     assert_eq!(shown(&mut session).reached, 0);
 }
 
+/// Carries out the actions at step `expected`, plays if necessary, and checks that the tour goes on to the next step.
+fn complete_tour_step(session: &mut Session, expected: usize, actions: &[Action]) {
+    assert_eq!(shown(session).reached, expected);
+    actions.iter().for_each(|action| session.update(action.clone()));
+    if shown(session).reached == expected {
+        session.update(Action::Play);
+        play_until_paused(session);
+    }
+    assert_eq!(shown(session).reached, expected + 1);
+    assert!(!shown(session).has_left);
+}
+
 /// Does what the captions ask for, as a visitor would.
 #[test]
 fn the_tour_advances_when_the_visitor_acts() {
     let library = library(Lang::En);
     let mut session = open(&library, "tour", 0);
-    run(&mut session);
-    let step = |session: &mut Session, expected: usize, acts: &[Action]| {
-        assert_eq!(shown(session).reached, expected);
-        acts.iter().for_each(|action| session.update(action.clone()));
-        if shown(session).reached == expected {
-            session.update(Action::Play);
-            run(session);
-        }
-        assert_eq!(shown(session).reached, expected + 1);
-        assert!(!shown(session).has_left);
-    };
-    step(&mut session, 1, &[]);
-    step(&mut session, 2, &[]);
-    step(&mut session, 3, &[Action::WriteNext]);
+    play_until_paused(&mut session);
+
+    complete_tour_step(&mut session, 1, &[]);
+    complete_tour_step(&mut session, 2, &[]);
+    complete_tour_step(&mut session, 3, &[Action::WriteNext]);
     let leader = session.scene().leader.unwrap();
-    step(&mut session, 4, &[Action::Toggle { server: leader }]);
-    step(&mut session, 5, &[Action::Toggle { server: leader }]);
-    step(
+    complete_tour_step(&mut session, 4, &[Action::Toggle { server: leader }]);
+    complete_tour_step(&mut session, 5, &[Action::Toggle { server: leader }]);
+    complete_tour_step(
         &mut session,
         6,
         &[Action::Partition(Preset::LeaderInMinority), Action::WriteNext],
     );
-    step(&mut session, 7, &[Action::WriteNext, Action::Do(Command::HealAll)]);
+    complete_tour_step(&mut session, 7, &[Action::WriteNext, Action::Do(Command::HealAll)]);
+
     let followers: Vec<u64> = session
         .scene()
         .servers
@@ -202,7 +211,7 @@ fn the_tour_advances_when_the_visitor_acts() {
         .filter(|server| server.role == Role::Follower)
         .map(|server| server.id)
         .collect();
-    let mut acts: Vec<Action> = followers[..3].iter().map(|&server| Action::Crash { server }).collect();
-    acts.push(Action::WriteNext);
-    step(&mut session, 8, &acts);
+    let mut actions: Vec<Action> = followers[..3].iter().map(|&server| Action::Crash { server }).collect();
+    actions.push(Action::WriteNext);
+    complete_tour_step(&mut session, 8, &actions);
 }

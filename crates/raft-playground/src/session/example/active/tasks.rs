@@ -1,0 +1,121 @@
+//! The user's *task* in an open example: either the goals of a tour's current step, or an attempt at a puzzle.
+//!
+//! There is at most one task at a time. [`ActiveExample::check_goals`] judges it after every action and every frame.
+
+use std::rc::Rc;
+
+use raft_sim::{Moment, Recording, Timeline, World};
+
+use super::ActiveExample;
+use crate::model::example::ExampleKind;
+use crate::model::{Action, Selection};
+use crate::session::example::goals::Goals;
+use crate::session::example::puzzle::PuzzleAttempt;
+use crate::session::example::task::Task;
+use crate::session::example::tour::{self, TourStep};
+use crate::session::workbench::Workbench;
+
+impl ActiveExample {
+    pub(crate) fn has_task(&self) -> bool {
+        self.task.is_some()
+    }
+
+    pub(crate) fn attempt(&self) -> Option<&PuzzleAttempt> {
+        let Some(Task::Puzzle(attempt)) = &self.task else {
+            return None;
+        };
+        Some(attempt)
+    }
+
+    pub(crate) fn attempt_mut(&mut self) -> Option<&mut PuzzleAttempt> {
+        let Some(Task::Puzzle(attempt)) = &mut self.task else {
+            return None;
+        };
+        Some(attempt)
+    }
+
+    /// Whether a tour, built in or custom, is waiting for the user.
+    pub(crate) fn is_at_tour_step(&self) -> bool {
+        self.kind == ExampleKind::Tour && !self.is_running()
+    }
+
+    pub(crate) fn is_too_early_for(&self, action: &Action, world: &World) -> bool {
+        self.tour_step().is_some() && tour::is_too_early_for(action, world)
+    }
+
+    pub(crate) fn show_hint(&mut self) {
+        if let Some(attempt) = self.attempt_mut() {
+            attempt.shows_hint = true;
+        }
+    }
+
+    /// Shows the attempt in a link, at the moment at which it solves the puzzle.
+    pub(crate) fn open_proof(&mut self, code: Rc<str>, bench: &mut Workbench) {
+        self.begin_attempt(bench);
+        if let Some((recording, end)) = self.attempt_mut().and_then(|attempt| attempt.load_proof(code)) {
+            bench.show_without_undo(recording, end);
+        }
+    }
+
+    /// The first moment, up to time `us`, at which the goals that are still open will be met.
+    pub(crate) fn goals_met_before(&mut self, recording: &Recording, us: u64) -> Option<Moment> {
+        self.task.as_mut()?.met_before(recording, us)
+    }
+
+    /// Judges the goals at the cursor. If they have just been met, playback pauses, and a tour goes on to its next
+    /// step.
+    pub(crate) fn check_goals(&mut self, bench: &mut Workbench) {
+        if self.is_at_tour_step() {
+            self.begin_tour_step(bench.timeline());
+        }
+        let Some(task) = &mut self.task else { return };
+        if !task.update(bench.timeline()) {
+            return;
+        }
+        bench.playhead.pause();
+        match task {
+            Task::TourStep(_) => {
+                self.arrive_at_stop();
+                self.check_goals(bench);
+            }
+            // Details would cover the good news.
+            Task::Puzzle(_) => bench.select(Selection::Nothing),
+        }
+        bench.scenes.invalidate_all();
+    }
+
+    /// Goes to the start of the puzzle, without any moves.
+    pub(super) fn begin_attempt(&mut self, bench: &mut Workbench) {
+        let Some(mut attempt) = PuzzleAttempt::new(&self.example, &self.recording) else {
+            return;
+        };
+        attempt.shows_hint = self.attempt().is_some_and(|attempt| attempt.shows_hint);
+        self.suggest_speed(Some(attempt.suggested_slowdown_milli()));
+        bench.show_without_undo(attempt.goals.judge.start().clone(), attempt.goals.begin);
+        self.reach(1);
+        self.task = Some(Task::Puzzle(Box::new(attempt)));
+        self.is_unguided = false;
+    }
+
+    /// A tour step's goals count from the moment at which the step began, and begin again if they no longer apply.
+    fn begin_tour_step(&mut self, timeline: &Timeline) {
+        if let Some(Task::TourStep(goals)) = &mut self.task
+            && goals.apply_to(timeline)
+        {
+            return;
+        }
+        // The last caption is a summary.
+        let is_last = self.next_stop_moment().is_none();
+        let stop = if is_last { None } else { self.shown_stop() };
+        let goals = stop.and_then(|stop| Goals::of(stop, timeline.recording(), timeline.moment()));
+        self.task = goals.map(|goals| Task::TourStep(Box::new(goals)));
+    }
+
+    /// Only the built-in tour has hints.
+    pub(super) fn tour_step(&self) -> Option<&'static TourStep> {
+        if !self.is_at_tour_step() {
+            return None;
+        }
+        TourStep::of(&self.example, self.reached)
+    }
+}

@@ -1,0 +1,126 @@
+//! Tests of undo. A session's code stands for its whole history and its cursor, so equal codes mean equal states.
+
+use playground_text::Lang;
+
+use super::*;
+use crate::model::Selection;
+use crate::model::cluster::Switch;
+use crate::model::network::{Dial, Preset};
+use crate::session::{Action, Session};
+
+fn with_leader() -> Session {
+    let mut session = Session::new(7);
+    session.update(Action::SeekTo { us: 1_000_000 });
+    session
+}
+
+fn undo_label(session: &mut Session, lang: Lang) -> String {
+    let undo = session.scene().undo.clone();
+    undo.map(|undo| undo.text(lang)).unwrap_or_default()
+}
+
+fn advance_us(session: &mut Session, us: u64) {
+    let us = session.now_us() + us;
+    session.update(Action::SeekTo { us });
+}
+
+#[test]
+fn undo_reverts_one_change_at_a_time() {
+    let mut session = with_leader();
+    let start = session.code();
+    let story = session.scene().story.clone();
+    assert_eq!(undo_label(&mut session, Lang::En), "");
+
+    session.update(Action::Crash { server: 3 });
+    advance_us(&mut session, 500_000);
+    let crashed = session.code();
+    session.update(Action::Partition(Preset::Bridge));
+    session.update(Action::Select(Selection::Server(2)));
+    advance_us(&mut session, 500_000);
+    assert_eq!(undo_label(&mut session, Lang::En), "split the network");
+
+    session.update(Action::Undo);
+    assert_eq!(session.code(), crashed);
+    assert_eq!(session.scene().selection, Selection::Server(2));
+    assert_eq!(undo_label(&mut session, Lang::En), "crash S3");
+    assert_eq!(undo_label(&mut session, Lang::Zh), "S3 宕机");
+
+    session.update(Action::Undo);
+    assert_eq!((session.code(), &session.scene().story), (start, &story));
+    assert_eq!(undo_label(&mut session, Lang::En), "");
+
+    session.update(Action::Undo);
+    // Everything that was undone is one branch, and can be undone there again.
+    assert_eq!(session.scene().branches, 1);
+    session.update(Action::SwitchBranch(0));
+    assert!(session.timeline().recording().commands.len() > 2);
+    assert_eq!(undo_label(&mut session, Lang::En), "split the network");
+
+    session.update(Action::Undo);
+    assert_eq!(session.code(), crashed);
+}
+
+#[test]
+fn undo_in_the_past_brings_the_old_future_back() {
+    let mut session = with_leader();
+    session.update(Action::WriteNext);
+    advance_us(&mut session, 1_000_000);
+    let end = session.end_us();
+    let hash = session.trace_hash();
+
+    session.update(Action::SeekTo { us: 500_000 });
+    session.update(Action::Isolate { server: 1 });
+    advance_us(&mut session, 1_000_000);
+    assert_eq!(undo_label(&mut session, Lang::En), "change S1’s links");
+
+    session.update(Action::Undo);
+    assert_eq!((session.now_us(), session.end_us()), (500_000, end));
+    session.update(Action::SeekTo { us: end });
+    assert_eq!(session.trace_hash(), hash);
+    assert_eq!(undo_label(&mut session, Lang::En), "write x=1");
+}
+
+#[test]
+fn undo_brings_the_old_cluster_back() {
+    let mut session = with_leader();
+    session.update(Action::Crash { server: 3 });
+    advance_us(&mut session, 1_000_000);
+    let before = session.code();
+    session.update(Action::SetServers { servers: 3 });
+    session.update(Action::Reset { seed: 99 });
+    session.update(Action::WriteNext);
+
+    for undone in ["write x=1", "new cluster", "new cluster"] {
+        assert_eq!(undo_label(&mut session, Lang::En), undone);
+        session.update(Action::Undo);
+    }
+    assert_eq!(session.code(), before);
+    assert_eq!(session.scene().servers.len(), 5);
+    assert!(!session.scene().story.is_empty());
+    assert_eq!(undo_label(&mut session, Lang::En), "crash S3");
+}
+
+#[test]
+fn undo_names_each_change() {
+    let mut session = with_leader();
+    let on = Some((1, 2));
+    for (action, en) in [
+        (Action::ToggleLink { a: 2, b: 1 }, "change the link between S1 and S2"),
+        (Action::SwitchAllRulesOn, "change the link between S1 and S2"),
+        (Action::ToggleSwitch(Switch::CheckQuorum), "change an option"),
+        (
+            Action::SetDial {
+                dial: Dial::Loss,
+                on,
+                stop: 3,
+            },
+            "change the link between S1 and S2",
+        ),
+        (Action::ReadNext, "read x"),
+        (Action::Do(Command::HealAll), "heal the network"),
+        (Action::SetDisk { server: 2, disk: None }, "change S2’s disk"),
+    ] {
+        session.update(action);
+        assert_eq!(undo_label(&mut session, Lang::En), en);
+    }
+}
