@@ -103,16 +103,22 @@ pub(crate) fn original<'a>(index: Index, get: impl Fn(Index) -> Option<&'a Entry
         _ => None,
     };
     let (client, serial) = write(index)?;
-    let mut earlier = (1..index.0).rev().map(Index).take_while(|&index| get(index).is_some());
-    // A client's serial numbers only increase, so its previous entry shows whether this one is a retry.
-    let is_older = |index: &Index| write(*index).is_some_and(|(by, number)| by == client && number < serial);
-    let previous = earlier.find(|&index| write(index).is_some_and(|(by, _)| by == client))?;
-    if is_older(&previous) {
-        return None;
+
+    // A client's serial numbers only increase, so the search ends at its first entry with a lower one.
+    let mut original = None;
+    for earlier in (1..index.0).rev().map(Index).take_while(|&index| get(index).is_some()) {
+        if let Some((earlier_client, earlier_serial)) = write(earlier)
+            && earlier_client == client
+        {
+            if earlier_serial < serial {
+                break;
+            }
+            if earlier_serial == serial || original.is_none() {
+                original = Some(earlier);
+            }
+        }
     }
-    let same = earlier.take_while(|index| !is_older(index));
-    let same = same.filter(|&index| write(index) == Some((client, serial)));
-    Some(same.last().unwrap_or(previous))
+    original
 }
 
 /// The name of an entry within a sentence.

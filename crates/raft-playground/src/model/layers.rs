@@ -1,6 +1,9 @@
 //! Layers select which marks the ring and the logs draw, so that an author can introduce them one at a time.
 //!
 //! Layers affect only the view. The session's scene stays complete, as do snapshots and events.
+//!
+//! A layer that needs other layers includes their bits. `ROLES`, for example, includes `LEADER`, so switching it on
+//! switches both on, and [`Layers::has`] requires both.
 
 use playground_text::{Text, problems};
 use serde::{Deserialize, Serialize};
@@ -75,8 +78,14 @@ impl Layers {
     pub const ALL: Layers = Layers(!Layers::VALUES.0);
     /// Everything but the values, the countdowns, the votes of past elections, members that never change, a figure's
     /// timeline, and a sequence diagram's fields, states and disks.
-    pub const DEFAULT: Layers =
-        Layers(Layers::ALL.0 & !(1 << 4 | 1 << 19 | 1 << 26 | 1 << 27 | 1 << 28 | 1 << 30 | 1 << 31));
+    pub const DEFAULT: Layers = Layers(Layers::ALL.0 & !Layers::OFF_BY_DEFAULT);
+    const OFF_BY_DEFAULT: u32 = (Layers::COUNTDOWNS.0 & !Layers::TIMERS.0)
+        | (Layers::PAST_VOTES.0 & !Layers::VOTES.0)
+        | (Layers::MEMBERS.0 & !Layers::CHANGING_MEMBERS.0)
+        | (Layers::FIGURE_TIMELINE.0 & !Layers::TIMELINE.0)
+        | Layers::FIELDS.0
+        | Layers::STATES.0
+        | Layers::DISKS.0;
 
     /// The names that [`Layers::without`] accepts.
     pub const OPTIONAL: [&str; 8] = [
@@ -176,10 +185,11 @@ impl Layers {
     /// Shows or hides the countdowns. The timers are shown either way.
     #[must_use]
     pub fn with_countdowns(self, is_on: bool) -> Layers {
-        Layers(match is_on {
-            true => self.0 | Layers::COUNTDOWNS.0,
-            false => self.0 & !Layers::COUNTDOWNS.0 | Layers::TIMERS.0,
-        })
+        if is_on {
+            Layers(self.0 | Layers::COUNTDOWNS.0)
+        } else {
+            Layers((self.0 & !Layers::COUNTDOWNS.0) | Layers::TIMERS.0)
+        }
     }
 
     /// The candidate that a follower voted for, if the ring should show it.

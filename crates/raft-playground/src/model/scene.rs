@@ -1,4 +1,7 @@
 //! Everything that the page shows at one moment.
+//!
+//! A [`Scene`] is plain data, built from a session or a trace. Its larger parts are behind `Rc`s, and a part that has
+//! not changed is shared with the previous scene, so that scenes are cheap to clone and to compare.
 
 use std::rc::Rc;
 
@@ -106,6 +109,7 @@ impl PartialEq for Scene {
         fn is_same<T>(one: &Option<Rc<T>>, other: &Option<Rc<T>>) -> bool {
             one.as_ref().map(Rc::as_ptr) == other.as_ref().map(Rc::as_ptr)
         }
+        // Every field is listed, so that a new one cannot be left out of the comparison.
         let Scene {
             servers,
             activity,
@@ -348,19 +352,20 @@ impl Scene {
 
     /// Whether two scenes differ only in what is animated: messages in flight, timers and the [`Activity`].
     pub fn differs_in_motion_only(&self, other: &Scene) -> bool {
-        let servers = self.servers.iter().zip(other.servers.iter());
-        self.servers.len() == other.servers.len()
-            && servers
-                .into_iter()
-                .all(|(server, other)| server.differs_in_motion_only(other))
-            && *other
-                == Scene {
-                    servers: other.servers.clone(),
-                    activity: other.activity.clone(),
-                    messages: other.messages.clone(),
-                    requests: other.requests.clone(),
-                    ..self.clone()
-                }
+        let mut servers = self.servers.iter().zip(other.servers.iter());
+        if self.servers.len() != other.servers.len()
+            || !servers.all(|(server, other)| server.differs_in_motion_only(other))
+        {
+            return false;
+        }
+        let with_others_motion = Scene {
+            servers: other.servers.clone(),
+            activity: other.activity.clone(),
+            messages: other.messages.clone(),
+            requests: other.requests.clone(),
+            ..self.clone()
+        };
+        *other == with_others_motion
     }
 }
 

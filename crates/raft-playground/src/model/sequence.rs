@@ -1,6 +1,10 @@
 //! What a sequence diagram shows: the messages and the changes of state in a stretch of history, without the routine.
 //!
 //! `view/sequence` and `trace/sequence.rs` collect this, and `picture/sequence` orders it into rows and draws it.
+//!
+//! Each server or client has a *lifeline*. A [`Sequence`] is a list of [`Item`]s: messages between lifelines, changes
+//! on one lifeline, and bands across all of them. *Routine* messages, such as heartbeats, are only counted unless they
+//! turn out to matter. A *story* is a diagram that follows an example's [`Plot`].
 
 use playground_text::Text;
 use raft_core::Rule;
@@ -108,6 +112,7 @@ impl Plot {
     }
 }
 
+/// A server's state at the top of a diagram.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Start {
     /// `None` for a server that has not been added yet.
@@ -116,6 +121,7 @@ pub struct Start {
     pub log: Option<Text>,
 }
 
+/// A server's role and term, which decide how its lifeline looks.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Standing {
     pub role: Role,
@@ -160,6 +166,7 @@ impl Item {
         }
     }
 
+    /// Whether the item takes up room. A change without a badge only alters the look of its lifeline.
     pub fn has_row(&self) -> bool {
         !matches!(self, Item::Change(Change { badge: None, .. }))
     }
@@ -244,6 +251,7 @@ impl Content {
     }
 }
 
+/// How a message's flight ends.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Fate {
     Arrived,
@@ -273,13 +281,14 @@ impl Change {
     }
 }
 
+/// The box on a lifeline that describes a change.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Badge {
     /// Names the new standing, and for a leader, its votes or why it steps down.
     Role(Option<Text>),
     /// Names a follower's new term.
     Term,
-    /// Is shown only with this layer.
+    /// An event such as a commit. It is shown only if the layer is on.
     Fact(Text, Layers),
     /// A commit of nothing but a no-op.
     NoOpCommit(Text),
@@ -339,7 +348,8 @@ pub struct Fold {
 }
 
 impl Fold {
-    /// The band, and what is needed for the lifelines to keep their true colors. `hidden` must not be empty.
+    /// The items that replace the `hidden` ones, which must not be empty: the fold's band, and then the changes of role
+    /// and term without their badges, so that the lifelines keep their true colors.
     pub fn in_place_of(self, hidden: &[Item]) -> Vec<Item> {
         let band = Item::Band(Band {
             at: hidden[0].at(),

@@ -1,5 +1,9 @@
 //! What a scenario's author has chosen for its sequence diagram: where it begins, its lifelines, its names and its
 //! notes.
+//!
+//! A *label* renames a lifeline or a kind of message, as in `AppendEntries = MsgApp`. The arrow still adds details such
+//! as the entries, unless the label is *exact*: in quotes, or with fields such as `{term}`, which are filled in from
+//! the message.
 
 use std::rc::Rc;
 
@@ -55,6 +59,7 @@ pub struct Note {
     pub text: Rc<str>,
 }
 
+/// What is renamed, in lower case, and its new name.
 pub type Label = (Rc<str>, Rc<str>);
 
 /// The kinds of messages, as a script names them, and the operator.
@@ -96,26 +101,19 @@ const LABEL_LETTERS_MAX: usize = 80;
 impl SequenceOptions {
     /// Parses a list such as `c1 = application, AppendEntries = MsgApp`.
     pub fn parse_labels(text: &str) -> Result<Vec<Label>, Text> {
-        let label = |pair: &str| {
-            let unknown = || problems::bad_label(pair.trim(), &KINDS.join(", "));
-            let (what, label) = pair.split_once(['=', '＝']).ok_or_else(unknown)?;
-            let (what, label) = (what.trim().to_lowercase(), label.trim());
-            let is_known = outsider(&what).is_some() || KINDS.iter().any(|kind| kind.eq_ignore_ascii_case(&what));
-            if !is_known || !(1..=LABEL_LETTERS_MAX).contains(&label.chars().count()) {
-                return Err(unknown());
-            }
-            check_fields(&what, label)?;
-            Ok((what.into(), label.into()))
-        };
         // A comma in parentheses or quotes belongs to its label.
         let mut depth = 0;
         let mut is_quoted = false;
         let ends_label = |letter: char| {
             is_quoted ^= QUOTES.contains(&letter);
-            depth += i32::from("(（".contains(letter)) - i32::from(")）".contains(letter));
+            match letter {
+                '(' | '（' => depth += 1,
+                ')' | '）' => depth -= 1,
+                _ => {}
+            }
             depth <= 0 && !is_quoted && ",，".contains(letter)
         };
-        text.split_terminator(ends_label).map(label).collect()
+        text.split_terminator(ends_label).map(parse_label).collect()
     }
 
     /// Parses a list of lifelines. The servers can go by these names.
@@ -127,7 +125,7 @@ impl SequenceOptions {
             let numbered = word.strip_prefix('s').and_then(|number| number.parse().ok());
             let server = named.map(|nth| nth as u64 + 1).or(numbered);
             let server = server.filter(|server| (1..=servers_max).contains(server));
-            let actor = server.map(Actor::Server).or(outsider(&word));
+            let actor = server.map(Actor::Server).or(client_or_operator(&word));
             match actor {
                 Some(actor) if !lifelines.contains(&actor) => lifelines.push(actor),
                 _ => return Err(problems::bad_lifeline(given)),
@@ -136,13 +134,17 @@ impl SequenceOptions {
         Ok(lifelines)
     }
 
-    /// Servers have their own `names`.
+    /// The author's name for a client or the operator. Servers are renamed with `names` instead.
     pub fn lifeline_label(&self, actor: Actor) -> Option<&str> {
-        let (_, label) = self.labels.iter().rfind(|(what, _)| outsider(what) == Some(actor))?;
+        let (_, label) = self
+            .labels
+            .iter()
+            .rfind(|(what, _)| client_or_operator(what) == Some(actor))?;
         Some(unquoted(label))
     }
 
-    /// A refusal without a label of its own has that of the reply that it is, unless that would hide the outcome.
+    /// The author's label for a message. A refusal without one borrows the label of the positive reply, unless the two
+    /// could then not be told apart.
     pub fn message_label(&self, from: Actor, kind: MessageKind) -> Option<&str> {
         use MessageKind as M;
         let shared = |word| self.label(word).filter(|label| tells_outcome(label));
@@ -173,8 +175,22 @@ impl SequenceOptions {
     }
 }
 
+/// Parses one pair such as `c1 = application`.
+fn parse_label(pair: &str) -> Result<Label, Text> {
+    let unknown = || problems::bad_label(pair.trim(), &KINDS.join(", "));
+    let (what, label) = pair.split_once(['=', '＝']).ok_or_else(unknown)?;
+    let what = what.trim().to_lowercase();
+    let label = label.trim();
+    let is_known = client_or_operator(&what).is_some() || KINDS.iter().any(|kind| kind.eq_ignore_ascii_case(&what));
+    if !is_known || !(1..=LABEL_LETTERS_MAX).contains(&label.chars().count()) {
+        return Err(unknown());
+    }
+    check_fields(&what, label)?;
+    Ok((what.into(), label.into()))
+}
+
 /// The client or the operator that a word in lower case names.
-fn outsider(word: &str) -> Option<Actor> {
+fn client_or_operator(word: &str) -> Option<Actor> {
     if word == "operator" {
         return Some(Actor::Operator);
     }
@@ -205,10 +221,11 @@ pub fn fields_in(label: &str) -> impl Iterator<Item = &str> {
     names.filter(|name| !name.is_empty() && name.chars().all(|letter| letter.is_ascii_alphabetic() || letter == '_'))
 }
 
+/// Fails if a label names a field that its kind of message does not have.
 fn check_fields(kind: &str, label: &str) -> Result<(), Text> {
     let known = match FIELDS.iter().find(|(kinds, _)| kinds.contains(&kind)) {
         Some((_, own)) => [&["term", "currentTerm"], *own].concat(),
-        None if outsider(kind).is_some() => return Ok(()),
+        None if client_or_operator(kind).is_some() => return Ok(()),
         None => vec!["content"],
     };
     match fields_in(label).find(|name| !known.contains(name)) {

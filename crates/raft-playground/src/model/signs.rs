@@ -130,6 +130,16 @@ impl Scene {
     /// The signs in the ring: roles, messages, votes and unusual conditions.
     fn ring_signs(&self, latest: &[MessageKind]) -> Vec<Sign> {
         let mut signs = Vec::new();
+        self.add_role_signs(&mut signs);
+        self.add_message_signs(latest, &mut signs);
+        self.add_tally_signs(&mut signs);
+        signs.extend((!self.clients.is_empty()).then_some(Sign::Client));
+        self.add_link_signs(&mut signs);
+        signs.extend(self.servers.iter().flat_map(unusual));
+        deduplicated(signs)
+    }
+
+    fn add_role_signs(&self, signs: &mut Vec<Sign>) {
         let roles = [
             Role::Leader,
             Role::Candidate,
@@ -142,6 +152,9 @@ impl Scene {
         let any = |has_sign: fn(&ServerView) -> bool, sign| self.servers.iter().any(has_sign).then_some(sign);
         signs.extend(any(|server| server.role != Role::Crashed, Sign::Term));
         signs.extend(any(|server| server.timer.is_some(), Sign::Timer));
+    }
+
+    fn add_message_signs(&self, latest: &[MessageKind], signs: &mut Vec<Sign>) {
         let kinds = latest
             .iter()
             .copied()
@@ -152,18 +165,21 @@ impl Scene {
         }));
         let has_replies = signs.contains(&Sign::Message(MessageKind::Accepted));
         signs.extend((has_replies && self.trace.is_none()).then_some(Sign::RoutineReply));
+    }
+
+    fn add_tally_signs(&self, signs: &mut Vec<Sign>) {
         let votes = self.servers.iter().flat_map(|server| server.votes.iter());
         let groups = self.activity.copies.iter().flat_map(|copies| &copies.tally.groups);
         for mark in votes.chain(groups.flat_map(|group| &group.marks)) {
             signs.extend([Sign::Vote(mark.state), Sign::Majority]);
         }
-        signs.extend((!self.clients.is_empty()).then_some(Sign::Client));
+    }
+
+    fn add_link_signs(&self, signs: &mut Vec<Sign>) {
         let any = |has_sign: fn(&LinkView) -> bool, sign| self.links.iter().any(has_sign).then_some(sign);
         signs.extend(any(|link| link.cut_a_to_b && link.cut_b_to_a, Sign::Wall));
         signs.extend(any(LinkView::is_cut, Sign::LinkCut));
         signs.extend(any(|link| link.has_own_settings && !link.is_cut(), Sign::LinkSetAlone));
-        signs.extend(self.servers.iter().flat_map(unusual));
-        deduplicated(signs)
     }
 
     /// The signs in the visible part of the logs.
@@ -243,6 +259,8 @@ mod tests {
             signs(&mut session),
             (vec![Sign::Role(Role::Follower), Sign::Term, Sign::Timer], vec![])
         );
+
+        // During the first election
         let mut rounds = 0..20_000;
         while session.scene().servers.iter().all(|server| server.votes.is_empty()) {
             rounds.next().expect("too many iterations");
@@ -256,6 +274,8 @@ mod tests {
         assert!(ring.starts_with(&candidate) && logs.is_empty(), "{ring:?}");
         assert!(ring.contains(&Sign::Message(MessageKind::VoteRequest)));
         assert!(ring.contains(&Sign::Vote(VoteState::Pending)));
+
+        // After a write, with S1 cut off
         session.update(Action::SeekTo { us: 1_000_000 });
         session.update(Action::WriteNext);
         session.update(Action::SeekTo { us: 2_000_000 });

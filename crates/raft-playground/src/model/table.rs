@@ -74,8 +74,8 @@ impl Pointer {
         }
     }
 
-    /// nextIndex is to the right of matchIndex, so their names point away from each other. One that has stepped back
-    /// has its way on the right, and no matchIndex yet.
+    /// Whether the name is left of the mark. nextIndex is right of matchIndex, so its name goes on the right, unless
+    /// the arrow from its earlier position is there.
     pub fn has_name_on_left(self) -> bool {
         self.kind != PointerKind::Next || self.from.is_some()
     }
@@ -207,22 +207,23 @@ impl Omissions {
         (1..=servers as u64).filter(|&server| !self.hides_row(server)).count()
     }
 
-    /// A column goes if it has nothing but no-ops, and no follower's pointer needs it.
+    /// If no-ops are hidden, so is a column that has nothing else, unless a follower's nextIndex points at it.
     pub fn hides_column(self, logs: &[LogRow], index: u64) -> bool {
         let rows = || logs.iter().filter(|row| !self.hides_row(row.server));
-        let needs_it = |row: &LogRow| {
+        let needs_column = |row: &LogRow| {
             let is_pointed_at = row.lag().is_some_and(|lag| lag.next_index == index);
             is_pointed_at || index <= row.last_index() && !row.is_no_op(index)
         };
-        self.no_ops && rows().any(|row| row.is_no_op(index)) && !rows().any(needs_it)
+        self.no_ops && rows().any(|row| row.is_no_op(index)) && !rows().any(needs_column)
     }
 
-    /// In the other columns, a no-op goes only from the end of its log, because a log has no holes.
+    /// In the remaining columns, only the no-ops at the end of a log are hidden, because a log has no holes.
     pub fn hides_entry(self, row: &LogRow, index: u64) -> bool {
         self.no_ops && (index..=row.last_index()).all(|index| row.is_no_op(index))
     }
 }
 
+/// The bit for a pair of servers, the same in either order.
 fn link_bit(one: u64, other: u64) -> u128 {
     1 << (one.min(other) * Config::SERVERS_MAX + one.max(other))
 }

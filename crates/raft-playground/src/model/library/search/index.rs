@@ -1,4 +1,8 @@
 //! Describes the examples' texts and a query by weighted features, so that they can be compared.
+//!
+//! Each example has several texts, such as its title, its questions and its captions. A [`Feature`] has a *weight*,
+//! which is higher the fewer examples have it, and a text has a *worth*, which depends on its kind. `ranking`
+//! multiplies the two. A *term* here is a search term, not one of Raft's.
 
 use std::collections::HashMap;
 use std::rc::Rc;
@@ -141,6 +145,7 @@ impl IndexedExample {
             speller.accept(&stems);
             indexed.add_text(features(&stems, lexicon), worth, question);
         };
+
         let mut also = example.also.lines();
         for (nth, (question, answer)) in example.questions.iter().enumerate() {
             add(question, 1.0, Some(nth));
