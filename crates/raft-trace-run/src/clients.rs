@@ -1,4 +1,8 @@
 //! Records clients' requests and the replies, and checks that they are linearizable.
+//!
+//! The cluster stores one register. A write stores its own request ID there, so the value of a read says which write it
+//! has seen. The replies are linearizable if each request can be given one instant between its start and its reply at
+//! which it takes effect. The simulator's checker decides that.
 
 use std::sync::Arc;
 
@@ -16,17 +20,56 @@ use crate::server::{Reply, name};
 #[derive(Default)]
 pub(crate) struct Clients {
     requests: Vec<ClientRequest>,
-    /// The history: each request's index when it is made (`false`) and when it is answered (`true`).
-    order: Vec<(usize, bool)>,
+    /// The requests and their replies, in the order in which they happened.
+    order: Vec<ClientEvent>,
+}
+
+/// `index` is a position in `Clients::requests`, which is one less than the request's ID.
+#[derive(Clone, Copy)]
+enum ClientEvent {
+    Requested { index: usize },
+    Answered { index: usize },
+}
+
+#[derive(Clone, Copy, PartialEq)]
+pub(crate) enum RequestKind {
+    Read,
+    Write,
+}
+
+impl RequestKind {
+    pub(crate) fn text(self) -> &'static str {
+        match self {
+            RequestKind::Read => texts::read(),
+            RequestKind::Write => texts::write(),
+        }
+    }
 }
 
 struct ClientRequest {
-    is_write: bool,
+    kind: RequestKind,
     server: usize,
     at_us: u64,
-    /// The time and the value of the first reply.
-    reply: Option<(u64, Option<u64>)>,
-    origin: Option<ReplyOrigin>,
+    /// The first reply. Later ones are ignored.
+    reply: Option<ClientReply>,
+}
+
+impl ClientRequest {
+    fn is_write(&self) -> bool {
+        self.kind == RequestKind::Write
+    }
+
+    /// `None` for a write, an unanswered read or a read of the empty register.
+    fn value_read(&self) -> Option<u64> {
+        self.reply?.value
+    }
+}
+
+#[derive(Clone, Copy)]
+struct ClientReply {
+    at_us: u64,
+    value: Option<u64>,
+    origin: ReplyOrigin,
 }
 
 /// The server that replied to a request.
@@ -52,14 +95,14 @@ pub(crate) struct Contradiction {
 
 impl Clients {
     /// Records a request and returns its ID.
-    pub(crate) fn request(&mut self, at_us: u64, server: usize, is_write: bool) -> u64 {
-        self.order.push((self.requests.len(), false));
+    pub(crate) fn request(&mut self, at_us: u64, server: usize, kind: RequestKind) -> u64 {
+        let index = self.requests.len();
+        self.order.push(ClientEvent::Requested { index });
         self.requests.push(ClientRequest {
-            is_write,
+            kind,
             server,
             at_us,
             reply: None,
-            origin: None,
         });
         self.requests.len() as u64
     }
@@ -78,13 +121,13 @@ impl Clients {
         if request.reply.is_some() {
             return Ok(None);
         }
-        if !request.is_write && value == Some(0) {
+        if !request.is_write() && value == Some(0) {
             return Err(texts::read_zero(id));
         }
-        request.origin = Some(origin);
-        let value = if request.is_write { None } else { value };
-        request.reply = Some((at_us, value));
-        self.order.push((index, true));
+
+        let value = if request.is_write() { None } else { value };
+        request.reply = Some(ClientReply { at_us, value, origin });
+        self.order.push(ClientEvent::Answered { index });
         Ok(Some(self.outcome(index)))
     }
 
@@ -96,7 +139,7 @@ impl Clients {
     pub(crate) fn has_written_since(&self, at_us: u64) -> bool {
         self.requests
             .iter()
-            .any(|request| request.is_write && request.at_us >= at_us && request.reply.is_some())
+            .any(|request| request.is_write() && request.at_us >= at_us && request.reply.is_some())
     }
 
     /// The ID of the first request after this time, which may not have been made yet.
@@ -106,87 +149,102 @@ impl Clients {
 
     /// The first reply that is not linearizable.
     pub(crate) fn contradiction(&self) -> Option<Contradiction> {
-        let text = |value: u64| Arc::<str>::from(value.to_string());
         let mut checker = Linearizability::default();
         let key = Arc::<str>::from("x");
-        let is_read = |id: u64| {
-            self.requests
-                .iter()
-                .any(|request| request.reply.is_some_and(|(_, value)| value == Some(id)))
-        };
-        for &(index, is_reply) in &self.order {
-            let request = &self.requests[index];
-            let id = index as u64 + 1;
-            let client = ClientId(id);
-            if is_reply {
-                let value = request.reply.and_then(|(_, value)| value);
-                let answer = if request.is_write {
-                    Answer::Written
-                } else {
-                    Answer::Value(value.map(text))
-                };
-                if let Err(wrong) = checker.returned(client, Serial(1), &answer) {
-                    return Some(self.explain(index, wrong));
+        for &event in &self.order {
+            match event {
+                ClientEvent::Requested { index } if self.is_observed(index) => {
+                    checker.called(ClientId(id_of(index)), Serial(1), &self.operation(index, key.clone()));
                 }
-            // Unanswered requests only matter if their value was read, and too many would exceed the checker's bounds.
-            } else if request.reply.is_some() || request.is_write && is_read(id) {
-                let key = key.clone();
-                let mode = ReadMode::ReadIndex;
-                let operation = if request.is_write {
-                    Operation::Write(Write::Put { key, value: text(id) })
-                } else {
-                    Operation::Read { key, mode }
-                };
-                checker.called(client, Serial(1), &operation);
+                // The other requests cannot matter, and too many would exceed the checker's bounds.
+                ClientEvent::Requested { .. } => (),
+                ClientEvent::Answered { index } => {
+                    if let Err(wrong) = checker.returned(ClientId(id_of(index)), Serial(1), &self.answer(index)) {
+                        return Some(self.explain(index, wrong));
+                    }
+                }
             }
         }
         None
     }
 
+    /// Whether a request has a reply, or is a write whose value some read has returned.
+    fn is_observed(&self, index: usize) -> bool {
+        let request = &self.requests[index];
+        let has_read_it = |other: &ClientRequest| other.value_read() == Some(id_of(index));
+        request.reply.is_some() || (request.is_write() && self.requests.iter().any(has_read_it))
+    }
+
+    fn operation(&self, index: usize, key: Arc<str>) -> Operation {
+        match self.requests[index].kind {
+            RequestKind::Write => Operation::Write(Write::Put {
+                key,
+                value: checker_value(id_of(index)),
+            }),
+            RequestKind::Read => Operation::Read {
+                key,
+                mode: ReadMode::ReadIndex,
+            },
+        }
+    }
+
+    fn answer(&self, index: usize) -> Answer {
+        let request = &self.requests[index];
+        match request.kind {
+            RequestKind::Write => Answer::Written,
+            RequestKind::Read => Answer::Value(request.value_read().map(checker_value)),
+        }
+    }
+
+    /// Describes the request at `index`, and the request that it contradicts if the checker names one.
     fn explain(&self, index: usize, wrong: NotLinearizable) -> Contradiction {
         let other = wrong.against.call().map(|call| call.client.0 as usize - 1);
         let mut facts = Vec::new();
         let mut has_immediate_write = false;
         for index in other.into_iter().chain([index]) {
             let request = &self.requests[index];
-            let kind = if request.is_write {
-                texts::write()
-            } else {
-                texts::read()
-            };
-            let server = name(request.server);
-            let id = index + 1;
-            facts.push((request.at_us, texts::received(&server, kind, id)));
-            if let Some(((at_us, _), origin)) = request.reply.zip(request.origin) {
+            let received = texts::received(name(request.server), request.kind.text(), id_of(index));
+            facts.push((request.at_us, received));
+            if let Some(ClientReply { at_us, origin, .. }) = request.reply {
                 let role = origin
                     .role
                     .map_or(String::new(), |role| texts::as_role(role_name(role)));
                 facts.push((at_us, texts::replied(name(origin.server), &role, self.outcome(index))));
-                has_immediate_write |= request.is_write && origin.is_immediate;
+                has_immediate_write |= request.is_write() && origin.is_immediate;
             }
         }
         facts.sort_by_key(|&(at_us, _)| at_us);
+
         let reason = other.map_or(texts::unexplained().to_owned(), |other| {
             texts::although(self.outcome(other))
         });
         let request = &self.requests[index];
         Contradiction {
-            at_us: request.reply.map_or(request.at_us, |(at_us, _)| at_us),
+            at_us: request.reply.map_or(request.at_us, |reply| reply.at_us),
             server: request.server,
             headline: texts::contradiction(self.outcome(index), &reason),
             facts,
-            origin: request.origin,
+            origin: request.reply.map(|reply| reply.origin),
             has_immediate_write,
         }
     }
 
     fn outcome(&self, index: usize) -> String {
         let request = &self.requests[index];
-        let id = index + 1;
-        match request.reply {
-            _ if request.is_write => texts::write_succeeded(id),
-            Some((_, Some(value))) => texts::read_returned(id, value),
-            _ => texts::read_returned_nothing(id),
+        let id = id_of(index);
+        match (request.kind, request.value_read()) {
+            (RequestKind::Write, _) => texts::write_succeeded(id),
+            (RequestKind::Read, Some(value)) => texts::read_returned(id, value),
+            (RequestKind::Read, None) => texts::read_returned_nothing(id),
         }
     }
+}
+
+fn id_of(index: usize) -> u64 {
+    index as u64 + 1
+}
+
+/// The checker's values are strings.
+fn checker_value(value: u64) -> Arc<str> {
+    value.to_string().into()
 }

@@ -43,6 +43,13 @@ pub(crate) struct Judgement {
     pub(crate) noted_at: Option<usize>,
 }
 
+impl Judgement {
+    /// Whether both runs fail in the same way, possibly at different times or on different servers.
+    pub(crate) fn is_same_failure(&self, other: &Judgement) -> bool {
+        self.finding == other.finding && self.kind == other.kind
+    }
+}
+
 pub(crate) fn read(trace: &str) -> Trace {
     let mut reader = Reader::default();
     reader.push(trace.as_bytes());

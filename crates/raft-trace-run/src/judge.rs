@@ -55,12 +55,20 @@ fn first_problem(played: &PlayedRun) -> Result<Option<Judgement>, Error> {
     let (finding, server, text) = match &played.halt {
         None | Some(Halt::Harm) => return Ok(None),
         Some(Halt::Unusable(error)) => return Err(error.clone()),
-        Some(Halt::Stopped(server, text)) => (Finding::Stopped, *server, text.clone()),
-        Some(Halt::Flood(server, text, None)) => (Finding::Flood, *server, text.clone()),
-        Some(Halt::Flood(server, text, Some(cause))) => (
+        Some(Halt::Stopped { server, text }) => (Finding::Stopped, *server, text.clone()),
+        Some(Halt::Flood {
+            server,
+            text,
+            cause: None,
+        }) => (Finding::Flood, *server, text.clone()),
+        Some(Halt::Flood {
+            server,
+            text,
+            cause: Some(cause),
+        }) => (
             Finding::Flood,
             *server,
-            format!("{text}\n{}", blame::listed(&[cause], true)),
+            format!("{text}\n{}", blame::shown_causes(&[cause])),
         ),
         Some(Halt::Stuck(stuck)) => (
             stuck.finding(),

@@ -47,6 +47,7 @@ pub struct Maelstrom {
     wait: Duration,
     names: Names,
     process: Option<Process>,
+    /// The node's name in Maelstrom, such as `n1`.
     node: String,
     /// The highest term in the node's messages.
     term: u64,
@@ -109,20 +110,38 @@ impl Maelstrom {
         Ok(())
     }
 
+    /// The Maelstrom message for an input, or null if only time has passed. Each request has its own client.
+    fn message_for(&self, input: &Input) -> Value {
+        let (client, body) = match input {
+            Input::Time => return Value::Null,
+            Input::Receive(message) => return message["line"].clone(),
+            Input::Start { servers, .. } => {
+                let nodes: Vec<String> = servers.iter().map(|server| self.names.node(server)).collect();
+                // Maelstrom counts from 1, and some nodes take 0 for a missing id.
+                let body = json!({ "type": "init", "msg_id": 1, "node_id": self.node, "node_ids": nodes });
+                (0, body)
+            }
+            Input::Write(id) => (*id, json!({ "type": "write", "msg_id": id, "key": 0, "value": id })),
+            Input::Read(id) => (*id, json!({ "type": "read", "msg_id": id, "key": 0 })),
+        };
+        json!({ "src": format!("c{client}"), "dest": self.node, "body": body })
+    }
+
     /// Passes a call to the shim. After a failure, the process is not used again.
     fn exchange(&mut self, call: &Value) -> Result<Value, Failure> {
         let process = self.process.take();
         let mut process = process.ok_or_else(|| Failure::Unusable(texts::not_started().to_owned()))?;
-        let done = process.call(&call.to_string())?;
-        if let Some(action) = done["refused"].as_str() {
-            let line = done["at"].as_str().map(|line| format!("\n  | {}", short(line)));
+        let output = process.call(&call.to_string())?;
+        if let Some(action) = output["refused"].as_str() {
+            let line = output["at"].as_str().map(|line| format!("\n  | {}", short(line)));
             return Err(Failure::Unusable(texts::refused_call(action, line.unwrap_or_default())));
         }
         self.process = Some(process);
-        Ok(done)
+        Ok(output)
     }
 
-    /// Adds a line that the node has written to the answer.
+    /// Adds a line that the node has written to the answer. A line to another node becomes a message, which carries the
+    /// original in its field `line`. A line to a client (`c1`, `c2` and so on) becomes a reply, unless it is a failure.
     fn add_line(&mut self, line: Value, answer: &mut Answer) -> Result<(), Failure> {
         let dest = line["dest"].as_str().unwrap_or_default();
         let body = &line["body"];
@@ -172,44 +191,26 @@ impl Maelstrom {
 
 impl Server for Maelstrom {
     fn call(&mut self, now_us: u64, input: &Input) -> Result<Answer, Failure> {
-        let names = self.names;
-        let node = |server: &String| names.node(server);
         let mut call = json!({ "us": now_us });
-        let request =
-            |client: u64, dest: &str, body: Value| json!({ "src": format!("c{client}"), "dest": dest, "body": body });
-        let line = match input {
-            Input::Start {
-                server, servers, seed, ..
-            } => {
-                self.restart()?;
-                self.node = node(server);
-                call["seed"] = json!(seed);
-                let nodes: Vec<String> = servers.iter().map(node).collect();
-                // Maelstrom counts from 1, and some nodes take 0 for a missing id.
-                let body = json!({ "type": "init", "msg_id": 1, "node_id": self.node, "node_ids": nodes });
-                request(0, &self.node, body)
-            }
-            Input::Write(id) => {
-                let body = json!({ "type": "write", "msg_id": id, "key": 0, "value": id });
-                request(*id, &self.node, body)
-            }
-            Input::Read(id) => request(*id, &self.node, json!({ "type": "read", "msg_id": id, "key": 0 })),
-            Input::Receive(message) => message["line"].clone(),
-            Input::Time => Value::Null,
-        };
-        if let Value::Object(mut line) = line {
+        if let Input::Start { server, seed, .. } = input {
+            self.restart()?;
+            self.node = self.names.node(server);
+            call["seed"] = json!(seed);
+        }
+        if let Value::Object(mut line) = self.message_for(input) {
             // Maelstrom numbers every message that it delivers, and some nodes require the field.
             line.insert("id".to_string(), self.received.into());
             self.received += 1;
             call["line"] = Value::Object(line).to_string().into();
         }
 
-        let done = self.exchange(&call)?;
+        let output = self.exchange(&call)?;
         let mut answer = Answer {
-            wake_us: done["wake"].as_u64(),
+            wake_us: output["wake"].as_u64(),
             ..Answer::default()
         };
-        for line in done["lines"].as_array().into_iter().flatten().filter_map(Value::as_str) {
+        let lines = output["lines"].as_array().into_iter().flatten();
+        for line in lines.filter_map(Value::as_str) {
             let not_json = |_| Failure::Unusable(texts::line_not_json(short(line)));
             self.add_line(serde_json::from_str(line).map_err(not_json)?, &mut answer)?;
         }

@@ -14,42 +14,57 @@ use crate::server::{Answer, Error, Failure, Input, name};
 use crate::world::{Halt, play};
 
 const TIMEOUT_US_MAX: u64 = 600_000_000;
+/// How often a server is woken before we give up waiting for its first election.
 const ALARMS_MAX: usize = 20_000;
-/// With pre-vote, the term never rises, so this many alarms are wasted.
+/// The same limit for the second election. It is lower because a server with pre-vote never raises its term, and so
+/// always reaches the limit.
 const RETRY_ALARMS_MAX: usize = 500;
+/// How many elections are timed, each with its own seed.
+const SAMPLES: u64 = 5;
+const TIMEOUT_US_MIN: u64 = 1_000;
+/// How long this process sleeps to see whether a server notices real time.
 const SLEEP: Duration = Duration::from_millis(300);
+
+/// What a server does when it starts and hears nothing.
+enum FirstElection {
+    Held { at_us: u64, answer: Box<Answer> },
+    Missing { problem: String },
+}
 
 /// The median time after which a server that hears nothing starts an election.
 pub(crate) fn timeout_us(cluster: &mut RunningCluster<'_>) -> Result<u64, Error> {
     let mut times = Vec::new();
     let mut retries = Vec::new();
-    for seed in 1..=5 {
-        match first_election_us(cluster, seed)? {
-            Ok((at_us, answer)) => {
+    for seed in 1..=SAMPLES {
+        match first_election(cluster, seed)? {
+            FirstElection::Held { at_us, answer } => {
                 times.push(at_us);
                 retries.extend(retry_us(cluster, at_us, &answer));
             }
-            Err(problem) => return Err(real_clock(cluster).unwrap_or(Error(problem))),
+            FirstElection::Missing { problem } => return Err(real_clock(cluster).unwrap_or(Error(problem))),
         }
     }
+
     times.sort_unstable();
     retries.sort_unstable();
     let first = times[times.len() / 2];
     // Some servers hurry their first election, so that a cluster starts quickly.
     let retry = retries.get(retries.len() / 2).filter(|&&retry| retry > 2 * first);
     match *retry.unwrap_or(&first) {
-        us @ ..1_000 => Err(Error(texts::early_election(us, texts::use_virtual_time()))),
+        us @ ..TIMEOUT_US_MIN => Err(Error(texts::early_election(us, texts::use_virtual_time()))),
         us => Ok(us),
     }
 }
 
-/// The inner error says why there is no election.
-fn first_election_us(cluster: &mut RunningCluster<'_>, seed: u64) -> Result<Result<(u64, Answer), String>, Error> {
+/// Starts S1 alone, and wakes it whenever it asks until it campaigns.
+fn first_election(cluster: &mut RunningCluster<'_>, seed: u64) -> Result<FirstElection, Error> {
     let mut now_us = 0;
     let mut wake_us = call(cluster, 0, &start(seed))?.wake_us;
     for _ in 0..ALARMS_MAX {
         let Some(at_us) = wake_us else {
-            return Ok(Err(texts::never_wakes(now_us)));
+            return Ok(FirstElection::Missing {
+                problem: texts::never_wakes(now_us),
+            });
         };
         now_us = at_us.max(now_us + 1);
         if now_us > TIMEOUT_US_MAX {
@@ -57,11 +72,16 @@ fn first_election_us(cluster: &mut RunningCluster<'_>, seed: u64) -> Result<Resu
         }
         let answer = call(cluster, now_us, &Input::Time)?;
         if campaigns(&answer) {
-            return Ok(Ok((now_us, answer)));
+            return Ok(FirstElection::Held {
+                at_us: now_us,
+                answer: Box::new(answer),
+            });
         }
         wake_us = answer.wake_us;
     }
-    Ok(Err(texts::never_campaigns(now_us, texts::use_virtual_time())))
+    Ok(FirstElection::Missing {
+        problem: texts::never_campaigns(now_us, texts::use_virtual_time()),
+    })
 }
 
 /// How long a candidate that hears nothing waits before it tries again in a higher term.
@@ -101,30 +121,32 @@ fn call(cluster: &mut RunningCluster<'_>, now_us: u64, input: &Input) -> Result<
 
 /// Plays a script on servers that have run before, and on new ones. Their answers must be the same.
 pub(crate) fn check_determinism(script: &FaultScript, used: &mut RunningCluster<'_>) -> Result<(), Error> {
-    let calls = |cluster: &mut RunningCluster<'_>| {
-        cluster.calls = Some(Vec::new());
-        let played = play(script, cluster);
-        let calls = cluster.calls.take();
-        match played.halt {
-            Some(Halt::Unusable(error)) => Err(in_seed(script.seed, &error)),
-            _ => Ok(calls.unwrap_or_default()),
-        }
-    };
-    let first = calls(used)?;
-    let second = calls(&mut used.fresh())?;
-    let differs = |(a, b): (&ServerCall, &ServerCall)| {
-        if a.answer == b.answer {
-            return None;
-        }
-        let (field, [once, then]) = difference([&a.answer, &b.answer])?;
-        let problem = texts::not_deterministic(field, &once, &then);
-        Some(error(a.server, a.at_us, &a.input, &problem))
-    };
-    match first.iter().zip(&second).find_map(differs) {
+    let first = record_calls(script, used)?;
+    let second = record_calls(script, &mut used.fresh())?;
+    match first.iter().zip(&second).find_map(|(one, other)| mismatch(one, other)) {
         Some(_) if script.lab.is_some() => Err(unrepeatable_solution(script.seed)),
         Some(error) => Err(real_clock(used).unwrap_or(in_seed(script.seed, &error))),
         None => Ok(()),
     }
+}
+
+fn record_calls(script: &FaultScript, cluster: &mut RunningCluster<'_>) -> Result<Vec<ServerCall>, Error> {
+    cluster.calls = Some(Vec::new());
+    let played = play(script, cluster);
+    let calls = cluster.calls.take();
+    match played.halt {
+        Some(Halt::Unusable(error)) => Err(in_seed(script.seed, &error)),
+        _ => Ok(calls.unwrap_or_default()),
+    }
+}
+
+fn mismatch(first: &ServerCall, second: &ServerCall) -> Option<Error> {
+    if first.answer == second.answer {
+        return None;
+    }
+    let (field, [first_value, second_value]) = difference([&first.answer, &second.answer])?;
+    let problem = texts::not_deterministic(field, &first_value, &second_value);
+    Some(error(first.server, first.at_us, &first.input, &problem))
 }
 
 pub(crate) fn unrepeatable_solution(seed: u64) -> Error {
@@ -138,27 +160,36 @@ pub(crate) fn in_seed(seed: u64, error: &Error) -> Error {
 /// Sleeps while virtual time is frozen, and reports if the server notices. This takes seconds, so it only runs to
 /// explain a problem that has already appeared.
 fn real_clock(cluster: &mut RunningCluster<'_>) -> Option<Error> {
-    let mut follows_sleep = true;
-    for _ in 0..2 {
-        let began = Instant::now();
-        let before = call(cluster, 0, &start(1)).ok()?.wake_us;
-        thread::sleep(SLEEP);
-        let later = call(cluster, 0, &start(1)).ok()?.wake_us;
-        let shift = Duration::from_micros(later.unwrap_or(0).saturating_sub(before.unwrap_or(0)));
-        follows_sleep &= (SLEEP * 9 / 10..began.elapsed() * 11 / 10).contains(&shift);
-        if !follows_sleep {
+    // An alarm can move by chance, so it has to do so twice.
+    let alarm_moves = alarm_follows_sleep(cluster)? && alarm_follows_sleep(cluster)?;
+    // Rule out a server that counts its alarms: it would campaign even without the sleeps.
+    let notices = alarm_moves || (!campaigns_after(cluster, Duration::ZERO)? && campaigns_after(cluster, SLEEP)?);
+    notices.then(|| Error(texts::reads_real_clock(texts::use_virtual_time())))
+}
+
+/// Starts a server before and after a sleep. Returns whether its first alarm moves by the real time in between, give or
+/// take 10%.
+fn alarm_follows_sleep(cluster: &mut RunningCluster<'_>) -> Option<bool> {
+    let began = Instant::now();
+    let before = call(cluster, 0, &start(1)).ok()?.wake_us;
+    thread::sleep(SLEEP);
+    let later = call(cluster, 0, &start(1)).ok()?.wake_us;
+
+    let shift = Duration::from_micros(later.unwrap_or(0).saturating_sub(before.unwrap_or(0)));
+    Some((SLEEP * 9 / 10..began.elapsed() * 11 / 10).contains(&shift))
+}
+
+/// Whether a server campaigns within four virtual microseconds, if each of them takes `sleep` of real time.
+fn campaigns_after(cluster: &mut RunningCluster<'_>, sleep: Duration) -> Option<bool> {
+    call(cluster, 0, &start(1)).ok()?;
+    for now_us in 1..=4 {
+        thread::sleep(sleep);
+        let Ok(answer) = call(cluster, now_us, &Input::Time) else {
             break;
+        };
+        if campaigns(&answer) {
+            return Some(true);
         }
     }
-    let mut campaigns_after = |sleep: Duration| {
-        call(cluster, 0, &start(1)).ok()?;
-        let mut answers = (1..=4).map_while(|now_us| {
-            thread::sleep(sleep);
-            call(cluster, now_us, &Input::Time).ok()
-        });
-        Some(answers.any(|answer| campaigns(&answer)))
-    };
-    // Rule out a server that counts its alarms: it would campaign even without the sleeps.
-    let notices = follows_sleep || !campaigns_after(Duration::ZERO)? && campaigns_after(SLEEP)?;
-    notices.then(|| Error(texts::reads_real_clock(texts::use_virtual_time())))
+    Some(false)
 }

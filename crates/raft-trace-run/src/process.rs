@@ -1,4 +1,7 @@
 //! A child process that answers each line with one line of JSON, and what can go wrong with it.
+//!
+//! A line on standard output that begins with `{` is the answer. Other lines, and all of standard error, count as
+//! debugging output, whose end is quoted when the process fails.
 
 pub(crate) mod children;
 mod pipes;
@@ -24,13 +27,18 @@ const LINE_MB_MAX: u64 = 20;
 const LINE_BYTES_MAX: u64 = LINE_MB_MAX * 1_000_000;
 /// More lines than this before an answer indicate an endless loop.
 const OTHER_LINES_MAX: usize = 100_000;
+/// How many lines of debugging output are kept.
 const LAST_LINES: usize = 24;
+/// No answer takes a year, and a longer time could overflow.
+const WAIT_MAX: Duration = Duration::from_secs(365 * 86_400);
+/// The final output and the exit code arrive a moment after the program closes stdout.
+const EXIT_WAIT: Duration = Duration::from_secs(2);
 
 pub(crate) struct Process {
     child: Child,
     pipes: BufReader<Pipes>,
     output: RecentOutput,
-    errors: JoinHandle<()>,
+    stderr_reader: JoinHandle<()>,
     wait: Duration,
 }
 
@@ -66,10 +74,11 @@ impl Process {
         // A server in virtual time needs no certificates, and loading them doubles the time that Node takes to start.
         command.env_remove("NODE_EXTRA_CA_CERTS");
         let (child, (stdin, stdout, stderr)) = Child::spawn(command)?;
+
         let output = RecentOutput::default();
         let mut stderr = BufReader::new(stderr);
         let kept = output.clone();
-        let errors = thread::Builder::new().spawn(move || {
+        let stderr_reader = thread::Builder::new().spawn(move || {
             while let Ok(line) = read_line(&mut stderr) {
                 kept.keep(&line);
             }
@@ -78,7 +87,7 @@ impl Process {
             child,
             pipes: BufReader::new(Pipes::new(stdin, stdout)?),
             output,
-            errors,
+            stderr_reader,
             wait,
         })
     }
@@ -97,7 +106,7 @@ impl Process {
     pub(crate) fn exchange(&mut self, input: &str, hangs: impl FnOnce() -> String) -> Result<Vec<u8>, Failure> {
         let problem = match self.answer_to(input) {
             Ok(line) => return Ok(line),
-            Err(NoAnswer::Ended) => return Err(self.ended()),
+            Err(NoAnswer::Ended) => return Err(self.await_exit()),
             Err(NoAnswer::Endless) => texts::endless_output().to_owned(),
             Err(NoAnswer::LongLine) => texts::long_line(LINE_MB_MAX),
             Err(NoAnswer::TwoAnswers) => texts::two_answers().to_owned(),
@@ -108,10 +117,10 @@ impl Process {
 
     /// Writes an input, and reads up to the first line that begins like an answer.
     fn answer_to(&mut self, input: &str) -> Result<Vec<u8>, NoAnswer> {
-        // No answer takes a year, and a longer time could overflow.
-        self.pipes.get_mut().deadline = Instant::now() + self.wait.min(Duration::from_secs(365 * 86_400));
+        self.pipes.get_mut().deadline = Instant::now() + self.wait.min(WAIT_MAX);
         // If the program has exited, its earlier output is more informative than this error.
         let _ = self.pipes.get_mut().send(format!("{input}\n").as_bytes());
+
         for _ in 0..OTHER_LINES_MAX {
             let line = read_line(&mut self.pipes)?;
             if line.len() as u64 == LINE_BYTES_MAX {
@@ -133,11 +142,10 @@ impl Process {
         Err(NoAnswer::Endless)
     }
 
-    fn ended(&mut self) -> Failure {
-        // The final output and the exit code arrive a moment after the program closes stdout.
-        let deadline = Instant::now() + Duration::from_secs(2);
+    fn await_exit(&mut self) -> Failure {
+        let deadline = Instant::now() + EXIT_WAIT;
         let mut status = None;
-        while (status.is_none() || !self.errors.is_finished()) && Instant::now() < deadline {
+        while (status.is_none() || !self.stderr_reader.is_finished()) && Instant::now() < deadline {
             thread::sleep(Duration::from_millis(1));
             status = self.child.exit_status();
         }

@@ -37,25 +37,28 @@ pub(crate) fn read_answer(line: Value) -> Result<Answer, String> {
     let mut log = None;
     for (key, value) in fields {
         match key.as_str() {
-            "vote" => answer.vote = Some(vote(&value)?),
+            "vote" => answer.vote = Some(read_vote(&value)?),
             _ if value.is_null() => (),
             "role" => {
                 let role = value.as_str().and_then(internal::parse_role);
-                answer.role = Some(role.ok_or_else(|| wrong(&key, texts::a_role(), &value))?);
+                answer.role = Some(role.ok_or_else(|| wrong_value(&key, texts::a_role(), &value))?);
             }
-            "term" => answer.term = Some(number(&key, &value)?),
-            "snapshot" => answer.snapshot = Some(number(&key, &value)?),
-            "commit" => answer.commit = Some(number(&key, &value)?),
-            "after" => after = Some(number(&key, &value)?),
+            "term" => answer.term = Some(read_number(&key, &value)?),
+            "snapshot" => answer.snapshot = Some(read_number(&key, &value)?),
+            "commit" => answer.commit = Some(read_number(&key, &value)?),
+            "after" => after = Some(read_number(&key, &value)?),
             "wake" => {
                 let us = value.as_f64().filter(|us| *us >= 0.0);
-                answer.wake_us = Some(us.ok_or_else(|| wrong(&key, texts::a_time(), &value))?.ceil() as u64);
+                answer.wake_us = Some(us.ok_or_else(|| wrong_value(&key, texts::a_time(), &value))?.ceil() as u64);
             }
-            "log" => log = Some(list(&key, value)?),
+            "log" => log = Some(read_list(&key, value)?),
             "save" => answer.save = Some(value),
-            "send" => answer.send = list(&key, value)?,
-            "send_early" => answer.send_early = list(&key, value)?,
-            "replies" => answer.replies = list(&key, value)?.iter().map(reply).collect::<Result<_, _>>()?,
+            "send" => answer.send = read_list(&key, value)?,
+            "send_early" => answer.send_early = read_list(&key, value)?,
+            "replies" => {
+                let replies = read_list(&key, value)?;
+                answer.replies = replies.iter().map(read_reply).collect::<Result<_, _>>()?;
+            }
             _ => {
                 return Err(texts::unknown_field(short(&key), FIELDS));
             }
@@ -65,54 +68,63 @@ pub(crate) fn read_answer(line: Value) -> Result<Answer, String> {
     Ok(answer)
 }
 
-fn wrong(field: &str, expected: &str, value: &Value) -> String {
+fn wrong_value(field: &str, expected: &str, value: &Value) -> String {
     texts::wrong_value(field, expected, short(&value.to_string()))
 }
 
-fn number(field: &str, value: &Value) -> Result<u64, String> {
-    value.as_u64().ok_or_else(|| wrong(field, texts::an_integer(), value))
+fn read_number(field: &str, value: &Value) -> Result<u64, String> {
+    value
+        .as_u64()
+        .ok_or_else(|| wrong_value(field, texts::an_integer(), value))
 }
 
-fn list(field: &str, value: Value) -> Result<Vec<Value>, String> {
+fn read_list(field: &str, value: Value) -> Result<Vec<Value>, String> {
     match value {
         Value::Array(items) => Ok(items),
-        other => Err(wrong(field, texts::a_list(), &other)),
+        other => Err(wrong_value(field, texts::a_list(), &other)),
     }
 }
 
-fn vote(value: &Value) -> Result<Option<String>, String> {
+/// Null, an empty string and -1 all mean that the server has not voted.
+fn read_vote(value: &Value) -> Result<Option<String>, String> {
     match value {
         Value::String(name) if !name.is_empty() => Ok(Some(name.clone())),
         _ if value.is_null() || *value == "" || *value == -1 => Ok(None),
-        _ => Err(wrong("vote", texts::a_vote(), value)),
+        _ => Err(wrong_value("vote", texts::a_vote(), value)),
     }
 }
 
-fn reply(reply: &Value) -> Result<Reply, String> {
+fn read_reply(reply: &Value) -> Result<Reply, String> {
     let id = reply["id"]
         .as_u64()
-        .ok_or_else(|| wrong("replies", &texts::replies(r#"{"id":…,"value":…}"#), reply))?;
+        .ok_or_else(|| wrong_value("replies", &texts::replies(r#"{"id":…,"value":…}"#), reply))?;
     let value = Some(&reply["value"]).filter(|value| !value.is_null());
-    let value = value.map(|value| number("value", value)).transpose()?;
+    let value = value.map(|value| read_number("value", value)).transpose()?;
     Ok(Reply { id, value })
 }
 
+/// Many implementations keep a placeholder at index 0, which is dropped if it says so in an `index` field. Without
+/// indexes, a first entry from term 0 is ambiguous and is refused. Without `after`, the first entry's index says where
+/// the log starts.
 fn read_log(after: Option<u64>, entries: &[Value]) -> Result<Log, String> {
     let first_index = entries
         .first()
         .and_then(|entry| field(entry, ["index", "Index"]).as_u64());
-    let entries = entries.iter().skip(usize::from(first_index == Some(0)));
-    let entries = entries.map(|entry| read_entry(entry).ok_or_else(|| wrong("log", texts::a_log(), entry)));
+    let has_placeholder = first_index == Some(0);
+    let entries = entries.iter().skip(usize::from(has_placeholder));
+    let entries = entries.map(|entry| read_entry(entry).ok_or_else(|| wrong_value("log", texts::a_log(), entry)));
     let log = Log {
         after: after.or(first_index.map(|index| index.saturating_sub(1))).unwrap_or(0),
         entries: entries.collect::<Result<_, _>>()?,
     };
+
     if first_index.is_none() && log.after == 0 && log.entries.first().is_some_and(|entry| entry.term == 0) {
         return Err(texts::term_zero().to_owned());
     }
     Ok(log)
 }
 
+/// An entry is either a bare term or an object.
 pub(crate) fn read_entry(entry: &Value) -> Option<Entry> {
     Some(Entry {
         term: entry.as_u64().or_else(|| field(entry, ["term", "Term"]).as_u64())?,
@@ -144,26 +156,28 @@ pub(crate) fn write_entries(entries: &[Entry]) -> Value {
 
 /// The first field in which two answers differ, with both values.
 pub(crate) fn difference(answers: [&Answer; 2]) -> Option<(&'static str, [String; 2])> {
-    let [first, second] = answers.map(|answer| {
-        let replies = answer
-            .replies
-            .iter()
-            .map(|reply| json!({ "id": reply.id, "value": reply.value }));
-        [
-            ("role", json!(answer.role.map(role_name))),
-            ("term", json!(answer.term)),
-            ("vote", json!(answer.vote)),
-            ("after", json!(answer.log.as_ref().map(|log| log.after))),
-            ("log", json!(answer.log.as_ref().map(|log| write_entries(&log.entries)))),
-            ("snapshot", json!(answer.snapshot)),
-            ("commit", json!(answer.commit)),
-            ("save", json!(answer.save)),
-            ("send", json!(answer.send)),
-            ("send_early", json!(answer.send_early)),
-            ("replies", replies.collect()),
-            ("wake", json!(answer.wake_us)),
-        ]
-    });
+    let [first, second] = answers.map(answer_fields);
     let ((field, first), (_, second)) = first.into_iter().zip(second).find(|(a, b)| a != b)?;
     Some((field, [first, second].map(|value| short(&value.to_string()))))
+}
+
+fn answer_fields(answer: &Answer) -> [(&'static str, Value); 12] {
+    let replies = answer
+        .replies
+        .iter()
+        .map(|reply| json!({ "id": reply.id, "value": reply.value }));
+    [
+        ("role", json!(answer.role.map(role_name))),
+        ("term", json!(answer.term)),
+        ("vote", json!(answer.vote)),
+        ("after", json!(answer.log.as_ref().map(|log| log.after))),
+        ("log", json!(answer.log.as_ref().map(|log| write_entries(&log.entries)))),
+        ("snapshot", json!(answer.snapshot)),
+        ("commit", json!(answer.commit)),
+        ("save", json!(answer.save)),
+        ("send", json!(answer.send)),
+        ("send_early", json!(answer.send_early)),
+        ("replies", replies.collect()),
+        ("wake", json!(answer.wake_us)),
+    ]
 }

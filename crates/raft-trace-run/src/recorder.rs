@@ -1,4 +1,8 @@
-//! Writes a run's trace. A server may report its whole state in every answer; only changes are written.
+//! Writes a run's trace, one JSON object per line.
+//!
+//! A server may report its whole state in every answer. The recorder remembers what the trace already says about each
+//! server, and writes only the changes. Some changes, such as winning an election, are triggers: moments for which a
+//! step of the script can wait.
 
 use std::fmt::{self, Write as _};
 
@@ -22,9 +26,23 @@ pub(crate) struct TracedState {
     pub(crate) has_shown_role: bool,
     pub(crate) term: Option<u64>,
     pub(crate) commit: Option<u64>,
+    /// `None` if the vote is unknown, and `Some(None)` if the server has not voted.
     vote: Option<Option<String>>,
     snapshot: Option<u64>,
     log: Option<Log>,
+}
+
+/// What one answer has changed.
+struct Changes {
+    /// The fields for the trace's line, each preceded by a comma.
+    fields: String,
+    triggers: Vec<Trigger>,
+}
+
+impl Changes {
+    fn add(&mut self, key: &str, value: &Value) {
+        let _ = write!(self.fields, r#","{key}":{value}"#);
+    }
 }
 
 impl Recorder {
@@ -56,71 +74,32 @@ impl Recorder {
     }
 
     /// Writes an answer's state after the fields that give its cause. Returns the triggers that the server has fired.
-    pub(crate) fn state(&mut self, at_us: u64, server: usize, mut line: String, answer: &Answer) -> Vec<Trigger> {
+    pub(crate) fn state(&mut self, at_us: u64, server: usize, cause: String, answer: &Answer) -> Vec<Trigger> {
         let traced = &mut self.servers[server];
-        let mut done = Vec::new();
-        let mut add = |key: &str, value: Value| _ = write!(line, r#","{key}":{value}"#);
         let starts = traced.role == Role::Down;
         if starts {
             traced.role = Role::Follower;
         }
-        traced.has_shown_role |= answer.role.is_some();
-        let has_new_term = update(&mut traced.term, answer.term.as_ref());
-        // A reader treats a new term without a role or vote as a follower that has not voted.
-        if let Some(role) = answer.role.filter(|&role| role != traced.role || has_new_term) {
-            traced.role = role;
-            add("role", json!(role_name(role)));
-            if role == Role::Leader {
-                done.push(Trigger::Elected);
-            }
-        } else if has_new_term && traced.role == Role::Leader {
-            traced.role = Role::Follower;
-        }
-        if has_new_term {
-            traced.vote = None;
-            add("term", json!(traced.term));
-        }
-        if update(&mut traced.vote, answer.vote.as_ref()) {
-            add("vote", json!(traced.vote));
-            let is_for_another = traced.vote.iter().flatten().any(|vote| *vote != name(server));
-            if is_for_another {
-                done.push(Trigger::Voted);
-            }
-        }
 
-        let has_new_snapshot = update(&mut traced.snapshot, answer.snapshot.as_ref());
-        if has_new_snapshot {
-            add("snapshot", json!(traced.snapshot));
-        }
-        if let Some(log) = &answer.log
-            && let Some((after, entries)) = traced.take_log(log, starts || has_new_snapshot)
-        {
-            add("after", json!(after));
-            let mut entries = write_entries(entries);
-            if after == 0 && log.entries.first().is_some_and(|entry| entry.term == 0) {
-                entries[0] = json!({ "term": 0, "index": 1, "value": log.entries[0].value });
-            }
-            add("log", entries);
-            if traced.role != Role::Leader {
-                done.push(Trigger::Appended);
-            }
-        }
+        // The role and the term come first, because the other updates depend on them.
+        let mut changes = Changes {
+            fields: cause,
+            triggers: Vec::new(),
+        };
+        traced.update_role_and_term(answer, &mut changes);
+        traced.update_vote(server, answer, &mut changes);
+        traced.update_log(answer, starts, &mut changes);
+        traced.update_commit(answer, &mut changes);
 
-        let commit = traced.commit.unwrap_or(0);
-        if update(&mut traced.commit, answer.commit.as_ref()) {
-            add("commit", json!(traced.commit));
-            if traced.role == Role::Leader && traced.commit > Some(commit) {
-                done.push(Trigger::Committed);
-            }
+        if !changes.fields.is_empty() {
+            self.line(at_us, server, changes.fields);
         }
-        if !line.is_empty() {
-            self.line(at_us, server, line);
-        }
-        if starts { Vec::new() } else { done }
+        // A server that starts only restores its state, which triggers nothing.
+        if starts { Vec::new() } else { changes.triggers }
     }
 
     /// Writes a message, keeping only the fields that the trace format defines.
-    pub(crate) fn send(&mut self, at_us: u64, [from, to]: [usize; 2], id: u64, message: &Value) {
+    pub(crate) fn send(&mut self, at_us: u64, from: usize, to: usize, id: u64, message: &Value) {
         let mut line = format!(r#","send":{{"to":"S{}","id":{id}"#, to + 1);
         let mut add = |key: &str, value: &Value| _ = write!(line, r#","{key}":{value}"#);
         for key in ["type", "term", "ok", "index", "index_term", "commit", "entries"] {
@@ -194,27 +173,103 @@ impl TracedState {
         log.entries.get(usize::try_from(offset).ok()?)
     }
 
-    /// Returns the entries that the trace lacks, and the index before them, or `None` if the log is unchanged.
-    fn take_log<'a>(&mut self, reported: &'a Log, must_rewrite: bool) -> Option<(u64, &'a [Entry])> {
-        let offset = |log: &Log| {
-            usize::try_from(reported.after.checked_sub(log.after)?)
-                .ok()
-                .filter(|&at| at <= log.entries.len())
+    /// A reader treats a new term without a role or vote as a follower that has not voted. In a new term, the role and
+    /// the vote are therefore written even if they are the same as before.
+    fn update_role_and_term(&mut self, answer: &Answer, changes: &mut Changes) {
+        self.has_shown_role |= answer.role.is_some();
+        let has_new_term = update(&mut self.term, answer.term.as_ref());
+        if let Some(role) = answer.role
+            && (role != self.role || has_new_term)
+        {
+            self.role = role;
+            changes.add("role", &json!(role_name(role)));
+            if role == Role::Leader {
+                changes.triggers.push(Trigger::Elected);
+            }
+        } else if has_new_term && self.role == Role::Leader {
+            self.role = Role::Follower;
+        }
+
+        if has_new_term {
+            self.vote = None;
+            changes.add("term", &json!(self.term));
+        }
+    }
+
+    fn update_vote(&mut self, server: usize, answer: &Answer, changes: &mut Changes) {
+        if !update(&mut self.vote, answer.vote.as_ref()) {
+            return;
+        }
+        changes.add("vote", &json!(self.vote));
+        if let Some(Some(candidate)) = &self.vote
+            && *candidate != name(server)
+        {
+            changes.triggers.push(Trigger::Voted);
+        }
+    }
+
+    /// After a start or a new snapshot, the whole reported log is written.
+    fn update_log(&mut self, answer: &Answer, starts: bool, changes: &mut Changes) {
+        let has_new_snapshot = update(&mut self.snapshot, answer.snapshot.as_ref());
+        if has_new_snapshot {
+            changes.add("snapshot", &json!(self.snapshot));
+        }
+
+        let Some(log) = &answer.log else { return };
+        if starts || has_new_snapshot {
+            self.log = None;
+        }
+        let Some((after, entries)) = self.merge_log(log) else {
+            return;
         };
-        let (Some(offset), Some(log), false) = (self.log.as_ref().and_then(offset), &mut self.log, must_rewrite) else {
+
+        let mut entries = write_entries(entries);
+        // Without its index, a first entry from term 0 could be read as a placeholder at index 0.
+        if after == 0 && log.entries.first().is_some_and(|entry| entry.term == 0) {
+            entries[0] = json!({ "term": 0, "index": 1, "value": log.entries[0].value });
+        }
+        changes.add("after", &json!(after));
+        changes.add("log", &entries);
+        if self.role != Role::Leader {
+            changes.triggers.push(Trigger::Appended);
+        }
+    }
+
+    fn update_commit(&mut self, answer: &Answer, changes: &mut Changes) {
+        let old_commit = self.commit.unwrap_or(0);
+        if !update(&mut self.commit, answer.commit.as_ref()) {
+            return;
+        }
+        changes.add("commit", &json!(self.commit));
+        if self.role == Role::Leader && self.commit > Some(old_commit) {
+            changes.triggers.push(Trigger::Committed);
+        }
+    }
+
+    /// Replaces the end of the known log with the reported entries. Returns the index after which the log has changed
+    /// and the entries that follow it, or `None` if the log is unchanged.
+    fn merge_log<'a>(&mut self, reported: &'a Log) -> Option<(u64, &'a [Entry])> {
+        let (Some(offset), Some(log)) = (self.offset_after(reported.after), &mut self.log) else {
             self.log = Some(reported.clone());
             return Some((reported.after, &reported.entries));
         };
-        let same = log.entries[offset..]
-            .iter()
-            .zip(&reported.entries)
-            .take_while(|(a, b)| a == b)
-            .count();
-        if offset + same == log.entries.len() && same == reported.entries.len() {
+
+        let pairs = log.entries[offset..].iter().zip(&reported.entries);
+        let matching = pairs.take_while(|(known, reported)| known == reported).count();
+        let new_entries = &reported.entries[matching..];
+        if offset + matching == log.entries.len() && new_entries.is_empty() {
             return None;
         }
-        log.entries.truncate(offset + same);
-        log.entries.extend_from_slice(&reported.entries[same..]);
-        Some((reported.after.saturating_add(same as u64), &reported.entries[same..]))
+
+        log.entries.truncate(offset + matching);
+        log.entries.extend_from_slice(new_entries);
+        Some((reported.after.saturating_add(matching as u64), new_entries))
+    }
+
+    /// Where the entry after `index` belongs among the known entries. `None` if it would not connect to them.
+    fn offset_after(&self, index: u64) -> Option<usize> {
+        let log = self.log.as_ref()?;
+        let offset = usize::try_from(index.checked_sub(log.after)?).ok()?;
+        (offset <= log.entries.len()).then_some(offset)
     }
 }

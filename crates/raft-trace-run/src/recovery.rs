@@ -1,5 +1,12 @@
 //! Watches a cluster after the faults end: a leader must be elected, and every server that it can reach must commit its
 //! log.
+//!
+//! The world calls `Recovery::check` once per election timeout. When a check sees a new leader, a client sends it a
+//! write. At the next check, the end of that leader's log becomes the goal, which every server must store and commit. A
+//! change of leader resets the goal. The cluster has recovered as soon as a check finds no problem, and is stuck if a
+//! problem remains at the time limit.
+//!
+//! A script can keep a minority cut off. Those servers are absent, and only the present ones have to recover.
 
 use command_text::recovery as texts;
 use raft_trace_check::Role;
@@ -19,6 +26,8 @@ const TIMEOUTS_MAX: u64 = 100;
 const POSTPONED_TIMEOUTS_MAX: u64 = 4;
 /// A request can fail, so clients retry after this many checks.
 const CHECKS_PER_RETRY: u64 = 10;
+/// Without a known leader, clients try the next server after this many checks.
+const CHECKS_PER_SERVER: u64 = 2;
 /// Without clients, a leader shows that it works by lasting for this many checks.
 const STEADY_CHECKS: u64 = 3;
 
@@ -32,12 +41,24 @@ pub(crate) struct Recovery {
     has_had_leader: bool,
     /// The servers that were candidates at any check.
     campaigned: Group,
-    /// The leader and its term.
-    leader: Option<(usize, Option<u64>)>,
+    /// The leader at the last check, if there was exactly one.
+    leader: Option<Leader>,
     /// The check at which the leader was first seen.
     leader_since: u64,
     /// The last index of the leader's log after the write.
     goal: Option<u64>,
+}
+
+#[derive(Clone, Copy, PartialEq)]
+struct Leader {
+    server: usize,
+    term: Option<u64>,
+}
+
+/// A server that has not caught up with the leader.
+struct Lag {
+    server: usize,
+    headline: String,
 }
 
 /// A course's solution is not judged by its log and commit index, because those are only guessed.
@@ -56,6 +77,7 @@ pub(crate) enum RecoveryStep {
     Stuck(Stuck),
 }
 
+/// A cluster that has not recovered in time.
 pub(crate) struct Stuck {
     pub(crate) has_leader: bool,
     pub(crate) headline: String,
@@ -110,72 +132,95 @@ impl Recovery {
         let present: Vec<usize> = (0..servers.len())
             .filter(|server| !contains(self.absent, *server))
             .collect();
-        let mut leaders = present
-            .iter()
-            .copied()
-            .filter(|&server| servers[server].role == Role::Leader);
-        let leader = match (leaders.next(), leaders.next()) {
-            (Some(only), None) => Some(only),
-            _ => None,
-        };
-        let known = leader.map(|server| (server, servers[server].term));
-        let is_new = std::mem::replace(&mut self.leader, known) != known;
-        if is_new {
-            self.leader_since = self.checks;
-        }
+        self.observe(servers, &present);
 
-        let is_steady = !matches!(lab, Some(LabGoal::SteadyLeader)) || self.checks >= self.leader_since + STEADY_CHECKS;
-        let last_index = leader.and_then(|server| servers[server].last_index());
-        self.goal = if is_new { None } else { self.goal.or(last_index) };
+        let leader = self.leader.map(|leader| leader.server);
+        let has_steady_leader = self.has_steady_leader(lab);
+        let lag = match (leader, lab) {
+            (Some(leader), Some(goal)) => self.lag_in_lab(goal, servers, &present, leader, clients),
+            _ => self.lag_in_log(servers, &present),
+        };
+        let lagging = lag.as_ref().map(|lag| lag.server);
+
         // A program that never reports its role is judged by its replies.
-        let has_role = |server: &TracedState| !matches!(server.role, Role::Unknown | Role::Follower);
-        let reports_roles = servers.iter().any(has_role) || clients.replies() == 0;
-        self.has_had_leader |= present.iter().any(|&server| servers[server].role == Role::Leader);
-        for &server in &present {
-            self.campaigned |= Group::from(has_role(&servers[server])) << server;
-        }
+        let has_replies = clients.replies() > 0;
+        let reports_roles = habits.shows_roles() && (servers.iter().any(has_campaigned) || !has_replies);
+        let needs_write_reply = has_replies && (leader.is_none() || lab.is_none());
+        let headline = if leader.is_none() && reports_roles {
+            texts::no_single_leader().to_owned()
+        } else if leader.is_none() && !has_replies {
+            texts::no_replies().to_owned()
+        } else if leader.is_some() && !has_steady_leader {
+            texts::leader_changes().to_owned()
+        } else if let Some(lag) = lag {
+            lag.headline
+        } else if needs_write_reply && !clients.has_written_since(self.healed_us) {
+            texts::no_write_replies().to_owned()
+        } else {
+            return RecoveryStep::Done;
+        };
 
         let is_postponed = habits.postponed.is_some()
             && !self.has_had_leader
             && self.checks == POSTPONED_TIMEOUTS_MAX
             && self.is_newest_waiting(servers, &present);
-        let lagging = match (leader, lab) {
-            (Some(leader), Some(goal)) => self.unmet(goal, servers, &present, leader, clients),
-            _ => self.lagging(servers, &present),
-        };
-        let (lagging, lag) = lagging.unzip();
-        let problem = match leader {
-            None if clients.replies() == 0 && !habits.shows_roles() => Some(texts::no_replies().to_owned()),
-            None if reports_roles && habits.shows_roles() => Some(texts::no_single_leader().to_owned()),
-            Some(_) if is_new || !is_steady => Some(texts::leader_changes().to_owned()),
-            Some(_) if lab.is_some() => lag,
-            _ => lag.or_else(|| {
-                let is_mute = clients.replies() > 0 && !clients.has_written_since(self.healed_us);
-                is_mute.then(|| texts::no_write_replies().to_owned())
-            }),
-        };
-        match (problem, leader) {
-            (None, _) => RecoveryStep::Done,
-            (Some(headline), _) if self.checks >= TIMEOUTS_MAX || is_postponed => RecoveryStep::Stuck(Stuck {
-                has_leader: leader.is_some() && !is_new && is_steady,
-                headline,
-                at_us: self.healed_us + self.checks * self.timeout_us,
-                timeouts: self.checks,
-                is_postponed,
-                shows_roles: habits.shows_roles(),
-                absent: self.absent,
-                lagging,
-                servers: if habits.shows_roles() {
-                    servers.iter().enumerate().map(describe).collect()
-                } else {
-                    vec![texts::roles_unknown().to_owned()]
-                },
-            }),
-            (_, Some(leader)) if is_new || self.checks.is_multiple_of(CHECKS_PER_RETRY) => {
-                RecoveryStep::SendRequests(leader)
+        if self.checks < TIMEOUTS_MAX && !is_postponed {
+            return self.keep_trying(&present);
+        }
+        RecoveryStep::Stuck(Stuck {
+            has_leader: has_steady_leader,
+            headline,
+            at_us: self.healed_us + self.checks * self.timeout_us,
+            timeouts: self.checks,
+            is_postponed,
+            shows_roles: habits.shows_roles(),
+            absent: self.absent,
+            lagging,
+            servers: if habits.shows_roles() {
+                servers.iter().enumerate().map(describe).collect()
+            } else {
+                vec![texts::roles_unknown().to_owned()]
+            },
+        })
+    }
+
+    /// Updates the leader, the goal and the record of who has campaigned.
+    fn observe(&mut self, servers: &[TracedState], present: &[usize]) {
+        let leader = sole_leader(servers, present);
+        if leader != self.leader {
+            self.leader = leader;
+            self.leader_since = self.checks;
+            self.goal = None;
+        } else if self.goal.is_none() {
+            self.goal = leader.and_then(|leader| servers[leader.server].last_index());
+        }
+
+        for &server in present {
+            self.has_had_leader |= servers[server].role == Role::Leader;
+            if has_campaigned(&servers[server]) {
+                self.campaigned |= 1 << server;
             }
-            (_, None) if self.checks.is_multiple_of(2) => {
-                RecoveryStep::SendRequests(present[self.checks as usize / 2 % present.len()])
+        }
+    }
+
+    fn has_steady_leader(&self, lab: Option<LabGoal<'_>>) -> bool {
+        let checks_needed = match lab {
+            Some(LabGoal::SteadyLeader) => STEADY_CHECKS,
+            _ => 1,
+        };
+        self.leader.is_some() && self.checks >= self.leader_since + checks_needed
+    }
+
+    /// Decides whether clients send requests at this check, and to which server.
+    fn keep_trying(&self, present: &[usize]) -> RecoveryStep {
+        let is_new_leader = self.leader_since == self.checks;
+        match self.leader {
+            Some(leader) if is_new_leader || self.checks.is_multiple_of(CHECKS_PER_RETRY) => {
+                RecoveryStep::SendRequests(leader.server)
+            }
+            None if self.checks.is_multiple_of(CHECKS_PER_SERVER) => {
+                let turn = (self.checks / CHECKS_PER_SERVER) as usize;
+                RecoveryStep::SendRequests(present[turn % present.len()])
             }
             _ => RecoveryStep::Wait,
         }
@@ -187,37 +232,61 @@ impl Recovery {
         newest.is_some_and(|&server| !contains(self.campaigned, server))
     }
 
-    fn unmet(
+    fn lag_in_lab(
         &self,
         goal: LabGoal<'_>,
         servers: &[TracedState],
         present: &[usize],
         leader: usize,
         clients: &Clients,
-    ) -> Option<(usize, String)> {
+    ) -> Option<Lag> {
         let mut present = present.iter().copied();
         match goal {
             LabGoal::SteadyLeader => {
                 let server = present.find(|&server| servers[server].term != servers[leader].term)?;
-                Some((server, texts::other_term(name(server))))
+                Some(Lag {
+                    server,
+                    headline: texts::other_term(name(server)),
+                })
             }
             LabGoal::Applied(applied) => {
                 let first_new_write = clients.first_after(self.healed_us);
                 let server = present.find(|&server| applied[server] < first_new_write)?;
-                Some((server, texts::applies_nothing(name(server))))
+                Some(Lag {
+                    server,
+                    headline: texts::applies_nothing(name(server)),
+                })
             }
         }
     }
 
-    fn lagging(&self, servers: &[TracedState], present: &[usize]) -> Option<(usize, String)> {
+    fn lag_in_log(&self, servers: &[TracedState], present: &[usize]) -> Option<Lag> {
         let goal = self.goal?;
         let is_behind = |index: Option<u64>| index.is_some_and(|index| index < goal);
         if let Some(&server) = present.iter().find(|&&server| is_behind(servers[server].last_index())) {
-            return Some((server, texts::missing_entry(name(server), goal)));
+            return Some(Lag {
+                server,
+                headline: texts::missing_entry(name(server), goal),
+            });
         }
         let &server = present.iter().find(|&&server| is_behind(servers[server].commit))?;
-        Some((server, texts::uncommitted_entry(name(server), goal)))
+        Some(Lag {
+            server,
+            headline: texts::uncommitted_entry(name(server), goal),
+        })
     }
+}
+
+fn sole_leader(servers: &[TracedState], present: &[usize]) -> Option<Leader> {
+    let mut leaders = present.iter().filter(|&&server| servers[server].role == Role::Leader);
+    let &server = leaders.next()?;
+    let term = servers[server].term;
+    leaders.next().is_none().then_some(Leader { server, term })
+}
+
+/// Whether the server's current role shows that it has campaigned.
+fn has_campaigned(server: &TracedState) -> bool {
+    !matches!(server.role, Role::Unknown | Role::Follower)
 }
 
 fn describe((index, server): (usize, &TracedState)) -> String {

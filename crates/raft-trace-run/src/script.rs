@@ -1,9 +1,12 @@
 //! Scripts: everything that happens to a cluster from outside. With deterministic servers, a script determines the
 //! trace.
 
+use std::ops::RangeInclusive;
+
 use command_text::search as texts;
 use serde::{Deserialize, Serialize};
 
+pub(crate) const CLUSTER_SIZES: RangeInclusive<usize> = 2..=9;
 /// No time in a script is longer than this. Sums of such times cannot overflow.
 const US_MAX: u64 = 1 << 40;
 
@@ -70,6 +73,8 @@ pub(crate) struct ScriptStep {
 /// A set of servers, one bit for each.
 pub(crate) type Group = u64;
 
+pub(crate) const NO_SERVERS: Group = 0;
+
 /// The servers that a step affects. A role survives shrinking better than a name does.
 #[derive(Clone, Copy, Debug, PartialEq, Deserialize, Serialize)]
 pub(crate) enum StepTarget {
@@ -118,30 +123,41 @@ pub(crate) enum StepAction {
     Heal,
 }
 
+impl StepAction {
+    fn duration_us(self) -> u64 {
+        match self {
+            StepAction::Crash { down_us } => down_us,
+            StepAction::Pause { us } | StepAction::Delay { us } => us,
+            StepAction::SlowDisk { write_us } => write_us,
+            _ => 0,
+        }
+    }
+}
+
 impl FaultScript {
     /// Parses a saved script and checks that its numbers are in range.
     pub(crate) fn read(text: &str) -> Result<FaultScript, String> {
         let script: FaultScript = serde_json::from_str(text).map_err(|error| error.to_string())?;
-        let duration_us = |step: &ScriptStep| match step.action {
-            StepAction::Crash { down_us: us } | StepAction::Pause { us } | StepAction::Delay { us } => us,
-            StepAction::SlowDisk { write_us } => write_us,
-            _ => 0,
-        };
-        let of_steps = script.steps.iter().flat_map(|step| [step.at_us, duration_us(step)]);
-        let network = script.network;
-        let times = [
-            script.timeout_us,
-            script.end_us,
-            script.disk_us,
+        if !script.has_valid_times() || !CLUSTER_SIZES.contains(&script.servers) {
+            return Err(texts::out_of_range().to_owned());
+        }
+        Ok(script)
+    }
+
+    fn has_valid_times(&self) -> bool {
+        let network = self.network;
+        let settings_us = [
+            self.timeout_us,
+            self.end_us,
+            self.disk_us,
             network.latency_us,
             network.jitter_us,
         ];
-        let has_times = script.timeout_us > 0 && network.latency_us > 0 && of_steps.chain(times).all(|us| us <= US_MAX);
-        if has_times && (2..=9).contains(&script.servers) {
-            Ok(script)
-        } else {
-            Err(texts::out_of_range().to_owned())
-        }
+        let steps_us = self
+            .steps
+            .iter()
+            .flat_map(|step| [step.at_us, step.action.duration_us()]);
+        self.timeout_us > 0 && network.latency_us > 0 && steps_us.chain(settings_us).all(|us| us <= US_MAX)
     }
 
     /// The script as JSON. It remembers `--no-hints`, so that a replay does not give hints by accident.

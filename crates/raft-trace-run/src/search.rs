@@ -1,11 +1,21 @@
 //! Plays seeds until one fails, and then shrinks its script.
+//!
+//! A seed determines a script, which is a list of faults and client requests. A search has four phases:
+//!
+//! - Probe: measure the servers' election timeout, and check that they are deterministic.
+//! - Play: several jobs (threads) take seeds from a shared range. A failure ends the range at its seed, and the lower
+//!   seeds still finish, so the lowest failing seed is found however the jobs are scheduled.
+//! - Confirm: play the failing script on fresh servers, which must write the same trace.
+//! - Shrink: remove the steps that the failure does not need.
+//!
+//! The subject of a search is either a user's servers or a lab, which is a student's solution for a course.
 
 mod interrupt;
 mod outcome;
 mod story;
 
 use std::collections::BTreeMap;
-use std::ops::Range;
+use std::ops::{Range, RangeInclusive};
 use std::sync::atomic::AtomicBool;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::thread;
@@ -16,15 +26,20 @@ use command_text::search as texts;
 use self::interrupt::Interrupt;
 pub use self::outcome::{Found, Totals, Warned};
 use crate::cluster::{RunningCluster, Subject};
-use crate::finding::Judged;
+use crate::finding::{Judged, Warning};
 use crate::judge::judge;
 use crate::probe::{self, in_seed};
-use crate::script::FaultScript;
+use crate::script::{CLUSTER_SIZES, FaultScript};
 use crate::server::{Error, Server};
 use crate::shrink::{Case, shrink};
 use crate::solution::Lab;
 use crate::swarm::{Fault, Swarm};
 use crate::world::play;
+
+/// From a millisecond to ten minutes.
+const TIMEOUTS_US: RangeInclusive<u64> = 1_000..=600_000_000;
+/// Shrinking tries this cluster size, unless the user has chosen one.
+const SHRUNK_SERVERS: usize = 3;
 
 /// The settings of a search.
 #[derive(Clone, Debug)]
@@ -93,9 +108,29 @@ struct SharedState {
     /// The seeds that no job has taken yet. The range ends at the first seed that failed.
     seeds: Range<u64>,
     totals: Totals,
+    /// The lowest seed's failure so far, or the error that kept that seed from being judged.
     failed: Option<Result<Case, Error>>,
     /// The script with the lowest seed, for each kind of warning.
     warnings: BTreeMap<String, FaultScript>,
+}
+
+impl SharedState {
+    fn add_warnings(&mut self, warnings: Vec<Warning>, script: &FaultScript) {
+        for warning in warnings {
+            let known = self.warnings.get(&warning.kind);
+            if known.is_none_or(|known| script.seed < known.seed) {
+                self.warnings.insert(warning.kind, script.clone());
+            }
+        }
+    }
+
+    /// Keeps the failure unless a lower seed has already failed.
+    fn add_failure(&mut self, seed: u64, failure: Result<Case, Error>) {
+        if seed < self.seeds.end {
+            self.seeds.end = seed;
+            self.failed = Some(failure);
+        }
+    }
 }
 
 /// Tests the servers that `make` returns. Each is reused for many seeds.
@@ -137,10 +172,10 @@ impl Options {
     }
 
     fn validate(&self) -> Result<(), Error> {
-        if self.servers.is_some_and(|servers| !(2..=9).contains(&servers)) {
+        if self.servers.is_some_and(|servers| !CLUSTER_SIZES.contains(&servers)) {
             return Err(Error(texts::cluster_size().to_owned()));
         }
-        if self.timeout_us.is_some_and(|us| !(1_000..=600_000_000).contains(&us)) {
+        if self.timeout_us.is_some_and(|us| !TIMEOUTS_US.contains(&us)) {
             return Err(Error(texts::timeout_range().to_owned()));
         }
         Ok(())
@@ -202,37 +237,13 @@ impl<'a> Search<'a> {
             Err(_) if self.interrupt.is_set() => return Ok(Outcome::Passed(Totals::default())),
             swarm => swarm?,
         };
-        let shared = Mutex::new(SharedState {
-            seeds: self.options.seeds.clone(),
-            totals: Totals::default(),
-            failed: None,
-            warnings: BTreeMap::new(),
-        });
-        if let Subject::Lab(lab) = subject {
-            self.try_script(lab.first_script(), &mut cluster, &shared);
-        }
-        thread::scope(|scope| {
-            for _ in 1..self.options.jobs {
-                // If a thread cannot be started, the other jobs play its seeds.
-                let _ = thread::Builder::new().spawn_scoped(scope, || {
-                    self.work(&swarm, &mut RunningCluster::new(subject), &shared, deadline);
-                });
-            }
-            self.work(&swarm, &mut cluster, &shared, deadline);
-        });
-        let SharedState {
-            seeds,
-            totals,
-            failed,
-            warnings,
-        } = shared.into_inner().unwrap_or_else(PoisonError::into_inner);
-        // Ignore the seeds after the failing one, so that the outcome does not depend on the number of jobs.
-        let warnings = warnings.iter().filter(|(_, script)| script.seed <= seeds.end);
-        let warnings = warnings.filter_map(|(kind, script)| locate_warning(kind, script, &cluster));
-        (self.warn)(&warnings.collect::<Vec<_>>(), failed.is_some());
-        let Some(case) = failed.transpose()? else {
-            return Ok(Outcome::Passed(totals));
+
+        let results = self.play_seeds(subject, &swarm, &mut cluster, deadline);
+        self.report_warnings(&results, &cluster);
+        let Some(case) = results.failed.transpose()? else {
+            return Ok(Outcome::Passed(results.totals));
         };
+
         if let Err(error) = confirm(&case, &mut cluster)
             && !self.interrupt.is_set()
         {
@@ -243,7 +254,7 @@ impl<'a> Search<'a> {
         let steps = case.script.steps.len();
         (self.before_shrinking)(&Found::new(&case, steps));
         let progress = |steps| (self.progress)(Progress::Shrinking { seed, steps });
-        let servers = self.options.servers.unwrap_or(3);
+        let servers = self.options.servers.unwrap_or(SHRUNK_SERVERS);
         let case = shrink(case, servers, &mut cluster, &progress, &|| self.interrupt.is_set());
         Ok(Outcome::Found(Found::new(&locate(case, &cluster), steps)))
     }
@@ -251,10 +262,16 @@ impl<'a> Search<'a> {
     /// Measures the election timeout, which scales every script, and checks that the servers are deterministic.
     fn probe(&self, cluster: &mut RunningCluster<'_>) -> Result<Swarm<'a>, Error> {
         let options = self.options;
-        let (timeout_us, part) = match self.subject {
-            Subject::Lab(lab) => (lab.timeout_us(), Some(lab.part())),
-            Subject::Servers(_) => (options.timeout_us.map_or_else(|| probe::timeout_us(cluster), Ok)?, None),
+        let timeout_us = match (self.subject, options.timeout_us) {
+            (Subject::Lab(lab), _) => lab.timeout_us(),
+            (Subject::Servers(_), Some(timeout_us)) => timeout_us,
+            (Subject::Servers(_), None) => probe::timeout_us(cluster)?,
         };
+        let part = match self.subject {
+            Subject::Lab(lab) => Some(lab.part()),
+            Subject::Servers(_) => None,
+        };
+
         let swarm = Swarm {
             servers: options.servers,
             timeout_us,
@@ -265,7 +282,37 @@ impl<'a> Search<'a> {
         Ok(swarm)
     }
 
-    fn work(
+    /// Runs all jobs to their end. The calling thread is one of the jobs, and uses `cluster`.
+    fn play_seeds(
+        &self,
+        subject: Subject<'_>,
+        swarm: &Swarm<'_>,
+        cluster: &mut RunningCluster<'_>,
+        deadline: Option<Instant>,
+    ) -> SharedState {
+        let shared = Mutex::new(SharedState {
+            seeds: self.options.seeds.clone(),
+            totals: Totals::default(),
+            failed: None,
+            warnings: BTreeMap::new(),
+        });
+        if let Subject::Lab(lab) = subject {
+            self.try_script(lab.first_script(), cluster, &shared);
+        }
+
+        thread::scope(|scope| {
+            for _ in 1..self.options.jobs {
+                // If a thread cannot be started, the other jobs play its seeds.
+                let _ = thread::Builder::new().spawn_scoped(scope, || {
+                    self.run_job(swarm, &mut RunningCluster::new(subject), &shared, deadline);
+                });
+            }
+            self.run_job(swarm, cluster, &shared, deadline);
+        });
+        shared.into_inner().unwrap_or_else(PoisonError::into_inner)
+    }
+
+    fn run_job(
         &self,
         swarm: &Swarm<'_>,
         cluster: &mut RunningCluster<'_>,
@@ -281,6 +328,7 @@ impl<'a> Search<'a> {
         }
     }
 
+    /// Plays and judges one script, and adds the result to the shared state.
     fn try_script(&self, script: FaultScript, cluster: &mut RunningCluster<'_>, shared: &Mutex<SharedState>) {
         let seed = script.seed;
         let played = play(&script, cluster);
@@ -291,35 +339,38 @@ impl<'a> Search<'a> {
 
         let judged = judge(&played);
         let mut shared = lock(shared);
-        let failure = match judged {
+        match judged {
+            Err(error) => shared.add_failure(seed, Err(in_seed(seed, &error))),
             Ok(Judged {
-                failure: None,
-                warnings,
+                failure: Some(verdict), ..
             }) => {
-                for warning in warnings {
-                    if shared.warnings.get(&warning.kind).is_none_or(|first| seed < first.seed) {
-                        shared.warnings.insert(warning.kind, script.clone());
-                    }
-                }
+                let case = Case {
+                    script,
+                    played,
+                    verdict,
+                };
+                shared.add_failure(seed, Ok(case));
+            }
+            Ok(Judged { warnings, .. }) => {
+                shared.add_warnings(warnings, &script);
+                // A lab's first script is played even if its seed was not asked for.
                 if self.options.seeds.contains(&seed) {
                     shared.totals.add(&played);
                     (self.progress)(Progress::Played(shared.totals.seeds));
                 }
-                return;
             }
-            Ok(Judged {
-                failure: Some(verdict), ..
-            }) => Ok(Case {
-                script,
-                played,
-                verdict,
-            }),
-            Err(error) => Err(in_seed(seed, &error)),
-        };
-        if seed < shared.seeds.end {
-            shared.seeds.end = seed;
-            shared.failed = Some(failure);
         }
+    }
+
+    fn report_warnings(&self, results: &SharedState, cluster: &RunningCluster<'_>) {
+        let mut warnings = Vec::new();
+        for (kind, script) in &results.warnings {
+            // Ignore the seeds after the failing one, so that the outcome does not depend on the number of jobs.
+            if script.seed <= results.seeds.end {
+                warnings.extend(locate_warning(kind, script, cluster));
+            }
+        }
+        (self.warn)(&warnings, results.failed.is_some());
     }
 }
 
@@ -334,7 +385,7 @@ fn locate(case: Case, cluster: &RunningCluster<'_>) -> Case {
     }
     let played = play(&case.script, &mut cluster.with_journal());
     match judge(&played).ok().and_then(|judged| judged.failure) {
-        Some(verdict) if (verdict.finding, &verdict.kind) == (case.verdict.finding, &case.verdict.kind) => Case {
+        Some(verdict) if verdict.is_same_failure(&case.verdict) => Case {
             played,
             verdict,
             ..case
@@ -344,6 +395,7 @@ fn locate(case: Case, cluster: &RunningCluster<'_>) -> Case {
     }
 }
 
+/// Plays a script once more, to find the lines of code behind its warning of this kind.
 fn locate_warning(kind: &str, script: &FaultScript, cluster: &RunningCluster<'_>) -> Option<Warned> {
     let played = play(script, &mut cluster.with_journal());
     let warning = judge(&played)

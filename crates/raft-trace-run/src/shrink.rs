@@ -1,4 +1,8 @@
 //! Finds a shorter script with the same finding: delta debugging (Zeller and Hildebrandt, 2002).
+//!
+//! The shrinker keeps the best failing script so far. Each attempt changes a copy of that script and plays it, and the
+//! copy becomes the best script if it fails in the same way. A round tries a smaller cluster, milder conditions and
+//! fewer steps. Rounds repeat until one gains nothing or a limit is reached.
 
 use std::time::{Duration, Instant};
 
@@ -23,6 +27,7 @@ pub(crate) struct Case {
 
 enum Limit {
     Time(Instant),
+    /// The cluster's number of calls to servers at which shrinking ends.
     Work(u64),
 }
 
@@ -69,7 +74,7 @@ pub(crate) fn shrink(
 }
 
 impl Shrinker<'_, '_> {
-    /// Returns whether anything is simpler now.
+    /// Tries to switch off each condition that lasts for the whole script. Returns whether any attempt succeeded.
     fn simplify(&mut self) -> bool {
         let changes: [fn(&mut FaultScript); 9] = [
             |script| script.lab.iter_mut().for_each(|lab| lab.snapshot_interval = 0),
@@ -80,12 +85,7 @@ impl Shrinker<'_, '_> {
             |script| script.network.late_percent = 0,
             |script| script.network.jitter_us = 0,
             |script| script.disk_us = 0,
-            |script| {
-                let last_us = script.steps.last().map_or(0, |step| step.at_us);
-                if script.heals {
-                    script.end_us = script.end_us.min(last_us + script.timeout_us);
-                }
-            },
+            heal_after_last_step,
         ];
         let mut is_simpler = false;
         for change in changes {
@@ -94,23 +94,24 @@ impl Shrinker<'_, '_> {
         is_simpler
     }
 
-    /// Returns whether there are fewer steps now.
+    /// Tries to remove all steps, then each half, each quarter and so on. Returns whether there are fewer steps now.
     fn remove_steps(&mut self) -> bool {
         let before = self.best.script.steps.len();
-        let mut size = before;
-        while size > 0 {
+        let mut chunk_len = before;
+        while chunk_len > 0 {
             // Work backwards, because the history before a removed step stays the same.
             let mut end = self.best.script.steps.len();
             while end > 0 {
-                let start = end.saturating_sub(size);
+                let start = end.saturating_sub(chunk_len);
                 self.attempt(|script| _ = script.steps.drain(start..end));
                 end = start.min(self.best.script.steps.len());
             }
-            size /= 2;
+            chunk_len /= 2;
         }
         self.best.script.steps.len() < before
     }
 
+    /// Returns whether the changed script has become the best one.
     fn attempt(&mut self, change: impl FnOnce(&mut FaultScript)) -> bool {
         let mut script = self.best.script.clone();
         change(&mut script);
@@ -155,21 +156,30 @@ impl Shrinker<'_, '_> {
     fn adopt(&mut self, script: FaultScript) -> bool {
         self.plays += 1;
         let played = play(&script, self.cluster);
-        let best = &self.best.verdict;
-        match judge(&played) {
-            // A process that was killed because of an interrupt has not failed.
-            _ if (self.is_interrupted)() => false,
-            Ok(Judged {
-                failure: Some(verdict), ..
-            }) if (verdict.finding, &verdict.kind) == (best.finding, &best.kind) => {
-                self.best = Case {
-                    script,
-                    played,
-                    verdict,
-                };
-                true
-            }
-            _ => false,
+        let Ok(Judged {
+            failure: Some(verdict), ..
+        }) = judge(&played)
+        else {
+            return false;
+        };
+        // A process that was killed because of an interrupt has not failed.
+        if (self.is_interrupted)() || !verdict.is_same_failure(&self.best.verdict) {
+            return false;
         }
+
+        self.best = Case {
+            script,
+            played,
+            verdict,
+        };
+        true
+    }
+}
+
+/// Ends the faults at most one election timeout after the last step.
+fn heal_after_last_step(script: &mut FaultScript) {
+    let last_us = script.steps.last().map_or(0, |step| step.at_us);
+    if script.heals {
+        script.end_us = script.end_us.min(last_us + script.timeout_us);
     }
 }

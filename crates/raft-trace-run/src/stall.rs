@@ -1,4 +1,8 @@
 //! Looks for evidence of why a cluster does not recover. Only behavior that repeats after the faults have ended counts.
+//!
+//! A stall breaks no guarantee, so no single event proves a bug. The functions here replay the trace from `healed_us`,
+//! when the faults ended, and look for an event that a healthy cluster would not repeat. The result is `Evidence`: one
+//! such event and the suspects, the bugs that fit it.
 
 mod exchange;
 mod rejections;
@@ -25,7 +29,7 @@ pub(crate) struct Evidence {
     pub(crate) causes: Vec<Suspect>,
 }
 
-/// Why leaders are not elected, or do not last.
+/// Why leaders are not elected, or do not last. Collects needless elections and needlessly refused votes.
 pub(crate) fn without_leader(history: &History, healed_us: u64, timeout_us: u64) -> Option<Evidence> {
     let mut state = history.state(history.position_at(healed_us));
     let mut found: Vec<Evidence> = Vec::new();
@@ -39,17 +43,20 @@ pub(crate) fn without_leader(history: &History, healed_us: u64, timeout_us: u64)
         let now_us = happened.at_us;
         let before = state.server(id).clone();
         state.advance(history);
+
         for change in history.changes(event) {
             match *change {
                 Change::Role(Role::Leader) => _ = contacts.elected_us.insert(id, now_us),
                 Change::Role(Role::Candidate) if before.role == Role::Follower => {
-                    let leads = |server: &Server| (server.role, server.term) == (Role::Leader, before.term);
-                    let leader = state.servers().iter().position(leads).map(|slot| ServerId(slot as u16));
-                    found.extend(leader.and_then(|leader| contacts.explain(history, event, leader, timeout_us)));
+                    if let Some(leader) = leader_of_term(&state, before.term) {
+                        found.extend(contacts.explain(history, event, leader, timeout_us));
+                    }
                 }
                 Change::Sent(sent) => {
                     let message = &history.messages()[sent.0 as usize].message;
-                    contacts.sent_us.extend(message.to.map(|to| ((id, to), now_us)));
+                    if let Some(to) = message.to {
+                        contacts.sent_us.insert((id, to), now_us);
+                    }
                     found.extend(needless_refusal(history, &state, message));
                 }
                 Change::Received(received) => {
@@ -62,19 +69,33 @@ pub(crate) fn without_leader(history: &History, healed_us: u64, timeout_us: u64)
             }
         }
     }
+    most_frequent(found)
+}
+
+/// The first evidence for the suspects that occur most often, if they occur often enough.
+fn most_frequent(mut found: Vec<Evidence>) -> Option<Evidence> {
     let count = |evidence: &Evidence| found.iter().filter(|other| other.causes == evidence.causes).count();
-    let most = found.iter().map(count).max().filter(|&most| most >= REPEATS_MIN)?;
-    let first = found.iter().position(|evidence| count(evidence) == most)?;
+    let highest_count = found.iter().map(count).max()?;
+    if highest_count < REPEATS_MIN {
+        return None;
+    }
+    let first = found.iter().position(|evidence| count(evidence) == highest_count)?;
     Some(found.swap_remove(first))
+}
+
+fn leader_of_term(state: &State, term: Option<u64>) -> Option<ServerId> {
+    let leads = |server: &Server| server.role == Role::Leader && server.term == term;
+    state.servers().iter().position(leads).map(|slot| ServerId(slot as u16))
 }
 
 /// When each server was last elected, last sent anything to another server, and last heard from its leader.
 #[derive(Default)]
 struct Contacts {
     elected_us: BTreeMap<ServerId, u64>,
+    /// By sender and receiver.
     sent_us: BTreeMap<(ServerId, ServerId), u64>,
     heard_us: BTreeMap<ServerId, u64>,
-    /// The result of [`longest_pause_us`].
+    /// The longest time between two heartbeats, or `None` if no follower was sent two in one term.
     pause_us: Option<u64>,
 }
 
@@ -85,18 +106,24 @@ impl Contacts {
         let since = |at_us: &u64| happened.at_us.saturating_sub(*at_us);
         let last_us = self.sent_us.get(&(leader, happened.server));
         let silence_us = since(last_us.max(self.elected_us.get(&leader))?);
-        let heard_us = self.heard_us.get(&happened.server).map(since);
-        let (waited_us, causes) = match self.pause_us {
-            None if silence_us > timeout_us / 2 => (silence_us, vec![Suspect::NoHeartbeats]),
-            // The trace cannot tell which of the two times is the wrong one.
-            Some(_) if silence_us > timeout_us / 2 => {
-                (silence_us, vec![Suspect::NoHeartbeats, Suspect::TimeoutTooShort])
+
+        let (waited_us, causes) = if silence_us > timeout_us / 2 {
+            // The leader has been silent. If it does send heartbeats, either they are too rare or the timeout is too
+            // short, and the trace cannot tell which.
+            let mut causes = vec![Suspect::NoHeartbeats];
+            if self.pause_us.is_some() {
+                causes.push(Suspect::TimeoutTooShort);
             }
-            _ => (
-                heard_us.filter(|&us| us < timeout_us / 3)?,
-                vec![Suspect::TimerNotReset, Suspect::TimeoutTooShort],
-            ),
+            (silence_us, causes)
+        } else {
+            // The follower is only suspect if it has timed out soon after a heartbeat.
+            let waited_us = since(self.heard_us.get(&happened.server)?);
+            if waited_us >= timeout_us / 3 {
+                return None;
+            }
+            (waited_us, vec![Suspect::TimerNotReset, Suspect::TimeoutTooShort])
         };
+
         let pace = match self.pause_us {
             Some(us) => texts::heartbeat_pace(us / 1_000),
             None => texts::no_second_heartbeat().to_owned(),
@@ -144,22 +171,51 @@ fn needless_refusal(history: &History, state: &State, reply: &Message) -> Option
         return None;
     }
     // The log of a server that reports no state only looks empty.
-    voter.commit.and(candidate.commit)?;
-    let last = |server: &Server| match server.log.last_index() {
-        0 => Some((0, 0)),
-        index => Some((history.entry(server.log.get(index)?).term?, index)),
+    if voter.commit.is_none() || candidate.commit.is_none() {
+        return None;
+    }
+
+    let own = LogEnd::of(history, voter)?;
+    let offered = LogEnd::of(history, candidate)?;
+    if offered < own {
+        return None;
+    }
+
+    let suspect = if offered.index < own.index {
+        Suspect::BothTermAndLength
+    } else {
+        Suspect::RefusesUpToDate
     };
-    let mine = last(voter)?;
-    let theirs = last(candidate)?;
-    (theirs >= mine).then(|| Evidence {
+    Some(Evidence {
         event: state.position() - 1,
-        what: texts::needless_refusal(history.name(from), mine.1, mine.0, history.name(to), theirs.1, theirs.0),
-        causes: vec![if theirs.1 < mine.1 {
-            Suspect::BothTermAndLength
-        } else {
-            Suspect::RefusesUpToDate
-        }],
+        what: texts::needless_refusal(
+            history.name(from),
+            own.index,
+            own.term,
+            history.name(to),
+            offered.index,
+            offered.term,
+        ),
+        causes: vec![suspect],
     })
+}
+
+/// A log's last entry. The greater of two is more up to date (section 5.4.1 of the paper).
+#[derive(PartialEq, PartialOrd)]
+struct LogEnd {
+    term: u64,
+    index: u64,
+}
+
+impl LogEnd {
+    fn of(history: &History, server: &Server) -> Option<LogEnd> {
+        let index = server.log.last_index();
+        let term = match index {
+            0 => 0,
+            _ => history.entry(server.log.get(index)?).term?,
+        };
+        Some(LogEnd { term, index })
+    }
 }
 
 /// Why the leader commits nothing, or keeps sending a request that a follower rejects.

@@ -2,12 +2,28 @@
 //!
 //! This is swarm testing (Groce and others, 2012), as in the campaigns of `raft-evidence`: a script has only some kinds
 //! of steps, each with a random weight. Rare combinations can then occur without the other faults getting in the way.
+//!
+//! Durations are drawn in percent of the election timeout, so a seed suits fast and slow servers alike. A value that
+//! appears several times in a list of choices is that much likelier. All choices come from one generator, so adding or
+//! reordering a draw changes the script of every seed.
 
 use raft_core::Random;
 
 use crate::plots::{self, Plot, Stop};
-use crate::script::{FaultScript, Group, LabConditions, NetworkFaults, ScriptStep, StepAction, StepTarget, Trigger};
+use crate::script::{
+    FaultScript, Group, LabConditions, NO_SERVERS, NetworkFaults, ScriptStep, StepAction, StepTarget, Trigger,
+};
 use crate::solution::Part;
+
+/// How many election timeouts the faults last.
+const TIMEOUTS_MIN: u64 = 8;
+const TIMEOUTS_MAX: u64 = 24;
+/// An election timeout is about this many times the latency of a message.
+const LATENCIES_PER_TIMEOUT: u64 = 50;
+/// One kind of step is at most this many times as likely as another.
+const WEIGHT_MAX: u64 = 8;
+/// When the faults of the plot `diverging_logs` end, in percent of the election timeout.
+const DIVERGING_LOGS_END_PERCENT: u64 = 680;
 
 /// A kind of fault that can be left out.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -67,10 +83,10 @@ pub(crate) struct Swarm<'a> {
 type StepSampler = fn(&mut Sampler) -> (StepTarget, StepAction);
 
 /// Each kind of step, and the fault that it needs.
-const KINDS: &[(Fault, StepSampler)] = &[
-    (Fault::Crashes, |rng| (StepTarget::Servers(rng.one()), rng.crash())),
-    (Fault::Crashes, |rng| (StepTarget::Leaders(0), rng.crash())),
-    (Fault::Crashes, |rng| (StepTarget::Servers(rng.some()), rng.restart())),
+const STEP_KINDS: &[(Fault, StepSampler)] = &[
+    (Fault::Crashes, |rng| (StepTarget::Servers(rng.server()), rng.crash())),
+    (Fault::Crashes, |rng| (StepTarget::Leaders(NO_SERVERS), rng.crash())),
+    (Fault::Crashes, |rng| (StepTarget::Servers(rng.group()), rng.restart())),
     (Fault::Crashes, |rng| (StepTarget::Servers(Group::MAX), rng.restart())),
     (Fault::Crashes, |rng| (StepTarget::Next(Trigger::Voted), rng.restart())),
     (Fault::Crashes, |rng| {
@@ -80,19 +96,23 @@ const KINDS: &[(Fault, StepSampler)] = &[
         (StepTarget::Next(Trigger::Committed), rng.crash())
     }),
     // Servers that resume together time out together, and compete for the same term.
-    (Fault::Pauses, |rng| (StepTarget::Servers(rng.some()), rng.pause())),
-    (Fault::Pauses, |rng| (StepTarget::Leaders(0), rng.pause())),
+    (Fault::Pauses, |rng| (StepTarget::Servers(rng.group()), rng.pause())),
+    (Fault::Pauses, |rng| (StepTarget::Leaders(NO_SERVERS), rng.pause())),
     (Fault::SlowDisks, |rng| {
-        (StepTarget::Servers(rng.one()), rng.slow_disk())
+        (StepTarget::Servers(rng.server()), rng.slow_disk())
     }),
     (Fault::Partitions, |rng| {
-        (StepTarget::Servers(rng.some()), StepAction::Isolate)
+        (StepTarget::Servers(rng.group()), StepAction::Isolate)
     }),
-    (Fault::Partitions, |_| (StepTarget::Leaders(0), StepAction::Isolate)),
+    (Fault::Partitions, |_| {
+        (StepTarget::Leaders(NO_SERVERS), StepAction::Isolate)
+    }),
     (Fault::Partitions, |rng| {
-        (StepTarget::Servers(rng.one()), StepAction::Cut(rng.some()))
+        (StepTarget::Servers(rng.server()), StepAction::Cut(rng.group()))
     }),
-    (Fault::Partitions, |_| (StepTarget::Servers(0), StepAction::Heal)),
+    (Fault::Partitions, |_| {
+        (StepTarget::Servers(NO_SERVERS), StepAction::Heal)
+    }),
     (Fault::Partitions, |_| {
         (StepTarget::Next(Trigger::Elected), StepAction::IsolateWithWrite)
     }),
@@ -109,38 +129,28 @@ impl Swarm<'_> {
             timeout_us: self.timeout_us,
         };
         // An even cluster size distinguishes half from a majority, but the course's tests have none.
-        let even = if self.part.is_some() { 3 } else { 4 };
-        rng.servers = self.servers.unwrap_or(rng.pick([3, 3, 3, even, 5, 5]));
-        let end_us = self.timeout_us * rng.random.between(8, 24);
-        let targets_leaders = rng.pick([false, false, false, true]) && self.has(Fault::Partitions);
-        let (mut steps, request_percent) = if targets_leaders {
-            (leader_changes(&mut rng, end_us), rng.pick([300, 2_000]))
-        } else {
-            (self.faults(&mut rng, end_us), rng.pick([30, 60, 150, 400]))
-        };
-        steps.extend(requests(&mut rng, request_percent, end_us));
-        steps.sort_by_key(|step| step.at_us);
-        let mut some = |fault, values: [u64; 4]| rng.pick(values) * u64::from(self.has(fault));
-        let network = NetworkFaults {
-            latency_us: self.timeout_us / 50 + 1,
-            jitter_us: self.timeout_us * some(Fault::Reordering, [1, 3, 10, 25]) / 100,
-            loss_percent: some(Fault::Loss, [0, 0, 5, 20]),
-            repeat_percent: some(Fault::Repeats, [0, 0, 5, 20]),
-            late_percent: some(Fault::Reordering, [0, 0, 5, 25]),
-        };
+        let rare_size = if self.part.is_some() { 3 } else { 4 };
+        rng.servers = self.servers.unwrap_or(rng.pick([3, 3, 3, rare_size, 5, 5]));
+
+        let end_us = self.timeout_us * rng.random.between(TIMEOUTS_MIN, TIMEOUTS_MAX);
+        let steps = self.steps(&mut rng, end_us);
+        let network = self.network(&mut rng);
+        let disk_percent = self.amount(&mut rng, Fault::SlowDisks, [0, 0, 1, 5]);
         let script = FaultScript {
             seed,
             servers: rng.servers,
             timeout_us: self.timeout_us,
             network,
-            disk_us: self.timeout_us * rng.pick([0, 0, 1, 5]) / 100 * u64::from(self.has(Fault::SlowDisks)),
+            disk_us: self.timeout_us * disk_percent / 100,
             steps,
             end_us,
             heals: true,
-            loses_minority: seed % 8 == 7 && self.has(Fault::Partitions),
-            tests_commits: self.has(Fault::Partitions),
+            // Every eighth seed.
+            loses_minority: seed % 8 == 7 && self.allows(Fault::Partitions),
+            tests_commits: self.allows(Fault::Partitions),
             lab: None,
         };
+
         let script = self.with_plot(script);
         match self.part {
             Some(part) => for_lab(script, part, &mut rng),
@@ -148,18 +158,60 @@ impl Swarm<'_> {
         }
     }
 
-    /// Two seeds in sixteen follow a plot instead of their random steps.
-    fn with_plot(&self, script: FaultScript) -> FaultScript {
-        let has_servers = self.servers.is_none_or(|servers| servers == plots::SERVERS);
-        let stop: Stop = match (self.has(Fault::Pauses), self.has(Fault::Crashes)) {
-            (true, _) => |us| StepAction::Pause { us },
-            (false, true) => |down_us| StepAction::Crash { down_us },
-            (false, false) => return script,
+    /// The faults and the clients' requests, sorted by time.
+    fn steps(&self, rng: &mut Sampler, end_us: u64) -> Vec<ScriptStep> {
+        let targets_leaders = rng.pick([false, false, false, true]) && self.allows(Fault::Partitions);
+        let mut steps = if targets_leaders {
+            leader_changes(rng, end_us)
+        } else {
+            self.faults(rng, end_us)
         };
+
+        let gap_percent_max = if targets_leaders {
+            rng.pick([300, 2_000])
+        } else {
+            rng.pick([30, 60, 150, 400])
+        };
+        steps.extend(requests(rng, gap_percent_max, end_us));
+        steps.sort_by_key(|step| step.at_us);
+        steps
+    }
+
+    fn network(&self, rng: &mut Sampler) -> NetworkFaults {
+        let jitter_percent = self.amount(rng, Fault::Reordering, [1, 3, 10, 25]);
+        NetworkFaults {
+            latency_us: self.timeout_us / LATENCIES_PER_TIMEOUT + 1,
+            jitter_us: self.timeout_us * jitter_percent / 100,
+            loss_percent: self.amount(rng, Fault::Loss, [0, 0, 5, 20]),
+            repeat_percent: self.amount(rng, Fault::Repeats, [0, 0, 5, 20]),
+            late_percent: self.amount(rng, Fault::Reordering, [0, 0, 5, 25]),
+        }
+    }
+
+    /// One of the choices, or 0 if the fault is left out. It draws in both cases, so later draws are not affected.
+    fn amount(&self, rng: &mut Sampler, fault: Fault, choices: [u64; 4]) -> u64 {
+        let amount = rng.pick(choices);
+        if self.allows(fault) { amount } else { 0 }
+    }
+
+    /// Two seeds in sixteen replace their random steps with a plot: a fixed sequence that is too long to arise by
+    /// chance. A plot needs its own cluster size, partitions and some way to stop a server.
+    fn with_plot(&self, script: FaultScript) -> FaultScript {
+        let allows_size = self.servers.is_none_or(|servers| servers == plots::SERVERS);
+        if !allows_size || !self.allows(Fault::Partitions) {
+            return script;
+        }
+        let stop: Stop = if self.allows(Fault::Pauses) {
+            |us| StepAction::Pause { us }
+        } else if self.allows(Fault::Crashes) {
+            |down_us| StepAction::Crash { down_us }
+        } else {
+            return script;
+        };
+
         let mut plot = match script.seed % 16 {
-            _ if !has_servers || !self.has(Fault::Partitions) => return script,
-            14 => Plot::second_leadership(self.timeout_us, stop, self.has(Fault::Reordering)),
-            15 => Plot::diverging_logs(self.timeout_us, stop, 680),
+            14 => Plot::second_leadership(self.timeout_us, stop, self.allows(Fault::Reordering)),
+            15 => Plot::diverging_logs(self.timeout_us, stop, DIVERGING_LOGS_END_PERCENT),
             _ => return script,
         };
         plot.steps.sort_by_key(|step| step.at_us);
@@ -176,29 +228,40 @@ impl Swarm<'_> {
         }
     }
 
-    fn has(&self, fault: Fault) -> bool {
+    fn allows(&self, fault: Fault) -> bool {
         !self.without.contains(&fault)
     }
 
     fn faults(&self, rng: &mut Sampler, end_us: u64) -> Vec<ScriptStep> {
-        // Enabling half of all fault kinds at once cripples a cluster, so half of the swarms use fewer.
+        let kinds = self.weighted_kinds(rng);
+        let gap_percent_max = rng.pick([50, 100, 200, 400]);
+        let times = rng.times(gap_percent_max, end_us);
+        if kinds.is_empty() {
+            return Vec::new();
+        }
+
+        let mut steps = Vec::new();
+        for at_us in times {
+            let index = rng.random.between(0, kinds.len() as u64 - 1);
+            let (target, action) = kinds[index as usize](rng);
+            steps.push(ScriptStep { at_us, target, action });
+        }
+        steps
+    }
+
+    /// Chooses the kinds of steps for one script. Each is listed as many times as its weight.
+    fn weighted_kinds(&self, rng: &mut Sampler) -> Vec<StepSampler> {
+        // Enabling half of all fault kinds at once cripples a cluster, so half of the scripts use fewer.
         let one_in = rng.pick([2, 5]);
-        let mut weighted: Vec<StepSampler> = Vec::new();
-        for &(fault, draw) in KINDS {
-            let is_in = rng.random.between(1, one_in) == 1;
-            let weight = rng.random.between(1, 8);
-            if is_in && self.has(fault) {
-                weighted.extend((0..weight).map(|_| draw));
+        let mut kinds = Vec::new();
+        for &(fault, kind) in STEP_KINDS {
+            let is_chosen = rng.random.between(1, one_in) == 1;
+            let weight = rng.random.between(1, WEIGHT_MAX);
+            if is_chosen && self.allows(fault) {
+                kinds.extend(std::iter::repeat_n(kind, weight as usize));
             }
         }
-        let pause_percent = rng.pick([50, 100, 200, 400]);
-        let times = rng.times(pause_percent, end_us);
-        let step = |at_us| {
-            let index = rng.random.between(0, weighted.len().checked_sub(1)? as u64);
-            let (target, action) = weighted[index as usize](rng);
-            Some(ScriptStep { at_us, target, action })
-        };
-        times.into_iter().filter_map(step).collect()
+        kinds
     }
 }
 
@@ -213,6 +276,7 @@ fn for_lab(mut script: FaultScript, part: Part, rng: &mut Sampler) -> FaultScrip
         };
         has_clients || step.action != StepAction::Write
     });
+
     script.network.latency_us = script.network.latency_us.min(LabConditions::LATENCY_US_MAX);
     script.lab = Some(LabConditions {
         has_clients,
@@ -225,7 +289,8 @@ fn for_lab(mut script: FaultScript, part: Part, rng: &mut Sampler) -> FaultScrip
 /// Cuts off each leader in turn, before it has replicated anything or just after a commit. The logs then conflict as in
 /// figures 7 and 8 of the paper.
 fn leader_changes(rng: &mut Sampler, end_us: u64) -> Vec<ScriptStep> {
-    let times = rng.times(250, end_us);
+    const GAP_PERCENT_MAX: u64 = 250;
+    let times = rng.times(GAP_PERCENT_MAX, end_us);
     let step = |at_us| {
         let (trigger, action) = rng.pick([
             (Trigger::Elected, StepAction::IsolateWithWrite),
@@ -242,10 +307,12 @@ fn leader_changes(rng: &mut Sampler, end_us: u64) -> Vec<ScriptStep> {
     times.into_iter().map(step).collect()
 }
 
-fn requests(rng: &mut Sampler, pause_percent: u64, end_us: u64) -> Vec<ScriptStep> {
-    let times = rng.times(pause_percent, end_us);
+/// Two in three requests are writes. Three in four go to the leaders, if there are any, and the rest to a random
+/// server.
+fn requests(rng: &mut Sampler, gap_percent_max: u64, end_us: u64) -> Vec<ScriptStep> {
+    let times = rng.times(gap_percent_max, end_us);
     let step = |at_us| {
-        let any = rng.one();
+        let any = rng.server();
         let action = rng.pick([StepAction::Write, StepAction::Write, StepAction::Read]);
         let target = rng.pick([
             StepTarget::Leaders(any),
@@ -270,45 +337,48 @@ impl Sampler {
         items[self.random.between(0, N as u64 - 1) as usize]
     }
 
-    fn up_to(&mut self, percent: u64) -> u64 {
+    fn up_to_percent(&mut self, percent: u64) -> u64 {
         self.timeout_us * self.random.between(1, percent) / 100
     }
 
-    /// Random times before `end_us`, at most `pause_percent` apart.
-    fn times(&mut self, pause_percent: u64, end_us: u64) -> Vec<u64> {
-        let times = std::iter::successors(Some(0), |at_us| Some(at_us + self.up_to(pause_percent).max(1)));
+    /// Random times before `end_us`, at most `gap_percent_max` apart.
+    fn times(&mut self, gap_percent_max: u64, end_us: u64) -> Vec<u64> {
+        let times = std::iter::successors(Some(0), |at_us| {
+            Some(at_us + self.up_to_percent(gap_percent_max).max(1))
+        });
         times.skip(1).take_while(|&at_us| at_us < end_us).collect()
     }
 
-    fn one(&mut self) -> Group {
+    fn server(&mut self) -> Group {
         1 << self.random.between(0, self.servers as u64 - 1)
     }
 
-    fn some(&mut self) -> Group {
+    /// Any set of servers but the empty one.
+    fn group(&mut self) -> Group {
         self.random.between(1, (1 << self.servers) - 1)
     }
 
     fn crash(&mut self) -> StepAction {
         StepAction::Crash {
-            down_us: self.up_to(400),
+            down_us: self.up_to_percent(400),
         }
     }
 
     /// A crash so short that the messages in flight reach the restarted server.
     fn restart(&mut self) -> StepAction {
         StepAction::Crash {
-            down_us: self.up_to(2) / 4,
+            down_us: self.up_to_percent(2) / 4,
         }
     }
 
     fn slow_disk(&mut self) -> StepAction {
-        let write_us = self.up_to(50);
+        let write_us = self.up_to_percent(50);
         StepAction::SlowDisk { write_us }
     }
 
     fn pause(&mut self) -> StepAction {
         StepAction::Pause {
-            us: self.timeout_us + self.up_to(150),
+            us: self.timeout_us + self.up_to_percent(150),
         }
     }
 }

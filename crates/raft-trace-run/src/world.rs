@@ -1,5 +1,14 @@
 //! Plays a script in virtual time. The submodules run the servers, the network and the faults.
+//!
+//! The world is a discrete-event simulation: it takes the earliest event from a queue, moves its clock there and
+//! handles the event, which can schedule more events. A run has two phases. Until `script.end_us`, the script injects
+//! faults and requests. Then the faults are healed, and the cluster is checked once per election timeout until it has
+//! recovered or counts as stuck. A `Halt` can end either phase.
+//!
+//! Besides the trace, a run produces a story, which tells the user what the script has done. Servers are identified by
+//! their index, so S1 is 0.
 
+mod answers;
 mod faults;
 mod hosts;
 mod lab;
@@ -9,15 +18,15 @@ use std::collections::BTreeMap;
 
 use hosts::ServerHost;
 use lab::WriteSeries;
-use network::Packet;
+use network::{Link, Packet};
 use raft_core::Random;
 
-use crate::clients::Clients;
+use crate::clients::{Clients, RequestKind};
 use crate::cluster::RunningCluster;
 use crate::habits::Habits;
 use crate::recorder::Recorder;
 use crate::recovery::{Recovery, RecoveryStep, Stuck};
-use crate::script::{FaultScript, Group, NetworkFaults, StepAction, Trigger};
+use crate::script::{FaultScript, Group, NO_SERVERS, NetworkFaults, StepAction, Trigger};
 use crate::server::Error;
 use crate::solution::protocol::LabRun;
 
@@ -63,9 +72,16 @@ pub(crate) struct Counts {
 
 pub(crate) enum Halt {
     /// A server exited with this output.
-    Stopped(usize, String),
+    Stopped {
+        server: usize,
+        text: String,
+    },
     /// A server sends messages endlessly, perhaps for a known reason.
-    Flood(usize, String, Option<&'static str>),
+    Flood {
+        server: usize,
+        text: String,
+        cause: Option<&'static str>,
+    },
     Stuck(Stuck),
     /// A course's solution has done something that [`PlayedRun::lab`] describes.
     Harm,
@@ -81,11 +97,32 @@ enum ScheduledEvent {
     Arrive(Packet),
     /// The server's alarm is due, or its pause is over.
     Wake(usize),
-    /// The number is the server's crash count when the event was scheduled: a later crash makes the event obsolete.
-    Saved(usize, u64),
-    Start(usize, u64),
+    /// A disk write has finished. `crashes` is the server's crash count when the event was scheduled, because a later
+    /// crash makes the event obsolete.
+    Saved {
+        server: usize,
+        crashes: u64,
+    },
+    /// The server starts, unless it has crashed again since this was scheduled.
+    Start {
+        server: usize,
+        crashes: u64,
+    },
     Heal,
     CheckRecovery,
+}
+
+/// Identifies a random decision of the world.
+#[derive(Clone, Copy)]
+enum Decision {
+    /// Whether the link's message with this number is lost, repeated or late.
+    MessageFate { link: Link, number: u64 },
+    /// The seed with which a server starts.
+    ServerSeed { server: usize },
+    /// Whether the write that a crash interrupts reaches the disk.
+    InterruptedWrite { server: usize },
+    /// How long the RPC of a lost message takes to fail.
+    CallFailure { link: Link },
 }
 
 struct VirtualWorld<'a, 'b> {
@@ -94,6 +131,7 @@ struct VirtualWorld<'a, 'b> {
     now_us: u64,
     /// Ordered by time, and then by when they were scheduled.
     queue: BTreeMap<(u64, u64), ScheduledEvent>,
+    /// How many events have been scheduled so far.
     scheduled: u64,
     hosts: Vec<ServerHost>,
     network: NetworkFaults,
@@ -125,7 +163,7 @@ pub(crate) fn play(script: &FaultScript, cluster: &mut RunningCluster<'_>) -> Pl
         scheduled: 0,
         hosts: (0..script.servers).map(|_| ServerHost::new(script)).collect(),
         network: script.network,
-        cut: vec![0; script.servers],
+        cut: vec![NO_SERVERS; script.servers],
         in_flight: 0,
         waiting: Vec::new(),
         recorder: Recorder::new(script.seed, script.servers),
@@ -137,6 +175,7 @@ pub(crate) fn play(script: &FaultScript, cluster: &mut RunningCluster<'_>) -> Pl
         write_series: None,
         messages_max: network::messages_max(script),
     };
+
     let halt = world.run().err();
     let lab = world.cluster.end_run(world.now_us);
     PlayedRun {
@@ -159,12 +198,13 @@ pub(crate) fn play(script: &FaultScript, cluster: &mut RunningCluster<'_>) -> Pl
 impl VirtualWorld<'_, '_> {
     fn run(&mut self) -> Result<(), Halt> {
         for server in 0..self.script.servers {
-            self.schedule(0, ScheduledEvent::Start(server, 0));
+            self.schedule(0, ScheduledEvent::Start { server, crashes: 0 });
         }
         for (index, step) in self.script.steps.iter().enumerate() {
             self.schedule(step.at_us, ScheduledEvent::ScriptStep(index));
         }
         self.schedule(self.script.end_us, ScheduledEvent::Heal);
+
         let mut recovery = Recovery::new(self.script.end_us, self.script.timeout_us);
         loop {
             self.run_timers()?;
@@ -172,20 +212,21 @@ impl VirtualWorld<'_, '_> {
                 break;
             };
             self.now_us = at_us;
+
             match event {
                 ScheduledEvent::ScriptStep(_) | ScheduledEvent::TriggeredFault(..) if self.is_testing_commit => (),
                 ScheduledEvent::TestCommit(holders) => self.act(holders, StepAction::Isolate)?,
                 ScheduledEvent::ScriptStep(index) => self.step(self.script.steps[index])?,
                 ScheduledEvent::TriggeredFault(server, action) => self.act(1 << server, action)?,
                 ScheduledEvent::Arrive(packet) => self.arrive(packet)?,
-                ScheduledEvent::Wake(server) => self.work(server)?,
-                ScheduledEvent::Saved(server, crashes) if crashes == self.hosts[server].crashes => {
-                    self.saved(server)?;
+                ScheduledEvent::Wake(server) => self.handle_inputs(server)?,
+                ScheduledEvent::Saved { server, crashes } if crashes == self.hosts[server].crashes => {
+                    self.finish_save(server)?;
                 }
-                ScheduledEvent::Start(server, crashes) if crashes == self.hosts[server].crashes => {
+                ScheduledEvent::Start { server, crashes } if crashes == self.hosts[server].crashes => {
                     self.start(server)?;
                 }
-                ScheduledEvent::Saved(..) | ScheduledEvent::Start(..) => (),
+                ScheduledEvent::Saved { .. } | ScheduledEvent::Start { .. } => (),
                 ScheduledEvent::Heal if !self.script.heals => break,
                 ScheduledEvent::Heal => {
                     self.renew_message_limit();
@@ -196,12 +237,8 @@ impl VirtualWorld<'_, '_> {
                     match recovery.check(&self.admitted_states(), &self.clients, self.habits, self.lab_goal()) {
                         RecoveryStep::Done => break,
                         RecoveryStep::Stuck(stuck) => return Err(Halt::Stuck(stuck)),
-                        RecoveryStep::SendRequests(server) if self.script.has_clients() => {
-                            // A course's Raft has no reads.
-                            self.request(server, self.script.lab.is_some())?;
-                            self.request(server, true)?;
-                        }
-                        RecoveryStep::SendRequests(_) | RecoveryStep::Wait => (),
+                        RecoveryStep::SendRequests(server) => self.send_recovery_requests(server)?,
+                        RecoveryStep::Wait => (),
                     }
                     self.schedule(self.script.timeout_us, ScheduledEvent::CheckRecovery);
                 }
@@ -210,14 +247,35 @@ impl VirtualWorld<'_, '_> {
         Ok(())
     }
 
+    /// Sends a read and a write. A course's Raft has no reads, so it gets two writes.
+    fn send_recovery_requests(&mut self, server: usize) -> Result<(), Halt> {
+        if !self.script.has_clients() {
+            return Ok(());
+        }
+        let first = if self.script.lab.is_some() {
+            RequestKind::Write
+        } else {
+            RequestKind::Read
+        };
+        self.request(server, first)?;
+        self.request(server, RequestKind::Write)
+    }
+
     fn schedule(&mut self, after_us: u64, event: ScheduledEvent) {
         self.scheduled += 1;
         self.queue.insert((self.now_us + after_us, self.scheduled), event);
     }
 
-    /// A generator for one event. It does not depend on other events, so most of a history stays the same when a step
-    /// is removed.
-    fn rng_for(&self, key: [u64; 3]) -> Random {
+    /// A generator for one decision. It does not depend on other decisions, so most of a history stays the same when a
+    /// step is removed.
+    fn rng_for(&self, decision: Decision) -> Random {
+        // The middle number keeps the kinds of decisions apart: no server's index is near `u64::MAX`.
+        let key = match decision {
+            Decision::MessageFate { link, number } => [link.from as u64, link.to as u64, number],
+            Decision::ServerSeed { server } => [server as u64, u64::MAX, self.hosts[server].crashes],
+            Decision::InterruptedWrite { server } => [server as u64, u64::MAX - 1, self.hosts[server].crashes],
+            Decision::CallFailure { link } => [link.id(), u64::MAX - 2, self.now_us],
+        };
         let mix = |seed: u64, number: u64| Random::new(seed).next_u64() ^ number;
         Random::new(key.into_iter().fold(self.script.seed, mix))
     }

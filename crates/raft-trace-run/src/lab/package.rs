@@ -20,7 +20,6 @@ const DEPTH_MAX: usize = 5;
 ///
 /// If there is no such package, or more than one.
 pub fn find_package(folder: &Path) -> Result<PathBuf, Error> {
-    let shown = |folder: &Path| plain(&folder.to_string_lossy());
     // The user may have named raft.go instead of its folder.
     let folder = match folder.parent() {
         Some(parent) if folder.is_file() => &Path::new(".").join(parent),
@@ -28,47 +27,43 @@ pub fn find_package(folder: &Path) -> Result<PathBuf, Error> {
     };
     let absolute = fs::read_dir(folder).and_then(|_| std::path::absolute(folder));
     let absolute = absolute.map_err(|error| Error(command_text::files::cannot_read(shown(folder), &error)))?;
-    let mut constructors = Vec::new();
-    search(&absolute, DEPTH_MAX, &mut constructors);
-    if !constructors.iter().any(Constructor::has_right_name)
-        && let Some(module) = absolute
-            .ancestors()
-            .skip(1)
-            .find(|parent| parent.join("go.mod").is_file())
-    {
-        search(module, DEPTH_MAX, &mut constructors);
-    }
-    constructors.sort();
-    let usable = constructors.iter().filter(|constructor| constructor.has_right_name());
-    let mut found: Vec<PathBuf> = usable
-        .filter_map(|constructor| Some(constructor.file.parent()?.to_owned()))
+
+    let constructors = nearby_constructors(&absolute);
+    let mut packages: Vec<&Path> = constructors
+        .iter()
+        .filter(|constructor| constructor.has_right_name())
+        .filter_map(|constructor| constructor.file.parent())
         .collect();
-    found.dedup();
-    if let ([], Some(renamed)) = (&found[..], constructors.first()) {
-        let Constructor {
-            name, expected, line, ..
-        } = renamed;
-        return Err(Error(texts::renamed_constructor(
-            expected,
-            plain(name),
-            shown(renamed.file.strip_prefix(&absolute).unwrap_or(&renamed.file)),
-            line,
-        )));
-    }
-    match &found[..] {
-        [package] => Ok(package.clone()),
-        [] => Err(Error(texts::no_package(shown(&absolute)))),
-        _ => {
-            let command = |package: &PathBuf| {
-                let relative = package.strip_prefix(&absolute).map(|rest| folder.join(rest));
-                let path = shown(relative.as_ref().unwrap_or(package));
-                let quote = if path.contains(' ') { "\"" } else { "" };
-                format!("\n  raft-trace lab {quote}{path}{quote}")
-            };
-            let commands: String = found.iter().map(command).collect();
-            Err(Error(texts::several_packages(&commands)))
+    packages.dedup();
+
+    let problem = match (&packages[..], constructors.first()) {
+        ([package], _) => return Ok(package.to_path_buf()),
+        ([], None) => texts::no_package(shown(&absolute)),
+        ([], Some(renamed)) => {
+            let file = renamed.file.strip_prefix(&absolute).unwrap_or(&renamed.file);
+            texts::renamed_constructor(renamed.expected, plain(&renamed.name), shown(file), renamed.line)
         }
+        _ => texts::several_packages(commands_for(&packages, folder, &absolute)),
+    };
+    Err(Error(problem))
+}
+
+/// One command line for each package. `folder` is what the user has typed, and `absolute` is its full path.
+fn commands_for(packages: &[&Path], folder: &Path, absolute: &Path) -> String {
+    let mut commands = String::new();
+    for package in packages {
+        let path = match package.strip_prefix(absolute) {
+            Ok(rest) => shown(&folder.join(rest)),
+            Err(_) => shown(package),
+        };
+        let quote = if path.contains(' ') { "\"" } else { "" };
+        commands += &format!("\n  raft-trace lab {quote}{path}{quote}");
     }
+    commands
+}
+
+fn shown(path: &Path) -> String {
+    plain(&path.to_string_lossy())
 }
 
 /// A function that looks like the constructor that the course's tests call.
@@ -84,6 +79,20 @@ impl Constructor {
     fn has_right_name(&self) -> bool {
         self.name == self.expected
     }
+}
+
+/// The constructors below the folder, sorted by file. If none has the right name, adds those of the enclosing module.
+fn nearby_constructors(folder: &Path) -> Vec<Constructor> {
+    let mut constructors = Vec::new();
+    search(folder, DEPTH_MAX, &mut constructors);
+    let mut parents = folder.ancestors().skip(1);
+    if !constructors.iter().any(Constructor::has_right_name)
+        && let Some(module) = parents.find(|parent| parent.join("go.mod").is_file())
+    {
+        search(module, DEPTH_MAX, &mut constructors);
+    }
+    constructors.sort();
+    constructors
 }
 
 fn search(folder: &Path, depth: usize, found: &mut Vec<Constructor>) {
@@ -107,34 +116,39 @@ fn search(folder: &Path, depth: usize, found: &mut Vec<Constructor>) {
 fn constructors(file: &Path) -> Vec<Constructor> {
     let is_source =
         file.extension().is_some_and(|extension| extension == "go") && !file.to_string_lossy().ends_with("_test.go");
-    let bytes = if is_source {
-        fs::read(file).unwrap_or_default()
-    } else {
-        Vec::new()
-    };
+    if !is_source {
+        return Vec::new();
+    }
+
+    let bytes = fs::read(file).unwrap_or_default();
     let text = String::from_utf8_lossy(&bytes);
-    let constructor = |(start, keyword): (usize, &str)| {
-        let declaration = &text[start + keyword.len()..];
-        let name = declaration
-            .split(|letter: char| !letter.is_alphanumeric() && letter != '_')
-            .next()?;
-        let signature = declaration.split('{').next()?;
-        let is_function = keyword.contains("func") && !name.is_empty();
-        let expected = match name {
-            // Paxos, in the course's earlier labs, has a `Make` too.
-            "Make" if text.contains("ApplyMsg") => "Make",
-            "NewRawNode" => "NewRawNode",
-            _ if is_function && signature.contains("ClientEnd") && signature.contains("ApplyMsg") => "Make",
-            _ if is_function && signature.contains("*Config) (*RawNode, error)") => "NewRawNode",
-            _ => return None,
-        };
-        Some(Constructor {
-            file: file.to_owned(),
-            line: text[..=start].matches('\n').count() + 1,
-            name: name.to_owned(),
-            expected,
-        })
-    };
     let declarations = text.match_indices("\nfunc ").chain(text.match_indices("\nvar "));
-    declarations.filter_map(constructor).collect()
+    declarations
+        .filter_map(|(start, keyword)| constructor_at(file, &text, start, keyword))
+        .collect()
+}
+
+/// Recognizes the declaration whose keyword is at `start` by its name or, if it was renamed, by its signature.
+fn constructor_at(file: &Path, text: &str, start: usize, keyword: &str) -> Option<Constructor> {
+    let declaration = &text[start + keyword.len()..];
+    let name = declaration
+        .split(|letter: char| !letter.is_alphanumeric() && letter != '_')
+        .next()?;
+    let signature = declaration.split('{').next()?;
+    let is_function = keyword.contains("func") && !name.is_empty();
+
+    let expected = match name {
+        // Paxos, in the course's earlier labs, has a `Make` too.
+        "Make" if text.contains("ApplyMsg") => "Make",
+        "NewRawNode" => "NewRawNode",
+        _ if is_function && signature.contains("ClientEnd") && signature.contains("ApplyMsg") => "Make",
+        _ if is_function && signature.contains("*Config) (*RawNode, error)") => "NewRawNode",
+        _ => return None,
+    };
+    Some(Constructor {
+        file: file.to_owned(),
+        line: text[..=start].matches('\n').count() + 1,
+        name: name.to_owned(),
+        expected,
+    })
 }

@@ -1,12 +1,18 @@
 //! Surveys a solution in two gentle runs to find its election timeout, the parts that it implements and its fields.
+//!
+//! A solution is a student's Raft, which the course builds up in parts: elections (A), replication (B), persistence (C)
+//! and snapshots (D). In the first run all messages are lost, so the servers keep timing out. The second run exercises
+//! each part, and the Go side guesses from it which fields hold the log and the commit index. `describe` tells the user
+//! the results.
 
 use command_text::survey as texts;
 use raft_trace_check::describe::plain;
 
-use crate::cluster::{RunningCluster, Subject};
+use crate::cluster::{RunningCluster, ServerCall, Subject};
 use crate::server::Error;
 use crate::solution::deadlock::Deadlock;
 use crate::solution::harm::HarmKind;
+use crate::solution::protocol::Abilities;
 use crate::solution::survey::{Guess, Survey, USUAL_TIMEOUT_US, script};
 use crate::solution::{Lab, Part};
 use crate::world::{Halt, PlayedRun, play};
@@ -18,44 +24,61 @@ const TIMEOUT_US_MIN: u64 = 10_000;
 
 pub(super) fn take(lab: &Lab) -> Result<Survey, Error> {
     let mut cluster = RunningCluster::new(Subject::Lab(lab));
-    let description = &lab.built.description;
     let timeout_us = election_timeout_us(&mut cluster)?;
-    let written = if description.has_snapshots { Part::D } else { Part::C };
-    let asked = match lab.settings.part {
-        // TinyKV's 2A includes everything but snapshots, which are 2C.
-        Some(Part::A) if description.is_tinykv => Some(Part::C),
-        Some(Part::C) if description.is_tinykv => Some(Part::D),
-        Some(_) if description.is_tinykv => {
-            return Err(Error(texts::tinykv_parts().to_owned()));
-        }
-        part => part,
+
+    // The source only shows whether there is any code for snapshots.
+    let written = if lab.built.description.has_snapshots {
+        Part::D
+    } else {
+        Part::C
     };
-    let surveyed = asked.unwrap_or(written).min(written);
+    let requested = requested_part(lab)?;
+    let surveyed = requested.unwrap_or(written).min(written);
     let played = usable(play(&script(timeout_us, surveyed), &mut cluster))?;
-    let has_stopped = matches!(played.halt, Some(Halt::Harm | Halt::Stopped(..)));
+
+    let has_stopped = matches!(played.halt, Some(Halt::Harm | Halt::Stopped { .. }));
     let summary = played.lab.unwrap_or_default().summary;
-    let shows_nothing = played.counts.elections == 0 || has_stopped || Deadlock::find(&summary.waits).is_some();
-    let abilities = summary.abilities;
-    let implemented = if shows_nothing {
-        // Test everything, so that the search reproduces the failure.
+    let has_failed = played.counts.elections == 0 || has_stopped || Deadlock::find(&summary.waits).is_some();
+    // After a failure, test everything, so that the search reproduces it.
+    let implemented = if has_failed {
         written
-    } else if !abilities.replicates {
+    } else {
+        last_working_part(&summary.abilities).min(written)
+    };
+    if requested.is_some_and(|requested| requested > implemented) {
+        return Err(Error(texts::untestable_part(missing(lab, implemented))));
+    }
+
+    Ok(Survey {
+        timeout_us,
+        part: requested.unwrap_or(implemented),
+        guess: Some(summary.guess.unwrap_or_default()),
+    })
+}
+
+/// The part that `--part` asks for. TinyKV's 2A includes everything but snapshots, which are its 2C.
+fn requested_part(lab: &Lab) -> Result<Option<Part>, Error> {
+    if !lab.built.description.is_tinykv {
+        return Ok(lab.settings.part);
+    }
+    match lab.settings.part {
+        None => Ok(None),
+        Some(Part::A) => Ok(Some(Part::C)),
+        Some(Part::C) => Ok(Some(Part::D)),
+        Some(_) => Err(Error(texts::tinykv_parts().to_owned())),
+    }
+}
+
+fn last_working_part(abilities: &Abilities) -> Part {
+    if !abilities.replicates {
         Part::A
     } else if !abilities.saves {
         Part::B
     } else if !abilities.snapshots {
         Part::C
     } else {
-        written
-    };
-    if asked.is_some_and(|asked| asked > implemented) {
-        return Err(Error(texts::untestable_part(missing(lab, implemented))));
+        Part::D
     }
-    Ok(Survey {
-        timeout_us,
-        part: asked.unwrap_or(implemented).min(implemented),
-        guess: Some(summary.guess.unwrap_or_default()),
-    })
 }
 
 fn usable(played: PlayedRun) -> Result<PlayedRun, Error> {
@@ -75,6 +98,7 @@ fn election_timeout_us(cluster: &mut RunningCluster<'_>) -> Result<u64, Error> {
     silence.end_us = SILENCE_US;
     silence.heals = false;
     silence.network.loss_percent = 100;
+
     cluster.calls = Some(Vec::new());
     let played = usable(play(&silence, cluster))?;
     let is_blocked = played.lab.is_some_and(|run| !run.summary.waits.is_empty());
@@ -83,24 +107,27 @@ fn election_timeout_us(cluster: &mut RunningCluster<'_>) -> Result<u64, Error> {
     }
 
     let calls = cluster.calls.take().unwrap_or_default();
-    let mut intervals = Vec::new();
-    for server in 0..silence.servers {
-        let mut term = None;
-        let mut since_us = 0;
-        for call in calls
-            .iter()
-            .filter(|call| call.server == server && !call.answer.send.is_empty())
-        {
-            if call.answer.term > term {
-                intervals.push(call.at_us - since_us);
-                term = call.answer.term;
-                since_us = call.at_us;
-            }
-        }
-    }
+    let mut intervals: Vec<u64> = (0..silence.servers)
+        .flat_map(|server| election_intervals_us(&calls, server))
+        .collect();
     intervals.sort_unstable();
     let median = intervals.get(intervals.len() / 2);
     Ok(median.map_or(USUAL_TIMEOUT_US, |&us| us.max(TIMEOUT_US_MIN)))
+}
+
+/// The times between the first messages of a server's successive terms, beginning at time 0.
+fn election_intervals_us(calls: &[ServerCall], server: usize) -> Vec<u64> {
+    let mut intervals = Vec::new();
+    let mut term = None;
+    let mut since_us = 0;
+    for call in calls {
+        if call.server == server && !call.answer.send.is_empty() && call.answer.term > term {
+            intervals.push(call.at_us - since_us);
+            term = call.answer.term;
+            since_us = call.at_us;
+        }
+    }
+    intervals
 }
 
 /// Why the part after this one is not tested.
@@ -131,6 +158,7 @@ pub(super) fn describe(lab: &Lab) -> String {
     } else {
         texts::testing(parts)
     };
+
     if let Some(guess) = lab.survey.guess.as_ref()
         && !is_tinykv
         && part > Part::A
@@ -146,6 +174,7 @@ pub(super) fn describe(lab: &Lab) -> String {
     text
 }
 
+/// Lists the fields that were found, those from `--fields` that were rejected, and those that remain unknown.
 fn describe_guess(guess: &Guess, lab: &Lab) -> String {
     let is_unsure = |name: &str| match name {
         "log" => guess.log.is_empty(),
@@ -159,14 +188,17 @@ fn describe_guess(guess: &Guess, lab: &Lab) -> String {
     let known = [("log", &*guess.log), ("commit", &guess.commit), ("offset", offset)];
     let known = known.iter().filter(|(name, _)| !is_unsure(name));
     let known: Vec<String> = known.map(|(name, field)| format!("{name}={}", plain(field))).collect();
+
     let mut text = String::new();
     if !known.is_empty() {
         text += &texts::agreeing_fields(known.join(","));
     }
+
     let is_rejected = |(name, field): &(&String, &String)| !known.contains(&format!("{name}={}", plain(field)));
     for (name, field) in lab.settings.fields.iter().filter(is_rejected) {
         text += &texts::field_ignored(name, plain(field), rejection(guess, name));
     }
+
     let unsure: Vec<&str> = super::FIELDS.into_iter().filter(|name| is_unsure(name)).collect();
     if !unsure.is_empty() {
         text += &texts::unsure(unsure.join(", "), unsure[0]);

@@ -5,7 +5,7 @@
 //! unknown. Fields are recognized by their names, so a detector must also stay silent if the journal lacks a field.
 //!
 //! To add a detector, give its bug a [`Cause`](super::cause::Cause), put it in [`DETECTORS`], and plant the bug under
-//! the detector's name in `raft-trace/tests/run/lab/detectors.rs`.
+//! the detector's name in `raft-trace/tests/run/lab/detectors/`.
 
 mod commits;
 mod deliveries;

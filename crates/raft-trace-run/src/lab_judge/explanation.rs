@@ -55,26 +55,21 @@ impl Proof {
 }
 
 impl Explanation {
+    /// Takes the headline from the first line of `text`, and puts the other lines before the facts.
+    pub(super) fn headed_by(self, text: &str) -> Explanation {
+        let mut lines = text.lines();
+        Explanation {
+            headline: lines.next().unwrap_or_default().to_owned(),
+            facts: lines.flat_map(|line| [line, "\n"]).collect::<String>() + &self.facts,
+            ..self
+        }
+    }
+
     pub(super) fn text(&self, run: &LabRun) -> String {
         let mut text = format!("{}\n{}", self.headline, self.facts);
         if !run.withholds_hints {
             text += &self.observations;
-            text += &match &self.conclusion {
-                Some(Conclusion::Proven(proof)) => self.accusation(proof, &run.outline),
-                Some(Conclusion::Suspicious(step)) => {
-                    self.quote_among_places(step, texts::suspicious_step(), &run.outline)
-                        + &lab_causes::unknown(lab_causes::unseen_reason())
-                }
-                Some(Conclusion::Unknown(blind_spot)) => {
-                    let blind_spot = if run.has_journal {
-                        *blind_spot
-                    } else {
-                        BlindSpot::Interrupted
-                    };
-                    self.sighting(texts::noticed_here(), &run.outline) + &lab_causes::unknown(blind_spot.text())
-                }
-                None => self.sighting("", &run.outline),
-            };
+            text += &self.code_and_conclusion(run);
         }
         text.trim_end().to_owned()
     }
@@ -95,14 +90,35 @@ impl Explanation {
         }
     }
 
-    fn accusation(&self, proof: &Proof, outline: &Outline) -> String {
+    fn code_and_conclusion(&self, run: &LabRun) -> String {
+        let outline = &run.outline;
+        match &self.conclusion {
+            Some(Conclusion::Proven(proof)) => self.quote_proof(proof, outline),
+            Some(Conclusion::Suspicious(step)) => {
+                let code = self.quote_among_places(step, texts::suspicious_step(), outline);
+                code + &lab_causes::unknown(lab_causes::unseen_reason())
+            }
+            Some(Conclusion::Unknown(blind_spot)) => {
+                let blind_spot = if run.has_journal {
+                    *blind_spot
+                } else {
+                    BlindSpot::Interrupted
+                };
+                self.quote_first_place(texts::noticed_here(), outline) + &lab_causes::unknown(blind_spot.text())
+            }
+            None => self.quote_first_place("", outline),
+        }
+    }
+
+    /// The evidence, where the failure was noticed, the line at fault and the cause.
+    fn quote_proof(&self, proof: &Proof, outline: &Outline) -> String {
         let mut text = timed(proof.evidence.as_slice());
-        let noticed = self.places.first().filter(|place| place.is_known(outline));
-        text.extend(
-            noticed
-                .filter(|place| !place.is_at(&proof.line))
-                .map(|place| place.line(outline)),
-        );
+        if let Some(noticed) = self.places.first()
+            && noticed.is_known(outline)
+            && !noticed.is_at(&proof.line)
+        {
+            text += &noticed.line(outline);
+        }
         text += &proof.line.line(outline);
         text += &proof.line.quote(outline, true);
         text.extend(conclusion(&[proof.cause.text()], true));
@@ -110,7 +126,7 @@ impl Explanation {
     }
 
     /// Lists the places, and quotes the first one under the heading.
-    fn sighting(&self, heading: &str, outline: &Outline) -> String {
+    fn quote_first_place(&self, heading: &str, outline: &Outline) -> String {
         match self.known_places(outline).next() {
             Some(noticed) => self.quote_among_places(noticed, heading, outline),
             None => String::new(),

@@ -1,6 +1,12 @@
 //! Joins a run's trace with its journal: which line is behind an event, and which message led to it.
+//!
+//! A run of a student's solution leaves two records. The trace (`History`) is a list of events, each on one server, and
+//! of messages (`Flight`s). An event is identified by its position in that list, and a flight has the events in which
+//! it was `sent` and in which it `ended`. The journal lists every `Write` to a field of the solution, with its call
+//! stack. A write does not know its event, so the two are matched by server and virtual time.
 
 use std::collections::BTreeSet;
+use std::ops::RangeInclusive;
 
 use command_text::lab_code as texts;
 use raft_trace_check::internal::{Scope, find_mistake};
@@ -12,6 +18,7 @@ use crate::solution::journal::{Field, MessageField, Write};
 use crate::solution::place::Place;
 use crate::solution::protocol::LabRun;
 
+/// Read-only queries about one finished run.
 #[derive(Clone, Copy)]
 pub(super) struct Inquiry<'a> {
     pub(super) run: &'a LabRun,
@@ -20,6 +27,8 @@ pub(super) struct Inquiry<'a> {
 }
 
 impl<'a> Inquiry<'a> {
+    // Events and the servers' states.
+
     pub(super) fn at_us(self, event: u32) -> u64 {
         self.history.events()[event as usize].at_us
     }
@@ -36,42 +45,45 @@ impl<'a> Inquiry<'a> {
         self.history.name(self.id(event))
     }
 
-    pub(super) fn has(self, event: u32, is_wanted: impl Fn(&Change) -> bool) -> bool {
+    pub(super) fn has_change(self, event: u32, is_wanted: impl Fn(&Change) -> bool) -> bool {
         self.history.changes(event as usize).iter().any(is_wanted)
     }
 
     /// The event's server just before the event.
-    pub(super) fn before(self, event: u32) -> Server {
+    pub(super) fn state_before(self, event: u32) -> Server {
         self.history.state(event as usize).server(self.id(event)).clone()
     }
 
     /// The event's server just after the event.
-    pub(super) fn after(self, event: u32) -> Server {
+    pub(super) fn state_after(self, event: u32) -> Server {
         self.history.state(event as usize + 1).server(self.id(event)).clone()
     }
 
     /// A server's last reported state. A step that ends in a panic reports none.
-    pub(super) fn at_end(self, server: usize) -> Option<Server> {
+    pub(super) fn final_state(self, server: usize) -> Option<Server> {
         let end = self.history.state(self.history.events().len());
         end.servers().get(server).cloned()
     }
 
     /// The event in which the event's server last became the leader.
-    pub(super) fn election(self, event: u32) -> Option<u32> {
+    pub(super) fn last_election(self, event: u32) -> Option<u32> {
         (0..=event).rfind(|&earlier| {
-            self.id(earlier) == self.id(event) && self.has(earlier, |change| *change == Change::Role(Role::Leader))
+            self.id(earlier) == self.id(event)
+                && self.has_change(earlier, |change| *change == Change::Role(Role::Leader))
         })
     }
 
     /// The event in which the server last started.
-    pub(super) fn start(self, server: usize) -> Option<u32> {
+    pub(super) fn last_start(self, server: usize) -> Option<u32> {
         let mut events = 0..self.history.events().len() as u32;
-        events.rfind(|&event| self.server(event) == server && self.has(event, |change| *change == Change::Started))
+        events
+            .rfind(|&event| self.server(event) == server && self.has_change(event, |change| *change == Change::Started))
     }
 
     /// Whether the first step's server restarts before the second step.
     pub(super) fn restarts_between(self, first: &Step, second: &Step) -> bool {
-        let restarts = |event| self.id(event) == first.server && self.has(event, |change| *change == Change::Started);
+        let restarts =
+            |event| self.id(event) == first.server && self.has_change(event, |change| *change == Change::Started);
         (first.event + 1..=second.event).any(restarts)
     }
 
@@ -85,15 +97,18 @@ impl<'a> Inquiry<'a> {
         )
     }
 
-    /// Whether `server` has the entry that `holder` has at the index. `None` if the holder has none.
-    pub(super) fn shares(self, server: &Server, holder: &Server, index: u64) -> Option<bool> {
+    /// Whether `server` has the entry that `holder` has at the index, in its log or its snapshot. `None` if the holder
+    /// has no entry there.
+    pub(super) fn shares_entry(self, server: &Server, holder: &Server, index: u64) -> Option<bool> {
         let entry = holder.log.get(index)?;
         let own = server.log.get(index);
         Some(index <= server.log.base() || own.is_some_and(|own| self.history.are_same(own, entry)))
     }
 
+    // The writes behind events.
+
     /// The last write to a field of the event's server, up to the event.
-    pub(super) fn write(self, event: u32, kind: Field) -> Option<&'a Write> {
+    pub(super) fn last_write(self, event: u32, kind: Field) -> Option<&'a Write> {
         self.run.journal.last(self.server(event), self.at_us(event), kind)
     }
 
@@ -101,10 +116,11 @@ impl<'a> Inquiry<'a> {
     /// step, this is the truncation.
     pub(super) fn log_write(self, event: u32) -> Option<&'a Write> {
         let writes = self.run.journal.before(self.server(event), self.at_us(event));
-        let mut writes = writes.filter(|write| write.kind == Field::Log);
-        let last = writes.clone().next()?;
-        let step: Vec<&Write> = writes.by_ref().take_while(|write| write.us == last.us).collect();
-        step.into_iter().rfind(|write| write.removes_entries()).or(Some(last))
+        let mut newest_first = writes.filter(|write| write.kind == Field::Log).peekable();
+        let last = *newest_first.peek()?;
+        let same_step = newest_first.take_while(|write| write.us == last.us);
+        let first_truncation = same_step.filter(|write| write.removes_entries()).last();
+        first_truncation.or(Some(last))
     }
 
     /// Like [`Self::log_write`], but only if the server made the write in order to handle a leader's request.
@@ -114,35 +130,35 @@ impl<'a> Inquiry<'a> {
         let reply_kinds = [MessageKind::AppendEntriesReply, MessageKind::InstallSnapshotReply];
         let was_answered = (request.ended..event)
             .filter(|&earlier| self.id(earlier) == self.id(event) && self.at_us(earlier) < write.us)
-            .filter_map(|earlier| self.sent(earlier))
+            .filter_map(|earlier| self.message_sent(earlier))
             .any(|reply| reply_kinds.contains(&reply.message.kind));
         (!was_answered && !self.compacts(event)).then_some(write)
     }
 
     /// The server's first and last events at this event's time. The journal cannot tell such events apart.
-    pub(super) fn instant(self, event: u32) -> (u32, u32) {
+    pub(super) fn simultaneous_events(self, event: u32) -> RangeInclusive<u32> {
         let events = 0..self.history.events().len() as u32;
         let mut simultaneous =
             events.filter(|&other| self.id(other) == self.id(event) && self.at_us(other) == self.at_us(event));
         let first = simultaneous.next().unwrap_or(event);
-        (first, simultaneous.next_back().unwrap_or(first))
+        first..=simultaneous.next_back().unwrap_or(first)
     }
 
     /// Whether the server takes a snapshot of its own at this event's time. If it also handles a request then, the
     /// trace does not show which of the two has left the log as it is.
     pub(super) fn compacts(self, event: u32) -> bool {
-        let (first, last) = self.instant(event);
-        let snapshot = self.after(last).snapshot;
-        let is_its_source = |flight: &Flight| {
+        let (first, last) = self.simultaneous_events(event).into_inner();
+        let snapshot = self.state_after(last).snapshot;
+        let brings_snapshot = |flight: &Flight| {
             flight.message.kind == MessageKind::InstallSnapshot
                 && flight.message.index.is_none_or(|index| index == snapshot)
         };
-        snapshot > self.before(first).snapshot && !self.inbox(last).any(is_its_source)
+        snapshot > self.state_before(first).snapshot && !self.inbox(last).any(brings_snapshot)
     }
 
     /// Whether the failing line, or a line that has called it, depends on the write's field.
     pub(super) fn is_input(self, harm: &Harm, write: &Write) -> bool {
-        let frames = self.run.outline.frames(&harm.at);
+        let frames = self.run.outline.frames(&harm.stack);
         let mut fields = frames.iter().flat_map(|frame| &frame.inputs().fields);
         fields.any(|field| field == write.name())
     }
@@ -150,12 +166,14 @@ impl<'a> Inquiry<'a> {
     /// The last write to each field on which the failing line depends, newest first.
     pub(super) fn inputs(self, harm: &Harm) -> Vec<&'a Write> {
         let mut fields = BTreeSet::new();
-        let writes = self.run.journal.before(harm.server, u64::MAX);
+        let writes = self.run.journal.latest(harm.server);
         let latest = writes.filter(|write| fields.insert(&write.field));
         latest.filter(|write| self.is_input(harm, write)).collect()
     }
 
-    pub(super) fn sent(self, event: u32) -> Option<&'a Flight> {
+    // Messages.
+
+    pub(super) fn message_sent(self, event: u32) -> Option<&'a Flight> {
         self.history.messages().iter().find(|flight| flight.sent == Some(event))
     }
 
@@ -215,12 +233,15 @@ impl<'a> Inquiry<'a> {
             return None;
         }
         let reply = self.ballot(vote)?;
-        let wanted = (MessageKind::RequestVote, reply.message.to);
-        let requests = self
-            .inbox(reply.sent?)
-            .filter(|flight| (flight.message.kind, flight.message.from) == wanted);
-        let asked = requests.max_by_key(|flight| flight.ended)?.message.term?;
-        (reply.message.term? < asked && self.after(reply.sent?).term == Some(asked)).then_some(asked)
+        let replied = reply.sent?;
+        let request = self
+            .inbox(replied)
+            .filter(|flight| flight.message.kind == MessageKind::RequestVote && flight.message.from == reply.message.to)
+            .max_by_key(|flight| flight.ended)?;
+
+        let request_term = request.message.term?;
+        let is_mislabeled = reply.message.term? < request_term && self.state_after(replied).term == Some(request_term);
+        is_mislabeled.then_some(request_term)
     }
 
     /// The message's fields under the solution's own names. Empty for a request of 6.5840.
@@ -258,6 +279,7 @@ impl<'a> Inquiry<'a> {
         Place::new(what, &self.stack(flight))
     }
 
+    /// The call stack that has sent a message, innermost position first.
     pub(super) fn stack(self, flight: &Flight) -> Vec<String> {
         let source = flight.sent.and_then(|event| self.history.source(event));
         let positions = source.into_iter().flat_map(|source| source.split(" ← "));

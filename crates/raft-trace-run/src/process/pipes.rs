@@ -40,18 +40,22 @@ mod ends {
     use rustix::event::{PollFd, PollFlags, Timespec, poll};
     use rustix::io::{ioctl_fionbio, retry_on_intr};
 
-    pub(super) struct Ends(ChildStdin, ChildStdout);
+    pub(super) struct Ends {
+        stdin: ChildStdin,
+        stdout: ChildStdout,
+    }
 
     impl Ends {
         pub(super) fn new(stdin: ChildStdin, stdout: ChildStdout) -> io::Result<Ends> {
+            // Make a write to a full pipe return instead of blocking.
             ioctl_fionbio(&stdin, true)?;
-            Ok(Ends(stdin, stdout))
+            Ok(Ends { stdin, stdout })
         }
 
         pub(super) fn send(&mut self, mut bytes: &[u8], deadline: Instant) -> io::Result<()> {
             while !bytes.is_empty() {
-                match self.0.write(bytes) {
-                    Err(error) if error.kind() == ErrorKind::WouldBlock => wait(&self.0, PollFlags::OUT, deadline)?,
+                match self.stdin.write(bytes) {
+                    Err(error) if error.kind() == ErrorKind::WouldBlock => wait(&self.stdin, PollFlags::OUT, deadline)?,
                     written => bytes = &bytes[written?..],
                 }
             }
@@ -59,8 +63,8 @@ mod ends {
         }
 
         pub(super) fn read(&mut self, buffer: &mut [u8], deadline: Instant) -> io::Result<usize> {
-            wait(&self.1, PollFlags::IN, deadline)?;
-            self.1.read(buffer)
+            wait(&self.stdout, PollFlags::IN, deadline)?;
+            self.stdout.read(buffer)
         }
     }
 

@@ -24,6 +24,7 @@ pub(super) fn report(case: &Case, steps_max: usize) -> String {
     if let Some(run) = &played.lab {
         text += &texts::next_sentence(numbering(run.is_tinykv));
     }
+
     let shown = most_relevant(&played.story, steps_max, verdict.at_us);
     text += &format!("\n{}", timed(&shown));
     if shown.len() < played.story.len() {
@@ -44,6 +45,7 @@ pub(super) fn report(case: &Case, steps_max: usize) -> String {
 /// they get any room that is left.
 fn most_relevant(story: &[StoryLine], count: usize, failed_us: u64) -> Vec<(u64, String)> {
     let mut slots: Vec<usize> = (0..story.len()).collect();
+    // The most relevant lines come first, and `false` sorts before `true`.
     slots.sort_by_key(|&slot| {
         let line = &story[slot];
         (
@@ -53,6 +55,7 @@ fn most_relevant(story: &[StoryLine], count: usize, failed_us: u64) -> Vec<(u64,
             Reverse(slot),
         )
     });
+
     slots.truncate(count);
     slots.sort_unstable();
     slots
@@ -80,6 +83,7 @@ fn describe_conditions(script: &FaultScript) -> String {
     let share = |percent: u64, fate: &str| (percent, texts::share_of_messages(percent, fate));
     let disk_ms = script.disk_us.div_ceil(1_000);
     let lab = script.lab.unwrap_or_default();
+    // Each fact comes with the amount of its fault, and is left out if that is 0.
     let facts = [
         share(network.loss_percent, texts::lost()),
         share(network.repeat_percent, texts::repeated()),

@@ -45,6 +45,7 @@ pub(crate) fn build(package: &Path, debug: bool) -> Result<Built, Error> {
     let folder = unpack().map_err(|error| Error(texts::no_temporary_folder(&error)))?;
     let kit = folder.path().join("kit");
     let program = folder.path().join("cluster").with_extension(env::consts::EXE_EXTENSION);
+
     let root = go_root(package, &kit)?;
     let in_root = root.join("bin/go").with_extension(env::consts::EXE_EXTENSION);
     let mut builder = go(if in_root.is_file() { &in_root } else { Path::new("go") }, &kit);
@@ -54,13 +55,9 @@ pub(crate) fn build(package: &Path, debug: bool) -> Result<Built, Error> {
     builder.arg("-from").arg(package).arg("-program").arg(&program);
     builder.arg("-to").arg(folder.path().join("module"));
     let output = builder.output().map_err(|error| no_go(&error))?;
-    let description: Description = serde_json::from_slice(&output.stdout).map_err(|_| {
-        let problems = String::from_utf8_lossy(&output.stderr);
-        let lines = indented(&problems);
-        let is_download = problems.contains("GOPROXY") || problems.contains("dial tcp");
-        let advice = if is_download { texts::download_advice() } else { "" };
-        Error(texts::does_not_build(&lines, advice))
-    })?;
+
+    // The builder prints no description if the solution does not compile.
+    let description: Description = serde_json::from_slice(&output.stdout).map_err(|_| build_error(&output.stderr))?;
     if let Some(limit) = &description.limit {
         return Err(Error(limit.describe()));
     }
@@ -69,6 +66,13 @@ pub(crate) fn build(package: &Path, debug: bool) -> Result<Built, Error> {
         program,
         description,
     })
+}
+
+fn build_error(stderr: &[u8]) -> Error {
+    let problems = String::from_utf8_lossy(stderr);
+    let is_download = problems.contains("GOPROXY") || problems.contains("dial tcp");
+    let advice = if is_download { texts::download_advice() } else { "" };
+    Error(texts::does_not_build(indented(&problems), advice))
 }
 
 fn shared<'de, D: Deserializer<'de>>(json: D) -> Result<Arc<Outline>, D::Error> {
@@ -102,12 +106,14 @@ fn go(program: &Path, folder: &Path) -> Command {
 /// Prefers a newer toolchain that Go has already downloaded for the solution. Also checks the version.
 fn go_root(package: &Path, kit: &Path) -> Result<PathBuf, Error> {
     let ask = |command: &mut Command| command.args(["env", "GOROOT", "GOVERSION"]).output();
-    let own = ask(go(Path::new("go"), package)
-        .env_remove("GOTOOLCHAIN")
-        .env("GOPROXY", "off"));
-    let own = own.ok().filter(|output| output.status.success());
-    let output = own.map_or_else(|| ask(&mut go(Path::new("go"), kit)), Ok);
-    let text = String::from_utf8_lossy(&output.map_err(|error| no_go(&error))?.stdout).into_owned();
+    let mut in_package = go(Path::new("go"), package);
+    in_package.env_remove("GOTOOLCHAIN").env("GOPROXY", "off");
+    let output = match ask(&mut in_package) {
+        Ok(output) if output.status.success() => output,
+        _ => ask(&mut go(Path::new("go"), kit)).map_err(|error| no_go(&error))?,
+    };
+
+    let text = String::from_utf8_lossy(&output.stdout);
     let (root, version) = text.split_once('\n').unwrap_or_default();
     let minor = version.split_once("go1.").map_or("", |(_, rest)| rest);
     let minor: String = minor.chars().take_while(char::is_ascii_digit).collect();

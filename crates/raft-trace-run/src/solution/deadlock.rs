@@ -1,5 +1,10 @@
 //! Finds goroutines that wait forever: who waits for each lock, and who holds it.
+//!
+//! At the end of a run, the Go program that runs a student's solution lists the goroutines that have waited for a long
+//! time. A wait for a lock links to the wait of the lock's holder. Following those links gives a chain, whose last
+//! goroutine holds up all the others.
 
+use std::cmp::Reverse;
 use std::iter::successors;
 
 use command_text::deadlock as texts;
@@ -20,11 +25,16 @@ const HANDLERS_MIN: usize = 10;
 #[serde(default)]
 pub(crate) struct Wait {
     server: usize,
+    /// The function of the solution that the tester has called. Empty for the solution's own goroutines.
     name: String,
     pub(crate) what: Activity,
+    /// The goroutine's call stack.
     at: Option<Vec<String>>,
+    /// What the holder of the awaited lock is doing.
     holder: Option<Box<Wait>>,
+    /// The stack at which the awaited lock was taken.
     locked_at: Vec<String>,
+    /// Whether the goroutine waits for a lock that it holds itself.
     pub(crate) is_self: bool,
 }
 
@@ -58,17 +68,12 @@ pub(crate) struct Hold<'a> {
 impl<'a> Deadlock<'a> {
     /// Returns `None` if the waits are not a deadlock.
     pub(crate) fn find(all: &'a [Wait]) -> Option<Deadlock<'a>> {
-        // Prefer the service's call to `Snapshot`, because a send on applyCh waits for the service.
-        let rank = |wait: &&Wait| {
-            (
-                wait.what != Activity::Lock,
-                !wait.name.ends_with("Snapshot"),
-                !wait.is_self,
-            )
-        };
-        let counts =
+        let is_serious =
             |wait: &&Wait| wait.what == Activity::Lock || API.contains(&&*wait.name) || all.len() >= HANDLERS_MIN;
-        let first = all.iter().filter(counts).min_by_key(rank)?;
+        let first = all
+            .iter()
+            .filter(is_serious)
+            .min_by_key(|wait| Reverse(wait.priority()))?;
         let chain = successors(Some(first), |wait| wait.holder.as_deref()).collect();
         Some(Deadlock { chain, all })
     }
@@ -100,14 +105,14 @@ impl<'a> Deadlock<'a> {
         let first = self.chain[0];
         let last = self.last();
         let mut lines = Vec::new();
-        let mut who = match first.name.as_str() {
+        let mut subject = match first.name.as_str() {
             "" => texts::a_goroutine().to_owned(),
             function => plain(function) + texts::parentheses(),
         };
         for wait in &self.chain {
-            lines.push(texts::step(&who, wait.activity(outline)));
+            lines.push(texts::step(&subject, wait.activity(outline)));
             let locked_at = outline.describe(&wait.locked_at);
-            who = match wait.holder.as_ref().map(|holder| holder.name.as_str()) {
+            subject = match wait.holder.as_ref().map(|holder| holder.name.as_str()) {
                 None | Some("") => texts::taken_by_goroutine(&locked_at),
                 Some(function) => texts::taken_by_function(&locked_at, plain(function)),
             };
@@ -121,15 +126,25 @@ impl<'a> Deadlock<'a> {
             });
         }
 
-        let is_other = |wait: &&Wait| wait.server == first.server && !std::ptr::eq(*wait, first);
-        let others = self.all.iter().filter(is_other).filter_map(|wait| wait.stack().first());
-        let mut others: Vec<String> = others.map(|position| plain(position)).collect();
-        others.sort();
-        others.dedup();
+        let others = self.other_positions();
         if !others.is_empty() {
             lines.push(texts::also_blocked(others.join(", ")));
         }
         lines.join("\n") + "\n"
+    }
+
+    /// Where the server's other goroutines wait, sorted and without duplicates.
+    fn other_positions(&self) -> Vec<String> {
+        let first = self.chain[0];
+        let mut positions = Vec::new();
+        for wait in self.all {
+            if wait.server == first.server && !std::ptr::eq(wait, first) {
+                positions.extend(wait.stack().first().map(|position| plain(position)));
+            }
+        }
+        positions.sort();
+        positions.dedup();
+        positions
     }
 
     fn last(&self) -> &'a Wait {
@@ -147,6 +162,16 @@ pub(crate) fn idle_place(idle: &[Wait], server: usize, stack: &[String], outline
 impl Wait {
     pub(crate) fn stack(&self) -> &[String] {
         self.at.as_deref().unwrap_or_default()
+    }
+
+    /// How well a chain that starts here explains a deadlock. A wait for a lock is best, especially in the service's
+    /// call to `Snapshot`, because a send on applyCh waits for the service.
+    fn priority(&self) -> impl Ord + use<> {
+        (
+            self.what == Activity::Lock,
+            self.name.ends_with("Snapshot"),
+            self.is_self,
+        )
     }
 
     fn activity(&self, outline: &Outline) -> String {

@@ -1,4 +1,6 @@
-//! Behavior that the course's tests would reject, as the program reports it.
+//! A harm is behavior of a student's Raft that the course's tests would reject, such as a panic or an entry that is
+//! applied out of order. The Go program that runs the solution reports the first harm as JSON, which ends the run. This
+//! module parses that report and words it.
 
 use command_text::{deliveries, harm as texts, lab_setup};
 use raft_trace_check::describe::plain;
@@ -20,12 +22,19 @@ pub(crate) struct Harm {
     pub(crate) server: usize,
     /// What the headline of this kind quotes, such as a panic's message.
     details: Vec<String>,
-    pub(crate) at: Vec<String>,
-    pub(crate) this: Delivery,
-    pub(crate) other: Delivery,
-    /// Where the skipped entry or snapshot was eventually handed over.
-    pub(crate) late_at: Vec<String>,
+    #[serde(rename = "at")]
+    pub(crate) stack: Vec<String>,
+    /// The wrong delivery, if the harm is to the state machine.
+    #[serde(rename = "this")]
+    pub(crate) offending: Delivery,
+    /// The delivery that the offending one contradicts.
+    #[serde(rename = "other")]
+    pub(crate) earlier: Delivery,
+    /// Whether a skipped entry or snapshot was handed over after all.
     pub(crate) is_overtaken: bool,
+    /// The stack of that late delivery.
+    pub(crate) late_at: Vec<String>,
+    /// Whether different goroutines sent the offending delivery and the late one (or else the earlier one).
     pub(crate) senders_differ: bool,
 }
 
@@ -66,7 +75,8 @@ pub(crate) struct Delivery {
     command: String,
     /// The index that `Start` has returned for the command, or 0.
     promised: i64,
-    at: Vec<String>,
+    #[serde(rename = "at")]
+    stack: Vec<String>,
     /// Whether a snapshot has replaced later entries.
     pub(crate) is_outdated: bool,
     /// Whether the next message on applyCh was flagged neither as an entry nor as a snapshot.
@@ -89,9 +99,10 @@ impl Harm {
             return None;
         }
         let message = self.detail(0);
-        let Some(position) = self.at.first() else {
+        let Some(position) = self.stack.first() else {
             return Some(Error(texts::wrong_signature(short(message))));
         };
+
         let is_in_addition = REPLACED_FOLDERS.iter().any(|folder| position.starts_with(folder));
         let is_uninitialized = message.contains("nil pointer") || message.contains("nil map");
         (is_in_addition && is_uninitialized)
@@ -105,10 +116,10 @@ impl Harm {
     pub(crate) fn headline(&self, is_tinykv: bool) -> String {
         let server = name(self.server);
         let text = short(self.detail(0));
-        let index = self.this.index;
+        let index = self.offending.index;
         let channel = if is_tinykv { "CommittedEntries" } else { "applyCh" };
-        let out_of_order = |headline| deliveries::out_of_order(headline, index, self.other.index + 1);
-        let part = |slot| plain(self.detail(slot));
+        let out_of_order = |headline| deliveries::out_of_order(headline, index, self.earlier.index + 1);
+        let detail = |slot| plain(self.detail(slot));
         match self.kind {
             HarmKind::Panic => texts::panics(server, text),
             HarmKind::Exit => texts::exits(server, text),
@@ -116,31 +127,31 @@ impl Harm {
             HarmKind::Gap => out_of_order(deliveries::skips(server, channel)),
             HarmKind::Repeat if index <= 0 => out_of_order(deliveries::has_no_index(server, channel)),
             HarmKind::Repeat => out_of_order(deliveries::repeats(server, channel)),
-            HarmKind::Snapshot => match self.other.index {
+            HarmKind::Snapshot => match self.earlier.index {
                 0 => deliveries::damaged_snapshot(server, index, deliveries::data_damaged()),
                 other => deliveries::damaged_snapshot(server, index, deliveries::data_ends_at(other)),
             },
             HarmKind::Disagreement => deliveries::disagreement(index),
             HarmKind::Rpc => texts::cannot_encode(server, text),
             HarmKind::Handler => texts::no_handler(server, text),
-            HarmKind::Service => texts::wrong_service(server, part(0), part(1)),
-            HarmKind::Arguments => texts::wrong_arguments(server, part(1), part(0), part(2)),
+            HarmKind::Service => texts::wrong_service(server, detail(0), detail(1)),
+            HarmKind::Arguments => texts::wrong_arguments(server, detail(1), detail(0), detail(2)),
             HarmKind::Unfinished => command_text::survey::no_raw_node().to_owned(),
             HarmKind::Members => texts::on_server(server, texts::ignores_conf_state()),
             HarmKind::Ready => texts::always_ready(server),
-            HarmKind::Unstable => texts::gap_in_storage(server, part(0), part(1)),
+            HarmKind::Unstable => texts::gap_in_storage(server, detail(0), detail(1)),
             HarmKind::Unsaved => texts::applies_unsaved(server, text),
         }
     }
 
     /// The two deliveries that contradict each other, as newline-terminated lines.
     pub(crate) fn deliveries(&self) -> String {
-        timed(&[self.other.describe(), self.this.describe()])
+        timed(&[self.earlier.describe(), self.offending.describe()])
     }
 
     /// Where the server has stopped.
     pub(crate) fn place(&self) -> Place {
-        Place::new(texts::stopped(name(self.server)), &self.at).with_focus(Focus::Panic)
+        Place::new(texts::stopped(name(self.server)), &self.stack).with_focus(Focus::Panic)
     }
 
     /// The index in a panic such as `index out of range [-2]` or `slice bounds out of range [:7]`.
@@ -167,7 +178,7 @@ impl Delivery {
             DeliveryKind::Snapshot => deliveries::handed_over_snapshot(name(self.server)),
             _ => deliveries::handed_over_entry(name(self.server), self.index),
         };
-        Place::new(what, &self.at)
+        Place::new(what, &self.stack)
     }
 
     fn describe(&self) -> (u64, String) {

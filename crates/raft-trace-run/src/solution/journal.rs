@@ -1,4 +1,11 @@
 //! Which line of a solution has changed which field, and when. `lab/host/journal.go` records this.
+//!
+//! The journal is a list of writes. Each has the path of a field in the student's `Raft` struct, such as
+//! `nextIndex[2]`, its old and new value, and the call stack. Students choose their own names, so what a field is for
+//! is inferred from its name. Names in parentheses, such as `(saves)`, are values that the test harness tracks.
+//!
+//! A life of a server lasts from a start to the next crash. Each life begins with one write for each field's initial
+//! value, and that is how the lives are told apart.
 
 use std::fmt;
 
@@ -13,6 +20,7 @@ pub(crate) struct Journal {
     writes: Vec<Write>,
     /// The fields of each message in the trace.
     messages: Vec<Vec<MessageField>>,
+    /// The fields that an earlier run has identified by their values.
     guess: Guess,
     /// S1's ID in the solution.
     first_id: i64,
@@ -33,7 +41,8 @@ pub(crate) struct Write {
     /// Whether this is the field's first value since the server started.
     pub(crate) is_first: bool,
     /// The stack of the write. Empty for a field's initial value.
-    pub(crate) at: Vec<String>,
+    #[serde(rename = "at")]
+    pub(crate) stack: Vec<String>,
     #[serde(skip)]
     pub(crate) kind: Field,
 }
@@ -114,8 +123,9 @@ impl Journal {
     pub(crate) fn life(&self, server: usize, at_us: u64) -> Vec<&Write> {
         let mut life: Vec<&Write> = Vec::new();
         for write in self.writes.iter().filter(|write| write.server == server) {
-            let is_initial = |write: &Write| write.is_first && write.at.is_empty();
-            if is_initial(write) && life.last().is_some_and(|last| !is_initial(last) || last.us < write.us) {
+            let begins_next_life =
+                write.is_initial() && life.last().is_some_and(|last| !last.is_initial() || last.us < write.us);
+            if begins_next_life {
                 if write.us > at_us {
                     break;
                 }
@@ -132,6 +142,11 @@ impl Journal {
             .into_iter()
             .rev()
             .filter(move |write| write.us <= at_us)
+    }
+
+    /// The writes in the server's last life, newest first.
+    pub(crate) fn latest(&self, server: usize) -> impl Iterator<Item = &Write> {
+        self.before(server, u64::MAX)
     }
 
     /// The last write to a field of this kind. If it only copied another such field, returns the write to the original.
@@ -158,32 +173,61 @@ impl Journal {
     }
 
     fn kind_of(&self, write: &Write) -> Field {
-        let is_guessed = |guess: &str| guess.trim_start_matches("rf.").trim_end_matches("+1") == write.field;
         let name = write.name().to_lowercase().replace('_', "");
-        let has = |part| name.contains(part);
-        let is_per_server = write.field.contains('[');
         match name.as_str() {
             "(saves)" => Field::Saves,
             "(vote)" => Field::SavedVote,
             "(built)" => Field::Built,
             "(misplaced)" => Field::Misplaced,
             "(snapshot)" => Field::SavedSnapshot,
-            _ if write.is_log && is_guessed(&self.guess.log) => Field::Log,
-            _ if write.is_log && self.guess.log.is_empty() && !is_per_server => Field::Log,
-            _ if write.is_log => Field::Other,
-            _ if is_per_server && has("next") => Field::Next,
-            _ if is_per_server && has("match") => Field::Match,
-            _ if is_per_server => Field::Other,
-            _ if is_guessed(&self.guess.commit) || self.guess.commit.is_empty() && has("commit") => Field::Commit,
-            _ if is_guessed(&self.guess.vote) => Field::Vote,
-            _ if write.field.contains("Metadata.") => Field::Other,
+            _ if write.is_log => self.kind_of_list(write),
+            _ if write.is_element() => kind_of_element(&name),
+            _ => self.kind_of_scalar(write, &name),
+        }
+    }
+
+    /// Without a guess, any list of entries counts as the log unless it is an element of a slice or a map.
+    fn kind_of_list(&self, write: &Write) -> Field {
+        if write.is_to(&self.guess.log) || (self.guess.log.is_empty() && !write.is_element()) {
+            Field::Log
+        } else {
+            Field::Other
+        }
+    }
+
+    /// `name` is in lowercase and has no underscores.
+    fn kind_of_scalar(&self, write: &Write, name: &str) -> Field {
+        let has = |part| name.contains(part);
+        if write.is_to(&self.guess.commit) || (self.guess.commit.is_empty() && has("commit")) {
+            return Field::Commit;
+        }
+        if write.is_to(&self.guess.vote) {
+            return Field::Vote;
+        }
+        // The term in a TinyKV snapshot's metadata is not the server's term.
+        if write.field.contains("Metadata.") {
+            return Field::Other;
+        }
+
+        let is_index = has("last") || has("index") || has("idx");
+        match name {
             "vote" | "votedfor" | "votefor" | "votedto" | "voteto" => Field::Vote,
             "term" | "currentterm" | "curterm" | "currterm" => Field::Term,
-            _ if has("applied") || has("apply") && (has("last") || has("index") || has("idx")) => Field::Applied,
             "isleader" | "identity" => Field::Role,
+            _ if has("applied") || (has("apply") && is_index) => Field::Applied,
             _ if has("role") || name.ends_with("state") || name.ends_with("status") => Field::Role,
             _ => Field::Other,
         }
+    }
+}
+
+fn kind_of_element(name: &str) -> Field {
+    if name.contains("next") {
+        Field::Next
+    } else if name.contains("match") {
+        Field::Match
+    } else {
+        Field::Other
     }
 }
 
@@ -197,6 +241,21 @@ impl Write {
     /// The new value as an index. Some solutions use -1 where the paper has 0.
     pub(crate) fn index(&self) -> u64 {
         u64::try_from(self.new).unwrap_or(0)
+    }
+
+    /// Whether the field is in a slice or a map, as `nextIndex[2]` is.
+    pub(crate) fn is_element(&self) -> bool {
+        self.field.contains('[')
+    }
+
+    /// Whether the write is to a guessed field, which is given as an expression such as `rf.commitIndex+1`.
+    fn is_to(&self, guess: &str) -> bool {
+        guess.trim_start_matches("rf.").trim_end_matches("+1") == self.field
+    }
+
+    /// Whether this is the value with which the server has started.
+    fn is_initial(&self) -> bool {
+        self.is_first && self.stack.is_empty()
     }
 
     pub(crate) fn removes_entries(&self) -> bool {

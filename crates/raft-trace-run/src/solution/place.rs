@@ -71,7 +71,7 @@ impl Place {
         } else {
             texts::moved(server, field, old, new)
         };
-        Place::new(what, &write.at)
+        Place::new(what, &write.stack)
     }
 
     pub(crate) fn with_focus(self, focus: Focus) -> Place {

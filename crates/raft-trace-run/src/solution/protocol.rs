@@ -1,5 +1,8 @@
 //! Talks to the program that runs a solution's cluster. `lab/host` is the other side.
 //!
+//! A solution is a student's Raft in Go, and the program holds all of its servers. This side decides when a message
+//! arrives or a server crashes. The program runs the student's code and answers with a line of JSON.
+//!
 //! Each run gets a new process, so package variables never carry over. Messages and disks stay in that process.
 //! A command is a line with a word and numbers, the first of which is the time in microseconds:
 //!
@@ -9,6 +12,8 @@
 //! | `wait US UNTIL_US RUNNING` | the first thing that one of the running servers does by itself, if any |
 //! | `lose US KEY`, `crash US SERVER` | none |
 //! | `end US` | a [`Summary`] |
+//!
+//! `KEY` identifies a message in the program, `ID` is a write's number, and `RUNNING` has one bit for each server.
 
 use std::collections::BTreeMap;
 use std::fmt::{self, Write as _};
@@ -36,6 +41,7 @@ use crate::server::{Answer, Entry, Failure, Input, Log, name};
 
 /// One run of the program.
 pub(crate) struct LabProcess {
+    /// After a failure, every further command returns that failure.
     process: Result<Process, Failure>,
     /// Commands that need no answer are sent together with the next command that does.
     unsent: String,
@@ -53,6 +59,7 @@ pub(crate) struct LabProcess {
 /// What only the program knows about a run.
 #[derive(Default)]
 pub(crate) struct LabRun {
+    /// What the solution has done that the course's tests would reject.
     pub(crate) harm: Option<Harm>,
     pub(crate) printed: Vec<Printed>,
     pub(crate) summary: Summary,
@@ -61,13 +68,17 @@ pub(crate) struct LabRun {
     pub(crate) withholds_hints: bool,
     /// Whether the run is played for a report. If not, the journal is empty.
     pub(crate) has_journal: bool,
+    /// Which line has changed which field.
     pub(crate) journal: Journal,
+    /// The solution's functions and their lines.
     pub(crate) outline: Arc<Outline>,
 }
 
+/// The program's last answer in a run.
 #[derive(Default, Deserialize)]
 #[serde(default)]
 pub(crate) struct Summary {
+    /// The long waits among which a deadlock is looked for.
     pub(crate) waits: Vec<Wait>,
     /// Goroutines that have waited a long time for something other than a lock. Empty without a journal.
     pub(crate) idle: Vec<Wait>,
@@ -76,10 +87,13 @@ pub(crate) struct Summary {
     pub(crate) misplaced: Option<Note>,
     #[serde(flatten)]
     pub(crate) abilities: Abilities,
+    /// Which of the solution's fields seem to hold its log, commit index and vote. Only a survey run finds these.
     pub(crate) guess: Option<Guess>,
+    /// Whether this run contradicts the guess that it was given.
     pub(crate) is_guess_wrong: bool,
 }
 
+/// The parts of Raft that the run has shown the solution to implement.
 #[derive(Default, Deserialize)]
 pub(crate) struct Abilities {
     pub(crate) replicates: bool,
@@ -95,6 +109,7 @@ pub(crate) struct Printed {
     pub(crate) text: String,
 }
 
+/// Passed to the program in the environment variable `RAFT_TRACE_LAB`.
 #[derive(Serialize)]
 struct Settings<'a> {
     seed: u64,
@@ -108,6 +123,7 @@ struct Settings<'a> {
     guess: Option<&'a Guess>,
 }
 
+/// The program's answer to `start`, `receive`, `write` and `wait`.
 #[derive(Default, Deserialize)]
 #[serde(default)]
 struct Reply {
@@ -128,6 +144,7 @@ struct State {
     is_unadmitted: bool,
     role: String,
     term: u64,
+    /// A server's index, or -1.
     vote: i64,
     commit: u64,
     log: Option<LogChange>,
@@ -137,7 +154,7 @@ struct State {
 struct LogChange {
     snapshot: u64,
     after: u64,
-    /// Terms and commands.
+    /// Each entry's term and command. The command is a write's number, or 0 if no client has sent it.
     entries: Vec<(u64, u64)>,
 }
 
@@ -148,6 +165,7 @@ impl LabProcess {
         let output_file = built.folder.path().join("output.txt");
         // The program appends to this file, so remove the last run's output.
         let _ = std::fs::remove_file(&output_file);
+
         let settings = Settings {
             seed: script.seed,
             stalls: conditions.stalls,
@@ -158,6 +176,7 @@ impl LabProcess {
             fields: &lab.settings.fields,
             guess: lab.survey.guess.as_ref(),
         };
+
         let mut command = Command::new(&built.program);
         command.current_dir(built.folder.path());
         command.env("RAFT_TRACE_LAB", json!(settings).to_string());
@@ -200,7 +219,9 @@ impl LabProcess {
     /// Advances time until a server acts, and returns the time and the server. The next [`Input::Time`] gets its
     /// answer.
     pub(crate) fn wait(&mut self, now_us: u64, until_us: u64, running: Group) -> Option<(u64, usize)> {
-        self.next_us.filter(|&next_us| next_us <= until_us)?;
+        if self.next_us? > until_us {
+            return None;
+        }
         match self.ask::<Reply>(format_args!("wait {now_us} {until_us} {running}")) {
             Ok(reply) => {
                 let actor = reply.server.map(|server| (reply.us, server));
@@ -209,6 +230,7 @@ impl LabProcess {
             }
             Err(failure) => {
                 self.pending = Some(Err(failure));
+                // The failure belongs to no server, so S1 reports it.
                 Some((now_us, 0))
             }
         }
@@ -222,12 +244,12 @@ impl LabProcess {
 
     /// Makes the RPC of a lost message fail at the given time.
     pub(crate) fn lose(&mut self, message: &Value, fails_us: u64) {
-        self.tell(format_args!("lose {fails_us} {}", message["key"]), fails_us);
+        self.queue(format_args!("lose {fails_us} {}", message["key"]), fails_us);
     }
 
     /// The calls that the server has not answered fail at once.
     pub(crate) fn crash(&mut self, server: usize, now_us: u64) {
-        self.tell(format_args!("crash {now_us} {server}"), now_us);
+        self.queue(format_args!("crash {now_us} {server}"), now_us);
     }
 
     pub(crate) fn end(mut self, now_us: u64) -> LabRun {
@@ -235,30 +257,28 @@ impl LabProcess {
         self.run
     }
 
-    fn tell(&mut self, command: fmt::Arguments<'_>, takes_effect_us: u64) {
+    /// Queues a command that has no answer. Its effect counts as a timer, so that `wait` does not skip over it.
+    fn queue(&mut self, command: fmt::Arguments<'_>, takes_effect_us: u64) {
         let _ = writeln!(self.unsent, "{command}");
         self.next_us = Some(self.next_us.unwrap_or(u64::MAX).min(takes_effect_us));
     }
 
+    /// Sends the queued commands and this one, and waits for the answer.
     fn ask<T: DeserializeOwned>(&mut self, command: fmt::Arguments<'_>) -> Result<T, Failure> {
         let _ = write!(self.unsent, "{command}");
         let process = self.process.as_mut().map_err(|failure| failure.clone())?;
         let line = process.exchange(&std::mem::take(&mut self.unsent), || texts::hangs().to_owned());
-        let reply = line.and_then(|line| {
-            if let Some(limit) = Limit::in_answer(&line) {
-                return Err(Failure::Unusable(limit.describe()));
-            }
-            serde_json::from_slice(&line)
-                .map_err(|error| Failure::Unusable(command_text::servers::invalid_answer(&error)))
-        });
+        let reply = line.and_then(|line| parse_answer(&line));
         reply.inspect_err(|failure| self.process = Err(failure.clone()))
     }
 
+    /// Keeps the parts of a reply that only a lab has, and converts the rest to an ordinary server's answer.
     fn accept(&mut self, mut reply: Reply) -> Answer {
         self.next_us = reply.next_us;
         self.run.harm = reply.harm;
         self.run.printed.extend(reply.printed);
         self.run.journal.extend(reply.writes);
+
         if let (Some(server), Some(state)) = (reply.server, &reply.state) {
             self.unadmitted_leaders &= !(1 << server);
             self.unadmitted_leaders |= Group::from(state.is_unadmitted) << server;
@@ -271,6 +291,7 @@ impl LabProcess {
         if let Some(applied) = reply.server.and_then(|server| self.applied.get_mut(server)) {
             *applied = reply.applied;
         }
+
         let state = reply.state.map(|state| state.into_answer(self.applied.len()));
         Answer {
             send: reply.send,
@@ -324,15 +345,24 @@ impl LabRun {
         if !self.summary.is_guess_wrong {
             return trace;
         }
-        let without_guesses = |line: &str| {
-            let mut fields: serde_json::Map<String, Value> = serde_json::from_str(line).unwrap_or_default();
-            fields.retain(|key, _| !["log", "after", "snapshot", "commit"].contains(&key.as_str()));
-            // The reader would infer logs from these.
-            if let Some(Value::Object(message)) = fields.get_mut("send") {
-                message.retain(|key, _| !["index", "index_term", "commit"].contains(&key.as_str()));
-            }
-            Value::Object(fields).to_string() + "\n"
-        };
         trace.lines().map(without_guesses).collect()
     }
+}
+
+fn parse_answer<T: DeserializeOwned>(line: &[u8]) -> Result<T, Failure> {
+    if let Some(limit) = Limit::in_answer(line) {
+        return Err(Failure::Unusable(limit.describe()));
+    }
+    serde_json::from_slice(line).map_err(|error| Failure::Unusable(command_text::servers::invalid_answer(&error)))
+}
+
+/// Removes the log and the commit index from a line of the trace.
+fn without_guesses(line: &str) -> String {
+    let mut fields: serde_json::Map<String, Value> = serde_json::from_str(line).unwrap_or_default();
+    fields.retain(|key, _| !["log", "after", "snapshot", "commit"].contains(&key.as_str()));
+    // The reader would infer logs from these.
+    if let Some(Value::Object(message)) = fields.get_mut("send") {
+        message.retain(|key, _| !["index", "index_term", "commit"].contains(&key.as_str()));
+    }
+    Value::Object(fields).to_string() + "\n"
 }

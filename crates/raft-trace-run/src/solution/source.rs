@@ -1,4 +1,7 @@
-//! Names the function at a position and quotes the lines around it. All that it knows about Go comes from the builder.
+//! Turns a call stack in a student's Go code into function names and quoted lines.
+//!
+//! A stack is a list of positions such as `raft.go:12`. Nothing here parses Go: the builder, which compiles the
+//! solution, supplies an `Outline` of its declarations and their lines of code.
 
 use std::collections::BTreeMap;
 use std::fs;
@@ -20,8 +23,10 @@ const COURSE_FILES: [&str; 3] = ["persister.go", "tester1/persister.go", "config
 #[derive(Default, Deserialize)]
 #[serde(default)]
 pub(crate) struct Outline {
+    /// Where each file is on the disk, by its name in positions.
     paths: BTreeMap<String, PathBuf>,
     declarations: Vec<Declaration>,
+    /// The position of each `Struct.field`.
     fields: BTreeMap<String, String>,
 }
 
@@ -32,6 +37,7 @@ struct Declaration {
     statements: usize,
     #[serde(default)]
     is_lock_wrapper: bool,
+    /// The lines that have code, by their numbers.
     lines: BTreeMap<usize, Inputs>,
 }
 
@@ -50,7 +56,7 @@ pub(crate) struct Frame<'a> {
 }
 
 impl Outline {
-    /// Takes positions such as `raft.go:12`, innermost first.
+    /// Resolves a stack, innermost position first. The course's files are left out unless nothing else would remain.
     pub(crate) fn frames(&self, stack: &[String]) -> Vec<Frame<'_>> {
         let mut frames: Vec<Frame<'_>> = stack.iter().filter_map(|position| self.frame(position)).collect();
         let is_own = |frame: &Frame<'_>| !COURSE_FILES.contains(&&*frame.declaration.file);
@@ -135,26 +141,40 @@ impl<'a> Frame<'a> {
         fields.any(|name| name == field)
     }
 
-    fn quote(&self, file: &str, is_marked: bool) -> String {
-        let texts: Vec<&str> = file.lines().collect();
+    /// `source` is the text of the whole file. The quoted lines lose their common indentation.
+    fn quote(&self, source: &str, is_marked: bool) -> String {
+        let source: Vec<&str> = source.lines().collect();
+        let mut lines = BTreeMap::new();
+        for number in self.nearby_lines() {
+            if let Some(text) = source.get(number - 1) {
+                lines.insert(number, text.trim_end().replace('\t', "    "));
+            }
+        }
+        let indents = lines
+            .values()
+            .map(|text| text.bytes().take_while(|&byte| byte == b' ').count());
+        let indent = indents.min().unwrap_or(0);
+
+        let mut quote = String::new();
+        for (number, text) in lines {
+            let mark = if is_marked && number == self.line { '>' } else { ' ' };
+            let text = &text[indent..];
+            let shown: String = text.chars().take(COLUMNS_MAX).collect();
+            let ellipsis = if shown.len() < text.len() { "…" } else { "" };
+            quote += &format!("    {mark} {number:>4} | {}{ellipsis}\n", plain(&shown));
+        }
+        quote
+    }
+
+    /// The numbers of the frame's line and of its neighbors in the same declaration.
+    fn nearby_lines(&self) -> Vec<usize> {
         let numbers: Vec<usize> = self.declaration.lines.keys().copied().collect();
         let slot = numbers.partition_point(|&number| number < self.line);
         // A signature has no lines above it, so show more below.
         let below = if slot == 0 { LINES_ABOVE } else { LINES_BELOW };
-        let numbers = &numbers[slot.saturating_sub(LINES_ABOVE)..numbers.len().min(slot + 1 + below)];
-        let read = |&number: &usize| Some((number, texts.get(number - 1)?.trim_end().replace('\t', "    ")));
-        let lines: Vec<(usize, String)> = numbers.iter().filter_map(read).collect();
-        let indents = lines
-            .iter()
-            .map(|(_, text)| text.bytes().take_while(|&byte| byte == b' ').count());
-        let indent = indents.min().unwrap_or(0);
-        let quote = |(number, text): &(usize, String)| {
-            let mark = if is_marked && *number == self.line { '>' } else { ' ' };
-            let shown: String = text[indent..].chars().take(COLUMNS_MAX).collect();
-            let more = if shown.len() < text.len() - indent { "…" } else { "" };
-            format!("    {mark} {number:>4} | {}{more}\n", plain(&shown))
-        };
-        lines.iter().map(quote).collect()
+        let start = slot.saturating_sub(LINES_ABOVE);
+        let end = numbers.len().min(slot + 1 + below);
+        numbers[start..end].to_vec()
     }
 }
 

@@ -1,4 +1,7 @@
 //! Finds the request and the reply that keep repeating in a cluster that makes no progress.
+//!
+//! A trace does not say which request a reply answers, so a request is paired with the first reply that its receiver
+//! sends back after the request has arrived. Similar pairs are then counted together.
 
 use std::collections::BTreeMap;
 
@@ -17,44 +20,46 @@ pub(crate) struct Exchange {
     count: usize,
 }
 
+/// Exchanges with the same key count as repeats of each other.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+struct Key {
+    from: Option<ServerId>,
+    to: Option<ServerId>,
+    kind: u8,
+    index: Option<u64>,
+    is_answered: bool,
+    accepts: Option<bool>,
+    /// Tells accepted entries from a heartbeat. Otherwise the entries are ignored, because a request that gets nowhere
+    /// grows with the leader's log.
+    delivers_entries: bool,
+}
+
+impl Key {
+    fn new(request: &Message, reply: Option<Flight>) -> Key {
+        let accepts = reply.and_then(|reply| reply.message.accepts);
+        Key {
+            from: request.from,
+            to: request.to,
+            kind: request.kind as u8,
+            index: request.index,
+            is_answered: reply.is_some(),
+            accepts,
+            delivers_entries: accepts == Some(true) && request.entries > 0,
+        }
+    }
+}
+
 impl Exchange {
     /// Searches the messages since `from_us`, preferring an exchange with `suspect` and then a refusal. The
     /// `absent` servers are cut off on purpose, so what they repeat says nothing.
     pub(crate) fn find(history: &History, from_us: u64, suspect: Option<ServerId>, absent: Group) -> Option<Exchange> {
         let start = history.position_at(from_us) as u32;
         let is_present = |flight: &Flight| flight.message.from.is_none_or(|id| !contains(absent, id.0.into()));
-        let recent = || {
-            history
-                .messages()
-                .iter()
-                .filter(|flight| flight.sent >= Some(start) && is_present(flight))
-        };
-        // Each list is in the order in which its replies were sent.
-        let mut replies: BTreeMap<_, Vec<&Flight>> = BTreeMap::new();
-        for reply in recent().filter(|flight| is_reply(flight.message.kind)) {
-            replies
-                .entry((reply.message.to, reply.message.from))
-                .or_default()
-                .push(reply);
-        }
-
-        let mut exchanges = BTreeMap::new();
-        for &request in recent().filter(|flight| flight.arrived && is_request(flight.message.kind)) {
-            let Message {
-                from, to, kind, index, ..
-            } = request.message;
-            let replies = replies.get(&(from, to)).map_or(&[][..], Vec::as_slice);
-            let reply = replies.get(replies.partition_point(|reply| reply.sent < Some(request.ended)));
-            let reply = reply
-                .filter(|reply| reply_kind(kind) == Some(reply.message.kind))
-                .map(|reply| **reply);
-            let accepts = reply.map(|reply| reply.message.accepts);
-            // A request that gets nowhere grows with the leader's log. An accepted one must not count as a heartbeat.
-            let has_entries = accepts == Some(Some(true)) && request.message.entries > 0;
-            let key = (from, to, kind as u8, index, accepts, has_entries);
-            let count = exchanges.get(&key).map_or(0, |exchange: &Exchange| exchange.count) + 1;
-            exchanges.insert(key, Exchange { request, reply, count });
-        }
+        let recent = history
+            .messages()
+            .iter()
+            .filter(|flight| flight.sent >= Some(start) && is_present(flight));
+        let exchanges = count_exchanges(recent);
 
         // An exchange that has stopped is not what holds the cluster up.
         let end_us = history.events().last()?.at_us;
@@ -95,6 +100,32 @@ impl Exchange {
         };
         format!("{heading}\n{}", timed(&lines))
     }
+}
+
+fn count_exchanges<'a>(messages: impl Iterator<Item = &'a Flight> + Clone) -> BTreeMap<Key, Exchange> {
+    // The replies by their request's sender and receiver, in the order in which they were sent.
+    let mut replies: BTreeMap<_, Vec<&Flight>> = BTreeMap::new();
+    for reply in messages.clone().filter(|flight| is_reply(flight.message.kind)) {
+        let link = (reply.message.to, reply.message.from);
+        replies.entry(link).or_default().push(reply);
+    }
+
+    let mut exchanges: BTreeMap<Key, Exchange> = BTreeMap::new();
+    for &request in messages.filter(|flight| flight.arrived && is_request(flight.message.kind)) {
+        let link = (request.message.from, request.message.to);
+        let reply = replies.get(&link).and_then(|replies| reply_to(&request, replies));
+        let key = Key::new(&request.message, reply);
+        let count = exchanges.get(&key).map_or(0, |exchange| exchange.count) + 1;
+        exchanges.insert(key, Exchange { request, reply, count });
+    }
+    exchanges
+}
+
+/// The first reply that was sent after the request had arrived, if it is of the right kind.
+fn reply_to(request: &Flight, replies: &[&Flight]) -> Option<Flight> {
+    let first_later = replies.partition_point(|reply| reply.sent < Some(request.ended));
+    let reply = **replies.get(first_later)?;
+    (reply_kind(request.message.kind) == Some(reply.message.kind)).then_some(reply)
 }
 
 fn reply_kind(request: MessageKind) -> Option<MessageKind> {

@@ -1,4 +1,9 @@
-//! Evidence from entries that a follower keeps rejecting. It is always about the exchange that the report prints.
+//! Explains why a follower keeps rejecting the same AppendEntries request.
+//!
+//! A follower rejects a request if it lacks the entry at prevLogIndex, and a correct leader then backs up. If the
+//! request repeats, there are three usual causes: the request misstates the leader's log, the follower has acknowledged
+//! something that it does not have, or the leader does not back up. The follower's earlier replies in the same term
+//! tell these apart. The evidence is always about the exchange that the report prints.
 
 use std::cmp::Reverse;
 
@@ -16,7 +21,7 @@ pub(super) struct Rejected<'a> {
     follower: ServerId,
     request: Message,
     /// The request's prevLogIndex.
-    index: u64,
+    previous_index: u64,
     /// The event in which the request was last sent.
     sent: usize,
 }
@@ -34,20 +39,20 @@ impl<'a> Rejected<'a> {
             leader,
             follower: request.to?,
             request,
-            index: request.index?,
+            previous_index: request.index?,
             sent: exchange.request.sent? as usize,
         })
     }
 
     /// Detects a request that contradicts the leader's own log.
     pub(super) fn wrong_previous_term(&self) -> Option<Evidence> {
-        if self.index == 0 {
+        if self.previous_index == 0 {
             // Programs differ in the term that they give to an empty log.
             let mut evidence = self.contradicts_term(0)?;
             evidence.causes.push(Suspect::RejectsFirst);
             return Some(evidence);
         }
-        let previous = self.end.server(self.leader).log.get(self.index)?;
+        let previous = self.end.server(self.leader).log.get(self.previous_index)?;
         self.contradicts_term(self.history.entry(previous).term?)
     }
 
@@ -61,14 +66,14 @@ impl<'a> Rejected<'a> {
         }
 
         let accepted = || replies.iter().filter(|reply| reply.message.accepts == Some(true));
-        if self.index > 0
-            && let Some(reply) = accepted().find(|reply| reply.message.index >= Some(self.index))
+        if self.previous_index > 0
+            && let Some(reply) = accepted().find(|reply| reply.message.index >= Some(self.previous_index))
         {
             return self.false_acknowledgement(reply);
         }
 
         let installed = match self.acknowledged_snapshot() {
-            Some((snapshot, event)) if snapshot.index == Some(self.index) => {
+            Some((snapshot, event)) if snapshot.index == Some(self.previous_index) => {
                 return Some(self.rejected_after_snapshot(&snapshot, event));
             }
             // Without the snapshot's index, nothing shows how much the follower has acknowledged.
@@ -83,7 +88,7 @@ impl<'a> Rejected<'a> {
         let claimed = self.request.index_term?;
         (claimed != actual).then(|| Evidence {
             event: self.sent,
-            what: texts::claims_term(self.name(self.leader), claimed, self.index, actual),
+            what: texts::claims_term(self.name(self.leader), claimed, self.previous_index, actual),
             causes: vec![Suspect::WrongPreviousTerm],
         })
     }
@@ -95,15 +100,15 @@ impl<'a> Rejected<'a> {
             .state(event + 1)
             .server(self.follower)
             .log
-            .get(self.index)?;
-        let leaders_entry = self.end.server(self.leader).log.get(self.index)?;
+            .get(self.previous_index)?;
+        let leaders_entry = self.end.server(self.leader).log.get(self.previous_index)?;
         // If the follower did have the leader's entry, it lost it later, which these messages do not explain.
         if self.history.are_same(followers_entry, leaders_entry) {
             return None;
         }
         Some(Evidence {
             event,
-            what: texts::false_acknowledgement(self.name(self.follower), self.index, self.name(self.leader)),
+            what: texts::false_acknowledgement(self.name(self.follower), self.previous_index, self.name(self.leader)),
             causes: vec![Suspect::AcknowledgesTooMuch],
         })
     }
@@ -112,18 +117,19 @@ impl<'a> Rejected<'a> {
         let wrong_term = snapshot.index_term.and_then(|actual| self.contradicts_term(actual));
         wrong_term.unwrap_or_else(|| Evidence {
             event,
-            what: texts::refuses_after_snapshot(self.name(self.follower), self.index, self.name(self.leader)),
+            what: texts::refuses_after_snapshot(self.name(self.follower), self.previous_index, self.name(self.leader)),
             causes: vec![Suspect::KeepsConflictingLog, Suspect::WrongSnapshotTerm],
         })
     }
 
-    /// Takes the indexes of the last entry and the last snapshot that the follower has acknowledged.
+    /// The evidence when nothing more specific fits. `appended` and `installed` are the indexes of the last entry and
+    /// the last snapshot that the follower has acknowledged.
     fn keeps_sending(&self, appended: Option<u64>, installed: Option<u64>) -> Evidence {
         let acknowledged = appended.max(installed);
         let snapshot = self.end.server(self.follower).snapshot.max(installed.unwrap_or(0));
-        let causes = if self.index < snapshot {
+        let causes = if self.previous_index < snapshot {
             vec![Suspect::BeforeSnapshot]
-        } else if self.index == 0 {
+        } else if self.previous_index == 0 {
             vec![Suspect::RejectsFirst]
         } else if acknowledged.is_some() {
             // After an acknowledgement, the leader knows where the logs match, so it has misread that reply.
@@ -134,7 +140,12 @@ impl<'a> Rejected<'a> {
         let remark = acknowledged.map(texts::acknowledged_only).unwrap_or_default();
         Evidence {
             event: self.sent,
-            what: texts::keeps_sending(self.name(self.leader), self.index, self.name(self.follower), remark),
+            what: texts::keeps_sending(
+                self.name(self.leader),
+                self.previous_index,
+                self.name(self.follower),
+                remark,
+            ),
             causes,
         }
     }

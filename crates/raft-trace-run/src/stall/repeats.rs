@@ -1,4 +1,8 @@
 //! Evidence from what the last leader or a candidate keeps sending, and from the replies that it keeps getting.
+//!
+//! Each function looks for one pattern in the trace of a cluster that has not recovered since the faults ended at
+//! `healed_us`. `end` is the cluster's state at the end of the run. A server is only blamed for ignoring a message if
+//! `REPEATS_MIN` more have followed, because it has then had time to act.
 
 use std::collections::BTreeMap;
 
@@ -9,12 +13,12 @@ use super::{Evidence, REPEATS_MIN, Suspect};
 
 /// Detects a candidate that keeps asking for votes without increasing its term.
 pub(crate) fn stuck_candidate(history: &History, healed_us: u64) -> Option<Evidence> {
-    let state = history.state(history.events().len());
+    let end = history.state(history.events().len());
     let at_heal = history.state(history.position_at(healed_us));
     ids(history).find_map(|id| {
-        let server = state.server(id);
+        let server = end.server(id);
         let voter = ids(history).find(|&other| other != id)?;
-        let requests = delivered(history, &state, MessageKind::RequestVote, [id, voter]);
+        let requests = delivered(history, &end, MessageKind::RequestVote, id, voter);
         let event = requests.last()?.sent? as usize;
         let has_stayed = server.role == Role::Candidate && server.term? <= at_heal.server(id).term? + 1;
         (has_stayed && requests.len() >= REPEATS_MIN).then(|| Evidence {
@@ -27,6 +31,7 @@ pub(crate) fn stuck_candidate(history: &History, healed_us: u64) -> Option<Evide
 
 /// Detects split votes: in almost every term since the faults ended, several servers campaign at once and none wins.
 pub(crate) fn lockstep(history: &History, healed_us: u64, timeout_us: u64) -> Option<Evidence> {
+    // For each term, the event in which each candidate first asked for votes.
     let mut terms: BTreeMap<u64, BTreeMap<ServerId, u32>> = BTreeMap::new();
     let healed = history.position_at(healed_us);
     let is_recent = |flight: &&Flight| flight.sent >= Some(healed as u32);
@@ -40,6 +45,7 @@ pub(crate) fn lockstep(history: &History, healed_us: u64, timeout_us: u64) -> Op
         }
     }
 
+    // Candidates campaign at once if they start within a tenth of an election timeout.
     let is_tie = |candidates: &&BTreeMap<ServerId, u32>| {
         let times = candidates.values().map(|&event| history.events()[event as usize].at_us);
         let spread_us = times.clone().max().unwrap_or(0) - times.min().unwrap_or(0);
@@ -60,37 +66,40 @@ pub(crate) fn lockstep(history: &History, healed_us: u64, timeout_us: u64) -> Op
 }
 
 /// Why a leader whose messages arrive still makes no progress.
-pub(super) fn stuck_leader(history: &History, state: &State, leader: ServerId) -> Option<Evidence> {
+pub(super) fn stuck_leader(history: &History, end: &State, leader: ServerId) -> Option<Evidence> {
     let mut followers = ids(history).filter(|&id| id != leader);
     followers
-        .find_map(|follower| not_adopted(history, state, [leader, follower]))
-        .or_else(|| not_committed(history, state, leader))
+        .find_map(|follower| not_adopted(history, end, leader, follower))
+        .or_else(|| not_committed(history, end, leader))
 }
 
-fn not_adopted(history: &History, state: &State, pair: [ServerId; 2]) -> Option<Evidence> {
-    let requests = delivered(history, state, MessageKind::AppendEntries, pair);
-    let old = requests.iter().rev().nth(REPEATS_MIN)?;
-    let own = state.server(pair[1]).commit?;
-    let confirmed = old.message.index? + u64::from(old.message.entries);
-    let told = old.message.commit?.min(confirmed);
-    let replies = replies(history, state, pair);
+/// Detects a follower that accepts the leader's requests but does not adopt their commit index.
+fn not_adopted(history: &History, end: &State, leader: ServerId, follower: ServerId) -> Option<Evidence> {
+    let requests = delivered(history, end, MessageKind::AppendEntries, leader, follower);
+    let request = requests.iter().rev().nth(REPEATS_MIN)?;
+    let commit = end.server(follower).commit?;
+    let confirmed = request.message.index? + u64::from(request.message.entries);
+    let expected_commit = request.message.commit?.min(confirmed);
+    let replies = replies(history, end, leader, follower);
+
     let is_accepted = replies
         .iter()
         .rev()
         .take(2 * REPEATS_MIN)
         .all(|reply| reply.message.accepts == Some(true));
-    (told > own && is_accepted && !replies.is_empty()).then(|| Evidence {
-        event: old.ended as usize,
-        what: texts::commit_stayed(history.name(pair[1]), told, own),
+    (expected_commit > commit && is_accepted && !replies.is_empty()).then(|| Evidence {
+        event: request.ended as usize,
+        what: texts::commit_stayed(history.name(follower), expected_commit, commit),
         causes: vec![Suspect::NotAdopted],
     })
 }
 
-fn not_committed(history: &History, state: &State, leader: ServerId) -> Option<Evidence> {
-    let server = state.server(leader);
-    // The leader has had time to act on these replies.
+/// Detects a leader that does not commit an entry from its own term, although a majority has acknowledged it.
+fn not_committed(history: &History, end: &State, leader: ServerId) -> Option<Evidence> {
+    let server = end.server(leader);
+    // The index that a follower has acknowledged some time ago, and the event in which that reply arrived.
     let acknowledged = |follower| {
-        let replies = replies(history, state, [leader, follower]);
+        let replies = replies(history, end, leader, follower);
         let reply = replies.iter().rev().nth(REPEATS_MIN)?;
         if reply.message.accepts != Some(true) {
             return None;
@@ -102,11 +111,12 @@ fn not_committed(history: &History, state: &State, leader: ServerId) -> Option<E
         .filter_map(acknowledged)
         .collect();
     indexes.sort_unstable();
+
     // Together with the leader, this many followers are a majority.
     let needed = history.servers().len() / 2;
     let &(index, event) = indexes.iter().rev().nth(needed.checked_sub(1)?)?;
-    let is_own = history.entry(server.log.get(index)?).term == server.term;
-    (is_own && index > server.commit?).then(|| Evidence {
+    let is_from_own_term = history.entry(server.log.get(index)?).term == server.term;
+    (is_from_own_term && index > server.commit?).then(|| Evidence {
         event: event as usize,
         what: texts::does_not_commit(index, history.name(leader)),
         causes: vec![Suspect::NotCommitted],
@@ -118,8 +128,14 @@ pub(super) fn ids(history: &History) -> impl Iterator<Item = ServerId> + use<> {
 }
 
 /// The delivered messages of this kind from the sender's last term.
-fn delivered<'a>(history: &'a History, state: &State, kind: MessageKind, [from, to]: [ServerId; 2]) -> Vec<&'a Flight> {
-    let wanted = (kind, Some(from), Some(to), state.server(from).term);
+fn delivered<'a>(
+    history: &'a History,
+    end: &State,
+    kind: MessageKind,
+    from: ServerId,
+    to: ServerId,
+) -> Vec<&'a Flight> {
+    let wanted = (kind, Some(from), Some(to), end.server(from).term);
     let is_wanted = |flight: &&Flight| {
         let message = &flight.message;
         flight.arrived && (message.kind, message.from, message.to, message.term) == wanted
@@ -127,8 +143,8 @@ fn delivered<'a>(history: &'a History, state: &State, kind: MessageKind, [from, 
     history.messages().iter().filter(is_wanted).collect()
 }
 
-fn replies<'a>(history: &'a History, state: &State, [leader, follower]: [ServerId; 2]) -> Vec<&'a Flight> {
-    let mut replies = delivered(history, state, MessageKind::AppendEntriesReply, [follower, leader]);
-    replies.retain(|reply| reply.message.term == state.server(leader).term);
+fn replies<'a>(history: &'a History, end: &State, leader: ServerId, follower: ServerId) -> Vec<&'a Flight> {
+    let mut replies = delivered(history, end, MessageKind::AppendEntriesReply, follower, leader);
+    replies.retain(|reply| reply.message.term == end.server(leader).term);
     replies
 }

@@ -1,19 +1,27 @@
-//! Applies a script's steps and describes their effects.
+//! Applies a script's steps to the cluster, and heals the faults at the end of the script.
+//!
+//! A step acts on a `Group`, which is a set of servers with one bit for each. A step that has an effect also adds a
+//! line to the story, the list of faults and requests in the user's report. Each line knows when its fault ends, so
+//! that a shortened report can keep the faults that end last.
 
 use command_text::story as texts;
 use raft_trace_check::Role;
 use serde_json::Value;
 
-use super::hosts::HostTask;
+use super::hosts::{HostTask, SendDelay};
 use super::{Halt, ScheduledEvent, StoryLine, VirtualWorld};
-use crate::script::{Group, NetworkFaults, ScriptStep, StepAction, StepTarget, contains, members};
+use crate::clients::RequestKind;
+use crate::script::{Group, NO_SERVERS, NetworkFaults, ScriptStep, StepAction, StepTarget, contains, members};
 use crate::server::{Input, name};
+
+/// The duration and the end of a link fault in the story, for as long as its real end is unknown.
+const UNTIL_RESTORED: u64 = u64::MAX;
 
 impl VirtualWorld<'_, '_> {
     pub(super) fn step(&mut self, ScriptStep { target, action, .. }: ScriptStep) -> Result<(), Halt> {
         let leaders = self.servers_where(|server| self.recorder.servers[server].role == Role::Leader);
         match target {
-            StepTarget::Leaders(_) if leaders != 0 => self.act(leaders, action),
+            StepTarget::Leaders(_) if leaders != NO_SERVERS => self.act(leaders, action),
             StepTarget::Servers(group) | StepTarget::Leaders(group) => self.act(group, action),
             StepTarget::Next(trigger) => {
                 self.waiting.push((trigger, action));
@@ -23,83 +31,114 @@ impl VirtualWorld<'_, '_> {
     }
 
     pub(super) fn act(&mut self, group: Group, action: StepAction) -> Result<(), Halt> {
-        let servers = self.script.servers;
-        let all = self.servers_where(|_| true);
-        let group = group & all;
-        let up = group & self.servers_where(|server| self.hosts[server].is_up);
+        let group = group & self.all_servers();
+        let running = group & self.servers_where(|server| self.hosts[server].is_up);
+        let has_two_sides = group != NO_SERVERS && group != self.all_servers();
         match action {
-            StepAction::Write | StepAction::Read => {
-                for server in members(up, servers) {
-                    self.request(server, action == StepAction::Write)?;
-                }
+            StepAction::Write => self.request_from_each(running, RequestKind::Write)?,
+            StepAction::Read => self.request_from_each(running, RequestKind::Read)?,
+            StepAction::Crash { down_us } => self.crash_for(running, down_us),
+            StepAction::Pause { us } => self.pause_for(running, us),
+            StepAction::Delay { us } => self.delay_messages(group, us),
+            StepAction::SlowDisk { write_us } => self.slow_disks(group, write_us),
+            StepAction::Isolate | StepAction::IsolateWithWrite if !has_two_sides => (),
+            StepAction::Isolate => self.partition(group),
+            StepAction::IsolateWithWrite => {
+                self.partition(group);
+                self.request_from_each(running, RequestKind::Write)?;
             }
-            StepAction::Crash { down_us } => {
-                self.narrate(up, down_us, |target| texts::crash(target, duration(down_us)));
-                for server in members(up, servers) {
-                    self.crash(server);
-                    self.schedule(down_us, ScheduledEvent::Start(server, self.hosts[server].crashes));
-                }
-            }
-            StepAction::Pause { us } => {
-                self.narrate(up, us, |target| texts::pause(target, duration(us)));
-                for server in members(up, servers) {
-                    self.hosts[server].paused_until_us = self.now_us + us;
-                    self.recorder
-                        .note(self.now_us, server, &format!("pause for {}", duration(us)));
-                    self.schedule(us, ScheduledEvent::Wake(server));
-                }
-            }
-            StepAction::Delay { us } => {
-                let window_us = self.script.timeout_us;
-                self.narrate(group, window_us + us, |target| {
-                    texts::delay(duration(window_us), target, duration(us))
-                });
-                members(group, servers).for_each(|server| self.hosts[server].delay = (self.now_us + window_us, us));
-            }
-            StepAction::SlowDisk { write_us } => {
-                self.narrate(group, 0, |target| texts::slow_disk(target, duration(write_us)));
-                members(group, servers).for_each(|server| self.hosts[server].disk_us = write_us);
-            }
-            StepAction::Isolate | StepAction::IsolateWithWrite if group != 0 && group != all => {
-                if self.isolate(group) {
-                    let others = self.names(all & !group).join(", ");
-                    self.end_link_faults();
-                    self.narrate(group, u64::MAX, |target| texts::partition(target, &others));
-                }
-                if action == StepAction::IsolateWithWrite {
-                    self.act(group, StepAction::Write)?;
-                }
-            }
-            StepAction::Isolate | StepAction::IsolateWithWrite => (),
-            StepAction::Cut(others) => {
-                let others = others & all & !group;
-                if self.set_links(|server, cut| if contains(group, server) { cut | others } else { cut }) {
-                    let others = self.names(others).join(", ");
-                    self.narrate(group, u64::MAX, |target| texts::cut(target, &others));
-                }
-            }
-            StepAction::Heal => {
-                if self.set_links(|_, _| 0) {
-                    self.end_link_faults();
-                    self.tell(texts::heal().to_owned(), false);
-                }
-            }
+            StepAction::Cut(receivers) => self.cut_links(group, receivers),
+            StepAction::Heal => self.restore_links(),
         }
         Ok(())
     }
 
-    pub(super) fn request(&mut self, server: usize, is_write: bool) -> Result<(), Halt> {
-        let id = self.clients.request(self.now_us, server, is_write);
-        let (kind, input) = if is_write {
-            (command_text::clients::write(), Input::Write(id))
-        } else {
-            (command_text::clients::read(), Input::Read(id))
-        };
+    fn request_from_each(&mut self, group: Group, kind: RequestKind) -> Result<(), Halt> {
+        members(group, self.script.servers).try_for_each(|server| self.request(server, kind))
+    }
+
+    pub(super) fn request(&mut self, server: usize, kind: RequestKind) -> Result<(), Halt> {
+        let id = self.clients.request(self.now_us, server, kind);
+        // The requests that test the recovery are not part of the story.
         if self.now_us <= self.script.end_us && !self.extends_write_series(server, id) {
-            let target = name(server);
-            self.tell(texts::request(kind, id, &target), true);
+            let line = self.add_story_line(texts::request(kind.text(), id, name(server)));
+            line.is_request = true;
         }
-        self.deliver(server, HostTask { input, message: None })
+
+        let input = match kind {
+            RequestKind::Write => Input::Write(id),
+            RequestKind::Read => Input::Read(id),
+        };
+        self.deliver(server, HostTask::local(input))
+    }
+
+    fn crash_for(&mut self, group: Group, down_us: u64) {
+        self.narrate(group, down_us, |target| texts::crash(target, duration(down_us)));
+        for server in members(group, self.script.servers) {
+            self.crash(server);
+            let crashes = self.hosts[server].crashes;
+            self.schedule(down_us, ScheduledEvent::Start { server, crashes });
+        }
+    }
+
+    fn pause_for(&mut self, group: Group, us: u64) {
+        self.narrate(group, us, |target| texts::pause(target, duration(us)));
+        for server in members(group, self.script.servers) {
+            self.hosts[server].paused_until_us = self.now_us + us;
+            self.recorder
+                .note(self.now_us, server, &format!("pause for {}", duration(us)));
+            self.schedule(us, ScheduledEvent::Wake(server));
+        }
+    }
+
+    /// Delays the messages that the group sends during the next election timeout.
+    fn delay_messages(&mut self, group: Group, extra_us: u64) {
+        let window_us = self.script.timeout_us;
+        self.narrate(group, window_us + extra_us, |target| {
+            texts::delay(duration(window_us), target, duration(extra_us))
+        });
+        let until_us = self.now_us + window_us;
+        for server in members(group, self.script.servers) {
+            self.hosts[server].send_delay = SendDelay { until_us, extra_us };
+        }
+    }
+
+    fn slow_disks(&mut self, group: Group, write_us: u64) {
+        self.narrate(group, 0, |target| texts::slow_disk(target, duration(write_us)));
+        for server in members(group, self.script.servers) {
+            self.hosts[server].disk_us = write_us;
+        }
+    }
+
+    fn partition(&mut self, group: Group) {
+        if self.isolate(group) {
+            let others = self.names(self.all_servers() & !group).join(", ");
+            self.end_link_faults();
+            self.narrate(group, UNTIL_RESTORED, |target| texts::partition(target, &others));
+        }
+    }
+
+    /// Cuts links in one direction, in addition to those that are already cut.
+    fn cut_links(&mut self, senders: Group, receivers: Group) {
+        let receivers = receivers & self.all_servers() & !senders;
+        let has_changed = self.set_links(|server, cut| {
+            if contains(senders, server) {
+                cut | receivers
+            } else {
+                cut
+            }
+        });
+        if has_changed {
+            let receivers = self.names(receivers).join(", ");
+            self.narrate(senders, UNTIL_RESTORED, |target| texts::cut(target, &receivers));
+        }
+    }
+
+    fn restore_links(&mut self) {
+        if self.set_links(|_, _| NO_SERVERS) {
+            self.end_link_faults();
+            self.add_story_line(texts::heal().to_owned());
+        }
     }
 
     /// If a majority lacks the entry that this leader has just committed, lets that majority elect the next leader.
@@ -117,20 +156,21 @@ impl VirtualWorld<'_, '_> {
 
     /// Ends all faults. Returns the servers that stay cut off.
     pub(super) fn heal(&mut self) -> Result<Group, Halt> {
-        let mut by_log: Vec<usize> = (0..self.script.servers).collect();
-        by_log.sort_by_key(|&server| self.recorder.servers[server].last_entry());
-        let minority = (self.script.servers - 1) / 2;
-        let spare = if self.script.loses_minority { minority } else { 0 };
-        let absent: Group = by_log.iter().rev().take(spare).map(|server| 1 << server).sum();
-        let others = self.servers_where(|_| true) & !absent;
+        let absent = if self.script.loses_minority {
+            self.minority_with_newest_logs()
+        } else {
+            NO_SERVERS
+        };
+        let others = self.all_servers() & !absent;
         let ending = match absent {
-            0 => texts::faults_end().to_owned(),
+            NO_SERVERS => texts::faults_end().to_owned(),
             _ => texts::faults_end_except(self.names(absent).join(", "), self.names(others).join(", ")),
         };
         for line in &mut self.story {
             line.until_us = line.until_us.min(self.now_us);
         }
-        self.tell(ending, false);
+        self.add_story_line(ending);
+
         self.waiting.clear();
         self.isolate(absent);
         self.network = NetworkFaults {
@@ -144,11 +184,19 @@ impl VirtualWorld<'_, '_> {
         for server in 0..self.script.servers {
             self.hosts[server].disk_us = 0;
             self.hosts[server].paused_until_us = 0;
-            self.hosts[server].delay = (0, 0);
+            self.hosts[server].send_delay = SendDelay::default();
             self.start(server)?;
-            self.work(server)?;
+            self.handle_inputs(server)?;
         }
         Ok(absent)
+    }
+
+    /// The largest minority, made up of the servers whose logs are most up to date.
+    fn minority_with_newest_logs(&self) -> Group {
+        let mut by_log: Vec<usize> = (0..self.script.servers).collect();
+        by_log.sort_by_key(|&server| self.recorder.servers[server].last_entry());
+        let minority = (self.script.servers - 1) / 2;
+        by_log.iter().rev().take(minority).map(|server| 1 << server).sum()
     }
 
     /// Cuts the links between the group and the rest, and restores all others. Returns whether anything changed.
@@ -172,6 +220,10 @@ impl VirtualWorld<'_, '_> {
         has_changed
     }
 
+    fn all_servers(&self) -> Group {
+        self.servers_where(|_| true)
+    }
+
     pub(super) fn servers_where(&self, predicate: impl Fn(usize) -> bool) -> Group {
         (0..self.script.servers)
             .filter(|&server| predicate(server))
@@ -183,28 +235,30 @@ impl VirtualWorld<'_, '_> {
         members(group, self.script.servers).map(name).collect()
     }
 
+    /// Adds a fault to the story, unless it affects no server. `describe` gets the names of the group's servers.
     fn narrate(&mut self, group: Group, lasts_us: u64, describe: impl FnOnce(&str) -> String) {
-        if group != 0 {
-            self.tell(describe(&self.names(group).join(", ")), false);
-            let slot = self.story.len() - 1;
-            self.story[slot].until_us = self.now_us.saturating_add(lasts_us);
+        if group != NO_SERVERS {
+            let what = describe(&self.names(group).join(", "));
+            let until_us = self.now_us.saturating_add(lasts_us);
+            self.add_story_line(what).until_us = until_us;
         }
     }
 
+    /// Notes in the story that the earlier cuts and partitions end now.
     fn end_link_faults(&mut self) {
-        for line in self.story.iter_mut().filter(|line| line.until_us == u64::MAX) {
+        for line in self.story.iter_mut().filter(|line| line.until_us == UNTIL_RESTORED) {
             line.until_us = self.now_us;
         }
     }
 
-    fn tell(&mut self, what: String, is_request: bool) {
-        let at_us = self.now_us;
+    fn add_story_line(&mut self, what: String) -> &mut StoryLine {
         self.story.push(StoryLine {
-            at_us,
+            at_us: self.now_us,
             what,
-            is_request,
-            until_us: at_us,
+            is_request: false,
+            until_us: self.now_us,
         });
+        self.story.last_mut().expect("a line was just added")
     }
 }
 

@@ -7,7 +7,8 @@ use raft_trace_check::Role;
 use serde_json::Value;
 
 use super::hosts::HostTask;
-use super::{Halt, VirtualWorld};
+use super::network::Link;
+use super::{Decision, Halt, VirtualWorld};
 use crate::recorder::TracedState;
 use crate::recovery::LabGoal;
 use crate::script::members;
@@ -44,15 +45,13 @@ impl VirtualWorld<'_, '_> {
                 return Ok(());
             };
             self.now_us = at_us;
-            let input = Input::Time;
-            let message = None;
-            self.call(server, HostTask { input, message })?;
+            self.call(server, HostTask::local(Input::Time))?;
         }
     }
 
     /// Most calls fail quickly, so that a solution that waits for each reply still makes progress in a short run.
-    pub(super) fn fail_call(&mut self, message: &Value, [from, to]: [usize; 2]) {
-        let mut rng = self.rng_for([(from * 16 + to) as u64, u64::MAX - 2, self.now_us]);
+    pub(super) fn fail_call(&mut self, message: &Value, link: Link) {
+        let mut rng = self.rng_for(Decision::CallFailure { link });
         // Halving the delay up to 12 times spreads it from milliseconds to seconds.
         let delay_us = rng.between(0, FAILURE_US_MAX) >> rng.between(0, 12);
         if let Some(lab) = &mut self.cluster.lab {

@@ -1,11 +1,14 @@
 //! Delivers, delays, duplicates and drops messages.
+//!
+//! A message's fate is drawn when it is sent. Even a lost message travels as a packet, and is dropped when it arrives.
+//! That is also when a cut link or a crashed receiver takes effect.
 
 use command_text::recovery as texts;
 use raft_trace_check::describe::grouped;
 use serde_json::Value;
 
-use super::hosts::HostTask;
-use super::{Halt, ScheduledEvent, VirtualWorld};
+use super::hosts::{Envelope, HostTask};
+use super::{Decision, Halt, ScheduledEvent, VirtualWorld};
 use crate::protocol::short;
 use crate::recorder::arrival;
 use crate::script::{FaultScript, contains};
@@ -21,9 +24,22 @@ pub(super) fn messages_max(script: &FaultScript) -> u64 {
     script.lab.map_or(MESSAGES_MAX, |_| LAB_MESSAGES_MAX)
 }
 
+/// One direction between two servers.
+#[derive(Clone, Copy)]
+pub(super) struct Link {
+    pub(super) from: usize,
+    pub(super) to: usize,
+}
+
+impl Link {
+    /// A unique number, since a cluster has fewer than 16 servers.
+    pub(super) fn id(self) -> u64 {
+        (self.from * 16 + self.to) as u64
+    }
+}
+
 pub(super) struct Packet {
-    from: usize,
-    to: usize,
+    link: Link,
     id: u64,
     message: Value,
     is_lost: bool,
@@ -37,45 +53,58 @@ impl VirtualWorld<'_, '_> {
             };
             self.check_flood(from, &message)?;
             message["from"] = name(from).into();
-            self.hosts[from].sent[to] += 1;
-            let mut rng = self.rng_for([from as u64, to as u64, self.hosts[from].sent[to]]);
-            let network = self.network;
-            let is_lost = rng.between(1, 100) <= network.loss_percent;
-            let is_repeated = rng.between(1, 100) <= network.repeat_percent;
-            let is_late = rng.between(1, 100) <= network.late_percent;
-            let (until_us, extra_us) = self.hosts[from].delay;
-            let extra_us = if self.now_us < until_us { extra_us } else { 0 };
-            let usual_us = network.latency_us + rng.between(0, network.jitter_us) + extra_us;
-            // Short delays are as likely as long ones, because they find different bugs.
-            let late_us = usual_us + (rng.between(0, 3 * self.script.timeout_us) >> rng.between(0, 3));
-            if is_repeated {
-                let delay_us = if network.jitter_us == 0 { usual_us } else { late_us };
-                self.launch([from, to], message.clone(), false, delay_us);
-            }
-            let delay_us = if is_late && !is_lost { late_us } else { usual_us };
-            self.launch([from, to], message, is_lost, delay_us);
+            self.send(Link { from, to }, message);
         }
         Ok(())
     }
 
-    fn launch(&mut self, [from, to]: [usize; 2], message: Value, is_lost: bool, delay_us: u64) {
+    fn send(&mut self, link: Link, message: Value) {
+        let sender = &mut self.hosts[link.from];
+        sender.sent[link.to] += 1;
+        let number = sender.sent[link.to];
+        let delay = sender.send_delay;
+
+        let mut rng = self.rng_for(Decision::MessageFate { link, number });
+        let network = self.network;
+        let is_lost = rng.between(1, 100) <= network.loss_percent;
+        let is_repeated = rng.between(1, 100) <= network.repeat_percent;
+        let is_late = rng.between(1, 100) <= network.late_percent;
+
+        let extra_us = if self.now_us < delay.until_us {
+            delay.extra_us
+        } else {
+            0
+        };
+        let usual_us = network.latency_us + rng.between(0, network.jitter_us) + extra_us;
+        // A late message takes up to three more election timeouts. That delay is halved up to three times, because
+        // short and long delays find different bugs.
+        let late_us = usual_us + (rng.between(0, 3 * self.script.timeout_us) >> rng.between(0, 3));
+
+        if is_repeated {
+            let delay_us = if network.jitter_us == 0 { usual_us } else { late_us };
+            self.launch(link, message.clone(), false, delay_us);
+        }
+        let delay_us = if is_late && !is_lost { late_us } else { usual_us };
+        self.launch(link, message, is_lost, delay_us);
+    }
+
+    /// Records one copy of a message and schedules its arrival.
+    fn launch(&mut self, link: Link, message: Value, is_lost: bool, delay_us: u64) {
         self.counts.messages += 1;
         self.in_flight += 1;
         let id = self.counts.messages;
-        self.recorder.send(self.now_us, [from, to], id, &message);
+        self.recorder.send(self.now_us, link.from, link.to, id, &message);
         if let Some(lab) = &mut self.cluster.lab {
             lab.note_sent(&message);
         }
-        self.schedule(
-            delay_us,
-            ScheduledEvent::Arrive(Packet {
-                from,
-                to,
-                id,
-                message,
-                is_lost,
-            }),
-        );
+
+        let packet = Packet {
+            link,
+            id,
+            message,
+            is_lost,
+        };
+        self.schedule(delay_us, ScheduledEvent::Arrive(packet));
     }
 
     pub(super) fn renew_message_limit(&mut self) {
@@ -97,23 +126,28 @@ impl VirtualWorld<'_, '_> {
             _ => message.to_string(),
         };
         let text = texts::flood(name(from), how_many, short(&last));
-        Err(Halt::Flood(from, text, None))
+        Err(Halt::Flood {
+            server: from,
+            text,
+            cause: None,
+        })
     }
 
     pub(super) fn arrive(&mut self, packet: Packet) -> Result<(), Halt> {
-        let Packet { from, to, id, .. } = packet;
+        let Packet { link, id, .. } = packet;
+        let Link { from, to } = link;
         self.in_flight -= 1;
         if packet.is_lost || !self.hosts[to].is_up || contains(self.cut[from], to) {
-            self.lose(&packet.message, [from, to], id);
+            self.lose(&packet.message, link, id);
             return Ok(());
         }
         let input = Input::Receive(packet.message);
-        let message = Some((from, id));
-        self.deliver(to, HostTask { input, message })
+        let envelope = Some(Envelope { from, id });
+        self.deliver(to, HostTask { input, envelope })
     }
 
-    pub(super) fn lose(&mut self, message: &Value, [from, to]: [usize; 2], id: u64) {
-        self.recorder.line(self.now_us, to, arrival("lose", from, id));
-        self.fail_call(message, [from, to]);
+    pub(super) fn lose(&mut self, message: &Value, link: Link, id: u64) {
+        self.recorder.line(self.now_us, link.to, arrival("lose", link.from, id));
+        self.fail_call(message, link);
     }
 }

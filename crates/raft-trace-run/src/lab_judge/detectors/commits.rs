@@ -1,4 +1,8 @@
-//! How an entry came to be committed too early.
+//! Detectors for an entry that was committed too early.
+//!
+//! Each `pub(super)` function that takes `Clues` looks for one bug in a student's Raft. The clues say how the run has
+//! failed, and the `Inquiry` looks up the trace's events and the journal's writes to fields. A detector returns a
+//! `Proof`, which names the line at fault, or `None` as soon as a fact is unknown or does not fit.
 
 use std::ops::RangeInclusive;
 
@@ -10,68 +14,101 @@ use super::Clues;
 use crate::lab_judge::cause::Cause;
 use crate::lab_judge::explanation::Proof;
 use crate::lab_judge::inquiry::Inquiry;
-use crate::solution::harm::HarmKind;
+use crate::solution::harm::{Harm, HarmKind};
 use crate::solution::journal::{Field, Write};
 use crate::solution::place::Place;
 
+/// An event in which a server has committed the entry at `index`.
+struct Commit {
+    event: u32,
+    index: u64,
+}
+
+/// An event in which a leader may have acted on a wrong matchIndex.
+struct Reliance {
+    event: u32,
+    /// The values of matchIndex that would explain what the leader did.
+    match_indexes: RangeInclusive<u64>,
+}
+
 /// A leader relies on a matchIndex that no reply from its term supports, for a follower that lacks the entry.
 pub(super) fn unearned_match(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> Option<Proof> {
-    reliances(inquiry, clues).into_iter().find_map(|(event, values)| {
+    for Reliance { event, match_indexes } in reliances(inquiry, clues) {
         let state = inquiry.history.state(event as usize + 1);
-        let index = *values.start();
-        let leader = Some(state.server(inquiry.id(event))).filter(|server| server.role == Role::Leader)?;
-        let lacks = |&follower: &usize| inquiry.shares(&state.servers()[follower], leader, index) == Some(false);
-        (0..state.servers().len()).filter(lacks).find_map(|follower| {
-            let write = match_index(inquiry, event, follower).filter(|write| values.contains(&write.index()))?;
-            blame_match(inquiry, event, ServerId(follower as u16), write)
-        })
-    })
+        let leader = state.server(inquiry.id(event));
+        if leader.role != Role::Leader {
+            continue;
+        }
+
+        for (follower, server) in state.servers().iter().enumerate() {
+            let lacks_entry = inquiry.shares_entry(server, leader, *match_indexes.start()) == Some(false);
+            if lacks_entry
+                && let Some(write) = match_index(inquiry, event, follower)
+                && match_indexes.contains(&write.index())
+                && let Some(proof) = blame_match(inquiry, event, ServerId(follower as u16), write)
+            {
+                return Some(proof);
+            }
+        }
+    }
+    None
 }
 
 /// A leader moves its commit index to an entry from an earlier term.
 pub(super) fn commit_of_earlier_term(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> Option<Proof> {
     let rule = clues.violation?.rule.filter(|&rule| rule == Rule::CommitOwnTermOnly)?;
-    commits(clues).find_map(|(event, _)| {
-        let leader = Some(inquiry.after(event)).filter(|server| server.role == Role::Leader)?;
+    commits(clues).find_map(|Commit { event, .. }| {
+        let leader = inquiry.state_after(event);
         let index = leader.commit?;
         let term = leader.term?;
         let entry_term = inquiry.history.entry(leader.log.get(index)?).term?;
-        let write = inquiry.write(event, Field::Commit)?;
+        if leader.role != Role::Leader || entry_term >= term {
+            return None;
+        }
+
+        let write = inquiry.last_write(event, Field::Commit)?;
         let what = texts::committed_earlier_term(inquiry.name(event), term, index, entry_term);
         let proof = Proof::new(Cause::Breaks(rule), Place::of_write(write));
-        (entry_term < term).then(|| proof.with_evidence(write.us, what))
+        Some(proof.with_evidence(write.us, what))
     })
 }
 
 /// A TinyKV follower commits a wrong entry for a heartbeat whose commit index is beyond the follower's Match.
 pub(super) fn heartbeat_beyond_match(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> Option<Proof> {
-    commits(clues).find_map(|(event, index)| {
+    commits(clues).find_map(|Commit { event, index }| {
         let heartbeat = misleading_heartbeat(inquiry, event, index)?;
-        let told = inquiry
+        let leader_commit = inquiry
             .fields(heartbeat)
             .iter()
             .find(|field| field.name == "Commit")?
             .number()?;
         let sent = heartbeat.sent?;
         let matched = match_index(inquiry, sent, inquiry.server(event))?.new;
-        let what = texts::told_beyond_match(inquiry.name(sent), inquiry.name(event), told, matched);
+        if leader_commit <= matched || leader_commit < index.cast_signed() {
+            return None;
+        }
+
+        let what = texts::told_beyond_match(inquiry.name(sent), inquiry.name(event), leader_commit, matched);
         let proof = Proof::new(Cause::HeartbeatBeyondMatch, inquiry.place(heartbeat));
-        (told > matched && told >= index.cast_signed()).then(|| proof.with_evidence(inquiry.at_us(sent), what))
+        Some(proof.with_evidence(inquiry.at_us(sent), what))
     })
 }
 
 /// A follower commits an entry that its leader does not have, and that lies beyond the end of the request.
 pub(super) fn commit_beyond_request(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> Option<Proof> {
-    commits(clues).find_map(|(event, index)| {
+    commits(clues).find_map(|Commit { event, index }| {
         let request = inquiry.last_received(event)?;
         let last = request.message.index? + u64::from(request.message.entries);
-        let write = inquiry.write(event, Field::Commit)?;
+        let write = inquiry.last_write(event, Field::Commit)?;
         let is_for_request =
             request.message.kind == MessageKind::AppendEntries && write.us == inquiry.at_us(request.ended);
+        if !is_for_request || index <= last || !differs_from_sender(inquiry, event, request, index)? {
+            return None;
+        }
+
         let what = texts::committed_beyond_request(inquiry.name(event), index, last);
         let proof = Proof::new(Cause::Breaks(Rule::BoundCommitByMatch), Place::of_write(write));
-        (is_for_request && index > last && differs_from_sender(inquiry, event, request, index)?)
-            .then(|| proof.with_evidence(write.us, what))
+        Some(proof.with_evidence(write.us, what))
     })
 }
 
@@ -80,96 +117,130 @@ pub(super) fn commit_beyond_request(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> 
 pub(super) fn lowered_commit(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> Option<Proof> {
     let write = match (clues.violation, clues.harm) {
         (Some(violation), _) if violation.guarantee == Guarantee::CommitsNeverFall => {
-            inquiry.write(violation.event, Field::Commit)?
+            inquiry.last_write(violation.event, Field::Commit)?
         }
-        (_, Some(harm)) if harm.kind == HarmKind::Panic => {
-            let inputs = inquiry.inputs(harm);
-            let input = |kind| inputs.iter().copied().find(|write| write.kind == kind);
-            let applied = input(Field::Applied)?;
-            let commit = input(Field::Commit).filter(|write| write.new < applied.new)?;
-            let mut writes = inquiry.run.journal.before(harm.server, u64::MAX);
-            writes.find(|write| write.field == commit.field && applied.new <= write.old)?
-        }
+        (_, Some(harm)) if harm.kind == HarmKind::Panic => fall_below_applied(inquiry, harm)?,
         _ => return None,
     };
     (write.new < write.old).then(|| Proof::new(Cause::LoweredCommit, Place::of_write(write)))
 }
 
-/// The violation's commits, as events and indexes.
-fn commits(clues: &Clues<'_>) -> impl Iterator<Item = (u32, u64)> {
+/// The write that took the commit index below the last applied index, if the panicking line uses both.
+fn fall_below_applied<'a>(inquiry: Inquiry<'a>, harm: &Harm) -> Option<&'a Write> {
+    let inputs = inquiry.inputs(harm);
+    let applied = inputs.iter().find(|write| write.kind == Field::Applied)?;
+    let commit = inputs.iter().find(|write| write.kind == Field::Commit)?;
+    if commit.new >= applied.new {
+        return None;
+    }
+
+    let mut writes = inquiry.run.journal.latest(harm.server);
+    writes.find(|write| write.field == commit.field && applied.new <= write.old)
+}
+
+/// The commits among the steps that have led to the violation.
+fn commits(clues: &Clues<'_>) -> impl Iterator<Item = Commit> {
     let steps = clues.violation.into_iter().flat_map(Violation::steps);
     steps.filter_map(|step| match step.fact {
-        Fact::Committed { index, .. } => Some((step.event, index)),
+        Fact::Committed { index, .. } => Some(Commit {
+            event: step.event,
+            index,
+        }),
         _ => None,
     })
 }
 
-/// The events in which a leader may have relied on its matchIndex, each with the values that would explain it.
-/// The leader committed an entry without a majority, told a follower to commit a wrong one, or would not back up any
-/// further after a refusal.
-fn reliances(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> Vec<(u32, RangeInclusive<u64>)> {
+/// The events behind the failure that a wrong matchIndex could explain.
+fn reliances(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> Vec<Reliance> {
     let mut found = Vec::new();
-    for (event, index) in commits(clues) {
+    for Commit { event, index } in commits(clues) {
         let state = inquiry.history.state(event as usize + 1);
         let servers = state.servers();
         let committer = state.server(inquiry.id(event));
+
+        // A server has committed an entry that no majority has.
         let holders = servers
             .iter()
-            .filter(|server| inquiry.shares(server, committer, index) == Some(true));
-        if holders.count() * 2 <= servers.len() && inquiry.has(event, |change| matches!(change, Change::Commit(_))) {
-            found.push((event, index..=u64::MAX));
+            .filter(|server| inquiry.shares_entry(server, committer, index) == Some(true));
+        if holders.count() * 2 <= servers.len()
+            && inquiry.has_change(event, |change| matches!(change, Change::Commit(_)))
+        {
+            found.push(Reliance {
+                event,
+                match_indexes: index..=u64::MAX,
+            });
         }
+
+        // A leader has told a follower to commit a wrong entry.
         if let Some(heartbeat) = misleading_heartbeat(inquiry, event, index)
             && let Some(sent) = heartbeat.sent
         {
-            found.push((sent, index..=u64::MAX));
+            found.push(Reliance {
+                event: sent,
+                match_indexes: index..=u64::MAX,
+            });
         }
     }
+
+    // A leader does not back up any further after a refusal.
     if let Some(request) = clues.refused_request()
         && let Some(sent) = request.sent
         && let Some(index) = request.message.index
     {
-        found.push((sent, index..=index));
+        found.push(Reliance {
+            event: sent,
+            match_indexes: index..=index,
+        });
     }
     found
 }
 
 /// Compares a write to matchIndex with the replies that the leader had received by `event`.
 fn blame_match(inquiry: Inquiry<'_>, event: u32, follower: ServerId, write: &Write) -> Option<Proof> {
-    let elected = inquiry.election(event)?;
-    let term = inquiry.after(event).term;
+    let elected = inquiry.last_election(event)?;
+    let term = inquiry.state_after(event).term;
     let kinds = [MessageKind::AppendEntriesReply, MessageKind::InstallSnapshotReply];
     // The write can stem from a reply that arrived just after the event, at the same time.
-    let (_, last) = inquiry.instant(event);
+    let last = *inquiry.simultaneous_events(event).end();
     let replies = inquiry.inbox(last).filter(|Flight { message, .. }| {
         kinds.contains(&message.kind) && message.from == Some(follower) && message.accepts != Some(false)
     });
+
     let mut acknowledged = 0;
     for reply in replies.clone().filter(|reply| reply.message.term >= term) {
-        // A reply without an index may cover anything. If the value comes from a reply, the follower can be at fault.
+        // A reply without an index may cover anything.
         acknowledged = acknowledged.max(reply.message.index?);
-        let is_copied = inquiry.fields(reply).iter().any(|field| {
-            !field.name.ends_with("Term") && field.number().is_some_and(|number| number.abs_diff(write.new) <= 1)
-        });
-        if is_copied && !inquiry.run.is_tinykv || write.index() <= acknowledged {
+        // If the leader has only copied the value from a reply, the follower can be at fault.
+        let is_copied = !inquiry.run.is_tinykv && carries_index(inquiry, reply, write.new);
+        if is_copied || write.index() <= acknowledged {
             return None;
         }
     }
 
     let is_stale = |reply: &Flight| reply.message.term < term && inquiry.at_us(reply.ended) == write.us;
-    let role = inquiry.write(elected, Field::Role);
-    let proof = if write.us < role.map_or(inquiry.at_us(elected), |role| role.us) {
+    let role = inquiry.last_write(elected, Field::Role);
+    let elected_us = role.map_or(inquiry.at_us(elected), |role| role.us);
+    let proof = if write.us < elected_us {
         let what = texts::became_leader(inquiry.name(event));
-        Proof::new(Cause::MatchNotReset, Place::new(what, &role?.at))
+        Proof::new(Cause::MatchNotReset, Place::new(what, &role?.stack))
     } else if replies.clone().any(is_stale) {
         Proof::new(Cause::StaleReply, Place::of_write(write))
     } else {
         Proof::new(Cause::MatchTooHigh, Place::of_write(write))
     };
+
     let leader = inquiry.name(event);
     let follower = inquiry.history.name(follower);
     let what = texts::matched_beyond_replies(leader, &write.field, write.new, follower, acknowledged);
     Some(proof.with_evidence(inquiry.at_us(event), what))
+}
+
+/// Whether a field of the reply, other than a term, is within one of `index`.
+fn carries_index(inquiry: Inquiry<'_>, reply: &Flight, index: i64) -> bool {
+    let fields = inquiry.fields(reply).iter();
+    fields
+        .filter(|field| !field.name.ends_with("Term"))
+        .any(|field| field.number().is_some_and(|number| number.abs_diff(index) <= 1))
 }
 
 /// The last write to the event's server's matchIndex for a follower.
@@ -187,6 +258,6 @@ fn misleading_heartbeat(inquiry: Inquiry<'_>, event: u32, index: u64) -> Option<
 }
 
 fn differs_from_sender(inquiry: Inquiry<'_>, event: u32, message: &Flight, index: u64) -> Option<bool> {
-    let shares = inquiry.shares(&inquiry.after(event), &inquiry.after(message.sent?), index)?;
+    let shares = inquiry.shares_entry(&inquiry.state_after(event), &inquiry.state_after(message.sent?), index)?;
     Some(!shares)
 }

@@ -1,4 +1,8 @@
-//! How a server came to lead, or to act as a leader, without the right to do so.
+//! Detectors for a server that has led, or acted as a leader, without the right to do so.
+//!
+//! Each `pub(super)` function looks for one bug in a student's Raft. The `Clues` say how the run has failed, and the
+//! `Inquiry` looks up the trace's events and the journal's writes to fields. A detector returns a `Proof`, which names
+//! the line at fault, or `None` as soon as a fact is unknown or does not fit.
 
 use std::collections::BTreeSet;
 
@@ -17,8 +21,8 @@ use crate::solution::place::{Focus, Place};
 /// A candidate becomes the leader and moves to a new term in the same step.
 pub(super) fn new_term_on_winning(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> Option<Proof> {
     elections(inquiry, clues).into_iter().find_map(|event| {
-        let write = inquiry.write(event, Field::Term)?;
-        let is_at_once = write.us == inquiry.at_us(event) && inquiry.before(event).role == Role::Candidate;
+        let write = inquiry.last_write(event, Field::Term)?;
+        let is_at_once = write.us == inquiry.at_us(event) && inquiry.state_before(event).role == Role::Candidate;
         is_at_once.then(|| Proof::new(Cause::NewTermOnWinning, Place::of_write(write)))
     })
 }
@@ -26,22 +30,27 @@ pub(super) fn new_term_on_winning(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> Op
 /// A line makes a server the leader, although it has not received a majority's votes from its term.
 pub(super) fn too_few_votes(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> Option<Proof> {
     elections(inquiry, clues).into_iter().find_map(|event| {
-        let term = inquiry.after(event).term?;
+        let term = inquiry.state_after(event).term?;
         let servers = inquiry.history.servers().len();
-        let votes = votes_received(inquiry, event, term).filter(|votes| votes * 2 <= servers)?;
+        let votes = votes_received(inquiry, event, term)?;
+        if votes * 2 > servers {
+            return None;
+        }
+
         let last = vote_replies(inquiry, event).max_by_key(|reply| reply.ended)?;
         let cause = if last.message.accepts == Some(true) && last.message.term < Some(term) {
             Cause::Breaks(Rule::MatchVoteTerm)
         } else {
             Cause::LeadsWithoutMajority
         };
+
         // The function that reads the reply's verdict is the one that counts.
         let flags = inquiry.fields(last).iter().filter(|field| field.is_flag());
         let focus = Focus::Using(flags.map(|flag| flag.name.clone()).collect());
-        let who = inquiry.name(event);
-        let write = inquiry.write(event, Field::Role)?;
-        let line = Place::new(texts::became_leader(who), &write.at).with_focus(focus);
-        let what = texts::led_with_votes(who, term, votes, servers);
+        let leader = inquiry.name(event);
+        let write = inquiry.last_write(event, Field::Role)?;
+        let line = Place::new(texts::became_leader(leader), &write.stack).with_focus(focus);
+        let what = texts::led_with_votes(leader, term, votes, servers);
         Some(Proof::new(cause, line).with_evidence(inquiry.at_us(event), what))
     })
 }
@@ -57,29 +66,33 @@ pub(super) fn request_of_non_leader(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> 
         _ => false,
     };
     let is_involved = |flight: &&Flight| {
-        (flight.message.kind, flight.arrived) == (MessageKind::AppendEntries, true)
+        flight.message.kind == MessageKind::AppendEntries
+            && flight.arrived
             && flight.ended <= violation.event
-            && (inquiry.has(flight.ended, removes) || steps.iter().any(|step| step.event == flight.ended))
+            && (inquiry.has_change(flight.ended, removes) || steps.iter().any(|step| step.event == flight.ended))
     };
+
     history.messages().iter().filter(is_involved).find_map(|flight| {
         let sent = flight.sent?;
         let term = flight.message.term?;
         let has_majority = votes_received(inquiry, sent, term)? * 2 > history.servers().len();
-        if !has_majority && !has_led(history, inquiry.id(sent), term) {
-            let what = texts::sent_without_winning(inquiry.name(sent), term);
-            return Some(
-                Proof::new(Cause::SendsWithoutLeading, inquiry.place(flight)).with_evidence(inquiry.at_us(sent), what),
-            );
+        if has_majority || has_led(history, inquiry.id(sent), term) {
+            return None;
         }
-        None
+
+        let what = texts::sent_without_winning(inquiry.name(sent), term);
+        let proof = Proof::new(Cause::SendsWithoutLeading, inquiry.place(flight));
+        Some(proof.with_evidence(inquiry.at_us(sent), what))
     })
 }
 
 /// A server grants its vote, although the request itself says that the candidate's log is behind.
 pub(super) fn vote_for_outdated_log(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> Option<Proof> {
     let violation = clues.violation?;
-    let rule = violation.rule;
-    rule.filter(|rule| matches!(rule, Rule::LogUpToDate | Rule::CompareTermFirst))?;
+    if !matches!(violation.rule, Some(Rule::LogUpToDate | Rule::CompareTermFirst)) {
+        return None;
+    }
+
     violation.steps().iter().find_map(|vote| {
         let Fact::Voted { term, candidate } = vote.fact else {
             return None;
@@ -87,16 +100,20 @@ pub(super) fn vote_for_outdated_log(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> 
         let wanted = (MessageKind::RequestVote, Some(candidate), Some(term));
         let mut requests = inquiry.inbox(vote.event).map(|flight| flight.message);
         let request = requests.find(|request| (request.kind, request.from, request.term) == wanted)?;
-        let log = inquiry.before(vote.event).log;
-        let own = (
-            inquiry.history.entry(log.get(log.last_index())?).term?,
-            log.last_index(),
-        );
-        let claimed = (request.index_term?, request.index?);
-        let line = inquiry.place(inquiry.ballot(vote)?);
-        let what = texts::compared_logs(inquiry.name(vote.event), own.1, own.0, claimed.1, claimed.0);
-        let proof = Proof::new(Cause::Breaks(Rule::LogUpToDate), line);
-        (claimed < own).then(|| proof.with_evidence(inquiry.at_us(vote.event), what))
+
+        let log = inquiry.state_before(vote.event).log;
+        let own_index = log.last_index();
+        let own_term = inquiry.history.entry(log.get(own_index)?).term?;
+        let claimed_index = request.index?;
+        let claimed_term = request.index_term?;
+        if (claimed_term, claimed_index) >= (own_term, own_index) {
+            return None;
+        }
+
+        let voter = inquiry.name(vote.event);
+        let what = texts::compared_logs(voter, own_index, own_term, claimed_index, claimed_term);
+        let proof = Proof::new(Cause::Breaks(Rule::LogUpToDate), inquiry.place(inquiry.ballot(vote)?));
+        Some(proof.with_evidence(inquiry.at_us(vote.event), what))
     })
 }
 
@@ -106,18 +123,21 @@ fn elections(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> Vec<u32> {
     let is_about_leader = |step: &Step| matches!(step.fact, Fact::Elected { .. } | Fact::Lacks { .. });
     let events = steps
         .filter(is_about_leader)
-        .filter_map(|step| inquiry.election(step.event));
+        .filter_map(|step| inquiry.last_election(step.event));
     events
-        .filter(|&event| inquiry.before(event).role != Role::Leader)
+        .filter(|&event| inquiry.state_before(event).role != Role::Leader)
         .collect()
 }
 
 /// The votes from a term that have reached the event's server, including its own. `None` if the run does not show
 /// which replies grant a vote.
 fn votes_received(inquiry: Inquiry<'_>, event: u32, term: u64) -> Option<usize> {
-    let mut messages = inquiry.history.messages().iter();
-    messages
-        .find(|flight| (flight.message.kind, flight.message.accepts) == (MessageKind::RequestVoteReply, Some(true)))?;
+    let is_grant =
+        |flight: &Flight| flight.message.kind == MessageKind::RequestVoteReply && flight.message.accepts == Some(true);
+    if !inquiry.history.messages().iter().any(is_grant) {
+        return None;
+    }
+
     let replies = vote_replies(inquiry, event).map(|flight| flight.message);
     let grants = replies.filter(|reply| (reply.accepts, reply.term) == (Some(true), Some(term)));
     let voters: BTreeSet<_> = grants

@@ -22,16 +22,16 @@ pub(super) fn traced_mistake(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> Option<
         return None;
     }
 
-    let line = match (inquiry.sent(event), &mistake.reach) {
+    let line = match (inquiry.message_sent(event), &mistake.reach) {
         (Some(sent), _) if has_effect(inquiry, sent) => inquiry.place(sent),
         (Some(_), _) => return None,
-        (None, Reach::SecondVote(_)) => Place::of_write(inquiry.write(event, Field::Vote)?),
-        (None, Reach::Refusals | Reach::Leadership(_)) => Place::of_write(inquiry.write(event, Field::Term)?),
+        (None, Reach::SecondVote(_)) => Place::of_write(inquiry.last_write(event, Field::Vote)?),
+        (None, Reach::Refusals | Reach::Leadership(_)) => Place::of_write(inquiry.last_write(event, Field::Term)?),
         (None, Reach::Entries(_)) => {
             // The other mistakes are commits, for which the trace can only guess at the reason.
-            let before = inquiry.before(event);
+            let before = inquiry.state_before(event);
             let changes_log =
-                before.role != Role::Leader && before.log.last_index() != inquiry.after(event).log.last_index();
+                before.role != Role::Leader && before.log.last_index() != inquiry.state_after(event).log.last_index();
             if !changes_log || is_undone(inquiry, clues, mistake) {
                 return None;
             }
@@ -49,7 +49,7 @@ pub(super) fn traced_mistake(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> Option<
 /// Some solutions accept any heartbeat. That is harmless as long as neither side acts on it.
 fn has_effect(inquiry: Inquiry<'_>, flight: &Flight) -> bool {
     let changes = |event: u32, kinds: &[Field]| {
-        let mut writes = kinds.iter().filter_map(|&kind| inquiry.write(event, kind));
+        let mut writes = kinds.iter().filter_map(|&kind| inquiry.last_write(event, kind));
         writes.any(|write| write.us == inquiry.at_us(event))
     };
     flight.message.kind != MessageKind::AppendEntriesReply
@@ -61,12 +61,12 @@ fn has_effect(inquiry: Inquiry<'_>, flight: &Flight) -> bool {
 
 /// Whether the server had got back all the entries that it removed by the time of the violation.
 fn is_undone(inquiry: Inquiry<'_>, clues: &Clues<'_>, mistake: &Mistake) -> bool {
-    let before = inquiry.before(mistake.event);
-    let after = inquiry.after(mistake.event);
+    let before = inquiry.state_before(mistake.event);
+    let after = inquiry.state_after(mistake.event);
     let last = before.log.last_index();
     clues.violation.is_some_and(|violation| {
         let state = inquiry.history.state(violation.event as usize + 1);
         after.log.last_index() < last
-            && inquiry.shares(state.server(inquiry.id(mistake.event)), &before, last) == Some(true)
+            && inquiry.shares_entry(state.server(inquiry.id(mistake.event)), &before, last) == Some(true)
     })
 }

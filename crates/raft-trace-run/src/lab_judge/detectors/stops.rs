@@ -19,17 +19,17 @@ pub(super) fn read_of_compacted_entry(inquiry: Inquiry<'_>, clues: &Clues<'_>) -
     let position = harm.index_out_of_range().filter(|&position| position < 0)?;
     let inputs = inquiry.inputs(harm);
     let used = |kind| inputs.iter().filter(move |write| write.kind == kind);
-    let snapshot = inquiry.at_end(harm.server)?.snapshot;
+    let snapshot = inquiry.final_state(harm.server)?.snapshot;
     // The end of an empty log is at -1, too.
     let may_read_end = |log: &&Write| log.new == 0 && position == -1;
     if snapshot == 0 || used(Field::Log).all(may_read_end) || used(Field::Applied).next().is_some() {
         return None;
     }
     let is_progress = used(Field::Next).chain(used(Field::Match)).next().is_some();
-    let frames = inquiry.run.outline.frames(&harm.at);
+    let frames = inquiry.run.outline.frames(&harm.stack);
     // A nextIndex that no election has set, or that has fallen to 0, is wrong in itself.
     let is_valid =
-        |next: &&Write| inquiry.run.journal.is_about(next, harm.server) || next.new > 0 && !next.at.is_empty();
+        |next: &&Write| inquiry.run.journal.is_about(next, harm.server) || next.new > 0 && !next.stack.is_empty();
     let is_index_valid = if is_progress {
         used(Field::Next).all(is_valid)
     } else {
@@ -44,7 +44,7 @@ pub(super) fn read_of_former_leader(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> 
     let harm = clues
         .harm
         .filter(|harm| harm.index_out_of_range().is_some_and(|index| index >= 0))?;
-    let server = inquiry.at_end(harm.server)?;
+    let server = inquiry.final_state(harm.server)?;
     let inputs = inquiry.inputs(harm);
     let is_beyond = |write: &&Write| write.kind == Field::Next && write.index() > server.log.last_index() + 1;
     let next = inputs.iter().copied().find(is_beyond)?;
@@ -57,6 +57,6 @@ pub(super) fn read_of_former_leader(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> 
 pub(super) fn rejected_call(_: Inquiry<'_>, clues: &Clues<'_>) -> Option<Proof> {
     let kinds = [HarmKind::Service, HarmKind::Arguments];
     let harm = clues.harm.filter(|harm| kinds.contains(&harm.kind))?;
-    let line = Place::new(texts::did_that(name(harm.server)), &harm.at);
+    let line = Place::new(texts::did_that(name(harm.server)), &harm.stack);
     Some(Proof::new(Cause::RejectedCall, line))
 }

@@ -1,4 +1,9 @@
-//! How a server came to vote twice in one term.
+//! Detectors for a server that has voted twice in one term.
+//!
+//! The trace shows the two votes (`DoubleVote`), and the journal shows each write to the fields of the student's Raft.
+//! A correct server records its vote in a field, saves that field, restores it after a crash and keeps it until its
+//! term rises. The detectors check these duties one by one. Each returns a `Proof`, which names the line at fault, or
+//! `None` as soon as a fact is unknown or does not fit.
 
 use command_text::lab_code as texts;
 use raft_core::Rule;
@@ -25,7 +30,7 @@ pub(super) fn vote_with_old_term(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> Opt
 /// Between the two votes, a line lowers the term.
 pub(super) fn lowered_term(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> Option<Proof> {
     let votes = DoubleVote::find(inquiry, clues)?;
-    let fall = votes.between(Field::Term).find(|write| write.new < write.old)?;
+    let fall = votes.writes_between(Field::Term).find(|write| write.new < write.old)?;
     Some(Proof::new(Cause::LoweredTerm, Place::of_write(fall)))
 }
 
@@ -33,7 +38,7 @@ pub(super) fn lowered_term(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> Option<Pr
 pub(super) fn unsaved_vote(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> Option<Proof> {
     let votes = DoubleVote::find(inquiry, clues).filter(|votes| votes.has_restart)?;
     let unsaved = inquiry.run.journal.unsaved(votes.server, votes.first_us);
-    let vote = unsaved.into_iter().rfind(|write| votes.is_record(write))?;
+    let vote = unsaved.into_iter().rfind(|write| votes.stores_first_vote(write))?;
     let proof = Proof::new(Cause::Breaks(Rule::PersistVote), Place::of_write(vote));
     Some(proof.with_evidence(vote.us, texts::never_saved(inquiry.name(votes.first.event))))
 }
@@ -46,59 +51,58 @@ pub(super) fn vote_not_restored(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> Opti
     let saved = initial(Field::SavedVote)?;
     let restored = initial(Field::Vote)?;
     let built = initial(Field::Built)?;
-    let who = inquiry.name(votes.second.event);
-    let proof = Proof::new(Cause::VoteNotRestored, Place::new(texts::built(who), &built.at));
-    if saved.new == votes.candidate && votes.is_empty(restored) {
-        return Some(proof.with_evidence(
-            built.us,
-            texts::began_without_vote(who, &restored.field, restored.new, saved.new),
-        ));
+    if saved.new != votes.candidate || !votes.is_no_vote(restored) {
+        return None;
     }
-    None
+
+    let voter = inquiry.name(votes.second.event);
+    let what = texts::began_without_vote(voter, &restored.field, restored.new, saved.new);
+    let proof = Proof::new(Cause::VoteNotRestored, Place::new(texts::built(voter), &built.stack));
+    Some(proof.with_evidence(built.us, what))
 }
 
 /// The vote field stays empty while the server casts its first vote.
 pub(super) fn unrecorded_vote(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> Option<Proof> {
     let votes = DoubleVote::find(inquiry, clues)?;
-    let field = inquiry.write(votes.first.event, Field::Vote)?;
-    if !votes.is_empty(field) || votes.record().is_some() {
+    let field = inquiry.last_write(votes.first.event, Field::Vote)?;
+    if !votes.is_no_vote(field) || votes.first_vote_write().is_some() {
         return None;
     }
-    Some(if votes.is_own {
+
+    if votes.is_own {
         // A candidate's vote belongs where it raises its term, which can be far from its requests.
-        Proof::new(
+        let new_term = inquiry.last_write(votes.first.event, Field::Term)?;
+        return Some(Proof::new(
             Cause::Breaks(Rule::RecordOwnVote),
-            Place::of_write(inquiry.write(votes.first.event, Field::Term)?),
-        )
-    } else {
-        Proof::new(Cause::UnrecordedVote, inquiry.place(inquiry.ballot(&votes.first)?))
-    })
+            Place::of_write(new_term),
+        ));
+    }
+    let reply = inquiry.ballot(&votes.first)?;
+    Some(Proof::new(Cause::UnrecordedVote, inquiry.place(reply)))
 }
 
 /// A line changes the recorded vote, although the term stays the same.
 pub(super) fn replaced_vote(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> Option<Proof> {
     let votes = DoubleVote::find(inquiry, clues).filter(|votes| !votes.has_restart)?;
-    let record = votes.record()?;
+    let record = votes.first_vote_write()?;
     let outline = &inquiry.run.outline;
-    if votes.between(Field::Term).next().is_some() {
+    if votes.writes_between(Field::Term).next().is_some() {
         return None;
     }
 
-    let mut later = votes
-        .life
-        .iter()
-        .skip_while(|&&write| !std::ptr::eq(write, record))
-        .skip(1);
-    let change = later.find(|write| write.field == record.field && write.us <= votes.second_us)?;
-    if votes.is_empty(change) {
+    let change = votes.next_change(record)?;
+    if votes.is_no_vote(change) {
         return Some(Proof::new(Cause::ClearedVote, Place::of_write(change)));
     }
 
-    // If the field is never empty, another one says whether it counts.
+    // A solution that never clears this field must use another field to say whether the vote counts.
     let mut writes = inquiry.run.journal.all().iter();
-    writes.find(|write| write.field == record.field && votes.is_empty(write))?;
+    if !writes.any(|write| write.field == record.field && votes.is_no_vote(write)) {
+        return None;
+    }
+
     let granting = inquiry.stack(inquiry.ballot(&votes.second)?);
-    let is_second_vote = change.us == votes.second_us && outline.share_function(&change.at, &granting);
+    let is_second_vote = change.us == votes.second_us && outline.share_function(&change.stack, &granting);
     let cause = if is_second_vote {
         Cause::Breaks(Rule::OneVotePerTerm)
     } else {
@@ -116,11 +120,12 @@ struct DoubleVote<'a> {
     second_us: u64,
     /// Whether the first vote is for the server itself.
     is_own: bool,
+    /// Whether the server restarts between the votes.
     has_restart: bool,
     /// The solution's IDs for the first vote's candidate, and for S1.
     candidate: i64,
     lowest_id: i64,
-    /// The server's writes in the life in which it cast the first vote.
+    /// The server's writes from the start before the first vote until the next crash.
     life: Vec<&'a Write>,
 }
 
@@ -134,6 +139,7 @@ impl<'a> DoubleVote<'a> {
         let Fact::Voted { candidate, .. } = first.fact else {
             return None;
         };
+
         let server = inquiry.server(first.event);
         let first_us = inquiry.at_us(first.event);
         Some(DoubleVote {
@@ -151,31 +157,41 @@ impl<'a> DoubleVote<'a> {
     }
 
     /// The write that has recorded the first vote, if one has since the term began.
-    fn record(&self) -> Option<&'a Write> {
+    fn first_vote_write(&self) -> Option<&'a Write> {
         let earlier = self.life.iter().copied().filter(|write| write.us <= self.first_us);
         let term_us = earlier
             .clone()
             .rfind(|write| write.kind == Field::Term)
             .map_or(0, |write| write.us);
+
         let mut votes = earlier.filter(|write| write.kind == Field::Vote);
         // The field can still hold the same candidate from an earlier term.
-        let kept = votes.clone().next_back().filter(|write| self.is_record(write));
+        let kept = votes.clone().next_back().filter(|write| self.stores_first_vote(write));
         votes
-            .find(|write| write.us >= term_us && self.is_record(write))
+            .find(|write| write.us >= term_us && self.stores_first_vote(write))
             .or(kept)
     }
 
-    fn between(&self, kind: Field) -> impl Iterator<Item = &'a Write> {
+    /// The next write to the same field, up to the second vote.
+    fn next_change(&self, record: &Write) -> Option<&'a Write> {
+        let position = self.life.iter().position(|&write| std::ptr::eq(write, record))?;
+        let mut later = self.life[position + 1..].iter().copied();
+        later.find(|write| write.field == record.field && write.us <= self.second_us)
+    }
+
+    /// The writes to a field after the first vote, up to the second.
+    fn writes_between(&self, kind: Field) -> impl Iterator<Item = &'a Write> {
         let times = self.first_us + 1..=self.second_us;
         let writes = self.life.iter().copied();
         writes.filter(move |write| write.kind == kind && times.contains(&write.us))
     }
 
-    fn is_record(&self, write: &Write) -> bool {
+    fn stores_first_vote(&self, write: &Write) -> bool {
         write.kind == Field::Vote && write.new == self.candidate
     }
 
-    fn is_empty(&self, vote: &Write) -> bool {
+    /// Solutions store "no vote" as a number below every server's ID.
+    fn is_no_vote(&self, vote: &Write) -> bool {
         vote.new < self.lowest_id
     }
 }

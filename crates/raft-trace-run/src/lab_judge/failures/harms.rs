@@ -1,4 +1,9 @@
 //! Explains a [`Harm`]: a wrong delivery to the state machine, or a server that stops.
+//!
+//! A delivery is an entry or a snapshot that a server hands to its state machine. Each kind of harm has a function here
+//! that collects places, the lines of the student's code that were involved, starting with where the harm was noticed.
+//! `conclude` then asks the detectors for a proven cause. Without one, the report names a `BlindSpot`: the kind of bug
+//! that the journal of writes to fields cannot show.
 
 use std::collections::BTreeSet;
 
@@ -17,47 +22,52 @@ use crate::solution::harm::{Harm, HarmKind};
 use crate::solution::journal::{Field, Write};
 use crate::solution::place::Place;
 
+/// How many writes are listed if only one field matters.
+const WRITES_PER_FIELD: usize = 2;
+/// A value that is at least this far from a panic's index counts as unrelated to it.
+const UNRELATED_DISTANCE: u64 = 2;
 /// How many of a server's last writes are listed.
 const WRITES_MAX: usize = 4;
 
-pub(in crate::lab_judge) fn explain(inquiry: Inquiry<'_>, harm: &Harm, all: &[Violation]) -> Explanation {
-    let found = match harm.kind {
-        HarmKind::Disagreement => disagreement(inquiry, harm, all),
-        HarmKind::Gap | HarmKind::Repeat => disorder(inquiry, harm),
-        HarmKind::Snapshot => damaged_snapshot(inquiry, harm),
-        // The headline of these is a diagnosis.
+pub(in crate::lab_judge) fn explain(inquiry: Inquiry<'_>, harm: &Harm, broken: &[Violation]) -> Explanation {
+    let explanation = match harm.kind {
+        HarmKind::Disagreement => explain_disagreement(inquiry, harm, broken),
+        HarmKind::Gap | HarmKind::Repeat => explain_disorder(inquiry, harm),
+        HarmKind::Snapshot => explain_damaged_snapshot(inquiry, harm),
+        // These headlines already name the cause.
         HarmKind::Handler | HarmKind::Members | HarmKind::Rpc => Explanation {
-            places: vec![Place::new(stops::did_that(name(harm.server)), &harm.at)],
+            places: vec![Place::new(stops::did_that(name(harm.server)), &harm.stack)],
             ..Explanation::default()
         },
-        _ => stop(inquiry, harm),
+        _ => explain_stop(inquiry, harm),
     };
     Explanation {
         headline: harm.headline(inquiry.run.is_tinykv),
-        ..found
+        ..explanation
     }
 }
 
 /// Uses only the violations and mistakes that affect the entry on which the servers disagree.
-fn disagreement(inquiry: Inquiry<'_>, harm: &Harm, all: &[Violation]) -> Explanation {
-    let index = u64::try_from(harm.this.index).unwrap_or(0);
+fn explain_disagreement(inquiry: Inquiry<'_>, harm: &Harm, broken: &[Violation]) -> Explanation {
+    let index = u64::try_from(harm.offending.index).unwrap_or(0);
     let is_earlier = |violation: &&Violation| {
         violation.guarantee.is_about_logs() && indexes(violation).is_some_and(|range| *range.start() <= index)
     };
-    let mut found = match all.iter().find(is_earlier) {
-        Some(violation) => violations::hints(inquiry, violation, all, &[]),
+    let mut explanation = match broken.iter().find(is_earlier) {
+        Some(violation) => violations::hints(inquiry, violation, broken, &[]),
         None => match inquiry.first_mistake(&|mistake| reaches(mistake, index)) {
             Some(mistake) => violations::of_mistake(inquiry, mistake),
             None => from_harm(inquiry, harm, Vec::new(), BlindSpot::Conditions),
         },
     };
-    found.places.insert(0, harm.this.place());
-    if harm.this.is_misplaced() || harm.other.is_misplaced() {
-        found.places.extend(misplacement(inquiry));
+
+    explanation.places.insert(0, harm.offending.place());
+    if harm.offending.is_misplaced() || harm.earlier.is_misplaced() {
+        explanation.places.extend(misplacement(inquiry));
     }
     Explanation {
         facts: harm.deliveries(),
-        ..found
+        ..explanation
     }
 }
 
@@ -71,24 +81,28 @@ fn misplacement(inquiry: Inquiry<'_>) -> Option<Place> {
     let change = writes[..slot]
         .iter()
         .rfind(|write| write.server == server && write.kind == Field::Log)?;
-    Some(Place::new(texts::misplaced(name(server)), &change.at))
+    Some(Place::new(texts::misplaced(name(server)), &change.stack))
 }
 
 /// Explains a skipped or repeated entry.
-fn disorder(inquiry: Inquiry<'_>, harm: &Harm) -> Explanation {
+fn explain_disorder(inquiry: Inquiry<'_>, harm: &Harm) -> Explanation {
     let journal = &inquiry.run.journal;
-    let applied = journal.before(harm.server, harm.this.us);
-    let applied: Vec<&Write> = applied.filter(|write| write.kind == Field::Applied).take(2).collect();
+    let applied = journal.before(harm.server, harm.offending.us);
+    let applied: Vec<&Write> = applied
+        .filter(|write| write.kind == Field::Applied)
+        .take(WRITES_PER_FIELD)
+        .collect();
     let blind_spot = if !journal.knows(Field::Applied) {
         BlindSpot::Field("lastApplied")
-    } else if harm.other.is_restart() {
+    } else if harm.earlier.is_restart() {
         BlindSpot::Restoring
     } else {
         BlindSpot::LocalVariables
     };
-    let mut places = vec![harm.this.place(), harm.other.place()];
+
+    let mut places = vec![harm.offending.place(), harm.earlier.place()];
     places.extend(applied.iter().map(|write| Place::of_write(write)));
-    if harm.other.is_restart() {
+    if harm.earlier.is_restart() {
         places.extend(last_erasure(inquiry, harm.server));
     }
     Explanation {
@@ -98,26 +112,28 @@ fn disorder(inquiry: Inquiry<'_>, harm: &Harm) -> Explanation {
     }
 }
 
-fn damaged_snapshot(inquiry: Inquiry<'_>, harm: &Harm) -> Explanation {
-    let mut places = vec![Place::new(texts::handed_it_over(name(harm.server)), &harm.at)];
+fn explain_damaged_snapshot(inquiry: Inquiry<'_>, harm: &Harm) -> Explanation {
+    let mut places = vec![Place::new(texts::handed_it_over(name(harm.server)), &harm.stack)];
     places.extend(inquiry.last_snapshot(harm.server).map(|flight| inquiry.place(flight)));
     places.extend(last_erasure(inquiry, harm.server));
     from_harm(inquiry, harm, places, BlindSpot::SnapshotData)
 }
 
+/// Where the server last replaced the snapshot on its disk with an empty one.
 fn last_erasure(inquiry: Inquiry<'_>, server: usize) -> Option<Place> {
     let mut writes = inquiry.run.journal.all().iter();
     let erasure = writes
         .rfind(|write| (write.server, write.kind, write.new) == (server, Field::SavedSnapshot, 0) && write.old > 0)?;
-    Some(Place::new(texts::saved_without_snapshot(name(server)), &erasure.at))
+    Some(Place::new(texts::saved_without_snapshot(name(server)), &erasure.stack))
 }
 
 /// Explains a panic, an exit, an endless loop or a TinyKV `Ready` that cannot be carried out.
-fn stop(inquiry: Inquiry<'_>, harm: &Harm) -> Explanation {
+fn explain_stop(inquiry: Inquiry<'_>, harm: &Harm) -> Explanation {
     let writes = last_writes(inquiry, harm);
     let mut places = vec![harm.place()];
     places.extend(inquiry.fatal_message(harm.server).map(|flight| inquiry.place(flight)));
     places.extend(writes.iter().map(|write| Place::of_write(write)));
+
     let mistake = removal_of_committed_entry(inquiry, harm);
     let removal = mistake
         .clone()
@@ -135,22 +151,28 @@ fn stop(inquiry: Inquiry<'_>, harm: &Harm) -> Explanation {
     }
 }
 
-/// Where the indexes that the failing line uses got their values. If it was our side that noticed the harm, these are
-/// the last changes to the server's log.
+/// The writes that gave the failing line its indexes. A harm without a stack was noticed by the test harness and has no
+/// failing line, so it gets the last changes to the server's log.
 fn last_writes<'a>(inquiry: Inquiry<'a>, harm: &Harm) -> Vec<&'a Write> {
-    if harm.at.is_empty() {
-        let writes = inquiry.run.journal.before(harm.server, u64::MAX);
-        return writes.filter(|write| write.kind == Field::Log).take(2).collect();
+    if harm.stack.is_empty() {
+        let writes = inquiry.run.journal.latest(harm.server);
+        return writes
+            .filter(|write| write.kind == Field::Log)
+            .take(WRITES_PER_FIELD)
+            .collect();
     }
+
     let mut writes = inquiry.inputs(harm);
+    // Drop the fields that are unlikely to be a log index.
     writes.retain(|write| match write.kind {
         Field::Term | Field::Vote | Field::Role => false,
-        Field::Other => write.name() != "me" && !write.field.contains('['),
+        Field::Other => write.name() != "me" && !write.is_element(),
         _ => true,
     });
+
     // In a slice such as nextIndex, keep only the element closest to the panic's index.
     let index = harm.index_out_of_range();
-    writes.sort_by_key(|write| index.map(|index| write.new.abs_diff(index).min(2)));
+    writes.sort_by_key(|write| index.map(|index| write.new.abs_diff(index).min(UNRELATED_DISTANCE)));
     let mut names = BTreeSet::new();
     writes.retain(|write| names.insert(write.name()));
     writes.truncate(WRITES_MAX);
@@ -161,10 +183,10 @@ fn last_writes<'a>(inquiry: Inquiry<'a>, harm: &Harm) -> Vec<&'a Write> {
 /// by the commit index.
 fn removal_of_committed_entry(inquiry: Inquiry<'_>, harm: &Harm) -> Option<Mistake> {
     let run = inquiry.run;
-    let server = inquiry.at_end(harm.server)?;
+    let server = inquiry.final_state(harm.server)?;
     let missing = server.log.last_index() + 1;
     let commit = run.journal.last(harm.server, u64::MAX, Field::Commit)?;
-    let frames = run.outline.frames(&harm.at);
+    let frames = run.outline.frames(&harm.stack);
     let uses_commit = frames.iter().any(|frame| frame.function_uses(commit.name()));
     if harm.index_out_of_range()? < 0 || server.commit? < missing || !uses_commit {
         return None;
@@ -187,17 +209,19 @@ fn from_harm(inquiry: Inquiry<'_>, harm: &Harm, places: Vec<Place>, blind_spot: 
 
 /// One line for each of the writes that has no place, because it is the value with which the server started.
 fn initial_values(writes: &[&Write]) -> String {
-    let initial = writes.iter().filter(|write| write.at.is_empty());
-    let line = |write: &&Write| {
-        if write.is_log {
-            stops::started_with(name(write.server), format!("len({})", write.field), write.new)
+    let mut lines = String::new();
+    for write in writes.iter().filter(|write| write.stack.is_empty()) {
+        let field = if write.is_log {
+            format!("len({})", write.field)
         } else {
-            stops::started_with(name(write.server), &write.field, write.new)
-        }
-    };
-    initial.map(line).collect()
+            write.field.clone()
+        };
+        lines += &stops::started_with(name(write.server), field, write.new);
+    }
+    lines
 }
 
+/// Whether the mistake can affect the entry at `index`.
 fn reaches(mistake: &Mistake, index: u64) -> bool {
     matches!(&mistake.reach, Reach::Entries(reached) if reached.contains(&index))
 }

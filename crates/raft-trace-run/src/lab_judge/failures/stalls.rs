@@ -1,4 +1,9 @@
-//! Explains a cluster that does not recover.
+//! Explains why a student's cluster does not recover after the faults have ended.
+//!
+//! There is one entry point for each way of not recovering. Each builds an `Explanation` from facts (what the course's
+//! tests could see), observations (what else the run shows) and places (the lines of code involved). `conclude` then
+//! asks the detectors for a proven cause. Without one, the report names a `BlindSpot`: the kind of bug that the journal
+//! of writes to fields cannot show.
 
 use command_text::language::shown;
 use command_text::stalls as texts;
@@ -20,6 +25,9 @@ use crate::solution::notes::Note;
 use crate::solution::place::Place;
 use crate::stall::{Exchange, Suspect};
 
+/// The newest writes may still be on their way, so an index may be this far behind without being stuck.
+const ENTRIES_IN_FLIGHT: u8 = 2;
+
 pub(in crate::lab_judge) fn of_deadlock(inquiry: Inquiry<'_>, deadlock: &Deadlock<'_>) -> Explanation {
     let clues = Clues {
         deadlock: Some(deadlock),
@@ -39,7 +47,7 @@ pub(in crate::lab_judge) fn of_misplaced_write(inquiry: Inquiry<'_>, note: &Note
     let run = inquiry.run;
     let is_in_start = |write: &&Write| {
         run.outline
-            .frames(&write.at)
+            .frames(&write.stack)
             .iter()
             .any(|frame| frame.function() == "Start")
     };
@@ -58,19 +66,19 @@ pub(in crate::lab_judge) fn explain(
     inquiry: Inquiry<'_>,
     stall: &Stall,
     stuck: Option<&Stuck>,
-    all: &[Violation],
+    broken: &[Violation],
 ) -> Explanation {
-    if let Some(found) = stuck.and_then(|stuck| unapplied(inquiry, stuck)) {
-        return found;
+    if let Some(explanation) = stuck.and_then(|stuck| unapplied(inquiry, stuck)) {
+        return explanation;
     }
-    let found = match lost_commit(inquiry, stall, all) {
-        Some(violation) => violations::hints(inquiry, violation, all, &[]),
+    let explanation = match lost_commit(inquiry, stall, broken) {
+        Some(violation) => violations::hints(inquiry, violation, broken, &[]),
         None => hints(inquiry, stall, stuck),
     };
     let describe = |exchange: &Exchange| exchange.describe(inquiry.history, |reply| inquiry.content(reply));
     Explanation {
         facts: stall.exchange.as_ref().map(describe).unwrap_or_default(),
-        ..found
+        ..explanation
     }
 }
 
@@ -88,6 +96,29 @@ pub(in crate::lab_judge) fn of_flood(inquiry: Inquiry<'_>, server: usize) -> Exp
 }
 
 fn hints(inquiry: Inquiry<'_>, stall: &Stall, stuck: Option<&Stuck>) -> Explanation {
+    let mut places = Vec::new();
+    if stuck.is_some_and(|stuck| !stuck.has_leader) {
+        places.extend(last_campaign(inquiry));
+    }
+    if let Some(exchange) = &stall.exchange {
+        places.extend(exchange_places(inquiry, exchange));
+    }
+
+    let clues = Clues {
+        mistake: stall.mistake.clone(),
+        stall: Some(stall),
+        ..Clues::default()
+    };
+    Explanation {
+        observations: observations(inquiry, stall, stuck),
+        places,
+        conclusion: Some(conclude(inquiry, &clues, BlindSpot::Omissions)),
+        ..Explanation::default()
+    }
+}
+
+/// The stall's suspicious events, one line each, in the order of time.
+fn observations(inquiry: Inquiry<'_>, stall: &Stall, stuck: Option<&Stuck>) -> String {
     let mut seen = Vec::new();
     if let Some(mistake) = &stall.mistake {
         seen.push((inquiry.at_us(mistake.event), shown(&mistake.what)));
@@ -104,51 +135,36 @@ fn hints(inquiry: Inquiry<'_>, stall: &Stall, stuck: Option<&Stuck>) -> Explanat
     {
         seen.push((inquiry.at_us(sent), texts::last_message().to_owned()));
     }
+
     seen.sort();
     let mut observations = timed(&seen);
     if stall.shows_only(Suspect::NotRandom).is_some() {
         observations += command_text::lab_verdict::simultaneous_start();
     }
 
-    let mut places = if stuck.is_some_and(|stuck| !stuck.has_leader) {
-        last_campaign(inquiry)
-    } else {
-        Vec::new()
-    };
-    if let Some(exchange) = &stall.exchange {
-        places.extend(exchange_places(inquiry, exchange));
-    }
-
-    let clues = Clues {
-        mistake: stall.mistake.clone(),
-        stall: Some(stall),
-        ..Clues::default()
-    };
-    Explanation {
-        observations,
-        places,
-        conclusion: Some(conclude(inquiry, &clues, BlindSpot::Omissions)),
-        ..Explanation::default()
-    }
+    observations
 }
 
 /// Both messages, and where the sender had last changed its progress for the receiver when it sent the request.
 fn exchange_places(inquiry: Inquiry<'_>, exchange: &Exchange) -> Vec<Place> {
+    let mut places = Vec::new();
+    if let Some(reply) = &exchange.reply {
+        places.push(inquiry.place(reply));
+    }
+    places.push(inquiry.place(&exchange.request));
+    for kind in [Field::Next, Field::Match] {
+        places.extend(progress_write(inquiry, &exchange.request, kind).map(Place::of_write));
+    }
+    places
+}
+
+/// The last write, before a request was sent, to the sender's nextIndex or matchIndex for the receiver.
+fn progress_write<'a>(inquiry: Inquiry<'a>, request: &Flight, kind: Field) -> Option<&'a Write> {
     let journal = &inquiry.run.journal;
-    let request = exchange.request;
-    let progress = |kind| {
-        let sender = request.message.from?.0.into();
-        let receiver = request.message.to?.0.into();
-        let mut writes = journal.before(sender, inquiry.at_us(request.sent?));
-        writes.find(|write| write.kind == kind && journal.is_about(write, receiver))
-    };
-    let messages = exchange
-        .reply
-        .iter()
-        .chain([&request])
-        .map(|flight| inquiry.place(flight));
-    let writes = [Field::Next, Field::Match].into_iter().filter_map(progress);
-    messages.chain(writes.map(Place::of_write)).collect()
+    let sender = request.message.from?.0.into();
+    let receiver = request.message.to?.0.into();
+    let mut writes = journal.before(sender, inquiry.at_us(request.sent?));
+    writes.find(|write| write.kind == kind && journal.is_about(write, receiver))
 }
 
 /// Where a server last voted for itself, and where that goroutine has been waiting since.
@@ -160,36 +176,48 @@ fn last_campaign(inquiry: Inquiry<'_>) -> Vec<Place> {
         return Vec::new();
     };
     vec![
-        idle_place(&run.summary.idle, vote.server, &vote.at, &run.outline),
-        Place::new(texts::decided_to_campaign(name(vote.server)), &vote.at),
+        idle_place(&run.summary.idle, vote.server, &vote.stack, &run.outline),
+        Place::new(texts::decided_to_campaign(name(vote.server)), &vote.stack),
     ]
 }
 
 /// The violation behind a follower that cannot catch up because it has committed an entry that the leader lacks. It is
 /// right to keep that entry, so the bug is whatever let the two logs diverge.
-fn lost_commit<'a>(inquiry: Inquiry<'_>, stall: &Stall, all: &'a [Violation]) -> Option<&'a Violation> {
-    let (event, last) = kept_entries(inquiry, stall)?;
+fn lost_commit<'a>(inquiry: Inquiry<'_>, stall: &Stall, broken: &'a [Violation]) -> Option<&'a Violation> {
+    let KeptEntries { event, last } = kept_entries(inquiry, stall)?;
     let kinds = [Guarantee::LeaderCompleteness, Guarantee::StateMachineSafety];
-    all.iter().find(|violation| {
+    broken.iter().find(|violation| {
         kinds.contains(&violation.guarantee)
             && violation.event < event
             && indexes(violation).is_some_and(|range| *range.start() <= last)
     })
 }
 
-/// If a follower is suspected of keeping wrong entries: the suspicious event, and the last such entry that it had
-/// committed.
-fn kept_entries(inquiry: Inquiry<'_>, stall: &Stall) -> Option<(u32, u64)> {
+struct KeptEntries {
+    /// The event that has made the follower suspect.
+    event: u32,
+    /// The last of the wrong entries that the follower had committed by then.
+    last: u64,
+}
+
+/// `None` unless a follower is suspected of keeping wrong entries.
+fn kept_entries(inquiry: Inquiry<'_>, stall: &Stall) -> Option<KeptEntries> {
     if let Some(mistake) = &stall.mistake {
         let Reach::Entries(reached) = &mistake.reach else {
             return None;
         };
-        return Some((mistake.event, inquiry.before(mistake.event).commit?.min(*reached.end())));
+        let event = mistake.event;
+        let last = inquiry.state_before(event).commit?.min(*reached.end());
+        return Some(KeptEntries { event, last });
     }
+
     let event = stall.shows_only(Suspect::AcknowledgesTooMuch)?;
     // Acknowledging an entry beyond the commit index is a bug of its own.
-    let acknowledged = inquiry.sent(event)?.message.index?;
-    (acknowledged <= inquiry.before(event).commit?).then_some((event, acknowledged))
+    let acknowledged = inquiry.message_sent(event)?.message.index?;
+    (acknowledged <= inquiry.state_before(event).commit?).then_some(KeptEntries {
+        event,
+        last: acknowledged,
+    })
 }
 
 /// Describes a lagging server that has committed the leader's whole log but has not applied it.
@@ -200,14 +228,18 @@ fn unapplied(inquiry: Inquiry<'_>, stuck: &Stuck) -> Option<Explanation> {
     let leader = end.servers().iter().find(|server| server.role == Role::Leader)?;
     let applied = run.journal.last(server, end_us, Field::Applied)?;
     let committed = run.journal.last(server, end_us, Field::Commit)?;
-    // The newest writes may still be on their way.
-    if end.servers().get(server)?.commit? + 2 < leader.log.last_index() || applied.new + 2 >= committed.new {
+
+    let commit = end.servers().get(server)?.commit?;
+    let is_commit_behind = commit + u64::from(ENTRIES_IN_FLIGHT) < leader.log.last_index();
+    let is_applied_behind = applied.new + i64::from(ENTRIES_IN_FLIGHT) < committed.new;
+    if is_commit_behind || !is_applied_behind {
         return None;
     }
+
     Some(Explanation {
         observations: texts::applied_stays(name(server), committed.new, &applied.field, applied.new),
         places: vec![
-            idle_place(&run.summary.idle, server, &applied.at, &run.outline),
+            idle_place(&run.summary.idle, server, &applied.stack, &run.outline),
             Place::of_write(applied),
             Place::of_write(committed),
         ],

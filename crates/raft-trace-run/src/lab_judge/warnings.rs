@@ -1,0 +1,131 @@
+//! Describes the mistakes that do not fail a run of a course's solution.
+//!
+//! They come from the trace, which can show a broken guarantee that the course's tests would not see, and from the test
+//! harness, which leaves a `Note` about suspicious behavior. In a passing run they become warnings. In a failing run
+//! they become asides, which get one line each above the failure.
+
+use command_text::lab_verdict as texts;
+use raft_trace_check::{Fact, Guarantee, Mistake, Violation};
+
+use super::explanation::Explanation;
+use super::failures::{stalls, violations};
+use super::inquiry::Inquiry;
+use crate::finding::Warning;
+use crate::solution::notes::Note;
+use crate::solution::protocol::LabRun;
+use crate::world::{Halt, PlayedRun};
+
+pub(super) fn all(inquiry: Inquiry<'_>, played: &PlayedRun, broken: &[Violation]) -> Vec<Warning> {
+    let run = inquiry.run;
+    let warning = |kind: &str, explanation: Explanation| Warning {
+        kind: kind.to_owned(),
+        summary: explanation.summary(run),
+        text: explanation.text(run),
+    };
+
+    let mut warnings = Vec::new();
+    for violation in broken {
+        // applyCh has shown that the state machines agree, whatever the guessed logs suggest.
+        if violation.follows_from.is_none() && violation.guarantee != Guarantee::StateMachineSafety {
+            let explanation = explain_violation(inquiry, violation, broken);
+            warnings.push(warning(violation.guarantee.id(), explanation));
+        }
+    }
+    for note in &run.summary.warnings {
+        warnings.push(warning(&format!("{:?}", note.kind), explain_note(note, run)));
+    }
+    if let Some(Halt::Flood { server, text, .. }) = &played.halt {
+        warnings.push(warning("flood", stalls::of_flood(inquiry, *server).headed_by(text)));
+    }
+    warnings
+}
+
+/// Lists the other mistakes in a failing run, as newline-terminated lines.
+pub(super) fn asides(inquiry: Inquiry<'_>, failure: &Explanation) -> String {
+    let run = inquiry.run;
+    let mut text = String::new();
+    if run.withholds_hints || !run.has_journal {
+        return text;
+    }
+
+    if let Some(mistake) = inquiry.first_mistake(&|mistake| is_another_bug(inquiry, mistake, failure)) {
+        text += &texts::also_found(violations::of_mistake(inquiry, mistake).summary(run));
+    }
+    for note in &run.summary.warnings {
+        text += &texts::also_found(explain_note(note, run).summary(run));
+    }
+    if run.summary.is_guess_wrong {
+        text += texts::guess_was_wrong();
+    }
+    text
+}
+
+/// Whether a mistake has a proven cause other than the failure's, which usually shows many times in a run.
+fn is_another_bug(inquiry: Inquiry<'_>, mistake: &Mistake, failure: &Explanation) -> bool {
+    let explanation = violations::of_mistake(inquiry, mistake.clone());
+    let Some(proof) = explanation.proof() else { return false };
+    failure
+        .proof()
+        .is_none_or(|known| proof.cause != known.cause && !proof.line.is_at(&known.line))
+}
+
+/// Explains a violation under a headline that claims no more than is certain.
+fn explain_violation(inquiry: Inquiry<'_>, violation: &Violation, broken: &[Violation]) -> Explanation {
+    let explanation = violations::explain(inquiry, violation, broken);
+    if let Some(headline) = mislabeled_vote(inquiry, violation) {
+        // The trace's steps would repeat the reply's false claim.
+        return Explanation {
+            headline,
+            conclusion: explanation.conclusion,
+            ..Explanation::default()
+        };
+    }
+
+    let headline = match violation.guarantee {
+        Guarantee::OneVotePerTerm | Guarantee::TermsNeverFall => withdrawn_vote(inquiry, violation),
+        // No field of a TinyKV solution is guessed.
+        _ if inquiry.run.is_tinykv => None,
+        _ => Some(texts::if_guessed_right(&explanation.headline)),
+    };
+    Explanation {
+        headline: headline.unwrap_or(explanation.headline),
+        ..explanation
+    }
+}
+
+/// The headline for a vote whose reply names an earlier term than the one in which it was cast.
+fn mislabeled_vote(inquiry: Inquiry<'_>, violation: &Violation) -> Option<String> {
+    let vote = violation.contradiction.last()?;
+    let Fact::Voted { term, .. } = vote.fact else {
+        return None;
+    };
+    Some(texts::mislabeled_vote(
+        inquiry.name(vote.event),
+        inquiry.true_term(vote)?,
+        term,
+    ))
+}
+
+/// The headline for a candidate that has taken back its own vote and given it to another server.
+fn withdrawn_vote(inquiry: Inquiry<'_>, violation: &Violation) -> Option<String> {
+    let history = inquiry.history;
+    let [first, second] = violation.contradiction[..] else {
+        return None;
+    };
+    let (Fact::Voted { term, candidate: own }, Fact::Voted { candidate, .. }) = (first.fact, second.fact) else {
+        return None;
+    };
+    let server = history.name(first.server);
+    let candidate = history.name(candidate);
+    let is_withdrawn = own == first.server && !inquiry.restarts_between(&first, &second);
+    is_withdrawn.then(|| texts::withdrawn_vote(server, term, candidate))
+}
+
+fn explain_note(note: &Note, run: &LabRun) -> Explanation {
+    let (headline, place) = note.describe(&run.outline);
+    Explanation {
+        headline,
+        places: vec![place],
+        ..Explanation::default()
+    }
+}
