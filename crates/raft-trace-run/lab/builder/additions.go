@@ -1,8 +1,8 @@
 package main
 
 // Students add helpers to the course's tester1, labrpc and labgob, which our stand-ins replace. If a solution does not
-// compile with the stand-ins alone, the declarations that it misses are taken from the student's copy of those packages.
-// They join the stand-in's package, and are rewritten like the rest of the solution.
+// compile with the stand-ins alone, the declarations that it misses are taken from the student's copy of those
+// packages. They join the stand-in's package, and are rewritten like the rest of the solution.
 
 import (
 	"errors"
@@ -21,7 +21,8 @@ import (
 const addedFilePrefix = "added_"
 
 // missingPattern finds the name in the type checker's errors about something undeclared.
-var missingPattern = regexp.MustCompile(`(?:undefined: (?:[\pL\w]+\.)?|has no field or method |missing method )([\pL\w]+)`)
+var missingPattern = regexp.MustCompile(
+	`(?:undefined: (?:[\pL\w]+\.)?|has no field or method |missing method )([\pL\w]+)`)
 
 // member is a package-level declaration or a method.
 type member struct {
@@ -68,7 +69,8 @@ func (s *solution) checkWithAdditions() error {
 	}
 }
 
-// explain returns a limit if a stand-in has caused one of the errors, because the student's compiler accepts that line.
+// explain turns type errors into the builder's error. If a stand-in has caused one of them, the student's compiler
+// accepts that line, so it is reported as a limit of ours and not as the student's mistake.
 func (s *solution) explain(problems []types.Error) error {
 	const shownMax = 10
 	var all []error
@@ -146,13 +148,16 @@ func (s *solution) hideReplaced(p *pkg, f *file) error {
 	return s.setText(f, string(text))
 }
 
+// noteDifferences compares the student's declaration with our stand-in's, so that explain can recognize the errors that
+// come from replacing it.
 func (s *solution) noteDifferences(fullName string, theirs, ours member) {
 	note := func(kind, name, symptom string) {
 		s.differences = append(s.differences, difference{regexp.MustCompile(symptom), kind, name})
 	}
 	switch definition := theirs.definition.(type) {
 	case *ast.FuncType:
-		if original, isFunction := ours.definition.(*ast.FuncType); isFunction && !isSameSignature(definition, original) {
+		original, isFunction := ours.definition.(*ast.FuncType)
+		if isFunction && !isSameSignature(definition, original) {
 			note("changed_function", fullName, `\b`+theirs.name.Name+`\b`)
 		}
 	case *ast.StructType:
@@ -207,7 +212,8 @@ func receiverType(method *ast.FuncDecl) string {
 }
 
 func isSameSignature(a, b *ast.FuncType) bool {
-	return slices.Equal(typeNames(a.Params), typeNames(b.Params)) && slices.Equal(typeNames(a.Results), typeNames(b.Results))
+	return slices.Equal(typeNames(a.Params), typeNames(b.Params)) &&
+		slices.Equal(typeNames(a.Results), typeNames(b.Results))
 }
 
 // typeNames returns the type of each parameter or result.

@@ -1,14 +1,22 @@
 package main
 
+// This file reads a student's solution into memory. Loading starts at the Raft package. Each package is parsed and
+// pruned of the declarations that the Raft does not need, and its imports are then pointed at the new module that the
+// builder writes. There are three kinds of imports:
+//
+// - One of the course's packages, such as labrpc, is replaced by our own version, a stand-in.
+// - Another package of the student's project is loaded in the same way, and gets the path solution/pN.
+// - The standard library and third-party libraries stay as they are.
+//
+// The kit is the part of our own module that is copied into the new one.
+
 import (
 	"fmt"
 	"go/ast"
 	"go/build"
-	"go/importer"
 	"go/parser"
 	"go/token"
 	"go/types"
-	"io"
 	"io/fs"
 	"os"
 	"path"
@@ -28,10 +36,13 @@ type solution struct {
 	// kitFiles is the folder of this module.
 	kitFiles fs.FS
 	// packages is sorted so that each package comes after its imports.
-	packages                    []*pkg
-	byFolder                    map[string]*pkg
-	external                    []string
-	hasDependencies, isVendored bool
+	packages []*pkg
+	byFolder map[string]*pkg
+	// external holds the imports that are not loaded from the project, and hasDependencies is set if any of them is a
+	// third-party library.
+	external        []string
+	hasDependencies bool
+	isVendored      bool
 	// selected holds the names that the kept code uses after a dot, which includes those from other packages.
 	selected  map[string]bool
 	positions *token.FileSet
@@ -63,7 +74,8 @@ type file struct {
 }
 
 // standInPattern matches the import paths that we replace. The group that matches names the folder in standins/.
-var standInPattern = regexp.MustCompile(`(?:^|/)(?:(labrpc|labgob)|(tester)1|go-(deadlock)|(?:golang|gogo)/protobuf/(proto))$`)
+var standInPattern = regexp.MustCompile(
+	`(?:^|/)(?:(labrpc|labgob)|(tester)1|go-(deadlock)|(?:golang|gogo)/protobuf/(proto))$`)
 
 // The compiler or package time needs these.
 var keptBlankImports = []string{"embed", "time/tzdata", "unsafe"}
@@ -81,15 +93,18 @@ func newSolution(home, folder string, debug bool) *solution {
 }
 
 // loadAll loads the packages, and starts over whenever one needs a declaration that was pruned from an earlier one.
-func (s *solution) loadAll() (raft *pkg, err error) {
-	for known := -1; known != len(s.selected) && err == nil; {
-		known = len(s.selected)
+func (s *solution) loadAll() (*pkg, error) {
+	for {
 		s.packages, s.external, s.differences = nil, nil, nil
 		s.byFolder = map[string]*pkg{}
 		s.hasDependencies = false
-		raft, err = s.load(s.home)
+
+		selectedBefore := len(s.selected)
+		raft, err := s.load(s.home)
+		if err != nil || len(s.selected) == selectedBefore {
+			return raft, err
+		}
 	}
-	return raft, err
 }
 
 // load reads a package without its tests.
@@ -130,29 +145,36 @@ func (s *solution) readFiles(p *pkg) error {
 		if !isBuilt || path.Ext(name) != ".go" || strings.HasSuffix(name, "_test.go") {
 			continue
 		}
-		bytes, err := os.ReadFile(filepath.Join(p.folder, name))
+		f, err := s.readFile(p.folder, name)
 		if err != nil {
 			return err
-		}
-		text := strings.TrimPrefix(string(bytes), "\ufeff")
-		f := &file{name: name}
-		if p.folder != s.home {
-			f.name = filepath.Base(p.folder) + "/" + name
-		}
-		// Without carriage returns, a raw string or a comment is as long in the syntax tree as in the text.
-		if err := s.setText(f, strings.ReplaceAll(text, "\r", "")); err != nil {
-			return err
-		}
-		if s.debug {
-			if err := s.setText(f, s.withDebugOn(f)); err != nil {
-				return err
-			}
 		}
 		p.files = append(p.files, f)
 	}
 	return nil
 }
 
+func (s *solution) readFile(folder, name string) (*file, error) {
+	bytes, err := os.ReadFile(filepath.Join(folder, name))
+	if err != nil {
+		return nil, err
+	}
+	text := strings.TrimPrefix(string(bytes), "\ufeff")
+	// Without carriage returns, a raw string or a comment is as long in the syntax tree as in the text.
+	text = strings.ReplaceAll(text, "\r", "")
+
+	f := &file{name: name}
+	if folder != s.home {
+		f.name = filepath.Base(folder) + "/" + name
+	}
+	err = s.setText(f, text)
+	if err == nil && s.debug {
+		err = s.setText(f, s.withDebugOn(f))
+	}
+	return f, err
+}
+
+// setText replaces a file's text and parses it again. Nodes of the old syntax tree no longer fit the text.
 func (s *solution) setText(f *file, text string) (err error) {
 	f.text = text
 	f.syntax, err = parser.ParseFile(s.positions, f.name, text, 0)
@@ -183,6 +205,7 @@ func (s *solution) inspect(visit func(ast.Node)) {
 
 func (s *solution) redirectImports(p *pkg, f *file) error {
 	text := f.text
+	// Go backwards, so that an edit does not move the imports that are still to come.
 	for i := len(f.syntax.Imports) - 1; i >= 0; i-- {
 		spec := f.syntax.Imports[i]
 		imported, _ := strconv.Unquote(spec.Path.Value)
@@ -190,7 +213,8 @@ func (s *solution) redirectImports(p *pkg, f *file) error {
 		target := "errors"
 		if spec.Name == nil || spec.Name.Name != "_" || slices.Contains(keptBlankImports, imported) {
 			var err error
-			if target, err = s.resolve(p, imported); err != nil {
+			target, err = s.resolve(p, imported)
+			if err != nil {
 				return err
 			}
 		}
@@ -231,8 +255,13 @@ func (s *solution) folderOf(importer *pkg, imported string) string {
 	if rest, isInModule := strings.CutPrefix(imported+"/", s.module.name+"/"); isInModule && s.module.folder != "" {
 		return filepath.Join(s.module.folder, rest)
 	}
-	// Without a module, the project lies in a GOPATH, possibly under another name.
-	for rest := imported; s.module.folder == "" && rest != ""; _, rest, _ = strings.Cut(rest, "/") {
+	if s.module.folder != "" {
+		return ""
+	}
+
+	// Without a module, the project lies in a GOPATH, possibly under another name. For a/b/c, look for a/b/c, b/c and c
+	// beside the Raft package.
+	for rest := imported; rest != ""; _, rest, _ = strings.Cut(rest, "/") {
 		if folder := filepath.Join(filepath.Dir(s.home), rest); isFolder(folder) {
 			return folder
 		}
@@ -256,46 +285,6 @@ func isFolder(name string) bool {
 
 // goRoot reads GOROOT from the environment, because a program built with -trimpath does not know it.
 func goRoot() string { return os.Getenv("GOROOT") }
-
-type importFunc func(string) (*types.Package, error)
-
-func (f importFunc) Import(path string) (*types.Package, error) { return f(path) }
-
-// checkTypes reports errors as the compiler would, and learns which expressions are channels or maps.
-func (s *solution) checkTypes() (problems []types.Error, err error) {
-	args := []string{"-export", "-deps", "-f", "{{.ImportPath}}={{.Export}}", "errors"}
-	listed, err := s.goCommand("list", append(args, s.external...)...)
-	if err != nil {
-		return nil, err
-	}
-	exports := map[string]string{}
-	for _, line := range strings.Split(listed, "\n") {
-		name, export, _ := strings.Cut(strings.TrimSpace(line), "=")
-		exports[name] = export
-	}
-	openExport := func(path string) (io.ReadCloser, error) { return os.Open(exports[path]) }
-	compiled := importer.ForCompiler(s.positions, "gc", openExport)
-	checked := map[string]*types.Package{}
-	config := types.Config{
-		GoVersion: fmt.Sprint("go1.", s.module.goVersion),
-		Error:     func(problem error) { problems = append(problems, problem.(types.Error)) },
-		Importer: importFunc(func(path string) (*types.Package, error) {
-			if own := checked[path]; own != nil {
-				return own, nil
-			}
-			return compiled.Import(path)
-		}),
-	}
-	for _, p := range s.packages {
-		syntax := slices.Clone(p.standIn)
-		for _, f := range p.files {
-			syntax = append(syntax, f.syntax)
-		}
-		p.types, _ = config.Check(p.path, s.positions, syntax, s.info)
-		checked[p.path] = p.types
-	}
-	return problems, nil
-}
 
 func (s *solution) writePackages() error {
 	for _, p := range s.packages {

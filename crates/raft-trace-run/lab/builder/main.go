@@ -28,7 +28,8 @@ type description struct {
 	Limit *limit `json:"limit"`
 }
 
-// limit mirrors Limit in src/solution/limit.rs.
+// limit is a reason why we cannot run a solution although it is valid Go. It is reported in the description, not as a
+// failure of the builder. It mirrors Limit in src/solution/limit.rs.
 type limit struct {
 	// Kind is version, unsupported, signature, replaced_field, changed_function or rewriting.
 	Kind string `json:"kind"`
@@ -44,6 +45,7 @@ func main() {
 	program := flag.String("program", "", "the program to write")
 	debug := flag.Bool("debug", false, "switch the solution's Debug constant on")
 	flag.Parse()
+
 	result, err := buildProgram(newSolution(*from, *to, *debug), *program)
 	if errors.As(err, &result.Limit) {
 		err = nil
@@ -58,33 +60,33 @@ func main() {
 }
 
 func buildProgram(s *solution, program string) (result description, err error) {
+	// An older Go would share loop variables that the solution expects to be separate.
 	if m := s.module; m.goVersion < loopVariableVersion && m.wantedVersion >= loopVariableVersion {
 		return result, &limit{Kind: "version", Text: fmt.Sprint("1.", m.wantedVersion)}
 	}
+
 	raft, err := s.loadAll()
 	if err != nil {
 		return result, err
 	}
 	result = description{IsTinyKV: raft.isWritten("NewRawNode"), Project: s.project()}
-	adapter := harness{
-		folders: []string{"mit"}, imports: fmt.Sprintf("raft %q; %q", raft.path, s.kit("mit")), call: "mit.Main(raft.Make)",
-	}
+	adapter := s.mitHarness(raft)
 	if result.IsTinyKV {
-		adapter = harness{
-			folders: []string{"tinykv"}, imports: strconv.Quote(s.kit("tinykv")), call: "tinykv.Main()",
-			renames: []string{tinyKV + "/raft", raft.path, tinyKV + "/proto/pkg/eraftpb", s.pathOf("eraftpb")},
-		}
+		adapter = s.tinyKVHarness(raft)
 	}
 	if err := s.prepare(adapter); err != nil {
 		return result, err
 	}
-	// Looking for additions loads all packages again.
+
+	// prepare may have loaded all packages again.
 	raft = s.byFolder[s.home]
 	result.Outline = s.outline()
 	if result.IsTinyKV {
-		result.HasSnapshots, result.Project.PeersReadAt = raft.isWritten("handleSnapshot"), s.peersReadAt(raft)
+		result.HasSnapshots = raft.isWritten("handleSnapshot")
+		result.Project.PeersReadAt = s.peersReadAt(raft)
 	} else {
-		result.HasSnapshots, result.Project.TesterYear = raft.isWritten("Snapshot"), testerYear(s.home)
+		result.HasSnapshots = raft.isWritten("Snapshot")
+		result.Project.TesterYear = testerYear(s.home)
 		if err := s.checkConstructor(raft); err != nil {
 			return result, err
 		}
@@ -100,6 +102,23 @@ type harness struct {
 	renames []string
 	// imports and call make up the main function.
 	imports, call string
+}
+
+func (s *solution) mitHarness(raft *pkg) harness {
+	return harness{
+		folders: []string{"mit"},
+		imports: fmt.Sprintf("raft %q; %q", raft.path, s.kit("mit")),
+		call:    "mit.Main(raft.Make)",
+	}
+}
+
+func (s *solution) tinyKVHarness(raft *pkg) harness {
+	return harness{
+		folders: []string{"tinykv"},
+		renames: []string{tinyKV + "/raft", raft.path, tinyKV + "/proto/pkg/eraftpb", s.pathOf("eraftpb")},
+		imports: strconv.Quote(s.kit("tinykv")),
+		call:    "tinykv.Main()",
+	}
 }
 
 // prepare writes everything but the solution, and checks the solution.
@@ -142,6 +161,7 @@ func (s *solution) checkConstructor(raft *pkg) error {
 		if signature.Variadic() {
 			required--
 		}
+		// The tester calls Make(peers, me, persister, applyCh).
 		if required == 4 && signature.Results().Len() == 1 {
 			return nil
 		}
@@ -170,7 +190,8 @@ func (s *solution) goCommand(name string, args ...string) (string, error) {
 	}
 	command := exec.Command(goProgram(), append([]string{name, "-trimpath", mode}, args...)...)
 	var problems strings.Builder
-	command.Dir, command.Stderr = s.folder, &problems
+	command.Dir = s.folder
+	command.Stderr = &problems
 	output, err := command.Output()
 	if err != nil {
 		return "", fmt.Errorf("%s", strings.TrimSpace(markerPattern.ReplaceAllString(problems.String(), "")))

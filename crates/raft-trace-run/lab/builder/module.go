@@ -1,5 +1,8 @@
 package main
 
+// This file reads the solution's go.mod, and writes the new module around the rewritten solution: its go.mod and the
+// kit, which is a copy of our own packages. A version is Go's minor version, so 21 means Go 1.21.
+
 import (
 	"fmt"
 	"go/ast"
@@ -45,7 +48,9 @@ func findModule(folder string) module {
 	for ; folder != filepath.Dir(folder); folder = filepath.Dir(folder) {
 		text, _ := os.ReadFile(filepath.Join(folder, "go.mod"))
 		if name := modulePattern.FindSubmatch(text); name != nil {
-			found.folder, found.name, found.text = folder, string(name[1]), string(text)
+			found.folder = folder
+			found.name = string(name[1])
+			found.text = string(text)
 			break
 		}
 	}
@@ -57,11 +62,12 @@ func findModule(folder string) module {
 	return found
 }
 
-// After a line directive, these compilers can forget a file's version, and give each iteration of a loop its own variable.
+// After a line directive, the compilers of Go 1.22 to 1.25 can forget a file's version, and give each iteration of a
+// loop its own variable.
 var forgetsFileVersions = installedVersion >= loopVariableVersion && installedVersion < 26
 
-// loopFlags makes such a compiler share loop variables in the packages whose files all ask for that. Otherwise, a goroutine
-// that captures a loop variable by mistake would work here and fail under the course's tester.
+// loopFlags makes such a compiler share loop variables in the packages whose files all ask for that. Otherwise, a
+// goroutine that captures a loop variable by mistake would work here and fail under the course's tester.
 func (s *solution) loopFlags() (flags []string) {
 	isNew := func(f *file) bool { return s.module.versionOf(f.syntax) >= loopVariableVersion }
 	for _, p := range s.packages {
@@ -87,15 +93,21 @@ func (s *solution) writeModule() error {
 	if !s.hasDependencies || m.text == "" {
 		return s.write("go.mod", fmt.Sprintf("module %q\n\ngo 1.%d\n", m.name, m.goVersion))
 	}
-	text := replacePattern.ReplaceAllStringFunc(toolchainPattern.ReplaceAllString(m.text, ""), func(directive string) string {
-		return "=> " + strconv.Quote(filepath.Join(m.folder, replacePattern.FindStringSubmatch(directive)[1]))
+
+	// The new module is in another folder, so relative paths in replace directives must become absolute.
+	text := toolchainPattern.ReplaceAllString(m.text, "")
+	text = replacePattern.ReplaceAllStringFunc(text, func(directive string) string {
+		relative := replacePattern.FindStringSubmatch(directive)[1]
+		return "=> " + strconv.Quote(filepath.Join(m.folder, relative))
 	})
 	if _, err := os.Stat(filepath.Join(m.folder, "vendor", "modules.txt")); err == nil {
-		s.isVendored, text = true, m.text
+		s.isVendored = true
+		text = m.text
 		if err := s.copyFiles(os.DirFS(m.folder), "vendor", "", unchanged); err != nil {
 			return err
 		}
 	}
+
 	sums, _ := os.ReadFile(filepath.Join(m.folder, "go.sum"))
 	if err := s.write("go.sum", string(sums)); err != nil {
 		return err

@@ -37,7 +37,7 @@ type codeLine struct {
 	UsesParameter bool     `json:"uses_parameter,omitempty"`
 }
 
-// outline needs the type checker's results.
+// outline describes the loaded packages. They must have been type-checked.
 func (s *solution) outline() outline {
 	result := outline{Paths: map[string]string{}, Fields: map[string]string{}}
 	for _, p := range s.packages {
@@ -49,7 +49,10 @@ func (s *solution) outline() outline {
 		}
 		for _, name := range p.types.Scope().Names() {
 			owner, isStruct := p.types.Scope().Lookup(name).Type().Underlying().(*types.Struct)
-			for i := 0; isStruct && i < owner.NumFields(); i++ {
+			if !isStruct {
+				continue
+			}
+			for i := 0; i < owner.NumFields(); i++ {
 				result.Fields[name+"."+owner.Field(i).Name()] = s.lineOf(owner.Field(i).Pos())
 			}
 		}
@@ -60,8 +63,11 @@ func (s *solution) outline() outline {
 func (s *solution) describe(f *file, syntax ast.Decl) declaration {
 	described := declaration{File: f.name, Lines: map[int]*codeLine{}}
 	if function, isFunction := syntax.(*ast.FuncDecl); isFunction {
-		described.Function, described.IsLockWrapper = function.Name.Name, isLockWrapper(function)
+		described.Function = function.Name.Name
+		described.IsLockWrapper = isLockWrapper(function)
 	}
+
+	// lineAt returns the line at a position, and adds it to the declaration if it is new.
 	lineAt := func(position token.Pos) *codeLine {
 		number := s.positions.PositionFor(position, false).Line
 		if described.Lines[number] == nil {
@@ -69,6 +75,7 @@ func (s *solution) describe(f *file, syntax ast.Decl) declaration {
 		}
 		return described.Lines[number]
 	}
+
 	flow := s.dataFlow(syntax)
 	ast.Inspect(syntax, func(node ast.Node) bool {
 		switch node := node.(type) {
@@ -77,9 +84,11 @@ func (s *solution) describe(f *file, syntax ast.Decl) declaration {
 		case *ast.Ident:
 			flow.addInputs(lineAt(node.Pos()), node, map[types.Object]bool{})
 		case *ast.BlockStmt:
+			// Braces do not count as a statement.
 		case ast.Stmt:
 			described.Statements++
 		}
+		// A line has code if a node begins or ends on it.
 		lineAt(node.Pos())
 		lineAt(node.End() - 1)
 		return true
@@ -89,7 +98,8 @@ func (s *solution) describe(f *file, syntax ast.Decl) declaration {
 
 var lockerPattern = regexp.MustCompile(`^(?i:[rw]?lock|acquire)|^[A-Za-z][a-z]*Lock$`)
 
-// isLockWrapper goes by the name too, because a function that forgets to unlock has the same shape.
+// isLockWrapper reports whether a function locks without unlocking and is named accordingly. The name matters because a
+// function that forgets to unlock has the same shape.
 func isLockWrapper(function *ast.FuncDecl) bool {
 	locks, unlocks := false, false
 	ast.Inspect(function, func(node ast.Node) bool {
@@ -105,7 +115,8 @@ func isLockWrapper(function *ast.FuncDecl) bool {
 
 // dataFlow says where a function's variables get their values. It ignores the order of the statements.
 type dataFlow struct {
-	info       *types.Info
+	info *types.Info
+	// values holds every expression that is assigned to each variable.
 	values     map[types.Object][]ast.Expr
 	parameters map[types.Object]bool
 }
@@ -122,6 +133,7 @@ func (s *solution) dataFlow(syntax ast.Decl) dataFlow {
 				}
 			}
 		case *ast.AssignStmt:
+			// In a, b = f(), both targets come from the only value.
 			for i, target := range node.Lhs {
 				flow.assign(target, node.Rhs[min(i, len(node.Rhs)-1)])
 			}
@@ -145,6 +157,7 @@ func (d dataFlow) assign(target, value ast.Expr) {
 	}
 }
 
+// addInputs adds the fields and parameters in an expression to the line, and follows each variable to its values.
 func (d dataFlow) addInputs(line *codeLine, expression ast.Expr, seen map[types.Object]bool) {
 	ast.Inspect(expression, func(node ast.Node) bool {
 		name, _ := node.(*ast.Ident)

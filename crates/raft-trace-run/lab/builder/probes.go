@@ -10,9 +10,10 @@ import (
 	"strings"
 )
 
-// addProbes makes a rewritten file call sim.Wrote after each statement that can change a field, sim.Returns before
-// each early return, and sim.Builds before it creates a Raft. That is how a report finds the line behind a change.
-// Probes are not scheduling points.
+// addProbes inserts probes into a rewritten file: calls that let the host compare a server's fields with their last
+// values, and so find the line behind each change. The file calls sim.Wrote after each statement that can change a
+// field, sim.Returns before each early return, and sim.Builds before it creates a Raft. Probes are not scheduling
+// points, and add no lines.
 func addProbes(text string) string {
 	p := &prober{positions: token.NewFileSet()}
 	file, err := parser.ParseFile(p.positions, "", text, parser.SkipObjectResolution)
@@ -20,8 +21,10 @@ func addProbes(text string) string {
 		// Leave the syntax error to the compiler, whose message is more useful.
 		return text
 	}
+
 	ast.Inspect(file, p.visit)
 	sort.SliceStable(p.insertions, func(i, j int) bool { return p.insertions[i].offset < p.insertions[j].offset })
+
 	var probed strings.Builder
 	from := 0
 	for _, insertion := range p.insertions {
@@ -78,7 +81,8 @@ func (p *prober) probeList(statements []ast.Stmt) {
 	}
 }
 
-// probeHeader needs a closure, because a header has room for only one statement.
+// probeHeader probes a statement in the header of a for or an if. A header has room for only one statement, so rf.x++
+// becomes func(){rf.x++;_sim.Wrote(line)}().
 func (p *prober) probeHeader(statement ast.Stmt) {
 	if assignsField(statement) {
 		p.insert(statement.Pos(), "func(){")

@@ -55,7 +55,8 @@ func (m module) hasNewBehavior(version, installed int, setting, newValue string)
 }
 
 func (m module) godebug(setting string) string {
-	if found := regexp.MustCompile(`(?m)^\s*(?:godebug\s+)?` + setting + `=(\S+)`).FindStringSubmatch(m.text); found != nil {
+	found := regexp.MustCompile(`(?m)^\s*(?:godebug\s+)?` + setting + `=(\S+)`).FindStringSubmatch(m.text)
+	if found != nil {
 		return found[1]
 	}
 	return ""

@@ -20,35 +20,53 @@ var testerFiles = []string{"config.go", "proxy.go", "server.go", "test.go"}
 // prune removes the declarations that the Raft does not need from the tester's files and from other packages, and the
 // functions that only tests call. They would pull in the rest of the course, and libraries that may not be installed.
 func (s *solution) prune(p *pkg) error {
-	isPruned := func(f *file) bool { return p.folder != s.home || slices.Contains(testerFiles, f.name) }
-	needed := s.entryPoints(p)
-	needed["init"] = true
-	var unused []ast.Decl
-	for _, f := range p.files {
-		for _, declaration := range f.syntax.Decls {
-			if _, isFunction := declaration.(*ast.FuncDecl); (isFunction || isPruned(f)) && !isForAdapter(f) {
-				unused = append(unused, declaration)
-			} else {
-				s.addNames(needed, declaration, f.syntax)
-			}
-		}
-	}
-	for before := -1; before != len(unused); {
-		before = len(unused)
-		unused = slices.DeleteFunc(unused, func(declaration ast.Decl) bool {
-			isNeeded := slices.ContainsFunc(p.namesThatKeep(declaration), func(name string) bool { return needed[name] })
-			if isNeeded {
-				s.addNames(needed, declaration, s.fileOf(p, declaration))
-			}
-			return isNeeded || isImport(declaration)
-		})
-	}
+	unused := s.unusedDeclarations(p)
 	for _, f := range p.files {
 		if err := s.setText(f, s.blankOut(p, f, unused)); err != nil {
 			return err
 		}
 	}
 	return nil
+}
+
+// unusedDeclarations works like a garbage collector. It starts with the names that are certainly needed, and keeps each
+// declaration of a needed name, whose own names are then needed too. It goes by names alone, because the package may
+// not pass the type checker until it is pruned.
+func (s *solution) unusedDeclarations(p *pkg) (unused []ast.Decl) {
+	needed := s.entryPoints(p)
+	needed["init"] = true
+	for _, f := range p.files {
+		for _, declaration := range f.syntax.Decls {
+			if s.canPrune(p, f, declaration) {
+				unused = append(unused, declaration)
+			} else {
+				s.addNames(needed, declaration, f.syntax)
+			}
+		}
+	}
+
+	isNeeded := func(name string) bool { return needed[name] }
+	for {
+		var stillUnused []ast.Decl
+		for _, declaration := range unused {
+			if slices.ContainsFunc(p.namesThatKeep(declaration), isNeeded) {
+				s.addNames(needed, declaration, s.fileOf(p, declaration))
+			} else if !isImport(declaration) {
+				stillUnused = append(stillUnused, declaration)
+			}
+		}
+		if len(stillUnused) == len(unused) {
+			return unused
+		}
+		unused = stillUnused
+	}
+}
+
+// canPrune spares the types, variables and constants in the student's own Raft files.
+func (s *solution) canPrune(p *pkg, f *file, declaration ast.Decl) bool {
+	_, isFunction := declaration.(*ast.FuncDecl)
+	isRaftFile := p.folder == s.home && !slices.Contains(testerFiles, f.name)
+	return (isFunction || !isRaftFile) && !isForAdapter(f)
 }
 
 // entryPoints returns the names by which other code can use the package.
@@ -87,7 +105,8 @@ func isImport(declaration ast.Decl) bool {
 	return ok && general.Tok == token.IMPORT
 }
 
-// addNames adds the package-level names that a declaration declares or uses.
+// addNames adds the package-level names that a declaration declares or uses. It also adds the names after a dot to
+// s.selected, which decides what is kept of the imported packages.
 func (s *solution) addNames(names map[string]bool, declaration ast.Decl, in *ast.File) {
 	for _, name := range declaredNames(declaration) {
 		names[name] = true
@@ -112,7 +131,8 @@ func (s *solution) addNames(names map[string]bool, declaration ast.Decl, in *ast
 	})
 }
 
-// declaredNames returns the receiver's type for a method, which is needed whenever that type is.
+// declaredNames returns the names that a declaration introduces. For a method, it returns the receiver's type, because
+// a method is needed whenever that type is.
 func declaredNames(declaration ast.Decl) (names []string) {
 	switch declaration := declaration.(type) {
 	case *ast.FuncDecl:
@@ -142,12 +162,14 @@ func declaredNames(declaration ast.Decl) (names []string) {
 
 // blankOut replaces the unused declarations with spaces, and turns the imports that only they needed into blank ones.
 func (s *solution) blankOut(p *pkg, f *file, unused []ast.Decl) string {
-	text, used := []byte(f.text), map[string]bool{}
+	text := []byte(f.text)
+	used := map[string]bool{}
 	end := f.syntax.Name.End()
 	for _, declaration := range f.syntax.Decls {
 		// Remove the text before a declaration too, because a directive such as go:embed must not stay behind.
 		start := end
-		if end = declaration.End(); !slices.Contains(unused, declaration) {
+		end = declaration.End()
+		if !slices.Contains(unused, declaration) {
 			s.addNames(used, declaration, f.syntax)
 			continue
 		}
@@ -157,8 +179,12 @@ func (s *solution) blankOut(p *pkg, f *file, unused []ast.Decl) string {
 			}
 		}
 	}
+
 	result := string(text)
-	hasLost := result != f.text
+	// An unpruned file keeps all its imports, even if we have guessed a package's name wrongly.
+	if result == f.text {
+		return result
+	}
 	for i := len(f.syntax.Imports) - 1; i >= 0; i-- {
 		spec := f.syntax.Imports[i]
 		imported, _ := strconv.Unquote(spec.Path.Value)
@@ -166,14 +192,14 @@ func (s *solution) blankOut(p *pkg, f *file, unused []ast.Decl) string {
 		if spec.Name != nil {
 			name = spec.Name.Name
 		}
-		// An unpruned file keeps all its imports, even if we have guessed a package's name wrongly.
-		if !used[name] && hasLost && name != "." {
+		if !used[name] && name != "." {
 			result = result[:s.offset(spec.Pos())] + "_ " + result[s.offset(spec.Path.Pos()):]
 		}
 	}
 	return result
 }
 
+// decorationPattern matches the parts of an import path that are not in the package's name, as in go-yaml or yaml.v3.
 var decorationPattern = regexp.MustCompile(`[/.]v\d+$|\bgo-|[-.]go$`)
 
 // packageName reads the name of one of the project's packages, and infers that of a library from its path.

@@ -1,5 +1,9 @@
 package main
 
+// This file decides what happens to each name from a library that a solution uses. A name that blocks, or depends on
+// the clock or on chance, is replaced with a stand-in from package sim. If there is no stand-in, the solution is
+// refused. All other names are kept. The tables map a package's path to names that are separated by spaces.
+
 import (
 	"go/ast"
 	"go/types"
@@ -20,17 +24,18 @@ var replaced = map[string]string{
 	"math/rand":    "Seed",
 	"math/rand/v2": "N",
 	"net/http":     "ListenAndServe",
-	"os":           "Create Exit Mkdir MkdirAll=Mkdir Open OpenFile ReadFile Remove RemoveAll=Remove Rename Stat Truncate WriteFile",
-	"runtime":      "Gosched=Yield",
-	"sync":         "Cond Map Mutex NewCond Once OnceFunc OnceValue OnceValues Pool RWMutex WaitGroup",
-	"time":         "After AfterFunc NewTicker NewTimer Now Since Sleep Tick Ticker Timer Until",
+	"os": "Create Exit Mkdir MkdirAll=Mkdir Open OpenFile ReadFile Remove " +
+		"RemoveAll=Remove Rename Stat Truncate WriteFile",
+	"runtime": "Gosched=Yield",
+	"sync":    "Cond Map Mutex NewCond Once OnceFunc OnceValue OnceValues Pool RWMutex WaitGroup",
+	"time":    "After AfterFunc NewTicker NewTimer Now Since Sleep Tick Ticker Timer Until",
 }
 
 // generators maps each of these packages to a generator whose methods replace the package's functions.
 var generators = map[string]string{"math/rand": "_sim.Rand()", "math/rand/v2": "_sim.RandV2()"}
 
-// kept lists the names that neither block nor depend on the clock or on chance, apart from constants. In these packages,
-// any other name without a stand-in is refused, so that what a later Go adds cannot slip past the scheduler.
+// kept lists the names that neither block nor depend on the clock or on chance, apart from constants. In these
+// packages, any other name without a stand-in is refused, so that what a later Go adds cannot slip past the scheduler.
 var kept = map[string]string{
 	"context": "Background CancelCauseFunc CancelFunc Canceled Context DeadlineExceeded TODO WithValue WithoutCancel",
 	"maps":    "Clone Collect Copy Equal Insert",
@@ -45,7 +50,8 @@ var kept = map[string]string{
 // refused lists the functions of other packages that use real channels or call the solution from a real goroutine.
 var refused = []string{
 	"os/signal.NotifyContext", "reflect.Select", "runtime.AddCleanup", "runtime.SetFinalizer",
-	"(reflect.Value).Close", "(reflect.Value).Recv", "(reflect.Value).Send", "(reflect.Value).TryRecv", "(reflect.Value).TrySend",
+	"(reflect.Value).Close", "(reflect.Value).Recv", "(reflect.Value).Send",
+	"(reflect.Value).TryRecv", "(reflect.Value).TrySend",
 }
 
 // refusedModules lists libraries that start goroutines or wait. Libraries are not rewritten.
@@ -58,7 +64,8 @@ func replacement(object types.Object) string {
 	if !isPackageLevel(object) {
 		return ""
 	}
-	from, name := object.Pkg().Path(), object.Name()
+	from := object.Pkg().Path()
+	name := object.Name()
 	for _, entry := range strings.Fields(replaced[from]) {
 		if entry == name || strings.HasPrefix(entry, name+"=") {
 			return "_sim." + strings.TrimPrefix(entry, name+"=")
@@ -85,7 +92,8 @@ func refusal(object types.Object) string {
 	if _, isConstant := object.(*types.Const); isConstant || !isPackageLevel(object) || replacement(object) != "" {
 		return ""
 	}
-	if names, isReviewed := kept[object.Pkg().Path()]; isReviewed && !slices.Contains(strings.Fields(names), object.Name()) {
+	names, isReviewed := kept[object.Pkg().Path()]
+	if isReviewed && !slices.Contains(strings.Fields(names), object.Name()) {
 		return object.Pkg().Path() + "." + object.Name()
 	}
 	return ""

@@ -13,6 +13,7 @@ import (
 // A new Go that adds to one of these packages fails here, until the new name is kept or has a stand-in.
 func TestEveryNameInTheReviewedPackagesIsKeptOrReplaced(t *testing.T) {
 	t.Parallel()
+	// This file only serves to load package sim, which comes first, and the real packages.
 	source := `package subject
 
 import (. "course/kit/sim"; "context"; "maps"; "math/rand"; "sync"; "time"; %s)
@@ -25,6 +26,7 @@ var _, _, _, _, _, _ = Yield, context.TODO, maps.Clone[map[int]int], rand.Int, s
 		source = fmt.Sprintf(source, "", "")
 	}
 	imports := importsOf(t, source)
+
 	sim := imports[0].Scope()
 	for _, real := range imports[1:] {
 		for _, name := range real.Scope().Names() {
@@ -36,7 +38,8 @@ var _, _, _, _, _, _ = Yield, context.TODO, maps.Clone[map[int]int], rand.Int, s
 				t.Errorf("%s is neither kept nor replaced", refused)
 			}
 			// The methods of a generator are Go's own.
-			if standIn, _ := strings.CutPrefix(replacement(object), "_sim."); standIn != "" && !strings.Contains(standIn, ".") {
+			standIn, _ := strings.CutPrefix(replacement(object), "_sim.")
+			if standIn != "" && !strings.Contains(standIn, ".") {
 				checkStandIn(t, object, sim.Lookup(standIn))
 			}
 		}
@@ -68,11 +71,14 @@ func checkStandIn(t *testing.T, real, standIn types.Object) {
 	if _, isType := real.(*types.TypeName); !isType {
 		return
 	}
+
 	var members []types.Object
-	for methods, i := types.NewMethodSet(types.NewPointer(real.Type())), 0; i < methods.Len(); i++ {
+	methods := types.NewMethodSet(types.NewPointer(real.Type()))
+	for i := 0; i < methods.Len(); i++ {
 		members = append(members, methods.At(i).Obj())
 	}
-	for fields, i := real.Type().Underlying().(*types.Struct), 0; i < fields.NumFields(); i++ {
+	fields := real.Type().Underlying().(*types.Struct)
+	for i := 0; i < fields.NumFields(); i++ {
 		members = append(members, fields.Field(i))
 	}
 	for _, member := range members {
@@ -125,7 +131,10 @@ func TestRefusalsNameTheItemAndItsLine(t *testing.T) {
 		{"reflect", "reflect.ValueOf(0).Recv()", "(reflect.Value).Recv", "a.go:6"},
 		{"golang.org/x/sync/errgroup", "new(errgroup.Group).Wait()", "golang.org/x/sync/errgroup", "a.go:3"},
 	} {
-		_, err := preparedSource(t, fmt.Sprintf("package subject\n\nimport %q\n\nfunc Make() {\n\t%s\n}\n", c.imported, c.statement))
+		source := fmt.Sprintf("package subject\n\nimport %q\n\nfunc Make() {\n\t%s\n}\n", c.imported, c.statement)
+
+		_, err := preparedSource(t, source)
+
 		var got *limit
 		if !errors.As(err, &got) || *got != (limit{Kind: "unsupported", Text: c.name, At: c.at}) {
 			t.Errorf("%s: %v", c.statement, err)

@@ -1,5 +1,9 @@
 // Package host runs a cluster for `raft-trace lab`. The command decides when a message arrives, a server crashes or a
 // client writes; this package carries that out, lets time pass in between, and reports what the servers do.
+//
+// Each input is a line with a word and numbers, and each answer is a line of JSON; see src/solution/protocol.rs. After
+// an input, the solution's tasks (its simulated goroutines) run until all of them wait, which is called settling.
+// The protocol counts microseconds, but all times in this package are nanoseconds unless their names say otherwise.
 package host
 
 import (
@@ -11,6 +15,11 @@ import (
 	"strings"
 
 	"rafttrace/lab/sim"
+)
+
+const (
+	microsecond = 1_000
+	serversMax  = 9
 )
 
 // A wait that lasts this many nanoseconds is assumed never to end.
@@ -35,7 +44,7 @@ type Node interface {
 type cluster struct {
 	adapter Adapter
 	// servers holds nil for a server that is down.
-	servers [9]*Server
+	servers [serversMax]*Server
 	printed []printed
 }
 
@@ -47,7 +56,9 @@ func Main(adapter Adapter) {
 	if sim.Settings.KeepsJournal {
 		sim.OnProbe = c.probe
 	}
-	lines, answers := bufio.NewScanner(os.Stdin), json.NewEncoder(sim.Answers)
+
+	lines := bufio.NewScanner(os.Stdin)
+	answers := json.NewEncoder(sim.Answers)
 	for lines.Scan() {
 		words := strings.Fields(lines.Text())
 		numbers := make([]int, len(words)-1)
@@ -62,24 +73,28 @@ func Main(adapter Adapter) {
 
 // execute returns nil for the commands that have no answer. The first number is always the time.
 func (c *cluster) execute(command string, numbers []int) any {
-	now := int64(numbers[0]) * 1_000
+	now := int64(numbers[0]) * microsecond
+	args := numbers[1:]
 	switch command {
 	case "start":
-		server := newServer(numbers[1], uint64(numbers[2]), now)
+		index, seed, clusterSize := args[0], args[1], args[2]
+		server := newServer(index, uint64(seed), now)
 		c.servers[server.Index] = server
-		return c.step(server, now, func() { server.node = c.adapter.Start(server, numbers[3]) })
+		return c.step(server, now, func() { server.node = c.adapter.Start(server, clusterSize) })
 	case "receive":
-		server := c.servers[numbers[1]]
-		return c.step(server, now, func() { parcels[numbers[2]].Arrive(server.node) })
+		server, key := c.servers[args[0]], args[1]
+		return c.step(server, now, func() { parcels[key].Arrive(server.node) })
 	case "write":
-		server := c.servers[numbers[1]]
-		return c.step(server, now, func() { server.node.Submit(numbers[2]) })
+		server, id := c.servers[args[0]], args[1]
+		return c.step(server, now, func() { server.node.Submit(id) })
 	case "wait":
-		return c.wait(now, int64(numbers[1])*1_000, numbers[2])
+		untilUs, running := args[0], args[1]
+		return c.wait(now, int64(untilUs)*microsecond, running)
 	case "lose":
-		parcels[numbers[1]].Fail(now)
+		key := args[0]
+		parcels[key].Fail(now)
 	case "crash":
-		server := c.servers[numbers[1]]
+		server := c.servers[args[0]]
 		c.servers[server.Index] = nil
 		server.Advance(now)
 		server.reportGap()
@@ -102,7 +117,9 @@ func (c *cluster) step(server *Server, now int64, input func()) *answer {
 // that polls therefore costs no round trips.
 func (c *cluster) wait(now, until int64, running int) *answer {
 	for {
-		next, due := sim.Shared, until+1
+		// Find the earliest timer. sim.Shared owns the goroutines that belong to no server.
+		next := sim.Shared
+		due := until + 1
 		if at, exists := sim.Shared.NextTimer(); exists {
 			due = min(due, at)
 		}
@@ -114,47 +131,58 @@ func (c *cluster) wait(now, until int64, running int) *answer {
 				return c.report(server, now)
 			}
 			if at, exists := server.NextTimer(); exists && at < due {
-				next, due = server.Server, at
+				next = server.Server
+				due = at
 			}
 		}
+
 		if due > until {
-			return c.complete(&answer{Us: until / 1_000})
+			return c.complete(&answer{Us: until / microsecond})
 		}
 		// The command counts in whole microseconds.
-		now = max(now, (due+999)/1_000*1_000)
+		now = max(now, roundUpToUs(due)*microsecond)
 		next.Advance(now)
 		c.settle(next.Index, now)
 	}
 }
 
 func (c *cluster) settle(server int, now int64) {
-	changes.us = now / 1_000
+	changes.us = now / microsecond
 	sim.Settle()
 	if text := sim.NewOutput(); text != "" {
-		c.printed = append(c.printed, printed{Server: server, Us: now / 1_000, Text: text})
+		c.printed = append(c.printed, printed{Server: server, Us: now / microsecond, Text: text})
 	}
 }
 
+// report returns what has changed on a server, and what it has sent, since its last report.
 func (c *cluster) report(server *Server, now int64) *answer {
-	reported := &answer{Server: &server.Index, Us: now / 1_000}
+	reported := &answer{Server: &server.Index, Us: now / microsecond}
 	if sim.Failed == nil {
+		// Observing calls the solution, and that call must not be held up at random.
 		stalls := server.Stalls
 		server.Stalls = false
 		reported.State = server.changes(server.node.Observe())
 		server.Stalls = stalls
 		c.settle(server.Index, now)
 	}
-	reported.Send, reported.Applied = server.outbox, server.lastCommand
-	server.outbox, server.hasNews = nil, false
+	reported.Send = server.outbox
+	reported.Applied = server.lastCommand
+	server.outbox = nil
+	server.hasNews = false
 	return c.complete(reported)
 }
 
 // complete adds the fields that concern the whole cluster to an answer.
 func (c *cluster) complete(reported *answer) *answer {
-	reported.Harm, reported.Printed, c.printed = harm(), c.printed, nil
-	reported.Writes, changes.writes = changes.writes, nil
+	reported.Harm = harm()
+	reported.Printed = c.printed
+	c.printed = nil
+	reported.Writes = changes.writes
+	changes.writes = nil
+
+	// NextUs is the earliest time at which a wait can have a result. News is due at once.
 	consider := func(at int64, exists bool) {
-		if us := (at + 999) / 1_000; exists && (reported.NextUs == nil || us < *reported.NextUs) {
+		if us := roundUpToUs(at); exists && (reported.NextUs == nil || us < *reported.NextUs) {
 			reported.NextUs = &us
 		}
 	}
@@ -167,6 +195,8 @@ func (c *cluster) complete(reported *answer) *answer {
 	}
 	return reported
 }
+
+func roundUpToUs(ns int64) int64 { return (ns + microsecond - 1) / microsecond }
 
 func (c *cluster) summarize(now int64) *Summary {
 	summary := &Summary{Warnings: warnings, Misplaced: misplaced}
@@ -194,6 +224,7 @@ func Report(found Harm) {
 	}
 }
 
+// harm returns the first thing in this run that the course's tests would reject, or nil.
 func harm() *Harm {
 	if failed := sim.Failed; firstHarm == nil && failed != nil {
 		firstHarm = &Harm{Kind: failed.Kind, Server: max(failed.Server, 0), Details: failed.Details, At: failed.At}

@@ -1,5 +1,9 @@
 package host
 
+// This file records which line of a solution changes which field. The builder has put a probe after each statement that
+// can change one. At each probe, the server's watched values are compared with their previous state, and every
+// difference is attributed to the probe's line. The replies of running RPC handlers are watched in the same way.
+
 import (
 	"reflect"
 	"regexp"
@@ -41,10 +45,15 @@ type Reply struct {
 	method string
 	value  reflect.Value
 	watched
-	// accepted is where a flag was set, returned is the handler's early return, and changed is the last other change.
-	accepted, returned, changed []string
+	// accepted is the stack at which the verdict became true.
+	accepted []string
+	// returned is the stack of the handler's early return.
+	returned []string
+	// changed is the stack of the last other change. Setting the term counts only if nothing else has changed.
+	changed []string
 }
 
+// verdictPattern matches the lowercase name of a reply's yes-or-no field, such as VoteGranted or Success.
 var verdictPattern = regexp.MustCompile(`grant|succe|^(is)?(ok|voted?|accept(ed)?|agree)$`)
 
 var changes journal
@@ -68,6 +77,7 @@ func (s *Server) WatchNumber(name string, read func() int) {
 	}
 }
 
+// watchedRoot is either a struct, in value, or a number that read returns.
 type watchedRoot struct {
 	value reflect.Value
 	read  func() int
@@ -76,7 +86,9 @@ type watchedRoot struct {
 
 func (s *Server) recordChanges(lines func() []string) {
 	found := func(write Write) {
-		write.Server, write.Us, write.At = s.Index, changes.us, lines()
+		write.Server = s.Index
+		write.Us = changes.us
+		write.At = lines()
 		changes.writes = append(changes.writes, write)
 	}
 	for i := range s.roots {
@@ -108,6 +120,7 @@ func (s *Server) WatchReply(method string, value reflect.Value) *Reply {
 		return nil
 	}
 	reply := &Reply{server: s, task: sim.Current(), method: method, value: value}
+	// Remember the initial values without reporting them.
 	reply.compare(value, func(Write) {})
 	s.replies = append(s.replies, reply)
 	return reply
@@ -125,7 +138,8 @@ func (r *Reply) probe(probe sim.Probe) {
 		case isVerdict && write.New == 1:
 			r.accepted = probe.Lines()
 		case isVerdict:
-			r.accepted, r.changed = nil, probe.Lines()
+			r.accepted = nil
+			r.changed = probe.Lines()
 		case r.changed == nil || name != "term":
 			r.changed = probe.Lines()
 		}

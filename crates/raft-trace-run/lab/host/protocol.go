@@ -20,12 +20,20 @@ type State struct {
 	IsUnadmitted bool `json:"is_unadmitted,omitempty"`
 }
 
-// Log holds the entries after an index. Each is a term and a command, which is 0 if no client has sent it.
+// Log holds the entries after an index.
 type Log struct {
-	Snapshot int      `json:"snapshot"`
-	After    int      `json:"after"`
-	Entries  [][2]int `json:"entries"`
+	Snapshot int     `json:"snapshot"`
+	After    int     `json:"after"`
+	Entries  []Entry `json:"entries"`
 }
+
+// Entry is a term and a command. It is an array because the protocol sends it as one.
+type Entry [2]int
+
+func (e Entry) Term() int { return e[0] }
+
+// Command is the number of a client's write, or 0 if no client has sent the entry.
+func (e Entry) Command() int { return e[1] }
 
 // Message is what a trace says about a message. The message itself stays in this process.
 type Message struct {

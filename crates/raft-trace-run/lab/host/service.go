@@ -1,5 +1,9 @@
 package host
 
+// This file checks what each server hands to its state machine, as the course's tester does. Indexes must rise by one,
+// except across a snapshot, and all servers must apply the same command at an index. Anything else is a Harm, which
+// ends the run: a gap, a repeat or a disagreement. Our clients' commands are distinct positive integers.
+
 import (
 	"fmt"
 	"reflect"
@@ -10,7 +14,7 @@ import (
 // gapDelay is how long to wait before reporting a gap, in nanoseconds. It is longer than two stalls.
 const gapDelay = 50_000_000
 
-// service checks what a Raft hands to its state machine. None of this depends on a guess.
+// service is one server's state machine.
 type service struct {
 	// last is the most recent entry or snapshot, or the snapshot from which the server has started.
 	last Delivery
@@ -63,7 +67,8 @@ func (s *Server) Restore(kind string, index int, sent sim.Sent) {
 		return
 	}
 	isOutdated := index < s.last.Index
-	s.last, s.hasNews = s.delivery(kind, index, sent), true
+	s.last = s.delivery(kind, index, sent)
+	s.hasNews = true
 	s.last.IsOutdated = isOutdated
 	for i := 1; i <= index; i++ {
 		s.countProgress(i, CommandAt(i))
@@ -78,11 +83,14 @@ func (s *Server) Apply(index int, command any, sent sim.Sent) {
 	if s.isAfterGap(index, sent) {
 		return
 	}
-	this, last := s.delivery("entry", index, sent), s.last
-	this.command, s.hasNews = command, true
+	this := s.delivery("entry", index, sent)
+	last := s.last
+	this.command = command
+	s.hasNews = true
 	if number, isOurs := command.(int); isOurs {
 		this.Promised = Promises[number].Index
 	}
+
 	first, isKnown := firstApplied[index]
 	switch {
 	case index > last.Index+1:
@@ -96,7 +104,8 @@ func (s *Server) Apply(index int, command any, sent sim.Sent) {
 			judgeRepeat(this, last)
 		}
 	default:
-		if s.last = this; !isKnown {
+		s.last = this
+		if !isKnown {
 			firstApplied[index] = this
 			checkPromise(this)
 		}
@@ -104,6 +113,7 @@ func (s *Server) Apply(index int, command any, sent sim.Sent) {
 	}
 }
 
+// checkPromise warns about a command that is applied at another index than Start has returned for it.
 func checkPromise(applied Delivery) {
 	if applied.Promised == applied.Index {
 		misplaced = nil
@@ -125,10 +135,12 @@ func judgeRepeat(this, last Delivery) {
 	}
 }
 
-// isAfterGap also notes whether something that was skipped arrives after all.
+// isAfterGap reports whether a gap is waiting to be reported, in which case further deliveries are not applied. It also
+// notes whether this delivery is one that was skipped.
 func (s *Server) isAfterGap(index int, sent sim.Sent) bool {
 	if s.gap != nil && !s.gap.IsOvertaken && s.last.Index < index && index < s.gap.This.Index {
-		s.gap.IsOvertaken, s.gap.SendersDiffer = true, sent.Task != s.gap.This.sender
+		s.gap.IsOvertaken = true
+		s.gap.SendersDiffer = sent.Task != s.gap.This.sender
 		s.gap.LateAt = sent.Site.Lines()
 	}
 	return s.gap != nil
@@ -147,11 +159,19 @@ func (s *Server) countProgress(index int, command any) {
 }
 
 func (s *Server) delivery(kind string, index int, sent sim.Sent) Delivery {
-	return Delivery{Kind: kind, Server: s.Index, Us: s.Clock() / 1_000, Index: index, At: sent.Site.Lines(), sender: sent.Task}
+	return Delivery{
+		Kind:   kind,
+		Server: s.Index,
+		Us:     s.Clock() / microsecond,
+		Index:  index,
+		At:     sent.Site.Lines(),
+		sender: sent.Task,
+	}
 }
 
 func misdelivery(kind string, this, other Delivery) *Harm {
-	this.Shown, other.Shown = fmt.Sprint(this.command), fmt.Sprint(other.command)
+	this.Shown = fmt.Sprint(this.command)
+	other.Shown = fmt.Sprint(other.command)
 	differ := this.sender != other.sender && other.sender != nil
 	return &Harm{Kind: kind, Server: this.Server, This: &this, Other: &other, SendersDiffer: differ}
 }

@@ -1,5 +1,10 @@
 package host
 
+// This file finds out which fields of a student's Raft have changed, without knowing its types. A tree of watched
+// values mirrors the struct through reflection and remembers each leaf as a number: a bool as 0 or 1, and a string as
+// its checksum. Of a log it remembers the entries' terms. Comparing the struct with the tree yields a Write for each
+// difference, and updates the tree.
+
 import (
 	"fmt"
 	"hash/crc32"
@@ -14,58 +19,75 @@ const peersMax = 10
 // watched remembers a value, to tell what has changed in it. Its parts are created as they are first seen.
 type watched struct {
 	// path is the expression that leads to the value, as in nextIndex[2].
-	path   string
-	outer  *watched
-	t      reflect.Type
-	number int
-	isSet  bool
-	parts  []*watched
+	path      string
+	outer     *watched
+	valueType reflect.Type
+	number    int
+	isSet     bool
+	parts     []*watched
 	// isLog is set for a slice of entries. termField is where an entry has its term.
 	isLog     bool
 	termField int
 	terms     []int
 }
 
-// compare calls found for each number, flag or log that has changed since the last call.
-func (w *watched) compare(value reflect.Value, found func(Write)) {
+// compare calls onChange for each number, flag or log that has changed since the last call.
+func (w *watched) compare(value reflect.Value, onChange func(Write)) {
 	for value.Kind() == reflect.Pointer {
 		value = value.Elem()
 	}
 	if !value.IsValid() {
 		return
 	}
-	if w.t == nil {
-		w.t = value.Type()
-		w.termField, w.isLog = termField(w.t)
+	if w.valueType == nil {
+		w.valueType = value.Type()
+		w.termField, w.isLog = termField(w.valueType)
 	}
+
 	switch kind := value.Kind(); {
 	case value.CanInt():
-		w.set(int(value.Int()), found)
+		w.set(int(value.Int()), onChange)
 	case value.CanUint():
-		w.set(int(value.Uint()), found)
+		w.set(int(value.Uint()), onChange)
 	case kind == reflect.Bool && value.Bool():
-		w.set(1, found)
+		w.set(1, onChange)
 	case kind == reflect.Bool:
-		w.set(0, found)
+		w.set(0, onChange)
 	case kind == reflect.String:
-		w.set(int(crc32.ChecksumIEEE([]byte(value.String()))), found)
+		w.set(int(crc32.ChecksumIEEE([]byte(value.String()))), onChange)
 	case kind == reflect.Struct:
-		w.compareFields(value, found)
+		w.compareFields(value, onChange)
 	case w.isLog:
-		w.compareLog(value, found)
-	case (kind == reflect.Slice || kind == reflect.Array) && value.Len() <= peersMax && w.t.Elem().Kind() != reflect.Uint8:
-		for i := 0; i < value.Len(); i++ {
-			w.element(i).compare(value.Index(i), found)
+		w.compareLog(value, onChange)
+	case kind == reflect.Slice || kind == reflect.Array:
+		w.compareList(value, onChange)
+	case kind == reflect.Map:
+		w.compareMap(value, onChange)
+	}
+}
+
+// compareList ignores bytes, and lists that are too long to be indexed by server.
+func (w *watched) compareList(list reflect.Value, onChange func(Write)) {
+	if list.Len() > peersMax || w.valueType.Elem().Kind() == reflect.Uint8 {
+		return
+	}
+	for i := 0; i < list.Len(); i++ {
+		w.element(i).compare(list.Index(i), onChange)
+	}
+}
+
+// compareMap looks only at the keys that can be a server's ID.
+func (w *watched) compareMap(entries reflect.Value, onChange func(Write)) {
+	if entries.Len() > peersMax || !canBeServerID(w.valueType.Key()) {
+		return
+	}
+	for i := 0; i < peersMax; i++ {
+		element := entries.MapIndex(reflect.ValueOf(i).Convert(w.valueType.Key()))
+		// A number that has been removed from the map reads as 0.
+		if !element.IsValid() && w.element(i).isSet {
+			element = reflect.Zero(w.valueType.Elem())
 		}
-	case kind == reflect.Map && value.Len() <= peersMax && canBeServerID(w.t.Key()):
-		for i := 0; i < peersMax; i++ {
-			element := value.MapIndex(reflect.ValueOf(i).Convert(w.t.Key()))
-			// A number that has been removed from the map reads as 0.
-			if !element.IsValid() && w.element(i).isSet {
-				element = reflect.Zero(w.t.Elem())
-			}
-			w.element(i).compare(element, found)
-		}
+		w.element(i).compare(element, onChange)
 	}
 }
 
@@ -73,10 +95,11 @@ func canBeServerID(key reflect.Type) bool {
 	return reflect.TypeOf(0).ConvertibleTo(key) && key.Kind() != reflect.Interface
 }
 
-func (w *watched) set(number int, found func(Write)) {
+func (w *watched) set(number int, onChange func(Write)) {
 	if !w.isSet || number != w.number {
-		found(Write{Field: w.path, Old: w.number, New: number, IsFirst: !w.isSet})
-		w.number, w.isSet = number, true
+		onChange(Write{Field: w.path, Old: w.number, New: number, IsFirst: !w.isSet})
+		w.number = number
+		w.isSet = true
 	}
 }
 
@@ -87,56 +110,63 @@ func (w *watched) element(i int) *watched {
 	return w.parts[i]
 }
 
-func (w *watched) compareFields(value reflect.Value, found func(Write)) {
+func (w *watched) compareFields(value reflect.Value, onChange func(Write)) {
 	if w.parts == nil {
 		w.listFields()
 	}
 	for i, part := range w.parts {
 		if part != nil {
-			part.compare(value.Field(i), found)
+			part.compare(value.Field(i), onChange)
 		}
 	}
 }
 
 // listFields leaves out the structs of other libraries, and any that point back to a struct around them.
 func (w *watched) listFields() {
-	w.parts = make([]*watched, w.t.NumField())
+	w.parts = make([]*watched, w.valueType.NumField())
 	for outer := w.outer; outer != nil; outer = outer.outer {
-		if outer.t == w.t {
+		if outer.valueType == w.valueType {
 			return
 		}
 	}
 	for i := range w.parts {
-		switch name := w.t.Field(i).Name; {
-		case strings.Contains(w.t.PkgPath(), "/solution/"):
+		switch name := w.valueType.Field(i).Name; {
+		case strings.Contains(w.valueType.PkgPath(), "/solution/"):
 			w.parts[i] = &watched{path: strings.TrimPrefix(w.path+"."+name, "."), outer: w}
-		case w.t.PkgPath() == "sync/atomic" && name == "v":
+		case w.valueType.PkgPath() == "sync/atomic" && name == "v":
 			w.parts[i] = &watched{path: w.path, outer: w}
 		}
 	}
 }
 
-func (w *watched) compareLog(log reflect.Value, found func(Write)) {
-	termAt := func(i int) int {
-		if entry := reflect.Indirect(log.Index(i)); entry.IsValid() && entry.Field(w.termField).CanInt() {
-			return int(entry.Field(w.termField).Int())
-		} else if entry.IsValid() {
-			return int(entry.Field(w.termField).Uint())
-		}
-		return 0
-	}
+func (w *watched) compareLog(log reflect.Value, onChange func(Write)) {
 	kept := 0
-	for kept < min(log.Len(), len(w.terms)) && termAt(kept) == w.terms[kept] {
+	for kept < min(log.Len(), len(w.terms)) && w.termAt(log, kept) == w.terms[kept] {
 		kept++
 	}
 	if w.isSet && kept == log.Len() && kept == len(w.terms) {
 		return
 	}
-	found(Write{Field: w.path, Old: len(w.terms), New: log.Len(), IsFirst: !w.isSet, IsLog: true, Kept: kept})
-	w.terms, w.isSet = slices.Clip(w.terms[:kept]), true
+
+	onChange(Write{Field: w.path, Old: len(w.terms), New: log.Len(), IsFirst: !w.isSet, IsLog: true, Kept: kept})
+	w.terms = slices.Clip(w.terms[:kept])
+	w.isSet = true
 	for i := kept; i < log.Len(); i++ {
-		w.terms = append(w.terms, termAt(i))
+		w.terms = append(w.terms, w.termAt(log, i))
 	}
+}
+
+// termAt returns 0 for a nil entry.
+func (w *watched) termAt(log reflect.Value, i int) int {
+	entry := reflect.Indirect(log.Index(i))
+	if !entry.IsValid() {
+		return 0
+	}
+	term := entry.Field(w.termField)
+	if term.CanInt() {
+		return int(term.Int())
+	}
+	return int(term.Uint())
 }
 
 // termField recognizes a slice of entries: structs with a term, and a command or data.
@@ -148,11 +178,14 @@ func termField(list reflect.Type) (slot int, isLog bool) {
 	if entry.Kind() == reflect.Pointer {
 		entry = entry.Elem()
 	}
-	slot, hasCommand := -1, false
+
+	slot = -1
+	hasCommand := false
 	for i := 0; entry.Kind() == reflect.Struct && i < entry.NumField(); i++ {
 		field := entry.Field(i)
 		kind := field.Type.Kind()
-		if slot < 0 && kind >= reflect.Int && kind <= reflect.Uint64 && strings.Contains(strings.ToLower(field.Name), "term") {
+		isInteger := kind >= reflect.Int && kind <= reflect.Uint64
+		if slot < 0 && isInteger && strings.Contains(strings.ToLower(field.Name), "term") {
 			slot = i
 		}
 		hasCommand = hasCommand || kind == reflect.Interface || kind == reflect.Slice && field.Name == "Data"

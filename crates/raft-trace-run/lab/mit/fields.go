@@ -1,8 +1,13 @@
 package mit
 
+// This file finds and reads fields in a student's structs through reflection, because each solution has its own types
+// and names. fieldsOf lists a struct's fields, matching and best choose among them by type and name, and a path reads
+// the chosen field from a value.
+
 import (
 	"reflect"
 	"regexp"
+	"slices"
 	"sort"
 	"strconv"
 	"strings"
@@ -10,8 +15,9 @@ import (
 
 // A path leads to a field, as in log.entries or log[0].Index. It can end in +1, or be just a number.
 type path struct {
-	text   string
-	names  []string
+	text  string
+	names []string
+	// offset is the number at the end of the text, which is added to the field's value.
 	offset int
 	// slots remembers the position of each name in its struct, because a search by name is slow.
 	slots []slot
@@ -22,6 +28,7 @@ type slot struct {
 	index []int
 }
 
+// pathPattern splits a text such as rf.log[0].Index+1 into log[0].Index and 1.
 var pathPattern = regexp.MustCompile(`^(?:rf\.)?(.*?)\+?(-?\b\d+)?$`)
 
 // parsePath returns nil for an empty string.
@@ -74,6 +81,7 @@ func (p *path) String() string {
 	return p.text
 }
 
+// bare follows pointers and interfaces to the value behind them.
 func bare(value reflect.Value) reflect.Value {
 	for value.Kind() == reflect.Pointer || value.Kind() == reflect.Interface {
 		value = value.Elem()
@@ -88,6 +96,7 @@ func bareType(t reflect.Type) reflect.Type {
 	return t
 }
 
+// number reads any kind of integer, including an atomic one. It returns 0 for other values.
 func number(value reflect.Value) int {
 	switch {
 	case value.CanInt():
@@ -135,7 +144,8 @@ func fieldsOf(root reflect.Type) (fields []field) {
 			inner := outer.t.Field(i)
 			name := strings.ToLower(strings.ReplaceAll(inner.Name, "_", ""))
 			found := field{strings.TrimPrefix(outer.path+"."+inner.Name, "."), name, bareType(inner.Type)}
-			fields, queue = append(fields, found), append(queue, found)
+			fields = append(fields, found)
+			queue = append(queue, found)
 		}
 	}
 	return fields
@@ -145,11 +155,13 @@ func fieldsOf(root reflect.Type) (fields []field) {
 func matching(fields []field, fits func(reflect.Type) bool, patterns ...string) (found []field) {
 	ranks := map[string]int{}
 	for _, candidate := range fields {
-		for rank := 0; rank < len(patterns) && fits(candidate.t); rank++ {
-			if matches(patterns[rank], candidate.name) {
-				found, ranks[candidate.path] = append(found, candidate), rank
-				break
-			}
+		if !fits(candidate.t) {
+			continue
+		}
+		rank := slices.IndexFunc(patterns, func(pattern string) bool { return matches(pattern, candidate.name) })
+		if rank >= 0 {
+			found = append(found, candidate)
+			ranks[candidate.path] = rank
 		}
 	}
 	sort.SliceStable(found, func(i, j int) bool { return ranks[found[i].path] < ranks[found[j].path] })

@@ -1,5 +1,14 @@
 package mit
 
+// The course does not prescribe where a Raft keeps its log, commit index and vote, so this file finds those fields by
+// elimination. The survey, a calm early run, begins with every field of a fitting type and name as a candidate. Each
+// time a server is observed, the candidates that contradict the evidence are dropped: the indexes that Start has
+// promised, the entries on applyCh and the messages. The likeliest survivors become the guess, and later runs only read
+// those fields.
+//
+// A candidate is a path such as rf.commitIndex, with +1 if the solution counts from 0. A candidate for the log is a
+// logLayout, which adds the index of the slice's first element (the offset) and perhaps a field for the last index.
+
 import (
 	"encoding/json"
 	"reflect"
@@ -25,11 +34,13 @@ type guess struct {
 	Rejected map[string]string `json:"rejected,omitempty"`
 }
 
-// guesser finds the fields during the survey, a calm run. It starts with every field of a fitting type, and drops those
-// that contradict Start, applyCh or the messages. In later runs it only reads the fields that are left.
+// guesser narrows down the candidates during the survey. In later runs, it has at most one of each kind.
 type guesser struct {
 	guess
-	isSurvey, hasCandidates, isContradicted bool
+	isSurvey      bool
+	hasCandidates bool
+	// isContradicted is set once this run shows that the log is read wrongly.
+	isContradicted bool
 	// hasReadCompacted is set once the remaining layouts have fitted a log with a snapshot and later entries.
 	hasReadCompacted bool
 	// misplaced counts, for each server, the readings in which an entry was not where Start had promised it.
@@ -41,17 +52,21 @@ type guesser struct {
 
 func newGuesser() *guesser {
 	g := &guesser{misplaced: map[int]int{}}
-	if g.isSurvey = sim.Settings.Guess == nil; g.isSurvey {
-		g.HasIndexes, g.Rejected = true, map[string]string{}
+	g.isSurvey = sim.Settings.Guess == nil
+	if g.isSurvey {
+		g.HasIndexes = true
+		g.Rejected = map[string]string{}
 		return g
 	}
+
 	if err := json.Unmarshal(sim.Settings.Guess, &g.guess); err != nil {
 		panic(err)
 	}
 	if g.Log != "" {
-		g.logs = []logLayout{{parsePath(g.Log), parsePath(g.Offset), parsePath(g.Last)}}
+		g.logs = []logLayout{{entries: parsePath(g.Log), offset: parsePath(g.Offset), last: parsePath(g.Last)}}
 	}
-	g.commits, g.votes = paths(g.Commit), paths(g.Vote)
+	g.commits = paths(g.Commit)
+	g.votes = paths(g.Vote)
 	return g
 }
 
@@ -72,6 +87,7 @@ func candidates(role string, guessed []string) []string {
 	return guessed
 }
 
+// pathsOf returns each field's path with each of the endings.
 func pathsOf(fields []field, endings ...string) (texts []string) {
 	for _, found := range fields {
 		for _, ending := range endings {
@@ -84,26 +100,38 @@ func pathsOf(fields []field, endings ...string) (texts []string) {
 func (g *guesser) listCandidates(raft reflect.Value) {
 	fields := fieldsOf(raft.Type())
 	for _, log := range candidates("log", pathsOf(matching(fields, isLog, `log|entr`, ``), "")) {
-		list := parsePath(log).in(raft)
-		if !list.IsValid() || !isLog(list.Type()) {
-			continue
-		}
-		offsets := []string{"0", "1"}
-		if index := entryLayoutOf(list.Type()).index; index != nil {
-			offsets = append(offsets, log+"[0]."+index.text, log+"[0]."+index.text+"+1")
-		}
-		likely := matching(fields, isInt, `offset|base|first|start`, `(snap|include|compact|trim).*(index|idx)`, `index|idx`)
-		offsets = append(append(offsets, pathsOf(likely, "", "+1")...), "")
-		lasts := append(pathsOf(matching(fields, isInt, `^last(log)?(index|idx)$`), ""), "")
-		for _, offset := range candidates("offset", offsets) {
-			for _, last := range lasts {
-				g.logs = append(g.logs, logLayout{parsePath(log), parsePath(offset), parsePath(last)})
-			}
+		if list := parsePath(log).in(raft); list.IsValid() && isLog(list.Type()) {
+			g.logs = append(g.logs, layoutsOf(log, list.Type(), fields)...)
 		}
 	}
 	commits := matching(fields, isInt, `^(last)?commit(t?ed)?(index|idx)?$`, `commit`)
 	g.commits = paths(candidates("commit", pathsOf(commits, "", "+1"))...)
 	g.votes = paths(pathsOf(matching(fields, isInt, `^voted?(for|to)`, `^vote$`), "")...)
+}
+
+// layoutsOf lists the ways in which the slice at the path log could be read, the likeliest first.
+func layoutsOf(log string, list reflect.Type, fields []field) (layouts []logLayout) {
+	// The offset is a constant, the first entry's own index, a field, or (if empty) the index of the saved snapshot.
+	offsets := []string{"0", "1"}
+	if index := entryLayoutOf(list).index; index != nil {
+		offsets = append(offsets, log+"[0]."+index.text, log+"[0]."+index.text+"+1")
+	}
+	likely := matching(fields, isInt,
+		`offset|base|first|start`, `(snap|include|compact|trim).*(index|idx)`, `index|idx`)
+	offsets = append(offsets, pathsOf(likely, "", "+1")...)
+	offsets = append(offsets, "")
+
+	// The log ends at the index in a field, or (if empty) with the slice.
+	lasts := pathsOf(matching(fields, isInt, `^last(log)?(index|idx)$`), "")
+	lasts = append(lasts, "")
+
+	for _, offset := range candidates("offset", offsets) {
+		for _, last := range lasts {
+			layout := logLayout{entries: parsePath(log), offset: parsePath(offset), last: parsePath(last)}
+			layouts = append(layouts, layout)
+		}
+	}
+	return layouts
 }
 
 // evidence is what is known about a server without any guess.
@@ -127,12 +155,13 @@ func (g *guesser) read(known evidence) (*host.Log, int) {
 	if len(g.logs) == 0 {
 		return nil, commit
 	}
+
 	log, fitsPromises := g.logs[0].read(known.raft, known.savedSnapshot)
 	if !fitsPromises {
 		g.misplaced[known.server]++
 	}
 	// Before the first snapshot, the guess is certain, so a misplaced entry is the solution's fault.
-	if len(snapshotIndexes) > 0 && (!fitsPromises || g.IsOffsetUnsure) {
+	if hasTakenSnapshot() && (!fitsPromises || g.IsOffsetUnsure) {
 		g.isContradicted = true
 	}
 	if len(g.commits) > 0 {
@@ -141,50 +170,49 @@ func (g *guesser) read(known evidence) (*host.Log, int) {
 	return log, commit
 }
 
+// eliminate drops the candidates that contradict one observation.
 func (g *guesser) eliminate(known evidence) {
 	if !g.hasCandidates {
 		g.hasCandidates = true
 		g.listCandidates(known.raft)
 	}
-	if known.applied > 0 && known.started > 0 && len(snapshotIndexes) == 0 {
+	if known.applied > 0 && known.started > 0 && !hasTakenSnapshot() {
 		g.checkChoices(known.raft)
 	}
+
 	fitting := slices.DeleteFunc(slices.Clone(g.logs), func(l logLayout) bool { return !known.allows(l) })
 	hasLostEntries := len(fitting) == 0 && g.hasReadCompacted && slices.ContainsFunc(g.logs, known.keepsPromises)
 	switch {
 	case hasLostEntries:
 		// The solution has lost entries that it had applied, which says nothing about the layout.
 		return
-	case len(fitting) == 0 && len(snapshotIndexes) > 0:
+	case len(fitting) == 0 && hasTakenSnapshot():
 		g.IsOffsetUnsure = true
 	case !g.IsOffsetUnsure:
 		g.logs = fitting
 		g.hasReadCompacted = g.hasReadCompacted || known.savedSnapshot > 0 && known.applied > known.savedSnapshot
 	}
+
 	g.votes = slices.DeleteFunc(g.votes, func(vote *path) bool {
 		return known.newVote >= 0 && vote.number(known.raft) != known.newVote
 	})
 	if len(g.logs) == 0 || g.IsOffsetUnsure {
 		return
 	}
-	// Until the offset is known, assume the longest reading of the log.
+	g.checkIndexes(known)
+}
+
+// checkIndexes compares the candidates for the commit index, and the indexes in requests, with the end of the log.
+func (g *guesser) checkIndexes(known evidence) {
 	var lastIndexes []int
 	for _, layout := range g.logs {
 		log, _ := layout.read(known.raft, known.savedSnapshot)
 		lastIndexes = append(lastIndexes, lastIndex(log))
 	}
+
 	g.commits = slices.DeleteFunc(g.commits, func(field *path) bool {
-		commit := field.number(known.raft)
-		isBehindMessage := slices.ContainsFunc(known.sent, func(r sentRequest) bool {
-			return r.commit != nil && *r.commit-1+field.offset > commit
-		})
-		// Some followers let their commit index fall or run ahead, so only a leader's has to be right.
-		problem := ""
-		if known.started > 0 && commit > slices.Max(lastIndexes) {
-			problem = "ahead"
-		} else if known.started > 0 && (commit < known.applied || isBehindMessage) {
-			problem = "behind"
-		}
+		// Until the offset is known, assume the longest reading of the log.
+		problem := known.commitProblem(field, slices.Max(lastIndexes))
 		if field.text == sim.Settings.Fields["commit"] && g.Rejected["commit"] == "" {
 			g.Rejected["commit"] = problem
 		}
@@ -198,7 +226,8 @@ func (g *guesser) eliminate(known evidence) {
 // checkChoices validates the user's fields on a leader with entries, so that no path leads through an empty log.
 func (g *guesser) checkChoices(raft reflect.Value) {
 	for role, chosen := range sim.Settings.Fields {
-		path, fits := parsePath(chosen), isInt
+		path := parsePath(chosen)
+		fits := isInt
 		if role == "log" {
 			fits = isLog
 		}
@@ -209,6 +238,30 @@ func (g *guesser) checkChoices(raft reflect.Value) {
 		}
 	}
 }
+
+// commitProblem says why a field cannot be the commit index: ahead, behind, or an empty string if it can be.
+func (known evidence) commitProblem(field *path, lastIndex int) string {
+	// Some followers let their commit index fall or run ahead, so only a leader's has to be right.
+	if known.started <= 0 {
+		return ""
+	}
+
+	commit := field.number(known.raft)
+	hasSentMore := slices.ContainsFunc(known.sent, func(r sentRequest) bool {
+		return r.commit != nil && *r.commit-sentShift+field.offset > commit
+	})
+	switch {
+	case commit > lastIndex:
+		return "ahead"
+	case commit < known.applied || hasSentMore:
+		return "behind"
+	default:
+		return ""
+	}
+}
+
+// hasTakenSnapshot reports whether any server's service has taken a snapshot in this run.
+func hasTakenSnapshot() bool { return len(snapshotIndexes) > 0 }
 
 func (known evidence) keepsPromises(layout logLayout) bool {
 	_, fitsPromises := layout.read(known.raft, known.savedSnapshot)
@@ -223,12 +276,14 @@ func (known evidence) allows(layout logLayout) bool {
 		return false
 	}
 	// Later, a stale leader may replace its log with a snapshot.
-	if len(snapshotIndexes) == 0 && (log.After > 0 || lastIndex(log) < known.started) {
+	if !hasTakenSnapshot() && (log.After > 0 || lastIndex(log) < known.started) {
 		return false
 	}
+
+	// If the last applied entry is still in the log, it must have the command that was applied.
 	slot := known.applied - log.After - 1
 	command, _ := host.CommandAt(known.applied).(int)
-	return isCovered || slot < 0 || log.Entries[slot][1] == max(command, 0)
+	return isCovered || slot < 0 || log.Entries[slot].Command() == max(command, 0)
 }
 
 // shift is 1 for a solution that counts its entries from 0.
@@ -246,7 +301,9 @@ func (g *guesser) summarize(summary *host.Summary) {
 	}
 	// Without entries, every candidate would survive.
 	if len(g.logs) > 0 && host.CommandAt(2) != nil {
-		g.Log, g.Offset, g.Last = g.logs[0].entries.String(), g.logs[0].offset.String(), g.logs[0].last.String()
+		g.Log = g.logs[0].entries.String()
+		g.Offset = g.logs[0].offset.String()
+		g.Last = g.logs[0].last.String()
 		if len(g.commits) > 0 {
 			g.Commit = g.commits[0].text
 		}

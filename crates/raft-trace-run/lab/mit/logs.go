@@ -37,21 +37,24 @@ func isLog(t reflect.Type) bool {
 }
 
 // readEntries returns each entry's term and command. The command is 0 unless a client has sent it.
-func readEntries(list reflect.Value) [][2]int {
+func readEntries(list reflect.Value) []host.Entry {
 	if !list.IsValid() || !isLog(list.Type()) {
-		return [][2]int{}
+		return []host.Entry{}
 	}
-	layout, entries := entryLayoutOf(list.Type()), make([][2]int, list.Len())
+	layout := entryLayoutOf(list.Type())
+	entries := make([]host.Entry, list.Len())
 	for i := range entries {
 		entry := list.Index(i)
-		entries[i] = [2]int{layout.term.number(entry), max(layout.command.number(entry), 0)}
+		entries[i] = host.Entry{layout.term.number(entry), max(layout.command.number(entry), 0)}
 	}
 	return entries
 }
 
 // read returns the log without its placeholder, and whether each command is where Start has promised it.
 func (l logLayout) read(raft reflect.Value, savedSnapshot int) (log *host.Log, fitsPromises bool) {
-	entries, first := readEntries(l.entries.in(raft)), savedSnapshot
+	// first is the index of entries[0].
+	entries := readEntries(l.entries.in(raft))
+	first := savedSnapshot
 	switch {
 	case len(entries) == 0 && (l.offset == nil || len(l.offset.names) > 0 && !l.offset.in(raft).IsValid()):
 		first = savedSnapshot + 1
@@ -59,24 +62,29 @@ func (l logLayout) read(raft reflect.Value, savedSnapshot int) (log *host.Log, f
 		first = l.offset.number(raft)
 	}
 	// Some logs have a placeholder only until their first snapshot.
-	if first == 1 && len(entries) > 0 && entries[0][0] <= 0 {
+	if first == 1 && len(entries) > 0 && entries[0].Term() <= 0 {
 		first = 0
 	}
+
 	if l.last != nil {
 		entries = entries[:min(len(entries), max(l.last.number(raft)+1-first, 0))]
 	}
 	// A placeholder stands for the snapshot, which the disk may not have yet.
-	if len(entries) > 0 && (first == 0 || first == savedSnapshot || first > 1 && entries[0][1] == 0) {
-		first, entries = first+1, entries[1:]
+	if len(entries) > 0 && (first == 0 || first == savedSnapshot || first > 1 && entries[0].Command() == 0) {
+		first++
+		entries = entries[1:]
 	}
 	if covered := savedSnapshot + 1 - first; covered > 0 && first > 0 {
-		first, entries = savedSnapshot+1, entries[min(covered, len(entries)):]
+		first = savedSnapshot + 1
+		entries = entries[min(covered, len(entries)):]
 	}
+
 	fitsPromises = first >= 1
 	for i, entry := range entries {
-		promise, isKnown := host.Promises[entry[1]]
-		if entry[0] <= 0 || isKnown && promise != (host.Promise{Index: first + i, Term: entry[0]}) {
-			fitsPromises, entries[i][0] = false, max(entry[0], 1)
+		promise, isKnown := host.Promises[entry.Command()]
+		if entry.Term() <= 0 || isKnown && promise != (host.Promise{Index: first + i, Term: entry.Term()}) {
+			fitsPromises = false
+			entries[i] = host.Entry{max(entry.Term(), 1), entry.Command()}
 		}
 	}
 	after := max(first-1, 0)

@@ -1,5 +1,9 @@
 package mit
 
+// This file describes a student's RPCs in the terms of the Raft paper, for the trace. The kind of a message comes from
+// the name of its method, and its fields are recognized by their types and names. Indexes are included only if the
+// survey, an early run, has shown that they mean what the paper says.
+
 import (
 	"reflect"
 	"slices"
@@ -14,20 +18,28 @@ type messageLayout struct{ term, ok, index, indexTerm, commit, entries, isPreVot
 // sentRequest is the part of a request that the survey compares with the log.
 type sentRequest struct {
 	described *host.Message
-	// These are one more than the solution's numbers, which can be -1.
+	// These are the solution's numbers plus sentShift.
 	index, commit *int
-	entries       [][2]int
+	entries       []host.Entry
 }
+
+// sentShift keeps a solution's -1 from being raised to 0 when it is read into a sentRequest.
+const sentShift = 1
 
 var messageLayouts = map[reflect.Type]messageLayout{}
 
 func messageLayoutOf(t reflect.Type) messageLayout {
 	if _, isKnown := messageLayouts[t]; !isKnown {
-		fields, isBool := fieldsOf(t), isKind(reflect.Bool)
+		fields := fieldsOf(t)
+		isBool := isKind(reflect.Bool)
 		messageLayouts[t] = messageLayout{
-			term:      best(fields, isInt, `^term$`, `^(leader|candidate|follower|current|cur|my|reply|response)term$`),
-			ok:        best(fields, isBool, `^(voted?|is)?grant(ed)?$|^succe(ss|ed|eded)$`, `^(is)?(ok|voted?|accept(ed)?|agree|success)$`, `grant|succe`),
-			index:     best(fields, isInt, `(prev?|last)(log|included?)?(index|idx)$`, `^snapshot(index|idx)$`, `^indexbefore`),
+			term: best(fields, isInt,
+				`^term$`, `^(leader|candidate|follower|current|cur|my|reply|response)term$`),
+			ok: best(fields, isBool,
+				`^(voted?|is)?grant(ed)?$|^succe(ss|ed|eded)$`, `^(is)?(ok|voted?|accept(ed)?|agree|success)$`,
+				`grant|succe`),
+			index: best(fields, isInt,
+				`(prev?|last)(log|included?)?(index|idx)$`, `^snapshot(index|idx)$`, `^indexbefore`),
 			indexTerm: best(fields, isInt, `(prev?|last)(log|included?)?term$`, `^snapshotterm$`, `^termbefore`),
 			commit:    best(fields, isInt, `commit`),
 			entries:   best(fields, isLog, ``),
@@ -37,7 +49,7 @@ func messageLayoutOf(t reflect.Type) messageLayout {
 	return messageLayouts[t]
 }
 
-// optional returns nil if the message lacks the field.
+// optional returns the field's value plus shift, but at least 0. It returns nil if the message lacks the field.
 func (p *path) optional(message reflect.Value, shift int) *int {
 	if p == nil {
 		return nil
@@ -61,37 +73,54 @@ func kindOf(method string, isPreVote bool) string {
 	}
 }
 
+// describeRequest also remembers the request for the server's next observation.
 func (n *node) describeRequest(method string, args any) *host.Message {
-	value, layout := reflect.ValueOf(args), messageLayoutOf(reflect.TypeOf(args))
-	described := &host.Message{Type: kindOf(method, isTrue(layout.isPreVote.in(value))), Term: layout.term.optional(value, 0)}
+	value := reflect.ValueOf(args)
+	layout := messageLayoutOf(reflect.TypeOf(args))
+	described := &host.Message{
+		Type: kindOf(method, isTrue(layout.isPreVote.in(value))),
+		Term: layout.term.optional(value, 0),
+	}
 	if list := layout.entries.in(value); list.IsValid() {
 		count := list.Len()
 		described.Entries = &count
 	}
 	if g := n.guesser; g.HasIndexes {
-		described.Index, described.IndexTerm = layout.index.optional(value, g.shift()), layout.indexTerm.optional(value, 0)
+		described.Index = layout.index.optional(value, g.shift())
+		described.IndexTerm = layout.indexTerm.optional(value, 0)
 		described.Commit = layout.commit.optional(value, g.shift())
 	}
+
 	sent := sentRequest{described: described}
 	if n.guesser.isSurvey {
-		sent.index, sent.commit = layout.index.optional(value, 1), layout.commit.optional(value, 1)
+		sent.index = layout.index.optional(value, sentShift)
+		sent.commit = layout.commit.optional(value, sentShift)
 		sent.entries = readEntries(layout.entries.in(value))
 	}
 	n.sent = append(n.sent, sent)
 	return described
 }
 
+// describeReply also notes a vote that the reply grants, or a leader that it accepts.
 func (n *node) describeReply(c *call, reply reflect.Value) *host.Message {
-	request, layout := c.request, messageLayoutOf(reply.Type())
-	described := &host.Message{Type: request.Type + "Reply", Term: layout.term.optional(reply, 0), Fields: host.FieldsOf(reply.Interface())}
+	request := c.request
+	layout := messageLayoutOf(reply.Type())
+	described := &host.Message{
+		Type:   request.Type + "Reply",
+		Term:   layout.term.optional(reply, 0),
+		Fields: host.FieldsOf(reply.Interface()),
+	}
 	if layout.ok == nil || request.Term == nil {
 		return described
 	}
+
 	// A caller ignores a reply from a later term, whatever it says.
 	ok := isTrue(layout.ok.in(reply)) && (described.Term == nil || *described.Term <= *request.Term)
-	if described.OK = &ok; !ok {
+	described.OK = &ok
+	if !ok {
 		return described
 	}
+
 	// Some solutions answer with the term that they had before the request.
 	described.Term = request.Term
 	switch request.Type {
@@ -112,9 +141,9 @@ func (r sentRequest) agreesWith(lastIndexes []int, shift int) bool {
 	if r.index == nil {
 		return true
 	}
-	index := *r.index - 1 + shift
+	index := *r.index - sentShift + shift
 	for i, entry := range r.entries {
-		if promise, isKnown := host.Promises[entry[1]]; isKnown && promise.Index != index+1+i {
+		if promise, isKnown := host.Promises[entry.Command()]; isKnown && promise.Index != index+1+i {
 			return false
 		}
 	}

@@ -11,6 +11,13 @@ import (
 	"rafttrace/lab/standins/labrpc"
 )
 
+// Positions in Make(peers, me, persister, applyCh).
+const (
+	persisterParameter = 2
+	applyChParameter   = 3
+)
+
+// adapter holds what all servers share, and what outlasts a crash.
 type adapter struct {
 	make reflect.Value
 	// A crashed server never runs again, so its next life can use the same Persister.
@@ -33,6 +40,7 @@ type disk interface {
 	ReadSnapshot() []byte
 }
 
+// node is one life of a server, from a start to the next crash. raft is nil until Make has returned.
 type node struct {
 	*adapter
 	server *host.Server
@@ -47,24 +55,32 @@ type node struct {
 
 // Main takes the solution's Make function.
 func Main(make any) {
-	host.Main(&adapter{make: reflect.ValueOf(make), disks: map[int]disk{}, granted: map[int]vote{}, voters: map[vote]uint{}, guesser: newGuesser()})
+	host.Main(&adapter{
+		make:    reflect.ValueOf(make),
+		disks:   map[int]disk{},
+		granted: map[int]vote{},
+		voters:  map[vote]uint{},
+		guesser: newGuesser(),
+	})
 }
 
 func (a *adapter) Start(server *host.Server, clusterSize int) host.Node {
 	signature := a.make.Type()
 	a.clusterSize = clusterSize
 	if a.disks[server.Index] == nil {
-		a.disks[server.Index] = reflect.New(signature.In(2).Elem()).Interface().(disk)
+		a.disks[server.Index] = reflect.New(signature.In(persisterParameter).Elem()).Interface().(disk)
 	}
 	n := &node{adapter: a, server: server, disk: a.disks[server.Index]}
+
 	peers := make([]*labrpc.ClientEnd, clusterSize)
 	for to := range peers {
 		to := to
 		peers[to] = labrpc.NewEnd(func(method string, args, reply any) bool { return n.call(to, method, args, reply) })
 	}
-	applyCh := reflect.MakeChan(reflect.ChanOf(reflect.BothDir, signature.In(3).Elem()), 0)
+	applyCh := reflect.MakeChan(reflect.ChanOf(reflect.BothDir, signature.In(applyChParameter).Elem()), 0)
 	receive := sim.Watch(applyCh.Interface())
 	n.restore()
+
 	// Only the tester of 2020 reads applyCh before Make has returned.
 	servesEarly := sim.Settings.Project.TesterYear == 2020
 	if servesEarly {
@@ -90,9 +106,11 @@ func (n *node) Submit(command int) {
 	n.server.Go("Start", func() {
 		// Some solutions give the command's type a name of their own.
 		results := reflect.ValueOf(n.raft).MethodByName("Start").Call([]reflect.Value{reflect.ValueOf(command)})
+		index, term, isLeader := number(results[0]), number(results[1]), isTrue(results[2])
 		// The course's skeleton returns -1.
-		if index := number(results[0]); isTrue(results[2]) && index >= 0 {
-			host.Promises[command], n.replicates = host.Promise{Index: index, Term: number(results[1])}, true
+		if isLeader && index >= 0 {
+			host.Promises[command] = host.Promise{Index: index, Term: term}
+			n.replicates = true
 		}
 	})
 }
@@ -105,8 +123,9 @@ func (n *node) Crash() {
 
 func (a *adapter) Summarize(summary *host.Summary) {
 	// In 2020, snapshots were part of a later lab, and each solution had its own interface for them.
-	_, hasSnapshots := bareType(a.make.Type().In(3).Elem()).FieldByName("SnapshotValid")
-	summary.Replicates, summary.Snapshots = a.replicates, hasSnapshots && len(snapshotIndexes) > 0
+	_, hasSnapshots := bareType(a.make.Type().In(applyChParameter).Elem()).FieldByName("SnapshotValid")
+	summary.Replicates = a.replicates
+	summary.Snapshots = hasSnapshots && len(snapshotIndexes) > 0
 	for _, disk := range a.disks {
 		summary.Saves = summary.Saves || disk.RaftStateSize() > 0
 	}

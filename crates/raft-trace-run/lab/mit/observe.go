@@ -22,23 +22,31 @@ type observer struct {
 	campaignedIn, replicatedIn, ledIn, followedIn int
 }
 
+const noVote = -1
+
 type vote struct{ term, candidate int }
 
+// cast records that this server has cast a vote.
 func (n *node) cast(v vote) {
 	n.voters[v] |= 1 << n.server.Index
 	if v.term >= n.granted[n.server.Index].term {
-		n.granted[n.server.Index], n.hasNewVote = v, true
+		n.granted[n.server.Index] = v
+		n.hasNewVote = true
 	}
 }
 
+// Observe calls GetState in a task of its own, because GetState takes the solution's lock. Usually the call returns at
+// once. If it blocks, the state is stored in n.late when it does return, and the next call to Observe can report that.
 func (n *node) Observe() *host.State {
 	late := n.late
 	n.late = nil
 	if n.raft == nil || n.isAsking {
 		return late
 	}
+
 	n.isAsking = true
-	term, isLeader, saved, isLate := 0, false, 0, false
+	var term, saved int
+	var isLeader, isLate bool
 	n.server.Go("GetState", func() {
 		term, isLeader = n.raft.GetState()
 		saved = n.savedSnapshot()
@@ -49,7 +57,9 @@ func (n *node) Observe() *host.State {
 			n.server.Announce()
 		}
 	})
-	if sim.Settle(); n.isAsking {
+
+	sim.Settle()
+	if n.isAsking {
 		isLate = true
 		return late
 	}
@@ -60,20 +70,32 @@ func (n *node) Observe() *host.State {
 func (n *node) state(term int, isLeader bool, saved int) *host.State {
 	n.noteCandidacy(term)
 	state := &host.State{Role: "follower", Term: max(term, 0), Vote: n.voteIn(term)}
-	known := evidence{server: n.server.Index, raft: reflect.ValueOf(n.raft), applied: n.server.Applied(), savedSnapshot: saved, sent: n.sent, newVote: -1}
+	known := evidence{
+		server:        n.server.Index,
+		raft:          reflect.ValueOf(n.raft),
+		applied:       n.server.Applied(),
+		savedSnapshot: saved,
+		sent:          n.sent,
+		newVote:       noVote,
+	}
 	if last := n.granted[n.server.Index]; n.hasNewVote && last.term == term {
 		known.newVote = last.candidate
 	}
+
 	if isLeader {
-		state.Role, n.ledIn = "leader", term
+		state.Role = "leader"
+		n.ledIn = term
 		known.started = n.startedIn(term)
 	} else if n.actsAsLeader(term) {
-		state.Role, state.IsUnadmitted = "leader", true
+		state.Role = "leader"
+		state.IsUnadmitted = true
 	} else if state.Vote == n.server.Index && term == n.campaignedIn && term > max(n.ledIn, n.followedIn) {
 		state.Role = "candidate"
 	}
+
 	state.Log, state.Commit = n.guesser.read(known)
-	n.sent, n.hasNewVote = nil, false
+	n.sent = nil
+	n.hasNewVote = false
 	return state
 }
 
@@ -104,22 +126,22 @@ func (n *node) noteCandidacy(term int) {
 	}
 }
 
-// voteIn returns -1 if the server has not voted, or has forgotten its vote. The field alone is not enough, because many
-// solutions also keep the leader in it.
+// voteIn returns noVote if the server has not voted, or has forgotten its vote. The field alone is not enough, because
+// many solutions also keep the leader in it.
 func (n *node) voteIn(term int) int {
 	last := n.granted[n.server.Index]
 	if last.term != term || term == 0 {
-		return -1
+		return noVote
 	}
 	if fields := n.guesser.votes; len(fields) > 0 {
 		if field := fields[0].in(reflect.ValueOf(n.raft)); !field.IsValid() || number(field) < 0 {
-			return -1
+			return noVote
 		}
 	}
 	return last.candidate
 }
 
-// startedIn is needed only by the survey.
+// startedIn returns the highest index that Start has returned in a term. Only the survey needs it, so other runs get 0.
 func (n *node) startedIn(term int) (index int) {
 	if n.guesser.isSurvey {
 		for _, promise := range host.Promises {

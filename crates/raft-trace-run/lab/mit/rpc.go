@@ -1,5 +1,9 @@
 package mit
 
+// This file carries a solution's RPCs in place of the course's labrpc. A call copies its arguments, sends them as a
+// message and parks the calling task. When the message arrives, a new task on the receiver runs the handler and sends
+// the reply as a second message, whose arrival wakes the caller. If either message is lost, the call returns false.
+
 import (
 	"fmt"
 	"reflect"
@@ -30,6 +34,12 @@ type handler struct {
 	position string
 }
 
+// The parameters of a handler such as func (rf *Raft) RequestVote(args *Args, reply *Reply), after its receiver.
+const (
+	argsParameter  = 1
+	replyParameter = 2
+)
+
 var handlers = map[string]handler{}
 
 func init() {
@@ -38,11 +48,22 @@ func init() {
 
 func (n *node) call(to int, method string, args, reply any) bool {
 	sim.Yield()
-	c := &call{caller: n, task: sim.Current(), site: sim.Caller(2), target: method, method: method[strings.LastIndex(method, ".")+1:]}
+	c := &call{
+		caller: n,
+		task:   sim.Current(),
+		target: method,
+		method: method[strings.LastIndex(method, ".")+1:],
+		// Skip the closure that calls this method, and ClientEnd.Call.
+		site: sim.Caller(2),
+	}
 	c.args = mustCopy(c.method, args).Interface()
 	c.request = n.describeRequest(c.method, c.args)
 	c.request.Source = strings.Join(c.site.Lines(), " ← ")
-	n.server.Send(to, c.request, host.Parcel{Fail: c.fail, Arrive: func(receiver host.Node) { receiver.(*node).handle(c) }})
+	n.server.Send(to, c.request, host.Parcel{
+		Fail:   c.fail,
+		Arrive: func(receiver host.Node) { receiver.(*node).handle(c) },
+	})
+
 	sim.Park("call")
 	if !c.reply.IsValid() {
 		return false
@@ -62,32 +83,38 @@ func (n *node) handle(c *call) {
 	if !isAccepted {
 		return
 	}
+
 	n.handling = append(n.handling, c)
 	n.server.Go(c.method, func() {
 		sim.Yield()
-		reply := reflect.New(found.function.Type().In(2).Elem())
+		reply := reflect.New(found.function.Type().In(replyParameter).Elem())
 		watched := n.server.WatchReply(c.method, reply)
 		// A request that arrives twice must not share memory with its duplicate.
 		found.function.Call([]reflect.Value{reflect.ValueOf(n.raft), c.argsFor(found), reply})
 		slot := slices.Index(n.handling, c)
 		n.handling = slices.Delete(n.handling, slot, slot+1)
+
 		reply = mustCopy(c.method, reply.Interface())
 		described := n.describeReply(c, reply)
 		described.Source = watched.Source(found.position)
-		n.server.Send(c.caller.server.Index, described, host.Parcel{Fail: c.fail, Arrive: func(host.Node) { c.end(reply) }})
+		n.server.Send(c.caller.server.Index, described, host.Parcel{
+			Fail:   c.fail,
+			Arrive: func(host.Node) { c.end(reply) },
+		})
 	})
 }
 
-// handlerOf reports a call that labrpc would reject, at the caller's line.
+// handlerOf finds the method for a call. If labrpc would reject the call, it reports that at the caller's line.
 func (n *node) handlerOf(c *call) (found handler, isAccepted bool) {
 	reject := func(kind string, details ...string) (handler, bool) {
 		host.Report(host.Harm{Kind: kind, Server: c.caller.server.Index, Details: details, At: c.site.Lines()})
 		return handler{}, false
 	}
+
 	found, isKnown := handlers[c.target]
 	if !isKnown {
 		method, exists := reflect.TypeOf(n.raft).MethodByName(c.method)
-		if !exists || method.Type.NumIn() != 3 || method.Type.NumOut() != 0 || method.Type.In(2).Kind() != reflect.Pointer {
+		if !exists || !isHandler(method.Type) {
 			return reject("handler", c.method)
 		}
 		if expected := bareType(reflect.TypeOf(n.raft)).Name() + "." + c.method; c.target != expected {
@@ -96,16 +123,24 @@ func (n *node) handlerOf(c *call) (found handler, isAccepted bool) {
 		found = handler{method.Func, sim.Position(method.Func.Pointer())}
 		handlers[c.target] = found
 	}
+
 	// Since 2026, labrpc decodes the arguments into whatever type the handler takes.
-	passed, taken := reflect.TypeOf(c.args), found.function.Type().In(1)
+	passed := reflect.TypeOf(c.args)
+	taken := found.function.Type().In(argsParameter)
 	if !passed.AssignableTo(taken) && sim.Settings.Project.TesterYear < 2026 {
 		return reject("arguments", c.method, fmt.Sprint(passed), fmt.Sprint(taken))
 	}
 	return found, true
 }
 
+func isHandler(method reflect.Type) bool {
+	hasArity := method.NumIn() == replyParameter+1 && method.NumOut() == 0
+	return hasArity && method.In(replyParameter).Kind() == reflect.Pointer
+}
+
+// argsFor returns a copy of the arguments, in the type that the handler takes.
 func (c *call) argsFor(h handler) reflect.Value {
-	taken := h.function.Type().In(1)
+	taken := h.function.Type().In(argsParameter)
 	if reflect.TypeOf(c.args).AssignableTo(taken) {
 		return mustCopy(c.method, c.args)
 	}
@@ -120,7 +155,8 @@ func (c *call) fail(at int64) { c.caller.server.At(at, func() { c.end(reflect.Va
 
 func (c *call) end(reply reflect.Value) {
 	if !c.isEnded {
-		c.isEnded, c.reply = true, reply
+		c.isEnded = true
+		c.reply = reply
 		c.task.Wake()
 	}
 }

@@ -19,14 +19,19 @@ type conditionalInstaller interface {
 	CondInstallSnapshot(term, index int, snapshot []byte) bool
 }
 
-// These map each snapshot that a service has taken, and each one seen on a disk, to its index.
-var snapshotIndexes, savedIndexes = map[string]int{}, map[string]int{}
+var (
+	// snapshotIndexes maps the bytes of each snapshot that a service has taken to its index.
+	snapshotIndexes = map[string]int{}
+	// savedIndexes caches the results of savedSnapshot, by the bytes on the disk.
+	savedIndexes = map[string]int{}
+)
 
 // serve is the service on top of the Raft: it reads applyCh, and takes a snapshot now and then.
 func (n *node) serve(receive func() (sim.Sent, bool)) {
 	for sent, ok := receive(); ok; sent, ok = receive() {
 		message := bare(reflect.ValueOf(sent.Value))
 		field := message.FieldByName
+		// If the saved snapshot could not be read, trust the first entry to follow it.
 		if n.isStartUnknown && isTrue(field("CommandValid")) {
 			n.server.Restore("start", max(number(field("CommandIndex"))-1, 0), sim.Sent{})
 		}
@@ -35,7 +40,8 @@ func (n *node) serve(receive func() (sim.Sent, bool)) {
 		case isTrue(field("SnapshotValid")):
 			n.install(number(field("SnapshotTerm")), number(field("SnapshotIndex")), field("Snapshot").Bytes(), sent)
 		case isTrue(field("CommandValid")):
-			index, before := number(field("CommandIndex")), n.server.Applied()
+			index := number(field("CommandIndex"))
+			before := n.server.Applied()
 			n.server.Apply(index, field("Command").Interface(), sent)
 			isNew := n.server.Applied() > before
 			if interval := sim.Settings.SnapshotInterval; isNew && interval > 0 && (index+1)%interval == 0 {
@@ -47,6 +53,7 @@ func (n *node) serve(receive func() (sim.Sent, bool)) {
 	}
 }
 
+// install accepts a snapshot only if some service has taken exactly these bytes at this index.
 func (n *node) install(term, index int, snapshot []byte, sent sim.Sent) {
 	if installer, asks := n.raft.(conditionalInstaller); asks {
 		isAccepted := false
@@ -55,14 +62,18 @@ func (n *node) install(term, index int, snapshot []byte, sent sim.Sent) {
 			return
 		}
 	}
+
 	actual, isKnown := snapshotIndexes[string(snapshot)]
 	switch {
 	case isKnown && actual == index:
 		n.server.Restore("snapshot", index, sent)
 	// The tester of 2021 skips an empty snapshot.
 	case len(snapshot) > 0 || sim.Settings.Project.TesterYear != 2021:
-		this, other := host.Delivery{Kind: "snapshot", Index: index}, host.Delivery{Kind: "snapshot", Index: actual}
-		host.Report(host.Harm{Kind: "snapshot", Server: n.server.Index, At: sent.Site.Lines(), This: &this, Other: &other})
+		this := host.Delivery{Kind: "snapshot", Index: index}
+		other := host.Delivery{Kind: "snapshot", Index: actual}
+		host.Report(host.Harm{
+			Kind: "snapshot", Server: n.server.Index, At: sent.Site.Lines(), This: &this, Other: &other,
+		})
 	}
 }
 
@@ -103,6 +114,7 @@ func (n *node) takeSnapshot(index int) {
 			commands[i] = command
 		}
 	}
+
 	var snapshot bytes.Buffer
 	encoder := gob.NewEncoder(&snapshot)
 	if encoder.Encode(index) != nil || encoder.Encode(commands) != nil {

@@ -1,5 +1,12 @@
 package sim
 
+// This file simulates Go's channels. The builder rewrites every channel operation of a solution into a call to it, and
+// each send or receive runs as a select with one case.
+//
+// Only one task (a simulated goroutine) runs at a time, so nothing here needs a lock. If a case can proceed, Select
+// performs it at once. Otherwise, it adds all cases to their channels' waiting lists and parks the task. The task that
+// later brings the matching operation, the partner, moves the value for both sides and wakes the parked one.
+
 import (
 	"reflect"
 	"slices"
@@ -24,7 +31,8 @@ type Operation struct {
 	isSend  bool
 	value   any
 	// OK is false if the channel was closed.
-	OK       bool
+	OK bool
+	// selected is set once the operation is parked.
 	selected *selection
 }
 
@@ -76,6 +84,7 @@ func Select(hasDefault bool, operations ...*Operation) int {
 			possible = append(possible, position)
 		}
 	}
+
 	if len(possible) > 0 {
 		position := possible[current.server.schedule.Intn(len(possible))]
 		operations[position].perform()
@@ -84,12 +93,19 @@ func Select(hasDefault bool, operations ...*Operation) int {
 	if hasDefault {
 		return -1
 	}
+	return awaitPartner(operations)
+}
+
+// awaitPartner parks the task until one of the operations has been completed, and returns that operation's position.
+func awaitPartner(operations []*Operation) int {
 	parked := &selection{task: current, operations: operations}
 	for _, operation := range operations {
-		if operation.selected = parked; operation.channel != nil {
+		operation.selected = parked
+		if operation.channel != nil {
 			operation.channel.waiting = append(operation.channel.waiting, operation)
 		}
 	}
+
 	Park(waitName(operations))
 	if parked.chosen.isSend && !parked.chosen.OK {
 		panic(runtimeError("send on closed channel"))
@@ -132,8 +148,10 @@ func (o *Operation) partner() *Operation {
 	return nil
 }
 
+// perform carries out an operation for which isPossible is true.
 func (o *Operation) perform() {
-	c, partner := o.channel, o.partner()
+	c := o.channel
+	partner := o.partner()
 	switch {
 	case o.isSend && c.isClosed:
 		panic(runtimeError("send on closed channel"))
@@ -142,13 +160,17 @@ func (o *Operation) perform() {
 	case o.isSend:
 		c.buffer = append(c.buffer, o.value)
 	case partner != nil:
+		// The parked sender's value lines up behind those in the buffer.
 		c.buffer = append(c.buffer, partner.value)
 		fallthrough
 	case len(c.buffer) > 0:
-		o.value, c.buffer = c.buffer[0], c.buffer[1:]
+		o.value = c.buffer[0]
+		c.buffer = c.buffer[1:]
 	default:
+		// The channel is closed and empty.
 		return
 	}
+
 	o.OK = true
 	if partner != nil {
 		partner.complete(true)
@@ -157,7 +179,8 @@ func (o *Operation) perform() {
 
 // complete ends the select to which a parked operation belongs.
 func (o *Operation) complete(ok bool) {
-	o.OK, o.selected.chosen = ok, o
+	o.OK = ok
+	o.selected.chosen = o
 	for _, sibling := range o.selected.operations {
 		if c := sibling.channel; c != nil {
 			slot := slices.Index(c.waiting, sibling)
@@ -168,7 +191,8 @@ func (o *Operation) complete(ok bool) {
 }
 
 func (c *channel) close() {
-	for c.isClosed = true; len(c.waiting) > 0; {
+	c.isClosed = true
+	for len(c.waiting) > 0 {
 		c.waiting[0].complete(false)
 	}
 }

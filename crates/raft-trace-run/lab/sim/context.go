@@ -75,12 +75,13 @@ func newCancelContext(parent context.Context) *cancelContext {
 		panic("cannot create context from nil parent")
 	}
 	c := &cancelContext{Context: parent, done: make(chan struct{})}
+	// The child ends with its parent. If it ends first, the parent forgets it.
 	detach := whenDone(parent, func() { c.cancel(parent.Err(), Cause(parent)) })
 	whenDone(c, func() { detach() })
 	return c
 }
 
-// whenDone calls a function that must not block. Stopping reports whether it has prevented the call.
+// whenDone calls f once, when the context ends. f must not block. stop reports whether it has prevented the call.
 func whenDone(ctx context.Context, f func()) (stop func() bool) {
 	isPending := true
 	callback := func() {
@@ -89,14 +90,31 @@ func whenDone(ctx context.Context, f func()) (stop func() bool) {
 			f()
 		}
 	}
-	forget := func() {}
-	switch c, exists := ctx.Value(cancelContextKey{}).(*cancelContext); {
+	forget := subscribe(ctx, callback)
+	return func() bool {
+		wasPending := isPending
+		isPending = false
+		if wasPending {
+			forget()
+		}
+		return wasPending
+	}
+}
+
+// subscribe arranges for a callback to run when the context ends. forget frees what was set up for that, but the
+// callback can still run afterwards.
+func subscribe(ctx context.Context, callback func()) (forget func()) {
+	c, isOurs := ctx.Value(cancelContextKey{}).(*cancelContext)
+	switch {
 	case ctx.Done() == nil:
+		// This context never ends.
+		return func() {}
 	case ctx.Err() != nil:
 		callback()
-	case exists && c.Done() == ctx.Done():
+		return func() {}
+	case isOurs && c.Done() == ctx.Done():
 		c.callbacks = append(c.callbacks, &callback)
-		forget = func() {
+		return func() {
 			c.callbacks = slices.DeleteFunc(c.callbacks, func(other *func()) bool { return other == &callback })
 		}
 	default:
@@ -106,14 +124,7 @@ func whenDone(ctx context.Context, f func()) (stop func() bool) {
 			Select(false, ReceiveCase(ctx.Done()).Operation, ReceiveCase(stopped).Operation)
 			callback()
 		})
-		forget = func() { Close(stopped) }
-	}
-	return func() bool {
-		wasPending := isPending
-		if isPending = false; wasPending {
-			forget()
-		}
-		return wasPending
+		return func() { Close(stopped) }
 	}
 }
 
@@ -124,10 +135,13 @@ func (c *cancelContext) cancel(err, cause error) {
 	if cause == nil {
 		cause = err
 	}
-	c.err, c.cause = err, cause
+	c.err = err
+	c.cause = cause
+
+	// The solution waits on the simulated channel, but a library sees only the real one.
 	Close(c.done)
-	// A library sees only the real channel.
 	close(c.done)
+
 	callbacks := c.callbacks
 	c.callbacks = nil
 	for _, callback := range callbacks {

@@ -48,20 +48,22 @@ var (
 // watchForHangs notices that the running task is blocked in the real runtime, where no other task can get its turn to
 // help. Go's own detection would end the process as if the solution had crashed.
 func watchForHangs() {
-	seen, before := int64(-1), ""
+	lastCount := int64(-1)
+	lastStacks := ""
 	for {
 		time.Sleep(hangCheckInterval)
 		// Listing thousands of goroutines is too slow for a run that is making progress.
-		if count := choices.Load(); count != seen {
-			seen, before = count, ""
+		if count := choices.Load(); count != lastCount {
+			lastCount = count
+			lastStacks = ""
 			continue
 		}
 		stacks := otherStacks()
 		// The garbage collector can block everyone for a moment, so a single look is not enough.
-		if at, areAllBlocked := findHang(stacks); areAllBlocked && stacks == before {
+		if at, areAllBlocked := findHang(stacks); areAllBlocked && stacks == lastStacks {
 			giveUp("hang", "", at)
 		}
-		before = stacks
+		lastStacks = stacks
 	}
 }
 
@@ -75,6 +77,7 @@ func otherStacks() string {
 	}
 }
 
+// findHang also returns the solution's line in a goroutine that is blocked outside our scheduler.
 func findHang(stacks string) (at string, areAllBlocked bool) {
 	for _, stack := range strings.Split(stacks, "\n\n") {
 		if !blockedPattern.MatchString(stack) {

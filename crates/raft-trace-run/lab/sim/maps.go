@@ -45,7 +45,9 @@ func MapsDeleteFunc[M ~map[K]V, K comparable, V any](entries M, isDeleted func(K
 }
 
 // MapsEqualFunc replaces maps.EqualFunc.
-func MapsEqualFunc[M1 ~map[K]V1, M2 ~map[K]V2, K comparable, V1, V2 any](first M1, second M2, isEqual func(V1, V2) bool) bool {
+func MapsEqualFunc[M1 ~map[K]V1, M2 ~map[K]V2, K comparable, V1, V2 any](
+	first M1, second M2, isEqual func(V1, V2) bool,
+) bool {
 	if len(first) != len(second) {
 		return false
 	}

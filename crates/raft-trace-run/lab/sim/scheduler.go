@@ -2,6 +2,11 @@
 // builder rewrites the solution so that its concurrency, clocks, random numbers and files come from this package. An
 // exported name without a comment replaces the name in the standard library that builder/replacements.go maps to it.
 //
+// Each goroutine of the solution is a Task. It runs on a real goroutine, but all except the current one are blocked on
+// their resume channels. At a scheduling point, such as a lock or a channel operation, the current task draws the next
+// one from the ready list, resumes it and blocks itself. When no task is ready, control returns to the driver, which
+// delivers the next input or advances the clock. A task that never waits would stop time, so it is made to sleep.
+//
 // One process plays one run with all of its servers. Nothing is ever unwound or reset: the goroutines of a crashed
 // server are simply never resumed.
 package sim
@@ -16,7 +21,9 @@ import (
 const (
 	// A task that passes this many scheduling points without waiting is spinning, so time must pass.
 	spinsMax = 1_000
-	// The same goes for tasks that keep waking each other.
+	// After a forced sleep, a spinning task gets this many rounds before its next one.
+	spinsAfterSleep = 4
+	// Time must also pass for tasks that keep waking each other, after this many scheduling points on their server.
 	stepsMax = 5_000
 	// A task that spins with a lock keeps everyone else out. It may just be computing, so time passes only after this
 	// many rounds, in case it waits for the clock or for another task.
@@ -25,8 +32,9 @@ const (
 	lockedSpinsMax = 3_000_000
 	// A loop that counts up to a limit computes rather than waits, so this many of its rounds take no time.
 	countedRoundsFree = 1_000_000
-	stallsPerMille    = 20
-	stallMax          = 20_000_000
+	// With stalls, this share of the scheduling points holds a task up, for at most stallMax nanoseconds.
+	stallsPerMille = 20
+	stallMax       = 20_000_000
 )
 
 // Server is one life of a server, from a start to the next crash. Times are in nanoseconds.
@@ -37,11 +45,13 @@ type Server struct {
 	Stalls bool
 	isDown bool
 	// The clock also advances at each scheduling point, so that two readings with a lock in between differ.
-	clock  int64
+	clock int64
+	// steps counts the scheduling points since time last passed.
 	steps  int
 	timers timerHeap
 	tasks  []*Task
-	marks  []Site
+	// marks holds the places where a TinyKV solution has queued its latest messages.
+	marks []Site
 	// The solution has its own generator, so that its use of random numbers does not change the schedule.
 	schedule, random *rand.Rand
 	seed             uint64
@@ -56,6 +66,7 @@ type Task struct {
 	// resume belongs to the real goroutine that runs the task.
 	resume chan struct{}
 	isDone bool
+	// spins counts the calls to Loop, and rounds the calls to Count, since the task last chose to wait.
 	spins  int
 	rounds int
 	locks  []*lockState
@@ -98,7 +109,8 @@ func NewServer(index int, seed uint64, now int64) *Server {
 
 // Crash stops the server's tasks and timers for good.
 func (s *Server) Crash() {
-	s.isDown, s.timers = true, nil
+	s.isDown = true
+	s.timers = nil
 	for _, task := range s.tasks {
 		task.abandonLocks()
 	}
@@ -108,11 +120,13 @@ func (s *Server) Crash() {
 func (s *Server) Go(name string, body func()) *Task {
 	task := &Task{Name: name, server: s, body: body}
 	if last := len(idle) - 1; last >= 0 {
-		task.resume, idle = idle[last], idle[:last]
+		task.resume = idle[last]
+		idle = idle[:last]
 	} else {
 		task.resume = make(chan struct{}, 1)
 		go work(task.resume)
 	}
+
 	if len(s.tasks) == cap(s.tasks) {
 		s.forgetEndedTasks()
 	}
@@ -149,13 +163,15 @@ func (t *Task) Wake() { ready = append(ready, t) }
 
 // Yield is a scheduling point: any other task can run first.
 func Yield() {
-	task, server := current, current.server
+	task := current
+	server := current.server
 	if task == driver {
 		return
 	}
 	server.clock++
 	server.steps++
 	Loop()
+
 	if server.Stalls && len(task.locks) == 0 && server.schedule.Intn(1_000) < stallsPerMille {
 		pause(server.schedule.Int63n(stallMax))
 	} else if len(ready) > 0 {
@@ -172,7 +188,7 @@ func Loop() {
 	case task == driver:
 	case len(task.locks) == 0 && (task.spins > spinsMax || task.server.steps > stepsMax):
 		pause(timerMin)
-		task.spins = min(task.spins, spinsMax-4)
+		task.spins = min(task.spins, spinsMax-spinsAfterSleep)
 	case task.spins > lockedSpinsMax:
 		Fail("loop")
 	case task.spins > lockedSpinsFree && task.spins%spinsMax == 0:
@@ -182,7 +198,8 @@ func Loop() {
 
 // Count takes the place of Loop in a loop that counts up or down to a limit.
 func Count() {
-	if current.rounds++; current.rounds > countedRoundsFree {
+	current.rounds++
+	if current.rounds > countedRoundsFree {
 		Loop()
 	}
 }
@@ -205,21 +222,25 @@ func record(kind string, details ...string) {
 // handOver lets other tasks run, and returns once this one is chosen again.
 func handOver() {
 	task := current
-	if current = choose(); current != task {
+	current = choose()
+	if current != task {
 		current.resume <- struct{}{}
 		<-task.resume
 	}
 }
 
+// choose removes a random task from the ready list. It returns the driver if no task can run, or the run has failed.
 func choose() *Task {
 	choices.Add(1)
 	for len(ready) > 0 && Failed == nil {
-		slot, last := 0, len(ready)-1
+		slot := 0
+		last := len(ready) - 1
 		if last > 0 {
 			slot = ready[0].server.schedule.Intn(len(ready))
 		}
 		task := ready[slot]
-		ready[slot], ready = ready[last], ready[:last]
+		ready[slot] = ready[last]
+		ready = ready[:last]
 		if !task.server.isDown {
 			return task
 		}
@@ -227,19 +248,22 @@ func choose() *Task {
 	return driver
 }
 
+// work is the body of a real goroutine, which runs one task after another.
 func work(resume chan struct{}) {
 	for range resume {
 		runTask(current)
 	}
 }
 
+// runTask runs a task to its end, however it ends, and resumes the next one.
 func runTask(task *Task) {
 	hasReturned := false
 	defer func() {
 		if problem := recover(); problem != nil {
 			record("panic", fmt.Sprint(problem))
 		}
-		task.isDone, task.body = true, nil
+		task.isDone = true
+		task.body = nil
 		// After runtime.Goexit, the goroutine is gone.
 		if hasReturned {
 			idle = append(idle, task.resume)

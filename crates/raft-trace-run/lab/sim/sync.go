@@ -1,8 +1,19 @@
 package sim
 
+// This file replaces the types of package sync. Only one task (a simulated goroutine) runs at a time, so they are plain
+// data. A task that cannot proceed joins a waitList and parks. Releasing a lock wakes all its waiters, and each checks
+// the lock again when its turn comes, so the seed decides which one gets it.
+
 import (
 	"slices"
 	"sync"
+)
+
+type lockMode int
+
+const (
+	forReading lockMode = iota
+	forWriting
 )
 
 // lockState serves both kinds of mutexes. Like the real ones, it can be compared, and a copy is independent of the
@@ -15,7 +26,8 @@ type lockState struct {
 	waiting        waitList
 }
 
-// A hold never changes, because copies of a mutex can share it.
+// hold says which task has a lock, since when, and where it took it, for the report of a deadlock. A list of holds
+// never changes, because copies of a mutex can share it: with and without return new lists.
 type hold struct {
 	task  *Task
 	since int64
@@ -37,8 +49,8 @@ func (h *hold) without(removed *hold) *hold {
 	return &hold{h.task, h.since, h.site, h.next.without(removed)}
 }
 
-func (l *lockState) isFree(toWrite bool) bool {
-	if toWrite {
+func (l *lockState) isFree(mode lockMode) bool {
+	if mode == forWriting {
 		return l.holds == nil
 	}
 	// As in Go, a waiting writer keeps new readers out.
@@ -49,39 +61,41 @@ func (l *lockState) isHeldSince(before int64) bool {
 	return l.holds != nil && l.holds.since <= before
 }
 
-func (l *lockState) lock(toWrite bool) {
+func (l *lockState) lock(mode lockMode) {
 	Yield()
-	if toWrite {
+	if mode == forWriting {
 		l.writersWaiting++
 		current.awaitsWriting = l
 	}
-	for !l.isFree(toWrite) {
+	for !l.isFree(mode) {
 		l.waiting.add(current)
 		park("lock", l)
 	}
-	if toWrite {
+	if mode == forWriting {
 		l.writersWaiting--
 		current.awaitsWriting = nil
 	}
-	l.take(toWrite)
+	l.take(mode)
 }
 
-func (l *lockState) tryLock(toWrite bool) bool {
+func (l *lockState) tryLock(mode lockMode) bool {
 	Yield()
-	isFree := l.isFree(toWrite)
+	isFree := l.isFree(mode)
 	if isFree {
-		l.take(toWrite)
+		l.take(mode)
 	}
 	return isFree
 }
 
-func (l *lockState) take(toWrite bool) {
-	l.holds, l.isWriteLocked = l.holds.with(&hold{task: current, since: current.server.clock, site: Caller(2)}), toWrite
+func (l *lockState) take(mode lockMode) {
+	// The site skips lock and Mutex.Lock, or their equivalents, to begin in the solution.
+	l.holds = l.holds.with(&hold{task: current, since: current.server.clock, site: Caller(2)})
+	l.isWriteLocked = mode == forWriting
 	current.locks = append(current.locks, l)
 }
 
-func (l *lockState) unlock(toWrite bool) {
-	if l.holds == nil || l.isWriteLocked != toWrite {
+func (l *lockState) unlock(mode lockMode) {
+	if l.holds == nil || l.isWriteLocked != (mode == forWriting) {
 		Fail("panic", "sync: unlock of unlocked mutex")
 	}
 	released := l.holdOf(current)
@@ -105,7 +119,8 @@ func (l *lockState) release(released *hold) {
 	if slot := slices.Index(released.task.locks, l); slot >= 0 {
 		released.task.locks = slices.Delete(released.task.locks, slot, slot+1)
 	}
-	l.holds, l.isWriteLocked = l.holds.without(released), false
+	l.holds = l.holds.without(released)
+	l.isWriteLocked = false
 	l.waiting.wakeAll()
 }
 
@@ -125,24 +140,24 @@ func (t *Task) abandonLocks() {
 
 type Mutex struct{ state lockState }
 
-func (m *Mutex) Lock()         { m.state.lock(true) }
-func (m *Mutex) TryLock() bool { return m.state.tryLock(true) }
-func (m *Mutex) Unlock()       { m.state.unlock(true) }
+func (m *Mutex) Lock()         { m.state.lock(forWriting) }
+func (m *Mutex) TryLock() bool { return m.state.tryLock(forWriting) }
+func (m *Mutex) Unlock()       { m.state.unlock(forWriting) }
 
 type RWMutex struct{ state lockState }
 
-func (m *RWMutex) Lock()                { m.state.lock(true) }
-func (m *RWMutex) TryLock() bool        { return m.state.tryLock(true) }
-func (m *RWMutex) Unlock()              { m.state.unlock(true) }
-func (m *RWMutex) RLock()               { m.state.lock(false) }
-func (m *RWMutex) TryRLock() bool       { return m.state.tryLock(false) }
-func (m *RWMutex) RUnlock()             { m.state.unlock(false) }
+func (m *RWMutex) Lock()                { m.state.lock(forWriting) }
+func (m *RWMutex) TryLock() bool        { return m.state.tryLock(forWriting) }
+func (m *RWMutex) Unlock()              { m.state.unlock(forWriting) }
+func (m *RWMutex) RLock()               { m.state.lock(forReading) }
+func (m *RWMutex) TryRLock() bool       { return m.state.tryLock(forReading) }
+func (m *RWMutex) RUnlock()             { m.state.unlock(forReading) }
 func (m *RWMutex) RLocker() sync.Locker { return (*readLocker)(m) }
 
 type readLocker RWMutex
 
-func (m *readLocker) Lock()   { m.state.lock(false) }
-func (m *readLocker) Unlock() { m.state.unlock(false) }
+func (m *readLocker) Lock()   { m.state.lock(forReading) }
+func (m *readLocker) Unlock() { m.state.unlock(forReading) }
 
 type Cond struct {
 	L       sync.Locker
@@ -155,7 +170,8 @@ func (c *Cond) Wait() {
 	waiter := &waiter{}
 	c.waiting.push(waiter)
 	// The solution's own kind of Locker can let other tasks run here, and one of them can already signal.
-	if c.L.Unlock(); !waiter.isWoken {
+	c.L.Unlock()
+	if !waiter.isWoken {
 		waiter.task = current
 		Park("condition")
 	}
@@ -171,7 +187,8 @@ type WaitGroup struct {
 }
 
 func (g *WaitGroup) Add(delta int) {
-	if g.count += delta; g.count < 0 {
+	g.count += delta
+	if g.count < 0 {
 		panic("sync: negative WaitGroup counter")
 	}
 	if g.count == 0 {
@@ -190,7 +207,8 @@ func (g *WaitGroup) Go(f func()) {
 }
 
 func (g *WaitGroup) Wait() {
-	if Yield(); g.count > 0 {
+	Yield()
+	if g.count > 0 {
 		g.waiting.add(current)
 		Park("group")
 	}
@@ -210,7 +228,8 @@ func (p *Pool) Put(item any) {
 
 func (p *Pool) Get() (item any) {
 	if last := len(p.items) - 1; last >= 0 {
-		item, p.items = p.items[last], p.items[:last]
+		item = p.items[last]
+		p.items = p.items[:last]
 	} else if p.New != nil {
 		item = p.New()
 	}

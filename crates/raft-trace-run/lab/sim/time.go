@@ -1,16 +1,27 @@
 package sim
 
+// This file replaces the clocks, timers and tickers of package time. Each server has a virtual clock that counts
+// nanoseconds. Timers are synchronous if the solution asks for the behavior of Go 1.23, where Stop and Reset also
+// discard a tick that has not been received yet.
+
 import "time"
 
+const (
+	// A run starts within this many nanoseconds, about four months, after a date in November 2023.
+	epochSpread = 1e16
+	// Each server's clock is this many nanoseconds ahead of the previous server's.
+	clockSkew = 131
+)
+
 // Solutions often seed their random numbers with the time, so each run has its own date.
-var epoch = time.Unix(1_700_000_000, 0).UTC().Add(time.Duration(newRandom(Settings.Seed).Int63n(1e16)))
+var epoch = time.Unix(1_700_000_000, 0).UTC().Add(time.Duration(newRandom(Settings.Seed).Int63n(epochSpread)))
 
 // The machine's time zone must not change a run.
 func init() { time.Local = time.UTC }
 
 // Now replaces time.Now. The servers' clocks differ by a few nanoseconds, so that they do not draw the same numbers.
 func Now() time.Time {
-	return epoch.Add(time.Duration(current.server.clock + 131*int64(current.server.Index)))
+	return epoch.Add(time.Duration(current.server.clock + clockSkew*int64(current.server.Index)))
 }
 
 func Since(t time.Time) time.Duration { return Now().Sub(t) }
@@ -118,14 +129,16 @@ func newChannelAlarm() *alarm {
 	}
 	a.action = func() { offer(a.ticks, Now()) }
 	c := channelOf(a.ticks)
-	c.capacity, c.alarm = 1, a
+	c.capacity = 1
+	c.alarm = a
 	return a
 }
 
 func (a *alarm) set(d time.Duration) (wasPending bool) {
 	wasPending = a.stop()
 	delay := int64(min(max(d, 0), delayMax))
-	a.due, a.pending = current.server.clock+delay, after(delay, a.ring)
+	a.due = current.server.clock + delay
+	a.pending = after(delay, a.ring)
 	return wasPending
 }
 
@@ -134,7 +147,8 @@ func (a *alarm) stop() (wasPending bool) {
 	a.ringIfDue()
 	wasPending = a.pending.stop()
 	if c := channelOf(a.ticks); c != nil && Settings.Project.HasSynchronousTimers && len(c.buffer) > 0 {
-		c.buffer, wasPending = nil, true
+		c.buffer = nil
+		wasPending = true
 	}
 	return wasPending
 }
@@ -151,7 +165,10 @@ func (a *alarm) ring() {
 
 // ringIfDue makes sure that nobody finds a timer pending after its exact time. The alarm can be nil.
 func (a *alarm) ringIfDue() {
-	if a != nil && a.pending != nil && a.pending.server == current.server && a.due <= current.server.clock && a.pending.stop() {
+	if a == nil || a.pending == nil || a.pending.server != current.server {
+		return
+	}
+	if a.due <= current.server.clock && a.pending.stop() {
 		a.ring()
 	}
 }

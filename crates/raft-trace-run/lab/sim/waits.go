@@ -1,5 +1,9 @@
 package sim
 
+// This file parks tasks (simulated goroutines), and describes those that are still parked at the end of a run, so that
+// a deadlock can be reported. A task's stack is not recorded when it parks. Instead, describe wakes the task briefly
+// and asks it to record its own stack.
+
 // wait is the reason why a task is parked.
 type wait struct {
 	what  string
@@ -36,21 +40,26 @@ func park(what string, lock *lockState) {
 	}
 	reason := wait{what: what, since: task.server.clock, lock: lock}
 	task.waiting = &reason
-	for handOver(); reason.isAsked; handOver() {
-		reason.isAsked, reason.at = false, fullStack()
+	handOver()
+	for reason.isAsked {
+		reason.isAsked = false
+		reason.at = fullStack()
+		handOver()
 	}
 	task.waiting = nil
 }
 
-// LongWaits lists the tasks that have waited since before the given time for one holder of a lock, or in a function that
-// was called from outside. The solution's own goroutines often wait that long for anything else, with good reason.
+// LongWaits lists the tasks that have waited since before the given time for one holder of a lock, or in a function
+// that was called from outside. The solution's own goroutines often wait that long for anything else, with good reason.
 func (s *Server) LongWaits(before int64) (waits []Wait) {
 	for _, task := range s.tasks {
 		reason := task.waiting
 		if reason == nil || reason.since > before {
 			continue
 		}
-		if reason.lock == nil && task.Name != "" || reason.lock != nil && reason.lock.isHeldSince(before) {
+		isBlockedCall := reason.lock == nil && task.Name != ""
+		isBlockedByHolder := reason.lock != nil && reason.lock.isHeldSince(before)
+		if isBlockedCall || isBlockedByHolder {
 			waits = append(waits, task.describe(map[*Task]bool{}))
 		}
 	}
@@ -74,14 +83,18 @@ func (t *Task) describe(seen map[*Task]bool) Wait {
 	if reason == nil {
 		return described
 	}
+
 	reason.isAsked = true
 	t.Wake()
 	Settle()
-	described.What, described.At = reason.what, reason.at
+	described.What = reason.what
+	described.At = reason.at
+
 	seen[t] = true
 	if reason.lock != nil && reason.lock.holds != nil {
 		hold := reason.lock.holds
-		described.LockedAt, described.IsSelf = hold.site.Lines(), hold.task == t
+		described.LockedAt = hold.site.Lines()
+		described.IsSelf = hold.task == t
 		if !seen[hold.task] {
 			holder := hold.task.describe(seen)
 			described.Holder = &holder
@@ -114,12 +127,14 @@ func (l *waitList) push(added *waiter) {
 func (l *waitList) wakeOne() {
 	for l.first != nil {
 		oldest := l.first
-		if l.first = oldest.next; l.first == nil {
+		l.first = oldest.next
+		if l.first == nil {
 			l.last = nil
 		}
 		// A copy of the list may have woken it.
 		if !oldest.isWoken {
-			if oldest.isWoken = true; oldest.task != nil {
+			oldest.isWoken = true
+			if oldest.task != nil {
 				oldest.task.Wake()
 			}
 			return

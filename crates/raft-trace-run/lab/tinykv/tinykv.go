@@ -1,5 +1,8 @@
-// Package tinykv adapts the RawNode of TinyKV's project 2 to the host. It plays the part of the raftstore: it ticks, and
-// for each Ready it saves, sends, applies and advances.
+// Package tinykv adapts the RawNode of TinyKV's project 2 to the host. It plays the part of the raftstore: it ticks,
+// and for each Ready it saves, sends, applies and advances.
+//
+// A RawNode is not safe for concurrent use, so each server has one goroutine that calls it. Ticks, messages and
+// proposals reach that goroutine as functions in its inbox. The host counts servers from 0, and TinyKV from 1.
 //
 // The builder replaces the two imports from TinyKV with the solution's packages.
 package tinykv
@@ -26,9 +29,11 @@ const (
 // A RawNode that returns this many Readys in a row is assumed never to advance.
 const readysMax = 100
 
+const inboxCapacity = 4096
+
 type adapter struct {
 	disks map[int]*storage
-	// readsConfState is known once the first node has checked it.
+	// readsConfState says whether the solution takes its peers from the storage. The first node to start checks that.
 	isChecked, readsConfState bool
 }
 
@@ -39,7 +44,8 @@ type node struct {
 	raw     *raft.RawNode
 	peers   []uint64
 	inbox   chan func()
-	isBusy  bool
+	// isBusy is set while the storage may lag behind the RawNode, so that the two must not be observed.
+	isBusy bool
 }
 
 // Main runs the solution.
@@ -50,7 +56,7 @@ func (a *adapter) Summarize(summary *host.Summary) {
 }
 
 func (a *adapter) Start(server *host.Server, clusterSize int) host.Node {
-	n := &node{adapter: a, server: server, inbox: make(chan func(), 4096), isBusy: true}
+	n := &node{adapter: a, server: server, inbox: make(chan func(), inboxCapacity), isBusy: true}
 	for id := 1; id <= clusterSize; id++ {
 		n.peers = append(n.peers, uint64(id))
 	}
@@ -70,11 +76,28 @@ func (a *adapter) Start(server *host.Server, clusterSize int) host.Node {
 }
 
 func (n *node) run() {
+	n.createRawNode()
+	for {
+		n.handleReadys()
+		n.isBusy = false
+		input := sim.Receive(n.inbox)
+		n.isBusy = true
+
+		// Like the raftstore, handle all queued inputs before asking for a Ready.
+		input()
+		for sim.Len(n.inbox) > 0 {
+			sim.Receive(n.inbox)()
+		}
+	}
+}
+
+func (n *node) createRawNode() {
 	if !n.isChecked {
 		n.isChecked = true
 		n.readsConfState = checkConfState(n.server.Index, n.peers)
 	}
 	n.storage.hasConfState = n.readsConfState && !raft.IsEmptyHardState(n.storage.hardState)
+
 	raw, err := newRawNode(uint64(n.server.Index+1), n.storage)
 	if err != nil {
 		panic(err)
@@ -82,22 +105,18 @@ func (n *node) run() {
 	if raw == nil || raw.Raft == nil {
 		sim.Fail("unfinished", "NewRawNode")
 	}
+
 	n.server.WatchNumber("(vote)", func() int { return int(n.storage.hardState.Vote) })
 	n.server.Watch(raw.Raft)
-	for n.raw = raw; ; {
-		for count := 0; raw.HasReady(); count++ {
-			if count == readysMax {
-				sim.Fail("ready")
-			}
-			n.handle(raw.Ready())
+	n.raw = raw
+}
+
+func (n *node) handleReadys() {
+	for count := 0; n.raw.HasReady(); count++ {
+		if count == readysMax {
+			sim.Fail("ready")
 		}
-		n.isBusy = false
-		input := sim.Receive(n.inbox)
-		n.isBusy = true
-		// Like the raftstore, handle all queued inputs before asking for a Ready.
-		for input(); sim.Len(n.inbox) > 0; {
-			sim.Receive(n.inbox)()
-		}
+		n.handle(n.raw.Ready())
 	}
 }
 
@@ -110,6 +129,8 @@ func (n *node) handle(ready raft.Ready) {
 	if !raft.IsEmptyHardState(ready.HardState) {
 		n.storage.hardState = ready.HardState
 	}
+
+	// Each append to the solution's msgs has left a mark with its line. They fit the messages only if the counts agree.
 	sources := sim.TakeMarks()
 	for i := range ready.Messages {
 		source := ""
@@ -118,6 +139,7 @@ func (n *node) handle(ready raft.Ready) {
 		}
 		n.send(&ready.Messages[i], source)
 	}
+
 	for _, entry := range ready.CommittedEntries {
 		n.apply(entry)
 	}
@@ -127,13 +149,16 @@ func (n *node) handle(ready raft.Ready) {
 func (n *node) apply(entry pb.Entry) {
 	var command any
 	if number := commandOf(entry); number > 0 {
-		command, host.Promises[number] = number, host.Promise{Index: int(entry.Index), Term: int(entry.Term)}
+		command = number
+		host.Promises[number] = host.Promise{Index: int(entry.Index), Term: int(entry.Term)}
 	}
+	// The storage must not have another entry at a committed index.
 	if saved, err := n.storage.Term(entry.Index); err == nil && saved != entry.Term {
 		sim.Fail("unsaved", strconv.Itoa(int(entry.Index)))
 	}
 	n.server.Apply(int(entry.Index), command, sim.Sent{})
 	n.storage.applied = uint64(n.server.Applied())
+
 	interval := uint64(sim.Settings.SnapshotInterval)
 	if interval > 0 && n.storage.applied%interval == 0 && n.storage.applied > 0 {
 		n.storage.compact(n.storage.applied - 1)
@@ -156,6 +181,7 @@ func (n *node) send(message *pb.Message, source string) {
 	})
 }
 
+// transferred returns a copy that shares no memory with the message, as if it had crossed a network.
 func transferred(message *pb.Message) *pb.Message {
 	copied := &pb.Message{}
 	if err := host.Transfer(message, copied); err != nil {
@@ -181,7 +207,8 @@ func (n *node) Observe() *host.State {
 	if n.isBusy {
 		return nil
 	}
-	r, disk := n.raw.Raft, n.storage
+	r := n.raw.Raft
+	disk := n.storage
 	role := "follower"
 	switch r.State {
 	case raft.StateCandidate:
@@ -189,9 +216,10 @@ func (n *node) Observe() *host.State {
 	case raft.StateLeader:
 		role = "leader"
 	}
-	log := &host.Log{Snapshot: int(disk.truncated.Index), After: int(disk.truncated.Index), Entries: [][2]int{}}
+
+	log := &host.Log{Snapshot: int(disk.truncated.Index), After: int(disk.truncated.Index), Entries: []host.Entry{}}
 	for _, entry := range disk.entries {
-		log.Entries = append(log.Entries, [2]int{int(entry.Term), commandOf(entry)})
+		log.Entries = append(log.Entries, host.Entry{int(entry.Term), commandOf(entry)})
 	}
 	commit := int(max(disk.hardState.Commit, disk.applied))
 	return &host.State{Role: role, Term: int(r.Term), Vote: int(r.Vote) - 1, Commit: commit, Log: log}
@@ -202,24 +230,35 @@ func commandOf(entry pb.Entry) int {
 	return number
 }
 
+// describe translates a message to the terms of the Raft paper, for the trace.
 func describe(m *pb.Message) *host.Message {
 	number := func(value uint64) *int { converted := int(value); return &converted }
-	described, ok := &host.Message{Type: m.MsgType.String(), Term: number(m.Term), Fields: host.FieldsOf(m)}, !m.Reject
+	described := &host.Message{Type: m.MsgType.String(), Term: number(m.Term), Fields: host.FieldsOf(m)}
+	ok := !m.Reject
 	for i, field := range described.Fields {
 		if field.Name == "MsgType" {
 			described.Fields[i].Value = described.Type
 		}
 	}
+
 	switch m.MsgType {
 	case pb.MessageType_MsgRequestVote:
-		described.Type, described.Index, described.IndexTerm = "RequestVote", number(m.Index), number(m.LogTerm)
+		described.Type = "RequestVote"
+		described.Index = number(m.Index)
+		described.IndexTerm = number(m.LogTerm)
 	case pb.MessageType_MsgRequestVoteResponse:
-		described.Type, described.OK = "RequestVoteReply", &ok
+		described.Type = "RequestVoteReply"
+		described.OK = &ok
 	case pb.MessageType_MsgAppend:
-		described.Type, described.Index, described.IndexTerm = "AppendEntries", number(m.Index), number(m.LogTerm)
-		described.Entries, described.Commit = number(uint64(len(m.Entries))), number(m.Commit)
+		described.Type = "AppendEntries"
+		described.Index = number(m.Index)
+		described.IndexTerm = number(m.LogTerm)
+		described.Entries = number(uint64(len(m.Entries)))
+		described.Commit = number(m.Commit)
 	case pb.MessageType_MsgAppendResponse:
-		if described.Type, described.OK = "AppendEntriesReply", &ok; ok {
+		described.Type = "AppendEntriesReply"
+		described.OK = &ok
+		if ok {
 			described.Index = number(m.Index)
 		}
 	case pb.MessageType_MsgSnapshot:
