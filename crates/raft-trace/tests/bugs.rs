@@ -1,23 +1,26 @@
-//! Traces of programs with typical bugs: the simulation runs with one rule off. The first violation is the right one,
-//! and the rule that is off gets the blame.
+//! For a trace with a typical bug, the checker finds the right violation first and blames the right rule of Raft.
+//!
+//! Some traces come from the simulator, which has a scenario for each rule that switches the rule off. The others are
+//! written out here as tables of states.
 
 use raft_scenario::included;
 use raft_trace::{Guarantee, Reader, Violation};
 
 /// Keeps only the servers' state, like the trace of a program that does not log messages.
 fn without_messages(text: &str) -> String {
-    let lines = text.lines().filter_map(|line| {
-        let is_message = |name: &str| line.contains(&format!("\"{name}\":{{"));
-        if is_message("send") || is_message("lose") {
-            return None;
-        }
-        let Some((before, after)) = line.split_once(",\"receive\":{") else {
-            return Some(format!("{line}\n"));
-        };
-        let (_, after) = after.split_once('}')?;
-        (after != "}").then(|| format!("{before}{after}\n"))
-    });
-    lines.collect()
+    text.lines().filter_map(line_without_message).collect()
+}
+
+/// `None` if the line has nothing but a message.
+fn line_without_message(line: &str) -> Option<String> {
+    if line.contains(r#""send":{"#) || line.contains(r#""lose":{"#) {
+        return None;
+    }
+    let Some((before, message)) = line.split_once(r#","receive":{"#) else {
+        return Some(format!("{line}\n"));
+    };
+    let (_, after) = message.split_once('}')?;
+    (after != "}").then(|| format!("{before}{after}\n"))
 }
 
 fn check(text: &str) -> Vec<Violation> {
@@ -61,8 +64,9 @@ fn disabled_rule_is_blamed() {
             "write-term-with-entries" => "persist-vote",
             name => name,
         };
-        // Other rules are about answers to clients, or about liveness, which a trace does not show.
+
         let text = trace_without_rule(included.name);
+        // The rules about answers to clients and about liveness leave no violation in a trace.
         if let Some(rule) = blamed(&check(&text)) {
             let report = report(&text);
             assert!(report.contains(&format!("(rule {expected})")), "{report}");
@@ -70,7 +74,7 @@ fn disabled_rule_is_blamed() {
             checked += 1;
         }
     }
-    assert_eq!(checked, 23);
+    assert_eq!(checked, 23, "the number of rules whose absence shows in a trace");
 }
 
 #[test]
@@ -119,6 +123,7 @@ fn an_entry_can_be_removed_before_its_leader_commits_it() {
          b follower  2 c  1    0
          c leader    2 c  1    0",
     ));
+
     assert_eq!(violations[0].guarantee, Guarantee::LeaderCompleteness);
     assert_eq!(blamed(&violations), Some("truncate-only-on-conflict"));
 }
@@ -134,6 +139,7 @@ fn a_leader_whose_log_was_always_empty_violates_completeness() {
          b follower  2 c  1    0
          c leader    2 c  -    0",
     ));
+
     assert_eq!(violations[0].guarantee, Guarantee::LeaderCompleteness);
     assert_eq!(violations[0].event, 5);
     assert_eq!(blamed(&violations), Some("log-up-to-date"));
@@ -162,6 +168,7 @@ fn a_leader_elected_by_a_minority_lacks_entries_too() {
          e follower  2 d  -    0
          d leader    2 d  2    0",
     ));
+
     assert_eq!(violations[0].guarantee, Guarantee::LeaderCompleteness);
     assert_eq!(blamed(&violations), Some("majority"));
 }
@@ -175,6 +182,7 @@ fn leader_overwrites_its_own_entries() {
          a leader    3 a  1,1  0
          a leader    3 a  1,3  0",
     ));
+
     assert_eq!(violations[0].guarantee, Guarantee::LeaderAppendOnly);
     assert_eq!(blamed(&violations), None);
 }
@@ -190,6 +198,7 @@ fn follower_without_consistency_check_overcommits() {
          b leader    2 b  2,2    1
          a follower  2 -  1,2    1",
     ));
+
     let guarantees: Vec<_> = violations.iter().map(|violation| violation.guarantee).collect();
     assert_eq!(guarantees, [Guarantee::StateMachineSafety, Guarantee::LogMatching]);
     assert_eq!(blamed(&violations), Some("check-previous-entry"));
@@ -203,6 +212,8 @@ fn a_cleared_vote_is_blamed_only_if_it_cannot_be_a_restart() {
          a follower  1 c  1    0",
     );
     assert!(!report(&votes).contains("clear"));
+
+    // This program reports its starts, so the vote was not lost in an unreported restart.
     let start = r#"{"ms":0,"server":"a","event":"start","term":0,"vote":null}"#;
     let report = report(&format!("{start}\n{votes}"));
     let line = report.lines().find(|line| line.contains("a cleared its vote for b"));
@@ -217,6 +228,7 @@ fn a_leader_that_keeps_its_role_is_found_without_messages() {
          b leader    2 b  1    0
          a leader    2 -  1    0",
     ));
+
     assert!(
         report.contains("The cause: a server does not become a follower"),
         "{report}"
@@ -235,6 +247,7 @@ fn consequences_need_a_common_cause() {
         causes(&trace_without_rule("persist-vote"))[..2],
         [None, Some(Guarantee::OneVotePerTerm)]
     );
+
     let two_mistakes = states(
         "a follower  1 b  1    0
          a follower  1 c  1    0

@@ -1,9 +1,14 @@
 //! Correct runs that look broken at first sight, each beside the real mistake that it resembles.
+//!
+//! Most traces here are tables with one event per row. The columns are the server, its role, term and vote (`-` for
+//! none), the terms in its log (or only the log's length) and its commit index. Any further word is either
+//! `field=value` or an event such as `start`. Rows are 10 ms apart, but a row that begins with `+` follows after 50 µs.
+//!
+//! Where a trace is ambiguous, the checker reports a `Doubt`, together with the number of the line that has raised it.
 
 use raft_trace::{Doubt, Guarantee, Trace};
 
-/// In each line a server, its role, term, vote, log and commit index, and perhaps more fields. A line follows the last
-/// one after 10 ms, or at once if it begins with `+`.
+/// Converts a table to JSON lines and reads them.
 fn read(table: &str) -> Trace {
     let mut text = String::new();
     let mut us = 0;
@@ -26,6 +31,7 @@ fn read(table: &str) -> Trace {
     trace
 }
 
+/// Expects exactly these broken guarantees and these doubts, each with its line.
 #[track_caller]
 fn check(table: &str, broken: &[Guarantee], doubts: &[(Doubt, u32)]) {
     let trace = read(table);
@@ -35,6 +41,7 @@ fn check(table: &str, broken: &[Guarantee], doubts: &[(Doubt, u32)]) {
             assert!(mistake.is_none(), "{mistake:?}");
         }
     }
+
     let verdicts: Vec<_> = trace.runs.iter().map(|run| raft_trace::verdict(&run.history)).collect();
     let found: Vec<_> = verdicts
         .iter()
@@ -45,88 +52,136 @@ fn check(table: &str, broken: &[Guarantee], doubts: &[(Doubt, u32)]) {
     assert_eq!((&found[..], &doubted[..]), (broken, doubts));
 }
 
+#[track_caller]
+fn check_correct(table: &str) {
+    check(table, &[], &[]);
+}
+
+#[track_caller]
+fn check_doubt(table: &str, doubt: Doubt, line: u32) {
+    check(table, &[], &[(doubt, line)]);
+}
+
+#[track_caller]
+fn check_broken(table: &str, guarantee: Guarantee) {
+    check(table, &[guarantee], &[]);
+}
+
 #[test]
 fn a_snapshot_replaces_entries_that_conflict_with_it() {
-    let start = "a leader 1 a [1,1,1] 1 \n b leader 2 b [1,2,2] 3 \n";
-    for rest in ["[] 3 after=3 snapshot=3", "[2] 3 after=2 snapshot=2"] {
-        check(&format!("{start} a follower 2 - {rest}"), &[], &[]);
-    }
+    let start = "a leader 1 a [1,1,1] 1
+                 b leader 2 b [1,2,2] 3";
+    check_correct(&format!("{start} \n a follower 2 - [] 3 after=3 snapshot=3"));
+    check_correct(&format!("{start} \n a follower 2 - [2] 3 after=2 snapshot=2"));
+
+    // Without a snapshot, a commits its own conflicting entries.
     check(
-        &format!("{start} a follower 2 - [1,1,1] 3"),
+        &format!("{start} \n a follower 2 - [1,1,1] 3"),
         &[Guarantee::StateMachineSafety],
         &[(Doubt::WhichCheck, 3)],
     );
 }
 
+/// `after=N` says that the log's first N entries are not listed. They are either unchanged or in a snapshot.
 #[test]
 fn the_after_field_can_imply_a_snapshot() {
-    let start = "a leader 1 a [1,1,1] 1 \n b leader 2 b [1,2,2,2] 4 \n a follower 2 -";
+    let start = "a leader 1 a [1,1,1]   1
+                 b leader 2 b [1,2,2,2] 4";
     let doubt = (Doubt::Snapshot, 3);
+
+    // Only a snapshot can explain these, because a's old entries 2 and 3 conflict with b's.
     for rest in ["[] 3 after=3", "[] 4 after=4", "[2] 3 after=2", "[2] 1 after=2"] {
-        check(&format!("{start} {rest}"), &[], &[doubt]);
+        check(&format!("{start} \n a follower 2 - {rest}"), &[], &[doubt]);
     }
-    check(&format!("{start} [2] 2 after=1"), &[], &[]);
-    check(
-        &format!("{start} [2] 1 after=2 snapshot=0"),
-        &[Guarantee::LogMatching],
-        &[],
+
+    // Entry 1 has no conflict, so no snapshot is needed.
+    check_correct(&format!("{start} \n a follower 2 - [2] 2 after=1"));
+
+    // A server that denies having a snapshot has kept the conflicting entry.
+    check_broken(
+        &format!("{start} \n a follower 2 - [2] 1 after=2 snapshot=0"),
+        Guarantee::LogMatching,
     );
-    let early = "a leader 1 a [1,1] 1 \n a follower 2 - [] 2 after=2 \n b leader 2 b [1,2] 2";
-    check(early, &[], &[]);
+
+    let early = "a leader   1 a [1,1] 1
+                 a follower 2 - []    2 after=2
+                 b leader   2 b [1,2] 2";
+    check_correct(early);
+
     // The rest of the run is still judged.
-    let elected = format!("{start} [] 3 after=3 \n a leader 3 a [] 3 after=3");
+    let elected = format!("{start} \n a follower 2 - [] 3 after=3 \n a leader 3 a [] 3 after=3");
     check(&elected, &[Guarantee::LeaderCompleteness], &[doubt]);
 }
 
+/// Row 3 shows that this program uses `after` to list only its new entries.
 #[test]
 fn incremental_logs_imply_no_snapshot() {
-    let start = "a leader 1 a [1,1] 1 \n b leader 2 b [1,2,2] 2 \n b leader 2 b [2] 2 after=3 \n a follower 2 -";
-    check(&format!("{start} [2] 1 after=2"), &[Guarantee::LogMatching], &[]);
-    check(&format!("{start} [] 2 after=2"), &[], &[(Doubt::Snapshot, 4)]);
+    let start = "a leader 1 a [1,1]   1
+                 b leader 2 b [1,2,2] 2
+                 b leader 2 b [2]     2 after=3";
+    check_broken(
+        &format!("{start} \n a follower 2 - [2] 1 after=2"),
+        Guarantee::LogMatching,
+    );
+    check_doubt(&format!("{start} \n a follower 2 - [] 2 after=2"), Doubt::Snapshot, 4);
 }
 
 #[test]
 fn next_run_may_change_servers() {
+    // Each letter is a server. All start, and the second one elects the first.
     let run = |servers: &str| {
         let starts = servers.chars().map(|name| format!("{name} follower 0 - [] 0 start\n"));
         let leader = &servers[..1];
         let other = &servers[1..2];
         starts.collect::<String>() + &format!("{other} follower 1 {leader} [] 0 \n {leader} leader 1 {leader} [] 0\n")
     };
+
     for next in ["bacde", "edcba", "xyz", "cb"] {
         let table = run("abc") + &run(next);
-        check(&table, &[], &[]);
+        check_correct(&table);
         assert_eq!(read(&table).runs[1].guessed_at, Some(6), "{next}");
     }
 }
 
+/// A first entry from term 0 is either a placeholder at index 0 or a real entry at index 1. Only with a placeholder
+/// does b lack the committed entry 2.
 #[test]
 fn term_0_entry_is_decided_by_indexes() {
-    let rest = "a leader 1 a [0,1,1,1,1] 2 \n b leader 2 b [0,1] 0";
-    check(&format!("a follower 0 - [0] 1 \n {rest}"), &[], &[]);
-    check(
+    let rest = "a leader 1 a [0,1,1,1,1] 2
+                b leader 2 b [0,1]       0";
+    check_correct(&format!("a follower 0 - [0] 1 \n {rest}"));
+    check_broken(
         &format!("a leader 1 a [0,1] 1 \n {rest}"),
-        &[Guarantee::LeaderCompleteness],
-        &[],
+        Guarantee::LeaderCompleteness,
     );
-    check(rest, &[], &[(Doubt::FirstEntry, 2)]);
-    check(&rest.replace("[0", r#"[{"term":0,"index":1}"#), &[], &[]);
+    check_doubt(rest, Doubt::FirstEntry, 2);
+    check_correct(&rest.replace("[0", r#"[{"term":0,"index":1}"#));
 }
 
+/// A program can write a line after it has raised its term, but before it has updated its vote or role.
 #[test]
 fn half_changed_state_is_no_violation() {
-    check(
-        "a follower 1 b [] 0 \n a candidate 2 b [] 0 \n +a candidate 2 a [] 0",
-        &[],
-        &[(Doubt::HalfChanged, 2)],
-    );
-    let leader = "a leader 1 a [] 0 \n b leader 2 b [] 0 \n a leader 2 a [] 0 \n +a follower 2 - [] 0";
-    check(leader, &[], &[(Doubt::HalfChanged, 3)]);
-    check(&leader.replace('+', ""), &[Guarantee::ElectionSafety], &[]);
-    let twice = "a follower 1 b [] 0 \n b candidate 2 b [] 0 \n a follower 2 b [] 0 \n +a follower 2 c [] 0";
-    check(twice, &[Guarantee::OneVotePerTerm], &[]);
+    let vote = "a  follower  1 b [] 0
+                a  candidate 2 b [] 0
+                +a candidate 2 a [] 0";
+    check_doubt(vote, Doubt::HalfChanged, 2);
+
+    let leader = "a  leader   1 a [] 0
+                  b  leader   2 b [] 0
+                  a  leader   2 a [] 0
+                  +a follower 2 - [] 0";
+    check_doubt(leader, Doubt::HalfChanged, 3);
+    check_broken(&leader.replace('+', ""), Guarantee::ElectionSafety);
+
+    // Here b really is a candidate in term 2, so the first vote counts.
+    let twice = "a  follower  1 b [] 0
+                 b  candidate 2 b [] 0
+                 a  follower  2 b [] 0
+                 +a follower  2 c [] 0";
+    check_broken(twice, Guarantee::OneVotePerTerm);
 }
 
+/// Row 4 has the state from before the restart, so it comes from an old instance that is still running.
 #[test]
 fn a_killed_instance_can_time_out() {
     let table = "a follower  1 b [1]   1
@@ -134,70 +189,71 @@ fn a_killed_instance_can_time_out() {
                  a follower  2 c [1,2] 2
                  a candidate 2 a [1]   1
                  a follower  2 c [1,2] 2";
-    check(table, &[], &[(Doubt::KilledInstance, 4)]);
-    check(
-        &table.replace("a [1]   1", "a [1,2] 2"),
-        &[Guarantee::OneVotePerTerm],
-        &[],
-    );
+    check_doubt(table, Doubt::KilledInstance, 4);
+
+    // With the current state, row 4 is a second vote.
+    check_broken(&table.replace("a [1]   1", "a [1,2] 2"), Guarantee::OneVotePerTerm);
 }
 
 #[test]
 fn restart_may_lose_unsent_candidacy() {
-    let before = "a follower 1 - [] 0 \n a candidate 2 a [] 0";
+    let before = "a follower  1 - [] 0
+                  a candidate 2 a [] 0";
     let after = "a follower 1 - [] 0 start";
-    check(&format!("{before} \n {after}"), &[], &[(Doubt::Unsaved, 3)]);
-    check(
+    check_doubt(&format!("{before} \n {after}"), Doubt::Unsaved, 3);
+
+    // Once b has voted, the candidacy is known to have left the server.
+    check_broken(
         &format!("{before} \n b follower 2 a [] 0 \n {after}"),
-        &[Guarantee::TermsNeverFall],
-        &[],
+        Guarantee::TermsNeverFall,
     );
 }
 
 #[test]
 fn log_length_shows_only_missing_entries() {
-    let table = "a leader 1 a 0 0 \n a leader 1 a 2 0 \n b leader 2 b 0 0 \n b leader 2 b 2 2 \n a follower 2 - 2 2";
-    check(table, &[], &[]);
-    check(
-        &format!("{table} \n c leader 3 c 1 0"),
-        &[Guarantee::LeaderCompleteness],
-        &[],
-    );
+    let table = "a leader   1 a 0 0
+                 a leader   1 a 2 0
+                 b leader   2 b 0 0
+                 b leader   2 b 2 2
+                 a follower 2 - 2 2";
+    check_correct(table);
+    check_broken(&format!("{table} \n c leader 3 c 1 0"), Guarantee::LeaderCompleteness);
 }
 
 #[test]
 fn unreported_restart_may_lower_commit_index() {
-    let table = "a leader 1 a [1] 1 \n a follower 1 a [1] 0";
-    check(table, &[], &[(Doubt::Restart, 2)]);
-    let lengths = "a leader 1 a 0 0 \n a leader 1 a 2 1 \n a follower 1 a 2 0";
-    check(lengths, &[], &[(Doubt::Restart, 3)]);
-    check(
+    let table = "a leader   1 a [1] 1
+                 a follower 1 a [1] 0";
+    check_doubt(table, Doubt::Restart, 2);
+
+    let lengths = "a leader   1 a 0 0
+                   a leader   1 a 2 1
+                   a follower 1 a 2 0";
+    check_doubt(lengths, Doubt::Restart, 3);
+
+    // A restart is no excuse if the program reports its starts, or if the server still leads.
+    check_broken(
         &format!("a follower 0 - [] 0 start \n {table}"),
-        &[Guarantee::CommitsNeverFall],
-        &[],
+        Guarantee::CommitsNeverFall,
     );
-    check(
-        &table.replace("follower", "leader"),
-        &[Guarantee::CommitsNeverFall],
-        &[],
-    );
+    check_broken(&table.replace("follower", "leader"), Guarantee::CommitsNeverFall);
 }
 
 #[test]
 fn log_start_is_optional() {
     let table = |rest: &str| format!("a leader 2 a [1,1,2] 3 \n a leader 2 a {rest}");
-    check(&table(r#"[{"term":2,"index":3}] 3"#), &[], &[]);
-    check(&table("[2] 3 snapshot=2"), &[], &[(Doubt::LogStart, 2)]);
-    check(&table("[] 3 snapshot=2 after=2"), &[Guarantee::LeaderAppendOnly], &[]);
+    check_correct(&table(r#"[{"term":2,"index":3}] 3"#));
+    check_doubt(&table("[2] 3 snapshot=2"), Doubt::LogStart, 2);
+    check_broken(&table("[] 3 snapshot=2 after=2"), Guarantee::LeaderAppendOnly);
 }
 
 #[test]
 fn values_are_read_as_languages_print_them() {
-    check("a Role.FOLLOWER 1 Some(b) [] 0 \n a follower 1 b [] 0", &[], &[]);
+    check_correct("a Role.FOLLOWER 1 Some(b) [] 0 \n a follower 1 b [] 0");
     let table = r#"a leader   1 a [{"term":1,"value":[{"x":1,"y":"z"}]}] 0
                    b follower 1 a [{"term":1,"value":[{"y":"z","x":1}]}] 0"#;
-    check(table, &[], &[]);
-    check(&table.replacen('z', "w", 1), &[Guarantee::LogMatching], &[]);
+    check_correct(table);
+    check_broken(&table.replacen('z', "w", 1), Guarantee::LogMatching);
 }
 
 #[test]
@@ -207,7 +263,9 @@ fn a_rejected_request_explains_no_entry_of_a_later_term() {
         {"t":3,"server":"a","receive":{"type":"AppendEntries","term":1,"index":0,"entries":[1]},"log":1}
         {"t":4,"server":"a","role":"leader","term":2,"log":1}
         {"t":5,"server":"a","log":2}"#;
+
     let history = &raft_trace::read(text.as_bytes()).unwrap().runs[0].history;
+
     let entry = history.state(5).servers()[0].log.get(2).unwrap();
     assert_eq!(history.entry(entry).term, Some(2));
 }
@@ -219,7 +277,9 @@ fn arrivals_alone_do_not_show_what_a_follower_has() {
         {"t":3,"server":"b","receive":{"type":"AppendEntries","index":1,"entries":[1]}}
         {"t":4,"server":"c","receive":{"type":"AppendEntriesReply","from":"b","ok":true}}
         {"t":5,"server":"b","role":"leader","term":2}"#;
+
     let history = &raft_trace::read(text.as_bytes()).unwrap().runs[0].history;
+
     assert_eq!(raft_trace::check(history), []);
 }
 
@@ -227,7 +287,9 @@ fn arrivals_alone_do_not_show_what_a_follower_has() {
 fn snapshot_install_is_inferred_from_reply() {
     let text = r#"{"t":1,"server":"a","receive":{"type":"InstallSnapshot","term":2,"index":7,"index_term":2}}
         {"t":2,"server":"a","send":{"type":"InstallSnapshotReply","term":2}}"#;
+
     let history = &raft_trace::read(text.as_bytes()).unwrap().runs[0].history;
+
     assert_eq!(history.state(2).servers()[0].snapshot, 7);
 }
 
@@ -244,7 +306,8 @@ fn a_vote_and_the_next_candidacy_in_one_step_are_two_terms() {
         let trace = raft_trace::read(text.as_bytes()).unwrap();
         raft_trace::verdict(&trace.runs[0].history).violations.len()
     };
-    assert_eq!([violations(9), violations(10)], [0, 1]);
+    assert_eq!(violations(9), 0, "the vote is from the term before the candidacy");
+    assert_eq!(violations(10), 1, "the vote and the candidacy share a term");
 }
 
 #[test]
@@ -260,6 +323,8 @@ fn a_request_is_stale_if_its_own_line_shows_a_higher_term() {
 {"t":5,"server":"S1","role":"leader"}
 {"t":5,"server":"S1","send":{"to":"S2","id":5,"type":"AppendEntries","term":4,"index":0,"entries":[1,1]}}
 "#;
+
     let report = raft_trace::report(&raft_trace::read(text.as_bytes()).unwrap());
+
     assert_eq!(report.violations, 0, "{}", report.text);
 }

@@ -1,13 +1,16 @@
 //! One trace, in which a server votes twice, in the forms in which programs and loggers save it.
+//!
+//! Server a votes for b and, a second later, for c in the same term. The report therefore has one violation exactly if
+//! the reader has found both events.
 
 use std::io::Write as _;
 
 use raft_trace::{Problem, Reader, Trace, report};
 
-const ONE: &str = r#"{"t":1,"server":"a","term":4,"vote":"b"}"#;
-const TWO: &str = r#"{"t":2,"server":"a","term":4,"vote":"c"}"#;
+const VOTE_B: &str = r#"{"t":1,"server":"a","term":4,"vote":"b"}"#;
+const VOTE_C: &str = r#"{"t":2,"server":"a","term":4,"vote":"c"}"#;
 
-/// Byte by byte, because a chunk can end anywhere.
+/// Reads byte by byte, because a chunk can end anywhere, and checks that reading all at once gives the same report.
 fn read(bytes: impl AsRef<[u8]>) -> Trace {
     let mut reader = Reader::default();
     bytes.as_ref().chunks(1).for_each(|byte| reader.push(byte));
@@ -21,10 +24,12 @@ fn read(bytes: impl AsRef<[u8]>) -> Trace {
 
 /// Both votes are read, a second apart and in these lines, and nothing is left over.
 #[track_caller]
-fn check(bytes: impl AsRef<[u8]>, [first, second]: [u32; 2]) {
+fn check_votes_in_lines(bytes: impl AsRef<[u8]>, [first, second]: [u32; 2]) {
     let trace = read(&bytes);
     let text = String::from_utf8_lossy(bytes.as_ref());
-    assert_eq!((&trace.skipped[..], report(&trace).violations), (&[][..], 1), "{text}");
+    assert_eq!(trace.skipped, [], "{text}");
+    assert_eq!(report(&trace).violations, 1, "{text}");
+
     let events = trace.runs[0]
         .history
         .events()
@@ -42,17 +47,25 @@ fn gzip(bytes: impl AsRef<[u8]>) -> Vec<u8> {
 #[test]
 fn objects_are_found_in_any_layout() {
     let pretty = |text: &str| text.replace('{', "{\n  ").replace(',', ",\n  ").replace('}', "\n}");
-    check(format!("[{ONE}, {TWO}]"), [1, 1]);
-    check(format!("{ONE}{TWO}"), [1, 1]);
-    check(format!("{ONE}{TWO}").replace('}', r#","log":[1,2,],}"#), [1, 1]);
-    check(format!("{ONE}\r{TWO}\r"), [1, 2]);
-    check(format!("{ONE}\r\n\r\n{TWO}\r\n"), [1, 3]);
-    check(format!("[\n{ONE},\n{TWO}\n]"), [2, 3]);
-    check(pretty(&format!("{ONE}\n{TWO}")), [1, 7]);
-    check(pretty(&format!("[\n{ONE},{TWO}\n]")), [2, 8]);
-    check(format!("[{}, {}]", pretty(ONE), pretty(TWO)), [1, 6]);
-    check(format!("{{\n\"events\": [\n{ONE},\n{TWO}\n]\n}}"), [3, 4]);
-    check(format!("{{\"log\":{ONE:?}}}\n{{\"Output\":{TWO:?}}}"), [1, 2]);
+
+    // Several objects in one line.
+    check_votes_in_lines(format!("[{VOTE_B}, {VOTE_C}]"), [1, 1]);
+    check_votes_in_lines(format!("{VOTE_B}{VOTE_C}"), [1, 1]);
+    check_votes_in_lines(format!("{VOTE_B}{VOTE_C}").replace('}', r#","log":[1,2,],}"#), [1, 1]);
+
+    // One object in each line.
+    check_votes_in_lines(format!("{VOTE_B}\r{VOTE_C}\r"), [1, 2]);
+    check_votes_in_lines(format!("{VOTE_B}\r\n\r\n{VOTE_C}\r\n"), [1, 3]);
+    check_votes_in_lines(format!("[\n{VOTE_B},\n{VOTE_C}\n]"), [2, 3]);
+
+    // Objects that span six lines each.
+    check_votes_in_lines(pretty(&format!("{VOTE_B}\n{VOTE_C}")), [1, 7]);
+    check_votes_in_lines(pretty(&format!("[\n{VOTE_B},{VOTE_C}\n]")), [2, 8]);
+    check_votes_in_lines(format!("[{}, {}]", pretty(VOTE_B), pretty(VOTE_C)), [1, 6]);
+
+    // Objects inside other objects, also as strings.
+    check_votes_in_lines(format!("{{\n\"events\": [\n{VOTE_B},\n{VOTE_C}\n]\n}}"), [3, 4]);
+    check_votes_in_lines(format!("{{\"log\":{VOTE_B:?}}}\n{{\"Output\":{VOTE_C:?}}}"), [1, 2]);
 }
 
 /// These lines are why the checker has its own JSON reader: a strict one would drop the vote.
@@ -66,23 +79,24 @@ fn json_from_printf_is_read_although_it_is_not_strict() {
         r#""log":[1 2]"#,
         r#""state":{"ok":True}"#,
     ] {
-        let line = TWO.replace('}', &format!(",{flaw}}}"));
+        let line = VOTE_C.replace('}', &format!(",{flaw}}}"));
         assert!(serde_json::from_str::<serde_json::Value>(&line).is_err(), "{line}");
-        assert_eq!(report(&read(format!("{ONE}\n{line}"))).violations, 1, "{line}");
+        assert_eq!(report(&read(format!("{VOTE_B}\n{line}"))).violations, 1, "{line}");
     }
 }
 
 #[test]
 fn gzip_and_utf_16_are_detected() {
-    let text = format!("{ONE}\n{TWO}\n");
+    let text = format!("{VOTE_B}\n{VOTE_C}\n");
     let utf_16: Vec<u8> = text.encode_utf16().flat_map(u16::to_le_bytes).collect();
-    check(&utf_16, [1, 2]);
-    check(gzip(gzip(utf_16)), [1, 2]);
-    check([gzip(format!("{ONE}\n")), gzip(TWO)].concat(), [1, 2]);
+    check_votes_in_lines(&utf_16, [1, 2]);
+    check_votes_in_lines(gzip(gzip(utf_16)), [1, 2]);
+    check_votes_in_lines([gzip(format!("{VOTE_B}\n")), gzip(VOTE_C)].concat(), [1, 2]);
 }
 
 #[test]
 fn timestamps_in_common_formats() {
+    // Each of these replaces the start of an event, up to its first comma. `#` stands for the second.
     for start in [
         r#"{"t":#000e-03,"#,
         r#"{"t":1.76632000#E9,"#,
@@ -93,16 +107,20 @@ fn timestamps_in_common_formats() {
         "08:00:0#.000250 raft.go:12: {",
     ] {
         let line = |second, line: &str| start.replace('#', second) + line.split_once(',').unwrap().1;
-        check(line("1", ONE) + "\n" + &line("2", TWO), [1, 2]);
+        check_votes_in_lines(line("1", VOTE_B) + "\n" + &line("2", VOTE_C), [1, 2]);
     }
-    let trace = read(format!("{ONE}\n{TWO}").replace("\"t\":", "\"t\":180000000000"));
+}
+
+#[test]
+fn a_time_that_is_too_large_for_seconds_is_read_as_milliseconds() {
+    let trace = read(format!("{VOTE_B}\n{VOTE_C}").replace("\"t\":", "\"t\":180000000000"));
     assert_eq!(trace.skipped[0].problem, Problem::OtherUnit("ms"));
     assert_eq!(trace.runs[0].history.events()[1].at_us, 1_000);
 }
 
 #[test]
 fn skipped_lines_name_their_cause() {
-    let compressed = gzip(format!("{ONE}\n"));
+    let compressed = gzip(format!("{VOTE_B}\n"));
     for (bytes, cause) in [
         (&b"PK\x03\x04\x14\0\0\0"[..], "This is a ZIP archive: extract it first"),
         (&compressed[..compressed.len() - 4], "damaged or truncated"),
@@ -126,12 +144,9 @@ fn skipped_lines_name_their_cause() {
 fn truncated_line_spares_the_next() {
     let whole = r#"{"t":0,"server":"a","send":{"to":"b"},"log":[{"term":1},{"term":1}]}"#;
     for end in 1..whole.len() {
-        let trace = read(format!("{}\n{ONE}\n{TWO}", &whole[..end]));
-        assert_eq!(
-            (report(&trace).violations, &trace.skipped[0].lines[..]),
-            (1, &[1][..]),
-            "{end}"
-        );
+        let trace = read(format!("{}\n{VOTE_B}\n{VOTE_C}", &whole[..end]));
+        assert_eq!(report(&trace).violations, 1, "{end}");
+        assert_eq!(trace.skipped[0].lines, [1], "{end}");
     }
 }
 
@@ -139,8 +154,10 @@ fn truncated_line_spares_the_next() {
 fn interleaved_tests_are_separate_runs() {
     let named = |line: &str, run: &str| line.replace('{', &format!("{{\"run\":\"{run}\","));
     for text in [
-        format!("=== RUN   A\n=== PAUSE A\n=== RUN   B\n=== CONT  A\n{ONE}\n=== NAME  B\n{TWO}\n=== NAME  A\n{ONE}"),
-        [named(ONE, "A"), named(TWO, "B"), named(ONE, "A")].join("\n"),
+        format!(
+            "=== RUN   A\n=== PAUSE A\n=== RUN   B\n=== CONT  A\n{VOTE_B}\n=== NAME  B\n{VOTE_C}\n=== NAME  A\n{VOTE_B}"
+        ),
+        [named(VOTE_B, "A"), named(VOTE_C, "B"), named(VOTE_B, "A")].join("\n"),
     ] {
         let trace = read(text);
         let runs = trace
@@ -149,17 +166,20 @@ fn interleaved_tests_are_separate_runs() {
             .map(|run| (run.name.as_deref(), run.history.events().len()));
         assert_eq!(runs.collect::<Vec<_>>(), [(Some("A"), 2), (Some("B"), 1)]);
     }
-    let late = read(format!("{{\"run\":\"A\"}}\n{ONE}\n{{\"end\":\"A\"}}\n{TWO}"));
-    assert_eq!(
-        (report(&late).violations, &late.skipped[0].problem),
-        (0, &Problem::AfterEnd)
-    );
 }
 
 #[test]
+fn events_after_the_end_of_a_run_are_skipped() {
+    let late = read(format!("{{\"run\":\"A\"}}\n{VOTE_B}\n{{\"end\":\"A\"}}\n{VOTE_C}"));
+    assert_eq!(report(&late).violations, 0);
+    assert_eq!(late.skipped[0].problem, Problem::AfterEnd);
+}
+
+/// A vote for `0` or `None` is no vote, unless the trace also has a server of that name.
+#[test]
 fn no_vote_spellings_can_be_server_names() {
     for nobody in ["0", "\"None\"", "\"<nil>\""] {
-        let text = format!("{}\n{TWO}\n", ONE.replace("\"b\"", nobody));
+        let text = format!("{}\n{VOTE_C}\n", VOTE_B.replace("\"b\"", nobody));
         assert_eq!(report(&read(&text)).violations, 0);
         assert_eq!(
             report(&read(format!("{text}{{\"t\":3,\"server\":{nobody}}}"))).violations,
@@ -168,25 +188,31 @@ fn no_vote_spellings_can_be_server_names() {
     }
 }
 
+/// The report on a trace that uses a JSON string as the name of a run, a server and an unknown field.
+fn report_with_name(name: &str) -> String {
+    let text = format!("{{\"run\":\"a\"}}\n{VOTE_B}\n{VOTE_C}\n{{\"t\":3,\"server\":1,\"a\":1}}");
+    report(&read(text.replace("\"a\"", name))).text
+}
+
 #[test]
-fn names_stay_text() {
-    let with = |name: &str| {
-        report(&read(
-            format!("{{\"run\":\"a\"}}\n{ONE}\n{TWO}\n{{\"t\":3,\"server\":1,\"a\":1}}").replace("\"a\"", name),
-        ))
-        .text
-    };
-    let text = with(r#""\u001b[2J\u009b\u202e""#);
+fn control_characters_in_names_are_not_printed() {
+    let text = report_with_name(r#""\u001b[2J\u009b\u202e""#);
     assert!(
         !text.contains(['\x1b', '\u{9b}', '\u{202e}']) && text.contains("[2J"),
         "{text:?}"
     );
-    assert!(with("\"שרת\"").contains("\u{2068}שרת\u{2069} voted twice"));
+}
+
+#[test]
+fn right_to_left_names_are_isolated() {
+    assert!(report_with_name("\"שרת\"").contains("\u{2068}שרת\u{2069} voted twice"));
+}
+
+#[test]
+fn names_that_are_not_utf_8_stay_distinct() {
     let gbk = read(b"{\"t\":1,\"server\":\"\xbc\xd7\"}\n{\"t\":2,\"server\":\"\xb1\xfb\"}");
-    assert_eq!(
-        (gbk.runs[0].history.servers().len(), &gbk.skipped[0].problem),
-        (2, &Problem::NotUtf8)
-    );
+    assert_eq!(gbk.runs[0].history.servers().len(), 2);
+    assert_eq!(gbk.skipped[0].problem, Problem::NotUtf8);
 }
 
 #[cfg(unix)]
@@ -208,49 +234,56 @@ fn command_file_names_and_usage() {
 
 #[test]
 fn quoted_and_nested_events() {
-    check(format!("level=INFO msg={ONE:?}\nlevel=INFO msg={TWO:?}"), [1, 2]);
-    check(format!("[{ONE:?},{TWO:?}]"), [1, 1]);
-    check(format!(r#"{{"run":"x","events":[{ONE},{TWO}]}}"#), [1, 1]);
+    check_votes_in_lines(format!("level=INFO msg={VOTE_B:?}\nlevel=INFO msg={VOTE_C:?}"), [1, 2]);
+    check_votes_in_lines(format!("[{VOTE_B:?},{VOTE_C:?}]"), [1, 1]);
+    check_votes_in_lines(format!(r#"{{"run":"x","events":[{VOTE_B},{VOTE_C}]}}"#), [1, 1]);
 }
 
 #[test]
 fn torn_line_spares_the_next() {
-    for len in r#"{"t":"#.len()..ONE.len() {
-        let trace = read(format!("{ONE}\n{}{TWO}", &ONE[..len]));
+    for len in r#"{"t":"#.len()..VOTE_B.len() {
+        let trace = read(format!("{VOTE_B}\n{}{VOTE_C}", &VOTE_B[..len]));
         assert_eq!((trace.skipped.len(), report(&trace).violations), (1, 1), "{len}");
     }
 }
 
 #[test]
 fn verdict_mentions_skipped_events() {
-    let utf_16: String = TWO.chars().flat_map(|letter| [letter, '\0']).collect();
-    for lost in [&utf_16, &TWO[1..], r#"{"run":"x","node":"a"}"#] {
-        let text = report(&read(format!("{ONE}\n {lost}"))).text;
+    let utf_16: String = VOTE_C.chars().flat_map(|letter| [letter, '\0']).collect();
+    for lost in [&utf_16, &VOTE_C[1..], r#"{"run":"x","node":"a"}"#] {
+        let text = report(&read(format!("{VOTE_B}\n {lost}"))).text;
         assert!(text.ends_with("in the readable part.\n"), "{text}");
     }
 }
 
+/// One line for each of the times.
+fn events_at(server: &str, times: &[u32]) -> String {
+    let line = |t| format!("{{\"t\":{t},\"server\":\"{server}\"}}\n");
+    times.iter().map(line).collect()
+}
+
 #[test]
 fn reversed_file_is_not_checked() {
-    let lines = |server: &str, times: &[u32]| {
-        let line = |t| format!("{{\"t\":{t},\"server\":\"{server}\"}}\n");
-        times.iter().map(line).collect::<Vec<_>>().concat()
-    };
-    let one_of_two = lines("a", &[1, 2, 3]) + &lines("b", &[9, 8, 7, 6, 5, 4, 3, 2, 1]);
-    for (text, line) in [
-        (TWO.replace('4', "5") + "\n" + ONE, 2),
-        (lines("a", &[3, 2, 1]) + r#"{"run":"x"}"#, 2),
+    let one_of_two = events_at("a", &[1, 2, 3]) + &events_at("b", &[9, 8, 7, 6, 5, 4, 3, 2, 1]);
+    for (text, reported_line) in [
+        (VOTE_C.replace('4', "5") + "\n" + VOTE_B, 2),
+        (events_at("a", &[3, 2, 1]) + r#"{"run":"x"}"#, 2),
         (one_of_two, 5),
     ] {
         let trace = read(text);
-        assert_eq!((trace.runs.len(), &trace.skipped[0].lines[..]), (0, &[line][..]));
+        assert_eq!(trace.runs.len(), 0);
+        assert_eq!(trace.skipped[0].lines, [reported_line]);
         assert!(report(&trace).text.contains("newest line comes first"));
     }
-    let restart = lines("a", &[5]) + r#"{"t":0,"server":"a","event":"start"}"#;
+}
+
+#[test]
+fn a_few_steps_back_in_time_are_no_reversed_file() {
+    let restart = events_at("a", &[5]) + r#"{"t":0,"server":"a","event":"start"}"#;
     for text in [
         restart,
-        lines("a", &[2, 1, 4, 3]),
-        lines("a", &[1, 2]) + &lines("b", &[2, 1]),
+        events_at("a", &[2, 1, 4, 3]),
+        events_at("a", &[1, 2]) + &events_at("b", &[2, 1]),
     ] {
         assert_eq!(read(text).skipped, []);
     }

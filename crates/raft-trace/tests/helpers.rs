@@ -1,4 +1,7 @@
 //! Each helper writes a run that can be read. `cargo xtask libraries` runs the one for openraft.
+//!
+//! A helper is a short file in `helpers/` that users copy into their own Raft to write traces. `tests/programs` has
+//! programs that use them.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -40,6 +43,7 @@ fn check(folder: &Path, words: &[&str], events: usize) {
     command.args(&words[1..]).current_dir(folder).env("RAFT_TRACE", &file);
     let output = command.output().unwrap();
     assert!(output.status.success(), "{output:?}");
+
     let text = fs::read_to_string(file).unwrap();
     assert!(text.lines().last().unwrap().starts_with(r#"{"end":"#), "{text}");
     let trace = raft_trace::read(text.as_bytes()).unwrap();
@@ -50,6 +54,7 @@ fn check(folder: &Path, words: &[&str], events: usize) {
         (Some("my test"), events)
     );
     assert_eq!(run.history.servers(), ["7"]);
+
     let state = run.history.state(2);
     let server = &state.servers()[0];
     assert_eq!(

@@ -5,6 +5,7 @@ use std::io::{ErrorKind, Write as _};
 use raft_trace::Reader;
 use raft_trace_check::internal::{Limits, TooLarge};
 
+/// Limits that a test can reach quickly. Most tests try an input at a limit, and one just above it.
 const SMALL: Limits = Limits {
     file_bytes: 2_000_000,
     lines: 50_000,
@@ -16,6 +17,8 @@ const SMALL: Limits = Limits {
     memory_bytes: 100_000_000,
 };
 
+/// Input is pushed in pieces of this many bytes, so that the pieces end in the middle of lines.
+const PIECE_LEN: usize = 777;
 const EVENT: &str = "{\"t\":1,\"server\":\"a\"}\n";
 
 pub(crate) fn gzip(bytes: &[u8]) -> Vec<u8> {
@@ -44,7 +47,7 @@ fn load(limits: Limits, bytes: &[u8], piece_len: usize) -> Result<usize, TooLarg
 fn check(text: &str, expected: Result<usize, TooLarge>) {
     let plain = text.as_bytes();
     for bytes in [plain, &gzip(plain), &gzip(&gzip(plain))] {
-        for piece_len in [777, usize::MAX] {
+        for piece_len in [PIECE_LEN, usize::MAX] {
             assert_eq!(load(SMALL, bytes, piece_len), expected);
         }
     }
@@ -58,9 +61,13 @@ fn a_file_is_limited_by_its_unpacked_size() {
 }
 
 #[test]
-fn lines_are_limited_in_number_and_length() {
+fn lines_are_limited_in_number() {
     check(&"\n".repeat(50_000), Ok(0));
     check(&"\n".repeat(50_001), Err(TooLarge::Lines { max: 50_000 }));
+}
+
+#[test]
+fn lines_are_limited_in_length() {
     let too_long = Err(TooLarge::Line {
         line: 2,
         bytes_max: 100_000,
@@ -70,6 +77,8 @@ fn lines_are_limited_in_number_and_length() {
         check(&format!("{longest}{end}"), Ok(1));
         check(&format!("{longest}x{end}"), too_long);
     }
+
+    // An object that spans many lines counts as one line.
     check(&format!("{EVENT}{{\n{}", "\"a\": 1,\n".repeat(20_000)), too_long);
 }
 
@@ -78,6 +87,10 @@ fn a_line_of_many_events_can_be_longer_than_one_event() {
     let events = vec![EVENT.trim(); 1_000].join(",");
     check(&format!("[{events}]"), Ok(1_000));
     check(&format!("{{\"events\":[{events}]}}"), Ok(1_000));
+}
+
+#[test]
+fn events_are_limited_in_length() {
     let too_long = Err(TooLarge::Event {
         line: 1,
         bytes_max: 10_000,
@@ -89,18 +102,27 @@ fn a_line_of_many_events_can_be_longer_than_one_event() {
 }
 
 #[test]
-fn names_events_and_runs_are_limited() {
+fn names_are_limited_in_length() {
     let voting_for = |name| format!("{EVENT}{{\"t\":1,\"server\":\"a\",\"vote\":\"{name}\"}}");
     check(&voting_for("0123456789"), Ok(2));
     check(
         &voting_for("0123456789a"),
         Err(TooLarge::Name { line: 2, bytes_max: 10 }),
     );
-    assert_eq!(load(SMALL, EVENT.repeat(30_000).as_bytes(), 777), Ok(30_000));
+}
+
+#[test]
+fn events_are_limited_in_number() {
+    assert_eq!(load(SMALL, EVENT.repeat(30_000).as_bytes(), PIECE_LEN), Ok(30_000));
     assert_eq!(
-        load(SMALL, EVENT.repeat(30_001).as_bytes(), 777),
+        load(SMALL, EVENT.repeat(30_001).as_bytes(), PIECE_LEN),
         Err(TooLarge::Events { max: 30_000 })
     );
+}
+
+#[test]
+fn runs_are_limited_in_number() {
+    // A run of four events without a marker. The next one begins when both servers are in term 0 again.
     let all = |term| ["a", "b"].map(|name| format!("{{\"t\":1,\"server\":\"{name}\",\"term\":{term}}}\n"));
     let unmarked = [all(0), all(1)].concat().concat();
     check(&unmarked.repeat(5), Ok(20));
@@ -109,6 +131,7 @@ fn names_events_and_runs_are_limited() {
     }
 }
 
+/// Each input exceeds its memory limit in a different way, and fits into four times that limit.
 #[test]
 fn memory_is_limited_whatever_fills_it() {
     let line = |fields: String| format!("{{\"t\":1,\"server\":\"a\",{fields}}}\n");
@@ -118,6 +141,7 @@ fn memory_is_limited_whatever_fills_it() {
     let lost = lines(10_000, &|_| r#""lose":{"to":"b"}"#.to_owned());
     let padding = "x".repeat(1_000);
     let mb = 1_000_000;
+
     for (what, text, memory_bytes) in [
         ("listed entries", lines(300, &|_| log.clone()), mb),
         ("implied entries", lines(40, &|nth| format!("\"log\":{nth}000")), mb),
@@ -129,13 +153,14 @@ fn memory_is_limited_whatever_fills_it() {
             memory_bytes,
             ..Limits::default()
         };
-        let loaded = load(limits, text.as_bytes(), 777);
+        let loaded = load(limits, text.as_bytes(), PIECE_LEN);
         assert!(matches!(loaded, Err(TooLarge::Memory { .. })), "{what}: {loaded:?}");
+
         let roomy = Limits {
             memory_bytes: 4 * memory_bytes,
             ..limits
         };
-        assert!(load(roomy, text.as_bytes(), 777).is_ok(), "{what}");
+        assert!(load(roomy, text.as_bytes(), PIECE_LEN).is_ok(), "{what}");
     }
 }
 

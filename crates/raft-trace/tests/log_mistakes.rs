@@ -12,6 +12,7 @@ const START: &str = r#"{"t":0,"server":"S1","role":"leader","term":2,"log":[{"te
 {"t":0,"server":"S3","role":"follower","term":2,"log":[],"commit":0}
 "#;
 
+/// The cause of the first mistake in the lines, which follow `START`.
 fn cause(lines: &str) -> Option<String> {
     let trace = raft_trace::read(format!("{START}{lines}\n").as_bytes()).unwrap();
     assert_eq!(trace.skipped, []);
@@ -20,7 +21,8 @@ fn cause(lines: &str) -> Option<String> {
     Some(mistake.causes[0].text.text(Lang::En))
 }
 
-fn check(wrong: &str, [from, to]: [&str; 2], expected: &str) {
+/// The lines must be blamed on the expected cause, and must have no mistake once `from` is replaced with `to`.
+fn check_blame_and_repair(wrong: &str, [from, to]: [&str; 2], expected: &str) {
     let found = cause(wrong).unwrap_or_default();
     assert!(found.contains(expected), "{found}");
     assert_eq!(cause(&wrong.replace(from, to)), None, "after the repair");
@@ -29,7 +31,7 @@ fn check(wrong: &str, [from, to]: [&str; 2], expected: &str) {
 #[test]
 fn a_follower_takes_a_write() {
     let lines = r#"{"t":1,"server":"S2","event":"write 8","after":1,"log":[{"term":2,"value":8}]}"#;
-    check(lines, ["S2", "S1"], "not the leader");
+    check_blame_and_repair(lines, ["S2", "S1"], "not the leader");
 }
 
 #[test]
@@ -37,14 +39,14 @@ fn a_repeated_request_is_appended_again() {
     let lines = r#"{"t":1,"server":"S2",
     "receive":{"from":"S1","type":"AppendEntries","term":2,"index":0,"entries":1},
     "after":1,"log":[{"term":2,"value":7}]}"#;
-    check(lines, [r#""after":1"#, r#""after":0"#], "already has");
+    check_blame_and_repair(lines, [r#""after":1"#, r#""after":0"#], "already has");
 }
 
 #[test]
 fn a_candidate_sends_its_current_term() {
     let lines = r#"{"t":1,"server":"S2","role":"candidate","term":3,
     "send":{"to":"S3","type":"RequestVote","term":3,"index":1,"index_term":3}}"#;
-    check(
+    check_blame_and_repair(
         lines,
         [r#""index_term":3"#, r#""index_term":2"#],
         "term of its last entry",
@@ -55,7 +57,7 @@ fn a_candidate_sends_its_current_term() {
 fn a_new_leader_drops_uncommitted_entries() {
     let lines = r#"{"t":1,"server":"S2","role":"candidate","term":3}
 {"t":2,"server":"S2","receive":{"from":"S3","type":"RequestVoteReply","term":3,"ok":true},"role":"leader","log":[]}"#;
-    check(lines, [r#","log":[]"#, ""], "its own log");
+    check_blame_and_repair(lines, [r#","log":[]"#, ""], "its own log");
 }
 
 #[test]
@@ -63,7 +65,7 @@ fn a_restart_commits_the_whole_log() {
     let lines = r#"{"t":1,"server":"S1","after":1,"log":[2]}
 {"t":2,"server":"S1","event":"crash"}
 {"t":3,"server":"S1","event":"start","role":"follower","term":2,"log":[2,2],"commit":2}"#;
-    check(lines, [r#""commit":2"#, r#""commit":0"#], "whole log");
+    check_blame_and_repair(lines, [r#""commit":2"#, r#""commit":0"#], "whole log");
 }
 
 #[test]

@@ -4,6 +4,8 @@ mod bugs;
 mod catalog;
 mod command;
 mod correct;
+mod etcd;
+mod exit;
 mod files;
 mod forms;
 mod helpers;

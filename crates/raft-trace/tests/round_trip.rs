@@ -18,41 +18,60 @@ struct ExpectedServer {
     log: Log<kv::Command>,
 }
 
-fn seen(world: &World) -> Vec<ExpectedServer> {
-    let servers = world.servers().iter().map(|server| {
-        let node = server.node();
-        ExpectedServer {
-            role: node.map_or(Role::Down, |node| match node.role() {
-                raft_core::Role::Follower(_) => Role::Follower,
-                raft_core::Role::PreCandidate(_) => Role::PreCandidate,
-                raft_core::Role::Candidate(_) => Role::Candidate,
-                raft_core::Role::Leader(_) => Role::Leader,
-            }),
-            term: node.map(|node| node.current_term().0),
-            vote: node.map_or(Vote::Unknown, |node| {
-                let vote = node.voted_for();
-                vote.map_or(Vote::None, |id| Vote::For(ServerId(id.0 as u16 - 1)))
-            }),
-            commit: node.map(|node| node.commit_index().0),
-            log: server.log().clone(),
-        }
-    });
-    servers.collect()
+/// The simulated cluster after the trace's first `lines` lines.
+struct Checkpoint {
+    lines: usize,
+    servers: Vec<ExpectedServer>,
 }
 
-/// Each moment is the number of lines so far, and the cluster after them.
-fn write(play: &Play) -> (String, Vec<(usize, Vec<ExpectedServer>)>) {
+fn expected_servers(world: &World) -> Vec<ExpectedServer> {
+    let mut servers = Vec::new();
+    for server in world.servers() {
+        let log = server.log().clone();
+        servers.push(match server.node() {
+            None => ExpectedServer {
+                role: Role::Down,
+                term: None,
+                vote: Vote::Unknown,
+                commit: None,
+                log,
+            },
+            Some(node) => ExpectedServer {
+                role: match node.role() {
+                    raft_core::Role::Follower(_) => Role::Follower,
+                    raft_core::Role::PreCandidate(_) => Role::PreCandidate,
+                    raft_core::Role::Candidate(_) => Role::Candidate,
+                    raft_core::Role::Leader(_) => Role::Leader,
+                },
+                term: Some(node.current_term().0),
+                // The simulator counts servers from 1, and a history counts them from 0.
+                vote: node
+                    .voted_for()
+                    .map_or(Vote::None, |id| Vote::For(ServerId(id.0 as u16 - 1))),
+                commit: Some(node.commit_index().0),
+                log,
+            },
+        });
+    }
+    servers
+}
+
+/// Returns the trace, and a checkpoint for each step that has added lines to it.
+fn write(play: &Play) -> (String, Vec<Checkpoint>) {
     let mut text = String::new();
-    let mut moments = Vec::new();
+    let mut checkpoints = Vec::new();
     let mut lines = 0;
     play.recording.write_trace(play.end, |world, new| {
         if !new.is_empty() {
             text += new;
             lines += new.lines().count();
-            moments.push((lines, seen(world)));
+            checkpoints.push(Checkpoint {
+                lines,
+                servers: expected_servers(world),
+            });
         }
     });
-    (text, moments)
+    (text, checkpoints)
 }
 
 fn read(text: &str) -> History {
@@ -65,23 +84,26 @@ fn read(text: &str) -> History {
 }
 
 fn compare(history: &History, state: &State, servers: &[ExpectedServer]) -> Result<(), String> {
-    for (slot, seen) in servers.iter().enumerate() {
+    for (slot, simulated) in servers.iter().enumerate() {
         let name = format!("S{}", slot + 1);
         let id = history.servers().iter().position(|server| *server == name);
         let server = state.server(ServerId(id.ok_or("a server is missing")? as u16));
-        let same_role = server.role == seen.role;
+
+        let same_role = server.role == simulated.role;
         // A server that is down has no term and no commit index, only what is on its disk.
-        let same_state = (server.term, server.vote, server.commit) == (seen.term, seen.vote, seen.commit);
-        if !same_role || !(same_state || seen.role == Role::Down) {
-            let expected = (seen.role, seen.term, seen.vote, seen.commit);
+        let same_state =
+            (server.term, server.vote, server.commit) == (simulated.term, simulated.vote, simulated.commit);
+        if !same_role || !(same_state || simulated.role == Role::Down) {
+            let expected = (simulated.role, simulated.term, simulated.vote, simulated.commit);
             let found = (server.role, server.term, server.vote, server.commit);
             return Err(format!("{name}: {found:?} instead of {expected:?}"));
         }
-        let entries = seen.log.iter_from(seen.log.first_index());
+
+        let entries = simulated.log.iter_from(simulated.log.first_index());
         let expected: Vec<_> = entries.map(|(index, entry)| (index.0, Some(entry.term.0))).collect();
         let entries = server.log.iter_from(server.snapshot + 1);
         let found: Vec<_> = entries.map(|(index, id)| (index, history.entry(id).term)).collect();
-        if expected != found || server.snapshot != seen.log.base().index.0 {
+        if expected != found || server.snapshot != simulated.log.base().index.0 {
             return Err(format!(
                 "{name}: log {found:?} after {} instead of {expected:?}",
                 server.snapshot
@@ -92,7 +114,7 @@ fn compare(history: &History, state: &State, servers: &[ExpectedServer]) -> Resu
 }
 
 /// The guarantees that the simulation checks too, each with the time of its first violation.
-fn violated(history: &History, violations: &[Violation]) -> BTreeMap<&'static str, u64> {
+fn violated_in_trace(history: &History, violations: &[Violation]) -> BTreeMap<&'static str, u64> {
     let shared = violations
         .iter()
         .filter(|violation| violation.guarantee <= Guarantee::StateMachineSafety);
@@ -102,7 +124,7 @@ fn violated(history: &History, violations: &[Violation]) -> BTreeMap<&'static st
         .collect()
 }
 
-fn violated_in(play: &Play) -> BTreeMap<&'static str, u64> {
+fn violated_in_simulation(play: &Play) -> BTreeMap<&'static str, u64> {
     let ids: Vec<&str> = Guarantee::ALL.iter().map(|guarantee| guarantee.id()).collect();
     let properties = play.world.properties().expect("the properties are checked");
     let found = properties
@@ -113,13 +135,15 @@ fn violated_in(play: &Play) -> BTreeMap<&'static str, u64> {
         .collect()
 }
 
+/// Returns the differences between a scenario's simulation and its trace.
 fn check(name: &str, scenario: &Scenario) -> Vec<String> {
     let play = scenario.play();
-    let (text, moments) = write(&play);
+    let (text, checkpoints) = write(&play);
     let history = read(&text);
     let mut problems = Vec::new();
+
     let mut state = history.state(0);
-    for (lines, servers) in moments {
+    for Checkpoint { lines, servers } in checkpoints {
         while state.position() < lines {
             state.advance(&history);
         }
@@ -128,16 +152,18 @@ fn check(name: &str, scenario: &Scenario) -> Vec<String> {
             break;
         }
     }
+
     let found = raft_trace::check(&history);
-    let ours = violated(&history, &found);
-    let theirs = violated_in(&play);
-    if ours != theirs {
-        problems.push(format!("{name}: {ours:?} instead of {theirs:?}"));
+    let in_trace = violated_in_trace(&history, &found);
+    let in_simulation = violated_in_simulation(&play);
+    if in_trace != in_simulation {
+        problems.push(format!("{name}: {in_trace:?} instead of {in_simulation:?}"));
     }
-    if play.world.rules().are_all_on() && theirs.is_empty() && !found.is_empty() {
+
+    if play.world.rules().are_all_on() && in_simulation.is_empty() && !found.is_empty() {
         problems.push(format!("{name}: {found:?}, although all rules are on"));
     }
-    if play.world.rules().are_all_on() && theirs.is_empty() {
+    if play.world.rules().are_all_on() && in_simulation.is_empty() {
         problems.extend(raft_trace::first_mistake(&history, &[]).map(|mistake| format!("{name}: {mistake:?}")));
     }
     problems

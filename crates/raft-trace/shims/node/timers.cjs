@@ -1,4 +1,7 @@
 // Owns virtual time, and replaces every kind of timer.
+//
+// A timer never fires by itself: it only joins `pending`. The shim moves the clock with `advanceTo`, asks `next` for
+// the earliest timer, and fires it if it is due. Immediates stay real, unless a node keeps setting them to poll.
 
 const timers = require("node:timers");
 const promises = require("node:timers/promises");
@@ -7,20 +10,24 @@ const { promisify } = require("node:util");
 const DELAY_MS_MAX = 2 ** 31 - 1;
 // A node that sets this many immediates while no time passes is polling. Its next one waits for POLL_MS.
 const IMMEDIATES_MAX = 200;
+// After that wait, it gets only this many before it has to wait again.
 const IDLE_IMMEDIATES_MAX = 5;
 const POLL_MS = 10;
 
 const real = { setImmediate, clearImmediate };
 // By their ids, in the order in which they were set.
 const pending = new Map();
-let [nowUs, lastId, immediatesLeft] = [0, 0, IMMEDIATES_MAX];
+let nowUs = 0;
+let lastId = 0;
+let immediatesLeft = IMMEDIATES_MAX;
 
+// Stands in for the object that Node's setTimeout and setInterval return.
 class Timeout {
   #id = ++lastId;
   #hasRef = true;
   #isCleared = false;
 
-  constructor(repeats, callback, ms, args) {
+  constructor({ repeats = false, callback, ms, args = [] }) {
     if (typeof callback !== "function") throw new TypeError('The "callback" argument must be of type function.');
     const delayMs = ms >= 1 && ms <= DELAY_MS_MAX ? Number(ms) : 1;
     Object.assign(this, { repeats, callback, args, delayUs: Math.ceil(delayMs * 1000) });
@@ -70,8 +77,8 @@ function clear(timer) {
 }
 
 const virtual = {
-  setTimeout: (callback, ms, ...args) => new Timeout(false, callback, ms, args),
-  setInterval: (callback, ms, ...args) => new Timeout(true, callback, ms, args),
+  setTimeout: (callback, ms, ...args) => new Timeout({ callback, ms, args }),
+  setInterval: (callback, ms, ...args) => new Timeout({ repeats: true, callback, ms, args }),
   clearTimeout: clear,
   clearInterval: clear,
   setImmediate(callback, ...args) {
@@ -80,7 +87,7 @@ const virtual = {
       immediatesLeft = IDLE_IMMEDIATES_MAX;
       callback(...args);
     };
-    return new Timeout(false, poll, POLL_MS, []);
+    return new Timeout({ callback: poll, ms: POLL_MS });
   },
   clearImmediate: (timer) => (timer instanceof Timeout ? clear(timer) : real.clearImmediate(timer)),
 };
@@ -102,6 +109,7 @@ function abortable(set, cancel, value, signal) {
   });
 }
 
+// The replacements for node:timers/promises.
 const promised = {
   setTimeout: (ms, value, options) => abortable((done) => virtual.setTimeout(done, ms), clear, value, options?.signal),
   setImmediate: (value, options) => abortable(virtual.setImmediate, virtual.clearImmediate, value, options?.signal),
@@ -132,12 +140,16 @@ function install() {
 }
 
 function advanceTo(us) {
-  [nowUs, immediatesLeft] = [us, IMMEDIATES_MAX];
+  nowUs = us;
+  immediatesLeft = IMMEDIATES_MAX;
 }
 
+// The earliest pending timer, if any. Of several with the same time, it is the one that was set first.
 function next() {
   let first;
-  for (const timer of pending.values()) if (!(first?.atUs <= timer.atUs)) first = timer;
+  for (const timer of pending.values()) {
+    if (first === undefined || timer.atUs < first.atUs) first = timer;
+  }
   return first;
 }
 

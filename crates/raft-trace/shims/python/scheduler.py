@@ -3,6 +3,10 @@
 Each thread of the node is a real thread, but all except one are held at their gates. A thread runs until it waits, or
 until it gives way at a lock. The seed then chooses the next one. When no thread can run, time has to pass: the shim
 answers raft-trace, and the next call tells the time.
+
+Two kinds of threads would make a run endless or slow. A thread that spins never waits, so the turns of its loops are
+counted, and it is suspended when they run out. A thread that polls waits very briefly again and again, so its waits are
+stretched until a message gives it something to do.
 """
 
 from __future__ import annotations
@@ -25,14 +29,17 @@ MESSAGE_TURNS_MAX = 200
 IDLE_TURNS_MAX = 40
 # A wait of zero seconds counts as this many turns.
 TURNS_PER_POLL = 25
+# A thread that has run out of turns is treated as if it polled at this interval.
+SPIN_WAIT_US = 1_000
 GIVE_WAY_CHANCE = 0.25
 
-# It has an entry for each import in progress.
+# Python's own table, with an entry for each import in progress.
 import_locks: dict[str, object] = sys.modules["_frozen_importlib"]._module_locks
 
 
 class VirtualThread:
     def __init__(self) -> None:
+        # The thread blocks on this real lock until another thread releases it.
         self.gate = _thread.allocate_lock()
         self.gate.acquire()
         self.ident = _thread.get_ident()
@@ -42,6 +49,16 @@ class VirtualThread:
         # Whether it has looked at the clock or the input since it last waited. A thread that does neither may be
         # counting its sleeps, so they must not be stretched.
         self.is_watching = False
+
+    def begin_wait(self, seconds: float | None) -> bool:
+        """Counts a wait and renews the thread's turns. Returns whether the thread is polling."""
+        is_short = seconds is not None and seconds * 1e6 < POLL_US
+        self.short_waits = self.short_waits + 1 if is_short else 0
+        is_polling = self.short_waits > SHORT_WAITS_MAX and self.is_watching
+
+        self.is_watching = False
+        self.turns_max = self.turns_left = TURNS_MAX
+        return is_polling
 
 
 class Scheduler:
@@ -69,13 +86,11 @@ class Scheduler:
         if seconds is not None and seconds <= 0:
             self.turn(TURNS_PER_POLL)
             return bool(is_ready())
+
         # A real wait never ends exactly on time, and nodes rely on that when they compare times with `>`.
         end_us = None if seconds is None or seconds == math.inf else self.now_us + math.ceil(seconds * 1e6) + 1
         thread = self.current
-        thread.short_waits = thread.short_waits + 1 if seconds is not None and seconds * 1e6 < POLL_US else 0
-        is_polling = thread.short_waits > SHORT_WAITS_MAX and thread.is_watching
-        thread.is_watching = False
-        thread.turns_max = thread.turns_left = TURNS_MAX
+        is_polling = thread.begin_wait(seconds)
         while end_us is None or self.now_us < end_us:
             if waiters is None:
                 self.watchers[thread] = is_ready
@@ -97,7 +112,7 @@ class Scheduler:
         thread.turns_left -= count
         if thread.turns_left < 0 and not self.is_choosing:
             last_message_us = self.last_message_us
-            self.suspend(self.now_us + 1_000, True)
+            self.suspend(self.now_us + SPIN_WAIT_US, is_polling=True)
             thread.turns_max = MESSAGE_TURNS_MAX
             thread.turns_left = IDLE_TURNS_MAX if self.last_message_us == last_message_us else MESSAGE_TURNS_MAX
 
@@ -134,6 +149,7 @@ class Scheduler:
         self.choose().gate.release()
 
     def suspend(self, end_us: int | None, is_polling: bool) -> None:
+        """Blocks the current thread until it is woken or its deadline has come."""
         thread = self.current
         if end_us is not None:
             if is_polling:
@@ -159,12 +175,14 @@ class Scheduler:
             thread.gate.acquire()
 
     def choose(self) -> VirtualThread:
+        """Makes a random runnable thread the current one, after letting time pass until there is one."""
         self.is_choosing = True
         if not self.runnable:
             self.wake_ready()
         while not self.runnable:
             self.pass_time(min(self.deadlines_us.values(), default=None))
             self.wake_ready()
+
         count = len(self.runnable)
         self.current = self.runnable.pop(self.random.randrange(count) if count > 1 else 0)
         self.is_choosing = False

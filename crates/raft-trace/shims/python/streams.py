@@ -1,4 +1,10 @@
-"""The node's standard streams, and the ways of waiting for them."""
+"""The node's standard streams, and the ways of waiting for them.
+
+A Maelstrom node reads messages from stdin and writes messages to stdout. A real read would block the whole process, so
+`install` replaces the streams with objects in memory, along with the other routes to stdin: os.read, open, select and
+poll. A thread that finds no input waits in the scheduler, which runs other threads or lets virtual time pass. The shim
+delivers a message with `stdin.add`, and collects the node's messages with `stdout.take_lines`.
+"""
 
 from __future__ import annotations
 
@@ -19,7 +25,10 @@ from .scheduler import scheduler
 # More output than this in one instant is an endless loop.
 LINES_MAX = 1_000
 
-real_select, real_read, real_dup, real_open = select.select, os.read, os.dup, open
+real_select = select.select
+real_read = os.read
+real_dup = os.dup
+real_open = open
 
 
 class Input(io.RawIOBase):
@@ -29,6 +38,7 @@ class Input(io.RawIOBase):
 
     def __init__(self) -> None:
         self.unread: deque[bytes] = deque()
+        # Descriptor 0 and its duplicates.
         self.descriptors = {0}
 
     def add(self, line: str) -> None:
@@ -46,14 +56,17 @@ class Input(io.RawIOBase):
 
     def readline(self, size: int | None = -1, /) -> bytes:
         scheduler.current.is_watching = True
-        if not self.unread and not scheduler.wait_until(lambda: self.unread, None if os.get_blocking(0) else 0):
-            return b""
+        if not self.unread:
+            timeout = None if os.get_blocking(0) else 0
+            if not scheduler.wait_until(lambda: self.unread, timeout):
+                return b""
+
         line = self.unread.popleft()
         if size is not None and 0 <= size < len(line):
             self.unread.appendleft(line[size:])
             line = line[:size]
         if self.unread:
-            # The next wait must not be stretched: there is more to read.
+            # The scheduler slows down a thread that polls in vain, but this one has more to read.
             scheduler.current.short_waits = 0
         return line
 
@@ -131,25 +144,28 @@ class Poll:
         del self.masks[descriptor(file)]
 
     def poll(self, timeout: float | None = None) -> list[tuple[int, int]]:
-        events = (select.POLLIN, select.POLLOUT)
-        readers, writers = ([fd for fd, mask in self.masks.items() if mask & event] for event in events)
-        ready = virtual_select(readers, writers, [], None if timeout is None or timeout < 0 else timeout / 1_000)
-        return [(fd, event) for fds, event in zip(ready, events) for fd in fds]
+        readers = [fd for fd, mask in self.masks.items() if mask & select.POLLIN]
+        writers = [fd for fd, mask in self.masks.items() if mask & select.POLLOUT]
+        seconds = None if timeout is None or timeout < 0 else timeout / 1_000
+        readable, writable, _ = virtual_select(readers, writers, [], seconds)
+        return [(fd, select.POLLIN) for fd in readable] + [(fd, select.POLLOUT) for fd in writable]
 
 
-stdin, stdout = Input(), Output()
+stdin = Input()
+stdout = Output()
 
 
 def install() -> None:
-    texts = {
-        name: io.TextIOWrapper(raw, encoding="utf-8", errors="backslashreplace", write_through=True)
-        for name, raw in dict[str, Any](stdin=stdin, stdout=stdout, stderr=Log()).items()
-    }
-    for name, text in texts.items():
+    streams: dict[str, Any] = {"stdin": stdin, "stdout": stdout, "stderr": Log()}
+    for name, raw in streams.items():
+        text = io.TextIOWrapper(raw, encoding="utf-8", errors="backslashreplace", write_through=True)
         replace(sys, **{name: text, f"__{name}__": text})
+
     replace(os, read=virtual_read, dup=virtual_dup)
     replace(builtins, open=virtual_open)
     replace(io, open=virtual_open)
+
+    # Every kind of selector becomes the one that is built on select.
     replace(select, select=virtual_select, poll=Poll)
     replace(selectors.SelectSelector, _select=staticmethod(virtual_select))
     kinds = ("Default", "Poll", "Epoll", "Devpoll", "Kqueue")
@@ -168,6 +184,7 @@ def descriptor(file: Any) -> int:
 
 
 def virtual_select(readers: Any, writers: Any, others: Any, timeout: float | None = None) -> tuple[list[Any], ...]:
+    """Stands in for select.select. Stdin is ready if it has unread lines, and other files are really checked."""
     inputs = [file for file in readers if descriptor(file) in stdin.descriptors]
     real_readers = [file for file in readers if file not in inputs]
     ready: tuple[list[Any], ...] = ([], [], [])

@@ -2,6 +2,9 @@
 
 The standard library builds conditions, events, semaphores, barriers, timers, queues and executors from these two in
 plain Python, so they follow.
+
+Each threading.Thread gets a real thread and a VirtualThread, whose gate holds it until the scheduler chooses it. The
+functions `start`, `join` and `is_alive` replace the methods of threading.Thread, which is why they take `self`.
 """
 
 from __future__ import annotations
@@ -88,6 +91,7 @@ class Lock:
 def start(self: Any) -> None:
     if self.ident is not None:
         raise RuntimeError("threads can only be started once")
+
     thread = VirtualThread()
     thread.ident = self._ident = start_real_thread(run, (self, thread))
     internals["_active"][thread.ident] = self
@@ -105,6 +109,7 @@ def start_function(function: Callable[..., object], args: tuple[object, ...], kw
 
 
 def run(self: Any, thread: VirtualThread) -> None:
+    """The body of the real thread."""
     thread.gate.acquire()
     try:
         self.run()
@@ -113,6 +118,7 @@ def run(self: Any, thread: VirtualThread) -> None:
         # Plain Python would print the exception and go on, but here nobody would see it.
         if threading.excepthook is default_excepthook and not isinstance(error, SystemExit):
             channel.exit(1)
+
     del internals["_active"][thread.ident]
     end(self)
     scheduler.leave()

@@ -1,6 +1,7 @@
 //! The flags of each command, and their help.
 
 use std::ffi::OsString;
+use std::ops::RangeInclusive;
 use std::path::PathBuf;
 use std::time::Duration;
 
@@ -51,7 +52,7 @@ fn run() -> Command {
         .about(texts::run())
         .after_help(texts::protocol(DIALOGUE))
         .args(search(run::TIME_LIMIT, texts::run_sizes()))
-        .arg(number("timeout-ms", 1, 600_000, texts::timeout()))
+        .arg(number("timeout-ms", 1..=600_000, texts::timeout()))
         .arg(switch("maelstrom", texts::maelstrom()))
         .arg(
             option("first-node", "ID", texts::first_node())
@@ -114,12 +115,12 @@ fn search(time_limit: Duration, sizes: &str) -> impl Iterator<Item = Arg> {
     let seeds_help = texts::seeds(time_limit.as_secs());
     let servers_help = texts::servers(sizes);
     let own = [
-        number("seeds", 1, 1 << 40, &seeds_help),
-        number("from", 0, 1 << 52, texts::from()).default_value("1"),
-        number("servers", 2, 9, &servers_help),
+        number("seeds", 1..=1 << 40, &seeds_help),
+        number("from", 0..=1 << 52, texts::from()).default_value("1"),
+        number("servers", 2..=9, &servers_help),
         list("without", "FAULTS", texts::without()).value_parser(PossibleValuesParser::new(Fault::ALL.map(Fault::id))),
-        number("wait", 1, 86_400, texts::wait()).default_value("10"),
-        number("jobs", 1, 256, texts::jobs()),
+        number("wait", 1..=86_400, texts::wait()).default_value("10"),
+        number("jobs", 1..=256, texts::jobs()),
         file("trace", texts::trace()).default_value("raft-failure.jsonl"),
     ];
     own.into_iter().chain(html()).chain([page_address()])
@@ -144,8 +145,8 @@ fn html() -> [Arg; 2] {
     [file("html", texts::html()), file("page-file", texts::page_file())]
 }
 
-fn number(name: &'static str, min: u64, max: u64, help: &str) -> Arg {
-    option(name, "N", help).value_parser(value_parser!(u64).range(min..=max))
+fn number(name: &'static str, range: RangeInclusive<u64>, help: &str) -> Arg {
+    option(name, "N", help).value_parser(value_parser!(u64).range(range))
 }
 
 fn switch(name: &'static str, help: &'static str) -> Arg {

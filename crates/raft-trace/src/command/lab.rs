@@ -29,10 +29,12 @@ pub(super) fn run(flags: &ArgMatches) -> Done {
         withholds_hints: flags.get_flag("no-hints"),
         wait: Duration::from_secs(flags.get_one("wait").copied().unwrap_or_default()),
     };
+
     search::with_reporter(flags, |reporter| {
         let script = (debug || flags.get_flag("replay")).then(|| read_script(&reporter.script_file()));
         let script = script.transpose()?;
         settings.withholds_hints |= script.as_deref().is_some_and(Lab::script_withholds_hints);
+
         say(&texts::building(file_name(&package)));
         if let Some(remark) = only_raft(folder, &package) {
             say(&remark);
@@ -55,6 +57,7 @@ fn search(lab: &Lab, flags: &ArgMatches, reporter: &Reporter<'_>) -> Done {
     let added = search::named_faults(flags, "with");
     let left_out = OPTIONAL_FAULTS.into_iter().filter(|fault| !added.contains(fault));
     options.without.extend(left_out.chain(lab.impossible_faults()));
+
     let found = match reporter.search(options.search_lab(lab), &options, TIME_LIMIT)? {
         Outcome::Passed(totals) => return Ok(reporter.passed(&totals, &describe(&totals), &options)),
         Outcome::Found(found) => found,

@@ -1,4 +1,8 @@
 //! What `run` and `lab` share: shows a search's progress, and reports a finding even if the search is interrupted.
+//!
+//! A command runs inside `with_reporter`. It passes its search to `Reporter::search`, and ends with `Reporter::passed`
+//! or `Reporter::failed`. Meanwhile, a second thread redraws the status line and watches for signals. After a signal,
+//! that thread kills the servers, so that the search returns with what it has found so far.
 
 use std::num::NonZero;
 use std::path::{Path, PathBuf};
@@ -42,7 +46,9 @@ pub(super) fn with_reporter(flags: &ArgMatches, command: impl FnOnce(&Reporter<'
     Program::use_process_groups();
     let began = Instant::now();
     let status = &Status::default();
+
     let done = thread::scope(|scope| {
+        // Nothing is ever sent. Dropping the sender when the command returns ends the watcher.
         let (_running, finished) = mpsc::channel();
         scope.spawn(move || watch(&finished, status, signals));
         command(&Reporter {
@@ -105,6 +111,7 @@ impl Reporter<'_> {
                 steps: found.steps[0],
             });
         };
+
         show_progress(Progress::Played(0));
         let outcome = search
             .time_limit((!self.flags.contains_id("seeds")).then_some(time_limit))
@@ -127,11 +134,14 @@ impl Reporter<'_> {
         let passed = seeds_passed(totals.seeds, options);
         let summary = texts::nothing_found(&seconds, played);
         let next = options.seeds.start + totals.seeds;
-        say(&match options.seeds.end.saturating_sub(next) {
-            _ if self.is_interrupted() => texts::interrupted(&seconds, &passed),
-            0 => summary,
-            left => texts::time_limit(&summary, &passed, next, left),
-        });
+        let left = options.seeds.end.saturating_sub(next);
+        if self.is_interrupted() {
+            say(&texts::interrupted(&seconds, &passed));
+        } else if left > 0 {
+            say(&texts::time_limit(&summary, &passed, next, left));
+        } else {
+            say(&summary);
+        }
         ExitCode::SUCCESS
     }
 
@@ -172,8 +182,11 @@ impl Reporter<'_> {
     /// the flags that save them.
     fn warn(&self, warnings: &[Warned], has_failed: bool, first_seed: u64) {
         // Seed 0 is part of every search, so its warnings must not displace the one that `--from` asks for.
-        let in_full = (0..warnings.len()).min_by_key(|&slot| warnings[slot].seed != first_seed);
-        let in_full = if has_failed { None } else { in_full };
+        let preferred = warnings
+            .iter()
+            .position(|warning| warning.seed == first_seed)
+            .unwrap_or(0);
+        let in_full = if has_failed { None } else { Some(preferred) };
         for (slot, Warned { seed, summary, .. }) in warnings.iter().enumerate() {
             if Some(slot) != in_full {
                 say(&texts::warning(seed, summary));
@@ -181,16 +194,19 @@ impl Reporter<'_> {
             }
         }
 
-        let Some(Warned {
+        if let Some(warning) = in_full.and_then(|slot| warnings.get(slot)) {
+            self.warn_in_full(warning);
+        }
+    }
+
+    fn warn_in_full(&self, warning: &Warned) {
+        let Warned {
             seed,
             text,
             trace,
             script,
             ..
-        }) = in_full.map(|slot| &warnings[slot])
-        else {
-            return;
-        };
+        } = warning;
         let title = &texts::warning_title(seed);
         say(&texts::titled(title, text));
         // A search that passes leaves no files behind unless the user asks for them.

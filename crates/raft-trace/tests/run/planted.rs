@@ -13,6 +13,13 @@ fn run(bug: Option<Bug>, options: &Options) -> Outcome {
     search(&|| Box::new(Raft::new(bug)), options, &|_| ()).unwrap()
 }
 
+fn find_with(bug: Bug, options: &Options) -> Found {
+    match run(Some(bug), options) {
+        Outcome::Found(found) => found,
+        Outcome::Passed(totals) => panic!("{bug:?} is not found: {totals}"),
+    }
+}
+
 /// Searches in 1,000 seeds.
 pub(super) fn find(bug: Bug) -> Found {
     let first = seeds(0).start;
@@ -21,9 +28,7 @@ pub(super) fn find(bug: Bug) -> Found {
         seeds: first..first + 1_000,
         ..Options::default()
     };
-    let Outcome::Found(found) = run(Some(bug), &options) else {
-        panic!("{bug:?} is not found")
-    };
+    let found = find_with(bug, &options);
     println!(
         "{bug:?}: after {} seeds and {:.1?}\n{found}",
         found.seed - first + 1,
@@ -46,7 +51,8 @@ fn check_blame(bug: Bug, rules: &[Rule]) {
     let rule = violation.rule.unwrap();
     assert!(rules.contains(&rule), "{found}");
     assert!(found.to_string().contains(&format!("(rule {})", rule.id())));
-    assert!(found.steps[1] < found.steps[0], "{found}");
+    let [steps_before, steps_after] = found.steps;
+    assert!(steps_after < steps_before, "{found}");
 }
 
 #[test]
@@ -140,17 +146,15 @@ fn no_false_alarm() {
 
 #[test]
 fn a_finding_depends_only_on_its_seed() {
-    let find = |seeds, jobs| match run(
-        Some(Bug::VotesForOlderLog),
-        &Options {
+    let find = |seeds, jobs| {
+        let options = Options {
             seeds,
             jobs,
             ..Options::default()
-        },
-    ) {
-        Outcome::Found(found) => found,
-        Outcome::Passed(totals) => panic!("{totals}"),
+        };
+        find_with(Bug::VotesForOlderLog, &options)
     };
+
     let found = find(1..1_001, 4);
     assert_eq!(found.trace, find(1..1_001, 1).trace);
     assert_eq!(found.trace, find(found.seed..found.seed + 1, 1).trace);
@@ -172,16 +176,14 @@ fn the_trace_tells_which_links_are_cut() {
         .into_iter()
         .filter(|&fault| fault != Fault::Partitions)
         .collect();
-    let Outcome::Found(found) = run(
-        Some(Bug::VotesForOlderLog),
-        &Options {
-            without,
-            ..Options::default()
-        },
-    ) else {
-        panic!("nothing found")
+    let options = Options {
+        without,
+        ..Options::default()
     };
-    let history = history(&found);
+
+    let history = history(&find_with(Bug::VotesForOlderLog, &options));
+
+    // With no other faults, a message is lost exactly if its link is cut.
     let mut lost = 0;
     for event in 0..history.events().len() {
         for change in history.changes(event) {
@@ -198,22 +200,20 @@ fn the_trace_tells_which_links_are_cut() {
     assert!(lost > 0);
 }
 
+/// Servers 1 and 3 each lead one half of a cluster of four, and commit different entries at index 1.
 #[test]
 fn commits_in_both_halves_blame_the_majority_rule() {
-    let check = |commits: [&str; 2]| {
-        let lines = [
-            r#"1,"role":"leader","term":1,"log":[1]"#,
-            r#"2,"term":1,"log":[1],"send":{"type":"AppendEntriesReply","to":1,"term":1,"ok":true,"index":1}"#,
-            r#"3,"role":"leader","term":2,"log":[2]"#,
-            r#"4,"term":2,"log":[2],"send":{"type":"AppendEntriesReply","to":3,"term":2,"ok":true,"index":1}"#,
-        ];
-        let lines = lines
-            .iter()
-            .chain(&commits)
-            .map(|line| format!("{{\"t\":1,\"server\":{line}}}\n"));
-        let trace = raft_trace::read(lines.collect::<String>().as_bytes()).unwrap();
+    let halves = r#"{"t":1,"server":1,"role":"leader","term":1,"log":[1]}
+{"t":1,"server":2,"term":1,"log":[1],"send":{"type":"AppendEntriesReply","to":1,"term":1,"ok":true,"index":1}}
+{"t":1,"server":3,"role":"leader","term":2,"log":[2]}
+{"t":1,"server":4,"term":2,"log":[2],"send":{"type":"AppendEntriesReply","to":3,"term":2,"ok":true,"index":1}}
+"#;
+    for order in [[1, 3], [3, 1]] {
+        let commits = order.map(|leader| format!("{{\"t\":1,\"server\":{leader},\"commit\":1}}\n"));
+        let text = halves.to_owned() + &commits.concat();
+
+        let trace = raft_trace::read(text.as_bytes()).unwrap();
+
         assert_eq!(raft_trace::check(&trace.runs[0].history)[0].rule, Some(Rule::Majority));
-    };
-    check([r#"1,"commit":1"#, r#"3,"commit":1"#]);
-    check([r#"3,"commit":1"#, r#"1,"commit":1"#]);
+    }
 }

@@ -1,6 +1,8 @@
-//! The command, with the servers to copy, with Maelstrom nodes, and with programs that cannot be tested.
+//! `raft-trace run` with the example servers in `servers/`, as they are and with planted bugs, and with programs that
+//! cannot be tested. Each test writes its program to a folder of its own and runs the real command there.
 
 mod first_node;
+mod maelstrom;
 mod shims;
 
 use std::fs;
@@ -11,6 +13,7 @@ use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 
 use super::seeds;
+use crate::exit;
 use crate::toolchains::{self, INTERPRETER};
 
 const PYTHON: &str = include_str!("../../servers/raft.py");
@@ -23,24 +26,26 @@ fn folder(name: &str, file: &str, text: &str) -> PathBuf {
     folder
 }
 
-/// Runs the command, and expects an exit code and some words. Returns all of its output.
-fn expect(folder: &Path, words: &str, code: i32, expected: &str) -> String {
+/// Runs the command with space-separated arguments, and expects an exit code and some text in its output. Returns all
+/// of its output.
+fn expect(folder: &Path, arguments: &str, code: i32, expected: &str) -> String {
     let mut command = Command::new(env!("CARGO_BIN_EXE_raft-trace"));
     command.env("LC_ALL", "C");
-    let words: Vec<&str> = words
+    let arguments: Vec<&str> = arguments
         .split(' ')
         .map(|word| if word == "python3" { &INTERPRETER } else { word })
         .collect();
-    let output = command.args(&words).current_dir(folder).output().unwrap();
+    let output = command.args(&arguments).current_dir(folder).output().unwrap();
     let text = String::from_utf8([output.stdout, output.stderr].concat()).unwrap();
     assert!(
         output.status.code() == Some(code) && text.contains(expected),
-        "{words:?}: {}\n{text}",
+        "{arguments:?}: {}\n{text}",
         output.status
     );
     text
 }
 
+/// Plants a bug by replacing text, which must exist.
 fn changed(text: &str, from: &str, to: &str) -> String {
     assert!(text.contains(from), "{from}");
     text.replace(from, to)
@@ -48,12 +53,12 @@ fn changed(text: &str, from: &str, to: &str) -> String {
 
 fn check_correct(folder: &Path, program: &str) {
     let seeds = seeds(1);
-    let words = format!(
+    let arguments = format!(
         "run --jobs 2 --from {} --seeds {} -- {program}",
         seeds.start,
         seeds.end - seeds.start
     );
-    let text = expect(folder, &words, 0, "Nothing found");
+    let text = expect(folder, &arguments, exit::SUCCESS, "Nothing found");
     assert!(!text.contains("not checked"), "{text}");
     println!("{program}: {text}");
 }
@@ -111,22 +116,28 @@ fn a_stuck_cluster_gets_its_cause_in_go() {
         let server = changed(&include_str!("../../servers/raft.go").replace('\r', ""), from, to);
         let folder = folder("stuck", "raft.go", &server);
         toolchains::run(&folder, &["go", "build", "raft.go"]);
-        expect(&folder, "run --seeds 100 -- ./raft", 1, cause);
+        expect(&folder, "run --seeds 100 -- ./raft", exit::FINDING, cause);
     }
 }
 
 #[test]
 fn a_forgotten_maelstrom_flag_is_pointed_out() {
     let folder = folder("forgotten", "node.cjs", "throw new Error('init_ok');");
-    expect(&folder, "run -- node node.cjs", 2, "add --maelstrom");
+    expect(&folder, "run -- node node.cjs", exit::ERROR, "add --maelstrom");
 }
 
 #[test]
 #[ignore = "needs Python"]
 fn a_finding_is_explained_in_chinese_in_python() {
     let server = changed(PYTHON, "len(servers) // 2 + 1", "len(servers) // 2");
-    let words = "run --lang zh --servers 4 --seeds 1000 --jobs 1 --page https://example.org/ -- python3 raft.py";
-    let text = expect(&folder("chinese", "raft.py", &server), words, 1, "（规则 majority）");
+    let arguments = "run --lang zh --servers 4 --seeds 1000 --jobs 1 --page https://example.org/ -- python3 raft.py";
+    let text = expect(
+        &folder("chinese", "raft.py", &server),
+        arguments,
+        exit::FINDING,
+        "（规则 majority）",
+    );
+
     let mut english = [" the ", " to ", " of ", " for ", " line ", "Seed"].into_iter();
     assert_eq!(english.find(|word| text.contains(word)), None, "{text}");
 }
@@ -142,16 +153,23 @@ fn a_finding_has_its_seed_its_trace_and_a_link_in_python() {
     let text = expect(
         &folder,
         "run --servers 4 --seeds 1000 --jobs 1 --page https://example.org/raft/ -- python3 raft.py",
-        1,
+        exit::FINDING,
         "(rule majority)",
     );
     assert!(text.starts_with("Seed ") && text.contains("--seeds 1"), "{text}");
+
+    // The link holds the same trace as the saved file.
     let (_, code) = text.split_once("https://example.org/raft/#trace=").unwrap();
     // On a slow machine, lines of progress follow.
     let code = code.lines().next().unwrap();
     let linked = raft_trace::read(&URL_SAFE_NO_PAD.decode(code).unwrap()[..]).unwrap();
-    expect(&folder, "raft-failure.jsonl", 1, &raft_trace::report(&linked).text);
-    expect(&folder, "link raft-failure.jsonl", 0, code);
+    expect(
+        &folder,
+        "raft-failure.jsonl",
+        exit::FINDING,
+        &raft_trace::report(&linked).text,
+    );
+    expect(&folder, "link raft-failure.jsonl", exit::SUCCESS, code);
 }
 
 #[test]
@@ -159,179 +177,103 @@ fn a_long_trace_needs_its_file() {
     let mut random = raft_core::Random::new(1);
     let line = |us| format!("{{\"us\":{us},\"server\":1,\"event\":\"{}\"}}\n", random.next_u64());
     let folder = folder("long", "run", &(0..2_000).map(line).collect::<String>());
-    expect(&folder, "link run", 2, "too long for a link. Share the file");
-    expect(&folder, "link missing", 2, "cannot read missing");
+
+    expect(&folder, "link run", exit::ERROR, "too long for a link. Share the file");
+    expect(&folder, "link missing", exit::ERROR, "cannot read missing");
     // A file called `run` is still a trace.
-    expect(&folder, "run", 0, "2,000 events");
+    expect(&folder, "run", exit::SUCCESS, "2,000 events");
 }
 
 #[test]
 fn a_program_that_cannot_be_started_is_explained() {
     let nowhere = folder("nowhere", "empty", "");
-    expect(&nowhere, "run -- ./no-such-program", 2, "cannot be started");
-    expect(&nowhere, "run --maelstrom -- ./node", 2, ".py or .js");
-    expect(&nowhere, "run --servers 0 -- ./node", 2, "--servers");
+    expect(&nowhere, "run -- ./no-such-program", exit::ERROR, "cannot be started");
+    expect(&nowhere, "run --maelstrom -- ./node", exit::ERROR, ".py or .js");
+    expect(&nowhere, "run --servers 0 -- ./node", exit::ERROR, "--servers");
+}
+
+/// Fields for a Python server's answer. The first sends a message whenever the input has nothing but the time.
+const SEND: &str = r#""send": [{"to": "S2"}] * (len(line) == 1)"#;
+const WAKE: &str = r#""wake": line["us"] + 9000"#;
+
+/// A Python statement that answers with these fields.
+fn answer(fields: &str) -> String {
+    format!("print(json.dumps({{{fields}}}))")
+}
+
+/// Tests a Python server that runs `statement` for each `line` of its input.
+fn check_statement(statement: &str, code: i32, expected: &str) {
+    let program = format!(
+        "import json, random, sys, time\nbegan = time.perf_counter()\n\
+         for line in map(json.loads, sys.stdin):\n    {statement}\n"
+    );
+    let arguments = "run --servers 2 --jobs 1 --without crashes,pauses,partitions -- python3 -S server.py";
+    expect(&folder("unusable", "server.py", &program), arguments, code, expected);
+}
+
+fn check_refused_answer(fields: &str, expected: &str) {
+    check_statement(&answer(fields), exit::ERROR, expected);
 }
 
 #[test]
 #[ignore = "needs Python"]
 fn a_program_that_cannot_be_tested_is_explained_in_python() {
-    let answer = |fields: &str| format!("print(json.dumps({{{fields}}}))");
-    let send = r#""send": [{"to": "S2"}] * (len(line) == 1)"#;
-    let wake = r#""wake": line["us"] + 9000"#;
-    let cases = [
-        (
-            answer(r#""wake": time.time() * 1e6"#),
-            2,
-            "seems to read the real clock",
-        ),
-        (
-            answer(&format!("{send}, {wake} + (time.perf_counter() - began) * 1e6")),
-            2,
-            "reads the real clock",
-        ),
-        (
-            answer(&format!("{send}, {wake} + random.randrange(9000)")),
-            2,
-            "is not deterministic",
-        ),
-        (
-            answer(&format!(r#"{wake}, "send": [{{"to": "S2"}}] * 6000"#)),
-            1,
-            "never stops sending",
-        ),
-        (
-            answer(&format!(r#"{send}, "wake": 9000"#)),
-            2,
-            "keeps asking to be woken immediately",
-        ),
-        (
-            answer(&format!(r#"{wake}, "send": [{{"to": 2}}]"#)),
-            2,
-            "`to` is not listed in `servers`",
-        ),
-        (
-            answer(&format!(r#"{send}, {wake}, "replies": [{{"id": 0}}]"#)),
-            2,
-            "which no client has sent",
-        ),
-        (
-            answer(r#""term": -1"#),
-            2,
-            "`term` must be a non-negative integer, not -1",
-        ),
-        (answer(r#""Term": 1"#), 2, "unknown field `Term`"),
-        (answer(r#""log": [0]"#), 2, "omit that entry if it is a placeholder"),
-        (answer(""), 2, "has no `wake`"),
-        ("print({'term': 1})".to_string(), 2, "not JSON"),
-        ("while True: print('thinking')".to_string(), 2, "keeps writing output"),
-        (
-            "while True: print('x' * 99_999, end='')".to_string(),
-            2,
-            "over the limit of 20 MB",
-        ),
-        ("1 / 0".to_string(), 2, "| ZeroDivisionError"),
-    ];
-    let nowhere = folder("unusable", "mute.py", "input(); input()");
-    expect(&nowhere, "run --wait 1 -- python3 mute.py", 2, "hangs");
-    for (body, code, expected) in cases {
-        let program = format!(
-            "import json, random, sys, time\nbegan = time.perf_counter()\n\
-             for line in map(json.loads, sys.stdin):\n    {body}\n"
-        );
-        let folder = folder("unusable", "server.py", &program);
-        expect(
-            &folder,
-            "run --servers 2 --jobs 1 --without crashes,pauses,partitions -- python3 -S server.py",
-            code,
-            expected,
-        );
+    let mute = folder("unusable", "mute.py", "input(); input()");
+    expect(&mute, "run --wait 1 -- python3 mute.py", exit::ERROR, "hangs");
+
+    // Real time and unseeded random numbers.
+    check_refused_answer(r#""wake": time.time() * 1e6"#, "seems to read the real clock");
+    check_refused_answer(
+        &format!("{SEND}, {WAKE} + (time.perf_counter() - began) * 1e6"),
+        "reads the real clock",
+    );
+    check_refused_answer(
+        &format!("{SEND}, {WAKE} + random.randrange(9000)"),
+        "is not deterministic",
+    );
+
+    // Endless messages and alarms.
+    let flood = answer(&format!(r#"{WAKE}, "send": [{{"to": "S2"}}] * 6000"#));
+    check_statement(&flood, exit::FINDING, "never stops sending");
+    check_refused_answer(
+        &format!(r#"{SEND}, "wake": 9000"#),
+        "keeps asking to be woken immediately",
+    );
+
+    // Wrong or missing fields.
+    check_refused_answer(
+        &format!(r#"{WAKE}, "send": [{{"to": 2}}]"#),
+        "`to` is not listed in `servers`",
+    );
+    check_refused_answer(
+        &format!(r#"{SEND}, {WAKE}, "replies": [{{"id": 0}}]"#),
+        "which no client has sent",
+    );
+    check_refused_answer(r#""term": -1"#, "`term` must be a non-negative integer, not -1");
+    check_refused_answer(r#""Term": 1"#, "unknown field `Term`");
+    check_refused_answer(r#""log": [0]"#, "omit that entry if it is a placeholder");
+    check_refused_answer("", "has no `wake`");
+
+    // Output that is no answer.
+    for (statement, expected) in [
+        ("print({'term': 1})", "not JSON"),
+        ("while True: print('thinking')", "keeps writing output"),
+        ("while True: print('x' * 99_999, end='')", "over the limit of 20 MB"),
+        ("1 / 0", "| ZeroDivisionError"),
+    ] {
+        check_statement(statement, exit::ERROR, expected);
     }
-}
-
-/// The node passes as it is, and fails once its check of the candidate's log is removed.
-fn check_maelstrom(program: &str, file: &str, text: &str, check: [&str; 2]) {
-    let seeds = seeds(1);
-    let folder = folder(file, file, text);
-    let words = format!(
-        "run --maelstrom --servers 3 --timeout-ms 300 --jobs 1 --from {}",
-        seeds.start
-    );
-    let count = (seeds.end - seeds.start).min(300);
-    let output = expect(
-        &folder,
-        &format!("{words} --seeds {count} -- {program}"),
-        0,
-        "Nothing found",
-    );
-    assert!(!output.contains("not checked"), "{output}");
-    println!("{file}: {output}");
-    // Each play starts new processes, so shrinking takes too long for each commit.
-    if count > 1 {
-        fs::write(folder.join(file), changed(text, check[0], check[1])).unwrap();
-        expect(&folder, &format!("{words} --seeds 1000 -- {program}"), 1, "is broken");
-    }
-}
-
-#[test]
-fn unreadable_maelstrom_messages_reveal_no_roles() {
-    let node = include_str!("../programs/maelstrom.cjs").replace("append_entries", "push");
-    let node = changed(&node, "_ok`", "_done`");
-    let words = "run --maelstrom --servers 3 --timeout-ms 300 --seeds 1 --without partitions,pauses -- node node.cjs";
-    let text = expect(&folder("roles", "node.cjs", &node), words, 1, "roles are unknown");
-    assert!(!text.contains("follower") && !text.contains("candidate"), "{text}");
-}
-
-#[test]
-fn maelstrom_node_in_javascript() {
-    check_maelstrom(
-        "node node.cjs",
-        "node.cjs",
-        include_str!("../programs/maelstrom.cjs"),
-        ["isUpToDate &&", ""],
-    );
-}
-
-// The shim forks, which Python cannot do on Windows.
-#[cfg(unix)]
-#[test]
-#[ignore = "needs Python"]
-fn maelstrom_node_in_python() {
-    check_maelstrom(
-        "python3 node.py",
-        "node.py",
-        include_str!("../programs/maelstrom.py"),
-        ["and is_up_to_date", ""],
-    );
-}
-
-#[cfg(unix)]
-#[test]
-#[ignore = "needs Python"]
-fn maelstrom_node_with_threads_in_python() {
-    // The file that is changed is the one that the threads import.
-    folder(
-        "maelstrom.py",
-        "threads.py",
-        include_str!("../programs/maelstrom_threads.py"),
-    );
-    check_maelstrom(
-        "python3 threads.py",
-        "maelstrom.py",
-        include_str!("../programs/maelstrom.py"),
-        ["and is_up_to_date", ""],
-    );
 }
 
 #[test]
 #[ignore = "needs Python"]
 fn a_follower_that_cuts_its_log_is_blamed_in_python() {
     let server = changed(PYTHON, r#"self.log[m["index"] : last] != m["entries"]"#, "True");
-    let words = "run --from 4 --seeds 1 -- python3 raft.py";
+    let arguments = "run --from 4 --seeds 1 -- python3 raft.py";
     expect(
         &folder("cut", "raft.py", &server),
-        words,
-        1,
+        arguments,
+        exit::FINDING,
         "rule truncate-only-on-conflict",
     );
 }

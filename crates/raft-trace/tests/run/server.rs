@@ -1,4 +1,10 @@
 //! A Raft implementation with snapshots, in which one bug can be planted.
+//!
+//! Without a bug, it follows figure 2 of the paper. Each bug is a deviation behind a call to `self.has(Bug::…)`. The
+//! state machine is one register, a write stores its own request ID there, and reads go through the log too.
+//!
+//! The test runner calls the server with one input at a time. The handlers collect their messages, replies and next
+//! alarm in `self.answer`, and `take_answer` adds the server's state.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -7,6 +13,10 @@ use raft_trace::Role;
 use raft_trace::run::{Answer, Entry, Failure, Input, Log, Reply, Server, Value, json};
 
 const SNAPSHOT_EVERY: u64 = 4;
+
+/// Election timeouts are between this and twice this.
+const ELECTION_TIMEOUT_US: u64 = 150_000;
+const HEARTBEAT_US: u64 = 70_000;
 
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(crate) enum Bug {
@@ -50,79 +60,63 @@ pub(crate) struct Raft {
     role: Role,
     term: u64,
     vote: Option<String>,
-    /// The last index and term that the snapshot replaces, and the register's value there.
-    snapshot: (u64, u64, Option<u64>),
-    /// A term and a request: positive for a write, negative for a read.
-    log: Vec<(u64, i64)>,
+    snapshot: Snapshot,
+    /// The entries after the snapshot.
+    log: Vec<LogEntry>,
     commit: u64,
     applied: u64,
     register: Option<u64>,
     votes: BTreeSet<String>,
-    /// The next index and the match index of each follower.
-    progress: BTreeMap<String, (u64, u64)>,
+    progress: BTreeMap<String, Progress>,
     answer: Answer,
+}
+
+/// Replaces the log up to and including `index`.
+#[derive(Clone, Copy, Default, PartialEq)]
+struct Snapshot {
+    index: u64,
+    term: u64,
+    register: Option<u64>,
+}
+
+#[derive(Clone, Copy, PartialEq)]
+struct LogEntry {
+    term: u64,
+    /// A write's ID, or the negative of a read's ID.
+    request: i64,
+}
+
+/// A leader's nextIndex and matchIndex for one follower.
+#[derive(Clone, Copy)]
+struct Progress {
+    next: u64,
+    matched: u64,
 }
 
 impl Server for Raft {
     fn call(&mut self, now_us: u64, input: &Input) -> Result<Answer, Failure> {
         self.now_us = now_us;
-        let before = (self.term, self.vote.clone(), self.snapshot, self.log.clone());
-        let leads = self.role == Role::Leader;
-        match *input {
+        let before = self.persistent_state();
+        match input {
             Input::Start {
-                ref server,
-                ref servers,
+                server,
+                servers,
                 seed,
-                ref saved,
-            } => self.start(server, servers, seed, saved),
-            Input::Time if leads => self.replicate(),
+                saved,
+            } => self.start(server, servers, *seed, saved),
+            Input::Time if self.role == Role::Leader => self.replicate(),
             Input::Time => self.campaign(),
-            Input::Receive(ref message) => self.receive(message),
-            Input::Read(id) if self.has(if leads { Bug::ReadsLocally } else { Bug::FollowerReads }) => {
-                self.answer.replies.push(Reply {
-                    id,
-                    value: self.register,
-                });
-            }
-            Input::Read(id) if leads => self.log.push((self.term, -(id as i64))),
-            Input::Write(id) if leads => self.log.push((self.term, id as i64)),
-            Input::Read(_) | Input::Write(_) => (),
-        }
-        if let Input::Write(id) = *input
-            && leads
-            && self.has(Bug::RepliesBeforeCommit)
-        {
-            self.answer.replies.push(Reply { id, value: None });
+            Input::Receive(message) => self.receive(message),
+            Input::Read(id) => self.read(*id),
+            Input::Write(id) => self.write(*id),
         }
         self.apply();
-        let mut answer = std::mem::take(&mut self.answer);
-        if matches!(input, Input::Start { .. })
-            || before != (self.term, self.vote.clone(), self.snapshot, self.log.clone())
-        {
-            let vote = if self.has(Bug::ForgetsVote) { &None } else { &self.vote };
-            if !self.has(Bug::NeverSaves) {
-                answer.save = Some(json!([self.term, vote, self.snapshot, self.log]));
-            }
-            let entries = self.log.iter().map(|&(term, request)| Entry {
-                term,
-                value: json!(request),
-            });
-            answer.log = Some(Log {
-                after: self.snapshot.0,
-                entries: entries.collect(),
-            });
+
+        if matches!(input, Input::Start { .. }) || before != self.persistent_state() {
+            self.save();
+            self.report_log();
         }
-        if self.has(Bug::AnswersBeforeSaving) {
-            answer.send_early = std::mem::take(&mut answer.send);
-        }
-        Ok(Answer {
-            role: Some(self.role),
-            term: Some(self.term),
-            vote: Some(self.vote.clone()),
-            snapshot: Some(self.snapshot.0),
-            commit: Some(self.commit),
-            ..answer
-        })
+        Ok(self.take_answer())
     }
 }
 
@@ -136,16 +130,28 @@ impl Raft {
     }
 
     fn start(&mut self, me: &str, servers: &[String], seed: u64, saved: &Value) {
-        let (term, vote, snapshot, log): (_, _, (u64, u64, Option<u64>), _) =
+        // `saved` is null at the first start, and otherwise what `save` has written.
+        let (term, vote, (index, snapshot_term, register), log): (_, _, _, Value) =
             serde_json::from_value(saved.clone()).unwrap_or_default();
+        let snapshot = Snapshot {
+            index,
+            term: snapshot_term,
+            register,
+        };
+        let log = if log.is_null() {
+            Vec::new()
+        } else {
+            decode_entries(&log)
+        };
+
         *self = Raft {
             me: me.to_string(),
             others: servers.iter().filter(|name| *name != me).cloned().collect(),
             now_us: self.now_us,
             role: Role::Follower,
-            commit: snapshot.0,
-            applied: snapshot.0,
-            register: snapshot.2.or(self.has(Bug::RegisterStartsAtZero).then_some(0)),
+            commit: snapshot.index,
+            applied: snapshot.index,
+            register: snapshot.register.or(self.has(Bug::RegisterStartsAtZero).then_some(0)),
             seed,
             term,
             vote,
@@ -156,24 +162,88 @@ impl Raft {
         self.reset_timer();
     }
 
+    fn persistent_state(&self) -> impl PartialEq + use<> {
+        (self.term, self.vote.clone(), self.snapshot, self.log.clone())
+    }
+
+    fn save(&mut self) {
+        if self.has(Bug::NeverSaves) {
+            return;
+        }
+        let vote = if self.has(Bug::ForgetsVote) { &None } else { &self.vote };
+        let snapshot = json!([self.snapshot.index, self.snapshot.term, self.snapshot.register]);
+        self.answer.save = Some(json!([self.term, vote, snapshot, encode_entries(&self.log)]));
+    }
+
+    fn report_log(&mut self) {
+        let entries = self.log.iter().map(|entry| Entry {
+            term: entry.term,
+            value: json!(entry.request),
+        });
+        self.answer.log = Some(Log {
+            after: self.snapshot.index,
+            entries: entries.collect(),
+        });
+    }
+
+    fn take_answer(&mut self) -> Answer {
+        let mut answer = std::mem::take(&mut self.answer);
+        if self.has(Bug::AnswersBeforeSaving) {
+            answer.send_early = std::mem::take(&mut answer.send);
+        }
+        Answer {
+            role: Some(self.role),
+            term: Some(self.term),
+            vote: Some(self.vote.clone()),
+            snapshot: Some(self.snapshot.index),
+            commit: Some(self.commit),
+            ..answer
+        }
+    }
+
+    fn read(&mut self, id: u64) {
+        let leads = self.role == Role::Leader;
+        if self.has(if leads { Bug::ReadsLocally } else { Bug::FollowerReads }) {
+            let value = self.register;
+            self.answer.replies.push(Reply { id, value });
+        } else if leads {
+            self.propose(-(id as i64));
+        }
+    }
+
+    fn write(&mut self, id: u64) {
+        if self.role != Role::Leader {
+            return;
+        }
+        self.propose(id as i64);
+        if self.has(Bug::RepliesBeforeCommit) {
+            self.answer.replies.push(Reply { id, value: None });
+        }
+    }
+
+    fn propose(&mut self, request: i64) {
+        let term = self.term;
+        self.log.push(LogEntry { term, request });
+    }
+
     fn reset_timer(&mut self) {
         self.seed = Random::new(self.seed).next_u64();
         let spread_us = if self.has(Bug::FixedTimeout) {
             0
         } else {
-            self.seed % 150_000
+            self.seed % ELECTION_TIMEOUT_US
         };
-        self.answer.wake_us = Some(self.now_us + 150_000 + spread_us);
+        self.answer.wake_us = Some(self.now_us + ELECTION_TIMEOUT_US + spread_us);
     }
 
-    fn last(&self) -> u64 {
-        self.snapshot.0 + self.log.len() as u64
+    fn last_index(&self) -> u64 {
+        self.snapshot.index + self.log.len() as u64
     }
 
     fn term_at(&self, index: u64) -> Option<u64> {
-        match index.checked_sub(self.snapshot.0)? {
-            0 => Some(self.snapshot.1),
-            offset => Some(self.log.get(offset as usize - 1)?.0),
+        match index.checked_sub(self.snapshot.index)? {
+            0 => Some(self.snapshot.term),
+            offset => Some(self.log.get(offset as usize - 1)?.term),
         }
     }
 
@@ -202,96 +272,85 @@ impl Raft {
             self.send(
                 &to,
                 "RequestVote",
-                json!({ "index": self.last(), "index_term": self.term_at(self.last()) }),
+                json!({ "index": self.last_index(), "index_term": self.term_at(self.last_index()) }),
             );
         }
         self.reset_timer();
     }
 
     fn replicate(&mut self) {
-        for (to, (next, _)) in self.progress.clone() {
-            if next > self.last() && self.has(Bug::NoHeartbeats) {
+        for (to, Progress { next, .. }) in self.progress.clone() {
+            if next > self.last_index() && self.has(Bug::NoHeartbeats) {
                 continue;
             }
             let index = next.checked_sub(1).expect("the next index is at least 1");
-            if let Some(offset) = index.checked_sub(self.snapshot.0) {
+            if let Some(offset) = index.checked_sub(self.snapshot.index) {
                 let entries = &self.log[offset as usize..];
                 let request = json!({
                     "index": index,
                     "index_term": self.term_at(index),
-                    "entries": entries,
+                    "entries": encode_entries(entries),
                     "commit": self.commit,
                 });
                 self.send(&to, "AppendEntries", request);
             } else {
-                let (index, term, value) = self.snapshot;
+                let Snapshot { index, term, register } = self.snapshot;
                 self.send(
                     &to,
                     "InstallSnapshot",
-                    json!({ "index": index, "index_term": term, "value": value }),
+                    json!({ "index": index, "index_term": term, "value": register }),
                 );
             }
         }
-        self.answer.wake_us = Some(self.now_us + 70_000);
+        self.answer.wake_us = Some(self.now_us + HEARTBEAT_US);
     }
 
     fn receive(&mut self, message: &Value) {
-        let [term, index, index_term] = ["term", "index", "index_term"].map(|key| message[key].as_u64().unwrap_or(0));
-        let [from, kind] = ["from", "type"].map(|key| message[key].as_str().unwrap());
+        let term = number(message, "term");
         if term > self.term {
-            if self.role != Role::Leader || !self.has(Bug::LeaderKeepsRole) {
-                if self.role == Role::Leader {
-                    self.reset_timer();
-                }
-                self.role = Role::Follower;
-            }
-            self.term = term;
-            if !self.has(Bug::NeverClearsVote) {
-                self.vote = None;
-            }
+            self.enter_term(term);
         }
+
+        let from = message["from"].as_str().unwrap();
         let is_current = term == self.term;
         let ok = message["ok"] == true;
-        match kind {
-            "RequestVote" => self.answer_candidate(from, is_current, (index_term, index)),
-            "RequestVoteReply"
-                if (is_current || self.has(Bug::CountsStaleVotes)) && ok && self.role == Role::Candidate =>
-            {
-                self.votes.insert(from.to_string());
-                if self.votes.len() >= self.majority() {
-                    self.become_leader();
-                }
-            }
-            "AppendEntries" | "InstallSnapshot" => {
-                let mut last = None;
-                if is_current {
-                    self.role = Role::Follower;
-                    if !self.has(Bug::HeartbeatKeepsTimer) {
-                        self.reset_timer();
-                    }
-                    if self.has(Bug::ClearsVoteInTerm) {
-                        self.vote = None;
-                    }
-                    last = match kind {
-                        "AppendEntries" => self.append(index, index_term, message),
-                        _ => Some(self.install((index, index_term, message["value"].as_u64()))),
-                    };
-                }
-                let reply = json!({ "ok": last.is_some(), "index": last.unwrap_or(index) });
+        match message["type"].as_str().unwrap() {
+            "RequestVote" => self.answer_candidate(from, is_current, message),
+            "RequestVoteReply" if ok && (is_current || self.has(Bug::CountsStaleVotes)) => self.count_vote(from),
+            kind @ ("AppendEntries" | "InstallSnapshot") => {
+                let matched = if is_current { self.follow(message) } else { None };
+                let reply = json!({ "ok": matched.is_some(), "index": matched.unwrap_or(number(message, "index")) });
                 self.send(from, &format!("{kind}Reply"), reply);
             }
             "AppendEntriesReply" | "InstallSnapshotReply"
                 if (is_current || self.has(Bug::CountsStaleReply)) && self.role == Role::Leader =>
             {
-                self.advance(from, ok, index);
+                self.update_progress(from, ok, number(message, "index"));
+                self.advance_commit();
             }
             _ => (),
         }
     }
 
-    fn answer_candidate(&mut self, candidate: &str, is_current: bool, (last_term, last): (u64, u64)) {
-        let is_too_short = last < self.last() && self.has(Bug::DemandsTermAndLength);
-        let is_up_to_date = (Some(last_term), last) >= (self.term_at(self.last()), self.last()) && !is_too_short;
+    fn enter_term(&mut self, term: u64) {
+        if self.role != Role::Leader {
+            self.role = Role::Follower;
+        } else if !self.has(Bug::LeaderKeepsRole) {
+            self.role = Role::Follower;
+            self.reset_timer();
+        }
+        self.term = term;
+        if !self.has(Bug::NeverClearsVote) {
+            self.vote = None;
+        }
+    }
+
+    fn answer_candidate(&mut self, candidate: &str, is_current: bool, request: &Value) {
+        let last = number(request, "index");
+        let last_term = number(request, "index_term");
+        let is_too_short = last < self.last_index() && self.has(Bug::DemandsTermAndLength);
+        let is_up_to_date =
+            (Some(last_term), last) >= (self.term_at(self.last_index()), self.last_index()) && !is_too_short;
         let is_free = self.vote.as_ref().is_none_or(|vote| vote == candidate);
         let ok = is_current && is_free && (is_up_to_date || self.has(Bug::VotesForOlderLog));
         if ok {
@@ -303,59 +362,92 @@ impl Raft {
         self.send(candidate, "RequestVoteReply", json!({ "ok": ok }));
     }
 
+    fn count_vote(&mut self, voter: &str) {
+        if self.role != Role::Candidate {
+            return;
+        }
+        self.votes.insert(voter.to_string());
+        if self.votes.len() >= self.majority() {
+            self.become_leader();
+        }
+    }
+
     fn become_leader(&mut self) {
         self.role = Role::Leader;
         for to in self.others.clone() {
             let matched = match self.progress.get(&to) {
-                Some(&(_, matched)) if self.has(Bug::KeepsMatchIndex) => matched,
+                Some(old) if self.has(Bug::KeepsMatchIndex) => old.matched,
                 _ => 0,
             };
-            self.progress.insert(to, (self.last() + 1, matched));
+            let next = self.last_index() + 1;
+            self.progress.insert(to, Progress { next, matched });
         }
         self.replicate();
     }
 
-    /// Returns the last index that is known to match.
+    /// Handles a request of the current leader. Returns the last index that is known to match, or `None` to reject it.
+    fn follow(&mut self, request: &Value) -> Option<u64> {
+        self.role = Role::Follower;
+        if !self.has(Bug::HeartbeatKeepsTimer) {
+            self.reset_timer();
+        }
+        if self.has(Bug::ClearsVoteInTerm) {
+            self.vote = None;
+        }
+
+        let index = number(request, "index");
+        let term = number(request, "index_term");
+        if request["type"] == "AppendEntries" {
+            return self.append(index, term, request);
+        }
+        let register = request["value"].as_u64();
+        self.install(Snapshot { index, term, register });
+        Some(index)
+    }
+
     fn append(&mut self, after: u64, after_term: u64, request: &Value) -> Option<u64> {
-        if after < self.snapshot.0 {
-            return Some(self.snapshot.0);
+        if after < self.snapshot.index {
+            return Some(self.snapshot.index);
         }
         if request["entries"] == json!([]) && self.has(Bug::HeartbeatSkipsCheck) {
             return Some(after);
         }
-        self.term_at(after).filter(|&term| term == after_term)?;
-        let entries: Vec<(u64, i64)> = serde_json::from_value(request["entries"].clone()).unwrap();
-        let offset = (after - self.snapshot.0) as usize;
+        if self.term_at(after) != Some(after_term) {
+            return None;
+        }
+
+        let entries = decode_entries(&request["entries"]);
+        let offset = (after - self.snapshot.index) as usize;
         let last = after + entries.len() as u64;
         if !self.log[offset..].starts_with(&entries) || self.has(Bug::LateMessageCutsLog) {
             self.log.splice(offset.., entries);
         }
         self.commit = self.commit.max(last.min(request["commit"].as_u64()?));
         Some(if self.has(Bug::AcknowledgesOwnLength) {
-            self.last()
+            self.last_index()
         } else {
             last
         })
     }
 
-    fn install(&mut self, snapshot @ (index, term, value): (u64, u64, Option<u64>)) -> u64 {
+    fn install(&mut self, snapshot: Snapshot) {
+        let Snapshot { index, term, register } = snapshot;
         let is_known = index <= self.commit || self.term_at(index) == Some(term);
-        if !is_known || self.has(Bug::SnapshotOverNewerEntries) && index >= self.snapshot.0 {
+        if !is_known || self.has(Bug::SnapshotOverNewerEntries) && index >= self.snapshot.index {
             self.snapshot = snapshot;
             self.log = Vec::new();
             self.commit = index;
             self.applied = index;
-            self.register = value;
+            self.register = register;
         }
-        index
     }
 
     /// `index` is the last matching index, or the request's index in a rejection.
-    fn advance(&mut self, follower: &str, ok: bool, index: u64) {
-        let (mut next, mut matched) = self.progress[follower];
+    fn update_progress(&mut self, follower: &str, ok: bool, index: u64) {
+        let Progress { mut next, mut matched } = self.progress[follower];
         if ok {
             matched = matched.max(if self.has(Bug::MatchFromOwnLength) {
-                self.last()
+                self.last_index()
             } else {
                 index
             });
@@ -365,36 +457,64 @@ impl Raft {
         } else if index + 1 == next && !self.has(Bug::NeverSendsAgain) {
             next = (next - 1).max(matched + 1);
         }
-        self.progress
-            .insert(follower.to_string(), (next.min(self.last() + 1), matched));
+        next = next.min(self.last_index() + 1);
+        self.progress.insert(follower.to_string(), Progress { next, matched });
+    }
+
+    /// Commits the highest index that a majority has stored, if its entry is from the current term.
+    fn advance_commit(&mut self) {
         let mut stored: Vec<u64> = self
             .progress
             .values()
-            .map(|&(_, matched)| matched)
-            .chain([self.last()])
+            .map(|progress| progress.matched)
+            .chain([self.last_index()])
             .collect();
         stored.sort_unstable();
-        let index = stored[stored.len() - self.majority()].min(self.last());
+        let index = stored[stored.len() - self.majority()].min(self.last_index());
         if self.term_at(index) == Some(self.term) || self.has(Bug::CommitsOldTerm) {
             self.commit = self.commit.max(index);
         }
     }
 
+    /// Applies the committed entries, and takes a snapshot if one is due.
     fn apply(&mut self) {
-        while self.applied < self.commit.min(self.last()) {
-            let (_, request) = self.log[(self.applied - self.snapshot.0) as usize];
+        while self.applied < self.commit.min(self.last_index()) {
+            let LogEntry { request, .. } = self.log[(self.applied - self.snapshot.index) as usize];
             self.applied += 1;
-            self.register = u64::try_from(request).ok().or(self.register);
+            if let Ok(written) = u64::try_from(request) {
+                self.register = Some(written);
+            }
             self.answer.replies.push(Reply {
                 id: request.unsigned_abs(),
                 value: self.register,
             });
         }
-        if self.applied >= self.snapshot.0 + SNAPSHOT_EVERY
+
+        if self.applied >= self.snapshot.index + SNAPSHOT_EVERY
             && let Some(term) = self.term_at(self.applied)
         {
-            self.log.drain(..(self.applied - self.snapshot.0) as usize);
-            self.snapshot = (self.applied, term, self.register);
+            self.log.drain(..(self.applied - self.snapshot.index) as usize);
+            self.snapshot = Snapshot {
+                index: self.applied,
+                term,
+                register: self.register,
+            };
         }
     }
+}
+
+fn number(message: &Value, key: &str) -> u64 {
+    message[key].as_u64().unwrap_or(0)
+}
+
+fn encode_entries(entries: &[LogEntry]) -> Value {
+    entries.iter().map(|entry| json!([entry.term, entry.request])).collect()
+}
+
+fn decode_entries(encoded: &Value) -> Vec<LogEntry> {
+    let pairs: Vec<(u64, i64)> = serde_json::from_value(encoded.clone()).unwrap();
+    pairs
+        .into_iter()
+        .map(|(term, request)| LogEntry { term, request })
+        .collect()
 }

@@ -1,6 +1,7 @@
 //! What passes or fails in a course's own tests does the same here.
 
 use super::projects::{Project, Style};
+use crate::exit;
 
 #[test]
 #[ignore = "needs Go 1.21"]
@@ -12,11 +13,15 @@ fn a_repeated_entry_fails_only_where_the_tester_rejects_it_in_a_lab() {
         project.edit("raft.go", applies, &format!("{steps_back}\n{applies}"));
         project
     };
-    let text = repeating(Style::Polling).expect("--seeds 5", 0, "Nothing found");
+    let text = repeating(Style::Polling).expect("--seeds 5", exit::SUCCESS, "Nothing found");
     assert!(!text.contains("Warning"), "{text}");
     let recent = repeating(Style::Conditions);
-    recent.expect("--seeds 5 --part C", 0, "allow that in parts A to C, but not in part D");
-    recent.expect("--seeds 5", 1, "repeats an entry on applyCh");
+    recent.expect(
+        "--seeds 5 --part C",
+        exit::SUCCESS,
+        "allow that in parts A to C, but not in part D",
+    );
+    recent.expect("--seeds 5", exit::FINDING, "repeats an entry on applyCh");
 }
 
 #[test]
@@ -26,7 +31,7 @@ fn a_saved_applied_index_fails_with_a_remark_in_a_lab() {
     project.edit("raft.go", "&rf.base, &rf.log}", "&rf.base, &rf.log, &rf.lastApplied}");
     project.edit("raft.go", "rf.base, rf.log}", "rf.base, rf.log, rf.lastApplied}");
     project.edit("raft.go", "rf.lastApplied = rf.base, rf.base", "_ = rf.lastApplied, 0");
-    let text = project.expect("--part C --seeds 100", 1, "skips an entry on applyCh");
+    let text = project.expect("--part C --seeds 100", exit::FINDING, "skips an entry on applyCh");
     assert!(text.contains("Stricter than the course: here a restarted"), "{text}");
 }
 
@@ -35,7 +40,7 @@ fn a_saved_applied_index_fails_with_a_remark_in_a_lab() {
 fn the_tester_of_2020_reads_apply_ch_during_make_in_a_lab() {
     let project = Project::new("early", Style::Polling);
     project.edit("raft.go", "rf.run()", "applyCh <- ApplyMsg{}\nrf.run()");
-    project.expect("--seeds 2", 0, "Nothing found");
+    project.expect("--seeds 2", exit::SUCCESS, "Nothing found");
 }
 
 #[test]
@@ -44,7 +49,7 @@ fn a_call_that_labrpc_rejects_fails_in_a_lab() {
     let project = Project::new("service", Style::Channels);
     let line = project.position("\"Raft.RequestVote\"");
     let check = |expected: &str| {
-        let text = project.expect("--seeds 2", 1, expected);
+        let text = project.expect("--seeds 2", exit::FINDING, expected);
         assert!(text.contains(&line), "{text}");
     };
     project.edit("raft.go", "\"Raft.RequestVote\"", "\"raft.RequestVote\"");
@@ -53,7 +58,7 @@ fn a_call_that_labrpc_rejects_fails_in_a_lab() {
     check("passes raft.VoteArgs to the RPC RequestVote, but its handler takes *raft.VoteArgs");
     // The labrpc of 2026 converts the arguments.
     project.write("proxy.go", "package raft\n\ntype Rfproxy struct{}\n");
-    project.expect("--seeds 2", 0, "Nothing found");
+    project.expect("--seeds 2", exit::SUCCESS, "Nothing found");
 }
 
 #[test]
@@ -63,7 +68,11 @@ fn a_reused_reply_is_a_warning_in_a_lab() {
     let call = "if !rf.peers[peer].Call(\"Raft.RequestVote\"";
     project.edit("raft.go", call, &format!("reply.Term = 1; {call}"));
     let line = project.position(call);
-    let text = project.expect("--seeds 2", 0, "Reply.Term is already set when labgob decodes into it");
+    let text = project.expect(
+        "--seeds 2",
+        exit::SUCCESS,
+        "Reply.Term is already set when labgob decodes into it",
+    );
     assert!(text.contains(&format!("{line} in campaignIfDue")), "{text}");
 }
 
@@ -85,16 +94,16 @@ fn a_changed_constructor_is_refused_by_name_in_a_lab() {
     let project = Project::new("constructor", Style::Polling);
     let line = project.position("func Make(");
     project.edit("raft.go", "func Make(", "func NewNode(");
-    project.expect("", 2, &format!("has named that function `NewNode` ({line})"));
+    project.expect("", exit::ERROR, &format!("has named that function `NewNode` ({line})"));
     project.write(
         "make.go",
         "package raft\n\nvar Make = NewNode // with an ApplyMsg channel\n",
     );
-    project.expect("--seeds 2", 0, "Nothing found");
+    project.expect("--seeds 2", exit::SUCCESS, "Nothing found");
     project.edit("raft.go", "func NewNode(", "func NewNode(name string, ");
-    project.expect("", 2, "cannot call this Make (make.go:3)");
+    project.expect("", exit::ERROR, "cannot call this Make (make.go:3)");
 
     let tinykv = Project::tinykv("constructor-tinykv");
     tinykv.edit("raft.go", "func NewRawNode(", "func Open(");
-    tinykv.expect("", 2, "Rename it to `NewRawNode`");
+    tinykv.expect("", exit::ERROR, "Rename it to `NewRawNode`");
 }

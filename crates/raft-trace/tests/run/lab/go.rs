@@ -3,6 +3,7 @@
 use std::path::Path;
 
 use super::projects::{Project, Style};
+use crate::exit;
 use crate::toolchains;
 
 /// Adds a file, and lets `Make` call the function `probe` in it.
@@ -32,9 +33,9 @@ fn the_testers_colors_and_embedded_files_build_in_a_lab() {
         var title string
         func probe() { tester.AnnotateCheckerEnd(title[:4], "", tester.COLOR_SUCCESS) }"#;
     let project = probed("colors", Style::Channels, source);
-    project.expect("", 2, "does not build:\n  probe.go:3: pattern title.txt");
+    project.expect("", exit::ERROR, "does not build:\n  probe.go:3: pattern title.txt");
     project.write("title.txt", "Raft");
-    project.expect("--seeds 2", 0, "Nothing found");
+    project.expect("--seeds 2", exit::SUCCESS, "Nothing found");
 }
 
 #[test]
@@ -43,7 +44,7 @@ fn a_solution_that_sleeps_with_its_lock_passes_in_a_lab() {
     let project = Project::new("sleeps-with-lock", Style::Polling);
     let hog = "go func() {\nfor {\nrf.locked(func() { time.Sleep(2 * time.Millisecond) })\n}\n}()";
     project.edit("style.go", "go every(100,", &format!("{hog}\ngo every(100,"));
-    project.expect("--seeds 5", 0, "Nothing found");
+    project.expect("--seeds 5", exit::SUCCESS, "Nothing found");
 }
 
 #[test]
@@ -58,7 +59,7 @@ fn long_election_timeouts_do_not_slow_down_the_network_in_a_lab() {
         "if !rf.peers[peer].Call(\"Raft.RequestVote\", &args, &reply) {",
         impatient,
     );
-    project.expect("--seeds 2", 0, "Nothing found");
+    project.expect("--seeds 2", exit::SUCCESS, "Nothing found");
 }
 
 #[test]
@@ -73,7 +74,7 @@ fn a_crash_leaves_shared_goroutines_and_locks_usable_in_a_lab() {
             shared.RUnlock()
             go func() { shared.Lock(); time.Sleep(200 * time.Millisecond); shared.Unlock() }()
         }"#;
-    probed("shared", Style::Polling, source).expect("--seeds 20", 0, "Nothing found");
+    probed("shared", Style::Polling, source).expect("--seeds 20", exit::SUCCESS, "Nothing found");
 }
 
 #[test]
@@ -97,7 +98,7 @@ fn a_crash_spares_what_any_shared_once_has_started_in_a_lab() {
             lazy.lines <- "started"
             get().lines <- "started"
         }"#;
-    probed("shared-once", Style::Polling, source).expect("--seeds 20", 0, "Nothing found");
+    probed("shared-once", Style::Polling, source).expect("--seeds 20", exit::SUCCESS, "Nothing found");
 }
 
 #[test]
@@ -106,7 +107,7 @@ fn our_limits_are_not_the_students_bugs_in_a_lab() {
     let project = probed("limits", Style::Polling, "");
     let check = |source: &str, expected: &str| {
         write_probe(&project, source);
-        let text = project.expect("--seeds 2", 2, expected);
+        let text = project.expect("--seeds 2", exit::ERROR, expected);
         assert!(text.contains("a limit of raft-trace, not a bug in your code"), "{text}");
     };
     check(

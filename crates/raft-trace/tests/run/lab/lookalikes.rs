@@ -1,4 +1,7 @@
 //! Bugs whose failures look like another bug's. The report must not fall for that.
+//!
+//! Each test takes a correct Go solution from `tests/labs`, such as `Polling`, and plants a bug by replacing text in
+//! its files. The report must contain the `mentions`, and call the cause either `unknown` or `proven`.
 
 use super::reports::planted;
 
@@ -13,18 +16,24 @@ planted! {
         "raft.go": "= args.Candidate, true" => "= true, true",
         "raft.go": "rf.votedFor" => "rf.isSpent",
         "raft.go": "rf.postpone() // a heartbeat" => "rf.postpone()\nrf.isSpent = false",
-    } unknown("", &["voted twice", "no field was recognized as votedFor"]);
+    } unknown {
+        mentions: ["voted twice", "no field was recognized as votedFor"],
+    }
 
     a_faulty_compaction_is_not_blamed_on_a_request_in_a_lab: Polling {
         "raft.go": "index, snapshot\n" => "index, snapshot\nif len(rf.log) == 2 {\nrf.log = rf.log[:1:1]\n}\n",
-    } unknown("", &["The most suspicious step", "in Snapshot", "rf.log[:1:1]"]);
+    } unknown {
+        mentions: ["The most suspicious step", "in Snapshot", "rf.log[:1:1]"],
+    }
 
     /// This applier wakes at once, so the server compacts its log in the same step in which it answers the request.
     a_faulty_compaction_is_not_blamed_on_a_reply_in_a_lab: Conditions {
         "raft.go": "index, snapshot\n"
             => "index, snapshot\nif len(rf.log) > 1 && rf.commitIndex == index && !rf.isLeader {\n\
                 rf.log = rf.log[:1:1]\n}\n",
-    } unknown("", &["The most suspicious step", "in Snapshot", "rf.log[:1:1]"]);
+    } unknown {
+        mentions: ["The most suspicious step", "in Snapshot", "rf.log[:1:1]"],
+    }
 
     /// Only the reply's own fields show that it is a refusal.
     a_status_code_is_printed_in_a_lab: Polling {
@@ -34,7 +43,10 @@ planted! {
         "raft.go": "reply.Success = true\n" => "reply.Code = 7\n",
         "raft.go": "case !reply.Success:" => "case reply.Code != 7:",
         "raft.go": "rf.next[peer] = rf.match[peer] + 1" => "",
-    } unknown("--part B", &["replies Term=", " Code=0"]);
+    } unknown {
+        flags: "--part B",
+        mentions: ["replies Term=", " Code=0"],
+    }
 
     /// The line that panics names no index but a local variable.
     a_panic_in_the_applier_is_traced_to_the_truncation_in_a_lab: Polling {
@@ -43,13 +55,21 @@ planted! {
         "raft.go": "for rf.lastApplied < rf.commitIndex {"
             => "for at := 1; at <= rf.commitIndex; at++ {\n\
                 if seen := rf.log[at]; seen.Term > 0 && at <= rf.lastApplied {\ncontinue\n}",
-    } proven("--part B", &["panics", "in takeCommitted"], "(rule truncate-only-on-conflict)", "rf.log = append(");
+    } proven {
+        flags: "--part B",
+        mentions: ["panics", "in takeCommitted"],
+        cause: "(rule truncate-only-on-conflict)",
+        marked_line: "rf.log = append(",
+    }
 
     a_short_timeout_is_not_blamed_on_the_heartbeats_in_a_lab: Polling {
         "raft.go": "300+rand.Intn(300)" => "30+rand.Intn(200)",
         "raft.go": "rf.next = append(rf.next, rf.last()+1)\n\t}"
             => "rf.next = append(rf.next, rf.last()+1)\n}\nrf.eachPeer(rf.replicate)",
-    } unknown("--part A", &["ms after the last message from leader", "heartbeats were up to 100 ms apart"]);
+    } unknown {
+        flags: "--part A",
+        mentions: ["ms after the last message from leader", "heartbeats were up to 100 ms apart"],
+    }
 
     /// A follower appends an entry that its snapshot already covers.
     an_endless_ready_is_not_blamed_on_advance_in_a_lab: TinyKv {
@@ -57,5 +77,7 @@ planted! {
             => "if first, _ := r.Storage.FirstIndex(); len(m.Entries) > 0 && m.Entries[0].Index < first {\n\
                 r.log = append(r.log, *m.Entries[0])\nreturn\n}\nif m.Index < r.Commit ||",
         "raft.go": "r.stabled < r.last().Index ||" => "len(r.from(r.stabled+1)) > 0 ||",
-    } unknown("", &["HasReady stays true forever", "in handleAppend"]);
+    } unknown {
+        mentions: ["HasReady stays true forever", "in handleAppend"],
+    }
 }

@@ -1,4 +1,7 @@
 //! Lays out a solution as a student's folder, and runs the command there.
+//!
+//! `tests/labs` has one correct Raft for MIT's 6.5840 (`common/raft.go`), three styles of running it (`style.go`), and
+//! a Raft for TinyKV. All file names in a `Project` are relative to its Raft package.
 
 use std::collections::BTreeMap;
 use std::fs;
@@ -8,8 +11,9 @@ use std::process::Command;
 use crate::toolchains;
 
 const CRATE: &str = env!("CARGO_MANIFEST_DIR");
-/// Like the course's tester, this needs packages that are not there.
+/// A stand-in for the course's tester. It needs a package that is not there, so the command has to remove it.
 const TESTER: &str = "package raft\n\nimport \"course/missing\"\n\ntype config struct{ net *missing.Network }\n";
+/// In the newest layout, these types come from other packages.
 const ALIASES: &str = "package raft\n\nimport (\n\t\"course/raftapi\"\n\t\"course/tester1\"\n)\n\n\
                        type ApplyMsg = raftapi.ApplyMsg\ntype Persister = tester.Persister\n";
 
@@ -38,28 +42,33 @@ impl Project {
         project.write("raft_test.go", "not even Go");
         project.write(if is_recent { "server.go" } else { "config.go" }, TESTER);
         project.write("types.go", &fixture("common/types.go"));
+
         match style {
             Style::Polling => project.edit("raft.go", "\"course/", "\"../"),
-            Style::Conditions => {
-                let requires = "require example.com/prefix v1.0.0\n\nreplace example.com/prefix => ../prefix\n";
-                project.write("../go.mod", &format!("module course\n\ngo 1.15\n\n{requires}"));
-                project.write("config.go", &format!("{TESTER}\nfunc (*config) ingestSnap() {{}}\n"));
-                project.write("../logger/logger.go", &fixture("common/logger.go"));
-                project.write("../../prefix/go.mod", "module example.com/prefix\n");
-                project.write("../../prefix/prefix.go", "package prefix\n\nconst Text = \"raft: \"\n");
-            }
-            Style::Channels => {
-                project.write(
-                    "../go.mod",
-                    "module course\n\ngo 1.21\n\nrequire example.com/checker v1.0.3\n",
-                );
-                let types = fixture("common/types.go").replace("package raft", "package raftapi");
-                project.write("../raftapi/raftapi.go", &types);
-                project.write("types.go", ALIASES);
-                project.write("proxy.go", &TESTER.replace("config", "proxy"));
-            }
+            Style::Conditions => project.add_module_with_logger(),
+            Style::Channels => project.add_module_with_raftapi(),
         }
         project
+    }
+
+    fn add_module_with_logger(&self) {
+        let requires = "require example.com/prefix v1.0.0\n\nreplace example.com/prefix => ../prefix\n";
+        self.write("../go.mod", &format!("module course\n\ngo 1.15\n\n{requires}"));
+        self.write("config.go", &format!("{TESTER}\nfunc (*config) ingestSnap() {{}}\n"));
+        self.write("../logger/logger.go", &fixture("common/logger.go"));
+        self.write("../../prefix/go.mod", "module example.com/prefix\n");
+        self.write("../../prefix/prefix.go", "package prefix\n\nconst Text = \"raft: \"\n");
+    }
+
+    fn add_module_with_raftapi(&self) {
+        self.write(
+            "../go.mod",
+            "module course\n\ngo 1.21\n\nrequire example.com/checker v1.0.3\n",
+        );
+        let types = fixture("common/types.go").replace("package raft", "package raftapi");
+        self.write("../raftapi/raftapi.go", &types);
+        self.write("types.go", ALIASES);
+        self.write("proxy.go", &TESTER.replace("config", "proxy"));
     }
 
     pub(super) fn tinykv(name: &str) -> Project {
@@ -141,6 +150,7 @@ impl Project {
 pub(super) fn lint() {
     let project = Project::tinykv("lint");
     let lab = Path::new(CRATE).join("../raft-trace-run/lab");
+    // Everything is copied into one module, with its imports pointed there.
     let copy = |name: &Path, text: &str| {
         let text = text.replace("github.com/pingcap-incubator/tinykv", "rafttrace/lab");
         let text = text.replace("github.com/golang/protobuf/proto", "course/proto");
@@ -149,11 +159,13 @@ pub(super) fn lint() {
             .replace("course/", "rafttrace/lab/standins/");
         project.write(&format!("../{}", name.display()), &text);
     };
+
     for (folder, sources) in [(&project.root, project.files()), (&lab, files(&lab))] {
         for (file, text) in sources {
             copy(file.strip_prefix(folder).unwrap(), &text);
         }
     }
+
     for style in ["polling", "conditions", "channels"] {
         for file in ["common/raft.go", "common/types.go", &format!("{style}/style.go")] {
             copy(
@@ -167,6 +179,7 @@ pub(super) fn lint() {
         Path::new("standins/prefix/prefix.go"),
         "package prefix\n\nconst Text = \"\"\n",
     );
+
     toolchains::run(&project.root, &["go", "vet", "./..."]);
 }
 

@@ -1,6 +1,7 @@
 //! What a report must look like, with a cause and without one.
 
 use super::projects::Project;
+use crate::exit;
 
 /// A terminal of a laptop's height.
 const SCREEN_LINES: usize = 50;
@@ -29,7 +30,7 @@ pub(super) fn unknown(project: &Project, flags: &str, words: &[&str]) -> String 
 
 /// Returns the report, without the warnings and the progress before it.
 fn failure(project: &Project, flags: &str, words: &[&str]) -> String {
-    let output = project.expect(&format!("--seeds 1000 {flags}"), 1, "");
+    let output = project.expect(&format!("--seeds 1000 {flags}"), exit::FINDING, "");
     let lines = output.lines().skip_while(|line| !line.starts_with("The script is in"));
     let lines: Vec<&str> = lines.filter(|line| !line.starts_with("After ")).collect();
     let text = lines.join("\n");
@@ -39,20 +40,33 @@ fn failure(project: &Project, flags: &str, words: &[&str]) -> String {
     text.trim_end().to_owned()
 }
 
-/// Declares tests that each make some edits to a solution, and then check its report.
+/// Declares tests that each replace some text in a correct solution, and then check its report with [`proven`] or
+/// [`unknown`]. `flags` are added to the command line. Only `proven` takes a `cause` and a `marked_line`.
 macro_rules! planted {
-    ($($(#[$about:meta])* $name:ident: $layout:ident { $($file:literal: $from:literal => $to:literal),+ $(,)? }
-        $check:ident($($argument:expr),+);)*) => {$(
+    ($(
+        $(#[$about:meta])*
+        $name:ident: $layout:ident {
+            $($file:literal: $from:literal => $to:literal),+ $(,)?
+        } $check:ident {
+            $(flags: $flags:literal,)?
+            $(mentions: [$($mention:literal),+ $(,)?],)?
+            $(cause: $cause:literal, marked_line: $code:literal,)?
+        }
+    )*) => {$(
         $(#[$about])*
         #[test]
         #[ignore = "needs Go 1.21"]
         fn $name() {
             let project = planted!(@project $layout, stringify!($name));
             $(project.edit($file, $from, $to);)+
-            super::reports::$check(&project, $($argument),+);
+            let flags = concat!("" $(, $flags)?);
+            let mentions = [$($($mention),+)?];
+            $crate::run::lab::reports::$check(&project, flags, &mentions $(, $cause, $code)?);
         }
     )*};
-    (@project TinyKv, $name:expr) => { super::projects::Project::tinykv($name) };
-    (@project $style:ident, $name:expr) => { super::projects::Project::new($name, super::projects::Style::$style) };
+    (@project TinyKv, $name:expr) => { $crate::run::lab::projects::Project::tinykv($name) };
+    (@project $style:ident, $name:expr) => {
+        $crate::run::lab::projects::Project::new($name, $crate::run::lab::projects::Style::$style)
+    };
 }
 pub(super) use planted;

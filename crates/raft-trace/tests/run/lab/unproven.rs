@@ -1,4 +1,7 @@
-//! Bugs that no line can be seen to commit. The report must show what happened, and accuse nothing.
+//! Bugs for which a run cannot show the line at fault. The report must show what happened, and accuse nothing.
+//!
+//! Each test in `planted!` takes a correct Go solution from `tests/labs`, such as `Polling`, and plants a bug by
+//! replacing text in its files. The report must contain the `mentions` and end with "Cause unknown".
 
 use super::projects::{Project, Style};
 use super::reports::{planted, unknown};
@@ -28,42 +31,58 @@ fn a_stall_is_described_by_the_exchange_that_is_shown_in_a_lab() {
 planted! {
     a_next_index_that_never_falls_in_a_lab: Polling {
         "raft.go": "rf.next[peer] = rf.match[peer] + 1" => "",
-    } unknown("", &["applies no new write", "This exchange has happened", "refuses Term=", "keeps sending"]);
+    } unknown {
+        mentions: ["applies no new write", "This exchange has happened", "refuses Term=", "keeps sending"],
+    }
 
     a_lowercase_field_in_a_lab: Polling {
         "raft.go": "LeaderCommit" => "leaderCommit",
-    } unknown("", &["gob neither sends nor saves the field AppendArgs.leaderCommit", "(raft.go:40)"]);
+    } unknown {
+        mentions: ["gob neither sends nor saves the field AppendArgs.leaderCommit", "(raft.go:40)"],
+    }
 
     an_entry_that_is_applied_twice_in_a_lab: Channels {
         "style.go": "batch = nil" => "batch = batch[len(batch)-1:]; if batch[0].CommandIndex != 3 { batch = nil }",
-    } unknown("", &["it hands over entry 3 when 4 is next", "rf.deliver(batch)"]);
+    } unknown {
+        mentions: ["it hands over entry 3 when 4 is next", "rf.deliver(batch)"],
+    }
 
     a_snapshot_that_is_not_restored_in_a_lab: Polling {
         "raft.go": "rf.snapshot = persister.ReadSnapshot()" => "",
-    } unknown("", &["started without a snapshot", "saved its state without its snapshot", "read back"]);
+    } unknown {
+        mentions: ["started without a snapshot", "saved its state without its snapshot", "read back"],
+    }
 
     a_snapshot_whose_data_is_dropped_in_a_lab: Polling {
         "raft.go": ", rf.snapshot = index, index, args.Data" => " = index, index",
-    } unknown("", &["hands over a snapshot with index", "a snapshot's data"]);
+    } unknown {
+        mentions: ["hands over a snapshot with index", "a snapshot's data"],
+    }
 
     a_snapshot_that_was_never_taken_in_a_lab: Polling {
         "raft.go": "if !reply.Success ||"
             => "if index == 0 {\ngo rf.deliver([]ApplyMsg{{SnapshotValid: true}})\nreturn\n}\nif !reply.Success ||",
         "raft.go": "rf.next[peer] = rf.match[peer] + 1" => "rf.next[peer] = rf.match[peer]",
-    } unknown("", &["a snapshot with index 0", "sent the InstallSnapshot"]);
+    } unknown {
+        mentions: ["a snapshot with index 0", "sent the InstallSnapshot"],
+    }
 
     /// After a refusal, the leader sends the same snapshot again.
     a_snapshot_that_leaves_the_wrong_term_in_a_lab: Polling {
         "raft.go": "[]entry{{Term: args.LastIncludedTerm}}" => "[]entry{{Term: -1}}",
         "raft.go": "rf.next[peer] = rf.match[peer] + 1" => "rf.next[peer] = max(1, rf.match[peer])",
         "raft.go": "case last > rf.match[peer]:" => "case last >= rf.match[peer]:",
-    } unknown("", &["snapshot up to"]);
+    } unknown {
+        mentions: ["snapshot up to"],
+    }
 
     /// The leader then sends a wrong prevLogTerm from a line that is correct.
     a_placeholder_without_a_term_in_a_lab: Polling {
         "raft.go": "rf.log[index-rf.base:], index, snapshot"
             => "append([]entry{{}}, rf.log[index-rf.base+1:]...), index, snapshot",
-    } unknown("", &["prevLogTerm=0", "refuses Term="]);
+    } unknown {
+        mentions: ["prevLogTerm=0", "refuses Term="],
+    }
 
     /// The line that moves lastApplied is correct.
     a_batch_that_is_too_short_in_a_lab: Conditions {
@@ -72,38 +91,56 @@ planted! {
         "raft.go": "rf.log[rf.lastApplied-rf.base]" => "rf.log[i-rf.base]",
         "raft.go": "CommandIndex: rf.lastApplied" => "CommandIndex: i",
         "style.go": "takeCommitted(); return" => "takeCommitted(); rf.lastApplied = rf.commitIndex; return",
-    } unknown("", &["skips an entry", "changed lastApplied"]);
+    } unknown {
+        mentions: ["skips an entry", "changed lastApplied"],
+    }
 
     a_start_that_returns_the_wrong_index_in_a_lab: Polling {
         "raft.go": "isLeader = rf.last(), rf.term" => "isLeader = rf.last()+rf.term-1, rf.term",
-    } unknown("", &["\nStart returned index", "in Start"]);
+    } unknown {
+        mentions: ["\nStart returned index", "in Start"],
+    }
 
     a_snapshot_without_its_flag_in_a_lab: Polling {
         "raft.go": "SnapshotValid: true, " => "",
-    } unknown("", &["skips an entry"]);
+    } unknown {
+        mentions: ["skips an entry"],
+    }
 
     a_trim_that_is_off_by_one_in_a_lab: Polling {
         "raft.go": "rf.log[index-rf.base:], index" => "rf.log[index-rf.base-1:], index",
-    } unknown("", &["Two different commands"]);
+    } unknown {
+        mentions: ["Two different commands"],
+    }
 
     a_vote_that_is_not_restored_in_a_lab: Polling {
         "raft.go": "rf.snapshot = persister.ReadSnapshot()"
             => "rf.snapshot, rf.votedFor = persister.ReadSnapshot(), -1",
-    } unknown("", &["voted twice", "restarted in term", "read back"]);
+    } unknown {
+        mentions: ["voted twice", "restarted in term", "read back"],
+    }
 
     a_timeout_that_needs_a_free_vote_in_a_lab: Polling {
         "raft.go": "if rf.isLeader || time" => "if rf.isLeader || rf.votedFor != -1 || time",
-    } unknown("", &["the last message of the run", "in campaignIfDue"]);
+    } unknown {
+        mentions: ["the last message of the run", "in campaignIfDue"],
+    }
 
     candidates_in_lockstep_in_a_lab: Polling {
         "raft.go": "300+rand.Intn(300)" => "300+rand.Intn(1)",
-    } unknown("", &["campaigned at the same moment", "start at the same instant", "RequestVote term="]);
+    } unknown {
+        mentions: ["campaigned at the same moment", "start at the same instant", "RequestVote term="],
+    }
 
     an_applier_that_blocks_in_a_lab: Polling {
         "style.go": "rf.deliver(messages)" => "if rf.deliver(messages); len(messages) > 1 {\nselect {}\n}",
-    } unknown("", &["lastApplied stays at", "has long been waiting", "select {}"]);
+    } unknown {
+        mentions: ["lastApplied stays at", "has long been waiting", "select {}"],
+    }
 
     an_applier_that_is_not_started_in_a_lab: Conditions {
         "style.go": "go rf.applier()" => "",
-    } unknown("", &["lastApplied stays at 0"]);
+    } unknown {
+        mentions: ["lastApplied stays at 0"],
+    }
 }

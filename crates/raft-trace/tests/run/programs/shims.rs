@@ -1,4 +1,8 @@
 //! What the shims make of threads, clocks, timers and random numbers, shown by fragments of Maelstrom nodes.
+//!
+//! A shim runs an ordinary Python or JavaScript program in virtual time. Each fragment reports values by calling `say`,
+//! which sends them as messages. A test expects a transcript such as `100 item, 200 empty`: each value, preceded by the
+//! virtual millisecond at which it was said. The Python fragments are in `tests/programs/fragments.py`.
 
 use std::ffi::OsString;
 use std::time::Duration;
@@ -28,6 +32,7 @@ fn listen(node: &mut Maelstrom, seed: u64) -> Result<Vec<String>, Failure> {
         seed,
         saved: Value::Null,
     };
+
     let mut said = Vec::new();
     let mut next_us = Some(0);
     while let Some(now_us) = next_us {
@@ -48,7 +53,9 @@ fn check(mut node: Maelstrom, expected: &str) {
 /// Everything that the node says is the same for one seed, even after a restart, and differs for another.
 fn check_seeded(make: impl Fn() -> Maelstrom) {
     let mut node = make();
-    let [other, restarted] = [2, 1].map(|seed| listen(&mut node, seed).unwrap());
+    let other = listen(&mut node, 2).unwrap();
+    let restarted = listen(&mut node, 1).unwrap();
+
     assert_eq!(restarted, listen(&mut make(), 1).unwrap());
     assert!(
         !other.is_empty() && other.iter().zip(&restarted).all(|(a, b)| a != b),
@@ -94,6 +101,7 @@ fn javascript_clocks_are_virtual() {
           performance.now() / 1e3, process.hrtime()[0], Number(process.hrtime.bigint()) / 1e9];
         const before = read();
         setTimeout(() => say([...new Set(read().map((after, index) => after - before[index]))]), 5000);";
+    // After 5,000 ms, every clock has advanced by the same 5 seconds.
     check(javascript("clocks.cjs", text), "5000 [5]");
 }
 
@@ -172,7 +180,9 @@ mod python {
     #[ignore = "needs Python"]
     fn the_seed_orders_the_threads_in_python() {
         let mut node = fragment("order");
-        let [other, restarted] = [2, 1].map(|seed| listen(&mut node, seed).unwrap());
+        let other = listen(&mut node, 2).unwrap();
+        let restarted = listen(&mut node, 1).unwrap();
+
         assert_eq!(restarted, listen(&mut fragment("order"), 1).unwrap());
         assert_ne!(restarted, other);
         // A new thread runs before the one that started it.
