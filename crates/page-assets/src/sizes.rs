@@ -5,7 +5,7 @@
 
 use raft_playground::layout::SERVERS_MAX;
 use raft_playground::picture::poster::{CAPTION_HEIGHT, INSET, ROW_HEIGHT, RingHeights};
-use raft_playground::picture::table_height;
+use raft_playground::picture::{CELL_HEIGHT, LARGE_CELL_HEIGHT, SPAN_HEIGHT, table_height};
 use raft_playground::session::Config;
 
 // The parts of the layout with a panel, which puzzles use.
@@ -27,6 +27,9 @@ pub(crate) fn style_sheet() -> String {
         ("buttons-height", ROW_HEIGHT),
         ("empty-table-height", table_height(0)),
         ("table-row-height", table_height(1) - table_height(0)),
+        ("table-cell-height", CELL_HEIGHT),
+        ("table-large-cell-height", LARGE_CELL_HEIGHT),
+        ("table-span-height", SPAN_HEIGHT),
     ]);
     let layouts = in_pixels(&[
         ("stage-height-max", STAGE_HEIGHT_MAX),

@@ -50,7 +50,7 @@ pub use network::BarrierTarget;
 pub use shape::{Dash, Label, Pen, Shape};
 pub use sheet::Caption;
 pub use still::{Arrangement, Still, rules_still};
-pub use table::height as table_height;
+pub use table::{CELL_HEIGHT, LARGE_CELL_HEIGHT, SPAN_HEIGHT, height as table_height};
 
 use crate::layout::{Font, NAME_FONT_MIN, Ring, RingSpec, ZoneSpec};
 use crate::model::zones::ZoneView;

@@ -33,14 +33,14 @@ use crate::view::Layers;
 
 /// The line above the rows, which has the indexes.
 const HEAD_HEIGHT: f64 = 26.0;
-/// A row has its cells, and the pointers below them. `logs.css` and `figure.css` have the same sizes.
+/// A row has its cells, and the pointers below them. `page-assets` exports these heights to the style sheets.
 const ROW_HEIGHT: f64 = 47.0;
-const CELL_HEIGHT: f64 = 27.0;
+pub const CELL_HEIGHT: f64 = 27.0;
 /// Without pointers, a cell is taller, and short labels are larger by this factor.
-const LARGE_CELL_HEIGHT: f64 = 35.0;
+pub const LARGE_CELL_HEIGHT: f64 = 35.0;
 const ENLARGEMENT: f64 = 1.2;
 /// The rows give up this much for the span of the committed entries.
-const SPAN_HEIGHT: f64 = 26.0;
+pub const SPAN_HEIGHT: f64 = 26.0;
 /// The space between a row's top and its cells.
 const CELL_TOP: f64 = 5.0;
 const MARGIN: f64 = 10.0;
