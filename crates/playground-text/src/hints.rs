@@ -9,6 +9,8 @@ crate::texts! {
     did_you_mean(keyword: &str) = "did you mean \"{keyword}\"?", "你可能想写“{keyword}”";
     write(wordings: Text) = "write {wordings}", "请写成{wordings}";
     try_like(examples: Text) = "try something like {examples}", "请仿照{examples}来写";
+    with_omission(message: Text, words: &str, lines: Text) = "{message} (valid without \"{words}\", if that keeps your meaning: {lines})",
+        "{message}（如果去掉“{words}”不影响原意，可以写成{lines}）";
 
     // Missing lines.
     add_title = "begin with a line like \"title: My first scenario\"", "第一行可以写“标题: 第一个场景”";
@@ -36,6 +38,11 @@ crate::texts! {
     unindent = "remove the leading spaces", "请删去行首的空格";
     indent = "indent continuation lines", "文字的续行要缩进";
     remove_one = "remove one of the two lines", "请删去其中一行";
+    keep_one(line, earlier: &str, later: &str) = "keep either \"{earlier}\" (line {line}) or \"{later}\"",
+        "第 {line} 行的“{earlier}”和这里的“{later}”只能保留一个";
+    merge_lines(line, merged: &str) = "remove this line, and change line {line} to \"{merged}\"",
+        "请删去这一行，并把第 {line} 行改成“{merged}”";
+    shorten_note = "shorten the note, or move its words into a caption with \"say: …\"", "请缩短注释，或用“say: …”把它写进解说";
     move_up = "move it up", "请把它移到前面";
     move_up_or_change(instruction: &str) = "move it up, or write \"{instruction}\" to change it from here on",
         "请把它移到前面；如果想从这里起改变它，请写“{instruction}”";
@@ -57,6 +64,9 @@ crate::texts! {
     set_separately = "change links and disks in an instruction of their own, like \"set latency: 20 ms\"",
         "链路和磁盘要用单独的指令修改，如“set latency: 20 ms”";
     more_servers(count) = "write \"servers: {count}\"", "请写成“servers: {count}”";
+    set_heartbeat(time: &str) = "write \"heartbeat: {time}\"", "请写“heartbeat: {time}”";
+    add_check_quorum = "add it to the options, as in \"options: check-quorum\"", "请把它加入选项，如“options: check-quorum”";
+    use_two_stages = "remove the timeout, or write \"election: two-stage\"", "请删去心跳超时，或改成“election: two-stage”";
     fixed_setting = "this setting cannot change during a run; put it before the first step",
         "这项设置不能在运行过程中修改；请把它写在第一个步骤之前";
     give_log = "to give a server a log, write \"log of S1: 1 1 2\"", "要给节点指定日志，请写“log of S1: 1 1 2”";
@@ -108,8 +118,9 @@ crate::texts! {
     name_answer = "try something like \"c1 was told x=1\" or \"c1 was told a value\"", "请仿照“c1 was told x=1”或“c1 was told a value”来写";
     commit_index = "try something like \"S1 has commit index 2\" or \"S1 has not committed 3\"",
         "请仿照“S1 has commit index 2”或“S1 has not committed 3”来写";
-    wait_for_new_leader = "write \"somebody leads\", or \"S2 or S3 leads\" if the old leader may not have stepped down yet",
-        "请写成“somebody leads”；如果旧 Leader 可能还在任，请写成“S2 or S3 leads”";
+    wait_for_new_leader = "name the servers that can take over, because \"somebody leads\" also counts the old leader",
+        "请写出可能接任的节点，因为“somebody leads”也包括旧 Leader";
+    no_exceptions = "list the servers that you mean, like \"S2, S3\"", "请逐个写出所指的节点，如“S2, S3”";
     stepping_down = "\"stepped down\" means only that a leader lost its quorum or was removed; for other causes, write \"met a higher term\" or \"no longer leads\"",
         "“stepped down”仅指 Leader 因联系不上过半节点或被移除而退位；其他情况请写“met a higher term”或“no longer leads”";
     no_parentheses = "there are no parentheses, but \"and\" takes precedence over \"or\"",

@@ -7,13 +7,14 @@ mod puzzle_lines;
 mod questions;
 
 use playground_text::{Text, failures, grammar, hints};
-use raft_core::Instant;
+use raft_core::{Instant, NodeId};
 
 use crate::attempts::OpenSettings;
 use crate::disks::DiskLines;
 use crate::error::{ParseError, ParseErrorKind};
 use crate::indentation::Indentation;
 use crate::instruction::Instruction;
+use crate::invalid::hint_for_config_error;
 use crate::line::Line;
 use crate::newcomers::{self, Placement};
 use crate::opening::Opening;
@@ -302,7 +303,9 @@ impl Head {
             return Err(repeated(start, grammar::this_setting()));
         }
         if others.any(|other| other.contradicts(&setting)) {
-            return Err(start.error(ParseErrorKind::Contradiction));
+            return Err(start
+                .error(ParseErrorKind::Contradiction)
+                .with_hint(hints::use_two_stages()));
         }
         self.settings.push((start.number(), setting));
         Ok(())
@@ -313,6 +316,13 @@ impl Head {
             Setting::Zones(zones) => Some(zones),
             _ => None,
         })
+    }
+
+    /// All servers but the first leader, which is taken to be S1 unless `leader:` names another.
+    pub(crate) fn first_followers(&self) -> Vec<NodeId> {
+        let (config, _) = self.config().unwrap_or_default();
+        let leader = self.opening.as_ref().map_or(NodeId(1), |opening| opening.leader);
+        (1..=config.servers).map(NodeId).filter(|&id| id != leader).collect()
     }
 
     /// The error for a line that is no header line, with a guess at what it was meant to be.
@@ -444,16 +454,10 @@ impl Head {
         }
         match errors.into_iter().find(|(_, error)| final_check == Err(*error)) {
             None => Ok((config, has_chosen_terms == Ok(true))),
-            Some((line, error)) => {
-                let mut mistake = ParseError::in_line(line, ParseErrorKind::Config(error));
-                if let ConfigError::InitialDisk(of_disk) = error
-                    && of_disk.server.0 > config.servers
-                {
-                    let last = config.initial_disks.iter().map(|disk| disk.server).max();
-                    mistake = mistake.with_hint(hints::more_servers(last.unwrap_or(of_disk.server).0));
-                }
-                Err(mistake)
-            }
+            Some((line, error)) => Err(ParseError {
+                hint: hint_for_config_error(error, &config),
+                ..ParseError::in_line(line, ParseErrorKind::Config(error))
+            }),
         }
     }
 }

@@ -8,6 +8,7 @@
 //! again, followed by the proposed replacement.
 
 mod prose;
+mod repeated;
 
 use std::rc::Rc;
 
@@ -26,6 +27,7 @@ use crate::line::{Line, SourceLine};
 use crate::lists::one_of_or_end;
 use crate::nearest::{Grammar, with_nearest};
 use crate::presentation::declared_names;
+use crate::quantities::time;
 use crate::repair::with_tried_hint;
 use crate::setting::Setting;
 use crate::size::SizeLimit;
@@ -49,20 +51,8 @@ impl Scenario {
     ///
     /// The first error, with its position.
     pub fn parse_with_names(text: &str, names: ServerNames) -> Result<Scenario, ParseError> {
-        Scenario::parse_without_suggestions(text, names).map_err(|error| {
-            if !error.is_about_wording() {
-                return error;
-            }
-            let text = without_byte_order_mark(text);
-            let above = error.line - 1;
-            match (
-                Parser::after(text, names, lines(text).take(above)),
-                lines(text).nth(above),
-            ) {
-                (Ok(parser), Some(written)) => parser.with_nearest(error, written),
-                _ => error,
-            }
-        })
+        Scenario::parse_without_suggestions(text, names)
+            .map_err(|error| with_suggestions(error, without_byte_order_mark(text), names))
     }
 
     /// Like [`Scenario::parse_with_names`], but without the search for the [nearest](ParseError::nearest) valid lines,
@@ -97,6 +87,23 @@ impl Scenario {
             is_title || is_step && step.optional(action).is_some()
         })
     }
+}
+
+/// Adds to an error what the author could write instead.
+fn with_suggestions(mut error: ParseError, text: &str, names: ServerNames) -> ParseError {
+    let above = lines(text).take(error.line - 1);
+    let Some(written) = lines(text).nth(error.line - 1) else {
+        return error;
+    };
+    if matches!(error.kind, ParseErrorKind::Repeated(_)) {
+        let names = Parser::new(text).names.or(names);
+        error.hint = repeated::hint(&above.collect::<Vec<_>>(), written, names).or(error.hint);
+    } else if error.is_about_wording()
+        && let Ok(parser) = Parser::after(text, names, above)
+    {
+        error = parser.with_nearest(error, written);
+    }
+    error
 }
 
 /// What has been read so far. Lines must be passed to [`Parser::parse_line`] in order.
@@ -165,6 +172,7 @@ impl Parser {
             },
             is_header: after.script.is_empty(),
             zones: self.head.zones(),
+            successors: &self.head.first_followers(),
         };
         with_nearest(error, written, &grammar)
     }
@@ -518,19 +526,7 @@ fn add_to_caption(
 fn action(line: &mut Line<'_>) -> Result<ScriptAction, ParseError> {
     let start = *line;
     if line.accept_any(&["expect", "assert", "check", "verify"]) {
-        let _is_optional = line.accept_sign(":") || line.accept("that");
-        let conditions = Condition::parse_all(line, false)?;
-        let mut within = line.aside();
-        return Ok(match within_us(line)? {
-            Some(_) if conditions.iter().all(Condition::denies_event) => {
-                let expectation = within.written_since(&start);
-                within.accept("within");
-                let step = format!("+{}: {expectation}", line.written_since(&within));
-                return Err(start.error(ParseErrorKind::Invalid(mistakes::never_within(&step))));
-            }
-            Some(us) => ScriptAction::ExpectWithin(conditions, us),
-            None => ScriptAction::Expect(conditions),
-        });
+        return expectation(&start, line);
     }
     if line.accept("begin the diagram") {
         return Ok(ScriptAction::BeginDiagram);
@@ -538,6 +534,22 @@ fn action(line: &mut Line<'_>) -> Result<ScriptAction, ParseError> {
     Instruction::parse(line)
         .map(ScriptAction::Do)
         .map_err(|error| late_header_error(start).unwrap_or(error))
+}
+
+/// Parses what follows the "expect" at `start`.
+fn expectation(start: &Line<'_>, line: &mut Line<'_>) -> Result<ScriptAction, ParseError> {
+    let _is_optional = line.accept_sign(":") || line.accept("that");
+    let conditions = Condition::parse_all(line, false)?;
+    let without_deadline = line.written_since(start);
+    let Some(us) = within_us(line)? else {
+        return Ok(ScriptAction::Expect(conditions));
+    };
+
+    // "nothing violated within 2 s" passes at once, but its author may want to watch the whole 2 s.
+    if conditions.iter().all(Condition::denies_event) {
+        line.warn(mistakes::never_within(&format!("+{}: {without_deadline}", time(us))));
+    }
+    Ok(ScriptAction::ExpectWithin(conditions, us))
 }
 
 fn within_us(line: &mut Line<'_>) -> Result<Option<u64>, ParseError> {

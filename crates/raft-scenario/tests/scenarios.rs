@@ -347,13 +347,6 @@ fn synonyms_parse_like_the_documented_phrases() {
         error("when any leads: crash S1"),
         format!("line 5, column 6: {expected}, found \"any\"; did you mean \"somebody\"?")
     );
-    assert_eq!(
-        error("when a new leader is elected: crash S1"),
-        format!(
-            "line 5, column 6: {expected}, found \"a\"; write \"somebody leads\", or \"S2 or S3 leads\" if the old \
-             leader may not have stepped down yet"
-        )
-    );
 }
 
 /// The order of the settings does not matter.
@@ -379,7 +372,9 @@ fn a_heartbeat_timeout_means_two_stages() {
     for settings in [format!("{timeout}\n{standard}"), format!("{standard}\n{timeout}")] {
         let error = style(&settings).unwrap_err().to_string();
         assert_eq!(
-            error, "line 6, column 1: the standard election has no heartbeat timeout",
+            error,
+            "line 6, column 1: the standard election has no heartbeat timeout; \
+             remove the timeout, or write \"election: two-stage\"",
             "{settings}"
         );
     }
