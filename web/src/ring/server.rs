@@ -3,7 +3,7 @@
 //! The [`Picture`] supplies the shapes; this module adds the listeners, the hit areas and the texts for screen readers.
 //! A server is rendered in two layers, with the canvas of messages between them: [`view`] below and [`words`] above.
 
-use playground_text::{Locale, Text, ring as words};
+use playground_text::{Locale, Text, picture, ring as words};
 use raft_playground::layout::tenths;
 use raft_playground::model::{Membership, Role, Selection, ServerView, VoteState, prose};
 use raft_playground::picture::{Picture, svg};
@@ -165,8 +165,12 @@ fn tally(server: &ServerView) -> Text {
     if votes.any(|mark| mark.from == server.id && mark.state == VoteState::Pending) {
         return words::writing_own_vote();
     }
-    let granted = server.votes.iter().filter(|mark| mark.state == VoteState::Granted);
-    words::votes(granted.count() as u64, server.majority)
+    let tally = server.vote_tally();
+    match tally.as_ref().map(|tally| &tally.groups[..]) {
+        Some([old, new]) => picture::joint_in_full(old.count(), old.needed, new.count(), new.needed),
+        Some([group]) => words::votes(group.count(), group.needed),
+        _ => server.title(),
+    }
 }
 
 /// Explains the server's shape, and what a click does.

@@ -28,7 +28,7 @@ use self::network::notable_message;
 use self::step::StepContext;
 pub(crate) use self::step::is_made_to_time_out;
 use crate::explain::flight;
-use crate::model::{Actor, Role, Story};
+use crate::model::{Role, Story};
 
 const LINES_SHOWN: usize = 50;
 /// Beyond this many lines, the older half is dropped. Rewinding to a dropped line replays the history.

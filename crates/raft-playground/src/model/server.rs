@@ -25,8 +25,6 @@ pub struct ServerView {
     pub electorate: Electorate,
     /// Whether a leader goes without its tally, because it would answer a question or describe the past wrongly.
     pub hides_tally: bool,
-    /// The number of votes that make a majority.
-    pub majority: u64,
     pub voted_for: Option<u64>,
     /// Whether a crash would lose the current term, because the disk still has an older one.
     pub term_is_volatile: bool,

@@ -73,9 +73,13 @@ impl Picture {
         let half_line = Point::new(0.0, HALF_LINE_EMS * font.size());
         let line = |text: Text, font| Glyph::plain_text(self.words(&text), font, PANEL);
         let heading = line(words::majority_lost(), font.with_weight(true));
+        marks.push(Mark::plate(place, RADIUS, Some(BAD), None));
+        // There is no room to say whose count it is.
+        if quorum.counted_by.is_some() {
+            return marks.push(Mark::stamp(heading, place.center()));
+        }
         let count = line(words::connected(quorum.connected, quorum.needed), font);
         marks.extend([
-            Mark::plate(place, RADIUS, Some(BAD), None),
             Mark::stamp(heading, place.center() - half_line),
             Mark::stamp(count, place.center() + half_line),
         ]);

@@ -125,7 +125,6 @@ fn server_view(
             electorate(run, state, server)
         },
         votes: votes.into(),
-        majority,
         voted_for: None,
         term_is_volatile: false,
         vote_is_volatile: false,

@@ -91,7 +91,6 @@ fn running_view(
         timer,
         votes: shared_or_new(last.map(|last| &last.votes), votes),
         electorate,
-        majority: node.configuration().majority() as u64,
         voted_for: node.voted_for().map(|id| id.0),
         term_is_volatile: lost_term.is_some(),
         vote_is_volatile: lost_vote.is_some(),
@@ -119,7 +118,6 @@ fn common_fields(world: &World, server: &raft_sim::Server) -> ServerView {
         votes: Rc::default(),
         electorate: Electorate::default(),
         hides_tally: false,
-        majority: 0,
         voted_for: None,
         term_is_volatile: false,
         vote_is_volatile: false,
@@ -159,7 +157,6 @@ fn crashed_view(world: &World, server: &raft_sim::Server) -> ServerView {
     ServerView {
         id: server.id().0,
         term: disk.hard_state.current_term.0,
-        majority: world.servers().len() as u64 / 2 + 1,
         voted_for: disk.hard_state.voted_for.map(|id| id.0),
         log_len: disk.log.last_index().0,
         log_after_crash: server.crash().map(|crash| LogAfterCrash {
