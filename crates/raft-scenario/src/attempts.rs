@@ -26,14 +26,29 @@ struct Behavior {
 /// The order of the attempts. This list is closed: a change that would need another row needs a new version instead.
 const BEHAVIORS: [Behavior; 5] = [
     // The two attempts of release dc2a0e0c.
-    Behavior::new(true, Retention::ForNextLeader),
-    Behavior::new(false, Retention::ForNextLeader),
+    Behavior {
+        former_leaders_answer: true,
+        manual_retention: Retention::ForNextLeader,
+    },
+    Behavior {
+        former_leaders_answer: false,
+        manual_retention: Retention::ForNextLeader,
+    },
     // The page's cluster in release 129c5561.
-    Behavior::new(true, Retention::ForFollowers),
+    Behavior {
+        former_leaders_answer: true,
+        manual_retention: Retention::ForFollowers,
+    },
     // Releases 4597d0d5 and 48a382b.
-    Behavior::new(false, Retention::ForFollowers),
+    Behavior {
+        former_leaders_answer: false,
+        manual_retention: Retention::ForFollowers,
+    },
     // Release be85307.
-    Behavior::new(false, Retention::Nothing),
+    Behavior {
+        former_leaders_answer: false,
+        manual_retention: Retention::Nothing,
+    },
 ];
 
 /// Which parts of the behavior a script leaves open. `version: 2` leaves none.
@@ -142,48 +157,22 @@ impl Attempts {
     }
 
     /// Takes the result of playing [`scenario`](Attempts::scenario), and prepares the next attempt.
-    ///
-    /// If all attempts fail, the best one is the first, unless keeping fewer entries gets the script further.
     pub fn judge(&mut self, play: &Play) -> Judged {
         let attempt = Attempt {
             behavior: Behavior::of(&self.scenario.config),
             failed_line: play.failures.first().map(|failure| failure.line),
             has_manual_snapshot: has_manual_snapshot(&play.recording),
         };
-        let is_best = match (self.best.map(|best| best.failed_line), attempt.failed_line) {
-            (Some(None), _) => false,
-            (None, _) | (_, None) => true,
-            (Some(Some(best_line)), Some(line)) => {
-                line > best_line && attempt.behavior.former_leaders_answer == self.first.former_leaders_answer
-            }
-        };
+        let is_best = self.is_best(attempt);
         if is_best {
             self.best = Some(attempt);
             self.warnings = warning::describe(&play.warnings);
         }
         self.has_failed |= attempt.failed_line.is_some();
 
-        let is_stopped = play
-            .failures
-            .iter()
-            .any(|failure| failure.kind == FailureKind::TooManySteps);
-        if is_stopped || attempt.failed_line.is_none() {
-            self.untried.clear();
-        }
-        if !attempt.has_manual_snapshot {
-            self.untried
-                .retain(|other| other.manual_retention == attempt.behavior.manual_retention);
-        }
+        self.drop_pointless_attempts(attempt, play);
         if is_best && !self.has_failed {
-            // The script has passed at once. One more run shows whether it owes that to an older default.
-            let relevant = OpenSettings {
-                reserve: self.scenario.open.reserve && attempt.has_manual_snapshot,
-                ..self.scenario.open
-            };
-            let current = self.first.with(Behavior::of(&Config::default()), relevant);
-            if current != self.first {
-                self.untried.push_back(current);
-            }
+            self.plan_check_with_current_defaults(attempt);
         }
 
         let next = self.untried.pop_front();
@@ -195,6 +184,45 @@ impl Attempts {
         Judged {
             is_best,
             is_last: next.is_none(),
+        }
+    }
+
+    /// The first attempt that passes is the best. If all fail, it is the first one, unless keeping fewer entries gets
+    /// the script further.
+    fn is_best(&self, attempt: Attempt) -> bool {
+        let Some(best) = self.best else { return true };
+        let Some(best_line) = best.failed_line else {
+            return false;
+        };
+        let Some(line) = attempt.failed_line else { return true };
+        line > best_line && attempt.behavior.former_leaders_answer == self.first.former_leaders_answer
+    }
+
+    /// A script that has passed or exceeded a limit is not retried. Without a manual snapshot, another retention would
+    /// make no difference.
+    fn drop_pointless_attempts(&mut self, attempt: Attempt, play: &Play) {
+        let is_stopped = play
+            .failures
+            .iter()
+            .any(|failure| failure.kind == FailureKind::TooManySteps);
+        if is_stopped || attempt.failed_line.is_none() {
+            self.untried.clear();
+        }
+        if !attempt.has_manual_snapshot {
+            self.untried
+                .retain(|other| other.manual_retention == attempt.behavior.manual_retention);
+        }
+    }
+
+    /// If the script has passed at once, one more run shows whether it owes that to an older default.
+    fn plan_check_with_current_defaults(&mut self, attempt: Attempt) {
+        let relevant = OpenSettings {
+            reserve: self.scenario.open.reserve && attempt.has_manual_snapshot,
+            ..self.scenario.open
+        };
+        let current = self.first.with(Behavior::of(&Config::default()), relevant);
+        if current != self.first {
+            self.untried.push_back(current);
         }
     }
 
@@ -226,15 +254,11 @@ impl Attempts {
 }
 
 impl Behavior {
-    const fn new(former_leaders_answer: bool, manual_retention: Retention) -> Behavior {
-        Behavior {
-            former_leaders_answer,
-            manual_retention,
-        }
-    }
-
     fn of(config: &Config) -> Behavior {
-        Behavior::new(config.former_leaders_answer, config.manual_retention)
+        Behavior {
+            former_leaders_answer: config.former_leaders_answer,
+            manual_retention: config.manual_retention,
+        }
     }
 
     /// Takes the open settings from another behavior.

@@ -1,6 +1,9 @@
 //! Conditions: statements about a cluster or its history. Steps wait for them, and expectations check them.
 
+mod client;
+mod cluster;
 mod counter;
+mod event;
 mod negation;
 mod parse;
 mod server;

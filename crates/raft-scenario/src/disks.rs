@@ -7,64 +7,87 @@ use raft_sim::{Config, ConfigError, InitialDisk, InitialDiskError, InitialPut};
 use crate::error::{ParseError, ParseErrorKind};
 use crate::line::Line;
 
-/// How each kind of line begins.
-const BEGINNINGS: [&str; 3] = ["log of", "term of", "vote of"];
-const LOG: usize = 0;
-const TERM: usize = 1;
+/// The part of a disk that a line sets.
+#[derive(Clone, Copy)]
+enum Part {
+    Log,
+    Term,
+    Vote,
+}
 
+impl Part {
+    fn parse(line: &mut Line<'_>) -> Option<Part> {
+        const KEYWORDS: [(&str, Part); 3] = [("log of", Part::Log), ("term of", Part::Term), ("vote of", Part::Vote)];
+        KEYWORDS
+            .into_iter()
+            .find_map(|(words, part)| line.accept(words).then_some(part))
+    }
+}
+
+/// The disks that the header has described so far, in the order in which their servers first appeared.
 #[derive(Default)]
 pub(crate) struct DiskLines(Vec<GivenDisk>);
 
+/// A server's disk, and the number of the line that has set each of its parts.
 struct GivenDisk {
     disk: InitialDisk,
-    /// For each of [`BEGINNINGS`], the number of the line that sets it.
-    lines: [Option<usize>; 3],
+    log_line: Option<usize>,
+    term_line: Option<usize>,
+    vote_line: Option<usize>,
 }
 
 impl DiskLines {
     pub(crate) fn begin(mut line: Line<'_>) -> bool {
-        line.accept_any(&BEGINNINGS)
+        Part::parse(&mut line).is_some()
     }
 
     /// Parses a line like "log of S1, S2: 1 1 2". Returns `false` if the line begins with something else.
     pub(crate) fn parse(&mut self, line: &mut Line<'_>) -> Result<bool, ParseError> {
         let start = *line;
-        let Some(kind) = BEGINNINGS.iter().position(|words| line.accept(words)) else {
+        let Some(part) = Part::parse(line) else {
             return Ok(false);
         };
         let servers = line.servers()?;
         line.expect_colon(&start)?;
+
+        // The value is read again for each server.
         let value = *line;
         for server in servers {
             *line = value;
-            let GivenDisk { disk, lines } = self.of(server);
-            if lines[kind].replace(start.number()).is_some() {
+            let given = self.get_or_insert(server);
+            let line_number = match part {
+                Part::Log => &mut given.log_line,
+                Part::Term => &mut given.term_line,
+                Part::Vote => &mut given.vote_line,
+            };
+            if line_number.replace(start.number()).is_some() {
                 let error = start.error(ParseErrorKind::Repeated(grammar::this_setting()));
                 return Err(error.with_hint(hints::remove_one()));
             }
-            match kind {
-                LOG if line.accept("empty") => {}
-                LOG if line.is_at_digit() => parse_entries(line, disk)?,
-                LOG if line.accept_sign("[") => {
-                    parse_entries(line, disk)?;
-                    line.expect_sign("]")?;
-                }
-                LOG => return Err(line.expected(grammar::terms_of_entries())),
-                TERM => disk.term = line.term()?,
-                _ => disk.vote = Some(line.server()?),
+
+            let disk = &mut given.disk;
+            match part {
+                Part::Log => parse_log(line, disk)?,
+                Part::Term => disk.term = line.term()?,
+                Part::Vote => disk.vote = Some(line.server()?),
             }
-            if lines[TERM].is_none() {
+            if given.term_line.is_none() {
                 disk.term = disk.log.last().copied().unwrap_or_default();
             }
         }
         Ok(true)
     }
 
-    fn of(&mut self, server: NodeId) -> &mut GivenDisk {
+    fn get_or_insert(&mut self, server: NodeId) -> &mut GivenDisk {
         let known = self.0.iter().position(|given| given.disk.server == server);
         let index = known.unwrap_or_else(|| {
             let disk = InitialDisk::new(server, Vec::new());
-            self.0.push(GivenDisk { disk, lines: [None; 3] });
+            self.0.push(GivenDisk {
+                disk,
+                log_line: None,
+                term_line: None,
+                vote_line: None,
+            });
             self.0.len() - 1
         });
         &mut self.0[index]
@@ -75,7 +98,7 @@ impl DiskLines {
     pub(crate) fn apply_to(&self, config: &mut Config) -> Result<bool, InitialDiskError> {
         config.initial_disks = self.0.iter().map(|given| given.disk.clone()).collect();
         // A vote belongs to its term, so it fixes the term as well.
-        let is_fixed = |given: &&GivenDisk| given.lines[TERM..].iter().any(Option::is_some);
+        let is_fixed = |given: &&GivenDisk| given.term_line.is_some() || given.vote_line.is_some();
         let fixed: Vec<NodeId> = self.0.iter().filter(is_fixed).map(|given| given.disk.server).collect();
         if !matches!(config.check(), Err(ConfigError::InitialDisk(_))) {
             return Ok(false);
@@ -88,7 +111,21 @@ impl DiskLines {
     /// The line to blame for an invalid disk: preferably the one that sets the server's log.
     pub(crate) fn line_of(&self, server: NodeId) -> Option<usize> {
         let given = self.0.iter().find(|given| given.disk.server == server)?;
-        given.lines.into_iter().flatten().next()
+        given.log_line.or(given.term_line).or(given.vote_line)
+    }
+}
+
+/// Reads "empty", or entries that can be in brackets.
+fn parse_log(line: &mut Line<'_>, disk: &mut InitialDisk) -> Result<(), ParseError> {
+    if line.accept("empty") {
+        Ok(())
+    } else if line.is_at_digit() {
+        parse_entries(line, disk)
+    } else if line.accept_sign("[") {
+        parse_entries(line, disk)?;
+        line.expect_sign("]")
+    } else {
+        Err(line.expected(grammar::terms_of_entries()))
     }
 }
 

@@ -13,8 +13,9 @@ use crate::tally::{Epoch, EventTally};
 use crate::times::Times;
 use crate::truth::{self, Truth};
 use raft_sim::{Client, Property, PropertyKind, World};
+use server::term_of;
 
-pub(crate) use server::term_and_vote;
+pub(crate) use server::vote_of;
 
 /// What conditions are evaluated against.
 #[derive(Clone, Copy)]
@@ -144,7 +145,8 @@ impl EventFilter {
         }
     }
 
-    /// Whether this applies an entry of the given logs that is committed before any server knows it.
+    /// For "x=1 is committed" or "entry 2 is committed": whether that entry is already committed in the logs that the
+    /// header gives. No event shows this, because servers start with a commit index of 0.
     fn is_committed_at_start(&self, context: Context<'_>) -> bool {
         let config = context.world.config();
         let is_committed = |(index, term)| {
@@ -191,16 +193,18 @@ fn refers_to(who: Option<&ServerSelector>, meant: Option<NodeId>, world: &World)
 fn is_vote_split(world: &World) -> bool {
     let configuration = configuration(world);
     let vote = |id: &NodeId| {
-        let (term, vote) = term_and_vote(world.server(*id)?);
-        Some((term, vote?))
+        let server = world.server(*id)?;
+        Some((term_of(server), vote_of(server)?))
     };
     let votes: Option<Vec<(Term, NodeId)>> = configuration.voters().iter().map(vote).collect();
-    votes.is_some_and(|votes| {
-        let count = |vote| votes.iter().filter(|&other| other == vote).count();
-        votes
-            .iter()
-            .all(|vote| vote.0 == votes[0].0 && count(vote) < configuration.majority())
-    })
+    let Some(votes) = votes else { return false };
+
+    let is_one_term = votes
+        .iter()
+        .zip(votes.iter().skip(1))
+        .all(|((term, _), (next_term, _))| term == next_term);
+    let has_majority = |vote| votes.iter().filter(|&other| other == vote).count() >= configuration.majority();
+    is_one_term && !votes.iter().any(has_majority)
 }
 
 fn is_violated(world: &World, property: Property) -> bool {

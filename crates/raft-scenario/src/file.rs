@@ -45,6 +45,7 @@ pub fn decode(bytes: &[u8], decoder: Decoder<'_>, guess: &str) -> Result<Decoded
             is_guess,
         })
     };
+
     if bytes.len() > SizeLimit::Scenario.bytes_max() {
         return Err(SizeLimit::Scenario.text());
     }
@@ -55,29 +56,32 @@ pub fn decode(bytes: &[u8], decoder: Decoder<'_>, guess: &str) -> Result<Decoded
         let hint = hints::add_title();
         return Err(mistakes::in_line(1, mistakes::with_hint(mistakes::empty_file(), hint)));
     }
+
     if let Some(&(_, encoding)) = BYTE_ORDER_MARKS.iter().find(|(mark, _)| bytes.starts_with(mark)) {
-        return decode(encoding, false).ok_or_else(|| broken(bytes, encoding));
+        return decode(encoding, false).ok_or_else(|| encoding_error(bytes, encoding));
     }
     if let Some(encoding) = utf_16_without_mark(bytes) {
-        return decode(encoding, true).ok_or_else(|| broken(bytes, encoding));
+        return decode(encoding, true).ok_or_else(|| encoding_error(bytes, encoding));
     }
     if let Some(zero) = bytes.iter().position(|byte| *byte == 0) {
         let line = bytes[..zero].iter().filter(|byte| **byte == b'\n').count() + 1;
         return Err(mistakes::in_line(line as u64, mistakes::null_byte()));
     }
-    if let Some(saved) = decode(UTF_8, false) {
-        return Ok(saved);
+    if let Some(file) = decode(UTF_8, false) {
+        return Ok(file);
     }
+
+    // The file is not valid Unicode, so try the legacy encodings.
     let has_headings =
-        |saved: &DecodedFile, headings: &[&str]| headings.iter().any(|heading| saved.text.contains(heading));
+        |file: &DecodedFile, headings: &[&str]| headings.iter().any(|heading| file.text.contains(heading));
     let known = CHINESE
         .iter()
-        .find_map(|(encoding, headings)| decode(encoding, true).filter(|saved| has_headings(saved, headings)));
+        .find_map(|(encoding, headings)| decode(encoding, true).filter(|file| has_headings(file, headings)));
     let decoded = match known {
         None if !is_damaged_utf_8(bytes) => decode(guess, true),
         known => known,
     };
-    decoded.ok_or_else(|| broken(bytes, UTF_8))
+    decoded.ok_or_else(|| encoding_error(bytes, UTF_8))
 }
 
 /// Recognizes other file formats by their first bytes.
@@ -95,29 +99,29 @@ fn other_format(bytes: &[u8]) -> Option<Text> {
 /// A script is mostly ASCII, so in UTF-16 every other byte is zero.
 fn utf_16_without_mark(bytes: &[u8]) -> Option<&'static str> {
     let zeros = |first: usize| bytes.iter().skip(first).step_by(2).filter(|byte| **byte == 0).count();
-    let high = zeros(0);
-    let low = zeros(1);
+    let even_zeros = zeros(0);
+    let odd_zeros = zeros(1);
     // A few zeros indicate damage, not UTF-16.
-    let are_frequent = high.max(low) >= bytes.len() / 8;
-    let are_on_one_side = high != low && high.max(low) >= 4 * high.min(low);
+    let are_frequent = even_zeros.max(odd_zeros) >= bytes.len() / 8;
+    let are_on_one_side = even_zeros != odd_zeros && even_zeros.max(odd_zeros) >= 4 * even_zeros.min(odd_zeros);
     if !are_frequent || !are_on_one_side {
         None
-    } else if high > low {
+    } else if even_zeros > odd_zeros {
         Some(UTF_16BE)
     } else {
         Some(UTF_16LE)
     }
 }
 
-/// Whether most non-ASCII bytes are valid UTF-8, which rarely happens by chance. Another encoding would garble them
-/// all.
+/// Whether over three quarters of the non-ASCII bytes are valid UTF-8, which rarely happens by chance. Another encoding
+/// would garble them all.
 fn is_damaged_utf_8(bytes: &[u8]) -> bool {
     let invalid: usize = bytes.utf8_chunks().map(|chunk| chunk.invalid().len()).sum();
     4 * invalid < bytes.iter().filter(|byte| !byte.is_ascii()).count()
 }
 
 /// The error for an invalid file. For UTF-8, it quotes the line with the first invalid byte.
-fn broken(bytes: &[u8], encoding: &'static str) -> Text {
+fn encoding_error(bytes: &[u8], encoding: &'static str) -> Text {
     let first = match std::str::from_utf8(bytes) {
         Err(error) if encoding == UTF_8 => error.valid_up_to(),
         _ => return mistakes::invalid_encoding(encoding),

@@ -3,32 +3,32 @@
 //! [`Head::parse`] collects the header's lines, one at a time. Settings can depend on each other, so the configuration
 //! is only built and checked after the whole file has been read, in [`Head::finish`].
 
+mod finish;
 mod puzzle_lines;
 mod questions;
+mod texts;
 
-use playground_text::{Text, failures, grammar, hints};
-use raft_core::{Instant, NodeId};
+use playground_text::{Text, grammar, hints};
+use raft_core::NodeId;
 
-use crate::attempts::OpenSettings;
 use crate::disks::DiskLines;
 use crate::error::{ParseError, ParseErrorKind};
 use crate::indentation::Indentation;
 use crate::instruction::Instruction;
-use crate::invalid::hint_for_config_error;
 use crate::line::Line;
-use crate::newcomers::{self, Placement};
+use crate::newcomers::Placement;
 use crate::opening::Opening;
 use crate::presentation::Presentation;
 use crate::setting::Setting;
 use crate::spelling::in_ascii;
 use crate::timeouts;
-use crate::{LocalizedText, Scenario, ScriptAction, ScriptStep, When};
+use crate::{ScriptAction, ScriptStep};
 use puzzle_lines::PuzzleLines;
-use questions::{QuestionLines, TextList};
-use raft_sim::{Config, ConfigError, ManualTimeout, Zones, ZonesError};
+use questions::QuestionLines;
+use raft_sim::{ManualTimeout, Zones};
+use texts::{HeaderText, PartialText};
 
-/// How long a step waits, in microseconds, unless the scenario says otherwise.
-const WAIT_US_MAX: u64 = 5_000_000;
+pub(crate) use texts::heading_names;
 
 #[derive(Default)]
 pub(crate) struct Head {
@@ -42,119 +42,15 @@ pub(crate) struct Head {
     /// Settings of single servers and links, each with its line and text. They are carried out before the script.
     initial_actions: Vec<(usize, String, ScriptAction)>,
     disks: DiskLines,
+    /// The election that `leader:` asks for.
     opening: Option<Opening>,
     manual_timeouts: Vec<ManualTimeout>,
+    /// The zones of servers that the script adds.
     placements: Vec<Placement>,
     pub(crate) presentation: Presentation,
     seed: Option<u64>,
     wait_us_max: Option<u64>,
     puzzle: PuzzleLines,
-}
-
-#[derive(Default)]
-struct PartialText {
-    en: Option<String>,
-    zh: Option<String>,
-}
-
-/// Selects one of the header's texts, in one language.
-pub(crate) type TextField = fn(&mut Head) -> &mut Option<String>;
-
-/// A heading that can appear only once.
-struct Heading {
-    names: &'static [&'static str],
-    /// What an error calls the heading.
-    label: fn() -> Text,
-    field: TextField,
-}
-
-const HEADINGS: &[Heading] = &[
-    Heading {
-        names: &["title"],
-        label: grammar::title,
-        field: |head| &mut head.title.en,
-    },
-    Heading {
-        names: &["标题", "標題"],
-        label: grammar::chinese_title,
-        field: |head| &mut head.title.zh,
-    },
-    Heading {
-        names: &["text", "description"],
-        label: grammar::description,
-        field: |head| &mut head.text.en,
-    },
-    Heading {
-        names: &["说明", "說明"],
-        label: grammar::chinese_description,
-        field: |head| &mut head.text.zh,
-    },
-    Heading {
-        names: &["keywords"],
-        label: grammar::keywords,
-        field: |head| &mut head.keywords.en,
-    },
-    Heading {
-        names: &["关键词", "關鍵詞"],
-        label: grammar::chinese_keywords,
-        field: |head| &mut head.keywords.zh,
-    },
-    Heading {
-        names: &["hint"],
-        label: grammar::hint,
-        field: |head| &mut head.puzzle.hint.en,
-    },
-    Heading {
-        names: &["提示"],
-        label: grammar::chinese_hint,
-        field: |head| &mut head.puzzle.hint.zh,
-    },
-    Heading {
-        names: &["learned"],
-        label: || grammar::quoted("learned"),
-        field: |head| &mut head.puzzle.learned.en,
-    },
-    Heading {
-        names: &["收获", "收穫"],
-        label: || grammar::quoted("收获"),
-        field: |head| &mut head.puzzle.learned.zh,
-    },
-];
-
-/// Selects the questions or the answers, in one language.
-type ListField = fn(&mut QuestionLines) -> &mut TextList;
-
-/// The headings that can appear several times.
-const REPEATABLE: [(&[&str], ListField); 4] = [
-    (&["question"], |lines| &mut lines.questions_en),
-    (&["问题", "問題"], |lines| &mut lines.questions_zh),
-    (&["answer"], |lines| &mut lines.answers_en),
-    (&["回答", "答案"], |lines| &mut lines.answers_zh),
-];
-
-/// The names of all headings. A line that begins with one belongs to the header.
-pub(crate) fn heading_names() -> impl Iterator<Item = &'static str> {
-    let once = HEADINGS.iter().flat_map(|heading| heading.names);
-    once.chain(REPEATABLE.iter().flat_map(|(names, _)| *names))
-        .copied()
-        .chain(Presentation::HEADINGS)
-}
-
-/// A text that further lines can continue.
-#[derive(Clone, Copy)]
-pub(crate) enum HeaderText {
-    Single(TextField),
-    LastOf(ListField),
-}
-
-impl HeaderText {
-    /// Returns `None` if this header does not have the text's first line.
-    pub(crate) fn get_mut(self, head: &mut Head) -> Option<&mut String> {
-        match self {
-            HeaderText::Single(field) => field(head).as_mut(),
-            HeaderText::LastOf(list) => list(&mut head.questions).last_mut().map(|(_, text)| text),
-        }
-    }
 }
 
 /// What an indented line continues.
@@ -213,6 +109,18 @@ impl Head {
             return line.expect_end().map(|()| Continuation::Nothing);
         }
 
+        self.parse_setting(line, continues, is_prose)?;
+        Ok(Continuation::Nothing)
+    }
+
+    /// Reads a line that configures the cluster or the run. Any other line is an error.
+    fn parse_setting(
+        &mut self,
+        line: &mut Line<'_>,
+        continues: Continuation,
+        is_prose: bool,
+    ) -> Result<(), ParseError> {
+        let start = *line;
         if parse_version(line)? {
             if std::mem::replace(&mut self.has_version, true) {
                 return Err(repeated(start, grammar::quoted("version")));
@@ -250,7 +158,7 @@ impl Head {
                 return Err(repeated(start, grammar::patience()));
             }
         } else if Instruction::is_change_of_links(start) {
-            let change = Instruction::parse_link_change(line)?.expect("it begins so");
+            let change = Instruction::parse_link_change(line)?.expect("the line begins with a link setting");
             let text = line.written_since(&start).to_string();
             self.initial_actions
                 .push((start.number(), text, ScriptAction::Do(change)));
@@ -261,38 +169,12 @@ impl Head {
                 let action = ScriptAction::Do(Instruction::set_of(who, setting));
                 let text = line.written_since(&start).to_string();
                 self.initial_actions.push((start.number(), text, action));
-                line.expect_end()?;
-                return Ok(Continuation::Nothing);
+                return line.expect_end();
             }
             self.add_setting(setting, start)?;
         }
         line.accept_sign(".");
-        line.expect_end()?;
-        Ok(Continuation::Nothing)
-    }
-
-    /// Parses a heading and the first line of its text, like "title: …". Returns `None` for any other line.
-    fn parse_text(&mut self, line: &mut Line<'_>) -> Result<Option<HeaderText>, ParseError> {
-        let start = *line;
-        for Heading { names, label, field } in HEADINGS {
-            if line.accept_any(names) {
-                line.expect_colon(&start)?;
-                let text = field(self);
-                if text.is_some() {
-                    return Err(repeated(start, label()));
-                }
-                *text = Some(line.rest_as_written().to_string());
-                return Ok(Some(HeaderText::Single(*field)));
-            }
-        }
-        for (names, list) in REPEATABLE {
-            if line.accept_any(names) {
-                line.expect_colon(&start)?;
-                list(&mut self.questions).push((start.number(), line.rest_as_written().to_string()));
-                return Ok(Some(HeaderText::LastOf(list)));
-            }
-        }
-        Ok(None)
+        line.expect_end()
     }
 
     /// Adds a setting for the whole cluster. It must not repeat or contradict an earlier one.
@@ -357,126 +239,10 @@ impl Head {
             _ => Err(start.error(ParseErrorKind::NumberOfTasks)),
         }
     }
-
-    /// Builds the scenario. Its script begins with the settings of single servers and links, then the election that
-    /// `leader:` asks for, and then the author's steps.
-    pub(crate) fn finish(self, mut script: Vec<ScriptStep>, last_line: usize) -> Result<Scenario, ParseError> {
-        let (mut config, has_chosen_terms) = self.config()?;
-        let is_open =
-            |sets: fn(&Setting) -> bool| !self.has_version && !self.settings.iter().any(|(_, setting)| sets(setting));
-        let open = OpenSettings {
-            former_leaders: is_open(|setting| matches!(setting, Setting::FormerLeadersAnswer(_))),
-            reserve: is_open(|setting| matches!(setting, Setting::ManualSnapshotReserve(_))),
-        };
-        let no_title = || missing(1, grammar::title(), hints::add_title());
-        let title = self.title.words().ok_or_else(no_title)?;
-        let questions = self.questions.finish(last_line)?;
-
-        if script.is_empty() && (!config.initial_disks.is_empty() || self.opening.is_some()) {
-            // Initial logs and leaders are worth looking at even without a script.
-            script.push(ScriptStep {
-                line: last_line,
-                text: String::new(),
-                when: When::At(Instant(0)),
-                wait_us_max: None,
-                actions: Vec::new(),
-            });
-        }
-        if script.is_empty() {
-            let hint = hints::add_step();
-            return Err(missing(last_line, grammar::script(), hint));
-        }
-
-        config.manual_timeouts = self.manual_timeouts;
-        let unplaced = newcomers::place(&self.placements, &script, &mut config.zones)?;
-        if let Some(opening) = &self.opening {
-            if opening.leader.0 > config.servers {
-                let kind = ParseErrorKind::Invalid(failures::server_is_missing(opening.leader.0));
-                return Err(ParseError::in_line(opening.line, kind).with_hint(hints::more_servers(opening.leader.0)));
-            }
-            script.splice(..0, opening.steps(&config, &self.initial_actions));
-        }
-        if let Some((line, text, _)) = self.initial_actions.first() {
-            let first = ScriptStep {
-                line: *line,
-                text: text.clone(),
-                when: When::At(Instant(0)),
-                wait_us_max: None,
-                actions: self.initial_actions,
-            };
-            script.insert(0, first);
-        }
-
-        let puzzle = self.puzzle.finish(&mut script, last_line)?;
-        open.begin(&mut config, puzzle.is_some());
-        Ok(Scenario {
-            puzzle,
-            title,
-            text: self.text.words().unwrap_or_default(),
-            questions,
-            keywords: self.keywords.words().unwrap_or_default(),
-            presentation: self.presentation,
-            config,
-            has_chosen_terms,
-            open,
-            opening: self.opening,
-            unplaced,
-            warnings: Vec::new(),
-            seed: self.seed.unwrap_or(1),
-            wait_us_max: self.wait_us_max.unwrap_or(WAIT_US_MAX),
-            script,
-        })
-    }
-
-    /// Applies all settings. Only the final configuration must be valid. If it is not, the error points to the first
-    /// setting after which the same error occurred. Also returns whether the servers' terms were chosen.
-    pub(crate) fn config(&self) -> Result<(Config, bool), ParseError> {
-        let mut config = Config::default();
-        let mut errors = Vec::new();
-        // Zones set the number of servers too. They are applied first, so that a conflicting `servers:` is reported
-        // instead of overwritten.
-        let (zones, others): (Vec<_>, Vec<_>) = self
-            .settings
-            .iter()
-            .partition(|(_, setting)| matches!(setting, Setting::Zones(_)));
-        for (line, setting) in zones.into_iter().chain(others) {
-            setting.apply_to(&mut config);
-            errors.extend(config.check().err().map(|error| (*line, error)));
-        }
-
-        let has_chosen_terms = self.disks.apply_to(&mut config);
-        let final_check = has_chosen_terms.map_err(ConfigError::InitialDisk).and(config.check());
-        if let Err(error @ ConfigError::InitialDisk(of_disk)) = final_check {
-            errors.push((self.disks.line_of(of_disk.server).unwrap_or(1), error));
-        }
-        if let Err(error @ ConfigError::Zones(ZonesError::LearnersWithInitialDisks)) = final_check {
-            errors.push((self.disks.line_of(config.initial_disks[0].server).unwrap_or(1), error));
-        }
-        match errors.into_iter().find(|(_, error)| final_check == Err(*error)) {
-            None => Ok((config, has_chosen_terms == Ok(true))),
-            Some((line, error)) => Err(ParseError {
-                hint: hint_for_config_error(error, &config),
-                ..ParseError::in_line(line, ParseErrorKind::Config(error))
-            }),
-        }
-    }
 }
 
 fn missing(line: usize, what: Text, hint: Text) -> ParseError {
     ParseError::in_line(line, ParseErrorKind::Missing(what)).with_hint(hint)
-}
-
-impl PartialText {
-    /// A text in only one language is used for both.
-    fn words(self) -> Option<LocalizedText> {
-        let filled = |text: Option<String>| text.map(|text| text.trim().to_string()).filter(|text| !text.is_empty());
-        let en = filled(self.en);
-        let zh = filled(self.zh);
-        Some(LocalizedText {
-            en: en.clone().or_else(|| zh.clone())?,
-            zh: zh.or(en)?,
-        })
-    }
 }
 
 /// Adds a hint if the line begins with a time that lacks "at" or "+".

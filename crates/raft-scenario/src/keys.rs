@@ -66,10 +66,11 @@ fn keys_of_entries(mut line: Line<'_>) -> Vec<String> {
     keys
 }
 
+/// The key at the cursor, if `verb` and the words after it are a read or a write.
 fn key_after<'a>(verb: &str, mut line: Line<'a>, begins_clause: bool) -> Option<&'a str> {
-    let is = |verbs: [&str; 2]| verbs.iter().any(|other| is_keyword(verb, other));
-    let is_read = is(["read", "get"]);
-    if !is_read && !is(["write", "put"]) {
+    let is_one_of = |verbs: [&str; 2]| verbs.iter().any(|other| is_keyword(verb, other));
+    let is_read = is_one_of(["read", "get"]);
+    if !is_read && !is_one_of(["write", "put"]) {
         return None;
     }
     let key = line.optional(|line| line.word(grammar::key()))?;

@@ -7,65 +7,26 @@
 //! Keywords that fail to match are noted in the `SourceLine`, which all cursors share. Completions and spelling hints
 //! come from these notes, so even a failed attempt has an effect. Use [`Line::aside`] to avoid offering a keyword.
 
+mod errors;
 mod names;
 mod numbers;
+mod source;
 mod verbs;
 
-use std::cell::{Cell, OnceCell, RefCell};
-use std::collections::BTreeMap;
-use std::rc::Rc;
+use playground_text::{Text, grammar, hints};
 
-use playground_text::{ServerNames, Text, grammar, hints};
-
-use crate::advice::advice;
-use crate::error::{NameKind, NearestLines, ParseError, ParseErrorKind, Repair};
-use crate::keys::Keys;
-use crate::repair;
+use crate::error::{ParseError, ParseErrorKind};
 use crate::size::SizeLimit;
-use crate::spelling::{in_ascii, is_cjk, nearest};
-use crate::warning::Warning;
 use verbs::Inflection;
 
 pub(crate) use numbers::TIME_US_MAX;
+pub(crate) use source::SourceLine;
 
 /// The longest line that a hint rewrites. Errors shorten longer quotations, which would spoil the wording.
 pub(crate) const QUOTED_CHARS_MAX: usize = 250;
 
 /// A longer line gets no completions or corrections of its spelling, which would make it slow to parse.
 const NOTED_BYTES_MAX: usize = 10_000;
-
-/// A line of the scenario, and the keywords that the parser has tried in it.
-#[derive(Debug)]
-pub(crate) struct SourceLine<'a> {
-    number: usize,
-    written: &'a str,
-    names: ServerNames,
-    keys: Rc<Keys>,
-    /// The same line with ASCII characters instead of their typographic variants. Both versions have the same number of
-    /// characters.
-    ascii: String,
-    /// Where the spaces at the end of `ascii` begin.
-    end: usize,
-    /// The position of each character, computed on first use.
-    offsets: OnceCell<Vec<CharOffset>>,
-    /// Keywords that would have been valid, by their position in bytes.
-    tried: RefCell<BTreeMap<usize, Vec<(&'static str, Offer)>>>,
-    /// Whether errors are discarded. They then need no hints, which are slow to compute.
-    hides_errors: Cell<bool>,
-    /// Where the parser has found a comment, in bytes. A "#" in prose does not begin one.
-    comment: Cell<Option<usize>>,
-    /// The error for a value that is too long. It is kept here because the parser may go on to try other readings.
-    exceeded: OnceCell<ParseError>,
-    /// The line's first warning.
-    warning: OnceCell<Text>,
-}
-
-/// A character's position in bytes, in both versions of a line.
-#[derive(Debug)]
-struct CharOffset {
-    ascii: usize,
-    written: usize,
-}
 
 /// Whether an editor offers a keyword that the parser has tried.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -75,109 +36,6 @@ pub(crate) enum Offer {
     Synonym,
     /// The keyword is not valid here. It was only tried to diagnose a mistake.
     Never,
-}
-
-impl<'a> SourceLine<'a> {
-    pub(crate) fn new(number: usize, written: &'a str) -> SourceLine<'a> {
-        let ascii = in_ascii(written);
-        SourceLine {
-            number,
-            written,
-            names: ServerNames::default(),
-            keys: Rc::default(),
-            end: ascii.trim_end().len(),
-            ascii,
-            offsets: OnceCell::new(),
-            tried: RefCell::default(),
-            hides_errors: Cell::new(false),
-            comment: Cell::new(None),
-            exceeded: OnceCell::new(),
-            warning: OnceCell::new(),
-        }
-    }
-
-    /// Lets the line refer to servers by these names too.
-    pub(crate) fn with_names(self, names: ServerNames) -> SourceLine<'a> {
-        SourceLine { names, ..self }
-    }
-
-    pub(crate) fn with_keys(self, keys: Rc<Keys>) -> SourceLine<'a> {
-        SourceLine { keys, ..self }
-    }
-
-    pub(crate) fn written(&self) -> &'a str {
-        self.written
-    }
-
-    pub(crate) fn warning(&self) -> Option<Warning> {
-        Some(Warning {
-            line: self.number,
-            message: self.warning.get()?.clone(),
-        })
-    }
-
-    /// Prefers an exceeded limit to the error that the parser ended up with.
-    pub(crate) fn cause_of(&self, error: ParseError) -> ParseError {
-        self.exceeded.get().cloned().unwrap_or(error)
-    }
-
-    /// The line as it was written, up to the comment that the parser has found in it.
-    pub(crate) fn without_comment(&self) -> &'a str {
-        let comment = self
-            .comment
-            .get()
-            .and_then(|at| self.offsets().get(self.chars_before(at)));
-        comment.map_or(self.written, |offset| self.written[..offset.written].trim_end())
-    }
-
-    /// Turns off hints, for callers that discard the errors.
-    pub(crate) fn without_hints(self) -> SourceLine<'a> {
-        self.hides_errors.set(true);
-        self
-    }
-
-    /// The keywords that the parser has tried after this beginning of the line.
-    pub(crate) fn tried_after(&self, beginning: &str) -> Vec<(&'static str, Offer)> {
-        let tried = self.tried.borrow();
-        tried.get(&in_ascii(beginning).len()).cloned().unwrap_or_default()
-    }
-
-    /// A cursor at the start of the line.
-    pub(crate) fn line(&self) -> Line<'_> {
-        let mut line = Line {
-            source: self,
-            at: 0,
-            inflection: Inflection::default(),
-            offer: Offer::Preferred,
-        };
-        line.skip_space();
-        line
-    }
-
-    /// The original text between two positions of `ascii`.
-    fn original(&self, from: usize, to: usize) -> &'a str {
-        let offset = |at: usize| {
-            let offset = self.offsets().get(self.chars_before(at));
-            offset.map_or(self.written.len(), |offset| offset.written)
-        };
-        self.written[offset(from)..offset(to)].trim()
-    }
-
-    /// How many characters there are before a position of `ascii`.
-    fn chars_before(&self, at: usize) -> usize {
-        self.offsets().partition_point(|offset| offset.ascii < at)
-    }
-
-    fn offsets(&self) -> &[CharOffset] {
-        self.offsets.get_or_init(|| {
-            let [ascii, written] =
-                [&self.ascii, self.written].map(|text| text.char_indices().map(|(offset, _)| offset));
-            ascii
-                .zip(written)
-                .map(|(ascii, written)| CharOffset { ascii, written })
-                .collect()
-        })
-    }
 }
 
 /// A cursor in a line.
@@ -287,109 +145,6 @@ impl<'a> Line<'a> {
     /// The current column in characters, from 1.
     pub(crate) fn column(&self) -> usize {
         self.source.chars_before(self.at) + 1
-    }
-
-    pub(crate) fn error(&self, kind: ParseErrorKind) -> ParseError {
-        ParseError {
-            column: self.column(),
-            ..ParseError::in_line(self.source.number, kind)
-        }
-    }
-
-    /// Warns the author about this line, unless the cursor is only an [aside](Line::aside).
-    pub(crate) fn warn(&self, message: Text) {
-        if self.offer != Offer::Never {
-            self.source.warning.get_or_init(|| message);
-        }
-    }
-
-    /// Adds a hint to replace everything from here to `end` with `wording`. A line that is too long to quote gets none.
-    pub(crate) fn suggest(&self, error: ParseError, end: &Line<'_>, wording: &str, hint: Text) -> ParseError {
-        let source = self.source;
-        if source.hides_errors.get() || source.written.chars().nth(QUOTED_CHARS_MAX).is_some() {
-            return error;
-        }
-        let before: String = source.written.chars().take(self.column() - 1).collect();
-        let after = &source.written[before.len() + end.written_since(self).len()..];
-        let repair = Repair {
-            line: [&before, wording, after.trim_end()].concat(),
-            end_column: self.column() + wording.chars().count(),
-        };
-        ParseError {
-            repair: Some(Box::new(repair)),
-            ..error.with_hint(hint)
-        }
-    }
-
-    /// Adds a hint to write `wording` instead of the rest of the line.
-    pub(crate) fn suggest_rest(&self, error: ParseError, wording: &str) -> ParseError {
-        let end = Line {
-            at: self.source.ascii.len(),
-            ..*self
-        };
-        self.suggest(error, &end, wording, repair::write(wording))
-    }
-
-    /// Adds an example of a valid line: this line up to the cursor, followed by `rest`.
-    pub(crate) fn with_example(&self, error: ParseError, rest: &str) -> ParseError {
-        let example = format!("{} {rest}", self.written_since(&self.beginning()));
-        ParseError {
-            nearest: Some(Box::new(NearestLines::Example(example))),
-            ..error
-        }
-    }
-
-    /// The error for a line that does not continue with `what`.
-    pub(crate) fn expected(&self, what: Text) -> ParseError {
-        if self.source.hides_errors.get() {
-            let found = String::new();
-            return self.error(ParseErrorKind::Expected { what, found });
-        }
-        let found = match self.peek() {
-            _ if self.is_at_end() => String::new(),
-            "" => self.rest_as_written().chars().take(1).collect(),
-            word => self.source.original(self.at, self.at + word.len()).to_string(),
-        };
-        let is_chinese = found.chars().any(|char| is_cjk(char) && char.is_alphabetic());
-        let error = self.error(ParseErrorKind::Expected { what, found });
-        match self.hint() {
-            Some(hint) => error.with_hint(hint),
-            None if is_chinese => error.with_hint(hints::keywords_are_english()),
-            None => error,
-        }
-    }
-
-    /// The error for a next word that is not the name of a `what`.
-    pub(crate) fn unknown(&self, what: NameKind) -> ParseError {
-        match self.peek() {
-            "" => self.expected(what.text()),
-            name => {
-                let name = name.to_string();
-                ParseError {
-                    hint: self.hint(),
-                    ..self.error(ParseErrorKind::Unknown { what, name })
-                }
-            }
-        }
-    }
-
-    /// Suggests what to write instead of the next word.
-    fn hint(&self) -> Option<Text> {
-        let advice = advice(&self.source.ascii[..self.at], self.rest());
-        advice.or_else(|| self.suggestion().map(|meant| hints::did_you_mean(&meant)))
-    }
-
-    /// The valid keyword that the writer probably meant here.
-    fn suggestion(&self) -> Option<String> {
-        const CHARS_MAX: usize = 100;
-        let rest = self.rest();
-        let end = rest
-            .char_indices()
-            .nth(CHARS_MAX)
-            .map_or(rest.len(), |(offset, _)| offset);
-        let tried = self.source.tried.borrow();
-        let here = tried.get(&self.at).into_iter().flatten();
-        nearest(&rest[..end], here.map(|(words, _)| *words))
     }
 
     /// The next word; empty before a sign or at the end. A word can contain hyphens, but an arrow is not part of it.

@@ -182,19 +182,30 @@ impl MessageFilter {
     /// Whether any message could match.
     fn is_possible(&self) -> bool {
         use MessageKind::{Answer, AppendEntries, Entries, Message, Request};
-        let fits = |end: &Option<Endpoint>, is_client: bool| {
-            end.iter().all(|end| matches!(end, Endpoint::Client(_)) == is_client)
-        };
+        if self.kind == Message {
+            return true;
+        }
+
+        // Requests come from clients, answers go to clients, and every other end is a server.
+        let is_client = |end: &Endpoint| matches!(end, Endpoint::Client(_));
+        let sender_fits = self
+            .from
+            .as_ref()
+            .is_none_or(|from| is_client(from) == (self.kind == Request));
+        let receiver_fits = self.to.as_ref().is_none_or(|to| is_client(to) == (self.kind == Answer));
+
+        let has_term = !matches!(self.kind, Request | Answer);
         let has_entries = matches!(self.kind, AppendEntries | Entries);
-        self.kind == Message
-            || fits(&self.from, self.kind == Request)
-                && fits(&self.to, self.kind == Answer)
-                && (self.of_term.is_none() || !matches!(self.kind, Request | Answer))
-                && (self.with_entry.is_none() || has_entries)
-                && (self.with_write.is_none() || has_entries || self.kind == Request)
+        let has_writes = has_entries || self.kind == Request;
+        sender_fits
+            && receiver_fits
+            && (self.of_term.is_none() || has_term)
+            && (self.with_entry.is_none() || has_entries)
+            && (self.with_write.is_none() || has_writes)
     }
 
-    /// Whether a server can meet such a message in this way. Only clients send requests and get answers.
+    /// Whether a server can send, receive or miss such a message, as `fate` says.
+    /// Only clients send requests and get answers.
     pub(crate) fn can_involve_server(&self, fate: MessageFate) -> bool {
         match fate {
             MessageFate::Sent => self.kind != MessageKind::Request,
@@ -202,7 +213,8 @@ impl MessageFilter {
         }
     }
 
-    /// The end at which the message meets this fate, and the other end.
+    /// The end of a condition's subject, and the other end. The subject is the sender of a sent message, and the
+    /// receiver of a received or missed one.
     pub(crate) fn ends(&self, fate: MessageFate) -> (Option<&Endpoint>, Option<&Endpoint>) {
         match fate {
             MessageFate::Sent => (self.from.as_ref(), self.to.as_ref()),

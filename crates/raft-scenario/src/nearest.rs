@@ -4,6 +4,7 @@
 //! would offer at each point, and the author's own values. Only lines that the parser accepts are suggested. If
 //! the search finds none, an example shows how the line could go on.
 
+mod beam;
 mod clause;
 mod draft;
 mod idioms;
@@ -24,10 +25,6 @@ use clause::Clause;
 use draft::{Draft, Words};
 
 const SUGGESTIONS_MAX: usize = 3;
-/// How many drafts of each length are continued.
-const BEAM_WIDTH: usize = 24;
-/// How many drafts of each length are tried to find those.
-const TRIES_MAX: usize = 4 * BEAM_WIDTH;
 
 /// Endings for an example, in order of preference. They include the values that the grammar does not offer.
 const ENDINGS: &[&str] = &[
@@ -45,6 +42,7 @@ const ENDINGS: &[&str] = &[
 
 /// The parser, in the place where it refused the line.
 pub(crate) struct Grammar<'a> {
+    /// Prepares a line for `parse`, with the script's names.
     pub(crate) source: &'a dyn Fn(&str) -> SourceLine<'_>,
     pub(crate) parse: &'a dyn Fn(&SourceLine<'_>) -> Result<(), ParseError>,
     /// Whether the cluster could run with a line. An example must pass this too, because its values are made up.
@@ -56,6 +54,7 @@ pub(crate) struct Grammar<'a> {
     pub(crate) successors: &'a [NodeId],
 }
 
+/// Adds the nearest valid lines to the error of the line `written`. Known mistakes are tried before the search.
 pub(crate) fn with_nearest(mut error: ParseError, written: &str, grammar: &Grammar<'_>) -> ParseError {
     if !error.is_about_wording() || written.chars().nth(QUOTED_CHARS_MAX).is_some() {
         return error;
@@ -154,6 +153,7 @@ impl Grammar<'_> {
             .find_map(|kept| self.completed(&words[..kept].join(" ")))
     }
 
+    /// Makes a valid line of this beginning, by appending at most one phrase.
     fn completed(&self, beginning: &str) -> Option<String> {
         let is_unfinished = beginning.is_empty() || beginning.ends_with([':', ';', ',']) || beginning.ends_with(" and");
         let is_valid = |line: &str| self.accepts(line) && (self.fits_cluster)(line);
@@ -165,44 +165,6 @@ impl Grammar<'_> {
         endings
             .map(|ending| format!("{beginning} {ending}").trim_start().to_owned())
             .find(|line| is_valid(line))
-    }
-
-    /// The clauses that are valid between these two parts of a line.
-    fn search(&self, before: &str, after: &str, words: &mut Words) -> Vec<Draft> {
-        let mut drafts = vec![Draft::default()];
-        let mut seen = HashSet::new();
-        let mut valid: Vec<Draft> = Vec::new();
-        while !drafts.is_empty() {
-            drafts.sort_by_key(|draft| Reverse(draft.score));
-            let mut longer = Vec::new();
-            let mut continued = 0;
-            let unseen = drafts.into_iter().filter(|draft| seen.insert(draft.text.clone()));
-            for draft in unseen.take(TRIES_MAX) {
-                let best = valid.iter().max_by_key(|draft| draft.score);
-                if !draft.is_promising(best, words) {
-                    continue;
-                }
-                let line = format!("{before}{}", draft.text);
-                let offers = self.offers_after(&line);
-                let fits = || self.accepts(&line) || !after.is_empty() && self.accepts(&format!("{line}{after}"));
-                // A word that fits nowhere must not become an instruction or a condition of its own.
-                let begins_clause = |&(phrase, _): &(&str, Offer)| ["expect", "violated"].contains(&phrase);
-                if let Some(offers) = offers
-                    && !(draft.adds_separator() && offers.iter().any(begins_clause))
-                {
-                    longer.extend(words.continuations(&draft, &offers));
-                    continued += 1;
-                }
-                if draft.is_faithful(words) && best.is_none_or(|best| draft.rivals(best)) && fits() {
-                    valid.push(draft);
-                }
-                if continued == BEAM_WIDTH {
-                    break;
-                }
-            }
-            drafts = longer;
-        }
-        valid
     }
 
     fn accepts(&self, line: &str) -> bool {

@@ -1,4 +1,8 @@
 //! `leader: S1`: a real election that runs before the author's first step.
+//!
+//! This election is called the *opening*. It consists of ordinary steps at the start of the script, which time out the
+//! chosen server and wait until it leads. Meanwhile, the other servers (its *rivals*) have manual timeouts, so that
+//! they cannot start an election of their own.
 
 use raft_core::{Instant, NodeId, Term};
 use raft_sim::{Config, ManualTimeout, World};
@@ -24,19 +28,6 @@ impl Opening {
         /// Enough for the slowest zones, whatever the script's patience is.
         const WAIT_US_MAX: u64 = 20_000_000;
         let leader = ServerSelector::Server(self.leader);
-        let is_loss =
-            |action: &ScriptAction| matches!(action, ScriptAction::Do(Instruction::Link(LinkChange::Loss(_), _)));
-        let may_never_match = config.workload.is_some() || initial_actions.iter().any(|(.., action)| is_loss(action));
-        // The repair of given logs belongs to the story.
-        let conditions = if may_never_match || !config.initial_disks.is_empty() {
-            vec![Condition::Server(leader.clone(), ServerState::Leads(None))]
-        } else {
-            let others = (1..=config.servers).map(NodeId).filter(|&id| id != self.leader);
-            let follows =
-                |id| Condition::Server(ServerSelector::Server(id), ServerState::Follows(Some(leader.clone())));
-            let all_matched = Condition::Server(leader.clone(), ServerState::AllMatched);
-            others.map(follows).chain([all_matched]).collect()
-        };
         let step = |when, actions| ScriptStep {
             line: self.line,
             text: self.text.clone(),
@@ -46,14 +37,36 @@ impl Opening {
         };
         let time_out = ScriptAction::Do(Instruction::To(ServerAction::TimeOut, leader.clone()));
         let campaign = |when| step(when, vec![(self.line, self.text.clone(), time_out.clone())]);
+
         let mut steps = vec![campaign(When::At(Instant(0)))];
         if let Some(term) = self.term_to_catch_up_with(config) {
             let states = [ServerState::InTerm(term), ServerState::Leads(None)];
             let groups = states.map(|state| vec![Condition::Server(leader.clone(), state)]);
             steps.push(campaign(When::Until(vec![Condition::Either(groups.into())])));
         }
-        steps.push(step(When::Until(conditions), Vec::new()));
+        steps.push(step(
+            When::Until(self.end_conditions(config, initial_actions)),
+            Vec::new(),
+        ));
         steps
+    }
+
+    /// The opening normally ends when all followers have caught up. It ends as soon as the server leads if a workload
+    /// or a lossy link could keep them behind, or if the header gives logs, whose repair the author wants to show.
+    fn end_conditions(&self, config: &Config, initial_actions: &[(usize, String, ScriptAction)]) -> Vec<Condition> {
+        let leader = ServerSelector::Server(self.leader);
+        let is_loss =
+            |action: &ScriptAction| matches!(action, ScriptAction::Do(Instruction::Link(LinkChange::Loss(_), _)));
+        let may_never_match = config.workload.is_some() || initial_actions.iter().any(|(.., action)| is_loss(action));
+        if may_never_match || !config.initial_disks.is_empty() {
+            vec![Condition::Server(leader, ServerState::Leads(None))]
+        } else {
+            let others = (1..=config.servers).map(NodeId).filter(|&id| id != self.leader);
+            let follows =
+                |id| Condition::Server(ServerSelector::Server(id), ServerState::Follows(Some(leader.clone())));
+            let all_matched = Condition::Server(leader.clone(), ServerState::AllMatched);
+            others.map(follows).chain([all_matched]).collect()
+        }
     }
 
     /// The highest term, if the leader starts below it and would not campaign a second time by itself.

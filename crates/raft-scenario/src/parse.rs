@@ -7,33 +7,33 @@
 //! Parsing stops at the first error. To test a hint or find similar valid lines, the lines above the error are parsed
 //! again, followed by the proposed replacement.
 
+mod action;
+mod layout;
 mod prose;
 mod repeated;
+mod trigger;
 
 use std::rc::Rc;
 
-use playground_text::{ServerNames, grammar, hints, mistakes};
-use raft_core::Instant;
+use playground_text::{ServerNames, grammar, hints};
 
-use crate::caption::{Annotation, Caption, CaptionLine, NoteOwner};
-use crate::condition::Condition;
-use crate::disks::DiskLines;
+use crate::caption::CaptionLine;
 use crate::error::{ParseError, ParseErrorKind};
-use crate::head::{Continuation, Head, heading_names, hint_at_time};
+use crate::head::{Continuation, Head, hint_at_time};
 use crate::indentation::Indentation;
-use crate::instruction::Instruction;
 use crate::keys::Keys;
 use crate::line::{Line, SourceLine};
-use crate::lists::one_of_or_end;
 use crate::nearest::{Grammar, with_nearest};
 use crate::presentation::declared_names;
-use crate::quantities::time;
 use crate::repair::with_tried_hint;
-use crate::setting::Setting;
 use crate::size::SizeLimit;
-use crate::task::Choice;
 use crate::{Scenario, ScriptAction, ScriptStep, Warning, When};
+use action::{OpenCaption, action, add_actions, within_us};
+use layout::{indentation, margin};
 use prose::{ActionKind, check_continuation, check_no_action, continue_text, is_certainly_script};
+use trigger::expect_colon_of_step;
+
+pub(crate) use layout::{lines, lines_with_endings, without_byte_order_mark};
 
 impl Scenario {
     /// Parses a scenario. The [module](super) describes the format.
@@ -206,6 +206,7 @@ impl Parser {
         let is_sequence = self.head.presentation.shows_sequence();
         let mut line = source.line();
         let written = source.written();
+
         // Captions and texts can begin with anything.
         let is_text = matches!(self.continues, Continuation::Text(_) | Continuation::Caption { .. });
         if let Some(mark) = comment_mark(written)
@@ -224,9 +225,11 @@ impl Parser {
             }
             return Ok(());
         }
+
         if self.is_indented(written) {
             return self.parse_continuation(line, Indentation::of(written));
         }
+
         let when = if self.head.begins_solution(&mut line, &self.script)? {
             Some(Ok(When::After(0)))
         } else {
@@ -284,16 +287,18 @@ impl Parser {
                     continue_text(text, line.rest_as_written());
                 }
             }
+            // With mixed tabs and spaces, a line may only look deeper. It then continues the caption unless it is an
+            // action.
             Continuation::Caption {
-                indentation: column,
+                indentation: caption_indentation,
                 is_chinese,
-            } if indentation.is_deeper_than(column)
-                || indentation.looks_deeper_than(column) && ActionKind::of(line).is_none() =>
+            } if indentation.is_deeper_than(caption_indentation)
+                || indentation.looks_deeper_than(caption_indentation) && ActionKind::of(line).is_none() =>
             {
                 let step = self.script.last_mut().expect("there is a step");
                 if let Some((_, _, ScriptAction::Say(caption))) = step.actions.last_mut() {
                     let text = caption.words_mut(is_chinese);
-                    check_continuation(text, line, indentation.is_deeper_than(column))?;
+                    check_continuation(text, line, indentation.is_deeper_than(caption_indentation))?;
                     check_no_action(line, ActionKind::Instruction)?;
                     continue_text(text, line.rest_as_written());
                 }
@@ -322,11 +327,6 @@ impl Parser {
         }
         Ok(())
     }
-}
-
-/// Some editors put an invisible mark at the start of a file.
-pub(crate) fn without_byte_order_mark(text: &str) -> &str {
-    text.strip_prefix('\u{feff}').unwrap_or(text)
 }
 
 fn check_size(text: &str) -> Result<(), ParseError> {
@@ -358,255 +358,4 @@ fn check_choices(script: &[ScriptStep]) -> Result<(), ParseError> {
 fn comment_mark(line: &str) -> Option<&'static str> {
     const MARKS: &[&str] = &["--", "%", "/*", ";", "<!--"];
     MARKS.iter().find(|mark| line.trim_start().starts_with(**mark)).copied()
-}
-
-/// Splits a text into lines at any system's line endings.
-pub(crate) fn lines(text: &str) -> impl Iterator<Item = &str> {
-    lines_with_endings(text).map(|(line, _)| line)
-}
-
-pub(crate) fn lines_with_endings(text: &str) -> impl Iterator<Item = (&str, &str)> {
-    let mut rest = Some(text).filter(|text| !text.is_empty());
-    std::iter::from_fn(move || {
-        let text = rest?;
-        let end = text.find(['\n', '\r', '\u{2028}', '\u{2029}']).unwrap_or(text.len());
-        let after = &text[end..];
-        let break_len = if after.starts_with("\r\n") {
-            2
-        } else {
-            after.chars().next().map_or(0, char::len_utf8)
-        };
-        rest = Some(&after[break_len..]).filter(|rest| !rest.is_empty());
-        Some((&text[..end], &after[..break_len]))
-    })
-}
-
-/// The indentation that all lines share, as in a scenario copied from another text.
-fn margin(text: &str) -> usize {
-    let filled = lines(text).filter(|line| !line.trim().is_empty() && !line.trim_start().starts_with(['#', '＃']));
-    filled.map(indentation).min().unwrap_or(0)
-}
-
-fn indentation(line: &str) -> usize {
-    line.chars().take_while(|char| char.is_whitespace()).count()
-}
-
-/// Skips the colon, which must follow if an action comes next.
-fn expect_colon_of_step(line: &mut Line<'_>) -> Result<(), ParseError> {
-    if line.accept_sign(":") {
-        return Ok(());
-    }
-    let here = *line;
-    let mut ahead = here.aside();
-    let _is_other_sign = [",", ";", ".", "-"].iter().any(|sign| ahead.accept_sign(sign));
-    let first = ahead;
-    let is_action = match action(&mut ahead) {
-        Ok(_) => true,
-        // The first word of the action was understood.
-        Err(error) => error.column > first.column(),
-    };
-    if is_action {
-        let step = here.written_since(&line.beginning());
-        let action = first.rest_as_written();
-        let error = here.error(ParseErrorKind::NoColon);
-        return Err(line.beginning().suggest_rest(error, &format!("{step}: {action}")));
-    }
-    Err(here.expected(one_of_or_end(&[":", "and", "or"])))
-}
-
-/// A line has started a caption's text, which more deeply indented lines can continue.
-struct OpenCaption {
-    is_chinese: bool,
-}
-
-/// Parses one or more actions and expectations, or a line of a caption, and adds them to the step.
-fn add_actions(
-    line: &mut Line<'_>,
-    step: &mut ScriptStep,
-    is_sequence: bool,
-) -> Result<Option<OpenCaption>, ParseError> {
-    loop {
-        let start = *line;
-        if let Some(caption_line) = CaptionLine::parse(line, is_sequence)? {
-            match caption_line {
-                CaptionLine::Words { .. } => check_no_action(*line, ActionKind::Instruction)?,
-                // A note is so terse that it can read like an instruction.
-                CaptionLine::Annotation(Annotation::Note(..)) | CaptionLine::Note(..) => {
-                    check_no_action(*line, ActionKind::NamesServer)?;
-                }
-                _ => {}
-            }
-            return add_to_caption(caption_line, *line, start, step, is_sequence);
-        }
-        let action = action(line)?;
-        step.actions
-            .push((line.number(), line.written_since(&start).to_string(), action));
-        let goes_on = line.accept_sign(";") || line.accept_sign(",") || line.accept("and");
-        if !goes_on {
-            line.accept_sign(".");
-            return line.expect_end().map(|()| None);
-        }
-        if line.is_at_end() {
-            return Ok(None);
-        }
-    }
-}
-
-/// Adds a line to the step's last caption. Begins a new caption instead if there is none, if an action has followed it,
-/// or if it already has text in this language.
-fn add_to_caption(
-    caption_line: CaptionLine,
-    mut line: Line<'_>,
-    start: Line<'_>,
-    step: &mut ScriptStep,
-    is_sequence: bool,
-) -> Result<Option<OpenCaption>, ParseError> {
-    let text = start.rest_as_written().to_string();
-    let last = match step.actions.last_mut() {
-        Some((_, _, ScriptAction::Say(caption))) => Some(caption),
-        _ => None,
-    };
-    let no_caption = || {
-        start
-            .expected(grammar::caption_before())
-            .with_hint(hints::add_caption())
-    };
-    match caption_line {
-        CaptionLine::Annotation(Annotation::Note(who, note)) if is_sequence && last.is_none() => {
-            let note = ScriptAction::Note(NoteOwner::Servers(who), note);
-            step.actions.push((line.number(), text, note));
-        }
-        CaptionLine::Note(lifelines, note) => {
-            // The caption stays last, so that the next lines can add to it.
-            let has_caption = last.is_some();
-            let index = step.actions.len() - usize::from(has_caption);
-            let note = ScriptAction::Note(NoteOwner::Lifelines(lifelines), note);
-            step.actions.insert(index, (line.number(), text, note));
-        }
-        CaptionLine::Annotation(annotation) => {
-            let caption = last.ok_or_else(no_caption)?;
-            caption.annotations.push((line.number(), text, annotation));
-        }
-        CaptionLine::Look => {
-            let mut whole = start;
-            last.ok_or_else(no_caption)?.look.parse_line(&mut whole)?;
-        }
-        CaptionLine::Goal => last.ok_or_else(no_caption)?.task.parse_goal(&mut line)?,
-        CaptionLine::Choice => {
-            let no_question = || {
-                start
-                    .expected(grammar::question_before())
-                    .with_hint(hints::add_question())
-            };
-            let question = last.filter(|caption| caption.is_question).ok_or_else(no_question)?;
-            question.choices.push(Choice::parse(&mut line)?);
-        }
-        CaptionLine::Words {
-            is_chinese,
-            is_question,
-        } => {
-            let words = line.rest_as_written().to_string();
-            match last.map(|caption| caption.words_mut(is_chinese)) {
-                Some(text) if text.is_empty() => *text = words,
-                _ => {
-                    let mut caption = Caption {
-                        is_question,
-                        ..Caption::default()
-                    };
-                    *caption.words_mut(is_chinese) = words;
-                    step.actions.push((start.number(), text, ScriptAction::Say(caption)));
-                }
-            }
-            return Ok(Some(OpenCaption { is_chinese }));
-        }
-    }
-    Ok(None)
-}
-
-fn action(line: &mut Line<'_>) -> Result<ScriptAction, ParseError> {
-    let start = *line;
-    if line.accept_any(&["expect", "assert", "check", "verify"]) {
-        return expectation(&start, line);
-    }
-    if line.accept("begin the diagram") {
-        return Ok(ScriptAction::BeginDiagram);
-    }
-    Instruction::parse(line)
-        .map(ScriptAction::Do)
-        .map_err(|error| late_header_error(start).unwrap_or(error))
-}
-
-/// Parses what follows the "expect" at `start`.
-fn expectation(start: &Line<'_>, line: &mut Line<'_>) -> Result<ScriptAction, ParseError> {
-    let _is_optional = line.accept_sign(":") || line.accept("that");
-    let conditions = Condition::parse_all(line, false)?;
-    let without_deadline = line.written_since(start);
-    let Some(us) = within_us(line)? else {
-        return Ok(ScriptAction::Expect(conditions));
-    };
-
-    // "nothing violated within 2 s" passes at once, but its author may want to watch the whole 2 s.
-    if conditions.iter().all(Condition::denies_event) {
-        line.warn(mistakes::never_within(&format!("+{}: {without_deadline}", time(us))));
-    }
-    Ok(ScriptAction::ExpectWithin(conditions, us))
-}
-
-fn within_us(line: &mut Line<'_>) -> Result<Option<u64>, ParseError> {
-    line.after_keyword(&["within"], Line::time_us)
-}
-
-/// The error for a header line that comes after the first step, if this is one.
-fn late_header_error(start: Line<'_>) -> Option<ParseError> {
-    let start = start.aside();
-    let late = || start.error(ParseErrorKind::AfterFirstStep).with_hint(hints::move_up());
-    let mut line = start;
-    let parsed = Setting::parse(&mut line);
-    let or_change = |change: &str| Some(start.suggest(late(), &line, change, hints::move_up_or_change(change)));
-    match parsed {
-        Ok(Some((setting, servers))) if servers.is_some() || setting.is_node_setting() => {
-            or_change(&format!("set {}", line.written_since(&start)))
-        }
-        Ok(Some((setting, _))) if Instruction::of_setting(&setting).is_some() => or_change(
-            &line
-                .written_since(&start)
-                .replacen([':', '：'], " ", 1)
-                .replace("  ", " "),
-        ),
-        Ok(Some(_)) => Some(late()),
-        Ok(None) | Err(_) => {
-            let mut names = heading_names().chain([
-                "version", "seed", "patience", "may", "moves", "idea", "leader", "timeouts",
-            ]);
-            let is_heading = names.any(|name| {
-                let mut line = start;
-                line.accept(name) && line.accept_sign(":")
-            });
-            (is_heading || DiskLines::begin(start) || start.aside().accept_any(&["zone of", "timeouts of"])).then(late)
-        }
-    }
-}
-
-impl When {
-    /// Returns `None` if the line does not begin a step.
-    ///
-    /// A branch that is not taken can still consume words. This is how "at +5 ms" and "wait 5 ms" reach the branch for
-    /// "+5 ms", with only the time left to read.
-    fn parse(line: &mut Line<'_>) -> Result<Option<When>, ParseError> {
-        if line.accept("at") && !line.accept_sign("+") {
-            let at = Instant(line.time_us()?);
-            let steps = line.after_keyword(&["after"], |line| line.quantity("steps", grammar::number_of_steps()))?;
-            Ok(Some(steps.map_or(When::At(at), |steps| When::AtStep(at, steps))))
-        } else if line.accept_any(&["when", "wait until", "then when", "then wait until"]) {
-            Condition::parse_all(line, true).map(|conditions| Some(When::Until(conditions)))
-        } else if line.accept("then") {
-            Ok(Some(When::After(0)))
-        } else if line.accept_synonyms(&["after", "wait for", "wait"]) && !line.is_at_digit() {
-            Condition::parse_all(line, true).map(|conditions| Some(When::Until(conditions)))
-        } else if line.accept_sign("+") || line.is_after_beginning() {
-            line.time_us().map(|us| Some(When::After(us)))
-        } else {
-            Ok(None)
-        }
-    }
 }

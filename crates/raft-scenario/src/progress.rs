@@ -2,6 +2,10 @@
 //!
 //! The recording is replayed in a separate world, so the result depends only on the recording and the moment. It does
 //! not matter whether the reader got there by playing, seeking or opening a link.
+//!
+//! Goals come in stages: a goal that begins with "then" starts a new one. Only the current stage is evaluated, after
+//! each step. It is passed once all of its goals are true and have lasted as long as they must. That time, when the
+//! stage is *due*, can fall between two steps.
 
 use raft_core::Instant;
 
@@ -123,7 +127,7 @@ impl GoalProgress {
     }
 
     /// The positions of the goals that count now.
-    fn current(&self) -> std::ops::Range<usize> {
+    fn current_stage(&self) -> std::ops::Range<usize> {
         let later = (self.passed + 1..self.goals.len()).find(|&position| self.goals[position].follows);
         self.passed..later.unwrap_or(self.goals.len())
     }
@@ -133,7 +137,7 @@ impl GoalProgress {
         // Nothing is due before the task begins.
         self.since?;
         let mut due = self.now;
-        for position in self.current() {
+        for position in self.current_stage() {
             let lasts_us = self.goals[position].lasts_us;
             due = due.max(self.true_since[position]?.after_us(lasts_us));
         }
@@ -149,7 +153,7 @@ impl GoalProgress {
             tally: &self.tally,
             since,
         };
-        for position in self.current() {
+        for position in self.current_stage() {
             let conditions = &self.goals[position].conditions;
             if conditions.iter().all(|condition| condition.holds(context)) {
                 self.true_since[position].get_or_insert(self.now);
@@ -158,7 +162,7 @@ impl GoalProgress {
             }
         }
         if self.due() == Some(self.now) {
-            self.passed = self.current().end;
+            self.passed = self.current_stage().end;
             self.since = Some(self.tally.begin_epoch());
             self.reached = (self.passed == self.goals.len()).then_some(Moment {
                 step: self.player.world.steps(),

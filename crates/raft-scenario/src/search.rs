@@ -40,6 +40,19 @@ pub struct Findings {
     pub around: Option<Solution>,
 }
 
+impl Findings {
+    fn add(&mut self, found: Solution, bypasses_idea: bool) {
+        self.solutions += 1;
+        let beats = |best: &Option<Solution>| best.as_ref().is_none_or(|best| found.moves < best.moves);
+        if bypasses_idea && beats(&self.around) {
+            self.around = Some(found.clone());
+        }
+        if beats(&self.shortest) {
+            self.shortest = Some(found);
+        }
+    }
+}
+
 #[derive(Clone, Debug)]
 pub struct Solution {
     pub recording: Recording,
@@ -67,23 +80,23 @@ impl Scenario {
             return None;
         }
 
-        let first = play.stops.first()?;
-        let [mut goal, mut idea] =
-            [&first.task, &puzzle.idea].map(|task| Judge::new(task, &play.recording, first.moment));
+        let task_stop = play.stops.first()?;
+        let mut goal = Judge::new(&task_stop.task, &play.recording, task_stop.moment);
+        let mut idea = Judge::new(&puzzle.idea, &play.recording, task_stop.moment);
         let mut start = Timeline::replay(goal.start().clone());
-        start.seek(first.moment);
+        start.seek(task_stop.moment);
 
-        let known = moves_of(&play, first.moment);
+        let known = moves_of(&play, task_stop.moment);
         let has_solution = puzzle.line.is_some();
         let fewest_known = puzzle.moves.or(has_solution.then_some(known.len() as u64));
         let mut search = SolutionSearch {
             known,
             solution_us: if has_solution {
-                play.end.at.0 - first.moment.at.0
+                play.end.at.0 - task_stop.moment.at.0
             } else {
                 EXTRA_US
             },
-            allowed: first.task.allowed.clone()?,
+            allowed: task_stop.task.allowed.clone()?,
             random: Random::new(self.seed),
             moves: fewest_known.unwrap_or(MOVES_UNKNOWN),
             start,
@@ -91,19 +104,17 @@ impl Scenario {
 
         let mut findings = Findings::default();
         for nth in 0..attempts {
-            let (recording, until) = search.attempt(has_solution && nth % 2 == 0);
+            let plan = if has_solution && nth % 2 == 0 {
+                search.variation()
+            } else {
+                search.random_plan()
+            };
+            let (recording, until) = search.attempt(plan);
             let Verdict::Solved { at, moves } = goal.verdict(&recording, until) else {
                 continue;
             };
-            findings.solutions += 1;
-            let is_around = !matches!(idea.verdict(&recording, at), Verdict::Solved { .. });
-            let found = Solution { recording, at, moves };
-            if is_around && findings.around.as_ref().is_none_or(|other| moves < other.moves) {
-                findings.around = Some(found.clone());
-            }
-            if findings.shortest.as_ref().is_none_or(|other| moves < other.moves) {
-                findings.shortest = Some(found);
-            }
+            let bypasses_idea = !matches!(idea.verdict(&recording, at), Verdict::Solved { .. });
+            findings.add(Solution { recording, at, moves }, bypasses_idea);
         }
 
         let is_shorter = |found: &Solution| fewest_known.is_some_and(|moves| found.moves < moves);
@@ -118,33 +129,21 @@ struct SolutionSearch {
     allowed: Allowed,
     /// The author's solution: each move after a pause in microseconds.
     known: Vec<(u64, Move)>,
+    /// How long the author's solution takes.
     solution_us: u64,
+    /// How many moves a solution is expected to need.
     moves: u64,
     random: Random,
 }
 
 impl SolutionSearch {
     /// Makes one attempt with allowed moves. Returns its recording and the moment at which it ends.
-    fn attempt(&mut self, is_variation: bool) -> (Recording, Moment) {
-        let plan = if is_variation {
-            self.variation()
-        } else {
-            self.random_plan()
-        };
+    fn attempt(&mut self, plan: Vec<PlannedMove>) -> (Recording, Moment) {
         let mut timeline = self.start.clone();
-        let setup_len = timeline.recording().commands.len();
         for PlannedMove { pause_us, known } in plan {
             timeline.advance_to(timeline.world().now().after_us(pause_us));
-            let done = &timeline.recording().commands[setup_len..];
             let mut offered = known.map_or_else(|| offered(timeline.world()), |known| vec![known]);
-            offered.retain(|commands| {
-                let moments = (timeline.moment().step..).map(|step| Moment {
-                    step,
-                    ..timeline.moment()
-                });
-                let all: Vec<_> = done.iter().cloned().chain(moments.zip(commands.clone())).collect();
-                self.allowed.count_moves(&all).is_ok()
-            });
+            offered.retain(|commands| self.is_allowed(commands, &timeline));
             if !offered.is_empty() {
                 let chosen = offered.swap_remove(self.random_below(offered.len() as u64) as usize);
                 chosen.into_iter().for_each(|command| timeline.record(command));
@@ -152,6 +151,16 @@ impl SolutionSearch {
         }
         let at = timeline.world().now().after_us(self.solution_us + EXTRA_US);
         (timeline.recording().clone(), Moment { step: u64::MAX, at })
+    }
+
+    /// Whether the puzzle allows this move after those that the timeline already has.
+    fn is_allowed(&self, commands: &[Command], timeline: &Timeline) -> bool {
+        let setup_len = self.start.recording().commands.len();
+        let cursor = timeline.moment();
+        let moments = (cursor.step..).map(|step| Moment { step, ..cursor });
+        let mut all = timeline.recording().commands[setup_len..].to_vec();
+        all.extend(moments.zip(commands.iter().cloned()));
+        self.allowed.count_moves(&all).is_ok()
     }
 
     /// Plans up to two more moves than the solution has, each after a pause.
@@ -214,6 +223,7 @@ fn moves_of(play: &Play, begin: Moment) -> Vec<(u64, Move)> {
     let mut last = begin.at;
     for (position, (moment, command)) in own.iter().enumerate() {
         match moves.last_mut() {
+            // A command that does not raise the number of moves belongs to the previous move.
             Some((_, commands)) if count(position) == count(position + 1) => commands.push(command.clone()),
             _ => moves.push((moment.at.0 - last.0, vec![command.clone()])),
         }

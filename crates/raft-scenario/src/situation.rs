@@ -10,7 +10,7 @@ use raft_core::session::ClientId;
 use raft_core::{Configuration, Index, Node, NodeId, Role};
 
 use crate::condition::{Belief, Condition, EventFilter, ServerEvent, ServerState};
-use crate::evaluate::{Context, term_and_vote};
+use crate::evaluate::{Context, vote_of};
 use crate::lists::join;
 use crate::quantities::percent;
 use crate::server_selector::configuration;
@@ -168,7 +168,7 @@ impl ServerAspect {
         let node = server.node();
         let log = server.log();
         Some(match self {
-            Self::Votes => match term_and_vote(server).1 {
+            Self::Votes => match vote_of(server) {
                 Some(candidate) => situations::voted_for(who, candidate.0),
                 None => situations::not_voted(who),
             },

@@ -13,7 +13,7 @@ use std::process::ExitCode;
 use clap::{Arg, ArgAction, Command, value_parser};
 use encoding_rs::Encoding;
 use playground_text::{Lang, Locale, Text, problems};
-use raft_scenario::{Attempts, DecodedFile, Scenario, SizeLimit};
+use raft_scenario::{Attempts, DecodedFile, Findings, Play, Puzzle, Scenario, SizeLimit};
 
 /// The usual address of `cargo xtask serve`.
 const PAGE: &str = "http://127.0.0.1:8080/";
@@ -32,7 +32,7 @@ struct Options {
 fn main() -> ExitCode {
     play(&options()).unwrap_or_else(|message| {
         // Write errors are ignored throughout, because a closed pipe must not cause a panic.
-        let _ = writeln!(std::io::stderr(), "{}", plain(&message));
+        let _ = writeln!(std::io::stderr(), "{}", escaped(&message));
         ExitCode::from(2)
     })
 }
@@ -61,17 +61,21 @@ fn play(options: &Options) -> Result<ExitCode, String> {
     let path = &options.file;
     let file = &path.display().to_string();
     let bytes = read(path).map_err(|error| format!("cannot read {file}: {error}"))?;
-    let saved = decode(&bytes).map_err(|error| format!("{file}: {}", error.text(Lang::En)))?;
-    let mut scenario = Scenario::parse(&saved.text).map_err(|error| format!("{file}: {error}"))?;
+    let decoded = decode(&bytes).map_err(|error| format!("{file}: {}", error.text(Lang::En)))?;
+    let mut scenario = Scenario::parse(&decoded.text).map_err(|error| format!("{file}: {error}"))?;
     let presentation = raft_playground::view::presentation(&scenario).map_err(|error| format!("{file}: {error}"))?;
     let locale = Locale {
         lang: Lang::En,
         names: presentation.names,
     };
-    if saved.is_guess {
-        let note = format!("{file}: {}", problems::guessed_encoding(&saved.encoding).text(Lang::En));
-        let _ = writeln!(std::io::stderr(), "{}", plain(&note));
+    if decoded.is_guess {
+        let note = format!(
+            "{file}: {}",
+            problems::guessed_encoding(&decoded.encoding).text(Lang::En)
+        );
+        let _ = writeln!(std::io::stderr(), "{}", escaped(&note));
     }
+
     if options.all_rules {
         scenario = scenario.with_all_rules();
     }
@@ -79,19 +83,21 @@ fn play(options: &Options) -> Result<ExitCode, String> {
     let mut attempts = Attempts::new(scenario.clone());
     let play = attempts.play();
     if let Some(note) = attempts.note() {
-        let _ = writeln!(std::io::stderr(), "{}: {}", plain(file), note.text(locale));
+        let _ = writeln!(std::io::stderr(), "{}: {}", escaped(file), note.text(locale));
     }
     if let Some(file) = &options.trace {
         let mut trace = String::new();
         play.recording.write_trace(play.end, |_, lines| trace += lines);
         std::fs::write(file, trace).map_err(|error| format!("cannot write {file}: {error}"))?;
     }
+
     if options.search.is_some() && scenario.puzzle.is_none() {
         return Err(format!(
             "{file} has no \"goal:\" in its header, so there is nothing to search for"
         ));
     }
     let findings = options.search.and_then(|attempts| scenario.search(attempts));
+
     let mut out = String::new();
     if options.events {
         report::events(&play, locale, &mut out);
@@ -104,28 +110,42 @@ fn play(options: &Options) -> Result<ExitCode, String> {
         if let Some(puzzle) = &scenario.puzzle {
             report::omissions(puzzle, &mut out);
         }
-        // The scenario's text does not include the overridden seed and rules.
-        let is_as_written = !options.all_rules && options.seed.is_none();
-        let name = raft_sim::example_name(&saved.text);
-        let fits_in_link = raft_sim::example_text(&name).is_some();
-        let link = match is_as_written && !play.stops.is_empty() && fits_in_link {
-            true => Ok(format!("example={name}")),
-            false => report::code(&play),
-        };
-        match link {
-            Ok(link) => {
-                let page = options.page.as_deref().unwrap_or(PAGE);
-                if let (Some(findings), Some(puzzle)) = (&findings, &scenario.puzzle) {
-                    report::findings(findings, puzzle, &format!("{page}#puzzle={name}"), &mut out);
-                }
-                out += &format!("\nTo view it, run `cargo xtask serve` and open {page}#{link}\n");
-            }
-            Err(reason) => out += &format!("\n{reason}\n"),
-        }
+        links(
+            options,
+            &decoded.text,
+            &play,
+            findings.as_ref().zip(scenario.puzzle.as_ref()),
+            &mut out,
+        );
     }
-    let _ = std::io::stdout().write_all(plain(&out).as_bytes());
-    let has_found = findings.is_some_and(|findings| findings.shorter.or(findings.around).is_some());
-    Ok(ExitCode::from(u8::from(has_found || !play.failures.is_empty())))
+    let _ = std::io::stdout().write_all(escaped(&out).as_bytes());
+
+    let has_shortcut = findings.is_some_and(|findings| findings.shorter.or(findings.around).is_some());
+    Ok(ExitCode::from(u8::from(has_shortcut || !play.failures.is_empty())))
+}
+
+/// Adds the link that shows the scenario with this `text`, and the links to what a search has found.
+fn links(options: &Options, text: &str, play: &Play, search: Option<(&Findings, &Puzzle)>, out: &mut String) {
+    // The scenario's text does not include the overridden seed and rules.
+    let is_as_written = !options.all_rules && options.seed.is_none();
+    let name = raft_sim::example_name(text);
+    let fits_in_link = raft_sim::example_text(&name).is_some();
+    let link = if is_as_written && !play.stops.is_empty() && fits_in_link {
+        Ok(format!("example={name}"))
+    } else {
+        report::code(play)
+    };
+
+    match link {
+        Ok(link) => {
+            let page = options.page.as_deref().unwrap_or(PAGE);
+            if let Some((findings, puzzle)) = search {
+                report::findings(findings, puzzle, &format!("{page}#puzzle={name}"), out);
+            }
+            *out += &format!("\nTo view it, run `cargo xtask serve` and open {page}#{link}\n");
+        }
+        Err(reason) => *out += &format!("\n{reason}\n"),
+    }
 }
 
 /// Reads no more of a file than it takes to see that the file is too large.
@@ -145,7 +165,7 @@ fn decode(bytes: &[u8]) -> Result<DecodedFile, Text> {
 }
 
 /// Escapes terminal control codes and changes of text direction, which a script could contain.
-fn plain(text: &str) -> String {
+fn escaped(text: &str) -> String {
     let shown = |letter: char| match letter {
         '\n' | '\t' => letter.to_string(),
         '\0'..' ' | '\x7f'..='\u{9f}' | '\u{202a}'..='\u{202e}' | '\u{2066}'..='\u{2069}' => {

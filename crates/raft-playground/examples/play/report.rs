@@ -43,17 +43,18 @@ pub(crate) fn end(scenario: &Scenario, play: &Play, locale: Locale, out: &mut St
     let ms = play.end.at.0 / 1_000;
     let _ = writeln!(out, "{}: after {ms} ms", shortened(&scenario.title.en));
     for server in play.world.servers() {
-        let _ = writeln!(out, "{}", condition(server, locale));
+        let _ = writeln!(out, "{}", describe_server(server, locale));
     }
     let properties = play.world.properties().into_iter();
     for violation in properties.flat_map(raft_sim::Properties::violations) {
-        let (id, at) = (violation.property.id(), time(violation.at));
+        let id = violation.property.id();
+        let at = time(violation.at);
         let facts = property::contradiction(violation.facts).shortened().sentence(locale);
         let _ = writeln!(out, "{id} was violated after {at}: {facts}");
     }
 }
 
-fn condition(server: &Server, locale: Locale) -> String {
+fn describe_server(server: &Server, locale: Locale) -> String {
     let name = locale.names.of(server.id().0);
     let Some(node) = server.node() else {
         return format!("{name}: down");
@@ -103,16 +104,21 @@ pub(crate) fn omissions(puzzle: &Puzzle, out: &mut String) {
     }
 }
 
-/// Adds what a search has found, with links. `puzzle` is the puzzle's own link.
-pub(crate) fn findings(findings: &Findings, stated: &Puzzle, puzzle: &str, out: &mut String) {
+/// Adds what a search has found, with links.
+pub(crate) fn findings(findings: &Findings, puzzle: &Puzzle, puzzle_url: &str, out: &mut String) {
     let _ = writeln!(out, "\n{} attempts solved the puzzle.", findings.solutions);
     if let Some(found) = &findings.shortest
         && findings.shorter.is_none()
     {
-        let _ = writeln!(out, "The shortest (moves: {}): {puzzle}&{}", found.moves, found.code());
+        let _ = writeln!(
+            out,
+            "The shortest (moves: {}): {puzzle_url}&{}",
+            found.moves,
+            found.code()
+        );
     }
-    let has_moves = stated.moves.is_some() || stated.line.is_some();
-    let has_idea = !stated.idea.goals.is_empty();
+    let has_moves = puzzle.moves.is_some() || puzzle.line.is_some();
+    let has_idea = !puzzle.idea.goals.is_empty();
     let aims = [
         has_moves.then_some((&findings.shorter, "with fewer moves")),
         has_idea.then_some((&findings.around, "without using the intended idea")),
@@ -121,7 +127,7 @@ pub(crate) fn findings(findings: &Findings, stated: &Puzzle, puzzle: &str, out: 
         let _ = match found {
             Some(found) => writeln!(
                 out,
-                "One solved it {what} (moves: {}): {puzzle}&{}",
+                "One solved it {what} (moves: {}): {puzzle_url}&{}",
                 found.moves,
                 found.code()
             ),

@@ -1,22 +1,21 @@
-//! Parses conditions. The module `server` parses the part that describes a server.
+//! Parses conditions. The sibling modules parse the fixed phrases and the predicates.
 //!
 //! "or" joins groups, "and" joins the conditions in a group, and "not" applies to a single condition. There are no
 //! parentheses. A single condition is a fixed phrase, or a subject (a client or some servers) followed by a predicate.
 //! The forms are tried in order, and the first one that matches wins.
 
-use playground_text::{grammar, hints, mistakes};
-use raft_core::Index;
+use playground_text::{grammar, mistakes};
 
-use super::counter::Counter;
+use super::cluster::{about_cluster, about_properties, about_servers, committed, in_flight, named_leader, variable};
 use super::negation::Negation;
-use super::{Belief, ClientState, Condition, EventFilter, MemberList, Membership, ServerEvent, ServerState};
-use crate::error::{NameKind, ParseError, ParseErrorKind};
+use super::{ClientState, Condition, EventFilter, MemberList, Membership, ServerState};
+use crate::error::{ParseError, ParseErrorKind};
 use crate::instruction::{Instruction, drift_ppm};
 use crate::line::Line;
-use crate::message_filter::{Endpoint, MessageFilter};
+use crate::message_filter::Endpoint;
 use crate::server_selector::ServerSelector;
 use crate::times::Times;
-use raft_sim::{ClientId, Config, Property};
+use raft_sim::{ClientId, Config};
 
 impl Condition {
     /// Parses conditions that are joined by "and" or commas, and such groups joined by "or". `is_awaited` says whether
@@ -70,7 +69,7 @@ impl Condition {
         Ok(Condition::parse_positive(line, is_awaited)?.negated_if(!is_positive))
     }
 
-    fn negated_if(self, is_negated: bool) -> Condition {
+    pub(super) fn negated_if(self, is_negated: bool) -> Condition {
         if is_negated {
             Condition::Not(Box::new(self))
         } else {
@@ -247,64 +246,6 @@ impl Condition {
     }
 }
 
-/// Parses a condition about Raft's properties, like "nothing violated". Returns `None` if something else follows.
-fn about_properties(line: &mut Line<'_>) -> Result<Option<Condition>, ParseError> {
-    if line.accept_any(&[
-        "nothing violated",
-        "nothing is violated",
-        "nothing was violated",
-        "no violations",
-    ]) {
-        return Ok(Some(Condition::NothingViolated));
-    }
-    if line.accept("violated") {
-        let mut violated = vec![property(line)?];
-        while line.accept_sign(",") {
-            violated.push(property(line)?);
-        }
-        return Ok(Some(Condition::Violated(violated)));
-    }
-    if line.accept("held") {
-        let violated = Condition::Violated(vec![property(line)?]);
-        return Ok(Some(Condition::Not(Box::new(violated))));
-    }
-    if line.accept("seen") {
-        return property(line).map(Condition::Seen).map(Some);
-    }
-    Ok(None)
-}
-
-/// Parses "the leader is S1" or "the leader is not S1".
-fn named_leader(line: &mut Line<'_>) -> Result<Condition, ParseError> {
-    line.expect("the leader is")?;
-    let is_negated = line.accept_synonyms(&["not"]);
-    let who = ServerSelector::Server(line.server()?);
-    Ok(Condition::Server(who, ServerState::Leads(None)).negated_if(is_negated))
-}
-
-/// Parses a fixed phrase about the whole cluster, like "there is no leader".
-fn about_cluster(line: &mut Line<'_>) -> Option<Condition> {
-    if line.accept_any(&["there is a leader", "a leader is elected"]) {
-        return Some(Condition::Server(ServerSelector::Anybody, ServerState::Leads(None)));
-    }
-    if line.accept_any(&["there is no leader", "no leader"]) {
-        return Some(Condition::NobodyLeads);
-    }
-    if line.accept("two servers lead") {
-        return Some(Condition::TwoLead);
-    }
-    for (positive, negative, condition) in [
-        ("the vote is split", "the vote is not split", Condition::SplitVote),
-        ("a write vanished", "no write vanished", Condition::WriteVanished),
-    ] {
-        let is_negated = line.accept_synonyms(&[negative]);
-        if is_negated || line.accept(positive) {
-            return Some(condition.negated_if(is_negated));
-        }
-    }
-    None
-}
-
 /// What follows the subject, as a function that builds the condition for any servers.
 type Predicate = Box<dyn Fn(ServerSelector) -> Condition>;
 
@@ -355,149 +296,4 @@ fn same_log(line: &mut Line<'_>, who: &ServerSelector) -> Result<Condition, Pars
         return Err(line.expected(grammar::end_of_condition()));
     }
     Ok(Condition::Server(who.clone(), ServerState::SameLog(who.clone())).negated_if(is_negated))
-}
-
-/// Parses "x=1 is committed" or "entry 2 is not committed". An entry is committed once any server has applied it.
-fn committed(line: &mut Line<'_>) -> Result<Condition, ParseError> {
-    let event = ServerEvent::parse_applied(line)?;
-    let start = *line;
-    let negation = Negation::parse(line);
-    if !line.accept_synonyms(&["was committed", "has been committed"]) {
-        line.expect("is committed")?;
-    }
-    let condition = Condition::Ever(EventFilter::Event(event, None));
-    if let Some(negation) = negation {
-        negation.check(&condition, start)?;
-    }
-    Ok(condition.negated_if(negation.is_some()))
-}
-
-/// Parses a variable and its value, like "the term of S1 is 2". Returns `None` if something else follows.
-fn variable(line: &mut Line<'_>) -> Result<Option<Condition>, ParseError> {
-    type Build = fn(ServerSelector, u64) -> Condition;
-    fn leader_believes(belief: Belief) -> Condition {
-        Condition::Server(ServerSelector::Leader, ServerState::Believes(belief))
-    }
-    const POINTERS: [(&[&str], Build); 2] = [
-        (&["nextIndex of", "next index of"], |who, index| {
-            leader_believes(Belief::NextIndex(who, Index(index)))
-        }),
-        (&["matchIndex of", "match index of"], |who, index| {
-            leader_believes(Belief::MatchIndex(who, Index(index)))
-        }),
-    ];
-    let mut ahead = *line;
-    ahead.accept_synonyms(&["the"]);
-    if let Some((_, build)) = POINTERS.iter().find(|(names, _)| ahead.accept_any(names)) {
-        *line = ahead;
-        let read = |line: &mut Line<'_>| line.expect("is").and_then(|()| line.integer(grammar::number()));
-        return about_servers(line, read, |who, value| build(who, *value)).map(Some);
-    }
-
-    let counter = if ahead.accept_any(&["commitIndex of", "commit index of"]) {
-        Counter::CommitIndex
-    } else if ahead.accept_any(&["currentTerm of", "term of"]) {
-        Counter::Term
-    } else {
-        return Ok(None);
-    };
-    *line = ahead;
-    let read = |line: &mut Line<'_>| line.expect("is").and_then(|()| counter.parse_comparison(line));
-    about_servers(line, read, |who, state| Condition::Server(who, state.clone())).map(Some)
-}
-
-/// Parses servers, an optional negation and what `read` reads, as in "S1 is not stalled" after "the disk of".
-fn about_servers<T>(
-    line: &mut Line<'_>,
-    read: impl Fn(&mut Line<'_>) -> Result<T, ParseError>,
-    build: impl Fn(ServerSelector, &T) -> Condition,
-) -> Result<Condition, ParseError> {
-    let who = ServerSelector::parse_joined(line)?;
-    let start = *line;
-    let is_negated = line.accept_adverb("not");
-    if !is_negated {
-        line.accept_adverb("still");
-    }
-    let value = read(line)?;
-    if is_negated {
-        Negation::Not.apply(|who| build(who, &value), who, start)
-    } else {
-        Ok(build(who, &value))
-    }
-}
-
-/// Parses a condition like "a vote from S3 to S1 is in flight".
-fn in_flight(line: &mut Line<'_>) -> Result<Condition, ParseError> {
-    let is_none = !line.accept_synonyms(&["a", "an", "the"]) && line.accept_synonyms(&["no"]);
-    let filter = MessageFilter::parse(line)?;
-    let is_negated = is_none || line.accept_adverb("not");
-    line.expect("is in flight")?;
-    Ok(Condition::InFlight(filter).negated_if(is_negated))
-}
-
-fn property(line: &mut Line<'_>) -> Result<Property, ParseError> {
-    let found = Property::ALL.iter().find(|property| line.accept(property.id()));
-    found.copied().ok_or_else(|| line.unknown(NameKind::Property))
-}
-
-impl ClientState {
-    fn parse(line: &mut Line<'_>) -> Result<ClientState, ParseError> {
-        if line.accept_any(&["waits", "is waiting"]) {
-            return Ok(ClientState::Waits);
-        }
-        if line.accept("asked again") {
-            return Ok(ClientState::AskedAgain);
-        }
-        if line.accept_any(&["believes", "thinks"]) {
-            let _is_optional = line.accept("that");
-            if line.accept_any(&["nobody leads", "there is no leader"]) {
-                return Ok(ClientState::Believes(None));
-            }
-            let leader = ServerSelector::parse(line)?;
-            line.expect("leads")?;
-            return Ok(ClientState::Believes(Some(leader)));
-        }
-        if line.accept_any(&["was refused", "was redirected", "was turned away"]) {
-            let mut by = line.after_keyword(&["by"], ServerSelector::parse)?;
-            let to = line.after_keyword(&["to"], ServerSelector::parse)?;
-            if by.is_none() {
-                by = line.after_keyword(&["by"], ServerSelector::parse)?;
-            }
-            return Ok(ClientState::TurnedAway { by, to });
-        }
-        if !line.accept_any(&["was told", "gets", "got"]) {
-            return Err(line.expected(grammar::client_condition()));
-        }
-        if line.accept("not as expected") {
-            return Ok(ClientState::NotAsExpected);
-        }
-        for (words, stale) in [
-            ("a value", None),
-            ("a stale value", Some(true)),
-            ("a fresh value", Some(false)),
-        ] {
-            if line.accept(words) {
-                return Ok(ClientState::ToldAnyValue(stale));
-            }
-        }
-        let stale = if line.accept("stale") {
-            Some(true)
-        } else if line.accept("fresh") {
-            Some(false)
-        } else {
-            None
-        };
-        if line.accept("no") {
-            let key = line.absent_key()?;
-            return Ok(ClientState::Told {
-                key,
-                value: None,
-                stale,
-            });
-        }
-        let hint = hints::name_answer();
-        let (key, value) = line.key_value().map_err(|error| error.with_hint(hint))?;
-        let value = Some(value);
-        Ok(ClientState::Told { key, value, stale })
-    }
 }

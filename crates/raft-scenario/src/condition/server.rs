@@ -1,19 +1,18 @@
-//! Parses what a condition says about a server.
+//! Parses what a condition says about a server's current state.
 //!
-//! After its subject, a condition names a [`Membership`] ("is a voter"), an event that has happened ([`EventFilter`]:
-//! "was elected") or a state that holds now ([`ServerState`]: "is down"). The first phrase that matches wins, so a
-//! phrase must be tried before its prefixes: "voted for" before "voted", and "has a lease" before "has".
+//! After its subject, such a condition names a [`Membership`] ("is a voter") or a [`ServerState`] ("is down"). The
+//! first phrase that matches wins, so a phrase must be tried before its prefixes: "voted for" before "voted", and
+//! "has a lease" before "has". A negation has already been read, so "has no snapshot" is parsed as "has a snapshot".
 
-use playground_text::{grammar, mistakes};
+use playground_text::grammar;
 use raft_core::Index;
 
 use super::counter::Counter;
-use super::{Belief, DenialReason, EventFilter, MemberList, Membership, MessageFate, ServerEvent, ServerState};
-use crate::error::{ParseError, ParseErrorKind};
-use crate::instruction::{AdminRequest, describe_request, members};
+use super::{Belief, MemberList, Membership, ServerState};
+use crate::error::ParseError;
+use crate::instruction::members;
 use crate::line::Line;
 use crate::lists::one_of;
-use crate::message_filter::MessageFilter;
 use crate::server_selector::ServerSelector;
 
 impl MemberList {
@@ -224,13 +223,12 @@ impl ServerState {
         if line.accept("entry") {
             return ServerState::parse_entry(line);
         }
-        let what = grammar::after_has();
-        let entries = line.integer(what)?;
+        let count = line.integer(grammar::after_has())?;
         if line.accept("votes") {
-            return Ok(ServerState::HasVotes(entries));
+            return Ok(ServerState::HasVotes(count));
         }
         line.expect("entries")?;
-        Ok(ServerState::Entries(entries))
+        Ok(ServerState::Entries(count))
     }
 
     /// Parses an index, which "of term 1" and "on disk" can follow in any order.
@@ -284,141 +282,5 @@ impl Belief {
             "is no member",
             "has entry 2",
         ])))
-    }
-}
-
-/// The events that take no arguments.
-const EVENTS: &[(&[&str], ServerEvent)] = &[
-    (&["became a candidate", "stood"], ServerEvent::BecameCandidate),
-    (&["met a higher term"], ServerEvent::MetHigherTerm),
-    (&["refused"], ServerEvent::Refused),
-    (&["held a commit back"], ServerEvent::HeldCommitBack),
-    (&["installed a snapshot"], ServerEvent::InstalledSnapshot),
-    (&["lost its quorum"], ServerEvent::LostQuorum),
-    (&["delayed a read", "put a read off"], ServerEvent::DelayedRead),
-    (&["read by lease"], ServerEvent::ReadByLease),
-    (&["crashed"], ServerEvent::Crashed),
-    (&["restarted", "started"], ServerEvent::Restarted),
-    (&["was paused"], ServerEvent::Paused),
-    (&["resumed", "was resumed"], ServerEvent::Resumed),
-    (&["failed to write"], ServerEvent::WriteFailed),
-    (&["took a snapshot"], ServerEvent::TookSnapshot),
-    (&["stepped down"], ServerEvent::SteppedDown),
-];
-
-impl EventFilter {
-    /// Returns `None` if the text does not continue with an event.
-    pub(super) fn parse(line: &mut Line<'_>) -> Result<Option<EventFilter>, ParseError> {
-        let plain = |event| EventFilter::Event(event, None);
-        let with_peer =
-            |event, line: &mut Line<'_>| ServerSelector::parse(line).map(|who| EventFilter::Event(event, Some(who)));
-        let filter = if line.accept("granted") {
-            with_peer(ServerEvent::Granted, line)?
-        } else if line.accept("denied") {
-            let to = ServerSelector::parse(line)?;
-            let because = line.after_keyword(&["because of its", "because of the"], DenialReason::parse)?;
-            EventFilter::Event(ServerEvent::Denied(because), Some(to))
-        } else if line.accept("was elected") {
-            plain(ServerEvent::Elected(line.optional_term()?))
-        } else if line.accept("gave way to") {
-            with_peer(ServerEvent::Conceded, line)?
-        } else if line.accept_any(&["rejected the term of", "refused the term of"]) {
-            with_peer(ServerEvent::RejectedTerm, line)?
-        } else if line.accept_any(&["rejected the entries of", "refused the entries of"]) {
-            with_peer(ServerEvent::RejectedEntries, line)?
-        } else if line.accept("refused to") {
-            let start = *line;
-            let request = AdminRequest::parse(line)?.and_then(|(request, _)| request.plain_command());
-            let what = request.and_then(|command| describe_request(&command));
-            let what = what.ok_or_else(|| start.expected(grammar::request()))?;
-            plain(ServerEvent::RefusedTo(what))
-        } else if line.accept_any(&["removed", "cut off"]) {
-            plain(ServerEvent::parse_truncated(line)?)
-        } else if line.accept("applied") {
-            plain(ServerEvent::parse_applied(line)?)
-        } else if line.accept("ignored") {
-            with_peer(ServerEvent::Ignored, line)?
-        } else if line.accept("sent") {
-            EventFilter::parse_message(line, MessageFate::Sent)?
-        } else if line.optional(received_whole_snapshot).is_some() {
-            plain(ServerEvent::InstalledSnapshot)
-        } else if line.accept_any(&["got", "received"]) {
-            EventFilter::parse_message(line, MessageFate::Received)?
-        } else if line.accept("missed") {
-            EventFilter::parse_message(line, MessageFate::Missed)?
-        } else if line.accept("began to transfer leadership to") {
-            with_peer(ServerEvent::BeganTransfer, line)?
-        } else if line.accept("gave up the transfer to") {
-            with_peer(ServerEvent::AbandonedTransfer, line)?
-        } else if line.accept("would vote for") {
-            with_peer(ServerEvent::GrantedPreVote, line)?
-        } else {
-            let event = EVENTS.iter().find(|(words, _)| line.accept_any(words));
-            return Ok(event.map(|(_, event)| plain(event.clone())));
-        };
-        Ok(Some(filter))
-    }
-
-    fn parse_message(line: &mut Line<'_>, fate: MessageFate) -> Result<EventFilter, ParseError> {
-        let _article = line.accept_synonyms(&["a", "an"]);
-        let start = *line;
-        let filter = MessageFilter::parse(line)?;
-        if !filter.can_involve_server(fate) {
-            return Err(start.error(ParseErrorKind::Unmeant(mistakes::impossible_message())));
-        }
-        Ok(EventFilter::Message(fate, filter))
-    }
-}
-
-impl ServerEvent {
-    /// Parses "entries" or "2 entries", after "removed".
-    fn parse_truncated(line: &mut Line<'_>) -> Result<ServerEvent, ParseError> {
-        if line.accept_any(&["entries", "an entry", "any entries"]) {
-            Ok(ServerEvent::Truncated(None))
-        } else {
-            let start = *line;
-            let entries = line.integer(grammar::number_of_entries())?;
-            if entries == 0 {
-                return Err(start.expected(grammar::positive_number()));
-            }
-            line.accept("entries");
-            Ok(ServerEvent::Truncated(Some(entries)))
-        }
-    }
-
-    /// Parses "x=1", "entry 2" or just "2".
-    pub(super) fn parse_applied(line: &mut Line<'_>) -> Result<ServerEvent, ParseError> {
-        if let Some((key, value)) = line.optional(Line::key_value) {
-            return Ok(ServerEvent::AppliedWrite(key, value));
-        }
-        line.accept("entry");
-        line.index().map(ServerEvent::Applied)
-    }
-}
-
-/// Skips "received a snapshot", which means all of its chunks. With a sender, it is about a message like any other.
-fn received_whole_snapshot(line: &mut Line<'_>) -> Result<(), ParseError> {
-    let is_whole = line.accept_synonyms(&["received a snapshot", "got a snapshot"])
-        && !line.aside().accept_any(&["from", "acknowledgement", "of term"]);
-    if is_whole {
-        Ok(())
-    } else {
-        Err(line.expected(grammar::end_of_condition()))
-    }
-}
-
-impl DenialReason {
-    fn parse(line: &mut Line<'_>) -> Result<DenialReason, ParseError> {
-        for (word, because) in [
-            ("log", DenialReason::Log),
-            ("vote", DenialReason::Vote),
-            ("term", DenialReason::Term),
-            ("leader", DenialReason::Leader),
-        ] {
-            if line.accept(word) {
-                return Ok(because);
-            }
-        }
-        Err(line.expected(one_of(&["log", "vote", "term", "leader"])))
     }
 }

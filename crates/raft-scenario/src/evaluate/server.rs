@@ -19,6 +19,7 @@ impl ServerState {
         }
     }
 
+    /// Whether the server `id` is in this state. An arm that uses `server?` is unknown if there is no such server.
     pub(super) fn truth(&self, id: NodeId, context: Context<'_>) -> Truth {
         let Context { world, tally, .. } = context;
         let existing = |id| world.server(id).ok_or(Unknown::NoServer(id));
@@ -27,6 +28,7 @@ impl ServerState {
         if self.is_volatile_knowledge() && server?.node().is_none() {
             return Err(Unknown::Down(id));
         }
+
         let role = node.map(Node::role);
         let leader = node.and_then(Node::leader_state);
         let in_term = |term: &Option<Term>| term.is_none() || *term == node.map(Node::current_term);
@@ -89,9 +91,11 @@ impl ServerState {
                 let mut others = world.servers().iter().map(Server::id);
                 others.all(|other| is_cut(id, other) && is_cut(other, id))
             }
-            Self::InTerm(term) => term_and_vote(server?).0 == *term,
-            Self::PastTerm(term) => term_and_vote(server?).0 > *term,
-            Self::VotedFor(who) => refers_to(who.as_ref(), term_and_vote(server?).1, world)?,
+            Self::InTerm(term) => term_of(server?) == *term,
+            Self::PastTerm(term) => term_of(server?) > *term,
+            Self::VotedFor(who) => refers_to(who.as_ref(), vote_of(server?), world)?,
+
+            // The log and the state machine.
             Self::Entries(entries) => server?.log().last_index().0 == *entries,
             Self::Entry { index, term, on_disk } => {
                 let is_durable = node.is_none_or(|node| node.durable_index() >= *index);
@@ -157,13 +161,16 @@ impl Belief {
     }
 }
 
-/// Reads them from the disk if the server is down.
-pub(crate) fn term_and_vote(server: &Server) -> (Term, Option<NodeId>) {
+/// A server's current term, which is read from its disk if the server is down.
+pub(super) fn term_of(server: &Server) -> Term {
     let durable = server.disk().stable().hard_state;
-    match server.node() {
-        Some(node) => (node.current_term(), node.voted_for()),
-        None => (durable.current_term, durable.voted_for),
-    }
+    server.node().map_or(durable.current_term, Node::current_term)
+}
+
+/// A server's vote in its current term, which is read from its disk if the server is down.
+pub(crate) fn vote_of(server: &Server) -> Option<NodeId> {
+    let durable = server.disk().stable().hard_state;
+    server.node().map_or(durable.voted_for, Node::voted_for)
 }
 
 /// Asks about the commit index and the state machine, which are only in memory. A crashed server certainly lacks what

@@ -179,7 +179,7 @@ impl Instruction {
             return line.expect("automatic").map(|()| Instruction::AutomaticTimeouts);
         }
         if Instruction::is_change_of_links(line.aside()) {
-            return Ok(Instruction::parse_link_change(line)?.expect("it begins so"));
+            return Ok(Instruction::parse_link_change(line)?.expect("the line begins with a link setting"));
         }
         let mut ahead = *line;
         let (mut settings, servers) = match Setting::parse_after(start, line)? {

@@ -40,34 +40,32 @@ impl Instruction {
             line.expect("to")?;
         }
         let may_be_refused = asked.is_none() && line.accept("try to");
-        match AdminRequest::parse(line)? {
-            Some((request, from)) => {
-                let mut at = asked.or(from);
-                let mut zone = None;
-                // The clauses can come in any order, but each only once.
-                loop {
-                    if at.is_none() && line.accept_any(&["at", "on"]) {
-                        at = Some(ServerSelector::parse(line)?);
-                    } else if zone.is_none()
-                        && let Some(server) = request.newcomer()
-                        && line.accept_any(&["in zone", "to zone"])
-                    {
-                        zone = Some((server, line.word(grammar::zone_name())?.to_owned()));
-                    } else {
-                        return Ok(Some(Instruction::Request {
-                            request,
-                            at,
-                            zone,
-                            may_be_refused,
-                        }));
-                    }
-                }
+        let Some((request, from)) = AdminRequest::parse(line)? else {
+            if may_be_refused || asked.is_some() {
+                return Err(line.expected(grammar::refusable_request()));
             }
-            None if may_be_refused || asked.is_some() => {
-                let what = grammar::refusable_request();
-                Err(line.expected(what))
+            return Ok(None);
+        };
+
+        let mut at = asked.or(from);
+        let mut zone = None;
+        // The clauses can come in any order, but each only once.
+        loop {
+            if at.is_none() && line.accept_any(&["at", "on"]) {
+                at = Some(ServerSelector::parse(line)?);
+            } else if zone.is_none()
+                && let Some(server) = request.newcomer()
+                && line.accept_any(&["in zone", "to zone"])
+            {
+                zone = Some((server, line.word(grammar::zone_name())?.to_owned()));
+            } else {
+                return Ok(Some(Instruction::Request {
+                    request,
+                    at,
+                    zone,
+                    may_be_refused,
+                }));
             }
-            None => Ok(None),
         }
     }
 }
@@ -164,27 +162,20 @@ impl AdminRequest {
             None => Command::TransferLeadership { to },
             Some(server) => Command::TransferLeadershipAt { server, to },
         };
-        let each = |ids: Vec<NodeId>, of: fn(NodeId) -> Change| ids.into_iter().map(|id| change(of(id))).collect();
-        // Any other server than a leader refuses the request anyway.
-        let asked = at.or(world.leader()).and_then(|id| world.node_of(id));
-        let leader = asked.filter(|node| node.leader_state().is_some());
-        let require_members = |ids: Vec<NodeId>| {
-            let is_outsider = |id: &&NodeId| leader.is_some_and(|leader| !leader.configuration().contains(**id));
-            match ids.iter().find(is_outsider) {
-                Some(&id) => Err(FailureKind::NotAMember(id)),
-                None => Ok(ids),
-            }
-        };
+        let change_each =
+            |ids: Vec<NodeId>, kind: fn(NodeId) -> Change| ids.into_iter().map(|id| change(kind(id))).collect();
+        let members_only = |ids| require_members(ids, at, world);
+
         Ok(match self {
             // Servers that are added may not exist yet.
-            AdminRequest::AddVoter(who) => each(who.named(world)?, Change::AddVoter),
-            AdminRequest::AddLearner(who) => each(who.named(world)?, Change::AddLearner),
-            AdminRequest::Promote(who) => each(require_members(who.named(world)?)?, Change::AddVoter),
-            AdminRequest::Demote(who) => each(require_members(who.named(world)?)?, Change::AddLearner),
-            AdminRequest::Remove(who) => each(who.resolve(world)?, Change::Remove),
+            AdminRequest::AddVoter(who) => change_each(who.named(world)?, Change::AddVoter),
+            AdminRequest::AddLearner(who) => change_each(who.named(world)?, Change::AddLearner),
+            AdminRequest::Promote(who) => change_each(members_only(who.named(world)?)?, Change::AddVoter),
+            AdminRequest::Demote(who) => change_each(members_only(who.named(world)?)?, Change::AddLearner),
+            AdminRequest::Remove(who) => change_each(who.resolve(world)?, Change::Remove),
             AdminRequest::Replace(next) => vec![change(Change::Replace(next.clone()))],
             AdminRequest::Exchange(old, new) => {
-                let old = require_members(old.resolve(world)?)?;
+                let old = members_only(old.resolve(world)?)?;
                 let new = new.named(world)?;
                 let current = configuration(world).leave_joint();
                 let next = old.into_iter().fold(current, |next, id| next.without(id));
@@ -211,6 +202,18 @@ impl AdminRequest {
             _ => None,
         }
     }
+}
+
+/// Returns `ids` if the server that gets the request, `at` or else the leader, has them all as members. Only a leader
+/// is checked, because any other server refuses the request anyway.
+fn require_members(ids: Vec<NodeId>, at: Option<NodeId>, world: &World) -> Result<Vec<NodeId>, FailureKind> {
+    if let Some(asked) = at.or(world.leader()).and_then(|id| world.node_of(id))
+        && asked.leader_state().is_some()
+        && let Some(&outsider) = ids.iter().find(|&&id| !asked.configuration().contains(id))
+    {
+        return Err(FailureKind::NotAMember(outsider));
+    }
+    Ok(ids)
 }
 
 /// Parses a single server, because a leader adds or removes only one at a time.

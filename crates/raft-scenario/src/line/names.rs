@@ -1,4 +1,7 @@
 //! Reads servers, clients, terms, indexes and values.
+//!
+//! A server always has a numbered name like "S2". It can also have a *given name* from the header's `names:` line. A
+//! given name that already means something in a script, like "Leader", is only displayed.
 
 use std::sync::Arc;
 
@@ -23,7 +26,7 @@ impl<'a> Line<'a> {
             self.skip(len);
             return Ok(server);
         }
-        self.name(['S', 's'], Config::SERVERS_MAX)
+        self.numbered_name('s', &["server", "node"], Config::SERVERS_MAX)
             .map(NodeId)
             .ok_or_else(|| self.expected(grammar::server()))
     }
@@ -72,7 +75,7 @@ impl<'a> Line<'a> {
     }
 
     pub(crate) fn client(&mut self) -> Result<ClientId, ParseError> {
-        self.name(['c', 'C'], Config::CLIENTS_MAX)
+        self.numbered_name('c', &["client"], Config::CLIENTS_MAX)
             .map(ClientId)
             .ok_or_else(|| self.expected(grammar::client()))
     }
@@ -105,27 +108,28 @@ impl<'a> Line<'a> {
         }
     }
 
-    fn name(&mut self, letters: [char; 2], max: u64) -> Option<u64> {
-        self.note_names(letters[0].to_ascii_lowercase());
-        let mut ahead = *self;
-        // "S1-S2" is not a name.
+    /// Reads a name like "S2" or "server 2", and returns its number. `letter` is in lower case.
+    fn numbered_name(&mut self, letter: char, nouns: &[&str], max: u64) -> Option<u64> {
+        self.note_names(letter);
+        let letters = [letter, letter.to_ascii_uppercase()];
+        // A hyphen ends the name, as in "S1-S2".
         let word = |line: &Line<'a>| line.peek().split('-').next().unwrap_or_default();
+
+        let mut ahead = *self;
         let token = word(&ahead);
-        let is_name = ["server", "node", "client"].iter().any(|name| {
-            let is_of_kind = name.starts_with(letters) || *name == "node" && letters.contains(&'s');
-            is_of_kind && is_keyword(token, name)
-        });
-        let mut digits = if is_name { "" } else { token.strip_prefix(letters)? };
+        let is_noun = nouns.iter().any(|noun| is_keyword(token, noun));
+        let mut digits = if is_noun { "" } else { token.strip_prefix(letters)? };
         ahead.skip(token.len());
         if digits.is_empty() {
             // "S 1", "server 1" or "server S1".
             let next = word(&ahead);
             ahead.skip(next.len());
             digits = match next.strip_prefix(letters) {
-                Some(number) if is_name => number,
+                Some(number) if is_noun => number,
                 _ => next,
             };
         }
+
         let number = digits.parse().ok().filter(|number| (1..=max).contains(number))?;
         *self = ahead;
         Some(number)

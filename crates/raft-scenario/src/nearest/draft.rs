@@ -69,8 +69,14 @@ pub(super) struct Draft {
 pub(super) struct Words {
     words: Vec<Word>,
     names: ServerNames,
-    /// For each keyword so far: the words that it can stand for, each with its position and penalty.
-    matches: HashMap<&'static str, Vec<(usize, i32)>>,
+    /// For each keyword so far, the words that it can stand for.
+    matches: HashMap<&'static str, Vec<Match>>,
+}
+
+/// One of the author's words, and the cost of writing a keyword in its place.
+struct Match {
+    position: usize,
+    penalty: i32,
 }
 
 struct Word {
@@ -102,8 +108,13 @@ impl Words {
 
     /// Continues a draft with each of the author's values and each phrase that the grammar offers.
     pub(super) fn continuations(&mut self, draft: &Draft, offers: &[(&'static str, Offer)]) -> Vec<Draft> {
-        // A further instruction must begin with the author's own verb.
-        let needs_verb = draft.ends_with_separator() && offers.iter().any(|(phrase, _)| *phrase == "expect");
+        let mut drafts = self.with_own_words(draft, offers);
+        drafts.extend(self.with_offered_phrases(draft, offers));
+        drafts
+    }
+
+    /// Continues a draft with each unused word that could be a value, a key or a zone.
+    fn with_own_words(&self, draft: &Draft, offers: &[(&'static str, Offer)]) -> Vec<Draft> {
         let mut drafts = Vec::new();
         for (position, word) in self.unused(draft) {
             // Any word can be a key or a zone, but only where the author has put it.
@@ -117,6 +128,14 @@ impl Words {
                 drafts.push(longer);
             }
         }
+        drafts
+    }
+
+    /// Continues a draft with each offered phrase that uses one of the author's words, or that may be added.
+    fn with_offered_phrases(&mut self, draft: &Draft, offers: &[(&'static str, Offer)]) -> Vec<Draft> {
+        // A further instruction must begin with the author's own verb.
+        let needs_verb = draft.ends_with_separator() && offers.iter().any(|(phrase, _)| *phrase == "expect");
+        let mut drafts = Vec::new();
         for &(phrase, offer) in offers.iter().chain(&SAMPLES.map(|sample| (sample, Offer::Preferred))) {
             // The verb after it would need another form, and a leading "not" says the same.
             if phrase == "does not" {
@@ -137,7 +156,8 @@ impl Words {
         drafts
     }
 
-    /// One server is as good an example as another, and "or" would change the meaning.
+    /// Whether a phrase that the author did not write can be added. Only one server and one client are tried, because
+    /// any other would score the same. Words like "or" are excluded because they would change the meaning.
     fn may_add(&self, phrase: &str, draft: &Draft) -> bool {
         let is_name = phrase.starts_with(['S', 'c']) && phrase[1..].parse::<u8>().is_ok()
             || self.names.given().iter().any(|name| name == phrase);
@@ -154,12 +174,12 @@ impl Words {
         let matches = self.matches.entry(keyword).or_insert_with(|| {
             let words = self.words.iter().enumerate();
             words
-                .filter_map(|(position, word)| Some((position, word.distance_to(keyword)?)))
+                .filter_map(|(position, word)| word.distance_to(keyword).map(|penalty| Match { position, penalty }))
                 .collect()
         });
-        let unused = matches.iter().filter(|(position, _)| !draft.has_used(*position));
-        match unused.min_by_key(|(position, penalty)| (*penalty, *position < draft.next)) {
-            Some(&(position, penalty)) => draft.keep(position, self.words[position].worth, penalty),
+        let unused = matches.iter().filter(|word| !draft.has_used(word.position));
+        match unused.min_by_key(|word| (word.penalty, word.position < draft.next)) {
+            Some(&Match { position, penalty }) => draft.keep(position, self.words[position].worth, penalty),
             None if FILLERS.contains(&keyword) => draft.penalize(ADDED_FILLER_PENALTY),
             None => {
                 draft.penalize(ADDED_PENALTY);
@@ -228,12 +248,14 @@ impl Draft {
         self.text.ends_with([',', ':']) || self.text.ends_with(" and")
     }
 
+    /// Equal for drafts that only differ in the order of their words.
     pub(super) fn sorted_words(&self) -> Vec<&str> {
         let mut words: Vec<&str> = self.text.split([' ', ',', ':']).collect();
         words.sort_unstable();
         words
     }
 
+    /// Whether the draft scores well enough to be suggested beside the best one.
     pub(super) fn rivals(&self, best: &Draft) -> bool {
         self.score + MARGIN > best.score
     }
@@ -259,6 +281,7 @@ impl Draft {
         self.used & (1 << position) != 0
     }
 
+    /// Uses up the author's word at this position, and scores it.
     fn keep(&mut self, position: usize, worth: i32, penalty: i32) {
         self.score += worth;
         self.penalize(penalty);

@@ -2,7 +2,7 @@
 
 use playground_text::mistakes;
 
-use super::action;
+use super::action::action;
 use crate::caption::{Annotation, CaptionLine};
 use crate::error::{ParseError, ParseErrorKind};
 use crate::head::{Continuation, Head};

@@ -10,7 +10,8 @@
 use raft_core::{Instant, NodeId};
 use raft_sim::World;
 
-use super::{FaultRule, ScriptRunner};
+use super::messages::FaultRule;
+use super::runner::ScriptRunner;
 use crate::ending::Endings;
 use crate::tally::{Epoch, Latest};
 use crate::{Condition, FailureKind, ScriptStep, Unknown, When};

@@ -1,0 +1,155 @@
+//! Parses the conditions that begin with something other than a server or a client: a property, an entry, a variable
+//! or a message.
+
+use playground_text::grammar;
+use raft_core::Index;
+
+use super::counter::Counter;
+use super::negation::Negation;
+use super::{Belief, Condition, EventFilter, ServerEvent, ServerState};
+use crate::error::{NameKind, ParseError};
+use crate::line::Line;
+use crate::message_filter::MessageFilter;
+use crate::server_selector::ServerSelector;
+use raft_sim::Property;
+
+/// Parses a condition about Raft's properties, like "nothing violated". Returns `None` if something else follows.
+pub(super) fn about_properties(line: &mut Line<'_>) -> Result<Option<Condition>, ParseError> {
+    if line.accept_any(&[
+        "nothing violated",
+        "nothing is violated",
+        "nothing was violated",
+        "no violations",
+    ]) {
+        return Ok(Some(Condition::NothingViolated));
+    }
+    if line.accept("violated") {
+        let mut violated = vec![property(line)?];
+        while line.accept_sign(",") {
+            violated.push(property(line)?);
+        }
+        return Ok(Some(Condition::Violated(violated)));
+    }
+    if line.accept("held") {
+        let violated = Condition::Violated(vec![property(line)?]);
+        return Ok(Some(Condition::Not(Box::new(violated))));
+    }
+    if line.accept("seen") {
+        return property(line).map(Condition::Seen).map(Some);
+    }
+    Ok(None)
+}
+
+fn property(line: &mut Line<'_>) -> Result<Property, ParseError> {
+    let found = Property::ALL.iter().find(|property| line.accept(property.id()));
+    found.copied().ok_or_else(|| line.unknown(NameKind::Property))
+}
+
+/// Parses "the leader is S1" or "the leader is not S1".
+pub(super) fn named_leader(line: &mut Line<'_>) -> Result<Condition, ParseError> {
+    line.expect("the leader is")?;
+    let is_negated = line.accept_synonyms(&["not"]);
+    let who = ServerSelector::Server(line.server()?);
+    Ok(Condition::Server(who, ServerState::Leads(None)).negated_if(is_negated))
+}
+
+/// Parses a fixed phrase about the whole cluster, like "there is no leader".
+pub(super) fn about_cluster(line: &mut Line<'_>) -> Option<Condition> {
+    if line.accept_any(&["there is a leader", "a leader is elected"]) {
+        return Some(Condition::Server(ServerSelector::Anybody, ServerState::Leads(None)));
+    }
+    if line.accept_any(&["there is no leader", "no leader"]) {
+        return Some(Condition::NobodyLeads);
+    }
+    if line.accept("two servers lead") {
+        return Some(Condition::TwoLead);
+    }
+    for (positive, negative, condition) in [
+        ("the vote is split", "the vote is not split", Condition::SplitVote),
+        ("a write vanished", "no write vanished", Condition::WriteVanished),
+    ] {
+        let is_negated = line.accept_synonyms(&[negative]);
+        if is_negated || line.accept(positive) {
+            return Some(condition.negated_if(is_negated));
+        }
+    }
+    None
+}
+
+/// Parses "x=1 is committed" or "entry 2 is not committed". An entry is committed once any server has applied it.
+pub(super) fn committed(line: &mut Line<'_>) -> Result<Condition, ParseError> {
+    let event = ServerEvent::parse_applied(line)?;
+    let start = *line;
+    let negation = Negation::parse(line);
+    if !line.accept_synonyms(&["was committed", "has been committed"]) {
+        line.expect("is committed")?;
+    }
+    let condition = Condition::Ever(EventFilter::Event(event, None));
+    if let Some(negation) = negation {
+        negation.check(&condition, start)?;
+    }
+    Ok(condition.negated_if(negation.is_some()))
+}
+
+/// Parses a variable and its value, like "the term of S1 is 2". Returns `None` if something else follows.
+pub(super) fn variable(line: &mut Line<'_>) -> Result<Option<Condition>, ParseError> {
+    type Build = fn(ServerSelector, u64) -> Condition;
+    fn leader_believes(belief: Belief) -> Condition {
+        Condition::Server(ServerSelector::Leader, ServerState::Believes(belief))
+    }
+    const POINTERS: [(&[&str], Build); 2] = [
+        (&["nextIndex of", "next index of"], |who, index| {
+            leader_believes(Belief::NextIndex(who, Index(index)))
+        }),
+        (&["matchIndex of", "match index of"], |who, index| {
+            leader_believes(Belief::MatchIndex(who, Index(index)))
+        }),
+    ];
+    let mut ahead = *line;
+    ahead.accept_synonyms(&["the"]);
+    if let Some((_, build)) = POINTERS.iter().find(|(names, _)| ahead.accept_any(names)) {
+        *line = ahead;
+        let read = |line: &mut Line<'_>| line.expect("is").and_then(|()| line.integer(grammar::number()));
+        return about_servers(line, read, |who, value| build(who, *value)).map(Some);
+    }
+
+    let counter = if ahead.accept_any(&["commitIndex of", "commit index of"]) {
+        Counter::CommitIndex
+    } else if ahead.accept_any(&["currentTerm of", "term of"]) {
+        Counter::Term
+    } else {
+        return Ok(None);
+    };
+    *line = ahead;
+    let read = |line: &mut Line<'_>| line.expect("is").and_then(|()| counter.parse_comparison(line));
+    about_servers(line, read, |who, state| Condition::Server(who, state.clone())).map(Some)
+}
+
+/// Parses servers, an optional negation and what `read` reads, as in "S1 is not stalled" after "the disk of".
+pub(super) fn about_servers<T>(
+    line: &mut Line<'_>,
+    read: impl Fn(&mut Line<'_>) -> Result<T, ParseError>,
+    build: impl Fn(ServerSelector, &T) -> Condition,
+) -> Result<Condition, ParseError> {
+    let who = ServerSelector::parse_joined(line)?;
+    let start = *line;
+    let is_negated = line.accept_adverb("not");
+    if !is_negated {
+        line.accept_adverb("still");
+    }
+    let value = read(line)?;
+    if is_negated {
+        Negation::Not.apply(|who| build(who, &value), who, start)
+    } else {
+        Ok(build(who, &value))
+    }
+}
+
+/// Parses a condition like "a vote from S3 to S1 is in flight".
+pub(super) fn in_flight(line: &mut Line<'_>) -> Result<Condition, ParseError> {
+    let is_none = !line.accept_synonyms(&["a", "an", "the"]) && line.accept_synonyms(&["no"]);
+    let filter = MessageFilter::parse(line)?;
+    let is_negated = is_none || line.accept_adverb("not");
+    line.expect("is in flight")?;
+    Ok(Condition::InFlight(filter).negated_if(is_negated))
+}

@@ -1,0 +1,159 @@
+//! The header's prose: the title, the description, questions and so on.
+//!
+//! Each text has a heading for each language. The tables here map a heading to the field of [`Head`] that holds its
+//! text, so that the indented lines below the heading can be appended to the same field.
+
+use playground_text::{Text, grammar};
+
+use super::questions::{QuestionLines, TextList};
+use super::{Head, repeated};
+use crate::LocalizedText;
+use crate::error::ParseError;
+use crate::line::Line;
+use crate::presentation::Presentation;
+
+/// A text in the languages that have been read so far.
+#[derive(Default)]
+pub(super) struct PartialText {
+    pub(super) en: Option<String>,
+    pub(super) zh: Option<String>,
+}
+
+/// Selects one of the header's texts, in one language.
+pub(crate) type TextField = fn(&mut Head) -> &mut Option<String>;
+
+/// A heading that can appear only once.
+struct Heading {
+    names: &'static [&'static str],
+    /// What an error calls the heading.
+    label: fn() -> Text,
+    field: TextField,
+}
+
+const HEADINGS: &[Heading] = &[
+    Heading {
+        names: &["title"],
+        label: grammar::title,
+        field: |head| &mut head.title.en,
+    },
+    Heading {
+        names: &["标题", "標題"],
+        label: grammar::chinese_title,
+        field: |head| &mut head.title.zh,
+    },
+    Heading {
+        names: &["text", "description"],
+        label: grammar::description,
+        field: |head| &mut head.text.en,
+    },
+    Heading {
+        names: &["说明", "說明"],
+        label: grammar::chinese_description,
+        field: |head| &mut head.text.zh,
+    },
+    Heading {
+        names: &["keywords"],
+        label: grammar::keywords,
+        field: |head| &mut head.keywords.en,
+    },
+    Heading {
+        names: &["关键词", "關鍵詞"],
+        label: grammar::chinese_keywords,
+        field: |head| &mut head.keywords.zh,
+    },
+    Heading {
+        names: &["hint"],
+        label: grammar::hint,
+        field: |head| &mut head.puzzle.hint.en,
+    },
+    Heading {
+        names: &["提示"],
+        label: grammar::chinese_hint,
+        field: |head| &mut head.puzzle.hint.zh,
+    },
+    Heading {
+        names: &["learned"],
+        label: || grammar::quoted("learned"),
+        field: |head| &mut head.puzzle.learned.en,
+    },
+    Heading {
+        names: &["收获", "收穫"],
+        label: || grammar::quoted("收获"),
+        field: |head| &mut head.puzzle.learned.zh,
+    },
+];
+
+/// Selects the questions or the answers, in one language.
+type ListField = fn(&mut QuestionLines) -> &mut TextList;
+
+/// The headings that can appear several times.
+const REPEATABLE: [(&[&str], ListField); 4] = [
+    (&["question"], |lines| &mut lines.questions_en),
+    (&["问题", "問題"], |lines| &mut lines.questions_zh),
+    (&["answer"], |lines| &mut lines.answers_en),
+    (&["回答", "答案"], |lines| &mut lines.answers_zh),
+];
+
+/// The names of all headings. A line that begins with one belongs to the header.
+pub(crate) fn heading_names() -> impl Iterator<Item = &'static str> {
+    let once = HEADINGS.iter().flat_map(|heading| heading.names);
+    once.chain(REPEATABLE.iter().flat_map(|(names, _)| *names))
+        .copied()
+        .chain(Presentation::HEADINGS)
+}
+
+/// A text that further lines can continue.
+#[derive(Clone, Copy)]
+pub(crate) enum HeaderText {
+    Single(TextField),
+    LastOf(ListField),
+}
+
+impl HeaderText {
+    /// Returns `None` if this header does not have the text's first line.
+    pub(crate) fn get_mut(self, head: &mut Head) -> Option<&mut String> {
+        match self {
+            HeaderText::Single(field) => field(head).as_mut(),
+            HeaderText::LastOf(list) => list(&mut head.questions).last_mut().map(|(_, text)| text),
+        }
+    }
+}
+
+impl Head {
+    /// Parses a heading and the first line of its text, like "title: …". Returns `None` for any other line.
+    pub(super) fn parse_text(&mut self, line: &mut Line<'_>) -> Result<Option<HeaderText>, ParseError> {
+        let start = *line;
+        for Heading { names, label, field } in HEADINGS {
+            if line.accept_any(names) {
+                line.expect_colon(&start)?;
+                let text = field(self);
+                if text.is_some() {
+                    return Err(repeated(start, label()));
+                }
+                *text = Some(line.rest_as_written().to_string());
+                return Ok(Some(HeaderText::Single(*field)));
+            }
+        }
+        for (names, list) in REPEATABLE {
+            if line.accept_any(names) {
+                line.expect_colon(&start)?;
+                list(&mut self.questions).push((start.number(), line.rest_as_written().to_string()));
+                return Ok(Some(HeaderText::LastOf(list)));
+            }
+        }
+        Ok(None)
+    }
+}
+
+impl PartialText {
+    /// A text in only one language is used for both.
+    pub(super) fn words(self) -> Option<LocalizedText> {
+        let filled = |text: Option<String>| text.map(|text| text.trim().to_string()).filter(|text| !text.is_empty());
+        let en = filled(self.en);
+        let zh = filled(self.zh);
+        Some(LocalizedText {
+            en: en.clone().or_else(|| zh.clone())?,
+            zh: zh.or(en)?,
+        })
+    }
+}

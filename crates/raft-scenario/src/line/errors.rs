@@ -1,0 +1,114 @@
+//! Builds the errors and warnings for a cursor's position, with hints on what to write instead.
+
+use playground_text::{Text, hints};
+
+use super::{Line, Offer, QUOTED_CHARS_MAX};
+use crate::advice::advice;
+use crate::error::{NameKind, NearestLines, ParseError, ParseErrorKind, Repair};
+use crate::repair;
+use crate::spelling::{is_cjk, nearest};
+
+impl Line<'_> {
+    pub(crate) fn error(&self, kind: ParseErrorKind) -> ParseError {
+        ParseError {
+            column: self.column(),
+            ..ParseError::in_line(self.source.number, kind)
+        }
+    }
+
+    /// Warns the author about this line, unless the cursor is only an [aside](Line::aside).
+    pub(crate) fn warn(&self, message: Text) {
+        if self.offer != Offer::Never {
+            self.source.warning.get_or_init(|| message);
+        }
+    }
+
+    /// Adds a hint to replace everything from here to `end` with `wording`. A line that is too long to quote gets none.
+    pub(crate) fn suggest(&self, error: ParseError, end: &Line<'_>, wording: &str, hint: Text) -> ParseError {
+        let source = self.source;
+        if source.hides_errors.get() || source.written.chars().nth(QUOTED_CHARS_MAX).is_some() {
+            return error;
+        }
+        let before: String = source.written.chars().take(self.column() - 1).collect();
+        let after = &source.written[before.len() + end.written_since(self).len()..];
+        let repair = Repair {
+            line: [&before, wording, after.trim_end()].concat(),
+            end_column: self.column() + wording.chars().count(),
+        };
+        ParseError {
+            repair: Some(Box::new(repair)),
+            ..error.with_hint(hint)
+        }
+    }
+
+    /// Adds a hint to write `wording` instead of the rest of the line.
+    pub(crate) fn suggest_rest(&self, error: ParseError, wording: &str) -> ParseError {
+        let end = Line {
+            at: self.source.ascii.len(),
+            ..*self
+        };
+        self.suggest(error, &end, wording, repair::write(wording))
+    }
+
+    /// Adds an example of a valid line: this line up to the cursor, followed by `rest`.
+    pub(crate) fn with_example(&self, error: ParseError, rest: &str) -> ParseError {
+        let example = format!("{} {rest}", self.written_since(&self.beginning()));
+        ParseError {
+            nearest: Some(Box::new(NearestLines::Example(example))),
+            ..error
+        }
+    }
+
+    /// The error for a line that does not continue with `what`.
+    pub(crate) fn expected(&self, what: Text) -> ParseError {
+        if self.source.hides_errors.get() {
+            let found = String::new();
+            return self.error(ParseErrorKind::Expected { what, found });
+        }
+        let found = match self.peek() {
+            _ if self.is_at_end() => String::new(),
+            "" => self.rest_as_written().chars().take(1).collect(),
+            word => self.source.original(self.at, self.at + word.len()).to_string(),
+        };
+        let is_chinese = found.chars().any(|char| is_cjk(char) && char.is_alphabetic());
+        let error = self.error(ParseErrorKind::Expected { what, found });
+        match self.hint() {
+            Some(hint) => error.with_hint(hint),
+            None if is_chinese => error.with_hint(hints::keywords_are_english()),
+            None => error,
+        }
+    }
+
+    /// The error for a next word that is not the name of a `what`.
+    pub(crate) fn unknown(&self, what: NameKind) -> ParseError {
+        match self.peek() {
+            "" => self.expected(what.text()),
+            name => {
+                let name = name.to_string();
+                ParseError {
+                    hint: self.hint(),
+                    ..self.error(ParseErrorKind::Unknown { what, name })
+                }
+            }
+        }
+    }
+
+    /// Suggests what to write instead of the next word.
+    fn hint(&self) -> Option<Text> {
+        let advice = advice(&self.source.ascii[..self.at], self.rest());
+        advice.or_else(|| self.suggestion().map(|meant| hints::did_you_mean(&meant)))
+    }
+
+    /// The valid keyword that the writer probably meant here.
+    fn suggestion(&self) -> Option<String> {
+        const CHARS_MAX: usize = 100;
+        let rest = self.rest();
+        let end = rest
+            .char_indices()
+            .nth(CHARS_MAX)
+            .map_or(rest.len(), |(offset, _)| offset);
+        let tried = self.source.tried.borrow();
+        let here = tried.get(&self.at).into_iter().flatten();
+        nearest(&rest[..end], here.map(|(words, _)| *words))
+    }
+}

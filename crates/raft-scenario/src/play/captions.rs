@@ -1,0 +1,115 @@
+//! Places a script's captions and notes in its history.
+//!
+//! Each caption becomes a [`Stop`], a moment at which playback pauses. A caption with choices is a question. Its right
+//! answer is not written in the script: it is the choice whose condition is true when the next caption appears.
+
+use raft_core::NodeId;
+
+use super::NO_LINE;
+use super::runner::{FutureServer, ScriptRunner};
+use crate::caption::{Caption, Lifeline, NoteOwner, Stop};
+use crate::failure::FailureKind;
+use crate::server_selector::ServerSelector;
+use crate::tally::Epoch;
+use crate::task::Choice;
+use crate::{LocalizedText, Puzzle};
+
+/// A question with choices, until the next caption answers it.
+#[derive(Debug)]
+pub(super) struct OpenQuestion {
+    line: usize,
+    text: String,
+    /// The question's position in the list of stops.
+    stop: usize,
+    choices: Vec<Choice>,
+    /// The choices only count the events from this epoch on, which began with the question.
+    since: Epoch,
+}
+
+impl ScriptRunner {
+    /// Adds a stop for a caption, and determines the right answer to the preceding question.
+    pub(super) fn say(&mut self, line: usize, text: &str, caption: &Caption) {
+        if let Some(question) = self.question.take() {
+            self.answer_question(question);
+        }
+
+        let mut stop = Stop {
+            missed_line: self.missed_line,
+            ..caption.at(self.world.moment())
+        };
+        for (line, text, annotation) in &caption.annotations {
+            for who in annotation.servers() {
+                let needs_seat = |id: &NodeId| id.0 > self.named_seats && self.world.server(*id).is_none();
+                let unseated = who.ids(&self.world).into_iter().filter(needs_seat);
+                self.future_servers
+                    .extend(unseated.map(|id| FutureServer::new(*line, text, id)));
+            }
+            if let Err(kind) = stop.annotate(annotation, &self.world) {
+                self.fail(*line, text, kind, &[]);
+            }
+        }
+        self.stops.push(stop);
+        self.question = (!caption.choices.is_empty()).then(|| OpenQuestion {
+            line,
+            text: text.to_string(),
+            stop: self.stops.len() - 1,
+            choices: caption.choices.clone(),
+            since: self.tally.begin_epoch(),
+        });
+    }
+
+    /// Marks the choice that has come true as the right one. The question fails unless there is exactly one.
+    fn answer_question(&mut self, question: OpenQuestion) {
+        let is_true = |position: &usize| self.holds(&question.choices[*position].conditions, question.since);
+        let true_choices: Vec<usize> = (0..question.choices.len()).filter(is_true).collect();
+        if let [right] = true_choices[..] {
+            self.stops[question.stop].right_choice = Some(right);
+            return;
+        }
+
+        let choices = question.choices.into_iter();
+        let conditions: Vec<_> = choices.flat_map(|choice| choice.conditions).collect();
+        let kind = FailureKind::TrueChoices(true_choices.len());
+        self.fail(question.line, &question.text, kind, &conditions);
+    }
+
+    /// Adds a note that belongs to no caption to each of its lifelines in the sequence diagram.
+    pub(super) fn note(&mut self, line: usize, text: &str, owner: &NoteOwner, note: &LocalizedText) {
+        let lifelines = match owner {
+            NoteOwner::Lifelines(lifelines) => lifelines.clone(),
+            NoteOwner::Servers(ServerSelector::Server(id)) => vec![Lifeline::Server(*id)],
+            NoteOwner::Servers(who) => match who.resolve(&self.world) {
+                Ok(servers) => servers.into_iter().map(Lifeline::Server).collect(),
+                Err(kind) => return self.fail(line, text, kind, &[]),
+            },
+        };
+        for lifeline in lifelines {
+            // A lifeline is there before its server is added.
+            if let Lifeline::Server(id) = lifeline {
+                self.future_servers.push(FutureServer::new(line, text, id));
+            }
+            self.notes.push((self.world.moment(), lifeline, note.clone()));
+        }
+    }
+
+    /// Checks the solution, runs until it meets the goals, and adds the "learned" caption there.
+    pub(super) fn finish_puzzle(&mut self, puzzle: &Puzzle, wait_us: u64) {
+        let Some(first) = self.stops.first() else { return };
+        let span = [first.moment, self.world.moment()];
+        let (solved, failure) = puzzle.check(&first.task, &self.recording, span, wait_us);
+        if let Some(kind) = failure {
+            self.fail(puzzle.line.unwrap_or(NO_LINE), "", kind, &[]);
+        }
+        if let Some(solved) = solved.filter(|solved| *solved > self.world.moment()) {
+            while self.world.steps() < solved.step && self.world.step(&mut self.events) {}
+            if solved.at > self.world.now() {
+                self.world.idle_until(solved.at);
+            }
+        }
+        let learned = Caption {
+            text: puzzle.learned.clone(),
+            ..Caption::default()
+        };
+        self.stops.push(learned.at(self.world.moment()));
+    }
+}

@@ -1,0 +1,271 @@
+//! The state of a running script, and how it records failures and warnings.
+//!
+//! [`ScriptRunner::act`] carries out one action. The sibling modules add the methods for instructions, captions and
+//! waits. Conditions about past events read the runner's [`EventTally`], which counts events by [`Epoch`]: a numbered
+//! stretch of the history.
+
+use std::collections::BTreeMap;
+
+use playground_text::{Text, failures, hints, mistakes};
+use raft_core::{Instant, NodeId};
+
+use super::NO_LINE;
+use super::captions::OpenQuestion;
+use super::messages::FaultRule;
+use crate::caption::{Lifeline, Stop};
+use crate::condition::Condition;
+use crate::ending::Endings;
+use crate::evaluate::Context;
+use crate::failure::{Failure, FailureKind};
+use crate::limits::{FAILURES_MAX, Limits};
+use crate::opening::Opening;
+use crate::refusal::expected_refusers;
+use crate::server_selector::ServerSelector;
+use crate::situation::{describe_servers, situation};
+use crate::tally::{Epoch, EventTally};
+use crate::{LocalizedText, Scenario, ScriptAction, Warning, When, timeouts, warning};
+use raft_sim::{Event, ManualTimeout, Moment, Property, PropertyKind, Recording, World};
+
+/// A server that a line names, perhaps before it is added. The line fails if the server is never added.
+#[derive(Debug)]
+pub(super) struct FutureServer {
+    line: usize,
+    text: String,
+    id: NodeId,
+}
+
+impl FutureServer {
+    pub(super) fn new(line: usize, text: &str, id: NodeId) -> FutureServer {
+        let text = text.to_string();
+        FutureServer { line, text, id }
+    }
+}
+
+/// The cluster that a script acts on, and everything that the script has produced so far.
+///
+/// Every command reaches the world through `record`, so `recording` reproduces `world`. While the script runs, new
+/// events must go through `process_events` before a condition is evaluated, or the tally misses them.
+#[derive(Debug)]
+pub(super) struct ScriptRunner {
+    /// The election that `leader:` asks for, until it is over.
+    pub(super) opening: Option<Opening>,
+    /// When it was over. `at` counts from here.
+    pub(super) story_start: Option<Instant>,
+    /// The servers that have no zone but need one.
+    unplaced: Vec<NodeId>,
+    /// How many servers have a name, and so a seat even if they are never added.
+    pub(super) named_seats: u64,
+    pub(super) world: World,
+    pub(super) recording: Recording,
+    pub(super) events: Vec<Event>,
+    /// Whether events are kept after they have been counted.
+    pub(super) keeps_events: bool,
+    pub(super) tally: EventTally,
+    limits: Limits,
+    /// The number of steps that the cluster has taken, including undone ones.
+    pub(super) steps: u64,
+    /// How many messages had been sent when they were last examined.
+    pub(super) messages_seen: u64,
+    /// The active instructions about future messages, like "drop every vote".
+    pub(super) fault_rules: Vec<FaultRule>,
+    /// Servers that were told to time out, and when their waits in a two-stage election end.
+    pub(super) election_delays: Vec<(Instant, NodeId)>,
+    /// The commands that will end timed faults.
+    pub(super) endings: Endings,
+    /// The first epoch whose events count for a waiting step. Timed steps do not change it, so the next `when` also
+    /// counts what happens during them.
+    pub(super) since: Epoch,
+    /// The epoch in which the last `when` began to wait.
+    pub(super) since_wait: Epoch,
+    /// The servers that the script expects to refuse something.
+    pub(super) may_refuse: Vec<ServerSelector>,
+    /// Servers that got a note or had their links changed before they were added.
+    pub(super) future_servers: Vec<FutureServer>,
+    /// The servers whose events, messages or links the script is about, each with the first such line.
+    pub(super) watched_servers: BTreeMap<NodeId, usize>,
+    /// The line of the last `when`, if it timed out.
+    pub(super) missed_line: Option<usize>,
+    pub(super) stops: Vec<Stop>,
+    pub(super) notes: Vec<(Moment, Lifeline, LocalizedText)>,
+    pub(super) question: Option<OpenQuestion>,
+    pub(super) failures: Vec<Failure>,
+    pub(super) warnings: Vec<Warning>,
+}
+
+impl ScriptRunner {
+    pub(super) fn new(scenario: &Scenario, keeps_events: bool) -> ScriptRunner {
+        let mut runner = ScriptRunner {
+            opening: scenario.opening.clone(),
+            story_start: None,
+            unplaced: scenario.unplaced.clone(),
+            named_seats: scenario.presentation.names.given().len() as u64,
+            world: World::new(scenario.config.clone(), scenario.seed),
+            recording: Recording::new(scenario.config.clone(), scenario.seed),
+            events: Vec::new(),
+            keeps_events,
+            tally: EventTally::new(conditions(scenario)),
+            limits: Limits::default(),
+            steps: 0,
+            messages_seen: 0,
+            fault_rules: Vec::new(),
+            election_delays: Vec::new(),
+            endings: Endings::default(),
+            since: Epoch::FIRST,
+            since_wait: Epoch::FIRST,
+            may_refuse: expected_refusers(conditions(scenario)),
+            future_servers: Vec::new(),
+            watched_servers: BTreeMap::new(),
+            missed_line: None,
+            stops: Vec::new(),
+            notes: Vec::new(),
+            question: None,
+            failures: Vec::new(),
+            warnings: scenario.warnings.clone(),
+        };
+        if let Some(opening) = &scenario.opening {
+            runner
+                .world
+                .set_manual_timeouts(opening.timeouts_during(&scenario.config));
+        }
+        runner.process_events(0);
+        runner
+    }
+
+    /// Adds a failure. `conditions` are those that were false, if any; the situation describes their subjects.
+    pub(super) fn fail(&mut self, line: usize, text: &str, kind: FailureKind, conditions: &[Condition]) {
+        if self.failures.len() >= FAILURES_MAX {
+            return;
+        }
+        let situation = match kind {
+            FailureKind::NoServer(_) => describe_servers(&self.world),
+            _ => situation(self.context(Epoch::FIRST), conditions),
+        };
+        self.failures.push(Failure {
+            line,
+            text: text.to_string(),
+            at: self.world.now(),
+            kind,
+            situation: situation.shortened(),
+        });
+    }
+
+    /// The opening ends with its last step, which waits for a condition and has no actions.
+    pub(super) fn end_opening(&mut self) {
+        if let Some(opening) = self.opening.take() {
+            self.story_start = Some(self.world.now());
+            self.set_manual_timeouts(opening.timeouts_after(&self.recording.config, &self.world));
+        }
+    }
+
+    pub(super) fn end_manual_timeouts(&mut self) {
+        self.set_manual_timeouts(timeouts::ended(
+            &self.recording.config.manual_timeouts,
+            self.world.now(),
+        ));
+    }
+
+    fn set_manual_timeouts(&mut self, timeouts: Vec<ManualTimeout>) {
+        self.recording.config.manual_timeouts.clone_from(&timeouts);
+        self.world.set_manual_timeouts(timeouts);
+    }
+
+    /// Carries out an action. `line` and `text` identify it in a failure.
+    pub(super) fn act(&mut self, line: usize, text: &str, action: &ScriptAction) {
+        for id in warning::watched_servers(action) {
+            self.watched_servers.entry(id).or_insert(line);
+        }
+        match action {
+            ScriptAction::Expect(conditions) | ScriptAction::ExpectWithin(conditions, _) => {
+                match Condition::truth_of_all(conditions, self.context(Epoch::FIRST)) {
+                    Ok(true) => {}
+                    Ok(false) => self.fail(line, text, FailureKind::False, conditions),
+                    Err(why) => self.fail(line, text, FailureKind::CannotTell(why), conditions),
+                }
+            }
+            ScriptAction::Say(caption) => self.say(line, text, caption),
+            ScriptAction::BeginDiagram => {}
+            ScriptAction::Note(owner, note) => self.note(line, text, owner, note),
+            ScriptAction::Do(instruction) => {
+                if let Some(id) = instruction.future_server(&self.world) {
+                    self.future_servers.push(FutureServer::new(line, text, id));
+                }
+                let result = self.carry_out(instruction);
+                self.warn_of_unplaced(line);
+                if let Err(kind) = result {
+                    self.fail(line, text, kind, &[]);
+                }
+            }
+        }
+    }
+
+    /// Warns about the servers that this line has added without a zone.
+    fn warn_of_unplaced(&mut self, line: usize) {
+        for id in self.unplaced.extract_if(.., |id| self.world.server(*id).is_some()) {
+            let message = mistakes::with_hint(failures::unplaced(id.0), hints::name_zone(id.0));
+            self.warnings.push(Warning { line, message });
+        }
+    }
+
+    /// Whether all conditions are true, counting the events from `since` on.
+    pub(super) fn holds(&self, conditions: &[Condition], since: Epoch) -> bool {
+        let context = self.context(since);
+        conditions.iter().all(|condition| condition.holds(context))
+    }
+
+    pub(super) fn context(&self, since: Epoch) -> Context<'_> {
+        Context {
+            world: &self.world,
+            tally: &self.tally,
+            since,
+        }
+    }
+
+    pub(super) fn exceeded_limit(&mut self) -> Option<Text> {
+        self.limits.exceeded(&self.world, self.steps, &self.tally)
+    }
+
+    /// Checks that all servers that the script named in advance were eventually added.
+    pub(super) fn check_servers(&mut self) {
+        for (&id, &line) in &self.watched_servers {
+            if self.world.server(id).is_none() {
+                let message = failures::server_is_missing(id.0);
+                self.warnings.push(Warning { line, message });
+            }
+        }
+        for FutureServer { line, text, id } in std::mem::take(&mut self.future_servers) {
+            if self.world.server(id).is_none() {
+                self.fail(line, &text, FailureKind::NoServer(id), &[]);
+            }
+        }
+    }
+
+    /// Checks that only expected properties have been violated.
+    pub(super) fn check_violations(&mut self, expected: &[Property]) {
+        let properties = self.world.properties().into_iter();
+        let violated = properties.flat_map(|properties| properties.violations().map(|violation| violation.property));
+        let surprises: Vec<Property> = violated.filter(|property| !expected.contains(property)).collect();
+        for property in surprises {
+            debug_assert_ne!(property.kind(), PropertyKind::Sometimes, "these are not violated");
+            self.fail(NO_LINE, "", FailureKind::Violated(property), &[]);
+        }
+    }
+}
+
+/// The top-level conditions of a script.
+fn conditions(scenario: &Scenario) -> impl Iterator<Item = &Condition> {
+    scenario.script.iter().flat_map(|step| {
+        let awaited = match &step.when {
+            When::Until(conditions) => &conditions[..],
+            When::At(_) | When::AtStep(..) | When::After(_) => &[],
+        };
+        let choices = step.captions().flat_map(|(_, caption)| &caption.choices);
+        let expected = step.actions.iter().flat_map(|(_, _, action)| match action {
+            ScriptAction::Expect(conditions) | ScriptAction::ExpectWithin(conditions, _) => &conditions[..],
+            ScriptAction::Do(_) | ScriptAction::Say(_) | ScriptAction::Note(..) | ScriptAction::BeginDiagram => &[],
+        });
+        awaited
+            .iter()
+            .chain(expected)
+            .chain(choices.flat_map(|choice| &choice.conditions))
+    })
+}

@@ -1,0 +1,184 @@
+//! Finds the keyword that an author may have meant by a rejected word: a synonym, a related form or a typing error.
+//! The results are only suggested, never accepted silently.
+
+use super::{is_keyword, is_tense_of};
+
+/// Shorter words and stems resemble each other by accident.
+const SIMILAR_LEN_MIN: usize = 4;
+/// How many letters can follow the common stem in the shorter of two related words.
+const ENDING_LEN_MAX: usize = 2;
+
+/// Words that mean the same as a keyword, in both languages. The parser rejects them and suggests the keyword.
+const SYNONYMS: &[(&str, &[&str])] = &[
+    ("servers", &["cluster", "节点", "节点数", "服务器"]),
+    ("zones", &["datacenters", "regions", "sites", "机房", "可用区"]),
+    ("latency", &["延迟", "时延"]),
+    ("loss", &["丢包", "丢包率"]),
+    ("disk", &["磁盘"]),
+    ("heartbeat", &["心跳", "心跳间隔"]),
+    ("election timeout", &["timeout", "选举超时"]),
+    ("options", &["选项"]),
+    ("version", &["版本"]),
+    ("seed", &["种子", "随机种子"]),
+    ("may", &["allow", "允许"]),
+    ("solution", &["解法", "答案"]),
+    ("when", &["until", "once", "当", "等到"]),
+    ("then", &["next", "然后"]),
+    ("somebody", &["any"]),
+    ("expect", &["期望", "预期"]),
+    ("crash", &["崩溃", "宕机"]),
+    ("restart", &["重启"]),
+    ("isolate", &["隔离"]),
+    ("cannot reach", &["cant"]),
+    ("partition", &["分区"]),
+    ("time out", &["超时"]),
+    ("write", &["写入", "写"]),
+    ("lifelines", &["participants"]),
+    ("look", &["highlight"]),
+    ("say", &["caption"]),
+    ("entry", &["index"]),
+    ("acknowledgement", &["reply", "replies", "response", "ack"]),
+    ("answer", &["reply", "replies", "response"]),
+    ("read", &["读取", "读"]),
+];
+
+/// The keyword that was probably meant, if the text begins with a synonym or a misspelling of it.
+pub(crate) fn nearest<'a>(text: &str, keywords: impl Iterator<Item = &'a str>) -> Option<String> {
+    let words: Vec<&str> = text
+        .split(|char: char| !(char.is_alphanumeric() || "-_".contains(char)))
+        .collect();
+    let first = words.first().filter(|first| !first.is_empty())?;
+    let keywords: Vec<&str> = keywords.collect();
+
+    let is_synonym = |synonyms: &[&str]| synonyms.iter().any(|synonym| synonym.eq_ignore_ascii_case(first));
+    let mut synonyms = SYNONYMS.iter().filter(|(_, synonyms)| is_synonym(synonyms));
+    if let Some((keyword, _)) = synonyms.find(|(keyword, _)| keywords.contains(keyword)) {
+        return Some((*keyword).to_string());
+    }
+
+    let mut nearest = None;
+    for keyword in keywords {
+        if let Some(digits) = number_glued_to(keyword, first) {
+            return Some(format!("{keyword} {digits}"));
+        }
+        // A keyword like "time out" can be typed as one word or as several.
+        let count = keyword.split([' ', '-']).count().min(words.len());
+        if (1..=count).any(|count| is_mistyped(&words[..count].concat(), keyword)) {
+            nearest = nearest.or(Some(keyword));
+        }
+    }
+    nearest.map(str::to_string)
+}
+
+/// The "50" of "at50", where the space after the keyword is missing.
+fn number_glued_to<'a>(keyword: &str, word: &'a str) -> Option<&'a str> {
+    let (start, rest) = word.split_at_checked(keyword.len())?;
+    (start.eq_ignore_ascii_case(keyword) && rest.starts_with(|char: char| char.is_ascii_digit())).then_some(rest)
+}
+
+/// Whether a word is a misspelling, a synonym or another form of a keyword.
+pub(crate) fn resembles(token: &str, keyword: &str) -> bool {
+    let pairs = token.bytes().zip(keyword.bytes());
+    let common_prefix_len = pairs.take_while(|(one, other)| one.eq_ignore_ascii_case(other)).count();
+    let has_same_stem =
+        common_prefix_len >= SIMILAR_LEN_MIN && common_prefix_len + ENDING_LEN_MAX >= token.len().min(keyword.len());
+    let mut synonyms = SYNONYMS
+        .iter()
+        .filter(|(word, _)| *word == keyword)
+        .flat_map(|(_, synonyms)| *synonyms);
+    // "InstallSnapshot" and "snapshot".
+    let is_part = |part: &str, whole: &str| {
+        part.len() >= SIMILAR_LEN_MIN
+            && whole.contains(char::is_uppercase)
+            && whole.to_ascii_lowercase().ends_with(part)
+    };
+    has_same_stem
+        || is_part(token, keyword)
+        || is_part(keyword, token)
+        || synonyms.any(|synonym| is_keyword(token, synonym))
+        || common_prefix_len > 0 && (is_tense_of(token, keyword) || is_mistyped(token, keyword))
+}
+
+/// Whether a token is the keyword apart from spaces, hyphens and one slip of the finger: a letter that is added,
+/// missing, wrong or swapped with its neighbor.
+///
+/// Anything further away is usually another word ("demote" and "remove"). So is a word that differs in its first or
+/// last letter ("read" and "lead", "learner" and "learned"), or from a very short keyword ("cat" and "cut").
+fn is_mistyped(token: &str, keyword: &str) -> bool {
+    let letters = |text: &str| text.to_ascii_lowercase().replace([' ', '-', '_'], "").into_bytes();
+    let token = letters(token);
+    let keyword = letters(keyword);
+    let common_prefix_len = token
+        .iter()
+        .zip(&keyword)
+        .take_while(|(one, other)| one == other)
+        .count();
+    match (&token[common_prefix_len..], &keyword[common_prefix_len..]) {
+        ([], []) => true,
+        _ if common_prefix_len == 0 || keyword.len() < SIMILAR_LEN_MIN || !keyword.is_ascii() => false,
+        // Two letters are swapped.
+        ([a, b, typed @ ..], [c, d, meant @ ..]) if (a, b, typed) == (d, c, meant) => true,
+        // A letter is added, missing or wrong.
+        (typed @ [_, after_typed @ ..], meant @ [_, after_meant @ ..]) => {
+            after_typed == meant || typed == after_meant || after_typed == after_meant && !after_meant.is_empty()
+        }
+        _ => false,
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn misspelt_keywords_are_found() {
+        let nearest = |text| {
+            nearest(
+                text,
+                ["at", "when", "time out", "latency", "pre-vote", "term", "标题", "crash"].into_iter(),
+            )
+        };
+        for (token, meant) in [
+            ("latncy: 10 ms", Some("latency")),
+            ("wjen S1 leads", Some("when")),
+            ("timeout S1", Some("time out")),
+            ("time oot S1", Some("time out")),
+            ("prevote", Some("pre-vote")),
+            ("pre vote", Some("pre-vote")),
+            ("at50 ms", Some("at 50")),
+            ("term2", Some("term 2")),
+            ("as", None),
+            ("延迟: 10 ms", Some("latency")),
+            ("宕机 S1", Some("crash")),
+            ("任期", None),
+            ("explode S1", None),
+            (": 5", None),
+            ("", None),
+        ] {
+            assert_eq!(nearest(token).as_deref(), meant, "{token}");
+        }
+    }
+
+    #[test]
+    fn other_words_are_not_typing_errors() {
+        for (token, keyword) in [
+            ("demote", "remove"),
+            ("learners", "learned"),
+            ("learner", "learned"),
+            ("no", "not"),
+            ("cat", "cut"),
+            ("read", "lead"),
+            ("voter", "vote"),
+            ("commit", "committed"),
+            ("unpause", "pause"),
+            ("isunpaused", "is paused"),
+            ("isnovoter", "is a voter"),
+            ("switchof", "switch on"),
+        ] {
+            assert!(!is_mistyped(token, keyword), "{token} is not {keyword}");
+        }
+        for token in ["crsh", "craash", "crsah", "crosh", "carsh"] {
+            assert!(is_mistyped(token, "crash"), "{token}");
+        }
+    }
+}

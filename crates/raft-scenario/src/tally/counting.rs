@@ -1,0 +1,282 @@
+//! Translates the simulator's events into the events that conditions can name, and counts them.
+//!
+//! One event can count several times: an election is both "was elected" and "was elected in term 2". Counts that no
+//! condition has asked for are discarded. Throughout, `on` is the server on which the event happened, and `peer` is the
+//! other server involved.
+
+use raft_core::aliases::TimeoutNowReceived;
+use raft_core::session::{ClientId, Serial};
+use raft_core::{EntriesRejection, Index, NodeId, Payload, Reason, Refusal, VoteDenial};
+
+use super::{Count, CountKey, EventServers, EventTally, KeyValue, MessageCount, key_and_value};
+use crate::condition::{DenialReason, MessageFate, ServerEvent};
+use crate::refusal::refused_request;
+use crate::server_selector::ServerSelector;
+use raft_sim::{Event, EventKind, InFlight, MessageId, Operation, Packet, RetryReason, Server, World, kv};
+
+impl EventTally {
+    /// Counts events that have just happened. `sent` holds the messages that they sent, if any condition needs
+    /// messages.
+    pub(crate) fn count(&mut self, events: &[Event], sent: &[InFlight], world: &World) {
+        self.add_work(events.len() as u64);
+        if !std::mem::replace(&mut self.has_read_initial_logs, true) {
+            for server in world.servers() {
+                self.record_written(Some(server), Index(1), server.log().last_index());
+            }
+        }
+        if self.needs_messages() {
+            let sent = sent.iter().map(|in_flight| (in_flight.id, in_flight.clone()));
+            self.latest.in_flight.extend(sent);
+        }
+        for event in events {
+            self.count_event(event, world);
+        }
+        if let Some((Some(by), request)) = refused_request(events) {
+            self.add_event(ServerEvent::RefusedTo(request), Some(by));
+        }
+    }
+
+    fn add_event(&mut self, event: ServerEvent, on: Option<NodeId>) {
+        self.add_event_with_peer(event, on, None);
+    }
+
+    fn add_event_with_peer(&mut self, event: ServerEvent, on: Option<NodeId>, peer: Option<NodeId>) {
+        self.add(&CountKey::Server(event), EventServers { on, peer });
+    }
+
+    /// Counts one event, if a condition has registered its key.
+    fn add(&mut self, count_key: &CountKey, servers: EventServers) {
+        if let Some(counts) = self.counts.get_mut(count_key) {
+            counts.entry(servers).or_default().add(self.epoch);
+        }
+    }
+
+    fn count_event(&mut self, event: &Event, world: &World) {
+        let on = event.server;
+        match &event.kind {
+            EventKind::Because(reason) => self.count_reason(on, *reason),
+            EventKind::Applied { index, term } => {
+                self.add_event(ServerEvent::Applied(*index), on);
+                if let Some((key, value)) = self.written_at.get(&(*index, *term)).cloned() {
+                    self.add_event(ServerEvent::AppliedWrite(key, value), on);
+                }
+            }
+            EventKind::Refused { .. } | EventKind::ReadRefused { .. } => {
+                self.add_event(ServerEvent::Refused, on);
+            }
+            EventKind::Crashed { kept, .. } => {
+                self.add_event(ServerEvent::Crashed, on);
+                self.record_log_change(on, *kept);
+            }
+            EventKind::WriteIssued {
+                entries: Some((first, last)),
+                ..
+            } => {
+                self.record_log_change(on, first.previous());
+                self.record_written(on.and_then(|id| world.server(id)), *first, *last);
+            }
+            EventKind::Sent { message, .. } | EventKind::Answered { message, .. } => {
+                self.count_message(MessageFate::Sent, on, *message, world);
+            }
+            EventKind::Delivered { message, .. } | EventKind::RequestDelivered { message, .. } => {
+                self.count_message(MessageFate::Received, on, *message, world);
+                self.latest.in_flight.remove(message);
+            }
+            EventKind::Lost { message, .. }
+            | EventKind::Undeliverable { message, .. }
+            | EventKind::RequestLost { message, .. } => {
+                self.count_message(MessageFate::Missed, on, *message, world);
+                self.latest.in_flight.remove(message);
+            }
+            EventKind::AnswerLost { message, .. } => drop(self.latest.in_flight.remove(message)),
+            EventKind::Started { .. } => self.add_event(ServerEvent::Restarted, on),
+            EventKind::Paused => self.add_event(ServerEvent::Paused, on),
+            EventKind::Resumed => self.add_event(ServerEvent::Resumed, on),
+            EventKind::WriteFailed { .. } => self.add_event(ServerEvent::WriteFailed, on),
+            EventKind::Called {
+                client,
+                serial,
+                operation,
+            } => drop(self.latest.calls.insert(*client, (*serial, operation.clone()))),
+            EventKind::Returned {
+                client,
+                serial,
+                answer,
+                stale,
+                ..
+            } => self.count_answer(*client, *serial, answer, *stale),
+            EventKind::TurnedAway { client, from, why, .. } => {
+                let named = match why {
+                    RetryReason::Refused(Refusal::Transferring { to }) => Some(*to),
+                    _ => why.leader(),
+                };
+                self.add(
+                    &CountKey::TurnedAway(*client),
+                    EventServers {
+                        on: Some(*from),
+                        peer: named,
+                    },
+                );
+            }
+            EventKind::ClientTimedOut { client, .. } => self.add(&CountKey::AskedAgain(*client), EventServers::NONE),
+            _ => {}
+        }
+    }
+
+    /// Counts a node's decision. If a condition can name a detail, like the term of an election, the event is counted
+    /// both with and without that detail.
+    fn count_reason(&mut self, on: Option<NodeId>, reason: Reason) {
+        let (event, peer) = match reason {
+            Reason::VoteGranted { to, .. } => (ServerEvent::Granted, Some(to)),
+            Reason::VoteDenied { to, by } | Reason::PreVoteDenied { to, by } => {
+                self.add_event_with_peer(ServerEvent::Denied(Some(by.into())), on, Some(to));
+                (ServerEvent::Denied(None), Some(to))
+            }
+            Reason::ElectionTimedOut { .. } | Reason::ElectionDelayEnded { .. } | TimeoutNowReceived { .. } => {
+                (ServerEvent::BecameCandidate, None)
+            }
+            Reason::Elected { term, .. } => {
+                self.add_event(ServerEvent::Elected(Some(term)), on);
+                (ServerEvent::Elected(None), None)
+            }
+            Reason::LeaderHeard {
+                leader,
+                was_candidate: true,
+                ..
+            } => (ServerEvent::Conceded, Some(leader)),
+            Reason::HigherTerm { .. } => (ServerEvent::MetHigherTerm, None),
+            Reason::EntriesRejected {
+                from,
+                by: EntriesRejection::LowerTerm { .. },
+            } => (ServerEvent::RejectedTerm, Some(from)),
+            Reason::EntriesRejected { from, .. } => (ServerEvent::RejectedEntries, Some(from)),
+            Reason::EntriesAccepted { truncated, .. } if truncated > 0 => {
+                self.add_event(ServerEvent::Truncated(None), on);
+                (ServerEvent::Truncated(Some(truncated)), None)
+            }
+            Reason::CommitHeld { .. } => (ServerEvent::HeldCommitBack, None),
+            Reason::SnapshotInstalled { .. } => (ServerEvent::InstalledSnapshot, None),
+            Reason::QuorumLost { .. } => {
+                self.add_event(ServerEvent::SteppedDown, on);
+                (ServerEvent::LostQuorum, None)
+            }
+            Reason::Removed { .. } => (ServerEvent::SteppedDown, None),
+            Reason::Compacted { .. } => (ServerEvent::TookSnapshot, None),
+            Reason::TransferBegan { to } => (ServerEvent::BeganTransfer, Some(to)),
+            Reason::TransferAbandoned { to } => (ServerEvent::AbandonedTransfer, Some(to)),
+            Reason::PreVoteGranted { to, .. } => (ServerEvent::GrantedPreVote, Some(to)),
+            Reason::Ignored { from, .. } => (ServerEvent::Ignored, Some(from)),
+            Reason::ReadWaitsForCommit { .. } => (ServerEvent::DelayedRead, None),
+            Reason::LeaseHolds { .. } => (ServerEvent::ReadByLease, None),
+            _ => return,
+        };
+        self.add_event_with_peer(event, on, peer);
+    }
+
+    fn count_answer(&mut self, client: ClientId, serial: Serial, answer: &kv::Answer, is_stale: bool) {
+        let call = self.latest.calls.get(&client).filter(|(number, _)| *number == serial);
+        let reported = call.and_then(|(_, operation)| reported_value(operation, answer));
+        if let Some((key, value)) = &reported {
+            for stale in [None, Some(is_stale)] {
+                let key = key.clone();
+                let value = value.clone();
+                let count_key = CountKey::Told {
+                    client,
+                    key,
+                    value,
+                    stale,
+                };
+                self.add(&count_key, EventServers::NONE);
+                self.add(&CountKey::ToldAnyValue(client, stale), EventServers::NONE);
+            }
+        }
+        if *answer == kv::Answer::NotAsExpected {
+            self.add(&CountKey::NotAsExpected(client), EventServers::NONE);
+        }
+        self.latest.answers.insert(client, (reported, is_stale));
+    }
+
+    fn count_message(&mut self, fate: MessageFate, on: Option<NodeId>, message: MessageId, world: &World) {
+        let (Some(on), Some(in_flight)) = (on, self.latest.in_flight.get(&message)) else {
+            return;
+        };
+        let (from, to) = match &in_flight.packet {
+            Packet::Raft(message) => (Some(message.from), Some(message.to)),
+            Packet::Request(request) => (None, Some(request.to)),
+            Packet::Reply(reply) => (Some(reply.from), None),
+        };
+        for messages in self.messages.iter_mut().filter(|messages| messages.fate == fate) {
+            // The condition's servers are only resolved when it is evaluated.
+            let mut filter = messages.filter.clone();
+            if let Some(id) = from {
+                filter = filter.sent_by(ServerSelector::Server(id));
+            }
+            if let Some(id) = to {
+                filter = filter.received_by(ServerSelector::Server(id));
+            }
+            self.work.set(self.work.get() + 1);
+            if filter.matches(in_flight, world) {
+                let peer = if fate == MessageFate::Sent { to } else { from };
+                let servers = EventServers { on: Some(on), peer };
+                let counted = messages.counts.entry(servers).or_insert_with(|| MessageCount {
+                    first: in_flight.clone(),
+                    count: Count::default(),
+                });
+                counted.count.add(self.epoch);
+            }
+        }
+    }
+
+    /// Records that a server's log has changed after `last_unchanged`.
+    fn record_log_change(&mut self, server: Option<NodeId>, last_unchanged: Index) {
+        for ((one, other), same_until) in self.same_until.get_mut() {
+            if server == Some(*one) || server == Some(*other) {
+                *same_until = last_unchanged.min(*same_until);
+            }
+        }
+    }
+
+    /// Notes the positions of the writes that conditions ask about, among a server's entries `first..=last`.
+    fn record_written(&mut self, server: Option<&Server>, first: Index, last: Index) {
+        let Some(node) = server.and_then(Server::node) else {
+            return;
+        };
+        if self.written.is_empty() && self.latest.writes.is_none() {
+            return;
+        }
+        for (index, entry) in node.log().iter_from(first).take_while(|(index, _)| *index <= last) {
+            self.work.set(self.work.get() + 1);
+            if let (Some(writes), Payload::Command(_)) = (&mut self.latest.writes, &entry.payload) {
+                writes.insert((index, entry.term));
+            }
+            if let Some((key, value)) = key_and_value(&entry.payload)
+                && let Some(locations) = self.written.get_mut(&(key.clone(), value.clone()))
+            {
+                locations.insert((index, entry.term));
+                self.written_at
+                    .insert((index, entry.term), (key.clone(), value.clone()));
+            }
+        }
+    }
+}
+
+impl From<VoteDenial> for DenialReason {
+    fn from(by: VoteDenial) -> DenialReason {
+        match by {
+            VoteDenial::LowerTerm { .. } => DenialReason::Term,
+            VoteDenial::AlreadyVoted { .. } => DenialReason::Vote,
+            VoteDenial::LogBehind { .. } => DenialReason::Log,
+            VoteDenial::LeaderAlive { .. } => DenialReason::Leader,
+        }
+    }
+}
+
+/// The key and the value that an answer reports to a client, if it reports one.
+fn reported_value(operation: &Operation, answer: &kv::Answer) -> Option<KeyValue> {
+    let value = match (operation, answer) {
+        (Operation::Write(write), kv::Answer::Written) => Some(write.value().clone()),
+        (Operation::Read { .. }, kv::Answer::Value(value)) => value.clone(),
+        _ => return None,
+    };
+    Some((operation.key().clone(), value))
+}
