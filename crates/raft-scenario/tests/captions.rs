@@ -1,9 +1,13 @@
 //! Each caption is true when playback pauses for it: its phrases are turned into script expectations.
+//!
+//! If a caption says "S1 crashes", it *claims* the condition "S1 is down". The test inserts `expect S1 is down` above
+//! the caption and plays the script again. A caption without claims must follow a `when` or an `expect` of its own.
 
 use raft_scenario::Scenario;
 use raft_scenario::included::all;
 
-/// What a caption says after the name of a server, and the condition that this claims. `_` is any word.
+/// What a caption says after the name of a server, and the condition that this claims. `_` is a placeholder,
+/// and "NOT" negates the condition.
 const PHRASES: &[(&[&str], &str)] = &[
     (
         &["leads term _", "is the leader of term _", "wins term _"],
@@ -46,17 +50,17 @@ fn is_server(word: &str) -> bool {
 /// The condition, if the words begin with the phrase. A `_` matches only a server, a number or a write.
 fn claim(words: &[&str], phrase: &str, condition: &str) -> Option<String> {
     let mut words = words.iter();
-    let mut gap = "";
+    let mut placeholder = "";
     for wanted in phrase.split(' ') {
-        match *words.next()? {
-            word if wanted == "_" && !word.starts_with('C') && word.ends_with(|last: char| last.is_ascii_digit()) => {
-                gap = word;
-            }
-            word if word == wanted => (),
-            _ => return None,
+        let word = *words.next()?;
+        let is_value = !word.starts_with('C') && word.ends_with(|last: char| last.is_ascii_digit());
+        if wanted == "_" && is_value {
+            placeholder = word;
+        } else if word != wanted {
+            return None;
         }
     }
-    Some(condition.replace('_', gap))
+    Some(condition.replace('_', placeholder))
 }
 
 /// The conditions that the statements of a caption claim. Questions claim nothing.
@@ -71,15 +75,7 @@ fn claims(caption: &str) -> Vec<String> {
             .filter(|word| !["", "both", "still", "just", "which"].contains(word))
             .collect();
         for (index, server) in words.iter().enumerate().filter(|(_, word)| is_server(word)) {
-            // "S1 and S2 ask" is about both, "from S1, and S2 asks" is not.
-            let rest = match &words[index + 1..] {
-                ["and", other, rest @ ..]
-                    if is_server(other) && rest.first().is_some_and(|verb| !verb.ends_with('s')) =>
-                {
-                    rest
-                }
-                rest => rest,
-            };
+            let rest = without_second_subject(&words[index + 1..]);
             for (phrases, condition) in PHRASES {
                 let found = phrases.iter().find_map(|phrase| claim(rest, phrase, condition));
                 claims.extend(found.map(|claim| match claim.strip_prefix("NOT ") {
@@ -90,6 +86,14 @@ fn claims(caption: &str) -> Vec<String> {
         }
     }
     claims
+}
+
+/// Skips the "and S2" of "S1 and S2 ask". In "from S1, and S2 asks", the verb is singular, so it is not about S1.
+fn without_second_subject<'a>(words: &'a [&'a str]) -> &'a [&'a str] {
+    match words {
+        ["and", other, verb, ..] if is_server(other) && !verb.ends_with('s') => &words[2..],
+        _ => words,
+    }
 }
 
 /// Plays a script with the claims of each caption right above it. Returns their number, and the failures.

@@ -1,7 +1,7 @@
 //! A server reacts at once when its settings, its members or its followers change. Each script is played with many
 //! seeds.
 
-use crate::healthy_majority::holds;
+use crate::support::assert_passes;
 
 const SLOW: &str = "heartbeat: 2 s\nelection timeout: 8 to 16 s\nclient timeout: 20 s";
 const SPEED_UP: &str = "set heartbeat: 50 ms; set election timeout: 200 to 400 ms";
@@ -10,7 +10,7 @@ const SLOW_DOWN: &str = "set election timeout: 8 to 16 s; set heartbeat: 2 s";
 #[test]
 fn a_leader_survives_shorter_timeouts() {
     for options in ["none", "check-quorum", "pre-vote, check-quorum"] {
-        holds(&format!(
+        assert_passes(&format!(
             "servers: 5\noptions: {options}\n{SLOW}\n\
              at 0 ms: time out S1\n\
              at 2300 ms: {SPEED_UP}\n\
@@ -22,7 +22,7 @@ fn a_leader_survives_shorter_timeouts() {
 /// One interval and one latency together are longer than the shortest timeout.
 #[test]
 fn a_leader_survives_shorter_timeouts_just_before_its_heartbeat() {
-    holds(&format!(
+    assert_passes(&format!(
         "servers: 5\nlatency: 180 ms\n{SLOW}\n\
          at 0 ms: time out S1\n\
          when S1 sent heartbeat to S2\n\
@@ -43,7 +43,7 @@ fn a_leader_sends_what_the_old_settings_held_back() {
             "S2 has x=1",
         ),
     ] {
-        holds(&format!(
+        assert_passes(&format!(
             "servers: 3\nin flight: 1 message\n{SLOW}\n\
              at 0 ms: time out S1\n\
              when S1 has all matched: {script}\n\
@@ -54,7 +54,7 @@ fn a_leader_sends_what_the_old_settings_held_back() {
 
 #[test]
 fn longer_timeouts_give_a_successor_more_time() {
-    holds(&format!(
+    assert_passes(&format!(
         "servers: 3\n\
          at 0 ms: time out S1\n\
          when S1 has all matched: pause S3 for 2 s; write x=1 by c1 to S1\n\
@@ -65,7 +65,7 @@ fn longer_timeouts_give_a_successor_more_time() {
 
 #[test]
 fn shorter_timeouts_end_the_wait_for_a_dead_leader() {
-    holds(&format!(
+    assert_passes(&format!(
         "servers: 3\n{SLOW}\n\
          at 0 ms: time out S1\n\
          when S1 has all matched: crash S1\n\
@@ -76,7 +76,7 @@ fn shorter_timeouts_end_the_wait_for_a_dead_leader() {
 
 #[test]
 fn a_shorter_heartbeat_interval_repeats_a_lost_vote_request() {
-    holds(&format!(
+    assert_passes(&format!(
         "servers: 2\n{SLOW}\n\
          at 0 ms: drop the next RequestVote from S1; time out S1\n\
          +100 ms: {SPEED_UP}\n\
@@ -86,7 +86,7 @@ fn a_shorter_heartbeat_interval_repeats_a_lost_vote_request() {
 
 #[test]
 fn shorter_timeouts_end_a_hopeless_transfer() {
-    holds(&format!(
+    assert_passes(&format!(
         "servers: 3\n{SLOW}\n\
          at 0 ms: time out S1\n\
          when S1 has all matched: crash S3; transfer leadership to S3\n\
@@ -97,7 +97,7 @@ fn shorter_timeouts_end_a_hopeless_transfer() {
 
 #[test]
 fn longer_timeouts_cover_a_pause_that_begins_at_once() {
-    holds(&format!(
+    assert_passes(&format!(
         "servers: 3\noptions: check-quorum\n\
          at 0 ms: time out S1\n\
          at 1 s: {SLOW_DOWN}; pause S1 for 3 s\n\
@@ -107,7 +107,7 @@ fn longer_timeouts_cover_a_pause_that_begins_at_once() {
 
 #[test]
 fn longer_timeouts_do_not_take_back_a_timeout() {
-    holds(&format!(
+    assert_passes(&format!(
         "servers: 3\n\
          at 0 ms: time out S1\n\
          at 1 s: time out S2; {SLOW_DOWN}\n\
@@ -122,7 +122,7 @@ fn a_read_is_answered_when_its_quorum_shrinks() {
         (2, "crash S2", "demote S2"),
         (4, "crash S3; crash S4", "remove S4"),
     ] {
-        holds(&format!(
+        assert_passes(&format!(
             "servers: {servers}\n{SLOW}\n\
              at 0 ms: time out S1\n\
              when S1 leads: write x=7 by c1 to S1\n\
@@ -136,7 +136,7 @@ fn a_read_is_answered_when_its_quorum_shrinks() {
 /// The new configuration is in force before it is durable anywhere.
 #[test]
 fn a_write_is_committed_when_its_quorum_shrinks() {
-    holds(&format!(
+    assert_passes(&format!(
         "servers: 4\n{SLOW}\n\
          at 0 ms: time out S1\n\
          when S1 has all matched: crash S3; crash S4; write x=7 by c1 to S1\n\

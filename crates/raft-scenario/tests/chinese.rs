@@ -26,53 +26,76 @@ fn english_of(failure: &Failure) -> impl Iterator<Item = String> {
         .flatten()
 }
 
-/// Drops a word, swaps it with the next one or replaces it, once for each pair of words. The mutants that still
-/// parse are played.
+/// Copies of a scenario, each with one word dropped, swapped with the next one or replaced, or with one line emptied.
+///
+/// A word is only damaged the first time it follows a given word, ignoring numbers. `tried` collects these pairs.
+fn mutants(source: &str, tried: &mut BTreeSet<String>) -> Vec<String> {
+    const REPLACEMENTS: [&str; 5] = ["\"", "“", "S9", "never", "; x"];
+    let lines: Vec<&str> = source.lines().collect();
+    let mut mutants = Vec::new();
+    for (number, line) in lines.iter().enumerate() {
+        let words: Vec<&str> = line.split(' ').collect();
+        let is_prose = line.len() > 70 || !line.is_ascii() || line.contains(['.', '?', '#']);
+        let indexes = (0..words.len()).filter(|&index| !words[index].is_empty());
+        for index in indexes.take(if is_prose { 1 } else { usize::MAX }) {
+            let pair = words[index.saturating_sub(1)..=index].join(" ");
+            if !tried.insert(pair.replace(char::is_numeric, "")) {
+                continue;
+            }
+            for damaged in damaged_lines(&words, index, REPLACEMENTS[tried.len() % REPLACEMENTS.len()]) {
+                mutants.push(
+                    [&lines[..number], &[&damaged], &lines[number + 1..]]
+                        .concat()
+                        .join("\n"),
+                );
+            }
+        }
+    }
+    mutants
+}
+
+fn damaged_lines(words: &[&str], index: usize, replacement: &str) -> Vec<String> {
+    let mut dropped = words.to_vec();
+    dropped.remove(index);
+    let mut swapped = words.to_vec();
+    swapped.swap(index, (index + 1) % words.len());
+    let mut replaced = words.to_vec();
+    replaced[index] = replacement;
+
+    let mut lines = vec![dropped.join(" "), swapped.join(" "), replaced.join(" ")];
+    if index == 0 {
+        lines.push(String::new());
+    }
+    lines
+}
+
 #[test]
 fn mutated_scenarios_are_explained_in_chinese() {
     let mut tried = BTreeSet::new();
     let mut english = BTreeSet::new();
     let mut errors = 0;
     let mut failures = 0;
-    let every = std::env::var_os("QUICK_TESTS").map_or(1, |_| 6);
-    for included in included::all().step_by(every) {
-        let lines: Vec<&str> = included.source.lines().collect();
-        for (number, line) in lines.iter().enumerate() {
-            let words: Vec<&str> = line.split(' ').collect();
-            let is_prose = line.len() > 70 || !line.is_ascii() || line.contains(['.', '?', '#']);
-            let indexes = (0..words.len()).filter(|&index| !words[index].is_empty());
-            for index in indexes.take(if is_prose { 1 } else { usize::MAX }) {
-                let pair = words[index.saturating_sub(1)..=index].join(" ");
-                if !tried.insert(pair.replace(char::is_numeric, "")) {
-                    continue;
+    let stride = std::env::var_os("QUICK_TESTS").map_or(1, |_| 6);
+    for included in included::all().step_by(stride) {
+        for text in mutants(included.source, &mut tried) {
+            match Scenario::parse_without_suggestions(&text, ServerNames::default()) {
+                Err(error) => {
+                    errors += 1;
+                    english.extend(english_in(&error.describe()));
                 }
-                let mut mutants = [(); 4].map(|()| words.clone());
-                mutants[0].remove(index);
-                mutants[1].swap(index, (index + 1) % words.len());
-                mutants[2][index] = ["\"", "“", "S9", "never", "; x"][tried.len() % 5];
-                mutants[3].clear();
-                for mutant in &mutants[..if index == 0 { 4 } else { 3 }] {
-                    let mutant = mutant.join(" ");
-                    let text = [&lines[..number], &[&mutant], &lines[number + 1..]].concat().join("\n");
-                    match Scenario::parse_without_suggestions(&text, ServerNames::default()) {
-                        Err(error) => {
-                            errors += 1;
-                            english.extend(english_in(&error.describe()));
-                        }
-                        Ok(scenario) => {
-                            for failure in scenario.play().failures {
-                                failures += 1;
-                                english.extend(english_of(&failure));
-                            }
-                        }
+                Ok(scenario) => {
+                    for failure in scenario.play().failures {
+                        failures += 1;
+                        english.extend(english_of(&failure));
                     }
                 }
             }
         }
     }
+
     assert!(english.is_empty(), "{english:#?}");
     assert!(
-        errors > 1_000 / every && failures > 10 / every,
+        errors > 1_000 / stride && failures > 10 / stride,
         "{errors} errors, {failures} failures"
     );
 }

@@ -75,6 +75,10 @@ fn a_partly_typed_word_or_phrase_is_completed() {
         (completions("标").replaces, options("标")),
         (1, vec!["标题:".to_string()])
     );
+}
+
+#[test]
+fn the_arguments_of_an_instruction_are_offered() {
     check(
         &format!("{STEP}then: crash "),
         &["S1", "S9", "the leader"],

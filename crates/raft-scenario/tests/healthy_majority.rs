@@ -1,24 +1,11 @@
 //! A healthy majority makes progress, whatever the other servers do. Each script is played with many seeds.
 
-use raft_scenario::Scenario;
-
-const SEEDS: u64 = 20;
-
-/// Plays a script, which begins with its settings, once for each seed.
-#[track_caller]
-pub(crate) fn holds(script: &str) {
-    for seed in 1..=SEEDS {
-        let scenario = format!("title: A healthy majority\nseed: {seed}\n{script}");
-        let play = Scenario::parse(&scenario).expect("the script parses").play();
-        let failures: Vec<String> = play.failures.iter().map(ToString::to_string).collect();
-        assert!(failures.is_empty(), "with seed {seed}:\n{}", failures.join("\n"));
-    }
-}
+use crate::support::assert_passes;
 
 #[test]
 fn deaf_candidate_does_not_block_elections() {
     for servers in 3..=9 {
-        holds(&format!(
+        assert_passes(&format!(
             "servers: {servers}\n\
              at 0 ms:\n    cut everybody -> S1\n    time out S1\n\
              when the leader leads: write x=1 by c1\n\
@@ -31,7 +18,7 @@ fn deaf_candidate_does_not_block_elections() {
 #[test]
 fn deaf_followers_do_not_stop_the_cluster() {
     for election in ["standard", "two-stage"] {
-        holds(&format!(
+        assert_passes(&format!(
             "servers: 9\nelection: {election}\npatience: 10 s\n\
              at 0 ms: time out S9\n\
              when S9 leads: cut S5, S6, S7, S8, S9 -> S1, S2, S3, S4\n\
@@ -45,7 +32,7 @@ fn deaf_followers_do_not_stop_the_cluster() {
 
 #[test]
 fn deaf_follower_deposes_nobody_with_both_options() {
-    holds(
+    assert_passes(
         "servers: 5\noptions: pre-vote, check-quorum\n\
          at 0 ms: time out S2\n\
          when S2 leads: cut everybody -> S1\n\
@@ -57,7 +44,7 @@ fn deaf_follower_deposes_nobody_with_both_options() {
 fn removed_servers_learn_of_their_removal() {
     for workload in ["", "workload: 4 clients every 10 ms, 4 keys\n"] {
         for change in ["remove S9", "replace members by S1, S2, S3"] {
-            holds(&format!(
+            assert_passes(&format!(
                 "servers: 9\n{workload}\
                  at 0 ms: time out S1\n\
                  when everybody has committed 1: {change}\n\
@@ -74,7 +61,7 @@ fn server_removed_while_away_deposes_nobody() {
         ("crash S5", "restart S5"),
         ("pause S5", "resume S5"),
     ] {
-        holds(&format!(
+        assert_passes(&format!(
             "servers: 5\n\
              at 0 ms: time out S1\n\
              when everybody has committed 1: {away}\n\
@@ -88,7 +75,7 @@ fn server_removed_while_away_deposes_nobody() {
 #[test]
 fn restarted_member_does_not_help_a_removed_server() {
     for options in ["", "options: check-quorum\n"] {
-        holds(&format!(
+        assert_passes(&format!(
             "servers: 5\n{options}\
              at 0 ms: time out S1\n\
              when S1 leads and everybody has committed 1: replace members by S1, S2, S3\n\
@@ -116,7 +103,7 @@ fn a_transfer_during_a_change_of_members_succeeds() {
         ("replace members by S2, S4", later),
     ] {
         for wait_ms in waits_ms {
-            holds(&format!(
+            assert_passes(&format!(
                 "servers: 3\n\
                  at 0 ms: time out S1\n\
                  when everybody has committed 1: {change}\n\
@@ -131,7 +118,7 @@ fn a_transfer_during_a_change_of_members_succeeds() {
 #[test]
 fn slow_writes_depose_no_leader() {
     for workload in ["", "workload: 4 clients every 10 ms, 4 keys\n"] {
-        holds(&format!(
+        assert_passes(&format!(
             "servers: 3\noptions: check-quorum\n{workload}\
              at 0 ms: time out S1\n\
              when everybody has committed 1: write x=1 by c9\n\

@@ -54,35 +54,43 @@ fn homework_is_judged_like_the_original() {
     }
 }
 
+const SECRET_HEADINGS: &[&str] = &[
+    "hint",
+    "提示",
+    "learned",
+    "收获",
+    "idea",
+    "question",
+    "问题",
+    "answer",
+    "回答",
+    "keywords",
+    "关键词",
+];
+
+/// A naive model of `without_solution`: the puzzle without its comments, secret headings and solution.
+fn public_lines(text: &str) -> String {
+    // These files have a plain layout, so the beginning of a line tells whether it is secret.
+    let mut is_secret = false;
+    let mut is_solution = false;
+    let mut public = String::new();
+    for line in text.lines().filter(|line| !line.trim_start().starts_with('#')) {
+        if !line.starts_with(' ') {
+            is_secret = SECRET_HEADINGS.iter().any(|heading| line.starts_with(heading));
+        }
+        is_solution |= line.starts_with("solution:");
+        if !is_secret && !is_solution {
+            public.extend([line, "\n"]);
+        }
+    }
+    public
+}
+
 #[test]
 fn no_word_of_a_secret_remains() {
     for text in puzzles() {
-        // These files have a plain layout, so the beginning of a line tells whether it is secret.
-        let mut is_secret = false;
-        let mut is_solution = false;
-        let mut public = String::new();
-        for line in text.lines().filter(|line| !line.trim_start().starts_with('#')) {
-            let headings = [
-                "hint",
-                "提示",
-                "learned",
-                "收获",
-                "idea",
-                "question",
-                "问题",
-                "answer",
-                "回答",
-                "keywords",
-                "关键词",
-            ];
-            if !line.starts_with(' ') {
-                is_secret = headings.iter().any(|heading| line.starts_with(heading));
-            }
-            is_solution |= line.starts_with("solution:");
-            if !is_secret && !is_solution {
-                public.extend([line, "\n"]);
-            }
-        }
+        let public = public_lines(text);
+
         let homework = without_solution(text).unwrap();
         assert!(homework.split_whitespace().eq(public.split_whitespace()), "{homework}");
         let puzzle = Scenario::parse(&homework).unwrap().puzzle.unwrap();
@@ -122,10 +130,11 @@ fn only_a_valid_puzzle_becomes_homework() {
     assert_eq!(without_solution(&MY_PUZZLE.replace("crash S1", "crsh S1")), None);
 }
 
+const STOP_S1: &str = "title: t\ngoal: S1 is down\nmay: crash\n";
+
 #[test]
 fn a_puzzle_needs_neither_moves_nor_a_solution() {
-    let head = "title: t\ngoal: S1 is down\nmay: crash\n";
-    let bare = Scenario::parse(&format!("{head}then: say: Stop S1.")).unwrap();
+    let bare = Scenario::parse(&format!("{STOP_S1}then: say: Stop S1.")).unwrap();
     let findings = bare.search(30).unwrap();
     let shortest = findings.shortest.unwrap();
     assert!(
@@ -136,18 +145,27 @@ fn a_puzzle_needs_neither_moves_nor_a_solution() {
             .any(|(_, command)| *command == Command::Crash { server: NodeId(1) })
     );
     assert!(findings.shorter.is_none() && findings.around.is_none());
+}
 
-    let wasteful = Scenario::parse(&format!("{head}then: say: Stop S1.\nsolution: crash S2; crash S1")).unwrap();
+#[test]
+fn without_moves_the_search_tries_to_beat_the_solution() {
+    let wasteful = Scenario::parse(&format!("{STOP_S1}then: say: Stop S1.\nsolution: crash S2; crash S1")).unwrap();
     assert_eq!(wasteful.search(50).unwrap().shorter.map(|found| found.moves), Some(1));
+}
 
-    let trivial = Scenario::parse(&format!("{head}then: crash S1; say: Stop S1.")).unwrap();
+#[test]
+fn a_puzzle_must_not_solve_itself() {
+    let trivial = Scenario::parse(&format!("{STOP_S1}then: crash S1; say: Stop S1.")).unwrap();
     assert_eq!(trivial.play().failures[0].kind, FailureKind::SolvesItself);
+}
 
+#[test]
+fn a_puzzle_without_a_solution_must_end_with_its_task() {
     for (script, line, message) in [
         ("then", 4, "the task is missing"),
         ("then: say: Go.\ncrash S1", 5, "the solution is missing"),
     ] {
-        let error = Scenario::parse(&format!("{head}{script}")).unwrap_err();
+        let error = Scenario::parse(&format!("{STOP_S1}{script}")).unwrap_err();
         assert!(error.line == line && error.to_string().contains(message), "{error}");
     }
 }

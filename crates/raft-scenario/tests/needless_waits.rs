@@ -1,6 +1,6 @@
 //! No client, follower or leader waits for something that it could have now. Each script is played with many seeds.
 
-use crate::healthy_majority::holds;
+use crate::support::assert_passes;
 
 #[test]
 fn an_erased_follower_catches_up_under_the_same_leader() {
@@ -11,7 +11,7 @@ fn an_erased_follower_catches_up_under_the_same_leader() {
         "servers: 3\nworkload: 4 clients every 20 ms\nsnapshot every: 5 entries\ncompaction keeps: 0 entries",
         "servers: 3\nelection: two-stage",
     ] {
-        holds(&format!(
+        assert_passes(&format!(
             "{settings}\n\
              at 0 ms: time out S1\n\
              at 1 s: erase the disk of S2; restart S2\n\
@@ -26,7 +26,7 @@ fn slow_disks_and_lost_entries_do_not_depose_the_leader() {
     for (servers, followers) in [(2, &[2][..]), (3, &[2, 3]), (5, &[2, 3, 4])] {
         let fault = |id| format!("    the disk of S{id} takes 400 ms\n    drop the next entries from S1 to S{id}\n");
         let faults: String = followers.iter().map(fault).collect();
-        holds(&format!(
+        assert_passes(&format!(
             "servers: {servers}\noptions: pre-vote, check-quorum\nlatency: 10 ms\nworkload: 16 clients every 800 ms\n\
              at 0 ms: time out S1\n\
              at 2 s:\n{faults}\
@@ -49,7 +49,7 @@ fn a_former_leader_answers_its_writers() {
         ),
         ("none", format!("remove S1; {write}\nwhen S1 is a follower")),
     ] {
-        holds(&format!(
+        assert_passes(&format!(
             "servers: 3\noptions: {options}\nclient timeout: 4 s\nlatency: 10 ms\n\
              at 0 ms: time out S1\n\
              when S1 has all matched: {script}\n\
@@ -61,7 +61,7 @@ fn a_former_leader_answers_its_writers() {
 /// The next leader commits the entry, and the retry is not applied again.
 #[test]
 fn a_write_with_an_unknown_outcome_can_still_commit() {
-    holds(
+    assert_passes(
         "servers: 3\noptions: pre-vote, check-quorum\n\
          at 0 ms: time out S1\n\
          when S1 has all matched: cut S2, S3 -> S1; write x=1 if no x by c1 to S1\n\
@@ -75,7 +75,7 @@ fn small_writes_do_not_starve_a_large_one() {
     // Depending on its size, the write fits under the limit if almost nothing is uncommitted, or only if nothing is.
     for letters in [52, 200] {
         let value = "z".repeat(letters);
-        holds(&format!(
+        assert_passes(&format!(
             "servers: 3\nuncommitted: 60 bytes\nworkload: 12 clients every 60 ms\n\
              at 0 ms: time out S1\n\
              when S1 has committed 50: write x={value} by c16 to S1\n\
@@ -93,7 +93,7 @@ fn a_new_leader_sends_no_snapshot_to_a_distant_follower() {
             (3, "latency S3 <-> S1 60 ms"),
             (3, "the disk of S3 takes 100 ms"),
         ] {
-            holds(&format!(
+            assert_passes(&format!(
                 "servers: {servers}\nsnapshot every: 10 entries\nclient timeout: 40 ms\nlatency: 1 ms\n\
                  options: pre-vote\nworkload: 8 clients every 10 ms\n\
                  at 0 ms: time out S1\n\
@@ -108,7 +108,7 @@ fn a_new_leader_sends_no_snapshot_to_a_distant_follower() {
 #[test]
 fn a_learner_asks_for_no_votes() {
     for options in ["none", "pre-vote, check-quorum"] {
-        holds(&format!(
+        assert_passes(&format!(
             "servers: 3\noptions: {options}\n\
              at 0 ms: time out S1\n\
              when S1 has all matched: add learner S4\n\
@@ -121,7 +121,7 @@ fn a_learner_asks_for_no_votes() {
 
 #[test]
 fn a_learner_that_was_away_learns_of_its_removal() {
-    holds(
+    assert_passes(
         "servers: 3\n\
          at 0 ms: time out S1\n\
          when S1 has all matched: add learner S4\n\
@@ -134,7 +134,7 @@ fn a_learner_that_was_away_learns_of_its_removal() {
 /// The limit that `Settings::check_quorum` documents, and its remedy.
 #[test]
 fn a_leader_with_a_stalled_disk_stays_until_it_is_stopped() {
-    holds(
+    assert_passes(
         "servers: 3\noptions: pre-vote, check-quorum\n\
          at 0 ms: time out S1\n\
          when S1 has all matched: stall the disk of S1; cut S1 <-> S3; write x=1 by c1 to S1\n\

@@ -6,6 +6,14 @@ use std::fmt::Write as _;
 use raft_core::{NodeId, Random};
 use raft_scenario::{FailureKind, Scenario, Unknown, completions};
 
+/// How many random histories each condition is checked in.
+const HISTORIES_MIN: u64 = 4;
+const HISTORIES_MAX: u64 = 12;
+const MOMENTS_PER_HISTORY: usize = 12;
+
+/// Whether a condition holds; `None` means "cannot tell".
+type Truth = Option<bool>;
+
 /// Each condition with its negations. A leading "not" is added to those.
 #[rustfmt::skip]
 const OPPOSITES: &[&[&str]] = &[
@@ -79,53 +87,71 @@ fn offered_opposites() -> Vec<Vec<String>> {
 
 #[test]
 fn no_condition_holds_together_with_a_negation() {
-    const MOMENTS: usize = 12;
     let listed = OPPOSITES
         .iter()
         .map(|row| row.iter().map(ToString::to_string).collect());
     let rows: Vec<Vec<String>> = listed.chain(offered_opposites()).collect();
     assert!(rows.len() > OPPOSITES.len() + 30);
-    let mut unknown = 0;
-    for (nth, mut row) in rows.into_iter().enumerate() {
+
+    let mut rows_with_unknown = 0;
+    for (position, mut row) in rows.into_iter().enumerate() {
         row.push(format!("not {}", row[0]));
+        // A listed condition must be seen both true and false.
+        let is_listed = position < OPPOSITES.len();
+        let is_tested = |seen: &[Truth]| !is_listed || seen.contains(&Some(true)) && seen.contains(&Some(false));
+
         let mut seen = Vec::new();
-        let is_tested =
-            |seen: &[Option<bool>]| nth >= OPPOSITES.len() || seen.contains(&Some(true)) && seen.contains(&Some(false));
-        for seed in 0..12 {
-            if seed >= 4 && is_tested(&seen) {
+        for seed in 0..HISTORIES_MAX {
+            if seed >= HISTORIES_MIN && is_tested(&seen) {
                 break;
             }
-            let mut random = Random::new(seed);
-            let mut text = format!(
-                "version: 2\ntitle: t\nseed: {seed}\nzones: 2 + 1\noptions: check-quorum\nlease drift: 5%\n\
-                 compaction keeps: 0 entries\nmanual snapshot reserve: none\nthen: write x=1; time out S1\n"
-            );
-            let mut first_lines = Vec::new();
-            for _ in 0..MOMENTS {
-                first_lines.push(text.lines().count() + 1);
-                row.iter()
-                    .for_each(|condition| writeln!(text, "expect {condition}").unwrap());
-                let instruction = INSTRUCTIONS[random.between(0, INSTRUCTIONS.len() as u64 - 1) as usize];
-                writeln!(text, "+{} ms: {instruction}", random.between(1, 500)).unwrap();
-            }
-            let scenario = Scenario::parse(&text).unwrap_or_else(|error| panic!("{row:?}: {error}"));
-            let failures = scenario.play().failures.into_iter();
-            let failures: HashMap<_, _> = failures.map(|failure| (failure.line, failure.kind)).collect();
-            let truth = |line| match failures.get(&line) {
-                Some(FailureKind::CannotTell(_)) => None,
-                failure => Some(failure.is_none()),
-            };
-            for first in first_lines {
-                for line in first + 1..first + row.len() {
-                    assert_eq!(truth(line), truth(first).map(|holds| !holds), "line {line} of\n{text}");
-                }
-                seen.push(truth(first));
-            }
+            seen.extend(assert_opposite_in_history(&row, seed));
         }
         assert!(is_tested(&seen), "the histories do not test {row:?}");
-        unknown += usize::from(seen.contains(&None));
+        rows_with_unknown += usize::from(seen.contains(&None));
     }
-    assert!(unknown >= 5, "{unknown}");
+    assert!(rows_with_unknown >= 5, "{rows_with_unknown}");
+}
+
+/// Checks at several moments of a random history that the row's first condition is the opposite of all the others.
+/// Returns the first condition's truth at each moment.
+fn assert_opposite_in_history(row: &[String], seed: u64) -> Vec<Truth> {
+    let (text, first_lines) = random_script(row, seed);
+    let scenario = Scenario::parse(&text).unwrap_or_else(|error| panic!("{row:?}: {error}"));
+
+    let failures = scenario.play().failures.into_iter();
+    let failures: HashMap<_, _> = failures.map(|failure| (failure.line, failure.kind)).collect();
+    let truth = |line| match failures.get(&line) {
+        Some(FailureKind::CannotTell(_)) => None,
+        failure => Some(failure.is_none()),
+    };
+
+    for &first in &first_lines {
+        for line in first + 1..first + row.len() {
+            assert_eq!(truth(line), truth(first).map(|holds| !holds), "line {line} of\n{text}");
+        }
+    }
+    first_lines.into_iter().map(truth).collect()
+}
+
+/// A script that alternates between expecting all the conditions, one per line, and a random instruction. Also returns
+/// the line on which each block of expectations begins.
+fn random_script(conditions: &[String], seed: u64) -> (String, Vec<usize>) {
+    let mut random = Random::new(seed);
+    let mut text = format!(
+        "version: 2\ntitle: t\nseed: {seed}\nzones: 2 + 1\noptions: check-quorum\nlease drift: 5%\n\
+         compaction keeps: 0 entries\nmanual snapshot reserve: none\nthen: write x=1; time out S1\n"
+    );
+    let mut first_lines = Vec::new();
+    for _ in 0..MOMENTS_PER_HISTORY {
+        first_lines.push(text.lines().count() + 1);
+        for condition in conditions {
+            writeln!(text, "expect {condition}").unwrap();
+        }
+        let instruction = INSTRUCTIONS[random.between(0, INSTRUCTIONS.len() as u64 - 1) as usize];
+        writeln!(text, "+{} ms: {instruction}", random.between(1, 500)).unwrap();
+    }
+    (text, first_lines)
 }
 
 /// Checks conditions after all three servers have applied x=1 and y=1, and these instructions have followed.

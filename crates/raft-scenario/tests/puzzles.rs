@@ -64,14 +64,12 @@ fn search_finds_no_shortcut() {
             .unwrap_or_else(|| panic!("{name} has failures"));
         assert!(findings.solutions > 0, "{name}: no solution found");
         let found = [("shorter", findings.shorter), ("around the idea", findings.around)];
-        wrong.extend(found.into_iter().filter_map(|(what, found)| {
-            let found = found?;
-            Some(format!(
-                "{what}: #puzzle={name}&{} {:?}",
-                found.code(),
-                found.recording.commands
-            ))
-        }));
+        for (what, solution) in found {
+            if let Some(solution) = solution {
+                let commands = &solution.recording.commands;
+                wrong.push(format!("{what}: #puzzle={name}&{} {commands:?}", solution.code()));
+            }
+        }
     }
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
 }
@@ -96,7 +94,7 @@ fn the_search_finds_the_flaws_of_a_careless_puzzle() {
 
 #[test]
 fn unusual_solutions_are_accepted() {
-    for (name, steps, expected) in [
+    for (name, steps, move_count) in [
         (
             "next-in-line",
             "when S1 leads: crash S1; crash S2; crash S4\n+500 ms: crash S5; restart S2; restart S4",
@@ -135,7 +133,7 @@ fn unusual_solutions_are_accepted() {
     ] {
         let verdict = verdict(name, steps);
         assert!(
-            matches!(verdict, Verdict::Solved { moves, .. } if moves == expected),
+            matches!(verdict, Verdict::Solved { moves, .. } if moves == move_count),
             "{name}: {verdict:?}"
         );
     }
@@ -195,6 +193,10 @@ fn moves_that_are_not_allowed_are_named() {
         };
         assert_eq!((objection.nth, objection.tool, objection.limit), expected, "{name}");
     }
+}
+
+#[test]
+fn any_move_is_allowed_after_the_goal_is_met() {
     let after = verdict("next-in-line", "then: crash S1\nwhen S3 leads: time out S2");
     assert!(matches!(after, Verdict::Solved { moves: 1, .. }), "{after:?}");
 }
@@ -224,6 +226,7 @@ fn verdict_is_independent_of_seek_order() {
     let (mut judge, recording, _) = attempt("nobody-was-told", steps);
     let fresh = judge.clone();
     let mut seen = Vec::new();
+    // One judge moves forward and then jumps around. At each time, it must agree with a new judge.
     for ms in (200..1_200).step_by(37).chain([700, 250, 1_100]) {
         let step = u64::MAX;
         let at = Instant(ms * 1_000);
@@ -243,6 +246,7 @@ fn verdict_is_independent_of_seek_order() {
 
 #[test]
 fn goals_must_last_and_follow_in_order() {
+    // S1 is down from 10 to 60 ms, and again from 70 ms on.
     let solved_ms = |goals: &str| {
         let script = "at 10 ms: say: Go.\nsolution: crash S1\nat 60 ms: restart S1\nat 70 ms: crash S1\nat 900 ms";
         let text = format!("title: t\n{goals}\nmay: everything\nmoves: 3\n{script}");
@@ -307,11 +311,11 @@ fn puzzle_errors_name_the_mistake() {
             "exactly one caption, the task, must come before the solution",
         ),
     ] {
-        let told = match Scenario::parse(&right.replace(written, instead)) {
+        let message = match Scenario::parse(&right.replace(written, instead)) {
             Ok(scenario) => scenario.play().failures[0].to_string(),
             Err(error) => error.to_string(),
         };
-        assert!(told.starts_with("line ") && told.contains(expected), "{told}");
+        assert!(message.starts_with("line ") && message.contains(expected), "{message}");
     }
 }
 

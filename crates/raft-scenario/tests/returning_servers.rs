@@ -1,23 +1,15 @@
 //! A server that comes back learns what it has missed, without wasting messages. Each script is played with many
 //! seeds and options.
+//!
+//! A `when` is an assertion too: the script fails if its condition does not come true in time. "S1 has all matched"
+//! means that S1 leads and all its followers have caught up. Entry 1 is the first leader's no-op.
 
-use raft_scenario::Scenario;
-
-const SEEDS: u64 = 20;
+use crate::support::assert_passes;
 
 /// Plays a script with these settings, once for each seed.
 #[track_caller]
-fn holds(settings: &str, script: &str) {
-    for seed in 1..=SEEDS {
-        let scenario = format!("title: Back again\nseed: {seed}\n{settings}\n{script}");
-        let play = Scenario::parse(&scenario).expect("the script parses").play();
-        let failures: Vec<String> = play.failures.iter().map(ToString::to_string).collect();
-        assert!(
-            failures.is_empty(),
-            "{settings}, with seed {seed}:\n{}",
-            failures.join("\n")
-        );
-    }
+fn assert_passes_with(settings: &str, script: &str) {
+    assert_passes(&format!("{settings}\n{script}"));
 }
 
 const ELECTIONS: [&str; 3] = [
@@ -29,7 +21,7 @@ const ELECTIONS: [&str; 3] = [
 #[test]
 fn removal_is_reported_without_a_known_leader() {
     for election in ELECTIONS {
-        holds(
+        assert_passes_with(
             &format!("servers: 3\n{election}\nbatch: 1 byte\nin flight: 1 message"),
             "at 50 ms: time out S1\n\
              when S1 leads\n\
@@ -47,7 +39,7 @@ fn removal_is_reported_without_a_known_leader() {
 /// S1 and S2 are not members either, but they know the new configuration.
 #[test]
 fn a_removed_server_learns_of_its_removal_from_former_members() {
-    holds(
+    assert_passes_with(
         "servers: 3",
         "at 50 ms: time out S1\n\
          when S1 has all matched: isolate S3\n\
@@ -61,7 +53,7 @@ fn a_removed_server_learns_of_its_removal_from_former_members() {
 #[test]
 fn a_removed_server_learns_of_its_removal_from_a_snapshot() {
     for election in ELECTIONS {
-        holds(
+        assert_passes_with(
             &format!("servers: 3\n{election}\ncompaction keeps: 0 entries\nsnapshot chunk: 5 bytes\nduplication: 30 %"),
             "at 50 ms: time out S1\n\
              when S1 leads\n\
@@ -79,7 +71,7 @@ fn a_removed_server_learns_of_its_removal_from_a_snapshot() {
 #[test]
 fn a_server_stops_campaigning_when_its_addition_is_overwritten() {
     for before in ["add learner S5", "write x=1 by c1"] {
-        holds(
+        assert_passes_with(
             "servers: 3",
             &format!(
                 "at 50 ms: time out S1\n\
@@ -97,7 +89,7 @@ fn a_server_stops_campaigning_when_its_addition_is_overwritten() {
 /// The old leader's log has a configuration entry that was never committed.
 #[test]
 fn a_leader_with_an_uncommitted_change_learns_of_its_removal() {
-    holds(
+    assert_passes_with(
         "servers: 3",
         "at 50 ms: time out S1\n\
          when S1 has all matched: isolate S1\n    write x=1 by c1 to S1\n    write x=2 by c2 to S1\n\
@@ -113,7 +105,7 @@ fn a_leader_with_an_uncommitted_change_learns_of_its_removal() {
 
 #[test]
 fn removed_dead_server_gets_no_messages() {
-    holds(
+    assert_passes_with(
         "servers: 3\nworkload: 3 clients every 50 ms, 4 keys, 0 % reads, 0 % compare-and-sets",
         "at 50 ms: time out S1\n\
          when S1 has all matched: crash S3\n\
@@ -125,7 +117,7 @@ fn removed_dead_server_gets_no_messages() {
 /// S5 has the higher term of the two, and S4 learns of it while it receives the snapshot.
 #[test]
 fn removed_server_gets_snapshot_despite_rising_term() {
-    holds(
+    assert_passes_with(
         "servers: 5\ncompaction keeps: 0 entries\nsnapshot chunk: 1 byte",
         "at 50 ms: time out S1\n\
          when S1 has all matched: isolate S4\n    isolate S5\n    write x=1 by c1 to S1\n\
@@ -141,7 +133,7 @@ fn removed_server_gets_snapshot_despite_rising_term() {
 
 #[test]
 fn removal_finishes_despite_compaction() {
-    holds(
+    assert_passes_with(
         "servers: 3\ncompaction keeps: 0 entries\nsnapshot chunk: 5 bytes",
         "at 50 ms: time out S1\n\
          when S1 has all matched: isolate S3\n    write x=1 by c1 to S1\n\
@@ -155,7 +147,7 @@ fn removal_finishes_despite_compaction() {
 #[test]
 fn removal_reaches_a_server_that_just_joined() {
     for change in ["remove S4", "replace members by S1, S2, S3"] {
-        holds(
+        assert_passes_with(
             "servers: 3",
             &format!(
                 "at 50 ms: time out S1\n\
@@ -172,7 +164,7 @@ fn removal_reaches_a_server_that_just_joined() {
 
 #[test]
 fn lost_chunk_is_resent_to_a_removed_server() {
-    holds(
+    assert_passes_with(
         "servers: 3\ncompaction keeps: 0 entries\nsnapshot chunk: 5 bytes",
         "at 50 ms: time out S1\n\
          when S1 has all matched: isolate S3\n    write x=1 by c1 to S1\n\
@@ -190,7 +182,7 @@ fn lost_chunk_is_resent_to_a_removed_server() {
 /// The follower's commit index is lower than the leader's.
 #[test]
 fn a_leader_stops_when_only_a_follower_has_reported_the_removal() {
-    holds(
+    assert_passes_with(
         "servers: 3\nbatch: 30 bytes\nlatency S1 <-> S2: 40 ms\n\
          workload: 3 clients every 20 ms, 4 keys, 0 % reads, 0 % compare-and-sets",
         "at 50 ms: time out S1\n\
@@ -203,7 +195,7 @@ fn a_leader_stops_when_only_a_follower_has_reported_the_removal() {
 
 #[test]
 fn a_removed_learner_is_told() {
-    holds(
+    assert_passes_with(
         "servers: 3",
         "at 50 ms: time out S1\n\
          when S1 has all matched: add learner S4\n\
@@ -220,7 +212,7 @@ fn a_removed_learner_is_told() {
 #[test]
 fn erased_server_catches_up_when_added_again() {
     for joins in ["voter", "learner"] {
-        holds(
+        assert_passes_with(
             "servers: 3\nbatch: 10 bytes\nworkload: 2 clients every 50 ms, 4 keys, 0 % reads, 0 % compare-and-sets",
             &format!(
                 "at 50 ms: time out S1\n\
@@ -236,7 +228,7 @@ fn erased_server_catches_up_when_added_again() {
 #[test]
 fn snapshot_is_sent_once_despite_duplication() {
     // The snapshot has about 60 bytes.
-    holds(
+    assert_passes_with(
         "servers: 3\ncompaction keeps: 0 entries\nsnapshot chunk: 1 byte\nduplication: 50 %\nreordering: 30 %\n\
          election timeout: 1 to 2 s",
         "at 50 ms: time out S1\n\
@@ -249,7 +241,7 @@ fn snapshot_is_sent_once_despite_duplication() {
 /// A round trip takes longer than three heartbeat intervals.
 #[test]
 fn a_snapshot_is_sent_once_on_a_slow_network() {
-    holds(
+    assert_passes_with(
         "servers: 3\ncompaction keeps: 0 entries\nsnapshot chunk: 1 byte\nduplication: 50 %\nlatency: 100 to 150 ms\n\
          election timeout: 1 to 2 s\npatience: 120 s",
         "at 50 ms: time out S1\n\
@@ -261,7 +253,7 @@ fn a_snapshot_is_sent_once_on_a_slow_network() {
 
 #[test]
 fn a_slow_follower_needs_one_snapshot_under_load() {
-    holds(
+    assert_passes_with(
         "servers: 3\ncompaction keeps: 0 entries\nsnapshot every: 5 entries\nsnapshot chunk: 10 bytes\n\
          batch: 100 bytes\nin flight: 1 message\n\
          workload: 3 clients every 20 ms, 4 keys, 0 % reads, 0 % compare-and-sets",
@@ -275,7 +267,7 @@ fn a_slow_follower_needs_one_snapshot_under_load() {
 /// Messages overtake each other. A follower rejects those that arrive too early, but most entries are sent once.
 #[test]
 fn lagging_follower_gets_few_copies_of_each_entry() {
-    holds(
+    assert_passes_with(
         "servers: 3\nbatch: 1 byte\nworkload: 4 clients every 50 ms, 4 keys, 0 % reads, 0 % compare-and-sets",
         "at 50 ms: time out S1\n\
          when S1 has all matched: crash S3\n\
@@ -287,7 +279,7 @@ fn lagging_follower_gets_few_copies_of_each_entry() {
 /// On resuming, the server answers all the heartbeats from the pause at once.
 #[test]
 fn a_server_that_was_paused_gets_a_lost_entry_once() {
-    holds(
+    assert_passes_with(
         "servers: 3\nheartbeat: 20 ms",
         "at 50 ms: time out S1\n\
          when S1 has all matched: pause S3\n\
@@ -302,7 +294,7 @@ fn a_server_that_was_paused_gets_a_lost_entry_once() {
 fn a_slow_disk_does_not_block_elections() {
     for election in ELECTIONS {
         for write_ms in [100, 150, 180, 200, 250, 290, 310, 600] {
-            holds(
+            assert_passes_with(
                 &format!("servers: 5\n{election}\nelection timeout of S1: 150 to 155 ms"),
                 &format!(
                     "at 50 ms: time out S5\n\
@@ -318,7 +310,7 @@ fn a_slow_disk_does_not_block_elections() {
 #[test]
 fn a_stalled_disk_does_not_block_elections() {
     for election in ELECTIONS {
-        holds(
+        assert_passes_with(
             &format!("servers: 5\n{election}\nelection timeout of S1: 150 to 155 ms"),
             "at 50 ms: time out S5\n\
              when S5 leads\n\
@@ -332,7 +324,7 @@ const BUSY: &str = "servers: 3\nsnapshot every: 20 entries\nworkload: 4 clients 
 
 #[test]
 fn a_follower_that_was_down_gets_one_snapshot() {
-    holds(
+    assert_passes_with(
         BUSY,
         "at 0 ms: crash S3; time out S1\n\
          +4 s: expect not S1 sent snapshot to S3\n\
@@ -345,7 +337,7 @@ fn a_follower_that_was_down_gets_one_snapshot() {
 #[test]
 fn an_interrupted_transfer_needs_no_second_snapshot() {
     for (leave, come_back) in [("crash S3", "restart S3"), ("isolate S3", "rejoin S3")] {
-        holds(
+        assert_passes_with(
             &format!("{BUSY}\nsnapshot chunk: 16 bytes\noptions: pre-vote, check-quorum"),
             &format!(
                 "at 0 ms: crash S3; time out S1\n\
@@ -362,7 +354,7 @@ fn an_interrupted_transfer_needs_no_second_snapshot() {
 
 #[test]
 fn a_slow_transfer_finishes_despite_lost_messages() {
-    holds(
+    assert_passes_with(
         &format!("{BUSY}\nsnapshot chunk: 8 bytes\noptions: pre-vote, check-quorum\nloss: 15%"),
         "at 0 ms: crash S3\n\
          when the leader has committed 60 within 60 s: restart S3\n\
@@ -373,7 +365,7 @@ fn a_slow_transfer_finishes_despite_lost_messages() {
 /// S4 compacts before it knows that the entry that adds it is committed, and sends that snapshot to S3.
 #[test]
 fn a_newcomers_snapshot_names_the_members() {
-    holds(
+    assert_passes_with(
         "servers: 3\ncompaction keeps: 0 entries\nlatency: 10 ms",
         "at 0 ms: time out S1\n\
          when S1 has all matched: crash S3; write x=1 by c1 to S1\n\
@@ -388,7 +380,7 @@ fn a_newcomers_snapshot_names_the_members() {
 
 #[test]
 fn a_distant_learner_hears_of_its_removal_from_the_next_leader() {
-    holds(
+    assert_passes_with(
         "zones: near: 3 + far: 1L @ 1000 ms\noptions: pre-vote, check-quorum\n\
          snapshot every: 5 entries\nworkload: 4 clients every 50 ms",
         "at 0 ms: time out S1\n\
@@ -406,7 +398,7 @@ fn a_snapshot_that_is_being_stored_is_not_sent_again() {
         ("restart S3; the disk of S3 takes 2 s", "S3"),
         ("add learner S4; stall the disk of S4 for 4 s", "S4"),
     ] {
-        holds(
+        assert_passes_with(
             "servers: 3\noptions: pre-vote, check-quorum\nsnapshot every: 10 entries\nworkload: 3 clients every 30 ms",
             &format!(
                 "at 0 ms: time out S1\n\
@@ -421,7 +413,7 @@ fn a_snapshot_that_is_being_stored_is_not_sent_again() {
 
 #[test]
 fn a_follower_that_loses_an_unwritten_snapshot_gets_another() {
-    holds(
+    assert_passes_with(
         "servers: 3\noptions: pre-vote, check-quorum\nsnapshot every: 10 entries\nworkload: 3 clients every 30 ms",
         "at 0 ms: time out S1\n\
          when S1 has all matched: crash S3\n\
@@ -433,7 +425,7 @@ fn a_follower_that_loses_an_unwritten_snapshot_gets_another() {
 
 #[test]
 fn a_long_transfer_survives_heavy_loss_under_load() {
-    holds(
+    assert_passes_with(
         "servers: 3\noptions: pre-vote, check-quorum\nsnapshot every: 10 entries\nsnapshot chunk: 5 bytes\n\
          workload: 3 clients every 60 ms, 6 keys\npatience: 100 s",
         "at 0 ms: time out S1\n\
@@ -451,7 +443,7 @@ fn a_snapshot_is_not_sent_again_after_a_removal_or_a_long_delay() {
         "stall the disk of S3 for 5 s\n+400 ms: remove S3",
         "latency S1 <-> S3 450 ms",
     ] {
-        holds(
+        assert_passes_with(
             "servers: 3\noptions: pre-vote, check-quorum\nsnapshot every: 10 entries\nworkload: 3 clients every 30 ms",
             &format!(
                 "at 0 ms: time out S1\n\

@@ -1,18 +1,9 @@
 //! Scenario files as people write and save them: they are understood, or the error names the line, the cause and a
 //! remedy.
 
-use encoding_rs::{BIG5, Encoding, GBK, UTF_8, UTF_16BE, UTF_16LE, WINDOWS_1252};
-use playground_text::{Lang, Text};
-use raft_scenario::{DecodedFile, ParseError, Scenario, ScriptAction, When};
+use playground_text::Lang;
+use raft_scenario::{ParseError, Scenario, ScriptAction, When};
 use raft_sim::Config;
-
-fn decode(bytes: &[u8]) -> Result<DecodedFile, Text> {
-    let decoder = |label: &str, bytes: &[u8]| {
-        let (text, had_errors) = Encoding::for_label(label.as_bytes())?.decode_with_bom_removal(bytes);
-        (!had_errors).then(|| text.into_owned())
-    };
-    raft_scenario::decode(bytes, &decoder, guess_encoding::guess(bytes))
-}
 
 fn hint_of(error: &ParseError) -> Option<String> {
     error.hint.as_ref().map(|hint| hint.text(Lang::En))
@@ -311,79 +302,6 @@ fn chinese_is_for_titles_and_texts() {
         error.contains("found \"任期\"; only titles and prose can be in Chinese"),
         "{error}"
     );
-}
-
-const CHINESE: &str = "标题: 选举\n说明: 你好。\nat 0 ms: crash S1\n";
-
-fn utf_16(text: &str, bytes: fn(u16) -> [u8; 2]) -> Vec<u8> {
-    text.encode_utf16().flat_map(bytes).collect()
-}
-
-#[test]
-fn file_encoding_is_detected() {
-    let traditional = "標題: 選舉\nat 0 ms: crash S1\n";
-    for (bytes, text, encoding, is_guess) in [
-        (CHINESE.into(), CHINESE, UTF_8, false),
-        (format!("\u{feff}{CHINESE}").into_bytes(), CHINESE, UTF_8, false),
-        (
-            utf_16(&format!("\u{feff}{CHINESE}"), u16::to_le_bytes),
-            CHINESE,
-            UTF_16LE,
-            false,
-        ),
-        (
-            utf_16(&format!("\u{feff}{CHINESE}"), u16::to_be_bytes),
-            CHINESE,
-            UTF_16BE,
-            false,
-        ),
-        (utf_16(CHINESE, u16::to_le_bytes), CHINESE, UTF_16LE, true),
-        (utf_16(CHINESE, u16::to_be_bytes), CHINESE, UTF_16BE, true),
-        (GBK.encode(CHINESE).0.into_owned(), CHINESE, GBK, true),
-        (GBK.encode("title: 选举").0.into_owned(), "title: 选举", GBK, true),
-        (GBK.encode("title: 李玥").0.into_owned(), "title: 李玥", GBK, true),
-        (b"title: D\xe9j\xe0 vu".into(), "title: Déjà vu", WINDOWS_1252, true),
-        (BIG5.encode(traditional).0.into_owned(), traditional, BIG5, true),
-    ] {
-        let expected = DecodedFile {
-            text: text.to_string(),
-            encoding: encoding.name().to_owned(),
-            is_guess,
-        };
-        assert_eq!(decode(&bytes), Ok(expected));
-    }
-}
-
-#[test]
-fn other_file_formats_get_a_hint() {
-    for (bytes, message) in [
-        (
-            &b"title: \xe9\x80\x89\xe4\xb8\xbe\ntext: Zo\xeb\nat 0 ms: crash S1"[..],
-            "line 2: \"text: Zo\u{fffd}\" has characters that cannot be read; save the file as UTF-8",
-        ),
-        (
-            b"title: t\nat 0 \0ms: crash S1",
-            "line 2: the file is damaged: it contains a null byte; retype the line",
-        ),
-        (
-            b" \r\n",
-            "line 1: the file is empty; begin with a line like \"title: My first scenario\"",
-        ),
-        (
-            b"PK\x03\x04\x14\0",
-            "line 1: the file is a word processor document or an archive; save it as UTF-8 plain text",
-        ),
-        (
-            b"{\\rtf1\\ansi title: t}",
-            "line 1: the file is a rich text (RTF) document; save it as UTF-8 plain text",
-        ),
-        (
-            b"\xff\xfet\0i\0t",
-            "the file is damaged: part of it is not valid UTF-16LE; save it as UTF-8",
-        ),
-    ] {
-        assert_eq!(decode(bytes).unwrap_err().text(Lang::En), message);
-    }
 }
 
 #[test]

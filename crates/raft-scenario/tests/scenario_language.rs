@@ -2,7 +2,7 @@
 
 use playground_text::Lang;
 use raft_core::Refusal;
-use raft_scenario::{FailureKind, ParseErrorKind, Play, Scenario};
+use raft_scenario::{FailureKind, Play, Scenario};
 
 /// Plays a script in a cluster of three servers in which S1 leads and the others follow it.
 fn play(script: &str) -> Play {
@@ -20,7 +20,7 @@ fn failures(script: &str) -> Vec<String> {
 }
 
 #[track_caller]
-fn holds(script: &str) {
+fn assert_passes(script: &str) {
     assert_eq!(failures(script), [""; 0], "{script}");
 }
 
@@ -31,9 +31,11 @@ fn error(line: &str) -> String {
 
 #[test]
 fn links_can_have_their_own_latency_and_loss() {
-    holds("latency S1 <-> S3 50 ms; write x=1 by c1\n+40 ms: expect S2 has entry 2 and S3 lacks entry 2");
-    holds("latency S1 <-> S3: 50 ms; write x=1 by c1\n+40 ms: expect S2 has entry 2 and S3 lacks entry 2");
-    holds("loss S1 -> S2, S3 100 %; write x=1 by c1\n+50 ms: expect S2 missed entries from S1 and S3 lacks entry 2");
+    assert_passes("latency S1 <-> S3 50 ms; write x=1 by c1\n+40 ms: expect S2 has entry 2 and S3 lacks entry 2");
+    assert_passes("latency S1 <-> S3: 50 ms; write x=1 by c1\n+40 ms: expect S2 has entry 2 and S3 lacks entry 2");
+    assert_passes(
+        "loss S1 -> S2, S3 100 %; write x=1 by c1\n+50 ms: expect S2 missed entries from S1 and S3 lacks entry 2",
+    );
     let head = "title: t\nservers: 3\nloss S2, S3 <-> S1: 100 %\nat 10 ms: time out S1\n+200 ms: expect not S1 leads";
     assert_eq!(Scenario::parse(head).unwrap().play().failures, []);
     assert!(error("latency of S1: 5 ms").ends_with("or specify links, like \"latency S1 <-> S2: 10 ms\""));
@@ -42,37 +44,39 @@ fn links_can_have_their_own_latency_and_loss() {
 
 #[test]
 fn links_can_be_changed_before_their_server_is_added() {
-    let add = "add learner S4\n+100 ms: expect S4 has no x and S4 lacks entry 1\nheal everything\n\
-        +200 ms: expect S4 has entry 1";
+    let add_and_heal = "add learner S4\n+100 ms: expect S4 has no x and S4 lacks entry 1\nheal everything; loss 0 %\n\
+        +200 ms: expect S4 has entry 1\nwhen S4 is up: loss 0 %";
     for cut in [
         "cut S1 <-> S4",
         "isolate S4",
         "loss S1 -> S4 100 %; cut S1 -> S4",
         "partition S1, S2, S3 | S4",
     ] {
-        let heals_loss = "\nwhen S4 is up: loss 0 %";
-        holds(&format!(
-            "{cut}; {}{heals_loss}",
-            add.replace("heal everything", "heal everything; loss 0 %")
-        ));
+        assert_passes(&format!("{cut}; {add_and_heal}"));
     }
+}
+
+#[test]
+fn changing_a_link_fails_if_its_server_is_never_added() {
     assert_eq!(failures("cut S1 -> S7"), ["there is no S7: cut S1 -> S7"]);
     assert_eq!(failures("isolate S8"), ["there is no S8: isolate S8"]);
 }
 
 #[test]
 fn members_can_be_replaced_by_voters_and_learners() {
-    holds(
+    assert_passes(
         "replace members by S1, S2 and learner S4\nexpect S1 is in joint consensus\n\
          when the members are S1, S2 and learner S4\nexpect S4 is a learner and S3 is no member",
     );
-    holds("replace the members by S1, S4, learners S2, S3\n+200 ms: expect the members are S1, S4 and learners S2, S3");
+    assert_passes(
+        "replace the members by S1, S4, learners S2, S3\n+200 ms: expect the members are S1, S4 and learners S2, S3",
+    );
     // Without learners in the list, any member can be one.
-    holds("add learner S4\n+200 ms: expect the members are S1, S2, S3, S4 and S4 is a learner");
-    holds("remove a follower\n+200 ms: expect the members are S1, S3");
-    holds("add S4\n+200 ms: expect S4 is a voter");
-    holds("replace S3 by S4\n+200 ms: expect the members are S1, S2, S4");
-    holds("make S3 a learner\n+200 ms: expect the members are S1, S2 and learner S3");
+    assert_passes("add learner S4\n+200 ms: expect the members are S1, S2, S3, S4 and S4 is a learner");
+    assert_passes("remove a follower\n+200 ms: expect the members are S1, S3");
+    assert_passes("add S4\n+200 ms: expect S4 is a voter");
+    assert_passes("replace S3 by S4\n+200 ms: expect the members are S1, S2, S4");
+    assert_passes("make S3 a learner\n+200 ms: expect the members are S1, S2 and learner S3");
     assert!(
         error("at 0 ms: remove S2, S3").contains("a leader can only add or remove one server at a time; to change")
     );
@@ -80,7 +84,7 @@ fn members_can_be_replaced_by_voters_and_learners() {
 
 #[test]
 fn conditions_can_check_what_a_server_believes() {
-    holds(
+    assert_passes(
         "cut S1, S2 <-> S3\nremove S3\n+100 ms:\n\
          expect the members are S1, S2 and S3 believes the members are S1, S2, S3\n\
          expect S1 believes S3 is no member and S3 believes that S3 is a voter\n\
@@ -88,6 +92,10 @@ fn conditions_can_check_what_a_server_believes() {
          expect S1 believes S2 has entry 2 and not S1 believes S2 has entry 3\n\
          write x=1 by c1 to S2\n+200 ms: expect c1 believes S1 leads",
     );
+}
+
+#[test]
+fn a_false_belief_is_reported_with_the_actual_ones() {
     let play = play("expect S3 believes the members are S1, S2\nexpect S3 believes S2 leads");
     let situations: Vec<String> = play
         .failures
@@ -148,9 +156,9 @@ fn a_refused_request_is_a_failure() {
 #[test]
 fn a_request_can_wait_until_the_leader_can_do_it() {
     let committed = "has committed an entry of its term: remove S3\nwhen S3 is no member";
-    holds(&format!("crash S1\nwhen the leader {committed}"));
-    holds(&format!("time out S2\nwhen S2 {committed}"));
-    holds("add learner S4\nwhen S1 has committed 2: remove S3\nwhen S3 is no member");
+    assert_passes(&format!("crash S1\nwhen the leader {committed}"));
+    assert_passes(&format!("time out S2\nwhen S2 {committed}"));
+    assert_passes("add learner S4\nwhen S1 has committed 2: remove S3\nwhen S3 is no member");
 }
 
 #[test]
@@ -167,7 +175,7 @@ fn a_refused_request_can_be_expected() {
         "remove S3\nwhen S1 has committed 2: remove S3",
         "transfer leadership to S1",
     ] {
-        holds(script);
+        assert_passes(script);
     }
     let other = failures("remove S3 at S2; remove S3 at S3\nexpect S3 refused");
     assert!(other.len() == 1 && other[0].starts_with("S2 refused"), "{other:?}");
@@ -175,12 +183,12 @@ fn a_refused_request_can_be_expected() {
 
 #[test]
 fn disks_can_fail() {
-    holds(
+    assert_passes(
         "the next write of S2 fails; write x=1 by c1\nwhen S2 failed to write\nexpect S2 is down and S2 crashed\n\
          restart S2\nwhen S2 restarted\n+200 ms: expect S2 has x=1",
     );
-    holds("the disk of S2 fails; write x=1 by c1\n+50 ms: expect S2 is down and S3 is up");
-    holds(
+    assert_passes("the disk of S2 fails; write x=1 by c1\n+50 ms: expect S2 is down and S3 is up");
+    assert_passes(
         "write x=1 by c1 to S1\nwhen S2 is writing: crash S2 in the middle of a write\n\
          expect S2 is down and S2 lacks entry 2",
     );
@@ -188,28 +196,28 @@ fn disks_can_fail() {
         failures("crash S2 in the middle of a write"),
         ["S2 is not writing; wait with \"when S2 is writing\": crash S2 in the middle of a write"]
     );
-    holds("stall the disk of S2\nexpect the disk of S2 is stalled and not the disk of S3 is stalled");
-    holds("disk 30 ms; write x=1 by c1 to S1\n+35 ms: expect S1 has entry 2 and not S1 has entry 2 on disk");
+    assert_passes("stall the disk of S2\nexpect the disk of S2 is stalled and not the disk of S3 is stalled");
+    assert_passes("disk 30 ms; write x=1 by c1 to S1\n+35 ms: expect S1 has entry 2 and not S1 has entry 2 on disk");
 }
 
 #[test]
 fn clocks_can_be_set() {
     // S2 and S3 wait correspondingly longer for a heartbeat.
     let back = "the clock of S2 jumps back by 1 s; set the clock of S3 back by 1 s; crash S1\n+900 ms:";
-    holds(&format!("{back} expect nobody became a candidate in vain").replace(" in vain", " twice"));
-    holds(&format!("{back} expect S2 follows S1\n+500 ms: expect S2 or S3 leads"));
-    holds("the clock of S2 jumps forward by 1 s\nwhen S2 is a candidate");
-    holds("the clock of S2 runs 5 % fast\nexpect the clock of S2 runs 5 % fast and the clock of S1 runs right");
+    assert_passes(&format!("{back} expect nobody became a candidate twice"));
+    assert_passes(&format!("{back} expect S2 follows S1\n+500 ms: expect S2 or S3 leads"));
+    assert_passes("the clock of S2 jumps forward by 1 s\nwhen S2 is a candidate");
+    assert_passes("the clock of S2 runs 5 % fast\nexpect the clock of S2 runs 5 % fast and the clock of S1 runs right");
     assert!(error("at 0 ms: the clock of S1 jumps by 5 ms").contains("expected \"forward\" or \"back\""));
 }
 
 #[test]
 fn messages_are_selected_by_what_they_carry() {
-    holds(
+    assert_passes(
         "drop every entries with x=1 to S2; write x=1 by c1 to S1\n+50 ms: expect S3 has entry 2 and S2 lacks entry 2",
     );
-    holds("write x=1 by c1 to S1\nexpect a request with x=1 is in flight and not a vote is in flight");
-    holds(
+    assert_passes("write x=1 by c1 to S1\nexpect a request with x=1 is in flight and not a vote is in flight");
+    assert_passes(
         "drop the next request with x=1 to S1 from c1; write x=1 by c1 to S1\n+50 ms: expect S1 missed request from c1",
     );
 }
@@ -223,87 +231,39 @@ fn a_message_must_be_in_flight_to_be_dropped() {
 }
 
 #[test]
-fn conditions_cover_server_states_and_events() {
-    holds("pause S2\nexpect S2 is paused and S2 was paused\nresume S2\nexpect S2 resumed and not S2 is paused");
-    holds("take a snapshot on S1\nexpect S1 has a snapshot up to 1 and S1 took a snapshot and not S2 has a snapshot");
-    holds("cut S1 -> S2\nexpect S1 cannot reach S2 and S2 can reach S1");
-    holds("isolate S2; heal the link between S2 and S3; isolate S3\nexpect S3 is isolated and S2 is isolated");
-    holds("isolate S2\nexpect S2 is isolated and not S1 is isolated and the leader is S1 and S1 believes it leads");
-    holds("isolate S2; time out S2\n+10 ms: expect S2 has 1 vote");
-    holds(
-        "isolate S3; transfer leadership to S3\nexpect S1 began to transfer leadership to S3\n\
-         +500 ms: expect S1 gave up the transfer to S3",
+fn conditions_cover_pauses_and_snapshots() {
+    assert_passes("pause S2\nexpect S2 is paused and S2 was paused\nresume S2\nexpect S2 resumed and not S2 is paused");
+    assert_passes(
+        "take a snapshot on S1\nexpect S1 has a snapshot up to 1 and S1 took a snapshot and not S2 has a snapshot",
     );
-    holds("remove S1\nwhen S1 stepped down");
-    holds("time out S2\n+1 ms: expect not S2 has its vote on disk\n+5 ms: expect S2 has its vote on disk");
-    let leases = "set options: check-quorum\n+100 ms: set lease drift: 1 %\n+200 ms: expect S1 has a lease";
-    holds(&format!(
-        "{leases}\nisolate S1\n+140 ms: expect S1 leads and not S1 has a lease"
-    ));
-    holds(
-        "set options: pre-vote; crash S1\nwhen S2 or S3 asks for pre-votes\n\
-         when S2 would vote for S3 or S3 would vote for S2",
-    );
-}
-
-/// The code in the tables of a section of the manual. Code with an ellipsis and fragments of other examples are left
-/// out.
-fn examples(heading: &str) -> Vec<String> {
-    let manual = include_str!("../../../docs/scenarios.md").replace("\r\n", "\n");
-    let (_, section) = manual
-        .split_once(&format!("\n## {heading}\n"))
-        .expect("the manual has the section");
-    let section = section.split("\n## ").next().unwrap_or_default();
-    let rows = section.lines().filter(|line| line.starts_with('|'));
-    // The first column has names, except for settings.
-    let columns = rows.map(|row| match heading {
-        "Settings" => row.to_string(),
-        _ => row.splitn(3, '|').nth(2).unwrap_or_default().to_string(),
-    });
-    let code = columns.flat_map(|row| {
-        let pieces = row.replace("\\|", "\u{1}");
-        let code: Vec<String> = pieces.split('`').skip(1).step_by(2).map(String::from).collect();
-        code
-    });
-    let code = code.map(|code| code.replace('\u{1}', "|"));
-    let parts = [
-        "slow",
-        "right",
-        "forward",
-        "vote",
-        "term",
-        "the leader",
-        "fresh x=1",
-        "no x",
-        "not as expected",
-        "standard",
-        "none",
-    ];
-    code.filter(|code| !code.contains('…') && !parts.contains(&&**code))
-        .collect()
 }
 
 #[test]
-fn the_examples_of_the_manual_are_understood() {
-    for (heading, before, after, least) in [
-        ("Settings", "", "\nat 0 ms: crash S1", 20),
-        ("Instructions", "at 0 ms: ", "", 40),
-        ("Conditions", "at 0 ms: expect ", "", 80),
-        ("Conditions", "at 0 ms: expect ", " within 1 s", 80),
-        ("Conditions", "when ", " within 1 s: crash S1", 80),
-        ("Conditions", "then: say: Go.\n  goal: ", " for 1 s", 80),
-    ] {
-        let examples = examples(heading);
-        assert!(examples.len() > least, "{heading}: {}", examples.len());
-        for example in examples {
-            let scenario = Scenario::parse(&format!("title: t\n{before}{example}{after}"));
-            // Leases need another setting.
-            let error = scenario
-                .err()
-                .filter(|error| !matches!(error.kind, ParseErrorKind::Config(_)));
-            assert_eq!(error, None, "{example}");
-        }
-    }
+fn conditions_cover_links() {
+    assert_passes("cut S1 -> S2\nexpect S1 cannot reach S2 and S2 can reach S1");
+    assert_passes("isolate S2; heal the link between S2 and S3; isolate S3\nexpect S3 is isolated and S2 is isolated");
+    assert_passes(
+        "isolate S2\nexpect S2 is isolated and not S1 is isolated and the leader is S1 and S1 believes it leads",
+    );
+}
+
+#[test]
+fn conditions_cover_elections_and_leadership() {
+    assert_passes("isolate S2; time out S2\n+10 ms: expect S2 has 1 vote");
+    assert_passes(
+        "isolate S3; transfer leadership to S3\nexpect S1 began to transfer leadership to S3\n\
+         +500 ms: expect S1 gave up the transfer to S3",
+    );
+    assert_passes("remove S1\nwhen S1 stepped down");
+    assert_passes("time out S2\n+1 ms: expect not S2 has its vote on disk\n+5 ms: expect S2 has its vote on disk");
+    let leases = "set options: check-quorum\n+100 ms: set lease drift: 1 %\n+200 ms: expect S1 has a lease";
+    assert_passes(&format!(
+        "{leases}\nisolate S1\n+140 ms: expect S1 leads and not S1 has a lease"
+    ));
+    assert_passes(
+        "set options: pre-vote; crash S1\nwhen S2 or S3 asks for pre-votes\n\
+         when S2 would vote for S3 or S3 would vote for S2",
+    );
 }
 
 #[test]

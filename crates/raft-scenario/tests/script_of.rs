@@ -10,14 +10,17 @@ use raft_sim::{
     World, kv,
 };
 
-/// Checks the script of a recording, and returns it.
-fn reproduces(recording: &Recording, end: Moment) -> String {
+/// Writes a recording as a script, checks that the script plays the same history up to `end`, and returns it.
+fn assert_reproduced(recording: &Recording, end: Moment) -> String {
     let text = script_of(recording, end, "t");
     let mut scenario = Scenario::parse(&text).unwrap_or_else(|error| panic!("{text}{error}"));
+    // An inexact line would be marked with a comment.
     assert!(!text.contains('#'), "{text}");
+    // A script only has this setting if it can matter.
     if !text.contains("take a snapshot") {
         scenario.config.manual_retention = recording.config.manual_retention;
     }
+
     let play = scenario.play();
     let mut timeline = Timeline::replay(recording.clone());
     timeline.seek(end);
@@ -41,8 +44,8 @@ fn reproduces(recording: &Recording, end: Moment) -> String {
 fn included_scenarios_are_reproduced() {
     for included in included::all() {
         let play = included.scenario().play();
-        reproduces(&play.recording, play.end);
-        reproduces(&play.recording, play.stops[0].moment);
+        assert_reproduced(&play.recording, play.end);
+        assert_reproduced(&play.recording, play.stops[0].moment);
     }
 }
 
@@ -54,7 +57,7 @@ fn a_script_uses_the_ordinary_words() {
         at 100 ms:\n    isolate S3\n    cut S1 <-> S2\n    write x=1 by c1 to S1\n    try to remove S3 at S2\n\
         at 2 s\n";
     let play = Scenario::parse(text).unwrap().play();
-    assert_eq!(reproduces(&play.recording, play.end), text);
+    assert_eq!(assert_reproduced(&play.recording, play.end), text);
 }
 
 #[test]
@@ -75,13 +78,13 @@ fn random_recordings_are_reproduced() {
             command.into_iter().for_each(|command| timeline.record(command));
         }
         dice.step(&mut timeline);
-        texts += &reproduces(timeline.recording(), timeline.moment());
+        texts += &assert_reproduced(timeline.recording(), timeline.moment());
         // The end can also be in the past.
         timeline.seek(Moment {
             step: dice.below(timeline.moment().step),
             ..timeline.moment()
         });
-        reproduces(timeline.recording(), timeline.moment());
+        assert_reproduced(timeline.recording(), timeline.moment());
     }
     assert_eq!(kinds.len(), 33, "every kind of command");
     for rare in [
@@ -137,6 +140,7 @@ fn a_step_can_leave_out_everything_that_is_due() {
     assert_eq!((play.end.step, play.failures), (0, vec![]));
 }
 
+/// Makes random configurations and commands. Odd values like 100,001 µs show that a script loses no precision.
 struct Dice(Random);
 
 impl Dice {

@@ -1,0 +1,141 @@
+//! What instructions do to the cluster, and how one fails if it cannot be carried out.
+
+use playground_text::Lang;
+use raft_core::{NodeId, SettingsError};
+use raft_scenario::{FailureKind, Scenario};
+
+use crate::support::{HEAD, parse_error, replay_problems};
+
+#[test]
+fn duplicates_are_not_duplicated() {
+    let rest =
+        "servers: 3\nat 0 ms: duplicate every message\nwhen the leader leads\n+100 ms: expect everybody has 1 entry";
+    let play = Scenario::parse(&format!("{HEAD}{rest}")).unwrap().play();
+    assert_eq!(play.failures, []);
+    assert_eq!(replay_problems(&play), [""; 0]);
+}
+
+/// The failures of a script in a cluster of three, and the number of its commands.
+fn failures_and_command_count(script: &str) -> (Vec<FailureKind>, usize) {
+    let scenario = Scenario::parse(&format!("{HEAD}servers: 3\n{script}")).unwrap();
+    let play = scenario.play();
+    let kinds = play.failures.into_iter().map(|failure| failure.kind);
+    (kinds.collect(), play.recording.commands.len())
+}
+
+/// An instruction without any effect is a failure.
+#[test]
+fn instructions_for_missing_servers_fail() {
+    for (instruction, missing) in [
+        ("crash S7", Some(7)),
+        ("crash S1, S7", Some(7)),
+        ("restart S4", Some(4)),
+        ("cut S1 -> S1", None),
+        ("partition the leader | the rest", None),
+        ("the disk of S7 takes 2 ms", Some(7)),
+        ("the clock of S7 runs 5 % fast", Some(7)),
+        ("transfer leadership to S7", Some(7)),
+        ("remove S1 at S7", Some(7)),
+        ("transfer leadership to the leader", None),
+        ("write x=1 by c1 to S7", Some(7)),
+        ("read x by c1 to S7", Some(7)),
+        ("remove S7", Some(7)),
+    ] {
+        let kind = missing.map_or(FailureKind::NoMatch, |id| FailureKind::NoServer(NodeId(id)));
+        assert_eq!(
+            failures_and_command_count(&format!("at 10 ms: {instruction}")),
+            (vec![kind], 0),
+            "{instruction}"
+        );
+    }
+    let at_once = failures_and_command_count("at 0 ms: time out S1\nwhen S1 leads: crash S4");
+    assert_eq!(at_once, (vec![FailureKind::NoServer(NodeId(4))], 1));
+    // A server that has been added exists from then on.
+    let later =
+        failures_and_command_count("at 0 ms: time out S1\nwhen S1 has all matched: add voter S4\nthen: crash S4");
+    assert_eq!(later, (vec![], 3));
+}
+
+#[test]
+fn unknown_server_lists_the_existing_ones() {
+    let text = format!("{HEAD}servers: 3\noptions of S9: pre-vote\nat 0 ms: crash S1");
+    let failure = Scenario::parse(&text).unwrap().play().failures.remove(0);
+    assert_eq!(
+        (failure.to_string(), failure.situation.text(Lang::En)),
+        (
+            "line 6, at 0 ms: there is no S9: options of S9: pre-vote".to_string(),
+            "the servers are S1, S2, S3".to_string()
+        )
+    );
+}
+
+#[test]
+fn invalid_settings_are_not_applied() {
+    let too_slow = FailureKind::Settings(SettingsError::HeartbeatTooSlow);
+    assert_eq!(
+        failures_and_command_count("at 10 ms: set heartbeat: 10 s"),
+        (vec![too_slow.clone()], 0)
+    );
+    let text = format!("{HEAD}at 10 ms: set heartbeat: 10 s");
+    assert_eq!(
+        Scenario::parse(&text).unwrap().play().failures[0].to_string(),
+        "line 5, at 10 ms: this cannot be set because the heartbeat interval must be less than the minimum election \
+         timeout: set heartbeat: 10 s"
+    );
+    // The settings are valid if they are changed one after the other.
+    let both = "set heartbeat: 10 s\n    set election timeout: 20 to 30 s";
+    assert_eq!(
+        failures_and_command_count(&format!("at 10 ms:\n    {both}")),
+        (vec![too_slow], 1)
+    );
+    let other_way_round = "set election timeout: 20 to 30 s\n    set heartbeat: 10 s";
+    assert_eq!(
+        failures_and_command_count(&format!("at 10 ms:\n    {other_way_round}")),
+        (vec![], 2)
+    );
+}
+
+#[test]
+fn redundant_crashes_and_restarts_are_harmless() {
+    let script = "at 0 ms: restart S1; resume S1; crash S2\n+1 ms: crash S2\nexpect S1 is up and S2 is down";
+    assert_eq!(failures_and_command_count(script), (vec![], 4));
+}
+
+/// For example, a cluster that enables an option one server at a time, or that has one slow server.
+#[test]
+fn servers_can_differ_in_their_settings() {
+    let settings = |script: &str| {
+        let text = format!("{HEAD}servers: 3\n{script}");
+        let play = Scenario::parse(&text)
+            .unwrap_or_else(|error| panic!("{text}\n{error}"))
+            .play();
+        assert_eq!(play.failures, [], "{script}");
+        assert_eq!(replay_problems(&play), [""; 0], "{script}");
+        let nodes = play
+            .world
+            .servers()
+            .iter()
+            .map(|server| server.node().unwrap().settings().clone());
+        let settings = nodes.map(|settings| (settings.pre_vote, settings.heartbeat_interval_us / 1_000));
+        settings.collect::<Vec<_>>()
+    };
+    let usual = (false, 75);
+    let head = "options of S2: pre-vote\nheartbeat of S1 and S2: 50 ms\nat 0 ms: expect nobody leads";
+    assert_eq!(settings(head), [(false, 50), (true, 50), usual]);
+    // Servers keep their own settings after a crash and after a change of the rules. New settings for all servers
+    // replace them.
+    let later = "options of S2: pre-vote\nat 0 ms: crash S2; switch off majority\n+1 ms: restart S2";
+    assert_eq!(settings(later), [usual, (true, 75), usual]);
+    assert_eq!(
+        settings(&format!("{later}\n+1 ms: set options of S3: pre-vote")),
+        [usual, (true, 75), (true, 75)]
+    );
+    assert_eq!(
+        settings(&format!("{later}\n+1 ms: set heartbeat: 60 ms")),
+        [(false, 60); 3]
+    );
+    assert_eq!(
+        parse_error("without of S2: majority"),
+        "line 5, column 1: this setting applies to all servers; write it without \"of\""
+    );
+}

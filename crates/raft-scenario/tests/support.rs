@@ -1,0 +1,41 @@
+//! Helpers that several test files share.
+
+use playground_text::ServerNames;
+use raft_scenario::{Play, Scenario};
+use raft_sim::Timeline;
+
+/// A title and a description in both languages. The line after them is line 5.
+pub(crate) const HEAD: &str = "title: t\n标题：题\ntext: t\n说明：文\n";
+
+/// The error for a scenario that continues [`HEAD`] with these lines, or "no error".
+pub(crate) fn parse_error(rest: &str) -> String {
+    let scenario = Scenario::parse_without_suggestions(&format!("{HEAD}{rest}"), ServerNames::default());
+    scenario.map_or_else(|error| error.to_string(), |_| "no error".to_string())
+}
+
+/// Replays a script's recording. The result is empty if that gives the same history.
+pub(crate) fn replay_problems(play: &Play) -> Vec<String> {
+    let mut timeline = Timeline::replay(play.recording.clone());
+    timeline.seek(play.end);
+    let world = timeline.world();
+    let same = (world.trace_hash(), world.moment(), world.events()) == (play.trace_hash, play.end, play.world.events());
+    let kept = *timeline.recording() == play.recording;
+    if same && kept {
+        Vec::new()
+    } else {
+        vec!["its recording replays as another history".to_string()]
+    }
+}
+
+const SEEDS: u64 = 20;
+
+/// Plays a script, which begins with its settings, once for each seed.
+#[track_caller]
+pub(crate) fn assert_passes(script: &str) {
+    for seed in 1..=SEEDS {
+        let scenario = format!("title: t\nseed: {seed}\n{script}");
+        let play = Scenario::parse(&scenario).expect("the script parses").play();
+        let failures: Vec<String> = play.failures.iter().map(ToString::to_string).collect();
+        assert!(failures.is_empty(), "{scenario}\n{}", failures.join("\n"));
+    }
+}
