@@ -83,7 +83,7 @@ fn play(options: &Options) -> Result<ExitCode, String> {
     let mut attempts = Attempts::new(scenario.clone());
     let play = attempts.play();
     if let Some(note) = attempts.note() {
-        let _ = writeln!(std::io::stderr(), "{}: {}", escaped(file), note.text(locale));
+        let _ = writeln!(std::io::stderr(), "{}: {}", escaped(file), escaped(&note.text(locale)));
     }
     if let Some(file) = &options.trace {
         let mut trace = String::new();
