@@ -1,7 +1,7 @@
 // Reads a list that is not a table. In a chat or in emails, a link belongs to its sender. Without senders, it belongs
 // to the name beside or above it.
 
-import { EMAIL, isKnownHeading, kindOfHeading } from "./columns.js";
+import { EMAIL, kindOfHeading } from "./columns.js";
 import { ADDRESS, LINK_MARK, isWork, linksIn } from "./links.js";
 import { isTitle, mayBeName, trimmed } from "./names.js";
 import { messagesIn } from "./senders.js";
@@ -21,6 +21,10 @@ const WRAPPED_ATTRIBUTION = /^([> ]*On .*\d.*(?<!wrote: *))\n[> ]*((?!On ).*wrot
 const WRAPPED_DASH = /(\nOP)?\n — \n?/g;
 /** WeChat quotes a message as 「name：message」. */
 const WECHAT_QUOTE = /^「[^」]*[:：][^」]*」$/gm;
+/** LINE's export puts tabs between the time, the sender and the message. */
+const LINE_HEADER = /^(.{0,3}\d:\d\d.{0,3})\t([^\t\n]+)\t/gm;
+/** A form can ask for an ID or an email address before the name. */
+const FIELD_ABOVE_NAME = /^(.+[:：] *[\w.@+-]+ *)\n((?:name|姓名) *[:：].*)/gim;
 /** In WeChat's sign-up chain, one message lists the links of many students. */
 const CHAIN = /^#(接龙|Group Note)/;
 /** What WhatsApp and QQ write as if it were somebody's message. */
@@ -33,25 +37,27 @@ const BARE_ID = /\b\d{3,}\b(?![:/.-]\d)/g;
 const LIST_NUMBER = /^(?:\d{1,3}[.、)）]|[-*•] )\s*/;
 
 /**
+ * Splits a text into lines, and rewrites them so that each message begins with a header of one line.
  * @param {string} text
  * @returns {Line[]}
  */
 export function linesOf(text) {
-  const unwrapped = text.replace(WRAPPED_ATTRIBUTION, "$1 $2").replace(WRAPPED_DASH, " — ").replace(WECHAT_QUOTE, ">");
-  return unwrapped
-    .trim()
-    .split("\n")
-    .map((written) => {
-      const addresses = (written.match(ADDRESS) ?? []).filter((address) => linksIn(address).length > 0);
-      const [margin] = /^[>\s]*/.exec(written) ?? [""];
-      const words = written
-        .slice(margin.length)
-        .replace(ADDRESS, (address) => (addresses.includes(address) ? LINK_MARK : ""))
-        .replace(new RegExp(`[<("“]${LINK_MARK}[>)"”]`, "g"), LINK_MARK)
-        .replace(/\s/g, " ")
-        .replace(/ {3,}/g, "  ");
-      return { text: words.trim(), depth: margin.split(">").length - 1, isIndented: margin !== "", addresses };
-    });
+  let rewritten = text.replace(WRAPPED_ATTRIBUTION, "$1 $2").replace(WRAPPED_DASH, " — ").replace(WECHAT_QUOTE, ">");
+  if (text.startsWith("[LINE]")) rewritten = rewritten.replace(LINE_HEADER, "[$1] <$2> ");
+  const beginsWithField = text.search(FIELD_ABOVE_NAME) < text.search(/^(name|姓名)/im);
+  if (beginsWithField) rewritten = rewritten.replace(FIELD_ABOVE_NAME, "$2\n$1");
+
+  return rewritten.split("\n").map((written) => {
+    const addresses = (written.match(ADDRESS) ?? []).filter((address) => linksIn(address).length > 0);
+    const [margin] = /^[>\s]*/.exec(written) ?? [""];
+    const words = written
+      .slice(margin.length)
+      .replace(ADDRESS, (address) => (addresses.includes(address) ? LINK_MARK : ""))
+      .replace(new RegExp(`[<("“]${LINK_MARK}[>)"”]`, "g"), LINK_MARK)
+      .replace(/\s/g, " ")
+      .replace(/ {3,}/g, "  ");
+    return { text: words.trim(), depth: margin.split(">").length - 1, isIndented: margin !== "", addresses };
+  });
 }
 
 /**
@@ -59,7 +65,7 @@ export function linesOf(text) {
  * @returns {Row[]} Rows whose two cells are a name and a link.
  */
 export function readChat(lines) {
-  const [top, ...messages] = messagesIn(withNamesFirst(lines));
+  const [top, ...messages] = messagesIn(lines);
   // Above a chat, a line without a link is a date or the group's name.
   const isChat = messages.some(({ sender }) => sender);
   const rows = readNames(top.lines).filter((row) => !isChat || hasLink(row));
@@ -92,20 +98,6 @@ function withoutRepeats(rows) {
   });
 }
 
-/**
- * A form can ask for the ID before the name. This swaps the two lines, because a message begins with its sender.
- * @param {Line[]} lines
- */
-function withNamesFirst(lines) {
-  const isName = (/** @type {Line | undefined} */ line) => /^(name|姓名) *[:：]/i.test(line?.text ?? "");
-  const isIdAboveName = (/** @type {number} */ nth) =>
-    nth >= 0 && isName(lines[nth + 1]) && idsIn(lines[nth].text).length > 0;
-  if (!isIdAboveName(lines.findIndex(isName) - 1)) return lines;
-  const swapped = [...lines];
-  for (const nth of lines.keys()) if (isIdAboveName(nth)) swapped.splice(nth, 2, lines[nth + 1], lines[nth]);
-  return swapped;
-}
-
 /** @param {Message} message */
 function rowsOfMessage({ sender, lines, isQuoted }) {
   if (lines.some(({ text }) => CHAIN.test(text))) return readNames(lines.filter(({ text }) => LIST_NUMBER.test(text)));
@@ -114,9 +106,8 @@ function rowsOfMessage({ sender, lines, isQuoted }) {
   if (isQuoted) return addresses.filter(isWork).map((address) => ({ ...rowOf(sender, address), isQuoted }));
   if (addresses.length === 0) return NOTICE.test(`${sender} ${lines[0]?.text}`) ? [] : [rowOf(sender, "")];
 
-  const ids = new Set(
-    lines.flatMap(({ text }) => idsIn(text.replace(sender, "").trim())).filter((id) => !sender.includes(id)),
-  );
+  const given = lines.flatMap(({ text }) => idsIn(text.replace(sender, "").trim()));
+  const ids = new Set(given.filter((id) => !sender.includes(id)));
   const name = [sender, ...[...ids].map((id) => (EMAIL.test(id) ? `<${id}>` : `(${id})`))].join(" ");
   return addresses.map((address) => rowOf(name, address));
 }
@@ -150,7 +141,7 @@ function readNames(lines) {
   for (const { text, addresses } of filled) {
     const label = labelOf(text);
     if (addresses.length === 0) {
-      if (mayBeName(label) && !isTitle(label) && !isHeaderRow(label)) above.push(label);
+      if (mayBeName(label) && !isTitle(label)) above.push(label);
       continue;
     }
     // The first line can also be "Übung 3: …" or "Dr. Wu: Here is the homework: …".
@@ -181,12 +172,6 @@ function labelOf(text) {
   const labels = parts.map((part) => trimmed(part.split(/[:：](?!\d\d)/)[0]));
   return labels.find((label) => /[\p{L}\d]/u.test(label)) ?? "";
 }
-
-/**
- * Whether a line heads columns that are aligned with spaces.
- * @param {string} text
- */
-const isHeaderRow = (text) => text.split(" ").filter(isKnownHeading).length > 1;
 
 /** @type {(name: string, address: string) => Row} */
 const rowOf = (name, address) => ({ cells: [name, address], links: linksIn(address) });

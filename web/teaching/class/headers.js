@@ -59,10 +59,8 @@ export const LOOSE_HEADERS = [
   pattern(raw`[[(]?${TIME}(?:[\])] ?| )(?:- )?${NAME}${MESSAGE}`),
   pattern(raw`\[${TIME}\] ${NAME}`),
 ];
-/** WeChat on a phone copies no times. */
-export const COLON_HEADERS = [pattern(`${NAME}:`), pattern(`${NAME}：`)];
-/** Telegram on macOS writes "> Ann:". A line's text no longer has the quote marker. */
-export const QUOTED_HEADER = pattern(`${NAME}:`);
+/** Headers without a time: "> Ann:" from Telegram on macOS, and "Ann:" from WeChat on a phone. */
+export const COLON_HEADERS = [pattern(`> ${NAME}:`), pattern(`${NAME}:`), pattern(`${NAME}：`)];
 /** Slack and WeChat can put the time below the name. */
 export const ONLY_TIME = pattern(raw`(?::[\w+-]+: *)?${TIME}`);
 /** Words that come before a time without being a name. */
@@ -80,7 +78,7 @@ export const ATTRIBUTIONS = [
  * Whether a line is a header that can have a comma or a tab, which makes a chat look like a table.
  * @param {{ text: string }} line
  */
-export const isHeaderWithSeparator = ({ text }) => [WHATSAPP, TELEGRAM, ...ZOOM].some((header) => header.test(text));
+export const isHeaderWithSeparator = ({ text }) => Boolean(headerIn(text, [WHATSAPP, TELEGRAM, IRC, ...ZOOM]));
 
 /**
  * Parses a line with the first pattern that finds a name in it.

@@ -75,10 +75,9 @@ function completed(text, address, end, isWhole) {
     const beginsField = /&[a-z]*\d?;?$/.test(candidate) || piece.startsWith("&");
     if (isComplete && !beginsField) break;
 
-    const pieceEnd = PIECE.lastIndex;
     candidate += piece;
     const fields = decodedFields(candidate);
-    if (fields > best.fields) best = { whole: candidate, end: pieceEnd, fields };
+    if (fields > best.fields) best = { whole: candidate, end: PIECE.lastIndex, fields };
   }
   return best;
 }

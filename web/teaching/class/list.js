@@ -1,8 +1,10 @@
 // Parses the text that a teacher pastes into rows, one for each student or link.
 
 import { linesOf, readChat } from "./chat.js";
+import { isKnownHeading } from "./columns.js";
 import { isHeaderWithSeparator } from "./headers.js";
 import { withLinksJoined } from "./links.js";
+import { messagesIn } from "./senders.js";
 import { readTable } from "./table.js";
 
 /**
@@ -34,7 +36,13 @@ export async function readList(pasted, isWhole, checkpoint = async () => {}) {
   const text = await withLinksJoined(visible, isWhole, checkpoint);
   await checkpoint();
 
-  const lines = linesOf(text);
+  const lines = linesOf(text.trim());
   const table = lines.some(isHeaderWithSeparator) ? undefined : readTable(text);
-  return table ?? { headings: undefined, isChat: true, kinds: ["name", "link"], rows: readChat(lines), titleRows: 0 };
+  if (table?.headings?.some(isKnownHeading)) return table;
+
+  // Messages such as "Sorry, <link>" look like rows too, but in a chat, there are several and each has a sender.
+  const withLinks = messagesIn(lines).filter((message) => message.lines.some(({ addresses }) => addresses.length > 0));
+  const isChat = withLinks.length > 1 && withLinks.every(({ sender }) => sender);
+  if (table && !isChat) return table;
+  return { headings: undefined, isChat: true, kinds: ["name", "link"], rows: readChat(lines), titleRows: 0 };
 }

@@ -8,9 +8,12 @@ const TITLES = [
   /\b(homework|assignment|submissions|lab|puzzle|results|distributed systems)\b/i,
   /^(hw|exercise|problem set|week|course|class|section|group|roster|deadline|exported|generated|downloaded)(?!\p{L})/iu,
   /^(points possible|manual posting|muted|max(imum)? (points|grade)|student, test|test student)\b/i,
-  /^((grand )?total|count|(overall )?average|mean|median|maximum)\s*([:：(\d].*|students.*)?$/i,
-  /^(\d+ (students|rows|responses)|page \d|sep=|#|link$)/i,
-  /^(作业|满分|可能的分数|合计|总计|总?平均|共\s*\d|导出|截止|链接$)|课程|名单|第.{1,3}[周次章]|作业(\s*\d|提交|收集)|统计表|汇总/,
+  /^((grand )?total|count|submitted|(overall )?average|mean|median|maximum)\s*([:：(\d].*|students.*)?$/i,
+  /^(\d+ (students|rows|responses)|page \d|sep=|#|link$|(open-ended )?response$)/i,
+  /^(summe|(gesamt)?durchschnitt|gesamt|mittelwert|moyenne|promedio)\b/i,
+  // A course's number, as in "CS 425", a unit in brackets, or headings that are aligned with spaces.
+  /^[A-Z]{2,4} \d{3}\b|^[[(（].*[\])）]$|(\b[Nn]ame|姓名) .*([Ll]ink|URL|链接)/,
+  /^(作业|满分|可能的分数|合计|总计|总?平均|(共|[已未]交)\s*\d|导出|截止|链接$)|课程|名单|第.{1,3}[周次章]|作业(\s*\d|提交|收集)|统计表|汇总/,
 ];
 
 /**

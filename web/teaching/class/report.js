@@ -43,7 +43,7 @@ export function summary({ titleRows }, results, hasHomework, words) {
 
   if (puzzles.length <= 1) return [words("total_solved", solvedIn(counted), counted.length), ...sentences].join(" · ");
   const total = words("total_of_puzzles", solvedIn(counted), counted.length, puzzles.length);
-  const groups = puzzles.map(([title, group]) => words("total_of_puzzle", title, solvedIn(group), group.length));
+  const groups = puzzles.map((own) => words("total_of_puzzle", own[0].grade?.puzzle ?? "", solvedIn(own), own.length));
   return [[total, ...sentences].join(" · "), ...groups].join("\n");
 }
 
@@ -89,10 +89,7 @@ export const columnNames = ({ headings, isChat, kinds }, words) =>
  */
 function note({ row, grade, name, status, submissions, hasOtherName, twins, names, hasNamesake }, words) {
   if (status === "remark") return words("remark");
-  const others = listOf(
-    twins.map((twin) => twin.name || "?"),
-    ", ",
-  );
+  const twinNames = twins.map((twin) => twin.name || "?");
   const sentences = [
     status === "unclear" && words("unclear"),
     status === "repeat" && words("repeat"),
@@ -103,7 +100,8 @@ function note({ row, grade, name, status, submissions, hasOtherName, twins, name
     row.links.length > 1 && words("several_links", row.links.length),
     grade?.reason,
     hasOtherName && words("other_name", grade?.name ?? ""),
-    twins.length > 0 && (grade?.isObvious ? words("obvious_twins", twins.length) : words("twins", others)),
+    twins.length > 0 &&
+      (grade?.isObvious ? words("obvious_twins", twins.length) : words("twins", listOf(twinNames, ", "))),
   ];
   // No space follows a Chinese full stop.
   return sentences.filter(Boolean).join(" ").replaceAll("。 ", "。");

@@ -2,7 +2,7 @@
 
 import { columnsOf, isBlank } from "./columns.js";
 import { differ, normalized } from "./names.js";
-import { groupsOf, identityOf, studentsOf } from "./students.js";
+import { identityOf, studentsOf } from "./students.js";
 
 /** @typedef {import("../../element/web.js").Grade} Grade */
 /** @typedef {import("./list.js").List} List */
@@ -35,41 +35,26 @@ export function resultsOf(list, identifying, grades, hasHomework) {
   const results = list.rows.map((row) => resultOf(row, list, grades));
   if (list.isChat) useSignatures(results);
 
-  const listed = results.filter(({ status }) => status === "repeat");
-  const students = studentsOf(listed.map(({ row }) => identityOf(row.cells, list.kinds, identifying)));
-  const entries = listed.map((result, nth) => {
-    const { name } = identityOf(result.row.cells, list.kinds, columnsOf(list.kinds, "name"));
-    return { result, name, student: students[nth] };
-  });
+  const entries = results
+    .filter(({ status }) => status === "repeat")
+    .map((result) => ({ result, identity: identityOf(result.row.cells, list.kinds, identifying) }));
+  const students = studentsOf(entries).map((own) => own.map(({ result }) => result));
 
   const hasSeveralPuzzles = !hasHomework && puzzlesIn(results).length > 1;
-  for (const own of byStudent(entries)) {
-    const ownResults = own.map(({ result }) => result);
-    const submissions = hasSeveralPuzzles ? groupsOf(ownResults, ({ grade }) => grade?.puzzle) : [ownResults];
+  for (const own of students) {
+    const submissions = hasSeveralPuzzles ? groupsOf(own, ({ grade }) => grade?.puzzle) : [own];
     submissions.forEach(countBest);
   }
-  noteNames(entries);
-  noteTwins(entries);
+  addNotes(students, list.kinds);
   return results;
 }
 
-/** @typedef {{ result: Result, name: string, student: number }} Entry A result with its student's name and number. */
-
-/** @param {Entry[]} entries */
-const byStudent = (entries) => groupsOf(entries, ({ student }) => student);
-
 /**
- * Each puzzle's title, with its results.
+ * Groups the results that are for a puzzle by its title.
  * @param {Result[]} results
- * @returns {[title: string, results: Result[]][]}
  */
-export function puzzlesIn(results) {
-  const groups = groupsOf(
-    results.filter(({ grade }) => grade?.puzzle),
-    ({ grade }) => grade?.puzzle,
-  );
-  return groups.map((group) => [group[0].grade?.puzzle ?? "", group]);
-}
+export const puzzlesIn = (results) =>
+  groupsOf(results, ({ grade }) => grade?.puzzle).filter(([first]) => first.grade?.puzzle);
 
 /**
  * @param {Row} row
@@ -122,29 +107,26 @@ function countBest(own) {
 }
 
 /**
- * Marks the students who have several names, and those who share a name, so that the teacher can check them.
- * @param {Entry[]} entries
+ * Notes what the teacher should check: a student with several names, and students who share a name or a run.
+ * @param {Result[][]} students Each student's results.
+ * @param {List["kinds"]} kinds
  */
-function noteNames(entries) {
-  const named = entries.filter(({ name }) => name);
-  for (const own of byStudent(entries)) {
-    const names = [...new Set(own.map(({ name }) => name).filter(Boolean))];
-    if (!names.some((one) => names.some((other) => differ(one, other)))) continue;
-    for (const { result } of own) result.names = names;
-  }
-  for (const alike of groupsOf(named, ({ name }) => normalized(name))) {
-    const hasNamesake = byStudent(alike).length > 1;
-    for (const { result } of alike) result.hasNamesake = hasNamesake;
-  }
-}
+function addNotes(students, kinds) {
+  const nameOf = (/** @type {Result} */ { row }) => identityOf(row.cells, kinds, columnsOf(kinds, "name")).name;
+  const entries = students.flatMap((own, student) => own.map((result) => ({ result, student })));
 
-/** @param {Entry[]} entries */
-function noteTwins(entries) {
+  for (const own of students) {
+    const names = [...new Set(own.map(nameOf).filter(Boolean))];
+    if (!names.some((one) => names.some((other) => differ(one, other)))) continue;
+    for (const result of own) result.names = names;
+  }
+  for (const alike of groupsOf(entries, ({ result }) => normalized(nameOf(result)) || result)) {
+    for (const { result, student } of alike) result.hasNamesake = alike.some((other) => other.student !== student);
+  }
   for (const alike of groupsOf(entries, ({ result }) => result.grade?.run || result)) {
-    const students = byStudent(alike);
-    for (const own of students) {
-      const twins = students.filter((other) => other !== own).map(([first]) => first.result);
-      for (const { result } of own) result.twins = twins;
+    const onePerStudent = groupsOf(alike, ({ student }) => student).map(([first]) => first);
+    for (const { result, student } of alike) {
+      result.twins = onePerStudent.filter((twin) => twin.student !== student).map((twin) => twin.result);
     }
   }
 }
@@ -156,3 +138,19 @@ function noteTwins(entries) {
  */
 const compare = (one, other) =>
   VERDICTS.indexOf(other?.verdict) - VERDICTS.indexOf(one?.verdict) || (one?.moves ?? 0) - (other?.moves ?? 0);
+
+/**
+ * @template T
+ * @param {T[]} items
+ * @param {(item: T) => unknown} keyOf
+ * @returns {T[][]}
+ */
+function groupsOf(items, keyOf) {
+  const groups = new Map();
+  for (const item of items) {
+    const key = keyOf(item);
+    if (!groups.has(key)) groups.set(key, []);
+    groups.get(key).push(item);
+  }
+  return [...groups.values()];
+}

@@ -5,13 +5,13 @@ import { EMAIL, isBlank } from "./columns.js";
 import { differ, isDamaged, normalized } from "./names.js";
 
 /**
- * What a row's checked columns say about its student. A missing value is "".
+ * What a row's checked columns say about its student. Rows are matched by keys. A key is an ID, an email address or a
+ * name, followed by the other checked columns, such as a class, which must therefore match too.
  * @typedef {object} Identity
- * @property {string[]} ids One for each column.
- * @property {string[]} emails
+ * @property {string[]} ids One for each column of IDs, or "" where the ID is missing.
  * @property {string} name
- * @property {string} rest The other checked columns, such as a class. One student's rows always agree in them.
- * @property {boolean} isLegible Whether no cell has lost characters.
+ * @property {string[]} keys The keys of the IDs, then those of the email addresses.
+ * @property {string} nameKey The key of the name, or "" if the name is missing or a cell is damaged.
  */
 
 /** A sender's name can include an ID, as in QQ's "王伟(10001)". */
@@ -30,75 +30,48 @@ export function identityOf(cells, kinds, checked) {
       .map((column) => (isBlank(cells[column]) ? "" : cells[column].trim()));
   const comparable = (text = "") => (isDamaged(text) ? "" : normalized(text));
 
-  const name = textsOf("name").join(" ");
-  return {
-    ids: [...textsOf("id"), ID_IN_NAME.exec(name)?.[1]].map(comparable),
-    emails: [...textsOf("email"), name].map((text) => comparable(EMAIL.exec(text)?.[0])),
-    name: name.replace(ID_IN_NAME, "").replace(EMAIL, "").replace("<>", "").trim(),
-    rest: textsOf("group", "time", "other").map(normalized).join("\t").trimEnd(),
-    isLegible: !checked.some((column) => isDamaged(cells[column])),
-  };
+  const label = textsOf("name").join(" ");
+  const ids = [...textsOf("id"), ID_IN_NAME.exec(label)?.[1]].map(comparable);
+  const emails = [...textsOf("email"), label].map((text) => comparable(EMAIL.exec(text)?.[0]));
+  const name = label.replace(ID_IN_NAME, "").replace(EMAIL, "").replace("<>", "").trim();
+  const others = textsOf("group", "time", "other").map(normalized).join("\t").trimEnd();
+
+  // IDs from different columns never match.
+  const identifiers = [...ids.map((id, column) => id && `${column}:${id}`), ...emails].filter(Boolean);
+  const keys = identifiers.map((identifier) => `${identifier}\n${others}`);
+  // If no ID, email address or name is checked, the other columns take the place of the name.
+  const matchedName = textsOf("id", "email", "name").length > 0 ? normalized(name) : others;
+  const isLegible = !checked.some((column) => isDamaged(cells[column]));
+  return { ids, name, keys, nameKey: matchedName && isLegible ? `${matchedName}\n${others}` : "" };
 }
 
 /**
- * Returns a number for each row. One student's rows get the same number.
- * @param {Identity[]} identities
+ * Groups rows by student. Each row joins the first student who has one of its keys, or else becomes a new student.
+ * @template {{ identity: Identity }} Row
+ * @param {Row[]} rows
+ * @returns {Row[][]}
  */
-export function studentsOf(identities) {
-  // At first, each row is a student of its own.
-  const rows = identities.map((identity, student) => ({ ...identity, student, keys: keysOf(identity) }));
-  mergeByKeys(rows);
-  mergeByName(rows);
-  return rows.map(({ student }) => student);
-}
+export function studentsOf(rows) {
+  /** @type {Map<string, Set<Row[]>>} */
+  const studentsByKey = new Map();
+  const studentsWith = (/** @type {string} */ key) => [...(studentsByKey.get(key) ?? [])];
+  const students = new Set();
 
-/** @typedef {Identity & { student: number, keys: string[] }} NumberedRow */
+  // The rows with the most keys go first, since they tell which IDs, email addresses and names belong together.
+  for (const row of rows.toSorted((one, other) => other.identity.keys.length - one.identity.keys.length)) {
+    const { keys, nameKey } = row.identity;
+    let matches = keys.length > 0 ? keys.flatMap(studentsWith) : studentsWith(nameKey);
+    // A name that several students share does not say whose row this is, so it matches only rows without keys.
+    if (keys.length === 0 && matches.length > 1) matches = matches.filter(([first]) => !first.identity.keys.length);
+    const student = matches.find((own) => !own.some(({ identity }) => areTwoPeople(identity, row.identity))) ?? [];
 
-/**
- * Merges the students who share an ID or an address, unless any two of their rows are clearly different people's.
- * @param {NumberedRow[]} rows
- */
-function mergeByKeys(rows) {
-  const rowsByStudent = rows.map((row) => [row]);
-  const keyed = rows.flatMap((row) => row.keys.map((key) => ({ key, row })));
-  for (const [first, ...others] of groupsOf(keyed, ({ key }) => key)) {
-    const target = rowsByStudent[first.row.student];
-    for (const { row } of others) {
-      const source = rowsByStudent[row.student];
-      if (source === target || source.some((one) => target.some((other) => areTwoPeople(one, other)))) continue;
-      for (const moved of source.splice(0)) {
-        moved.student = first.row.student;
-        target.push(moved);
-      }
+    student.push(row);
+    students.add(student);
+    for (const key of [...keys, nameKey].filter(Boolean)) {
+      studentsByKey.set(key, (studentsByKey.get(key) ?? new Set()).add(student));
     }
   }
-}
-
-/**
- * Gives each row that has neither an ID nor an address to the student with the same name.
- * @param {NumberedRow[]} rows
- */
-function mergeByName(rows) {
-  // If no ID, address or name is checked, the other checked columns decide alone.
-  const isAnonymous = rows.every(({ name, keys }) => !name && keys.length === 0);
-  const named = rows.filter((row) => row.isLegible && (isAnonymous ? row.rest : row.name));
-  for (const namesakes of groupsOf(named, ({ name, rest }) => `${normalized(name)}\n${rest}`)) {
-    const identified = namesakes.filter(({ keys }) => keys.length > 0);
-    const unidentified = namesakes.filter(({ keys }) => keys.length === 0);
-    // If several students have this name, it does not say whose row this is.
-    const isUnique = new Set(identified.map(({ student }) => student)).size === 1;
-    const [owner] = isUnique ? identified : unidentified;
-    for (const row of unidentified) row.student = owner.student;
-  }
-}
-
-/**
- * One text for each ID and address. IDs from different columns never match.
- * @param {Identity} identity
- */
-function keysOf({ ids, emails, rest }) {
-  const keys = [...ids.map((id, column) => id && `${column}:${id}`), ...emails];
-  return keys.filter(Boolean).map((key) => `${key}\n${rest}`);
+  return [...students];
 }
 
 /**
@@ -109,20 +82,4 @@ function keysOf({ ids, emails, rest }) {
 function areTwoPeople(one, other) {
   const hasOtherId = one.ids.some((id, column) => id && other.ids[column] && id !== other.ids[column]);
   return hasOtherId && differ(one.name, other.name);
-}
-
-/**
- * @template T
- * @param {T[]} items
- * @param {(item: T) => unknown} keyOf
- * @returns {T[][]}
- */
-export function groupsOf(items, keyOf) {
-  const groups = new Map();
-  for (const item of items) {
-    const key = keyOf(item);
-    if (!groups.has(key)) groups.set(key, []);
-    groups.get(key).push(item);
-  }
-  return [...groups.values()];
 }
