@@ -1,6 +1,10 @@
 //! Finds what led to a violation, and the Raft rule that is usually to blame.
 //!
 //! Rules that leave clear evidence, such as a double vote, are tried first.
+//!
+//! The checker only reports a *contradiction*: the one or two [`Step`]s that cannot both happen in Raft, such as two
+//! elections in one term. This module looks back through the history for the steps behind them. One bug often breaks
+//! several guarantees in turn, so a violation can also inherit the explanation of an earlier one.
 
 mod commits;
 mod elections;
@@ -15,21 +19,50 @@ use crate::history::{Change, History, Role, Server, ServerId};
 use crate::log::EntryId;
 use crate::violation::{Fact, Guarantee, Step, Violation};
 
+/// The explanation of one violation. The default explains nothing.
+#[derive(Default)]
+struct CauseChain {
+    /// What led to the violation, in any order.
+    steps: Vec<Step>,
+    /// The rule that was most likely broken.
+    rule: Option<Rule>,
+}
+
+impl CauseChain {
+    fn new(steps: Vec<Step>, rule: Rule) -> CauseChain {
+        CauseChain {
+            steps,
+            rule: Some(rule),
+        }
+    }
+
+    fn without_steps(rule: Option<Rule>) -> CauseChain {
+        CauseChain {
+            steps: Vec::new(),
+            rule,
+        }
+    }
+}
+
+/// Fills in each violation's `led_to`, `rule` and `follows_from`. The violations must be in the order in which they
+/// happened.
 pub(crate) fn explain(history: &History, violations: &mut [Violation]) {
     // After a snapshot, logs can differ although no follower has appended without comparing.
     let has_snapshot = |event: u32| installs_snapshot(history.changes(event as usize));
     let logs_differ = violations
         .iter()
         .any(|violation| violation.guarantee == Guarantee::LogMatching && !has_snapshot(violation.event));
+
     for slot in 0..violations.len() {
         let (earlier, rest) = violations.split_at_mut(slot);
         let violation = &mut rest[0];
-        let (mut led_to, rule) = cause(history, violation, earlier, logs_differ);
-        led_to.sort_by_key(|step| step.event);
-        led_to.dedup();
-        led_to.retain(|step| !violation.contradiction.contains(step));
-        violation.led_to = led_to;
+        let CauseChain { mut steps, rule } = cause(history, violation, earlier, logs_differ);
+        steps.sort_by_key(|step| step.event);
+        steps.dedup();
+        steps.retain(|step| !violation.contradiction.contains(step));
+        violation.led_to = steps;
         violation.rule = rule;
+
         if let Some(first) = earlier.iter().find(|first| leads_to(first, violation)) {
             violation.follows_from = first.follows_from.or(Some(first.guarantee));
             violation.rule = first.rule.or(rule);
@@ -42,6 +75,47 @@ pub(crate) fn explain(history: &History, violations: &mut [Violation]) {
         .find(|violation| violation.guarantee == Guarantee::LogMatching);
     if let Some([first, _]) = matching.map(|violation| &mut violation.contradiction[..]) {
         first.event = written_at(history, first).unwrap_or(first.event);
+    }
+}
+
+/// Explains one violation, given the `earlier` ones. `logs_differ` says whether Log Matching is broken too, perhaps
+/// later.
+fn cause(history: &History, violation: &Violation, earlier: &[Violation], logs_differ: bool) -> CauseChain {
+    let last = violation.contradiction.last().copied();
+    let inherited = |guarantee: Guarantee| -> Option<CauseChain> {
+        let cause = earlier.iter().find(|violation| violation.guarantee == guarantee)?;
+        let steps = cause.led_to.iter().chain(&cause.contradiction).copied();
+        Some(CauseChain {
+            steps: steps.collect(),
+            rule: cause.rule,
+        })
+    };
+    let two_leaders = || inherited(Guarantee::ElectionSafety);
+
+    match (violation.guarantee, &violation.contradiction[..]) {
+        (Guarantee::ElectionSafety, [first, second]) => two_leaders_of_a_term(history, first, second),
+        (Guarantee::OneVotePerTerm, [first, second]) => voted_twice(history, first, second),
+        (Guarantee::LeaderCompleteness, [committed, lacks]) => lost_entry(history, committed, lacks),
+        (Guarantee::StateMachineSafety, [first, second]) => inherited(Guarantee::LeaderCompleteness)
+            .or_else(two_leaders)
+            .or_else(|| inherited(Guarantee::LeaderAppendOnly))
+            .unwrap_or_else(|| committed_differently(history, first, second, logs_differ)),
+        (Guarantee::LogMatching, _) => two_leaders()
+            .or_else(|| inherited(Guarantee::LeaderAppendOnly))
+            .unwrap_or(CauseChain::without_steps(Some(Rule::CheckPreviousEntry))),
+        (Guarantee::LeaderAppendOnly, [removed]) => {
+            two_leaders().unwrap_or_else(|| CauseChain::without_steps(overwritten_by_another(history, removed)))
+        }
+        (Guarantee::TermsNeverFall, _) => {
+            let restart = last.and_then(|last| last_restart(history, last.server, 0, last.event));
+            match restart {
+                // The term and the vote are saved together.
+                Some(restart) => CauseChain::new(vec![restart], Rule::PersistVote),
+                None => CauseChain::without_steps(Some(Rule::RefuseLowerTerm)),
+            }
+        }
+        (Guarantee::CommitsNeverFall, [fell]) => CauseChain::without_steps(removed_committed(history, fell)),
+        _ => CauseChain::default(),
     }
 }
 
@@ -60,48 +134,7 @@ fn leads_to(first: &Violation, later: &Violation) -> bool {
 fn written_at(history: &History, has: &Step) -> Option<u32> {
     let Fact::Has { index, .. } = has.fact else { return None };
     let writes = |change: &Change| matches!(*change, Change::Log(slot) if history.log_change(slot).0.keeps < index);
-    (0..=has.event).rev().find(|&event| {
-        let event = event as usize;
-        history.events()[event].server == has.server && history.changes(event).iter().any(writes)
-    })
-}
-
-type CauseChain = (Vec<Step>, Option<Rule>);
-
-/// `logs_differ` says whether Log Matching is broken too, perhaps later.
-fn cause(history: &History, violation: &Violation, earlier: &[Violation], logs_differ: bool) -> CauseChain {
-    let last = violation.contradiction.last().copied();
-    let inherited = |guarantee: Guarantee| -> Option<CauseChain> {
-        let cause = earlier.iter().find(|violation| violation.guarantee == guarantee)?;
-        let steps = cause.led_to.iter().chain(&cause.contradiction).copied();
-        Some((steps.collect(), cause.rule))
-    };
-    let two_leaders = || inherited(Guarantee::ElectionSafety);
-    match (violation.guarantee, &violation.contradiction[..]) {
-        (Guarantee::ElectionSafety, [first, second]) => two_leaders_of_a_term(history, first, second),
-        (Guarantee::OneVotePerTerm, [first, second]) => voted_twice(history, first, second),
-        (Guarantee::LeaderCompleteness, [committed, lacks]) => lost_entry(history, committed, lacks),
-        (Guarantee::StateMachineSafety, [first, second]) => inherited(Guarantee::LeaderCompleteness)
-            .or_else(two_leaders)
-            .or_else(|| inherited(Guarantee::LeaderAppendOnly))
-            .unwrap_or_else(|| committed_differently(history, first, second, logs_differ)),
-        (Guarantee::LogMatching, _) => two_leaders()
-            .or_else(|| inherited(Guarantee::LeaderAppendOnly))
-            .unwrap_or((Vec::new(), Some(Rule::CheckPreviousEntry))),
-        (Guarantee::LeaderAppendOnly, [removed]) => {
-            two_leaders().unwrap_or_else(|| (Vec::new(), overwritten_by_another(history, removed)))
-        }
-        (Guarantee::TermsNeverFall, _) => {
-            let restart = last.and_then(|last| last_restart(history, last.server, 0, last.event));
-            match restart {
-                // The term and the vote are saved together.
-                Some(restart) => (vec![restart], Some(Rule::PersistVote)),
-                None => (Vec::new(), Some(Rule::RefuseLowerTerm)),
-            }
-        }
-        (Guarantee::CommitsNeverFall, [fell]) => (Vec::new(), removed_committed(history, fell)),
-        _ => (Vec::new(), None),
-    }
+    (0..=has.event).rfind(|&event| history.changes_on(has.server, event).iter().any(writes))
 }
 
 /// The last restart of a server between two events.
@@ -116,12 +149,13 @@ fn last_restart(history: &History, server: ServerId, after: u32, until: u32) -> 
     let has_run = history.events()[..event as usize]
         .iter()
         .any(|event| event.server == server);
-    let state = history.state(event as usize + 1);
+    let state = history.state_after(event);
     let Server { term, vote, .. } = *state.server(server);
     let fact = Fact::Restarted { term, vote };
     has_run.then_some(Step { event, server, fact })
 }
 
+/// The voters according to a server, or all servers if the trace does not report its configuration.
 pub(crate) fn voters(history: &History, server: &Server) -> Vec<ServerId> {
     match server.members {
         Some(members) => history.members()[members as usize].voters.clone(),
@@ -134,7 +168,8 @@ fn is_silent(server: &Server) -> bool {
     server.role == Role::Unknown && server.log.last_index() == 0
 }
 
-fn has(history: &History, server: &Server, index: u64, entry: EntryId) -> bool {
+/// Whether the server has this entry at `index`, or has compacted that index.
+fn has_entry(history: &History, server: &Server, index: u64, entry: EntryId) -> bool {
     let mine = server.log.get(index);
     index <= server.log.base() || mine.is_some_and(|mine| history.are_same(mine, entry))
 }

@@ -6,7 +6,11 @@
 //! leader, the votes, and the entry that was first committed at each index. Later events must agree with these. Only
 //! the first violation of each guarantee is kept. Where a gap in the trace could explain it, a [`Doubt`] is raised
 //! instead.
+//!
+//! This file replays the events and checks commit indexes. `votes` checks terms and votes, and `logs` checks the five
+//! guarantees in the paper's figure 3.
 
+mod logs;
 mod votes;
 
 use std::collections::HashMap;
@@ -41,6 +45,7 @@ pub struct Checker {
     state: State,
     /// The first leader of each term, and the event of its election.
     leaders: HashMap<u64, (ServerId, u32)>,
+    /// Each server's first vote in each term.
     votes: HashMap<(ServerId, u64), CastVote>,
     /// Whether the trace has election messages. Without them, a server's promises are inferred from its state.
     has_vote_messages: bool,
@@ -50,16 +55,17 @@ pub struct Checker {
     committed_base: u64,
     /// The first commit of each range of entries, by the range's first index.
     first_committed: Vec<(u64, Step)>,
-    found: Vec<Violation>,
+    violations: Vec<Violation>,
     /// Each kind of doubt with its first event.
     doubts: Vec<(Doubt, u32)>,
 }
 
+/// What the checker remembers about a server, in addition to its state.
 #[derive(Clone, Copy, Debug, Default)]
 struct ServerRecord {
     promises: Promises,
     /// Whether the trace has reported a start of this server.
-    writes_starts: bool,
+    reports_starts: bool,
     /// Whether the server's last line was written in the middle of a state change.
     is_half_changed: bool,
     /// The last commit index that the server has reported since it started.
@@ -95,7 +101,7 @@ impl Checker {
             committed: Vec::new(),
             committed_base: 0,
             first_committed: Vec::new(),
-            found: Vec::new(),
+            violations: Vec::new(),
             doubts: Vec::new(),
         }
     }
@@ -119,21 +125,24 @@ impl Checker {
     /// The violations with their causes, and the doubts.
     #[must_use]
     pub fn verdict(mut self, history: &History) -> Verdict {
-        let mut violations = std::mem::take(&mut self.found);
+        let mut violations = std::mem::take(&mut self.violations);
         if let Some(doubt) = history.logs_in_doubt {
             for violation in violations.extract_if(.., |violation| violation.guarantee.is_about_logs()) {
                 self.raise_doubt(doubt, violation.event);
             }
         }
         cause::explain(history, &mut violations);
-        let uncompared = violations
+
+        // A follower that commits a wrong entry lacks one of two checks, and only the requests could show which.
+        let wrong_commit = violations
             .first()
             .filter(|violation| violation.rule == Some(Rule::BoundCommitByMatch));
-        if let Some(violation) = uncompared
+        if let Some(violation) = wrong_commit
             && history.messages().is_empty()
         {
             self.raise_doubt(Doubt::WhichCheck, violation.event);
         }
+
         let line_of = |event: u32| history.events()[event as usize].line;
         let doubts = self.doubts.iter().map(|&(doubt, event)| (doubt, line_of(event)));
         let doubts = doubts.chain(history.killed_instance_line.map(|line| (Doubt::KilledInstance, line)));
@@ -158,21 +167,26 @@ impl Checker {
             last_index: server.log.last_index(),
         };
         self.state.advance(history);
+
         let event = event as u32;
         let changes = history.changes(event as usize);
+
+        // The commit index is volatile, so it starts over after a restart.
         if changes.contains(&Change::Started) || before.role == Role::Down {
-            let record = self.record(id);
+            let record = self.record_mut(id);
             record.commit = None;
             record.applied = 0;
-            record.writes_starts = true;
+            record.reports_starts = true;
         }
 
+        // Some programs log a new term first, and the role or vote that goes with it in the next line.
         let has_new_term = before.term.is_some() && before.term < self.state.server(id).term;
         let is_half_changed = has_new_term && is_completed_at_once(history, event);
-        self.record(id).is_half_changed = is_half_changed;
+        self.record_mut(id).is_half_changed = is_half_changed;
+
         self.check_term(event, id, before.term, changes);
         // `check_log` updates `has_log` and `matches_up_to`, so it must run before leaders and commits are checked.
-        let had_log = self.record(id).has_log;
+        let had_log = self.record_mut(id).has_log;
         self.check_log(event, id, changes, before, history);
         self.check_votes(event, id, history);
 
@@ -193,7 +207,7 @@ impl Checker {
 
     fn check_commit_never_falls(&mut self, event: u32, id: ServerId, changes: &[Change], history: &History) {
         if let Some(&Change::Commit(to)) = changes.iter().rfind(|change| matches!(change, Change::Commit(_)))
-            && let Some(from) = self.record(id).commit.replace(to)
+            && let Some(from) = self.record_mut(id).commit.replace(to)
             && to < from
         {
             if self.may_have_restarted(id, changes, history) {
@@ -212,22 +226,24 @@ impl Checker {
             Change::Received(_) => true,
             _ => false,
         });
-        !self.servers[usize::from(id.0)].writes_starts && !is_active && self.state.server(id).role != Role::Leader
+        !self.servers[usize::from(id.0)].reports_starts && !is_active && self.state.server(id).role != Role::Leader
     }
 
-    fn record(&mut self, server: ServerId) -> &mut ServerRecord {
+    fn record_mut(&mut self, server: ServerId) -> &mut ServerRecord {
         &mut self.servers[usize::from(server.0)]
     }
 
+    /// Records a doubt, unless there already is one of this kind.
     fn raise_doubt(&mut self, doubt: Doubt, event: u32) {
         if self.doubts.iter().all(|&(known, _)| known != doubt) {
             self.doubts.push((doubt, event));
         }
     }
 
+    /// Records a violation, unless the guarantee is already broken. `verdict` fills in the cause.
     fn report(&mut self, guarantee: Guarantee, event: u32, contradiction: Vec<Step>) {
-        if self.found.iter().all(|violation| violation.guarantee != guarantee) {
-            self.found.push(Violation {
+        if self.violations.iter().all(|violation| violation.guarantee != guarantee) {
+            self.violations.push(Violation {
                 guarantee,
                 event,
                 contradiction,
@@ -241,198 +257,4 @@ impl Checker {
 
 fn step(event: u32, server: ServerId, fact: Fact) -> Step {
     Step { event, server, fact }
-}
-
-/// Leaders and logs.
-impl Checker {
-    /// Checks Election Safety and Leader Completeness for a new leader.
-    fn check_election(&mut self, event: u32, id: ServerId, history: &History) {
-        let Some(term) = self.state.server(id).term else { return };
-        let elected = |event, server| step(event, server, Fact::Elected { term });
-        let (first, first_event) = *self.leaders.entry(term).or_insert((id, event));
-        if first != id {
-            let contradiction = vec![elected(first_event, first), elected(event, id)];
-            self.report(Guarantee::ElectionSafety, event, contradiction);
-        }
-        self.check_completeness(event, id, history);
-    }
-
-    /// Checks that a leader has all committed entries, if its log is known.
-    fn check_completeness(&mut self, event: u32, id: ServerId, history: &History) {
-        if !self.servers[usize::from(id.0)].has_log {
-            return;
-        }
-        let log = &self.state.server(id).log;
-        let mut matches_up_to = self.servers[usize::from(id.0)].matches_up_to.max(self.committed_base);
-        while let Some(committed) = self.committed_at(matches_up_to + 1) {
-            let is_same = log.get(matches_up_to + 1).map(|mine| history.are_same(mine, committed));
-            if is_same == Some(true) || matches_up_to < log.base() {
-                matches_up_to += 1;
-                continue;
-            }
-            self.report_incomplete(event, id, matches_up_to + 1);
-            break;
-        }
-        self.record(id).matches_up_to = matches_up_to;
-    }
-
-    /// Reports a leader that lacks a committed entry, unless the entry was committed in a later term.
-    fn report_incomplete(&mut self, event: u32, leader: ServerId, index: u64) {
-        let after = self.first_committed.partition_point(|(from, _)| *from <= index);
-        let Some(&(_, mut first)) = after.checked_sub(1).and_then(|slot| self.first_committed.get(slot)) else {
-            return;
-        };
-        let (Fact::Committed { in_term, .. }, Some(entry)) = (first.fact, self.committed_at(index)) else {
-            return;
-        };
-        first.fact = Fact::Committed { index, entry, in_term };
-        if in_term.is_some() && in_term < self.state.server(leader).term {
-            let lacks = step(event, leader, Fact::Lacks { index });
-            self.report(Guarantee::LeaderCompleteness, event, vec![first, lacks]);
-        }
-    }
-
-    fn committed_at(&self, index: u64) -> Option<EntryId> {
-        let slot = index.checked_sub(self.committed_base + 1)?;
-        self.committed.get(usize::try_from(slot).ok()?).copied()
-    }
-
-    /// Checks Leader Append-Only and Log Matching.
-    fn check_log(&mut self, event: u32, id: ServerId, changes: &[Change], before: Before, history: &History) {
-        for change in changes {
-            let log_change = match *change {
-                Change::Log(slot) => history.log_change(slot).0,
-                Change::Snapshot(_) => {
-                    self.record(id).has_log = true;
-                    continue;
-                }
-                _ => continue,
-            };
-            let record = self.record(id);
-            record.has_log = true;
-            record.matches_up_to = record.matches_up_to.min(log_change.keeps);
-            let current = self.state.server(id);
-            if let Some(first) = log_change.removes_from
-                && before.role == Role::Leader
-                && (before.role, before.term) == (current.role, current.term)
-            {
-                let last = before.last_index;
-                let removed = step(event, id, Fact::Removed { first, last });
-                self.report(Guarantee::LeaderAppendOnly, event, vec![removed]);
-            }
-            self.check_matching(event, id, log_change.keeps + 1, history);
-        }
-    }
-
-    /// Entries before `first` were compared when they changed. So each new entry only needs to equal the other logs'
-    /// entries of the same index and term, and to follow an entry of the same term.
-    fn check_matching(&mut self, event: u32, id: ServerId, first: u64, history: &History) {
-        let term = |entry: Option<EntryId>| entry.and_then(|id| history.entry(id).term);
-        let mine = &self.state.server(id).log;
-        let mut found = None;
-        'servers: for (slot, other) in self.state.servers().iter().enumerate() {
-            let other_id = ServerId(slot as u16);
-            if other_id == id {
-                continue;
-            }
-            for (index, entry) in mine.iter_from(first.max(other.log.base() + 1)) {
-                let Some(theirs) = other.log.get(index) else { break };
-                let previous = [mine.get(index - 1), other.log.get(index - 1)];
-                let differ_before = matches!(previous.map(term), [Some(a), Some(b)] if a != b);
-                let has_same_term = term(Some(entry)).is_some() && term(Some(entry)) == term(Some(theirs));
-                if has_same_term && (differ_before || !history.are_same(entry, theirs)) {
-                    let has = |server, entry, previous| {
-                        let fact = Fact::Has { index, entry, previous };
-                        step(event, server, fact)
-                    };
-                    found = Some(vec![has(other_id, theirs, previous[1]), has(id, entry, previous[0])]);
-                    break 'servers;
-                }
-            }
-        }
-        if let Some(contradiction) = found {
-            self.report(Guarantee::LogMatching, event, contradiction);
-        }
-    }
-
-    /// Checks State Machine Safety for the entries that the server has just committed, and Leader Completeness for the
-    /// current leaders.
-    fn check_commit(&mut self, event: u32, id: ServerId, history: &History) {
-        let server = self.state.server(id);
-        if server.role == Role::Down {
-            return;
-        }
-        let record = self.servers[usize::from(id.0)];
-        let last = server.commit.unwrap_or(0).min(server.log.last_index());
-        let in_term = server.term;
-        let first = record.applied.max(record.matches_up_to).max(server.log.base()) + 1;
-        for index in first..=last {
-            let Some(entry) = self.state.server(id).log.get(index) else {
-                break;
-            };
-            let committed = step(event, id, Fact::Committed { index, entry, in_term });
-            match self.committed_at(index) {
-                Some(earlier) if history.are_same(earlier, entry) => self.extend_match(id, index),
-                Some(earlier) => {
-                    let after = self.first_committed.partition_point(|(from, _)| *from <= index);
-                    let mut first = self.first_committed[after.saturating_sub(1)].1;
-                    if let Fact::Committed { in_term, .. } = first.fact {
-                        first.fact = Fact::Committed {
-                            index,
-                            entry: earlier,
-                            in_term,
-                        };
-                    }
-                    self.report(Guarantee::StateMachineSafety, event, vec![first, committed]);
-                }
-                // A snapshot has replaced the entry, and the trace does not say what it was.
-                None if index <= self.committed_base => (),
-                None => {
-                    self.add_committed(index, committed, entry);
-                    self.extend_match(id, index);
-                    self.check_leaders(event, index, entry, history);
-                }
-            }
-        }
-        let record = self.record(id);
-        record.applied = record.applied.max(last);
-    }
-
-    /// Notes that the server's entry at `index` is the committed one, if all entries before it are known to match.
-    fn extend_match(&mut self, id: ServerId, index: u64) {
-        let base = self.committed_base.max(self.state.server(id).log.base());
-        let record = self.record(id);
-        if record.matches_up_to.max(base) + 1 == index {
-            record.matches_up_to = index;
-        }
-    }
-
-    fn add_committed(&mut self, index: u64, by: Step, entry: EntryId) {
-        if index > self.committed_base + self.committed.len() as u64 + 1 {
-            // The skipped entries are no longer in any log.
-            self.committed.clear();
-            self.first_committed.clear();
-            self.committed_base = index - 1;
-        }
-        self.committed.push(entry);
-        let last = self.first_committed.last().map(|(_, step)| (step.server, step.event));
-        if last != Some((by.server, by.event)) {
-            self.first_committed.push((index, by));
-        }
-    }
-
-    /// Checks that the current leaders have an entry that has just been committed for the first time.
-    fn check_leaders(&mut self, event: u32, index: u64, entry: EntryId, history: &History) {
-        for slot in 0..self.servers.len() {
-            let server = &self.state.servers()[slot];
-            let record = &self.servers[slot];
-            if server.role != Role::Leader || record.is_half_changed || !record.has_log || index <= server.log.base() {
-                continue;
-            }
-            let has = server.log.get(index);
-            if !has.is_some_and(|mine| history.are_same(mine, entry)) {
-                self.report_incomplete(event, ServerId(slot as u16), index);
-            }
-        }
-    }
 }

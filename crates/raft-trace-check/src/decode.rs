@@ -1,4 +1,7 @@
 //! Decodes a file to UTF-8 incrementally. Handles gzip and UTF-16, and recognizes archives.
+//!
+//! A decoder waits for the file's first bytes, which identify its format. For gzip, it passes the unpacked bytes to a
+//! second decoder, since they can be in any format again.
 
 use std::io::Write as _;
 use std::mem;
@@ -33,6 +36,7 @@ pub(crate) struct Decoder {
     format: Format,
     /// Bytes that cannot be decoded until more arrive.
     rest: Vec<u8>,
+    /// How many layers of gzip enclose this decoder's input.
     layer: u8,
     /// How many bytes have been pushed.
     bytes: usize,
@@ -76,7 +80,7 @@ impl Decoder {
             Format::Unknown => {
                 self.rest.extend_from_slice(bytes);
                 if self.rest.len() >= START_LEN {
-                    self.begin(out)?;
+                    self.detect_format(out)?;
                 }
             }
             Format::Utf8 => out(bytes)?,
@@ -107,7 +111,7 @@ impl Decoder {
     /// Flushes the remaining bytes. Returns the problem if the file could not be read to its end.
     pub(crate) fn finish(mut self, out: TextSink<'_>) -> Result<Option<Problem>, TooLarge> {
         if matches!(self.format, Format::Unknown) {
-            self.begin(out)?;
+            self.detect_format(out)?;
         }
         Ok(match self.format {
             Format::Gzip(both) => {
@@ -119,7 +123,7 @@ impl Decoder {
         })
     }
 
-    fn begin(&mut self, out: TextSink<'_>) -> Result<(), TooLarge> {
+    fn detect_format(&mut self, out: TextSink<'_>) -> Result<(), TooLarge> {
         let start = mem::take(&mut self.rest);
         self.format = match start[..] {
             [0x1f, 0x8b, ..] if self.layer < LAYERS_MAX => {
@@ -129,7 +133,11 @@ impl Decoder {
                 };
                 Format::Gzip(Box::new((MultiGzDecoder::new(Vec::new()), content)))
             }
+
+            // The byte order marks of UTF-32.
             [0xff, 0xfe, 0, 0, ..] | [0, 0, 0xfe, 0xff, ..] => Format::Unreadable(Problem::NotUtf8),
+
+            // UTF-16 starts with a byte order mark, or with ASCII text in which every other byte is zero.
             [0xff, 0xfe, ..] | [1..=0xff, 0, 1..=0xff, 0, ..] => Format::Utf16(u16::from_le_bytes),
             [0xfe, 0xff, ..] | [0, 1..=0xff, 0, 1..=0xff, ..] => Format::Utf16(u16::from_be_bytes),
             _ => match ARCHIVES.iter().find(|(mark, _)| start.starts_with(mark)) {

@@ -1,4 +1,8 @@
 //! Assembles a violation's explanation: its steps, the first mistake behind it and the bugs that fit.
+//!
+//! There are two sources of evidence. The better one is a [`Mistake`]: an event in which a server visibly broke a rule,
+//! and whose [`Reach`] (the term or the entries that it can affect) includes the violation. Without one, the causes are
+//! inferred from the violation itself, and the bugs that would leave the same trace are listed.
 
 use std::ops::RangeInclusive;
 use std::rc::Rc;
@@ -40,6 +44,7 @@ pub fn diagnose(history: &History, names: &[Rc<str>], violation: &Violation, all
         };
     }
 
+    // If this violation is a consequence of another, look for the mistake behind that one.
     let first = all.iter().find(|other| Some(other.guarantee) == violation.follows_from);
     let first = first.unwrap_or(violation);
     let scope = match first.guarantee {
@@ -49,6 +54,7 @@ pub fn diagnose(history: &History, names: &[Rc<str>], violation: &Violation, all
     };
     let is_cause = |mistake: &Mistake| explains(history, mistake, first);
     let mistake = scope.and_then(|scope| mistake::find(history, names, first.event, scope, &is_cause));
+
     let mut steps = violation.steps();
     if let Some(mistake) = &mistake {
         // The mistake replaces what was inferred about the same event, and any count of servers.
@@ -100,10 +106,8 @@ fn explains(history: &History, mistake: &Mistake, violation: &Violation) -> bool
 /// Whether one of a term's two leaders has kept its role from the mistake until that term.
 fn has_stayed_leader(history: &History, mistake: &Mistake, violation: &Violation) -> bool {
     let server = history.events()[mistake.event as usize].server;
-    let changes_role = |event: u32| {
-        let is_role = |change: &Change| matches!(change, Change::Role(_));
-        history.events()[event as usize].server == server && history.changes(event as usize).iter().any(is_role)
-    };
+    let is_role = |change: &Change| matches!(change, Change::Role(_));
+    let changes_role = |event: u32| history.changes_on(server, event).iter().any(is_role);
     violation.contradiction.iter().any(|step| {
         matches!(step.fact, Fact::Elected { .. })
             && step.server == server
@@ -163,9 +167,12 @@ fn inferred_causes(history: &History, violation: &Violation) -> Vec<Cause> {
             .contains(&Change::Role(Role::Leader))
     };
     match (rule, counted) {
-        (_, Some((step, had, all))) if is_election(step) => miscounted_votes(history, step, had, all),
-        (Rule::Majority, Some((_, had, all))) => {
-            vec![Cause::too_few(had, all), Cause::new(words::blame_match_too_high())]
+        (_, Some((step, votes, voters))) if is_election(step) => miscounted_votes(history, step, votes, voters),
+        (Rule::Majority, Some((_, holders, voters))) => {
+            vec![
+                Cause::too_few(holders, voters),
+                Cause::new(words::blame_match_too_high()),
+            ]
         }
         (Rule::CheckPreviousEntry, _) => vec![Cause::of(rule), Cause::new(words::blame_kept_conflict())],
         (Rule::LogUpToDate, _) if violation.led_to.is_empty() => {
@@ -175,47 +182,34 @@ fn inferred_causes(history: &History, violation: &Violation) -> Vec<Cause> {
     }
 }
 
-/// Why a candidate won with the votes of only `had` of `all` servers.
-fn miscounted_votes(history: &History, elected: &Step, had: usize, all: usize) -> Vec<Cause> {
-    let term = history.state(elected.event as usize + 1).server(elected.server).term;
-    let mut stale = 0;
-    let mut granted = 0;
-    let mut refused = 0;
-    // Go back to the start of the candidacy.
-    for event in (0..=elected.event as usize).rev() {
-        let is_own = history.events()[event].server == elected.server;
-        let changes = if is_own { history.changes(event) } else { &[] };
-        if changes.iter().any(|change| matches!(change, Change::Term(_))) {
-            break;
-        }
-        for change in changes {
-            let Change::Received(id) = *change else { continue };
-            let reply = &history.messages()[id.0 as usize].message;
-            match reply.accepts {
-                _ if reply.kind != MessageKind::RequestVoteReply => (),
-                Some(false) => refused += 1,
-                _ if reply.term.is_some() && reply.term < term => stale += 1,
-                _ => granted += 1,
-            }
-        }
-    }
+/// The bugs that can explain why a candidate won with too few `votes`.
+fn miscounted_votes(history: &History, elected: &Step, votes: usize, voters: usize) -> Vec<Cause> {
+    let term = history.state_after(elected.event).server(elected.server).term;
+    let VoteReplies {
+        stale,
+        granted,
+        refused,
+    } = VoteReplies::count(history, elected, term);
 
+    // List each miscount that would have given the candidate a majority. If the trace shows no replies, the common ones
+    // all remain possible.
     let is_unknown = stale + granted + refused == 0;
-    let fits = |votes: usize| votes * 2 > all;
+    let is_majority = |votes: usize| votes * 2 > voters;
     let mut causes = Vec::new();
-    if is_unknown || fits(had + stale) {
+    if is_unknown || is_majority(votes + stale) {
         causes.push(Cause::of(Rule::MatchVoteTerm));
     }
-    if is_unknown || fits(1 + granted) {
+    if is_unknown || is_majority(1 + granted) {
         causes.push(Cause::of(Rule::DistinctVotes));
     }
-    if fits(had + refused) {
+    if is_majority(votes + refused) {
         causes.push(Cause::new(words::blame_counted_refusal()));
     }
-    if had == all / 2 || is_unknown || causes.is_empty() {
-        causes.push(Cause::too_few(had, all));
+    if votes == voters / 2 || is_unknown || causes.is_empty() {
+        causes.push(Cause::too_few(votes, voters));
     }
 
+    // If stale or repeated replies do not explain the win, the candidate may have kept an earlier election's votes.
     let had_votes_before = history.messages().iter().any(|flight| {
         let reply = &flight.message;
         (reply.kind, reply.accepts, reply.to) == (MessageKind::RequestVoteReply, Some(true), Some(elected.server))
@@ -223,16 +217,53 @@ fn miscounted_votes(history: &History, elected: &Step, had: usize, all: usize) -
             && flight.ended < elected.event
             && reply.term < term
     });
-    if (had_votes_before || had < all / 2) && !fits(had + stale) && !fits(1 + granted) {
+    if (had_votes_before || votes < voters / 2) && !is_majority(votes + stale) && !is_majority(1 + granted) {
         causes.push(Cause::new(words::blame_kept_votes()));
     }
     causes
 }
 
+/// The vote replies that a candidate received during one candidacy, including duplicates.
+#[derive(Default)]
+struct VoteReplies {
+    /// Votes that were granted in an earlier term.
+    stale: usize,
+    granted: usize,
+    refused: usize,
+}
+
+impl VoteReplies {
+    /// Counts backward from the election to the event in which the candidate entered `term`.
+    fn count(history: &History, elected: &Step, term: Option<u64>) -> VoteReplies {
+        let mut replies = VoteReplies::default();
+        for event in (0..=elected.event).rev() {
+            let changes = history.changes_on(elected.server, event);
+            if changes.iter().any(|change| matches!(change, Change::Term(_))) {
+                break;
+            }
+            for change in changes {
+                let Change::Received(id) = *change else { continue };
+                let reply = history.message(id);
+                if reply.kind != MessageKind::RequestVoteReply {
+                    continue;
+                }
+                if reply.accepts == Some(false) {
+                    replies.refused += 1;
+                } else if reply.term.is_some() && reply.term < term {
+                    replies.stale += 1;
+                } else {
+                    replies.granted += 1;
+                }
+            }
+        }
+        replies
+    }
+}
+
 /// Read literally, figure 2 lets a delayed request with fewer entries lower a follower's commit index.
 fn lowered_commit(history: &History, violation: &Violation) -> Option<Cause> {
     let is_request = |change: &Change| match *change {
-        Change::Received(id) => history.messages()[id.0 as usize].message.kind == MessageKind::AppendEntries,
+        Change::Received(id) => history.message(id).kind == MessageKind::AppendEntries,
         _ => false,
     };
     let is_caused_by_request = history.changes(violation.event as usize).iter().any(is_request);

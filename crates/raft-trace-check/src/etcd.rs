@@ -18,6 +18,7 @@ pub(crate) struct EtcdReader {
 
 #[derive(Clone, Debug, Default, PartialEq)]
 struct Status {
+    /// Whether the server has started but has not loaded its term and vote yet.
     is_loading: bool,
     role: Role,
     term: u64,
@@ -27,103 +28,130 @@ struct Status {
     members: Members,
 }
 
+/// An event's fields, under etcd's names. Nested values are still JSON text.
 #[derive(Default)]
 struct EtcdFields<'a> {
     name: String,
+    /// The server's ID.
     nid: Option<String>,
     state: &'a [u8],
     role: String,
     log: u64,
+    /// Two lists of servers: the voters, and the old voters of a joint configuration.
     conf: &'a [u8],
     msg: Option<&'a [u8]>,
 }
 
 impl EtcdReader {
     /// Reads a line's `event` object. Returns false if the object is not an etcd event.
-    pub(crate) fn read(&mut self, event: &[u8], at_ns: i64, line: u32, to: &mut Statements) -> Result<bool, Malformed> {
-        let mut fields = EtcdFields::default();
-        json::fields(event, |key, value| match (key, value) {
-            ("name", JsonValue::Text(text)) => fields.name = text.into_owned(),
-            ("nid", value) => fields.nid = value.as_name().map(str::to_string),
-            ("role", JsonValue::Text(text)) => fields.role = text.into_owned(),
-            ("log", value) => fields.log = value.as_u64().unwrap_or_default(),
-            ("state", JsonValue::Object(text)) => fields.state = text,
-            ("msg", JsonValue::Object(text)) => fields.msg = Some(text),
-            ("conf", JsonValue::List(text)) => fields.conf = text,
-            _ => (),
-        })?;
+    pub(crate) fn read(
+        &mut self,
+        event: &[u8],
+        at_ns: i64,
+        line: u32,
+        statements: &mut Statements,
+    ) -> Result<bool, Malformed> {
+        let fields = read_fields(event)?;
         if fields.state.is_empty() || fields.conf.is_empty() {
             return Ok(false);
         }
 
-        let Some(server) = fields.nid.as_deref().and_then(|name| to.server(name)) else {
+        let Some(server) = fields.nid.as_deref().and_then(|name| statements.server(name)) else {
             return Ok(false);
         };
-        let mut current = read_status(&fields, to)?;
+        let mut current = read_status(&fields, statements)?;
+
+        // Skip the lines of a server that is still loading. The first line after them is its start.
         let last = self.last.remove(&server);
         let starts = last.as_ref().is_some_and(|last| last.is_loading);
-        to.is_etcd = true;
+        statements.is_etcd = true;
         current.is_loading = fields.name == "InitState" || starts && fields.name == "ApplyConfChange";
         if current.is_loading {
             self.last.insert(server, current);
             return Ok(true);
         }
         if starts {
-            to.facts.push(Claim::Started);
+            statements.facts.push(Claim::Started);
         }
 
         // After a start, every field counts as changed.
         let last = if starts { None } else { last };
-        let last = last.as_ref();
-        let has_new_term = last.is_none_or(|last| last.term != current.term);
-        if has_new_term || last.is_none_or(|last| last.role != current.role) {
-            to.facts.push(Claim::Role(current.role));
-        }
-        if has_new_term {
-            to.facts.push(Claim::Term(current.term));
-        }
-        if has_new_term || last.is_none_or(|last| last.vote != current.vote) {
-            // The library numbers servers from 1, so 0 means no vote.
-            let vote = Some(&current.vote).filter(|vote| *vote != "0");
-            let vote = vote.and_then(|name| to.server(name));
-            to.facts.push(Claim::Vote(vote));
-        }
-
-        let has_new_log = last.is_none_or(|last| last.log != current.log);
-        let mut log = has_new_log.then_some(Claim::LastIndex(current.log));
-        if let Some(text) = fields.msg {
-            let (message, is_self) = read_message(text, to)?;
-            let fact = if fields.name.starts_with("Send") {
-                Claim::Sent
-            } else {
-                Claim::Received
-            };
-            // A leader appends entries before it sends them, so the log's length comes first. A follower's
-            // acknowledgement explains its new length, so there the message comes first.
-            if message.kind != MessageKind::AppendEntriesReply {
-                to.facts.extend(log.take());
-            }
-            // Servers also send replies to themselves, which never cross the network.
-            if !is_self {
-                let message = to.message(message, None, None);
-                to.facts.push(fact(message));
-            }
-        }
-        to.facts.extend(log);
-        if last.is_none_or(|last| last.commit != current.commit) {
-            to.facts.push(Claim::Commit(current.commit));
-        }
-        if current.members != Members::default() && last.is_none_or(|last| last.members != current.members) {
-            let members = to.members(current.members.clone());
-            to.facts.push(Claim::Members(members));
-        }
+        add_changes(&fields, last.as_ref(), &current, statements)?;
         self.last.insert(server, current);
-        to.end_record(at_ns, line, server);
+        statements.end_record(at_ns, line, server);
         Ok(true)
     }
 }
 
-fn read_status(fields: &EtcdFields<'_>, to: &mut Statements) -> Result<Status, Malformed> {
+/// Adds a fact for the line's message, and for each field that differs from the server's `last` line.
+fn add_changes(
+    fields: &EtcdFields<'_>,
+    last: Option<&Status>,
+    current: &Status,
+    statements: &mut Statements,
+) -> Result<(), Malformed> {
+    let has_new_term = last.is_none_or(|last| last.term != current.term);
+    if has_new_term || last.is_none_or(|last| last.role != current.role) {
+        statements.facts.push(Claim::Role(current.role));
+    }
+    if has_new_term {
+        statements.facts.push(Claim::Term(current.term));
+    }
+    if has_new_term || last.is_none_or(|last| last.vote != current.vote) {
+        // The library numbers servers from 1, so 0 means no vote.
+        let vote = Some(&current.vote).filter(|vote| *vote != "0");
+        let vote = vote.and_then(|name| statements.server(name));
+        statements.facts.push(Claim::Vote(vote));
+    }
+
+    let has_new_log = last.is_none_or(|last| last.log != current.log);
+    let mut log = has_new_log.then_some(Claim::LastIndex(current.log));
+    if let Some(text) = fields.msg {
+        let message = read_message(text, statements)?;
+        let fact = if fields.name.starts_with("Send") {
+            Claim::Sent
+        } else {
+            Claim::Received
+        };
+        // A leader appends entries before it sends them, so the log's length comes first. A follower's
+        // acknowledgement explains its new length, so there the message comes first.
+        if message.kind != MessageKind::AppendEntriesReply {
+            statements.facts.extend(log.take());
+        }
+        // Servers also send replies to themselves, which never cross the network.
+        if message.from != message.to {
+            let message = statements.message(message, None, None);
+            statements.facts.push(fact(message));
+        }
+    }
+    statements.facts.extend(log);
+
+    if last.is_none_or(|last| last.commit != current.commit) {
+        statements.facts.push(Claim::Commit(current.commit));
+    }
+    if current.members != Members::default() && last.is_none_or(|last| last.members != current.members) {
+        let members = statements.members(current.members.clone());
+        statements.facts.push(Claim::Members(members));
+    }
+    Ok(())
+}
+
+fn read_fields(event: &[u8]) -> Result<EtcdFields<'_>, Malformed> {
+    let mut fields = EtcdFields::default();
+    json::fields(event, |key, value| match (key, value) {
+        ("name", JsonValue::Text(text)) => fields.name = text.into_owned(),
+        ("nid", value) => fields.nid = value.as_name().map(str::to_string),
+        ("role", JsonValue::Text(text)) => fields.role = text.into_owned(),
+        ("log", value) => fields.log = value.as_u64().unwrap_or_default(),
+        ("state", JsonValue::Object(text)) => fields.state = text,
+        ("msg", JsonValue::Object(text)) => fields.msg = Some(text),
+        ("conf", JsonValue::List(text)) => fields.conf = text,
+        _ => (),
+    })?;
+    Ok(fields)
+}
+
+fn read_status(fields: &EtcdFields<'_>, statements: &mut Statements) -> Result<Status, Malformed> {
     let role = match fields.role.as_str() {
         "StateFollower" => Role::Follower,
         "StatePreCandidate" => Role::PreCandidate,
@@ -144,7 +172,7 @@ fn read_status(fields: &EtcdFields<'_>, to: &mut Statements) -> Result<Status, M
     })?;
 
     let mut lists = Vec::new();
-    json::items(fields.conf, |value| lists.push(read_servers(&value, to)))?;
+    json::items(fields.conf, |value| lists.push(read_servers(&value, statements)))?;
     let mut lists = lists.into_iter();
     status.members = Members {
         voters: lists.next().unwrap_or_default(),
@@ -153,8 +181,8 @@ fn read_status(fields: &EtcdFields<'_>, to: &mut Statements) -> Result<Status, M
     Ok(status)
 }
 
-/// Returns the message, and whether a server sent it to itself.
-fn read_message(text: &[u8], to: &mut Statements) -> Result<(Message, bool), Malformed> {
+/// Reads a `msg` object. etcd writes every field for every type, so those that would mislead are cleared.
+fn read_message(text: &[u8], statements: &mut Statements) -> Result<Message, Malformed> {
     let mut message = Message::default();
     // Heartbeats, heartbeat replies and votes refer to no entry, but still have the fields, set to zero.
     let mut names_entry = true;
@@ -166,20 +194,10 @@ fn read_message(text: &[u8], to: &mut Statements) -> Result<(Message, bool), Mal
                 name,
                 "MsgHeartbeat" | "MsgHeartbeatResp" | "MsgVoteResp" | "MsgPreVoteResp"
             );
-            message.kind = match name {
-                "MsgPreVote" => MessageKind::PreVote,
-                "MsgPreVoteResp" => MessageKind::PreVoteReply,
-                "MsgVote" => MessageKind::RequestVote,
-                "MsgVoteResp" => MessageKind::RequestVoteReply,
-                "MsgApp" | "MsgHeartbeat" => MessageKind::AppendEntries,
-                "MsgAppResp" | "MsgHeartbeatResp" => MessageKind::AppendEntriesReply,
-                "MsgSnap" => MessageKind::InstallSnapshot,
-                "MsgTimeoutNow" => MessageKind::TimeoutNow,
-                _ => MessageKind::Other,
-            }
+            message.kind = message_kind(name);
         }
-        "from" => message.from = value.as_name().and_then(|name| to.server(name)),
-        "to" => message.to = value.as_name().and_then(|name| to.server(name)),
+        "from" => message.from = value.as_name().and_then(|name| statements.server(name)),
+        "to" => message.to = value.as_name().and_then(|name| statements.server(name)),
         "term" => message.term = value.as_u64(),
         "index" => message.index = value.as_u64(),
         "logTerm" => message.index_term = value.as_u64(),
@@ -188,6 +206,7 @@ fn read_message(text: &[u8], to: &mut Statements) -> Result<(Message, bool), Mal
         "reject" => message.accepts = value.as_bool().map(|rejects| !rejects),
         _ => (),
     })?;
+
     match message.kind {
         MessageKind::InstallSnapshot => {
             // The library stores the snapshot's index in the field for the number of entries.
@@ -205,5 +224,19 @@ fn read_message(text: &[u8], to: &mut Statements) -> Result<(Message, bool), Mal
         message.index = None;
         message.index_term = None;
     }
-    Ok((message, message.from == message.to))
+    Ok(message)
+}
+
+fn message_kind(name: &str) -> MessageKind {
+    match name {
+        "MsgPreVote" => MessageKind::PreVote,
+        "MsgPreVoteResp" => MessageKind::PreVoteReply,
+        "MsgVote" => MessageKind::RequestVote,
+        "MsgVoteResp" => MessageKind::RequestVoteReply,
+        "MsgApp" | "MsgHeartbeat" => MessageKind::AppendEntries,
+        "MsgAppResp" | "MsgHeartbeatResp" => MessageKind::AppendEntriesReply,
+        "MsgSnap" => MessageKind::InstallSnapshot,
+        "MsgTimeoutNow" => MessageKind::TimeoutNow,
+        _ => MessageKind::Other,
+    }
 }

@@ -265,6 +265,16 @@ impl History {
         self.changes.get(range).unwrap_or_default()
     }
 
+    /// What an event changed on one server, which is nothing if the event happened on another.
+    pub(crate) fn changes_on(&self, server: ServerId, event: u32) -> &[Change] {
+        let event = event as usize;
+        if self.events[event].server == server {
+            self.changes(event)
+        } else {
+            &[]
+        }
+    }
+
     /// Looks up an entry's term and content.
     ///
     /// # Panics
@@ -299,6 +309,10 @@ impl History {
     #[must_use]
     pub fn messages(&self) -> &[Flight] {
         &self.messages
+    }
+
+    pub(crate) fn message(&self, id: MessageId) -> &Message {
+        &self.messages[id.0 as usize].message
     }
 
     /// All configurations that a server had.
@@ -345,6 +359,11 @@ impl History {
         state
     }
 
+    /// The cluster just after an event.
+    pub(crate) fn state_after(&self, event: u32) -> State {
+        self.state(event as usize + 1)
+    }
+
     /// The history's approximate size in memory, in bytes.
     #[must_use]
     pub fn memory_bytes(&self) -> usize {
@@ -384,12 +403,14 @@ impl History {
 
     /// Stores a log's new entries and returns the change that refers to them.
     pub(crate) fn add_log_change(&mut self, old: &Log, keeps: u64, entries: &[EntryId]) -> Change {
+        // Find the first old entry that is dropped or replaced by a different one.
         let mut replaced = old.iter_from(keeps + 1);
         let removes_from = replaced.find_map(|(index, old)| {
             let offset = usize::try_from(index - keeps - 1).ok();
             let new = offset.and_then(|offset| entries.get(offset));
             new.is_none_or(|&new| !self.are_same(old, new)).then_some(index)
         });
+
         let start = self.written.len() as u32;
         self.written.extend_from_slice(entries);
         let len = entries.len() as u32;
@@ -407,6 +428,7 @@ impl History {
         let mut in_flight: Vec<MessageId> = Vec::new();
         let mut next = 0;
         for slot in 0..self.keyframes.len() {
+            // Add the messages that were sent since the previous keyframe, and drop those that have ended.
             let position = self.keyframes[slot].position as u32;
             while let Some(flight) = self.messages.get(next)
                 && flight.sent.unwrap_or(flight.ended) < position
@@ -415,6 +437,7 @@ impl History {
                 next += 1;
             }
             in_flight.retain(|id| self.messages[id.0 as usize].ended >= position);
+
             self.keyframes[slot].sent.clone_from(&in_flight);
             self.owned_bytes += size_of_val(&*in_flight);
             if self.memory_bytes() > bytes_max {
@@ -477,7 +500,10 @@ impl State {
     pub(crate) fn apply(&mut self, on: ServerId, change: Change, history: &History) {
         let server = &mut self.servers[usize::from(on.0)];
         match change {
-            Change::Started => (server.role, server.commit) = (Role::Follower, Some(server.snapshot)),
+            Change::Started => {
+                server.role = Role::Follower;
+                server.commit = Some(server.snapshot);
+            }
             Change::Role(role) => server.role = role,
             Change::Term(term) => server.term = Some(term),
             Change::Vote(vote) => server.vote = vote.map_or(Vote::None, Vote::For),

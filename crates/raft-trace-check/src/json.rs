@@ -115,27 +115,43 @@ pub(crate) fn string(text: &[u8]) -> Result<(Cow<'_, str>, usize), Malformed> {
 /// More deeply nested values are left as written.
 const DEPTH_MAX: u8 = 8;
 
-/// A canonical text for a value, independent of whitespace and field order.
+/// A canonical text for a value, independent of whitespace and field order. `depth` counts the lists and objects around
+/// the value. A malformed list or object is left as written.
 pub(crate) fn canonical(value: &JsonValue<'_>, depth: u8) -> String {
-    let mut parts = Vec::new();
-    let inner = |value| canonical(&value, depth + 1);
     match value {
         JsonValue::Null => "null".to_string(),
         JsonValue::Bool(flag) => flag.to_string(),
         JsonValue::Number(digits) => (*digits).to_string(),
         JsonValue::Text(text) => format!("\"{}\"", text.replace('"', "\\\"")),
-        JsonValue::List(text) if depth < DEPTH_MAX && items(text, |item| parts.push(inner(item))).is_ok() => {
-            format!("[{}]", parts.join(","))
-        }
-        JsonValue::Object(text)
-            if depth < DEPTH_MAX
-                && fields(text, |key, value| parts.push(format!("\"{key}\":{}", inner(value)))).is_ok() =>
-        {
-            parts.sort_unstable();
-            format!("{{{}}}", parts.join(","))
-        }
-        JsonValue::List(text) | JsonValue::Object(text) => String::from_utf8_lossy(text).into_owned(),
+        JsonValue::List(text) => canonical_list(text, depth).unwrap_or_else(|| as_written(text)),
+        JsonValue::Object(text) => canonical_object(text, depth).unwrap_or_else(|| as_written(text)),
     }
+}
+
+fn canonical_list(text: &[u8], depth: u8) -> Option<String> {
+    if depth >= DEPTH_MAX {
+        return None;
+    }
+    let mut parts = Vec::new();
+    items(text, |item| parts.push(canonical(&item, depth + 1))).ok()?;
+    Some(format!("[{}]", parts.join(",")))
+}
+
+fn canonical_object(text: &[u8], depth: u8) -> Option<String> {
+    if depth >= DEPTH_MAX {
+        return None;
+    }
+    let mut parts = Vec::new();
+    fields(text, |key, value| {
+        parts.push(format!("\"{key}\":{}", canonical(&value, depth + 1)));
+    })
+    .ok()?;
+    parts.sort_unstable();
+    Some(format!("{{{}}}", parts.join(",")))
+}
+
+fn as_written(text: &[u8]) -> String {
+    String::from_utf8_lossy(text).into_owned()
 }
 
 /// A cursor in a text. A method that reads a value leaves the cursor just after it.
@@ -299,6 +315,8 @@ fn unicode(rest: &mut std::str::Chars<'_>) -> char {
         return char::REPLACEMENT_CHARACTER;
     };
     *rest = rest.as_str()[HEX_DIGITS..].chars();
+
+    // The next escape is consumed only if it completes a surrogate pair.
     let second = rest.as_str().strip_prefix("\\u").and_then(number);
     let pair = [first, second.unwrap_or_default()];
     match char::decode_utf16(pair).next() {

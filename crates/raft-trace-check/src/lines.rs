@@ -1,5 +1,8 @@
 //! Splits text into lines with any line ending, and strips color codes. JSON spread over several lines is joined into
 //! one.
+//!
+//! The text arrives in pieces of any size through `push`, and `finish` flushes the rest. A line that leaves a brace
+//! open and ends in `{`, `[` or `,` starts an [`OpenObject`], which collects lines until its braces balance.
 
 use std::borrow::Cow;
 use std::mem;
@@ -7,6 +10,7 @@ use std::mem;
 use crate::limits::{Limits, TooLarge};
 
 const ESCAPE: u8 = 0x1b;
+const BYTE_ORDER_MARK: &[u8] = "\u{feff}".as_bytes();
 
 /// Receives each line that is not empty, with its number.
 type LineSink<'a> = &'a mut dyn FnMut(&[u8], u32) -> Result<(), TooLarge>;
@@ -19,6 +23,7 @@ pub(crate) struct Lines {
     rest: Vec<u8>,
     /// In a file with line feeds, editors do not count a carriage return as the end of a line.
     has_line_feeds: bool,
+    /// Whether the last line ended in a carriage return, so that a line feed right after it ends no further line.
     follows_return: bool,
     open: Option<OpenObject>,
     limits: Limits,
@@ -49,6 +54,7 @@ impl Lines {
             let is_feed = bytes[end] == b'\n';
             let follows_return = mem::replace(&mut self.follows_return, !is_feed);
             self.has_line_feeds |= is_feed;
+
             if !self.rest.is_empty() {
                 let mut whole = mem::take(&mut self.rest);
                 whole.extend_from_slice(&bytes[..end]);
@@ -87,31 +93,31 @@ impl Lines {
         if self.count as usize > self.limits.lines {
             return Err(TooLarge::Lines { max: self.limits.lines });
         }
-        let line = without_colors(line.strip_prefix("\u{feff}".as_bytes()).unwrap_or(line));
+        let line = without_colors(line.strip_prefix(BYTE_ORDER_MARK).unwrap_or(line));
         let line = line.trim_ascii();
+
         if let Some(mut open) = self.open.take() {
-            let continues = open.continues_with(line);
-            if continues {
+            if open.continues_with(line) {
                 open.text.push(b'\n');
                 open.text.extend_from_slice(line);
-                open.depth += depth(line);
-            }
-            if continues && open.depth > 0 {
+                open.depth += brace_balance(line);
+                if open.depth <= 0 {
+                    return out(&open.text, open.line);
+                }
                 self.open = Some(open);
-            } else {
-                out(&open.text, open.line)?;
-            }
-            if continues {
                 return Ok(());
             }
+            // The object was cut off. Pass on what there is of it, and treat this line as a new one.
+            out(&open.text, open.line)?;
         }
+
         match line.last() {
             None => (),
-            Some(b'{' | b'[' | b',') if depth(line) > 0 => {
+            Some(b'{' | b'[' | b',') if brace_balance(line) > 0 => {
                 self.open = Some(OpenObject {
                     text: line.to_vec(),
                     line: self.count,
-                    depth: depth(line),
+                    depth: brace_balance(line),
                 });
             }
             Some(_) => out(line, self.count)?,
@@ -121,7 +127,8 @@ impl Lines {
 }
 
 impl OpenObject {
-    /// A line that was cut off must not swallow the next ones.
+    /// Whether a line can be the next part of this object. An object that was cut off must not swallow the next event,
+    /// or the `=== ` line with which Go announces a test.
     fn continues_with(&self, line: &[u8]) -> bool {
         match line.first() {
             None | Some(b'"' | b'}' | b']') => true,
@@ -135,7 +142,7 @@ impl OpenObject {
 }
 
 /// How many more braces a line opens than it closes, outside of strings.
-fn depth(line: &[u8]) -> i64 {
+fn brace_balance(line: &[u8]) -> i64 {
     let mut depth = 0;
     let mut is_in_string = false;
     let mut bytes = line.iter();

@@ -85,9 +85,7 @@ pub fn find(
     };
     let checks_logs = scope != Scope::Elections && history.logs_in_doubt.is_none();
     for (event, happened) in (0..=until).zip(history.events()) {
-        scan.event = event;
-        scan.id = happened.server;
-        let before = scan.advance();
+        let before = scan.advance(event, happened.server);
         let mut found = scan.cleared_vote(&before).or_else(|| scan.kept_role(&before));
         if scope != Scope::Logs {
             found = found.or_else(|| scan.carried_vote(&before));
@@ -145,10 +143,13 @@ struct Before {
 }
 
 impl<'a> Scan<'a> {
-    /// Applies the next event, which `event` and `id` must already name.
-    fn advance(&mut self) -> Before {
+    /// Applies the next event, which happens on the server `id`, and returns that server's previous state.
+    fn advance(&mut self, event: u32, id: ServerId) -> Before {
+        self.event = event;
+        self.id = id;
+
         let starts = self.changes().contains(&Change::Started);
-        let was_starting = std::mem::replace(&mut self.record().is_starting, starts);
+        let was_starting = std::mem::replace(&mut self.record_mut().is_starting, starts);
         let server = self.server();
         let is_restoring = starts || server.role == Role::Down || was_starting && !self.history.restates_votes;
         let before = Before {
@@ -160,11 +161,12 @@ impl<'a> Scan<'a> {
             last_term: self.term_at(server, server.log.last_index()),
             is_running: !is_restoring,
         };
+
         self.state.advance(self.history);
-        let event = self.event;
+
         let received = self.received();
         let has_log = self.changes().iter().any(|change| matches!(change, Change::Log(_)));
-        let record = self.record();
+        let record = self.record_mut();
         record.has_log |= has_log;
         if starts {
             record.started = Some(event);
@@ -185,14 +187,14 @@ impl<'a> Scan<'a> {
     /// Reported only once the server votes again, because a line can show a vote cleared just before the term changes.
     fn cleared_vote(&mut self, before: &Before) -> Option<Mistake> {
         let Server { term, vote, .. } = *self.server();
-        let is_no_restart = self.received().is_some() || self.record().started.is_some();
+        let cannot_be_restart = self.received().is_some() || self.record_mut().started.is_some();
         match (before.vote, vote) {
-            _ if !before.is_running || term != before.term => self.record().cleared = None,
-            (Vote::For(candidate), Vote::None) if is_no_restart => {
-                self.record().cleared = Some((self.event, candidate));
+            _ if !before.is_running || term != before.term => self.record_mut().cleared = None,
+            (Vote::For(candidate), Vote::None) if cannot_be_restart => {
+                self.record_mut().cleared = Some((self.event, candidate));
             }
             (Vote::None, Vote::For(second)) => {
-                let (event, first) = self.record().cleared.filter(|&(_, first)| first != second)?;
+                let (event, first) = self.record_mut().cleared.filter(|&(_, first)| first != second)?;
                 let what = words::cleared_vote(self.name(self.id), self.name(first), term?);
                 let mistake = self.mistake(what, Cause::new(words::blame_cleared_vote()), Reach::SecondVote(term?));
                 return Some(Mistake { event, ..mistake });
@@ -206,15 +208,19 @@ impl<'a> Scan<'a> {
     fn kept_role(&self, before: &Before) -> Option<Mistake> {
         let current = self.server();
         let term = self.new_term(before)?;
-        // A trace can skip a candidacy, but then the server has voted for itself.
-        let is_told = self.received().is_some_and(|message| {
+
+        // The server may instead have campaigned in a step that the trace skips. Two things rule that out: it has
+        // learned the term from another server's message, or it has not voted for itself.
+        let learned_from_message = self.received().is_some_and(|message| {
             message.term == Some(term) && message.accepts != Some(true) && message.kind != MessageKind::PreVote
         });
         let has_other_vote = current.vote != Vote::Unknown && current.vote != Vote::For(self.id);
         let what = match current.role {
             _ if current.role != before.role => return None,
-            Role::Leader if is_told || has_other_vote => words::stayed_leader(self.name(self.id), term),
-            Role::Candidate if is_told && has_other_vote => words::stayed_candidate(self.name(self.id), term),
+            Role::Leader if learned_from_message || has_other_vote => words::stayed_leader(self.name(self.id), term),
+            Role::Candidate if learned_from_message && has_other_vote => {
+                words::stayed_candidate(self.name(self.id), term)
+            }
             _ => return None,
         };
         Some(self.mistake(what, Cause::new(words::blame_kept_role()), Reach::Leadership(term)))
@@ -228,6 +234,8 @@ impl<'a> Scan<'a> {
         let Vote::For(candidate) = current.vote else {
             return None;
         };
+
+        // The vote is left over if another candidate started this term and the old candidate cannot have asked again.
         let is_asked_by_another =
             (request.kind, request.term) == (MessageKind::RequestVote, Some(term)) && request.from? != candidate;
         let may_have_asked = candidate != self.id && self.state.server(candidate).term? >= term;
@@ -238,7 +246,7 @@ impl<'a> Scan<'a> {
         None
     }
 
-    /// An entry from the current term cannot conflict with a request from that term's leader.
+    /// A follower removes entries from the current term, which cannot conflict with a request from that term's leader.
     fn needless_removal(&self, before: &Before) -> Option<Mistake> {
         let current = self.server();
         let request = self.received()?;
@@ -262,15 +270,8 @@ impl<'a> Scan<'a> {
         if !is_replication_reply(reply) {
             return None;
         }
-        let record = self.record();
-        let unanswered = record.unanswered;
-        record.unanswered = unanswered.saturating_sub(1);
-        // With several requests open, the trace does not show which one this reply answers.
-        if unanswered != 1 || !record.has_log {
-            return None;
-        }
 
-        let request = record.request?;
+        let request = self.answered_request()?;
         let current = self.server();
         let leader = self.state.server(request.from?);
         let previous = request.index?;
@@ -289,14 +290,18 @@ impl<'a> Scan<'a> {
                 && leader
                     .log
                     .get(index)
-                    .is_some_and(|entry| !self.has(current, index, entry))
+                    .is_some_and(|entry| !self.has_entry(current, index, entry))
         };
         let name = self.name(self.id);
         let last = previous.saturating_add(request.entries.into());
+
+        // The follower skipped the consistency check on the entry before the new ones.
         if lacks(previous) {
             let what = words::accepted_without(name, previous);
             return Some(self.mistake(what, Cause::of(Rule::CheckPreviousEntry), Reach::Entries(1..=last)));
         }
+
+        // The follower has a different entry where the request's last entry belongs.
         if lacks(last) && last <= current.log.last_index() {
             let what = words::acknowledged_without(name, last);
             // An old, conflicting entry cannot have the term of the request.
@@ -311,14 +316,26 @@ impl<'a> Scan<'a> {
         None
     }
 
+    /// Counts one request as answered, and returns it if it can be identified and checked against the server's log.
+    fn answered_request(&mut self) -> Option<Message> {
+        let record = self.record_mut();
+        let unanswered = record.unanswered;
+        record.unanswered = unanswered.saturating_sub(1);
+        // With several requests open, the trace does not show which one this reply answers.
+        if unanswered != 1 || !record.has_log {
+            return None;
+        }
+        record.request
+    }
+
     /// The higher term that the server has adopted in this event, unless its next line completes the change.
     fn new_term(&self, before: &Before) -> Option<u64> {
         let term = self.server().term?;
         (before.is_running && before.term? < term && !is_completed_at_once(self.history, self.event)).then_some(term)
     }
 
-    /// An entry that a snapshot covers counts as present.
-    fn has(&self, server: &Server, index: u64, entry: EntryId) -> bool {
+    /// Whether the server has this entry at `index`. An entry that a snapshot covers counts as present.
+    fn has_entry(&self, server: &Server, index: u64, entry: EntryId) -> bool {
         let mine = server.log.get(index);
         index <= server.log.base().max(server.snapshot) || mine.is_some_and(|mine| self.history.are_same(mine, entry))
     }
@@ -329,14 +346,14 @@ impl<'a> Scan<'a> {
 
     fn received(&self) -> Option<&'a Message> {
         self.changes().iter().find_map(|change| match *change {
-            Change::Received(id) => Some(&self.history.messages()[id.0 as usize].message),
+            Change::Received(id) => Some(self.history.message(id)),
             _ => None,
         })
     }
 
     fn sent(&self) -> Option<&'a Message> {
         self.changes().iter().find_map(|change| match *change {
-            Change::Sent(id) => Some(&self.history.messages()[id.0 as usize].message),
+            Change::Sent(id) => Some(self.history.message(id)),
             _ => None,
         })
     }
@@ -349,7 +366,7 @@ impl<'a> Scan<'a> {
         self.state.server(self.id)
     }
 
-    fn record(&mut self) -> &mut Record {
+    fn record_mut(&mut self) -> &mut Record {
         &mut self.records[usize::from(self.id.0)]
     }
 

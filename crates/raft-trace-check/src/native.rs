@@ -5,16 +5,19 @@
 //! An unknown or unreadable field is reported as a [`Problem`]. The rest of the line still counts if it has a server
 //! and a time.
 
+mod messages;
+
 use std::borrow::Cow;
 
 use playground_text::shortened;
 
-use crate::history::{Members, Message, MessageKind, Role, ServerId};
+use crate::history::{Members, Role, ServerId};
 use crate::json::{self, JsonValue, Malformed};
 use crate::log::EntryId;
 use crate::problem::Problem;
 use crate::statement::{Claim, StatedEntries, Statements};
 use crate::time;
+use messages::{Direction, read_message};
 
 const NS_PER_US: i64 = 1_000;
 const NS_PER_MS: i64 = 1_000_000;
@@ -68,13 +71,13 @@ struct NativeFields<'a> {
 }
 
 /// Reads the object at the start of a text, and also returns its length. A logger may have added a timestamp around it.
-/// Unknown and unreadable fields go into `unread`.
+/// Unknown and unreadable fields go into `problems`.
 pub(crate) fn read(
     text: &[u8],
     logged_ns: Option<i64>,
     line: u32,
-    to: &mut Statements,
-    unread: &mut Vec<Problem>,
+    statements: &mut Statements,
+    problems: &mut Vec<Problem>,
 ) -> Result<(ParsedLine, usize), Malformed> {
     let mut fields = NativeFields {
         logged_ns,
@@ -85,37 +88,45 @@ pub(crate) fn read(
         match fields.set(key, value) {
             FieldStatus::Read => (),
             FieldStatus::WrongValue if is_null => (),
-            FieldStatus::WrongValue => unread.push(wrong_value(&lower_case(key))),
-            FieldStatus::Unknown => unread.push(Problem::UnknownField(shortened(key))),
+            FieldStatus::WrongValue => problems.push(wrong_value(&lower_case(key))),
+            FieldStatus::Unknown => problems.push(Problem::UnknownField(shortened(key))),
         }
     })?;
     let at_ns = fields.at_ns.or(fields.logged_ns);
     let run = fields.run.take();
-    let has_wrong_time = || {
-        ["t", "ms", "us", "ns"]
-            .iter()
-            .any(|unit| unread.contains(&wrong_value(unit)))
-    };
-    let line = match (fields.server.as_ref().map(JsonValue::as_name), at_ns) {
-        (None, _) => match (fields.end, run) {
+
+    let Some(server) = &fields.server else {
+        let parsed = match (fields.end, run) {
             (Some(name), _) => ParsedLine::End(name),
             (None, Some(name)) => ParsedLine::Run(name),
             (None, None) => ParsedLine::Foreign(at_ns),
-        },
-        (Some(None), _) => ParsedLine::Unread(wrong_value("server")),
-        (_, None) if has_wrong_time() => ParsedLine::Unread(Problem::WrongTime),
-        (_, None) => ParsedLine::Unread(Problem::Lacks("t")),
-        (Some(Some(name)), Some(at_ns)) => match to.server(name) {
-            None => ParsedLine::Unread(Problem::TooManyServers),
-            Some(server) => {
-                unread.extend(fields.other_unit.map(Problem::OtherUnit));
-                fields.add_facts(server, to, unread);
-                to.end_record(at_ns, line, server);
-                ParsedLine::Statement(run)
-            }
-        },
+        };
+        return Ok((parsed, len));
     };
-    Ok((line, len))
+    let Some(name) = server.as_name() else {
+        return Ok((ParsedLine::Unread(wrong_value("server")), len));
+    };
+    let Some(at_ns) = at_ns else {
+        return Ok((ParsedLine::Unread(why_no_time(problems)), len));
+    };
+    let Some(server) = statements.server(name) else {
+        return Ok((ParsedLine::Unread(Problem::TooManyServers), len));
+    };
+
+    problems.extend(fields.other_unit.map(Problem::OtherUnit));
+    fields.add_facts(server, statements, problems);
+    statements.end_record(at_ns, line, server);
+    Ok((ParsedLine::Statement(run), len))
+}
+
+/// Distinguishes an unreadable time from a missing one, by the line's problems so far.
+fn why_no_time(problems: &[Problem]) -> Problem {
+    let time_fields = ["t", "ms", "us", "ns"];
+    if time_fields.iter().any(|field| problems.contains(&wrong_value(field))) {
+        Problem::WrongTime
+    } else {
+        Problem::Lacks("t")
+    }
 }
 
 fn wrong_value(field: &str) -> Problem {
@@ -123,6 +134,7 @@ fn wrong_value(field: &str) -> Problem {
 }
 
 impl<'a> NativeFields<'a> {
+    /// Stores one field. A value of the wrong type leaves an earlier value in place.
     fn set(&mut self, key: &str, value: JsonValue<'a>) -> FieldStatus {
         fn put<T>(field: &mut Option<T>, value: Option<T>) -> FieldStatus {
             if value.is_some() {
@@ -171,73 +183,76 @@ impl<'a> NativeFields<'a> {
     }
 
     /// Adds the line's facts in the order in which they happened.
-    fn add_facts(self, server: ServerId, to: &mut Statements, unread: &mut Vec<Problem>) {
+    fn add_facts(self, server: ServerId, statements: &mut Statements, problems: &mut Vec<Problem>) {
         match self.event.as_deref().map(str::to_ascii_lowercase).as_deref() {
-            Some("start" | "restart") => to.facts.push(Claim::Started),
-            Some("crash" | "stop") => to.facts.push(Claim::Stopped),
+            Some("start" | "restart") => statements.facts.push(Claim::Started),
+            Some("crash" | "stop") => statements.facts.push(Claim::Stopped),
             Some(_) => {
-                let note = to.note(self.event.as_deref().unwrap_or_default());
-                to.facts.push(Claim::Noted(note));
+                let note = statements.note(self.event.as_deref().unwrap_or_default());
+                statements.facts.push(Claim::Noted(note));
             }
             None => (),
         }
         if let Some(source) = self.source {
-            let note = to.note(&source);
-            to.facts.push(Claim::Source(note));
+            let note = statements.note(&source);
+            statements.facts.push(Claim::Source(note));
         }
 
         if let Some(text) = self.receive {
-            let message = read_message(text, server, false, to, unread);
-            to.facts.push(Claim::Received(message));
+            let message = read_message(text, server, Direction::Incoming, statements, problems);
+            statements.facts.push(Claim::Received(message));
         }
         if let Some(text) = self.lose {
-            let message = read_message(text, server, false, to, unread);
-            to.facts.push(Claim::Lost(message));
+            let message = read_message(text, server, Direction::Incoming, statements, problems);
+            statements.facts.push(Claim::Lost(message));
         }
 
-        to.facts.extend(self.role.map(Claim::Role));
-        to.facts.extend(self.term.map(Claim::Term));
+        statements.facts.extend(self.role.map(Claim::Role));
+        statements.facts.extend(self.term.map(Claim::Term));
         match self.vote {
-            Some(vote) if is_nobody(&vote) => to.facts.push(Claim::Vote(None)),
-            Some(vote) => match vote.as_name().and_then(|name| to.server(without_some(name))) {
-                Some(vote) => to.facts.push(Claim::Vote(Some(vote))),
-                None => unread.push(wrong_value("vote")),
+            Some(vote) if is_nobody(&vote) => statements.facts.push(Claim::Vote(None)),
+            Some(vote) => match vote.as_name().and_then(|name| statements.server(without_some(name))) {
+                Some(vote) => statements.facts.push(Claim::Vote(Some(vote))),
+                None => problems.push(wrong_value("vote")),
             },
             None => (),
         }
 
-        to.facts.extend(self.snapshot.map(Claim::Snapshot));
+        statements.facts.extend(self.snapshot.map(Claim::Snapshot));
         if let Some(JsonValue::List(text)) = self.log {
-            let mut log = read_entries(text, self.after.unwrap_or(0), to, unread);
+            let mut log = read_entries(text, self.after.unwrap_or(0), statements, problems);
             if let (None, Some(first)) = (self.after, log.first_index) {
                 log.after = first.saturating_sub(1);
             }
-            to.logs.push(log);
-            to.facts.push(Claim::Log(to.logs.len() as u32 - 1));
+            statements.logs.push(log);
+            statements.facts.push(Claim::Log(statements.logs.len() as u32 - 1));
         }
 
-        let len = self.log.as_ref().and_then(JsonValue::as_u64);
-        to.facts
-            .extend(len.map(|len| Claim::LastIndex(self.after.unwrap_or(0) + len)));
-        to.facts.extend(self.commit.map(Claim::Commit));
+        // A number instead of a list is the log's length.
+        if let Some(len) = self.log.as_ref().and_then(JsonValue::as_u64) {
+            statements.facts.push(Claim::LastIndex(self.after.unwrap_or(0) + len));
+        }
+        statements.facts.extend(self.commit.map(Claim::Commit));
 
         if let Some(members) = self.members {
             let members = Members {
-                voters: read_servers(&members, to),
-                old_voters: self.old_members.map_or_else(Vec::new, |old| read_servers(&old, to)),
+                voters: read_servers(&members, statements),
+                old_voters: self
+                    .old_members
+                    .map_or_else(Vec::new, |old| read_servers(&old, statements)),
             };
-            let members = to.members(members);
-            to.facts.push(Claim::Members(members));
+            let members = statements.members(members);
+            statements.facts.push(Claim::Members(members));
         }
         if let Some(cut) = self.cut {
-            let servers = read_servers(&cut, to);
-            let cut = to.cut(servers);
-            to.facts.push(Claim::Cut(cut));
+            let servers = read_servers(&cut, statements);
+            let cut = statements.cut(servers);
+            statements.facts.push(Claim::Cut(cut));
         }
 
         if let Some(text) = self.send {
-            let message = read_message(text, server, true, to, unread);
-            to.facts.push(Claim::Sent(message));
+            let message = read_message(text, server, Direction::Outgoing, statements, problems);
+            statements.facts.push(Claim::Sent(message));
         }
     }
 }
@@ -283,11 +298,12 @@ pub fn role(name: &str) -> Option<Role> {
     }
 }
 
-pub(crate) fn read_servers(value: &JsonValue<'_>, to: &mut Statements) -> Vec<ServerId> {
+/// Reads a list of server names as sorted, distinct IDs. Anything that is not a name is ignored.
+pub(crate) fn read_servers(value: &JsonValue<'_>, statements: &mut Statements) -> Vec<ServerId> {
     let mut servers = Vec::new();
     if let JsonValue::List(text) = value {
         let _ = json::items(text, |item| {
-            servers.extend(item.as_name().and_then(|name| to.server(name)));
+            servers.extend(item.as_name().and_then(|name| statements.server(name)));
         });
     }
     servers.sort_unstable();
@@ -297,34 +313,34 @@ pub(crate) fn read_servers(value: &JsonValue<'_>, to: &mut Statements) -> Vec<Se
 }
 
 /// An entry is its term, or an object with `term` and `value`.
-fn read_entries(text: &[u8], after: u64, to: &mut Statements, unread: &mut Vec<Problem>) -> StatedEntries {
-    let start = to.items.len();
+fn read_entries(text: &[u8], after: u64, statements: &mut Statements, problems: &mut Vec<Problem>) -> StatedEntries {
+    let start = statements.items.len();
     let mut first_index = None;
     let mut is_wrong = false;
     let items = json::items(text, |item| {
         let mut index = None;
         let entry = match &item {
-            JsonValue::Object(text) => read_entry(text, &mut index, to),
-            term => entry_term(term).map(|term| to.entry(term, "")),
+            JsonValue::Object(text) => read_entry(text, &mut index, statements),
+            term => entry_term(term).map(|term| statements.entry(term, "")),
         };
-        let is_first = to.items.len() == start;
+        let is_first = statements.items.len() == start;
         if is_first {
             first_index = index;
         }
         // `null` before entry 1 is a placeholder.
         if !(is_first && after == 0 && item == JsonValue::Null) {
             is_wrong |= entry.is_none();
-            let entry = entry.unwrap_or_else(|| to.unknown_entry());
-            to.items.push(entry);
+            let entry = entry.unwrap_or_else(|| statements.unknown_entry());
+            statements.items.push(entry);
         }
     });
     if is_wrong || items.is_err() {
-        unread.push(wrong_value("log"));
+        problems.push(wrong_value("log"));
     }
     StatedEntries {
         after,
         start: start as u32,
-        len: (to.items.len() - start) as u32,
+        len: (statements.items.len() - start) as u32,
         first_index,
     }
 }
@@ -334,7 +350,8 @@ fn entry_term(value: &JsonValue<'_>) -> Option<u64> {
     value.as_u64().or((*value == JsonValue::Number("-1")).then_some(0))
 }
 
-fn read_entry(text: &[u8], index: &mut Option<u64>, to: &mut Statements) -> Option<EntryId> {
+/// Reads an entry's object. Sets `index` if the object states one, even if the entry is unreadable.
+fn read_entry(text: &[u8], index: &mut Option<u64>, statements: &mut Statements) -> Option<EntryId> {
     let mut term = None;
     let mut content = String::new();
     json::fields(text, |key, value| match &*lower_case(key) {
@@ -352,74 +369,7 @@ fn read_entry(text: &[u8], index: &mut Option<u64>, to: &mut Statements) -> Opti
         _ => (),
     })
     .ok()?;
-    Some(to.entry(term?, &content))
-}
-
-/// `server` is the sender if `is_sent` is true, and otherwise the receiver.
-fn read_message(text: &[u8], server: ServerId, is_sent: bool, to: &mut Statements, unread: &mut Vec<Problem>) -> u32 {
-    let mut message = Message::default();
-    let mut id = None;
-    let mut list = None;
-    let fields = json::fields(text, |key, value| {
-        let is_read = match &*lower_case(key) {
-            "type" => value.as_name().map(|name| message.kind = kind(name)).is_some(),
-            "to" => value.as_name().map(|name| message.to = to.server(name)).is_some(),
-            "from" => value.as_name().map(|name| message.from = to.server(name)).is_some(),
-            "id" => value.as_name().map(|name| id = Some(name.to_string())).is_some(),
-            "term" => value.as_u64().map(|term| message.term = Some(term)).is_some(),
-            "index" => value.as_u64().map(|index| message.index = Some(index)).is_some(),
-            "index_term" => value.as_u64().map(|term| message.index_term = Some(term)).is_some(),
-            "commit" => value.as_u64().map(|commit| message.commit = Some(commit)).is_some(),
-            "ok" => value.as_bool().map(|ok| message.accepts = Some(ok)).is_some(),
-            "entries" => match value {
-                JsonValue::List(text) => {
-                    list = Some(text);
-                    true
-                }
-                other => other.as_u64().map(|count| message.entries = count as u32).is_some(),
-            },
-            _ => false,
-        };
-        if !is_read {
-            unread.push(Problem::UnknownField(shortened(key)));
-        }
-    });
-    if fields.is_err() {
-        unread.push(wrong_value("message"));
-    }
-
-    // A lost message can be reported by its sender or by its intended receiver.
-    if is_sent || message.from.is_none() && message.to.is_some() {
-        message.from = Some(server);
-    } else {
-        message.to = Some(server);
-    }
-    let entries = list.map(|text| read_entries(text, message.index.unwrap_or(0), to, unread));
-    if let Some(entries) = &entries {
-        message.entries = entries.len;
-    }
-    // Without an index, nothing says where the entries belong.
-    let entries = if message.index.is_some() { entries } else { None };
-    to.message(message, id.as_deref(), entries)
-}
-
-/// Accepts the paper's RPC names in any spelling, and any of the usual suffixes for replies.
-fn kind(name: &str) -> MessageKind {
-    let name = letters(name);
-    let name = name.strip_suffix("rpc").unwrap_or(&name);
-    let request = ["reply", "response", "resp", "res", "result", "args"]
-        .iter()
-        .find_map(|ending| Some((name.strip_suffix(ending)?, *ending != "args")));
-    let (name, is_reply) = request.unwrap_or((name.strip_suffix("request").unwrap_or(name), false));
-    let (request, reply) = match name {
-        "prevote" | "requestprevote" => (MessageKind::PreVote, MessageKind::PreVoteReply),
-        "vote" | "requestvote" => (MessageKind::RequestVote, MessageKind::RequestVoteReply),
-        "append" | "appendentries" | "heartbeat" => (MessageKind::AppendEntries, MessageKind::AppendEntriesReply),
-        "snapshot" | "installsnapshot" => (MessageKind::InstallSnapshot, MessageKind::InstallSnapshotReply),
-        "timeoutnow" => (MessageKind::TimeoutNow, MessageKind::Other),
-        _ => (MessageKind::Other, MessageKind::Other),
-    };
-    if is_reply { reply } else { request }
+    Some(statements.entry(term?, &content))
 }
 
 #[cfg(test)]
@@ -427,38 +377,12 @@ mod tests {
     use super::*;
 
     #[test]
-    fn message_kinds_have_aliases() {
-        for (names, expected) in [
-            (
-                "RequestVote requestVoteArgs request_vote vote",
-                MessageKind::RequestVote,
-            ),
-            (
-                "RequestVoteReply RequestVoteResponse voteResp request_vote_res",
-                MessageKind::RequestVoteReply,
-            ),
-            (
-                "AppendEntries heartbeat append_entries AppendEntriesRPC",
-                MessageKind::AppendEntries,
-            ),
-            ("AppendEntriesReply HeartbeatResponse", MessageKind::AppendEntriesReply),
-            ("InstallSnapshot InstallSnapshotArgs", MessageKind::InstallSnapshot),
-            ("PreVote RequestPreVote", MessageKind::PreVote),
-            ("gossip", MessageKind::Other),
-        ] {
-            for name in names.split(' ') {
-                assert_eq!(kind(name), expected, "{name}");
-            }
-        }
-    }
-
-    #[test]
     fn line_needs_only_time_and_server() {
         let line = |text: &str| {
-            let mut to = Statements::default();
-            let mut unread = Vec::new();
-            let (line, _) = read(text.as_bytes(), None, 1, &mut to, &mut unread).unwrap();
-            (line, to.facts, unread)
+            let mut statements = Statements::default();
+            let mut problems = Vec::new();
+            let (line, _) = read(text.as_bytes(), None, 1, &mut statements, &mut problems).unwrap();
+            (line, statements.facts, problems)
         };
         assert_eq!(
             line(r#"{"t":1,"server":0}"#),
@@ -469,11 +393,11 @@ mod tests {
             line(r#"{"server":"a","t":"soon"}"#).0,
             ParsedLine::Unread(Problem::WrongTime)
         );
-        let (_, facts, unread) =
+        let (_, facts, problems) =
             line(r#"{"t":1,"server":0,"vote":-1,"role":"boss","Term":3,"color":"red","commit":null}"#);
         assert_eq!(facts, [Claim::Term(3), Claim::Vote(None)]);
         assert_eq!(
-            unread,
+            problems,
             [wrong_value("role"), Problem::UnknownField("color".to_string())]
         );
     }

@@ -28,6 +28,10 @@ const FIELD_LEN_MAX: usize = 32;
 /// An object that only wraps events has fewer fields than this.
 const WRAPPER_FIELDS_MAX: usize = 1_000;
 
+/// A wrapper's field is searched only if it contains one of these signs of an event, a run marker or a Go test.
+const TRACE_MARKERS: [&str; 5] = ["\"server\"", "\"nid\"", "{\"run\"", "{\"end\"", "=== "];
+
+/// Collects what a file's lines state, where its runs begin and end, and what had to be skipped.
 #[derive(Debug, Default)]
 pub(crate) struct Objects {
     pub(crate) statements: Statements,
@@ -62,6 +66,7 @@ impl Objects {
         }
     }
 
+    /// Reads the next line. Fails once the file has exceeded a limit.
     pub(crate) fn push(&mut self, text: &[u8], line: u32) -> Result<(), TooLarge> {
         self.read_line(text, line);
         self.too_large.or_else(|| self.exceeded_total(line)).map_or(Ok(()), Err)
@@ -142,31 +147,31 @@ impl Objects {
             if !self.check_limits(&text[start..], origin.line) {
                 return;
             }
-            let facts = self.statements.facts.len();
-            let servers = self.statements.servers.len();
-            let len = self.read_object(&text[start..], origin).or_else(|error| {
-                // Discard the facts that were read before the syntax error.
-                self.statements.facts.truncate(facts);
-                match error {
-                    Malformed::CutOff => self.skip(Problem::CutOff, origin.line),
-                    Malformed::At(_) => self.skip(Problem::Malformed, origin.line),
-                }
-                // Look for a torn object only once per line, because each attempt may scan to the end of the line.
-                json::len(&text[start..]).or_else(|error| {
-                    if has_tried_torn {
-                        return Err(error);
+
+            let facts_before = self.statements.facts.len();
+            let servers_before = self.statements.servers.len();
+            let len = match self.read_object(&text[start..], origin) {
+                Ok(len) => Some(len),
+                Err(error) => {
+                    // Discard the facts that were read before the syntax error.
+                    self.statements.facts.truncate(facts_before);
+                    match error {
+                        Malformed::CutOff => self.skip(Problem::CutOff, origin.line),
+                        Malformed::At(_) => self.skip(Problem::Malformed, origin.line),
                     }
-                    has_tried_torn = true;
-                    torn_len(&text[start..]).ok_or(error)
-                })
-            });
-            self.check_names(servers, origin.line);
-            at = match len {
-                Ok(len) => start + len,
-                // The lines after a broken one may be intact.
-                Err(_) if origin.wrappers == 0 => return self.read_following_lines(&text[start..], origin),
-                Err(_) => return,
+                    broken_len(&text[start..], &mut has_tried_torn)
+                }
             };
+            self.check_names(servers_before, origin.line);
+
+            let Some(len) = len else {
+                // The object has no recognizable end, but the lines after it may be intact.
+                if origin.wrappers == 0 {
+                    self.read_following_lines(&text[start..], origin);
+                }
+                return;
+            };
+            at = start + len;
         }
     }
 
@@ -198,9 +203,11 @@ impl Objects {
 
     /// Reads the object at the start of a text, and returns its length.
     fn read_object(&mut self, text: &[u8], origin: Origin) -> Result<usize, Malformed> {
-        let records = self.statements.records.len();
-        let facts = self.statements.facts.len();
+        let records_before = self.statements.records.len();
+        let facts_before = self.statements.facts.len();
         self.unread.clear();
+
+        // Once the file is known to be etcd's, try that format first.
         let etcd_len = if self.statements.is_etcd {
             self.read_etcd(text, origin)?
         } else {
@@ -210,14 +217,15 @@ impl Objects {
             Some(len) => (ParsedLine::Statement(None), len),
             None => native::read(text, origin.at_ns, origin.line, &mut self.statements, &mut self.unread)?,
         };
+
         match line {
             ParsedLine::Statement(run) => {
                 if let Some(name) = run {
-                    self.marks.resume(records, &name);
+                    self.marks.resume(records_before, &name);
                 }
                 if self.marks.has_ended() {
-                    self.statements.records.truncate(records);
-                    self.statements.facts.truncate(facts);
+                    self.statements.records.truncate(records_before);
+                    self.statements.facts.truncate(facts_before);
                     self.skip(Problem::AfterEnd, origin.line);
                 }
                 for problem in mem::take(&mut self.unread) {
@@ -225,7 +233,9 @@ impl Objects {
                 }
             }
             ParsedLine::Run(name) => {
-                self.marks.begin(records, &name);
+                self.marks.begin(records_before, &name);
+
+                // Other fields beside the run's name may hold its events.
                 let unread = mem::take(&mut self.unread);
                 if !unread.is_empty() && !self.read_wrapped(text, origin)? {
                     for problem in unread {
@@ -271,6 +281,7 @@ impl Objects {
     fn read_wrapped(&mut self, text: &[u8], origin: Origin) -> Result<bool, Malformed> {
         let mut has_events = false;
         json::fields(text, |_, value| {
+            // `offset` is where a list or an object starts in `text`, which gives its line number.
             let (inner, offset) = match &value {
                 JsonValue::Text(inner) => (inner.as_bytes(), 0),
                 JsonValue::List(inner) | JsonValue::Object(inner) => {
@@ -278,11 +289,10 @@ impl Objects {
                 }
                 _ => return,
             };
-            let has = |word: &str| find(inner, word.as_bytes()).is_some();
-            let is_ours = ["\"server\"", "\"nid\"", "{\"run\"", "{\"end\"", "=== "]
-                .into_iter()
-                .any(has);
-            if is_ours && origin.wrappers < WRAPPERS_MAX {
+            let has_marker = TRACE_MARKERS
+                .iter()
+                .any(|marker| find(inner, marker.as_bytes()).is_some());
+            if has_marker && origin.wrappers < WRAPPERS_MAX {
                 has_events = true;
                 let line = origin.line.saturating_add(line_feeds(&text[..offset]));
                 let wrappers = origin.wrappers + 1;
@@ -357,6 +367,19 @@ fn is_long_event(text: &[u8], bytes_max: usize) -> bool {
             .any(|name| key.eq_ignore_ascii_case(name));
     });
     fields > WRAPPER_FIELDS_MAX || is_event && len.is_ok_and(|len| len > bytes_max)
+}
+
+/// How many bytes to skip for an object with a syntax error: up to its closing brace, or else to where it was torn off.
+/// The second is tried only once per text, because each attempt may scan to the end of the line.
+fn broken_len(text: &[u8], has_tried_torn: &mut bool) -> Option<usize> {
+    if let Ok(len) = json::len(text) {
+        return Some(len);
+    }
+    if *has_tried_torn {
+        return None;
+    }
+    *has_tried_torn = true;
+    torn_len(text)
 }
 
 /// The length of a half-written object. When a program is killed mid-line, its next event continues on that line and

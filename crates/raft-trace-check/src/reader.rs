@@ -115,21 +115,27 @@ impl Reader {
 
     fn try_load(mut self) -> Result<Loading, TooLarge> {
         self.too_large.map_or(Ok(()), Err)?;
+
+        // Flush the decoder and the last line.
         let mut read = |text: &[u8], line| self.objects.push(text, line);
         let problem = self.decoder.finish(&mut |text| self.lines.push(text, &mut read))?;
         self.lines.finish(&mut read)?;
         if let Some(problem) = problem {
             self.objects.skip(problem, self.lines.count.max(1));
         }
+
         if let Some(line) = order::runs_backwards(&self.objects.statements) {
             // Reversing the records would not help: run markers and etcd's lines were interpreted using the lines
             // before them.
             self.objects.skip(Problem::NewestFirst, line);
             self.objects.statements = Statements::default();
         }
+
         self.objects.statements.shrink_to_fit();
         let statements = self.objects.statements;
         let mut skipped = self.objects.skipped;
+
+        // A file without events may be another well-known kind of log.
         let is_backwards = skipped.iter().any(|lines| lines.problem == Problem::NewestFirst);
         let has_events = !statements.records.is_empty() || is_backwards;
         let other_log = if has_events { None } else { self.objects.other_log };
@@ -164,7 +170,9 @@ pub struct Loading {
     statements: Statements,
     /// The runs that remain to be built, in reverse order.
     parts: Vec<RunLines>,
+    /// The run that is being built.
     current: Option<(Run, Builder)>,
+    /// How many events have been built, in all runs.
     done: usize,
     other_log: Option<OtherLog>,
     trace: Trace,

@@ -57,6 +57,7 @@ pub(crate) enum Claim {
 pub(crate) struct StatedEntries {
     /// The index before the first entry.
     pub(crate) after: u64,
+    /// The entries' range in [`Statements::items`].
     pub(crate) start: u32,
     pub(crate) len: u32,
     /// The first entry's index, if the entry states it.
@@ -70,6 +71,7 @@ pub(crate) struct ReportedState {
     pub(crate) stops: bool,
     pub(crate) role: Option<Role>,
     pub(crate) term: Option<u64>,
+    /// `Some(None)` if the line says that the server has not voted.
     pub(crate) vote: Option<Option<ServerId>>,
     pub(crate) commit: Option<u64>,
     pub(crate) log: Option<StatedEntries>,
@@ -93,6 +95,7 @@ pub(crate) struct Statements {
     pub(crate) servers: Vec<String>,
     pub(crate) entries: Vec<Entry>,
     pub(crate) logs: Vec<StatedEntries>,
+    /// The entries of all logs and messages, concatenated.
     pub(crate) items: Vec<EntryId>,
     pub(crate) messages: Vec<ReportedMessage>,
     pub(crate) members: Vec<Members>,

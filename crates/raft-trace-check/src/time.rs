@@ -26,21 +26,23 @@ pub(crate) fn in_any_unit(value: &JsonValue<'_>) -> Option<(i64, &'static str)> 
 
 /// The date, or else the time of day, that a logger has written anywhere before the JSON.
 pub(crate) fn logged(before: &[u8]) -> Option<i64> {
-    let texts = before.utf8_chunks().map(|chunk| chunk.valid());
-    // Candidate starts of a time whose first colon is `len` bytes in.
-    let starts = |len: usize| {
-        let texts = texts.clone();
-        texts.flat_map(move |text| {
-            text.match_indices(':')
-                .filter_map(move |(at, _)| text.get(at.checked_sub(len)?..))
-        })
-    };
-    let time_of_day = |text: &str| {
-        let end = text.floor_char_boundary("hh:mm:ss.123456789".len());
-        date(&format!("1970-01-01 {}", &text[..end]))
-    };
-    let full_date = starts("yyyy-mm-dd hh".len()).find_map(date);
-    full_date.or_else(|| starts("hh".len()).find_map(time_of_day))
+    let full_date = possible_starts(before, "yyyy-mm-dd hh".len()).find_map(date);
+    full_date.or_else(|| possible_starts(before, "hh".len()).find_map(time_of_day))
+}
+
+/// The rest of the text from each place that is `colon_offset` bytes before a colon, where a time could start.
+fn possible_starts(text: &[u8], colon_offset: usize) -> impl Iterator<Item = &str> {
+    text.utf8_chunks().flat_map(move |chunk| {
+        let text = chunk.valid();
+        text.match_indices(':')
+            .filter_map(move |(colon, _)| text.get(colon.checked_sub(colon_offset)?..))
+    })
+}
+
+/// Reads a time such as `12:35:27.125` as nanoseconds since midnight.
+fn time_of_day(text: &str) -> Option<i64> {
+    let end = text.floor_char_boundary("hh:mm:ss.123456789".len());
+    date(&format!("1970-01-01 {}", &text[..end]))
 }
 
 /// A decimal number of units, perhaps with an exponent. A double would round nanoseconds since 1970.
@@ -54,7 +56,9 @@ fn decimal(digits: &str, unit_ns: i64) -> Option<i64> {
         [b'e' | b'E', ..] => rest[1..].parse().ok()?,
         _ => return None,
     };
-    // The number of digits before the point once the value is in nanoseconds.
+
+    // Convert to nanoseconds by moving the decimal point, which works because `unit_ns` is a power of ten. The digits
+    // after the new point are dropped.
     let whole_digits = (whole.len() + unit_ns.ilog10() as usize).saturating_add_signed(exponent.into());
     let digits = whole.bytes().chain(fraction.bytes()).chain(std::iter::repeat(b'0'));
     let mut ns = 0_i64;
@@ -64,6 +68,7 @@ fn decimal(digits: &str, unit_ns: i64) -> Option<i64> {
     Some(sign * ns)
 }
 
+/// Splits a text into its leading digits and the rest.
 pub(crate) fn leading_digits(text: &str) -> (&str, &str) {
     text.split_at(text.bytes().take_while(u8::is_ascii_digit).count())
 }
@@ -86,24 +91,25 @@ fn date(text: &str) -> Option<i64> {
     // Days and seconds are added, so a leap second rolls over into the next minute and February 30 into March.
     let start = NaiveDate::from_ymd_opt(year.try_into().ok()?, month, 1)?.and_hms_opt(hour, minute, 0)?;
     let local = start.checked_add_signed(TimeDelta::days((day - 1).into()) + TimeDelta::seconds(second.into()))?;
-    let rest = text.get(19..)?;
-    let fraction_len = match rest.strip_prefix(['.', ',']) {
-        Some(fraction) => 1 + fraction.bytes().take_while(u8::is_ascii_digit).count(),
-        None => 0,
+
+    let rest = text.get("yyyy-mm-dd hh:mm:ss".len()..)?;
+    let (fraction, zone) = rest.strip_prefix(['.', ',']).map_or(("", rest), leading_digits);
+    let fraction_ns = decimal(&format!("0.{fraction}"), NS_PER_S)?;
+    let seconds = local.and_utc().timestamp() - zone_offset_s(zone)?;
+    seconds.checked_mul(NS_PER_S)?.checked_add(fraction_ns)
+}
+
+/// How many seconds a zone such as `+08`, `+08:00` or `-0500` is ahead of UTC. A text without a sign means UTC.
+fn zone_offset_s(zone: &str) -> Option<i64> {
+    let sign = match zone.as_bytes().first() {
+        Some(b'+') => 1,
+        Some(b'-') => -1,
+        _ => return Some(0),
     };
-    let fraction = decimal(&format!("0.{}", &rest[fraction_len.min(1)..fraction_len]), NS_PER_S)?;
-    let zone = &rest[fraction_len..];
-    let zone_s = match zone.as_bytes().first() {
-        Some(sign @ (b'+' | b'-')) => {
-            let digits: String = zone[1..].chars().filter(char::is_ascii_digit).collect();
-            let part = |from: usize| digits.get(from..from + 2).unwrap_or("0").parse::<i64>().ok();
-            let seconds = part(0)? * 3600 + part(2)? * 60;
-            if *sign == b'-' { -seconds } else { seconds }
-        }
-        _ => 0,
-    };
-    let seconds = local.and_utc().timestamp() - zone_s;
-    seconds.checked_mul(NS_PER_S)?.checked_add(fraction)
+    let digits: String = zone.chars().filter(char::is_ascii_digit).collect();
+    let hours: i64 = digits.get(0..2).unwrap_or("0").parse().ok()?;
+    let minutes: i64 = digits.get(2..4).unwrap_or("0").parse().ok()?;
+    Some(sign * (hours * 3600 + minutes * 60))
 }
 
 #[cfg(test)]

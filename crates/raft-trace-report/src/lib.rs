@@ -10,6 +10,11 @@ use playground_text::{Text, trace as words};
 use raft_trace_check::internal::{TestFailure, withhold_verdict};
 use raft_trace_check::{Cause, History, Problem, Trace, Verdict, Violation, describe, diagnose, verdict};
 
+/// The width of a step's description, in terminal columns.
+const STEP_COLUMNS: usize = 60;
+/// Where Unicode's CJK blocks begin. Characters from here on are counted as two columns.
+const FIRST_WIDE_CHAR: char = '\u{2e80}';
+
 /// The result of a check, formatted for a terminal.
 #[derive(Debug, Default)]
 pub struct Report {
@@ -26,6 +31,8 @@ pub fn report(trace: &Trace) -> Report {
     let mut violations = 0;
     let mut has_failed = false;
     let mut is_withheld = false;
+
+    // Each run gets a heading, its violations, and the test's own failure if the trace records one.
     for (number, run) in (1..).zip(&trace.runs) {
         let summary = shown(&describe::summary(&run.history));
         lines.push(match &run.name {
@@ -34,6 +41,7 @@ pub fn report(trace: &Trace) -> Report {
             None => summary,
         });
         lines.extend(run.guessed_at.map(|line| indented(&describe::guessed_run(line))));
+
         let mut verdict = verdict(&run.history);
         violations += verdict.violations.len();
         is_withheld |= withhold_verdict(&run.history, &mut verdict);
@@ -44,10 +52,13 @@ pub fn report(trace: &Trace) -> Report {
             lines.push(texts::test_failed(&step));
         }
     }
+
     if !trace.skipped.is_empty() {
         lines.push(texts::skipped().to_owned());
         lines.extend(trace.skipped.iter().map(|lines| indented(&describe::skipped(lines))));
     }
+
+    // The last line is the verdict on the whole file.
     lines.push(match (trace.runs.len(), violations) {
         (0, _) if trace.skipped.iter().any(|lines| lines.problem == Problem::NewestFirst) => {
             texts::nothing_checked().to_owned()
@@ -83,6 +94,7 @@ fn verdict_lines(
     lines
 }
 
+/// Adds a violation's paragraph: its headline, steps and cause, and the later violations that follow from it.
 fn add_violation(
     history: &History,
     violation: &Violation,
@@ -91,9 +103,11 @@ fn add_violation(
     lines: &mut Vec<String>,
 ) {
     let names = names(history);
-    let guarantee = shown(&describe::guarantee(violation.guarantee)[0]);
+    let [guarantee, _] = describe::guarantee(violation.guarantee);
+    let guarantee = shown(&guarantee);
     let headline = shown(&describe::headline(&names, violation));
     lines.extend([String::new(), texts::broken(&guarantee, &headline)]);
+
     let diagnosis = diagnose(history, &names, violation, all);
     let steps = diagnosis.steps.iter();
     lines.extend(steps.map(|(event, what)| step_line(history, *event as usize, &shown(what))));
@@ -102,11 +116,13 @@ fn add_violation(
         Some(cause) if !diagnosis.shows_mistake => conclusion(&[cause], true),
         _ => conclusion(&causes, diagnosis.shows_mistake),
     });
+
     for later in all
         .iter()
         .filter(|other| other.follows_from == Some(violation.guarantee))
     {
-        let guarantee = shown(&describe::guarantee(later.guarantee)[0]);
+        let [guarantee, _] = describe::guarantee(later.guarantee);
+        let guarantee = shown(&guarantee);
         let headline = shown(&describe::headline(&names, later));
         let line = history.events()[later.event as usize].line;
         let label = indented(&words::consequences());
@@ -120,8 +136,8 @@ pub fn step_line(history: &History, event: usize, what: &str) -> String {
     let event = &history.events()[event];
     let s = event.at_us / 1_000_000;
     let ms = event.at_us / 1_000 % 1_000;
-    // A Chinese character takes two columns.
-    let width = 60_usize.saturating_sub(what.chars().filter(|&char| char >= '\u{2e80}').count());
+    let wide_chars = what.chars().filter(|&char| char >= FIRST_WIDE_CHAR).count();
+    let width = STEP_COLUMNS.saturating_sub(wide_chars);
     let line = texts::trace_line(event.line);
     format!("{s:>6}.{ms:03} s  {what:<width$}  {line}")
 }

@@ -9,6 +9,10 @@
 //! back.
 //!
 //! Optional terms and indexes are often compared directly here: `None`, for unknown, is less than any number.
+//!
+//! A request *fits* if a correct follower would accept it: its previous entry does not conflict with the log, and it
+//! ends within the reported length. `History::sends_are_queued` is true for etcd's traces, in which a request is
+//! answered before the next one is handled or never, so there only the replies are trusted.
 
 use std::collections::HashMap;
 use std::ops::Range;
@@ -23,17 +27,23 @@ use crate::statement::{Claim, ReportedMessage, ReportedState, Statements};
 /// How many unanswered requests are remembered per server.
 const PENDING_MAX: usize = 256;
 
+/// A count for `accept_fitting` that covers every pending request.
+const ALL_PENDING: usize = usize::MAX;
+
+/// What kinds of evidence the run has, and the requests and writes whose outcome is still open.
 #[derive(Debug, Default)]
 pub(super) struct Inference {
+    /// Whether any line reports a log's length.
     has_lengths: bool,
+    /// Whether any line reports a commit index.
     has_commits: bool,
     /// Whether the trace has requests with their indexes, arrivals, and replies.
     has_replication: bool,
     /// Whether the trace shows followers sending their replies.
     has_replies: bool,
-    /// Each request's range in `carried`, by message key. A request can arrive more than once.
+    /// Each request's range in `payload_entries`, by message key. A request can arrive more than once.
     payloads: HashMap<u64, Range<usize>>,
-    carried: Vec<EntryId>,
+    payload_entries: Vec<EntryId>,
     followers: Vec<Follower>,
 }
 
@@ -63,15 +73,19 @@ struct Overwrite {
 }
 
 impl Inference {
-    pub(super) fn new(from: &Statements, order: &Order, servers: usize) -> Inference {
-        let facts = || order.iter().flat_map(|&(record, _)| from.facts_of(record as usize));
+    pub(super) fn new(statements: &Statements, order: &Order, servers: usize) -> Inference {
+        let facts = || {
+            order
+                .iter()
+                .flat_map(|&(record, _)| statements.facts_of(record as usize))
+        };
         let messages = || {
             facts().filter_map(|fact| match *fact {
-                Claim::Sent(id) | Claim::Received(id) => Some(&from.messages[id as usize].message),
+                Claim::Sent(id) | Claim::Received(id) => Some(&statements.messages[id as usize].message),
                 _ => None,
             })
         };
-        let is_reply = |id: u32| from.messages[id as usize].message.kind == MessageKind::AppendEntriesReply;
+        let is_reply = |id: u32| statements.messages[id as usize].message.kind == MessageKind::AppendEntriesReply;
         Inference {
             has_replies: facts().any(|fact| matches!(*fact, Claim::Sent(id) if is_reply(id))),
             has_commits: facts().any(|fact| matches!(fact, Claim::Commit(_))),
@@ -92,17 +106,17 @@ impl Inference {
 
     /// The approximate size in memory.
     pub(super) fn memory_bytes(&self) -> usize {
-        size_of_val(&*self.carried)
+        size_of_val(&*self.payload_entries)
     }
 
     fn store_payload(&mut self, key: u64, entries: &[EntryId]) {
-        self.payloads
-            .insert(key, self.carried.len()..self.carried.len() + entries.len());
-        self.carried.extend(entries);
+        let start = self.payload_entries.len();
+        self.payloads.insert(key, start..start + entries.len());
+        self.payload_entries.extend(entries);
     }
 
-    fn entries(&self, key: u64) -> Option<Vec<EntryId>> {
-        Some(self.carried[self.payloads.get(&key)?.clone()].to_vec())
+    fn payload(&self, key: u64) -> Option<Vec<EntryId>> {
+        Some(self.payload_entries[self.payloads.get(&key)?.clone()].to_vec())
     }
 }
 
@@ -125,18 +139,24 @@ fn can_answer(reply: &Message, request: &Message, answers_at_once: bool) -> bool
 
 impl Builder {
     /// Stores a new message's entries if its line lists them.
-    pub(super) fn note_entries(&mut self, from: &Statements, reported: &ReportedMessage) {
+    pub(super) fn note_entries(&mut self, statements: &Statements, reported: &ReportedMessage) {
         if let Some(entries) = reported.entries {
-            let entries: Vec<EntryId> = from.items_of(entries).iter().map(|&id| self.entry(from, id)).collect();
+            let entries: Vec<EntryId> = statements
+                .items_of(entries)
+                .iter()
+                .map(|&id| self.entry(statements, id))
+                .collect();
             self.inference.store_payload(reported.key, &entries);
         }
     }
 
     /// Settles the pending requests of a server that restarts, and marks as unknown what it may not have saved.
     pub(super) fn infer_from_start(&mut self, server: ServerId, line: &ReportedState) {
-        self.accept_fitting(server, usize::MAX);
+        self.accept_fitting(server, ALL_PENDING);
+
         let mut unsaved = std::mem::take(&mut self.follower(server).unsaved);
-        // Writes are saved in order.
+        // Writes are saved in order, so restarting with a later term or commit index proves that an overwrite was
+        // saved.
         unsaved.retain(|write| line.term <= write.term && line.commit <= Some(write.after));
         if let Some(first) = unsaved.first()
             && first.snapshot != self.state.server(server).snapshot
@@ -152,59 +172,54 @@ impl Builder {
     /// answered yet.
     pub(super) fn infer_from_state(&mut self, server: ServerId, line: &ReportedState) {
         let current = self.state.server(server);
-        let commits = line.commit > current.commit;
+        let advances_commit = line.commit > current.commit;
         let last = current.log.last_index();
         let new_last = line.last_index.unwrap_or(last);
         let mut pending = self.follower(server).pending.iter().map(|pending| pending.request);
         let snapshot =
             pending.rfind(|message| message.kind == MessageKind::InstallSnapshot && message.index == line.commit);
+
+        // If the trace hides replication, a leader may have replaced any uncommitted entry.
         if !self.inference.has_replication {
             self.forget_uncommitted(server);
         }
 
         // etcd answers in the line that shows the change.
-        if !self.history.sends_are_queued && (commits || line.last_index.is_some()) {
-            for PendingRequest { request, key } in std::mem::take(&mut self.follower(server).pending) {
-                // Drop a rejected request here: no reply will remove it, and it must not explain a later term's
-                // entries.
-                let is_old = request.term.is_some() && request.term < self.state.server(server).term;
-                let is_over = is_old && !self.inference.has_replies;
-                if !self.accept_if_it_fits(server, &request, key, new_last) && !is_over {
-                    self.follower(server).pending.push(PendingRequest { request, key });
-                }
-            }
+        if !self.history.sends_are_queued && (advances_commit || line.last_index.is_some()) {
+            self.settle_pending(server, new_last);
         }
 
         // If the log extends past the snapshot, the server already had the snapshot's last entry and only commits it.
         let has_more = self.inference.has_lengths && Some(new_last) > line.commit;
         if let Some(snapshot) = snapshot
-            && commits
+            && advances_commit
             && !has_more
         {
             self.install(server, &snapshot);
         }
     }
 
+    /// Accepts the pending requests that fit a log which ends at `new_last`. The others keep waiting for their replies.
+    fn settle_pending(&mut self, server: ServerId, new_last: u64) {
+        for PendingRequest { request, key } in std::mem::take(&mut self.follower(server).pending) {
+            // A request from an earlier term that does not fit was rejected. In a trace without replies, it must be
+            // dropped here, or it could later be taken to explain another term's entries.
+            let is_old = request.term.is_some() && request.term < self.state.server(server).term;
+            let is_rejected = is_old && !self.inference.has_replies;
+            if !self.accept_if_it_fits(server, &request, key, new_last) && !is_rejected {
+                self.follower(server).pending.push(PendingRequest { request, key });
+            }
+        }
+    }
+
+    /// A request that arrives becomes pending. An acknowledgement that arrives proves that its sender saved the
+    /// entries.
     pub(super) fn infer_from_arrival(&mut self, server: ServerId, id: MessageId, key: u64, line: &ReportedState) {
         let flight = self.history.messages[id.0 as usize];
         let message = flight.message;
         match (message.kind, message.from) {
             (MessageKind::AppendEntries | MessageKind::InstallSnapshot, _) => {
-                // This line can be the first to show a term that the server has adopted earlier.
-                let term = self.state.server(server).term.max(line.term);
-                let is_old = message.term.is_some() && message.term < term;
-                // etcd either answers a request before it handles the next one or never answers it.
-                let answers_at_once = self.history.sends_are_queued;
-                if answers_at_once {
-                    self.follower(server).pending.clear();
-                } else if self.follower(server).pending.len() == PENDING_MAX {
-                    self.accept_fitting(server, 1);
-                }
-                if answers_at_once || !is_old {
-                    self.follower(server)
-                        .pending
-                        .push(PendingRequest { request: message, key });
-                }
+                self.add_pending(server, message, key, line);
             }
             // An acknowledgement leaves only after its entries are saved.
             (MessageKind::AppendEntriesReply, Some(sender)) if message.accepts == Some(true) => {
@@ -216,14 +231,34 @@ impl Builder {
         }
     }
 
+    /// Remembers a request until the trace shows whether the follower accepted it.
+    fn add_pending(&mut self, server: ServerId, request: Message, key: u64, line: &ReportedState) {
+        // This line can be the first to show a term that the server has adopted earlier.
+        let term = self.state.server(server).term.max(line.term);
+        let is_old = request.term.is_some() && request.term < term;
+
+        let answers_at_once = self.history.sends_are_queued;
+        if answers_at_once {
+            self.follower(server).pending.clear();
+        } else if self.follower(server).pending.len() == PENDING_MAX {
+            // Make room by settling the oldest request.
+            self.accept_fitting(server, 1);
+        }
+
+        if answers_at_once || !is_old {
+            self.follower(server).pending.push(PendingRequest { request, key });
+        }
+    }
+
     /// Infers what a message reveals about its sender's log.
     pub(super) fn infer_from_send(&mut self, server: ServerId, id: MessageId, key: u64) {
         let message = self.history.messages[id.0 as usize].message;
         match (message.kind, message.index) {
-            (MessageKind::AppendEntries, Some(after)) => self.replicate(server, &message, after, key),
+            (MessageKind::AppendEntries, Some(after)) => self.infer_from_request(server, &message, after, key),
             (MessageKind::RequestVote, Some(last)) => {
+                // A vote request names the index and term of the candidate's last entry.
                 if !self.inference.has_lengths {
-                    self.accept_fitting(server, usize::MAX);
+                    self.accept_fitting(server, ALL_PENDING);
                     self.set_last_index(server, last, None);
                 }
                 if self.conflicts(server, &message) {
@@ -241,19 +276,22 @@ impl Builder {
     }
 
     /// Updates a leader's log from a request that it sends: the leader must have the request's entries.
-    fn replicate(&mut self, server: ServerId, request: &Message, after: u64, key: u64) {
+    fn infer_from_request(&mut self, server: ServerId, request: &Message, after: u64, key: u64) {
         let end = after + u64::from(request.entries);
         let current = self.state.server(server);
         let is_known_leader = current.role == Role::Leader && self.has_log[usize::from(server.0)];
         let own_term = if is_known_leader { current.term } else { None };
-        self.fill(server, after, own_term);
+        self.pad_log(server, after, own_term);
         self.learn_term(server, after, request.index_term);
-        if let Some(entries) = self.inference.entries(key)
+
+        // If the request's entries are known, copy them into the log. Otherwise take them from the log, so that the
+        // follower can get them when the request arrives.
+        if let Some(entries) = self.inference.payload(key)
             && !self.history.sends_are_queued
         {
             self.append(server, after, &entries);
         } else if end > after {
-            self.fill(server, end, own_term);
+            self.pad_log(server, end, own_term);
             let log = &self.state.server(server).log;
             let entries: Option<Vec<_>> = (after + 1..=end).map(|index| log.get(index)).collect();
             if let Some(entries) = entries {
@@ -295,10 +333,14 @@ impl Builder {
     fn accept_if_it_fits(&mut self, server: ServerId, request: &Message, key: u64, last: u64) -> bool {
         let current = self.state.server(server);
         let has_lengths = self.inference.has_lengths;
-        let follows =
+        let matches_previous =
             request.index.is_some_and(|after| after <= current.log.last_index()) && !self.conflicts(server, request);
         let is_too_long = has_lengths && end_of(request) > Some(last);
-        if request.kind != MessageKind::AppendEntries || self.history.sends_are_queued || !follows || is_too_long {
+        if request.kind != MessageKind::AppendEntries
+            || self.history.sends_are_queued
+            || !matches_previous
+            || is_too_long
+        {
             return false;
         }
 
@@ -326,18 +368,20 @@ impl Builder {
         true
     }
 
+    /// Applies an AppendEntries request to the follower's log. Entries that the trace only counts are added as unknown.
     fn accept(&mut self, server: ServerId, request: &Message, key: u64) {
         let Some(after) = request.index else { return };
         self.learn_term(server, after, request.index_term);
         let unknown = 0..u64::from(request.entries).min(UNKNOWN_MAX);
-        let entries = self.inference.entries(key);
+        let entries = self.inference.payload(key);
         let entries = entries.unwrap_or_else(|| unknown.map(|_| self.unknown_entry(None)).collect());
         if let Some(after) = self.append(server, after, &entries) {
             self.note_overwrite(server, after);
         }
-        self.fill(server, after + u64::from(request.entries), None);
+        self.pad_log(server, after + u64::from(request.entries), None);
     }
 
+    /// Applies an InstallSnapshot request, unless the follower has already committed that far.
     fn install(&mut self, server: ServerId, snapshot: &Message) {
         let committed = self.state.server(server).commit.unwrap_or(0);
         let Some(index) = snapshot.index.filter(|&index| index > committed) else {
@@ -357,6 +401,7 @@ impl Builder {
             .is_some_and(|(mine, theirs)| mine != theirs)
     }
 
+    /// Remembers that this event replaces the entries after `after`, which a restart can still undo.
     fn note_overwrite(&mut self, server: ServerId, after: u64) {
         let current = self.state.server(server);
         let write = Overwrite {

@@ -1,4 +1,8 @@
 //! Updates a server's log, in which some entries may be unknown.
+//!
+//! A trace can show that a log has an entry without showing which. Such an *unknown* entry has no content, and its term
+//! is `None` unless it can be inferred. Each one has its own ID, which is shared by the logs that it is replicated to,
+//! so a term that is learned later applies to all copies.
 
 use super::Builder;
 use crate::history::{Change, Entry, Role, ServerId};
@@ -11,30 +15,30 @@ impl Builder {
     /// Replaces the entries after index `after`. Records a change only if the log differs or is reported for the first
     /// time.
     pub(super) fn replace_log(&mut self, server: ServerId, after: u64, entries: &[EntryId]) {
-        self.fill(server, after, None);
+        self.pad_log(server, after, None);
         let log = &self.state.server(server).log;
         let is_same = |&(&entry, index): &(&EntryId, u64)| log.get(index) == Some(entry);
-        let same = entries.iter().zip(after + 1..).take_while(is_same).count();
-        let keeps = after + same as u64;
+        let matching = entries.iter().zip(after + 1..).take_while(is_same).count();
+        let keeps = after + matching as u64;
         let is_new = !std::mem::replace(&mut self.has_log[usize::from(server.0)], true);
-        if is_new || same < entries.len() || keeps < log.last_index() {
-            self.write(server, keeps, &entries[same..]);
+        if is_new || matching < entries.len() || keeps < log.last_index() {
+            self.write(server, keeps, &entries[matching..]);
         }
     }
 
-    /// Resizes a log when only its length is known. `led` is the term in which the server was leader before this event.
-    /// If it still is, the new entries are from that term.
-    pub(super) fn set_last_index(&mut self, server: ServerId, index: u64, led: Option<u64>) {
+    /// Resizes a log when only its length is known. `term_as_leader` is the term in which the server was leader before
+    /// this event. If it still is, the new entries are from that term.
+    pub(super) fn set_last_index(&mut self, server: ServerId, index: u64, term_as_leader: Option<u64>) {
         let current = self.state.server(server);
-        let still_leads = current.role == Role::Leader && current.term == led;
+        let still_leads = current.role == Role::Leader && current.term == term_as_leader;
         let has_log = self.has_log[usize::from(server.0)];
-        let term = if still_leads && has_log { led } else { None };
-        self.fill(server, index, term);
+        let term = if still_leads && has_log { term_as_leader } else { None };
+        self.pad_log(server, index, term);
         self.replace_log(server, index, &[]);
     }
 
     /// Pads the log up to `index` with entries whose content is unknown.
-    pub(super) fn fill(&mut self, server: ServerId, index: u64, term: Option<u64>) {
+    pub(super) fn pad_log(&mut self, server: ServerId, index: u64, term: Option<u64>) {
         let last = self.state.server(server).log.last_index();
         if index > last.saturating_add(UNKNOWN_MAX) {
             self.change(server, Change::Snapshot(index));
@@ -66,42 +70,62 @@ impl Builder {
     /// Appends entries as a follower does, truncating the log only at the first conflict. Returns the index after which
     /// entries may have been overwritten.
     pub(super) fn append(&mut self, server: ServerId, after: u64, entries: &[EntryId]) -> Option<u64> {
-        self.fill(server, after, None);
-        let current = self.state.server(server);
-        let log = &current.log;
-        let history = &self.history;
-        let is_known = |entry: EntryId| history.entry(entry).term.is_some();
-        let has = |&(&entry, index): &(&EntryId, u64)| match log.get(index) {
-            Some(mine) if is_known(mine) && is_known(entry) => history.are_same(mine, entry),
-            Some(mine) => mine == entry || is_known(mine) && Some(index) <= current.commit,
-            None => index <= log.base(),
-        };
-        let same = entries.iter().zip(after + 1..).take_while(has).count();
-        let keeps = after + same as u64;
-        let mut new = entries[same..].to_vec();
+        self.pad_log(server, after, None);
+
+        // Skip the entries that the server already has.
+        let matching = entries
+            .iter()
+            .zip(after + 1..)
+            .take_while(|&(&entry, index)| self.certainly_has(server, index, entry))
+            .count();
+        let keeps = after + matching as u64;
+        let mut new = entries[matching..].to_vec();
         if new.is_empty() {
             return None;
         }
-        let both = || log.iter_from(keeps + 1).zip(&entries[same..]);
-        if both().all(|((_, mine), &entry)| history.are_same(mine, entry)) {
+
+        // Without a visible conflict, the entries beyond the new ones stay.
+        let log = &self.state.server(server).log;
+        let has_conflict = log
+            .iter_from(keeps + 1)
+            .zip(&entries[matching..])
+            .any(|((_, mine), &entry)| !self.history.are_same(mine, entry));
+        if !has_conflict {
             new.extend(log.iter_from(after + entries.len() as u64 + 1).map(|(_, entry)| entry));
         }
+
         let overwrites = keeps < log.last_index();
         self.write(server, keeps, &new);
         overwrites.then_some(keeps)
+    }
+
+    /// Whether the server is known to have `entry` at `index`. Committed and compacted entries cannot be replaced, so
+    /// they count even if they cannot be compared.
+    fn certainly_has(&self, server: ServerId, index: u64, entry: EntryId) -> bool {
+        let current = self.state.server(server);
+        let is_known = |entry: EntryId| self.history.entry(entry).term.is_some();
+        match current.log.get(index) {
+            Some(mine) if is_known(mine) && is_known(entry) => self.history.are_same(mine, entry),
+            Some(mine) => mine == entry || is_known(mine) && Some(index) <= current.commit,
+            None => index <= current.log.base(),
+        }
     }
 
     /// Learns an entry's term from a message. Terms never decrease along a log, which can determine earlier entries
     /// too.
     pub(super) fn learn_term(&mut self, server: ServerId, index: u64, term: Option<u64>) {
         let log = &self.state.server(server).log;
+
+        // Collect the consecutive unknown entries that end at `index`, last first.
         let is_unknown = |entry: &EntryId| self.history.entry(*entry).term.is_none();
         let unknown = (1..=index)
             .rev()
             .map_while(|index| log.get(index).filter(|entry| term.is_some() && is_unknown(entry)));
         let mut unknown: Vec<EntryId> = unknown.collect();
         let before = index - unknown.len() as u64;
-        // The first term is 1.
+
+        // If the entry before them has the same term, all of them do. Otherwise only the last one's term is certain. At
+        // the start of the log, the lowest possible term is 1.
         let term_before = if before == 0 {
             Some(1)
         } else {
@@ -126,6 +150,7 @@ impl Builder {
         })
     }
 
+    /// Keeps the log up to the index `keeps`, and replaces the rest with `entries`.
     pub(super) fn write(&mut self, server: ServerId, keeps: u64, entries: &[EntryId]) {
         let log = &self.state.server(server).log;
         let change = self.history.add_log_change(log, keeps, entries);

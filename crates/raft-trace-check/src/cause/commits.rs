@@ -2,11 +2,11 @@
 //!
 //! For a leader, the explanation counts the voters that really had the entry, and looks for the reason why the leader
 //! counted more. For a follower, it asks whether the follower accepted a request that it should have rejected, or only
-//! advanced its commit index too far. `history.state(event + 1)` is the state just after an event.
+//! advanced its commit index too far.
 
 use raft_core::Rule;
 
-use super::{CauseChain, has, is_silent, voters, written_at};
+use super::{CauseChain, has_entry, is_silent, voters, written_at};
 use crate::history::{Change, Flight, History, MessageKind, Role, ServerId, State};
 use crate::log::EntryId;
 use crate::violation::{Fact, Step};
@@ -15,22 +15,31 @@ use crate::violation::{Fact, Step};
 /// much, or one of two leaders committed too early.
 pub(super) fn committed_differently(history: &History, first: &Step, second: &Step, logs_differ: bool) -> CauseChain {
     let is_follower = |step: &&Step| {
-        let state = history.state(step.event as usize + 1);
+        let state = history.state_after(step.event);
         state.server(step.server).role != Role::Leader
     };
-    let Some(follower) = [second, first].into_iter().find(is_follower) else {
-        let too_early = |leader: &Step| {
-            let Fact::Committed { index, entry, .. } = leader.fact else {
-                return None;
-            };
-            counted_wrongly(history, leader, &history.state(leader.event as usize + 1), index, entry)
-        };
-        return [second, first].into_iter().find_map(too_early).unwrap_or_default();
-    };
+    if let Some(follower) = [second, first].into_iter().find(is_follower) {
+        return follower_committed_too_much(history, follower, logs_differ);
+    }
+
+    for leader in [second, first] {
+        if let Fact::Committed { index, entry, .. } = leader.fact
+            && let Some(cause) = counted_wrongly(history, leader, &history.state_after(leader.event), index, entry)
+        {
+            return cause;
+        }
+    }
+    CauseChain::default()
+}
+
+/// Explains a follower that committed a wrong entry. If it accepted a request that begins after that entry, it skipped
+/// the consistency check. Otherwise it committed beyond the entries that it had checked. In a trace without requests, a
+/// violation of Log Matching (`logs_differ`) points to the former.
+fn follower_committed_too_much(history: &History, follower: &Step, logs_differ: bool) -> CauseChain {
     let Fact::Committed { index, entry, in_term } = follower.fact else {
-        return (Vec::new(), None);
+        return CauseChain::default();
     };
-    let has = Step {
+    let has_wrong_entry = Step {
         fact: Fact::Has {
             index,
             entry,
@@ -38,13 +47,17 @@ pub(super) fn committed_differently(history: &History, first: &Step, second: &St
         },
         ..*follower
     };
-    let written = written_at(history, &has).map(|event| Step { event, ..has });
+    let written = written_at(history, &has_wrong_entry).map(|event| Step {
+        event,
+        ..has_wrong_entry
+    });
+
     let rule = if accepted_after(history, follower, index, in_term).unwrap_or(logs_differ) {
         Rule::CheckPreviousEntry
     } else {
         Rule::BoundCommitByMatch
     };
-    (written.into_iter().collect(), Some(rule))
+    CauseChain::new(written.into_iter().collect(), rule)
 }
 
 /// Whether the follower has accepted a request of this term that begins after the index. `None` if the trace has no
@@ -54,6 +67,9 @@ fn accepted_after(history: &History, follower: &Step, index: u64, term: Option<u
         flight.arrived && flight.message.kind == MessageKind::AppendEntries && flight.message.index.is_some()
     };
     history.messages().iter().find(is_request)?;
+
+    // Follow the follower's requests and replies up to the commit. Such a request counts as accepted if the reply is
+    // not a rejection, or if it is the last request and has no reply.
     let mut is_unanswered = false;
     let events = (0..history.events().len()).filter(|&event| history.events()[event].server == follower.server);
     'events: for event in events {
@@ -61,7 +77,7 @@ fn accepted_after(history: &History, follower: &Step, index: u64, term: Option<u
             let (Change::Received(id) | Change::Sent(id)) = change else {
                 continue;
             };
-            let message = &history.messages()[id.0 as usize].message;
+            let message = history.message(*id);
             match (change, message.kind) {
                 (Change::Received(_), _) if event > follower.event as usize => break 'events,
                 (Change::Received(_), MessageKind::AppendEntries) => {
@@ -80,7 +96,8 @@ fn accepted_after(history: &History, follower: &Step, index: u64, term: Option<u
     Some(is_unanswered)
 }
 
-/// Detects an entry that was committed before a majority had it.
+/// Explains an entry that was committed before a majority had it. `state` is the cluster after the commit. Returns
+/// `None` if a majority may have had the entry, counting the servers about which the trace is silent.
 pub(super) fn counted_wrongly(
     history: &History,
     committed: &Step,
@@ -90,68 +107,71 @@ pub(super) fn counted_wrongly(
 ) -> Option<CauseChain> {
     let voters = voters(history, state.server(committed.server));
     let silent = voters.iter().filter(|&&id| is_silent(state.server(id))).count();
-    let had = holders(history, committed, index, entry).len();
-    if (had + silent) * 2 > voters.len() {
+    let holder_count = holders(history, committed, index, entry).len();
+    if (holder_count + silent) * 2 > voters.len() {
         return None;
     }
 
     let fact = Fact::Counted {
-        had: had as u32,
+        had: holder_count as u32,
         voters: voters.len() as u32,
     };
     let counted = Step { fact, ..*committed };
     if let Some(step) = acknowledged_without(history, committed, index, entry) {
-        return Some((vec![step, counted], Some(Rule::AcknowledgeOnlyTheRequest)));
+        return Some(CauseChain::new(vec![step, counted], Rule::AcknowledgeOnlyTheRequest));
     }
 
     let mut others = (0..state.servers().len()).map(|slot| ServerId(slot as u16));
     let has_learner = others.any(|id| {
         let server = state.server(id);
-        !voters.contains(&id) && server.log.last_index() > 0 && has(history, server, index, entry)
+        !voters.contains(&id) && server.log.last_index() > 0 && has_entry(history, server, index, entry)
     });
     let rule = if has_learner {
         Rule::OnlyVotersCount
-    } else if had * 2 == voters.len() || answered_by_minority(history, committed, &voters, index, entry) {
+    } else if holder_count * 2 == voters.len() || answered_by_minority(history, committed, &voters, index, entry) {
         Rule::Majority
     } else {
         Rule::HintIsNotMatch
     };
-    Some((vec![counted], Some(rule)))
+    Some(CauseChain::new(vec![counted], rule))
 }
 
 /// Whether fewer than a majority have replied since the leader had the entry, not counting acknowledgements of earlier
 /// entries. Without messages, the other commits decide.
 fn answered_by_minority(history: &History, committed: &Step, voters: &[ServerId], index: u64, entry: EntryId) -> bool {
-    let since = first_written(history, committed.event, index, entry)[usize::from(committed.server.0)];
-    let is_reply = |flight: &&Flight| flight.message.kind == MessageKind::AppendEntriesReply;
-    let replies = history.messages().iter().filter(is_reply);
-    let knows_replies = replies.clone().next().is_some();
-    let has_answered = |voter: &&ServerId| {
-        replies.clone().any(|flight| {
-            let message = &flight.message;
-            let is_from = (message.from, message.to) == (Some(**voter), Some(committed.server));
-            let is_about_earlier = message.accepts == Some(true) && message.index.is_some_and(|last| last < index);
-            is_from
-                && !is_about_earlier
-                && flight.arrived
-                && (since..=Some(committed.event)).contains(&Some(flight.ended))
-        })
-    };
-    let answered = voters.iter().filter(has_answered).count();
-    if knows_replies {
-        // The leader counts itself too.
-        (answered + 1) * 2 <= voters.len()
-    } else {
-        often_commits_early(history)
+    let replies = history
+        .messages()
+        .iter()
+        .filter(|flight| flight.message.kind == MessageKind::AppendEntriesReply);
+    if replies.clone().next().is_none() {
+        return often_commits_early(history);
     }
+
+    let leader = committed.server;
+    let written_at = first_written(history, committed.event, index, entry)[usize::from(leader.0)];
+    let waiting_events = written_at.unwrap_or(0)..=committed.event;
+    let answers = replies.filter(|flight| {
+        let reply = &flight.message;
+        let is_about_earlier = reply.accepts == Some(true) && reply.index.is_some_and(|last| last < index);
+        reply.to == Some(leader) && !is_about_earlier && flight.arrived && waiting_events.contains(&flight.ended)
+    });
+
+    // The leader counts itself too.
+    let mut answered = 1;
+    for &voter in voters {
+        if answers.clone().any(|flight| flight.message.from == Some(voter)) {
+            answered += 1;
+        }
+    }
+    answered * 2 <= voters.len()
 }
 
 /// Whether at least a quarter of all commits come before a majority has the entry. A wrong majority causes that all the
 /// time, but a wrong match index only after a rejection.
 fn often_commits_early(history: &History) -> bool {
     let mut state = history.state(0);
-    let mut early = 0_u64;
-    let mut all = 0;
+    let mut early_commits = 0_u64;
+    let mut commits = 0;
     while state.advance(history) {
         let event = state.position() - 1;
         let leader = state.server(history.events()[event].server);
@@ -160,15 +180,15 @@ fn often_commits_early(history: &History) -> bool {
             && let Some(entry) = leader.log.get(index)
         {
             let voters = voters(history, leader);
-            let has_entry = |id: &&ServerId| has(history, state.server(**id), index, entry);
-            let had = voters.iter().filter(has_entry).count();
-            all += 1;
-            if had * 2 <= voters.len() {
-                early += 1;
+            let is_holder = |id: &&ServerId| has_entry(history, state.server(**id), index, entry);
+            let holder_count = voters.iter().filter(is_holder).count();
+            commits += 1;
+            if holder_count * 2 <= voters.len() {
+                early_commits += 1;
             }
         }
     }
-    early > 1 && early * 4 >= all
+    early_commits > 1 && early_commits * 4 >= commits
 }
 
 /// Finds a server that acknowledged the entry without having it.
@@ -185,11 +205,12 @@ fn acknowledged_without(history: &History, committed: &Step, index: u64, entry: 
             && message.term.zip(in_term).is_none_or(|(term, in_term)| term == in_term)
             && message.index.is_some_and(|acknowledged| acknowledged >= index)
     });
+
     for flight in acknowledgements {
         let (Some(event), Some(server)) = (flight.sent.filter(|&sent| sent <= until), flight.message.from) else {
             continue;
         };
-        let state = history.state(event as usize + 1);
+        let state = history.state_after(event);
         let log = &state.server(server).log;
         if index > log.base() && !log.get(index).is_some_and(|mine| history.are_same(mine, entry)) {
             let fact = Fact::AcknowledgedWithout { index };
@@ -201,10 +222,10 @@ fn acknowledged_without(history: &History, committed: &Step, index: u64, entry: 
 
 /// The voters that had the entry at any time until it was committed.
 pub(super) fn holders(history: &History, committed: &Step, index: u64, entry: EntryId) -> Vec<ServerId> {
-    let state = history.state(committed.event as usize + 1);
+    let state = history.state_after(committed.event);
     let mut holders = voters(history, state.server(committed.server));
-    let had = first_written(history, committed.event, index, entry);
-    holders.retain(|&id| had[usize::from(id.0)].is_some() || has(history, state.server(id), index, entry));
+    let written_at = first_written(history, committed.event, index, entry);
+    holders.retain(|&id| written_at[usize::from(id.0)].is_some() || has_entry(history, state.server(id), index, entry));
     holders
 }
 

@@ -9,9 +9,11 @@ use super::{CauseChain, is_silent, last_restart, voters};
 use crate::history::{Change, Flight, History, Message, MessageKind, Role, Server, ServerId, State, Vote};
 use crate::violation::{Fact, Step};
 
+/// Explains two elections in one term. Two majorities overlap, so either a leader had no majority, a server voted for
+/// both, or the leaders disagree about the voters.
 pub(super) fn two_leaders_of_a_term(history: &History, first: &Step, second: &Step) -> CauseChain {
     let Fact::Elected { term } = second.fact else {
-        return (Vec::new(), None);
+        return CauseChain::default();
     };
     let election = Election::of(history, term, second.event);
     for leader in [second, first] {
@@ -34,9 +36,10 @@ pub(super) fn two_leaders_of_a_term(history: &History, first: &Step, second: &St
     // A candidate voted for its rival but still counted its own vote.
     for (leader, other) in [(first, second), (second, first)] {
         if let Some(vote) = election.vote_of(leader.server, other.server) {
-            return (vec![*vote], Some(Rule::RecordOwnVote));
+            return CauseChain::new(vec![*vote], Rule::RecordOwnVote);
         }
     }
+
     // Both have a majority and nobody voted twice, so they disagree about who the voters are.
     let has_joint = history.members().iter().any(|members| !members.old_voters.is_empty());
     let rule = if has_joint {
@@ -46,85 +49,57 @@ pub(super) fn two_leaders_of_a_term(history: &History, first: &Step, second: &St
     } else {
         Rule::OneVotePerTerm
     };
-    (election.votes, Some(rule))
+    CauseChain::new(election.votes, rule)
 }
 
+/// Explains why a server forgot or ignored its `first` vote when it cast the `second`.
 pub(super) fn voted_twice(history: &History, first: &Step, second: &Step) -> CauseChain {
     let Fact::Voted { term, candidate } = first.fact else {
-        return (Vec::new(), None);
+        return CauseChain::default();
     };
     // A restart after which the server still knows its vote is not to blame.
-    let kept = Fact::Restarted {
+    let remembers_vote = Fact::Restarted {
         term: Some(term),
         vote: Vote::For(candidate),
     };
     let restart = last_restart(history, first.server, first.event + 1, second.event);
-    let restart = restart.filter(|restart| restart.fact != kept || !history.restates_votes);
-    let state = history.state(first.event as usize + 1);
-    let then = state.server(first.server);
+    let restart = restart.filter(|restart| restart.fact != remembers_vote || !history.restates_votes);
+
+    let state = history.state_after(first.event);
+    let voter = state.server(first.server);
     // A candidate that asks for votes has voted for itself, whether it remembers that or not.
-    let forgot_own_vote = candidate == first.server && then.vote != Vote::For(candidate);
+    let forgot_own_vote = candidate == first.server && voter.vote != Vote::For(candidate);
     let rule = match restart {
-        _ if then.term < Some(term) => Rule::AdoptHigherTerm,
+        _ if voter.term < Some(term) => Rule::AdoptHigherTerm,
         Some(_) => Rule::PersistVote,
         None if forgot_own_vote => Rule::RecordOwnVote,
         None => Rule::OneVotePerTerm,
     };
     let steps = [Some(*first), restart, Some(*second)];
-    (steps.into_iter().flatten().collect(), Some(rule))
+    CauseChain::new(steps.into_iter().flatten().collect(), rule)
 }
 
-/// Explains why servers that had the entry voted for a candidate without it.
+/// Explains how a leader was elected although it `lacks` a committed entry. `holders` are the voters that had the
+/// entry.
 pub(super) fn elected_without(history: &History, lacks: &Step, holders: &[ServerId]) -> CauseChain {
-    let state = history.state(lacks.event as usize + 1);
+    let state = history.state_after(lacks.event);
     let Some(term) = state.server(lacks.server).term else {
-        return (Vec::new(), None);
+        return CauseChain::default();
     };
     let election = Election::of(history, term, lacks.event);
-    // An entry can be committed after the election of a leader that lacks it.
-    let is_election = |&event: &u32| {
-        let event = event as usize;
-        history.events()[event].server == lacks.server && history.changes(event).contains(&Change::Role(Role::Leader))
-    };
-    let event = (0..=lacks.event).rfind(is_election);
-    let event = event.filter(|&event| history.state(event as usize + 1).server(lacks.server).term == Some(term));
     let elected = Step {
-        event: event.unwrap_or(lacks.event),
+        event: election_event(history, lacks, term).unwrap_or(lacks.event),
         ..*lacks
     };
     if let Some(cause) = elected_by_minority(history, &election, term, &elected) {
         return cause;
     }
 
-    let candidacy = election.for_candidate(lacks.server).map(|vote| vote.event).min();
-    let candidate_end = LogEnd::of(
-        history,
-        &history.state(candidacy.unwrap_or(lacks.event) as usize),
-        lacks.server,
-    );
-    for vote in election.for_candidate(lacks.server) {
-        if vote.server == lacks.server || !holders.contains(&vote.server) {
-            continue;
-        }
-        let before = history.state(vote.event as usize);
-        let voter_end = LogEnd::of(history, &before, vote.server);
-        if voter_end > candidate_end {
-            let wins_by_length_only = voter_end.term > candidate_end.term && voter_end.index <= candidate_end.index;
-            let rule = if wins_by_length_only && !votes_for_shorter_log(history) {
-                Rule::CompareTermFirst
-            } else {
-                Rule::LogUpToDate
-            };
-            return (vec![*vote], Some(rule));
-        }
-        // The voter did not have the entry yet. It accepted the entry later, from a leader with a lower term.
-        let after = history.state(vote.event as usize + 1);
-        let rule = if after.server(vote.server).term < Some(term) {
-            Rule::AdoptHigherTerm
-        } else {
-            Rule::RefuseLowerTerm
-        };
-        return (vec![*vote], Some(rule));
+    let is_from_holder = |vote: &&Step| vote.server != lacks.server && holders.contains(&vote.server);
+    if let Some(vote) = election.for_candidate(lacks.server).find(is_from_holder) {
+        let candidacy = election.candidacy(lacks.server).unwrap_or(lacks.event);
+        let candidate_end = LogEnd::of(history, &history.state(candidacy as usize), lacks.server);
+        return CauseChain::new(vec![*vote], rule_broken_by_voter(history, vote, term, &candidate_end));
     }
 
     // No voter had the entry: the leader was elected by different servers from those that committed it.
@@ -134,49 +109,81 @@ pub(super) fn elected_without(history: &History, lacks: &Step, holders: &[Server
     } else {
         Rule::LogUpToDate
     };
-    (Vec::new(), Some(rule))
+    CauseChain::new(Vec::new(), rule)
+}
+
+/// The event in which the leader won `term`. It precedes `lacks` if the entry was committed after the election.
+fn election_event(history: &History, lacks: &Step, term: u64) -> Option<u32> {
+    let elected = Change::Role(Role::Leader);
+    let event = (0..=lacks.event).rfind(|&event| history.changes_on(lacks.server, event).contains(&elected))?;
+    (history.state_after(event).server(lacks.server).term == Some(term)).then_some(event)
+}
+
+/// The rule that a server broke by both storing the entry and voting for a candidate without it.
+fn rule_broken_by_voter(history: &History, vote: &Step, term: u64, candidate_end: &LogEnd) -> Rule {
+    let voter_end = LogEnd::of(history, &history.state(vote.event as usize), vote.server);
+    if voter_end > *candidate_end {
+        let wins_by_length_only = voter_end.term > candidate_end.term && voter_end.index <= candidate_end.index;
+        if wins_by_length_only && !votes_for_shorter_log(history) {
+            return Rule::CompareTermFirst;
+        }
+        return Rule::LogUpToDate;
+    }
+
+    // The voter did not have the entry yet. It accepted the entry later, from a leader with a lower term.
+    if history.state_after(vote.event).server(vote.server).term < Some(term) {
+        Rule::AdoptHigherTerm
+    } else {
+        Rule::RefuseLowerTerm
+    }
 }
 
 /// Explains a leader that was elected without a majority, as far as the trace reports votes.
 fn elected_by_minority(history: &History, election: &Election, term: u64, leader: &Step) -> Option<CauseChain> {
-    let state = history.state(leader.event as usize + 1);
+    let state = history.state_after(leader.event);
     let voters = voters(history, state.server(leader.server));
-    let had = election.for_candidate(leader.server);
-    let had = had.filter(|vote| vote.event <= leader.event && vote.server != leader.server);
+    let votes_from_others = election
+        .for_candidate(leader.server)
+        .filter(|vote| vote.event <= leader.event && vote.server != leader.server && voters.contains(&vote.server))
+        .count();
     // The leader's own vote may be missing from the trace.
-    let had = 1 + had.filter(|vote| voters.contains(&vote.server)).count();
+    let vote_count = 1 + votes_from_others;
+
+    // A server about which the trace says nothing may have voted too.
     let silent = voters.iter().filter(|&&id| is_silent(state.server(id))).count();
-    if (had + silent) * 2 > voters.len() || !reports_votes(history) {
+    if (vote_count + silent) * 2 > voters.len() || !reports_votes(history) {
         return None;
     }
 
     let fact = Fact::Counted {
-        had: had as u32,
+        had: vote_count as u32,
         voters: voters.len() as u32,
     };
     let mut steps: Vec<Step> = election.for_candidate(leader.server).copied().collect();
     steps.push(Step { fact, ..*leader });
-    let replies = || {
+
+    let grants = || {
         let received = history.messages().iter().filter(|flight| {
             flight.arrived && flight.ended <= leader.event && flight.message.to == Some(leader.server)
         });
         received.filter(|flight| is_grant(&flight.message))
     };
-    let in_term = replies().filter(|flight| flight.message.term == Some(term)).count();
-    let candidacy = election.for_candidate(leader.server).map(|vote| vote.event).min();
+    let grants_in_term = grants().filter(|flight| flight.message.term == Some(term)).count();
+    let candidacy = election.candidacy(leader.server);
     let is_late = |flight: &Flight| flight.message.term < Some(term) && Some(flight.ended) >= candidacy;
+
     // Find the miscount that would give a majority: accepting exactly half, counting each reply (plus its own vote)
     // instead of each voter, or counting replies from an earlier term.
-    let rule = if had * 2 == voters.len() {
+    let rule = if vote_count * 2 == voters.len() {
         Rule::Majority
-    } else if (in_term + 1) * 2 > voters.len() {
+    } else if (grants_in_term + 1) * 2 > voters.len() {
         Rule::DistinctVotes
-    } else if replies().any(is_late) {
+    } else if grants().any(is_late) {
         Rule::MatchVoteTerm
     } else {
         Rule::Majority
     };
-    Some((steps, Some(rule)))
+    Some(CauseChain::new(steps, rule))
 }
 
 /// A log's last entry. The greater one is more up to date: terms are compared first, and then indexes (§5.4.1).
@@ -203,6 +210,7 @@ struct Election {
 }
 
 impl Election {
+    /// Collects the votes up to the event `until`, from the servers' states and from their messages.
     fn of(history: &History, term: u64, until: u32) -> Election {
         let mut election = Election::default();
         let mut state = State::new(history.servers().len());
@@ -217,7 +225,7 @@ impl Election {
             }
             for change in history.changes(event) {
                 let Change::Sent(id) = change else { continue };
-                let message = &history.messages()[id.0 as usize].message;
+                let message = history.message(*id);
                 if let Some(candidate) = vote_in(message, term) {
                     election.add(event as u32, server, term, candidate);
                 }
@@ -231,6 +239,11 @@ impl Election {
         if !self.votes.iter().any(|vote| (vote.server, vote.fact) == (server, fact)) {
             self.votes.push(Step { event, server, fact });
         }
+    }
+
+    /// The event of the first vote for a candidate, which is usually its own.
+    fn candidacy(&self, candidate: ServerId) -> Option<u32> {
+        self.for_candidate(candidate).map(|vote| vote.event).min()
     }
 
     fn vote_of(&self, voter: ServerId, candidate: ServerId) -> Option<&Step> {

@@ -1,35 +1,41 @@
 //! Explains a committed entry that a later leader lacks, and entries that a server should not have removed.
+//!
+//! A committed entry survives because a majority stores it, keeps it, and refuses to elect a candidate without it.
+//! `lost_entry` tests these links in turn, and blames the first that broke. The *holders* are the voters that had the
+//! entry at some time until it was committed.
 
 use raft_core::Rule;
 
 use super::commits::{counted_wrongly, holders};
 use super::elections::elected_without;
-use super::{CauseChain, has, installs_snapshot};
+use super::{CauseChain, has_entry, installs_snapshot};
 use crate::history::{Change, Flight, History, Message, MessageKind, Role, ServerId, State};
 use crate::violation::{Fact, Step};
 
 /// Why a later leader lacks a committed entry.
 pub(super) fn lost_entry(history: &History, committed: &Step, lacks: &Step) -> CauseChain {
     let (&Fact::Committed { index, entry, in_term }, Fact::Lacks { .. }) = (&committed.fact, lacks.fact) else {
-        return (Vec::new(), None);
+        return CauseChain::default();
     };
-    let state = history.state(committed.event as usize + 1);
+    let state = history.state_after(committed.event);
     let committer = state.server(committed.server);
+
     // The last entry that was committed with it must be of the leader's own term (§5.4.2), and on a majority.
     let last = committer.commit.unwrap_or(index).min(committer.log.last_index());
     let last_entry = committer.log.get(last).unwrap_or(entry);
     let last_term = history.entry(last_entry).term;
     if committer.role == Role::Leader && last_term.is_some() && last_term < in_term {
-        return (Vec::new(), Some(Rule::CommitOwnTermOnly));
+        return CauseChain::new(Vec::new(), Rule::CommitOwnTermOnly);
     }
+
     let holders = holders(history, committed, index, entry);
     if let Some(cause) = counted_wrongly(history, committed, &state, last, last_entry) {
         return cause;
     }
     if let Some(step) = accepted_late(history, committed, &holders) {
-        return (vec![step], Some(Rule::RefuseLowerTerm));
+        return CauseChain::new(vec![step], Rule::RefuseLowerTerm);
     }
-    if let Some(lost) = removed(history, &holders, committed, lacks.event) {
+    if let Some(lost) = removed_by_holder(history, &holders, committed, lacks.event) {
         return lost;
     }
     elected_without(history, lacks, &holders)
@@ -44,12 +50,13 @@ fn accepted_late(history: &History, committed: &Step, holders: &[ServerId]) -> O
     while state.position() <= committed.event as usize {
         let event = state.position();
         let server = history.events()[event].server;
-        let had = state.server(server).log.get(index);
+        let old_entry = state.server(server).log.get(index);
         state.advance(history);
+
         let current = state.server(server);
-        let has = current.log.get(index);
-        if has != had
-            && has.is_some_and(|has| history.are_same(has, entry))
+        let new_entry = current.log.get(index);
+        if new_entry != old_entry
+            && new_entry.is_some_and(|new| history.are_same(new, entry))
             && current.role != Role::Down
             && current.term > in_term
             && holders.contains(&server)
@@ -67,46 +74,57 @@ fn accepted_late(history: &History, committed: &Step, holders: &[ServerId]) -> O
 }
 
 /// Finds a server that had the committed entry but removed it before the leader was elected.
-fn removed(history: &History, holders: &[ServerId], committed: &Step, until: u32) -> Option<CauseChain> {
+fn removed_by_holder(history: &History, holders: &[ServerId], committed: &Step, until: u32) -> Option<CauseChain> {
     let Fact::Committed { index, entry, .. } = committed.fact else {
         return None;
     };
-    // The leader can learn of the acknowledgement after its sender has removed the entry.
-    let then = history.state(committed.event as usize + 1);
-    let had_removed = |id: &ServerId| !has(history, then.server(*id), index, entry);
-    let mut state = if holders.iter().any(had_removed) {
+
+    // Replay from the commit on. A holder can also remove the entry while its acknowledgement is in flight, and then
+    // the replay has to start at the beginning.
+    let at_commit = history.state_after(committed.event);
+    let lacks_at_commit = |id: &ServerId| !has_entry(history, at_commit.server(*id), index, entry);
+    let mut state = if holders.iter().any(lacks_at_commit) {
         history.state(0)
     } else {
-        then.clone()
+        at_commit.clone()
     };
-    let mut request: Vec<Option<Message>> = vec![None; history.servers().len()];
+
+    let mut last_received: Vec<Option<Message>> = vec![None; history.servers().len()];
     while state.position() <= until as usize {
         let event = state.position();
         let server = history.events()[event].server;
         let before = state.server(server);
-        let role = before.role;
-        let term = before.term;
+        let role_before = before.role;
+        let term_before = before.term;
         let last = before.log.last_index();
-        let had = before.log.get(index).is_some_and(|mine| history.are_same(mine, entry));
+        let had_entry = before.log.get(index).is_some_and(|mine| history.are_same(mine, entry));
+
         state.advance(history);
         let mut has_started = false;
         for change in history.changes(event) {
             match change {
                 Change::Received(id) => {
-                    request[usize::from(server.0)] = Some(history.messages()[id.0 as usize].message);
+                    last_received[usize::from(server.0)] = Some(*history.message(*id));
                 }
                 Change::Started => has_started = true,
                 _ => (),
             }
         }
+
+        // Skip all events but those in which a holder loses the entry. Compaction is not a loss.
         let current = state.server(server);
-        let has = current.log.get(index).is_some_and(|mine| history.are_same(mine, entry));
-        if !had || has || index <= current.log.base().max(current.snapshot) || !holders.contains(&server) {
+        let still_has_entry = current.log.get(index).is_some_and(|mine| history.are_same(mine, entry));
+        if !had_entry
+            || still_has_entry
+            || index <= current.log.base().max(current.snapshot)
+            || !holders.contains(&server)
+        {
             continue;
         }
-        if event <= committed.event as usize && !had_removed(&server) {
+        if event <= committed.event as usize && !lacks_at_commit(&server) {
             continue;
         }
+
         let first = (1..=index).rev().take_while(|&at| current.log.get(at).is_none()).last();
         let removed = Step {
             event: event as u32,
@@ -116,12 +134,14 @@ fn removed(history: &History, holders: &[ServerId], committed: &Step, until: u32
                 last,
             },
         };
-        let request = request[usize::from(server.0)];
-        let rule = if has_started || current.role == Role::Down || role == Role::Down {
+
+        // The circumstances of the removal show which rule was broken.
+        let request = last_received[usize::from(server.0)];
+        let rule = if has_started || current.role == Role::Down || role_before == Role::Down {
             Rule::PersistBeforeAcknowledge
         } else if request.is_some_and(|request| request.kind == MessageKind::InstallSnapshot) {
             Rule::KeepMatchingSuffix
-        } else if request.is_some_and(|request| request.term.is_some() && request.term < term) {
+        } else if request.is_some_and(|request| request.term.is_some() && request.term < term_before) {
             Rule::RefuseLowerTerm
         } else if current.log.get(index).is_none() {
             Rule::TruncateOnlyOnConflict
@@ -129,7 +149,7 @@ fn removed(history: &History, holders: &[ServerId], committed: &Step, until: u32
             // Another leader's entry replaced it, so that leader was elected without it.
             continue;
         };
-        return Some((vec![removed], Some(rule)));
+        return Some(CauseChain::new(vec![removed], rule));
     }
     None
 }
@@ -149,6 +169,8 @@ pub(super) fn removed_committed(history: &History, fell: &Step) -> Option<Rule> 
         _ => false,
     };
     changes.iter().find(removes_committed)?;
+
+    // Blame the handling of the last message that the server received.
     let is_received =
         |flight: &&Flight| flight.arrived && flight.message.to == Some(fell.server) && flight.ended <= fell.event;
     let received = history.messages().iter().filter(is_received);
@@ -166,7 +188,7 @@ pub(super) fn overwritten_by_another(history: &History, removed: &Step) -> Optio
     let Fact::Removed { first, .. } = removed.fact else {
         return None;
     };
-    let state = history.state(removed.event as usize + 1);
+    let state = history.state_after(removed.event);
     let leader = state.server(removed.server);
     let new = leader.log.get(first)?;
     (history.entry(new).term < leader.term).then_some(Rule::RefuseLowerTerm)

@@ -4,6 +4,9 @@
 //! a vote is *promised* once another server can rely on it, and must then survive restarts. Promises are read from the
 //! messages that a server sends. If the trace has no election messages, they are also inferred from the servers'
 //! states.
+//!
+//! Some programs log a new term in one line and the matching role or vote in the next. The first line is then *half
+//! changed*. A vote that it shows may be left over from the old term, so contradicting that vote only raises a doubt.
 
 use super::{Checker, step};
 use crate::doubt::Doubt;
@@ -40,12 +43,18 @@ pub(super) struct Promises {
 /// change.
 pub(crate) fn is_completed_at_once(history: &History, event: u32) -> bool {
     let this = history.events()[event as usize];
-    let events = history.events().iter().enumerate();
-    let later = events.skip(event as usize + 1).take(AT_ONCE_EVENTS);
-    let mut soon = later.take_while(|(_, next)| next.at_us - this.at_us <= AT_ONCE_US);
-    let Some((next, _)) = soon.find(|(_, next)| next.server == this.server) else {
+    let next_by_same_server = history
+        .events()
+        .iter()
+        .enumerate()
+        .skip(event as usize + 1)
+        .take(AT_ONCE_EVENTS)
+        .take_while(|(_, next)| next.at_us - this.at_us <= AT_ONCE_US)
+        .find(|(_, next)| next.server == this.server);
+    let Some((next, _)) = next_by_same_server else {
         return false;
     };
+
     let changes = history.changes(next);
     let completes =
         |change: &Change| matches!(change, Change::Role(Role::Follower | Role::Candidate) | Change::Vote(_));
@@ -56,7 +65,7 @@ impl Checker {
     /// Checks that the term does not decrease. A restart may lose a term that no other server was told about.
     pub(super) fn check_term(&mut self, event: u32, id: ServerId, before: Option<u64>, changes: &[Change]) {
         if changes.contains(&Change::Started) {
-            self.record(id).promises.has_started = true;
+            self.record_mut(id).promises.has_started = true;
             self.forget_unpromised_votes(id, changes);
         }
         let (Some(from), Some(to)) = (before, self.state.server(id).term) else {
@@ -65,7 +74,9 @@ impl Checker {
         if from == to {
             return;
         }
-        let promises = &mut self.record(id).promises;
+
+        // The first new term after a start must reach the promised term. Any other must reach the previous term.
+        let promises = &mut self.record_mut(id).promises;
         let term_min = if std::mem::take(&mut promises.has_started) {
             promises.term
         } else {
@@ -82,6 +93,8 @@ impl Checker {
         }
     }
 
+    /// Forgets the votes that a restarting server was allowed to lose. Without election messages, the trace does not
+    /// show whether anyone relied on them, so they are kept but marked as doubtful.
     fn forget_unpromised_votes(&mut self, id: ServerId, changes: &[Change]) {
         let current = self.state.server(id);
         let has_lost_vote = changes.contains(&Change::Vote(None));
@@ -97,6 +110,7 @@ impl Checker {
         });
     }
 
+    /// Records an event's promises, and checks the votes that its messages and its new state show.
     pub(super) fn check_votes(&mut self, event: u32, id: ServerId, history: &History) {
         let changes = history.changes(event as usize);
         for change in changes {
@@ -117,6 +131,7 @@ impl Checker {
                 _ => (),
             }
         }
+
         let affects_vote = |change: &Change| matches!(change, Change::Term(_) | Change::Vote(_));
         if changes.iter().any(affects_vote) {
             self.check_reported_vote(event, id, changes);
@@ -141,7 +156,7 @@ impl Checker {
                 if history.sends_are_queued { None } else { Some(term) }
             }
             (MessageKind::RequestVoteReply, Some(candidate)) if accepts => {
-                self.record(id).promises.granted = Some((term, candidate));
+                self.record_mut(id).promises.granted = Some((term, candidate));
                 self.cast_vote(event, id, term, candidate, None);
                 Some(term)
             }
@@ -152,6 +167,8 @@ impl Checker {
             }
             _ => None,
         };
+
+        // etcd logs a message when it is queued, so only its arrival proves that it left.
         if let Some(term) = promised
             && (flight.arrived || !history.sends_are_queued)
         {
@@ -161,44 +178,51 @@ impl Checker {
 
     /// Records that another server relies on this server's term and on its vote in that term.
     fn promise(&mut self, id: ServerId, term: u64) {
-        let promises = &mut self.record(id).promises;
+        let promises = &mut self.record_mut(id).promises;
         promises.term = promises.term.max(term);
         if let Some(cast) = self.votes.get_mut(&(id, term)) {
             cast.is_promised = true;
         }
     }
 
+    /// Checks the vote in the server's state, after its term or vote has changed.
     fn check_reported_vote(&mut self, event: u32, id: ServerId, changes: &[Change]) {
         let server = self.state.server(id);
-        let record = self.servers[usize::from(id.0)];
         let (Vote::For(candidate), Some(term)) = (server.vote, server.term) else {
             return;
         };
         // A buggy server may vote without adopting the candidate's term.
-        let granted = record.promises.granted;
+        let granted = self.servers[usize::from(id.0)].promises.granted;
         if granted.is_some_and(|(in_term, to)| to == candidate && in_term > term) {
             return;
         }
 
         // A line that is written in the middle of a state change can show the new term with the old term's vote.
         let is_carried_over = !changes.contains(&Change::Vote(Some(candidate)));
-        let campaigns = matches!(server.role, Role::Candidate | Role::Unknown);
-        let candidate_term = self.state.server(candidate).term;
-        let is_unasked = if candidate == id {
-            !campaigns && record.is_half_changed
-        } else {
-            let own_vote = self.votes.get(&(candidate, term));
-            let is_candidate = own_vote.is_some_and(|vote| vote.candidate == candidate);
-            server.role == Role::Candidate || record.is_half_changed && !is_candidate
-        };
+        let is_unasked = self.is_unasked_vote(id, term, candidate);
         let doubt = (is_carried_over && is_unasked).then_some(Doubt::HalfChanged);
         self.cast_vote(event, id, term, candidate, doubt);
+
+        // Without messages, a vote for another server is itself the evidence that the two have talked in this term.
         if !self.has_vote_messages && doubt.is_none() && candidate != id {
             self.promise(id, term);
-            if candidate_term >= Some(term) {
+            if self.state.server(candidate).term >= Some(term) {
                 self.promise(candidate, term);
             }
         }
+    }
+
+    /// Whether the server has no visible reason to vote for `candidate` in `term`.
+    fn is_unasked_vote(&self, id: ServerId, term: u64, candidate: ServerId) -> bool {
+        let role = self.state.server(id).role;
+        let is_half_changed = self.servers[usize::from(id.0)].is_half_changed;
+        if candidate == id {
+            return is_half_changed && !matches!(role, Role::Candidate | Role::Unknown);
+        }
+
+        let candidates_vote = self.votes.get(&(candidate, term));
+        let has_campaigned = candidates_vote.is_some_and(|vote| vote.candidate == candidate);
+        role == Role::Candidate || is_half_changed && !has_campaigned
     }
 
     /// Records a vote. Contradicting an earlier vote is a violation, or only a doubt if that vote was in doubt.

@@ -38,6 +38,7 @@ enum Excuse {
 }
 
 impl Scan<'_> {
+    /// Checks an event in which a leader advances its commit index. Runs with membership changes are not judged.
     pub(super) fn early_commit(&mut self, before: &Before) -> Option<Mistake> {
         let leader = self.server();
         let index = leader.commit?;
@@ -49,25 +50,34 @@ impl Scan<'_> {
 
         let entry = leader.log.get(index)?;
         let mut lacking = voters(self.history, leader);
-        let all = lacking.len();
-        lacking.retain(|&id| self.records[usize::from(id.0)].has_log && !self.has(self.state.server(id), index, entry));
-        if lacking.len() * 2 < all {
+        let voter_count = lacking.len();
+        lacking.retain(|&id| {
+            self.records[usize::from(id.0)].has_log && !self.has_entry(self.state.server(id), index, entry)
+        });
+        if lacking.len() * 2 < voter_count {
             return None;
         }
         self.commit_checks_left = self.commit_checks_left.checked_sub(1)?;
-        // Without replies, the trace does not show what was acknowledged.
-        let mut flights = self.history.messages().iter();
-        flights.find(|flight| flight.arrived && is_replication_reply(&flight.message))?;
 
+        // Without replies, the trace does not show what was acknowledged.
+        let flights = self.history.messages();
+        if !flights
+            .iter()
+            .any(|flight| flight.arrived && is_replication_reply(&flight.message))
+        {
+            return None;
+        }
+
+        // A follower that acknowledged the entry and lost it later still counts as a holder.
         let reach = Reach::Entries(before.commit.unwrap_or(0) + 1..=index);
         let mut excuses = Vec::new();
-        let mut had = all - lacking.len();
+        let mut holders = voter_count - lacking.len();
         for follower in lacking {
-            let own = self.excuses(follower, term, index, entry);
-            if own.contains(&Excuse::Acknowledged) {
-                had += 1;
+            let follower_excuses = self.excuses(follower, term, index, entry);
+            if follower_excuses.contains(&Excuse::Acknowledged) {
+                holders += 1;
             } else {
-                excuses.extend(own);
+                excuses.extend(follower_excuses);
             }
             if let Some(&Excuse::FalselyAcknowledged(event)) = excuses.last() {
                 let what = words::acknowledged_without(self.name(follower), index);
@@ -75,10 +85,10 @@ impl Scan<'_> {
                 return Some(Mistake { event, ..mistake });
             }
         }
-        (had * 2 <= all).then(|| Mistake {
+        (holders * 2 <= voter_count).then(|| Mistake {
             event: self.event,
-            what: words::committed_early(self.name(self.id), index, had as u64, all as u64),
-            causes: causes(&excuses, had, all),
+            what: words::committed_early(self.name(self.id), index, holders as u64, voter_count as u64),
+            causes: causes(&excuses, holders, voter_count),
             reach,
         })
     }
@@ -87,58 +97,64 @@ impl Scan<'_> {
     /// is the only excuse.
     fn excuses(&self, follower: ServerId, term: u64, index: u64, entry: EntryId) -> Vec<Excuse> {
         let history = self.history;
-        let elected = self.last_event_with(&|change| *change == Change::Role(Role::Leader));
-        let written = self.last_event_with(
+
+        // The events in which the leader was elected, wrote the entry and last started.
+        let elected_at = self.last_event_with(&|change| *change == Change::Role(Role::Leader));
+        let written_at = self.last_event_with(
             &|change| matches!(*change, Change::Log(slot) if history.log_change(slot).0.keeps < index),
         );
-        let started = self.records[usize::from(self.id.0)].started.unwrap_or(0);
+        let started_at = self.records[usize::from(self.id.0)].started.unwrap_or(0);
 
-        let is_reply = |flight: &&Flight| {
-            let message = &flight.message;
-            is_replication_reply(message)
-                && message.from.is_none_or(|from| from == follower)
-                && message.to.is_none_or(|to| to == self.id)
-                && flight.sent.unwrap_or(flight.ended) <= self.event
-        };
         let mut excuses = Vec::new();
-        for flight in history.messages().iter().filter(is_reply) {
+        for flight in self.replies_from(follower) {
             let reply = &flight.message;
-            let has_arrived = flight.arrived && (started..=self.event).contains(&flight.ended);
+            let has_arrived = flight.arrived && (started_at..=self.event).contains(&flight.ended);
             let is_current = reply.term.is_none_or(|replied| replied >= term);
             // A reply without an index cannot be about an entry that did not exist yet.
-            let covers = match reply.index {
+            let covers_entry = match reply.index {
                 Some(last) => last >= index,
-                None => !is_current || flight.sent.is_none_or(|sent| sent >= written),
+                None => !is_current || flight.sent.is_none_or(|sent| sent >= written_at),
             };
             let is_ok = reply.accepts != Some(false);
-            if is_ok && is_current && covers {
+            if is_ok && is_current && covers_entry {
+                // The follower acknowledged the index. Find out whether it had the entry at that time.
                 let Some(sent) = flight.sent else {
                     return vec![Excuse::Acknowledged];
                 };
-                let then = history.state(sent as usize + 1);
-                if self.has(then.server(follower), index, entry) {
+                let when_sent = history.state_after(sent);
+                if self.has_entry(when_sent.server(follower), index, entry) {
                     return vec![Excuse::Acknowledged];
                 }
-                let last_index = then.server(follower).log.last_index();
+                let last_index = when_sent.server(follower).log.last_index();
                 if has_arrived && reply.index.is_some_and(|last| last <= last_index) {
                     return vec![Excuse::FalselyAcknowledged(sent)];
                 }
             }
 
-            let excuse = match (is_ok, is_current, covers) {
-                _ if !has_arrived => continue,
-                (true, true, _) if flight.ended >= written => Excuse::ShorterReply,
-                (true, false, true) if flight.ended > elected => Excuse::StaleReply,
-                (true, false, true) if reply.index.is_some() => Excuse::EarlierLeadership,
-                (true, false, true) => Excuse::VagueEarlierLeadership,
-                (false, true, true) => Excuse::Rejection,
-                _ => continue,
+            // Any other reply can mislead the leader only if it has arrived.
+            if !has_arrived {
+                continue;
+            }
+            let is_old_acknowledgement = is_ok && !is_current && covers_entry;
+            let excuse = if is_ok && is_current && flight.ended >= written_at {
+                Excuse::ShorterReply
+            } else if is_old_acknowledgement && flight.ended > elected_at {
+                Excuse::StaleReply
+            } else if is_old_acknowledgement && reply.index.is_some() {
+                Excuse::EarlierLeadership
+            } else if is_old_acknowledgement {
+                Excuse::VagueEarlierLeadership
+            } else if !is_ok && is_current && covers_entry {
+                Excuse::Rejection
+            } else {
+                continue;
             };
             if !excuses.contains(&excuse) {
                 excuses.push(excuse);
             }
         }
-        if excuses.contains(&Excuse::ShorterReply) && self.skips(follower, term, index) {
+
+        if excuses.contains(&Excuse::ShorterReply) && self.never_sent(follower, term, index) {
             excuses.push(Excuse::SkippedEntry);
         }
         excuses
@@ -146,14 +162,26 @@ impl Scan<'_> {
 
     /// The latest event so far in which the current server made such a change, or else event 0.
     fn last_event_with(&self, matches: &dyn Fn(&Change) -> bool) -> u32 {
-        let history = self.history;
-        let is_match =
-            |&event: &usize| history.events()[event].server == self.id && history.changes(event).iter().any(matches);
-        (0..=self.event as usize).rev().find(is_match).unwrap_or(0) as u32
+        (0..=self.event)
+            .rfind(|&event| self.history.changes_on(self.id, event).iter().any(matches))
+            .unwrap_or(0)
     }
 
-    /// Whether the first request of this term that reaches the index begins after it, unlike an earlier request.
-    fn skips(&self, follower: ServerId, term: u64, index: u64) -> bool {
+    /// The replication replies that a follower has sent to the current server so far. An unknown sender or receiver
+    /// matches any server.
+    fn replies_from(&self, follower: ServerId) -> impl Iterator<Item = &Flight> {
+        self.history.messages().iter().filter(move |flight| {
+            let message = &flight.message;
+            is_replication_reply(message)
+                && message.from.is_none_or(|from| from == follower)
+                && message.to.is_none_or(|to| to == self.id)
+                && flight.sent.unwrap_or(flight.ended) <= self.event
+        })
+    }
+
+    /// Whether the leader's requests to a follower jump over the entry at `index`: they first end before it, and then
+    /// begin after it.
+    fn never_sent(&self, follower: ServerId, term: u64, index: u64) -> bool {
         let messages = || self.history.messages().iter().map(|flight| &flight.message);
         let mut requests = messages().filter(|message| {
             matches!(message.kind, MessageKind::AppendEntries | MessageKind::InstallSnapshot)
@@ -173,11 +201,11 @@ impl Scan<'_> {
     }
 }
 
-/// The bugs that would turn `had` of `all` servers into a majority.
-fn causes(excuses: &[Excuse], had: usize, all: usize) -> Vec<Cause> {
+/// The bugs that would turn `holders` of `voter_count` servers into a majority.
+fn causes(excuses: &[Excuse], holders: usize, voter_count: usize) -> Vec<Cause> {
     let mut causes = Vec::new();
     let completes_majority =
-        |excuse: Excuse| (had + excuses.iter().filter(|&&other| other == excuse).count()) * 2 > all;
+        |excuse: Excuse| (holders + excuses.iter().filter(|&&other| other == excuse).count()) * 2 > voter_count;
     if completes_majority(Excuse::StaleReply) {
         causes.push(Cause::new(words::blame_stale_reply()));
     }
@@ -205,9 +233,9 @@ fn causes(excuses: &[Excuse], had: usize, all: usize) -> Vec<Cause> {
         causes.push(Cause::new(words::blame_match_not_reset()));
     }
     // One short of a majority suggests a wrong threshold, especially if that is exactly half.
-    if had == all / 2 {
-        let slot = if had * 2 == all { 0 } else { causes.len() };
-        causes.insert(slot, Cause::too_few(had, all));
+    if holders == voter_count / 2 {
+        let slot = if holders * 2 == voter_count { 0 } else { causes.len() };
+        causes.insert(slot, Cause::too_few(holders, voter_count));
     }
     if causes.is_empty() {
         causes.push(Cause::of(Rule::HintIsNotMatch));

@@ -1,4 +1,7 @@
 //! Finds a server that changes or describes its own log in a way that Raft does not allow.
+//!
+//! Each check looks at the scan's current event, and compares the server's state with its state `before` that event. It
+//! returns `None` if there is no mistake, or if the trace lacks a fact that the check needs.
 
 use playground_text::trace as words;
 
@@ -20,6 +23,7 @@ impl Scan<'_> {
         }
     }
 
+    /// A candidate removes entries when it wins its election.
     fn truncated_when_elected(&self, before: &Before) -> Option<Mistake> {
         let current = self.server();
         let last = current.log.last_index();
@@ -33,22 +37,30 @@ impl Scan<'_> {
         None
     }
 
-    /// Detects an entry from the current term that no leader has.
+    /// A server that is not the leader appends a client's command: it gains an entry from the current term that no
+    /// other server has.
     fn appended_without_leading(&self, before: &Before) -> Option<Mistake> {
         let current = self.server();
         let last = current.log.last_index();
-        let is_request =
+
+        // A client's request appears in a trace as a note, without a message.
+        let is_client_request =
             self.received().is_none() && self.changes().iter().any(|change| matches!(change, Change::Noted(_)));
         let is_not_leading = before.role == current.role && matches!(current.role, Role::Follower | Role::Candidate);
-        if !is_request || !is_not_leading || last <= before.last_index || self.term_at(current, last) != current.term {
+        if !is_client_request
+            || !is_not_leading
+            || last <= before.last_index
+            || self.term_at(current, last) != current.term
+        {
             return None;
         }
+
         let entry = current.log.get(last)?;
         let holders = self
             .state
             .servers()
             .iter()
-            .filter(|server| self.has(server, last, entry));
+            .filter(|server| self.has_entry(server, last, entry));
         if holders.count() == 1 {
             let what = words::appended_without_leading(self.name(self.id), last);
             let cause = Cause::new(words::blame_follower_appends());
@@ -57,24 +69,27 @@ impl Scan<'_> {
         None
     }
 
+    /// A follower adds a request's first entry to the end of its log, although it already has that entry.
     fn appended_twice(&self, before: &Before) -> Option<Mistake> {
         let log = &self.server().log;
         let request = self.received()?;
         let first = request.index?.checked_add(1)?;
-        let again = before.last_index.checked_add(1)?;
+        let appended_at = before.last_index.checked_add(1)?;
         let old = log.get(first)?;
-        let new = log.get(again)?;
+        let new = log.get(appended_at)?;
         // Entries without a value can be alike by chance, and so can the leader's own.
-        let is_copy = first < again && self.history.are_same(old, new) && !self.history.entry(new).value.is_empty();
-        let is_from_leader = self.has(self.state.server(request.from?), again, new);
+        let is_copy =
+            first < appended_at && self.history.are_same(old, new) && !self.history.entry(new).value.is_empty();
+        let is_from_leader = self.has_entry(self.state.server(request.from?), appended_at, new);
         if request.kind == MessageKind::AppendEntries && is_copy && !is_from_leader {
-            let what = words::appended_twice(self.name(self.id), first, again);
+            let what = words::appended_twice(self.name(self.id), first, appended_at);
             let cause = Cause::new(words::blame_appends_blindly());
-            return Some(self.mistake(what, cause, Reach::Entries(again..=u64::MAX)));
+            return Some(self.mistake(what, cause, Reach::Entries(appended_at..=u64::MAX)));
         }
         None
     }
 
+    /// A candidate claims a higher term for its last entry than the entry has.
     fn misreported_last_term(&self) -> Option<Mistake> {
         let current = self.server();
         let request = self.sent()?;
@@ -92,17 +107,20 @@ impl Scan<'_> {
         None
     }
 
+    /// A restarting server treats its whole log as committed, although a majority lacks the last entry.
     fn committed_on_start(&self) -> Option<Mistake> {
         let current = self.server();
         let index = current.commit.filter(|&commit| commit == current.log.last_index())?;
         let entry = current.log.get(index)?;
+
         let voters = voters(self.history, current);
         let lacks = |id: &&ServerId| {
             let other = self.state.server(**id);
-            self.records[usize::from(id.0)].has_log && other.role != Role::Down && !self.has(other, index, entry)
+            self.records[usize::from(id.0)].has_log && other.role != Role::Down && !self.has_entry(other, index, entry)
         };
         let lacking = voters.iter().filter(lacks).count();
         let all = voters.len();
+
         let is_new = self.changes().contains(&Change::Commit(index));
         if is_new && lacking * 2 > all && self.history.members().len() <= 1 {
             let what = words::committed_early(self.name(self.id), index, (all - lacking) as u64, all as u64);

@@ -1,0 +1,150 @@
+//! Pairs the line that sends a message with the line that receives or loses it. The pair becomes one [`Flight`].
+//!
+//! Both lines have the same *key*, a hash of the message's ID or content. Identical messages, such as heartbeats, share
+//! a key and are assumed to arrive in the order in which they were sent. Either line can be missing from the trace.
+
+use std::collections::VecDeque;
+
+use super::Builder;
+use crate::history::{Change, Flight, Message, MessageId, MessageKind, ServerId};
+use crate::statement::{ReportedState, Statements};
+
+/// The value of [`Flight::ended`] until the message's end is known.
+const NOT_ENDED: u32 = u32::MAX;
+
+/// How a flight ends.
+#[derive(Clone, Copy, PartialEq)]
+pub(super) enum Delivery {
+    Arrived,
+    Lost,
+}
+
+impl Builder {
+    /// Records that a server sent the message with the index `id` in `statements`.
+    pub(super) fn send(&mut self, statements: &Statements, server: ServerId, id: u32, reported: &ReportedState) {
+        let event = self.history.events.len() as u32;
+        let sent = self.new_flight(statements, id, Some(event));
+
+        let key = statements.messages[id as usize].key;
+        let same_key = self.in_flight.entry(key).or_default();
+        // An identical message from before a restart may never have left, so arrivals are not matched with it.
+        let started_at = Some(self.started_at[usize::from(server.0)]);
+        if same_key
+            .front()
+            .is_some_and(|first| self.history.messages[first.0 as usize].sent < started_at)
+        {
+            same_key.clear();
+        }
+        same_key.push_back(sent);
+
+        let message = self.history.messages[sent.0 as usize].message;
+        self.infer_term_and_vote(server, &message, reported);
+        if self.infers_logs {
+            self.infer_from_send(server, sent, key);
+        }
+        self.change(server, Change::Sent(sent));
+    }
+
+    /// Takes the sender's term and vote from a message, if no line of the trace reports them.
+    fn infer_term_and_vote(&mut self, server: ServerId, message: &Message, reported: &ReportedState) {
+        let is_pre_vote = matches!(message.kind, MessageKind::PreVote | MessageKind::PreVoteReply);
+        if let Some(term) = message.term
+            && self.infers_terms
+            && !is_pre_vote
+            && self.state.server(server).term.is_none_or(|known| known < term)
+        {
+            self.set_term(server, term, reported);
+        }
+
+        // A server can send a vote and move on to a later term in one step.
+        let is_current = message
+            .term
+            .is_none_or(|term| self.state.server(server).term <= Some(term));
+        if self.infers_votes && is_current {
+            match message.kind {
+                MessageKind::RequestVote => self.set_vote(server, Some(server)),
+                MessageKind::RequestVoteReply if message.accepts == Some(true) => self.set_vote(server, message.to),
+                _ => (),
+            }
+        }
+    }
+
+    /// Records that a message arrived or was lost. It is matched with the oldest message in flight that has its key.
+    pub(super) fn end_flight(
+        &mut self,
+        statements: &Statements,
+        server: ServerId,
+        id: u32,
+        delivery: Delivery,
+        line: &ReportedState,
+    ) {
+        let key = statements.messages[id as usize].key;
+        let waiting = self.in_flight.get_mut(&key).and_then(VecDeque::pop_front);
+        if self.in_flight.get(&key).is_some_and(VecDeque::is_empty) {
+            self.in_flight.remove(&key);
+        }
+
+        let arrived = delivery == Delivery::Arrived;
+        let ended = waiting.unwrap_or_else(|| self.new_flight(statements, id, None));
+        let flight = &mut self.history.messages[ended.0 as usize];
+        flight.ended = self.history.events.len() as u32;
+        flight.arrived = arrived;
+        if arrived && self.infers_logs {
+            self.infer_from_arrival(server, ended, key, line);
+        }
+        let change = if arrived { Change::Received } else { Change::Lost };
+        self.change(server, change(ended));
+    }
+
+    /// Ends the flights whose end the trace does not show. Each is assumed to be lost after a typical delay.
+    pub(super) fn end_lost_flights(&mut self) {
+        let typical_us = self.typical_delay_us();
+        let history = &mut self.history;
+        for slot in 0..history.messages.len() {
+            let Flight { sent, ended, .. } = history.messages[slot];
+            if let Some(sent) = sent
+                && ended == NOT_ENDED
+            {
+                let sent_us = history.events[sent as usize].at_us;
+                let events_until_loss = typical_us.map_or(0, |delay_us| history.position_at(sent_us + delay_us) as u32);
+                history.messages[slot].ended = sent.max(events_until_loss.saturating_sub(1));
+            }
+        }
+    }
+
+    /// The 90th percentile of the delays of the messages that arrived.
+    fn typical_delay_us(&self) -> Option<u64> {
+        let time_of = |event: u32| self.history.events[event as usize].at_us;
+        let mut delays = Vec::new();
+        for flight in &self.history.messages {
+            if flight.arrived
+                && let Some(sent) = flight.sent
+            {
+                delays.push(time_of(flight.ended) - time_of(sent));
+            }
+        }
+        delays.sort_unstable();
+        delays.get(delays.len() * 9 / 10).copied()
+    }
+
+    /// Adds a message to the history. `sent` is the event that sent it, or `None` if the trace shows only its end.
+    fn new_flight(&mut self, statements: &Statements, id: u32, sent: Option<u32>) -> MessageId {
+        let reported = &statements.messages[id as usize];
+        let message = Message {
+            from: reported.message.from.map(|id| self.server(id)),
+            to: reported.message.to.map(|id| self.server(id)),
+            ..reported.message
+        };
+        let event = self.history.events.len() as u32;
+        self.history.messages.push(Flight {
+            message,
+            sent,
+            ended: if sent.is_some() { NOT_ENDED } else { event },
+            arrived: false,
+        });
+        if self.infers_logs {
+            self.note_entries(statements, reported);
+        }
+        MessageId(self.history.messages.len() as u32 - 1)
+    }
+}
