@@ -13,6 +13,12 @@ use raft_sim::{Config, Instant, Timeline, Workload, World};
 
 const SECOND_US: u64 = 1_000_000;
 
+/// How many seconds the measurements of speed and memory simulate. The example `turn` must use the same number.
+const SIMULATED_SECONDS: u64 = 1_000;
+/// How often a speed is measured, each time with another seed. The median counts.
+const TIMINGS: u64 = 7;
+const WASM_ROUNDS: usize = 15;
+
 /// The cluster of all measurements: five servers, one client, ten writes per second.
 pub fn subject() -> Config {
     Config {
@@ -80,8 +86,8 @@ pub fn run(wasm: Option<&Path>) -> Result<Vec<Measurement>, String> {
 }
 
 /// The median of several timings.
-fn median(time: impl FnMut(u64) -> Duration) -> f64 {
-    let mut times: Vec<Duration> = (0..7).map(time).collect();
+fn median_seconds(time: impl FnMut(u64) -> Duration) -> f64 {
+    let mut times: Vec<Duration> = (0..TIMINGS).map(time).collect();
     times.sort_unstable();
     times[times.len() / 2].as_secs_f64()
 }
@@ -95,13 +101,13 @@ struct Stopwatch {
 impl Stopwatch {
     fn start() -> Stopwatch {
         Stopwatch {
-            cpu: cpu(),
+            cpu: thread_cpu_time(),
             wall: Clock::now(),
         }
     }
 
     fn elapsed(&self) -> Duration {
-        match (self.cpu, cpu()) {
+        match (self.cpu, thread_cpu_time()) {
             (Some(before), Some(now)) => now.saturating_sub(before),
             _ => self.wall.elapsed(),
         }
@@ -109,14 +115,14 @@ impl Stopwatch {
 }
 
 /// The processor time of this thread, on Linux.
-fn cpu() -> Option<Duration> {
+fn thread_cpu_time() -> Option<Duration> {
     let figures = std::fs::read_to_string("/proc/thread-self/schedstat").ok()?;
     let ns = figures.split_whitespace().next()?.parse().ok()?;
     Some(Duration::from_nanos(ns))
 }
 
 fn yardstick() -> Measurement {
-    let seconds = median(|seed| {
+    let seconds = median_seconds(|seed| {
         let mut random = Random::new(seed);
         let start = Stopwatch::start();
         for _ in 0..20_000_000 {
@@ -132,28 +138,28 @@ fn yardstick() -> Measurement {
     }
 }
 
-fn time_simulation(mut world: World, cluster_seconds: u64) -> Duration {
+fn time_simulation(mut world: World) -> Duration {
     let start = Stopwatch::start();
-    world.advance_to(Instant(cluster_seconds * SECOND_US), &mut ());
+    world.advance_to(Instant(SIMULATED_SECONDS * SECOND_US), &mut ());
     black_box(world.trace_hash());
     start.elapsed()
 }
 
 fn without_properties() -> Measurement {
-    let seconds = median(|seed| time_simulation(World::without_properties(subject(), seed), 1_000));
+    let seconds = median_seconds(|seed| time_simulation(World::without_properties(subject(), seed)));
     Measurement {
         name: "simulation, 5 servers, 10 writes per second",
-        figure: 1_000.0 / seconds,
+        figure: SIMULATED_SECONDS as f64 / seconds,
         budget: Budget::AtLeast(6_000.0),
         unit: "simulated seconds per second",
     }
 }
 
 fn with_properties() -> Measurement {
-    let seconds = median(|seed| time_simulation(World::new(subject(), seed), 1_000));
+    let seconds = median_seconds(|seed| time_simulation(World::new(subject(), seed)));
     Measurement {
         name: "the same with all properties checked",
-        figure: 1_000.0 / seconds,
+        figure: SIMULATED_SECONDS as f64 / seconds,
         budget: Budget::AtLeast(3_000.0),
         unit: "simulated seconds per second",
     }
@@ -175,24 +181,33 @@ fn time_wasm(wasm: &Path) -> Result<f64, String> {
 /// Native and WebAssembly rounds alternate, because the speed of a shared machine changes from second to second. The
 /// result is the round with the median ratio.
 fn in_wasm(wasm: &Path) -> Result<[Measurement; 2], String> {
-    let mut rounds = Vec::new();
-    for _ in 0..15 {
-        let seconds = time_wasm(wasm)?;
-        let native = time_simulation(World::new(subject(), 1), 1_000).as_secs_f64();
-        rounds.push((native / seconds, 1_000.0 / seconds));
+    struct Round {
+        wasm_speed: f64,
+        share_of_native: f64,
     }
-    rounds.sort_by(|one, other| one.0.total_cmp(&other.0));
-    let (ratio, figure) = rounds[rounds.len() / 2];
+
+    let mut rounds = Vec::new();
+    for _ in 0..WASM_ROUNDS {
+        let seconds = time_wasm(wasm)?;
+        let native = time_simulation(World::new(subject(), 1)).as_secs_f64();
+        rounds.push(Round {
+            wasm_speed: SIMULATED_SECONDS as f64 / seconds,
+            share_of_native: native / seconds,
+        });
+    }
+
+    rounds.sort_by(|a, b| a.share_of_native.total_cmp(&b.share_of_native));
+    let median = &rounds[rounds.len() / 2];
     Ok([
         Measurement {
             name: "simulation in WebAssembly",
-            figure,
+            figure: median.wasm_speed,
             budget: Budget::Yardstick,
             unit: "simulated seconds per second",
         },
         Measurement {
             name: "WebAssembly speed relative to native",
-            figure: 100.0 * ratio,
+            figure: 100.0 * median.share_of_native,
             budget: Budget::AtLeast(40.0),
             unit: "%",
         },
@@ -208,6 +223,7 @@ fn seek() -> Measurement {
     let mut seeks: Vec<_> = (0..1_000)
         .map(|_| (Instant(random.between(0, 600 * SECOND_US)), Duration::MAX))
         .collect();
+
     for _ in 0..3 {
         for (at, best) in &mut seeks {
             let start = Clock::now();
@@ -215,6 +231,7 @@ fn seek() -> Measurement {
             *best = start.elapsed().min(*best);
         }
     }
+
     let slowest = seeks.iter().map(|(_, best)| *best).max().unwrap_or_default();
     Measurement {
         name: "slowest of 1,000 seeks in 10 minutes, native",
@@ -228,12 +245,12 @@ fn seek() -> Measurement {
 fn history_memory() -> Option<Measurement> {
     let before = resident_kb()?;
     let mut timeline = Timeline::new(subject(), 1);
-    timeline.advance_to(Instant(1_000 * SECOND_US));
+    timeline.advance_to(Instant(SIMULATED_SECONDS * SECOND_US));
     let after = resident_kb()?;
     black_box(timeline.end());
     Some(Measurement {
         name: "memory per simulated second of history",
-        figure: after.saturating_sub(before) as f64 / 1_000.0,
+        figure: after.saturating_sub(before) as f64 / SIMULATED_SECONDS as f64,
         budget: Budget::AtMost(16.0),
         unit: "KB",
     })

@@ -29,6 +29,8 @@
 //! each reply makes the leader send the missing entries again. These copies are accepted, so they cause no further
 //! ones. The messages and bytes for each committed entry stay limited.
 
+mod usage;
+
 use std::collections::{BTreeMap, BTreeSet};
 
 use raft_core::aliases::ReadIndexStarted;
@@ -37,7 +39,15 @@ use raft_core::{
 };
 use raft_sim::{Event, EventKind, Instant, NodeId, Packet, Server, World, kv};
 
-/// Counts requests.
+pub use usage::{Resource, Usage, Usages};
+
+/// How many sends to allow for each that is needed. A message that overtakes an earlier one is rejected and resent.
+const REORDERING_FACTOR: u64 = 3;
+
+/// The log can be compacted again while the first snapshot is on its way.
+const SNAPSHOTS_PER_LEADER: u64 = 2;
+
+/// Counts the requests to each server. The caller passes every event to `record`, and calls `count` after each step.
 #[derive(Clone, Debug)]
 pub struct CostChecker {
     since: Instant,
@@ -92,87 +102,6 @@ struct Chunks {
     needed: u64,
 }
 
-/// What was sent, and what may have been sent at most.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Usage {
-    pub spent: u64,
-    pub allowed: u64,
-}
-
-/// What [`CostChecker`] counts.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Resource {
-    Appends,
-    EntryBytes,
-    Snapshots,
-    Chunks,
-    VoteRequests,
-}
-
-impl Resource {
-    pub const ALL: [Resource; 5] = [
-        Resource::Appends,
-        Resource::EntryBytes,
-        Resource::Snapshots,
-        Resource::Chunks,
-        Resource::VoteRequests,
-    ];
-
-    pub fn name(self) -> &'static str {
-        match self {
-            Resource::Appends => "AppendEntries",
-            Resource::EntryBytes => "entry bytes",
-            Resource::Snapshots => "snapshots",
-            Resource::Chunks => "chunks",
-            Resource::VoteRequests => "vote requests",
-        }
-    }
-
-    /// The waste as a clause of a sentence.
-    pub fn describe(self) -> &'static str {
-        match self {
-            Resource::Appends => "a server received more AppendEntries than it needed",
-            Resource::EntryBytes => "a server received the same entries repeatedly",
-            Resource::Snapshots => "a server received one snapshot after another",
-            Resource::Chunks => "a server received a snapshot's chunks repeatedly",
-            Resource::VoteRequests => "a server was asked for its vote repeatedly",
-        }
-    }
-}
-
-/// The requests to one server, in the order of [`Resource::ALL`].
-#[derive(Clone, Copy, Debug, Default)]
-pub struct Usages([Usage; 5]);
-
-impl Usages {
-    /// Each resource with its usage.
-    pub fn iter(&self) -> impl Iterator<Item = (Resource, Usage)> {
-        Resource::ALL.into_iter().zip(self.0)
-    }
-
-    /// The first resource of which more was spent than allowed.
-    pub fn exceeded(&self) -> Option<Resource> {
-        let mut exceeded = self.iter().filter(|(_, usage)| usage.spent > usage.allowed);
-        exceeded.next().map(|(resource, _)| resource)
-    }
-
-    /// Replaces each usage that is closer to its limit in `other`.
-    pub fn raise(&mut self, other: &Usages) {
-        for (mine, theirs) in self.0.iter_mut().zip(other.0) {
-            if theirs.share() > mine.share() {
-                *mine = theirs;
-            }
-        }
-    }
-}
-
-impl Usage {
-    /// How much of what is allowed was spent, in percent.
-    pub fn share(&self) -> u64 {
-        100 * self.spent / self.allowed.max(1)
-    }
-}
-
 impl CostChecker {
     /// Begins to count. A server that is not among `members` starts anew when it joins.
     pub fn new(world: &World, members: Vec<NodeId>) -> CostChecker {
@@ -214,6 +143,7 @@ impl CostChecker {
 
     /// Counts the messages that servers of the group have sent each other in the last step.
     pub fn count(&mut self, world: &World, group: &BTreeSet<NodeId>) {
+        // An event names only an entry's index, so its size is looked up after the step.
         for (server, index) in std::mem::take(&mut self.unsized_entries) {
             let Some(server) = world.server(server) else { continue };
             let Some((_, entry)) = server.log().iter_from(index).next() else {
@@ -228,6 +158,8 @@ impl CostChecker {
         if self.counted == world.messages() {
             return;
         }
+
+        // Count the new messages, except for the duplicates that the network has made.
         for in_flight in world.in_flight() {
             if in_flight.id.0 > self.counted
                 && in_flight.origin == in_flight.id
@@ -258,65 +190,83 @@ impl CostChecker {
             .map(|(&id, account)| (id, self.usage(account, world)))
     }
 
-    /// The bounds are explained at the top of the file.
+    /// Applies the bounds in the table at the top of the file.
     fn usage(&self, account: &Account, world: &World) -> Usages {
-        let raft = world.settings();
-        let elapsed_us = world.now().since_us(self.since);
-        let heartbeats = elapsed_us / raft.heartbeat_interval_us + 1;
+        let copies = copies_per_message(world);
+        let chunks_needed: u64 = account.snapshots.values().map(|chunks| chunks.needed).sum();
 
-        // The work that there was to do.
-        let entries = account.lacked.entries + self.appended.entries;
-        let entry_bytes = account.lacked.bytes + self.appended.bytes;
-        let largest_entry = account.lacked.largest.max(self.appended.largest);
-        let announced = if raft.announce_commit { entries } else { 0 };
+        let appends = Usage {
+            spent: account.appends,
+            allowed: self.appends_allowed(account, copies, world),
+        };
+        let entry_bytes = Usage {
+            spent: account.entries.bytes,
+            allowed: self.entry_bytes_allowed(account, copies, world),
+        };
+        let snapshots = Usage {
+            spent: account.snapshots_of_one_leader(),
+            allowed: SNAPSHOTS_PER_LEADER,
+        };
+        let chunks = Usage {
+            spent: account.snapshots.values().map(|chunks| chunks.sent).sum(),
+            allowed: (1 + copies) * chunks_needed,
+        };
+        let vote_requests = Usage {
+            spent: account.vote_requests,
+            allowed: self.vote_requests_allowed(world),
+        };
+        Usages([appends, entry_bytes, snapshots, chunks, vote_requests])
+    }
+
+    fn appends_allowed(&self, account: &Account, copies: u64, world: &World) -> u64 {
+        let settings = world.settings();
         let leaders = 1 + self.elected;
+        let entries = account.lacked.entries + self.appended.entries;
 
-        // How often a message may be repeated.
-        let write_us = world.servers().iter().map(|server| server.disk().config().write_us_max);
-        let round_trip_us = 2 * world.network().all().latency_us_max + write_us.max().unwrap_or(0);
-        let copies = 2 + round_trip_us / raft.heartbeat_interval_us;
-        let probes = copies * account.conflicts.len() as u64;
-        let window = raft.in_flight_max as u64;
+        let heartbeats = world.now().since_us(self.since) / settings.heartbeat_interval_us + 1;
+        let replication = REORDERING_FACTOR * entries;
+        let announcements = if settings.announce_commit { entries } else { 0 };
+        let probes = copies * (2 * leaders + account.conflicts.len() as u64);
+        let first_windows = REORDERING_FACTOR * settings.in_flight_max as u64 * leaders;
+        heartbeats + self.reads + replication + announcements + probes + first_windows + account.unanswered
+    }
+
+    fn entry_bytes_allowed(&self, account: &Account, copies: u64, world: &World) -> u64 {
+        let leaders = 1 + self.elected;
+        let needed_bytes = account.lacked.bytes + self.appended.bytes;
+        let sends_per_entry =
+            copies * (REORDERING_FACTOR * leaders + account.conflicts.len() as u64) + account.unanswered;
+
+        // Each leader can also resend full windows while it halves the window down to one message.
+        let window = world.settings().in_flight_max as u64;
+        let window_bytes = window * account.lacked.largest.max(self.appended.largest);
         let halvings = u64::from(window.ilog2()) + 2;
+        // If a request and both its replies are duplicated, the leader gets four replies.
         let is_duplicating = world.network().all().duplication_ppm > 0;
         let replies = if is_duplicating { 4 } else { 1 };
-        let chunks = |count: fn(&Chunks) -> u64| account.snapshots.values().map(count).sum::<u64>();
 
-        // A leader that hands over or is removed causes another election.
-        let election_us = elapsed_us.min(world.liveness_timeout_us() * (1 + self.handed_over));
-        let others = world.servers().len() as u64 - 1;
-
-        Usages([
-            Usage {
-                spent: account.appends,
-                allowed: heartbeats
-                    + self.reads
-                    + 3 * entries
-                    + announced
-                    + 2 * copies * leaders
-                    + probes
-                    + 3 * window * leaders
-                    + account.unanswered,
-            },
-            Usage {
-                spent: account.entries.bytes,
-                allowed: (3 * copies * leaders + probes + account.unanswered) * entry_bytes
-                    + replies * halvings * window * leaders * largest_entry,
-            },
-            Usage {
-                spent: account.snapshots_of_one_leader(),
-                allowed: 2,
-            },
-            Usage {
-                spent: chunks(|chunks| chunks.sent),
-                allowed: (1 + copies) * chunks(|chunks| chunks.needed),
-            },
-            Usage {
-                spent: account.vote_requests,
-                allowed: 2 * others * (election_us / raft.heartbeat_interval_us + 2),
-            },
-        ])
+        sends_per_entry * needed_bytes + leaders * halvings * replies * window_bytes
     }
+
+    fn vote_requests_allowed(&self, world: &World) -> u64 {
+        // A leader that hands over or is removed causes another election.
+        let elections = 1 + self.handed_over;
+        let election_us = world
+            .now()
+            .since_us(self.since)
+            .min(elections * world.liveness_timeout_us());
+        let intervals = election_us / world.settings().heartbeat_interval_us + 2;
+        let other_servers = world.servers().len() as u64 - 1;
+        2 * other_servers * intervals
+    }
+}
+
+/// How often a message can be sent before its answer arrives: once, and again with each heartbeat in a round trip.
+fn copies_per_message(world: &World) -> u64 {
+    let write_us = world.servers().iter().map(|server| server.disk().config().write_us_max);
+    let round_trip_us = 2 * world.network().all().latency_us_max + write_us.max().unwrap_or(0);
+    let heartbeats = round_trip_us / world.settings().heartbeat_interval_us + 1;
+    1 + heartbeats
 }
 
 impl Account {
@@ -440,6 +390,8 @@ mod tests {
         world.advance_to(Instant(1_000_000), &mut ());
         let mut cost = CostChecker::new(&world, world.members());
         let usages = usages_after(&mut world, &mut cost, Instant(1_750_000));
+
+        // 750 ms are ten heartbeat intervals, and nothing else is sent.
         let spent: Vec<u64> = usages.iter().map(|(_, usage)| usage.spent).collect();
         assert_eq!(spent, [10, 0, 0, 0, 0]);
         assert_eq!(usages.exceeded(), None);
@@ -454,20 +406,22 @@ mod tests {
         let server = NodeId(3);
         world.command(&Command::TimeOut { server: NodeId(1) }, &mut ());
         world.advance_to(Instant(1_000_000), &mut ());
+
+        // Server 3 misses a write, which the leader compacts.
         world.command(&Command::Crash { server }, &mut ());
         world.command(&Command::put(raft_sim::ClientId(1), "x", "1"), &mut ());
         world.advance_to(Instant(2_000_000), &mut ());
         world.command(&Command::TakeSnapshot { server: NodeId(1) }, &mut ());
+
+        // It returns to a network that duplicates half of all messages.
         let on = Links::All;
         let ppm = 500_000;
         world.command(&Command::SetDuplication { on, ppm }, &mut ());
         world.command(&Command::Restart { server }, &mut ());
         let mut cost = CostChecker::new(&world, world.members());
         let usages = usages_after(&mut world, &mut cost, Instant(10_000_000));
-        let (_, chunks) = usages
-            .iter()
-            .find(|(resource, _)| *resource == Resource::Chunks)
-            .unwrap();
+
+        let chunks = usages.of(Resource::Chunks);
         assert!(chunks.spent >= 50, "{chunks:?}");
         assert_eq!(usages.exceeded(), None);
     }

@@ -105,30 +105,37 @@ impl TimeoutRange {
             timeout_us_max: self.timeout_us_max,
             ..DowntimeSettings::PAPER
         };
-        let next = AtomicU64::new(0);
-        let work = || {
-            let seeds = std::iter::repeat_with(|| next.fetch_add(1, Ordering::Relaxed));
-            let seeds = seeds.take_while(|&seed| seed < trials);
-            seeds
-                .map(|seed| CrashTrial::new(settings, seed, WAIT_US_MAX).finish().downtime_us)
-                .collect::<Vec<_>>()
-        };
-        let downtimes = std::thread::scope(|scope| {
-            let running: Vec<_> = (0..threads).map(|_| scope.spawn(work)).collect();
-            let done = running.into_iter().map(std::thread::ScopedJoinHandle::join);
-            done.flat_map(|of_one| of_one.expect("a trial does not panic"))
-                .collect()
+
+        let next_seed = AtomicU64::new(0);
+        let mut downtimes = Vec::new();
+        std::thread::scope(|scope| {
+            let workers: Vec<_> = (0..threads)
+                .map(|_| scope.spawn(|| run_trials(settings, &next_seed, trials)))
+                .collect();
+            for worker in workers {
+                downtimes.extend(worker.join().expect("a trial does not panic"));
+            }
         });
         Curve::of_trials(downtimes)
     }
 }
 
+/// Takes seeds from the shared counter until it reaches `trials`, and returns their downtimes in microseconds.
+fn run_trials(settings: DowntimeSettings, next_seed: &AtomicU64, trials: u64) -> Vec<Option<u64>> {
+    let mut downtimes = Vec::new();
+    loop {
+        let seed = next_seed.fetch_add(1, Ordering::Relaxed);
+        if seed >= trials {
+            return downtimes;
+        }
+        downtimes.push(CrashTrial::new(settings, seed, WAIT_US_MAX).finish().downtime_us);
+    }
+}
+
 impl fmt::Display for TimeoutRange {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let (min, max) = (
-            DowntimeSettings::PAPER.timeout_us_min / 1_000,
-            self.timeout_us_max / 1_000,
-        );
+        let min = DowntimeSettings::PAPER.timeout_us_min / 1_000;
+        let max = self.timeout_us_max / 1_000;
         f.pad(&format!("{min}–{max}"))
     }
 }

@@ -51,22 +51,15 @@ pub fn run(seeds: Range<u64>, jobs: usize) -> Total {
     let count = seeds.end - seeds.start;
     let seeds = Mutex::new(seeds);
     let total = Mutex::new(Total::default());
+
     // The report names the failed assertion with its seed, so the default message would only disturb the progress bar.
     let hook = std::panic::take_hook();
     std::panic::set_hook(Box::new(|_| ()));
     std::thread::scope(|scope| {
         let workers: Vec<_> = (0..threads(count, jobs))
-            .map(|_| {
-                scope.spawn(|| {
-                    loop {
-                        let next = seeds.lock().expect("no thread panics with the lock").next();
-                        let Some(seed) = next else { return };
-                        let result = campaign::run(seed);
-                        total.lock().expect("no thread panics with the lock").add(result);
-                    }
-                })
-            })
+            .map(|_| scope.spawn(|| run_worker(&seeds, &total)))
             .collect();
+
         let mut bar = ProgressBar::new(count);
         while !workers.iter().all(std::thread::ScopedJoinHandle::is_finished) {
             std::thread::sleep(Duration::from_millis(50));
@@ -77,6 +70,16 @@ pub fn run(seeds: Range<u64>, jobs: usize) -> Total {
     });
     std::panic::set_hook(hook);
     total.into_inner().expect("no thread panics with the lock")
+}
+
+/// Runs campaigns until no seeds are left. No lock is held while a campaign runs.
+fn run_worker(seeds: &Mutex<Range<u64>>, total: &Mutex<Total>) {
+    loop {
+        let next = seeds.lock().expect("no thread panics with the lock").next();
+        let Some(seed) = next else { return };
+        let result = campaign::run(seed);
+        total.lock().expect("no thread panics with the lock").add(result);
+    }
 }
 
 impl Total {
@@ -133,7 +136,7 @@ impl ProgressBar {
         }
     }
 
-    fn show(&mut self, passed: u64, events: u64) {
+    fn show(&mut self, done: u64, events: u64) {
         let now = Instant::now();
         let every = Duration::from_millis(if self.is_terminal { 200 } else { 5_000 });
         if now.duration_since(self.last_drawn.unwrap_or(self.start)) < every {
@@ -141,10 +144,10 @@ impl ProgressBar {
         }
         self.last_drawn = Some(now);
         let seconds = now.duration_since(self.start).as_secs_f64();
-        let text = progress(passed, self.count, events, seconds);
+        let text = progress(done, self.count, events, seconds);
         let mut out = std::io::stderr();
         let _ = if self.is_terminal {
-            write!(out, "\r{} {text}\x1b[K", bar(passed, self.count))
+            write!(out, "\r{} {text}\x1b[K", bar(done, self.count))
         } else {
             writeln!(out, "{text}")
         };

@@ -22,15 +22,32 @@
 //! - **Removed servers learn of it**: a server that was away when it was removed stops its elections after two of them,
 //!   if it asks a server that knows.
 //! - **Little is wasted**: no server receives more than [`CostChecker`] allows.
+//!
+//! The caller passes every event to `record`, and calls `check` after every step or command. A *disturbance* is a
+//! command that can change which servers work. After each one, the checker finds the group again and starts over.
+
+mod group;
+mod progress;
+mod signals;
+mod stable_leader;
+#[cfg(test)]
+mod tests;
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use raft_core::aliases::TimeoutNowReceived;
-use raft_core::{Configuration, Index, Payload, Reason, Role, Rules, Settings, Term};
-use raft_sim::{Command, Event, EventKind, Instant, NodeId, Observer, Packet, Server, World};
+use raft_core::{Configuration, Index, Payload, Role, Rules, Settings, Term};
+use raft_sim::{Event, Instant, NodeId, Observer, Server, World};
 
-use crate::cost::{CostChecker, Resource, Usage, Usages};
+use crate::cost::{CostChecker, Resource, Usages};
 use crate::waits::{NeedlessWait, WaitChecker};
+use group::leader_of;
+pub(crate) use group::{find_group, is_led};
+use progress::{Progress, is_idle};
+use signals::Signal;
+
+/// A removed server may need a snapshot to learn of its removal. Its vote requests make the leader start over, so it
+/// may receive this many times as many chunks as a member.
+const REMOVED_CHUNKS_FACTOR: u64 = 3;
 
 /// A violated guarantee.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -68,35 +85,6 @@ impl Outage {
     }
 }
 
-/// An event that the checker takes into account.
-#[derive(Clone, Copy, Debug)]
-enum Signal {
-    /// The servers, links, clocks or options have changed.
-    Disturbed,
-    /// Only the heartbeat interval or the election timeouts have changed.
-    Retimed,
-    /// A server has timed out, or a leader has stepped down because it did not hear from a majority.
-    TimedOut {
-        server: NodeId,
-        /// The term of the next election.
-        next_term: Term,
-        /// Whether the server has already raised its term.
-        raised: bool,
-    },
-    /// A server has seen a higher term.
-    HigherTerm {
-        server: NodeId,
-        mine: Term,
-        theirs: Term,
-    },
-    /// The leader has committed its own removal.
-    LeaderRemoved,
-    /// A successor has started an election in this term.
-    TimeoutNowReceived(NodeId, Term),
-    TransferBegan(NodeId),
-    TransferAbandoned(NodeId),
-}
-
 /// Observes a world, and checks it after each step.
 #[derive(Clone, Debug, Default)]
 pub struct LivenessChecker {
@@ -112,7 +100,7 @@ pub struct LivenessChecker {
     check_at: Instant,
     /// The last committed configuration, and how far the committed log has been searched for it.
     committed: Configuration,
-    searched: Index,
+    searched_up_to: Index,
     /// The committed entry that removed each server which is not a member.
     removed_at: BTreeMap<NodeId, Index>,
     disturbed_at: Instant,
@@ -141,7 +129,7 @@ pub struct LivenessChecker {
     /// Counts what servers receive while there is a guarantee.
     cost: Option<CostChecker>,
     /// How close any member has come to the bounds.
-    highest: Usages,
+    highest_usages: Usages,
     waits: WaitChecker,
 }
 
@@ -164,58 +152,13 @@ impl LivenessChecker {
     /// The time between two checks without relevant events, in microseconds.
     const CHECK_EVERY_US: u64 = 10_000;
 
-    /// How often a removed server can campaign while there is a leader. The first answers can come from a leader that
-    /// has just been deposed, or that does not know yet that the removal is committed.
-    const CAMPAIGNS_MAX: u32 = 2;
-
     /// Records an event.
     pub fn record(&mut self, event: &Event) {
         self.waits.record(event);
         if let Some(cost) = &mut self.cost {
             cost.record(event);
         }
-        let signal = match (&event.kind, event.server) {
-            (EventKind::Commanded(command), _) if self.changes_only_timing(command) => Signal::Retimed,
-            (EventKind::Commanded(command), _) if disturbs(command) => Signal::Disturbed,
-            (EventKind::Because(reason), Some(server)) => match *reason {
-                Reason::ElectionTimedOut { term, .. } | Reason::HeartbeatTimedOut { term, .. } => Signal::TimedOut {
-                    server,
-                    next_term: term,
-                    raised: true,
-                },
-                Reason::PreVoteBegan { next_term, .. } => Signal::TimedOut {
-                    server,
-                    next_term,
-                    raised: false,
-                },
-                Reason::QuorumLost { term } => Signal::TimedOut {
-                    server,
-                    next_term: term.next(),
-                    raised: false,
-                },
-                Reason::HigherTerm { mine, theirs, .. } => Signal::HigherTerm { server, mine, theirs },
-                Reason::Removed { .. } => Signal::LeaderRemoved,
-                TimeoutNowReceived { term, .. } => Signal::TimeoutNowReceived(server, term),
-                Reason::TransferBegan { to } => Signal::TransferBegan(to),
-                Reason::TransferAbandoned { to } => Signal::TransferAbandoned(to),
-                _ => return,
-            },
-            _ => return,
-        };
-        self.signals.push(signal);
-    }
-
-    fn changes_only_timing(&self, command: &Command) -> bool {
-        let (Command::SetSettings(new), Some(old)) = (command, &self.settings) else {
-            return false;
-        };
-        let retimed = Settings {
-            heartbeat_interval_us: new.heartbeat_interval_us,
-            election_timeout_us_min: new.election_timeout_us_min,
-            election_timeout_us_max: new.election_timeout_us_max,
-            ..old.clone()
-        };
-        **new == retimed
+        self.signals.extend(Signal::of(event, self.settings.as_ref()));
     }
 
     /// Executes all steps up to a time, and checks the world after each one.
@@ -262,7 +205,8 @@ impl LivenessChecker {
 
         let signals = std::mem::take(&mut self.signals);
         // Events before the first check do not count.
-        let is_disturbed = self.servers == 0 || signals.iter().any(|signal| matches!(signal, Signal::Disturbed));
+        let is_first_check = self.servers == 0;
+        let is_disturbed = is_first_check || signals.iter().any(|signal| matches!(signal, Signal::Disturbed));
         self.search_committed(world);
         if is_disturbed || self.servers != world.servers().len() {
             self.group = find_group(world, &self.committed);
@@ -270,9 +214,9 @@ impl LivenessChecker {
             self.settings = Some(world.settings().clone());
         }
 
-        self.guarantee = self.guarantee(world);
+        self.guarantee = self.current_guarantee(world);
         if is_disturbed || self.guarantee == Guarantee::Nothing {
-            self.reset();
+            self.forget_leader();
             self.cost = None;
             self.progress_at = world.now();
             self.progress = Progress::default();
@@ -284,17 +228,27 @@ impl LivenessChecker {
             self.check_signal(signal, world)?;
         }
 
-        // Heartbeats can have been lost before. The next ones must have arrived.
+        self.track_leader(world);
+        self.check_progress(world)?;
+        self.check_cost(world)
+    }
+
+    /// Notes whether the group has a leader that must stay from now on.
+    fn track_leader(&mut self, world: &World) {
+        // Heartbeats that were lost before the disturbance can still cause a timeout until one election timeout later.
         let has_settled = world.now().since_us(self.disturbed_at) >= world.settings().election_timeout_us_max;
         if !has_settled {
-            self.unsettled_until = self.searched;
+            self.unsettled_until = self.searched_up_to;
         }
         if self.guarantee == Guarantee::LeaderStays && !self.is_led && has_settled {
             self.is_led = is_led(world, &self.group);
             self.was_led |= self.is_led;
         }
         self.leader = leader_of(world, &self.group);
+    }
 
+    /// Fails if the cluster has had work to do for too long without making progress.
+    fn check_progress(&mut self, world: &World) -> Result<(), Outage> {
         let progress = Progress::of(world);
         if progress > self.progress || is_idle(world) {
             self.progress_at = world.now();
@@ -303,9 +257,10 @@ impl LivenessChecker {
         if world.now().since_us(self.progress_at) >= self.commit_timeout_us(world) {
             return Err(Outage::NothingCommitted);
         }
-        self.check_cost(world)
+        Ok(())
     }
 
+    /// Fails if a server in the group has received more messages than Raft needs.
     fn check_cost(&mut self, world: &World) -> Result<(), Outage> {
         // Not `World::members`, which also counts a removed server while a member that is behind still names it.
         let members: Vec<NodeId> = self.configurations(world).flat_map(Configuration::members).collect();
@@ -314,16 +269,13 @@ impl LivenessChecker {
             .get_or_insert_with(|| CostChecker::new(world, members.clone()));
         for (id, usages) in cost.usages(world) {
             if self.group.contains(&id) && members.contains(&id) {
-                self.highest.raise(&usages);
+                self.highest_usages.raise(&usages);
                 if let Some(resource) = usages.exceeded() {
                     return Err(Outage::Waste(resource));
                 }
             } else if self.group.contains(&id) {
-                // A removed server may need a snapshot to learn of its removal. Its questions make the leader start
-                // over, so it may get more chunks than a member, but not forever.
-                let is_endless =
-                    |(resource, usage): (_, Usage)| resource == Resource::Chunks && usage.spent > 3 * usage.allowed;
-                if usages.iter().any(is_endless) {
+                let chunks = usages.of(Resource::Chunks);
+                if chunks.spent > REMOVED_CHUNKS_FACTOR * chunks.allowed {
                     return Err(Outage::Waste(Resource::Chunks));
                 }
             }
@@ -333,11 +285,11 @@ impl LivenessChecker {
 
     /// How close any member has come to the bounds of [`CostChecker`].
     pub fn highest_usages(&self) -> &Usages {
-        &self.highest
+        &self.highest_usages
     }
 
     /// Starts over: the leader only has to stay once there is one.
-    fn reset(&mut self) {
+    fn forget_leader(&mut self) {
         self.is_led = false;
         self.was_led = false;
         self.transfer = None;
@@ -347,129 +299,7 @@ impl LivenessChecker {
         self.removed_terms.clear();
     }
 
-    fn check_signal(&mut self, signal: Signal, world: &World) -> Result<(), Outage> {
-        match signal {
-            Signal::Disturbed => (),
-            // The limits on messages and the time to commit follow from the timing.
-            Signal::Retimed => {
-                self.cost = None;
-                self.progress_at = world.now();
-            }
-            Signal::TimedOut {
-                server,
-                next_term,
-                raised,
-            } => return self.check_timeout(server, next_term, raised, world),
-            Signal::HigherTerm { server, mine, theirs } => return self.check_higher_term(server, mine, theirs, world),
-            // The others time out, as they would after a crash.
-            Signal::LeaderRemoved => self.is_led = false,
-            Signal::TimeoutNowReceived(server, started) => {
-                self.removed_terms.retain(|&(term, _)| term != started);
-                // A target that does not reach the whole group can lose its election, and has deposed the leader.
-                if !self.group.contains(&server) {
-                    self.reset();
-                }
-            }
-            Signal::TransferBegan(to) => {
-                let last = |id| world.server(id).map(|server| server.log().last_index());
-                let has_all = last(to) == world.leader().and_then(last);
-                let must_succeed = self.is_led && has_all && self.group.contains(&to);
-                self.transfer = must_succeed.then_some(to);
-            }
-            Signal::TransferAbandoned(to) => {
-                if self.is_led && self.transfer == Some(to) {
-                    return Err(Outage::TransferFailed);
-                }
-            }
-        }
-        Ok(())
-    }
-
-    /// Checks that a term which a removed server has started deposes no leader, unless Raft requires that.
-    fn check_higher_term(&mut self, server: NodeId, mine: Term, theirs: Term, world: &World) -> Result<(), Outage> {
-        let last_index = world.server(server).map(|server| server.log().last_index());
-        let mut is_removed_term = false;
-        let mut lacks_removal = false;
-        let mut is_added_again = false;
-        for (_, removed) in self.removed_terms.iter().filter(|(term, _)| *term == theirs) {
-            is_removed_term = true;
-            lacks_removal |= last_index < self.removed_at.get(removed).copied();
-            is_added_again |= self.is_member(world, *removed);
-        }
-
-        // A member must pass on the term of a server that is a member too, as far as it knows (§5.1).
-        if is_added_again || (lacks_removal && self.is_member(world, server)) {
-            self.removed_terms.retain(|&(term, _)| term != theirs);
-            return Ok(());
-        }
-        // A former member that lacks the entry takes the term too, and passes it on if it is added again.
-        if lacks_removal {
-            self.removed_terms.push((theirs, server));
-        }
-        if is_removed_term && self.leader == Some((server, mine)) {
-            return Err(Outage::RemovedDeposes);
-        }
-        Ok(())
-    }
-
-    /// Checks a removed server that may have been away. It campaigns until it asks a server that knows of the removal.
-    /// It knows only the voters of its own configuration.
-    fn check_uninformed(&mut self, server: NodeId, world: &World) -> Result<(), Outage> {
-        let Some(&removed_at) = self.removed_at.get(&server) else {
-            return Ok(());
-        };
-        let node = |id| world.node_of(id);
-        let knows = |id: &NodeId| node(*id).is_some_and(|node| node.commit_index() >= removed_at);
-        let mut asked = node(server).into_iter().flat_map(|node| node.configuration().voters());
-        let can_learn = self.group.contains(&server)
-            && self.leader.is_some()
-            && !self.is_member(world, server)
-            && asked.any(|id| *id != server && self.group.contains(id) && knows(id));
-        if can_learn {
-            let campaigns = self.uninformed_campaigns.entry(server).or_default();
-            *campaigns += 1;
-            if *campaigns > LivenessChecker::CAMPAIGNS_MAX {
-                return Err(Outage::RemovedCampaigns);
-            }
-        }
-        Ok(())
-    }
-
-    fn check_timeout(&mut self, server: NodeId, next_term: Term, raised: bool, world: &World) -> Result<(), Outage> {
-        self.check_uninformed(server, world)?;
-        let is_in_group = self.group.contains(&server);
-        let is_removed = self.was_led && is_in_group && !self.is_member(world, server);
-        // The leader tells a removed server of its removal. If it stepped down just then, the next leader does so when
-        // the removed server campaigns, which must not affect the others. The same holds for a server that was away,
-        // because the leader stops sending to a removed server that is silent.
-        let was_away = self
-            .removed_at
-            .get(&server)
-            .is_some_and(|&index| index <= self.unsettled_until);
-        let has_new_leader = self.leader.is_none_or(|(_, term)| term.next() != next_term);
-        let is_expected = is_removed && (was_away || has_new_leader || is_behind_leaders_snapshot(world, server));
-        if self.is_led && (is_in_group || raised) && !is_expected {
-            return Err(Outage::NeedlessTimeout);
-        }
-
-        if !is_removed {
-            self.removed_terms.retain(|&(term, _)| term != next_term);
-            return Ok(());
-        }
-        if raised {
-            self.removed_terms.push((next_term, server));
-        }
-        if self.leader.is_some() {
-            let campaigns = self.campaigns.entry(server).or_default();
-            *campaigns += 1;
-            if *campaigns > LivenessChecker::CAMPAIGNS_MAX {
-                return Err(Outage::RemovedCampaigns);
-            }
-        }
-        Ok(())
-    }
-
-    fn guarantee(&mut self, world: &World) -> Guarantee {
+    fn current_guarantee(&mut self, world: &World) -> Guarantee {
         let group = &self.group;
         let is_in = |id: NodeId| group.contains(&id);
         if group.is_empty() || !world.is_healthy_among(&group.iter().copied().collect::<Vec<_>>()) {
@@ -494,6 +324,7 @@ impl LivenessChecker {
             return Guarantee::Nothing;
         }
 
+        // The rest depends on whether there are no running servers outside the group, exactly one, or more.
         match (outside.next(), outside.next()) {
             (None, _) => Guarantee::LeaderStays,
             _ if raft.pre_vote && raft.check_quorum => Guarantee::LeaderStays,
@@ -512,7 +343,7 @@ impl LivenessChecker {
     /// force.
     fn configurations<'a>(&'a self, world: &'a World) -> impl Iterator<Item = &'a Configuration> {
         let logs = world.running_nodes().map(raft_core::Node::log);
-        let later = logs.flat_map(|log| log.iter_from(self.searched.next()));
+        let later = logs.flat_map(|log| log.iter_from(self.searched_up_to.next()));
         let later = later.filter_map(|(_, entry)| match &entry.payload {
             Payload::Configuration(configuration) => Some(configuration),
             Payload::Command(_) | Payload::NoOp => None,
@@ -522,67 +353,20 @@ impl LivenessChecker {
 
     /// Searches the newly committed entries for a configuration.
     fn search_committed(&mut self, world: &World) {
-        if self.searched == Index(0) {
+        if self.searched_up_to == Index(0) {
             self.committed = Configuration::new((1..=world.config().servers).map(NodeId));
         }
         let committed = world.properties().expect("the world checks its properties").committed();
-        for (index, entry) in committed.iter_from(self.searched.next()) {
+        for (index, entry) in committed.iter_from(self.searched_up_to.next()) {
             if let Payload::Configuration(configuration) = &entry.payload {
                 let gone = self.committed.members().filter(|&id| !configuration.contains(id));
                 self.removed_at.extend(gone.map(|id| (id, index)));
                 self.removed_at.retain(|&id, _| !configuration.contains(id));
                 self.committed = configuration.clone();
             }
-            self.searched = index;
+            self.searched_up_to = index;
         }
     }
-}
-
-/// Whether a command changes which servers work. Requests of clients and administrators do not.
-fn disturbs(command: &Command) -> bool {
-    !matches!(
-        command,
-        Command::Ask { .. }
-            | Command::ChangeMembers { .. }
-            | Command::ChangeMembersAt { .. }
-            | Command::TransferLeadership { .. }
-            | Command::TransferLeadershipAt { .. }
-            | Command::TakeSnapshot { .. }
-    )
-}
-
-/// The largest set of servers that run and reach each other in both directions; if possible one with a majority of this
-/// configuration.
-pub(crate) fn find_group(world: &World, configuration: &Configuration) -> BTreeSet<NodeId> {
-    let works = |server: &&Server| server.is_active() && !server.disk().is_stalled();
-    let ids: Vec<NodeId> = world.servers().iter().filter(works).map(Server::id).collect();
-    let network = world.network();
-    let is_connected = |a: NodeId, b: NodeId| !network.is_cut(a, b) && !network.is_cut(b, a);
-
-    // A set of servers has one bit for each position in `ids`. There are few enough to try every set.
-    let positions = |set: u32| (0..ids.len()).filter(move |position| set >> position & 1 == 1);
-    let contains = |set: u32, id: NodeId| positions(set).any(|position| ids[position] == id);
-
-    // The set that each server reaches, itself included.
-    let mut reached = vec![0u32; ids.len()];
-    for (set, &from) in reached.iter_mut().zip(&ids) {
-        for (position, &to) in ids.iter().enumerate() {
-            if is_connected(from, to) {
-                *set |= 1 << position;
-            }
-        }
-    }
-    let is_group = |&set: &u32| positions(set).all(|position| set & reached[position] == set);
-
-    // Ties go to the group with the leader, because that leader may have to stay.
-    let leader = world.leader();
-    let rank = |&set: &u32| {
-        let has_majority = configuration.is_quorum(Rules::ALL, |id| contains(set, id));
-        let has_leader = leader.is_some_and(|leader| contains(set, leader));
-        (has_majority, set.count_ones(), has_leader)
-    };
-    let best = (0..1 << ids.len()).filter(is_group).max_by_key(rank).unwrap_or(0);
-    positions(best).map(|position| ids[position]).collect()
 }
 
 fn receives_nothing(world: &World, server: &Server) -> bool {
@@ -599,237 +383,4 @@ fn is_connected(world: &World, server: &Server) -> bool {
 
 fn leads(server: &Server) -> bool {
     server.node().is_some_and(|node| matches!(node.role(), Role::Leader(_)))
-}
-
-/// Whether the leader has compacted entries that a server lacks. If the server has been removed, it may then reject the
-/// leader's final message, and learns of the removal only when it campaigns.
-fn is_behind_leaders_snapshot(world: &World, id: NodeId) -> bool {
-    let leader = world.leader().and_then(|leader| world.node_of(leader));
-    leader
-        .zip(world.node_of(id))
-        .is_some_and(|(leader, node)| node.log().last_index().next() < leader.log().first_index())
-}
-
-/// The leader and its term, if it is in the group.
-fn leader_of(world: &World, group: &BTreeSet<NodeId>) -> Option<(NodeId, Term)> {
-    let leader = world.leader().filter(|leader| group.contains(leader))?;
-    Some((leader, world.node_of(leader)?.current_term()))
-}
-
-/// Whether the whole group follows one of its servers, and no old message can depose it.
-pub(crate) fn is_led(world: &World, group: &BTreeSet<NodeId>) -> bool {
-    let Some((leader, term)) = leader_of(world, group) else {
-        return false;
-    };
-    let nodes = || world.running_nodes();
-    let follows = |node: &raft_core::Node<_>| node.leader() == Some(leader) && node.current_term() == term;
-    let is_later = |of: Term| of > term;
-    let mut terms_in_flight = world.in_flight().filter_map(|in_flight| match &in_flight.packet {
-        Packet::Raft(message) => Some(message.term),
-        Packet::Request(_) | Packet::Reply(_) => None,
-    });
-    nodes().all(|node| !is_later(node.current_term()))
-        && nodes().all(|node| !group.contains(&node.id()) || follows(node) || !can_campaign(node))
-        && !terms_in_flight.any(is_later)
-}
-
-/// Whether a server can become a candidate: it is a voter, or does not know yet that it is not.
-fn can_campaign(node: &raft_core::Node<raft_sim::kv::Command>) -> bool {
-    let mut uncommitted = node.log().iter_from(node.commit_index().next());
-    node.configuration().is_voter(node.id())
-        || uncommitted.any(|(_, entry)| matches!(entry.payload, Payload::Configuration(_)))
-}
-
-/// How far the cluster is. Servers that are far behind may have to catch up before anything else is committed.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
-struct Progress {
-    /// The sum of the commit indexes.
-    committed: u64,
-    /// The bytes of the snapshots that are arriving.
-    snapshot_bytes: u64,
-    /// How many entries of earlier terms the leader has replicated. It commits nothing until a majority has them all
-    /// (§5.4.2). Entries of its own term do not count, because a leader that never commits still gets more of them.
-    inherited: u64,
-}
-
-impl Progress {
-    fn of(world: &World) -> Progress {
-        let nodes = || world.running_nodes();
-        let leader = world.leader().and_then(|leader| world.node_of(leader));
-        Progress {
-            committed: nodes().map(|node| node.commit_index().0).sum(),
-            snapshot_bytes: nodes().map(raft_core::Node::snapshot_bytes_received).sum(),
-            inherited: leader.map_or(0, inherited_entries_replicated),
-        }
-    }
-}
-
-/// The sum of the followers' match indexes, each counted only up to the leader's last uncommitted entry of an earlier
-/// term.
-fn inherited_entries_replicated(node: &raft_core::Node<raft_sim::kv::Command>) -> u64 {
-    let Role::Leader(leader) = node.role() else { return 0 };
-    let uncommitted = node.log().iter_from(node.commit_index().next());
-    let inherited = uncommitted.take_while(|(_, entry)| entry.term < node.current_term());
-    let Some((last, _)) = inherited.last() else { return 0 };
-    leader.progress.values().map(|peer| peer.match_index.min(last).0).sum()
-}
-
-/// Whether there is a leader that has committed all its entries and accepts new ones.
-fn is_idle(world: &World) -> bool {
-    let leader = world.leader().and_then(|leader| world.server(leader));
-    let Some(node) = leader.filter(|leader| leader.is_active()).and_then(Server::node) else {
-        return false;
-    };
-    let is_handing_over = matches!(node.role(), Role::Leader(leader) if leader.transfer.is_some());
-    node.commit_index() == node.log().last_index() && !is_handing_over
-}
-
-#[cfg(test)]
-mod tests {
-    use raft_core::{Change, Rule};
-    use raft_sim::{ClientId, Config, EventId};
-
-    use super::*;
-
-    const MS: u64 = 1_000;
-
-    /// Runs a cluster in which server 1 campaigns first, carries out these commands at these milliseconds, and checks
-    /// twenty seconds.
-    fn check_cluster(config: Config, commands: &[(u64, Command)]) -> (Result<(), Outage>, LivenessChecker, World) {
-        let mut world = World::new(config, 1);
-        let mut checker = LivenessChecker::default();
-        let first = Command::TimeOut { server: NodeId(1) };
-        for (ms, command) in [(0, first)].iter().chain(commands) {
-            let ends = checker.advance(&mut world, Instant(ms * MS));
-            if ends.is_err() {
-                return (ends, checker, world);
-            }
-            world.command(command, &mut checker);
-        }
-        let ends = checker.advance(&mut world, Instant(20_000 * MS));
-        (ends, checker, world)
-    }
-
-    fn servers(servers: u64) -> Config {
-        Config {
-            servers,
-            ..Config::default()
-        }
-    }
-
-    /// Cuts the links from these servers to another one.
-    fn deafen(to: NodeId, others: &[u64]) -> Vec<(u64, Command)> {
-        let cut = |&from: &u64| (0, Command::Cut { from: NodeId(from), to });
-        others.iter().map(cut).collect()
-    }
-
-    #[test]
-    fn deaf_candidate_does_not_block_commits() {
-        for others in [&[2, 3][..], &[2, 3, 4, 5]] {
-            let config = servers(others.len() as u64 + 1);
-            let (ends, checker, world) = check_cluster(config, &deafen(NodeId(1), others));
-            assert_eq!(ends, Ok(()));
-            assert!(checker.expects_commits());
-            assert!(world.properties().unwrap().committed().last_index() > Index(0));
-        }
-    }
-
-    #[test]
-    fn a_removed_server_does_not_disturb_the_others() {
-        let change = |ms, change| (ms, Command::ChangeMembers { change });
-        let write = |ms: u64| (ms, Command::put(ClientId(1), "x", ms.to_string()));
-        let three = Configuration::new([1, 2, 3].map(NodeId));
-        for (config, commands) in [
-            (servers(3), vec![change(1_000, Change::Remove(NodeId(3)))]),
-            (servers(9), vec![change(1_000, Change::Replace(three))]),
-            (
-                servers(5),
-                vec![
-                    write(990),
-                    change(1_000, Change::Remove(NodeId(3))),
-                    write(1_001),
-                    write(1_100),
-                ],
-            ),
-        ] {
-            let (ends, checker, world) = check_cluster(config, &commands);
-            assert_eq!(ends, Ok(()));
-            assert!(checker.is_led);
-            assert_eq!(world.leader(), Some(NodeId(1)));
-        }
-    }
-
-    #[test]
-    fn other_timeouts_do_not_excuse_a_new_election() {
-        let mut world = World::new(servers(3), 1);
-        let mut checker = LivenessChecker::default();
-        checker.advance(&mut world, Instant(2_000 * MS)).unwrap();
-        let slow = crate::swarm::slower(world.settings(), 10);
-        world.command(&Command::SetSettings(slow.into()), &mut checker);
-        checker.check(&world).unwrap();
-        assert!(checker.is_led);
-    }
-
-    #[test]
-    fn transfer_during_membership_change_has_no_timeout() {
-        let four = Configuration::new([1, 2, 3, 4].map(NodeId));
-        // Server 2 or 3 is told to campaign before the other's answer commits the joint configuration.
-        for (after_ms, to) in [0, 10, 20, 30, 40, 60]
-            .into_iter()
-            .flat_map(|ms| [(ms, NodeId(2)), (ms, NodeId(3))])
-        {
-            let change = Change::Replace(four.clone());
-            let commands = [
-                (1_000, Command::ChangeMembers { change }),
-                (1_000 + after_ms, Command::TransferLeadership { to }),
-            ];
-            let (ends, checker, world) = check_cluster(servers(3), &commands);
-            assert_eq!(ends, Ok(()), "to {to}, {after_ms} ms after the change");
-            assert!(checker.is_led);
-            assert_eq!(world.leader(), Some(to));
-        }
-    }
-
-    /// Without the rule, each request of the server that receives nothing restarts the timers of all others.
-    #[test]
-    fn a_cluster_that_commits_nothing_is_reported() {
-        let mut config = servers(3);
-        config.raft.rules = Rules::ALL.without(Rule::KeepTimerOnDeniedVote);
-        let mut commands = vec![(1_000, Command::put(ClientId(1), "x", "1"))];
-        // It lacks the write, so no server votes for it.
-        commands.splice(0..0, deafen(NodeId(3), &[1, 2]));
-        assert_eq!(check_cluster(config, &commands).0, Err(Outage::NothingCommitted));
-    }
-
-    #[test]
-    fn a_needless_timeout_is_reported() {
-        let (ends, mut checker, world) = check_cluster(servers(3), &[]);
-        assert_eq!(ends, Ok(()));
-        let term = world.server(NodeId(2)).unwrap().node().unwrap().current_term().next();
-        checker.record(&Event {
-            id: EventId(0),
-            at: world.now(),
-            step: world.steps(),
-            cause: None,
-            reason: None,
-            missing_rule: None,
-            server: Some(NodeId(2)),
-            kind: EventKind::Because(Reason::ElectionTimedOut { term, waited_us: 0 }),
-        });
-        assert_eq!(checker.check(&world), Err(Outage::NeedlessTimeout));
-    }
-
-    #[test]
-    fn a_group_has_a_majority_if_there_is_one() {
-        let mut world = World::new(servers(5), 1);
-        let all = Configuration::new((1..=5).map(NodeId));
-        // Servers 4 and 5 receive from some of the others, and 3 does not receive from 4.
-        for (from, to) in [(1, 4), (1, 5), (2, 5), (4, 3), (5, 4)].map(|(from, to)| (NodeId(from), NodeId(to))) {
-            world.command(&Command::Cut { from, to }, &mut ());
-        }
-        assert_eq!(find_group(&world, &all), BTreeSet::from([1, 2, 3].map(NodeId)));
-        // For a configuration with two other servers.
-        let two = Configuration::new([2, 4].map(NodeId));
-        assert_eq!(find_group(&world, &two), BTreeSet::from([2, 4].map(NodeId)));
-    }
 }

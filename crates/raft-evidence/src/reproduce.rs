@@ -1,4 +1,7 @@
 //! Plays a script until a known problem occurs again.
+//!
+//! This is the test that shrinking applies to each candidate. A *script* is a list of commands with their times. It is
+//! recorded while it plays, and the [`Goal`] is checked after every step and command.
 
 use std::collections::BTreeMap;
 use std::panic::{AssertUnwindSafe, catch_unwind};
@@ -124,9 +127,10 @@ impl<O: Observer> Observer for Observers<'_, O> {
 }
 
 impl Reproducer {
+    /// Returns whether the problem occurred.
     fn play(&mut self, script: &TimedHistory, until: Instant, observer: &mut impl Observer) -> bool {
         for (at, command) in &script.commands {
-            if self.reaches_before(*at, observer) {
+            if self.advance_until_goal(*at, observer) {
                 return true;
             }
             self.command(command, observer);
@@ -134,9 +138,11 @@ impl Reproducer {
                 return true;
             }
         }
-        if self.reaches_before(until.max(self.world.now()), observer) {
+        if self.advance_until_goal(until.max(self.world.now()), observer) {
             return true;
         }
+
+        // Two of the goals can only be judged at the end.
         match self.goal {
             Goal::Violates(_) | Goal::Outage(_) | Goal::WrongMembers(_) | Goal::Panics => false,
             Goal::NoAnswer => self.world.is_healthy() && self.has_waiting_client(),
@@ -149,7 +155,7 @@ impl Reproducer {
     }
 
     fn command(&mut self, command: &Command, observer: &mut impl Observer) {
-        // A shorter history must not lose the votes of a member.
+        // Leaving out commands can make it unsafe to erase a disk, which would break Raft in an unrelated way.
         if let Command::EraseDisk { server } = command
             && !may_lose_disk(&self.world, *server)
             && !is_redundant_follower(&self.world, *server)
@@ -167,7 +173,8 @@ impl Reproducer {
         self.world.command(command, &mut observers);
     }
 
-    fn reaches_before(&mut self, at: Instant, observer: &mut impl Observer) -> bool {
+    /// Runs the world up to a time, but stops and returns true if the problem occurs first.
+    fn advance_until_goal(&mut self, at: Instant, observer: &mut impl Observer) -> bool {
         while self.world.next_step_at().is_some_and(|next| next <= at) {
             let mut observers = Observers {
                 called_at: &mut self.called_at,

@@ -31,6 +31,9 @@ pub const STARTS: u64 = 5;
 /// The maximum number of seeds in a search.
 pub const SEEDS_MAX: u64 = 2_000;
 
+/// The distance between the first seeds of a rule's searches, which keeps their seeds apart.
+const SEEDS_BETWEEN_STARTS: u64 = 1_000_000;
+
 /// A search for a violation without a rule.
 pub struct RuleSearch {
     pub rule: Rule,
@@ -72,22 +75,12 @@ impl RuleSearch {
         };
         let mut found = Vec::new();
         for start in 0..STARTS {
-            let mut seeds = None;
-            for tried in 0..SEEDS_MAX {
-                let Err(failure) = self.try_seed(start * 1_000_000 + tried) else {
-                    continue;
-                };
-                match failure.problem {
-                    Finding::Violated(_) => {
-                        found.push(failure);
-                        seeds = Some(tried + 1);
-                        break;
-                    }
-                    Finding::Panicked(_) => result.panics.push(failure),
-                    _ => (),
-                }
-            }
+            let first_seed = start * SEEDS_BETWEEN_STARTS;
+            let violation = self.first_violation(first_seed, &mut result);
+            let seeds = violation.as_ref().map(|failure| failure.seed - first_seed + 1);
             result.seeds.push(seeds);
+            found.extend(violation);
+            // If the first search finds nothing, the others are not worth their time.
             if seeds.is_none() && start == 0 {
                 break;
             }
@@ -104,6 +97,19 @@ impl RuleSearch {
             .min_by_key(|counterexample| (counterexample.recording.commands.len(), counterexample.moment));
         result.counterexample = shortest.or_else(|| self.scenario_counterexample());
         result
+    }
+
+    /// Tries seeds until one violates the property. Adds the campaigns that panic to `result`.
+    fn first_violation(&self, first_seed: u64, result: &mut SearchResult) -> Option<Box<FailedCampaign>> {
+        for seed in first_seed..first_seed + SEEDS_MAX {
+            let Err(failure) = self.try_seed(seed) else { continue };
+            match failure.problem {
+                Finding::Violated(_) => return Some(failure),
+                Finding::Panicked(_) => result.panics.push(failure),
+                _ => (),
+            }
+        }
+        None
     }
 
     /// The violation in the scenario with the rule's name.
@@ -131,6 +137,7 @@ impl RuleSearch {
         campaign::run_for_property(swarm, random, seed, self.breaks).map(|_| ())
     }
 
+    /// Draws a swarm (a cluster and its faults) that is easy to shrink, applies the bias and turns the rule off.
     fn draw(&self, random: &mut Random) -> Swarm {
         let mut swarm = Swarm::draw(random);
         // Clients make their calls by command, so that unimportant ones can be left out.
@@ -145,6 +152,7 @@ impl RuleSearch {
             swarm.config.network.latency_us_max = swarm.config.network.latency_us_min;
             swarm.config.disk.write_us_max = swarm.config.disk.write_us_min;
         }
+
         (self.apply_bias)(&mut swarm, random);
         swarm.respect_leases();
         swarm.config.raft.rules = self.others().without(self.rule);

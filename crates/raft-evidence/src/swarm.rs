@@ -115,13 +115,16 @@ impl Swarm {
     /// Draws a random swarm.
     pub fn draw(random: &mut Random) -> Swarm {
         // A cluster barely works with half of all fault kinds at once, so half of the swarms have fewer.
-        let one_in = if coin(random) { 2 } else { 5 };
-        let faults = Fault::ALL.iter().filter_map(|&fault| {
-            let is_in = random.between(1, one_in) == 1;
+        let rarity = if coin(random) { 2 } else { 5 };
+        let mut faults = Vec::new();
+        for &fault in Fault::ALL {
+            let is_included = random.between(1, rarity) == 1;
             let weight = random.between(1, 8);
-            is_in.then_some((fault, weight))
-        });
-        let faults: Vec<_> = faults.collect();
+            if is_included {
+                faults.push((fault, weight));
+            }
+        }
+
         let mut swarm = Swarm {
             config: draw_config(random),
             faults,
@@ -182,7 +185,7 @@ impl Swarm {
         }
     }
 
-    /// Draws a random fault.
+    /// Draws a fault with a probability proportional to its weight, or `None` if the swarm has no faults.
     pub(crate) fn draw_fault(&self, random: &mut Random) -> Option<Fault> {
         let total: u64 = self.faults.iter().map(|(_, weight)| weight).sum();
         let mut roll = random.between(1, total.max(1));
@@ -219,9 +222,9 @@ fn draw_config(random: &mut Random) -> Config {
     let network = &mut config.network;
     network.latency_us_min = random.between(100, 15 * MS);
     network.latency_us_max = network.latency_us_min + random.between(0, 20 * MS);
-    network.loss_ppm = some_ppm(random);
-    network.duplication_ppm = some_ppm(random);
-    network.reordering_ppm = some_ppm(random);
+    network.loss_ppm = draw_rate_ppm(random);
+    network.duplication_ppm = draw_rate_ppm(random);
+    network.reordering_ppm = draw_rate_ppm(random);
     config.disk.write_us_max = random.between(config.disk.write_us_min, 30 * MS);
     config.workload = coin(random).then(|| draw_workload(&config, random));
     // Busy clients would outrun a snapshot in many chunks. The third phase has such snapshots in any case.
@@ -271,8 +274,8 @@ fn draw_workload(config: &Config, random: &mut Random) -> Workload {
     }
 }
 
-/// Zero in half of the cases, else up to a fifth.
-fn some_ppm(random: &mut Random) -> u64 {
+/// The rate of a network fault: zero half of the time, and otherwise up to 20%.
+fn draw_rate_ppm(random: &mut Random) -> u64 {
     if coin(random) { random.between(1, 200_000) } else { 0 }
 }
 
@@ -280,12 +283,17 @@ pub(crate) fn coin(random: &mut Random) -> bool {
     random.between(0, 1) == 1
 }
 
+/// True with a probability of `1 / n`.
+pub(crate) fn one_in(random: &mut Random, n: u64) -> bool {
+    random.between(0, n - 1) == 0
+}
+
 pub(crate) fn choose<T: Copy>(random: &mut Random, choices: &[T]) -> T {
     choices[pick(random, choices.len())]
 }
 
 /// A random index of a list with this length.
-pub(crate) fn pick(random: &mut Random, of: usize) -> usize {
-    let last = of.saturating_sub(1) as u64;
+pub(crate) fn pick(random: &mut Random, len: usize) -> usize {
+    let last = len.saturating_sub(1) as u64;
     usize::try_from(random.between(0, last)).expect("an index into a list")
 }

@@ -80,7 +80,7 @@ fn markdown_row(search: &RuleSearch, row: &RuleRow) -> String {
     match &row.history {
         Some((recording, moment)) => {
             let commands = recording.commands.len();
-            let after = after(*moment);
+            let after = format_seconds(*moment);
             let code = link(recording, *moment);
             format!("| {id} | {off} | {breaks} | {seeds} | {commands} | {after} | `{code}` |")
         }
@@ -88,7 +88,7 @@ fn markdown_row(search: &RuleSearch, row: &RuleRow) -> String {
     }
 }
 
-fn after(moment: Moment) -> String {
+fn format_seconds(moment: Moment) -> String {
     format!("{:.2} s", moment.at.0 as f64 / 1e6)
 }
 
@@ -121,15 +121,15 @@ const ENDS_AT: Instant = Instant(61_000_000);
 
 fn pre_vote_row() -> String {
     let recording = partly_connected();
-    let off = elections(&recording, false);
+    let without_pre_vote = elections(&recording, false);
     let moment = end_of_the_minute(&recording);
     let code = link(&recording, moment);
     let commands = recording.commands.len();
     format!(
         "| pre-vote (option) | servers campaign without asking for pre-votes \
-         | a stable leader: {off} elections in a minute instead of {} | 1 | {commands} | {} | `{code}` |",
+         | a stable leader: {without_pre_vote} elections in a minute instead of {} | 1 | {commands} | {} | `{code}` |",
         elections(&recording, true),
-        after(moment),
+        format_seconds(moment),
     )
 }
 
@@ -195,6 +195,10 @@ mod tests {
 
     const TABLE: &str = include_str!("../rules.md");
 
+    const SEEDS_COLUMN: usize = 3;
+    const HISTORY_COLUMN: usize = 6;
+
+    /// The cells of the table in `rules.md`, without its two header lines.
     fn rows() -> Vec<Vec<&'static str>> {
         let rows = TABLE.lines().filter(|line| line.starts_with("| ")).skip(2);
         let cells = |row: &'static str| row.trim_matches('|').split('|').map(str::trim).collect();
@@ -206,9 +210,9 @@ mod tests {
     }
 
     /// The result that a row shows, and its code.
-    fn read(row: &[&str]) -> (RuleRow, Option<Code>) {
-        let seeds = row[3];
-        let history = row[6];
+    fn parse_row(row: &[&str]) -> (RuleRow, Option<Code>) {
+        let seeds = row[SEEDS_COLUMN];
+        let history = row[HISTORY_COLUMN];
         let code = history.trim_matches('`').strip_prefix('#');
         let code = code.map(|code| Code::decode(code).expect("a code"));
         let row = RuleRow {
@@ -225,14 +229,17 @@ mod tests {
         let mut expected: Vec<&str> = Rule::ALL.iter().map(|rule| rule.id()).collect();
         expected.push("pre-vote (option)");
         assert_eq!(ids, expected);
+
         for (row, search) in rows.iter().zip(SEARCHES) {
             let id = search.rule.id();
-            let (row, code) = read(row);
+            let (row, code) = parse_row(row);
             let is_explained = EXPLAINED.iter().any(|(rule, _)| *rule == search.rule);
             assert!(
                 row.seeds.is_some() || is_explained,
                 "{id}: nothing found, and not explained"
             );
+
+            // With the rule off, the history ends in the violation.
             let Some(code) = code else { continue };
             let config = &code.recording.config;
             assert_eq!(
@@ -249,6 +256,7 @@ mod tests {
             let violation = properties.violation(search.breaks);
             assert_eq!(violation.map(|violation| violation.at), Some(code.moment.at), "{id}");
 
+            // With the rule on, the same commands violate nothing.
             let mut script = TimedHistory::of(&code.recording);
             script.config.raft.rules = search.others();
             let (_, world) = play_through(&script, code.moment.at);
@@ -261,23 +269,24 @@ mod tests {
     /// taken from the file itself. With `UPDATE_GOLDENFILES=1` the file is written again with them.
     #[test]
     fn the_file_is_up_to_date() {
-        let results: Vec<RuleRow> = rows().iter().take(SEARCHES.len()).map(|row| read(row).0).collect();
-        let today = write(&results);
+        let results: Vec<RuleRow> = rows().iter().take(SEARCHES.len()).map(|row| parse_row(row).0).collect();
+        let generated = write(&results);
         if std::env::var_os("UPDATE_GOLDENFILES").is_some() {
-            std::fs::write(concat!(env!("CARGO_MANIFEST_DIR"), "/rules.md"), today).expect("the file can be written");
+            std::fs::write(concat!(env!("CARGO_MANIFEST_DIR"), "/rules.md"), generated)
+                .expect("the file can be written");
             return;
         }
-        for (line, today) in TABLE.lines().zip(today.lines()) {
-            assert_eq!(without_code(line), without_code(today));
+        for (line, generated) in TABLE.lines().zip(generated.lines()) {
+            assert_eq!(without_code(line), without_code(generated));
         }
-        assert_eq!(TABLE.lines().count(), today.lines().count());
+        assert_eq!(TABLE.lines().count(), generated.lines().count());
     }
 
     #[test]
     fn only_failed_searches_are_explained() {
         let (rule, why) = EXPLAINED[0];
         let pos = SEARCHES.iter().position(|search| search.rule == rule).unwrap();
-        let (mut result, _) = read(&rows()[pos]);
+        let (mut result, _) = parse_row(&rows()[pos]);
         result.seeds = Some(355);
         assert!(!explanation(&SEARCHES[pos], &result).contains(why));
         result.seeds = None;
@@ -289,7 +298,9 @@ mod tests {
         let recording = partly_connected();
         assert!(elections(&recording, false) > 20);
         assert_eq!(elections(&recording, true), 0);
-        let (_, code) = read(rows().last().unwrap());
+
+        // The table's last row links to this history.
+        let (_, code) = parse_row(rows().last().unwrap());
         let code = code.unwrap();
         let (_, world) = replay(&recording, end_of_the_minute(&recording));
         assert_eq!((code.recording.clone(), code.moment), (recording, world.moment()));

@@ -6,6 +6,9 @@
 //! - No leader loses its quorum while a follower accepts its entries and answers nothing, however slow that follower's
 //!   disk is.
 //! - When the members change, the leader answers every read that a majority of the new members has already confirmed.
+//!
+//! The caller passes every event to `record`, which tracks the waiting writes and the silent followers, and calls
+//! `check` after every step.
 
 use std::collections::BTreeMap;
 
@@ -42,13 +45,27 @@ const OVERTAKEN_MAX: usize = 2;
 pub(crate) struct WaitChecker {
     /// The write that each client is waiting for.
     writes: BTreeMap<ClientId, WaitingWrite>,
-    /// The latest request that arrived, and its event.
-    delivered: Option<(EventId, ClientId, Serial)>,
-    /// When each follower first and last accepted entries since it sent a message.
-    silences: BTreeMap<NodeId, (Instant, Instant)>,
+    /// The latest request that arrived. A proposal names only the event that caused it, so this identifies its client.
+    delivered: Option<Delivery>,
+    silences: BTreeMap<NodeId, Silence>,
+    /// Whether a leader has lost its quorum since the last check.
     has_lost_quorum: bool,
     /// The server whose configuration has just changed.
     reconfigured: Option<NodeId>,
+}
+
+#[derive(Clone, Copy, Debug)]
+struct Delivery {
+    event: EventId,
+    client: ClientId,
+    serial: Serial,
+}
+
+/// A period in which a follower has accepted entries but sent nothing.
+#[derive(Clone, Debug)]
+struct Silence {
+    first_accepted_at: Instant,
+    last_accepted_at: Instant,
 }
 
 #[derive(Clone, Debug)]
@@ -83,7 +100,11 @@ impl WaitChecker {
             ) => self.record_call(*client, *serial, operation),
             (EventKind::Returned { client, .. }, _) => drop(self.writes.remove(client)),
             (&EventKind::RequestDelivered { client, serial, .. }, _) => {
-                self.delivered = Some((event.id, client, serial));
+                self.delivered = Some(Delivery {
+                    event: event.id,
+                    client,
+                    serial,
+                });
             }
             (EventKind::Proposed { .. }, Some(leader)) => self.record_proposal(leader, event.cause),
             (
@@ -105,8 +126,11 @@ impl WaitChecker {
                 }
             }
             (EventKind::Because(Reason::EntriesAccepted { appended: 1.., .. }), Some(server)) => {
-                let (_, last) = self.silences.entry(server).or_insert((event.at, event.at));
-                *last = event.at;
+                let silence = self.silences.entry(server).or_insert(Silence {
+                    first_accepted_at: event.at,
+                    last_accepted_at: event.at,
+                });
+                silence.last_accepted_at = event.at;
             }
             (EventKind::Because(Reason::QuorumLost { .. }), _) => self.has_lost_quorum = true,
             (EventKind::Because(Reason::ConfigurationInForce { .. }), server) => self.reconfigured = server,
@@ -126,7 +150,8 @@ impl WaitChecker {
     }
 
     fn record_proposal(&mut self, leader: NodeId, cause: Option<EventId>) {
-        let Some((_, client, serial)) = self.delivered.filter(|&(event, ..)| Some(event) == cause) else {
+        let Some(Delivery { client, serial, .. }) = self.delivered.filter(|delivery| Some(delivery.event) == cause)
+        else {
             return;
         };
         let bytes = match self.writes.get_mut(&client) {
@@ -137,6 +162,8 @@ impl WaitChecker {
             // The late retry of an earlier call has an unknown size.
             _ => u64::MAX,
         };
+
+        // Among the writes that this leader has refused, the larger ones have been overtaken. The others start over.
         for write in self.writes.values_mut() {
             write
                 .refusals
@@ -162,17 +189,13 @@ impl WaitChecker {
             }
         }
 
-        // A follower can answer nothing before its term is durable.
-        let can_answer = |id| {
-            let durable = world
-                .server(id)
-                .map(|server| server.disk().stable().hard_state.current_term);
-            world.node_of(id).map(Node::current_term) == durable
-        };
-        let is_silent = |(&id, &(first, last)): (&NodeId, &(Instant, Instant))| {
-            last.since_us(first) >= 2 * settings.heartbeat_interval_us && can_answer(id)
-        };
-        if std::mem::take(&mut self.has_lost_quorum) && self.silences.iter().any(is_silent) {
+        let has_lost_quorum = std::mem::take(&mut self.has_lost_quorum);
+        if has_lost_quorum
+            && self
+                .silences
+                .iter()
+                .any(|(&id, silence)| silence.is_needless(id, world))
+        {
             return Err(NeedlessWait::ForSlowDisk);
         }
 
@@ -181,6 +204,21 @@ impl WaitChecker {
             return Err(NeedlessWait::ForFormerMembers);
         }
         Ok(())
+    }
+}
+
+impl Silence {
+    /// Whether the follower has been silent for two heartbeat intervals although it can answer, which it can once its
+    /// term is durable.
+    fn is_needless(&self, follower: NodeId, world: &World) -> bool {
+        let silent_us = self.last_accepted_at.since_us(self.first_accepted_at);
+        if silent_us < 2 * world.settings().heartbeat_interval_us {
+            return false;
+        }
+        let durable_term = world
+            .server(follower)
+            .map(|server| server.disk().stable().hard_state.current_term);
+        world.node_of(follower).map(Node::current_term) == durable_term
     }
 }
 

@@ -39,7 +39,8 @@ struct Recipe {
     clients: u64,
     keys: u64,
     values: u64,
-    acts: u64,
+    /// In each step, a random client starts its call, has it take effect, or gets its answer.
+    steps: u64,
     compare_and_sets_percent: u64,
     /// The percentage of wrong answers.
     lies_percent: u64,
@@ -54,14 +55,15 @@ enum Client {
 
 impl Recipe {
     /// Applies the calls to a real map at random moments between their start and their return, with some wrong answers.
-    /// Both checkers must agree after each answer, until the first violation. Returns whether there was one.
+    /// Both checkers must agree after each answer, until the first violation. Returns false if there was one.
     fn is_linearizable(&self, seed: u64) -> bool {
         let mut random = Random::new(seed);
         let mut map = Map::default();
         let mut clients: Vec<_> = (0..self.clients).map(|_| (Serial(0), Client::Idle)).collect();
         let mut ours = Linearizability::default();
         let mut theirs = LinearizabilityTester::new(Map::default());
-        for _ in 0..self.acts {
+
+        for _ in 0..self.steps {
             let id = ClientId(random.between(1, self.clients));
             let (serial, client) = &mut clients[id.0 as usize - 1];
             *client = match std::mem::replace(client, Client::Idle) {
@@ -127,7 +129,7 @@ fn stateright_agrees() {
         clients: 4,
         keys: 1,
         values: 2,
-        acts: 30,
+        steps: 30,
         compare_and_sets_percent: 30,
         lies_percent: 10,
     };
@@ -145,22 +147,25 @@ fn stateright_agrees() {
         Recipe {
             clients: 3,
             keys: 3,
-            acts: 45,
+            steps: 45,
             ..small
         },
         small,
     ];
     for recipe in recipes {
-        let good = (0..1_000).filter(|&seed| recipe.is_linearizable(seed)).count();
+        // The comparison means little unless both verdicts are common.
+        let linearizable = (0..1_000).filter(|&seed| recipe.is_linearizable(seed)).count();
         assert!(
-            (150..=850).contains(&good),
-            "expected a mix, but {good} of 1,000 are linearizable"
+            (150..=850).contains(&linearizable),
+            "expected a mix, but {linearizable} of 1,000 are linearizable"
         );
+
+        // Without wrong answers, every history is linearizable.
         let honest = Recipe {
             lies_percent: 0,
             ..recipe
         };
-        let good = (0..200).filter(|&seed| honest.is_linearizable(seed)).count();
-        assert_eq!(good, 200);
+        let linearizable = (0..200).filter(|&seed| honest.is_linearizable(seed)).count();
+        assert_eq!(linearizable, 200);
     }
 }

@@ -35,7 +35,7 @@ fn a_new_server_compacts_in_a_prepared_cluster() {
 }
 
 /// The rules whose violation is found fastest.
-const FOUND_SOON: [Rule; 11] = [
+const QUICK_RULES: [Rule; 11] = [
     Rule::OneVotePerTerm,
     Rule::PersistVote,
     Rule::RecordOwnVote,
@@ -51,20 +51,22 @@ const FOUND_SOON: [Rule; 11] = [
 
 #[test]
 fn needed_rules_prevent_their_violations() {
-    let rules = std::env::var_os("QUICK_TESTS").map_or(FOUND_SOON.len(), |_| 3);
-    for NeededRule { rule, breaks, bound } in soon().take(rules) {
+    let rules = std::env::var_os("QUICK_TESTS").map_or(QUICK_RULES.len(), |_| 3);
+    for NeededRule { rule, breaks, bound } in quick_rules().take(rules) {
         let steps = steps_without(rule);
         let last = steps.last().expect("a violation has steps");
         assert!(last.starts_with(breaks), "without {}: {last}", rule.id());
+
+        // With the rule on, as many steps violate nothing. The last line describes the violation and is not a step.
         let outcome = run(&bound, SearchOrder::Steps(steps.len() - 1), &mut |_| ());
         assert!(outcome.violated.is_empty(), "with {}: {outcome:?}", rule.id());
     }
 }
 
-fn soon() -> impl Iterator<Item = NeededRule> {
+fn quick_rules() -> impl Iterator<Item = NeededRule> {
     needed_rules()
         .into_iter()
-        .filter(|needed| FOUND_SOON.contains(&needed.rule))
+        .filter(|needed| QUICK_RULES.contains(&needed.rule))
 }
 
 /// The shortest path to a violation without the rule.

@@ -57,17 +57,21 @@ impl LoadTrial {
     /// Panics if the settings are out of range.
     pub fn new(settings: ThroughputSettings, loss_percent: u64, seed: u64) -> LoadTrial {
         let mut cluster = Recorder::new(config(settings), seed);
+
+        // Warm up until every client has had an answer, and so knows the leader.
         let is_warm = |world: &World| {
             let served = world.clients().iter().filter(|client| client.returned().is_some());
             served.count() as u64 == settings.clients
         };
         while !is_warm(cluster.world()) && cluster.step_until(Instant(WARM_UP_US_MAX), &mut ()) {}
+
         let ppm = loss_percent * 10_000;
         if ppm > 0 {
             for on in lossy_links(settings) {
                 cluster.command(Command::SetLoss { on, ppm });
             }
         }
+
         let now = cluster.world().now();
         cluster.open_at(now);
         cluster.advance_to(now);
@@ -177,12 +181,15 @@ mod tests {
 
     #[test]
     fn a_majority_hides_loss_but_a_client_waits_for_its_timeout() {
-        let all = ThroughputSettings {
+        let clients_lose_too = ThroughputSettings {
             clients_lose: true,
             ..ONE_CLIENT
         };
-        let [none, servers, all] =
-            [(ONE_CLIENT, 0), (ONE_CLIENT, 10), (all, 10)].map(|(s, loss)| outcome(s, loss).writes);
+
+        let none = outcome(ONE_CLIENT, 0).writes;
+        let servers = outcome(ONE_CLIENT, 10).writes;
+        let all = outcome(clients_lose_too, 10).writes;
+
         assert!(servers < none && servers > none * 3 / 4, "{servers} of {none}");
         assert!(all < none / 2, "{all} of {none}");
     }

@@ -1,4 +1,7 @@
 //! Drives the core like a host whose disks and network take no time.
+//!
+//! This is our side of the benchmark against the crate `raft`. The first server is the leader. Each operation gives the
+//! nodes its input and then calls `drain`, which runs the cluster until no messages are left.
 
 use std::hint::black_box;
 use std::sync::Arc;
@@ -11,9 +14,9 @@ use raft_core::{
 
 use crate::{Applied, BATCH_BYTES, Cluster, IN_FLIGHT, KEPT, Setup, median, number_in, value};
 
-/// With `LIST`, the effects go through a list before the host takes them.
-pub(crate) struct Servers<C, const LIST: bool = false> {
-    /// That list. Empty between calls.
+/// A cluster. Nodes hand their effects directly to a [`Host`], or with `BUFFERED`, collect them in `effects` first.
+pub(crate) struct Servers<C, const BUFFERED: bool = false> {
+    /// Empty between calls.
     effects: Effects<C>,
     servers: Vec<Server<C>>,
     setup: Setup,
@@ -127,7 +130,7 @@ macro_rules! call {
     ($servers:ident, $server:expr, $method:ident $(, $input:expr)?) => {{
         let Server { node, disk, applied, .. } = $server;
         let mut host = Host { disk, applied, network: &mut $servers.network };
-        if LIST {
+        if BUFFERED {
             node.$method($servers.now, $($input,)? &mut $servers.effects);
             host.carry_out(&mut $servers.effects);
         } else {
@@ -136,7 +139,7 @@ macro_rules! call {
     }};
 }
 
-impl<C: Write, const LIST: bool> Servers<C, LIST> {
+impl<C: Write, const BUFFERED: bool> Servers<C, BUFFERED> {
     /// Confirms writes and delivers messages until there are none left.
     fn drain(&mut self) {
         let cut_off = self.is_cut_off.then_some(NodeId(self.servers.len() as u64));
@@ -163,7 +166,7 @@ impl<C: Write, const LIST: bool> Servers<C, LIST> {
     }
 }
 
-impl<C: Write, const LIST: bool> Cluster for Servers<C, LIST> {
+impl<C: Write, const BUFFERED: bool> Cluster for Servers<C, BUFFERED> {
     /// Only the first server's clock advances, so it wins the election.
     fn elect(setup: Setup) -> Self {
         let ids = (1..=setup.servers as u64).map(NodeId);
@@ -211,7 +214,7 @@ impl<C: Write, const LIST: bool> Cluster for Servers<C, LIST> {
         self.drain();
     }
 
-    fn beat(&mut self) {
+    fn heartbeat(&mut self) {
         let interval_us = self.servers[0].node.settings().heartbeat_interval_us;
         self.now = self.now.after_us(interval_us);
         for server in &mut self.servers {
@@ -234,7 +237,7 @@ impl<C: Write, const LIST: bool> Cluster for Servers<C, LIST> {
         // Followers free the compacted entries two election timeouts later, which is part of compacting.
         let settings = self.servers[0].node.settings();
         for _ in 0..=2 * settings.election_timeout_us_max / settings.heartbeat_interval_us {
-            self.beat();
+            self.heartbeat();
         }
     }
 

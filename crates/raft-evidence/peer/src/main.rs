@@ -58,7 +58,7 @@ trait Cluster {
     fn write(&mut self, commands: Range<u64>);
 
     /// Lets a heartbeat interval pass, and finishes all messages.
-    fn beat(&mut self);
+    fn heartbeat(&mut self);
 
     /// Disconnects or reconnects the last server.
     fn cut_off_the_last(&mut self, is_cut_off: bool);
@@ -93,7 +93,7 @@ enum Work {
     /// So many proposals at once, and the next ones when all servers have applied them.
     Writes { at_once: u64, times: u64 },
     /// Only heartbeats.
-    Beats { times: u64 },
+    Heartbeats { times: u64 },
     /// A follower catches up with so many entries.
     CatchUp { entries: u64 },
 }
@@ -132,7 +132,7 @@ const TASKS: [Task; 5] = [
     Task {
         name: "an idle heartbeat interval",
         setup: SMALL,
-        work: Work::Beats { times: 200 },
+        work: Work::Heartbeats { times: 200 },
         rounds: 999,
     },
     Task {
@@ -197,7 +197,7 @@ impl<C: Cluster> Bench<C> {
                     }
                 })
             }
-            Work::Beats { times } => self.timed(times, |cluster| (0..times).for_each(|_| cluster.beat())),
+            Work::Heartbeats { times } => self.timed(times, |cluster| (0..times).for_each(|_| cluster.heartbeat())),
             Work::CatchUp { entries } => {
                 let behind = self.expected;
                 let commands = self.commands(entries);
@@ -205,7 +205,7 @@ impl<C: Cluster> Bench<C> {
                 commands.for_each(|command| self.cluster.write(command..command + 1));
                 assert_eq!(self.cluster.applied().last(), Some(&behind), "it is not behind");
                 self.cluster.cut_off_the_last(false);
-                self.timed(entries, Cluster::beat)
+                self.timed(entries, Cluster::heartbeat)
             }
         };
         let applied = self.cluster.applied();
@@ -244,14 +244,20 @@ fn main() -> ExitCode {
         "{:<34} {:>18} {:>18} {:>7} {:>12}",
         "ns for", "raft-core", "raft 0.7", "ratio", "with a list"
     );
-    let is_missed = |task: &&Task| {
-        if task.setup.value_bytes == SMALL.value_bytes {
-            !is_met::<u64>(task)
+
+    let mut missed = 0;
+    for task in &TASKS {
+        let ratio = if task.setup.value_bytes == SMALL.value_bytes {
+            measure::<u64>(task)
         } else {
-            !is_met::<core::Value>(task)
+            measure::<core::Value>(task)
+        };
+        let meets_budget = ratio >= BUDGET;
+        if !meets_budget {
+            missed += 1;
         }
-    };
-    let missed = TASKS.iter().filter(is_missed).count();
+    }
+
     let ns = core::clone_ns(SMALL, ENTRIES_CLONED);
     println!("{:<34} {ns:>9.0}", format!("a clone, {ENTRIES_CLONED} entries"));
     println!(
@@ -281,8 +287,8 @@ fn compare<Core: Cluster>(task: &Task) -> Vec<(Cost, Cost)> {
     rounds.skip(1).collect()
 }
 
-/// Measures one task and prints the result.
-fn is_met<C: core::Write>(task: &Task) -> bool {
+/// Measures one task and prints its line. Returns how many times as fast as the crate `raft` the core is.
+fn measure<C: core::Write>(task: &Task) -> f64 {
     let name = task.name;
     let ratio_of = |rounds: &[(Cost, Cost)]| median(rounds.iter().map(|(core, peer)| peer.ns / core.ns));
     let rounds = compare::<core::Servers<C>>(task);
@@ -290,6 +296,7 @@ fn is_met<C: core::Write>(task: &Task) -> bool {
     let peer = median(rounds.iter().map(|(_, peer)| peer.ns));
     let ratio = ratio_of(&rounds);
     let with_list = ratio_of(&compare::<core::Servers<C, true>>(task));
+
     let messages = |cost: &Cost| format!("({:.2})", cost.messages);
     let (of_core, of_peer) = &rounds[0];
     println!(
@@ -297,7 +304,7 @@ fn is_met<C: core::Write>(task: &Task) -> bool {
         messages(of_core),
         messages(of_peer)
     );
-    ratio >= BUDGET
+    ratio
 }
 
 fn median(values: impl Iterator<Item = f64>) -> f64 {

@@ -20,11 +20,11 @@ struct Server {
 }
 
 impl Servers {
-    /// Repeats until there is nothing left to do.
+    /// Lets the servers take turns until all of them in a row have had nothing to do.
     fn drain(&mut self) {
         let mut idle = 0;
-        for at in (0..self.servers.len()).cycle() {
-            idle = if self.carry_out(at) { 0 } else { idle + 1 };
+        for position in (0..self.servers.len()).cycle() {
+            idle = if self.handle_ready(position) { 0 } else { idle + 1 };
             if idle == self.servers.len() {
                 return;
             }
@@ -33,14 +33,16 @@ impl Servers {
 
     /// Handles `Ready`: persist, send, apply, advance. Messages arrive as soon as they are sent. Returns whether there
     /// was anything to do.
-    fn carry_out(&mut self, at: usize) -> bool {
-        let server = &mut self.servers[at];
+    fn handle_ready(&mut self, position: usize) -> bool {
+        let server = &mut self.servers[position];
         if !server.node.has_ready() {
             return false;
         }
+
         let mut ready = server.node.ready();
         let mut messages = ready.take_messages();
         server.apply(ready.take_committed_entries());
+
         let mut storage = server.node.raft.raft_log.store.wl();
         storage.append(ready.entries()).expect("the entries follow each other");
         if let Some(hard_state) = ready.hs() {
@@ -48,6 +50,7 @@ impl Servers {
         }
         drop(storage);
         messages.extend(ready.take_persisted_messages());
+
         let mut rest = server.node.advance(ready);
         if let Some(commit) = rest.commit_index() {
             server.node.raft.raft_log.store.wl().mut_hard_state().commit = commit;
@@ -55,16 +58,17 @@ impl Servers {
         messages.extend(rest.take_messages());
         server.apply(rest.take_committed_entries());
         server.node.advance_apply();
+
         for message in messages {
-            self.send(at, message);
+            self.send(position, message);
         }
         true
     }
 
-    fn send(&mut self, at: usize, message: Message) {
+    fn send(&mut self, position: usize, message: Message) {
         let to = message.to as usize - 1;
         let last = self.servers.len() - 1;
-        let is_lost = self.is_cut_off && (to == last || at == last);
+        let is_lost = self.is_cut_off && (to == last || position == last);
         if !is_lost {
             self.delivered += 1;
             self.servers[to].node.step(message).expect("the message is for it");
@@ -129,7 +133,7 @@ impl Cluster for Servers {
         self.drain();
     }
 
-    fn beat(&mut self) {
+    fn heartbeat(&mut self) {
         for server in &mut self.servers {
             server.node.tick();
         }

@@ -14,7 +14,7 @@ use raft_sim::{ClientId, Command, Config, Instant, Links, NodeId, Packet, Server
 use super::standing::{WRITERS, has_majority};
 use super::{Campaign, MS, PhaseResult};
 use crate::liveness::LivenessChecker;
-use crate::swarm::{LARGE_BATCH_BYTES, coin, pick};
+use crate::swarm::{LARGE_BATCH_BYTES, coin, one_in, pick};
 
 /// The client that writes.
 const WRITER: ClientId = ClientId(*WRITERS.start());
@@ -30,17 +30,17 @@ impl Campaign {
     pub(super) fn let_servers_return(&mut self) -> PhaseResult {
         self.repair();
         let settings = self.world.settings().clone();
-        let mut plain = settings.clone();
+        let mut phase_settings = settings.clone();
         // Busy clients would fill a window of one small message, and a server that is behind could never catch up.
         if self.swarm.config.workload.is_some() {
-            plain.batch_bytes_max = LARGE_BATCH_BYTES;
+            phase_settings.batch_bytes_max = LARGE_BATCH_BYTES;
         }
         // A snapshot in many chunks takes seconds, in which the leader compacts its log further.
         if coin(&mut self.random) {
-            plain.snapshot_chunk_bytes = 8;
-            plain.compaction_keeps = 0;
+            phase_settings.snapshot_chunk_bytes = 8;
+            phase_settings.compaction_keeps = 0;
         }
-        self.command(Command::SetSettings(plain.into()));
+        self.command(Command::SetSettings(phase_settings.into()));
 
         self.liveness = Some(LivenessChecker::default());
         self.await_agreement()?;
@@ -52,44 +52,24 @@ impl Campaign {
         Ok(())
     }
 
+    /// Takes one server away, changes the cluster, and checks that the server recovers when it returns.
     fn let_server_return(&mut self) -> PhaseResult {
-        let members = self.configuration_in_force();
-        let leader = self.world.leader();
-        let others = |away| members.members().filter(move |&id| id != away).collect();
-        let mut candidates: Vec<NodeId> = members.members().filter(|&id| Some(id) != leader).collect();
-        candidates.retain(|&id| has_majority(&members, &others(id)));
+        let candidates = self.dispensable_followers();
         if candidates.is_empty() {
             return Ok(());
         }
         let away = candidates[pick(&mut self.random, candidates.len())];
 
         self.stop_liveness();
-        if coin(&mut self.random) {
-            self.command(Command::Crash { server: away });
-        } else {
-            let others = self.world.servers().iter().map(Server::id).filter(|&id| id != away);
-            let links = others.flat_map(|other| [(other, away), (away, other)]);
-            for (from, to) in links.collect::<Vec<_>>() {
-                self.command(Command::Cut { from, to });
-            }
-        }
+        self.crash_or_cut_off(away);
 
-        if self.random.between(0, 7) == 0 {
+        if one_in(&mut self.random, 8) {
             self.replace_at_once(away)?;
         } else {
             self.change_while_away(away)?;
         }
 
-        let ppm = if coin(&mut self.random) { 500_000 } else { 0 };
-        let on = Links::All;
-        self.command(Command::SetDuplication { on, ppm });
-        if coin(&mut self.random) {
-            // Repeated answers arrive after later ones only if latencies differ by more than a round trip.
-            let (us_min, us_max) = (MS, 25 * MS);
-            self.command(Command::SetLatency { on, us_min, us_max });
-        }
-        self.command(Command::HealAll);
-        self.command(Command::Restart { server: away });
+        self.bring_back(away);
         self.liveness = Some(LivenessChecker::default());
 
         // A client keeps writing, so that the server has to catch up with a log that grows.
@@ -102,6 +82,45 @@ impl Campaign {
         self.await_agreement()
     }
 
+    /// The members, other than the leader, without which there is still a majority.
+    fn dispensable_followers(&self) -> Vec<NodeId> {
+        let members = self.configuration_in_force();
+        let leader = self.world.leader();
+        let others = |away| members.members().filter(move |&id| id != away).collect();
+        let mut candidates: Vec<NodeId> = members.members().filter(|&id| Some(id) != leader).collect();
+        candidates.retain(|&id| has_majority(&members, &others(id)));
+        candidates
+    }
+
+    fn crash_or_cut_off(&mut self, away: NodeId) {
+        if coin(&mut self.random) {
+            self.command(Command::Crash { server: away });
+        } else {
+            let others = self.world.servers().iter().map(Server::id).filter(|&id| id != away);
+            let links = others.flat_map(|other| [(other, away), (away, other)]);
+            for (from, to) in links.collect::<Vec<_>>() {
+                self.command(Command::Cut { from, to });
+            }
+        }
+    }
+
+    /// Reconnects and restarts a server, possibly on a network that duplicates half of all messages.
+    fn bring_back(&mut self, away: NodeId) {
+        let ppm = if coin(&mut self.random) { 500_000 } else { 0 };
+        let on = Links::All;
+        self.command(Command::SetDuplication { on, ppm });
+        if coin(&mut self.random) {
+            // Repeated answers arrive after later ones only if latencies differ by more than a round trip.
+            self.command(Command::SetLatency {
+                on,
+                us_min: MS,
+                us_max: 25 * MS,
+            });
+        }
+        self.command(Command::HealAll);
+        self.command(Command::Restart { server: away });
+    }
+
     /// Whether a server is not a member, or has almost everything that the leader has committed.
     fn has_caught_up(&self, id: NodeId) -> bool {
         let commit_index = |id| self.world.node_of(id).map(|node| node.commit_index().0);
@@ -111,11 +130,11 @@ impl Campaign {
 
     /// Removes a server and adds it again with an empty disk, so soon that the leader still remembers it.
     fn replace_at_once(&mut self, away: NodeId) -> PhaseResult {
-        self.change(Change::Remove(away))?;
+        self.change_and_wait(Change::Remove(away))?;
         for _ in 0..ERASE_ATTEMPTS {
             if may_lose_disk(&self.world, away) {
                 self.command(Command::EraseDisk { server: away });
-                return self.change(Change::AddVoter(away));
+                return self.change_and_wait(Change::AddVoter(away));
             }
             self.advance_us(10 * MS)?;
         }
@@ -128,7 +147,7 @@ impl Campaign {
         self.write_for(1_000 * MS)?;
         self.maybe_take_snapshot();
         if is_removed {
-            self.change(Change::Remove(away))?;
+            self.change_and_wait(Change::Remove(away))?;
         }
 
         for _ in 0..self.random.between(0, 3) {
@@ -138,7 +157,7 @@ impl Campaign {
                 2 => {
                     let id = NodeId(self.random.between(1, Config::SERVERS_MAX));
                     if id != away {
-                        self.change(Change::AddVoter(id))?;
+                        self.change_and_wait(Change::AddVoter(id))?;
                     }
                 }
                 _ => {
@@ -151,7 +170,7 @@ impl Campaign {
 
         if is_removed && coin(&mut self.random) && may_lose_disk(&self.world, away) {
             self.command(Command::EraseDisk { server: away });
-            self.change(Change::AddVoter(away))?;
+            self.change_and_wait(Change::AddVoter(away))?;
         }
         Ok(())
     }
@@ -165,17 +184,17 @@ impl Campaign {
     }
 
     /// Changes the members, and waits until the change is committed.
-    fn change(&mut self, change: Change) -> PhaseResult {
+    fn change_and_wait(&mut self, change: Change) -> PhaseResult {
         self.command(Command::ChangeMembers { change });
         let deadline = self.deadline();
-        while self.world.now() < deadline && self.changes_members() {
+        while self.world.now() < deadline && self.is_change_pending() {
             self.advance_us(10 * MS)?;
         }
         Ok(())
     }
 
     /// Whether the leader has a configuration that is not committed yet.
-    fn changes_members(&self) -> bool {
+    fn is_change_pending(&self) -> bool {
         let leader = self.world.leader().and_then(|leader| self.world.node_of(leader));
         leader.is_none_or(|node| {
             let mut uncommitted = node.log().iter_from(node.commit_index().next());
@@ -187,7 +206,7 @@ impl Campaign {
     pub(super) fn await_agreement(&mut self) -> PhaseResult {
         while self.properties().awaits_liveness() {
             self.end_overload();
-            self.wait_us(10 * MS)?;
+            self.advance_undisturbed_us(10 * MS)?;
         }
         Ok(())
     }
@@ -201,11 +220,11 @@ impl Campaign {
     fn write_until(&mut self, is_enough: impl Fn(&Campaign) -> bool) -> PhaseResult {
         while !is_enough(self) {
             if let Some(leader) = self.world.leader()
-                && !self.waits(WRITER)
+                && !self.is_waiting(WRITER)
             {
-                let write = self.put(WRITER).to(leader);
+                let write = self.next_put(WRITER).to(leader);
                 self.command(write);
-                if self.random.between(0, 3) == 0 {
+                if one_in(&mut self.random, 4) {
                     self.command(Command::TakeSnapshot { server: leader });
                 }
             }
@@ -214,6 +233,7 @@ impl Campaign {
         Ok(())
     }
 
+    /// The time by which a healthy cluster must have a leader and agreement, counted from now.
     pub(super) fn deadline(&self) -> Instant {
         self.world.now().after_us(self.world.liveness_timeout_us())
     }
@@ -224,26 +244,30 @@ impl Campaign {
 /// The disk held its votes. It may vote again in the same term only if no candidate counts its vote: if every other
 /// server either has the committed entry that removes it, or is itself removed and knows it. Nor may a message that
 /// it sent before arrive later: it could acknowledge entries that are lost.
-pub(crate) fn may_lose_disk(world: &World, gone: NodeId) -> bool {
-    if was_only_voter(world, gone) {
+pub(crate) fn may_lose_disk(world: &World, removed: NodeId) -> bool {
+    if was_only_voter(world, removed) {
         return false;
     }
     let committed = world.properties().expect("campaigns check the properties").committed();
+
+    // The last committed configuration is the removal or a later change.
     let changes = committed.iter_from(committed.first_index());
     let changes = changes.filter(|(_, entry)| matches!(entry.payload, Payload::Configuration(_)));
     let Some((removed_at, _)) = changes.last() else {
         return false;
     };
+
     let mut arriving = world.in_flight().filter(|in_flight| !in_flight.lost);
-    if arriving.any(|in_flight| matches!(&in_flight.packet, Packet::Raft(message) if message.from == gone)) {
+    if arriving.any(|in_flight| matches!(&in_flight.packet, Packet::Raft(message) if message.from == removed)) {
         return false;
     }
-    let mut others = world.servers().iter().filter(|server| server.id() != gone);
+
+    let mut others = world.servers().iter().filter(|server| server.id() != removed);
     others.all(|server| {
         let Some(node) = server.node() else { return false };
         let has_removal = node.commit_index() >= removed_at && node.durable_index() >= removed_at;
         let is_removed_too = !node.configuration().contains(node.id());
-        (has_removal || is_removed_too) && !server.configuration().contains(gone)
+        (has_removal || is_removed_too) && !server.configuration().contains(removed)
     })
 }
 

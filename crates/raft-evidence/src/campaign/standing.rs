@@ -27,8 +27,8 @@ enum StandingFault {
 }
 
 impl StandingFault {
-    fn draw(random: &mut Random, has_options: bool) -> StandingFault {
-        if !has_options {
+    fn draw(random: &mut Random, tolerates_any_fault: bool) -> StandingFault {
+        if !tolerates_any_fault {
             return choose(random, &[StandingFault::ReceivesNothing, StandingFault::StalledDisk]);
         }
         match random.between(0, 7) {
@@ -79,10 +79,12 @@ impl Campaign {
     /// Makes some servers faulty. Without PreVote and CheckQuorum Raft guarantees little, so there is at most one
     /// faulty server, which receives nothing or has a stalled disk.
     fn add_faults(&mut self) {
-        let has_options = self.has_options();
+        let tolerates_any_fault = self.tolerates_any_fault();
         let ids: Vec<NodeId> = self.world.servers().iter().map(Server::id).collect();
+
+        // Take random servers out of the healthy set, as long as it keeps a majority.
         let mut healthy = find_group(&self.world, &self.configuration_in_force());
-        let tries = if has_options {
+        let tries = if tolerates_any_fault {
             self.random.between(0, ids.len() as u64)
         } else {
             1
@@ -91,17 +93,17 @@ impl Campaign {
             let server = ids[pick(&mut self.random, ids.len())];
             let is_leader = self.world.leader() == Some(server);
             let others: BTreeSet<NodeId> = healthy.iter().copied().filter(|&id| id != server).collect();
-            if has_majority(&self.configuration_in_force(), &others) && (has_options || !is_leader) {
+            if has_majority(&self.configuration_in_force(), &others) && (tolerates_any_fault || !is_leader) {
                 healthy = others;
             }
         }
 
         for &server in ids.iter().filter(|id| !healthy.contains(id)) {
-            let fault = StandingFault::draw(&mut self.random, has_options);
+            let fault = StandingFault::draw(&mut self.random, tolerates_any_fault);
             self.add_fault(server, &ids, fault);
         }
 
-        // A stalled disk matters in elections only.
+        // A stalled disk matters only in elections, so force one.
         let is_stalled = |server: &Server| server.disk().is_stalled();
         if self.world.servers().iter().any(is_stalled)
             && let Some(server) = self.world.leader().filter(|leader| healthy.contains(leader))
@@ -135,6 +137,8 @@ impl Campaign {
         let group: Vec<NodeId> = find_group(&self.world, &self.configuration_in_force())
             .into_iter()
             .collect();
+
+        // Use the fastest clock with which the group still meets Raft's timing requirement.
         for ppm in [4_000_000, 2_000_000, 1_000_000, 500_000, 0] {
             self.command(Command::SetDrift { server, ppm });
             if self.world.is_healthy_among(&group) {
@@ -145,38 +149,36 @@ impl Campaign {
 
     /// Makes the requests that a working cluster must be able to handle at any moment.
     fn make_requests(&mut self) -> PhaseResult {
-        let [changes, transfers, asks] = [4, 4, 8].map(|max| {
-            if coin(&mut self.random) {
-                self.random.between(1, max)
-            } else {
-                0
-            }
-        });
-        let total = changes + transfers + asks;
-        let pause_us = (10 * MS) << self.random.between(0, 6);
+        // Each kind of request is drawn in proportion to its weight.
+        let change_weight = self.draw_weight(4);
+        let transfer_weight = self.draw_weight(4);
+        let call_weight = self.draw_weight(8);
+        let total = change_weight + transfer_weight + call_weight;
+        let mean_pause_us = (10 * MS) << self.random.between(0, 6);
         let ends = self.world.now().after_us(self.random.between(1_000, 4_000) * MS);
 
         while self.world.now() < ends {
-            let pause_us = self.random.between(1, 2 * pause_us);
+            let pause_us = self.random.between(1, 2 * mean_pause_us);
             self.advance_us(pause_us)?;
+
             let roll = self.random.between(1, total.max(1));
             let command = if total == 0 {
                 None
-            } else if roll <= changes {
+            } else if roll <= change_weight {
                 Some(self.change_members()).filter(|command| self.leaves_majority(command))
-            } else if roll <= changes + transfers {
+            } else if roll <= change_weight + transfer_weight {
                 Some(Command::TransferLeadership {
                     to: self.random_server(),
                 })
             } else {
-                Some(self.ask())
+                Some(self.random_call())
             };
             let Some(command) = command else { continue };
             let is_change = matches!(command, Command::ChangeMembers { .. });
             self.command(command);
 
             // A change takes two round trips. Without this, a transfer would rarely fall into one.
-            if is_change && transfers > 0 && coin(&mut self.random) {
+            if is_change && transfer_weight > 0 && coin(&mut self.random) {
                 let soon_us = self.random.between(1, 60 * MS);
                 self.advance_us(soon_us)?;
                 let to = self.random_server();
@@ -184,6 +186,15 @@ impl Campaign {
             }
         }
         Ok(())
+    }
+
+    /// Half of the time the weight is zero, so that a kind of request is left out entirely.
+    fn draw_weight(&mut self, max: u64) -> u64 {
+        if coin(&mut self.random) {
+            self.random.between(1, max)
+        } else {
+            0
+        }
     }
 
     /// Writes until something new is committed.
@@ -196,13 +207,14 @@ impl Campaign {
             .as_ref()
             .map_or(0, |liveness| liveness.commit_timeout_us(&self.world));
         let deadline = self.world.now().after_us(timeout_us);
+
         let mut writers = WRITERS.cycle();
         while committed(self) == before
             && self.world.now() < deadline
             && self.liveness.as_ref().is_some_and(LivenessChecker::expects_commits)
         {
             if let (Some(leader), Some(writer)) = (self.world.leader(), writers.next()) {
-                let write = self.put(ClientId(writer)).to(leader);
+                let write = self.next_put(ClientId(writer)).to(leader);
                 self.command(write);
             }
             self.advance_us(100 * MS)?;
@@ -210,7 +222,9 @@ impl Campaign {
         Ok(())
     }
 
-    fn has_options(&self) -> bool {
+    /// Whether PreVote and CheckQuorum are both on. Only then can a minority fail in any way without disturbing the
+    /// majority.
+    fn tolerates_any_fault(&self) -> bool {
         let raft = self.world.settings();
         raft.pre_vote && raft.check_quorum
     }
@@ -233,10 +247,14 @@ impl Campaign {
             Change::Remove(id) => current.without(*id),
             Change::Replace(next) => current.joint_with(next),
         };
+
         let mut group = find_group(&self.world, &current);
         let is_new = |id: &NodeId| self.world.server(*id).is_none();
         // A new server reaches all others, also the one that must receive nothing.
-        if next.members().any(|id| is_new(&id)) && !self.has_options() && self.world.network().cuts().next().is_some() {
+        if next.members().any(|id| is_new(&id))
+            && !self.tolerates_any_fault()
+            && self.world.network().cuts().next().is_some()
+        {
             return false;
         }
         group.extend(next.members().filter(is_new));

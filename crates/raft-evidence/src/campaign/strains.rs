@@ -8,10 +8,26 @@ use super::returns::{ERASE_ATTEMPTS, was_only_voter};
 use super::standing::WRITERS;
 use super::{Campaign, MS, PhaseResult};
 use crate::liveness::{LivenessChecker, is_led};
-use crate::swarm::{LARGE_BATCH_BYTES, pick, slower};
+use crate::swarm::{LARGE_BATCH_BYTES, choose, pick, slower};
 
 /// The size of the large write, which leaves no room for any other write.
 const LARGE_BYTES: u64 = 200;
+
+/// The staged faults. Each campaign has one of them.
+#[derive(Clone, Copy, PartialEq)]
+enum Strain {
+    ErasedFollower,
+    LargeWrite,
+    IsolatedLeader,
+    SlowDisks,
+}
+
+const STRAINS: &[Strain] = &[
+    Strain::ErasedFollower,
+    Strain::LargeWrite,
+    Strain::IsolatedLeader,
+    Strain::SlowDisks,
+];
 
 impl Campaign {
     /// Runs the phase. The settings are the same afterwards.
@@ -24,15 +40,8 @@ impl Campaign {
         // After a strain only one log may be able to win, and two-stage elections can then take any number of terms.
         strained.election_style = ElectionStyle::Standard;
 
-        let strains = [
-            Campaign::erase_a_follower,
-            Campaign::write_large_among_small,
-            Campaign::isolate_the_leader,
-            Campaign::lose_entries_for_slow_disks,
-        ];
-        let strain = pick(&mut self.random, strains.len());
-        let has_slow_disks = strain == strains.len() - 1;
-        if has_slow_disks {
+        let strain = choose(&mut self.random, STRAINS);
+        if strain == Strain::SlowDisks {
             // A few writers must be enough to put a new entry into each heartbeat.
             strained.check_quorum = true;
             strained.heartbeat_interval_us = 75 * MS;
@@ -44,9 +53,16 @@ impl Campaign {
         if self.varies_settings() {
             self.change_timeouts()?;
         }
+
         if let Some(leader) = self.world.leader() {
-            strains[strain](self, leader)?;
+            match strain {
+                Strain::ErasedFollower => self.erase_a_follower(leader)?,
+                Strain::LargeWrite => self.write_large_among_small(leader)?,
+                Strain::IsolatedLeader => self.isolate_the_leader(leader)?,
+                Strain::SlowDisks => self.lose_entries_for_slow_disks(leader)?,
+            }
         }
+
         self.stop_liveness();
         self.command(Command::SetSettings(settings.into()));
         Ok(())
@@ -86,19 +102,19 @@ impl Campaign {
 
     /// A large write must not be passed over while other clients write without a pause.
     fn write_large_among_small(&mut self, leader: NodeId) -> PhaseResult {
-        let large = ClientId(*WRITERS.end());
+        let large_writer = ClientId(*WRITERS.end());
         let asks_at = self.world.now().after_us(100 * MS);
         let deadline = self.deadline();
         let mut has_asked = false;
         // Among many removed servers, a client that asks at random can take any time to find the leader again.
-        while (!has_asked || self.waits(large)) && self.world.now() < deadline {
+        while (!has_asked || self.is_waiting(large_writer)) && self.world.now() < deadline {
             if !has_asked && self.world.now() >= asks_at {
                 self.values += 1;
-                let value = format!("{:01$}", self.values, LARGE_BYTES as usize);
-                self.command(Command::put(large, "a", value).to(leader));
+                let value = format!("{:0width$}", self.values, width = LARGE_BYTES as usize);
+                self.command(Command::put(large_writer, "a", value).to(leader));
                 has_asked = true;
             }
-            self.write_with_an_idle_client(leader, Some(large));
+            self.write_with_an_idle_client(leader, Some(large_writer));
             self.advance_us(10 * MS)?;
         }
         Ok(())
@@ -127,6 +143,7 @@ impl Campaign {
         self.command(Command::SetDisk { server: None, disk });
         self.write_with_an_idle_client(leader, None);
 
+        // Wait up to 30 ms for the leader to send entries, and drop those messages.
         for _ in 0..30 {
             self.advance_us(MS)?;
             let messages = entries_in_flight(&self.world);
@@ -138,6 +155,7 @@ impl Campaign {
             }
         }
 
+        // Keep writing, a little more often than the leader sends heartbeats.
         for _ in 0..12 {
             self.write_with_an_idle_client(leader, None);
             self.advance_us(70 * MS)?;
@@ -147,8 +165,8 @@ impl Campaign {
 
     fn write_with_an_idle_client(&mut self, leader: NodeId, except: Option<ClientId>) {
         let mut writers = WRITERS.map(ClientId).filter(|&writer| Some(writer) != except);
-        if let Some(writer) = writers.find(|&writer| !self.waits(writer)) {
-            let write = self.put(writer).to(leader);
+        if let Some(writer) = writers.find(|&writer| !self.is_waiting(writer)) {
+            let write = self.next_put(writer).to(leader);
             self.command(write);
         }
     }
@@ -156,23 +174,24 @@ impl Campaign {
 
 /// The first message with entries that is on its way to each server.
 fn entries_in_flight(world: &World) -> Vec<MessageId> {
-    let first_to = |server: &Server| {
-        let has_entries = |in_flight: &&InFlight| {
-            let Packet::Raft(message) = &in_flight.packet else {
-                return false;
-            };
-            let Body::AppendEntries(request) = &message.body else {
-                return false;
-            };
-            message.to == server.id() && !request.entries.is_empty()
-        };
-        world
+    let mut messages = Vec::new();
+    for server in world.servers() {
+        let requests = world
             .in_flight()
-            .filter(has_entries)
-            .map(|in_flight| in_flight.id)
-            .min()
+            .filter(|in_flight| carries_entries_to(in_flight, server.id()));
+        messages.extend(requests.map(|in_flight| in_flight.id).min());
+    }
+    messages
+}
+
+fn carries_entries_to(in_flight: &InFlight, server: NodeId) -> bool {
+    let Packet::Raft(message) = &in_flight.packet else {
+        return false;
     };
-    world.servers().iter().filter_map(first_to).collect()
+    let Body::AppendEntries(request) = &message.body else {
+        return false;
+    };
+    message.to == server && !request.entries.is_empty()
 }
 
 /// Whether a member can lose its disk without harm: no election is under way in which it could vote again, and all

@@ -1,4 +1,8 @@
 //! The searches: one for each rule, with the property that must break and the bias of its swarms.
+//!
+//! A search turns its rule off and simulates random clusters until the property `breaks` is violated. A *swarm* is one
+//! such cluster, with the faults that can happen to it and their relative weights. `apply_bias` steers it toward the
+//! situation in which the rule matters; `only` replaces all its faults. `off` and `bias` are the texts for `rules.md`.
 
 use raft_core::{ElectionStyle, Rule};
 use raft_sim::{Command, Links, NodeId, Property};

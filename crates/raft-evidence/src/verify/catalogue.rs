@@ -1,4 +1,8 @@
 //! The bounds that `verify` explores, and the rules that it shows to be necessary.
+//!
+//! A [`Bound`] limits how many timeouts, crashes and requests can happen on one path; the model checker tries every
+//! interleaving of them. Each bound starts from three voters with empty logs and no events, and lists only what it
+//! changes.
 
 use raft_core::{Change, Configuration, ElectionStyle, Entry, NodeId, Payload, Rule, Rules, Term};
 
@@ -25,6 +29,10 @@ const LOG_MATCHING: &str = "Log Matching";
 const LEADER_COMPLETENESS: &str = "Leader Completeness";
 const LINEARIZABLE_READS: &str = "Linearizable reads";
 
+/// States to start from, in which S1 already leads. In the second, S3 has missed everything so far.
+const ELECTED_BY_ALL: Start = Start { servers: 3 };
+const ELECTED_WITHOUT_S3: Start = Start { servers: 2 };
+
 /// The bounds that are explored with all rules on.
 pub fn bounds() -> Vec<Bound> {
     let elections = [ElectionStyle::Standard, ElectionStyle::TWO_STAGE].map(|style| Bound {
@@ -39,6 +47,7 @@ pub fn bounds() -> Vec<Bound> {
     };
     pre_votes.settings.pre_vote = true;
     pre_votes.settings.check_quorum = true;
+
     let change = |change| vec![LeaderRequest::Members(change)];
     let with_a_leader = [
         Bound {
@@ -47,48 +56,48 @@ pub fn bounds() -> Vec<Bound> {
             crashes: 1,
             slow_disks: true,
             requests: vec![LeaderRequest::Write],
-            ..led("a write with slow disks and a crash", 3)
+            ..after_election("a write with slow disks and a crash", ELECTED_BY_ALL)
         },
         Bound {
             requests: vec![LeaderRequest::Write, LeaderRequest::Read],
-            ..led("a read after a write", 3)
+            ..after_election("a read after a write", ELECTED_BY_ALL)
         },
         compacting(Bound {
             heartbeats: 1,
             crashes: 1,
-            ..led("a snapshot", 2)
+            ..after_election("a snapshot", ELECTED_WITHOUT_S3)
         }),
         Bound {
             requests: vec![LeaderRequest::Write, LeaderRequest::Transfer(NodeId(2))],
-            ..led("a leadership transfer", 3)
+            ..after_election("a leadership transfer", ELECTED_BY_ALL)
         },
         Bound {
             servers: 4,
             campaigners: 4,
             requests: change(Change::AddVoter(NodeId(4))),
-            ..led("adding a voter", 3)
+            ..after_election("adding a voter", ELECTED_BY_ALL)
         },
         Bound {
             crashes: 1,
             requests: change(Change::Remove(NodeId(1))),
-            ..led("removing the leader", 3)
+            ..after_election("removing the leader", ELECTED_BY_ALL)
         },
         Bound {
             crashes: 1,
             requests: change(Change::Replace(Configuration::new([NodeId(2)]))),
-            ..led("joint consensus", 3)
+            ..after_election("joint consensus", ELECTED_BY_ALL)
         },
         compacting(Bound {
             timeouts: 0,
             heartbeats: 1,
             crashes: 1,
             requests: change(Change::Remove(NodeId(2))),
-            ..led("a snapshot and a removal", 2)
+            ..after_election("a snapshot and a removal", ELECTED_WITHOUT_S3)
         }),
         compacting(Bound {
             voters: 2,
             requests: change(Change::AddVoter(NodeId(3))),
-            ..led("a snapshot, a new server and an election", 2)
+            ..after_election("a snapshot, a new server and an election", ELECTED_WITHOUT_S3)
         }),
         compacting(Bound {
             voters: 2,
@@ -96,7 +105,7 @@ pub fn bounds() -> Vec<Bound> {
             heartbeats: 1,
             crashes: 1,
             requests: change(Change::AddVoter(NodeId(3))),
-            ..led("a snapshot and a new server", 2)
+            ..after_election("a snapshot and a new server", ELECTED_WITHOUT_S3)
         }),
     ];
     let from_scratch = small_bounds().into_iter().chain(elections).chain([pre_votes]);
@@ -140,6 +149,7 @@ pub fn large_bounds() -> Vec<Bound> {
             },
         ]
     });
+
     let bound = |name| Bound::new(name, ElectionStyle::Standard);
     let mut pre_votes = Bound {
         timeouts: 3,
@@ -251,13 +261,17 @@ pub fn needed_rules() -> Vec<NeededRule> {
         needed(
             Rule::CommitOwnTermOnly,
             LEADER_COMPLETENESS,
-            entry_by_entry(Bound {
+            one_entry_per_message(Bound {
                 logs: vec![no_ops(&[1]), no_ops(&[]), no_ops(&[2])],
                 ..elections(2)
             }),
         ),
-        needed(Rule::AdoptHigherTerm, LEADER_COMPLETENESS, writes(2, 1)),
-        needed(Rule::RefuseLowerTerm, LEADER_COMPLETENESS, with_leader(writes(2, 1), 3)),
+        needed(Rule::AdoptHigherTerm, LEADER_COMPLETENESS, two_elections_and_a_write()),
+        needed(
+            Rule::RefuseLowerTerm,
+            LEADER_COMPLETENESS,
+            with_leader(two_elections_and_a_write(), ELECTED_BY_ALL),
+        ),
         needed(
             Rule::CheckPreviousEntry,
             LOG_MATCHING,
@@ -269,7 +283,7 @@ pub fn needed_rules() -> Vec<NeededRule> {
         needed(
             Rule::TruncateOnlyOnConflict,
             LEADER_COMPLETENESS,
-            entry_by_entry(writes(2, 1)),
+            one_entry_per_message(two_elections_and_a_write()),
         ),
         needed(
             Rule::PersistBeforeAcknowledge,
@@ -320,7 +334,7 @@ pub fn needed_rules() -> Vec<NeededRule> {
             Bound {
                 crashes: 1,
                 requests: vec![LeaderRequest::Members(Change::Replace(Configuration::new([NodeId(1)])))],
-                ..with_leader(elections(2), 3)
+                ..with_leader(elections(2), ELECTED_BY_ALL)
             },
         ),
         // S3 has been removed, and S1 has started to remove S2.
@@ -346,25 +360,25 @@ fn elections(timeouts: u8) -> Bound {
     }
 }
 
-fn writes(timeouts: u8, writes: usize) -> Bound {
+fn two_elections_and_a_write() -> Bound {
     Bound {
-        requests: vec![LeaderRequest::Write; writes],
-        ..elections(timeouts)
+        requests: vec![LeaderRequest::Write],
+        ..elections(2)
     }
 }
 
-fn entry_by_entry(mut bound: Bound) -> Bound {
+fn one_entry_per_message(mut bound: Bound) -> Bound {
     bound.settings.batch_bytes_max = 1;
     bound
 }
 
-/// One election timeout in a cluster of three, in which the first `servers` have elected S1.
-fn led(name: &'static str, servers: u64) -> Bound {
-    with_leader(Bound { name, ..elections(1) }, servers)
+/// A cluster in which S1 already leads, with one more election timeout.
+fn after_election(name: &'static str, start: Start) -> Bound {
+    with_leader(Bound { name, ..elections(1) }, start)
 }
 
-fn with_leader(mut bound: Bound, servers: u64) -> Bound {
-    bound.start = Some(Start { servers });
+fn with_leader(mut bound: Bound, start: Start) -> Bound {
+    bound.start = Some(start);
     bound
 }
 

@@ -1,22 +1,31 @@
 //! The model for `stateright`: the states of a cluster, the possible actions, and their results.
+//!
+//! `stateright` starts from `init_states`, asks for each state's `actions`, and follows each with `next_state` until it
+//! finds no new states. An action runs the real node of one server. The [`Bound`] keeps the search finite by limiting
+//! the timeouts, crashes and requests on a path.
+//!
+//! Two reductions keep the search small. *Dead* messages, which can never have an effect again, are removed from the
+//! network. And if the servers are interchangeable, they take their first actions in the order of their IDs.
 
+mod observer;
 mod properties;
 mod start;
+#[cfg(test)]
+mod tests;
 
 use std::borrow::Cow;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 
-use raft_core::{
-    Effect, Index, Input, Message, MissingRules, Node, NodeId, Position, ReadId, ReadMode, Reason, Role, Rule,
-};
+use raft_core::{Effect, Index, Input, Message, MissingRules, Node, NodeId, ReadId, ReadMode, Reason, Role, Rule};
 use stateright::{Model, Property};
 
 use super::bound::{Bound, LeaderRequest};
 use super::fingerprint::Fingerprinted;
 use super::network::{Envelope, Messages, SentMessages};
 use super::server::{CallContext, ModelServer, SharedServer};
-use super::state::{BoundUsage, ClusterState, Committed, ObservedPast, server_slot};
+use super::state::{BoundUsage, ClusterState, ObservedPast, server_slot};
+use observer::{record_effect, record_log_change};
 use properties::Discoveries;
 
 /// A cluster within a bound.
@@ -57,14 +66,89 @@ pub enum Transition {
 #[derive(Debug, Default)]
 pub(super) struct Coverage {
     pub(super) lost_write: AtomicBool,
+    /// A write reached the disk, but the server crashed before it learned that.
     pub(super) hidden_write: AtomicBool,
     pub(super) duplicated: AtomicBool,
     pub(super) snapshot: AtomicBool,
     pub(super) snapshot_with_new_members: AtomicBool,
+    /// A new server was asked to compact before it knew the members.
     pub(super) early_compaction: AtomicBool,
     pub(super) pre_vote_granted: AtomicBool,
     pub(super) pre_vote_denied: AtomicBool,
     pub(super) successor_elected: AtomicBool,
+}
+
+impl Model for ClusterModel {
+    type State = ClusterState;
+    type Action = Transition;
+
+    fn init_states(&self) -> Vec<ClusterState> {
+        let start = |id| {
+            let server = ModelServer::start(id, self.bound.settings.clone(), self.bound.disk(id));
+            Fingerprinted::new(server)
+        };
+        let state = ClusterState {
+            servers: self.bound.ids().map(start).collect(),
+            network: Arc::default(),
+            used: BoundUsage::default(),
+            history: Fingerprinted::new(ObservedPast::default()),
+        };
+        vec![match self.bound.start {
+            Some(start) => start::prepare(&self.bound, start, state),
+            None => state,
+        }]
+    }
+
+    fn actions(&self, state: &ClusterState, actions: &mut Vec<Transition>) {
+        let last = self.last_to_act(state);
+        let servers = &state.servers[..server_slot(last) + 1];
+        for server in servers {
+            let id = server.node.id();
+            if self.can_time_out(state, &server.node) {
+                actions.push(Transition::Timer(id));
+            }
+            if !server.writes.is_empty() {
+                actions.push(Transition::Durable(id));
+            }
+            let can_compact = server.node.commit_index() > server.node.snapshot().last.index;
+            if can_compact && state.used.compactions < self.bound.compactions {
+                actions.push(Transition::Compact(id));
+            }
+            if server.node.leader_state().is_some() && usize::from(state.used.requests) < self.bound.requests.len() {
+                actions.push(Transition::Request(id));
+            }
+        }
+
+        let arriving = state.network.iter().filter(|envelope| envelope.to() <= last);
+        actions.extend(arriving.map(Transition::Arrival));
+        if state.used.crashes < self.bound.crashes {
+            for server in servers {
+                let id = server.node.id();
+                let crash = |written| Transition::Crash { server: id, written };
+                actions.extend((0..=server.writes.len()).map(crash));
+            }
+        }
+    }
+
+    fn next_state(&self, state: &ClusterState, action: Transition) -> Option<ClusterState> {
+        let next = self.act(state, action, None, &mut |_, _| {})?;
+        self.record_duplicate(&next, action);
+        Some(next)
+    }
+
+    /// A candidate counts replies, for a rule that can be switched off, and replies can be duplicated without end.
+    /// Above the number of servers the count makes no difference.
+    fn within_boundary(&self, state: &ClusterState) -> bool {
+        let grants = |node: &Node<u64>| node.candidate_state().map_or(0, |candidate| candidate.grants);
+        state
+            .servers
+            .iter()
+            .all(|server| grants(&server.node) <= self.bound.servers)
+    }
+
+    fn properties(&self) -> Vec<Property<ClusterModel>> {
+        properties::all(&self.bound)
+    }
 }
 
 impl ClusterModel {
@@ -103,6 +187,8 @@ impl ClusterModel {
         let before = state.server(id);
         let mut after = ModelServer::clone(before);
         let mut history = Cow::Borrowed(&*state.history);
+
+        // A read must see everything that is committed when it is requested.
         if let Some(Input::Read { id, .. }) = input {
             let committed = Index(history.committed.len() as u64);
             history.to_mut().reads.push((id, committed));
@@ -113,6 +199,7 @@ impl ClusterModel {
             self.seen.early_compaction.store(true, Ordering::Relaxed);
         }
 
+        // Run the node. Unless disks are slow, its writes become durable in the same action.
         let mut refused = false;
         let envelope = |message: Message<u64>| self.messages.envelope(message);
         let mut context = CallContext {
@@ -135,6 +222,7 @@ impl ClusterModel {
             after.persist(&mut context);
         }
 
+        // A refused request leads to no new state.
         let outgoing = context.outgoing;
         if refused {
             return None;
@@ -249,153 +337,7 @@ impl ClusterModel {
             },
         }
     }
-}
 
-fn compaction(state: &ClusterState, id: NodeId) -> Input<u64> {
-    Input::Compact {
-        index: state.server(id).node.commit_index(),
-        data: Vec::new(),
-    }
-}
-
-/// The used part of the bound after an action.
-fn used_after(state: &ClusterState, action: Transition, before: &Node<u64>) -> BoundUsage {
-    let mut used = state.used;
-    match (action, before.role()) {
-        (Transition::Timer(_), Role::Leader(_)) => used.heartbeats += 1,
-        // The delay of a two-stage election belongs to the timeout before it.
-        (Transition::Timer(_), Role::Follower(follower)) if follower.waits_to_stand => {}
-        (Transition::Timer(_), _) => used.timeouts += 1,
-        (Transition::Compact(_), _) => used.compactions += 1,
-        (Transition::Request(_), _) => used.requests += 1,
-        (Transition::Crash { .. }, _) => used.crashes += 1,
-        (Transition::Arrival(_) | Transition::Durable(_), _) => {}
-    }
-    used.last_actor = used.last_actor.max(before.id().0);
-    used
-}
-
-/// Updates the observer's history after an effect.
-fn record_effect(history: &mut Cow<'_, ObservedPast>, node: &Node<u64>, effect: Effect<u64>) {
-    let known = |index: Index| {
-        let position = usize::try_from(index.0 - 1).expect("the first index is 1");
-        history.committed.get(position).map(|known| &known.entry)
-    };
-    match effect {
-        Effect::Apply { index, entry } => match known(index) {
-            Some(known) if *known == entry => {}
-            Some(_) => history.to_mut().diverged = true,
-            None => {
-                let in_term = node.current_term();
-                history.to_mut().committed.push(Committed { entry, in_term });
-            }
-        },
-        Effect::Restore { snapshot } => {
-            let Position { term, index } = snapshot.last;
-            if known(index).map(|known| known.term) != Some(term) {
-                history.to_mut().diverged = true;
-            }
-        }
-        Effect::Because(Reason::Elected { term, .. }) => {
-            let leadership = (term, node.id());
-            if let Err(position) = history.leaders.binary_search(&leadership) {
-                history.to_mut().leaders.insert(position, leadership);
-            }
-        }
-        Effect::ReadReady { id, index } => {
-            let mut asked = history.reads.iter();
-            let is_stale = asked.any(|&(asked, committed)| asked == id && index < committed);
-            let history = history.to_mut();
-            history.read = true;
-            history.stale |= is_stale;
-        }
-        _ => {}
-    }
-}
-
-/// Notes if a leader has changed or removed entries of its own log.
-fn record_log_change(history: &mut Cow<'_, ObservedPast>, before: &Node<u64>, after: &Node<u64>) {
-    let leadership = |node: &Node<u64>| node.leader_state().map(|_| node.current_term());
-    let still_leads = leadership(before).is_some() && leadership(before) == leadership(after);
-    if still_leads && !properties::continues(after.log(), before.log()) {
-        history.to_mut().rewrote = true;
-    }
-}
-
-impl Model for ClusterModel {
-    type State = ClusterState;
-    type Action = Transition;
-
-    fn init_states(&self) -> Vec<ClusterState> {
-        let start = |id| {
-            let server = ModelServer::start(id, self.bound.settings.clone(), self.bound.disk(id));
-            Fingerprinted::new(server)
-        };
-        let state = ClusterState {
-            servers: self.bound.ids().map(start).collect(),
-            network: Arc::default(),
-            used: BoundUsage::default(),
-            history: Fingerprinted::new(ObservedPast::default()),
-        };
-        vec![match self.bound.start {
-            Some(start) => start::prepare(&self.bound, start, state),
-            None => state,
-        }]
-    }
-
-    fn actions(&self, state: &ClusterState, actions: &mut Vec<Transition>) {
-        let last = self.last_to_act(state);
-        let servers = &state.servers[..server_slot(last) + 1];
-        for server in servers {
-            let id = server.node.id();
-            if self.can_time_out(state, &server.node) {
-                actions.push(Transition::Timer(id));
-            }
-            if !server.writes.is_empty() {
-                actions.push(Transition::Durable(id));
-            }
-            let can_compact = server.node.commit_index() > server.node.snapshot().last.index;
-            if can_compact && state.used.compactions < self.bound.compactions {
-                actions.push(Transition::Compact(id));
-            }
-            if server.node.leader_state().is_some() && usize::from(state.used.requests) < self.bound.requests.len() {
-                actions.push(Transition::Request(id));
-            }
-        }
-
-        let arriving = state.network.iter().filter(|envelope| envelope.to() <= last);
-        actions.extend(arriving.map(Transition::Arrival));
-        if state.used.crashes < self.bound.crashes {
-            for server in servers {
-                let id = server.node.id();
-                let crash = |written| Transition::Crash { server: id, written };
-                actions.extend((0..=server.writes.len()).map(crash));
-            }
-        }
-    }
-
-    fn next_state(&self, state: &ClusterState, action: Transition) -> Option<ClusterState> {
-        let next = self.act(state, action, None, &mut |_, _| {})?;
-        self.record_duplicate(&next, action);
-        Some(next)
-    }
-
-    /// A candidate counts replies, for a rule that can be switched off, and replies can be duplicated without end.
-    /// Above the number of servers the count makes no difference.
-    fn within_boundary(&self, state: &ClusterState) -> bool {
-        let grants = |node: &Node<u64>| node.candidate_state().map_or(0, |candidate| candidate.grants);
-        state
-            .servers
-            .iter()
-            .all(|server| grants(&server.node) <= self.bound.servers)
-    }
-
-    fn properties(&self) -> Vec<Property<ClusterModel>> {
-        properties::all(&self.bound)
-    }
-}
-
-impl ClusterModel {
     /// Notes what an effect shows to be covered. `before` is the node before the call.
     fn record_coverage(&self, before: &Node<u64>, effect: &Effect<u64>) {
         let seen = &self.seen;
@@ -425,83 +367,26 @@ impl ClusterModel {
     }
 }
 
-#[cfg(test)]
-mod tests {
-    use std::collections::HashSet;
-    use std::hash::Hash;
-
-    use raft_core::ElectionStyle;
-
-    use super::*;
-
-    /// All reachable states.
-    fn reached(cluster: &ClusterModel) -> HashSet<ClusterState> {
-        let mut open = cluster.init_states();
-        let mut reached: HashSet<ClusterState> = open.iter().cloned().collect();
-        while let Some(state) = open.pop() {
-            let next = cluster.next_states(&state).into_iter();
-            for state in next.filter(|state| cluster.within_boundary(state)) {
-                if reached.insert(state.clone()) {
-                    open.push(state);
-                }
-            }
-        }
-        reached
+fn compaction(state: &ClusterState, id: NodeId) -> Input<u64> {
+    Input::Compact {
+        index: state.server(id).node.commit_index(),
+        data: Vec::new(),
     }
+}
 
-    /// Compares the reachable states with and without an optimization, in some respect.
-    fn compare<T: Eq + Hash>(leave_out: fn(&mut ClusterModel), respect: fn(&ClusterState) -> T) {
-        let bounds = [
-            (1, 0, true, vec![LeaderRequest::Write]),
-            (1, 1, true, vec![]),
-            (2, 0, false, vec![]),
-        ];
-        let count = std::env::var_os("QUICK_TESTS").map_or(bounds.len(), |_| 1);
-        for style in [ElectionStyle::Standard, ElectionStyle::TWO_STAGE] {
-            for (timeouts, crashes, slow_disks, requests) in bounds[..count].iter().cloned() {
-                let bound = Bound {
-                    timeouts,
-                    crashes,
-                    slow_disks,
-                    requests,
-                    ..Bound::new("a test", style)
-                };
-                let mut cluster = ClusterModel::new(bound.clone());
-                let sparing = reached(&cluster);
-                leave_out(&mut cluster);
-                let all = reached(&cluster);
-                let of = |states: &HashSet<ClusterState>| states.iter().map(respect).collect::<HashSet<T>>();
-                assert!(of(&sparing) == of(&all), "{bound}: something is not reached");
-                assert!(sparing.len() < all.len(), "{bound}: nothing is spared");
-            }
-        }
+/// The used part of the bound after an action.
+fn used_after(state: &ClusterState, action: Transition, before: &Node<u64>) -> BoundUsage {
+    let mut used = state.used;
+    match (action, before.role()) {
+        (Transition::Timer(_), Role::Leader(_)) => used.heartbeats += 1,
+        // The delay of a two-stage election belongs to the timeout before it.
+        (Transition::Timer(_), Role::Follower(follower)) if follower.waits_to_stand => {}
+        (Transition::Timer(_), _) => used.timeouts += 1,
+        (Transition::Compact(_), _) => used.compactions += 1,
+        (Transition::Request(_), _) => used.requests += 1,
+        (Transition::Crash { .. }, _) => used.crashes += 1,
+        (Transition::Arrival(_) | Transition::Durable(_), _) => {}
     }
-
-    #[test]
-    fn dead_message_removal_preserves_states() {
-        compare(|cluster| cluster.removes_dead = false, |state| state.servers.clone());
-    }
-
-    #[test]
-    fn symmetry_reduction_preserves_states() {
-        let nameless = |state: &ClusterState| {
-            let servers = state.servers.iter().map(|server| {
-                let node = &server.node;
-                let votes_for_itself = node.voted_for().map(|id| id == node.id());
-                let role = std::mem::discriminant(node.role());
-                let logs = (node.log().clone(), server.disk.log.clone());
-                let state = (
-                    node.current_term(),
-                    votes_for_itself,
-                    node.commit_index(),
-                    server.writes.len(),
-                );
-                Fingerprinted::new((role, logs, state)).fingerprint()
-            });
-            let mut servers: Vec<u64> = servers.collect();
-            servers.sort_unstable();
-            (servers, state.network.iter().count())
-        };
-        compare(|cluster| cluster.is_symmetric = false, nameless);
-    }
+    used.last_actor = used.last_actor.max(before.id().0);
+    used
 }

@@ -1,6 +1,9 @@
 //! The network: a set of all messages that have been sent. Each can arrive at any time, any number of times, or never.
 //!
 //! So a single action, the arrival, covers loss, delay, reordering and duplication without limits.
+//!
+//! A state holds only small [`Envelope`]s, which are cheap to copy and hash. The messages themselves are stored once
+//! for the whole search, in [`Messages`].
 
 use std::collections::HashMap;
 use std::sync::RwLock;
@@ -19,6 +22,7 @@ pub struct Envelope {
     acknowledged: Option<Acknowledged>,
 }
 
+/// What a successful AppendEntries reply tells the leader.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 struct Acknowledged {
     from: u8,
@@ -31,6 +35,7 @@ enum Kind {
     Request,
     PreVoteReply,
     VoteReply,
+    /// Any other reply. Only a leader has a use for it.
     LeaderReply,
 }
 
@@ -40,34 +45,36 @@ impl Envelope {
         NodeId(self.to.into())
     }
 
-    /// Whether the message can never have an effect again.
+    /// Whether the message can never have an effect on its receiver again, so that the search can drop it.
     ///
-    /// This is true for a reply of a term that its receiver has on disk, so that no crash returns to an earlier one, if
-    /// the receiver is not a candidate or leader of that term and will not become one. It is also true for an
-    /// acknowledgement of less than the leader already knows: the later acknowledgement has the same effects. Requests
-    /// of earlier terms are answered, so they are not dead.
+    /// Most replies are dead once the receiver has a later term on disk, because no crash can take it back to theirs. A
+    /// reply from the current term is dead if that term is on disk and the receiver's role has no use for it.
     pub(super) fn is_dead(self, node: &Node<u64>, disk: &Stable<u64>) -> bool {
         let term = Term(self.term.into());
-        let durable = disk.hard_state.current_term;
-        let is_over = term < durable || term == durable && node.current_term() == term;
+        let durable_term = disk.hard_state.current_term;
+        let is_over = term < durable_term || term == durable_term && node.current_term() == term;
         match (self.kind, node.role()) {
+            // Even a request from an earlier term is answered.
             (Kind::Request, _) => false,
-            (Kind::PreVoteReply, _) => term <= durable,
-            (Kind::VoteReply, Role::Candidate(_)) => term < durable,
+            (Kind::PreVoteReply, _) => term <= durable_term,
+            (Kind::VoteReply, Role::Candidate(_)) => term < durable_term,
             (Kind::LeaderReply, Role::Leader(leader)) => {
-                term < durable
+                term < durable_term
                     || self
                         .acknowledged
-                        .is_some_and(|acknowledged| acknowledged.is_old(leader))
+                        .is_some_and(|acknowledged| acknowledged.is_superseded(leader))
             }
-            (Kind::VoteReply, Role::Follower(follower)) if follower.waits_to_stand => term < durable,
+
+            // In a two-stage election, this follower can still become a candidate in its term.
+            (Kind::VoteReply, Role::Follower(follower)) if follower.waits_to_stand => term < durable_term,
             (Kind::VoteReply | Kind::LeaderReply, _) => is_over,
         }
     }
 }
 
 impl Acknowledged {
-    fn is_old(self, leader: &Leader) -> bool {
+    /// Whether the leader has already had a later acknowledgement, which has all the effects of this one.
+    fn is_superseded(self, leader: &Leader) -> bool {
         let peer = leader.progress.get(NodeId(self.from.into()));
         peer.is_some_and(|peer| {
             u64::from(self.match_index) < peer.match_index.0 && u64::from(self.round) <= peer.acked_round.0
@@ -78,6 +85,7 @@ impl Acknowledged {
 /// The messages that have been sent and can still have an effect.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub(super) struct SentMessages {
+    /// Sorted, so that equal sets compare and hash as equal.
     sent: Vec<Envelope>,
 }
 

@@ -82,6 +82,7 @@ impl ModelServer {
         }
     }
 
+    /// Gives the node an input, or lets its timer expire if there is none, and carries out the effects.
     fn call(&mut self, context: &mut CallContext<'_>, input: Option<Input<u64>>) {
         let mut effects = Effects::new();
         if let Some(missing) = &mut context.missing_rules {
@@ -91,6 +92,7 @@ impl ModelServer {
             Some(input) => self.node.step(END_OF_TIME, input, &mut effects),
             None => self.node.tick(END_OF_TIME, &mut effects),
         }
+
         for effect in effects.drain() {
             match effect {
                 Effect::Persist { write, .. } => self.writes.push_back(write),
@@ -98,12 +100,16 @@ impl ModelServer {
                 effect => (context.observe)(&self.node, effect),
             }
         }
+
+        // Renumber the writes from the last durable one, so that states do not differ in how many writes came before. A
+        // message that now waits for write 0 can leave.
         let shift = self.node.normalize();
         for (after, _) in &mut self.held {
             after.0 = after.0.saturating_sub(shift.0);
         }
         let outgoing = self.held.extract_if(.., |(after, _)| *after == Seq(0));
         context.outgoing.extend(outgoing.map(|(_, message)| message));
+
         // A message that is sent again needs to wait only for the earlier write.
         self.held.sort_unstable_by_key(|&(after, message)| (message, after));
         self.held.dedup_by_key(|(_, message)| *message);

@@ -34,6 +34,7 @@ pub(super) fn crash_leader(settings: DowntimeSettings, seed: u64) -> Recorder {
     let mut random = Random::new(seed);
     let mut setup = Setup::elect_leader(settings, seed, &mut random);
     setup.make_logs_differ();
+
     let after_heartbeat_us = random.between(0, settings.heartbeat_interval_us() - 1);
     let crash_at = setup.next_heartbeat_at().after_us(after_heartbeat_us);
     setup.cluster.open_at(Instant(crash_at.0.saturating_sub(LEAD_US)));
@@ -48,7 +49,7 @@ impl DowntimeSettings {
         self.timeout_us_min / 2
     }
 
-    /// The minimum and maximum latency.
+    /// The minimum and maximum latency, which are 80% below and above the mean.
     fn latencies_us(self) -> (u64, u64) {
         (self.latency_us / 5, self.latency_us * 9 / 5)
     }
@@ -56,19 +57,19 @@ impl DowntimeSettings {
     /// The cluster's configuration before it gets the trial's timeouts.
     fn config(self) -> Config {
         let (latency_us_min, latency_us_max) = self.latencies_us();
-        let usual = raft_core::Settings::default();
+        let defaults = raft_core::Settings::default();
         // Allow time for a heartbeat to arrive, and then for each write to go from its client to the leader and on to
         // the followers' disks.
         let writes = self.servers - 2;
         let needed_us = latency_us_max + writes * (2 * latency_us_max + WRITE_US);
-        let factor = needed_us / usual.heartbeat_interval_us + 1;
+        let factor = needed_us / defaults.heartbeat_interval_us + 1;
         Config {
             servers: self.servers,
             raft: raft_core::Settings {
-                election_timeout_us_min: factor * usual.election_timeout_us_min,
-                election_timeout_us_max: factor * usual.election_timeout_us_max,
-                heartbeat_interval_us: factor * usual.heartbeat_interval_us,
-                ..usual
+                election_timeout_us_min: factor * defaults.election_timeout_us_min,
+                election_timeout_us_max: factor * defaults.election_timeout_us_max,
+                heartbeat_interval_us: factor * defaults.heartbeat_interval_us,
+                ..defaults
             },
             network: NetworkConfig {
                 latency_us_min,
@@ -99,6 +100,7 @@ struct Setup {
 }
 
 impl Setup {
+    /// Step 1: runs a new cluster until all servers follow a leader and have committed their logs.
     fn elect_leader(settings: DowntimeSettings, seed: u64, random: &mut Random) -> Setup {
         let mut setup = Setup {
             cluster: Recorder::new(settings.config(), random.next_u64()),
@@ -116,15 +118,20 @@ impl Setup {
         setup
     }
 
+    /// Step 2: gives each follower one entry more than the follower before it.
     fn make_logs_differ(&mut self) {
         let leader = self.leader;
         let followers = self.followers.clone();
+
+        // Wait until a heartbeat has reached everyone, and then block all replies.
         let (_, latency_us_max) = self.settings.latencies_us();
         let arrived_at = self.next_heartbeat_at().after_us(latency_us_max);
         self.cluster.advance_to(arrived_at);
         for &from in &followers {
             self.cluster.command(Command::Cut { from, to: leader });
         }
+
+        // Before each write, cut off one more follower.
         let agreed = last_index(self.cluster.world(), leader);
         for written in 1..followers.len() {
             let to = followers[written - 1];
@@ -132,9 +139,10 @@ impl Setup {
             let client = ClientId(written as u64);
             self.cluster.command(Command::put(client, "x", "y").to(leader));
             let end = Index(agreed.0 + written as u64);
-            let have_it = |world: &World| followers[written..].iter().all(|&id| last_index(world, id) == end);
-            self.advance_until("a longer log", have_it);
+            let is_replicated = |world: &World| followers[written..].iter().all(|&id| last_index(world, id) == end);
+            self.advance_until("a longer log", is_replicated);
         }
+
         for &to in &followers {
             self.cluster.command(Command::Heal { from: leader, to });
         }
@@ -147,6 +155,7 @@ impl Setup {
         let is_in_time = self.cluster.world().now() < heartbeat_at;
         assert!(is_in_time, "seed {}: a heartbeat is missed", self.seed);
         self.cluster.advance_to(Instant(heartbeat_at.0 - 1));
+
         let timeouts = raft_core::Settings {
             election_timeout_us_min: self.settings.timeout_us_min,
             election_timeout_us_max: self.settings.timeout_us_max,
@@ -155,6 +164,8 @@ impl Setup {
         };
         timeouts.check().expect("the timeouts are in their ranges");
         self.cluster.command(Command::SetSettings(Arc::new(timeouts)));
+
+        // Without jitter, the heartbeat arrives everywhere at once.
         self.set_latency((self.settings.latency_us, self.settings.latency_us));
         self.cluster.advance_to(heartbeat_at);
         self.set_latency(self.settings.latencies_us());
@@ -220,9 +231,11 @@ mod tests {
             let mut setup = Setup::elect_leader(settings, seed, &mut Random::new(seed));
             setup.make_logs_differ();
             setup.synchronize_heartbeat();
+
             let sent_at = Instant(setup.next_heartbeat_at().0 - settings.heartbeat_interval_us());
-            let together = sent_at.after_us(settings.latency_us);
-            setup.cluster.advance_to(together.after_us(WRITE_US));
+            let arrives_at = sent_at.after_us(settings.latency_us);
+            setup.cluster.advance_to(arrives_at.after_us(WRITE_US));
+
             let world = setup.cluster.world();
             let shortest = last_index(world, setup.followers[0]).0;
             let nodes = || setup.followers.iter().map(|&id| world.node_of(id).unwrap());
@@ -230,13 +243,14 @@ mod tests {
             assert!(ends.eq(0..settings.servers - 1), "{settings:?}");
             assert!(nodes().all(|node| node.durable_index() == node.log().last_index()));
             assert!(nodes().all(|node| node.leader() == Some(setup.leader)));
+
             let mut started = nodes().map(|node| match node.role() {
                 raft_core::Role::Follower(follower) => {
                     time_of(world, node.id(), follower.election_timer.unwrap().started)
                 }
                 role => panic!("{role:?}"),
             });
-            assert!(started.all(|at| at == together));
+            assert!(started.all(|at| at == arrives_at));
         }
     }
 }

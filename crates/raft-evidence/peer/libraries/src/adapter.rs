@@ -1,4 +1,8 @@
 //! The crate `raft` as a server for `raft_trace::run`: an adapter to copy.
+//!
+//! The test runner calls the adapter with one input at a time: a start, a timer, a message or a client's request. The
+//! answer says what to save, send and reply, and reports the server's state. The state machine is one register that
+//! holds the ID of the last write. Reads go through the log too.
 
 use raft::prelude::*;
 use raft::storage::MemStorage;
@@ -41,6 +45,7 @@ impl Server for Adapter {
             // The library's random timeouts have no seed, so ticks of different lengths take their place.
             answer.wake_us = Some(now_us + 1 + seed % TICK_US);
         }
+
         let node = self.node.as_mut().expect("the first input is a start");
         match input {
             Input::Start { .. } => (),
@@ -56,40 +61,18 @@ impl Server for Adapter {
             Input::Write(id) => _ = node.propose(vec![], format!("write {id}").into_bytes()),
             Input::Read(id) => _ = node.propose(vec![], format!("read {id}").into_bytes()),
         }
-        let mut committed = Vec::new();
-        while node.has_ready() {
-            let mut ready = node.ready();
-            node.store()
-                .wl()
-                .append(ready.entries())
-                .expect("the entries follow on the log");
-            // A leader may replicate while it writes (dissertation, §10.2.1).
-            answer.send_early.extend(ready.take_messages().iter().map(describe));
-            answer.send.extend(ready.take_persisted_messages().iter().map(describe));
-            committed.extend(ready.take_committed_entries());
-            let mut rest = node.advance(ready);
-            answer.send.extend(rest.take_messages().iter().map(describe));
-            committed.extend(rest.take_committed_entries());
-            node.advance_apply();
-            tell_log(node, &mut answer);
-        }
+
+        let committed = handle_ready(node, &mut answer);
         if matches!(input, Input::Start { .. }) {
-            tell_log(node, &mut answer);
+            save_and_report_log(node, &mut answer);
         }
         for entry in committed {
-            let command = String::from_utf8_lossy(&entry.data);
-            let Some((kind, Ok(id))) = command.split_once(' ').map(|(kind, id)| (kind, id.parse())) else {
-                continue;
-            };
-            self.register = if kind == "write" { Some(id) } else { self.register };
-            answer.replies.push(Reply {
-                id,
-                value: self.register,
-            });
+            answer.replies.extend(apply(&entry, &mut self.register));
         }
         if self.sends_before_saving {
             answer.send_early.append(&mut answer.send);
         }
+
         let raft = &node.raft;
         Ok(Answer {
             role: Some(match raft.state {
@@ -104,6 +87,40 @@ impl Server for Adapter {
             ..answer
         })
     }
+}
+
+/// Adds what the node wants to save and send to the answer. Returns the newly committed entries.
+fn handle_ready(node: &mut RawNode<MemStorage>, answer: &mut Answer) -> Vec<Entry> {
+    let mut committed = Vec::new();
+    while node.has_ready() {
+        let mut ready = node.ready();
+        node.store()
+            .wl()
+            .append(ready.entries())
+            .expect("the entries follow on the log");
+        // A leader may replicate while it writes (dissertation, §10.2.1).
+        answer.send_early.extend(ready.take_messages().iter().map(describe));
+        answer.send.extend(ready.take_persisted_messages().iter().map(describe));
+        committed.extend(ready.take_committed_entries());
+
+        let mut rest = node.advance(ready);
+        answer.send.extend(rest.take_messages().iter().map(describe));
+        committed.extend(rest.take_committed_entries());
+        node.advance_apply();
+        save_and_report_log(node, answer);
+    }
+    committed
+}
+
+/// Applies a committed entry to the register. A new leader's empty entry needs no reply.
+fn apply(entry: &Entry, register: &mut Option<u64>) -> Option<Reply> {
+    let command = String::from_utf8_lossy(&entry.data);
+    let (kind, id) = command.split_once(' ')?;
+    let id = id.parse().ok()?;
+    if kind == "write" {
+        *register = Some(id);
+    }
+    Some(Reply { id, value: *register })
 }
 
 fn start(own: u64, servers: &[String], saved: &Value) -> RawNode<MemStorage> {
@@ -123,25 +140,25 @@ fn start(own: u64, servers: &[String], saved: &Value) -> RawNode<MemStorage> {
     RawNode::new(&config, disk, &slog::Logger::root(slog::Discard, slog::o!())).expect("a valid configuration")
 }
 
-/// Saves and tells the log.
-fn tell_log(node: &RawNode<MemStorage>, answer: &mut Answer) {
+/// Puts the whole log into the answer twice: encoded for the disk, with the hard state, and readable for the checker.
+fn save_and_report_log(node: &RawNode<MemStorage>, answer: &mut Answer) {
     let entries = node.raft.raft_log.entries(1, None, GetEntriesContext::empty(false));
     let entries = entries.expect("no entry is compacted");
     let saved: Vec<Value> = entries.iter().map(encode).collect();
     answer.save = Some(json!({ "state": encode(&node.raft.hard_state()), "entries": saved }));
-    let told = |entry: &Entry| run::Entry {
+    let reported = |entry: &Entry| run::Entry {
         term: entry.term,
         value: String::from_utf8_lossy(&entry.data).into(),
     };
     answer.log = Some(Log {
         after: 0,
-        entries: entries.iter().map(told).collect(),
+        entries: entries.iter().map(reported).collect(),
     });
 }
 
 /// The bytes of a message, and the fields that help to find a cause.
 fn describe(message: &Message) -> Value {
-    let mut told = json!({
+    let mut fields = json!({
         "to": format!("S{}", message.to),
         "type": format!("{:?}", message.msg_type).replace("Msg", ""),
         "term": message.term,
@@ -149,16 +166,18 @@ fn describe(message: &Message) -> Value {
     });
     match message.msg_type {
         MessageType::MsgAppend | MessageType::MsgRequestVote => {
-            (told["index"], told["index_term"]) = (message.index.into(), message.log_term.into());
-            told["entries"] = message.entries.len().into();
+            fields["index"] = message.index.into();
+            fields["index_term"] = message.log_term.into();
+            fields["entries"] = message.entries.len().into();
         }
         MessageType::MsgAppendResponse => {
-            (told["ok"], told["index"]) = ((!message.reject).into(), message.index.into())
+            fields["ok"] = (!message.reject).into();
+            fields["index"] = message.index.into();
         }
-        MessageType::MsgRequestVoteResponse => told["ok"] = (!message.reject).into(),
+        MessageType::MsgRequestVoteResponse => fields["ok"] = (!message.reject).into(),
         _ => (),
     }
-    told
+    fields
 }
 
 fn id(server: &str) -> u64 {

@@ -40,10 +40,10 @@ fn main() -> ExitCode {
     let seeds = first..first.saturating_add(count);
     let file = Path::new(&file);
     let passed = [
-        correct_runs(seeds.clone(), file),
-        in_our_world(&seeds, file),
-        openraft(seeds, file),
-        planted_bugs(file),
+        check_correct_runs(seeds.clone(), file),
+        check_adapter(&seeds, file),
+        check_openraft(seeds, file),
+        check_planted_bugs(file),
     ];
     if passed.contains(&false) {
         ExitCode::FAILURE
@@ -55,17 +55,19 @@ fn main() -> ExitCode {
 /// Each bug is planted in the same runs every time, so that it certainly breaks some of them.
 const SEEDS_OF_BUGS: Range<u64> = 0..30;
 
-fn correct_runs(seeds: Range<u64>, file: &Path) -> bool {
+/// Writes each run of the crate `raft` at every level of detail. Returns whether all these traces pass the checker, and
+/// the logs that are inferred from lengths match the true ones.
+fn check_correct_runs(seeds: Range<u64>, file: &Path) -> bool {
     let mut failures = 0;
     let mut seen = RunTotals::default();
     let mut compared = 0;
     for seed in seeds {
         let lines = tikv::run(seed, None);
-        let truth = history(&Detail::FULL.write(&lines));
+        let truth = read_history(&Detail::FULL.write(&lines));
         seen.add(&truth);
         for detail in Detail::ALL {
             let text = detail.write(&lines);
-            let history = history(&text);
+            let history = read_history(&text);
             let mut problem = raft_trace::check(&history)
                 .first()
                 .map(|violation| format!("{violation:?}"));
@@ -110,7 +112,7 @@ fn compare(inferred: &History, truth: &History) -> Result<u64, String> {
 
 /// `raft_trace::run` must find nothing in the crate `raft`, and must find a host that sends before it saves. Its runs
 /// are short, so it gets twenty for each seed.
-fn in_our_world(seeds: &Range<u64>, file: &Path) -> bool {
+fn check_adapter(seeds: &Range<u64>, file: &Path) -> bool {
     let run = |sends_before_saving, seeds| {
         let make = || -> Box<dyn Server> { Box::new(Adapter::new(sends_before_saving)) };
         let options = Options {
@@ -143,14 +145,15 @@ fn in_our_world(seeds: &Range<u64>, file: &Path) -> bool {
     is_correct
 }
 
-fn openraft(seeds: Range<u64>, file: &Path) -> bool {
+/// Returns whether all runs of openraft pass the checker, and something was committed.
+fn check_openraft(seeds: Range<u64>, file: &Path) -> bool {
     let mut failures = 0;
     let mut seen = RunTotals::default();
     for seed in seeds {
         fs::write(file, "").expect("the trace can be written");
         open::run(seed);
         let text = fs::read_to_string(file).expect("the trace can be read");
-        let history = history(&text);
+        let history = read_history(&text);
         seen.add(&history);
         if let Some(violation) = raft_trace::check(&history).first() {
             failures += 1;
@@ -161,7 +164,8 @@ fn openraft(seeds: Range<u64>, file: &Path) -> bool {
     failures == 0 && seen.commits > 0
 }
 
-fn planted_bugs(file: &Path) -> bool {
+/// Breaks one rule at a time. Returns whether each is blamed at least once, and no trace with messages blames another.
+fn check_planted_bugs(file: &Path) -> bool {
     let mut passed = true;
     for bug in tikv::bugs::ALL {
         let mut broken = 0;
@@ -170,7 +174,7 @@ fn planted_bugs(file: &Path) -> bool {
             let lines = tikv::run(seed, Some(bug));
             for detail in [Detail::FULL, Detail::STATE, Detail::LIKE_ETCD] {
                 let text = detail.write(&lines);
-                let Some(first) = raft_trace::check(&history(&text)).into_iter().next() else {
+                let Some(first) = raft_trace::check(&read_history(&text)).into_iter().next() else {
                     continue;
                 };
                 broken += 1;
@@ -197,7 +201,7 @@ fn planted_bugs(file: &Path) -> bool {
     passed
 }
 
-fn history(text: &str) -> History {
+fn read_history(text: &str) -> History {
     let mut trace = raft_trace::read(text.as_bytes()).expect("a text can be read");
     assert_eq!((trace.runs.len(), &trace.skipped[..]), (1, &[][..]));
     trace.runs.remove(0).history

@@ -30,10 +30,10 @@ type Reply<T, E = RaftError<u64>> = Result<T, RPCError<u64, (), E>>;
 
 #[derive(Default)]
 struct Servers {
-    /// Each with the task that traces it.
+    /// The running servers, each with the task that traces it.
     running: BTreeMap<u64, (Raft, JoinHandle<()>)>,
-    /// They reach only each other.
-    apart: BTreeSet<u64>,
+    /// One side of a partition. These servers reach only each other.
+    partitioned: BTreeSet<u64>,
 }
 
 #[derive(Clone, Default)]
@@ -55,11 +55,12 @@ pub(crate) fn run(seed: u64) {
     runtime.expect("a runtime").block_on(disturb(Rng::with_seed(seed)));
 }
 
+/// Starts a cluster. In each round, it then injects at most one fault and sends every server a request.
 async fn disturb(mut random: Rng) {
     let network = Network::default();
     let disks = IDS.map(|_| Arc::new(MemStore::new()));
     for (id, disk) in IDS.into_iter().zip(&disks) {
-        network.toggle(id, disk).await;
+        network.stop_or_start(id, disk).await;
     }
     let first = network.servers().running[&1].0.clone();
     first.initialize(BTreeSet::from(IDS)).await.expect("the cluster is new");
@@ -69,13 +70,17 @@ async fn disturb(mut random: Rng) {
         let index = random.usize(..IDS.len());
         let dice = random.u32(0..100);
         let is_down = !network.servers().running.contains_key(&IDS[index]);
+
+        // 6% of the rounds partition the network, 4% heal it, and 6% stop or start the chosen server. The others
+        // restart it if it is down.
         match dice {
-            0..6 => network.servers().apart = random.choose_multiple(IDS, 2).into_iter().collect(),
-            6..10 => network.servers().apart.clear(),
-            _ if dice < 16 || is_down => network.toggle(IDS[index], &disks[index]).await,
+            0..6 => network.servers().partitioned = random.choose_multiple(IDS, 2).into_iter().collect(),
+            6..10 => network.servers().partitioned.clear(),
+            _ if dice < 16 || is_down => network.stop_or_start(IDS[index], &disks[index]).await,
             _ => (),
         }
 
+        // 4% of the requests choose three to five new voters. The others are writes.
         let voters: BTreeSet<u64> = random.choose_multiple(IDS, 3 + index % 3).into_iter().collect();
         for (raft, _) in network.servers().running.values() {
             let raft = raft.clone();
@@ -93,7 +98,7 @@ async fn disturb(mut random: Rng) {
 
 impl Network {
     /// Stops a server that runs, and starts one that does not.
-    async fn toggle(&self, id: u64, disk: &Arc<MemStore>) {
+    async fn stop_or_start(&self, id: u64, disk: &Arc<MemStore>) {
         let running = self.servers().running.remove(&id);
         if let Some((raft, watcher)) = running {
             raft.shutdown().await.expect("the server stops");
@@ -126,8 +131,8 @@ impl Link {
     /// The other server, after the latency of the link.
     async fn reach(&self) -> Result<Raft, NetworkError> {
         sleep(Duration::from_millis(3 * self.from + self.to)).await;
-        let Servers { running, apart } = &*self.network.servers();
-        let is_connected = apart.contains(&self.from) == apart.contains(&self.to);
+        let Servers { running, partitioned } = &*self.network.servers();
+        let is_connected = partitioned.contains(&self.from) == partitioned.contains(&self.to);
         match running.get(&self.to) {
             Some((raft, _)) if is_connected => Ok(raft.clone()),
             _ => Err(failed(AnyError::error("no connection"))),

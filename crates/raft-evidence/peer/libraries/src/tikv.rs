@@ -1,4 +1,7 @@
 //! A random run of the crate `raft`, with crashes, partitions, snapshots and changes of members.
+//!
+//! Time passes in ticks. In each tick, one random server may suffer a fault, the clocks advance, leaders may propose
+//! something, and the network delivers most of its messages. The run is recorded as the lines of a trace.
 
 pub(crate) mod bugs;
 pub(crate) mod lines;
@@ -66,26 +69,10 @@ pub(crate) fn run(seed: u64, bug: Option<Rule>) -> Vec<Line> {
 impl Cluster {
     fn tick(&mut self) {
         let ids = 1..=self.servers.len() as u64;
-        let chosen = self.random.u64(ids.clone());
-        let is_up = self.server(chosen).node.is_some();
+        let target = self.random.u64(ids.clone());
         let dice = self.random.u32(0..100);
-        match dice {
-            0..3 => self
-                .servers
-                .iter_mut()
-                .for_each(|server| server.side = self.random.bool()),
-            3..6 => self.servers.iter_mut().for_each(|server| server.side = false),
-            6..16 if is_up => self.crash(chosen),
-            16..20 => self.act(chosen, None, |node| {
-                let applied = node.raft.raft_log.applied;
-                node.store()
-                    .wl()
-                    .compact(applied)
-                    .expect("applied entries can be compacted");
-            }),
-            _ if !is_up => self.start(chosen),
-            _ => (),
-        }
+        self.inject_fault(target, dice);
+
         let changes_members = dice >= 97 && self.bug.is_none();
         for id in ids {
             // Clocks of different speeds take the place of the library's random timeouts, which have no seed.
@@ -94,14 +81,44 @@ impl Cluster {
             }
             // A leader may refuse either proposal.
             self.act(id, None, |node| match node.raft.state {
-                StateRole::Leader if changes_members && id != chosen => {
-                    let change = toggle(node, chosen);
+                StateRole::Leader if changes_members && id != target => {
+                    let change = toggle_voter(node, target);
                     _ = node.propose_conf_change(vec![], change);
                 }
                 StateRole::Leader if dice.is_multiple_of(4) => _ = node.propose(vec![], vec![1]),
                 _ => (),
             });
         }
+
+        self.run_network();
+    }
+
+    /// Disturbs the network or the target. `dice` is below 100, so each range's length is its probability in percent.
+    fn inject_fault(&mut self, target: u64, dice: u32) {
+        let is_up = self.server(target).node.is_some();
+        match dice {
+            // Partition the network at random, or heal it.
+            0..3 => self
+                .servers
+                .iter_mut()
+                .for_each(|server| server.side = self.random.bool()),
+            3..6 => self.servers.iter_mut().for_each(|server| server.side = false),
+            6..16 if is_up => self.crash(target),
+            16..20 => self.act(target, None, |node| {
+                let applied = node.raft.raft_log.applied;
+                node.store()
+                    .wl()
+                    .compact(applied)
+                    .expect("applied entries can be compacted");
+            }),
+            _ if !is_up => self.start(target),
+            _ => (),
+        }
+    }
+
+    /// Delivers the messages in random order. Of every 20, one is duplicated, five wait for the next tick and one is
+    /// lost.
+    fn run_network(&mut self) {
         self.random.shuffle(&mut self.network);
         for message in std::mem::take(&mut self.network) {
             match self.random.u32(0..20) {
@@ -161,32 +178,8 @@ impl Cluster {
         if received.is_none() && !node.has_ready() {
             return;
         }
-        let mut sent = Vec::new();
-        while node.has_ready() {
-            let mut ready = node.ready();
-            let mut disk = node.store().wl();
-            if !ready.snapshot().is_empty() {
-                disk.apply_snapshot(ready.snapshot().clone())
-                    .expect("the snapshot is new");
-            }
-            disk.append(ready.entries()).expect("the entries follow on the log");
-            drop(disk);
-            sent.extend(ready.take_messages().into_iter().chain(ready.take_persisted_messages()));
-            let mut committed = ready.take_committed_entries();
-            let mut rest = node.advance_append(ready);
-            node.store().wl().set_hardstate(node.raft.hard_state());
-            sent.extend(rest.take_messages());
-            committed.extend(rest.take_committed_entries());
-            for entry in committed
-                .iter()
-                .filter(|entry| entry.entry_type == EntryType::EntryConfChange)
-            {
-                let change = ConfChange::parse_from_bytes(&entry.data).expect("it was proposed here");
-                let members = node.apply_conf_change(&change).expect("some voters remain");
-                node.store().wl().set_conf_state(members);
-            }
-            node.advance_apply();
-        }
+
+        let sent = handle_ready(node);
         self.lines.push(Line::state(node, received));
         for mut message in sent {
             bugs::on_send(self.bug, node, &mut message);
@@ -200,8 +193,42 @@ impl Cluster {
     }
 }
 
+/// Saves and applies everything that the node has ready, and returns the messages to send.
+fn handle_ready(node: &mut Node) -> Vec<Message> {
+    let mut sent = Vec::new();
+    while node.has_ready() {
+        let mut ready = node.ready();
+        let mut disk = node.store().wl();
+        if !ready.snapshot().is_empty() {
+            disk.apply_snapshot(ready.snapshot().clone())
+                .expect("the snapshot is new");
+        }
+        disk.append(ready.entries()).expect("the entries follow on the log");
+        drop(disk);
+
+        sent.extend(ready.take_messages().into_iter().chain(ready.take_persisted_messages()));
+        let mut committed = ready.take_committed_entries();
+        let mut rest = node.advance_append(ready);
+        node.store().wl().set_hardstate(node.raft.hard_state());
+        sent.extend(rest.take_messages());
+        committed.extend(rest.take_committed_entries());
+
+        // There is no state machine, so only membership changes are applied.
+        for entry in committed
+            .iter()
+            .filter(|entry| entry.entry_type == EntryType::EntryConfChange)
+        {
+            let change = ConfChange::parse_from_bytes(&entry.data).expect("it was proposed here");
+            let members = node.apply_conf_change(&change).expect("some voters remain");
+            node.store().wl().set_conf_state(members);
+        }
+        node.advance_apply();
+    }
+    sent
+}
+
 /// Makes a voter a learner, or a learner a voter.
-fn toggle(leader: &Node, node_id: u64) -> ConfChange {
+fn toggle_voter(leader: &Node, node_id: u64) -> ConfChange {
     let voters = leader.raft.prs().conf().to_conf_state().voters;
     let change_type = if voters.contains(&node_id) && voters.len() > 2 {
         ConfChangeType::AddLearnerNode

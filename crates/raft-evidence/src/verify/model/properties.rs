@@ -192,6 +192,7 @@ pub(super) fn all(bound: &Bound) -> Vec<Property<ClusterModel>> {
         .collect()
 }
 
+/// A property that fails only in the first state that violates `ALWAYS[N]`.
 fn always<const N: usize>() -> Property<ClusterModel> {
     Property::always(ALWAYS[N].name, |cluster, state| {
         let found = &cluster.found.always[N];
@@ -199,6 +200,7 @@ fn always<const N: usize>() -> Property<ClusterModel> {
     })
 }
 
+/// A property that holds only in the first state that shows `SOMETIMES[N]`.
 fn sometimes<const N: usize>() -> Property<ClusterModel> {
     Property::sometimes(SOMETIMES[N].name, |cluster, state| {
         let found = &cluster.found.sometimes[N];
@@ -222,6 +224,7 @@ fn transfers_leadership(bound: &Bound) -> bool {
 
 /// "At most one leader can be elected in a given term" (§5.2).
 fn election_safety(_: &ClusterModel, state: &ClusterState) -> bool {
+    // The leaders are sorted by term, so two of the same term would be neighbors.
     let mut pairs = state.history.leaders.array_windows();
     pairs.all(|[(term, _), (next_term, _)]| term != next_term)
 }
@@ -284,6 +287,7 @@ fn members_match_log(cluster: &ClusterModel, state: &ClusterState) -> bool {
             Some(committed) => snapshot.configuration == *committed,
             None => snapshot.last.index == Index(0) || snapshot.configuration == cluster.bound.initial_members(),
         };
+
         let entries = node.log().iter_from(snapshot.last.index.next());
         let latest = entries.filter_map(|(_, entry)| configuration_in(entry)).last();
         is_snapshot_right && node.configuration() == latest.unwrap_or(&snapshot.configuration)
@@ -298,11 +302,11 @@ fn configuration_in(entry: &Entry<u64>) -> Option<&Configuration> {
 }
 
 fn two_candidates_at_once(_: &ClusterModel, state: &ClusterState) -> bool {
-    let standing = |server: &&SharedServer| matches!(server.node.role(), Role::Candidate(_));
+    let is_candidate = |server: &&SharedServer| matches!(server.node.role(), Role::Candidate(_));
     let mut terms = state
         .servers
         .iter()
-        .filter(standing)
+        .filter(is_candidate)
         .map(|server| server.node.current_term());
     terms.next().is_some_and(|first| terms.any(|term| term == first))
 }

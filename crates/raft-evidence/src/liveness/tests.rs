@@ -1,0 +1,153 @@
+//! Tests that the liveness checker accepts what Raft allows and reports what it forbids.
+
+use raft_core::{Change, Reason, Rule};
+use raft_sim::{ClientId, Command, Config, EventId, EventKind};
+
+use super::*;
+
+const MS: u64 = 1_000;
+
+/// Runs a cluster in which server 1 campaigns first, carries out these commands at these milliseconds, and checks
+/// twenty seconds.
+fn check_cluster(config: Config, commands: &[(u64, Command)]) -> (Result<(), Outage>, LivenessChecker, World) {
+    let mut world = World::new(config, 1);
+    let mut checker = LivenessChecker::default();
+    let first = Command::TimeOut { server: NodeId(1) };
+    for (ms, command) in [(0, first)].iter().chain(commands) {
+        let verdict = checker.advance(&mut world, Instant(ms * MS));
+        if verdict.is_err() {
+            return (verdict, checker, world);
+        }
+        world.command(command, &mut checker);
+    }
+    let verdict = checker.advance(&mut world, Instant(20_000 * MS));
+    (verdict, checker, world)
+}
+
+fn cluster_of(servers: u64) -> Config {
+    Config {
+        servers,
+        ..Config::default()
+    }
+}
+
+/// Cuts the links from these servers to another one.
+fn deafen(to: NodeId, others: &[u64]) -> Vec<(u64, Command)> {
+    let cut = |&from: &u64| (0, Command::Cut { from: NodeId(from), to });
+    others.iter().map(cut).collect()
+}
+
+#[test]
+fn deaf_candidate_does_not_block_commits() {
+    for others in [&[2, 3][..], &[2, 3, 4, 5]] {
+        let config = cluster_of(others.len() as u64 + 1);
+        let (verdict, checker, world) = check_cluster(config, &deafen(NodeId(1), others));
+        assert_eq!(verdict, Ok(()));
+        assert!(checker.expects_commits());
+        assert!(world.properties().unwrap().committed().last_index() > Index(0));
+    }
+}
+
+#[test]
+fn a_removed_server_does_not_disturb_the_others() {
+    let change = |ms, change| (ms, Command::ChangeMembers { change });
+    let write = |ms: u64| (ms, Command::put(ClientId(1), "x", ms.to_string()));
+    let three = Configuration::new([1, 2, 3].map(NodeId));
+    for (config, commands) in [
+        (cluster_of(3), vec![change(1_000, Change::Remove(NodeId(3)))]),
+        (cluster_of(9), vec![change(1_000, Change::Replace(three))]),
+        (
+            cluster_of(5),
+            vec![
+                write(990),
+                change(1_000, Change::Remove(NodeId(3))),
+                write(1_001),
+                write(1_100),
+            ],
+        ),
+    ] {
+        let (verdict, checker, world) = check_cluster(config, &commands);
+        assert_eq!(verdict, Ok(()));
+        assert!(checker.is_led);
+        assert_eq!(world.leader(), Some(NodeId(1)));
+    }
+}
+
+#[test]
+fn other_timeouts_do_not_excuse_a_new_election() {
+    let mut world = World::new(cluster_of(3), 1);
+    let mut checker = LivenessChecker::default();
+    checker.advance(&mut world, Instant(2_000 * MS)).unwrap();
+
+    let slow = crate::swarm::slower(world.settings(), 10);
+    world.command(&Command::SetSettings(slow.into()), &mut checker);
+    checker.check(&world).unwrap();
+    assert!(checker.is_led);
+}
+
+#[test]
+fn transfer_during_membership_change_has_no_timeout() {
+    let four = Configuration::new([1, 2, 3, 4].map(NodeId));
+    // Server 2 or 3 is told to campaign before the other's answer commits the joint configuration.
+    for after_ms in [0, 10, 20, 30, 40, 60] {
+        for to in [NodeId(2), NodeId(3)] {
+            let change = Change::Replace(four.clone());
+            let commands = [
+                (1_000, Command::ChangeMembers { change }),
+                (1_000 + after_ms, Command::TransferLeadership { to }),
+            ];
+            let (verdict, checker, world) = check_cluster(cluster_of(3), &commands);
+            assert_eq!(verdict, Ok(()), "to {to}, {after_ms} ms after the change");
+            assert!(checker.is_led);
+            assert_eq!(world.leader(), Some(to));
+        }
+    }
+}
+
+/// Without the rule, each request of the server that receives nothing restarts the timers of all others.
+#[test]
+fn a_cluster_that_commits_nothing_is_reported() {
+    let mut config = cluster_of(3);
+    config.raft.rules = Rules::ALL.without(Rule::KeepTimerOnDeniedVote);
+    // Server 3 misses the write, so no server votes for it.
+    let mut commands = deafen(NodeId(3), &[1, 2]);
+    commands.push((1_000, Command::put(ClientId(1), "x", "1")));
+
+    assert_eq!(check_cluster(config, &commands).0, Err(Outage::NothingCommitted));
+}
+
+#[test]
+fn a_needless_timeout_is_reported() {
+    let (verdict, mut checker, world) = check_cluster(cluster_of(3), &[]);
+    assert_eq!(verdict, Ok(()));
+
+    // Pretend that a follower of the healthy leader has timed out.
+    let term = world.server(NodeId(2)).unwrap().node().unwrap().current_term().next();
+    checker.record(&Event {
+        id: EventId(0),
+        at: world.now(),
+        step: world.steps(),
+        cause: None,
+        reason: None,
+        missing_rule: None,
+        server: Some(NodeId(2)),
+        kind: EventKind::Because(Reason::ElectionTimedOut { term, waited_us: 0 }),
+    });
+
+    assert_eq!(checker.check(&world), Err(Outage::NeedlessTimeout));
+}
+
+#[test]
+fn a_group_has_a_majority_if_there_is_one() {
+    let mut world = World::new(cluster_of(5), 1);
+    let all = Configuration::new((1..=5).map(NodeId));
+    // Servers 4 and 5 receive from some of the others, and 3 does not receive from 4.
+    for (from, to) in [(1, 4), (1, 5), (2, 5), (4, 3), (5, 4)].map(|(from, to)| (NodeId(from), NodeId(to))) {
+        world.command(&Command::Cut { from, to }, &mut ());
+    }
+
+    assert_eq!(find_group(&world, &all), BTreeSet::from([1, 2, 3].map(NodeId)));
+    // For a configuration with two other servers.
+    let two = Configuration::new([2, 4].map(NodeId));
+    assert_eq!(find_group(&world, &two), BTreeSet::from([2, 4].map(NodeId)));
+}

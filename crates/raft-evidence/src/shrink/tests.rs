@@ -1,0 +1,195 @@
+//! Tests that shrinking keeps a history's problem and removes what is irrelevant to it.
+
+use raft_core::{Reason, Rule, Rules};
+use raft_sim::{ClientId, Code, Command, Event, EventKind, Moment, NodeId, Observer, Property, World};
+
+use super::*;
+use crate::campaign;
+use crate::report::report;
+use crate::reproduce::play_observed;
+use crate::script::{play_through, replay};
+
+/// A cluster of four in which two votes are enough, so both halves of a partition elect a leader. Many other things
+/// happen, too.
+fn noisy() -> Recording {
+    let mut config = Config {
+        servers: 4,
+        ..Config::default()
+    };
+    config.raft.rules = Rules::ALL.without(Rule::Majority);
+    config.network.loss_ppm = 1_000;
+    let mut script = TimedHistory {
+        config,
+        seed: 1,
+        commands: Vec::new(),
+    };
+
+    // The writes, the snapshots and the restart are noise. Only the partition matters.
+    let ms = |ms: u64| Instant(ms * 1_000);
+    for n in 0..40 {
+        let server = NodeId(n % 4 + 1);
+        script
+            .commands
+            .push((ms(100 * n + 1), Command::put(ClientId(1), "x", n.to_string())));
+        script
+            .commands
+            .push((ms(100 * n + 2), Command::TakeSnapshot { server }));
+    }
+    let groups = vec![vec![NodeId(1), NodeId(2)], vec![NodeId(3), NodeId(4)]];
+    script.commands.insert(0, (ms(0), Command::Partition { groups }));
+    for (at, command) in [
+        (ms(2_951), Command::Crash { server: NodeId(1) }),
+        (ms(2_952), Command::Restart { server: NodeId(1) }),
+    ] {
+        script.commands.push((at, command));
+    }
+    script.commands.sort_by_key(|&(at, _)| at);
+    play_through(&script, Instant(0)).0
+}
+
+#[test]
+fn a_noisy_recording_shrinks_to_one_command() {
+    let noisy = noisy();
+    let goal = Goal::Violates(Property::ElectionSafety);
+
+    let counterexample = shrink(&noisy, goal, Instant(10_000_000)).expect("two halves elect two leaders");
+
+    assert!(
+        counterexample.recording.commands.len() <= 1,
+        "{:?}",
+        counterexample.recording.commands
+    );
+    assert!(counterexample.recording.config.servers <= 4);
+    assert_eq!(counterexample.recording.config.network, Config::default().network);
+    let (_, world) = replay(&counterexample.recording, counterexample.moment);
+    assert_eq!(world.moment(), counterexample.moment);
+    let violation = world.properties().unwrap().violation(Property::ElectionSafety);
+    assert_eq!(violation.map(|violation| violation.at), Some(counterexample.moment.at));
+}
+
+/// A healthy cluster that can never elect a leader.
+fn cluster_without_a_leader(client_timeout_us: u64) -> Recording {
+    let mut config = Config {
+        servers: 3,
+        client_timeout_us,
+        ..Config::default()
+    };
+    config.raft.rules = Rules::ALL.without(Rule::EqualLogsMayWin);
+    let snapshot = Command::TakeSnapshot { server: NodeId(1) };
+    let script = TimedHistory {
+        config,
+        seed: 1,
+        commands: vec![
+            (Instant(0), Command::put(ClientId(1), "x", "1")),
+            (Instant(1_000), snapshot.clone()),
+            (Instant(2_000), snapshot),
+        ],
+    };
+    play_through(&script, Instant(0)).0
+}
+
+/// The number of retries makes no difference.
+#[test]
+fn no_answer_needs_the_full_liveness_timeout() {
+    for client_timeout_us in [100_000, 60_000_000] {
+        let recording = cluster_without_a_leader(client_timeout_us);
+        let liveness_us = World::new(recording.config.clone(), 1).liveness_timeout_us();
+        assert!(shrink(&recording, Goal::NoAnswer, Instant(liveness_us - 1)).is_none());
+        let counterexample = shrink(&recording, Goal::NoAnswer, Instant(liveness_us)).expect("a client waits");
+        assert_eq!(
+            counterexample.recording.commands.len(),
+            1,
+            "{:?}",
+            counterexample.recording.commands
+        );
+    }
+}
+
+#[test]
+fn not_healthy_reproduces_without_the_repair() {
+    let mut script = TimedHistory::of(&noisy());
+    let until = Instant(4_000_000);
+    assert!(shrink(&noisy(), Goal::NotHealthy, until).is_none());
+
+    // If all timeouts are equal, the cluster is never healthy.
+    script.config.raft.election_timeout_us_max = script.config.raft.election_timeout_us_min;
+    let (recording, world) = play_through(&script, until);
+    let healing = campaign::repairs(&world)
+        .into_iter()
+        .map(|repair| (world.moment(), repair));
+    let recording = Recording {
+        commands: recording.commands.iter().cloned().chain(healing).collect(),
+        ..recording
+    };
+
+    let counterexample = shrink(&recording, Goal::NotHealthy, until).expect("it is not healthy");
+    let (_, world) = replay(&counterexample.recording, counterexample.moment);
+    assert!(!world.is_healthy());
+    let fresh_world = World::new(counterexample.recording.config.clone(), 0);
+    assert_eq!(
+        counterexample.recording.commands.len(),
+        campaign::repairs(&fresh_world).len(),
+        "only the repair remains"
+    );
+}
+
+/// An observer with an assertion that fails at certain events.
+struct FailingAssertion(fn(&EventKind) -> bool);
+
+impl Observer for FailingAssertion {
+    fn observe(&mut self, event: Event) {
+        assert!(!(self.0)(&event.kind), "a failed assertion");
+    }
+}
+
+#[test]
+fn panic_in_a_step_is_reported_with_the_moment_before() {
+    check_panic(|kind| matches!(kind, EventKind::Because(Reason::Elected { .. })));
+}
+
+#[test]
+fn panic_in_a_command_is_reported_with_the_moment_before() {
+    check_panic(|kind| matches!(kind, EventKind::Commanded(Command::Crash { .. })));
+}
+
+/// Panics at the first event that matches `is_cause`, and checks that the counterexample ends just before it.
+fn check_panic(is_cause: fn(&EventKind) -> bool) {
+    let script = TimedHistory::of(&noisy());
+    let until = Instant(10_000_000);
+    let counterexample =
+        play_observed(&script, Goal::Panics, until, &mut FailingAssertion(is_cause)).expect("the assertion fails");
+
+    let has_cause = |events: &[Event]| events.iter().any(|event| is_cause(&event.kind));
+    let (events, world) = replay(&counterexample.recording, counterexample.moment);
+    assert!(!has_cause(&events), "it ends before the failing step");
+    let next = Moment {
+        step: counterexample.moment.step + 1,
+        ..counterexample.moment
+    };
+    assert!(
+        has_cause(&replay(&counterexample.recording, next).0),
+        "and the next one fails"
+    );
+
+    // The report's link opens that moment.
+    let report = report(&counterexample);
+    let code = report.rsplit('#').next().expect("the last line is a link");
+    let code = Code::decode(code.trim()).expect("which can be read");
+    assert_eq!(
+        (&code.recording, code.moment),
+        (&counterexample.recording, world.moment())
+    );
+    assert!(code.matches(world.trace_hash()));
+
+    // Shrinking it again does not play beyond that moment.
+    let script = TimedHistory::of(&counterexample.recording);
+    let until = counterexample.moment.at;
+    let replayed = play_observed(&script, Goal::Panics, until, &mut FailingAssertion(is_cause));
+    assert!(replayed.is_some());
+}
+
+#[test]
+fn a_history_without_the_problem_is_not_shrunk() {
+    let goal = Goal::Violates(Property::LogMatching);
+    assert!(shrink(&noisy(), goal, Instant(10_000_000)).is_none());
+}
