@@ -3,6 +3,9 @@
 //! A picture shows its figure after running the commands in `data-picture`, or else the exercise's commands. Drawing
 //! fails if an exercise does not have exactly one right choice, or if a command button depends on what the reader did
 //! before.
+//!
+//! A figure is a scenario in the tutorial's HTML. Its buttons and exercises control it with commands such as `--reset
+//! --do=… --until=…`, which the browser normally runs. This module runs them on a [`Session`] instead.
 
 mod markup;
 
@@ -49,6 +52,7 @@ fn picture(figure: &Figure, lang: Lang) -> Result<String, String> {
         check_button(figure, commands, lang).map_err(|why| format!("`{commands}`: {why}"))?;
     }
 
+    // Each choice is a condition, and exactly one must hold after the exercise's commands.
     let mut session = play(figure, figure.exercise.as_deref(), lang)?;
     let mut right = 0;
     for choice in &figure.choices {
@@ -105,27 +109,35 @@ fn play(figure: &Figure, commands: Option<&str>, lang: Lang) -> Result<Session, 
     session.update(Action::Pause);
 
     for command in commands.unwrap_or_default().split("--").map(str::trim) {
-        match command.split_once('=') {
-            Some(("do", instruction)) => {
-                session.perform(instruction).map_err(|why| why.text(lang))?;
-                session.update(Action::Play);
-            }
-            Some(("until", goal)) => {
-                session.stop_when(goal).map_err(|why| why.text(lang))?;
-                session.update(Action::Play);
-                (0..FRAMES_MAX).for_each(|_| session.tick(FRAME_US));
-                if session.take_wait() != Some(Wait::Reached) {
-                    return Err(format!("`{goal}` does not come true in time"));
-                }
-            }
-            Some(("skip-to", goal)) => session.skip_to(goal).map_err(|why| why.text(lang))?,
-            Some(("highlight", targets)) => drop(Highlight::parse(targets).map_err(|why| why.text(lang))?),
-            Some(("speed", _)) => {}
-            None if matches!(command, "" | "reset") => {}
-            _ => return Err(format!("only the browser knows the command `--{command}`")),
-        }
+        run_command(&mut session, command, lang)?;
     }
     Ok(session)
+}
+
+/// Runs one command, given without its leading `--`.
+fn run_command(session: &mut Session, command: &str, lang: Lang) -> Result<(), String> {
+    match command.split_once('=') {
+        Some(("do", instruction)) => {
+            session.perform(instruction).map_err(|why| why.text(lang))?;
+            session.update(Action::Play);
+        }
+        Some(("until", goal)) => {
+            session.stop_when(goal).map_err(|why| why.text(lang))?;
+            session.update(Action::Play);
+            (0..FRAMES_MAX).for_each(|_| session.tick(FRAME_US));
+            if session.take_wait() != Some(Wait::Reached) {
+                return Err(format!("`{goal}` does not come true in time"));
+            }
+        }
+        Some(("skip-to", goal)) => session.skip_to(goal).map_err(|why| why.text(lang))?,
+
+        // These leave the session as it is. A highlight is only validated here.
+        Some(("highlight", targets)) => drop(Highlight::parse(targets).map_err(|why| why.text(lang))?),
+        Some(("speed", _)) => {}
+        None if matches!(command, "" | "reset") => {}
+        _ => return Err(format!("only the browser knows the command `--{command}`")),
+    }
+    Ok(())
 }
 
 #[cfg(test)]

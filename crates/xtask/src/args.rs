@@ -1,5 +1,8 @@
 //! The command line: every command with its options and help texts. `clap` parses it.
 
+#[cfg(test)]
+pub(crate) mod tests;
+
 use std::ffi::OsString;
 use std::path::PathBuf;
 
@@ -15,6 +18,51 @@ use crate::{
 
 /// Carries out a command.
 pub(crate) type CommandFn = fn(&Flags) -> TaskResult;
+
+/// Parses the words after `cargo xtask`. A request for help is an `Error` too, with exit code 0.
+pub(crate) fn parse(mut words: Vec<OsString>) -> Result<(CommandFn, Flags), Error> {
+    let asks_for_help = |word: &OsString| ["help", "--help", "-h"].iter().any(|help| word == help);
+    if words.is_empty() {
+        words.push("--help".into());
+    } else if words[1..].iter().any(asks_for_help) {
+        // `clap` would report a mistake before the `--help`, and does not know `serve help`.
+        words.splice(1.., ["--help".into()]);
+    }
+
+    let mut command_line = command_line();
+    let mut matches = command_line
+        .try_get_matches_from_mut(&words)
+        .map_err(|error| with_full_help(error, &mut command_line, &words[0]))?;
+
+    let (name, flags) = matches.remove_subcommand().expect("a subcommand is required");
+    let command = commands().into_iter().find(|(command, _)| command.get_name() == name);
+    let (_, run) = command.expect("clap accepts only these commands");
+    Ok((run, flags))
+}
+
+/// Lists all options, or all commands, where `clap` would only show the usage.
+fn with_full_help(mut error: Error, command_line: &mut Command, name: &OsString) -> Error {
+    if error.get(ContextKind::Usage).is_some() {
+        let command = name.to_str().and_then(|name| command_line.find_subcommand_mut(name));
+        let help = match command {
+            Some(command) => command.render_help(),
+            None => command_line.render_help(),
+        };
+        error.insert(ContextKind::Usage, ContextValue::StyledStr(help));
+    }
+    error
+}
+
+fn command_line() -> Command {
+    Command::new("xtask")
+        .bin_name("cargo xtask")
+        .about("Development commands for the Raft Playground. Each command installs the tools it needs.")
+        .after_help("Run `cargo xtask <COMMAND> --help` to see a command's options.")
+        .no_binary_name(true)
+        .subcommand_required(true)
+        .args_override_self(true)
+        .subcommands(commands().into_iter().map(|(command, _)| command))
+}
 
 /// The commands, in the order in which `cargo xtask` lists them.
 fn commands() -> Vec<(Command, CommandFn)> {
@@ -344,231 +392,5 @@ fn address(text: &str) -> Result<String, String> {
         Ok(text.to_owned())
     } else {
         Err("the URL must begin with https://".to_owned())
-    }
-}
-
-fn command_line() -> Command {
-    Command::new("xtask")
-        .bin_name("cargo xtask")
-        .about("Development commands for the Raft Playground. Each command installs the tools it needs.")
-        .after_help("Run `cargo xtask <COMMAND> --help` to see a command's options.")
-        .no_binary_name(true)
-        .subcommand_required(true)
-        .args_override_self(true)
-        .subcommands(commands().into_iter().map(|(command, _)| command))
-}
-
-/// Parses the words after `cargo xtask`. A request for help is an `Error` too, with exit code 0.
-pub(crate) fn parse(mut words: Vec<OsString>) -> Result<(CommandFn, Flags), Error> {
-    let asks_for_help = |word: &OsString| ["help", "--help", "-h"].iter().any(|help| word == help);
-    if words.is_empty() {
-        words.push("--help".into());
-    } else if words[1..].iter().any(asks_for_help) {
-        // `clap` would report a mistake before the `--help`, and does not know `serve help`.
-        words.splice(1.., ["--help".into()]);
-    }
-    let mut command_line = command_line();
-    let mut matches = command_line
-        .try_get_matches_from_mut(&words)
-        .map_err(|error| with_full_help(error, &mut command_line, &words[0]))?;
-    let (name, flags) = matches.remove_subcommand().expect("a subcommand is required");
-    let command = commands().into_iter().find(|(command, _)| command.get_name() == name);
-    let (_, run) = command.expect("clap accepts only these commands");
-    Ok((run, flags))
-}
-
-/// Lists all options, or all commands, where `clap` would only show the usage.
-fn with_full_help(mut error: Error, command_line: &mut Command, name: &OsString) -> Error {
-    if error.get(ContextKind::Usage).is_some() {
-        let command = name.to_str().and_then(|name| command_line.find_subcommand_mut(name));
-        let help = match command {
-            Some(command) => command.render_help(),
-            None => command_line.render_help(),
-        };
-        error.insert(ContextKind::Usage, ContextValue::StyledStr(help));
-    }
-    error
-}
-
-#[cfg(test)]
-pub(crate) mod tests {
-    use super::*;
-
-    fn parse(line: &str) -> Result<(CommandFn, Flags), Error> {
-        super::parse(line.split_whitespace().map(OsString::from).collect())
-    }
-
-    pub(crate) fn flags(line: &str) -> Flags {
-        match parse(line) {
-            Ok((_, flags)) => flags,
-            Err(answer) => panic!("`{line}` was not accepted: {answer}"),
-        }
-    }
-
-    fn error(line: &str) -> String {
-        match parse(line) {
-            Err(error) if error.exit_code() == 2 => error.to_string(),
-            Err(help) => panic!("`{line}` was taken for a request for help: {help}"),
-            Ok(_) => panic!("`{line}` was accepted"),
-        }
-    }
-
-    fn help(line: &str) -> String {
-        match parse(line) {
-            Err(help) if help.exit_code() == 0 => help.to_string(),
-            _ => panic!("`{line}` did not give help"),
-        }
-    }
-
-    #[test]
-    fn declarations_are_consistent() {
-        command_line().debug_assert();
-    }
-
-    /// The commands that these files of the repository give, each without `cargo xtask`.
-    fn commands_in(folder: &str) -> Vec<String> {
-        let files = crate::files::read(&crate::process::root().join(folder)).expect("a folder of the repository");
-        let texts = files
-            .into_values()
-            .filter_map(|content| String::from_utf8(content).ok());
-        let text: String = texts.collect();
-        let lines = text.lines().filter(|line| !line.trim_start().starts_with('#'));
-        let rests = lines.flat_map(|line| line.split("cargo xtask ").skip(1));
-        let command = |rest: &str| rest.split(['`', '#']).next().unwrap_or_default().trim().to_owned();
-        rests.map(command).collect()
-    }
-
-    #[test]
-    fn a_workflow_runs_every_command() {
-        let run = [commands_in(".github/workflows"), commands_in(".ci")].concat();
-        let listed = commands().into_iter().filter(|(command, _)| !command.is_hide_set());
-        let names = listed.map(|(command, _)| command.get_name().to_owned());
-        for name in names.chain(["bench --browser", "fuzz core", "fuzz code"].map(str::to_owned)) {
-            let is_it = |line: &String| format!("{line} ").starts_with(&format!("{name} "));
-            assert!(run.iter().any(is_it), "no workflow runs `cargo xtask {name}`");
-        }
-    }
-
-    #[test]
-    fn every_command_in_the_manual_is_accepted() {
-        let documented = commands_in("docs");
-        assert!(documented.len() > 30, "{documented:?}");
-        for line in documented.iter().filter(|line| !line.starts_with("COMMAND")) {
-            // Running text names a command without its file.
-            if let Err(error) = parse(line) {
-                assert_eq!(error.kind(), clap::error::ErrorKind::MissingRequiredArgument, "{line}");
-            }
-        }
-    }
-
-    #[test]
-    fn help_without_a_command_lists_all_commands() {
-        for line in ["", "help", "--help", "-h"] {
-            let text = help(line);
-            for (command, _) in commands().iter().filter(|(command, _)| !command.is_hide_set()) {
-                let about = command.get_about().expect("each command has a text").to_string();
-                assert!(text.contains(&about), "{text}");
-            }
-        }
-    }
-
-    #[test]
-    fn help_for_a_command_lists_its_options() {
-        for line in [
-            "serve --help",
-            "serve -h",
-            "serve help",
-            "help serve",
-            "serve --prot 1 --help",
-        ] {
-            assert!(help(line).contains("--port <N>"), "{line}");
-        }
-        assert!(!help("build -h").contains("--port"));
-        assert!(help("play --help").contains("<FILE>"));
-    }
-
-    #[test]
-    fn options_take_a_space_or_an_equals_sign() {
-        assert_eq!(flags("serve --port 9000").get_one("port"), Some(&9000_u16));
-        assert_eq!(flags("serve --port=9000").get_one("port"), Some(&9000_u16));
-        assert_eq!(flags("fuzz --seconds 9").get_one("seconds"), Some(&9_u64));
-        assert_eq!(flags("serve").get_one::<u16>("port"), None);
-        assert!(flags("bench --browser").get_flag("browser"));
-        assert!(!flags("bench").get_flag("browser"));
-    }
-
-    #[test]
-    fn a_repeated_option_replaces_the_earlier_one() {
-        assert_eq!(flags("serve --port 1 --port 2").get_one("port"), Some(&2_u16));
-        assert!(flags("bench --browser --browser").get_flag("browser"));
-    }
-
-    #[test]
-    fn play_takes_one_file_before_or_after_options() {
-        for line in ["play a=1.raft --seed 7", "play --seed 7 a=1.raft"] {
-            assert_eq!(flags(line).get_one("file"), Some(&PathBuf::from("a=1.raft")), "{line}");
-            assert_eq!(flags(line).get_one("seed"), Some(&7_u64), "{line}");
-        }
-        assert!(error("play --seed 7").contains("cargo xtask play my.raft"));
-        assert!(error("play a b").contains("'b'"));
-        assert!(error("play a --speed").contains("'--speed'"));
-    }
-
-    #[test]
-    fn an_unknown_command_is_named_and_all_commands_are_listed() {
-        let text = error("bild");
-        assert!(text.contains("'bild'") && text.contains("'build'"), "{text}");
-        assert!(text.contains("screenshots"), "{text}");
-    }
-
-    #[test]
-    fn an_unknown_option_is_named_and_all_options_are_listed() {
-        let text = error("play a --al-rules");
-        assert!(
-            text.contains("'--al-rules'") && text.contains("'--all-rules'"),
-            "{text}"
-        );
-        assert!(text.contains("--port <N>"), "{text}");
-        assert!(error("build now").contains("'now'"));
-    }
-
-    #[test]
-    fn a_wrong_value_is_explained() {
-        assert!(error("serve --port").contains("a value is required for '--port <N>'"));
-        for port in ["0", "65536", "-1", "http"] {
-            let text = error(&format!("serve --port {port}"));
-            assert!(text.contains(&format!("'{port}' for '--port <N>'")), "{text}");
-        }
-        assert!(error("package --page example.org").contains("must begin with https://"));
-        assert!(error("fuzz --seconds 0").contains("0 is not in 1..=65535"));
-        assert!(error("bench --browser=yes").contains("unexpected value 'yes' for '--browser'"));
-    }
-
-    #[test]
-    fn fuzz_either_simulates_clusters_or_runs_one_fuzzer() {
-        for line in [
-            "fuzz",
-            "fuzz core --seconds 9",
-            "fuzz code",
-            "fuzz --seeds 9 --from 3 --jobs 256",
-            "fuzz --seconds 9",
-        ] {
-            flags(line);
-        }
-        for line in [
-            "fuzz core code",
-            "fuzz code --seeds 9",
-            "fuzz --jobs 2 core",
-            "fuzz --seeds 9 --seconds 9",
-            "fuzz --jobs 0",
-            "fuzz --jobs 257",
-        ] {
-            error(line);
-        }
-        let text = error("fuzz --seeds 9 --seconds 9");
-        assert!(
-            text.contains("'--seeds <N>'") && text.contains("'--seconds <N>'"),
-            "{text}"
-        );
     }
 }

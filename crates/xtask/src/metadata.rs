@@ -32,10 +32,10 @@ pub(crate) struct Package {
     pub(crate) dependencies: Vec<String>,
 }
 
-/// A dependency: package id `by` uses package id `of`.
+/// An edge in the dependency graph, between two package IDs.
 pub(crate) struct DependencyEdge {
-    pub(crate) by: String,
-    pub(crate) of: String,
+    pub(crate) dependent: String,
+    pub(crate) dependency: String,
     /// Whether it is used for more than tests and the build script.
     pub(crate) is_normal: bool,
 }
@@ -87,11 +87,11 @@ impl Metadata {
     /// All direct and indirect dependencies of one of our packages, without those of tests and build scripts.
     pub(crate) fn compiled_into(&self, name: &str) -> impl Iterator<Item = &Package> {
         let start = self.ours().filter(|package| package.name == name);
-        let mut open: Vec<&str> = start.map(|package| package.id.as_str()).collect();
+        let mut to_visit: Vec<&str> = start.map(|package| package.id.as_str()).collect();
         let mut seen = BTreeSet::new();
-        while let Some(id) = open.pop() {
-            let next = self.uses.iter().filter(|edge| edge.is_normal && edge.by == id);
-            open.extend(next.map(|edge| edge.of.as_str()).filter(|id| seen.insert(*id)));
+        while let Some(id) = to_visit.pop() {
+            let next = self.uses.iter().filter(|edge| edge.is_normal && edge.dependent == id);
+            to_visit.extend(next.map(|edge| edge.dependency.as_str()).filter(|id| seen.insert(*id)));
         }
         let is_seen = move |package: &&Package| seen.contains(package.id.as_str());
         self.packages.iter().filter(is_seen)
@@ -106,11 +106,11 @@ pub(crate) fn npm_libraries() -> Result<Vec<Package>, String> {
     let lock: Value = serde_json::from_slice(&lock).map_err(|error| format!("web/package-lock.json: {error}"))?;
 
     let all = lock["packages"].as_object().into_iter().flatten();
-    let libraries = all.filter(|(path, about)| !path.is_empty() && about["dev"] != true);
-    let library = |(path, about): (&String, &Value)| Package {
+    let libraries = all.filter(|(path, details)| !path.is_empty() && details["dev"] != true);
+    let library = |(path, details): (&String, &Value)| Package {
         name: path.replace("node_modules/", ""),
-        version: about["version"].as_str().unwrap_or_default().to_owned(),
-        license: about["license"].as_str().map(str::to_owned),
+        version: details["version"].as_str().unwrap_or_default().to_owned(),
+        license: details["license"].as_str().map(str::to_owned),
         folder: web.join(path),
         ..Package::default()
     };
@@ -119,8 +119,8 @@ pub(crate) fn npm_libraries() -> Result<Vec<Package>, String> {
 
 fn uses(node: &Node) -> impl Iterator<Item = DependencyEdge> {
     node.deps.iter().map(|NodeDep { pkg, dep_kinds, .. }| DependencyEdge {
-        by: node.id.repr.clone(),
-        of: pkg.repr.clone(),
+        dependent: node.id.repr.clone(),
+        dependency: pkg.repr.clone(),
         is_normal: dep_kinds.iter().any(|info| info.kind == DependencyKind::Normal),
     })
 }
@@ -154,7 +154,7 @@ mod tests {
         let json = metadata.packages.iter().find(|package| package.name == "serde_json");
         let json = json.expect("a dependency");
         assert!(!json.is_ours);
-        let edge = |edge: &&DependencyEdge| edge.by == xtask.id && edge.of == json.id;
+        let edge = |edge: &&DependencyEdge| edge.dependent == xtask.id && edge.dependency == json.id;
         assert!(metadata.uses.iter().find(edge).expect("a resolved edge").is_normal);
     }
 }

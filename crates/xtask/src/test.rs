@@ -38,16 +38,30 @@ pub(crate) fn run(flags: &Flags) -> TaskResult {
         throttle: flags.get_one("throttle").copied().unwrap_or(1),
         repeat: flags.get_one("repeat").copied().unwrap_or(1),
     };
+    run_stages(&stages, setup, &mut report);
+
+    say::step("summary");
+    say::line(&report.table());
+    if flags.get_flag("quick") {
+        say::line(&quick_run_note());
+    }
+    say::line(&report.totals());
+    report.outcome()
+}
+
+/// Runs the stages in order, and adds their results to the report.
+fn run_stages(stages: &[&Stage], setup: &Setup, report: &mut Report) {
     thread::scope(|scope| {
         // The page is built during the native stages, because much of its build can use only one core.
         let mut build = None;
         if let Some(stage) = stages
             .iter()
-            .find(|stage| stage.name == PAGE_BUILD && report.obstacle(stage).is_none())
+            .find(|stage| stage.name == PAGE_BUILD && report.why_unrunnable(stage).is_none())
         {
             build = Some(scope.spawn(|| Verdict::of(stage, setup)));
         }
-        for stage in &stages {
+
+        for stage in stages {
             report.add(stage, || {
                 if stage.name == PAGE_BUILD
                     && let Some(build) = build.take()
@@ -59,14 +73,6 @@ pub(crate) fn run(flags: &Flags) -> TaskResult {
             });
         }
     });
-
-    say::step("summary");
-    say::line(&report.table());
-    if flags.get_flag("quick") {
-        say::line(&left_out());
-    }
-    say::line(&report.totals());
-    report.outcome()
 }
 
 /// `--native` and `--browser` together mean the same as neither.
@@ -84,7 +90,7 @@ fn chosen_suites(flags: &Flags) -> &'static [Suite] {
     }
 }
 
-fn left_out() -> String {
+fn quick_run_note() -> String {
     let (quick, others): (Vec<&Stage>, Vec<&Stage>) = STAGES
         .iter()
         .partition(|stage| matches!(stage.suite, Suite::QuickNative | Suite::Journeys));
@@ -119,7 +125,7 @@ mod tests {
 
     #[test]
     fn the_quick_run_names_only_what_it_left_out() {
-        let note = left_out();
+        let note = quick_run_note();
         assert!(
             note.contains("packaged core") && note.contains("Firefox tests"),
             "{note}"

@@ -96,15 +96,15 @@ const RANDOMNESS: &str = "getrandom";
 pub(super) fn problems(metadata: &Metadata) -> Vec<String> {
     let mut problems: Vec<String> = metadata
         .ours()
-        .flat_map(|package| manifest(package, metadata))
+        .flat_map(|package| forbidden_dependencies(package, metadata))
         .collect();
-    problems.extend(core(metadata));
-    problems.extend(randomness(metadata));
+    problems.extend(unlisted_core_dependencies(metadata));
+    problems.extend(uses_of_randomness(metadata));
     problems
 }
 
 /// Forbidden dependencies between our packages.
-fn manifest(package: &Package, metadata: &Metadata) -> Vec<String> {
+fn forbidden_dependencies(package: &Package, metadata: &Metadata) -> Vec<String> {
     let name = &package.name;
     let Some((_, allowed)) = MAY_USE.iter().find(|(member, _)| member == name) else {
         return vec![format!("`{name}` is missing from MAY_USE")];
@@ -117,7 +117,7 @@ fn manifest(package: &Package, metadata: &Metadata) -> Vec<String> {
         .collect()
 }
 
-fn core(metadata: &Metadata) -> Vec<String> {
+fn unlisted_core_dependencies(metadata: &Metadata) -> Vec<String> {
     let compiled = compiled_into("raft-core", metadata);
     let wrong = compiled
         .into_iter()
@@ -127,7 +127,7 @@ fn core(metadata: &Metadata) -> Vec<String> {
         .collect()
 }
 
-fn randomness(metadata: &Metadata) -> Vec<String> {
+fn uses_of_randomness(metadata: &Metadata) -> Vec<String> {
     let mut problems = Vec::new();
     for package in metadata.ours().filter(|package| package.name != "web") {
         if package.dependencies.iter().any(|name| name == RANDOMNESS) {
@@ -173,8 +173,8 @@ mod tests {
                 ..Package::default()
             });
             metadata.uses.extend(used.iter().map(|name| DependencyEdge {
-                by: user.to_owned(),
-                of: name.trim_end_matches('*').to_owned(),
+                dependent: user.to_owned(),
+                dependency: name.trim_end_matches('*').to_owned(),
                 is_normal: !name.ends_with('*'),
             }));
         }

@@ -1,4 +1,7 @@
 //! Checks that the modules of a crate import only from lower layers.
+//!
+//! The check reads the source as text. It takes the first name after each `crate::` as an import, and ignores comments
+//! and tests.
 
 use std::fs;
 use std::path::Path;
@@ -38,22 +41,31 @@ pub(super) fn problems() -> Result<Vec<String>, String> {
             ));
         }
 
-        for (index, layer) in layers.iter().enumerate() {
-            let mut files = Vec::new();
-            collect(&folder.join(layer), &mut files)?;
-            let file = folder.join(format!("{layer}.rs"));
-            if file.exists() {
-                files.push(file);
-            }
-            if files.is_empty() {
-                problems.push(format!("{}: there is no module `{layer}`", folder.display()));
-            }
-            for file in files {
-                let text = fs::read_to_string(&file).map_err(|error| format!("{}: {error}", file.display()))?;
-                let found = wrong(&text, layers, index);
-                problems.extend(found.into_iter().map(|problem| format!("{}{problem}", file.display())));
-            }
+        for index in 0..layers.len() {
+            problems.extend(layer_problems(&folder, layers, index)?);
         }
+    }
+    Ok(problems)
+}
+
+/// Checks all files of the module `layers[index]` in a crate's source folder.
+fn layer_problems(folder: &Path, layers: &[&str], index: usize) -> Result<Vec<String>, String> {
+    let layer = layers[index];
+    let mut files = Vec::new();
+    collect_sources(&folder.join(layer), &mut files)?;
+    let file = folder.join(format!("{layer}.rs"));
+    if file.exists() {
+        files.push(file);
+    }
+
+    let mut problems = Vec::new();
+    if files.is_empty() {
+        problems.push(format!("{}: there is no module `{layer}`", folder.display()));
+    }
+    for file in files {
+        let text = fs::read_to_string(&file).map_err(|error| format!("{}: {error}", file.display()))?;
+        let found = violations(&text, layers, index);
+        problems.extend(found.into_iter().map(|problem| format!("{}{problem}", file.display())));
     }
     Ok(problems)
 }
@@ -65,7 +77,7 @@ fn modules(text: &str) -> impl Iterator<Item = &str> {
 }
 
 /// Collects the source files in a folder, without `*tests.rs`: tests may import everything.
-fn collect(folder: &Path, files: &mut Vec<std::path::PathBuf>) -> Result<(), String> {
+fn collect_sources(folder: &Path, files: &mut Vec<std::path::PathBuf>) -> Result<(), String> {
     if !folder.is_dir() {
         return Ok(());
     }
@@ -73,7 +85,7 @@ fn collect(folder: &Path, files: &mut Vec<std::path::PathBuf>) -> Result<(), Str
     for entry in entries {
         let path = entry.map_err(|error| error.to_string())?.path();
         if path.is_dir() {
-            collect(&path, files)?;
+            collect_sources(&path, files)?;
         } else if path.extension().is_some_and(|extension| extension == "rs")
             && !path.to_string_lossy().ends_with("tests.rs")
         {
@@ -84,7 +96,7 @@ fn collect(folder: &Path, files: &mut Vec<std::path::PathBuf>) -> Result<(), Str
 }
 
 /// The lines of a module that import from a higher layer or use a reserved type.
-fn wrong(text: &str, layers: &[&str], index: usize) -> Vec<String> {
+fn violations(text: &str, layers: &[&str], index: usize) -> Vec<String> {
     let layer = layers[index];
     let mut problems = Vec::new();
     // The tests at the end of a file may import everything.
@@ -95,6 +107,7 @@ fn wrong(text: &str, layers: &[&str], index: usize) -> Vec<String> {
         let imported = modules_of_crate(code, &mut open_braces);
         let higher = layers[index + 1..].iter().filter(|other| imported.contains(other));
         problems.extend(higher.map(|other| format!(":{}: `{layer}` imports `{other}`, a higher layer", number + 1)));
+
         for (name, allowed) in RESERVED {
             if words(code).any(|word| word == *name) && !allowed.contains(&layer) {
                 let allowed = allowed.join(", ");
@@ -137,15 +150,15 @@ fn modules_of_crate<'a>(code: &'a str, open_braces: &mut usize) -> Vec<&'a str> 
 
 /// Adds the first word of each item in `crate::{…}` to `found`. Returns the rest of the line if the group ends in it.
 fn read_group<'a>(code: &'a str, open_braces: &mut usize, found: &mut Vec<&'a str>) -> Option<&'a str> {
-    let mut is_start = true;
+    let mut is_item_start = true;
     for (at, letter) in code.char_indices() {
         match letter {
             '{' => *open_braces += 1,
             '}' => *open_braces -= 1,
-            ',' => is_start = true,
-            _ if is_start && *open_braces == 1 && letter.is_alphabetic() => {
+            ',' => is_item_start = true,
+            _ if is_item_start && *open_braces == 1 && letter.is_alphabetic() => {
                 found.extend(words(&code[at..]).next());
-                is_start = false;
+                is_item_start = false;
             }
             _ => {}
         }
@@ -169,6 +182,8 @@ mod tests {
             found("use crate::{model::{Scene, Log}, session, view::Builder}; crate::layout::x()"),
             ["model", "session", "view", "layout"]
         );
+
+        // One import that spans five lines.
         assert_eq!(found("use crate::{"), [""; 0]);
         assert_eq!(found("    explain, palette::{"), ["explain", "palette"]);
         assert_eq!(found("        session,"), [""; 0]);
@@ -185,8 +200,8 @@ mod tests {
                     // crate::session\n\
                     #[cfg(test)]\n\
                     use crate::session;\n";
-        assert_eq!(wrong(text, &layers, 2), [] as [String; 0]);
-        let found = wrong(text, &layers, 1);
+        assert_eq!(violations(text, &layers, 2), [] as [String; 0]);
+        let found = violations(text, &layers, 1);
         assert_eq!(found, [":2: `view` imports `session`, a higher layer"]);
     }
 

@@ -22,6 +22,7 @@ struct Row {
     verdict: Verdict,
 }
 
+/// A stage's result. `NotRun` counts as a failure, but `Skipped` does not.
 pub(super) enum Verdict {
     Passed(Duration),
     Failed(Duration, String),
@@ -40,7 +41,7 @@ impl<'a> Report<'a> {
     /// The rows for the tests that this machine cannot run, which are known before any stage starts.
     pub(super) fn forecast(&self, stages: &[&Stage]) -> String {
         let row = |stage: &&Stage| {
-            let verdict = self.obstacle(stage).or_else(|| self.gap(stage))?;
+            let verdict = self.why_unrunnable(stage).or_else(|| self.skipped_part(stage))?;
             Some(Row::new(stage, verdict).to_string())
         };
         stages.iter().filter_map(row).collect()
@@ -48,17 +49,17 @@ impl<'a> Report<'a> {
 
     /// Adds a stage's result. Calls `run` only if the stage can run.
     pub(super) fn add(&mut self, stage: &Stage, run: impl FnOnce() -> Verdict) {
-        if let Some(verdict) = self.obstacle(stage).or_else(|| self.failed_dependency(stage)) {
+        if let Some(verdict) = self.why_unrunnable(stage).or_else(|| self.failed_dependency(stage)) {
             self.rows.push(Row::new(stage, verdict));
         } else {
             self.rows.push(Row::new(stage, run()));
             self.rows
-                .extend(self.gap(stage).map(|verdict| Row::new(stage, verdict)));
+                .extend(self.skipped_part(stage).map(|verdict| Row::new(stage, verdict)));
         }
     }
 
     /// The verdict on a stage that this machine cannot run at all.
-    pub(super) fn obstacle(&self, stage: &Stage) -> Option<Verdict> {
+    pub(super) fn why_unrunnable(&self, stage: &Stage) -> Option<Verdict> {
         let mut reasons = Vec::from_iter(stage.toolchain.and_then(Toolchain::absence));
         for tool in stage.needs.concat() {
             match tool.find_in(self.missing) {
@@ -79,7 +80,7 @@ impl<'a> Report<'a> {
     }
 
     /// The verdict on the tests that a stage has to leave out.
-    fn gap(&self, stage: &Stage) -> Option<Verdict> {
+    fn skipped_part(&self, stage: &Stage) -> Option<Verdict> {
         let missing = stage
             .some_tests_need
             .iter()

@@ -11,6 +11,7 @@ use crate::{bench, browser, native, package, page, say, site, size};
 pub(super) struct Stage {
     pub(super) name: &'static str,
     pub(super) suite: Suite,
+    /// Groups of tools. The stage runs only if all of them are installed.
     pub(super) needs: &'static [&'static [&'static Tool]],
     /// If one of these is missing, the stage runs without the tests that need it.
     pub(super) some_tests_need: &'static [&'static Tool],
@@ -62,8 +63,8 @@ pub(super) const PAGE_BUILD: &str = "page build";
 const FEWER_SEEDS: &[(&str, &str)] = &[("QUICK_TESTS", "1"), ("CLAIM_SEEDS", "12"), ("PROPTEST_CASES", "100")];
 
 pub(super) const STAGES: &[Stage] = &[
-    Stage::new("native tests", Suite::QuickNative, |_| crates(FEWER_SEEDS)),
-    Stage::new("native tests", Suite::Native, |_| crates(&[])),
+    Stage::new("native tests", Suite::QuickNative, |_| test_crates(FEWER_SEEDS)),
+    Stage::new("native tests", Suite::Native, |_| test_crates(&[])),
     Stage {
         toolchain: Some(&PYTHON),
         ..Stage::new("Python tests", Suite::Native, |_| PYTHON.test())
@@ -82,9 +83,9 @@ pub(super) const STAGES: &[Stage] = &[
     },
     Stage {
         needs: &[&[&tools::BARE_METAL_TARGET]],
-        ..Stage::new("no_std build", Suite::Native, |_| bare_metal())
+        ..Stage::new("no_std build", Suite::Native, |_| build_without_std())
     },
-    Stage::new("packaged core", Suite::Native, |_| packaged()),
+    Stage::new("packaged core", Suite::Native, |_| test_packaged_core()),
     Stage {
         needs: &[tools::FOR_PAGE],
         ..Stage::new(PAGE_BUILD, Suite::Journeys, |_| {
@@ -115,7 +116,7 @@ pub(super) const STAGES: &[Stage] = &[
         some_tests_need: &[&tools::CHINESE_FONT],
         after: Some(PAGE_BUILD),
         ..Stage::new("Chromium tests", Suite::Browser, |setup| {
-            chromium(script("test", "about 10 minutes", setup)?, setup, &[])
+            chromium(e2e_script("test", "about 10 minutes", setup)?, setup, &[])
         })
     },
     Stage {
@@ -123,14 +124,14 @@ pub(super) const STAGES: &[Stage] = &[
         some_tests_need: &[&tools::CHINESE_FONT],
         after: Some(PAGE_BUILD),
         ..Stage::new("Firefox tests", Suite::Browser, |setup| {
-            playwright("firefox", script("test", "about 2 minutes", setup)?, &[])
+            playwright("firefox", e2e_script("test", "about 2 minutes", setup)?, &[])
         })
     },
     Stage {
         needs: &[&[&tools::BROWSER_TESTS, &tools::JAVASCRIPT_CHECKS, &tools::PACKAGE_TESTS]],
         some_tests_need: &[&tools::CHROMIUM, &tools::FIREFOX, &tools::GIT],
         after: Some(PAGE_BUILD),
-        ..Stage::new("npm package", Suite::Browser, published)
+        ..Stage::new("npm package", Suite::Browser, test_npm_package)
     },
     // Elsewhere there is no driver for it.
     #[cfg(target_os = "linux")]
@@ -144,14 +145,14 @@ pub(super) const STAGES: &[Stage] = &[
 ];
 
 /// `web` is built only for WebAssembly. Its unit tests run in `crates/raft-playground/tests/web_units.rs`.
-fn crates(variables: &[(&str, &str)]) -> TaskResult {
+fn test_crates(variables: &[(&str, &str)]) -> TaskResult {
     say::step("running every crate's native tests: about 9 minutes from a cold build");
     let mut tests = native::cargo_test("-- --format=terse");
     tests.envs(variables.iter().copied());
     native::run(tests)
 }
 
-fn bare_metal() -> TaskResult {
+fn build_without_std() -> TaskResult {
     say::step("building raft-core without the standard library: about 10 seconds");
     let build = "build --locked -p raft-core --target thumbv7em-none-eabihf";
     process::run(process::cargo(build))?;
@@ -160,7 +161,7 @@ fn bare_metal() -> TaskResult {
 
 /// Packs `raft-core` as for publishing. Outside the workspace, it runs the tests that depend on files or features; the
 /// others have run already.
-fn packaged() -> TaskResult {
+fn test_packaged_core() -> TaskResult {
     say::step("packing raft-core and testing the package: about 1 minute");
     let target = process::root().join("target");
     let mut package = process::cargo("package --quiet --locked --allow-dirty -p raft-core");
@@ -174,7 +175,7 @@ fn packaged() -> TaskResult {
 }
 
 fn journeys(setup: &Setup) -> TaskResult {
-    let mut script = script("test", "about 3 minutes", setup)?;
+    let mut script = e2e_script("test", "about 3 minutes", setup)?;
     script.env("PLAYGROUND_DIST", Profile::Quick.page_folder());
     chromium(script, setup, &["journeys/"])
 }
@@ -196,14 +197,14 @@ fn playwright(browser: &str, mut script: Command, words: &[&str]) -> TaskResult 
 }
 
 /// What others get: the npm package, and the folder for a public address.
-fn published(setup: &Setup) -> TaskResult {
+fn test_npm_package(setup: &Setup) -> TaskResult {
     package::make(None)?;
     site::make(None)?;
-    process::run(script("package", "about 1 minute", setup)?)
+    process::run(e2e_script("package", "about 1 minute", setup)?)
 }
 
 /// A script in `e2e/` that skips the tests whose tools are missing; see `e2e/machine.mjs`.
-fn script(name: &str, takes: &str, setup: &Setup) -> Result<Command, String> {
+fn e2e_script(name: &str, takes: &str, setup: &Setup) -> Result<Command, String> {
     let names = [
         (&tools::CHROMIUM, "Chromium"),
         (&tools::FIREFOX, "Firefox"),

@@ -1,6 +1,9 @@
 //! Packages of Debian and Ubuntu. They are installed only if the user is root.
 //!
 //! Other users can install the program themselves and name it in an environment variable.
+//!
+//! On Ubuntu, a browser's package only installs a script that starts a snap. If the snap is missing, that script is a
+//! *stub*: it is on the PATH but does not count as installed.
 
 use std::ffi::OsString;
 use std::io::Read;
@@ -34,7 +37,7 @@ impl Package {
 
     pub(super) fn install(&self) -> TaskResult {
         update();
-        process::run(apt_get().args(["install", "--yes", "--no-install-recommends", self.name()]))?;
+        process::run(apt_get().args(["install", "--yes", "--no-install-recommends", self.offered_name()]))?;
         if self.has_stub() && self.program().is_none() {
             Err("the package is only a wrapper for a snap that is not installed".to_owned())
         } else {
@@ -42,19 +45,20 @@ impl Package {
         }
     }
 
+    /// Tells the user how to install the package.
     pub(super) fn by_hand(&self) -> String {
-        let install = match process::find("apt-get", &process::path()) {
-            _ if self.has_stub() => format!(
-                "sudo snap install {}",
-                self.names[0].split('-').next().unwrap_or_default()
-            ),
-            Some(_) => format!("sudo apt-get update && sudo apt-get install {}", self.name()),
-            None => "install the current version".to_owned(),
+        let install = if self.has_stub() {
+            let snap = self.names[0].split('-').next().unwrap_or_default();
+            format!("sudo snap install {snap}")
+        } else if process::find("apt-get", &process::path()).is_some() {
+            format!("sudo apt-get update && sudo apt-get install {}", self.offered_name())
+        } else {
+            "install the current version".to_owned()
         };
         self.or_variable(&install)
     }
 
-    /// Adds the alternative to some advice.
+    /// Extends advice with the option of setting the environment variable, if there is one.
     pub(super) fn or_variable(&self, advice: &str) -> String {
         match self.variable {
             Some(variable) => format!("{advice}, or set {variable} to the program's path"),
@@ -70,7 +74,7 @@ impl Package {
         found.any(|program| is_stub(&program))
     }
 
-    fn name(&self) -> &'static str {
+    fn offered_name(&self) -> &'static str {
         let is_offered = |name: &&str| {
             let mut policy = process::program("apt-cache");
             process::try_read(policy.args(["policy", name]).env("LC_ALL", "C")).is_some_and(|text| has_candidate(&text))
@@ -80,7 +84,7 @@ impl Package {
 
     pub(super) fn is_installed(&self) -> bool {
         let mut query = process::program("dpkg-query");
-        query.args(["--show", "--showformat=${db:Status-Status}", self.name()]);
+        query.args(["--show", "--showformat=${db:Status-Status}", self.offered_name()]);
         process::try_read(&mut query).is_some_and(|status| status == "installed")
     }
 }

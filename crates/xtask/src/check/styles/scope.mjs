@@ -33,11 +33,11 @@ const FRAME = ["mount", "playground", "body"];
 export function leaks(sheets) {
   const parts = sheets.filter(({ path }) => path !== SHARED && !isLayout(path));
   const names = parts.map(({ path }) => nameOf(path));
-  const twins = parts.filter((_, at) => names.indexOf(names[at]) !== at);
+  const duplicates = parts.filter((_, at) => names.indexOf(names[at]) !== at);
   /** @type {(path: string) => Scope} */
   const scopeOf = (path) => (isLayout(path) ? { roots: names, boxes: FRAME } : { roots: [nameOf(path)], boxes: [] });
   return [
-    ...twins.map(({ path }) => `${path}: another sheet has the same name, so both would own \`.${nameOf(path)}\``),
+    ...duplicates.map(({ path }) => `${path}: another sheet has the same name, so both would own \`.${nameOf(path)}\``),
     ...sheets.filter(({ path }) => path !== SHARED).flatMap((sheet) => leaksOf(sheet, scopeOf(sheet.path))),
   ];
 }
@@ -94,6 +94,7 @@ function unnested(text, rule) {
  * @returns {boolean}
  */
 function isScoped(selector, scope) {
+  // Whether the current part of the selector is a sibling of the part after it. A sibling does not contain it.
   let isSibling = false;
   // The selected element and its parent can be a box of the frame.
   let boxes = scope.boxes;
@@ -102,7 +103,11 @@ function isScoped(selector, scope) {
     if (node.type === "combinator") {
       const combinator = node.value.trim();
       isSibling = ["+", "~"].includes(combinator);
-      if (!isSibling && (combinator !== ">" || ++depth > 1)) boxes = [];
+      if (isSibling) continue;
+
+      depth += 1;
+      const isParent = combinator === ">" && depth === 1;
+      if (!isParent) boxes = [];
     } else if (!isSibling && isAnchor(node, { ...scope, boxes })) {
       return true;
     }
